@@ -1,13 +1,14 @@
 // Scenarios that run the source code in one process. Prints the rows of the scenario named by the argument as JSON.
-import { Cluster } from '#cluster/index.ts';
-import { runScriptOnHost } from '#practice/runner/scripts/run.ts';
-import { labHome } from '#app/system/home.ts';
+
 import { openLab, resetCluster } from '#app/cluster/index.ts';
 import { withLease } from '#app/cluster/lease.ts';
-import { packCluster } from '#app/store/pack.ts';
 import { loadTranslations } from '#app/content/translations.ts';
+import { packCluster } from '#app/store/pack.ts';
+import { labHome } from '#app/system/home.ts';
 import { liveSelection, viewTrace } from '#app/ui/screens/components/state.ts';
+import { Cluster } from '#cluster/index.ts';
 import { TraceStepCache } from '#practice/live/trace/index.ts';
+import { runScriptOnHost } from '#practice/runner/scripts/run.ts';
 
 const createdAt = Date.parse('2026-03-02T10:00:00Z');
 const admin = { kind: 'component', user: 'kubernetes-admin', groups: ['system:masters'] } as const;

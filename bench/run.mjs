@@ -14,10 +14,10 @@ import {
   growth,
   incidents,
   labs,
-  why,
   resume,
   scale,
   startup,
+  why,
 } from './commands.mjs';
 import { firstStart } from './firstStart.mjs';
 import { idle, progress } from './idle.mjs';

@@ -1,8 +1,9 @@
 // esbuild plugin that moves rarely used packages into separate scripts (splitBundle.mjs) and loads them, and rarely used Node
 // modules, on first use. Loading uses require because the core is synchronous.
-import { pathToFileURL } from 'node:url';
+
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
 import { build as bundle } from 'esbuild';
 
 /** @import { Plugin } from 'esbuild' */

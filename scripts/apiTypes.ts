@@ -1,8 +1,8 @@
 // Generates src/kubernetes/apis/facts/types.d.ts for the newest release, whose types include those of the others.
 // With --check, only verifies that it is up to date.
 import { readFileSync, writeFileSync } from 'node:fs';
-import { factsDirectory as facts, readApiData } from './api/releases.ts';
 import type { Json } from '#lib/json.ts';
+import { factsDirectory as facts, readApiData } from './api/releases.ts';
 
 const read = (name: string): string => readFileSync(new URL(name, facts), 'utf8');
 const { schemas, nullFields, discovery } = readApiData();

@@ -3,10 +3,10 @@
 import { writeFileSync } from 'node:fs';
 import { fnv32 } from '#lib/sim/index.ts';
 import { readFinalCheckCases, type TaskAnswers } from '#practice/families/finalChecks/cases.ts';
-import { outlineGeneratedTask } from '#practice/families/index.ts';
 import { parseGeneratedId } from '#practice/families/id.ts';
-import { revealedMistakes } from '../test/practice/labs/savedRevealedMistakes.ts';
+import { outlineGeneratedTask } from '#practice/families/index.ts';
 import { solutionName } from '#practice/session/finalChecks/answer.ts';
+import { revealedMistakes } from '../test/practice/labs/savedRevealedMistakes.ts';
 import { FinalCheckJudge } from '../test/practice/session/finalChecks/eligibility.ts';
 
 const unsuitableGoals = [

@@ -4,10 +4,10 @@ import { join } from 'node:path';
 import { packageDirectory } from '#app/content/packageFolder.ts';
 import { ProofRuns } from '#app/proofs/runs.ts';
 import { declaredReleaseOf, drawValues, type Lab, withValues } from '#practice/labs/index.ts';
-import { type RevealedMistakes, revealedMistakes } from '../test/practice/labs/savedRevealedMistakes.ts';
 import { prepareLabCluster } from '#practice/session/index.ts';
 import { settledClusterState } from '../test/initialClusters.ts';
 import { findRevealedMistakes, listSurveyedTasks } from '../test/practice/labs/revealedMistakes.ts';
+import { type RevealedMistakes, revealedMistakes } from '../test/practice/labs/savedRevealedMistakes.ts';
 import { toTaskId } from '../test/tasks/catalog.ts';
 
 const words = process.argv.slice(2);

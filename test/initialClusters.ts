@@ -1,9 +1,9 @@
 // Initial clusters for tests, created once per run and shared between workers through a directory (see setup/index.ts).
 import { existsSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { copyClusterState } from '#cluster/copy.ts';
 import { Cluster, type ClusterState } from '#cluster/index.ts';
 import type { ProfileName } from '#cluster/profiles/index.ts';
-import { copyClusterState } from '#cluster/copy.ts';
 import { currentRelease } from '#releases/index.ts';
 
 const clusterCache = new Map<string, ClusterState>();

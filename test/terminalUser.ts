@@ -1,9 +1,10 @@
 // A simulated user at the terminal of a cluster's base host, in simulated time.
-import { Cluster, type ClusterState } from '#cluster/index.ts';
-import { ShellInterrupted, resolveShellPath } from '#linux/shell/index.ts';
-import { UserTerminal, type TerminalState } from '#practice/session/index.ts';
-import type { TerminalDeps } from '#practice/terminal/index.ts';
+
 import { connectToApiServer } from '#app/cluster/index.ts';
+import { Cluster, type ClusterState } from '#cluster/index.ts';
+import { resolveShellPath, ShellInterrupted } from '#linux/shell/index.ts';
+import { type TerminalState, UserTerminal } from '#practice/session/index.ts';
+import type { TerminalDeps } from '#practice/terminal/index.ts';
 
 export class TerminalDriver {
   cluster: Cluster;

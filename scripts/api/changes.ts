@@ -4,10 +4,10 @@
 // Both sides are derived with the same rules, so a recorded fact that these rules miss stays as it was recorded.
 import { writeFileSync } from 'node:fs';
 import { isDeepStrictEqual } from 'node:util';
+import { isObject, type Json } from '#lib/json.ts';
 import { openGoPackages } from './goPackages.ts';
 import { type Discovery, readApiData, readJson, releasesDirectory } from './releases.ts';
 import { deriveTypeFacts } from './typeFacts.ts';
-import { isObject, type Json } from '#lib/json.ts';
 
 const [release, oldRoot, newRoot] = process.argv.slice(2);
 if (!oldRoot || !newRoot) throw new Error('Usage: npx tsx scripts/api/changes.ts RELEASE_DIRECTORY_NAME OLD NEW');

@@ -16,16 +16,16 @@ import { dialErrorMessages } from '#lib/wire/index.ts';
 import {
   type ApiAccess,
   type ApiConnectionError,
-  getHaproxyBackends,
   findCommandLine,
   findConnectionFailure,
+  getHaproxyBackends,
   type HostState,
   parseHostsFile,
   readFile,
 } from '#linux/host/index.ts';
-import { findSelfSignedCertificate } from './selfSignedCertificate.ts';
 import { servingHosts } from './profiles/etcdConnection.ts';
 import { commandLineFor } from './profiles/programs.ts';
+import { findSelfSignedCertificate } from './selfSignedCertificate.ts';
 
 /** A request without which a client cannot work. */
 export interface RequiredRequest {

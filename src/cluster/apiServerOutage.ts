@@ -1,7 +1,7 @@
 // Turns the outage after an edit of the API server's manifest on or off, and finds when the cluster has recovered from it.
 import type { Instant } from '#lib/sim/index.ts';
 import type { HostState } from '#linux/host/index.ts';
-import { apiServerPodName, isApiServerPod, apiServerDelayMs } from '#node/kubelet/apiServerDelay.ts';
+import { apiServerDelayMs, apiServerPodName, isApiServerPod } from '#node/kubelet/apiServerDelay.ts';
 import { findStaticPod } from '#node/kubelet/staticPods.ts';
 
 /** The time from a new Pod until the components that lost their Leases during the outage are ready again. */

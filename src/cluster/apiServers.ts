@@ -1,23 +1,23 @@
 // Tracks the running API servers. Each has an identity Lease, and an etcd key with its address from which the
 // `kubernetes` Service's endpoints are built. Mirrors pkg/controlplane/reconcilers/lease.go.
 import { createHash } from 'node:crypto';
-import type { Json } from '#lib/json.ts';
 import { formatMicroTime } from '#kubernetes/apimachinery/object.ts';
 import {
   type ApiServer,
-  type LiveApiServers,
   kubernetesServiceControllerName,
   kubernetesServiceKey,
+  type LiveApiServers,
 } from '#kubernetes/apiserver/index.ts';
 import { ApiClient, type Client } from '#kubernetes/client/index.ts';
 import { lastRenewalTime, leasesResource } from '#kubernetes/client/leaderElection.ts';
 import type { Etcd } from '#kubernetes/etcd/index.ts';
-import { findCommandLine, type HostState, listHostPrograms, findProgramByArgv } from '#linux/host/index.ts';
-import { servingHosts } from './profiles/etcdConnection.ts';
-import { commandLineFor } from './profiles/programs.ts';
+import type { Json } from '#lib/json.ts';
 import { type Instant, seededUuid } from '#lib/sim/index.ts';
+import { findCommandLine, findProgramByArgv, type HostState, listHostPrograms } from '#linux/host/index.ts';
 import { leaderElectionProcessName, listCandidateKeys } from './election/candidates.ts';
 import type { EnqueueReconcile } from './hostLifecycle.ts';
+import { servingHosts } from './profiles/etcdConnection.ts';
+import { commandLineFor } from './profiles/programs.ts';
 
 /** The dependencies needed to write on behalf of an API server. */
 interface RegistrationContext {

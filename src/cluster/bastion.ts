@@ -1,7 +1,7 @@
 // Sets up the cluster for an exam task. The user starts on a bastion host and connects to the task's host from there.
 import type { HostState } from '#linux/host/index.ts';
-import { createBastionHost, equipTaskHost, renameBaseHost, pointBastionAt } from './profiles/index.ts';
 import { hostProcessName } from './hostLifecycle.ts';
+import { createBastionHost, equipTaskHost, pointBastionAt, renameBaseHost } from './profiles/index.ts';
 import type { ClusterState, TaskNumbers } from './state.ts';
 
 /** Makes a node the host on which the user works, in place of the base host. */

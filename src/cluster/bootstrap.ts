@@ -1,19 +1,19 @@
 // Seeds a new etcd, and recreates the objects that an API server ensures on each start. A cluster saved by another
 // cka-lab version may lack some of them.
-import { acceptCrdNames, type ApiServer } from '#kubernetes/apiserver/index.ts';
+import { type ApiServer, acceptCrdNames } from '#kubernetes/apiserver/index.ts';
 import { ApiClient, type Transport } from '#kubernetes/client/index.ts';
 import { leasesResource } from '#kubernetes/client/leaderElection.ts';
-import type { ClusterState } from './state.ts';
+import type { Instant } from '#lib/sim/index.ts';
 import { createLoopbackClient } from './apiServers.ts';
 import { adoptLeaders } from './election/candidates.ts';
-import type { Instant } from '#lib/sim/index.ts';
+import { postStartHookName, reconcileDefaultObject } from './postStartHook.ts';
 import {
-  type InitialObject,
+  apiServerInitialObjects,
   controllerManagerInitialObjects,
   controlPlaneInitialObjects,
-  apiServerInitialObjects,
+  type InitialObject,
 } from './profiles/index.ts';
-import { postStartHookName, reconcileDefaultObject } from './postStartHook.ts';
+import type { ClusterState } from './state.ts';
 
 /** The parts of a cluster that bootstrapping uses. */
 interface BootstrapTarget {

@@ -2,12 +2,12 @@
 // that contains them.
 import { mapValues, parseTime } from '#lib/json.ts';
 import { parseCertificate } from '#lib/pki/x509.ts';
+import type { Instant } from '#lib/sim/index.ts';
 import type { HostState } from '#linux/host/index.ts';
-import { allMachines, type ClusterState } from './state.ts';
-import { type Pki, createProfilePki } from './profiles/index.ts';
+import { createProfilePki, type Pki } from './profiles/index.ts';
 import { commandLineFor } from './profiles/programs.ts';
 import { findSelfSignedCertificate } from './selfSignedCertificate.ts';
-import type { Instant } from '#lib/sim/index.ts';
+import { allMachines, type ClusterState } from './state.ts';
 
 /**
  * Returns the files named by --tls-cert-file and --tls-private-key-file, what the API server generates without

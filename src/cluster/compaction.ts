@@ -1,9 +1,9 @@
 // Periodic compaction of etcd's history.
 import { compactionInterval } from '#kubernetes/apiserver/index.ts';
 import { EventRecorder } from '#kubernetes/client/index.ts';
-import type { ClusterState } from './state.ts';
 import type { Etcd } from '#kubernetes/etcd/index.ts';
 import type { Instant } from '#lib/sim/index.ts';
+import type { ClusterState } from './state.ts';
 
 /** Every five minutes, the API server compacts etcd to the revision from five minutes earlier. */
 export function compactEtcdIfDue(state: ClusterState, etcd: Etcd, until: Instant): void {

@@ -5,33 +5,12 @@ import type { ApiServer } from '#kubernetes/apiserver/index.ts';
 import {
   type ApiClient,
   type ApiRequest,
-  type ObjectChange,
   type ComponentContext,
-  type Credential,
   type ComponentWatch,
   ConnectionRefusedError,
+  type Credential,
+  type ObjectChange,
 } from '#kubernetes/client/index.ts';
-import {
-  canComponentStart,
-  listStoredObjects,
-  isControllerDisconnected,
-  keysForChange,
-  nodeCredential,
-  type RegisteredComponent,
-  createClusterComponents,
-  createComponentContext,
-  shouldComponentRun,
-  listWatchers,
-  type Watcher,
-} from './components.ts';
-import { logProvisionerDenial, recordReconcileResult } from './election/deniedRequests.ts';
-import { memoizeByNodeNames } from './hostLifecycle.ts';
-import { listComponentInstances } from './instances.ts';
-import { recordDefect } from './notices.ts';
-import { isRateLimited, type RequestLimiter, requestRateOf } from './requestLimiter.ts';
-import type { ClusterState } from './state.ts';
-import { type HostState, nodeNameOf } from '#linux/host/index.ts';
-import type { PodNetworkFactory } from '#node/kubelet/index.ts';
 import {
   CanceledError,
   type EventQueueEntry,
@@ -41,6 +20,27 @@ import {
   type SimProcess,
   type Simulation,
 } from '#lib/sim/index.ts';
+import { type HostState, nodeNameOf } from '#linux/host/index.ts';
+import type { PodNetworkFactory } from '#node/kubelet/index.ts';
+import {
+  canComponentStart,
+  createClusterComponents,
+  createComponentContext,
+  isControllerDisconnected,
+  keysForChange,
+  listStoredObjects,
+  listWatchers,
+  nodeCredential,
+  type RegisteredComponent,
+  shouldComponentRun,
+  type Watcher,
+} from './components.ts';
+import { logProvisionerDenial, recordReconcileResult } from './election/deniedRequests.ts';
+import { memoizeByNodeNames } from './hostLifecycle.ts';
+import { listComponentInstances } from './instances.ts';
+import { recordDefect } from './notices.ts';
+import { isRateLimited, type RequestLimiter, requestRateOf } from './requestLimiter.ts';
+import type { ClusterState } from './state.ts';
 
 const eventPathPattern = /\/namespaces\/[^/]+\/events(\/|$)/;
 

@@ -1,47 +1,48 @@
 // Builds the cluster's components and ties each one to the program that runs it on a host.
+
+import { installableComponents } from '#kubernetes/addons/controllers/index.ts';
 import { type KubeObject, keyOf } from '#kubernetes/apimachinery/object.ts';
 import { ApiError } from '#kubernetes/apimachinery/status.ts';
-import { type ResourceDefinition, formatGroupResource } from '#kubernetes/apis/resources.ts';
+import { formatGroupResource, type ResourceDefinition } from '#kubernetes/apis/resources.ts';
 import {
   type ApiServer,
   apiServiceAvailabilityController,
   clusterAuthenticationTrustController,
-  customResourceControllers,
   createDefaultServiceCidrController,
   createIpAddressRepairController,
   createKubernetesServiceController,
+  customResourceControllers,
 } from '#kubernetes/apiserver/index.ts';
+import type { NodeRanking } from '#kubernetes/client/component.ts';
+import { isControllerEnabled } from '#kubernetes/client/controllerNames.ts';
 import {
   ApiClient,
-  type ObjectChange,
   type Component,
   type ComponentContext,
+  type ComponentWatch,
   type Credential,
   EventRecorder,
-  type ComponentWatch,
+  type ObjectChange,
 } from '#kubernetes/client/index.ts';
-import { isControllerEnabled } from '#kubernetes/client/controllerNames.ts';
+import { controllers, horizontalPodAutoscaler, localPathProvisioner } from '#kubernetes/controllers/index.ts';
+import { createScheduler } from '#kubernetes/scheduler/index.ts';
 import { groupBy } from '#lib/groupBy.ts';
 import { withFields } from '#lib/json.ts';
-import { runningInstalledComponents } from './instances.ts';
-import { allMachines, type ClusterState, usesPlaceholders } from './state.ts';
-import { controllers, horizontalPodAutoscaler, localPathProvisioner } from '#kubernetes/controllers/index.ts';
-import { installableComponents } from '#kubernetes/addons/controllers/index.ts';
-import { kubelet, type PodNetworkFactory } from '#node/kubelet/index.ts';
 import { findHostOfNode, findRunOfProgram, type HostState, nodeNameOf } from '#linux/host/index.ts';
+import { kubelet, type PodNetworkFactory } from '#node/kubelet/index.ts';
 import { additionalScheduler } from './additionalSchedulers.ts';
 import { listMasterLeases } from './apiServers.ts';
-import { usesLeaderElection, leaderOf, leaderCredentialOf } from './election/candidates.ts';
-import { type LeaderElectionDeps, createLeaderElector } from './election/elector.ts';
+import { leaderCredentialOf, leaderOf, usesLeaderElection } from './election/candidates.ts';
+import { createLeaderElector, type LeaderElectionDeps } from './election/elector.ts';
 import { createHostComponent } from './hostLifecycle.ts';
+import { runningInstalledComponents } from './instances.ts';
+import { recordObservation } from './observations.ts';
+import { createPostStartHook } from './postStartHook.ts';
 import { isServing } from './profiles/etcdConnection.ts';
 import { type ControlPlaneProgram, isRunning } from './profiles/index.ts';
-import { type RunningProgram, getProgramCommandLine, findRunningInstance } from './profiles/programs.ts';
-import { createScheduler } from '#kubernetes/scheduler/index.ts';
+import { findRunningInstance, getProgramCommandLine, type RunningProgram } from './profiles/programs.ts';
 import { programReleaseOf } from './serverFlags.ts';
-import { createPostStartHook } from './postStartHook.ts';
-import type { NodeRanking } from '#kubernetes/client/component.ts';
-import { recordObservation } from './observations.ts';
+import { allMachines, type ClusterState, usesPlaceholders } from './state.ts';
 
 /**
  * The credential for what a node's kubelet has cached. A real kubelet keeps the objects of its Pods after it loses the

@@ -1,7 +1,7 @@
 // Resolves an API server URL to a Transport.
 import type { Transport } from '#kubernetes/client/index.ts';
+import { findCommandLine, getHaproxyBackends } from '#linux/host/index.ts';
 import type { Cluster } from './index.ts';
-import { getHaproxyBackends, findCommandLine } from '#linux/host/index.ts';
 import { servingHosts } from './profiles/etcdConnection.ts';
 
 /**

@@ -1,6 +1,6 @@
 // Answers whether the lab simulates a URL, chart, package, program or image, without needing a cluster.
 import { kustomizationUrlOf } from '#clients/kubectl/kustomize/remote.ts';
-import { repositories, registries } from '#kubernetes/addons/charts/repositories.ts';
+import { registries, repositories } from '#kubernetes/addons/charts/repositories.ts';
 import { download } from '#kubernetes/addons/published.ts';
 import {
   explainMissingChart,

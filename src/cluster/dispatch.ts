@@ -1,25 +1,25 @@
 // Propagates changes between simulation steps: from the hosts to the components, and from etcd to the watchers.
 import { formatGroupResource } from '#kubernetes/apis/resources.ts';
 import type { ApiServer } from '#kubernetes/apiserver/index.ts';
-import { syncApiServerRegistrations } from './apiServers.ts';
-import { haveEtcdMembersChanged, hasLowEtcdQuota, mayLogEtcdAlarm } from './etcd/changes.ts';
-import { syncEtcdMembers, checkEtcdQuota } from './etcd/members.ts';
-import { updateQuotaLogs } from './etcd/quotaLog.ts';
-import { syncElectionCandidates } from './election/candidates.ts';
-import { handleCandidateExit } from './election/elector.ts';
-import { type EnqueueReconcile, failUnstartableUnits, runningBalancers } from './hostLifecycle.ts';
+import type { Etcd } from '#kubernetes/etcd/index.ts';
+import type { ClusterNetwork } from '#kubernetes/network/index.ts';
 import { mayHaveApiClientChanges } from './apiClients/changes.ts';
 import { syncApiClients } from './apiClients/index.ts';
 import { abandonNode } from './apiClients/kubelets.ts';
-import { runningPrograms } from './health.ts';
-import { recordObjectChange } from './recording.ts';
-import { retainProxyRules } from './network.ts';
-import { checkEtcdConnections } from './withoutEtcd.ts';
-import type { ClusterState } from './state.ts';
-import type { Etcd } from '#kubernetes/etcd/index.ts';
-import type { ClusterNetwork } from '#kubernetes/network/index.ts';
-import { isServing, servingHosts } from './profiles/etcdConnection.ts';
+import { syncApiServerRegistrations } from './apiServers.ts';
 import type { ComponentManager } from './componentManager.ts';
+import { syncElectionCandidates } from './election/candidates.ts';
+import { handleCandidateExit } from './election/elector.ts';
+import { hasLowEtcdQuota, haveEtcdMembersChanged, mayLogEtcdAlarm } from './etcd/changes.ts';
+import { checkEtcdQuota, syncEtcdMembers } from './etcd/members.ts';
+import { updateQuotaLogs } from './etcd/quotaLog.ts';
+import { runningPrograms } from './health.ts';
+import { type EnqueueReconcile, failUnstartableUnits, runningBalancers } from './hostLifecycle.ts';
+import { retainProxyRules } from './network.ts';
+import { isServing, servingHosts } from './profiles/etcdConnection.ts';
+import { recordObjectChange } from './recording.ts';
+import type { ClusterState } from './state.ts';
+import { checkEtcdConnections } from './withoutEtcd.ts';
 
 export interface DispatchDeps {
   /** False if, since the last dispatch, only the API was used and no time passed. */

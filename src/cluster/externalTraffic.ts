@@ -1,8 +1,8 @@
 // Makes requests from the user's local tools to the API server visible as simulated network traffic.
 import type { Transport } from '#kubernetes/client/index.ts';
-import type { Cluster } from './index.ts';
 import { withTrafficCapture } from '#kubernetes/network/index.ts';
 import { isCapturing } from '#linux/host/index.ts';
+import type { Cluster } from './index.ts';
 import { allMachines } from './state.ts';
 
 /**

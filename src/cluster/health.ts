@@ -1,11 +1,11 @@
 // Liveness of control plane components and kubelets, as reported by Leases and ComponentStatuses.
 import type { LeaseIdentity } from '#kubernetes/apiserver/leases.ts';
 import { type HostState, nodeNameOf } from '#linux/host/index.ts';
+import { identityRenewIntervalMs } from './apiServers.ts';
+import { leaderRenewInterval, listLeaderKeys } from './election/candidates.ts';
 import { runningInstalledComponents } from './instances.ts';
 import { isServing } from './profiles/etcdConnection.ts';
-import { isRunning, findRunningInstance } from './profiles/programs.ts';
-import { identityRenewIntervalMs } from './apiServers.ts';
-import { listLeaderKeys, leaderRenewInterval } from './election/candidates.ts';
+import { findRunningInstance, isRunning } from './profiles/programs.ts';
 
 export const hasConnectedKubelet = (nodeName: string, hosts: readonly HostState[]): boolean =>
   hosts.some((host) => nodeNameOf(host) === nodeName && isRunning('kubelet', [host]) && !host.apiError);

@@ -1,20 +1,20 @@
 // Host-level behavior: booting after a reboot, failing systemd units that cannot run, and restarting them.
 import type { Component } from '#kubernetes/client/index.ts';
-import { findKubeletStartError, runKubeletStartup } from '#node/kubelet/index.ts';
-import { hostKey } from '#node/kubelet/key.ts';
+import { type Instant, seededInt } from '#lib/sim/index.ts';
 import {
+  findSpawnFailure,
   finishHostReboot,
-  recordUnitExit,
   type HostState,
   isActive,
-  nodeNameOf,
-  restartUnitIfDue,
   listPendingRestarts,
-  findSpawnFailure,
+  nodeNameOf,
+  recordUnitExit,
+  restartUnitIfDue,
   type UnitExit,
 } from '#linux/host/index.ts';
+import { findKubeletStartError, runKubeletStartup } from '#node/kubelet/index.ts';
+import { hostKey } from '#node/kubelet/key.ts';
 import { startContainerd } from '#node/runtime/index.ts';
-import { type Instant, seededInt } from '#lib/sim/index.ts';
 
 export const hostProcessName = ({ name }: HostState): string => `machine/${name}`;
 

@@ -1,10 +1,11 @@
 // Serves the API over HTTP to programs in containers.
-import type { ApiRequest, ApiResponse, Transport } from '#kubernetes/client/index.ts';
-import { parseRequestBody, parseRequestHeaders } from '#kubernetes/client/httpRequest.ts';
+
 import { toWireFormat } from '#kubernetes/apis/fieldOrder.ts';
+import { parseRequestBody, parseRequestHeaders } from '#kubernetes/client/httpRequest.ts';
+import type { ApiRequest, ApiResponse, Transport } from '#kubernetes/client/index.ts';
 import { RequestTimeoutError } from '#kubernetes/client/requestTimeout.ts';
-import type { WebResponse, WebRequest } from '#lib/wire/index.ts';
 import { stringifyJson } from '#lib/go/int64.ts';
+import type { WebRequest, WebResponse } from '#lib/wire/index.ts';
 
 /** Sends a request, and converts a timeout into an immediate response because these callers cannot wait. */
 function requestWithoutWaiting(server: Transport, request: ApiRequest): ApiResponse {

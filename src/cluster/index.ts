@@ -5,48 +5,48 @@ import {
   ApiClient,
   type ApiRequest,
   type ApiResponse,
-  type ObjectChange,
-  type Credential,
-  type Transport,
-  type ObjectSelection,
-  type WatchCursor,
   ConnectionRefusedError,
+  type Credential,
+  type ObjectChange,
+  type ObjectSelection,
+  type Transport,
+  type WatchCursor,
 } from '#kubernetes/client/index.ts';
-import { listStoredObjects, nodeCredential, type RegisteredComponent } from './components.ts';
-import { ComponentManager } from './componentManager.ts';
-import { dispatchChanges } from './dispatch.ts';
+import { Etcd } from '#kubernetes/etcd/index.ts';
+import type { ClusterNetwork } from '#kubernetes/network/index.ts';
+import { type Instant, type ShouldPause, Simulation, spendWork, workCosts } from '#lib/sim/index.ts';
+import { findHostOfNode, finishHostReboot, type HostState, shutDownHost } from '#linux/host/index.ts';
+import type { HostContainerRuntime } from '#node/commands/commandEnvironment.ts';
+import { createKubeletApi, type KubeletApiDeps, type PodNetworkFactory } from '#node/kubelet/index.ts';
+import { baselineRelease } from '#releases/index.ts';
 import { createInitialObjects, seedEmptyEtcd } from './bootstrap.ts';
+import { type CertificateReplacer, servingCertAndKey } from './certificates.ts';
 import { compactEtcdIfDue } from './compaction.ts';
-import { ClusterListeners } from './listeners.ts';
-import { type EnqueueReconcile, reconcilesAfterHostChange, hostProcessName, rebootDuration } from './hostLifecycle.ts';
+import { ComponentManager } from './componentManager.ts';
+import { listStoredObjects, nodeCredential, type RegisteredComponent } from './components.ts';
+import { dispatchChanges } from './dispatch.ts';
 import { isComponentHealthy, leaseRenewInterval } from './health.ts';
+import { type EnqueueReconcile, hostProcessName, rebootDuration, reconcilesAfterHostChange } from './hostLifecycle.ts';
 import { type ClusterOptions, createInitialState } from './initialState.ts';
 import { createKubeletCaller } from './kubeletAccess.ts';
+import { ClusterListeners } from './listeners.ts';
+import { apiServerNetworking, networkIn } from './network.ts';
+import { getEtcdConnectionError, isServing } from './profiles/etcdConnection.ts';
+import { buildInitialObjects, initialClusterAge } from './profiles/index.ts';
+import { commandLineFor } from './profiles/programs.ts';
+import { rememberSigners } from './profiles/signers.ts';
 import { startRecording } from './recording.ts';
-import { networkIn, apiServerNetworking } from './network.ts';
-import { transportWithoutEtcd } from './withoutEtcd.ts';
 import { RequestLimiter } from './requestLimiter.ts';
 import { createHostRuntime } from './runtime.ts';
+import { readApiServerFlags } from './serverFlags.ts';
 import { suspendClusterUntil } from './sleep.ts';
 import { allMachines, type ClusterState } from './state.ts';
 import { readApiServerTrust } from './trust.ts';
-import { type CertificateReplacer, servingCertAndKey } from './certificates.ts';
-import { Etcd } from '#kubernetes/etcd/index.ts';
-import { createKubeletApi, type KubeletApiDeps, type PodNetworkFactory } from '#node/kubelet/index.ts';
-import type { ClusterNetwork } from '#kubernetes/network/index.ts';
-import type { HostContainerRuntime } from '#node/commands/commandEnvironment.ts';
-import { finishHostReboot, shutDownHost, type HostState, findHostOfNode } from '#linux/host/index.ts';
-import { initialClusterAge, buildInitialObjects } from './profiles/index.ts';
-import { getEtcdConnectionError, isServing } from './profiles/etcdConnection.ts';
-import { commandLineFor } from './profiles/programs.ts';
-import { rememberSigners } from './profiles/signers.ts';
-import { readApiServerFlags } from './serverFlags.ts';
-import { baselineRelease } from '#releases/index.ts';
-import { type Instant, type ShouldPause, Simulation, spendWork, workCosts } from '#lib/sim/index.ts';
+import { transportWithoutEtcd } from './withoutEtcd.ts';
 
+export { profileNames } from './profiles/names.ts';
 export type { ClusterState } from './state.ts';
 export type { ClusterOptions };
-export { profileNames } from './profiles/names.ts';
 
 /** How long after a resume controllers run their periodic resyncs, in milliseconds. */
 const resumeDelayMs = 1_000;

@@ -1,15 +1,15 @@
 // The state of a new cluster before it has any API objects: its PKI, its hosts and an empty etcd.
 import { emptyEtcd } from '#kubernetes/etcd/index.ts';
+import type { Instant } from '#lib/sim/index.ts';
+import type { Release } from '#releases/index.ts';
 import {
+  addUserFiles,
   createBaseHost,
   createProfileHosts,
   createProfilePki,
   type ProfileName,
-  addUserFiles,
 } from './profiles/index.ts';
-import type { Instant } from '#lib/sim/index.ts';
 import type { ClusterState } from './state.ts';
-import type { Release } from '#releases/index.ts';
 
 export interface ClusterOptions {
   profile: ProfileName;

@@ -1,17 +1,18 @@
 // Finds user-installed components that run in containers. They authenticate to the API server as their Pod's
 // ServiceAccount.
-import type { Json } from '#lib/json.ts';
+
 import type { KubeObject, ObjectMeta } from '#kubernetes/apimachinery/object.ts';
-import { type ApiClient, CommandLine, type Credential, type ComponentInstance } from '#kubernetes/client/index.ts';
+import { type ApiClient, CommandLine, type ComponentInstance, type Credential } from '#kubernetes/client/index.ts';
+import type { Json } from '#lib/json.ts';
+import type { Instant } from '#lib/sim/index.ts';
 import {
   type ContainerRun,
-  parseArgvFlags,
   type HostState,
   isAlive,
   listComponentRuns,
   nodeNameOf,
+  parseArgvFlags,
 } from '#linux/host/index.ts';
-import type { Instant } from '#lib/sim/index.ts';
 
 interface ComponentContainer {
   host: HostState;

@@ -2,8 +2,8 @@
 import type { ApiServer } from '#kubernetes/apiserver/index.ts';
 import { findConnectionFailure, type HostState, readFile } from '#linux/host/index.ts';
 import type { KubeletCaller } from '#node/kubelet/index.ts';
-import { findRunningInstance, getProgramCommandLine } from './profiles/programs.ts';
 import { recordLogRequest } from './observations.ts';
+import { findRunningInstance, getProgramCommandLine } from './profiles/programs.ts';
 import type { ClusterState } from './state.ts';
 
 /** Describes the API server on the first of `hosts` that runs one as a client of the kubelets. */

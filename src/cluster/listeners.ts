@@ -3,33 +3,33 @@ import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
 import type { Pod } from '#kubernetes/apis/types.ts';
 import type { ApiServer } from '#kubernetes/apiserver/index.ts';
 import type { Client } from '#kubernetes/client/index.ts';
-import { servingCertAndKey } from './certificates.ts';
-import type { ClusterState } from './state.ts';
-import {
-  catchUpHostPods,
-  findPodListener,
-  findHostListener,
-  type PodNetworkFactory,
-  listOutgoingTraffic,
-} from '#node/kubelet/index.ts';
 import type { Etcd } from '#kubernetes/etcd/index.ts';
 import type { ClusterNetwork } from '#kubernetes/network/index.ts';
+import type { Instant } from '#lib/sim/index.ts';
 import type { PortListener } from '#lib/wire/index.ts';
 import {
   type ContainerRun,
+  findHostOfNode,
   getHaproxyBackends,
   type HostPod,
   type HostState,
-  findHostOfNode,
   hasLoadedPod,
   nodeNameOf,
 } from '#linux/host/index.ts';
-import type { Instant } from '#lib/sim/index.ts';
+import {
+  catchUpHostPods,
+  findHostListener,
+  findPodListener,
+  listOutgoingTraffic,
+  type PodNetworkFactory,
+} from '#node/kubelet/index.ts';
+import { servingCertAndKey } from './certificates.ts';
 import { etcdListenerAt } from './etcd/listener.ts';
 import { flushDatabaseFile } from './etcd/members.ts';
-import { handleApiHttpRequest } from './http.ts';
-import { transportWithoutEtcd } from './withoutEtcd.ts';
 import type { EnqueueReconcile } from './hostLifecycle.ts';
+import { handleApiHttpRequest } from './http.ts';
+import type { ClusterState } from './state.ts';
+import { transportWithoutEtcd } from './withoutEtcd.ts';
 
 /**
  * Whether a Pod has a container that makes network calls and has not been simulated to its end. Other activity may

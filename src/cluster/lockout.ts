@@ -1,10 +1,11 @@
 // Detects that the API server no longer trusts the CA of the administrator's certificate. Nodes and Pods then keep their
 // last status, so the cluster looks healthy to a client that needs no certificate.
-import type { Cluster } from './index.ts';
+
 import { isSignedByClientCa } from '#kubernetes/apiserver/authentication.ts';
 import { loadCurrentContext } from '#kubernetes/client/kubeconfig.ts';
 import { tryOr } from '#lib/errors.ts';
 import { readFile } from '#linux/host/index.ts';
+import type { Cluster } from './index.ts';
 
 /** The path where kubeadm writes the administrator's kubeconfig. */
 export const adminConf = '/etc/kubernetes/admin.conf';

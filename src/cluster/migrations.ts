@@ -1,6 +1,7 @@
 // Migrates clusters saved by older cka-lab versions by adding missing state with the defaults of a new cluster.
-import type { ClusterState } from './state.ts';
+
 import { createBaseHost, migrateLegacyHost } from './profiles/index.ts';
+import type { ClusterState } from './state.ts';
 
 type SavedHost = ClusterState['base'];
 

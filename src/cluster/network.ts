@@ -2,29 +2,29 @@
 import { servePublishedUrl } from '#kubernetes/addons/published.ts';
 import type { ApiServer, ApiServerDeps } from '#kubernetes/apiserver/index.ts';
 import { ApiClient } from '#kubernetes/client/index.ts';
-import { resolveContainerHostname } from '#node/containers/index.ts';
-import { allMachines, type ClusterState } from './state.ts';
 import { type ClusterNetwork, createClusterNetwork, type ServiceProxyRule } from '#kubernetes/network/index.ts';
+import type { Instant } from '#lib/sim/index.ts';
+import type { NetworkFlow } from '#lib/wire/flow.ts';
+import type { NetworkClient } from '#lib/wire/index.ts';
 import {
-  findCommandLine,
-  findRunOfProgram,
+  canDropPackets,
   captureExchange,
+  findCommandLine,
+  findHostOfNode,
+  findPacketDrop,
+  findRunOfProgram,
   type HostState,
   interfaceAddressOf,
   isCapturing,
-  canDropPackets,
-  findPacketDrop,
-  findHostOfNode,
   nodeNameOf,
-  readFile,
   observedClientIp,
+  readFile,
 } from '#linux/host/index.ts';
-import { findRunningInstance } from './profiles/programs.ts';
-import type { Instant } from '#lib/sim/index.ts';
-import type { NetworkClient } from '#lib/wire/index.ts';
-import type { NetworkFlow } from '#lib/wire/flow.ts';
+import { resolveContainerHostname } from '#node/containers/index.ts';
 import type { ClusterListeners } from './listeners.ts';
+import { findRunningInstance } from './profiles/programs.ts';
 import { RequestTracer } from './requestTrace/tracer.ts';
+import { allMachines, type ClusterState } from './state.ts';
 import { recordTraffic } from './trafficLog.ts';
 
 /**

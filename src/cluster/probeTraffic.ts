@@ -1,10 +1,11 @@
 // Lists the probes that a host's kubelet has sent to its Pods, for observers of the host's network interfaces.
-import type { Cluster } from './index.ts';
-import { probeTrafficBetween } from '#node/kubelet/index.ts';
-import { nodeNameOf } from '#linux/host/index.ts';
+
 import type { Instant } from '#lib/sim/index.ts';
 import type { NetworkFlow } from '#lib/wire/flow.ts';
+import { nodeNameOf } from '#linux/host/index.ts';
+import { probeTrafficBetween } from '#node/kubelet/index.ts';
 import { nodeCredential } from './components.ts';
+import type { Cluster } from './index.ts';
 
 export function listProbeTraffic(cluster: Cluster, name: string, from: Instant, until: Instant): NetworkFlow[] {
   const { state, network, now } = cluster;

@@ -1,11 +1,11 @@
 // Records every version of the objects whose history a lab checks, with timestamps, independently of etcd compaction.
 import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
 import {
-  type ObjectChange,
-  type RecordedHistory,
   buildSelectionMatcher,
-  type ObjectVersion,
+  type ObjectChange,
   type ObjectSelection,
+  type ObjectVersion,
+  type RecordedHistory,
 } from '#kubernetes/client/index.ts';
 import type { Instant } from '#lib/sim/index.ts';
 

@@ -1,8 +1,9 @@
 // Renames the hosts of a new cluster, as if it had been created with the new names. Creating a cluster takes seconds,
 // whereas a prebuilt one is renamed in milliseconds.
+
+import { escapeRegExp } from '#lib/strings.ts';
 import { staticPodManifestDirectory } from '#node/commands/kubeadm/phases/manifests.ts';
 import { computeStaticPodHash } from '#node/kubelet/manifest.ts';
-import { escapeRegExp } from '#lib/strings.ts';
 import { apiServerIdentityName } from './apiServers.ts';
 import { createProfilePki, type Hostnames } from './profiles/index.ts';
 import type { ClusterState } from './state.ts';

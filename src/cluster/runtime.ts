@@ -2,20 +2,20 @@
 // registries.
 import type { ApiServer } from '#kubernetes/apiserver/index.ts';
 import { ApiClient } from '#kubernetes/client/index.ts';
+import type { Instant } from '#lib/sim/index.ts';
 import { textBefore } from '#lib/strings.ts';
 import { type HostState, nodeNameOf } from '#linux/host/index.ts';
-import { nodeCredential } from './components.ts';
-import { type ClusterState, usesPlaceholders } from './state.ts';
+import type { HostContainerRuntime } from '#node/commands/commandEnvironment.ts';
 import { getPullAuthError, lookUpPlaceholder } from '#node/containers/index.ts';
 import {
   createContainerEngine,
-  type PodNetworkFactory,
   type NodeUsage,
+  type PodNetworkFactory,
   resolveImageFromHost,
 } from '#node/kubelet/index.ts';
-import type { HostContainerRuntime } from '#node/commands/commandEnvironment.ts';
-import { type ImageRegistryLookup, createContainerRuntime } from '#node/runtime/index.ts';
-import type { Instant } from '#lib/sim/index.ts';
+import { createContainerRuntime, type ImageRegistryLookup } from '#node/runtime/index.ts';
+import { nodeCredential } from './components.ts';
+import { type ClusterState, usesPlaceholders } from './state.ts';
 
 export interface HostRuntimeDeps {
   server: ApiServer;

@@ -1,8 +1,8 @@
 // Reads the API server's startup configuration: its flags and the files on its host that they reference.
 import type { ApiServerFlags } from '#kubernetes/apiserver/flags.ts';
-import { type HostState, findProgramByArgv, initialReleaseOf, writeFile } from '#linux/host/index.ts';
-import { type RunningProgram, getProgramCommandLine, findRunningInstance, toHostPath } from './profiles/programs.ts';
+import { findProgramByArgv, type HostState, initialReleaseOf, writeFile } from '#linux/host/index.ts';
 import { type Release, releaseOf } from '#releases/index.ts';
+import { findRunningInstance, getProgramCommandLine, type RunningProgram, toHostPath } from './profiles/programs.ts';
 
 /** Cached per process, because every request reads the flags and they do not change while it runs. */
 const flagsCache = new WeakMap<readonly string[], ApiServerFlags>();

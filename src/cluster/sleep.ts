@@ -1,8 +1,9 @@
 // Suspends a cluster: wall-clock time advances, while in-memory timers are postponed by the length of the suspension.
-import type { ClusterState } from './state.ts';
-import { type CertificateReplacer, renewExpiredCertificates } from './certificates.ts';
-import { postponeHostTimers } from '#linux/host/index.ts';
+
 import { type Instant, roundInstant } from '#lib/sim/index.ts';
+import { postponeHostTimers } from '#linux/host/index.ts';
+import { type CertificateReplacer, renewExpiredCertificates } from './certificates.ts';
+import type { ClusterState } from './state.ts';
 
 /** Moves the clock to `until` without running the hosts. Events and etcd's history expire as if they had run. */
 export function skipClusterTime({ sim, hosts, autoscalers }: ClusterState, until: Instant): void {

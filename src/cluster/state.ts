@@ -3,16 +3,16 @@ import type { ApiServerState } from '#kubernetes/apiserver/index.ts';
 import type { EventCacheEntry } from '#kubernetes/client/index.ts';
 import type { AutoscalerMemory } from '#kubernetes/controllers/index.ts';
 import type { EtcdState } from '#kubernetes/etcd/index.ts';
-import type { HostState } from '#linux/host/index.ts';
-import type { Hostnames, Pki, ProfileName } from './profiles/index.ts';
 import type { Instant, SimState } from '#lib/sim/index.ts';
-import type { RequestTrace } from './requestTrace/tracer.ts';
-import type { TrafficLog } from './trafficLog.ts';
+import type { EtcdId } from '#lib/wire/etcd.ts';
+import type { HostState } from '#linux/host/index.ts';
+import { type Release, releaseOf } from '#releases/index.ts';
+import type { EtcdDatabaseImages } from './etcd/images.ts';
+import type { Hostnames, Pki, ProfileName } from './profiles/index.ts';
 import type { HistoryRecording } from './recording.ts';
 import type { RequestBucket } from './requestLimiter.ts';
-import type { EtcdId } from '#lib/wire/etcd.ts';
-import type { EtcdDatabaseImages } from './etcd/images.ts';
-import { type Release, releaseOf } from '#releases/index.ts';
+import type { RequestTrace } from './requestTrace/tracer.ts';
+import type { TrafficLog } from './trafficLog.ts';
 
 /** An etcd member that has opened its data directory. */
 export interface ActiveEtcdMember {

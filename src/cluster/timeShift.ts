@@ -1,14 +1,15 @@
 // Shifts a saved cluster in time so that it appears to have been created later.
+
+import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
 import { klogTime } from '#lib/go/klog.ts';
 import { memoizeByText } from '#lib/memoize.ts';
-import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
 import { detachedSignature } from '#lib/pki/x509.ts';
+import type { Instant } from '#lib/sim/index.ts';
 import { textAfterLast, textBefore } from '#lib/strings.ts';
+import { type CertificateReplacer, createCertificateReplacer } from './certificates.ts';
 import { createProfilePki } from './profiles/index.ts';
 import { profiles } from './profiles/names.ts';
-import { type CertificateReplacer, createCertificateReplacer } from './certificates.ts';
 import type { ClusterState } from './state.ts';
-import type { Instant } from '#lib/sim/index.ts';
 
 const hour = 3_600_000;
 /** Timestamps within this window around the time of a new cluster belong to the cluster and are shifted. */

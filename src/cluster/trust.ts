@@ -1,8 +1,8 @@
 // Loads the API server's client CA and ServiceAccount keys from the files that its flags reference.
 import type { ApiServerDeps } from '#kubernetes/apiserver/context.ts';
-import type { ClusterState } from './state.ts';
 import type { HostState } from '#linux/host/index.ts';
-import { getProgramCommandLine, findRunningInstance } from './profiles/programs.ts';
+import { findRunningInstance, getProgramCommandLine } from './profiles/programs.ts';
+import type { ClusterState } from './state.ts';
 
 type TrustConfig = ReturnType<ApiServerDeps['pki']>;
 

@@ -1,12 +1,13 @@
 // Simulates an API server that cannot reach etcd. One that loses etcd keeps running, with most requests timing out,
 // until the kubelet kills it. One that starts without etcd accepts connections, never responds, and then exits.
-import { formatKlogHeader } from '#lib/go/klog.ts';
+
 import { createApiError } from '#kubernetes/apimachinery/status.ts';
 import { handleHealthCheck } from '#kubernetes/apiserver/index.ts';
-import { queryValue, parseRequestInfo } from '#kubernetes/apiserver/route.ts';
+import { parseRequestInfo, queryValue } from '#kubernetes/apiserver/route.ts';
 import type { ApiRequest, ApiResponse, Transport } from '#kubernetes/client/index.ts';
 import { RequestTimeoutError } from '#kubernetes/client/requestTimeout.ts';
-import { resumeStaticPodProbes } from '#node/kubelet/index.ts';
+import { formatKlogHeader } from '#lib/go/klog.ts';
+import type { Instant } from '#lib/sim/index.ts';
 import {
   type ContainerRun,
   findRunOfProgram,
@@ -14,9 +15,9 @@ import {
   type HostState,
   listHostPrograms,
 } from '#linux/host/index.ts';
+import { resumeStaticPodProbes } from '#node/kubelet/index.ts';
+import { type EnqueueReconcile, etcdTimeoutKey, hostProcessName } from './hostLifecycle.ts';
 import { type EtcdConnectionError, getEtcdConnectionError } from './profiles/etcdConnection.ts';
-import type { Instant } from '#lib/sim/index.ts';
-import { type EnqueueReconcile, hostProcessName, etcdTimeoutKey } from './hostLifecycle.ts';
 import { commandLineFor } from './profiles/programs.ts';
 
 /** How long the API server waits for etcd at startup, in milliseconds. */

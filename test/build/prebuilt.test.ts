@@ -3,7 +3,7 @@ import { existsSync, mkdirSync, mkdtempSync, readFileSync, renameSync, rmSync, w
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { readBuildRecord, type Reuse, writePrebuiltData } from '../../build/prebuilt.mjs';
+import { type Reuse, readBuildRecord, writePrebuiltData } from '../../build/prebuilt.mjs';
 
 const outputs = { profiles: 'profiles/plain.br', applications: 'profiles/application-a.br', content: 'labs.json' };
 const allParts = Object.keys(outputs);

@@ -1,7 +1,7 @@
 // Oversized manifests and runaway templates are rejected with a message that names the limit.
 import { afterAll, describe, expect, it } from 'vitest';
-import { runHelmOffline } from './helm/offline.ts';
 import { HelmTestSession } from './helm/clusterSession.ts';
+import { runHelmOffline } from './helm/offline.ts';
 
 const mebibyte = 1024 * 1024;
 const configMap = 'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: big}\n';

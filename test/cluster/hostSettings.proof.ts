@@ -1,8 +1,8 @@
 // Tests that the settings and files of a host affect the cluster's components, and that they recover after a repair.
 import { expect, it } from 'vitest';
+import { expectMasked } from '../masks.ts';
 import { initialClusterState } from '../practice/labs/learner.ts';
 import { TerminalDriver } from '../terminalUser.ts';
-import { expectMasked } from '../masks.ts';
 
 const apiServerManifest = '/etc/kubernetes/manifests/kube-apiserver.yaml';
 const kubeletConfig = '/var/lib/kubelet/config.yaml';

@@ -1,8 +1,8 @@
 // Tests that large changes are spread over simulated time, and that pausing the simulation does not change its result.
 import { expect, it } from 'vitest';
-import { ApiClient, type Transport } from '#kubernetes/client/index.ts';
-import { Cluster } from '#cluster/index.ts';
 import { packCluster, unpackCluster } from '#app/store/pack.ts';
+import { Cluster } from '#cluster/index.ts';
+import { ApiClient, type Transport } from '#kubernetes/client/index.ts';
 import { justStartedClusterState } from '../initialClusters.ts';
 
 const admin = { kind: 'component', user: 'kubernetes-admin', groups: ['system:masters'] } as const;

@@ -6,11 +6,11 @@ import { loadTranslations } from '#app/content/translations.ts';
 import { renderConnection, renderConnectionPage } from '#app/ui/text/connection.ts';
 import { createTheme } from '#app/ui/text/theme.ts';
 import { widthOf } from '#app/ui/text/width.ts';
+import { copyClusterState } from '#cluster/copy.ts';
 import { Cluster } from '#cluster/index.ts';
 import type { ProfileName } from '#cluster/profiles/names.ts';
 import { seededInt } from '#lib/sim/index.ts';
 import { runScript } from '#practice/terminal/scripts/userScript.ts';
-import { copyClusterState } from '#cluster/copy.ts';
 import { initialClusterState } from '../practice/labs/learner.ts';
 
 const onNode = (node: string): string => `--overrides='{"spec":{"nodeName":"${node}"}}'`;

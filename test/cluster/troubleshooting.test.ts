@@ -1,7 +1,7 @@
 // Tests behavior that troubleshooting relies on: dry runs of evictions, old Events and nginx's resolver.
 import { expect, it } from 'vitest';
-import { runScript } from '#practice/terminal/scripts/userScript.ts';
 import { Cluster } from '#cluster/index.ts';
+import { runScript } from '#practice/terminal/scripts/userScript.ts';
 import { settledClusterState } from '../initialClusters.ts';
 
 function createShell(): (script: string) => Promise<string> {

@@ -3,8 +3,8 @@ import { execFileSync } from 'node:child_process';
 import type { IncomingMessage } from 'node:http';
 import { Agent, request } from 'node:https';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { findBuiltInByName } from '#kubernetes/apis/resources.ts';
 import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
+import { findBuiltInByName } from '#kubernetes/apis/resources.ts';
 import type { Json } from '#lib/json.ts';
 import type { LabCluster } from '#practice/labs/labCluster.ts';
 

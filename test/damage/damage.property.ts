@@ -2,10 +2,10 @@
 // error may reach the shell's catch-all (test/crashes.ts throws it again) or escape from a component (the cluster is
 // strict).
 import { expect } from 'vitest';
+import { type Property, pick } from '../explore/property.ts';
 import { type DamageName, damages, damagesByFormat } from './damages.ts';
 import { type Target, targets } from './targets.ts';
 import { createUserFor, titleOf, type User } from './user.ts';
-import { pick, type Property } from '../explore/property.ts';
 
 /**
  * The API server stores a Secret, the controllers and the scheduler place a Pod, and every Node and Pod becomes ready.

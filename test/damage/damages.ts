@@ -1,7 +1,7 @@
 // The ways in which the property test damages a file. A seed decides where.
 import type { Json } from '#lib/json.ts';
-import { parseYaml, toYaml } from '#lib/yaml/yaml.ts';
 import { seededInt } from '#lib/sim/index.ts';
+import { parseYaml, toYaml } from '#lib/yaml/yaml.ts';
 
 export type Format = 'yaml' | 'json' | 'pem' | 'text';
 export type DamageName =

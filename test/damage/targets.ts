@@ -1,7 +1,8 @@
 // Every file and ConfigMap that a component or tool reads, and how a user finds out whether the reader accepts it.
+
+import { version } from '../versions.ts';
 import type { DamageName, Format } from './damages.ts';
 import * as samples from './samples.ts';
-import { version } from '../versions.ts';
 
 interface ConfigMapKey {
   namespace: string;

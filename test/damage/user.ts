@@ -1,7 +1,7 @@
 // A user with a root shell on every host of a strict cluster, in which any error of the simulator itself is thrown.
 import { Cluster, type ClusterState } from '#cluster/index.ts';
-import type { LabCommandResult } from '#practice/labs/index.ts';
 import { readFile } from '#linux/host/index.ts';
+import type { LabCommandResult } from '#practice/labs/index.ts';
 import { runScriptOnHost } from '#practice/runner/scripts/run.ts';
 import { initialClusterState } from '../practice/labs/learner.ts';
 import type { Target } from './targets.ts';

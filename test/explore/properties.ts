@@ -6,7 +6,7 @@ import { fullDisk } from '../app/store/transactions/fullDisk.property.ts';
 import { lazyLogs } from '../cluster/laws/lazyLogs.property.ts';
 import { damagedFiles } from '../damage/damage.property.ts';
 import { randomInput } from '../fuzz/fuzz.property.ts';
-import { kustomizationShapes, hostFileShapes } from '../fuzz/shapes.property.ts';
+import { hostFileShapes, kustomizationShapes } from '../fuzz/shapes.property.ts';
 import { settingMutants } from '../lib/settings/mutation.property.ts';
 import { harmlessWrites, scratchFiles } from '../practice/diagnosis/harmless.property.ts';
 import { mutants } from '../practice/diagnosis/mutation/mutants.property.ts';
@@ -17,19 +17,19 @@ import { exams } from '../practice/labs/exams.property.ts';
 import { idleTime } from '../practice/labs/idle.property.ts';
 import { faultCombinations } from '../practice/labs/incidents/combinations.property.ts';
 import { derivedRepairs, faultWalkthrough } from '../practice/labs/incidents/faults.property.ts';
+import { halfRepairs } from '../practice/labs/incidents/halves.property.ts';
 import { realCluster } from '../practice/labs/realCluster.property.ts';
 import { tutorialRecovery } from '../practice/labs/recovery.property.ts';
 import { review } from '../practice/labs/review.property.ts';
 import { protectedTargets } from '../practice/labs/targets.property.ts';
 import { drillAccuracy } from '../practice/session/drills/accuracy.property.ts';
 import { finalChecks } from '../practice/session/finalChecks/cases.property.ts';
+import { sideEffects } from '../practice/sideEffects/damage.property.ts';
 import { builtLabTest } from '../shipped/labTest.property.ts';
 import { builtRecordings } from '../shipped/recorded.property.ts';
 import { shells } from '../shipped/shells.property.ts';
 import { variants } from '../tasks/variants.property.ts';
 import type { Property } from './property.ts';
-import { halfRepairs } from '../practice/labs/incidents/halves.property.ts';
-import { sideEffects } from '../practice/sideEffects/damage.property.ts';
 
 export const properties: readonly Property[] = [
   apiServerOutage,

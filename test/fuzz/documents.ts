@@ -1,12 +1,13 @@
 // Generators of malformed manifests: valid manifests with mutated values, or text with missing characters.
-import { walkPaths } from './shapes.ts';
-import fc, { type Arbitrary } from 'fast-check';
-import { parseAllDocuments } from 'yaml';
+
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
+import fc, { type Arbitrary } from 'fast-check';
+import { parseAllDocuments } from 'yaml';
 import type { Json } from '#lib/json.ts';
-import { json, noise } from './words.ts';
 import { loadSession } from '../recorded/session.ts';
+import { walkPaths } from './shapes.ts';
+import { json, noise } from './words.ts';
 
 const recorded = join(import.meta.dirname, '../recorded');
 

@@ -1,12 +1,12 @@
 // Random input must succeed or fail with a kubectl-style error. None may throw, and no rejection may change the cluster.
 import fc, { type Arbitrary } from 'fast-check';
-import { builtInResources } from '#kubernetes/apis/resources.ts';
 import commands from '#kubernetes/apis/facts/commands.json' with { type: 'json' };
 import facts from '#kubernetes/apis/facts/kubectl.json' with { type: 'json' };
-import { mutatedManifest, manifestText } from './documents.ts';
-import { FuzzTarget } from './subject.ts';
-import { joinedTokens, json, name, noise, resource, fixedSeed } from './words.ts';
+import { builtInResources } from '#kubernetes/apis/resources.ts';
 import type { Property } from '../explore/property.ts';
+import { manifestText, mutatedManifest } from './documents.ts';
+import { FuzzTarget } from './subject.ts';
+import { fixedSeed, joinedTokens, json, name, noise, resource } from './words.ts';
 
 const fuzzers = new Map<string, (seed: number) => void>();
 

@@ -5,15 +5,15 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
 import { readLabSources } from '#app/content/labs.ts';
-import { createEmptyProgress } from '#practice/progress/index.ts';
 import { loadDrills, loadExam, loadLab } from '#practice/labs/index.ts';
 import { readManifest } from '#practice/labs/scenarios/manifest.ts';
+import { createEmptyProgress } from '#practice/progress/index.ts';
 import { formatProgressExport, parseProgressExport } from '#practice/session/progressExport.ts';
 import { createUserFor, titleOf } from '../damage/user.ts';
 import { kustomizationFiles } from './kustomizations.ts';
+import { kustomize } from './shapes.property.ts';
 import { listLeakedErrors, listShapeChanges } from './shapes.ts';
 import { toolFiles } from './toolFiles.ts';
-import { kustomize } from './shapes.property.ts';
 
 const root = join(import.meta.dirname, '../..');
 const readRepositoryFile = (path: string): string => readFileSync(join(root, path), 'utf8');

@@ -7,11 +7,11 @@ import { copyClusterState } from '#cluster/copy.ts';
 import type { Json } from '#lib/json.ts';
 import { type Target, targets } from '../damage/targets.ts';
 import { createUserFor, titleOf, User } from '../damage/user.ts';
+import type { Property } from '../explore/property.ts';
 import { kustomizationFiles } from './kustomizations.ts';
 import { listLeakedErrors, listShapeChanges } from './shapes.ts';
 import { toolFiles } from './toolFiles.ts';
 import { fixedSeed } from './words.ts';
-import type { Property } from '../explore/property.ts';
 
 export function kustomize(files: Record<string, Json>): string {
   const texts = new Map(Object.entries(files).map(([path, value]) => [`/k/${path}`, stringify(value)]));

@@ -1,6 +1,7 @@
 // Changes the shape of a valid document in one place, as a missing value, dash or indentation does in YAML.
-import { fnv32 } from '#lib/sim/index.ts';
+
 import type { Json } from '#lib/json.ts';
+import { fnv32 } from '#lib/sim/index.ts';
 import { fixedSeed } from './words.ts';
 
 const shapes: Json[] = [null, 'text', 7, true, [], [null], ['text'], [{ a: 'b' }], {}, { a: null }, { a: { b: 'c' } }];

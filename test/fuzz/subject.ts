@@ -1,10 +1,11 @@
 // The cluster under fuzzing, and the invariants that must hold for any input.
-import { Cluster } from '#cluster/index.ts';
-import type { ApiRequest, Transport } from '#kubernetes/client/index.ts';
+
+import { adminKubeconfig, connectToApiServer } from '#app/cluster/index.ts';
 import type { KubectlFileSystem } from '#clients/kubectl/index.ts';
 import { run } from '#clients/kubectl/index.ts';
+import { Cluster } from '#cluster/index.ts';
+import type { ApiRequest, Transport } from '#kubernetes/client/index.ts';
 import { EndlessWait, runToCompletion } from '#practice/terminal/scripts/driver.ts';
-import { adminKubeconfig, connectToApiServer } from '#app/cluster/index.ts';
 
 const createdAt = Date.parse('2026-03-02T10:00:00Z');
 /** The cluster is reset after this many commands, so that it does not grow with the number of runs. */

@@ -1,16 +1,17 @@
 // Replays sessions recorded on a real cluster and checks the results against the list of known failures.
-import { findRealProgram } from '../realPrograms.ts';
+
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { assert, describe, expect, it } from 'vitest';
 import { Cluster, type ClusterState } from '#cluster/index.ts';
 import type { ProfileName } from '#cluster/profiles/index.ts';
 import { releaseOf } from '#releases/index.ts';
+import { findRealProgram } from '../realPrograms.ts';
 import { HostUser } from './hostUser.ts';
 import { type Mask, maskClientOutput, maskNodeOutput } from './mask.ts';
 import { matchesRecording } from './match.ts';
-import { SimulatedUser, type UserCommandResult } from './user.ts';
 import { formatStep, loadSession, type RunStep, splitLines } from './session.ts';
+import { SimulatedUser, type UserCommandResult } from './user.ts';
 
 const folder = import.meta.dirname;
 export const recordingStartTime = Date.parse('2026-03-02T10:00:00Z');

@@ -4,16 +4,16 @@ import { chmodSync, existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } 
 import { type AddressInfo, createServer, type Server, type Socket } from 'node:net';
 import { tmpdir } from 'node:os';
 import { delimiter, dirname, join } from 'node:path';
-import { Cluster, type ClusterState } from '#cluster/index.ts';
-import { download } from '#kubernetes/addons/published.ts';
-import { run as helm } from '#clients/helm/index.ts';
-import { run as kubectl } from '#clients/kubectl/index.ts';
-import type { WaitAnswers } from '#practice/terminal/scripts/unattended.ts';
-import { EndlessWait, runToCompletion } from '#practice/terminal/scripts/driver.ts';
+import { adminKubeconfig, connectToApiServer } from '#app/cluster/index.ts';
 import { editInRealEditor } from '#app/run/editor.ts';
 import { createLabPathRedirect, createRealFileSystem } from '#app/run/files.ts';
 import { fetchFromLoopback } from '#app/run/loopback.ts';
-import { adminKubeconfig, connectToApiServer } from '#app/cluster/index.ts';
+import { run as helm } from '#clients/helm/index.ts';
+import { run as kubectl } from '#clients/kubectl/index.ts';
+import { Cluster, type ClusterState } from '#cluster/index.ts';
+import { download } from '#kubernetes/addons/published.ts';
+import { EndlessWait, runToCompletion } from '#practice/terminal/scripts/driver.ts';
+import type { WaitAnswers } from '#practice/terminal/scripts/unattended.ts';
 import { parseSimpleCommand, type SimpleCommand } from './words.ts';
 
 const programs = { helm, kubectl };

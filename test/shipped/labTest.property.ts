@@ -1,11 +1,11 @@
 // The built `cka-lab lab test` passes every lab and generated task.
 import { join } from 'node:path';
-import { onTestFinished, expect } from 'vitest';
+import { expect, onTestFinished } from 'vitest';
 import { packageDirectory } from '#app/content/packageFolder.ts';
-import { recordingStartTime } from '../recorded/recordings.ts';
-import { ShippedUser } from './user.ts';
 import type { Property } from '../explore/property.ts';
+import { recordingStartTime } from '../recorded/recordings.ts';
 import { getTask, listScriptedTaskIds } from '../tasks/catalog.ts';
+import { ShippedUser } from './user.ts';
 
 export const builtLabTest: Property = {
   name: 'built-lab-test',

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { readExams, readLabs } from '#app/content/labs.ts';
 import type { Lab } from '#practice/labs/index.ts';
 import { listOfferedLabs } from '#practice/progress/index.ts';
-import { readExams, readLabs } from '#app/content/labs.ts';
 import { recordingStartTime } from '../recorded/recordings.ts';
 import { ShippedUser } from './user.ts';
 

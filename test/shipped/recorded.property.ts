@@ -1,9 +1,9 @@
 // The built kubectl agrees with the recordings. A process per command is 50 times slower than running in-process.
 import { onTestFinished } from 'vitest';
-import { recordingStartTime, expectRecorded, profileOf, replay, sessionsOf, topics } from '../recorded/recordings.ts';
+import type { Property } from '../explore/property.ts';
+import { expectRecorded, profileOf, recordingStartTime, replay, sessionsOf, topics } from '../recorded/recordings.ts';
 import { commandTime } from '../recorded/user.ts';
 import { ShippedUser } from './user.ts';
-import type { Property } from '../explore/property.ts';
 
 const sessions = topics.clients.flatMap(sessionsOf);
 

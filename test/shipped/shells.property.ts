@@ -1,11 +1,11 @@
 // Types the solution of a lab into either shell of `cka-lab shell`, in real time and with the real vim.
 import { expect, onTestFinished } from 'vitest';
 import { readExams } from '#app/content/labs.ts';
+import { type Property, pick } from '../explore/property.ts';
+import { listTaskIds } from '../tasks/catalog.ts';
 import { node, programs } from './package.ts';
 import { findOnTestPath, ShellUser } from './shellUser.ts';
 import { shellCommands, typeSolution } from './typeSolution.ts';
-import { pick, type Property } from '../explore/property.ts';
-import { listTaskIds } from '../tasks/catalog.ts';
 
 const findReservingExam = (id: string): string | undefined =>
   readExams().find(({ reserved, tasks }) => reserved && tasks.some(({ lab }) => lab === id))?.id;

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { decodeLine, encodeLine } from '#app/store/attempts/journal.ts';
-import { node, shippedPackageDir as earlier } from './package.ts';
+import { shippedPackageDir as earlier, node } from './package.ts';
 
 const directory = mkdtempSync(join(tmpdir(), 'update-'));
 const later = join(directory, 'later');

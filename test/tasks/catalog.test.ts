@@ -2,8 +2,8 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { findGoal } from '#practice/families/goalSeeds.ts';
 import { taskLevels } from '#practice/families/family.ts';
+import { findGoal } from '#practice/families/goalSeeds.ts';
 import { getTask, seedOfGenerated, tasks } from './catalog.ts';
 
 it('has one file of proofs for each group of tasks', () => {

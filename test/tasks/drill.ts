@@ -1,14 +1,14 @@
 // Proves a drill at the base host's terminal: incomplete at the start, complete after each solution, and never
 // completed by a wrong answer.
 import { expect } from 'vitest';
-import { shortestSolution } from '#practice/labs/index.ts';
+import { generatedProofs } from '#app/proofs/generated.ts';
+import { type ProofStart, scriptsOf } from '#app/proofs/scriptProof.ts';
+import { listNotices } from '#cluster/notices.ts';
 import { conditionNotMet } from '#practice/labs/checks/condition.ts';
+import { shortestSolution } from '#practice/labs/index.ts';
 import { prepareDrill } from '#practice/session/starts/setup.ts';
 import { createTerminal, runInSimulatedTime } from '#practice/terminal/scripts/userScript.ts';
-import { type ProofStart, scriptsOf } from '#app/proofs/scriptProof.ts';
 import { createProofRuns } from '../practice/labs/learner.ts';
-import { listNotices } from '#cluster/notices.ts';
-import { generatedProofs } from '#app/proofs/generated.ts';
 import type { Task } from './catalog.ts';
 import { listFailedProofs } from './lab.ts';
 

@@ -1,5 +1,9 @@
 // Proves an incident with one fault: its ticket, its secret, the cause that `why` finds, and all of its repairs.
 import { expect } from 'vitest';
+import { forkCluster } from '#practice/diagnosis/scripts.ts';
+import type { HealthCheckSpec } from '#practice/labs/incidents/health/check.ts';
+import { isAnySymptomGone } from '#practice/labs/incidents/health/symptomTests.ts';
+import { createLabWorld } from '#practice/runner/world.ts';
 import type { Chain } from '#practice/why/types.ts';
 import { expectSecretKept } from '../practice/diagnosis/secrets.ts';
 import { findContradiction } from '../practice/labs/incidents/observations.ts';
@@ -14,10 +18,6 @@ import {
 } from '../practice/labs/incidents/proof.ts';
 import { proveWhy } from '../practice/why/incidents.ts';
 import type { Task } from './catalog.ts';
-import { forkCluster } from '#practice/diagnosis/scripts.ts';
-import type { HealthCheckSpec } from '#practice/labs/incidents/health/check.ts';
-import { isAnySymptomGone } from '#practice/labs/incidents/health/symptomTests.ts';
-import { createLabWorld } from '#practice/runner/world.ts';
 
 /** The faults whose chain ends without a cause. */
 const unnamed: readonly string[] = ['database-password', 'stale-secret'];

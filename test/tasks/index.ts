@@ -1,12 +1,12 @@
 // Proves a task with all of its scripts, from one setup. Every commit does so for one variant of each task.
 import { it } from 'vitest';
+import { expectSentences } from '../practice/why/sentences.ts';
 import { type Task, type TaskKind, tasks } from './catalog.ts';
 import { expectSavedDiagnosis } from './diagnoses.ts';
 import { proveDrill } from './drill.ts';
 import { proveFault } from './fault.ts';
 import { proveLabOrGoal } from './lab.ts';
 import { proveTutorial } from './tutorial.ts';
-import { expectSentences } from '../practice/why/sentences.ts';
 
 const provers: Record<TaskKind, (task: Task, seed: number) => unknown> = {
   lab: proveLabOrGoal,

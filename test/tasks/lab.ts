@@ -9,8 +9,8 @@ import { listContradictions } from '../practice/families/statedValues.ts';
 import { createProofRuns } from '../practice/labs/learner.ts';
 import { findRevealedMistakes } from '../practice/labs/revealedMistakes.ts';
 import { revealedMistakes } from '../practice/labs/savedRevealedMistakes.ts';
-import type { Task } from './catalog.ts';
 import { listSideEffects } from '../practice/sideEffects/remarks.ts';
+import type { Task } from './catalog.ts';
 
 /** A user who follows a solution waits in real time. This is less than the two longest back-offs of a container. */
 const maxSolutionMs = 150_000;

@@ -1,13 +1,13 @@
 // Proves a tutorial as `cka-lab lab test` does, and that it explains only output that is still visible.
 import { expect } from 'vitest';
-import type { Translations } from '#practice/i18n/index.ts';
-import type { Lab, Tutorial } from '#practice/labs/index.ts';
 import { readTutorials } from '#app/content/labs.ts';
 import { loadTranslations } from '#app/content/translations.ts';
 import { proveLab } from '#app/proofs/lab.ts';
 import { renderStep, type ShownStep } from '#app/ui/screens/tutorial/text.ts';
 import { joinTask } from '#app/ui/screens/work/fit.ts';
 import { createTheme } from '#app/ui/text/theme.ts';
+import type { Translations } from '#practice/i18n/index.ts';
+import type { Lab, Tutorial } from '#practice/labs/index.ts';
 import { initialClusterState } from '../practice/labs/learner.ts';
 import type { Task } from './catalog.ts';
 

@@ -1,7 +1,8 @@
 // Every variant of a task passes the proofs that every commit runs on one.
-import { proveVariant } from './index.ts';
+
 import type { Property } from '../explore/property.ts';
 import { getTask, listTaskIds } from './catalog.ts';
+import { proveVariant } from './index.ts';
 
 export const variants: Property = {
   name: 'variants',

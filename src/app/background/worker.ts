@@ -1,5 +1,5 @@
 // The app's background process: runs the jobs that runner.ts sends. It takes no lock and writes only caches.
-import { withCancellation, WorkBudget } from '#lib/sim/index.ts';
+import { WorkBudget, withCancellation } from '#lib/sim/index.ts';
 import { listOfferedLabs } from '#practice/progress/index.ts';
 import type { SessionStore } from '#practice/session/index.ts';
 import { runReviewJob } from '#practice/session/review/index.ts';

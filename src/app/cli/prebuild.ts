@@ -2,10 +2,11 @@
 // labs and other content, and a cluster for each application of the incidents.
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { profileNames } from '#cluster/profiles/names.ts';
 import { errorMessage } from '#lib/errors.ts';
 import { listApplicationDeployments } from '#practice/session/index.ts';
+import { selectableReleases } from '#releases/index.ts';
 import { describeDeployedCluster } from '../content/deployedClusters.ts';
-import { addPackagedCluster, describeProfileCluster } from '../content/prebuiltClusters.ts';
 import {
   loadDrillGroups,
   loadExams,
@@ -16,9 +17,8 @@ import {
   loadTutorials,
 } from '../content/labs.ts';
 import { fingerprintSources } from '../content/packageFolder.ts';
+import { addPackagedCluster, describeProfileCluster } from '../content/prebuiltClusters.ts';
 import { loadLanguages } from '../content/translations.ts';
-import { profileNames } from '#cluster/profiles/names.ts';
-import { selectableReleases } from '#releases/index.ts';
 
 const contentLoaders = {
   labs: loadLabs,

@@ -1,10 +1,10 @@
 // Builds the cka-lab program. To add a command, create a file for it and add it to the `commands` list.
 import { Command } from 'commander';
+import { setAssumesYes } from '../system/confirm.ts';
 import { isStdoutTerminal, outputColumns, writeError, writeOut } from '../system/stdio.ts';
 import { commands } from './commands/index.ts';
-import { briefHelp, formatHelpFooter } from './text/helpText.ts';
-import { setAssumesYes } from '../system/confirm.ts';
 import { createYesOption } from './commands/yesOption.ts';
+import { briefHelp, formatHelpFooter } from './text/helpText.ts';
 
 /** With `throwsOnExit`, an error in the arguments and the help throw a `CommanderError` instead of ending the process. */
 export function createProgram(throwsOnExit = false): Command {

@@ -1,18 +1,19 @@
 // Runs the simulated bash in the user's terminal, and prepares the next item while the user reads.
-import type { UpcomingItem } from '#practice/session/upcoming.ts';
+
+import { displayedTaskOf } from '#practice/session/exams/clock.ts';
 import type { SessionStore } from '#practice/session/index.ts';
+import type { UpcomingItem } from '#practice/session/upcoming.ts';
 import { BackgroundRunner } from '../background/runner.ts';
 import { runInBackground } from '../cluster/background.ts';
 import { openUserLab } from '../run/kubectl.ts';
 import { createDiskSessionStore } from '../session/diskSessionStore.ts';
 import type { FollowingShell } from '../shell/followingShell.ts';
 import { isInteractiveSsh, ssh, sshLogin } from '../shell/ssh.ts';
-import { monotonicNow } from '../system/sleep.ts';
-import { createInProcessCli } from './inProcess.ts';
 import { describeClosedShell } from '../system/callingShell.ts';
-import { displayedTaskOf } from '#practice/session/exams/clock.ts';
-import { createExamTimer } from './examTimer.ts';
+import { monotonicNow } from '../system/sleep.ts';
 import { formatCompletions } from './completion/candidates.ts';
+import { createExamTimer } from './examTimer.ts';
+import { createInProcessCli } from './inProcess.ts';
 
 /** As in the app, the rest of a larger change runs between commands. */
 const reconcilesPerWrite = 100;

@@ -1,7 +1,8 @@
 // Advances a cluster's clock. A long advance reports progress and saves checkpoints, so an interruption keeps the time
 // already simulated.
-import { monotonicNow } from '../system/sleep.ts';
+
 import type { OnAdvanceProgress } from '../system/report.ts';
+import { monotonicNow } from '../system/sleep.ts';
 
 interface AdvanceableClock {
   readonly now: number;

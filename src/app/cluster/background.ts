@@ -1,8 +1,8 @@
 // Keeps a cluster up to date in a process that stays open, in slices that are short enough for it to handle keys and
 // signals in between.
 import { keepAliveInterval } from './clock.ts';
-import { nextEventTime } from './leasedCluster.ts';
 import type { LabLease } from './index.ts';
+import { nextEventTime } from './leasedCluster.ts';
 
 /** How often a process checks for due events, in milliseconds. */
 const checkInterval = 200;

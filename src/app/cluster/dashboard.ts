@@ -1,10 +1,10 @@
 // Keeps the dashboard's view of the cluster up to date while it is open.
 import { errorMessage } from '#lib/errors.ts';
-import { createApiGetter, ClusterOverviewReader, type ClusterOverview } from '#practice/live/dashboard/index.ts';
+import { type ClusterOverview, ClusterOverviewReader, createApiGetter } from '#practice/live/dashboard/index.ts';
 import { createLabWorld } from '#practice/runner/world.ts';
+import { ClusterPoller } from './clusterPoller.ts';
 import type { LabLease } from './index.ts';
 import { withLease } from './lease.ts';
-import { ClusterPoller } from './clusterPoller.ts';
 
 /**
  * The interval between metrics reads, one node at a time; metrics-server itself scrapes kubelets every 15 seconds. The

@@ -1,20 +1,20 @@
 // Creates, loads and connects to the cluster that is saved in the lab home.
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { type Transport, ConnectionRefusedError } from '#kubernetes/client/index.ts';
-import { Cluster, type ClusterOptions, type ClusterState, profileNames } from '#cluster/index.ts';
-import { runHostProgram } from '#practice/terminal/commandEnvironment.ts';
 import { connectToApiServer } from '#cluster/connect.ts';
-import { hasSandboxBackup, switchMarkerPath } from '../store/sandboxBackup.ts';
-import { ClusterLease } from './lease.ts';
-import { upgradeCluster } from '../store/migrations.ts';
-import { packCluster, unpackCluster } from '../store/pack.ts';
+import { Cluster, type ClusterOptions, type ClusterState, profileNames } from '#cluster/index.ts';
+import { selectedReleaseOf } from '#cluster/state.ts';
+import { ConnectionRefusedError, type Transport } from '#kubernetes/client/index.ts';
+import { runHostProgram } from '#practice/terminal/commandEnvironment.ts';
+import { baselineRelease, type Release } from '#releases/index.ts';
 import { describeProfileCluster, loadPrebuiltCluster } from '../content/prebuiltClusters.ts';
 import { getSandboxRelease } from '../content/release.ts';
-import { baselineRelease, type Release } from '#releases/index.ts';
+import { upgradeCluster } from '../store/migrations.ts';
+import { packCluster, unpackCluster } from '../store/pack.ts';
+import { hasSandboxBackup, switchMarkerPath } from '../store/sandboxBackup.ts';
 import { adminKubeconfig, installKubeconfig, renewKubeconfig, restoreLostKubeconfig } from './kubeconfig.ts';
+import { ClusterLease } from './lease.ts';
 import { repairInterruptedSwitch, replaceCluster } from './switch.ts';
-import { selectedReleaseOf } from '#cluster/state.ts';
 
 export { adminKubeconfig, connectToApiServer };
 

@@ -3,12 +3,16 @@
 // then be a different object, so always access it through the lease.
 import { relative, resolve, sep } from 'node:path';
 import { withChanges } from '#lib/deferred.ts';
-import { ClusterClock, type ClockRecord, withRelativeDirectory } from './clock.ts';
-import { type DiskError, isUnwritable, ensureDirectory } from '../system/disk.ts';
+import { completeTransaction } from '../store/commitRecord.ts';
 import { isCurrentBuild } from '../store/format.ts';
 import { FileLock } from '../store/lock.ts';
+import { type JsonLines, SaveFile } from '../store/saveFile.ts';
+import { findTransaction, runTransaction, type Transaction } from '../store/transaction.ts';
+import { type DiskError, ensureDirectory, isUnwritable } from '../system/disk.ts';
 import type { OnAdvanceProgress } from '../system/report.ts';
+import { monotonicNow } from '../system/sleep.ts';
 import { advanceBriefly, advanceWithProgress, CheckpointSchedule } from './advanceClock.ts';
+import { type ClockRecord, ClusterClock, withRelativeDirectory } from './clock.ts';
 import {
   type ClusterLifecycle,
   type ClusterReplaceOptions,
@@ -19,10 +23,6 @@ import {
   type TimedState,
   type UnchangedState,
 } from './leasedCluster.ts';
-import { monotonicNow } from '../system/sleep.ts';
-import { type JsonLines, SaveFile } from '../store/saveFile.ts';
-import { completeTransaction } from '../store/commitRecord.ts';
-import { findTransaction, runTransaction, type Transaction } from '../store/transaction.ts';
 
 export { ClusterReplacedError, type LeasedCluster } from './leasedCluster.ts';
 

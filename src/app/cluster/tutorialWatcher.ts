@@ -1,8 +1,8 @@
 // Watches the user's cluster during a tutorial and checks it against the current step.
 import type { Session } from '#practice/session/index.ts';
+import { ClusterPoller } from './clusterPoller.ts';
 import type { LabLease } from './index.ts';
 import { withLease } from './lease.ts';
-import { ClusterPoller } from './clusterPoller.ts';
 
 /** A cluster that is stuck does not change, so a step that waits is also checked at this interval, in milliseconds. */
 const waitCheckInterval = 5000;

@@ -1,7 +1,7 @@
 // Prebuilt clusters that already run the application of an incident, so that starting one only injects its faults.
 import type { ClusterState } from '#cluster/index.ts';
-import { deployApplication, deploymentKeyOf, listApplicationDeployments } from '#practice/session/index.ts';
 import type { ApplicationDeployment } from '#practice/runner/incidents/application.ts';
+import { deployApplication, deploymentKeyOf, listApplicationDeployments } from '#practice/session/index.ts';
 import { readIncidentCatalog } from './labs.ts';
 import { type ClusterRecipe, describeProfileCluster, loadPrebuiltCluster } from './prebuiltClusters.ts';
 

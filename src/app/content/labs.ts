@@ -1,35 +1,35 @@
 // Loads the bundled labs, exams, drills, tutorials and documentation pages from disk.
 import { basename, dirname, join, relative } from 'node:path';
 import { maxPageBytes } from '#lib/limits.ts';
-import { readLabFiles, readText } from '#practice/labs/scenarios/directory.ts';
-import { isStrayPath } from '#practice/labs/scenarios/sourceFiles.ts';
 import {
   type DocsPage,
   type Drill,
+  declaredReleaseOf,
   drillGroups,
   type ExamPlan,
   type IncidentCatalog,
+  isTutorial,
   type Lab,
   loadDistraction,
-  loadFault,
-  loadIncidentApplication,
   loadDrills,
   loadExam,
+  loadFault,
+  loadIncidentApplication,
   loadLab,
   loadPage,
   loadSkills,
-  isTutorial,
   pageGroups,
+  pinRelease,
   type Skill,
   type Tutorial,
-  declaredReleaseOf,
-  pinRelease,
   withReleaseValues,
 } from '#practice/labs/index.ts';
-import { getPrebuiltContent, packageDirectory, createContentReader } from './packageFolder.ts';
+import { readLabFiles, readText } from '#practice/labs/scenarios/directory.ts';
+import { isStrayPath } from '#practice/labs/scenarios/sourceFiles.ts';
+import type { Release } from '#releases/index.ts';
+import { createContentReader, getPrebuiltContent, packageDirectory } from './packageFolder.ts';
 import { getChosenRelease } from './release.ts';
 import { openScenarioDirectory, readSources } from './scenarioDirectory.ts';
-import type { Release } from '#releases/index.ts';
 
 const labsDirectory = (): string => join(packageDirectory(), 'labs');
 

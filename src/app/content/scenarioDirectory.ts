@@ -3,6 +3,7 @@ import { closeSync, constants, fstatSync, openSync, readdirSync, readSync, realp
 import { basename, dirname, join, relative, sep } from 'node:path';
 import { fromBytes } from '#lib/formats/bytes.ts';
 import { formatMebibytes } from '#lib/limits.ts';
+import { toSingleFileLab } from '#practice/labs/labFiles.ts';
 import {
   type DirectoryEntry,
   listSourceFiles,
@@ -10,7 +11,6 @@ import {
   type ScenarioDirectory,
   ScenarioError,
 } from '#practice/labs/scenarios/directory.ts';
-import { toSingleFileLab } from '#practice/labs/labFiles.ts';
 import type { LabFile } from '#practice/labs/scenarios/index.ts';
 import { detectLabShell } from '../system/callingShell.ts';
 import { errorCode } from '../system/errors.ts';

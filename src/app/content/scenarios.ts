@@ -1,10 +1,10 @@
 // Opens the scenarios and courses that the user names.
 import { basename, join } from 'node:path';
 import { printable } from '#lib/formats/printable.ts';
+import { type Lab, pinRelease } from '#practice/labs/index.ts';
 import { type Course, type CourseEntry, readCourse } from '#practice/labs/scenarios/course.ts';
 import { type ScenarioDirectory, ScenarioError } from '#practice/labs/scenarios/directory.ts';
 import { isScenario, loadLabFile, loadScenario } from '#practice/labs/scenarios/index.ts';
-import { type Lab, pinRelease } from '#practice/labs/index.ts';
 import { SessionError } from '#practice/session/index.ts';
 import { getChosenRelease } from './release.ts';
 import { openScenarioDirectory, readLabFile } from './scenarioDirectory.ts';

@@ -2,13 +2,13 @@
 import { join } from 'node:path';
 import { memoizeByText } from '#lib/memoize.ts';
 import {
-  detectLanguage,
-  parseMessageCatalog,
-  type MessageCatalog,
   defaultLanguage,
+  detectLanguage,
+  type MessageCatalog,
+  parseMessageCatalog,
   Translations,
 } from '#practice/i18n/index.ts';
-import { getPrebuiltContent, packageDirectory, createContentReader } from './packageFolder.ts';
+import { createContentReader, getPrebuiltContent, packageDirectory } from './packageFolder.ts';
 import { readSources } from './scenarioDirectory.ts';
 
 const translationsDirectory = (): string => join(packageDirectory(), 'locales');

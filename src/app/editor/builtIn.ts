@@ -3,10 +3,10 @@ import { mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, posix } from 'node:path';
 import { errorMessage } from '#lib/errors.ts';
-import { type ShellEditorResult, type ShellEditorWait, FileError, resolveShellPath } from '#linux/shell/index.ts';
-import type { TerminalWindow } from '../system/terminalWindow.ts';
-import { recordEditorSave } from '../store/attempts/stepRecorder.ts';
+import { FileError, resolveShellPath, type ShellEditorResult, type ShellEditorWait } from '#linux/shell/index.ts';
 import type { SharedLease } from '../cluster/sharedLease.ts';
+import { recordEditorSave } from '../store/attempts/stepRecorder.ts';
+import type { TerminalWindow } from '../system/terminalWindow.ts';
 
 /** Saves a copy in a temporary directory and returns a message with its location. */
 function saveRecoveryCopy(path: string, text: string): string {

@@ -2,19 +2,19 @@
 import { existsSync } from 'node:fs';
 import { join, resolve as resolveReal } from 'node:path';
 import { errorMessage } from '#lib/errors.ts';
-import { type ShellEditorResult, type ShellEditorWait, resolveShellPath } from '#linux/shell/index.ts';
-import { toDiskError, withTempDirectoryErrors } from '../system/disk.ts';
-import { currentOwner } from '../store/lockOwner.ts';
-import type { TerminalWindow } from '../system/terminalWindow.ts';
-import type { ProcessEnvironment } from './userEditor.ts';
+import { resolveShellPath, type ShellEditorResult, type ShellEditorWait } from '#linux/shell/index.ts';
 import type { SharedLease } from '../cluster/sharedLease.ts';
+import { currentOwner } from '../store/lockOwner.ts';
+import { toDiskError, withTempDirectoryErrors } from '../system/disk.ts';
+import { removeFile } from '../system/remove.ts';
+import type { TerminalWindow } from '../system/terminalWindow.ts';
+import { FullScreenProgram } from './fullScreenProgram.ts';
 import { type EditorRequest, prepareLaunch } from './launch.ts';
 import { type EditorStatus, FileMirror } from './mirror.ts';
-import { FullScreenProgram } from './fullScreenProgram.ts';
 import { syncMirror } from './recovery.ts';
-import { type EditingSession, findModifiedSwapFiles, preserveUnsavedFiles, writeSession } from './session.ts';
 import { ReferenceFiles } from './reference.ts';
-import { removeFile } from '../system/remove.ts';
+import { type EditingSession, findModifiedSwapFiles, preserveUnsavedFiles, writeSession } from './session.ts';
+import type { ProcessEnvironment } from './userEditor.ts';
 
 const pollInterval = 50;
 /** vim reports each write with a marker file. For other editors, the mirror is scanned on every fifth poll. */

@@ -2,17 +2,17 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join, relative, sep } from 'node:path';
 import { joinLines } from '#lib/strings.ts';
-import { type ShellEditorWait, resolveShellPath, tryReadFile } from '#linux/shell/index.ts';
-import { type ProcessEnvironment, findProgram, programName, readVersion, splitCommand } from './userEditor.ts';
+import { resolveShellPath, type ShellEditorWait, tryReadFile } from '#linux/shell/index.ts';
 import { buildWrapperVariables } from '../run/wrappers.ts';
 import { type EditorArguments, type EditorFamily, editorFamily } from './arguments.ts';
-import type { FileMirror } from './mirror.ts';
 import type { FullScreenLaunch } from './fullScreenProgram.ts';
-import { prepareVimStartup, sourceCommand, swapDirectory, unixLineEndings } from './vim.ts';
+import type { FileMirror } from './mirror.ts';
 import { withSlashes } from './names.ts';
+import { findProgram, type ProcessEnvironment, programName, readVersion, splitCommand } from './userEditor.ts';
+import { prepareVimStartup, sourceCommand, swapDirectory, unixLineEndings } from './vim.ts';
+import { filterNanorc, filterVimrc } from './vimrc.ts';
 import { writeShell } from './vimShell.ts';
 import { findVimSupport } from './vimSupport.ts';
-import { filterNanorc, filterVimrc } from './vimrc.ts';
 
 export interface EditorRequest extends EditorArguments {
   /** The real command line. */

@@ -14,9 +14,9 @@ import {
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, posix } from 'node:path';
-import { FileError, type ShellFileSystem, fromBytes, toBytes } from '#linux/shell/index.ts';
-import { joinPath, MirrorNames, type NamingRules } from './names.ts';
+import { FileError, fromBytes, type ShellFileSystem, toBytes } from '#linux/shell/index.ts';
 import { removeFile, removeTree } from '../system/remove.ts';
+import { joinPath, MirrorNames, type NamingRules } from './names.ts';
 
 export const mirrorPrefix = 'cka-lab-files-';
 

@@ -1,11 +1,12 @@
 // Syncs the mirrors of editors that run in other windows, and recovers those that a killed process left behind.
-import { errorMessage } from '#lib/errors.ts';
-import { getUserAccount } from '#node/commands/index.ts';
-import { HostFiles } from '#linux/shell/index.ts';
+
 import { allMachines } from '#cluster/state.ts';
+import { errorMessage } from '#lib/errors.ts';
+import { HostFiles } from '#linux/shell/index.ts';
+import { getUserAccount } from '#node/commands/index.ts';
 import { watchHostFiles } from '#practice/terminal/hostFileWatcher.ts';
-import { recordEditorSave } from '../store/attempts/stepRecorder.ts';
 import type { LabLease } from '../cluster/index.ts';
+import { recordEditorSave } from '../store/attempts/stepRecorder.ts';
 import { ownerIsAlive } from '../store/lockOwner.ts';
 import { type EditorStatus, FileMirror } from './mirror.ts';
 import { type EditingSession, findSessions, preserveUnsavedFiles } from './session.ts';

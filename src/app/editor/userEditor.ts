@@ -3,9 +3,9 @@ import { existsSync, unlinkSync } from 'node:fs';
 import { basename, delimiter, isAbsolute, join } from 'node:path';
 import spawn from 'cross-spawn';
 import type { EditorResult, EditorWait } from '#lib/sim/index.ts';
-import { editorFamily, findUnsafeArgument, isKnownEditor } from './arguments.ts';
 import { editInRealEditor } from '../run/editor.ts';
 import type { TerminalWindow } from '../system/terminalWindow.ts';
+import { editorFamily, findUnsafeArgument, isKnownEditor } from './arguments.ts';
 import { withEditorDirectories } from './windowsEditors.ts';
 
 export type ProcessEnvironment = Readonly<Record<string, string | undefined>>;

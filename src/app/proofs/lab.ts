@@ -1,8 +1,9 @@
 // Verifies a lab without bash: the untouched lab must score 0, each solution 100, and each wrong answer less than 100,
 // for every value in its lists. `cka-lab lab test` runs all of these proofs, and the tests select among them.
+
+import { copyClusterState } from '#cluster/copy.ts';
 import { allLabVariants, declaredReleaseOf, type Lab, pinRelease } from '#practice/labs/index.ts';
 import { prepareLabCluster, type SessionStore } from '#practice/session/index.ts';
-import { copyClusterState } from '#cluster/copy.ts';
 import { createClusterState } from '../cluster/index.ts';
 import { getChosenRelease } from '../content/release.ts';
 import { type GeneratedProof, generatedProofs } from './generated.ts';

@@ -1,9 +1,10 @@
 // Proves that a task that forbids other changes to a workload protects the fields of its container.
-import { deepEqual, type Json } from '#lib/json.ts';
+
 import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
 import { ApiError } from '#kubernetes/apimachinery/status.ts';
 import type { Container } from '#kubernetes/apis/types.ts';
 import { ConnectionRefusedError } from '#kubernetes/client/index.ts';
+import { deepEqual, type Json } from '#lib/json.ts';
 import type { Lab } from '#practice/labs/index.ts';
 import { createLabWorld } from '#practice/runner/world.ts';
 import type { ProofRun, ProofRuns } from './runs.ts';

@@ -1,9 +1,10 @@
 // Keeps the clusters that a lab's proofs produced, with the verdicts of their checks, so that a later proof neither
 // runs a script nor grades a check again.
+
+import { copyClusterState } from '#cluster/copy.ts';
 import { Cluster, type ClusterState } from '#cluster/index.ts';
 import { type Finding, givenFilesOf, type Lab, type LabScore } from '#practice/labs/index.ts';
 import { type PreparedLabCluster, scoreLab } from '#practice/session/index.ts';
-import { copyClusterState } from '#cluster/copy.ts';
 
 type LabChecks = Lab['checks'];
 

@@ -1,6 +1,7 @@
 // The exemptions of the proofs that examine each wrong answer. Scripts are named as in the results, such as `wrong/a.sh`.
-import type { ProofExemption } from '#practice/labs/exemptions.ts';
+
 import { parseGeneratedId } from '#practice/families/id.ts';
+import type { ProofExemption } from '#practice/labs/exemptions.ts';
 import type { Lab } from '#practice/labs/index.ts';
 import type { LabProofResult } from './scriptProof.ts';
 

@@ -1,9 +1,10 @@
 // Runs one of a lab's scripts in simulated time, and compares its score with the one that such a script must get.
-import { isQuickCheck, checkStatusOf, type Lab, type LabScore } from '#practice/labs/index.ts';
-import { EndlessWait } from '#practice/terminal/scripts/driver.ts';
-import type { ProofRun, ProofRuns } from './runs.ts';
-import { runScript } from '#practice/terminal/scripts/userScript.ts';
+
 import { listNotices } from '#cluster/notices.ts';
+import { checkStatusOf, isQuickCheck, type Lab, type LabScore } from '#practice/labs/index.ts';
+import { EndlessWait } from '#practice/terminal/scripts/driver.ts';
+import { runScript } from '#practice/terminal/scripts/userScript.ts';
+import type { ProofRun, ProofRuns } from './runs.ts';
 
 /** The result of running and grading one of a lab's scripts, or of a generated proof. */
 export interface LabProofResult {

@@ -2,7 +2,7 @@
 import type { Cluster } from '#cluster/index.ts';
 import type { CheckSpec } from '#practice/labs/checks/kind.ts';
 import type { UnchangedSpec } from '#practice/labs/checks/unchanged.ts';
-import type { LabCluster, Lab } from '#practice/labs/index.ts';
+import type { Lab, LabCluster } from '#practice/labs/index.ts';
 import { createLabWorld } from '#practice/runner/world.ts';
 import type { ProofRuns } from './runs.ts';
 import {

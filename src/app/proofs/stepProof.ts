@@ -1,10 +1,11 @@
 // Verifies a lab that has steps. Each step is tested on the cluster that the solutions of the earlier steps left.
+
+import { copyClusterState } from '#cluster/copy.ts';
 import { Cluster } from '#cluster/index.ts';
 import { givenFilesOf, type Lab } from '#practice/labs/index.ts';
-import type { PreparedLabCluster, TerminalState } from '#practice/session/index.ts';
 import { openLabPage } from '#practice/runner/pages.ts';
+import type { PreparedLabCluster, TerminalState } from '#practice/session/index.ts';
 import { firstPageOf, isTutorial, labAtPage, type SetupReport } from '#practice/session/labs/steps.ts';
-import { copyClusterState } from '#cluster/copy.ts';
 import type { GeneratedProof } from './generated.ts';
 import { ProofRuns } from './runs.ts';
 import { type LabProofResult, type ProofOptions, proveScript, scriptsOf, solutionOf } from './scriptProof.ts';

@@ -1,14 +1,15 @@
 // Proves one script of a tutorial's step by typing it line by line, because the step can depend on a command's output
 // and on the host to which an earlier step logged in.
+
+import { copyClusterState } from '#cluster/copy.ts';
 import { Cluster, type ClusterState } from '#cluster/index.ts';
-import type { TerminalState } from '#practice/session/index.ts';
 import type { Tutorial } from '#practice/labs/index.ts';
+import { createLabWorld } from '#practice/runner/world.ts';
+import type { TerminalState } from '#practice/session/index.ts';
 import { commandsOf, tutorialStepAt } from '#practice/session/labs/steps.ts';
 import { StepTracker } from '#practice/session/labs/stepTracker.ts';
 import { readingTimeMs, typeCommand } from '#practice/session/labs/tutorialReplay.ts';
 import { listRepairs } from '#practice/session/labs/tutorials.ts';
-import { createLabWorld } from '#practice/runner/world.ts';
-import { copyClusterState } from '#cluster/copy.ts';
 import { createTerminal } from '#practice/terminal/scripts/userScript.ts';
 import { expectations, type LabProofResult, type ProofScript } from './scriptProof.ts';
 

@@ -1,16 +1,16 @@
 // Connects to a real API server as configured in the user's kubeconfig.
 import { resolve, sep } from 'node:path';
-import { type ApiHttpResponse, type ApiHttpRequest, createHttpTransport } from '#kubernetes/client/http.ts';
-import type { Transport } from '#kubernetes/client/index.ts';
 import { Unreachable } from '#clients/kubectl/errors.ts';
 import { type KubeconfigContextEntries, readContextEntries } from '#clients/kubectl/kubeconfig/entries.ts';
+import { type ApiHttpRequest, type ApiHttpResponse, createHttpTransport } from '#kubernetes/client/http.ts';
+import type { Transport } from '#kubernetes/client/index.ts';
 import { createRealFileSystem } from '../run/files.ts';
 import { userHomeDirectory } from '../system/home.ts';
 import { sleep } from '../system/sleep.ts';
 import { credentialSource } from './credentials.ts';
-import { SyncHttpClient, type NetworkFailure, type RemoteHttpRequest } from './syncHttpClient.ts';
 import { chooseProxy } from './proxy.ts';
 import { checkResponse, sendWithRetries } from './responses.ts';
+import { type NetworkFailure, type RemoteHttpRequest, SyncHttpClient } from './syncHttpClient.ts';
 import { parseTrustAnchors, systemAuthorities } from './trust.ts';
 
 export interface RemoteConnection {

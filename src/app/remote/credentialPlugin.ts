@@ -2,9 +2,9 @@
 import spawn from 'cross-spawn';
 import type { Json } from '#lib/json.ts';
 import { SessionError } from '#practice/session/index.ts';
+import { errorCode } from '../system/errors.ts';
 import { isStdoutTerminal } from '../system/stdio.ts';
 import type { ClientCertificate } from './syncHttpClient.ts';
-import { errorCode } from '../system/errors.ts';
 
 interface RemoteCredentials extends ClientCertificate {
   token?: string;

@@ -1,8 +1,8 @@
 // The credentials of a kubeconfig's user, with the same precedence as in client-go's clientcmd.
 import { dirname, resolve } from 'node:path';
-import type { Json } from '#lib/json.ts';
 import type { KubectlFileSystem } from '#clients/kubectl/index.ts';
 import type { KubeconfigContextEntries } from '#clients/kubectl/kubeconfig/entries.ts';
+import type { Json } from '#lib/json.ts';
 import { SessionError } from '#practice/session/index.ts';
 import { type CredentialSource, credentialPlugin } from './credentialPlugin.ts';
 

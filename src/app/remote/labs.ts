@@ -1,8 +1,9 @@
 // Opens the user's labs that run on real clusters.
-import { printable } from '#lib/formats/printable.ts';
+
 import { explainFailure } from '#clients/kubectl/errors.ts';
+import { printable } from '#lib/formats/printable.ts';
 import { createRealClusterStore, RealLabs, type RealServer, Session, SessionError } from '#practice/session/index.ts';
-import { openSession, createDiskSessionStore } from '../session/diskSessionStore.ts';
+import { createDiskSessionStore, openSession } from '../session/diskSessionStore.ts';
 import { sleep } from '../system/sleep.ts';
 import { createRemoteConnection } from './connection.ts';
 

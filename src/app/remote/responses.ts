@@ -1,7 +1,8 @@
 // Retries requests and interprets responses as client-go does (upstream: rest/with_retry.go and rest/request.go).
+
+import type { ApiHttpRequest, ApiHttpResponse } from '#kubernetes/client/http.ts';
 import { tryOr } from '#lib/errors.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
-import type { ApiHttpResponse, ApiHttpRequest } from '#kubernetes/client/http.ts';
 import { isObject } from '#lib/json.ts';
 import { SessionError } from '#practice/session/index.ts';
 import type { NetworkFailure } from './syncHttpClient.ts';

@@ -1,12 +1,12 @@
 // Drives a command by servicing its waits in real time. The lease is released during each wait.
-import type { WaitResult, ChangeWait, EditorResult, ListenWait, Program, ServeWait, Wait } from '#lib/sim/index.ts';
+import type { ChangeWait, EditorResult, ListenWait, Program, ServeWait, Wait, WaitResult } from '#lib/sim/index.ts';
 import { keepAliveInterval } from '../cluster/clock.ts';
-import { editInRealEditor } from './editor.ts';
-import { runExternalProgram } from './externalProgram.ts';
-import { ClusterReplacedError, type ClusterLease, type LeasedCluster } from '../cluster/lease.ts';
+import { type ClusterLease, ClusterReplacedError, type LeasedCluster } from '../cluster/lease.ts';
+import { type EventQueueState, nextEventTime } from '../cluster/leasedCluster.ts';
 import { sleep } from '../system/sleep.ts';
 import { readAllStdin, readStdinLine } from '../system/stdio.ts';
-import { type EventQueueState, nextEventTime } from '../cluster/leasedCluster.ts';
+import { editInRealEditor } from './editor.ts';
+import { runExternalProgram } from './externalProgram.ts';
 
 /** How often a waiting command polls for changes, in milliseconds. */
 const pollInterval = 50;

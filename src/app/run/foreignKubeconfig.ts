@@ -2,6 +2,7 @@
 import { delimiter, resolve, sep } from 'node:path';
 import type { KubectlEnvironment } from '#clients/kubectl/index.ts';
 import { tryOr } from '#lib/errors.ts';
+import { decodeText } from '#lib/formats/encoding.ts';
 import { printable } from '#lib/formats/printable.ts';
 import type { Json } from '#lib/json.ts';
 import { parseYaml } from '#lib/yaml/yaml.ts';
@@ -9,7 +10,6 @@ import { adminKubeconfig, connectThroughLease, type LabLease } from '../cluster/
 import { confirmIfTyped } from '../system/confirm.ts';
 import { substituteInvocation } from '../system/invocation.ts';
 import type { BlockingReadWrapper } from './files.ts';
-import { decodeText } from '#lib/formats/encoding.ts';
 
 function listClusters(text: string): Json[] {
   const config: Json = tryOr(() => parseYaml(text), undefined);

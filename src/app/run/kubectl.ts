@@ -1,34 +1,35 @@
 // Runs one kubectl or helm command from the user's computer: loads the cluster, runs the command, and saves.
-import { awakeBetween } from '#lib/sim/index.ts';
+
 import { existsSync } from 'node:fs';
 import { sep } from 'node:path';
-import { download } from '#kubernetes/addons/published.ts';
-import { fromOutside } from '#cluster/externalTraffic.ts';
 import { type KubectlEnvironment, run as runKubectl } from '#clients/kubectl/index.ts';
+import { fromOutside } from '#cluster/externalTraffic.ts';
+import { takeUnseenNotices } from '#cluster/notices.ts';
+import { type ClusterState, selectedReleaseOf } from '#cluster/state.ts';
+import { download } from '#kubernetes/addons/published.ts';
 import { restrictEscapes } from '#lib/formats/terminalOutput.ts';
 import type { Program, Wait } from '#lib/sim/index.ts';
-import { endLocalCommand, formatLocalCommand, recordEnvironment, recordWaits } from '../store/attempts/localCommand.ts';
-import { recordStep } from '../store/attempts/stepRecorder.ts';
-import { driveProgram } from './drive.ts';
-import { type BlockingReadWrapper, createLabPathRedirect, createRealFileSystem } from './files.ts';
-import { currentAccount, labHome, userHomeDirectory } from '../system/home.ts';
-import { fetchFromLoopback } from './loopback.ts';
+import { awakeBetween } from '#lib/sim/index.ts';
 import {
   connectThroughLease,
   type LabLease,
-  openLab,
   type LabProfile,
+  openLab,
   suspendedClustersPath,
 } from '../cluster/index.ts';
-import { BufferedOutput } from './output.ts';
-import { createAdvanceReporter, reportInternalErrors } from '../system/report.ts';
-import { isStderrTerminal, isStdoutTerminal, brokenPipeExitStatus } from '../system/stdio.ts';
-import { explainPowerShellChanges, restoreGitBashPaths } from '../system/windowsShells.ts';
-import { maxFailureOutput, recordOutcome } from '../store/lastFailure.ts';
-import { type ClusterState, selectedReleaseOf } from '#cluster/state.ts';
-import { takeUnseenNotices } from '#cluster/notices.ts';
 import { createCommandPublisher } from '../cluster/runningCommands.ts';
+import { endLocalCommand, formatLocalCommand, recordEnvironment, recordWaits } from '../store/attempts/localCommand.ts';
+import { recordStep } from '../store/attempts/stepRecorder.ts';
+import { maxFailureOutput, recordOutcome } from '../store/lastFailure.ts';
+import { currentAccount, labHome, userHomeDirectory } from '../system/home.ts';
+import { createAdvanceReporter, reportInternalErrors } from '../system/report.ts';
+import { brokenPipeExitStatus, isStderrTerminal, isStdoutTerminal } from '../system/stdio.ts';
+import { explainPowerShellChanges, restoreGitBashPaths } from '../system/windowsShells.ts';
+import { driveProgram } from './drive.ts';
+import { type BlockingReadWrapper, createLabPathRedirect, createRealFileSystem } from './files.ts';
 import { guardForeignKubeconfigs } from './foreignKubeconfig.ts';
+import { fetchFromLoopback } from './loopback.ts';
+import { BufferedOutput } from './output.ts';
 import { connectSelectedTask } from './selectedTask.ts';
 
 const userName = (): string =>

@@ -1,10 +1,10 @@
 // Drives a command that listens on local ports, from its first listen until it exits. This is asynchronous because Node
 // accepts connections only while the event loop is free.
 import type { LocalPortService } from '#kubernetes/client/localPortServices.ts';
-import type { WaitResult, ListenWait, Program, ServeWait, Wait } from '#lib/sim/index.ts';
-import { SignalCatcher } from './signals.ts';
-import { performWait } from './drive.ts';
+import type { ListenWait, Program, ServeWait, Wait, WaitResult } from '#lib/sim/index.ts';
 import type { LabLease } from '../cluster/index.ts';
+import { performWait } from './drive.ts';
+import { SignalCatcher } from './signals.ts';
 
 /** Returns a signal that aborts on SIGINT, SIGTERM or SIGHUP. */
 function createShutdownSignal(): AbortSignal {

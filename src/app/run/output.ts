@@ -1,7 +1,8 @@
 // Buffers a command's output until the cluster is saved and unlocked. The user never sees `created` for a change that a
 // power failure could lose, and the next command in a pipe finds the cluster unlocked.
-import { writeError, writeOut } from '../system/stdio.ts';
+
 import { monotonicNow } from '../system/sleep.ts';
+import { writeError, writeOut } from '../system/stdio.ts';
 
 /** The buffer limit. A command that exceeds it pauses to flush. */
 const maxBufferedLength = 4 * 1024 * 1024;

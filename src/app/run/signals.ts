@@ -1,8 +1,8 @@
 // Drives a command that handles SIGINT or SIGTERM, such as helm upgrade. Node runs signal handlers only while nothing
 // blocks.
-import { type WaitResult, type ChangeWait, interruptKey } from '#lib/sim/index.ts';
-import { performWait } from './drive.ts';
+import { type ChangeWait, interruptKey, type WaitResult } from '#lib/sim/index.ts';
 import type { LabLease } from '../cluster/index.ts';
+import { performWait } from './drive.ts';
 
 /** The longest time between a signal and its delivery. */
 const slice = 250;

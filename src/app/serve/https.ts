@@ -3,12 +3,12 @@
 import { createServer, type Server } from 'node:https';
 import type { AddressInfo, Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
-import type { Cluster } from '#cluster/index.ts';
 import { servingCertAndKey } from '#cluster/certificates.ts';
-import type { ServerContext } from './serverContext.ts';
+import type { Cluster } from '#cluster/index.ts';
 import { hardenServer } from './harden.ts';
 import { handleHttpRequest } from './http/handler.ts';
 import { extractRequestCredential } from './identity.ts';
+import type { ServerContext } from './serverContext.ts';
 import { type ClusterLeaseHolder, ClusterTurnQueue } from './turnQueue.ts';
 import { handleUpgrade } from './websocket/upgrade.ts';
 

@@ -1,5 +1,5 @@
 // Ports on the user's machine for kubectl commands that listen. They are bound first and served later.
-import { createServer, type AddressInfo, type Server, type Socket } from 'node:net';
+import { type AddressInfo, createServer, type Server, type Socket } from 'node:net';
 import type { LocalPortService } from '#kubernetes/client/localPortServices.ts';
 import { createPortForwardHandler } from './forward.ts';
 import { createProxyHandler } from './proxy.ts';

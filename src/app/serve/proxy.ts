@@ -5,9 +5,9 @@ import type { Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
 import type { LocalProxyResponse, ProxyService } from '#kubernetes/client/localPortServices.ts';
 import { tryOr } from '#lib/errors.ts';
-import type { ServerContext } from './serverContext.ts';
 import { hardenServer } from './harden.ts';
 import { handleHttpRequest } from './http/handler.ts';
+import type { ServerContext } from './serverContext.ts';
 import type { ClusterTurnQueue } from './turnQueue.ts';
 import { handleUpgrade } from './websocket/upgrade.ts';
 

@@ -1,8 +1,8 @@
 // The context shared by the HTTP handlers: how requests are authenticated and how they reach the API server.
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import type { Duplex } from 'node:stream';
-import type { ApiRequest, Transport } from '#kubernetes/client/index.ts';
 import type { Cluster } from '#cluster/index.ts';
+import type { ApiRequest, Transport } from '#kubernetes/client/index.ts';
 import type { ClusterTurnQueue } from './turnQueue.ts';
 
 export interface ServerContext {

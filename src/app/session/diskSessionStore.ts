@@ -3,19 +3,8 @@ import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import type { Cluster } from '#cluster/index.ts';
-import { isGeneratedLabId, type SessionStore, Session } from '#practice/session/index.ts';
+import { isGeneratedLabId, Session, type SessionStore } from '#practice/session/index.ts';
 import { playedLabPrefix } from '#practice/session/labs/steps.ts';
-import { hasSandboxBackup } from '../store/sandboxBackup.ts';
-import { DiskAttemptStore } from '../store/attempts/store.ts';
-import { forgetLastFailure } from '../store/lastFailure.ts';
-import { ensureDirectory } from '../system/disk.ts';
-import { createMissingVimFinder } from '../editor/missingVim.ts';
-import { syncEditors } from '../editor/recovery.ts';
-import { findSessions } from '../editor/session.ts';
-import { labHome } from '../system/home.ts';
-import { openUserLab } from '../run/kubectl.ts';
-import { describeProfileCluster, ensurePrebuiltCluster } from '../content/prebuiltClusters.ts';
-import { loadDeployedCluster } from '../content/deployedClusters.ts';
 import {
   createClusterState,
   createSandboxLike,
@@ -23,7 +12,9 @@ import {
   openLab,
   suspendedClustersPath,
 } from '../cluster/index.ts';
+import { withLease } from '../cluster/lease.ts';
 import { enterGuestCluster, leaveGuestCluster, replaceCluster } from '../cluster/switch.ts';
+import { loadDeployedCluster } from '../content/deployedClusters.ts';
 import {
   readDrills,
   readExams,
@@ -33,22 +24,31 @@ import {
   readSkills,
   readTutorials,
 } from '../content/labs.ts';
-import { withLease } from '../cluster/lease.ts';
 import { readOfferedLabs } from '../content/offeredLabs.ts';
+import { describeProfileCluster, ensurePrebuiltCluster } from '../content/prebuiltClusters.ts';
 import { getChosenRelease } from '../content/release.ts';
 import { loadTranslations } from '../content/translations.ts';
+import { createMissingVimFinder } from '../editor/missingVim.ts';
+import { syncEditors } from '../editor/recovery.ts';
+import { findSessions } from '../editor/session.ts';
+import { openUserLab } from '../run/kubectl.ts';
+import { DiskAttemptStore } from '../store/attempts/store.ts';
+import { forgetLastFailure } from '../store/lastFailure.ts';
 import { packCluster } from '../store/pack.ts';
 import { ExamFile, LabsFile, ProgressFile } from '../store/progress.ts';
-import { warn } from '../system/report.ts';
+import { hasSandboxBackup } from '../store/sandboxBackup.ts';
 import { readSavedClock } from '../store/savedClock.ts';
 import { decodeSavedCluster } from '../store/savedCluster.ts';
 import { SaveFile } from '../store/saveFile.ts';
-import { localDayOf } from '../system/localTime.ts';
 import { findTransaction } from '../store/transaction.ts';
+import { ensureDirectory } from '../system/disk.ts';
+import { labHome } from '../system/home.ts';
+import { localDayOf } from '../system/localTime.ts';
 import { removeTree } from '../system/remove.ts';
+import { warn } from '../system/report.ts';
 import { createStartCache } from './startCache.ts';
-import { transactWithWorkspace } from './workspace.ts';
 import { readWorkFile, replaceWorkDirectory } from './workDirectory.ts';
+import { transactWithWorkspace } from './workspace.ts';
 
 /**
  * Restores the sandbox if the record of the open lab or exam is lost, since the user would otherwise have no way to

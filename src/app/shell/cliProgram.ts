@@ -3,24 +3,24 @@
 import { spawn } from 'node:child_process';
 import { constants, homedir } from 'node:os';
 import { join } from 'node:path';
+import { quoteWord } from '#lib/formats/stringFormat.ts';
 import {
   type CommandCall,
   readAll,
   readLine,
   runProgram,
-  toBytes,
   type ShellCommand,
   type ShellProgram,
+  toBytes,
 } from '#linux/shell/index.ts';
 import type { SavedShell } from '#practice/terminal/index.ts';
 import { packageDirectory } from '../content/packageFolder.ts';
 import { simulatedShellVariables } from '../system/callingShell.ts';
 import { QuestionPending, type StreamRedirect } from '../system/stdio.ts';
-import type { CommandLineContext } from './waits.ts';
 import { declareTyped } from '../system/typedCommand.ts';
 import type { Dotfiles } from './dotfiles.ts';
 import { exportShellSettings } from './drillShells.ts';
-import { quoteWord } from '#lib/formats/stringFormat.ts';
+import type { CommandLineContext } from './waits.ts';
 
 /** The simulated shell in which a command was typed. */
 export interface SimulatedCaller {

@@ -1,17 +1,17 @@
 // Drives a command line to completion: performs its waits, and delivers Ctrl-C and Ctrl-Z.
 import { tryOr } from '#lib/errors.ts';
-import { ShellInterrupted, type DriverProgram, type DriverWait, ShellSuspended } from '#linux/shell/index.ts';
+import { type DriverProgram, type DriverWait, ShellInterrupted, ShellSuspended } from '#linux/shell/index.ts';
 import type { UserTerminal } from '#practice/session/index.ts';
-import type { EditorManager } from './editors.ts';
-import { nextEventTime } from '../cluster/leasedCluster.ts';
 import { ClusterReplacedError } from '../cluster/lease.ts';
+import { nextEventTime } from '../cluster/leasedCluster.ts';
 import { BufferedOutput } from '../run/output.ts';
 import { monotonicNow } from '../system/sleep.ts';
+import type { EditorManager } from './editors.ts';
 import {
+  type CommandLineContext,
   catchUp,
   performTerminalWait,
   resumableWaits,
-  type CommandLineContext,
   type TerminalWaitDeps,
 } from './waits.ts';
 

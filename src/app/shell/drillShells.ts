@@ -1,12 +1,13 @@
 // Opens the shells of drills. Each drill has a new cluster and therefore a new shell.
-import { newTerminal, type TerminalState } from '#practice/session/index.ts';
-import type { LabLease } from '../cluster/index.ts';
-import { InteractiveShell } from './terminal.ts';
+
 import { tryOr } from '#lib/errors.ts';
+import { newTerminal, type TerminalState } from '#practice/session/index.ts';
 import type { SavedShell } from '#practice/terminal/index.ts';
 import { resetClusterVariables } from '#practice/terminal/login.ts';
+import type { LabLease } from '../cluster/index.ts';
 import { withLease } from '../cluster/lease.ts';
 import { type DotfileChanges, Dotfiles } from './dotfiles.ts';
+import { InteractiveShell } from './terminal.ts';
 
 /** What a round inherits from the simulated shell in which it was started. */
 interface ShellSettings {

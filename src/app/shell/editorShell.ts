@@ -5,14 +5,14 @@ import { resolve } from 'node:path';
 import { singleQuoted } from '#lib/formats/stringFormat.ts';
 import { openLab } from '../cluster/index.ts';
 import { withLease } from '../cluster/lease.ts';
-import { stdioWindow } from '../system/terminalWindow.ts';
-import { InteractiveShell } from './terminal.ts';
-import { writeError, writeOut } from '../system/stdio.ts';
 import { FileMirror } from '../editor/mirror.ts';
+import { withSlashes } from '../editor/names.ts';
 import { syncMirror } from '../editor/recovery.ts';
 import { readSession } from '../editor/session.ts';
-import { withSlashes } from '../editor/names.ts';
 import { readEditorCommand } from '../editor/vimShell.ts';
+import { writeError, writeOut } from '../system/stdio.ts';
+import { stdioWindow } from '../system/terminalWindow.ts';
+import { InteractiveShell } from './terminal.ts';
 
 /** Variables that each shell sets itself. */
 const shellManagedVariables = new Set(['PWD', 'OLDPWD', 'SHLVL', '_']);

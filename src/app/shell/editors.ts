@@ -1,15 +1,15 @@
 // The editors of one terminal: decides whether a request from a simulated host may open one, and tracks those that are
 // suspended.
 import type { ShellEditorResult, ShellEditorWait } from '#linux/shell/index.ts';
-import { chooseEditor, type ProcessEnvironment, programName } from '../editor/userEditor.ts';
 import type { SharedLease } from '../cluster/sharedLease.ts';
-import type { CommandLineContext } from './waits.ts';
 import { editorFamily, parseEditorArguments } from '../editor/arguments.ts';
 import { editInApp } from '../editor/builtIn.ts';
 import { RunningEditor } from '../editor/index.ts';
 import type { EditorRequest } from '../editor/launch.ts';
+import { chooseEditor, type ProcessEnvironment, programName } from '../editor/userEditor.ts';
 import { findVimSupport, takeVimNotice } from '../editor/vimSupport.ts';
 import { withEditorDirectories } from '../editor/windowsEditors.ts';
+import type { CommandLineContext } from './waits.ts';
 
 const refuse = (message: string, status = 1): ShellEditorResult => ({ status, complaints: [message] });
 

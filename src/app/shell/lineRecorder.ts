@@ -1,16 +1,17 @@
 // Records the command lines of a terminal on the simulated hosts, if its cluster belongs to an attempt.
-import { isReadOnly } from '#practice/walkthrough/readOnly.ts';
+
 import { EffectLog } from '#lib/effects.ts';
 import { parseLimitNotice } from '#lib/unsimulated/notice.ts';
 import { type DriverProgram, type DriverWait, resolveShellPath } from '#linux/shell/index.ts';
+import type { StepOrigin } from '#practice/review/record.ts';
 import type { UserTerminal } from '#practice/session/index.ts';
 import type { SavedShell } from '#practice/terminal/index.ts';
-import type { StepOrigin } from '#practice/review/record.ts';
+import { classifyOutcome } from '#practice/terminal/lineOutcome.ts';
+import { isReadOnly } from '#practice/walkthrough/readOnly.ts';
 import { ignoreErrors } from '../store/attempts/journal.ts';
 import { recordLocalInput } from '../store/attempts/localCommand.ts';
-import { classifyOutcome } from '#practice/terminal/lineOutcome.ts';
-import { maxFailureOutput, recordOutcome } from '../store/lastFailure.ts';
 import { type RecordedLease, recordStep, type StepRecorder } from '../store/attempts/stepRecorder.ts';
+import { maxFailureOutput, recordOutcome } from '../store/lastFailure.ts';
 
 /** A line to record. A local one was typed in the user's own shell, such as `ssh node01 ls`. */
 export interface RecordedLine {

@@ -12,10 +12,10 @@ import {
   unlinkSync,
   utimesSync,
 } from 'node:fs';
-import { FileError, type FileInfo, type ShellFileSystem, fromBytes, toBytes } from '#linux/shell/index.ts';
-import { errorCode } from '../system/errors.ts';
+import { FileError, type FileInfo, fromBytes, type ShellFileSystem, toBytes } from '#linux/shell/index.ts';
 import { overwriteFile } from '../store/atomicWrite.ts';
-import { fileLimitMessage, FileTooLargeError, readUserFile } from '../system/userFile.ts';
+import { errorCode } from '../system/errors.ts';
+import { FileTooLargeError, fileLimitMessage, readUserFile } from '../system/userFile.ts';
 
 const mappedErrorCodes = new Set([
   'EACCES',

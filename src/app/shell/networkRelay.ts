@@ -1,8 +1,8 @@
 // curl, wget and nc in the user's own shell. A request for an address of the lab must not reach the real network, so it
 // runs on the simulated base host. Any other one runs the user's program.
 import { delimiter, dirname, join, resolve } from 'node:path';
-import { allMachines, type ClusterState, selectedReleaseOf } from '#cluster/state.ts';
 import { resolveProfile } from '#cluster/profiles/names.ts';
+import { allMachines, type ClusterState, selectedReleaseOf } from '#cluster/state.ts';
 import { inNetwork, parseIpAddress } from '#lib/formats/ip.ts';
 import { parseHostsFile, readFile } from '#linux/host/index.ts';
 import type { LabLease } from '../cluster/index.ts';

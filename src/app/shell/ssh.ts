@@ -1,26 +1,27 @@
 // ssh and scp from the user's computer to the lab's hosts.
+
+import { parseIpAddress } from '#lib/formats/ip.ts';
 import { quoteWord, singleQuoted } from '#lib/formats/stringFormat.ts';
 import { restrictEscapes } from '#lib/formats/terminalOutput.ts';
-import { newTerminal, Session, type TerminalState } from '#practice/session/index.ts';
+import { HostFiles, type ShellFileSystem } from '#linux/shell/index.ts';
 import { getUserAccount, parseSshArguments } from '#node/commands/index.ts';
-import { createFileRecorder, formatLocalCommand } from '../store/attempts/localCommand.ts';
-import type { RecordedLine } from './lineRecorder.ts';
-import { createDiskSessionStore } from '../session/diskSessionStore.ts';
+import { newTerminal, Session, type TerminalState } from '#practice/session/index.ts';
 import type { LabLease } from '../cluster/index.ts';
+import { formatConnectQuestion } from '../cluster/runningCommands.ts';
 import { openUserLab } from '../run/kubectl.ts';
+import { connectSelectedTask } from '../run/selectedTask.ts';
+import { createDiskSessionStore } from '../session/diskSessionStore.ts';
+import { createFileRecorder, formatLocalCommand } from '../store/attempts/localCommand.ts';
+import { confirmIfTyped } from '../system/confirm.ts';
 import { brokenPipeExitStatus, isStderrTerminal, isStdoutTerminal, writeError, writeOut } from '../system/stdio.ts';
 import { stdioWindow, type TerminalWindow } from '../system/terminalWindow.ts';
 import { explainPowerShellChanges, restoreGitBashPaths } from '../system/windowsShells.ts';
 import type { CommandLineInterface } from './cliProgram.ts';
 import { FollowingShell } from './followingShell.ts';
+import type { RecordedLine } from './lineRecorder.ts';
 import { localFiles } from './localFiles.ts';
 import { createScriptReader, stdinChunks } from './pipedInput.ts';
 import { InteractiveShell } from './terminal.ts';
-import { HostFiles, type ShellFileSystem } from '#linux/shell/index.ts';
-import { parseIpAddress } from '#lib/formats/ip.ts';
-import { formatConnectQuestion } from '../cluster/runningCommands.ts';
-import { connectSelectedTask } from '../run/selectedTask.ts';
-import { confirmIfTyped } from '../system/confirm.ts';
 
 /**
  * Builds the ssh command line that runs on the base host; the default destination is base itself. It runs as root,

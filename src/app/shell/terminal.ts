@@ -8,29 +8,29 @@ import {
   ShellInterrupted,
   type ShellWindowSize,
 } from '#linux/shell/index.ts';
-import type { TerminalDeps } from '#practice/terminal/index.ts';
 import {
-  type LineCompletions,
   type HistoryExpansionResult,
-  UserTerminal,
+  type LineCompletions,
   type TerminalState,
+  UserTerminal,
 } from '#practice/session/index.ts';
+import type { TerminalDeps } from '#practice/terminal/index.ts';
 import { connectThroughLease, type LabLease } from '../cluster/index.ts';
-import { isUnwritable, toDiskError } from '../system/disk.ts';
-import { EditorManager } from './editors.ts';
+import { SharedLease } from '../cluster/sharedLease.ts';
 import { recoverMirrors } from '../editor/recovery.ts';
 import type { BufferedOutput } from '../run/output.ts';
+import { isUnwritable, toDiskError } from '../system/disk.ts';
 import { warn } from '../system/report.ts';
-import { CommandLineDriver } from './commandLineDriver.ts';
 import { stdioWindow, type TerminalWindow } from '../system/terminalWindow.ts';
-import { PipedInput, stdinChunks } from './pipedInput.ts';
-import { TerminalPorts } from './terminalPorts.ts';
-import { SharedLease } from '../cluster/sharedLease.ts';
+import { CommandLineDriver } from './commandLineDriver.ts';
+import { EditorManager } from './editors.ts';
+import { writeHomeFile } from './homeFile.ts';
 import { createLabCommand, type LabCommandHandler } from './labCommand.ts';
 import { LineInputBuffer } from './lineInputBuffer.ts';
-import { recordBackgroundJobs, type RecordedLine } from './lineRecorder.ts';
-import { writeHomeFile } from './homeFile.ts';
+import { type RecordedLine, recordBackgroundJobs } from './lineRecorder.ts';
+import { PipedInput, stdinChunks } from './pipedInput.ts';
 import { recordLineAsSteps } from './splitRecording.ts';
+import { TerminalPorts } from './terminalPorts.ts';
 import { type CommandLineContext, createLineContext } from './waits.ts';
 
 /** A handle to a running command line. */

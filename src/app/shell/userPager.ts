@@ -1,7 +1,7 @@
 // Pages text with the real `less` on the user's computer.
 import { spawnSync } from 'node:child_process';
 import type { PagerWait } from '#linux/shell/index.ts';
-import { type ProcessEnvironment, findOnPath } from '../editor/userEditor.ts';
+import { findOnPath, type ProcessEnvironment } from '../editor/userEditor.ts';
 import type { TerminalWindow } from '../system/terminalWindow.ts';
 
 const hasOption = ({ args }: PagerWait, option: string): boolean =>

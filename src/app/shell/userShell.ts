@@ -4,30 +4,30 @@ import { mkdirSync, realpathSync } from 'node:fs';
 import { constants } from 'node:os';
 import { basename, delimiter, join, resolve } from 'node:path';
 import { isatty } from 'node:tty';
+import { singleQuoted } from '#lib/formats/stringFormat.ts';
 import type { SessionStore } from '#practice/session/index.ts';
 import { keepAliveInterval } from '../cluster/clock.ts';
+import { buildWrapperVariables, writeShellScript, writeWrapperScripts } from '../run/wrappers.ts';
+import { findWorkspace, formatWorkspace, workspacePath } from '../session/workspace.ts';
+import { overwriteFile } from '../store/atomicWrite.ts';
+import { describeClosedShell, shellKindVariable } from '../system/callingShell.ts';
+import { removeFile } from '../system/remove.ts';
+import { writeError } from '../system/stdio.ts';
+import type { FollowConfig } from './followHooks.ts';
+import { isClusterVariable } from './guardHooks.ts';
+import { findRealProgram } from './networkRelay.ts';
 import {
   bashLines,
   bashScriptLines,
   fishLines,
   fishScriptLines,
+  type LabShellConfig,
   powershellLines,
   shLines,
-  type LabShellConfig,
   zshenvLines,
   zshLines,
   zshScriptLines,
 } from './userShellRc.ts';
-import type { FollowConfig } from './followHooks.ts';
-import { buildWrapperVariables, writeShellScript, writeWrapperScripts } from '../run/wrappers.ts';
-import { findWorkspace, formatWorkspace, workspacePath } from '../session/workspace.ts';
-import { overwriteFile } from '../store/atomicWrite.ts';
-import { describeClosedShell, shellKindVariable } from '../system/callingShell.ts';
-import { singleQuoted } from '#lib/formats/stringFormat.ts';
-import { removeFile } from '../system/remove.ts';
-import { writeError } from '../system/stdio.ts';
-import { isClusterVariable } from './guardHooks.ts';
-import { findRealProgram } from './networkRelay.ts';
 
 const openingMessage = 'cka-lab: until you exit this shell, kubectl, k, helm, ssh, and scp use the lab.\n';
 

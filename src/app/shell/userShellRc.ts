@@ -1,6 +1,6 @@
 // The startup code of each of the user's shells: their own configuration, and then the lab's guard, label and completion.
 import { completionScriptFor } from '#clients/kubectl/verbs/completion/scripts.ts';
-import { fishFollowLines, type FollowConfig, posixFollowLines, powershellFollowLines } from './followHooks.ts';
+import { type FollowConfig, fishFollowLines, posixFollowLines, powershellFollowLines } from './followHooks.ts';
 import {
   bashGuardLines,
   bashScriptGuardLines,

@@ -1,14 +1,14 @@
 // Services the waits of a terminal command line: cluster changes, the clock, the keyboard, editors and ports.
 import type { DriverWait } from '#linux/shell/index.ts';
 import { progressDelay } from '../cluster/advanceClock.ts';
+import type { SharedLease } from '../cluster/sharedLease.ts';
+import { editInUserEditor } from '../editor/userEditor.ts';
 import { formatAdvanceProgress } from '../system/report.ts';
 import { monotonicNow } from '../system/sleep.ts';
 import type { TerminalWindow } from '../system/terminalWindow.ts';
-import { editInUserEditor } from '../editor/userEditor.ts';
-import { showInPager } from './userPager.ts';
-import type { TerminalPorts } from './terminalPorts.ts';
-import type { SharedLease } from '../cluster/sharedLease.ts';
 import type { LineInputBuffer } from './lineInputBuffer.ts';
+import type { TerminalPorts } from './terminalPorts.ts';
+import { showInPager } from './userPager.ts';
 
 /** The context of a running command line, or of the background jobs between two command lines. */
 export interface CommandLineContext {

@@ -16,9 +16,9 @@ import {
   writeSync,
 } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
+import { removeFile, retryWhileBusy } from '../system/remove.ts';
 import { writeWithFreedSpace } from './freeSpace.ts';
 import { processExists } from './lockOwner.ts';
-import { removeFile, retryWhileBusy } from '../system/remove.ts';
 
 export const replaceFile = (from: string, to: string): void => retryWhileBusy(() => renameSync(from, to));
 

@@ -5,11 +5,11 @@ import { join } from 'node:path';
 import { LowSync, type SyncAdapter } from 'lowdb';
 import { deepFreeze } from '#lib/json.ts';
 import { ensureDirectory } from '../system/disk.ts';
+import { completeTransaction } from './commitRecord.ts';
 import { isCurrentBuild } from './format.ts';
 import { FileLock } from './lock.ts';
-import { type SavedKinds, migrateSaved } from './migrations.ts';
+import { migrateSaved, type SavedKinds } from './migrations.ts';
 import { SaveFile } from './saveFile.ts';
-import { completeTransaction } from './commitRecord.ts';
 import { findTransaction } from './transaction.ts';
 
 /** lowdb does not write empty data, so the value is wrapped. Only the value itself is stored in the file. */

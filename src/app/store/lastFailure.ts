@@ -2,8 +2,8 @@
 import { readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { SavedShell } from '#practice/terminal/index.ts';
-import { ignoreErrors } from './attempts/journal.ts';
 import { interruptedStatus, mayFailSilently } from '#practice/terminal/lineOutcome.ts';
+import { ignoreErrors } from './attempts/journal.ts';
 
 type FailedCommand =
   /** kubectl or helm in the user's own shell. */

@@ -6,13 +6,13 @@ import { existsSync, linkSync, readdirSync, readFileSync, statSync, writeFileSyn
 import { hostname } from 'node:os';
 import { dirname, join } from 'node:path';
 import { type DiskError, isUnwritable, withDiskErrors } from '../system/disk.ts';
-import { currentOwner, type LockOwner, ownerIsAlive } from './lockOwner.ts';
-import { replaceFile } from './atomicWrite.ts';
-import { writeWithFreedSpace } from './freeSpace.ts';
-import { reportLockWait } from '../system/report.ts';
-import { monotonicNow, sleep } from '../system/sleep.ts';
 import { errorCode } from '../system/errors.ts';
 import { removeFile } from '../system/remove.ts';
+import { reportLockWait } from '../system/report.ts';
+import { monotonicNow, sleep } from '../system/sleep.ts';
+import { replaceFile } from './atomicWrite.ts';
+import { writeWithFreedSpace } from './freeSpace.ts';
+import { currentOwner, type LockOwner, ownerIsAlive } from './lockOwner.ts';
 
 /** How long to wait for a single holder, in milliseconds. The timeout restarts for each new holder. */
 const lockTimeout = 120_000;

@@ -1,12 +1,13 @@
 // Migrates data saved by older versions. Each step upgrades one format to the next, with a pure function for each kind
 // of file that it changes.
-import { mapValues } from '#lib/json.ts';
-import { Cluster, type ClusterState } from '#cluster/index.ts';
+
 import { reconcileBootstrapObjects } from '#cluster/bootstrap.ts';
+import { Cluster, type ClusterState } from '#cluster/index.ts';
 import { setLegacyBehaviors } from '#cluster/legacyBehaviors.ts';
 import { migrateLegacyHosts } from '#cluster/migrations.ts';
-import { upgradeLegacyProgress, type UserProgress, type RunningExam } from '#practice/progress/index.ts';
+import { mapValues } from '#lib/json.ts';
 import type { Lab } from '#practice/labs/index.ts';
+import { type RunningExam, type UserProgress, upgradeLegacyProgress } from '#practice/progress/index.ts';
 import { oldestSaveFormat, type SaveOrigin } from './format.ts';
 import { keepRulesOfTask, readRecordedTask } from './savedTask.ts';
 

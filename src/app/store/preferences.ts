@@ -1,8 +1,8 @@
 // The app's settings, stored in preferences.json in the lab home.
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { writeFileAtomically } from './atomicWrite.ts';
 import { labHome } from '../system/home.ts';
+import { writeFileAtomically } from './atomicWrite.ts';
 
 export interface Preferences {
   /** Whether the app receives mouse events. If not, the terminal handles the mouse. */

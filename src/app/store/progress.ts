@@ -1,6 +1,6 @@
 // The files that store the user's progress, the exam in progress, and the labs in use.
 import { type Lab, resolveCheckAliases } from '#practice/labs/index.ts';
-import { repairDurations, createEmptyProgress, type UserProgress } from '#practice/progress/index.ts';
+import { createEmptyProgress, repairDurations, type UserProgress } from '#practice/progress/index.ts';
 import { DatabaseFile } from './databaseFile.ts';
 
 export class ProgressFile {

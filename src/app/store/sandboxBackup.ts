@@ -2,10 +2,10 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import type { ClusterState } from '#cluster/index.ts';
-import { packCluster } from './pack.ts';
 import { warn } from '../system/report.ts';
+import { packCluster } from './pack.ts';
 import { decodeSavedCluster } from './savedCluster.ts';
-import { CorruptSaveError, type SaveFileContent, SaveFile } from './saveFile.ts';
+import { CorruptSaveError, SaveFile, type SaveFileContent } from './saveFile.ts';
 import type { Transaction } from './transaction.ts';
 
 export interface SandboxBackup {

@@ -5,12 +5,12 @@ import { isAscii } from 'node:buffer';
 import { copyFileSync, existsSync, linkSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { decodeText } from '#lib/formats/encoding.ts';
-import { checksum } from './checksum.ts';
 import { withDiskErrors } from '../system/disk.ts';
-import { currentOrigin, currentSaveFormat, isSupportedFormat, type SaveOrigin } from './format.ts';
-import { replaceFile, fsyncDirectory, writeWholeFile } from './atomicWrite.ts';
-import { warn } from '../system/report.ts';
 import { removeFile } from '../system/remove.ts';
+import { warn } from '../system/report.ts';
+import { fsyncDirectory, replaceFile, writeWholeFile } from './atomicWrite.ts';
+import { checksum } from './checksum.ts';
+import { currentOrigin, currentSaveFormat, isSupportedFormat, type SaveOrigin } from './format.ts';
 
 /** Each line is one JSON value and contains no newline. */
 export type JsonLines = readonly string[];

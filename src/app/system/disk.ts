@@ -2,8 +2,8 @@
 import { existsSync, mkdirSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname } from 'node:path';
-import { quoteShellArgument } from './invocation.ts';
 import { errorCode, errorField } from './errors.ts';
+import { quoteShellArgument } from './invocation.ts';
 
 export class DiskError extends Error {
   override name = 'DiskError';

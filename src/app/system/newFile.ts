@@ -2,8 +2,8 @@
 import { existsSync, realpathSync, writeFileSync } from 'node:fs';
 import { join, sep } from 'node:path';
 import { withDiskErrors } from './disk.ts';
-import { labHome, userHomeDirectory } from './home.ts';
 import { errorCode, errorField } from './errors.ts';
+import { labHome, userHomeDirectory } from './home.ts';
 import { removeFile } from './remove.ts';
 
 /** Writes to an unused file name, so that existing files are never overwritten. */

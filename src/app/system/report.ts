@@ -1,8 +1,8 @@
 // Reports warnings, progress and failures of the store and the simulation to the user.
 import { toError } from '#lib/errors.ts';
 import { printable } from '#lib/formats/printable.ts';
-import { formatUserMessage } from './invocation.ts';
 import { toDiskError } from './disk.ts';
+import { formatUserMessage } from './invocation.ts';
 import { isStderrTerminal, writeError } from './stdio.ts';
 
 export interface AdvanceProgress {

@@ -4,8 +4,8 @@ import { devNull } from 'node:os';
 import { isatty } from 'node:tty';
 import { fromBytes, toBytes } from '#lib/formats/bytes.ts';
 import { decodeText } from '#lib/formats/encoding.ts';
-import { sleep } from './sleep.ts';
 import { errorCode } from './errors.ts';
+import { sleep } from './sleep.ts';
 
 /** The exit status of a process killed by SIGPIPE, used when the reader of stdout has closed the pipe. */
 const brokenPipeStatus = 128 + 13;

@@ -11,19 +11,19 @@ import { InputRouter } from './frame/input.ts';
 import { Regions } from './frame/regions.ts';
 import { type SectionName, sections } from './frame/sections.ts';
 import { TypeAhead } from './frame/typeAhead.ts';
-import type { KeyPress } from './tty/keyboard.ts';
-import type { CursorPosition } from './tty/screen.ts';
+import { DocsOverlay } from './screens/docs/overlay.ts';
 import { EditState } from './screens/edit/state.ts';
 import { ExamClock } from './screens/exam/clock.ts';
 import { confirmQuit } from './screens/exam/commands.ts';
 import { screens } from './screens/index.ts';
 import { helpPage } from './screens/pager/help.ts';
-import { DocsOverlay } from './screens/docs/overlay.ts';
 import { openSandbox } from './screens/sandbox/open.ts';
 import { createSettings } from './screens/settings/screen.tsx';
 import type { TextStyle } from './text/textStyle.ts';
 import type { Theme } from './text/theme.ts';
 import { translateSentence } from './text/titles.ts';
+import type { KeyPress } from './tty/keyboard.ts';
+import type { CursorPosition } from './tty/screen.ts';
 import { UpcomingItems } from './upcoming.ts';
 
 export interface AppOptions {

@@ -1,10 +1,15 @@
 // The app's dependencies, which the CLI supplies: the session and a shell for the terminal.
 import type { EffectLog } from '#lib/effects.ts';
+import type { Translations } from '#practice/i18n/index.ts';
 import type { ObjectNode, ObjectQuery } from '#practice/live/dashboard/objects.ts';
-import type { SavedShell } from '#practice/terminal/index.ts';
-import type { WhyFunction } from './text/why.ts';
-import type { LineCompletions, ExamReport, HistoryExpansionResult, Session } from '#practice/session/index.ts';
+import type { RequestTrace } from '#practice/live/trace/index.ts';
+import type { ExamReport, HistoryExpansionResult, LineCompletions, Session } from '#practice/session/index.ts';
 import type { DisputeReport } from '#practice/session/review/index.ts';
+import type { SavedShell } from '#practice/terminal/index.ts';
+import type { BackgroundRunner } from '../background/runner.ts';
+import type { ClusterPoller as LookingOn } from '../cluster/clusterPoller.ts';
+import type { Dashboard } from '../cluster/dashboard.ts';
+import type { TutorialWatcher } from '../cluster/tutorialWatcher.ts';
 import type {
   ExamTabHandler,
   LabCommandHandler,
@@ -12,16 +17,10 @@ import type {
   RunningCommandLine as Running,
   TerminalWindow,
 } from '../shell/index.ts';
-import type { BackgroundRunner } from '../background/runner.ts';
-import type { Dashboard } from '../cluster/dashboard.ts';
 import type { Preferences } from '../store/preferences.ts';
-import type { TutorialWatcher } from '../cluster/tutorialWatcher.ts';
-import type { ClusterPoller as LookingOn } from '../cluster/clusterPoller.ts';
-import type { Translations } from '#practice/i18n/index.ts';
-import type { RequestTrace } from '#practice/live/trace/index.ts';
+import type { WhyFunction } from './text/why.ts';
 
-export type { LabCommandHandler, LabCommandResult, TerminalWindow, Running };
-export type { LineCompletions };
+export type { LabCommandHandler, LabCommandResult, LineCompletions, Running, TerminalWindow };
 
 export interface AppShell {
   readonly prompt: string;

@@ -4,9 +4,9 @@ import { Activity, memo, type ReactNode, useEffect } from 'react';
 import { type AppController, minimumSize } from './app.ts';
 import type { AppScreen } from './context.ts';
 import { AppContext } from './frame/hooks.ts';
+import { Docs } from './screens/docs/view.tsx';
 import { Editor } from './screens/edit/view.tsx';
 import { Pager } from './screens/pager/view.tsx';
-import { Docs } from './screens/docs/view.tsx';
 import { toAscii } from './text/glyphs.ts';
 
 /** A screen or an overlay. Its components keep their state for as long as `owner` is among the layers. */

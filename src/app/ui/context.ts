@@ -10,11 +10,11 @@ import type { Action, InputScope, KeyHandler } from './frame/actions.ts';
 import type { Regions } from './frame/regions.ts';
 import type { SectionName } from './frame/sections.ts';
 import type { RequestFollower } from './screens/work/requestFollower.ts';
-import type { KeyPress } from './tty/keyboard.ts';
 import type { TerminalTabs } from './terminal/tabs.ts';
 import type { Terminal } from './terminal/terminal.ts';
 import type { TextStyle } from './text/textStyle.ts';
 import type { Theme } from './text/theme.ts';
+import type { KeyPress } from './tty/keyboard.ts';
 
 /** Screens refer to each other only by these names. screens/index.ts maps them to the screens. */
 export type ScreenName =

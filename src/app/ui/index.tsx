@@ -1,17 +1,17 @@
 // Runs the app in this terminal and restores the terminal on exit, including after a failure.
 import { watchForUpdate } from '../content/packageFolder.ts';
+import { copyToClipboard } from '../system/clipboard.ts';
 import { setWaitReporter } from '../system/report.ts';
 import { AppController } from './app.ts';
 import type { AppDeps } from './appDeps.ts';
 import { mountApp } from './appView.tsx';
 import type { ScreenName } from './context.ts';
+import { type EntryPoint, type EntrySubject, entryPoints } from './screens/home/entryPoints.ts';
+import { themeFromEnv } from './text/theme.ts';
 import { ActionRunner } from './tty/actionRunner.ts';
-import { copyToClipboard } from '../system/clipboard.ts';
 import { Keyboard } from './tty/keyboard.ts';
 import { RawTerminal, readWindowSize } from './tty/rawTerminal.ts';
 import { AlternateScreen, restoreSequence } from './tty/screen.ts';
-import { type EntryPoint, entryPoints, type EntrySubject } from './screens/home/entryPoints.ts';
-import { themeFromEnv } from './text/theme.ts';
 
 export type { AppDeps } from './appDeps.ts';
 

@@ -1,5 +1,5 @@
 // Generates shell completion scripts for cobra programs.
-import { subcommandsOf, type CobraFacts, commandNameOf } from './grammar.ts';
+import { type CobraFacts, commandNameOf, subcommandsOf } from './grammar.ts';
 
 function bashCompletion(name: string, facts: CobraFacts): string {
   const groups = Object.keys(facts.commands).filter((path) => subcommandsOf(facts, path).length > 0);

@@ -1,7 +1,8 @@
 // The command-line grammar of cobra programs: nested subcommands, with flags allowed in any position.
+
+import { getOwn } from '#lib/json.ts';
 import type { FlagDefinition, FlagType, KnownFlags } from '../kubectl/grammar/flagTypes.ts';
 import { firstPositionalIndex } from '../kubectl/grammar/positionals.ts';
-import { getOwn } from '#lib/json.ts';
 
 export interface FlagFact {
   short?: string;

@@ -1,14 +1,14 @@
 // Formats the help and usage output of cobra programs.
 import { byCodePoint } from '#lib/go/goFormat.ts';
 import {
-  subcommandsOf,
-  type CommandFact,
   type CobraFacts,
-  lookUpFlagFacts,
   type CobraGrammar,
-  inheritedFlagsOf,
-  type NamedCobraFlag,
+  type CommandFact,
   commandNameOf,
+  inheritedFlagsOf,
+  lookUpFlagFacts,
+  type NamedCobraFlag,
+  subcommandsOf,
 } from './grammar.ts';
 
 /** The flags that a command's usage lists. */

@@ -1,13 +1,14 @@
 // Runs a cobra program: resolves the subcommand, parses its flags and calls its action with the remaining arguments.
-import { formatLimitNotice } from '#lib/unsimulated/index.ts';
+
 import { errorMessage } from '#lib/errors.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
-import { type ParsedKubectlArguments, type ParsedFlags, parseFlags } from '../kubectl/grammar/parse.ts';
+import { formatLimitNotice } from '#lib/unsimulated/index.ts';
+import type { CommandCall, ShellWait, ShellWaitResult } from '#linux/shell/index.ts';
+import { type ParsedFlags, type ParsedKubectlArguments, parseFlags } from '../kubectl/grammar/parse.ts';
 import { checkRequiredFlags } from '../kubectl/grammar/required.ts';
 import { suggestionsFor } from '../kubectl/grammar/suggest.ts';
-import type { ShellWaitResult, ShellWait, CommandCall } from '#linux/shell/index.ts';
-import { subcommandsOf, findCommand, flagsFor, commandNameOf } from './grammar.ts';
-import { formatCobraHelp, type CobraManual, formatCobraUsage } from './help.ts';
+import { commandNameOf, findCommand, flagsFor, subcommandsOf } from './grammar.ts';
+import { type CobraManual, formatCobraHelp, formatCobraUsage } from './help.ts';
 
 export type { ParsedFlags } from '../kubectl/grammar/parse.ts';
 

@@ -1,19 +1,20 @@
 // etcdctl auth, user and role: manage etcd's authentication and key permissions.
-import { readLine, type ShellProgram } from '#linux/shell/index.ts';
+
 import type {
   AuthStatusResponse,
-  EtcdResponseHeader,
   EtcdPermission,
+  EtcdResponseHeader,
   RoleGetResponse,
   RoleListResponse,
   UserGetResponse,
   UserListResponse,
 } from '#lib/wire/etcd.ts';
+import { readLine, type ShellProgram } from '#linux/shell/index.ts';
 import { type CobraAction, type CobraContext, CobraError } from '../cobra/index.ts';
-import { promptPassword, createEtcdClient, invokeEtcdRpc, tryEtcdRpc } from './client.ts';
+import { createEtcdClient, invokeEtcdRpc, promptPassword, tryEtcdRpc } from './client.ts';
 import { badArguments } from './failures.ts';
-import { toByteString, getPrefixRangeEnd, getOutputOptions, formatOutput } from './kv.ts';
-import { headerFields, formatJsonLine, fromByteString } from './print.ts';
+import { formatOutput, getOutputOptions, getPrefixRangeEnd, toByteString } from './kv.ts';
+import { formatJsonLine, fromByteString, headerFields } from './print.ts';
 
 interface RpcCommandSpec<Result> {
   method: string;

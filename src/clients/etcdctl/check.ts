@@ -1,11 +1,11 @@
 // etcdctl check perf: writes keys for one minute and evaluates the performance.
 import { getOwn } from '#lib/json.ts';
-import { type ShellProgram, networkEnvironmentOf } from '#linux/shell/index.ts';
 import { seededInt } from '#lib/sim/index.ts';
 import type { DeleteRangeResponse, RangeResponse } from '#lib/wire/etcd.ts';
+import { networkEnvironmentOf, type ShellProgram } from '#linux/shell/index.ts';
 import { type CobraAction, CobraError } from '../cobra/index.ts';
-import { type EtcdctlClient, createEtcdClient, deadlineOf, invokeEtcdRpc, tryEtcdRpc } from './client.ts';
-import { toByteString, getPrefixRangeEnd } from './kv.ts';
+import { createEtcdClient, deadlineOf, type EtcdctlClient, invokeEtcdRpc, tryEtcdRpc } from './client.ts';
+import { getPrefixRangeEnd, toByteString } from './kv.ts';
 
 /** The target writes per second for each --load value. */
 const loads: Readonly<Record<string, number>> = {

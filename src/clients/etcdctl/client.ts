@@ -1,15 +1,15 @@
 // The etcd client used by etcdctl: connects to endpoints, verifies TLS, and reports failures and timeouts.
 import { formatGoDuration } from '#lib/go/duration.ts';
-import { validateKeyPair } from '#lib/pki/keyPair.ts';
 import { findServerCertificateError } from '#lib/pki/certificateVerification.ts';
-import { dialErrorMessages } from '#lib/wire/index.ts';
-import { type CommandCall, readLine, type ShellProgram, networkEnvironmentOf } from '#linux/shell/index.ts';
+import { validateKeyPair } from '#lib/pki/keyPair.ts';
 import { seededInt } from '#lib/sim/index.ts';
 import type { EtcdReply } from '#lib/wire/etcd.ts';
+import { dialErrorMessages } from '#lib/wire/index.ts';
+import { type CommandCall, networkEnvironmentOf, readLine, type ShellProgram } from '#linux/shell/index.ts';
 import { mapFileError } from '#linux/shell/tools/fileErrors.ts';
 import { type CobraContext, CobraError } from '../cobra/index.ts';
 import { badArguments } from './failures.ts';
-import { log, readEnvironment, clientVersionOf } from './settings.ts';
+import { clientVersionOf, log, readEnvironment } from './settings.ts';
 
 interface TlsConfig {
   certificate: string | undefined;

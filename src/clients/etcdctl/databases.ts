@@ -1,13 +1,14 @@
 // etcdutl commands that operate on a database file: snapshot status, hashkv, defrag and migrate.
+
+import { hasLength } from '#lib/tuples.ts';
 import { type BoltDatabaseHeader, parseDatabaseFile } from '#linux/host/index.ts';
 import { byteLength, type ShellProgram, systemOf } from '#linux/shell/index.ts';
 import { mapFileError } from '#linux/shell/tools/fileErrors.ts';
 import { type CobraAction, type CobraContext, CobraError } from '../cobra/index.ts';
 import { badArguments } from './failures.ts';
 import { humanBytes } from './print.ts';
-import { formatEtcdTable } from './table.ts';
 import { clientVersionOf, toMinorVersion } from './settings.ts';
-import { hasLength } from '#lib/tuples.ts';
+import { formatEtcdTable } from './table.ts';
 
 /** Writes a log line in the tools' tab-separated console format rather than JSON. */
 export function logInfoLine(

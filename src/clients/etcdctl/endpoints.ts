@@ -1,34 +1,35 @@
 // The etcdctl endpoint, alarm and defrag commands, which query or maintain individual members.
-import type { ShellProgram } from '#linux/shell/index.ts';
+
 import type {
   EtcdAlarmMember,
-  HashKVResponse,
   EtcdResponseHeader,
-  MembersResponse,
   EtcdStatusResponse,
+  HashKVResponse,
+  MembersResponse,
 } from '#lib/wire/etcd.ts';
+import type { ShellProgram } from '#linux/shell/index.ts';
 import { type CobraAction, type CobraContext, CobraError } from '../cobra/index.ts';
 import {
-  type EtcdRpcResult,
-  type EtcdctlClient,
   createEtcdClient,
   deadlineOf,
-  invokeEtcdRpc,
+  type EtcdctlClient,
+  type EtcdRpcResult,
   formatElapsed,
+  invokeEtcdRpc,
   tryEtcdRpc,
 } from './client.ts';
 import { badArguments } from './failures.ts';
-import { getOutputOptions, formatOutput } from './kv.ts';
+import { formatOutput, getOutputOptions } from './kv.ts';
 import {
-  field,
-  headerFields,
   type EtcdOutputOptions,
+  field,
+  formatJsonLine,
+  headerFields,
   humanBytes,
   idField,
-  formatJsonLine,
-  toProtoJson,
   idToDecimal,
   quotedField,
+  toProtoJson,
 } from './print.ts';
 import { formatEtcdTable } from './table.ts';
 

@@ -1,12 +1,15 @@
 // etcdctl, the etcd client. It reaches etcd only over the network, whether it runs on a host or in a container.
-import type { CommandCall, ShellProgram } from '#linux/shell/index.ts';
+
 import { goQuote } from '#lib/go/goFormat.ts';
-import { type CobraAction, type CobraApp, CobraError, runCobraApp } from '../cobra/index.ts';
+import type { CommandCall, ShellProgram } from '#linux/shell/index.ts';
+import { releaseOfEtcd } from '#releases/index.ts';
 import { completionGenerators } from '../cobra/completion.ts';
+import { type CobraAction, type CobraApp, CobraError, runCobraApp } from '../cobra/index.ts';
 import { authActions as auth } from './auth.ts';
 import { checkPerf } from './check.ts';
 import { alarmDisarm, alarmList, defrag, hashkv, health, status } from './endpoints.ts';
 import facts from './etcdctl.json' with { type: 'json' };
+import { withGroupedHelp } from './groupedHelp.ts';
 import { compaction, del, get, put } from './kv.ts';
 import { grant, keepAlive, list as leaseList, revoke, timeToLive } from './lease.ts';
 import { add, list as memberList, moveLeader, promote, remove, update } from './members.ts';
@@ -17,8 +20,6 @@ import { save } from './snapshot.ts';
 import { txn } from './txn.ts';
 import { createUsageFormatter } from './usage.ts';
 import { watch } from './watch.ts';
-import { releaseOfEtcd } from '#releases/index.ts';
-import { withGroupedHelp } from './groupedHelp.ts';
 
 const completion: CobraAction = ({ call, args }) => {
   const [shell] = args;

@@ -1,12 +1,12 @@
 // etcdutl, which operates directly on etcd's data files while etcd is not using them.
 import type { CommandCall, ShellProgram } from '#linux/shell/index.ts';
+import { releaseOfEtcd } from '#releases/index.ts';
+import type { CobraFacts } from '../cobra/grammar.ts';
 import { type CobraAction, runCobraApp } from '../cobra/index.ts';
 import { defrag, hashkv, migrate, snapshotStatus } from './databases.ts';
 import facts from './etcdutl.json' with { type: 'json' };
 import { restore } from './restore.ts';
 import { printVersion } from './settings.ts';
-import { releaseOfEtcd } from '#releases/index.ts';
-import type { CobraFacts } from '../cobra/grammar.ts';
 
 const actions: Readonly<Record<string, CobraAction>> = {
   defrag,

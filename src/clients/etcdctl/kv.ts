@@ -1,6 +1,5 @@
 // The etcdctl get, put, del and compaction commands.
-import { clientVersionOf } from './settings.ts';
-import { readAll, toBytes, type ShellProgram } from '#linux/shell/index.ts';
+
 import type {
   DeleteRangeRequest,
   DeleteRangeResponse,
@@ -9,10 +8,12 @@ import type {
   RangeRequest,
   RangeResponse,
 } from '#lib/wire/etcd.ts';
+import { readAll, type ShellProgram, toBytes } from '#linux/shell/index.ts';
 import { type CobraAction, type CobraContext, CobraError } from '../cobra/index.ts';
 import { createEtcdClient, invokeEtcdRpc } from './client.ts';
 import { badArguments } from './failures.ts';
-import { field, headerFields, type EtcdOutputOptions, formatJsonLine, kvFields, kvLines } from './print.ts';
+import { type EtcdOutputOptions, field, formatJsonLine, headerFields, kvFields, kvLines } from './print.ts';
+import { clientVersionOf } from './settings.ts';
 
 export const toByteString = (text: string): string => Buffer.from(toBytes(text)).toString('latin1');
 

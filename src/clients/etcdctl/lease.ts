@@ -3,15 +3,15 @@ import type { EtcdId, LeaseResponse } from '#lib/wire/etcd.ts';
 import { type CobraAction, type CobraContext, CobraError } from '../cobra/index.ts';
 import { createEtcdClient, invokeEtcdRpc } from './client.ts';
 import { badArguments } from './failures.ts';
-import { getOutputOptions, formatOutput } from './kv.ts';
+import { formatOutput, getOutputOptions } from './kv.ts';
 import {
-  field,
-  headerFields,
   type EtcdOutputOptions,
-  idField,
+  field,
   formatJsonLine,
-  quotedField,
   fromByteString,
+  headerFields,
+  idField,
+  quotedField,
 } from './print.ts';
 
 const formatLeaseId = (id: EtcdId): string => id.padStart(16, '0');

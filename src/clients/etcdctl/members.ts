@@ -1,16 +1,16 @@
 // The etcdctl member and move-leader commands, which manage cluster membership.
 import type {
-  EtcdResponseHeader,
   EtcdId,
   EtcdMemberInfo,
-  MembersResponse,
+  EtcdResponseHeader,
   EtcdStatusResponse,
+  MembersResponse,
 } from '#lib/wire/etcd.ts';
 import type { CobraAction, CobraContext } from '../cobra/index.ts';
 import { createEtcdClient, invokeEtcdRpc } from './client.ts';
 import { badArguments } from './failures.ts';
-import { getOutputOptions, formatOutput, isSerializable } from './kv.ts';
-import { field, headerFields, type EtcdOutputOptions, idField, formatJsonLine, quotedField } from './print.ts';
+import { formatOutput, getOutputOptions, isSerializable } from './kv.ts';
+import { type EtcdOutputOptions, field, formatJsonLine, headerFields, idField, quotedField } from './print.ts';
 import { formatEtcdTable } from './table.ts';
 
 function parseMemberId(text: string | undefined, words: (reason: string) => string): EtcdId {

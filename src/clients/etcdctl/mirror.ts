@@ -1,10 +1,11 @@
 // etcdctl make-mirror: copies keys from one etcd cluster to another, then replicates later changes.
+
+import type { EtcdWatchResponse, RangeResponse, RequestOp } from '#lib/wire/etcd.ts';
 import type { ShellProgram } from '#linux/shell/index.ts';
-import type { RangeResponse, RequestOp, EtcdWatchResponse } from '#lib/wire/etcd.ts';
 import { type CobraAction, CobraError } from '../cobra/index.ts';
 import { createEtcdClient, invokeEtcdRpc } from './client.ts';
 import { badArguments } from './failures.ts';
-import { toByteString, getPrefixRangeEnd } from './kv.ts';
+import { getPrefixRangeEnd, toByteString } from './kv.ts';
 
 const pollIntervalMs = 1_000;
 /** Interval in ms at which the number of written keys is printed. */

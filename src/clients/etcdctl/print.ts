@@ -1,7 +1,7 @@
 // Formatting shared by the printers of the etcd tools: byte strings, 64-bit IDs, sizes and Go-style JSON.
 import { goQuote } from '#lib/go/goFormat.ts';
+import type { EtcdId, EtcdKeyValue, EtcdResponseHeader } from '#lib/wire/etcd.ts';
 import { fromBytes } from '#linux/shell/index.ts';
-import type { EtcdResponseHeader, EtcdId, EtcdKeyValue } from '#lib/wire/etcd.ts';
 
 /** Decodes a byte string (one character per byte) for output to a file or terminal. */
 export const fromByteString = (bytes: string): string => fromBytes(Buffer.from(bytes, 'latin1'));

@@ -1,9 +1,9 @@
 // etcdutl snapshot restore: creates a data directory from a snapshot, for a member of a new cluster.
-import { parseInitialCluster, newMembership } from '#kubernetes/etcd/membership.ts';
+import { newMembership, parseInitialCluster } from '#kubernetes/etcd/membership.ts';
 import { parseDatabaseFile, serializeDatabaseFile } from '#linux/host/index.ts';
-import { byteLength, type ShellFileSystem, resolveShellPath } from '#linux/shell/index.ts';
+import { byteLength, resolveShellPath, type ShellFileSystem } from '#linux/shell/index.ts';
 import { type CobraAction, type CobraContext, CobraError } from '../cobra/index.ts';
-import { logInfoLine, logDatabaseOpen, readText } from './databases.ts';
+import { logDatabaseOpen, logInfoLine, readText } from './databases.ts';
 import { badArguments } from './failures.ts';
 
 /** A snapshot ends with a 32-byte digest, so its length is 32 more than a multiple of 512. */

@@ -1,10 +1,11 @@
 // etcdctl lock and elect: the first client to request a name holds it for as long as it renews its lease.
-import { deriveCall, ShellInterrupted, type ShellProgram } from '#linux/shell/index.ts';
+
 import type { EtcdId, EtcdKeyValue, LeaseResponse, RangeRequest, RangeResponse, TxnResponse } from '#lib/wire/etcd.ts';
+import { deriveCall, ShellInterrupted, type ShellProgram } from '#linux/shell/index.ts';
 import { type CobraAction, type CobraContext, CobraError } from '../cobra/index.ts';
-import { type EtcdctlClient, createEtcdClient, invokeEtcdRpc } from './client.ts';
+import { createEtcdClient, type EtcdctlClient, invokeEtcdRpc } from './client.ts';
 import { badArguments } from './failures.ts';
-import { toByteString, getPrefixRangeEnd, getOutputOptions, formatRangeResponse } from './kv.ts';
+import { formatRangeResponse, getOutputOptions, getPrefixRangeEnd, toByteString } from './kv.ts';
 import { fromByteString } from './print.ts';
 
 /** Maximum wait in ms between polls, because this host is not notified of writes made elsewhere. */

@@ -1,9 +1,10 @@
 // Reads etcdctl's ETCDCTL_* environment variables into flags, and writes its log lines.
-import type { FlagDefinition } from '../kubectl/grammar/flagTypes.ts';
+
 import type { CommandCall } from '#linux/shell/index.ts';
-import { type CommandFact, toFlagDefinition, inheritedFlagsOf } from '../cobra/grammar.ts';
-import { type CobraAction, type CobraContext, CobraError, type ParsedFlags } from '../cobra/index.ts';
 import { baselineRelease } from '#releases/index.ts';
+import { type CommandFact, inheritedFlagsOf, toFlagDefinition } from '../cobra/grammar.ts';
+import { type CobraAction, type CobraContext, CobraError, type ParsedFlags } from '../cobra/index.ts';
+import type { FlagDefinition } from '../kubectl/grammar/flagTypes.ts';
 
 export const clientVersionOf = ({ app }: Pick<CobraContext, 'app'>): string =>
   app.version ?? baselineRelease.tools.etcd.version;

@@ -1,11 +1,12 @@
 // etcdctl snapshot save: writes a member's database to a file.
-import { byteLength, FileError, type ShellProgram } from '#linux/shell/index.ts';
+
 import type { SnapshotResponse } from '#lib/wire/etcd.ts';
+import { byteLength, FileError, type ShellProgram } from '#linux/shell/index.ts';
 import { type CobraAction, CobraError } from '../cobra/index.ts';
-import { attemptEtcdRpc, type EtcdctlClient, createEtcdClient, deadlineOf, formatElapsed } from './client.ts';
+import { attemptEtcdRpc, createEtcdClient, deadlineOf, type EtcdctlClient, formatElapsed } from './client.ts';
 import { badArguments } from './failures.ts';
 import { humanBytes } from './print.ts';
-import { log, clientVersionOf } from './settings.ts';
+import { clientVersionOf, log } from './settings.ts';
 
 /** The exit code when the snapshot could not be completed. */
 const interruptedExitCode = 5;

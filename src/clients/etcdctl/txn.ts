@@ -1,24 +1,24 @@
 // etcdctl txn: reads comparisons and requests line by line and sends them as one transaction.
 import { tryOr } from '#lib/errors.ts';
-import { getOwn } from '#lib/json.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
-import { readLine, type ShellProgram } from '#linux/shell/index.ts';
+import { getOwn } from '#lib/json.ts';
 import type { EtcdCompare, RequestOp, ResponseOp, TxnRequest, TxnResponse } from '#lib/wire/etcd.ts';
+import { readLine, type ShellProgram } from '#linux/shell/index.ts';
 import { type CobraAction, type CobraContext, CobraError, parseCobraCommand } from '../cobra/index.ts';
 import { createEtcdClient, invokeEtcdRpc } from './client.ts';
 import { badArguments } from './failures.ts';
 import {
-  toByteString,
   buildDeleteRequest,
-  formatDeleteResponse,
-  buildRangeRequest,
-  getOutputOptions,
-  formatOutput,
   buildPutRequest,
+  buildRangeRequest,
+  formatDeleteResponse,
+  formatOutput,
   formatPutResponse,
   formatRangeResponse,
+  getOutputOptions,
+  toByteString,
 } from './kv.ts';
-import { field, headerFields, type EtcdOutputOptions, formatJsonLine } from './print.ts';
+import { type EtcdOutputOptions, field, formatJsonLine, headerFields } from './print.ts';
 
 const invalid = (message: string): CobraError => new CobraError(message, 3);
 

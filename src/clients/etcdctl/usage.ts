@@ -2,11 +2,11 @@
 import { goQuote } from '#lib/go/goFormat.ts';
 import { alignTabbedText } from '#lib/go/tabwriter.ts';
 import {
-  subcommandsOf,
-  type CommandFact,
-  toFlagDefinition,
   type CobraFacts,
+  type CommandFact,
   type NamedCobraFlag,
+  subcommandsOf,
+  toFlagDefinition,
 } from '../cobra/grammar.ts';
 import type { ShownFlags } from '../cobra/help.ts';
 import { toMinorVersion } from './settings.ts';

@@ -1,18 +1,19 @@
 // etcdctl watch: streams changes to keys.
-import { deriveCall, type ShellProgram } from '#linux/shell/index.ts';
+
 import type { EtcdWatchRequest, EtcdWatchResponse } from '#lib/wire/etcd.ts';
+import { deriveCall, type ShellProgram } from '#linux/shell/index.ts';
 import { type CobraAction, type CobraContext, CobraError } from '../cobra/index.ts';
 import { createEtcdClient, invokeEtcdRpc } from './client.ts';
 import { badArguments } from './failures.ts';
-import { toByteString, getPrefixRangeEnd, getOutputOptions, formatOutput } from './kv.ts';
+import { formatOutput, getOutputOptions, getPrefixRangeEnd, toByteString } from './kv.ts';
 import {
-  field,
-  headerFields,
   type EtcdOutputOptions,
+  field,
   formatJsonLine,
+  fromByteString,
+  headerFields,
   kvFields,
   kvLines,
-  fromByteString,
 } from './print.ts';
 
 type Event = NonNullable<EtcdWatchResponse['events']>[number];

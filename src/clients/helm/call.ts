@@ -1,12 +1,13 @@
 // The interface between Helm's command dispatcher and its commands.
+
+import type { Program } from '#lib/sim/index.ts';
 import type { ParsedFlags } from '../cobra/index.ts';
 import type { KubectlEnvironment } from '../kubectl/index.ts';
-import type { Program } from '#lib/sim/index.ts';
 import type { HelmSettings } from './settings.ts';
 
+export type { Program } from '#lib/sim/index.ts';
 export { CobraError } from '../cobra/index.ts';
 export type { KubectlEnvironment, KubectlFileSystem } from '../kubectl/index.ts';
-export type { Program } from '#lib/sim/index.ts';
 
 /** One Helm command. Each must be registered in the command list. */
 export interface HelmCommand {

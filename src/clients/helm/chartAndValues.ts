@@ -6,7 +6,7 @@ import { detectChart } from './chart/chart.ts';
 import type { Chart } from './chart/types.ts';
 import { updateDependencies } from './dependencies/update.ts';
 import { log } from './log.ts';
-import { locateChart, findLocalChartPath } from './repositories/locate.ts';
+import { findLocalChartPath, locateChart } from './repositories/locate.ts';
 import { noteStandInLimits } from './standIns.ts';
 import { type HelmValues, readUserValues } from './values/index.ts';
 

@@ -1,24 +1,25 @@
 // The entry point of the `helm` CLI. Charts, values and templates need no cluster; release commands connect to it the
 // same way kubectl does.
+
+import { getOwn } from '#lib/json.ts';
+import type { Program, Wait, WaitResult } from '#lib/sim/index.ts';
+import { synopsisOf } from '../cobra/help.ts';
 import {
   type CobraAction,
   type CobraApp,
-  type CobraInvocation,
   type CobraContext,
   CobraError,
+  type CobraInvocation,
   runCobraApp as runProgram,
 } from '../cobra/index.ts';
-import { synopsisOf } from '../cobra/help.ts';
 import type { KubectlEnvironment } from '../kubectl/index.ts';
 import { withLimitNotices } from '../kubectl/limitNotices.ts';
-import type { WaitResult, Program, Wait } from '#lib/sim/index.ts';
 import type { HelmCommand } from './call.ts';
 import { commands } from './commands/index.ts';
 import { runHelmCompletion } from './completion/index.ts';
-import facts from './helm.json' with { type: 'json' };
 import { wrapHelmError } from './errors.ts';
-import { withEnvironmentDefaults, readHelmSettings } from './settings.ts';
-import { getOwn } from '#lib/json.ts';
+import facts from './helm.json' with { type: 'json' };
+import { readHelmSettings, withEnvironmentDefaults } from './settings.ts';
 
 interface HelmCaller extends CobraInvocation {
   environment: KubectlEnvironment;

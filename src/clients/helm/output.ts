@@ -1,7 +1,8 @@
 // Helm's output formats (table, JSON and YAML) and terminal colors.
+
+import { toYaml } from '#kubernetes/apimachinery/index.ts';
 import { toCompactJson } from '#lib/go/json.ts';
 import type { Json } from '#lib/json.ts';
-import { toYaml } from '#kubernetes/apimachinery/index.ts';
 import { CobraError, type HelmCall } from './call.ts';
 
 export type HelmOutputFormat = 'table' | 'json' | 'yaml';

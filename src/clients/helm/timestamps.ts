@@ -1,7 +1,8 @@
 // Timestamps as Go serializes and prints them: with nanoseconds, in the time zone of the writer.
-import { shortMonthNames, shortDayNames } from '#lib/formats/calendar.ts';
+
 import { fnv32a } from '#kubernetes/apimachinery/index.ts';
-import { wallTime, timeZoneAbbreviation } from '#lib/go/timeZone.ts';
+import { shortDayNames, shortMonthNames } from '#lib/formats/calendar.ts';
+import { timeZoneAbbreviation, wallTime } from '#lib/go/timeZone.ts';
 import type { KubectlEnvironment } from './call.ts';
 
 /**

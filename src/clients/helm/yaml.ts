@@ -1,9 +1,9 @@
 // Parses YAML as Helm does: every number is a float64.
 import { withErrorPrefix } from '#lib/errors.ts';
 import { jsonKind } from '#lib/go/goJson.ts';
+import { decode, type Shape, yamlUnmarshalOptions } from '#lib/go/unmarshal.ts';
 import { type Json, mapValues } from '#lib/json.ts';
 import { parseYaml } from '#lib/yaml/yaml.ts';
-import { decode, type Shape, yamlUnmarshalOptions } from '#lib/go/unmarshal.ts';
 
 function convertBigIntsToFloats(value: Json): Json {
   if (typeof value === 'bigint') return Number(value);

@@ -1,6 +1,6 @@
 // The contract between the kubectl framework and its commands: the command interface and the context that a command
 // receives.
-import type { WaitResult, Program } from '#lib/sim/index.ts';
+import type { Program, WaitResult } from '#lib/sim/index.ts';
 import type { KubectlEnvironment } from './environment.ts';
 import type { KubectlFactory } from './factoryTypes.ts';
 import type { KubectlFlags } from './flagValues.ts';

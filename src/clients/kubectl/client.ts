@@ -1,12 +1,13 @@
 // Implements the Client interface with kubectl's requests, for describers and other code that reads objects by resource
 // name.
-import { patchContentTypes } from '#kubernetes/client/patchTypes.ts';
-import { deepCopy, deepEqual, type Json } from '#lib/json.ts';
+
 import type { KubeList } from '#kubernetes/apimachinery/object.ts';
 import { ignoreNotFound } from '#kubernetes/apimachinery/status.ts';
 import type { ObjectFor, ObjectOf, ResourceName } from '#kubernetes/apis/types.ts';
 import type { ApiRequest, Client, ClientDeleteOptions, ListOptions, PatchOptions } from '#kubernetes/client/index.ts';
-import { type RestMapping, buildResourcePath } from './discovery/mapping.ts';
+import { patchContentTypes } from '#kubernetes/client/patchTypes.ts';
+import { deepCopy, deepEqual, type Json } from '#lib/json.ts';
+import { buildResourcePath, type RestMapping } from './discovery/mapping.ts';
 import type { KubectlFactory } from './factoryTypes.ts';
 
 export const createKubectlClient = (factory: KubectlFactory): Client => new KubectlClient(factory);

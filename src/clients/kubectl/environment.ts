@@ -1,7 +1,8 @@
 // The environment that the caller provides to kubectl: output streams, file system and server connections.
+
+import type { Transport } from '#kubernetes/client/index.ts';
 import type { EffectLog, ObjectTarget } from '#lib/effects.ts';
 import type { Download } from '#lib/wire/index.ts';
-import type { Transport } from '#kubernetes/client/index.ts';
 import { baselineRelease, type Release, releaseOf } from '#releases/index.ts';
 
 export interface FileStat {

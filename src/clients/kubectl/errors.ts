@@ -1,7 +1,8 @@
 // kubectl's error types and the formatting of all its error messages. Mirrors cmdutil.CheckErr.
-import { isExpectedError, toError, joinErrorMessages } from '#lib/errors.ts';
-import { goQuote } from '#lib/go/goFormat.ts';
+
 import { ApiError, type ApiStatus } from '#kubernetes/apimachinery/status.ts';
+import { isExpectedError, joinErrorMessages, toError } from '#lib/errors.ts';
+import { goQuote } from '#lib/go/goFormat.ts';
 
 /**
  * An error raised by the command itself. Printed as `error: <message>`, or unchanged if `verbatim` is set. The exit

@@ -1,28 +1,29 @@
 // Gives a command access to the cluster: the namespace, authenticated requests, and the mapping of names to resources.
+
+import { ApiError, type ApiStatus, createApiError } from '#kubernetes/apimachinery/status.ts';
+import type { ApiRequest, ApiResponse, Client, RequestHeaders, Transport } from '#kubernetes/client/index.ts';
+import { RequestTimeoutError } from '#kubernetes/client/requestTimeout.ts';
 import { formatGoDuration } from '#lib/go/duration.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
 import type { Json } from '#lib/json.ts';
-import { ApiError, createApiError, type ApiStatus } from '#kubernetes/apimachinery/status.ts';
 import { findServerCertificateError } from '#lib/pki/certificateVerification.ts';
-import type { ApiRequest, ApiResponse, Client, RequestHeaders, Transport } from '#kubernetes/client/index.ts';
-import type { KubectlFlags } from './flagValues.ts';
-import { RequestTimeoutError } from '#kubernetes/client/requestTimeout.ts';
 import { createKubectlClient } from './client.ts';
-import { type DiscoveryCache, DiscoveryDocuments, cacheDirectoryNameOf } from './discovery/documents.ts';
+import { cacheDirectoryNameOf, type DiscoveryCache, DiscoveryDocuments } from './discovery/documents.ts';
 import { DiscoveryMapper } from './discovery/mapper.ts';
 import type { RestMapper } from './discovery/mapping.ts';
-import { type KubectlEnvironment, clientReleaseOf, clientVersionOf } from './environment.ts';
-import { CommandError, Unreachable } from './errors.ts';
 import { dnsLookupError } from './dnsLookup.ts';
-import { logLine } from './log.ts';
-import { featureGateLines, formatRequestLog, type LoggedExchange, buildRequestUrl } from './requestLog.ts';
-import { parseRequestTimeout } from './requestTimeout.ts';
+import { clientReleaseOf, clientVersionOf, type KubectlEnvironment } from './environment.ts';
+import { CommandError, Unreachable } from './errors.ts';
+import type { KubectlFactory, KubectlRequestOptions } from './factoryTypes.ts';
+import type { KubectlFlags } from './flagValues.ts';
 import { type ApiServerAccess, EffectiveConfig } from './kubeconfig/effective.ts';
-import { checkSameVersion } from './serverVersion.ts';
 import { join } from './kubeconfig/paths.ts';
-import type { KubectlRequestOptions, KubectlFactory } from './factoryTypes.ts';
+import { logLine } from './log.ts';
+import { buildRequestUrl, featureGateLines, formatRequestLog, type LoggedExchange } from './requestLog.ts';
+import { parseRequestTimeout } from './requestTimeout.ts';
+import { checkSameVersion } from './serverVersion.ts';
 
-export { type RestMapper, type RestMapping, buildResourcePath } from './discovery/mapping.ts';
+export { buildResourcePath, type RestMapper, type RestMapping } from './discovery/mapping.ts';
 
 /** The first path that kubectl requests during discovery. */
 const firstDiscoveryPath = '/api';

@@ -1,6 +1,7 @@
 // The interface through which kubectl's verbs reach the kubeconfig and the API server. Implemented in factory.ts.
-import type { Json } from '#lib/json.ts';
+
 import type { ApiRequest, ApiResponse, Client, RequestHeaders, Transport } from '#kubernetes/client/index.ts';
+import type { Json } from '#lib/json.ts';
 import type { RestMapper } from './discovery/mapping.ts';
 import type { ApiServerAccess, EffectiveConfig } from './kubeconfig/effective.ts';
 

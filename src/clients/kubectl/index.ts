@@ -1,14 +1,15 @@
 // The entry point of kubectl: parses the command line, runs the command and reports errors.
+
+import { ApiError } from '#kubernetes/apimachinery/status.ts';
 import type { ObjectTarget } from '#lib/effects.ts';
 import { errorMessage } from '#lib/errors.ts';
-import { explainMissingKubectlPlugin } from '#lib/unsimulated/index.ts';
 import { toJson } from '#lib/go/json.ts';
-import { ApiError } from '#kubernetes/apimachinery/status.ts';
 import type { ProgramWait } from '#lib/sim/index.ts';
-import type { KubectlCall, KubectlEnvironment, Program, KubectlVerb } from './call.ts';
+import { explainMissingKubectlPlugin } from '#lib/unsimulated/index.ts';
+import type { KubectlCall, KubectlEnvironment, KubectlVerb, Program } from './call.ts';
 import { CommandError, explainFailure, FatalLog, UnknownCommand } from './errors.ts';
 import { createFactory } from './factory.ts';
-import { type KubectlCommandFact, commandPath } from './grammar/commands.ts';
+import { commandPath, type KubectlCommandFact } from './grammar/commands.ts';
 import type { ResolvedKubectlCommand } from './grammar/find.ts';
 import { invalidArgument, type ParsedKubectlArguments, parseFlags } from './grammar/parse.ts';
 import { checkRequiredFlags, requiredFlags } from './grammar/required.ts';
@@ -18,9 +19,9 @@ import { describeInvocation } from './invocation.ts';
 import { checkKubeconfigSelection } from './kubeconfig/checkSelection.ts';
 import { withLimitNotices } from './limitNotices.ts';
 import { logLine } from './log.ts';
-import { findSubcommandPlugin, findCommandPlugin, runPlugin } from './plugins.ts';
+import { findCommandPlugin, findSubcommandPlugin, runPlugin } from './plugins.ts';
+import { type CommandWithPreferences, findCommandWithPreferences } from './preferences/apply.ts';
 import { dryRunDeprecationWarning } from './printers/index.ts';
-import { findCommandWithPreferences, type CommandWithPreferences } from './preferences/apply.ts';
 import { startProfile } from './profiling.ts';
 import { get } from './verbs/get/index.ts';
 import { verbFor } from './verbs/index.ts';

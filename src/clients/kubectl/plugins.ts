@@ -3,8 +3,8 @@ import type { ProgramWait, SubprocessResult } from '#lib/sim/index.ts';
 import type { Program } from './call.ts';
 import type { KubectlEnvironment } from './environment.ts';
 import { CommandError } from './errors.ts';
-import type { ResolvedKubectlCommand } from './grammar/find.ts';
 import { childrenOf } from './grammar/commands.ts';
+import type { ResolvedKubectlCommand } from './grammar/find.ts';
 import { splitPathList } from './kubeconfig/paths.ts';
 
 const prefix = 'kubectl';

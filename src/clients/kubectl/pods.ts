@@ -1,10 +1,11 @@
 // Selects a Pod of an object, and a container of a Pod. Mirrors upstream's polymorphichelpers, podcmd and podutils.
+
+import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
+import { podSelectorOf } from '#kubernetes/apis/podSelectors.ts';
 import { formatGroupResource } from '#kubernetes/apis/resources.ts';
 import { withErrorPrefix } from '#lib/errors.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
 import { type Json, parseTime } from '#lib/json.ts';
-import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
-import { podSelectorOf } from '#kubernetes/apis/podSelectors.ts';
 import type { KubectlCall, Program } from './call.ts';
 import { CommandError } from './errors.ts';
 import type { ResourceInfo } from './resources/index.ts';

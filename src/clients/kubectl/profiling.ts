@@ -1,7 +1,7 @@
 // --profile: writes a profile of kubectl in the format of `go tool pprof`. It has no samples, because the simulated
 // kubectl uses no time or memory.
 import { encodeBytesField, encodeVarintField } from '#kubernetes/apis/protobuf.ts';
-import { type KubectlCall, CommandError } from './call.ts';
+import { CommandError, type KubectlCall } from './call.ts';
 
 type SampleTypes = readonly (readonly [type: string, unit: string])[];
 

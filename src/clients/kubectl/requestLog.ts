@@ -1,11 +1,12 @@
 // Request logging for -v=6 and above. Mirrors client-go's debuggingRoundTripper and rest.Request.
-import { goQueryEscape, goQuote } from '#lib/go/goFormat.ts';
+
 import { fnv32a } from '#kubernetes/apimachinery/hash.ts';
+import type { ApiRequest } from '#kubernetes/client/index.ts';
+import { goQueryEscape, goQuote } from '#lib/go/goFormat.ts';
 import { toCompactJson } from '#lib/go/json.ts';
 import type { Json } from '#lib/json.ts';
-import type { ApiRequest } from '#kubernetes/client/index.ts';
 import { clientCommit } from './grammar/commands.ts';
-import { logLine, statusLine, formatStructuredLog } from './log.ts';
+import { formatStructuredLog, logLine, statusLine } from './log.ts';
 
 export interface LoggedExchange {
   request: ApiRequest;

@@ -1,8 +1,8 @@
 // kubectl's version information, and the --match-server-version check.
 import { goQuote } from '#lib/go/goFormat.ts';
 import type { Json } from '#lib/json.ts';
-import { CommandError } from './errors.ts';
 import { clientReleaseOf, clientVersionOf, type KubectlEnvironment } from './environment.ts';
+import { CommandError } from './errors.ts';
 
 /** Returns kubectl's version.Info. */
 export function clientVersionInfo(environment: KubectlEnvironment): Json {

@@ -1,26 +1,27 @@
 // Converts objects to the shape of kubectl's Go types, which commands that modify specific fields operate on and print.
+
+import { decode } from '#kubernetes/apis/decode.ts';
+import { inFieldOrder } from '#kubernetes/apis/fieldOrder.ts';
+import {
+  getSchemaByName,
+  type OpenApiSchema,
+  resolveSchemaRef,
+  specialTypeNames,
+  typeOfKind,
+} from '#kubernetes/apis/schema.ts';
 import { errorMessage } from '#lib/errors.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
 import { deepCopy, type Json } from '#lib/json.ts';
-import { decode } from '#kubernetes/apis/decode.ts';
-import {
-  resolveSchemaRef,
-  type OpenApiSchema,
-  specialTypeNames,
-  getSchemaByName,
-  typeOfKind,
-} from '#kubernetes/apis/schema.ts';
-import { inFieldOrder } from '#kubernetes/apis/fieldOrder.ts';
+import type { Release } from '#releases/index.ts';
 import type { KubectlCall } from './call.ts';
 import { CommandError } from './errors.ts';
 import {
-  objectPrinter,
   type OperationPrinterOptions,
+  objectPrinter,
   operationPrinter,
   type ResourcePrinter,
 } from './printers/index.ts';
 import type { ResourceInfo } from './resources/index.ts';
-import type { Release } from '#releases/index.ts';
 
 /** API groups that the server serves but kubectl's scheme does not include. */
 const unregisteredGroups = new Set(['apiextensions.k8s.io', 'apiregistration.k8s.io']);

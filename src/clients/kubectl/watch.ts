@@ -1,7 +1,8 @@
 // Watches a single object: its current state, then every change, until a condition is met. Mirrors
 // watchtools.UntilWithSync.
-import type { Json } from '#lib/json.ts';
+
 import type { WatchCursor } from '#kubernetes/client/index.ts';
+import type { Json } from '#lib/json.ts';
 import type { KubectlCall, Program } from './call.ts';
 import { CommandError } from './errors.ts';
 import { buildResourcePath } from './factory.ts';

@@ -1,6 +1,6 @@
 // Cheap tests for the state of the API server's clients. They run on every dispatch, and are false on a healthy cluster.
 import type { ApiServer } from '#kubernetes/apiserver/index.ts';
-import { hasUncheckedApiClient, type HostState, isActive } from '#linux/host/index.ts';
+import { type HostState, hasUncheckedApiClient, isActive } from '#linux/host/index.ts';
 import type { ClusterState } from '../state.ts';
 
 /** The firewall rules of all hosts without their counters, or undefined if no host has any. */

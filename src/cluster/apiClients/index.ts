@@ -2,7 +2,7 @@
 import { findRunOfProgram, isActive, setRecurringLines } from '#linux/host/index.ts';
 import { acceptsOwnTokens } from '../apiServerConnectivity.ts';
 import { leaderElectionProcessName, listCandidateKeys } from '../election/candidates.ts';
-import { hostProcessName, apiRetryKey } from '../hostLifecycle.ts';
+import { apiRetryKey, hostProcessName } from '../hostLifecycle.ts';
 import { retainProxyRules } from '../network.ts';
 import { describeFirewalls } from './changes.ts';
 import { listContainerClients, syncContainerClient } from './containers.ts';

@@ -1,20 +1,21 @@
 // Tracks the running instances of kube-scheduler and kube-controller-manager, and which instance of each is the leader.
-import { type Json, parseTime } from '#lib/json.ts';
-import { parseCertificate } from '#lib/pki/x509.ts';
+
 import type { Credential } from '#kubernetes/client/index.ts';
+import { loadCurrentContext } from '#kubernetes/client/kubeconfig.ts';
 import { type LeaderElectionConfig, parseLeaderElectionFlags } from '#kubernetes/client/leaderElection.ts';
 import { readSchedulerOptions } from '#kubernetes/scheduler/options.ts';
+import { type Json, parseTime } from '#lib/json.ts';
+import { parseCertificate } from '#lib/pki/x509.ts';
+import { type Instant, seededUuid } from '#lib/sim/index.ts';
 import {
-  type LeaderElectionCandidate,
   findCommandLine,
-  type HostState,
   findProgramByArgv,
+  type HostState,
+  type LeaderElectionCandidate,
   readFile,
 } from '#linux/host/index.ts';
-import { type RunningProgram, getProgramCommandLine, findRunningInstance } from '../profiles/programs.ts';
-import { type Instant, seededUuid } from '#lib/sim/index.ts';
 import type { EnqueueReconcile } from '../hostLifecycle.ts';
-import { loadCurrentContext } from '#kubernetes/client/kubeconfig.ts';
+import { findRunningInstance, getProgramCommandLine, type RunningProgram } from '../profiles/programs.ts';
 
 const leaderElectedPrograms = ['kube-controller-manager', 'kube-scheduler'] as const;
 export type LeaderElectedProgram = (typeof leaderElectedPrograms)[number];

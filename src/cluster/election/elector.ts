@@ -1,9 +1,7 @@
 // Runs leader election for kube-scheduler and kube-controller-manager. A leader that cannot renew its Lease exits.
 // Renewals are derived from the clock, so a leader is reconciled only when a relevant change occurs.
-import { toError } from '#lib/errors.ts';
-import { type Json, parseTime } from '#lib/json.ts';
+
 import { formatMicroTime } from '#kubernetes/apimachinery/object.ts';
-import { parseCertificate } from '#lib/pki/x509.ts';
 import { ApiError } from '#kubernetes/apimachinery/status.ts';
 import type { ApiServer } from '#kubernetes/apiserver/index.ts';
 import {
@@ -15,26 +13,29 @@ import {
 } from '#kubernetes/client/index.ts';
 import { credentialFromKubeconfig } from '#kubernetes/client/kubeconfig.ts';
 import {
-  tryAcquireLease,
   type LeaderElectionConfig,
+  LeaseRequestError,
   lastRenewalTime,
   leasesResource,
-  LeaseRequestError,
   releasedLeaseSpec,
+  tryAcquireLease,
 } from '#kubernetes/client/leaderElection.ts';
-import { resumeStaticPodProbes } from '#node/kubelet/index.ts';
+import { toError } from '#lib/errors.ts';
+import { type Json, parseTime } from '#lib/json.ts';
+import { parseCertificate } from '#lib/pki/x509.ts';
+import { type Instant, type RequeueAt, seededInt } from '#lib/sim/index.ts';
 import {
-  type LeaderElectionCandidate,
+  type ApiClientStatus,
   findCommandLine,
+  findProgramByArgv,
   type HostState,
   type LaunchedProgram,
-  findProgramByArgv,
-  type ApiClientStatus,
+  type LeaderElectionCandidate,
 } from '#linux/host/index.ts';
-import { type Instant, type RequeueAt, seededInt } from '#lib/sim/index.ts';
+import { resumeStaticPodProbes } from '#node/kubelet/index.ts';
+import { findApiConnectionError } from '../apiServerConnectivity.ts';
 import { createLoopbackClient, wasStoppedGracefully } from '../apiServers.ts';
 import type { EnqueueReconcile } from '../hostLifecycle.ts';
-import { findApiConnectionError } from '../apiServerConnectivity.ts';
 import {
   type LeaderElectedProgram,
   leaderElectionProcessName,

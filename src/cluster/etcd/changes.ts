@@ -1,9 +1,10 @@
 // Cheap etcd checks that run on every dispatch: whether a member has started or exited, and whether the space quota is
 // low.
-import type { ClusterState } from '../state.ts';
-import { findCommandLine, type HostState, findProgramByArgv, findRunOfProgram } from '#linux/host/index.ts';
-import { commandLineFor } from '../profiles/programs.ts';
+
 import type { Instant } from '#lib/sim/index.ts';
+import { findCommandLine, findProgramByArgv, findRunOfProgram, type HostState } from '#linux/host/index.ts';
+import { commandLineFor } from '../profiles/programs.ts';
+import type { ClusterState } from '../state.ts';
 
 /** Quotas of this many bytes or more, including the 2 GiB default, are never reached in the simulation. */
 const unreachableQuotaBytes = 1_000_000_000;

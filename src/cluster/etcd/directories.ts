@@ -1,15 +1,15 @@
 // etcd data directories on hosts: locates a member's directory and writes its files.
 import type { ProgramCommandLine } from '#kubernetes/client/index.ts';
+import type { Instant } from '#lib/sim/index.ts';
 import {
   type ContainerRun,
+  findProgramByArgv,
   type HostPod,
   type HostState,
   makeDirectory,
-  findProgramByArgv,
   readFile,
 } from '#linux/host/index.ts';
 import { getProgramCommandLine, toHostPath } from '../profiles/programs.ts';
-import type { Instant } from '#lib/sim/index.ts';
 
 export interface RunningEtcd {
   host: HostState;

@@ -1,6 +1,6 @@
 // etcd's HTTP endpoints: /health, /livez, /readyz, /version and a subset of /metrics.
-import { databaseSize, isLearner, type EtcdRequestContext, storageVersionOf } from '#kubernetes/etcd/server/index.ts';
-import type { WebResponse, WebRequest } from '#lib/wire/index.ts';
+import { databaseSize, type EtcdRequestContext, isLearner, storageVersionOf } from '#kubernetes/etcd/server/index.ts';
+import type { WebRequest, WebResponse } from '#lib/wire/index.ts';
 
 type Check = readonly [name: string, problem: string | undefined];
 

@@ -4,13 +4,13 @@ import { createHash } from 'node:crypto';
 import { encodeStoredValue } from '#kubernetes/apiserver/storedBytes.ts';
 import type { EtcdState } from '#kubernetes/etcd/index.ts';
 import { databaseSize, historyHash } from '#kubernetes/etcd/server/index.ts';
-import { copyEtcdState } from './copy.ts';
 import {
   type BoltDatabaseHeader,
+  type HostState,
   parseDatabaseFile,
   serializeDatabaseFile,
-  type HostState,
 } from '#linux/host/index.ts';
+import { copyEtcdState } from './copy.ts';
 
 export type EtcdDatabaseImages = Record<string, EtcdState>;
 

@@ -1,29 +1,30 @@
 // Serves an etcd member's client and metrics ports: gRPC and HTTP, with TLS client authentication.
-import { splitPemCertificates } from '#lib/pki/certificateVerification.ts';
-import { parseTime } from '#lib/json.ts';
-import { allowsClientAuth, parseCertificate, isSignedByCa } from '#lib/pki/x509.ts';
+
 import { encodeStoredValue } from '#kubernetes/apiserver/storedBytes.ts';
 import type { ProgramCommandLine } from '#kubernetes/client/index.ts';
-import type { ClusterState } from '../state.ts';
 import { Etcd } from '#kubernetes/etcd/index.ts';
-import { handleEtcdRequest, type EtcdRequestContext, storageVersionOf } from '#kubernetes/etcd/server/index.ts';
+import { type EtcdRequestContext, handleEtcdRequest, storageVersionOf } from '#kubernetes/etcd/server/index.ts';
+import { parseTime } from '#lib/json.ts';
+import { splitPemCertificates } from '#lib/pki/certificateVerification.ts';
+import { allowsClientAuth, isSignedByCa, parseCertificate } from '#lib/pki/x509.ts';
+import type { EtcdReply } from '#lib/wire/etcd.ts';
+import type { PortListener, WebRequest, WebResponse } from '#lib/wire/index.ts';
 import {
   findCommandLine,
+  findProgramByArgv,
+  type HostState,
+  initialReleaseOf,
   parseDatabaseFile,
   serializeDatabaseFile,
-  type HostState,
-  findProgramByArgv,
-  initialReleaseOf,
 } from '#linux/host/index.ts';
+import type { EnqueueReconcile } from '../hostLifecycle.ts';
 import { requiresClientCertificate } from '../profiles/etcdConnection.ts';
 import { getProgramCommandLine } from '../profiles/programs.ts';
-import type { EtcdReply } from '#lib/wire/etcd.ts';
-import type { PortListener, WebResponse, WebRequest } from '#lib/wire/index.ts';
-import { handleEtcdHttpRequest } from './health.ts';
+import type { ClusterState } from '../state.ts';
 import { copyEtcdState } from './copy.ts';
+import { handleEtcdHttpRequest } from './health.ts';
 import { saveDatabaseImage } from './images.ts';
-import { setEtcdLeader, reconcileEtcdQuorum } from './members.ts';
-import type { EnqueueReconcile } from '../hostLifecycle.ts';
+import { reconcileEtcdQuorum, setEtcdLeader } from './members.ts';
 
 export interface EtcdListenerDeps {
   state: ClusterState;

@@ -1,43 +1,44 @@
 // The lifecycle of etcd members. Each opens its data directory on start. Once members of one cluster reach a quorum,
 // they share a single database, ClusterState.etcd. Until then, each waits with its local data.
-import { reportRestoreUnderApiServer } from './restoreNotice.ts';
-import { type ActiveEtcdMember, allMachines, type ClusterState, type EtcdDataDirectories } from '../state.ts';
+
 import { encodeStoredValue } from '#kubernetes/apiserver/storedBytes.ts';
-import { emptyEtcd, type EtcdState } from '#kubernetes/etcd/index.ts';
-import { databaseSize } from '#kubernetes/etcd/server/index.ts';
+import { type EtcdState, emptyEtcd } from '#kubernetes/etcd/index.ts';
 import {
   byId,
-  memberId,
   type EtcdMembership,
-  parseInitialCluster,
+  memberId,
   newMembership,
+  parseInitialCluster,
   quorumOf,
   votersOf,
 } from '#kubernetes/etcd/membership.ts';
-import { findCommandLine, parseDatabaseFile, serializeDatabaseFile, type HostState } from '#linux/host/index.ts';
-import { commandLineFor, listRunningInstances } from '../profiles/programs.ts';
+import { databaseSize } from '#kubernetes/etcd/server/index.ts';
 import type { Instant } from '#lib/sim/index.ts';
+import { type AtLeast, hasAtLeast } from '#lib/tuples.ts';
 import type { EtcdId, EtcdMemberInfo } from '#lib/wire/etcd.ts';
+import { findCommandLine, type HostState, parseDatabaseFile, serializeDatabaseFile } from '#linux/host/index.ts';
 import type { EnqueueReconcile } from '../hostLifecycle.ts';
+import { commandLineFor, listRunningInstances } from '../profiles/programs.ts';
+import { type ActiveEtcdMember, allMachines, type ClusterState, type EtcdDataDirectories } from '../state.ts';
+import { copyEtcdState } from './copy.ts';
 import {
-  readDatabaseFile,
   databasePath,
-  writeDataDirectory,
-  type RunningEtcd,
   inspectRunningEtcd,
+  type RunningEtcd,
+  readDatabaseFile,
+  writeDataDirectory,
 } from './directories.ts';
+import { databaseImageName, type EtcdDatabaseImages, pruneUnreferencedImages, saveDatabaseImage } from './images.ts';
 import {
-  terminateEtcdMember,
+  discoveryFailedExit,
   emptyDatabaseExit,
   invalidDatabase,
-  raftLogLostExit,
-  discoveryFailedExit,
   memberRemovedExit,
+  raftLogLostExit,
+  terminateEtcdMember,
 } from './memberExits.ts';
 import { updatePeerLogs } from './peerLog.ts';
-import { copyEtcdState } from './copy.ts';
-import { pruneUnreferencedImages, type EtcdDatabaseImages, saveDatabaseImage, databaseImageName } from './images.ts';
-import { type AtLeast, hasAtLeast } from '#lib/tuples.ts';
+import { reportRestoreUnderApiServer } from './restoreNotice.ts';
 
 const advertised = ({ commandLine }: RunningEtcd): string[] =>
   commandLine.list('initial-advertise-peer-urls', 'http://localhost:2380');

@@ -3,7 +3,7 @@ import { flannel } from '#kubernetes/addons/flannel.ts';
 import { gatewayApi } from '#kubernetes/addons/gatewayApi.ts';
 import { ingressNginx } from '#kubernetes/addons/ingressNginx.ts';
 import { localPath } from '#kubernetes/addons/localPath.ts';
-import { metallb, buildAddressPool } from '#kubernetes/addons/metallb.ts';
+import { buildAddressPool, metallb } from '#kubernetes/addons/metallb.ts';
 import { metricsServer } from '#kubernetes/addons/metricsServer.ts';
 import { nginxGateway, nginxGatewayDefinitions } from '#kubernetes/addons/nginxGateway.ts';
 import type { KubeObject } from '#kubernetes/apimachinery/object.ts';

@@ -1,7 +1,8 @@
 // Builds the user's workstation, which is outside the cluster and has a home directory, a kubeconfig and the exam's `k`
 // alias. Also builds the bastion host where an exam starts, which has no cluster files.
-import { runBootSequence, type HostState, readFile, initialUnitFiles, writeFile } from '#linux/host/index.ts';
+
 import { type Instant, seededUuid } from '#lib/sim/index.ts';
+import { type HostState, initialUnitFiles, readFile, runBootSequence, writeFile } from '#linux/host/index.ts';
 
 const kubeconfigPath = '/etc/kubernetes/admin.conf';
 

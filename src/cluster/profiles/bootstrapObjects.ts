@@ -1,16 +1,17 @@
 // The objects in every new cluster: those that the API server creates for itself, and the Nodes.
-import bootstrap from '#kubernetes/apis/facts/bootstrap.json' with { type: 'json' };
-import { builtInApiOf } from '#kubernetes/apis/resources.ts';
+
 import { formatTime, type KubeObject } from '#kubernetes/apimachinery/object.ts';
+import bootstrap from '#kubernetes/apis/facts/bootstrap.json' with { type: 'json' };
 import { parseServiceRanges } from '#kubernetes/apis/networking/servicecidr/ranges.ts';
+import { builtInApiOf } from '#kubernetes/apis/resources.ts';
 import type { Instant } from '#lib/sim/index.ts';
 import { textAfterLast, textBefore } from '#lib/strings.ts';
 import { getIndexedIp } from '#node/commands/kubeadm/phases/certificates.ts';
+import type { Release } from '#releases/index.ts';
 import { controlPlanesOf } from './configuration.ts';
 import type { Pki } from './pki.ts';
-import type { ProfileNode, ClusterProfile } from './profile.ts';
+import type { ClusterProfile, ProfileNode } from './profile.ts';
 import { withRbacChanges } from './releaseRbac.ts';
-import type { Release } from '#releases/index.ts';
 
 const controlPlaneRole = 'node-role.kubernetes.io/control-plane';
 

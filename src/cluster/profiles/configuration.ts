@@ -4,7 +4,7 @@ import {
   type InitConfiguration,
   initConfiguration,
 } from '#node/commands/kubeadm/phases/configuration.ts';
-import { type ProfileNode, type ClusterProfile, releaseOfProfile } from './profile.ts';
+import { type ClusterProfile, type ProfileNode, releaseOfProfile } from './profile.ts';
 
 export const controlPlanesOf = ({ nodes }: ClusterProfile): ProfileNode[] =>
   nodes.filter(({ controlPlane }) => controlPlane);

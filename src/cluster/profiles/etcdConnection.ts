@@ -1,12 +1,13 @@
 // Determines whether an API server can use etcd: the address, mutual TLS trust, and whether etcd has a leader.
+
+import type { ProgramCommandLine } from '#kubernetes/client/index.ts';
 import { tryOr } from '#lib/errors.ts';
 import { parseIpAddress } from '#lib/formats/ip.ts';
 import { findExpiryError, hostnameMismatch } from '#lib/pki/certificateVerification.ts';
 import { isSignedByCa } from '#lib/pki/x509.ts';
 import type { Instant } from '#lib/sim/index.ts';
-import type { ProgramCommandLine } from '#kubernetes/client/index.ts';
 import { findCommandLine, findProgramByArgv, type HostState, parseHostsFile, readFile } from '#linux/host/index.ts';
-import { listRunningInstances, type RunningProgram, getProgramCommandLine } from './programs.ts';
+import { getProgramCommandLine, listRunningInstances, type RunningProgram } from './programs.ts';
 
 /** The reason that the API server cannot use etcd, as it appears in its log. */
 export interface EtcdConnectionError {

@@ -1,26 +1,27 @@
 // The files that kubeadm, the kubelet and the system packages create on a node.
+
+import { formatKubeconfig } from '#kubernetes/client/kubeconfig.ts';
+import type { Instant } from '#lib/sim/index.ts';
 import { toYaml } from '#lib/yaml/yaml.ts';
 import { symlinkFile } from '#linux/host/disk/tree.ts';
-import { filesOfKubelet, formatCertificateTimestamp } from '#node/kubelet/rootDirectory.ts';
 import type { HostFile } from '#linux/host/index.ts';
-import type { Instant } from '#lib/sim/index.ts';
-import { formatKubeconfig } from '#kubernetes/client/kubeconfig.ts';
 import { serializeKubeletConfiguration } from '#node/commands/kubeadm/phases/componentConfigs.ts';
-import { localApiServerUrl, controlPlaneUrlOf } from '#node/commands/kubeadm/phases/configuration.ts';
-import { kubeconfigs, kubeconfigServerUrlOf } from '#node/commands/kubeadm/phases/kubeconfigs.ts';
+import { controlPlaneUrlOf, localApiServerUrl } from '#node/commands/kubeadm/phases/configuration.ts';
+import { kubeconfigServerUrlOf, kubeconfigs } from '#node/commands/kubeadm/phases/kubeconfigs.ts';
 import {
-  controlPlaneComponentNames,
-  buildEtcdManifest,
-  staticPodManifestDirectory,
   buildControlPlaneManifest,
+  buildEtcdManifest,
+  controlPlaneComponentNames,
   peerURL,
+  staticPodManifestDirectory,
 } from '#node/commands/kubeadm/phases/manifests.ts';
+import { filesOfKubelet, formatCertificateTimestamp } from '#node/kubelet/rootDirectory.ts';
+import type { Release } from '#releases/index.ts';
 import { buildProfileInitConfiguration, controlPlanesOf } from './configuration.ts';
-import { type HostFileMap, createFileEntry, createDirectoryEntry, createPrivateFile } from './files.ts';
+import { createDirectoryEntry, createFileEntry, createPrivateFile, type HostFileMap } from './files.ts';
 import { networkFiles } from './network.ts';
 import type { Pki } from './pki.ts';
-import { type ProfileNode, type ClusterProfile, releaseOfProfile } from './profile.ts';
-import type { Release } from '#releases/index.ts';
+import { type ClusterProfile, type ProfileNode, releaseOfProfile } from './profile.ts';
 
 const osRelease = `PRETTY_NAME="Debian GNU/Linux 12 (bookworm)"
 NAME="Debian GNU/Linux"

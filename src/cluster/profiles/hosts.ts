@@ -1,26 +1,26 @@
 // Creates the hosts of a new cluster and boots the control plane before any object is written to it.
 import { unreachableClient } from '#kubernetes/client/connectionRefused.ts';
-import { lookUpImage } from '#node/containers/index.ts';
-import { kubernetesImageOf, listRequiredImages, pauseImage } from '#node/commands/kubeadm/phases/images.ts';
-import { kubelet } from '#node/kubelet/index.ts';
+import { type Instant, type RequeueAt, seededBytes, seededUuid } from '#lib/sim/index.ts';
 import {
-  haproxyConfigPath,
-  runBootSequence,
-  recordUnitExit,
   type HostImage,
   type HostState,
+  haproxyConfigPath,
   type InstalledPackage,
-  stopUnit,
   initialUnitFiles,
+  recordUnitExit,
+  runBootSequence,
+  stopUnit,
   unitFilesByPackage,
 } from '#linux/host/index.ts';
-import { seededBytes, type Instant, type RequeueAt, seededUuid } from '#lib/sim/index.ts';
-import { renderBalancerConfig } from './loadBalancer.ts';
-import { buildProfileInitConfiguration } from './configuration.ts';
-import { buildUnpreparedHostFiles, buildNodeFiles, kubernetesAptFiles, buildKernelConfigFiles } from './hostFiles.ts';
-import type { Pki } from './pki.ts';
-import { type ProfileNode, type ClusterProfile, releaseOfProfile } from './profile.ts';
+import { kubernetesImageOf, listRequiredImages, pauseImage } from '#node/commands/kubeadm/phases/images.ts';
+import { lookUpImage } from '#node/containers/index.ts';
+import { kubelet } from '#node/kubelet/index.ts';
 import { baselineRelease, type Release } from '#releases/index.ts';
+import { buildProfileInitConfiguration } from './configuration.ts';
+import { buildKernelConfigFiles, buildNodeFiles, buildUnpreparedHostFiles, kubernetesAptFiles } from './hostFiles.ts';
+import { renderBalancerConfig } from './loadBalancer.ts';
+import type { Pki } from './pki.ts';
+import { type ClusterProfile, type ProfileNode, releaseOfProfile } from './profile.ts';
 
 /** How long before cluster creation the hosts booted, in milliseconds. */
 const bootedBefore = 90_000;

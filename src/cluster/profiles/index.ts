@@ -2,25 +2,25 @@
 // there.
 import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
 import { builtInResources, formatGroupResource } from '#kubernetes/apis/resources.ts';
-import type { HostState } from '#linux/host/index.ts';
 import type { Instant } from '#lib/sim/index.ts';
+import type { HostState } from '#linux/host/index.ts';
+import type { Release } from '#releases/index.ts';
 import { buildAddonObjects } from './addonObjects.ts';
-import { bootstrapObjects, buildNodeObject, buildApiServerObjects } from './bootstrapObjects.ts';
+import { bootstrapObjects, buildApiServerObjects, buildNodeObject } from './bootstrapObjects.ts';
 import { createHosts } from './hosts.ts';
 import { buildControllerAccounts, kubeadmObjects } from './kubeadmObjects.ts';
 import { type Hostnames, type ProfileName, profiles, resolveProfile } from './names.ts';
 import { createPki, type Pki } from './pki.ts';
 import { type ClusterProfile, releaseOfProfile } from './profile.ts';
-import { getProgramCommandLine, findRunningInstance } from './programs.ts';
-import type { Release } from '#releases/index.ts';
+import { findRunningInstance, getProgramCommandLine } from './programs.ts';
 
 export {
+  addUserFiles,
   createBaseHost,
   createBastionHost,
   equipTaskHost,
-  renameBaseHost,
   pointBastionAt,
-  addUserFiles,
+  renameBaseHost,
 } from './base.ts';
 export { migrateLegacyHost } from './hosts.ts';
 export type { Hostnames, ProfileName } from './names.ts';

@@ -1,18 +1,18 @@
 // The API objects that kubeadm creates in a profile's cluster, and the ServiceAccounts of the built-in controllers.
 import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
+import type { Instant } from '#lib/sim/index.ts';
 import { buildCoreDnsObjects, buildKubeProxyObjects } from '#node/commands/kubeadm/phases/addons.ts';
 import { controlPlaneUrlOf } from '#node/commands/kubeadm/phases/configuration.ts';
 import {
   adminBinding,
   bootstrapRules,
+  buildBootstrapTokenSecret,
   buildClusterInfo,
-  clusterInfoRules,
   buildKubeadmConfigObjects,
   buildKubeletConfigObjects,
+  clusterInfoRules,
   kubeSystemNamespace,
-  buildBootstrapTokenSecret,
 } from '#node/commands/kubeadm/phases/objects.ts';
-import type { Instant } from '#lib/sim/index.ts';
 import type { Release } from '#releases/index.ts';
 import { buildProfileInitConfiguration } from './configuration.ts';
 import kubeadm from './facts/kubeadm.json' with { type: 'json' };

@@ -1,4 +1,6 @@
 // The cluster profiles by name. To add one, create its data file and list it here.
+
+import { previousRelease, type Release } from '#releases/index.ts';
 import { bare } from './bare.ts';
 import { gateway } from './gateway.ts';
 import { gw } from './gw.ts';
@@ -12,7 +14,6 @@ import { playground1, playground2 } from './playground.ts';
 import type { ClusterProfile } from './profile.ts';
 import { solo } from './solo.ts';
 import { standard } from './standard.ts';
-import { previousRelease, type Release } from '#releases/index.ts';
 
 export const profiles = {
   standard,

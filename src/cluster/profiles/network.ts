@@ -1,7 +1,7 @@
 // The files that a Pod network creates on a node, for either a node-local bridge or Flannel.
 import { flannelConfig } from '#kubernetes/addons/flannel.ts';
-import { type HostFileMap, createFileEntry } from './files.ts';
-import type { ProfileNode, ClusterProfile } from './profile.ts';
+import { createFileEntry, type HostFileMap } from './files.ts';
+import type { ClusterProfile, ProfileNode } from './profile.ts';
 
 const bridgeConfig = (podCIDR: string): string => `{
   "cniVersion": "1.0.0",

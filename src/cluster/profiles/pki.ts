@@ -1,22 +1,23 @@
 // A cluster's certificates and keys in kubeadm's layout. RSA keys are pregenerated because generation is slow; they
 // protect no real secrets.
+
+import { getOwn } from '#lib/json.ts';
 import { ecKeyPair, type KeyPair, rsaKeyPair } from '#lib/pki/x509.ts';
+import { type Instant, seededBytes } from '#lib/sim/index.ts';
 import {
-  kubeadmCertificates,
+  type CertificateAndKey,
+  type CertificateKeyMaterial,
   clientUsages,
   computeValidityPeriod,
-  type CertificateKeyMaterial,
-  type CertificateAndKey,
   createSelfSignedCa,
   createSignedCertificate,
+  kubeadmCertificates,
 } from '#node/commands/kubeadm/phases/certificates.ts';
 import { kubeconfigs } from '#node/commands/kubeadm/phases/kubeconfigs.ts';
 import { generateServingCertificate } from '#node/kubelet/rootDirectory.ts';
-import { seededBytes, type Instant } from '#lib/sim/index.ts';
 import { buildProfileInitConfiguration, controlPlanesOf } from './configuration.ts';
 import rsaKeys from './facts/keys.json' with { type: 'json' };
 import type { ClusterProfile } from './profile.ts';
-import { getOwn } from '#lib/json.ts';
 
 export interface Pki {
   ca: string;

@@ -2,16 +2,16 @@
 import { CommandLine, type ProgramCommandLine } from '#kubernetes/client/index.ts';
 import { parseEncryptionConfig } from '#kubernetes/componentconfig/encryption.ts';
 import { hasValidCertificates, isValidPrivateKey } from '#kubernetes/componentconfig/pem.ts';
+import type { ConfigurableProgram, DeclaredFlags } from '#lib/settings/index.ts';
 import {
   type ContainerRun,
   findCommandLine,
-  parseArgvFlags,
+  findProgramByArgv,
   type HostState,
   isActive,
-  findProgramByArgv,
+  parseArgvFlags,
 } from '#linux/host/index.ts';
 import type { ControlPlaneProgram } from './profile.ts';
-import type { ConfigurableProgram, DeclaredFlags } from '#lib/settings/index.ts';
 
 export interface RunningProgram {
   host: HostState;

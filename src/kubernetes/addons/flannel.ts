@@ -4,16 +4,16 @@ import type { Json } from '#lib/json.ts';
 import type { KubeObject } from '../apimachinery/object.ts';
 import {
   account,
-  roleBinding,
+  buildMetadata,
   clusterRole,
   configMap,
+  envVars,
   fieldRefEnvVars,
   hostPathVolumes,
-  buildMetadata,
   mounts,
   namespaceObject,
+  roleBinding,
   rule,
-  envVars,
   workload,
 } from './objects.ts';
 

@@ -3,16 +3,16 @@
 import type { Json } from '#lib/json.ts';
 import type { KubeObject } from '../apimachinery/object.ts';
 import {
+  type AddonLabels,
   account,
-  roleBinding,
+  buildMetadata,
   clusterRole,
   configMap,
-  fieldRefEnvVars,
-  type AddonLabels,
-  buildMetadata,
-  namespaceObject,
-  rule,
   envVars,
+  fieldRefEnvVars,
+  namespaceObject,
+  roleBinding,
+  rule,
   workload,
 } from './objects.ts';
 

@@ -2,13 +2,13 @@
 import type { KubeObject } from '../apimachinery/object.ts';
 import {
   account,
-  roleBinding,
+  buildMetadata,
   clusterRole,
   configMap,
   fieldRefEnvVars,
-  buildMetadata,
   mounts,
   namespaceObject,
+  roleBinding,
   rule,
   workload,
 } from './objects.ts';

@@ -2,16 +2,16 @@
 // assign.
 import type { Json } from '#lib/json.ts';
 import type { KubeObject } from '../apimachinery/object.ts';
-import { freeFormSchema, buildCrd, arraySchema, stringSchema } from './definitions.ts';
+import { arraySchema, buildCrd, freeFormSchema, stringSchema } from './definitions.ts';
 import {
   account,
-  roleBinding,
-  clusterRole,
-  fieldRefEnvVars,
   buildMetadata,
-  namespaceObject,
-  rule,
+  clusterRole,
   envVars,
+  fieldRefEnvVars,
+  namespaceObject,
+  roleBinding,
+  rule,
   workload,
 } from './objects.ts';
 

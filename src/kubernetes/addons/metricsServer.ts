@@ -2,7 +2,7 @@
 // HorizontalPodAutoscaler.
 import type { Json } from '#lib/json.ts';
 import type { KubeObject } from '../apimachinery/object.ts';
-import { account, roleBinding, clusterRole, buildMetadata, rule, workload } from './objects.ts';
+import { account, buildMetadata, clusterRole, roleBinding, rule, workload } from './objects.ts';
 
 function podSpec(version: string, flags: readonly string[]): Json {
   const probe = (path: string, initialDelaySeconds?: number): Json => ({

@@ -2,17 +2,17 @@
 // class.
 import type { Json } from '#lib/json.ts';
 import type { KubeObject } from '../apimachinery/object.ts';
-import { freeFormSchema, buildCrd } from './definitions.ts';
+import { buildCrd, freeFormSchema } from './definitions.ts';
 import {
-  account,
-  roleBinding,
-  clusterRole,
-  fieldRefEnvVars,
   type AddonLabels,
+  account,
   buildMetadata,
-  namespaceObject,
-  rule,
+  clusterRole,
   envVars,
+  fieldRefEnvVars,
+  namespaceObject,
+  roleBinding,
+  rule,
   workload,
 } from './objects.ts';
 

@@ -3,14 +3,14 @@ import type { Json } from '#lib/json.ts';
 import type { KubeObject } from '../apimachinery/object.ts';
 import {
   account,
-  roleBinding,
+  buildMetadata,
   clusterRole,
+  envVars,
   fieldRefEnvVars,
   hostPathVolumes,
-  buildMetadata,
   mounts,
+  roleBinding,
   rule,
-  envVars,
   workload,
 } from './objects.ts';
 

@@ -1,5 +1,5 @@
 // Applies JSON merge patches (RFC 7386), and creates them as kubectl apply does for kinds without a schema.
-import { deepCopy, deepEqual, getOwn, withoutNulls, isObject, type Json } from '#lib/json.ts';
+import { deepCopy, deepEqual, getOwn, isObject, type Json, withoutNulls } from '#lib/json.ts';
 
 /** Returns the patched target without modifying either argument. */
 export function mergePatch(target: Json, patch: Json): Json {

@@ -1,7 +1,7 @@
 // Applies JSON patches (RFC 6902) with the error messages and leniency of the library that Kubernetes uses.
 import { withErrorPrefix } from '#lib/errors.ts';
-import { jsonKind } from '#lib/go/goJson.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
+import { jsonKind } from '#lib/go/goJson.ts';
 import { atoi } from '#lib/go/strconv.ts';
 import { deepCopy, deepEqual, getOwn, type Json } from '#lib/json.ts';
 

@@ -1,10 +1,10 @@
 // Evaluates kubectl's JSONPath templates, which have actions in braces. Mirrors k8s.io/client-go/util/jsonpath.
 import { tryOr } from '#lib/errors.ts';
 import { byCodePoint, goValue } from '#lib/go/goFormat.ts';
-import { toCompactJson } from '#lib/go/json.ts';
-import { type JsonPathNode, parseJsonPathNodes, type JsonPathSlice } from './jsonpathParser.ts';
-import { type Json, isObject } from '#lib/json.ts';
 import { isIntegerValue } from '#lib/go/int64.ts';
+import { toCompactJson } from '#lib/go/json.ts';
+import { isObject, type Json } from '#lib/json.ts';
+import { type JsonPathNode, type JsonPathSlice, parseJsonPathNodes } from './jsonpathParser.ts';
 
 export interface JsonPathOptions {
   /** Whether a missing field yields no results instead of an error. */

@@ -1,10 +1,10 @@
 // Parses, matches and formats label selectors. Mirrors k8s.io/apimachinery/pkg/labels and metav1.LabelSelector.
 import { tryOr } from '#lib/errors.ts';
-import { compareText } from '#lib/strings.ts';
-import { FieldPath, formatFieldError, invalidValue, type FieldError } from './fieldErrors.ts';
 import { getOwn, type Json, memoizeFrozen } from '#lib/json.ts';
+import { compareText } from '#lib/strings.ts';
+import { type FieldError, FieldPath, formatFieldError, invalidValue } from './fieldErrors.ts';
 import { isQualifiedName, isValidLabelValue } from './names.ts';
-import { parseRequirements, type SelectionOperator, type LabelRequirement } from './selectorParser.ts';
+import { type LabelRequirement, parseRequirements, type SelectionOperator } from './selectorParser.ts';
 
 export type Labels = Readonly<Record<string, string>>;
 const isInt64 = (text: string): boolean =>

@@ -1,7 +1,7 @@
 // API errors (metav1.Status) and their constructors. Reasons, codes and messages mirror
 // k8s.io/apimachinery/pkg/api/errors.
 import type { AdmissionReason } from './admissionReason.ts';
-import { type FieldError, causeOf, formatFieldError, type FieldErrorCause } from './fieldErrors.ts';
+import { causeOf, type FieldError, type FieldErrorCause, formatFieldError } from './fieldErrors.ts';
 
 /** The reason is empty for unexpected errors, such as those from etcd. */
 export type StatusReason =

@@ -1,5 +1,5 @@
 // Detects conflicts between two strategic merge patches for the same object.
-import { deepEqual, getOwn, type Json, isObject } from '#lib/json.ts';
+import { deepEqual, getOwn, isObject, type Json } from '#lib/json.ts';
 import { patchDirectives, type SchemaLookup } from './strategicMerge.ts';
 
 type Strategy = 'merge' | 'replace' | undefined;

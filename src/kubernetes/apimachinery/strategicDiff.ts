@@ -2,7 +2,7 @@
 import { byCodePoint, goValue } from '#lib/go/goFormat.ts';
 import { deepCopy, deepEqual, getOwn, isObject, type Json } from '#lib/json.ts';
 import { patchDirectives, type SchemaLookup } from './strategicMerge.ts';
-import { indexOfElement, sortByOrder, sameElement } from './strategicOrder.ts';
+import { indexOfElement, sameElement, sortByOrder } from './strategicOrder.ts';
 
 /** The three versions of a value: previously desired, now desired, and live. */
 interface States<T> {

@@ -1,10 +1,10 @@
 // Simulates the errors of the API server's conversion from maps to Go structs for strategic merge patches. Field paths
 // are not tracked because upstream's messages omit them.
 import { findErrorMessage } from '#lib/errors.ts';
+import { isIntegerValue } from '#lib/go/int64.ts';
 import type { Json } from '#lib/json.ts';
 import { parseQuantity } from '../apimachinery/quantity.ts';
-import { isIntegerValue } from '#lib/go/int64.ts';
-import { declaredGoType, goElementType, resolveSchemaRef, type OpenApiSchema, specialTypeNames } from './schema.ts';
+import { declaredGoType, goElementType, type OpenApiSchema, resolveSchemaRef, specialTypeNames } from './schema.ts';
 
 /** Returns the Go reflection kind of a decoded JSON value. */
 function goKind(value: Json): string {

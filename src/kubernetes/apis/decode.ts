@@ -2,19 +2,19 @@
 // applies Go's omitempty, and fills in schema defaults.
 import { fromBase64 } from '#lib/go/goBase64.ts';
 import { jsonKind } from '#lib/go/goJson.ts';
+import { isIntegerValue } from '#lib/go/int64.ts';
+import { validateRfc3339 } from '#lib/go/rfc3339.ts';
 import { deepCopy, type Json } from '#lib/json.ts';
 import { parseQuantity } from '../apimachinery/quantity.ts';
-import { validateRfc3339 } from '#lib/go/rfc3339.ts';
-import { isIntegerValue } from '#lib/go/int64.ts';
 import {
   goElementType,
   goTypeName,
-  resolveSchemaRef,
-  resolveSchemaForValue,
   type OpenApiSchema,
+  type ResolvedSchema,
+  resolveSchemaForValue,
+  resolveSchemaRef,
   shortTypeName,
   specialTypeNames,
-  type ResolvedSchema,
 } from './schema.ts';
 import { type StructField, structTypeOf } from './structFields.ts';
 

@@ -21,6 +21,8 @@ import { resourceQuotaDescriber } from './core/resourcequota/describe.ts';
 import { secretDescriber } from './core/secret/describe.ts';
 import { serviceDescriber } from './core/service/describe.ts';
 import { serviceAccountDescriber } from './core/serviceaccount/describe.ts';
+import type { Describer } from './describe/contract.ts';
+import { genericDescriber } from './describe/generic.ts';
 import { endpointSliceDescriber } from './discovery/endpointslice/describe.ts';
 import { ingressDescriber } from './networking/ingress/describe.ts';
 import { ingressClassDescriber } from './networking/ingressclass/describe.ts';
@@ -36,8 +38,6 @@ import { priorityClassDescriber } from './scheduling/priorityclass/describe.ts';
 import { csiNodeDescriber } from './storage/csinode/describe.ts';
 import { storageClassDescriber } from './storage/storageclass/describe.ts';
 import { volumeAttributesClassDescriber } from './storage/volumeattributesclass/describe.ts';
-import type { Describer } from './describe/contract.ts';
-import { genericDescriber } from './describe/generic.ts';
 
 const describers: readonly Describer<Json>[] = [
   daemonSetDescriber,

@@ -1,9 +1,9 @@
 // The upstream OpenAPI descriptions of API types and fields, as extracted by descriptions.mjs.
 import { mapValues } from '#lib/json.ts';
-import described from './facts/descriptions.json' with { type: 'json' };
-import { type OpenApiSchema, getSchemaByName } from './schema.ts';
-import { mergePatch } from '../apimachinery/jsonMerge.ts';
 import { baselineRelease, type Release } from '#releases/index.ts';
+import { mergePatch } from '../apimachinery/jsonMerge.ts';
+import described from './facts/descriptions.json' with { type: 'json' };
+import { getSchemaByName, type OpenApiSchema } from './schema.ts';
 
 /** A schema with its OpenAPI description. */
 type DescribedSchema = OpenApiSchema & { description?: string; allOf?: OpenApiSchema[] };

@@ -1,9 +1,10 @@
 // How Go serializes empty fields. This comes from the Kubernetes Go types, because the OpenAPI document does not
 // specify it.
+
+import { getOwn } from '#lib/json.ts';
 import fields from './facts/emptyFields.json' with { type: 'json' };
 import { mayBeNil } from './protobuf.ts';
 import { withTypeChanges } from './typeChanges.ts';
-import { getOwn } from '#lib/json.ts';
 
 type Fields = Readonly<Record<string, string>>;
 type FieldsByType = Map<string, readonly string[]>;

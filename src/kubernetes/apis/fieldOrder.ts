@@ -2,18 +2,18 @@
 // known type, such as custom resources, are treated as maps.
 import { byCodePoint } from '#lib/go/goFormat.ts';
 import { getOwn, type Json } from '#lib/json.ts';
+import { newestRelease } from '#releases/index.ts';
 import { isObjectList } from '../apimachinery/object.ts';
 import orders from './facts/fieldOrder.json' with { type: 'json' };
 import {
+  getSchemaByName,
+  type OpenApiSchema,
   referenceTo,
   resolveSchemaForValue,
-  type OpenApiSchema,
   specialTypeNames,
-  getSchemaByName,
   typeOfKind,
 } from './schema.ts';
 import { withTypeChanges } from './typeChanges.ts';
-import { newestRelease } from '#releases/index.ts';
 
 const fieldOrderCache = new Map<string, readonly string[] | undefined>();
 

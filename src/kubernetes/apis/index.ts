@@ -40,6 +40,7 @@ import { endpointSlice } from './discovery/endpointslice/index.ts';
 import { eventsEvent } from './events/event/index.ts';
 import { flowSchema } from './flowcontrol/flowschema/index.ts';
 import { priorityLevelConfiguration } from './flowcontrol/prioritylevelconfiguration/index.ts';
+import type { Kind } from './kind.ts';
 import { ingress } from './networking/ingress/index.ts';
 import { ingressClass } from './networking/ingressclass/index.ts';
 import { ipAddressKind } from './networking/ipaddress/index.ts';
@@ -64,7 +65,6 @@ import { storageClass } from './storage/storageclass/index.ts';
 import { volumeAttachment } from './storage/volumeattachment/index.ts';
 import { volumeAttributesClass } from './storage/volumeattributesclass/index.ts';
 import { storageVersionMigration } from './storagemigration/storageversionmigration/index.ts';
-import type { Kind } from './kind.ts';
 
 export const kinds: readonly Kind[] = [
   mutatingAdmissionPolicy,

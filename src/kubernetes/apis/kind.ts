@@ -1,9 +1,10 @@
 // The Kind interface: defaulting, validation, table rows and other behavior beyond a kind's schema. Each kind's
 // directory exports one Kind, which is registered in `kinds`.
-import type { FieldError } from '../apimachinery/fieldErrors.ts';
+
 import type { Json } from '#lib/json.ts';
-import type { KubeObject } from '../apimachinery/object.ts';
 import type { Release } from '#releases/index.ts';
+import type { FieldError } from '../apimachinery/fieldErrors.ts';
+import type { KubeObject } from '../apimachinery/object.ts';
 
 /** The request details available to a kind's strategy. It deliberately gives no access to the cluster. */
 export interface StrategyContext {

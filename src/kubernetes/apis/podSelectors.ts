@@ -1,6 +1,7 @@
 // The label selector for an object's Pods, by resource. Used by `kubectl logs`, `kubectl exec` and similar commands.
-import { fromLabelSelector, selectorFromSet, formatSelector } from '../apimachinery/labels.ts';
+
 import { getOwn, type Json } from '#lib/json.ts';
+import { formatSelector, fromLabelSelector, selectorFromSet } from '../apimachinery/labels.ts';
 
 const bySelector = ({ spec }: Json): string => formatSelector(fromLabelSelector(spec.selector));
 const byMap = ({ spec }: Json): string => formatSelector(selectorFromSet(spec.selector ?? {}));

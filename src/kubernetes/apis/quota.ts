@@ -1,9 +1,10 @@
 // Computes the ResourceQuota usage of objects. The admission plugin and the quota controller share this table of
 // evaluators.
-import { isPodTerminal } from './core/pod/phase.ts';
-import { getOwn, deepEqual, type Json, mapValues } from '#lib/json.ts';
+
+import { deepEqual, getOwn, type Json, mapValues } from '#lib/json.ts';
 import type { KubeObject } from '../apimachinery/object.ts';
 import { parseQuantity, Quantity } from '../apimachinery/quantity.ts';
+import { isPodTerminal } from './core/pod/phase.ts';
 
 export type QuotaUsage = Record<string, Quantity>;
 

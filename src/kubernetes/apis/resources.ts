@@ -1,13 +1,14 @@
 // The built-in API resources, combining the discovery data of a real API server (discovery.json) with each Kind's
 // behavior and the changes of later releases.
+
+import { getOwn, type Json } from '#lib/json.ts';
+import { newestRelease, type Release } from '#releases/index.ts';
+import type { DecodeResult } from './decode.ts';
 import discovery from './facts/discovery.json' with { type: 'json' };
 import tables from './facts/tables.json' with { type: 'json' };
-import { type Json, getOwn } from '#lib/json.ts';
-import type { DecodeResult } from './decode.ts';
 import { kinds } from './index.ts';
 import type { Kind } from './kind.ts';
-import { type OpenApiSchema, getSchemaByName, typeOfKind } from './schema.ts';
-import { newestRelease, type Release } from '#releases/index.ts';
+import { getSchemaByName, type OpenApiSchema, typeOfKind } from './schema.ts';
 import type { BuiltInResources } from './types.ts';
 
 export interface GroupVersionKind {

@@ -4,7 +4,7 @@ import { deploymentRollout } from './apps/deployment/rollout.ts';
 import type { RolloutHandler } from './apps/rollout.ts';
 import { statefulSetRollout } from './apps/statefulset/rollout.ts';
 
-export type { WorkloadRevision, RolloutHandler } from './apps/rollout.ts';
+export type { RolloutHandler, WorkloadRevision } from './apps/rollout.ts';
 
 const rollouts: readonly RolloutHandler[] = [deploymentRollout, daemonSetRollout, statefulSetRollout];
 

@@ -1,32 +1,33 @@
 // Server-side apply: a manager owns the fields that it applies, and changing another manager's fields is a conflict
 // unless the apply is forced.
-import { resolveSchemaRef, type OpenApiSchema } from '../apis/schema.ts';
+
 import { byCodePoint } from '#lib/go/goFormat.ts';
-import { deepCopy, deepEqual, type Json, isObject } from '#lib/json.ts';
+import { deepCopy, deepEqual, isObject, type Json } from '#lib/json.ts';
+import type { FieldErrorCause } from '../apimachinery/fieldErrors.ts';
 import type { KubeObject } from '../apimachinery/object.ts';
 import { badRequest, conflict, createApiError, notFound } from '../apimachinery/status.ts';
-import type { FieldErrorCause } from '../apimachinery/fieldErrors.ts';
-import type { ApiHandlerResult, ResourceContext, ParsedManagedFields } from './context.ts';
+import { type OpenApiSchema, resolveSchemaRef } from '../apis/schema.ts';
+import type { ApiHandlerResult, ParsedManagedFields, ResourceContext } from './context.ts';
 import { applyResourceDefaults, decodeAs } from './decodeBody.ts';
 import {
   changedFields,
-  ownedChildren,
-  listItemPathElement,
-  findExclusiveFields,
   type FieldSet,
-  toFieldSet,
+  findExclusiveFields,
+  formatFieldSetPaths,
   intersectFieldSets,
   isAtomic,
-  formatFieldSetPaths,
-  unionFieldSets,
+  listItemPathElement,
+  ownedChildren,
   subtractFieldSet,
+  toFieldSet,
+  unionFieldSets,
 } from './fieldSets.ts';
 import { createObject, ensureRequestNamespace, updateObject } from './handlers/write.ts';
 import { fieldsOfLastApplied, isKubectlFieldManager, updateLastAppliedAnnotation } from './lastApplied.ts';
+import { createManagedFieldsEntry, isRequestManagerEntry, pickOwnableFields } from './managedFields.ts';
 import { mergeTyped } from './mergeTyped.ts';
 import { queryFlag } from './route.ts';
 import { validateTypedPatch } from './typedPatch.ts';
-import { isRequestManagerEntry, pickOwnableFields, createManagedFieldsEntry } from './managedFields.ts';
 
 /** Returns the value without the fields in `set`. */
 function removeFields(value: Json, set: FieldSet, schema: OpenApiSchema): Json {

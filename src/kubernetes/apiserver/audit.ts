@@ -1,10 +1,10 @@
 // The audit log (--audit-policy-file, --audit-log-path): writes one JSON line per request stage, at the level that the
 // policy specifies.
 import type { Json } from '#lib/json.ts';
+import { seededUuid } from '#lib/sim/index.ts';
 import { formatMicroTime, isObjectList } from '../apimachinery/object.ts';
 import type { ApiRequest, ApiResponse } from '../client/index.ts';
 import { parseAuditPolicy } from '../componentconfig/audit.ts';
-import { seededUuid } from '#lib/sim/index.ts';
 import type { RequestContext } from './context.ts';
 import { type AuthenticatedUser, toUserInfo } from './users.ts';
 

@@ -1,13 +1,13 @@
 // Authenticates requests by client certificate (signed by the cluster CA), by bearer token, or as anonymous.
 import { parseTime } from '#lib/json.ts';
+import { allowsClientAuth, type Certificate, fingerprint, isSignedByCa, parseCertificate } from '#lib/pki/x509.ts';
 import { unauthorized } from '../apimachinery/status.ts';
-import { type Certificate, fingerprint, allowsClientAuth, parseCertificate, isSignedByCa } from '#lib/pki/x509.ts';
 import type { ApiRequest, Credential } from '../client/index.ts';
 import { authenticateBootstrapToken } from './bootstrapTokens.ts';
 import type { ApiServerServices } from './context.ts';
 import { authenticateToken } from './serviceAccountTokens.ts';
 import { authenticateStaticToken } from './staticTokens.ts';
-import { anonymousUser, credentialIdKey, type AuthenticatedUser } from './users.ts';
+import { type AuthenticatedUser, anonymousUser, credentialIdKey } from './users.ts';
 
 const certificateCache = new Map<string, Certificate>();
 

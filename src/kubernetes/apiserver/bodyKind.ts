@@ -1,8 +1,9 @@
 // Checks the apiVersion and kind of a request body: omitted values default to those of the URL, and specified values
 // must match it. Mirrors endpoints/handlers/rest.go.
-import { invalidValue } from '../apimachinery/fieldErrors.ts';
+
 import { jsonKind } from '#lib/go/goJson.ts';
 import type { Json } from '#lib/json.ts';
+import { invalidValue } from '../apimachinery/fieldErrors.ts';
 import { type ApiError, badRequest, invalid } from '../apimachinery/status.ts';
 import { formatGroupVersion, type GroupVersionKind } from '../apis/resources.ts';
 import { typeOfKind } from '../apis/schema.ts';

@@ -1,19 +1,20 @@
 // The context passed to every stage of request handling: the request, the user and the API server's shared state.
-import { textBefore } from '#lib/strings.ts';
-import type { Connection, WebResponse, WebRequest } from '#lib/wire/index.ts';
-import type { ResourceDefinition } from '../apis/resources.ts';
+
 import type { Json } from '#lib/json.ts';
+import { textBefore } from '#lib/strings.ts';
+import type { Connection, WebRequest, WebResponse } from '#lib/wire/index.ts';
+import type { Release } from '#releases/index.ts';
 import type { KubeObject } from '../apimachinery/object.ts';
+import type { ResourceDefinition } from '../apis/resources.ts';
 import type { ApiRequest, ApiResponse, WatchCursor } from '../client/index.ts';
 import type { AggregatedGroupVersion } from './aggregation/index.ts';
-import type { AuthenticatedUser } from './users.ts';
 import type { AuthorizationAttributes, AuthorizationDecision, RbacRuleSource } from './authorization/types.ts';
+import type { FieldSet } from './fieldSets.ts';
 import type { ApiServerFlags } from './flags.ts';
 import type { LeaseIdentity } from './leases.ts';
 import { queryValue, type RequestInfo } from './route.ts';
 import type { Storage } from './storage.ts';
-import type { FieldSet } from './fieldSets.ts';
-import type { Release } from '#releases/index.ts';
+import type { AuthenticatedUser } from './users.ts';
 
 /** A user's request that the API server rejected. */
 export interface RejectedRequest {

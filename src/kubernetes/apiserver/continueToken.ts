@@ -1,7 +1,7 @@
 // Continue tokens for paginated lists. A token holds the list's revision and the key to resume at (upstream:
 // storage.EncodeContinue).
-import { decode, type Decoded, integer, string, struct, UnmarshalError } from '#lib/go/unmarshal.ts';
-import { badRequest, expired, type ApiError } from '../apimachinery/status.ts';
+import { type Decoded, decode, integer, string, struct, UnmarshalError } from '#lib/go/unmarshal.ts';
+import { type ApiError, badRequest, expired } from '../apimachinery/status.ts';
 
 export interface ContinueToken {
   /** The first key of the next page, relative to the list's key prefix. */

@@ -1,9 +1,10 @@
 // Decodes a request body into an object of the resource's kind: checks the kind and the fields, and applies defaults.
-import { applySchemaDefaults, decode, type DecodeResult, DecodeError } from '../apis/decode.ts';
-import { formatGroupVersion, type GroupVersionKind } from '../apis/resources.ts';
-import { type OpenApiSchema, getSchemaByName, typeOfKind } from '../apis/schema.ts';
+
 import { deepCopy, type Json, withFields } from '#lib/json.ts';
 import { type ApiError, badRequest } from '../apimachinery/status.ts';
+import { applySchemaDefaults, DecodeError, type DecodeResult, decode } from '../apis/decode.ts';
+import { formatGroupVersion, type GroupVersionKind } from '../apis/resources.ts';
+import { getSchemaByName, type OpenApiSchema, typeOfKind } from '../apis/schema.ts';
 import { checkBodyKind } from './bodyKind.ts';
 import { getQueryParam, type RequestContext, type ResourceContext } from './context.ts';
 

@@ -4,7 +4,7 @@ import type { Json } from '#lib/json.ts';
 import { noSuchResource } from '../apimachinery/status.ts';
 import { splitGroupVersion } from '../apis/resources.ts';
 import type { ApiHandlerResult, RequestContext } from './context.ts';
-import { buildAggregatedDiscovery, listServedGroups, toApiGroup, getApiResourceList } from './discovery/groups.ts';
+import { buildAggregatedDiscovery, getApiResourceList, listServedGroups, toApiGroup } from './discovery/groups.ts';
 import { handleHealthCheck } from './discovery/health.ts';
 import { renderApiServerMetrics } from './discovery/metrics.ts';
 import { buildOpenApiIndex, buildOpenApiV2, buildOpenApiV3 } from './discovery/openapi.ts';

@@ -1,9 +1,9 @@
 // Encryption at rest (--encryption-provider-config): selects which etcd values are encrypted with which key, and
 // decrypts them. An encrypted value is a latin1 byte string after a prefix that names the provider and the key.
 import { createCipheriv, createDecipheriv, createHash } from 'node:crypto';
-import { formatGroupResource, type ResourceDefinition } from '../apis/resources.ts';
 import type { Json } from '#lib/json.ts';
 import { internalError } from '../apimachinery/status.ts';
+import { formatGroupResource, type ResourceDefinition } from '../apis/resources.ts';
 import { parseEncryptionConfig } from '../componentconfig/encryption.ts';
 
 interface Provider {

@@ -1,8 +1,9 @@
 // Field sets in the fieldsV1 format of structured-merge-diff: building them from values, set operations and formatting.
-import { nullFields } from '../apis/emptyFields.ts';
-import { resolveSchemaRef, type OpenApiSchema } from '../apis/schema.ts';
-import { deepEqual, getOwn, type Json, isObject, withFields } from '#lib/json.ts';
+
+import { deepEqual, getOwn, isObject, type Json, withFields } from '#lib/json.ts';
 import { memoizeByText } from '#lib/memoize.ts';
+import { nullFields } from '../apis/emptyFields.ts';
+import { type OpenApiSchema, resolveSchemaRef } from '../apis/schema.ts';
 import { emptyFieldSet, type FieldSet, FieldSetBuilder, sortFieldSet } from './fieldSetBuilder.ts';
 
 export { type FieldSet, sortFieldSet };

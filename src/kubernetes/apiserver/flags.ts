@@ -1,6 +1,7 @@
 // The kube-apiserver flags that affect the server's responses.
-import type { ResourceDefinition } from '../apis/resources.ts';
+
 import type { Release } from '#releases/index.ts';
+import type { ResourceDefinition } from '../apis/resources.ts';
 
 export interface ApiServerFlags {
   /** The server's version, such as `v1.2.3`, from its image tag. */

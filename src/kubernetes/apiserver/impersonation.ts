@@ -6,7 +6,7 @@ import { type ApiError, forbidden } from '../apimachinery/status.ts';
 import type { RequestHeaders } from '../client/index.ts';
 import { formatForbiddenMessage } from './authorization/index.ts';
 import type { AuthorizationAttributes, AuthorizationDecision } from './authorization/types.ts';
-import { serviceAccountUser, type AuthenticatedUser } from './users.ts';
+import { type AuthenticatedUser, serviceAccountUser } from './users.ts';
 
 type ImpersonationTarget = NonNullable<RequestHeaders['impersonate']>;
 type Authorize = (attributes: AuthorizationAttributes) => AuthorizationDecision;

@@ -1,12 +1,5 @@
 // The API server: the handler chain from request to response. It is synchronous and independent of HTTP.
 import { errorMessage } from '#lib/errors.ts';
-import {
-  builtInApiOf,
-  findBuiltInByName,
-  builtInResources,
-  type ResourceDefinition,
-  getBuiltIn,
-} from '../apis/resources.ts';
 import type { KubeObject } from '../apimachinery/object.ts';
 import {
   ApiError,
@@ -17,6 +10,13 @@ import {
   noSuchResource,
   notFound,
 } from '../apimachinery/status.ts';
+import {
+  builtInApiOf,
+  builtInResources,
+  findBuiltInByName,
+  getBuiltIn,
+  type ResourceDefinition,
+} from '../apis/resources.ts';
 import type {
   ApiRequest,
   ApiResponse,
@@ -27,21 +27,20 @@ import type {
   WatchCursor,
 } from '../client/index.ts';
 import type { Etcd, StoredEvent } from '../etcd/index.ts';
-import { ApiAggregator, type AggregatedGroupVersion } from './aggregation/index.ts';
+import { type AggregatedGroupVersion, ApiAggregator } from './aggregation/index.ts';
 import { formatAuditLines } from './audit.ts';
 import { authenticate } from './authentication.ts';
-import type { AuthenticatedUser } from './users.ts';
 import { authorize, formatForbiddenMessage } from './authorization/index.ts';
 import type { AuthorizationAttributes, AuthorizationDecision, RbacRuleSource } from './authorization/types.ts';
 import { ComponentAccess } from './componentAccess.ts';
 import {
   type ApiHandlerResult,
+  type ApiServerDeps,
+  type ApiServerServices,
+  type ApiServerState,
   getQueryParam,
   type RequestContext,
   type ResourceContext,
-  type ApiServerServices,
-  type ApiServerDeps,
-  type ApiServerState,
   type WriteRecord,
 } from './context.ts';
 import { CustomResources, toServedCustomResource } from './customresources/index.ts';
@@ -49,33 +48,36 @@ import { handleNonResourceRequest } from './discovery.ts';
 import { isServed } from './flags.ts';
 import { handleCreate, handleUpdate } from './handlers/create.ts';
 import { handleDelete, handleDeleteCollection } from './handlers/delete.ts';
-import { handlePatch } from './handlers/patch.ts';
 import { handleList } from './handlers/list.ts';
+import { handlePatch } from './handlers/patch.ts';
 import { handleGet } from './handlers/read.ts';
 import { handleWatch, type WatchPollResult, watchSince } from './handlers/watch.ts';
 import { impersonate } from './impersonation.ts';
 import { hasHeartbeats, withCurrentHeartbeats } from './leases.ts';
 import { transformResponseForAccept, transformWatchEventForAccept } from './representations.ts';
-import { type RequestInfo, parseRequestInfo, type RequestVerb } from './route.ts';
+import { parseRequestInfo, type RequestInfo, type RequestVerb } from './route.ts';
 import { selectedName } from './selectors.ts';
 import { checkRequestSize } from './sizeLimits.ts';
 import { Storage } from './storage.ts';
 import { subresourceHandlersOf } from './subresources/index.ts';
+import type { AuthenticatedUser } from './users.ts';
 import { recordRejectedRequest, recordWrite, writesByRevision } from './writeLog.ts';
 
-export { clusterAuthenticationTrustController } from './aggregation/requestHeader.ts';
 export { apiServiceAvailabilityController } from './aggregation/availability.ts';
+export { clusterAuthenticationTrustController } from './aggregation/requestHeader.ts';
 export type { ApiServerDeps, ApiServerState, WriteRecord } from './context.ts';
 export { createDefaultServiceCidrController } from './defaultServiceCidr.ts';
 export { handleHealthCheck } from './discovery/health.ts';
 export { createIpAddressRepairController } from './ipAddressRepair.ts';
 export {
   createKubernetesServiceController,
-  type LiveApiServers,
   kubernetesServiceControllerName,
   kubernetesServiceKey,
+  type LiveApiServers,
 } from './kubernetesService.ts';
+
 import type { Release } from '#releases/index.ts';
+
 export { acceptCrdNames, customResourceControllers } from './customresources/controllers.ts';
 
 /** The etcd compaction interval of five minutes (--etcd-compaction-interval). */

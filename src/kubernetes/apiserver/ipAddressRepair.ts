@@ -1,7 +1,7 @@
 // Keeps one IPAddress for each cluster IP, like upstream's allocator and its repair loop
 // (pkg/registry/core/service/ipallocator/controller). On start, it also adds the IPAddresses that a cluster lacks.
 import { ipAllocatorName, ipManagedByLabel, isManagedByAllocator } from '../apis/networking/servicecidr/ranges.ts';
-import type { IPAddress, ParentReference, Service, NewObject } from '../apis/types.ts';
+import type { IPAddress, NewObject, ParentReference, Service } from '../apis/types.ts';
 import { type Client, type Component, watchResource } from '../client/index.ts';
 
 const ipAddresses = 'ipaddresses.networking.k8s.io';

@@ -1,11 +1,12 @@
 // Maintains the `kubernetes` Service and its endpoints, through which in-cluster clients reach the API server. Mirrors
 // upstream's kubernetesservice controller.
-import bootstrap from '../apis/facts/bootstrap.json' with { type: 'json' };
+
 import type { Json } from '#lib/json.ts';
-import { ignoreApiError } from '../apimachinery/status.ts';
-import { parseServiceRanges } from '../apis/networking/servicecidr/ranges.ts';
-import type { ObjectChange, Client, Component, ComponentContext } from '../client/index.ts';
 import type { Instant, RequeueAt } from '#lib/sim/index.ts';
+import { ignoreApiError } from '../apimachinery/status.ts';
+import bootstrap from '../apis/facts/bootstrap.json' with { type: 'json' };
+import { parseServiceRanges } from '../apis/networking/servicecidr/ranges.ts';
+import type { Client, Component, ComponentContext, ObjectChange } from '../client/index.ts';
 
 const [name, namespace] = ['kubernetes', 'default'];
 const slices = 'endpointslices.discovery.k8s.io';

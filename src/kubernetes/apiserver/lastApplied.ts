@@ -1,12 +1,13 @@
 // Keeps the last-applied-configuration annotation up to date during kubectl's server-side apply, so that users can
 // switch back to client-side apply.
-import type { OpenApiSchema } from '../apis/schema.ts';
+
+import { parseJson } from '#lib/go/int64.ts';
 import { toCompactJson } from '#lib/go/json.ts';
 import { deepCopy, type Json } from '#lib/json.ts';
 import type { KubeObject } from '../apimachinery/object.ts';
-import { parseJson } from '#lib/go/int64.ts';
+import type { OpenApiSchema } from '../apis/schema.ts';
 import { getFieldManager, type ResourceContext } from './context.ts';
-import { changedFields, type FieldSet, toFieldSet, subtractFieldSet } from './fieldSets.ts';
+import { changedFields, type FieldSet, subtractFieldSet, toFieldSet } from './fieldSets.ts';
 
 const annotation = 'kubectl.kubernetes.io/last-applied-configuration';
 

@@ -1,6 +1,7 @@
 // Parses and validates the options of list and watch requests (metav1.ListOptions).
-import { type FieldError, forbiddenField, invalidValue, notSupported } from '../apimachinery/fieldErrors.ts';
+
 import { goQuote } from '#lib/go/goFormat.ts';
+import { type FieldError, forbiddenField, invalidValue, notSupported } from '../apimachinery/fieldErrors.ts';
 import { type ApiError, badRequest, createApiError, genericServerError, invalid } from '../apimachinery/status.ts';
 import { getQueryParam, type ResourceContext } from './context.ts';
 import { parseBooleanParam, parseIntegerParam } from './queryValues.ts';

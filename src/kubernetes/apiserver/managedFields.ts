@@ -1,18 +1,19 @@
 // Tracks field ownership in metadata.managedFields.
-import { formatGroupVersion } from '../apis/resources.ts';
+
 import { byCodePoint } from '#lib/go/goFormat.ts';
 import { type Json, withFields } from '#lib/json.ts';
 import { formatTime, type KubeObject } from '../apimachinery/object.ts';
-import { getFieldManager, type ResourceContext, type ParsedManagedFields } from './context.ts';
+import { formatGroupVersion } from '../apis/resources.ts';
+import { referenceTo } from '../apis/schema.ts';
+import { getFieldManager, type ParsedManagedFields, type ResourceContext } from './context.ts';
 import {
   changedFields,
-  filterExistingFields,
   type FieldSet,
+  filterExistingFields,
   sortFieldSet,
-  unionFieldSets,
   subtractFieldSet,
+  unionFieldSets,
 } from './fieldSets.ts';
-import { referenceTo } from '../apis/schema.ts';
 
 /** Metadata fields that the server sets and that have no manager. */
 const serverManagedMetadata = new Set([

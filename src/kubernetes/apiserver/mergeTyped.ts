@@ -1,7 +1,8 @@
 // The schema-aware merge used by server-side apply.
-import { resolveSchemaRef, type OpenApiSchema } from '../apis/schema.ts';
+
 import { deepCopy, getOwn, type Json } from '#lib/json.ts';
-import { listItemPathElement, isAtomic } from './fieldSets.ts';
+import { type OpenApiSchema, resolveSchemaRef } from '../apis/schema.ts';
+import { isAtomic, listItemPathElement } from './fieldSets.ts';
 
 /** Merges the applied value into the live value according to the schema's list and map types. */
 export function mergeTyped(live: Json, applied: Json, schema: OpenApiSchema): Json {

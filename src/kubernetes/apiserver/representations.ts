@@ -3,7 +3,7 @@ import type { Json } from '#lib/json.ts';
 import { isObjectList } from '../apimachinery/object.ts';
 import type { ClientWatchEvent } from '../client/index.ts';
 import { type ApiHandlerResult, getQueryParam, type ResourceContext } from './context.ts';
-import { scaleTable, convertToTable } from './tables.ts';
+import { convertToTable, scaleTable } from './tables.ts';
 
 const meta = 'meta.k8s.io/v1';
 

@@ -1,7 +1,8 @@
 // Derives the verb and target resource from a request's method and path. Mirrors RequestInfo in
 // k8s.io/apiserver/pkg/endpoints/request.
-import type { ApiRequest } from '../client/index.ts';
+
 import { hasAtLeast } from '#lib/tuples.ts';
+import type { ApiRequest } from '../client/index.ts';
 
 export type RequestVerb = 'get' | 'list' | 'watch' | 'create' | 'update' | 'patch' | 'delete' | 'deletecollection';
 

@@ -1,11 +1,12 @@
 // Label and field selectors for list, watch and deletecollection requests.
-import type { ResourceDefinition } from '../apis/resources.ts';
+
+import { getOwn } from '#lib/json.ts';
 import { parseFieldSelector } from '../apimachinery/fields.ts';
 import { parseSelector } from '../apimachinery/labels.ts';
 import type { KubeObject } from '../apimachinery/object.ts';
 import { badRequest } from '../apimachinery/status.ts';
+import type { ResourceDefinition } from '../apis/resources.ts';
 import { getQueryParam, type RequestContext, type ResourceContext } from './context.ts';
-import { getOwn } from '#lib/json.ts';
 
 export type SelectionPredicate = (object: KubeObject) => boolean;
 

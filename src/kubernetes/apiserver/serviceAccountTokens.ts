@@ -3,11 +3,11 @@
 import { errorMessage } from '#lib/errors.ts';
 import { deepCopy, type Json, parseTime } from '#lib/json.ts';
 import { decodeJwtClaims } from '#lib/pki/jwt.ts';
+import { verifyJwt } from '#lib/pki/x509.ts';
 import { formatTime, type KubeObject } from '../apimachinery/object.ts';
 import { notFound } from '../apimachinery/status.ts';
-import { verifyJwt } from '#lib/pki/x509.ts';
 import type { ApiServerServices } from './context.ts';
-import { credentialIdKey, serviceAccountUser, type AuthenticatedUser } from './users.ts';
+import { type AuthenticatedUser, credentialIdKey, serviceAccountUser } from './users.ts';
 
 /** The authenticated user, and the requested audiences for which the token is valid. */
 export interface TokenUser {

@@ -1,11 +1,12 @@
 // The API server's etcd storage layer: builds keys, maps revisions to resourceVersions, applies encryption at rest, and
 // derives time-dependent fields (such as Lease renewals) on read.
-import type { ResourceDefinition } from '../apis/resources.ts';
+
 import { deepFreeze, withFields, withoutField } from '#lib/json.ts';
 import type { KubeObject } from '../apimachinery/object.ts';
 import { ApiError, createApiError, objectModifiedError } from '../apimachinery/status.ts';
+import type { ResourceDefinition } from '../apis/resources.ts';
 import type { Etcd, KeyValue, StoredEvent } from '../etcd/index.ts';
-import { isStaleValue, decryptFromStorage, encryptForStorage } from './encryption.ts';
+import { decryptFromStorage, encryptForStorage, isStaleValue } from './encryption.ts';
 import { fitToEtcdLimit } from './sizeLimits.ts';
 
 /** An entry is valid only for the encryption configuration with which it was decoded. */

@@ -1,9 +1,10 @@
 // Server-side printing: converts objects to the Table that `kubectl get` displays.
-import type { TableContext, TableRowCell } from '../apis/kind.ts';
-import type { ColumnDefinition, ResourceDefinition } from '../apis/resources.ts';
+
 import { humanDuration } from '#lib/go/duration.ts';
 import { type Json, parseTime } from '#lib/json.ts';
 import type { KubeObject } from '../apimachinery/object.ts';
+import type { TableContext, TableRowCell } from '../apis/kind.ts';
+import type { ColumnDefinition, ResourceDefinition } from '../apis/resources.ts';
 
 interface TableRow {
   cells: TableRowCell[];

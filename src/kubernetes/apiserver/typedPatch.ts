@@ -1,10 +1,11 @@
 // Validates a server-side apply patch against its schema before it is merged, like typed values in
 // structured-merge-diff.
-import { resolveSchemaRef, type OpenApiSchema, specialTypeNames } from '../apis/schema.ts';
+
 import { goSyntax } from '#lib/go/goFormat.ts';
 import { goText } from '#lib/go/goPrintf.ts';
-import { getOwn, type Json, isObject } from '#lib/json.ts';
-import { listItemPathElement, formatPathElement } from './fieldSets.ts';
+import { getOwn, isObject, type Json } from '#lib/json.ts';
+import { type OpenApiSchema, resolveSchemaRef, specialTypeNames } from '../apis/schema.ts';
+import { formatPathElement, listItemPathElement } from './fieldSets.ts';
 
 const goTypes: Readonly<Record<string, string>> = { string: 'string', boolean: 'bool' };
 const typeOf = (value: Json): string =>

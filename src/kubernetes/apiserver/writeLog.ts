@@ -1,8 +1,8 @@
 // A log that attributes recent etcd revisions to the requests that wrote them, for observers. The written content is in
 // etcd's history.
 import { withFields } from '#lib/json.ts';
-import type { RejectedRequest, RequestContext, WriteRecord } from './context.ts';
 import type { ApiResponse } from '../client/index.ts';
+import type { RejectedRequest, RequestContext, WriteRecord } from './context.ts';
 import type { AuthenticatedUser } from './users.ts';
 
 const maxRecords = 200;

@@ -1,5 +1,7 @@
 // Parses and validates the options of write requests: metav1.CreateOptions, UpdateOptions, PatchOptions and
 // DeleteOptions.
+
+import type { Json } from '#lib/json.ts';
 import {
   type FieldError,
   forbiddenField,
@@ -8,7 +10,6 @@ import {
   required,
   tooLong,
 } from '../apimachinery/fieldErrors.ts';
-import type { Json } from '#lib/json.ts';
 import { invalid } from '../apimachinery/status.ts';
 import { getQueryParam, type RequestContext, type ResourceContext } from './context.ts';
 import { parseBooleanParam, parseIntegerParam } from './queryValues.ts';

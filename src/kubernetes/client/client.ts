@@ -1,20 +1,20 @@
 // Implements Client on top of a Transport: builds paths from resource names and throws ApiError for failed requests.
 import { deepCopy, deepEqual, type Json, withFields } from '#lib/json.ts';
+import type { Release } from '#releases/index.ts';
 import { copyMetadata, copyObject, type KubeList } from '../apimachinery/object.ts';
-import { ApiError, createApiError, notFound, noSuchPath, noSuchResource } from '../apimachinery/status.ts';
+import { ApiError, createApiError, noSuchPath, noSuchResource, notFound } from '../apimachinery/status.ts';
 import { findBuiltInByName, formatGroupVersion, type ResourceDefinition } from '../apis/resources.ts';
 import type { CreateBody, ObjectFor, ObjectOf, PatchBody, ResourceName } from '../apis/types.ts';
 import { patchContentTypes } from './patchTypes.ts';
 import type {
   ApiRequest,
   Client,
-  Credential,
   ClientDeleteOptions,
+  Credential,
   ListOptions,
   PatchOptions,
   Transport,
 } from './types.ts';
-import type { Release } from '#releases/index.ts';
 
 /** Builds the URL path of a resource collection, an object or a subresource. */
 function buildResourcePath(

@@ -1,11 +1,12 @@
 // The interface of a cluster component: its name, credential, watches and reconcile function.
+
+import type { Instant, PeriodicResync, RequeueAt, RetryBackoff, SleepPeriod } from '#lib/sim/index.ts';
+import { baselineRelease, type Release } from '#releases/index.ts';
 import type { KubeObject, ObjectMeta } from '../apimachinery/object.ts';
 import type { ObjectOf, ResourceName } from '../apis/types.ts';
-import type { Instant, RequeueAt, RetryBackoff, PeriodicResync, SleepPeriod } from '#lib/sim/index.ts';
 import type { CommandLine, ComponentCommandLine } from './commandLine.ts';
 import type { EventRecorder } from './events.ts';
 import type { Client, Credential } from './types.ts';
-import { baselineRelease, type Release } from '#releases/index.ts';
 
 /** A change to an object. `object` is the new state (the last state if deleted), and `old` is the previous state. */
 export interface ObjectChange<T extends KubeObject = KubeObject> {

@@ -1,6 +1,6 @@
 // A Transport over HTTP: encodes API requests and decodes responses, independent of the underlying network.
 import { parseJson, stringifyJson } from '#lib/go/int64.ts';
-import type { ApiRequest, ApiResponse, RequestHeaders, Transport, WatchCursor, ClientWatchEvent } from './types.ts';
+import type { ApiRequest, ApiResponse, ClientWatchEvent, RequestHeaders, Transport, WatchCursor } from './types.ts';
 
 export interface ApiHttpRequest {
   method: ApiRequest['method'];

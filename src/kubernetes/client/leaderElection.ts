@@ -1,8 +1,8 @@
 // Leader election: one candidate holds a Lease and does the work, while the others wait until it expires or is
 // released. Mirrors client-go's tools/leaderelection.
 import { type Json, parseTime } from '#lib/json.ts';
-import { formatMicroTime } from '../apimachinery/object.ts';
 import type { Instant } from '#lib/sim/index.ts';
+import { formatMicroTime } from '../apimachinery/object.ts';
 import type { ComponentCommandLine } from './commandLine.ts';
 import type { Client } from './types.ts';
 

@@ -1,10 +1,10 @@
 // The types shared by all API clients: requests and responses as plain values, and the Client interface for common
 // operations.
 import type { Json } from '#lib/json.ts';
+import type { Release } from '#releases/index.ts';
 import type { AdmissionReason } from '../apimachinery/admissionReason.ts';
 import type { KubeList, KubeObject } from '../apimachinery/object.ts';
 import type { CreateBody, ObjectFor, ObjectOf, PatchBody, ResourceName } from '../apis/types.ts';
-import type { Release } from '#releases/index.ts';
 
 /** The credential that a client presents. The API server authenticates it. */
 export type Credential =

@@ -1,7 +1,8 @@
 // Types for recording the versions of selected objects for longer than etcd retains them.
+
+import type { Instant } from '#lib/sim/index.ts';
 import { parseSelector } from '../apimachinery/labels.ts';
 import type { KubeObject } from '../apimachinery/object.ts';
-import type { Instant } from '#lib/sim/index.ts';
 
 /** Selects one object by name, or all objects that match a label selector. */
 export interface ObjectSelection {

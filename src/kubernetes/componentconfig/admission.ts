@@ -1,8 +1,9 @@
 // Loads an AdmissionConfiguration and the configurations of its plugins (upstream: apiserver/pkg/admission/config.go).
-import { FieldPath, invalidValue } from '../apimachinery/fieldErrors.ts';
+
 import { toCompactJson } from '#lib/go/json.ts';
 import type { Json } from '#lib/json.ts';
 import { parseYaml } from '#lib/yaml/yaml.ts';
+import { FieldPath, invalidValue } from '../apimachinery/fieldErrors.ts';
 import { decodeConfig } from './decode.ts';
 import { ConfigFileError, type FileReader, parseWith, readRequired, throwIfInvalid, wrapError } from './errors.ts';
 import { loadKubeconfig, resolvePath } from './kubeconfig.ts';

@@ -1,8 +1,9 @@
 // Loads and validates an audit Policy (upstream: apiserver/pkg/audit/policy/reader.go).
-import { type FieldError, FieldPath, invalidValue, notSupported, required } from '../apimachinery/fieldErrors.ts';
-import { isDNS1123Subdomain } from '../apimachinery/names.ts';
+
 import type { Json } from '#lib/json.ts';
 import { parseYaml } from '#lib/yaml/yaml.ts';
+import { type FieldError, FieldPath, invalidValue, notSupported, required } from '../apimachinery/fieldErrors.ts';
+import { isDNS1123Subdomain } from '../apimachinery/names.ts';
 import { decodeConfig, readTypeMeta } from './decode.ts';
 import {
   ConfigFileError,

@@ -1,7 +1,8 @@
 // Loads and validates an EncryptionConfiguration (upstream: apiserver/pkg/server/options/encryptionconfig).
-import { type FieldError, FieldPath, invalidValue, required } from '../apimachinery/fieldErrors.ts';
+
 import { fromBase64 } from '#lib/go/goBase64.ts';
 import type { Json } from '#lib/json.ts';
+import { type FieldError, FieldPath, invalidValue, required } from '../apimachinery/fieldErrors.ts';
 import { decodeConfig } from './decode.ts';
 import {
   ConfigFileError,

@@ -2,8 +2,8 @@
 import { createPrivateKey, createPublicKey } from 'node:crypto';
 import { succeeds } from '#lib/errors.ts';
 import { memoizeByText } from '#lib/memoize.ts';
-import { validateKeyPair } from '#lib/pki/keyPair.ts';
 import { splitPemCertificates } from '#lib/pki/certificateVerification.ts';
+import { validateKeyPair } from '#lib/pki/keyPair.ts';
 import { parseCertificate } from '#lib/pki/x509.ts';
 import { ConfigFileError, type FileReader, readRequired, wrapError } from './errors.ts';
 

@@ -1,9 +1,10 @@
 // Decodes and validates a KubeSchedulerConfiguration (upstream: pkg/scheduler/apis/config/validation).
-import { duplicate, type FieldError, FieldPath, invalidValue, required } from '../apimachinery/fieldErrors.ts';
+
 import type { Json } from '#lib/json.ts';
+import type { DeclaredConfig } from '#lib/settings/index.ts';
+import { duplicate, type FieldError, FieldPath, invalidValue, required } from '../apimachinery/fieldErrors.ts';
 import { decodeConfig } from './decode.ts';
 import { throwIfInvalid } from './errors.ts';
-import type { DeclaredConfig } from '#lib/settings/index.ts';
 
 const validatePercentage = ({ percentageOfNodesToScore: value = 0 }: Json, at: FieldPath): FieldError[] =>
   value < 0 || value > 100

@@ -2,22 +2,22 @@
 import { parseGoDuration } from '#lib/go/duration.ts';
 import { fromBase64 } from '#lib/go/goBase64.ts';
 import { jsonKind } from '#lib/go/goJson.ts';
-import { getOwn, type Json, mapValues } from '#lib/json.ts';
 import { isIntegerValue } from '#lib/go/int64.ts';
 import {
   anything,
   bool,
-  decode,
   type DecodeOptions,
+  decode,
   list,
   map,
   namedString,
-  scalar,
   type Shape,
+  scalar,
   string,
   struct,
   UnmarshalError,
 } from '#lib/go/unmarshal.ts';
+import { getOwn, type Json, mapValues } from '#lib/json.ts';
 import { ConfigFileError, parseWith } from './errors.ts';
 
 /** Go types (`[]v1.PolicyRule`) by struct name and JSON field name. A named type that is not listed is a string. */

@@ -37,8 +37,8 @@ import { ttlAfterFinished } from './ttlafterfinished/index.ts';
 import { validatingAdmissionPolicyStatus } from './validatingadmissionpolicy/index.ts';
 import { volumeExpand } from './volumeexpand/index.ts';
 
-export { horizontalPodAutoscaler } from './horizontalpodautoscaler/index.ts';
 export type { HpaHistoryByKey as AutoscalerMemory } from './horizontalpodautoscaler/history.ts';
+export { horizontalPodAutoscaler } from './horizontalpodautoscaler/index.ts';
 export { localPathProvisioner } from './localpath/index.ts';
 
 export const controllers: readonly Component[] = [

@@ -1,4 +1,6 @@
 // The simulated etcd, which stores all API state.
+
+export { deferLeases, findDeferredLeases, findNextExpiry } from './leases.ts';
 export {
   CompactedError,
   Etcd,
@@ -7,4 +9,3 @@ export {
   type KeyValue,
   type StoredEvent,
 } from './store.ts';
-export { deferLeases, findDeferredLeases, findNextExpiry } from './leases.ts';

@@ -1,10 +1,11 @@
 // A revisioned key-value store with etcd's semantics: every write has a revision, history can be watched and compacted.
 // Values are JSON values (the API server's objects) and are never changed in place.
-import type { EtcdAuthState } from './users.ts';
+
 import type { Instant } from '#lib/sim/index.ts';
 import type { EtcdAlarmMember } from '#lib/wire/etcd.ts';
 import { findNextExpiry, type Lease } from './leases.ts';
 import type { EtcdMembership } from './membership.ts';
+import type { EtcdAuthState } from './users.ts';
 
 export interface KeyValue {
   key: string;

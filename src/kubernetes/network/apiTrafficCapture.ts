@@ -1,6 +1,7 @@
 // Exposes the API server traffic of kubectl and similar clients to packet captures, as one connection for all requests.
-import type { ApiRequest, ApiResponse, Transport } from '../client/index.ts';
+
 import type { FlowExchange, NetworkFlow, NetworkPath } from '#lib/wire/flow.ts';
+import type { ApiRequest, ApiResponse, Transport } from '../client/index.ts';
 
 function toExchange(
   { method, path, query = {}, body }: ApiRequest,

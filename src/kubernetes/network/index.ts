@@ -1,27 +1,28 @@
 // Simulates connectivity from one client's point of view: names, Services, node ports and NetworkPolicies.
 import type { Json } from '#lib/json.ts';
+import type { IcmpEcho, NetworkFlow, NetworkPath } from '#lib/wire/flow.ts';
+import type {
+  Connection,
+  NetworkClient,
+  PortListener,
+  ServiceCatalog,
+  WebRequest,
+  WebResponse,
+} from '#lib/wire/index.ts';
 import type { KubeObject } from '../apimachinery/object.ts';
 import { isIPv4Address } from './addresses.ts';
-import type {
-  ServiceCatalog,
-  Connection,
-  PortListener,
-  NetworkClient,
-  WebResponse,
-  WebRequest,
-} from '#lib/wire/index.ts';
-import type { IcmpEcho, NetworkFlow, NetworkPath } from '#lib/wire/flow.ts';
-import { transmitConnection } from './transmit.ts';
-import { createServiceCatalog } from './serviceCatalog.ts';
-import { isPublicAddress, findExternalListener, type ExternalPageLookup } from './internet.ts';
 import type { ConnectionDecision, ConnectionTracer, ServiceDecision } from './decision.ts';
+import { type ExternalPageLookup, findExternalListener, isPublicAddress } from './internet.ts';
+import { NetworkObjectCache, type NetworkObjectSource } from './objectCache.ts';
 import { type ConnectionPeer, findBlockingDirection, listEnforcedPolicies } from './policies.ts';
-import { findServiceName, type ServiceProxyRule, findProxyRule, buildProxyRules } from './proxyRules.ts';
-import { type NetworkObjectSource, NetworkObjectCache } from './objectCache.ts';
-export { transmitConnection } from './transmit.ts';
+import { buildProxyRules, findProxyRule, findServiceName, type ServiceProxyRule } from './proxyRules.ts';
+import { createServiceCatalog } from './serviceCatalog.ts';
+import { transmitConnection } from './transmit.ts';
+
 export { withTrafficCapture } from './apiTrafficCapture.ts';
 export { findSelectingPolicies } from './policies.ts';
 export type { ServiceProxyRule } from './proxyRules.ts';
+export { transmitConnection } from './transmit.ts';
 
 export interface ClusterNetwork {
   /** A client that tests only the route to a host. It assumes a listener there, because finding one is slow. */

@@ -1,7 +1,7 @@
 // The simulated internet: its DNS servers, and a home page that all external hosts serve for connectivity tests.
 import { releaseServer } from '#lib/unsimulated/index.ts';
 import type { DnsMessage, DnsQuery, ResourceRecord } from '#lib/wire/dns.ts';
-import type { PortListener, WebResponse, WebRequest } from '#lib/wire/index.ts';
+import type { PortListener, WebRequest, WebResponse } from '#lib/wire/index.ts';
 
 const size = 512;
 const resolvableName =

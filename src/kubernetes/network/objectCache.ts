@@ -1,8 +1,9 @@
 // A cache of the API objects that the network depends on, read once per cluster state and queried as of a given time.
-import { isPodTerminal } from '../apis/core/pod/phase.ts';
+
 import { type Json, parseTime } from '#lib/json.ts';
 import type { StoredObject } from '../apimachinery/object.ts';
 import { ignoreApiError } from '../apimachinery/status.ts';
+import { isPodTerminal } from '../apis/core/pod/phase.ts';
 import type { Client } from '../client/index.ts';
 
 /** Reads cluster objects even while the API server is down, because network rules outlive it. */

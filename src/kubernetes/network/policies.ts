@@ -1,7 +1,7 @@
 // Evaluates NetworkPolicies: whether a connection is allowed and, if not, which direction denies it.
 import { inNetwork } from '#lib/formats/ip.ts';
-import { fromLabelSelector } from '../apimachinery/labels.ts';
 import type { Json } from '#lib/json.ts';
+import { fromLabelSelector } from '../apimachinery/labels.ts';
 import type { KubeObject } from '../apimachinery/object.ts';
 import type { NetworkObjectCache } from './objectCache.ts';
 

@@ -1,7 +1,7 @@
 // Services, endpoints and Pods as seen by a client that watches the API.
 import { type Json, parseTime } from '#lib/json.ts';
+import type { CatalogEndpoint, CatalogService, NamedPort, ServiceCatalog } from '#lib/wire/index.ts';
 import type { StoredObject } from '../apimachinery/object.ts';
-import type { ServiceCatalog, CatalogEndpoint, CatalogService, NamedPort } from '#lib/wire/index.ts';
 import type { NetworkObjectCache } from './objectCache.ts';
 
 const isHeadless = (address: string | undefined): boolean => !address || address === 'None';

@@ -1,7 +1,8 @@
 // Passes a connection through the network between hosts, where a packet filter may block it and packet captures record
 // it and its exchanges.
-import type { Connection, WebResponse, WebRequest } from '#lib/wire/index.ts';
+
 import type { NetworkFlow, NetworkPath } from '#lib/wire/flow.ts';
+import type { Connection, WebRequest, WebResponse } from '#lib/wire/index.ts';
 
 type RequestHandler = (request: WebRequest) => WebResponse;
 

@@ -6,7 +6,7 @@ import { createSchedulingCycle } from './cycle.ts';
 import type { SchedulerLister, SchedulerPlugin } from './framework.ts';
 import { nodeAffinity } from './plugins/nodeAffinity.ts';
 import { nodePorts } from './plugins/nodePorts.ts';
-import { type InsufficientResource, findInsufficientResources } from './plugins/nodeResourcesFit.ts';
+import { findInsufficientResources, type InsufficientResource } from './plugins/nodeResourcesFit.ts';
 import { taintToleration } from './plugins/taintToleration.ts';
 import { toleratesAll } from './selectors.ts';
 import { createNodeInfo } from './snapshot.ts';

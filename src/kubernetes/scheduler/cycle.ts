@@ -2,15 +2,15 @@
 // rejected.
 import { seededInt } from '#lib/sim/index.ts';
 import type { Pod } from '../apis/types.ts';
-import type {
-  SchedulingCycle,
-  SchedulerLister,
-  NodeInfo,
-  SchedulerPlugin,
-  PreparedPlugin,
-  FilterRejection,
-} from './framework.ts';
 import type { NodeRanking } from '../client/component.ts';
+import type {
+  FilterRejection,
+  NodeInfo,
+  PreparedPlugin,
+  SchedulerLister,
+  SchedulerPlugin,
+  SchedulingCycle,
+} from './framework.ts';
 
 export interface Diagnosis {
   /** Set if the Pod was rejected before any node was evaluated. */

@@ -1,12 +1,13 @@
 // Determines which changes requeue unscheduled Pods, and returns their keys with the highest priority first.
-import { isPodTerminal } from '../apis/core/pod/phase.ts';
+
 import { deepEqual, parseTime } from '#lib/json.ts';
 import { keyOf } from '../apimachinery/object.ts';
+import { isPodTerminal } from '../apis/core/pod/phase.ts';
 import type { Node, PersistentVolumeClaim, Pod } from '../apis/types.ts';
-import { type ObjectChange, type ComponentContext, type ComponentWatch, watchResource } from '../client/index.ts';
+import { type ComponentContext, type ComponentWatch, type ObjectChange, watchResource } from '../client/index.ts';
 import type { SchedulingFailureCache } from './failureCache.ts';
 import { isGated } from './plugins/schedulingGates.ts';
-import { type SchedulerProfile, getSchedulerProfiles } from './profiles.ts';
+import { getSchedulerProfiles, type SchedulerProfile } from './profiles.ts';
 import { priorityOf } from './snapshot.ts';
 
 /**

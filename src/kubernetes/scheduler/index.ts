@@ -1,25 +1,25 @@
 // The scheduler: binds each pending Pod to a node, or reports why none fits.
 import { deepCopy } from '#lib/json.ts';
+import { earliest, type Instant, type RequeueAt } from '#lib/sim/index.ts';
 import { formatTime, splitKey } from '../apimachinery/object.ts';
 import { ApiError, isNotFound } from '../apimachinery/status.ts';
 import type { Pod, PodCondition } from '../apis/types.ts';
-import { type Component, type ComponentContext, recordEvent, featuresOf } from '../client/index.ts';
-import { earliest, type Instant, type RequeueAt } from '#lib/sim/index.ts';
-import { SchedulingFailureCache, isControllerOwned } from './failureCache.ts';
+import { type Component, type ComponentContext, featuresOf, recordEvent } from '../client/index.ts';
 import { createSchedulingCycle, type Diagnosis, runCycle } from './cycle.ts';
-import type { SchedulerLister, NodeInfo } from './framework.ts';
+import { createSchedulerWatches, findProfileForPod, waitingPods } from './eventHandlers.ts';
+import { isControllerOwned, SchedulingFailureCache } from './failureCache.ts';
+import type { NodeInfo, SchedulerLister } from './framework.ts';
 import { formatSchedulingFailure } from './message.ts';
 import { isGated } from './plugins/schedulingGates.ts';
 import { bindVolumes, isVolumeBindingPending } from './plugins/volumeBinding.ts';
 import { findVictims, type PreemptionResult } from './preemption.ts';
-import { type SchedulerProfile, getSchedulerProfiles } from './profiles.ts';
+import { getSchedulerProfiles, type SchedulerProfile } from './profiles.ts';
 import { createCachingLister, createNodeInfo, priorityOf, takeSnapshot } from './snapshot.ts';
-import { findProfileForPod, createSchedulerWatches, waitingPods } from './eventHandlers.ts';
 
 export { findAdmissionFailures } from './admission.ts';
 export { requestsOf } from './amounts.ts';
-export { matchesNodeSelector } from './selectors.ts';
 export type { InsufficientResource } from './plugins/nodeResourcesFit.ts';
+export { matchesNodeSelector } from './selectors.ts';
 
 /**
  * An unschedulable Pod is retried after this many milliseconds even without a relevant change (upstream:

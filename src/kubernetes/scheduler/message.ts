@@ -1,7 +1,8 @@
 // Builds the message that explains why a Pod could not be scheduled.
+
+import type { Release } from '#releases/index.ts';
 import type { Diagnosis } from './cycle.ts';
 import type { FilterRejection } from './framework.ts';
-import type { Release } from '#releases/index.ts';
 
 /** Formats a summary such as `0/3 nodes are available: 1 Insufficient cpu, 2 node(s) were unschedulable.` */
 export function formatUnavailableNodes(total: number, rejections: Iterable<FilterRejection>): string {

@@ -1,6 +1,7 @@
 // The options of a kube-scheduler process that come from its flags or its configuration file.
-import { type LeaderElectionConfig, parseLeaderElectionFlags } from '../client/leaderElection.ts';
+
 import type { ProgramCommandLine } from '../client/index.ts';
+import { type LeaderElectionConfig, parseLeaderElectionFlags } from '../client/leaderElection.ts';
 import { tryLoad } from '../componentconfig/errors.ts';
 import { decodeSchedulerConfig } from '../componentconfig/scheduler.ts';
 

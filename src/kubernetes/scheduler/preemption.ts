@@ -2,7 +2,7 @@
 import { parseTime } from '#lib/json.ts';
 import type { Pod, PodDisruptionBudget } from '../apis/types.ts';
 import { createSchedulingCycle, type Diagnosis, runFiltersOnNode } from './cycle.ts';
-import type { SchedulerLister, NodeInfo, SchedulerPlugin, FilterRejection } from './framework.ts';
+import type { FilterRejection, NodeInfo, SchedulerLister, SchedulerPlugin } from './framework.ts';
 import { formatUnavailableNodes } from './message.ts';
 import { matchesLabelSelector } from './selectors.ts';
 import { createNodeInfo, priorityOf } from './snapshot.ts';

@@ -1,10 +1,11 @@
 // Scheduler profiles (--config): the scheduler names that Pods can request, and the plugins enabled for each.
+
+import type { DeclaredConfig } from '#lib/settings/index.ts';
 import { type ComponentContext, commandLineOf } from '../client/index.ts';
 import { tryLoad } from '../componentconfig/errors.ts';
 import { decodeSchedulerConfig } from '../componentconfig/scheduler.ts';
 import type { SchedulerPlugin } from './framework.ts';
 import { defaultSchedulerPlugins as defaultPlugins } from './plugins/index.ts';
-import type { DeclaredConfig } from '#lib/settings/index.ts';
 
 export interface SchedulerProfile {
   name: string;

@@ -3,8 +3,8 @@ import { memoizeFrozen } from '#lib/json.ts';
 import { isPodTerminal } from '../apis/core/pod/phase.ts';
 import type { Node, ObjectOf, Pod, ResourceName } from '../apis/types.ts';
 import type { Client } from '../client/index.ts';
-import { sumRequests, parseResourceAmounts, nonZeroRequestsOf, requestsOf } from './amounts.ts';
-import type { SchedulerLister, NodeInfo } from './framework.ts';
+import { nonZeroRequestsOf, parseResourceAmounts, requestsOf, sumRequests } from './amounts.ts';
+import type { NodeInfo, SchedulerLister } from './framework.ts';
 
 const allocatableOf = memoizeFrozen((node: Node) => parseResourceAmounts(node.status?.allocatable));
 

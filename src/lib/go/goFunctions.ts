@@ -1,6 +1,7 @@
 // Declares functions for Go templates and type-checks their arguments.
-import { type GoFunction, GoInt, goTypeOf, isNil } from './goValues.ts';
+
 import type { Json } from '../json.ts';
+import { type GoFunction, GoInt, goTypeOf, isNil } from './goValues.ts';
 
 const shortNames: Readonly<Record<string, string>> = {
   any: 'interface {}',

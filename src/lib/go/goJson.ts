@@ -1,6 +1,7 @@
 // Scans JSON as Go's encoding/json does, to report its syntax errors, the end of a value and duplicate keys.
-import { goQuote } from './goFormat.ts';
+
 import type { Json } from '../json.ts';
+import { goQuote } from './goFormat.ts';
 import { parseJson } from './int64.ts';
 
 class JsonSyntaxError extends Error {

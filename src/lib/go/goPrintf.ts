@@ -1,7 +1,8 @@
 // Implements Go's fmt.Sprintf, Sprint and Sprintln.
-import { byCodePoint, goFloat, goQuote } from './goFormat.ts';
-import { GoInt, goTypeOf, isList, isMap, isNil, taggedGoTypeOf, goIntegerOf } from './goValues.ts';
+
 import type { Json } from '../json.ts';
+import { byCodePoint, goFloat, goQuote } from './goFormat.ts';
+import { GoInt, goIntegerOf, goTypeOf, isList, isMap, isNil, taggedGoTypeOf } from './goValues.ts';
 
 /** Formats a value as `%v`. */
 export function goText(value: Json): string {

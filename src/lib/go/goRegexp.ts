@@ -1,7 +1,8 @@
 // Go regular expressions (RE2): Go's character classes and flags, no lookahead, and linear-time matching for any
 // pattern.
-import { getOwn } from '../json.ts';
+
 import { RE2JS } from 're2js';
+import { getOwn } from '../json.ts';
 
 export interface GoRegexp {
   /** Whether the pattern matches anywhere in the string. */

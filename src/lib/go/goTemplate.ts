@@ -1,7 +1,8 @@
 // Go templates (text/template), used by `-o go-template` and Helm charts.
-import { type GoTemplateOptions, convertIntegersToInt64 } from './goValues.ts';
-import { GoTemplates } from './goTemplateRun.ts';
+
 import type { Json } from '../json.ts';
+import { GoTemplates } from './goTemplateRun.ts';
+import { convertIntegersToInt64, type GoTemplateOptions } from './goValues.ts';
 
 export { GoTemplateError, isStackOverflow } from './goTemplateErrors.ts';
 

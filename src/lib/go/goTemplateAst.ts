@@ -1,6 +1,7 @@
 // The syntax tree of a Go template.
-import type { GoInt } from './goValues.ts';
+
 import type { AtLeast } from '../tuples.ts';
+import type { GoInt } from './goValues.ts';
 
 interface At {
   at: number;

@@ -1,6 +1,7 @@
 // The errors of template execution, and the limits that stop a template from using unbounded time or memory.
-import { formatMebibytes, maxManifestBytes, maxTemplateIterations } from '../limits.ts';
+
 import type { Json } from '../json.ts';
+import { formatMebibytes, maxManifestBytes, maxTemplateIterations } from '../limits.ts';
 
 /** A template execution error, with the output produced so far. `cause` is the error of a called function, if any. */
 export class GoTemplateError extends Error {

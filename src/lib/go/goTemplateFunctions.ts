@@ -1,5 +1,6 @@
 // The built-in Go template functions: those of text/template, plus kubectl's exists and base64decode.
 import { withErrorPrefix } from '../errors.ts';
+import type { Json } from '../json.ts';
 import { fromBase64 } from './goBase64.ts';
 import { byCodePoint, goQueryEscape } from './goFormat.ts';
 import { goFunction } from './goFunctions.ts';
@@ -7,15 +8,14 @@ import { goSprint, goSprintf, goSprintln, goText } from './goPrintf.ts';
 import {
   type GoFunction,
   GoInt,
+  goIntegerOf,
   goTypeOf,
   isList,
   isMap,
   isNil,
   isTrue,
   taggedGoTypeOf,
-  goIntegerOf,
 } from './goValues.ts';
-import type { Json } from '../json.ts';
 
 function positionIn(length: number, key: Json, isBound = false): number {
   if (isNil(key)) throw new Error('cannot index slice/array with nil');

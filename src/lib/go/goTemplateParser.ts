@@ -1,4 +1,6 @@
 // Parses a Go template into an AST, with the error messages of text/template/parse.
+
+import { hasAtLeast } from '../tuples.ts';
 import { goQuote } from './goFormat.ts';
 import {
   type GoTemplateCommand,
@@ -11,7 +13,6 @@ import {
 import { type GoTemplateToken, type GoTemplateTokenKind, tokenizeTemplate } from './goTemplateLexer.ts';
 import { unquote } from './goUnquote.ts';
 import { GoInt } from './goValues.ts';
-import { hasAtLeast } from '../tuples.ts';
 
 const describeToken = ({ kind, text }: GoTemplateToken): string => {
   if (kind === 'eof') return 'EOF';

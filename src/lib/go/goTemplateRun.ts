@@ -1,6 +1,6 @@
 // Executes a parsed Go template. Mirrors text/template/exec.go, including its error messages.
 import { errorMessage } from '../errors.ts';
-import type { GoTemplateOptions } from './goValues.ts';
+import { getOwn, type Json } from '../json.ts';
 import { goQuote } from './goFormat.ts';
 import { convertArgument, convertConstant, GoArgumentError } from './goFunctions.ts';
 import { goText } from './goPrintf.ts';
@@ -9,12 +9,9 @@ import {
   type GoTemplateOperand,
   type GoTemplatePipeline,
   type GoTemplateTree,
-  type TemplateNode,
   isEmptyTemplate,
+  type TemplateNode,
 } from './goTemplateAst.ts';
-import { type GoFunction, goTypeOf, isList, isMap, isTrue, taggedGoTypeOf } from './goValues.ts';
-import { getOwn, type Json } from '../json.ts';
-import { builtinTemplateFunctions } from './goTemplateFunctions.ts';
 import {
   checkTemplateIterations,
   checkTemplateOutput,
@@ -23,8 +20,11 @@ import {
   isStackOverflow,
   TemplateLimitError,
 } from './goTemplateErrors.ts';
-import { listRangeEntries } from './goTemplateRange.ts';
+import { builtinTemplateFunctions } from './goTemplateFunctions.ts';
 import { parseTemplates } from './goTemplateParser.ts';
+import { listRangeEntries } from './goTemplateRange.ts';
+import type { GoTemplateOptions } from './goValues.ts';
+import { type GoFunction, goTypeOf, isList, isMap, isTrue, taggedGoTypeOf } from './goValues.ts';
 
 /** A set of templates that can reference each other by name. */
 export class GoTemplates {

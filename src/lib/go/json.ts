@@ -1,6 +1,7 @@
 // Serializes JSON as Go does: keys are sorted, and <, > and & are escaped to be safe in HTML.
-import { byCodePoint } from './goFormat.ts';
+
 import type { Json } from '../json.ts';
+import { byCodePoint } from './goFormat.ts';
 
 /** Escapes the characters of JSON text that are special in HTML, as encoding/json does. */
 export const escapeJsonForHtml = (json: string): string =>

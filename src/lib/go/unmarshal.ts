@@ -1,9 +1,10 @@
 // Decodes JSON into typed values as Go does: errors name the Go types, field names are case-insensitive, and null leaves
 // a zero value.
-import { goQuote } from './goFormat.ts';
-import { jsonKind } from './goJson.ts';
+
 import { getOwn, isObject, mapValues } from '../json.ts';
 import { textAfterLast } from '../strings.ts';
+import { goQuote } from './goFormat.ts';
+import { jsonKind } from './goJson.ts';
 
 /** The message is that of encoding/json. */
 export class UnmarshalError extends Error {}

@@ -1,10 +1,10 @@
 // Verifies a server's certificate as a TLS client does, with the check order and error messages of Go's crypto/x509.
 import { tryOr } from '../errors.ts';
-import { goQuote } from '../go/goFormat.ts';
 import { parseIpAddress } from '../formats/ip.ts';
-import { parseTime } from '../json.ts';
-import { type Certificate, hasIssuerName, parseCertificate, isSignedByCa } from './x509.ts';
+import { goQuote } from '../go/goFormat.ts';
 import { formatRfc3339InZone } from '../go/timeZone.ts';
+import { parseTime } from '../json.ts';
+import { type Certificate, hasIssuerName, isSignedByCa, parseCertificate } from './x509.ts';
 
 /** The CAs that a client trusts, and the host name or IP address that it connects to. */
 export interface TlsVerifyOptions {

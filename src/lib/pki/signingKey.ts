@@ -2,7 +2,7 @@
 // sign with it, so each key is decoded once.
 import { createHash, createPrivateKey, createPublicKey, type KeyObject, sign } from 'node:crypto';
 import { memoizeByText } from '../memoize.ts';
-import { derNull, oid, readDer, readPem, sequence, readDerFields } from './der.ts';
+import { derNull, oid, readDer, readDerFields, readPem, sequence } from './der.ts';
 import { signEcdsa } from './ecdsa.ts';
 
 interface SigningKey {

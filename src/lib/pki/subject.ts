@@ -1,5 +1,5 @@
 // Reads every attribute of the subject of a certificate or a certificate request.
-import { type DerValue, decodeOid, readDer, readDerChildren, readPem, readDerFields } from './der.ts';
+import { type DerValue, decodeOid, readDer, readDerChildren, readDerFields, readPem } from './der.ts';
 import type { DistinguishedNameAttributes } from './x509.ts';
 
 /** The PEM text must be valid. */

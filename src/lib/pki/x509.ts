@@ -1,32 +1,32 @@
 // A minimal PKI: certificates, certificate requests and signed tokens. All signatures are deterministic.
 import { createHash, createPublicKey, verify as verifySignature, X509Certificate } from 'node:crypto';
+import { formatIpAddress, parseIpAddress } from '../formats/ip.ts';
+import { deepCopy } from '../json.ts';
+import { memoizeByText } from '../memoize.ts';
+import { hasAtLeast } from '../tuples.ts';
 import {
-  type DerValue,
   bits,
   boolean,
-  readDerChildren,
   contextTag,
+  type DerValue,
+  decodeDerTime,
+  decodeOid,
   der,
   integer,
   octets,
   oid,
-  decodeOid,
   pem,
   readDer,
+  readDerChildren,
+  readDerFields,
   readPem,
   sequence,
   tags,
   time,
-  decodeDerTime,
   utf8,
-  readDerFields,
 } from './der.ts';
-import { parseIpAddress, formatIpAddress } from '../formats/ip.ts';
-import { deepCopy } from '../json.ts';
-import { memoizeByText } from '../memoize.ts';
 import type { KeyPair } from './keyEncoding.ts';
 import { encodePublicKey, keyIdOf, loadSigningKey } from './signingKey.ts';
-import { hasAtLeast } from '../tuples.ts';
 
 export { detachedSignature, signJwt, verifyJwt } from './jwt.ts';
 export { ecKeyPair, type KeyPair, rsaKeyPair } from './keyEncoding.ts';

@@ -1,22 +1,19 @@
 // The simulation core: clock, event queue, seeded random values and waits. Independent of Kubernetes.
 export { EventQueue, type EventQueueEntry, type Instant, roundInstant } from './eventQueue.ts';
-export { seededBytes, type RandomKey, fnv32, seededHex, seededInt, seededSuffix, seededUuid } from './seededRandom.ts';
-export { afterAwakeTime, awakeBetween, type SleepPeriod, type SleepHistory } from './sleep.ts';
+export { fnv32, type RandomKey, seededBytes, seededHex, seededInt, seededSuffix, seededUuid } from './seededRandom.ts';
 export {
   earliest,
-  type RequeueAt,
   LoopError,
+  type PeriodicResync,
+  type RequeueAt,
+  type RetryBackoff,
   type ShouldPause,
   type SimProcess,
-  type RetryBackoff,
-  type PeriodicResync,
   type SimState,
   Simulation,
 } from './simulation.ts';
-export { CanceledError, runCancelable, spendWork, withCancellation, WorkBudget, workCosts } from './work.ts';
-export { interruptKey } from './wait.ts';
+export { afterAwakeTime, awakeBetween, type SleepHistory, type SleepPeriod } from './sleep.ts';
 export type {
-  WaitResult,
   ChangeWait,
   EditorResult,
   EditorWait,
@@ -24,7 +21,10 @@ export type {
   ListenWait,
   Program,
   ProgramWait,
-  SubprocessResult,
   ServeWait,
+  SubprocessResult,
   Wait,
+  WaitResult,
 } from './wait.ts';
+export { interruptKey } from './wait.ts';
+export { CanceledError, runCancelable, spendWork, WorkBudget, withCancellation, workCosts } from './work.ts';

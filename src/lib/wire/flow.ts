@@ -1,5 +1,5 @@
 // A network flow between two endpoints, as an observer captures it. The packets on each link are derived from it.
-import type { WebResponse, WebRequest } from './web.ts';
+import type { WebRequest, WebResponse } from './web.ts';
 
 export interface IpEndpoint {
   ip: string;

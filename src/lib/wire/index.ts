@@ -1,8 +1,8 @@
 // Network types shared by clients, the simulated network and servers.
 import type { IcmpEcho, NetworkFlow } from './flow.ts';
-import type { WebResponse, WebRequest } from './web.ts';
+import type { WebRequest, WebResponse } from './web.ts';
 
-export type { Download, WebResponse, WebRequest } from './web.ts';
+export type { Download, WebRequest, WebResponse } from './web.ts';
 
 /** A server listening on a port. */
 export interface PortListener {

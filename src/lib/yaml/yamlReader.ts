@@ -1,8 +1,8 @@
 // Parses YAML tokens into JSON values, with go-yaml's parser error messages.
 import { goFloat, goSyntax } from '../go/goFormat.ts';
-import { type Json, isObject } from '../json.ts';
+import { isObject, type Json } from '../json.ts';
 import { maxNestingDepth, nestingLimitMessage } from '../limits.ts';
-import { type YamlMark, YamlError } from './yamlCursor.ts';
+import { YamlError, type YamlMark } from './yamlCursor.ts';
 import { resolvePlain } from './yamlScalars.ts';
 import { YamlScanner, type YamlToken, type YamlTokenKind } from './yamlScanner.ts';
 

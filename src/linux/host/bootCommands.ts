@@ -1,8 +1,9 @@
 // Collects the commands that a host runs at boot: from its services, /etc/rc.local, and cron's @reboot entries.
-import { splitSystemdWords } from './unitSyntax.ts';
+
 import { listDirectory, readFile } from './files.ts';
 import type { HostState } from './state.ts';
 import { startCommandsOf } from './unitFiles.ts';
+import { splitSystemdWords } from './unitSyntax.ts';
 
 /** Limits scripts that call other scripts, which may be recursive. */
 const maxDepth = 3;

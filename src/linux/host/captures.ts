@@ -1,12 +1,12 @@
 // Packet capture on a host's interfaces, for programs such as tcpdump. Traffic is buffered only while a capture is
 // running, until the program reads it.
 import { type Instant, seededInt } from '#lib/sim/index.ts';
-import type { IpEndpoint, PacketLoss, NetworkFlow } from '#lib/wire/flow.ts';
-import { applyPacketFilters, canDropPackets } from './packetFilter.ts';
+import type { IpEndpoint, NetworkFlow, PacketLoss } from '#lib/wire/flow.ts';
 import { primaryInterface, vethOf } from './links.ts';
-import type { PacketCapture, CapturedExchange, InterfaceCrossing, PacketPath } from './packetTypes.ts';
-import type { HostState } from './state.ts';
+import { applyPacketFilters, canDropPackets } from './packetFilter.ts';
 import { computePacketPath } from './packetPath.ts';
+import type { CapturedExchange, InterfaceCrossing, PacketCapture, PacketPath } from './packetTypes.ts';
+import type { HostState } from './state.ts';
 
 const maxBufferSize = 2_000_000;
 const idleTimeoutMs = 600_000;

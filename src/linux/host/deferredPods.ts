@@ -1,7 +1,7 @@
 // Pod records that are parsed from a save file only when they are used. Most commands use none of a host's ordinary Pods.
 import { defineDeferred, findDeferredSource } from '#lib/deferred.ts';
-import type { HostState } from './state.ts';
 import type { HostPod } from './podState.ts';
+import type { HostState } from './state.ts';
 
 type HostPods = HostState['pods'];
 

@@ -1,7 +1,7 @@
 // A host's filesystem: the host's files overlaid on the shared base image. Paths are absolute and normalized, and
 // parent directories exist implicitly.
 import { textBefore } from '#lib/strings.ts';
-import { baseFileAt, listBasePathsBelow, listBaseDirectory, removeBaseFile } from './disk/index.ts';
+import { baseFileAt, listBaseDirectory, listBasePathsBelow, removeBaseFile } from './disk/index.ts';
 import type { HostFile, HostState } from './state.ts';
 
 /** Returns the file at a path without following symlinks. */

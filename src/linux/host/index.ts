@@ -1,37 +1,42 @@
 // The JSON state of simulated hosts, and the functions that read and modify it.
-export { findHostOfNode, nodeNameOf } from './nodeName.ts';
-export { parseHostsFile } from './hostsFile.ts';
+
+export type { ApiAccess, ApiConnectionError, ContainerApiConnection, KubeletClient } from './apiConnection.ts';
+export {
+  type BoltDatabaseHeader,
+  databaseFileSize,
+  parseDatabaseFile,
+  serializeDatabaseFile,
+  truncateDatabaseFile,
+} from './boltDatabase.ts';
+export { capabilityMask, capabilityNames, hasCapability } from './capabilities.ts';
+export {
+  captureExchange,
+  drainCapture,
+  endCapture,
+  findConnectionFailure,
+  findPacketDrop,
+  findPacketPaths,
+  isCapturing,
+  readPodCapture,
+  startCapture,
+  traceExchangesOnHost,
+} from './captures.ts';
+export { listConnections } from './connections.ts';
+export type { ApiClientStatus, LeaderElectionCandidate } from './controlPlane.ts';
+export { deferPod, findDeferredPod, hasLoadedPod, type PodPrograms } from './deferredPods.ts';
+export { aptListsDirectory, debianList, kubernetesList } from './disk/aptLists.ts';
 export {
   baseFileAt,
-  listBasePathsBelow,
-  listBaseDirectory,
   executableFile,
+  listBaseDirectory,
+  listBasePathsBelow,
   parseExecutableName,
   removeBaseFile,
   restorePackageFiles,
   sysctlNameForPath,
 } from './disk/index.ts';
-export { getHaproxyBackends, parseHaproxyPorts, haproxyConfigPath, listRequiredServers } from './haproxy.ts';
-export {
-  startCapture,
-  endCapture,
-  captureExchange,
-  readPodCapture,
-  isCapturing,
-  findConnectionFailure,
-  findPacketDrop,
-  findPacketPaths,
-  traceExchangesOnHost,
-  drainCapture,
-} from './captures.ts';
-export { listConnections } from './connections.ts';
-export {
-  databaseFileSize,
-  truncateDatabaseFile,
-  type BoltDatabaseHeader,
-  parseDatabaseFile,
-  serializeDatabaseFile,
-} from './boltDatabase.ts';
+export { programFilesByPackage } from './disk/packageFiles.ts';
+export { initialUnitFiles, unitFilesByPackage } from './disk/units.ts';
 export {
   exists,
   fileAt,
@@ -43,70 +48,100 @@ export {
   removeFile,
   writeFile,
 } from './files.ts';
-export { type ProcessUsage, getProcessUsage, type ContainerUsageLookup } from './processUsage.ts';
+export { emptyFilter, type FilterRule, type PacketCounter, type PacketFilter } from './filterRules.ts';
 export { parseArgvFlags, parseProgramFlags } from './flags.ts';
-export { formatSettingNotice, logUnitNotices, recordNotices } from './notices.ts';
-export { unitEnvironmentOf } from './unitFiles.ts';
-export {
-  appendLog,
-  removeContainerLog,
-  removePodLogs,
-  parseContainerLog,
-  podLogDirectoryOf,
-  type ContainerLogLine,
-  logPathOf,
-  openLog,
-} from './logFiles.ts';
-export { linesOfEntry, appendJournalEntry, lastOccurrenceOf, readJournal } from './journal.ts';
+export { getHaproxyBackends, haproxyConfigPath, listRequiredServers, parseHaproxyPorts } from './haproxy.ts';
+export { parseHostsFile } from './hostsFile.ts';
+export { appendJournalEntry, lastOccurrenceOf, linesOfEntry, readJournal } from './journal.ts';
 export {
   kernelBootSteps,
+  listFstabSwaps,
+  listSysctlFiles,
   loadModule,
   normalizeModuleName,
-  listSysctlFiles,
   normalizeSysctlName,
   parseSysctlFile,
   recordSysctlNotices,
   setParameter,
-  listFstabSwaps,
   unloadModule,
 } from './kernel.ts';
+export { getKernelInfo, type KernelInfo } from './kernelInfo.ts';
 export { logOomKill } from './kernelLog.ts';
-export { type KernelInfo, getKernelInfo } from './kernelInfo.ts';
+export type { LegacyBehavior } from './kubeletState.ts';
 export {
-  type NetworkLink,
   interfaceAddressOf,
   linksOf,
+  type NetworkLink,
+  type NetworkRoute,
   podLinksOf,
   podNetworkOf,
   podRoutesOf,
-  type NetworkRoute,
   routesOf,
 } from './links.ts';
-export { parseKibibytes } from './memory.ts';
-export { type NeighborEntry, listNeighbors } from './neighbors.ts';
-export { bindMountDirectory, mountTmpfs, unmount } from './manualMounts.ts';
-export { rootDiskOf, type MountEntry, mountAt, mountsOf } from './mounts.ts';
-export type { CapturedExchange, InterfaceCrossing } from './packetTypes.ts';
-export { emptyFilter, type PacketCounter, type FilterRule, type PacketFilter } from './filterRules.ts';
-export { aptListsDirectory, debianList, kubernetesList } from './disk/aptLists.ts';
-export { swapAreaKiB } from './memory.ts';
-export { escapeUnitPath } from './swapUnits.ts';
-export { canDropPackets } from './packetFilter.ts';
-export { nextPid, fallbackPidOf } from './pids.ts';
-export { observedClientIp } from './packetPath.ts';
-export { runBootSequence, finishHostReboot, shutDownHost } from './power.ts';
 export {
-  findCommandLine,
+  appendLog,
+  type ContainerLogLine,
+  logPathOf,
+  openLog,
+  parseContainerLog,
+  podLogDirectoryOf,
+  removeContainerLog,
+  removePodLogs,
+} from './logFiles.ts';
+export { bindMountDirectory, mountTmpfs, unmount } from './manualMounts.ts';
+export { parseKibibytes, swapAreaKiB } from './memory.ts';
+export { type MountEntry, mountAt, mountsOf, rootDiskOf } from './mounts.ts';
+export { listNeighbors, type NeighborEntry } from './neighbors.ts';
+export { findHostOfNode, nodeNameOf } from './nodeName.ts';
+export { formatSettingNotice, logUnitNotices, recordNotices } from './notices.ts';
+export { canDropPackets } from './packetFilter.ts';
+export { observedClientIp } from './packetPath.ts';
+export type { CapturedExchange, InterfaceCrossing } from './packetTypes.ts';
+export { fallbackPidOf, nextPid } from './pids.ts';
+export type {
+  ContainerConfig,
+  ContainerRun,
+  ContainerSlot,
+  FileWrite,
+  HostPod,
+  ProbeRecord,
+  Sandbox,
+  SandboxConfig,
+} from './podState.ts';
+export { finishHostReboot, runBootSequence, shutDownHost } from './power.ts';
+export {
   commOf,
-  isAlive,
-  mainPid,
-  type HostProcess,
-  type LaunchedProgram,
-  processesOf,
-  listHostPrograms,
+  findCommandLine,
   findProgramByArgv,
+  type HostProcess,
+  isAlive,
+  type LaunchedProgram,
+  listHostPrograms,
+  mainPid,
+  processesOf,
   reservedPids,
 } from './processes.ts';
+export {
+  cgroupOf,
+  createHostProcFilesystem,
+  exeOf,
+  inodeOf,
+  listProcDirectory,
+  type ProcessDetails,
+  type ProcessPrivileges,
+  type ProcFilesystem,
+  processFileAt,
+} from './processFiles.ts';
+export { type ContainerUsageLookup, getProcessUsage, type ProcessUsage } from './processUsage.ts';
+export { listRecurringLines, type RecurringLine, setRecurringLines } from './recurringLines.ts';
+export {
+  initialReleaseOf,
+  installedReleaseOf,
+  installedVersionOf,
+  kubectlVersionOf,
+  kubeletReleaseOf,
+  kubeletVersionOf,
+} from './release.ts';
 export {
   additionalSchedulerName,
   findRunOfProgram,
@@ -116,85 +151,50 @@ export {
   listComponentRuns,
   summarizePod,
 } from './runIndex.ts';
-export { deferPod, findDeferredPod, hasLoadedPod, type PodPrograms } from './deferredPods.ts';
-export {
-  cgroupOf,
-  type ProcessDetails,
-  exeOf,
-  inodeOf,
-  type ProcFilesystem,
-  processFileAt,
-  listProcDirectory,
-  createHostProcFilesystem,
-  type ProcessPrivileges,
-} from './processFiles.ts';
 export { stopSandbox } from './sandbox.ts';
 export { exitContainerRun, sendSignal } from './signals.ts';
 export { postponeHostTimers } from './sleep.ts';
 export { type ListeningSocket, socketsForPorts } from './sockets.ts';
-export type { ApiAccess, ApiConnectionError, ContainerApiConnection, KubeletClient } from './apiConnection.ts';
-export { listRecurringLines, type RecurringLine, setRecurringLines } from './recurringLines.ts';
-export type { LeaderElectionCandidate, ApiClientStatus } from './controlPlane.ts';
+export { buildSpawnFailure, findSpawnFailure, followLinks, programNameAt } from './spawning.ts';
 export type {
   HostFacts,
   HostFile,
   HostImage,
   HostState,
+  InstalledPackage,
   JournalEntry,
   KernelState,
-  InstalledPackage,
 } from './state.ts';
-export type { FileWrite } from './podState.ts';
-export type {
-  ContainerConfig,
-  ContainerRun,
-  ContainerSlot,
-  HostPod,
-  ProbeRecord,
-  Sandbox,
-  SandboxConfig,
-} from './podState.ts';
-export { initialUnitFiles, unitFilesByPackage } from './disk/units.ts';
-export {
-  readUnitDefinition,
-  dropInsOf,
-  unitFileNameOf,
-  fragmentPathOf,
-  hasChangedOnDisk,
-  unitKeyOf,
-  wantsSymlinkPath,
-  adminUnitFilePath,
-  unitDependenciesOf,
-  unitFileState,
-  unitNames,
-  wantedBy,
-} from './unitFiles.ts';
-export { buildSpawnFailure, findSpawnFailure, followLinks, programNameAt } from './spawning.ts';
+export { escapeUnitPath } from './swapUnits.ts';
 export type { SystemdUnit } from './unit.ts';
 export {
-  recordUnitExit,
-  isActive,
-  reloadUnits,
-  restartUnitIfDue,
-  restartPolicyOf,
-  listPendingRestarts,
-  unitResultOf,
-  type UnitStartError,
-  startUnit,
+  adminUnitFilePath,
+  dropInsOf,
+  fragmentPathOf,
+  hasChangedOnDisk,
+  readUnitDefinition,
+  unitDependenciesOf,
+  unitEnvironmentOf,
+  unitFileNameOf,
+  unitFileState,
+  unitKeyOf,
+  unitNames,
+  wantedBy,
+  wantsSymlinkPath,
+} from './unitFiles.ts';
+export {
   exitStatusName,
+  hasBadSetting,
+  isActive,
+  listPendingRestarts,
+  recordUnitExit,
+  reloadUnits,
+  restartPolicyOf,
+  restartUnitIfDue,
+  startUnit,
   stopUnit,
   type UnitExit,
-  hasBadSetting,
+  type UnitStartError,
+  unitResultOf,
 } from './units.ts';
-export { capabilityMask, capabilityNames, hasCapability } from './capabilities.ts';
 export { uidOf } from './users.ts';
-export {
-  initialReleaseOf,
-  installedReleaseOf,
-  installedVersionOf,
-  kubectlVersionOf,
-  kubeletReleaseOf,
-  kubeletVersionOf,
-} from './release.ts';
-export { programFilesByPackage } from './disk/packageFiles.ts';
-export type { LegacyBehavior } from './kubeletState.ts';

@@ -1,9 +1,9 @@
 // The system information that a host's kernel reports. Containers see the same values.
 import type { Instant } from '#lib/sim/index.ts';
 import { kernelBuild } from './disk/index.ts';
-import { getProcessUsage, type ContainerUsageLookup } from './processUsage.ts';
-import { type HostMemoryStats, getMemoryStats } from './memory.ts';
+import { getMemoryStats, type HostMemoryStats } from './memory.ts';
 import { processesOf } from './processes.ts';
+import { type ContainerUsageLookup, getProcessUsage } from './processUsage.ts';
 import type { HostState } from './state.ts';
 
 export interface KernelInfo {

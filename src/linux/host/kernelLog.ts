@@ -3,10 +3,10 @@ import { type Instant, seededInt } from '#lib/sim/index.ts';
 import { readFile } from './files.ts';
 import { appendJournalEntry } from './journal.ts';
 import { getMemoryStats } from './memory.ts';
-import { cgroupOf } from './processFiles.ts';
-import { processesOf } from './processes.ts';
-import type { HostState } from './state.ts';
 import type { ContainerRun } from './podState.ts';
+import { processesOf } from './processes.ts';
+import { cgroupOf } from './processFiles.ts';
+import type { HostState } from './state.ts';
 import { uidOf } from './users.ts';
 
 /** Logs several lines as one journal entry. A line may start with a priority prefix such as `<4>`, as in /dev/kmsg. */

@@ -1,8 +1,8 @@
 // Container log files in the CRI format. The runtime writes them; the kubelet, crictl and the user read them.
 import { fnv32, type Instant } from '#lib/sim/index.ts';
 import { removeFile } from './files.ts';
-import type { HostFile, HostState } from './state.ts';
 import type { HostPod } from './podState.ts';
+import type { HostFile, HostState } from './state.ts';
 
 type Stream = 'stdout' | 'stderr';
 

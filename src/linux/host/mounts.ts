@@ -1,10 +1,10 @@
 // A host's mount table: the root disk, in-memory filesystems, and the mounts that the kubelet and container runtime
 // create for Pods.
-import { seededBytes, type Instant } from '#lib/sim/index.ts';
+import { type Instant, seededBytes } from '#lib/sim/index.ts';
 import { parseKibibytes } from './memory.ts';
+import type { HostPod } from './podState.ts';
 import { isAlive } from './processes.ts';
 import type { HostState, MountEntry } from './state.ts';
-import type { HostPod } from './podState.ts';
 
 export type { MountEntry };
 

@@ -1,5 +1,5 @@
 // A host's neighbor (ARP) table: the addresses reachable without a gateway, and their MAC addresses.
-import { primaryInterface, deriveMacAddress, macAddressOf, linksOf, subnetPrefixOf, routesOf } from './links.ts';
+import { deriveMacAddress, linksOf, macAddressOf, primaryInterface, routesOf, subnetPrefixOf } from './links.ts';
 import type { HostState } from './state.ts';
 
 export interface NeighborEntry {

@@ -1,9 +1,10 @@
 // Records the notices about settings that are not simulated, which the user's next command prints.
+
+import { printable } from '#lib/formats/printable.ts';
+import type { Instant } from '#lib/sim/index.ts';
+import { formatLimitNotice } from '#lib/unsimulated/index.ts';
 import { appendJournalEntry } from './journal.ts';
 import { fallbackPidOf } from './pids.ts';
-import type { Instant } from '#lib/sim/index.ts';
-import { printable } from '#lib/formats/printable.ts';
-import { formatLimitNotice } from '#lib/unsimulated/index.ts';
 import type { HostState } from './state.ts';
 
 /** `owner` is the unit or the subsystem whose file has the setting. */

@@ -1,9 +1,10 @@
 // Evaluates the hosts' iptables rules and kernel settings to determine how far a packet gets along its path.
-import type { IpEndpoint, NetworkFlow } from '#lib/wire/flow.ts';
+
 import { inNetwork } from '#lib/formats/ip.ts';
-import type { PacketCounter, FilterRule, PacketFilter } from './filterRules.ts';
+import type { IpEndpoint, NetworkFlow } from '#lib/wire/flow.ts';
+import type { FilterRule, PacketCounter, PacketFilter } from './filterRules.ts';
 import { interfaceAddressOf } from './links.ts';
-import type { PacketAddresses, InterfaceCrossing, PacketPath } from './packetTypes.ts';
+import type { InterfaceCrossing, PacketAddresses, PacketPath } from './packetTypes.ts';
 import type { HostState } from './state.ts';
 
 /** A packet as seen by one of the built-in iptables chains. */

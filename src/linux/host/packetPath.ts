@@ -2,14 +2,14 @@
 import { seededInt } from '#lib/sim/index.ts';
 import type { IpEndpoint, NetworkFlow } from '#lib/wire/flow.ts';
 import {
-  interfaceAddressOf,
-  primaryInterface,
   deriveMacAddress,
+  interfaceAddressOf,
   macAddressOf,
+  primaryInterface,
   subnetPrefixOf,
   vethOf,
 } from './links.ts';
-import type { PacketAddresses, InterfaceCrossing, PacketPath } from './packetTypes.ts';
+import type { InterfaceCrossing, PacketAddresses, PacketPath } from './packetTypes.ts';
 import type { HostState } from './state.ts';
 
 type Step = Omit<InterfaceCrossing, 'after' | 'hops'>;

@@ -1,6 +1,6 @@
 // Types for a packet's path across host interfaces, and for packet captures.
 import type { Instant } from '#lib/sim/index.ts';
-import type { PacketLoss, IpEndpoint, NetworkFlow } from '#lib/wire/flow.ts';
+import type { IpEndpoint, NetworkFlow, PacketLoss } from '#lib/wire/flow.ts';
 
 export interface PacketAddresses {
   source: IpEndpoint;

@@ -5,11 +5,11 @@ import { applyKernelCommand, bootKernel, recordSysctlNotices } from './kernel.ts
 import { logKernelBoot } from './kernelLog.ts';
 import { unmountAll } from './manualMounts.ts';
 import { resetPids } from './pids.ts';
+import type { ContainerSlot, HostPod } from './podState.ts';
 import { stopSandbox } from './sandbox.ts';
 import type { HostState } from './state.ts';
-import type { ContainerSlot, HostPod } from './podState.ts';
-import { reloadUnits, startUnit, stopUnit } from './units.ts';
 import { startsAtBoot, unitFileState, unitNames } from './unitFiles.ts';
+import { reloadUnits, startUnit, stopUnit } from './units.ts';
 
 /** The status that the container runtime reports for a container whose exit it did not observe. */
 const unknownExit = { code: 255, reason: 'Unknown' };

@@ -1,9 +1,9 @@
 // The commonly inspected files in the /proc/<pid> directories, for hosts and for containers.
-import { seededBytes, type Instant } from '#lib/sim/index.ts';
-import { type ProcessUsage, defaultProcessUsage } from './processUsage.ts';
-import { type KernelInfo, getKernelInfo } from './kernelInfo.ts';
+import { type Instant, seededBytes } from '#lib/sim/index.ts';
+import { getKernelInfo, type KernelInfo } from './kernelInfo.ts';
 import { type MountEntry, mountsOf } from './mounts.ts';
 import { commOf, type HostProcess, processesOf } from './processes.ts';
+import { defaultProcessUsage, type ProcessUsage } from './processUsage.ts';
 import type { HostFile, HostState } from './state.ts';
 import { uidOf } from './users.ts';
 

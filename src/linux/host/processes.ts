@@ -1,11 +1,12 @@
 // A host's process table, combining the processes started by systemd, the container runtime and the user.
-import { textAfterLast } from '#lib/strings.ts';
+
 import type { Instant } from '#lib/sim/index.ts';
+import { textAfterLast } from '#lib/strings.ts';
 import { fallbackPidOf, fallbackRuntimePidOf } from './pids.ts';
+import type { ContainerRun, HostPod } from './podState.ts';
 import { findRunOfProgram } from './runIndex.ts';
 import { type ListeningSocket, socketsOf } from './sockets.ts';
 import type { HostState } from './state.ts';
-import type { ContainerRun, HostPod } from './podState.ts';
 import { unitKeyOf } from './unitFiles.ts';
 import { userNameOfUid } from './users.ts';
 

@@ -1,8 +1,8 @@
 // An index of a host's containers by program and by component. Every API request and every simulation step looks up the
 // control plane's programs, which would otherwise take longer the more Pods a host has.
 import { findDeferredPod, type PodPrograms } from './deferredPods.ts';
-import type { HostState } from './state.ts';
 import type { ContainerRun, HostPod } from './podState.ts';
+import type { HostState } from './state.ts';
 
 /** A container's keys in the host state. It may have been removed since it was indexed. */
 interface ContainerLocation {

@@ -3,10 +3,10 @@ import type { Instant } from '#lib/sim/index.ts';
 import { formatLimitNotice } from '#lib/unsimulated/index.ts';
 import { recordNotices } from './notices.ts';
 import { nextPid } from './pids.ts';
+import type { ContainerRun, HostPod } from './podState.ts';
 import type { HostProcess } from './processes.ts';
 import { stopSandbox } from './sandbox.ts';
 import type { HostState } from './state.ts';
-import type { ContainerRun, HostPod } from './podState.ts';
 import { recordUnitExit, type UnitExit } from './units.ts';
 
 /** Programs that reload their configuration on SIGHUP instead of exiting. */

@@ -1,7 +1,7 @@
 // Suspends a host by shifting the pending deadlines of its kubelet and containers by the length of the suspension.
 import type { Instant } from '#lib/sim/index.ts';
-import type { HostState } from './state.ts';
 import type { ContainerSlot } from './podState.ts';
+import type { HostState } from './state.ts';
 
 /** The `next` time of a probe that is not scheduled. */
 const never = Number.MAX_SAFE_INTEGER;

@@ -1,9 +1,5 @@
 // Derives the sockets that programs listen on in the host's network namespace from their flags and configuration files.
-import { seededInt } from '#lib/sim/index.ts';
-import { parseHaproxyPorts, haproxyConfigPath } from './haproxy.ts';
-import { readFile } from './files.ts';
-import { parseArgvFlags } from './flags.ts';
-import type { HostState } from './state.ts';
+
 import type {
   ConfigurableProgram,
   DeclaredConfig,
@@ -11,6 +7,11 @@ import type {
   FlagReader,
   LeaderElectedFlag,
 } from '#lib/settings/index.ts';
+import { seededInt } from '#lib/sim/index.ts';
+import { readFile } from './files.ts';
+import { parseArgvFlags } from './flags.ts';
+import { haproxyConfigPath, parseHaproxyPorts } from './haproxy.ts';
+import type { HostState } from './state.ts';
 
 export interface ListeningSocket {
   protocol: 'tcp' | 'udp';

@@ -5,8 +5,8 @@ import type { PacketFilter } from './filterRules.ts';
 import type { HostFacts, InstalledPackage } from './hostFacts.ts';
 import type { HostKubeletState } from './kubeletState.ts';
 import type { PacketCapture } from './packetTypes.ts';
-import type { SystemdUnit } from './unit.ts';
 import type { HostPod } from './podState.ts';
+import type { SystemdUnit } from './unit.ts';
 
 export interface HostFile {
   text: string;

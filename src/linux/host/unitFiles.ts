@@ -1,7 +1,8 @@
 // Locates and parses systemd unit files, and evaluates the symlinks that enable or mask units.
+
+import { listDirectory, readFile } from './files.ts';
 import type { HostFile, HostState } from './state.ts';
 import type { UnitDefinition } from './unit.ts';
-import { listDirectory, readFile } from './files.ts';
 import { listUnsimulatedDirectives, type UnitDirective } from './unitDirectives.ts';
 import { parseUnitFile, splitSystemdWords } from './unitSyntax.ts';
 

@@ -1,20 +1,20 @@
 // Starts, stops and restarts a host's systemd services, and tracks their command lines.
 import { getOwn } from '#lib/json.ts';
 import type { Instant } from '#lib/sim/index.ts';
-import type { HostState } from './state.ts';
-import type { SystemdUnit, UnitDefinition } from './unit.ts';
 import { appendJournalEntry } from './journal.ts';
 import { formatSettingNotice, logUnitNotices, recordNotices } from './notices.ts';
 import { nextPid } from './pids.ts';
+import type { HostState } from './state.ts';
+import type { SystemdUnit, UnitDefinition } from './unit.ts';
 import {
+  defaultStartLimit,
   expandExecStart,
-  readUnitDefinition,
   listDropInDirectories,
   listUnitDiagnostics,
+  readUnitDefinition,
   unitFileNameOf,
-  unitKeyOf,
   unitFileState,
-  defaultStartLimit,
+  unitKeyOf,
 } from './unitFiles.ts';
 
 export const isActive = (host: HostState, unit: string): boolean => host.units[unitKeyOf(unit)]?.active === 'active';

@@ -3,10 +3,10 @@ import { type Assignment, type AssignmentPrefix, parse, type Redirection, type W
 import { singleQuoted } from '#lib/formats/stringFormat.ts';
 import { evaluateArithmetic } from './arithmetic.ts';
 import { arithmeticVariablesOf, expandToString, expandWord } from './expand.ts';
-import { maxShellStringLength, allocationError } from './flow.ts';
+import { allocationError, maxShellStringLength } from './flow.ts';
 import { quoteForTrace } from './quote.ts';
-import type { Shell, ExpandedAssignment } from './types.ts';
 import type { ShellProgram } from './tasks.ts';
+import type { ExpandedAssignment, Shell } from './types.ts';
 
 /** Parses a `[key]=value` element of an array literal. */
 function parseKeyedElement(text: string): { key: string; value: Word | undefined } | undefined {

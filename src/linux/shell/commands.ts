@@ -1,23 +1,24 @@
 // Executes simple commands: expands their words, applies prefix assignments, and resolves the name to an alias,
 // function, builtin or program.
-import { spendWork, workCosts } from '#lib/sim/index.ts';
+
 import { type Command as CommandNode, parse, type Word } from 'unbash';
-import { expandPrefixAssignments, parseAssignmentWord, expandAssignment } from './assign.ts';
-import type { ExpandedAssignment, ShellFunctionDefinition, ShellIo, Shell } from './types.ts';
+import { spendWork, workCosts } from '#lib/sim/index.ts';
+import { expandAssignment, expandPrefixAssignments, parseAssignmentWord } from './assign.ts';
 import { reportCrash } from './crash.ts';
 import { logProgram } from './effects.ts';
 import { expandText, expandToString, expandWord } from './expand.ts';
 import { ExpansionError, KilledBySignal, ShellReturn, Signaled } from './flow.ts';
-import { beforeCommand, handlePendingSignals, runInFrame, reportKilledProgram } from './frames.ts';
+import { beforeCommand, handlePendingSignals, reportKilledProgram, runInFrame } from './frames.ts';
 import { findProgram } from './lookup.ts';
-import { type CommandCall, type ShellCommand, FileError } from './machine.ts';
-import { quoteForTrace } from './quote.ts';
-import { isPatternError } from './regexp/index.ts';
-import { withRedirections } from './redirect.ts';
-import { BrokenPipe, OutOfMemory, sigpipe } from './streams.ts';
+import { type CommandCall, FileError, type ShellCommand } from './machine.ts';
 import { formatShellCommand } from './printer.ts';
+import { quoteForTrace } from './quote.ts';
+import { withRedirections } from './redirect.ts';
+import { isPatternError } from './regexp/index.ts';
+import { BrokenPipe, OutOfMemory, sigpipe } from './streams.ts';
 import type { ShellProgram } from './tasks.ts';
 import { printXtrace } from './tracing.ts';
+import type { ExpandedAssignment, Shell, ShellFunctionDefinition, ShellIo } from './types.ts';
 import { AssignmentError } from './variables.ts';
 
 /**

@@ -1,8 +1,9 @@
 // An error that a simulated program does not catch terminates that program with a message and an exit status, and
 // nothing else.
-import { CanceledError } from '#lib/sim/index.ts';
+
 import { errorMessage } from '#lib/errors.ts';
-import { ShellExit, ShellError, KilledBySignal, ShellLoopControl, ShellReturn } from './flow.ts';
+import { CanceledError } from '#lib/sim/index.ts';
+import { KilledBySignal, ShellError, ShellExit, ShellLoopControl, ShellReturn } from './flow.ts';
 import type { CommandCall } from './machine.ts';
 import { BrokenPipe } from './streams.ts';
 import { ShellInterrupted, ShellSuspended } from './tasks.ts';

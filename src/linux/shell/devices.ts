@@ -1,8 +1,8 @@
 // Readable devices: /dev/null, and the infinite streams /dev/zero, /dev/random and /dev/urandom.
 import { seededInt } from '#lib/sim/index.ts';
 import { fromBytes } from './bytes.ts';
+import { type InputSource, TextSource, yieldToScheduler } from './streams.ts';
 import type { Shell } from './types.ts';
-import { yieldToScheduler, type InputSource, TextSource } from './streams.ts';
 
 const chunkSize = 4096;
 const zeros = '\0'.repeat(chunkSize);

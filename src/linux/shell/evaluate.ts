@@ -2,29 +2,29 @@
 import type { CompoundCommand, CompoundList, ParsedScript, Pipeline, PipelineNode, Statement } from 'unbash';
 import { SimpleCommandRunner } from './commands.ts';
 import { expandArithmetic, expandToPattern, expandToString } from './expand.ts';
-import { DeferredControlFlow, ShellExit, KilledBySignal, ShellLoopControl, ShellReturn } from './flow.ts';
-import { getResumableLoop, resumeFromCheckpoint } from './loopCheckpoints.ts';
-import { type LoopEvaluator, LoopRunner } from './loops.ts';
+import { DeferredControlFlow, KilledBySignal, ShellExit, ShellLoopControl, ShellReturn } from './flow.ts';
 import {
   abandonLine,
   beforeCommand,
+  handlePendingSignals,
   handleScriptAbort,
   hasSignals,
-  handlePendingSignals,
   reportArithmetic,
   runTrap,
 } from './frames.ts';
+import { getResumableLoop, resumeFromCheckpoint } from './loopCheckpoints.ts';
+import { type LoopEvaluator, LoopRunner } from './loops.ts';
+import { compileGlob } from './patterns.ts';
 import { runPipelineStages } from './pipeline.ts';
 import { formatShellCommand } from './printer.ts';
-import { compileGlob } from './patterns.ts';
 import { withRedirections } from './redirect.ts';
-import type { ShellIo, Shell } from './types.ts';
-import { BrokenPipe, type OutputSink, type InputSource, TextSource } from './streams.ts';
+import { isPatternError } from './regexp/index.ts';
+import { BrokenPipe, type InputSource, type OutputSink, TextSource } from './streams.ts';
 import type { ShellProgram } from './tasks.ts';
 import { evaluateTestExpression } from './test.ts';
 import { formatTimeReport } from './times.ts';
 import { printXtrace } from './tracing.ts';
-import { isPatternError } from './regexp/index.ts';
+import type { Shell, ShellIo } from './types.ts';
 
 const isNegated = (node: Statement['command']): boolean =>
   node.type === 'Pipeline' && node.prefixes.some(({ type }) => type === 'Negation');

@@ -1,28 +1,29 @@
 // Word expansion: parameters, command substitution, arithmetic and quotes, followed by field splitting and pathname
 // expansion.
-import { singleQuoted } from '#lib/formats/stringFormat.ts';
+
 import {
   type CompoundList,
   type HereDocBody,
   type ParameterExpansionPart,
-  parse,
   type ParsedScript,
+  parse,
   type Word,
   type WordPart,
 } from 'unbash';
+import { singleQuoted } from '#lib/formats/stringFormat.ts';
 import { escapeRegExp } from '#lib/strings.ts';
-import { evaluateArithmetic, type ArithmeticVariables } from './arithmetic.ts';
+import { type ArithmeticVariables, evaluateArithmetic } from './arithmetic.ts';
 import { bracesOf } from './braceExpansion.ts';
 import { characterCount } from './bytes.ts';
-import { ExpansionError, maxShellStringLength, allocationError } from './flow.ts';
+import { expandEscapes } from './escapes.ts';
+import { expandFieldGlob, splitFields, type WordSegment } from './fields.ts';
+import { allocationError, ExpansionError, maxShellStringLength } from './flow.ts';
 import { FileError } from './machine.ts';
 import { isShellOptionOn } from './options.ts';
 import { quotePattern, removeMatchingAffix, replaceGlobMatches } from './patterns.ts';
-import type { Shell } from './types.ts';
-import { expandEscapes } from './escapes.ts';
 import { quote } from './quote.ts';
-import { expandFieldGlob, type WordSegment, splitFields } from './fields.ts';
 import type { ShellProgram } from './tasks.ts';
+import type { Shell } from './types.ts';
 import { declareFlagsOf } from './variables.ts';
 import { expandAssignmentTilde, expandTilde, literalPieces, multiFieldPiece, plain, quoted } from './wordSegments.ts';
 

@@ -1,23 +1,24 @@
 // A host's filesystem as accessed by one user, with permission checks.
+
+import type { Instant } from '#lib/sim/index.ts';
 import { textBefore } from '#lib/strings.ts';
 import {
   baseFileAt,
-  listBasePathsBelow,
-  listBaseDirectory,
-  rootDiskOf,
+  createHostProcFilesystem,
   fileAt,
   type HostFile,
   type HostState,
+  listBaseDirectory,
+  listBasePathsBelow,
+  listProcDirectory,
   type ProcFilesystem,
   processFileAt,
-  listProcDirectory,
-  createHostProcFilesystem,
-  removeBaseFile,
   recordSysctlNotices,
+  removeBaseFile,
+  rootDiskOf,
   setParameter,
   sysctlNameForPath,
 } from '../host/index.ts';
-import type { Instant } from '#lib/sim/index.ts';
 import { byteLength } from './bytes.ts';
 import { binDirectories, binSymlinks, listProgramsIn, programFile } from './installed.ts';
 import { FileError, type FileInfo, type ShellFileSystem } from './machine.ts';

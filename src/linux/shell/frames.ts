@@ -1,11 +1,11 @@
 // The shell's call stack (the script, sourced files and functions) and trap handling.
 import { ArithmeticError } from './arithmetic.ts';
-import { ShellExit, ExpansionError, ShellError, KilledBySignal, Signaled } from './flow.ts';
+import { ExpansionError, KilledBySignal, ShellError, ShellExit, Signaled } from './flow.ts';
 import { formatBashError } from './machine.ts';
-import type { ShellIo, Shell, ShellCallFrame } from './types.ts';
 import { describeSignalExit, signalNumber } from './signals.ts';
 import { BrokenPipe, type OutputSink, sigpipe } from './streams.ts';
 import type { ShellProgram } from './tasks.ts';
+import type { Shell, ShellCallFrame, ShellIo } from './types.ts';
 import { AssignmentError } from './variables.ts';
 
 export const lineAt = (text: string, place: number): number => text.slice(0, place).split('\n').length;

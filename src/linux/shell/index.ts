@@ -1,95 +1,95 @@
 // The simulated shell, used on hosts and in the learner's terminal.
-export { credentialsOf, supplementaryGroupsOf, homeOf, accountNameOf } from './accounts.ts';
+export { accountNameOf, credentialsOf, homeOf, supplementaryGroupsOf } from './accounts.ts';
+export { syncCommand } from './builtins/helpers.ts';
 export { builtinNames } from './builtins/index.ts';
 export { takeJobNotices } from './builtins/jobs.ts';
-export { syncCommand } from './builtins/helpers.ts';
 export { byteLength, fromBytes, toBytes } from './bytes.ts';
+export type { LoopCheckpoint, ResumableLoop } from './checkpointTypes.ts';
 export { describeCrash, reportCrash } from './crash.ts';
-export { ShellExit } from './flow.ts';
-export { HostFiles, type FileSystemUser } from './files.ts';
-export type { ResumableLoop, LoopCheckpoint } from './checkpointTypes.ts';
-export type {
-  CommandCall,
-  ShellCommand,
-  ShellMachine,
-  ErrorFormatter,
-  ShellWindowSize,
-  Shell,
-  ShellIo,
-  SystemView,
-  NetworkEnvironment,
-} from './types.ts';
-export { deriveCall, FileError, tryReadFile } from './machine.ts';
+export { logFileAccess } from './effects.ts';
 export { compareFileContents, type FileGrowth, type FileInfo, type ShellFileSystem } from './fileSystem.ts';
+export { type FileSystemUser, HostFiles } from './files.ts';
+export { ShellExit } from './flow.ts';
+export { findProgram, shellDialectOptions } from './lookup.ts';
+export { deriveCall, FileError, tryReadFile } from './machine.ts';
+export { networkEnvironmentOf, toConnectResult } from './networkEnvironment.ts';
+export type { CaptureHandle, PingResult } from './networkTypes.ts';
 export { compileGlob, resolveShellPath } from './patterns.ts';
-export { isPatternError, type CompiledRegex, compilePerlRegex } from './regexp/index.ts';
-export { firstShellPid, ShellInterpreter } from './shell.ts';
+export type {
+  DriverProgram,
+  DriverWait,
+  PagerWait,
+  ShellEditorResult,
+  ShellEditorWait,
+  ShellPosition,
+  ShellProgram,
+  ShellWait,
+  ShellWaitResult,
+} from './program.ts';
+export { type CompiledRegex, compilePerlRegex, isPatternError } from './regexp/index.ts';
+export {
+  inHosts,
+  isIPv4Literal,
+  listSearchNames,
+  parseResolvConf,
+  queryDnsServer,
+  queryDnsServers,
+  resolveHostname,
+  resolveSearchNames,
+  reverseLookupName,
+} from './resolver.ts';
 export { runScriptFromInput } from './scriptInput.ts';
+export { firstShellPid, ShellInterpreter } from './shell.ts';
 export { signalName, signalNumber } from './signals.ts';
-export { isIncompleteCommand } from './syntax.ts';
+export { checkStorageLimit } from './storageLimit.ts';
 export {
   CallbackSink,
+  type InputSource,
+  type OutputSink,
+  type ReadingShell,
   readAll,
   readLine,
-  type OutputSink,
-  type InputSource,
-  type ReadingShell,
   TerminalSource,
   TextSource,
   write,
 } from './streams.ts';
-export type {
-  ShellWaitResult,
-  ShellWait,
-  ShellEditorResult,
-  ShellEditorWait,
-  DriverProgram,
-  DriverWait,
-  PagerWait,
-  ShellPosition,
-  ShellProgram,
-} from './program.ts';
-export { ShellInterrupted, ShellSuspended, ShellTask } from './tasks.ts';
-export { findProgram, shellDialectOptions } from './lookup.ts';
-export type { OpenSocket, VisibleProcess } from './systemTypes.ts';
+export { isIncompleteCommand } from './syntax.ts';
 export { systemOf } from './system.ts';
-export { tools } from './tools/index.ts';
-export { helpTextOf } from './tools/help/index.ts';
+export type { OpenSocket, VisibleProcess } from './systemTypes.ts';
+export { ShellInterrupted, ShellSuspended, ShellTask } from './tasks.ts';
 export { dateText } from './tools/dates.ts';
+export { helpTextOf } from './tools/help/index.ts';
+export { tools } from './tools/index.ts';
+export { dnsResponseLength, questionLength } from './tools/names/lengths.ts';
 export {
-  printToolError,
   compileOptionSpecs,
   OptionError,
-  type ToolOptions,
   parseToolOptions,
+  printToolError,
+  type ToolOptions,
   UnsimulatedOptionError,
 } from './tools/options.ts';
 export { defineOptionTable, isOptionOf, isRealOption, reportUnsimulated } from './tools/realOptions.ts';
+export { runChildProgram as runProgram } from './tools/runner.ts';
 export { formatUptimeLine } from './tools/system/uptime.ts';
-export { tryFileOperation, splitIntoLines, defineSyncTool, defineTool } from './tools/tool.ts';
-export {
-  listSearchNames,
-  queryDnsServer,
-  queryDnsServers,
-  inHosts,
-  isIPv4Literal,
-  resolveHostname,
-  reverseLookupName,
-  parseResolvConf,
-  resolveSearchNames,
-} from './resolver.ts';
-export { dnsResponseLength, questionLength } from './tools/names/lengths.ts';
-export type { CaptureHandle, PingResult } from './networkTypes.ts';
-export { toConnectResult, networkEnvironmentOf } from './networkEnvironment.ts';
-export { cipherOf, negotiateTls, checkServerCertificate } from './tools/web/handshake.ts';
+export { encodeIPv6Address, formatIPv6Bytes } from './tools/tcpdump/bytes.ts';
+export { defineSyncTool, defineTool, splitIntoLines, tryFileOperation } from './tools/tool.ts';
+export { checkServerCertificate, cipherOf, negotiateTls } from './tools/web/handshake.ts';
 export {
   fetchHttpUrl,
   getRedirectTarget,
-  parseUrl,
   httpReasonPhrase,
+  parseUrl,
   serializeHttpRequest,
 } from './tools/web/request.ts';
-export { encodeIPv6Address, formatIPv6Bytes } from './tools/tcpdump/bytes.ts';
-export { runChildProgram as runProgram } from './tools/runner.ts';
-export { checkStorageLimit } from './storageLimit.ts';
-export { logFileAccess } from './effects.ts';
+export type {
+  CommandCall,
+  ErrorFormatter,
+  NetworkEnvironment,
+  Shell,
+  ShellCommand,
+  ShellIo,
+  ShellMachine,
+  ShellWindowSize,
+  SystemView,
+} from './types.ts';

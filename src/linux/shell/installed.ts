@@ -1,5 +1,5 @@
 // Represents a host's installed commands as files in /usr/bin and /usr/sbin.
-import { type HostFile, executableFile } from '../host/index.ts';
+import { executableFile, type HostFile } from '../host/index.ts';
 
 /** Administrative commands are in /usr/sbin. */
 const sbinCommands = new Set(

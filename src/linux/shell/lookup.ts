@@ -1,9 +1,9 @@
 // Resolves a command name that is not a builtin or function to a program on the PATH or an executable file.
-import { suggestLabCommand, explainMissingProgram } from '#lib/unsimulated/index.ts';
-import { type CommandCall, deriveCall, type ShellCommand, type ShellMachine } from './machine.ts';
+import { explainMissingProgram, suggestLabCommand } from '#lib/unsimulated/index.ts';
 import { parseExecutableName } from '../host/index.ts';
-import type { Shell } from './types.ts';
+import { type CommandCall, deriveCall, type ShellCommand, type ShellMachine } from './machine.ts';
 import { withHelpAndVersion } from './tools/help/index.ts';
+import type { Shell } from './types.ts';
 
 /** The assumed location of programs on a machine that does not expose them as files. */
 const programDirectory = '/usr/bin';

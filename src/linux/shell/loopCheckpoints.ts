@@ -1,9 +1,9 @@
 // Checkpoints at the start of each iteration of a script's top-level loops. The shell's state there captures everything
 // that ran before, so the script can resume from its latest checkpoint.
 import type { CompoundCommand, ParsedScript } from 'unbash';
+import type { LoopCheckpoint, ResumableLoop, SerializedVariable } from './checkpointTypes.ts';
 import type { Shell } from './types.ts';
 import type { ShellVariable } from './variables.ts';
-import type { LoopCheckpoint, ResumableLoop, SerializedVariable } from './checkpointTypes.ts';
 
 const serializeVariable = ({ value, ...marks }: ShellVariable): SerializedVariable => ({
   ...marks,

@@ -1,13 +1,13 @@
 // Runs the loop commands: `while`, `until`, `for` and `select`.
 import type { ArithmeticExpression, CompoundCommand, CompoundList, Statement, Word } from 'unbash';
+import type { ResumableLoop } from './checkpointTypes.ts';
 import { expandWord } from './expand.ts';
 import { ShellLoopControl } from './flow.ts';
 import { beforeCommand, reportArithmetic } from './frames.ts';
-import type { ResumableLoop } from './checkpointTypes.ts';
 import { createSelectPrompt } from './selectMenu.ts';
-import type { Shell, ShellIo } from './types.ts';
 import type { ShellProgram } from './tasks.ts';
 import { printXtrace } from './tracing.ts';
+import type { Shell, ShellIo } from './types.ts';
 
 /** A loop yields to its driver after this many iterations. */
 const iterationsPerYield = 32;

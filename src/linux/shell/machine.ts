@@ -1,10 +1,10 @@
 // What a command needs from the machine that it runs on: its call, file errors and the shell's error format.
-import type { CommandCall, ErrorFormatter } from './types.ts';
-import type { ShellFileSystem } from './fileSystem.ts';
 
-export type { CommandCall, ShellCommand, ShellMachine } from './types.ts';
+import type { ShellFileSystem } from './fileSystem.ts';
+import type { CommandCall, ErrorFormatter } from './types.ts';
 
 export type { FileInfo, ShellFileSystem } from './fileSystem.ts';
+export type { CommandCall, ShellCommand, ShellMachine } from './types.ts';
 
 /** A filesystem error, with the C library's message for its errno code. */
 export class FileError extends Error {

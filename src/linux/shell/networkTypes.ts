@@ -1,7 +1,8 @@
 // The results of the network operations of tools.
-import type { CapturedExchange } from '../host/index.ts';
-import type { ConnectFailure, PortListener, WebResponse, WebRequest } from '#lib/wire/index.ts';
+
 import type { Instant, Wait } from '#lib/sim/index.ts';
+import type { ConnectFailure, PortListener, WebRequest, WebResponse } from '#lib/wire/index.ts';
+import type { CapturedExchange } from '../host/index.ts';
 
 export type ConnectResult =
   | ConnectFailure

@@ -3,11 +3,11 @@ import { getOwn } from '#lib/json.ts';
 import { escapeRegExp } from '#lib/strings.ts';
 import type { ShellFileSystem } from './machine.ts';
 import {
-  type RegexFlags,
-  type RegexMatch,
-  isPatternError,
   type CompiledRegex,
   compilePerlRegex,
+  isPatternError,
+  type RegexFlags,
+  type RegexMatch,
 } from './regexp/index.ts';
 
 const escapeRegexChar = (char: string): string => (char === '-' ? '\\-' : escapeRegExp(char));

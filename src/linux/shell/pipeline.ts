@@ -1,7 +1,8 @@
 // Connects the stages of a pipeline with pipes and runs them concurrently.
-import type { ShellIo, Shell } from './types.ts';
+
 import { type InputSource, type OutputSink, Pipe, runAndCloseStreams } from './streams.ts';
 import { type ShellProgram, ShellTask } from './tasks.ts';
+import type { Shell, ShellIo } from './types.ts';
 
 /** Runs the stages until all have finished, and returns their exit statuses. */
 export function* runPipelineStages(

@@ -2,9 +2,9 @@
 import type { Redirection, Word } from 'unbash';
 import { expandHereDocument, expandToString, expandWord } from './expand.ts';
 import { FileError, type ShellFileSystem } from './machine.ts';
-import type { ShellIo, Shell } from './types.ts';
-import { CallbackSink, type OutputSink, type InputSource, TextSource } from './streams.ts';
+import { CallbackSink, type InputSource, type OutputSink, TextSource } from './streams.ts';
 import type { ShellProgram } from './tasks.ts';
+import type { Shell, ShellIo } from './types.ts';
 
 /** A failed redirection. The shell prints the message after its name. */
 class RedirectionError extends Error {

@@ -4,9 +4,9 @@ import type { DnsMessage, DnsQuery } from '#lib/wire/dns.ts';
 import type { WebRequest } from '#lib/wire/index.ts';
 import { parseHostsFile } from '../host/hostsFile.ts';
 import { type CommandCall, type ShellMachine, tryReadFile } from './machine.ts';
-import type { ShellProgram } from './tasks.ts';
-import type { ConnectResult } from './networkTypes.ts';
 import { networkEnvironmentOf } from './networkEnvironment.ts';
+import type { ConnectResult } from './networkTypes.ts';
+import type { ShellProgram } from './tasks.ts';
 
 export interface ResolverConfig {
   servers: readonly string[];

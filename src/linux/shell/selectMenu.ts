@@ -1,7 +1,8 @@
 // The menu of `select`: numbered items in as many columns as fit, filled from top to bottom.
-import type { ShellIo, Shell } from './types.ts';
+
 import { readLine } from './streams.ts';
 import type { ShellProgram } from './tasks.ts';
+import type { Shell, ShellIo } from './types.ts';
 
 const tab = 8;
 

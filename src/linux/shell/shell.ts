@@ -1,35 +1,36 @@
 // A shell's state and its execution of command lines. Parsing is done by unbash, and the semantics follow bash.
+
+import { type ParsedScript, parse } from 'unbash';
 import { getOwn } from '#lib/json.ts';
-import { parse, type ParsedScript } from 'unbash';
+import { fnv32, spendWork, workCosts } from '#lib/sim/index.ts';
 import { builtins } from './builtins/index.ts';
 import { suspend } from './builtins/jobs.ts';
 import { openDevice } from './devices.ts';
 import { ShellEvaluator } from './evaluate.ts';
-import { ShellExit, ShellError, KilledBySignal, maxShellStringLength, allocationError, Signaled } from './flow.ts';
+import { allocationError, KilledBySignal, maxShellStringLength, ShellError, ShellExit, Signaled } from './flow.ts';
+import { handleScriptAbort, lineAt } from './frames.ts';
+import { formatBashError, type ShellCommand, type ShellMachine } from './machine.ts';
+import { resolveShellPath } from './patterns.ts';
+import type { DriverProgram } from './program.ts';
+import { runScriptFromInput } from './scriptInput.ts';
+import { specialList, specialParameter } from './specialParameters.ts';
+import { defaultShellVariables, initializeShell } from './startup.ts';
+import { BrokenPipe, CallbackSink, type InputSource, type OutputSink, TextSource } from './streams.ts';
+import { inheritExecutionState } from './subshell.ts';
+import { ProcessSubstitutions } from './substitutions.ts';
+import { findSyntaxError, findUnterminatedHereDoc } from './syntax.ts';
+import { ShellInterrupted, type ShellProgram, ShellSuspended, ShellTask, TaskScheduler, waitFor } from './tasks.ts';
 import type {
+  CommandCall,
+  ErrorFormatter,
+  Shell,
   ShellCallFrame,
   ShellFunctionDefinition,
   ShellIo,
   ShellJob,
   ShellOptions,
-  ErrorFormatter,
-  Shell,
   SubstitutionFiles,
-  CommandCall,
 } from './types.ts';
-import { lineAt, handleScriptAbort } from './frames.ts';
-import { fnv32, spendWork, workCosts } from '#lib/sim/index.ts';
-import { type ShellCommand, type ShellMachine, formatBashError } from './machine.ts';
-import { resolveShellPath } from './patterns.ts';
-import { runScriptFromInput } from './scriptInput.ts';
-import { specialList, specialParameter } from './specialParameters.ts';
-import { initializeShell, defaultShellVariables } from './startup.ts';
-import { BrokenPipe, CallbackSink, type OutputSink, type InputSource, TextSource } from './streams.ts';
-import { inheritExecutionState } from './subshell.ts';
-import { ProcessSubstitutions } from './substitutions.ts';
-import { findUnterminatedHereDoc, findSyntaxError } from './syntax.ts';
-import { ShellInterrupted, type ShellProgram, ShellSuspended, ShellTask, TaskScheduler, waitFor } from './tasks.ts';
-import type { DriverProgram } from './program.ts';
 import { ShellVariables } from './variables.ts';
 
 /** The PID of the first program that a shell starts. */

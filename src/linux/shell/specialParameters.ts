@@ -1,7 +1,7 @@
 // Special parameters that the shell maintains itself, such as `$?`, `$$`, `$RANDOM` and `${PIPESTATUS[@]}`.
 import { getOwn } from '#lib/json.ts';
 import { callLineOf } from './frames.ts';
-import { isShellOptionOn, setOptionNames, optionOfLetter, shoptNames } from './options.ts';
+import { isShellOptionOn, optionOfLetter, setOptionNames, shoptNames } from './options.ts';
 import type { Shell } from './types.ts';
 import type { ShellVariable } from './variables.ts';
 

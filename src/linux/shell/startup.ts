@@ -1,7 +1,7 @@
 // Initializes a shell that is not a subshell: imports exported functions and sets the default variables.
 import { parse } from 'unbash';
-import type { Shell } from './types.ts';
 import { readonlySpecialVariables } from './specialParameters.ts';
+import type { Shell } from './types.ts';
 
 /** The defaults for variables that the environment does not set. */
 export const defaultShellVariables = {

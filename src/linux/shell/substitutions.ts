@@ -1,8 +1,8 @@
 // Process substitution: `<(...)` and `>(...)` expand to files that hold a command's output or feed its input.
 import type { ParsedScript, ProcessSubstitutionPart } from 'unbash';
-import type { ShellIo, Shell, SubstitutionFiles } from './types.ts';
 import { TextSource } from './streams.ts';
 import type { ShellProgram } from './tasks.ts';
+import type { Shell, ShellIo, SubstitutionFiles } from './types.ts';
 
 export class ProcessSubstitutions implements SubstitutionFiles {
   private readonly printed = new Map<string, string>();

@@ -1,5 +1,5 @@
 // Produces bash's syntax error messages, and determines which complete statements on earlier lines still run.
-import { parse, type ParsedScript, type Statement } from 'unbash';
+import { type ParsedScript, parse, type Statement } from 'unbash';
 import { lineAt } from './frames.ts';
 
 export interface ShellSyntaxProblem {

@@ -1,6 +1,6 @@
 // The processes, sockets, credentials and mounts that system tools work with.
 import type { Instant } from '#lib/sim/index.ts';
-import type { ProcessUsage, MountEntry, ListeningSocket } from '../host/index.ts';
+import type { ListeningSocket, MountEntry, ProcessUsage } from '../host/index.ts';
 
 /** A process, with its PID as seen from the observer's PID namespace. */
 export interface VisibleProcess {

@@ -1,9 +1,10 @@
 // Cooperative scheduling of concurrent shell programs: pipeline stages and background jobs.
+
+import { type Instant, interruptKey, type ServeWait, type Wait } from '#lib/sim/index.ts';
 import { deliver, type SignalScope } from './delivery.ts';
 import { DeferredControlFlow, ExpansionError, Signaled } from './flow.ts';
+import type { DriverProgram, DriverWait, ShellObserver, ShellProgram, ShellWait, ShellWaitResult } from './program.ts';
 import { BrokenPipe, sigpipe } from './streams.ts';
-import { type Instant, interruptKey, type ServeWait, type Wait } from '#lib/sim/index.ts';
-import type { DriverWait, ShellObserver, ShellWait, ShellWaitResult, ShellProgram, DriverProgram } from './program.ts';
 
 export type { ShellProgram } from './program.ts';
 

@@ -1,12 +1,12 @@
 // Conditional expressions: `[[ ... ]]`, `test` and `[`.
 import type { TestExpression, Word } from 'unbash';
-import { getArrayElement, expandArithmetic, expandToPattern, expandToRegex, expandToString } from './expand.ts';
+import { expandArithmetic, expandToPattern, expandToRegex, expandToString, getArrayElement } from './expand.ts';
 import { reportArithmetic } from './frames.ts';
 import { compileGlob } from './patterns.ts';
 import { compilePosixRegex as posixPattern } from './regexp/index.ts';
-import type { Shell } from './types.ts';
 import type { ShellProgram } from './tasks.ts';
 import { printXtrace } from './tracing.ts';
+import type { Shell } from './types.ts';
 
 /** An invalid condition, with the message that `test` prints. */
 export class TestError extends Error {}

@@ -1,7 +1,7 @@
 // `set -x`: prints each command before it runs.
 import { expandText } from './expand.ts';
-import type { ShellIo, Shell } from './types.ts';
 import type { ShellProgram } from './tasks.ts';
+import type { Shell, ShellIo } from './types.ts';
 
 /** The first character of PS4 is repeated once per level of indirection: command substitutions, `eval` and traps. */
 export function* printXtrace(shell: Shell, io: ShellIo, getLines: () => readonly string[]): ShellProgram<void> {

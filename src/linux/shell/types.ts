@@ -1,18 +1,19 @@
 // The interfaces of a shell, its commands and the machine that it runs on. They refer to each other, so they share a
 // file, which imports none of their implementations.
+
+import type { Function as FunctionNode, ParsedScript, ProcessSubstitutionPart } from 'unbash';
 import type { EffectLog } from '#lib/effects.ts';
-import type { ParsedScript, ProcessSubstitutionPart, Function as FunctionNode } from 'unbash';
-import type { OutputSink, InputSource } from './streams.ts';
-import type { DriverProgram, ShellProgram } from './program.ts';
-import type { ShellTask, TaskScheduler } from './tasks.ts';
-import type { ShellVariables } from './variables.ts';
 import type { Instant, Wait } from '#lib/sim/index.ts';
-import type { ResumableLoop, LoopCheckpoint } from './checkpointTypes.ts';
-import type { KernelInfo, MountEntry, NetworkLink, NeighborEntry, NetworkRoute } from '../host/index.ts';
 import type { IcmpEcho, NetworkFlow } from '#lib/wire/flow.ts';
+import type { KernelInfo, MountEntry, NeighborEntry, NetworkLink, NetworkRoute } from '../host/index.ts';
+import type { LoopCheckpoint, ResumableLoop } from './checkpointTypes.ts';
 import type { ShellFileSystem } from './fileSystem.ts';
 import type { CaptureHandle, ConnectResult, PingResult } from './networkTypes.ts';
+import type { DriverProgram, ShellProgram } from './program.ts';
+import type { InputSource, OutputSink } from './streams.ts';
 import type { MountOperations, OpenSocket, ProcessCredentials, VisibleProcess } from './systemTypes.ts';
+import type { ShellTask, TaskScheduler } from './tasks.ts';
+import type { ShellVariables } from './variables.ts';
 
 /** A shell's state and operations. Implemented by ShellInterpreter. */
 export interface Shell {

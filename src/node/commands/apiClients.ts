@@ -1,13 +1,14 @@
 // Runs kubectl and helm on a simulated host, with that host's files and the server named in its kubeconfig.
-import { createKubectlEnvironment } from '../containers/index.ts';
+
 import { run as runHelm } from '#clients/helm/index.ts';
 import { type KubectlEnvironment, run as runKubectl } from '#clients/kubectl/index.ts';
 import type { EditorResult, Program } from '#lib/sim/index.ts';
-import { type CommandCall, type ShellCommand, readAll, readLine, type ShellProgram } from '#linux/shell/index.ts';
-import { editOnHost } from './editors.ts';
-import { machineOf } from './commandEnvironment.ts';
-import { runSubprocessOnHost } from './subprocess.ts';
 import { kubectlVersionOf } from '#linux/host/index.ts';
+import { type CommandCall, readAll, readLine, type ShellCommand, type ShellProgram } from '#linux/shell/index.ts';
+import { createKubectlEnvironment } from '../containers/index.ts';
+import { machineOf } from './commandEnvironment.ts';
+import { editOnHost } from './editors.ts';
+import { runSubprocessOnHost } from './subprocess.ts';
 
 type Run = (argv: readonly string[], environment: KubectlEnvironment) => Program<number>;
 

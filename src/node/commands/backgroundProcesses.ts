@@ -2,9 +2,9 @@
 import { nextPid, processesOf } from '#linux/host/index.ts';
 import {
   type CommandCall,
-  type ShellCommand,
   printToolError,
   runProgram,
+  type ShellCommand,
   type ShellProgram,
 } from '#linux/shell/index.ts';
 import { machineOf } from './commandEnvironment.ts';

@@ -1,21 +1,22 @@
 // The hosts that a user can log in to, and the environment available to shell commands on them.
-import type { ShellWait } from '#linux/shell/program.ts';
-import type { EffectLog } from '#lib/effects.ts';
-import type { Download } from '#lib/wire/index.ts';
+
 import type { ExecResponse, Transport } from '#kubernetes/client/index.ts';
 import type { ClusterNetwork } from '#kubernetes/network/index.ts';
-import type { ContainerRuntimeServices, CriStreamTarget } from '../runtime/index.ts';
+import type { EffectLog } from '#lib/effects.ts';
 import type { Instant } from '#lib/sim/index.ts';
 import type { NetworkFlow } from '#lib/wire/flow.ts';
+import type { Download } from '#lib/wire/index.ts';
 import { type HostState, readFile } from '#linux/host/index.ts';
 import type {
   CommandCall,
-  ShellFileSystem,
-  ShellMachine,
   FileSystemUser,
   NetworkEnvironment,
+  ShellFileSystem,
+  ShellMachine,
   SystemView,
 } from '#linux/shell/index.ts';
+import type { ShellWait } from '#linux/shell/program.ts';
+import type { ContainerRuntimeServices, CriStreamTarget } from '../runtime/index.ts';
 
 /** Input sent to a process in a container. */
 export interface ContainerInput {

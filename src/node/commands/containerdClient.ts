@@ -1,22 +1,23 @@
 // Connects a host's CLI tools to its container runtime, through a root-only socket that exists while containerd runs.
-import { ApiError } from '#kubernetes/apimachinery/status.ts';
+
 import { runRemoteSession } from '#clients/kubectl/index.ts';
+import { ApiError } from '#kubernetes/apimachinery/status.ts';
 import type { ExecResponse } from '#kubernetes/client/index.ts';
 import { mapValues } from '#lib/json.ts';
-import {
-  isCriAvailable,
-  listRuntimeContainers,
-  createdAt,
-  type RuntimeContainer,
-  type RuntimeSandbox,
-  criNamespace,
-  CriError,
-  listRuntimeSandboxes,
-} from '../runtime/index.ts';
 import { isActive } from '#linux/host/index.ts';
 import { type CommandCall, readAll, readLine, type ShellProgram } from '#linux/shell/index.ts';
-import { type HostMachine, type HostContainerRuntime, type ContainerInput, machineOf } from './commandEnvironment.ts';
-import { type UrfaveAction, type UrfaveContext, UrfaveExitError, UrfaveCommandError } from './urfave/index.ts';
+import {
+  CriError,
+  createdAt,
+  criNamespace,
+  isCriAvailable,
+  listRuntimeContainers,
+  listRuntimeSandboxes,
+  type RuntimeContainer,
+  type RuntimeSandbox,
+} from '../runtime/index.ts';
+import { type ContainerInput, type HostContainerRuntime, type HostMachine, machineOf } from './commandEnvironment.ts';
+import { type UrfaveAction, UrfaveCommandError, type UrfaveContext, UrfaveExitError } from './urfave/index.ts';
 
 export const containerdSocketPath = '/run/containerd/containerd.sock';
 

@@ -1,9 +1,10 @@
 // The containerd command as run from a shell, mainly to print its configuration.
-import { formatLimitNotice } from '#lib/unsimulated/index.ts';
-import { machineOf } from './commandEnvironment.ts';
+
 import { getOwn } from '#lib/json.ts';
-import { renderDefaultContainerdConfig } from '../runtime/index.ts';
+import { formatLimitNotice } from '#lib/unsimulated/index.ts';
 import { type CommandCall, type ShellCommand, syncCommand } from '#linux/shell/index.ts';
+import { renderDefaultContainerdConfig } from '../runtime/index.ts';
+import { machineOf } from './commandEnvironment.ts';
 
 const usage =
   'NAME:\n   containerd config - Information on the containerd config\n\nUSAGE:\n   containerd config [command [command options]]\n\nCOMMANDS:\n   default  See the output of the default config\n   dump     See the output of the final main config with imported in subconfig files\n';

@@ -2,12 +2,12 @@
 import { readFile, removeFile, writeFile } from '#linux/host/index.ts';
 import {
   type CommandCall,
-  type ShellCommand,
+  defineTool,
   FileError,
   readAll,
   runProgram,
+  type ShellCommand,
   type ShellProgram,
-  defineTool,
 } from '#linux/shell/index.ts';
 import { loginUsers, machineOf } from './commandEnvironment.ts';
 

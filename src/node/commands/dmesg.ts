@@ -2,11 +2,11 @@
 import { type HostState, linesOfEntry } from '#linux/host/index.ts';
 import {
   type CommandCall,
-  printToolError,
   dateText,
-  type ToolOptions,
-  type ShellProgram,
   defineTool,
+  printToolError,
+  type ShellProgram,
+  type ToolOptions,
   write,
 } from '#linux/shell/index.ts';
 import { kernelOf } from './kernel.ts';

@@ -2,10 +2,10 @@
 import type { EditorResult, EditorWait } from '#lib/sim/index.ts';
 import {
   type CommandCall,
-  type ShellCommand,
   FileError,
   findProgram,
   readAll,
+  type ShellCommand,
   type ShellProgram,
   write,
 } from '#linux/shell/index.ts';

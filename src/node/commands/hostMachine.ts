@@ -1,40 +1,41 @@
 // The machine behind a shell on a host: its files, programs, processes and network.
-import type { EffectLog } from '#lib/effects.ts';
-import { getOwn } from '#lib/json.ts';
+
 import type { Transport } from '#kubernetes/client/index.ts';
 import { withTrafficCapture } from '#kubernetes/network/index.ts';
+import type { EffectLog } from '#lib/effects.ts';
+import { getOwn } from '#lib/json.ts';
 import type { Instant } from '#lib/sim/index.ts';
 import {
-  type HostState,
-  parseHostsFile,
-  type ProcFilesystem,
-  processesOf,
   createHostProcFilesystem,
+  type HostState,
+  type ProcFilesystem,
+  parseHostsFile,
+  processesOf,
   readFile,
   sendSignal,
 } from '#linux/host/index.ts';
 import {
-  type ShellCommand,
-  type ShellFileSystem,
   firstShellPid,
   HostFiles,
   logFileAccess,
   type NetworkEnvironment,
+  type ShellCommand,
+  type ShellFileSystem,
+  type ShellWindowSize,
   type SystemView,
   tools,
-  type ShellWindowSize,
 } from '#linux/shell/index.ts';
-import { isPreinstalled, packagesProviding } from './packages/debian.ts';
-import { createHostNetworkEnvironment } from './hostNetwork.ts';
-import { createHostSystem } from './system.ts';
-import { caBundlePath } from './updateCaCertificates.ts';
 import {
   buildLoginEnvironment,
   type CommandEnvironment,
   getUserAccount,
-  hasLoginShell,
   type HostMachine,
+  hasLoginShell,
 } from './commandEnvironment.ts';
+import { createHostNetworkEnvironment } from './hostNetwork.ts';
+import { isPreinstalled, packagesProviding } from './packages/debian.ts';
+import { createHostSystem } from './system.ts';
+import { caBundlePath } from './updateCaCertificates.ts';
 
 const runtimes = ['containerd', 'containerd.io'];
 /** The packages that provide each program. An empty list means that every cluster host has it. */

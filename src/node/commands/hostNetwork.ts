@@ -1,26 +1,26 @@
 // A host's network environment: its DNS resolver, its connectivity, and the local ports that kubectl listens on.
 import { parseRequestBody, parseRequestHeaders } from '#kubernetes/client/httpRequest.ts';
 import type { WatchCursor } from '#kubernetes/client/index.ts';
+import type { LocalPortService, PortForwardService, ProxyService } from '#kubernetes/client/localPortServices.ts';
 import { readWatchChunk } from '#kubernetes/client/watchStream.ts';
-import type { PortForwardService, ProxyService, LocalPortService } from '#kubernetes/client/localPortServices.ts';
 import { transmitConnection } from '#kubernetes/network/index.ts';
 import type { ServeWait } from '#lib/sim/index.ts';
-import type { Connection, NetworkClient, WebResponse, WebRequest } from '#lib/wire/index.ts';
 import type { IcmpEcho, NetworkFlow } from '#lib/wire/flow.ts';
+import type { Connection, NetworkClient, WebRequest, WebResponse } from '#lib/wire/index.ts';
+import { type ListeningSocket, linksOf, listNeighbors, processesOf, routesOf } from '#linux/host/index.ts';
 import {
   type CommandCall,
-  type PingResult,
   inHosts,
-  resolveHostname,
-  toConnectResult,
-  serializeHttpRequest,
   type NetworkEnvironment,
+  type PingResult,
+  resolveHostname,
+  serializeHttpRequest,
+  toConnectResult,
 } from '#linux/shell/index.ts';
-import { linksOf, listNeighbors, processesOf, routesOf, type ListeningSocket } from '#linux/host/index.ts';
-import { startPacketCapture } from './packetCapture.ts';
-import type { HostMachine } from './commandEnvironment.ts';
 import { listenUntilKilled } from './backgroundProcesses.ts';
-import { stubResolverAddress as nameServer, createStubResolver } from './network/resolved.ts';
+import type { HostMachine } from './commandEnvironment.ts';
+import { createStubResolver, stubResolverAddress as nameServer } from './network/resolved.ts';
+import { startPacketCapture } from './packetCapture.ts';
 
 export const isLocalAddress = (address: string, machine: HostMachine): boolean =>
   address.startsWith('127.') || address === machine.host.facts.address;

@@ -1,8 +1,8 @@
 // hostnamectl: shows the hostname and system information.
 import { readFile } from '#linux/host/index.ts';
-import { type CommandCall, type ToolOptions, defineSyncTool, reportUnsimulated } from '#linux/shell/index.ts';
-import { formatAlignedFields, printSystemdError } from './systemdOutput.ts';
+import { type CommandCall, defineSyncTool, reportUnsimulated, type ToolOptions } from '#linux/shell/index.ts';
 import { machineOf } from './commandEnvironment.ts';
+import { formatAlignedFields, printSystemdError } from './systemdOutput.ts';
 
 function formatStatus({ shell, env }: CommandCall): string {
   const { host } = machineOf({ shell });

@@ -1,6 +1,7 @@
 // Adds the `cka-lab:` notice to a runtime client that fails to pull a real image.
-import { deriveCall, CallbackSink, type ShellCommand } from '#linux/shell/index.ts';
+
 import { parseImageReference } from '#lib/formats/imageReference.ts';
+import { CallbackSink, deriveCall, type ShellCommand } from '#linux/shell/index.ts';
 import { findImageNotice } from '../containers/index.ts';
 import { machineOf } from './commandEnvironment.ts';
 

@@ -1,15 +1,17 @@
 // The table of commands available on hosts, in addition to the shell's standard tools.
-import { etcdctl, etcdutl } from './etcdClients.ts';
+
 import { type ShellCommand, tools } from '#linux/shell/index.ts';
 import { groupadd, groupdel } from './accounts/groups.ts';
 import { useradd, userdel, usermod } from './accounts/users.ts';
 import { helm, kubectl } from './apiClients.ts';
+import { setsid } from './backgroundProcesses.ts';
 import { containerd } from './containerdProgram.ts';
 import { crictl } from './crictl/index.ts';
 import { crontab } from './crontab.ts';
 import { ctr } from './ctr/index.ts';
 import { dmesg } from './dmesg.ts';
 import { editor, pager } from './editors.ts';
+import { etcdctl, etcdutl } from './etcdClients.ts';
 import { hostnamectl } from './hostnamectl.ts';
 import { withImageNotice } from './imageNotice.ts';
 import { iptables, iptablesSave } from './iptables/index.ts';
@@ -18,35 +20,34 @@ import { journalctl } from './journalctl.ts';
 import { lsmod, modprobe, sysctl } from './kernel.ts';
 import { kubeadm } from './kubeadm/index.ts';
 import { kubelet } from './kubelet.ts';
-import { type TerminalLogins, createInteractiveBash, ssh, su, sudo } from './logins.ts';
+import { createInteractiveBash, ssh, su, sudo, type TerminalLogins } from './logins.ts';
 import { lsbRelease } from './lsbRelease.ts';
+import { man } from './man/index.ts';
 import { nerdctl } from './nerdctl/index.ts';
 import { openssl } from './openssl/index.ts';
 import { apt, aptCache, aptGet, aptMark, dpkg, dpkgQuery, gpg } from './packages/index.ts';
 import { packagedPrograms } from './packages/programs.ts';
 import { reboot, shutdown } from './power.ts';
 import { python3 } from './python.ts';
-import { last, w, who } from './sessions.ts';
-import { setsid } from './backgroundProcesses.ts';
-import { man } from './man/index.ts';
 import { scp } from './scp.ts';
+import { last, w, who } from './sessions.ts';
 import { sshKeygen } from './sshKeygen.ts';
 import { mkswap, swapoff, swapon } from './swap.ts';
+import { service, systemctl } from './systemctl/index.ts';
 import { timedatectl } from './timedatectl.ts';
 import { tput } from './tput.ts';
 import { updateCaCertificates } from './updateCaCertificates.ts';
-import { service, systemctl } from './systemctl/index.ts';
 
 export {
   buildLoginEnvironment,
-  type HostMachine,
   type CommandEnvironment,
   getUserAccount,
+  type HostMachine,
 } from './commandEnvironment.ts';
-export { startupScript } from './startupFiles.ts';
-export { systemctlVerbs } from './systemctl/index.ts';
 export type { TerminalLogins } from './logins.ts';
 export { parseSshArguments } from './sshArguments.ts';
+export { startupScript } from './startupFiles.ts';
+export { systemctlVerbs } from './systemctl/index.ts';
 
 /** `logins` tracks the login sessions of the terminal where the commands run. */
 export const createHostCommands = (logins: TerminalLogins): Readonly<Record<string, ShellCommand>> => ({
@@ -116,5 +117,5 @@ export const createHostCommands = (logins: TerminalLogins): Readonly<Record<stri
   w,
   who,
 });
-export { SimulatedHostMachine } from './hostMachine.ts';
 export { runForContainer } from './fromContainer.ts';
+export { SimulatedHostMachine } from './hostMachine.ts';

@@ -1,9 +1,9 @@
 // ipvsadm: the kernel's own tables of virtual servers. They list the Services when kube-proxy runs in ipvs mode.
 import { loadModule } from '#linux/host/index.ts';
-import { printToolError, defineSyncTool } from '#linux/shell/index.ts';
+import { defineSyncTool, printToolError } from '#linux/shell/index.ts';
+import type { HostMachine } from './commandEnvironment.ts';
 import { kernelOf } from './kernel.ts';
 import { proxyModeOn } from './network/proxyMode.ts';
-import type { HostMachine } from './commandEnvironment.ts';
 
 const headers = {
   plain:

@@ -1,6 +1,6 @@
 // Filters and formats systemd journal entries.
 import { type HostState, type JournalEntry, readJournal } from '#linux/host/index.ts';
-import { compileGlob, type CompiledRegex } from '#linux/shell/index.ts';
+import { type CompiledRegex, compileGlob } from '#linux/shell/index.ts';
 
 export interface JournalFilter {
   /** Unit names without their suffix; empty matches all units. */

@@ -1,7 +1,7 @@
 // The formats of `journalctl --output`.
 import type { HostState, JournalEntry } from '#linux/host/index.ts';
 import { journalFieldsOf } from './journal.ts';
-import { formatSystemdTimestamp, formatIsoTime, formatSyslogTime } from './systemdTime.ts';
+import { formatIsoTime, formatSyslogTime, formatSystemdTimestamp } from './systemdTime.ts';
 
 const microseconds = (at: number): string => `.${String(at % 1000).padStart(3, '0')}000`;
 const monotonic = (span: number): string => (Math.max(0, span) / 1000).toFixed(6).padStart(12);

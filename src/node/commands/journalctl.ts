@@ -2,18 +2,18 @@
 import { type HostState, type JournalEntry, unitKeyOf } from '#linux/host/index.ts';
 import {
   type CommandCall,
-  type ShellCommand,
-  isPatternError,
   compilePerlRegex,
-  type ShellProgram,
-  write,
+  isPatternError,
   isRealOption,
   reportUnsimulated,
+  type ShellCommand,
+  type ShellProgram,
+  write,
 } from '#linux/shell/index.ts';
+import { machineOf } from './commandEnvironment.ts';
+import { writeWithPager } from './editors.ts';
 import { filterJournalEntries, type JournalFilter } from './journal.ts';
 import { formatEntry, outputFormats } from './journalFormats.ts';
-import { writeWithPager } from './editors.ts';
-import { machineOf } from './commandEnvironment.ts';
 import { formatSystemdTimestamp, parseSystemdTimestamp } from './systemdTime.ts';
 
 const short: Readonly<Record<string, string>> = {

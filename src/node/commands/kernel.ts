@@ -2,9 +2,9 @@
 import {
   type HostState,
   type KernelState,
+  listSysctlFiles,
   loadModule,
   normalizeModuleName,
-  listSysctlFiles,
   normalizeSysctlName,
   parseSysctlFile,
   readFile,
@@ -12,7 +12,7 @@ import {
   setParameter,
   unloadModule,
 } from '#linux/host/index.ts';
-import { type CommandCall, syncCommand, defineSyncTool } from '#linux/shell/index.ts';
+import { type CommandCall, defineSyncTool, syncCommand } from '#linux/shell/index.ts';
 import { type HostMachine, machineOf } from './commandEnvironment.ts';
 
 export const kernelOf = ({ shell }: CommandCall): { machine: HostMachine; host: HostState; kernel: KernelState } => {

@@ -1,13 +1,14 @@
 // The kubelet command as run from a shell: only validates its flags and files. The running kubelet is started by
 // systemd.
-import { formatLimitNotice } from '#lib/unsimulated/index.ts';
+
 import { formatKlogHeader } from '#lib/go/klog.ts';
-import type { ShellCommand } from '#linux/shell/index.ts';
-import { machineOf } from './commandEnvironment.ts';
-import { installedReleaseOf, installedVersionOf } from '#linux/host/index.ts';
 import { formatComponentHelp, isHelpRequest } from '#lib/settings/help.ts';
 import { kubeletFlagNames } from '#lib/settings/kubeletFlags.ts';
+import { formatLimitNotice } from '#lib/unsimulated/index.ts';
+import { installedReleaseOf, installedVersionOf } from '#linux/host/index.ts';
+import type { ShellCommand } from '#linux/shell/index.ts';
 import { listFlags } from '#releases/commandLine.ts';
+import { machineOf } from './commandEnvironment.ts';
 
 // biome-ignore lint/correctness/useYield: implements a generator interface, but never waits
 export const kubelet: ShellCommand = function* (call) {

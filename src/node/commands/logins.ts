@@ -6,27 +6,27 @@ import { formatLimitNotice } from '#lib/unsimulated/notice.ts';
 import { type HostState, listDirectory, readFile } from '#linux/host/index.ts';
 import {
   type CommandCall,
-  deriveCall,
-  type ShellCommand,
   credentialsOf,
+  deriveCall,
   findProgram,
+  type OutputSink,
   readLine,
   runScriptFromInput,
+  type ShellCommand,
   ShellInterpreter,
   type ShellProgram,
-  type OutputSink,
 } from '#linux/shell/index.ts';
-import { isLocalAddress, lookUpInHostsFile } from './hostNetwork.ts';
 import {
   buildLoginEnvironment,
-  type HostMachine,
   getUserAccount,
+  type HostMachine,
   hasLoginShell,
   loginUsers,
   machineOf,
 } from './commandEnvironment.ts';
-import { startupScript } from './startupFiles.ts';
+import { isLocalAddress, lookUpInHostsFile } from './hostNetwork.ts';
 import { parseSshArguments } from './sshArguments.ts';
+import { startupScript } from './startupFiles.ts';
 
 /** The terminal operations that login commands use to open interactive shells. */
 export interface TerminalLogins {

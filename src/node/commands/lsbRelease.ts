@@ -1,5 +1,5 @@
 // lsb_release: the name and version of the distribution, from /etc/os-release.
-import { type ShellCommand, defineSyncTool, tryReadFile } from '#linux/shell/index.ts';
+import { defineSyncTool, type ShellCommand, tryReadFile } from '#linux/shell/index.ts';
 
 export const lsbRelease: ShellCommand = defineSyncTool(
   ['i|id', 'd|description', 'r|release', 'c|codename', 'a|all', 's|short'],

@@ -1,5 +1,5 @@
 // Captures packets on a host's network interfaces.
-import { startCapture, endCapture, traceExchangesOnHost, drainCapture } from '#linux/host/index.ts';
+import { drainCapture, endCapture, startCapture, traceExchangesOnHost } from '#linux/host/index.ts';
 import type { CaptureHandle } from '#linux/shell/index.ts';
 import type { HostMachine } from './commandEnvironment.ts';
 

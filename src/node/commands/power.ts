@@ -1,5 +1,5 @@
 // reboot and shutdown -r: the host goes down immediately.
-import { type CommandCall, type ShellProgram, defineTool, reportUnsimulated } from '#linux/shell/index.ts';
+import { type CommandCall, defineTool, reportUnsimulated, type ShellProgram } from '#linux/shell/index.ts';
 import { machineOf } from './commandEnvironment.ts';
 
 /** Reboots the host, which requires root. Returns the exit status. */

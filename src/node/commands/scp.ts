@@ -1,18 +1,18 @@
 // scp: copies files between hosts, logging in as ssh would.
 import {
-  tryFileOperation,
   type CommandCall,
-  type ShellCommand,
-  printToolError,
-  type FileInfo,
-  resolveShellPath,
-  type ToolOptions,
-  type ShellProgram,
   defineTool,
+  type FileInfo,
+  printToolError,
+  resolveShellPath,
+  type ShellCommand,
+  type ShellProgram,
+  type ToolOptions,
+  tryFileOperation,
 } from '#linux/shell/index.ts';
 import { ignoreFileError } from '#linux/shell/tools/fileErrors.ts';
 import { baseNameOf } from '#linux/shell/tools/pathHelpers.ts';
-import { type HostMachine, getUserAccount, machineOf } from './commandEnvironment.ts';
+import { getUserAccount, type HostMachine, machineOf } from './commandEnvironment.ts';
 import { connectOverSsh } from './logins.ts';
 
 /** A file operand as the user typed it, with its resolved host and path. */

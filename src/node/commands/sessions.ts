@@ -2,11 +2,11 @@
 import { padTwoDigits } from '#lib/formats/calendar.ts';
 import {
   type CommandCall,
-  type ShellCommand,
   dateText,
   defineSyncTool,
-  systemOf,
   formatUptimeLine,
+  type ShellCommand,
+  systemOf,
 } from '#linux/shell/index.ts';
 import { machineOf } from './commandEnvironment.ts';
 

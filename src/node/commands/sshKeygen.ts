@@ -1,8 +1,9 @@
 // ssh-keygen: generates Ed25519 and RSA keys in OpenSSH's format, and prints a key's public part or fingerprint.
-import { formatLimitNotice } from '#lib/unsimulated/index.ts';
+
 import { createHash, createPrivateKey } from 'node:crypto';
 import { readPem } from '#lib/pki/der.ts';
 import { keyCount, rsaKeyPairAt } from '#lib/pki/rsaKeys.ts';
+import { formatLimitNotice } from '#lib/unsimulated/index.ts';
 import {
   type CommandCall,
   defineTool,

@@ -1,7 +1,7 @@
 // The files that bash reads when a user logs in or opens a shell on a host.
 import { singleQuoted } from '#lib/formats/stringFormat.ts';
 import { listDirectory } from '#linux/host/index.ts';
-import { type HostMachine, getUserAccount } from './commandEnvironment.ts';
+import { getUserAccount, type HostMachine } from './commandEnvironment.ts';
 
 /**
  * Returns the commands that load the user's startup files. A login shell also reads ~/.bashrc, as it does through

@@ -2,24 +2,24 @@
 import { seededInt } from '#lib/sim/index.ts';
 import {
   bindMountDirectory,
-  cgroupOf,
-  listConnections,
-  getProcessUsage,
-  getKernelInfo,
-  mainPid,
   type ContainerUsageLookup,
-  mountTmpfs,
-  mountsOf,
+  cgroupOf,
+  getKernelInfo,
+  getProcessUsage,
   type HostProcess,
+  listConnections,
+  mainPid,
+  mountsOf,
+  mountTmpfs,
   processesOf,
   unmount,
 } from '#linux/host/index.ts';
 import {
   credentialsOf,
   type OpenSocket,
-  type VisibleProcess,
   type Shell,
   type SystemView,
+  type VisibleProcess,
 } from '#linux/shell/index.ts';
 import type { HostMachine } from './commandEnvironment.ts';
 

@@ -1,5 +1,5 @@
 // Formats and parses timestamps and durations as the systemd tools do. All host clocks are in UTC.
-import { shortMonthNames, shortDayNames } from '#lib/formats/calendar.ts';
+import { shortDayNames, shortMonthNames } from '#lib/formats/calendar.ts';
 import { getOwn } from '#lib/json.ts';
 import type { Instant } from '#lib/sim/index.ts';
 

@@ -1,8 +1,8 @@
 // timedatectl: shows a host's time, time zone and NTP status.
 import { getOwn } from '#lib/json.ts';
-import { type CommandCall, dateText, type ToolOptions, defineSyncTool, reportUnsimulated } from '#linux/shell/index.ts';
-import { formatAlignedFields, printSystemdError } from './systemdOutput.ts';
+import { type CommandCall, dateText, defineSyncTool, reportUnsimulated, type ToolOptions } from '#linux/shell/index.ts';
 import { type HostMachine, machineOf } from './commandEnvironment.ts';
+import { formatAlignedFields, printSystemdError } from './systemdOutput.ts';
 import { formatSystemdTimestamp, parseSystemdTimestamp } from './systemdTime.ts';
 
 const zones = '/usr/share/zoneinfo/';

@@ -1,25 +1,26 @@
 // Advances running container programs concurrently and commits their effects, as opposed to predicting them.
+
+import type { Instant } from '#lib/sim/index.ts';
 import { listRecurringLines } from '#linux/host/index.ts';
 import type { DriverProgram } from '#linux/shell/index.ts';
-import type { Instant } from '#lib/sim/index.ts';
-import { ReplayLog } from './replayLog.ts';
+import type { Image, ProgramFactory } from './images/image.ts';
 import type {
-  ProgramReplayState,
+  ContainerProgram,
+  ContainerStartContext,
   FileChange,
   ProgramExit,
   ProgramLogLine,
-  ContainerProgram,
-  ContainerStartContext,
+  ProgramReplayState,
 } from './program.ts';
+import { imageOfStart } from './registry.ts';
+import { ReplayLog } from './replayLog.ts';
 import { createFailingProgram } from './serving.ts';
 import { readFileAt } from './shell/files.ts';
 import { chunksToLines } from './shell/lines.ts';
 import { startNativeProgram } from './shell/native.ts';
 import { startCommandLine } from './shell/run.ts';
 import type { ContainerWait, ContainerWorld } from './shell/world.ts';
-import type { Image, ProgramFactory } from './images/image.ts';
-import { imageOfStart } from './registry.ts';
-import { resolveLaunch, createContainerWorld } from './start.ts';
+import { createContainerWorld, resolveLaunch } from './start.ts';
 
 /** A running program and the time to advance it to. */
 export interface ProgramAdvanceRequest {

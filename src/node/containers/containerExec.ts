@@ -1,13 +1,13 @@
 // Runs commands inside a running container, for exec, probes and lifecycle hooks. They share the main program's files
 // and can modify them.
 import type { Instant } from '#lib/sim/index.ts';
-import { Conversation, type WorldOptions, type ContainerExecResult } from './conversation.ts';
-import type { FileChange, ContainerProgram, ContainerStartContext } from './program.ts';
+import { type ContainerExecResult, Conversation, type WorldOptions } from './conversation.ts';
+import type { ContainerProgram, ContainerStartContext, FileChange } from './program.ts';
+import { imageOfStart } from './registry.ts';
 import { runContainerArgv } from './shell/run.ts';
 import type { ContainerShellSession } from './shell/session.ts';
 import type { ContainerWorld } from './shell/world.ts';
-import { imageOfStart } from './registry.ts';
-import { execProblem, applyImageToStart, resolveLaunch, createContainerWorld } from './start.ts';
+import { applyImageToStart, createContainerWorld, execProblem, resolveLaunch } from './start.ts';
 import { computeProgramUsage } from './usage.ts';
 
 export type { ContainerShellSession } from './shell/session.ts';

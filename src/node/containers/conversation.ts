@@ -1,23 +1,23 @@
 // One request of an interactive exec or attach session: passes a line of input to the process that has the terminal.
 import { endOfInputKey } from '#kubernetes/client/index.ts';
-import { isIncompleteCommand } from '#linux/shell/index.ts';
 import { type Instant, interruptKey } from '#lib/sim/index.ts';
-import { ReplayLog } from './replayLog.ts';
+import { isIncompleteCommand } from '#linux/shell/index.ts';
 import type { FileChange } from './program.ts';
-import type { ClientRepl } from './shell/repl.ts';
-import type { ContainerOutputChunk } from './shell/lines.ts';
-import { startCommandLine, type ShellRunResult, runContainerProgram, runContainerArgv } from './shell/run.ts';
+import { ReplayLog } from './replayLog.ts';
 import { chrootContainer } from './shell/chroot.ts';
+import type { ContainerOutputChunk } from './shell/lines.ts';
+import type { ClientRepl } from './shell/repl.ts';
+import { runContainerArgv, runContainerProgram, type ShellRunResult, startCommandLine } from './shell/run.ts';
 import {
-  type Frame,
-  type Invocation,
-  saveShellSession,
-  formatContainerPrompt,
-  resumeShell,
   type ContainerShellSession,
+  type Frame,
+  formatContainerPrompt,
+  type Invocation,
+  resumeShell,
+  saveShellSession,
 } from './shell/session.ts';
 import { ReplayingTerminal } from './shell/terminal.ts';
-import type { TerminalReply, SentSignal, ContainerWorld } from './shell/world.ts';
+import type { ContainerWorld, SentSignal, TerminalReply } from './shell/world.ts';
 
 export interface ContainerExecResult {
   chunks: readonly ContainerOutputChunk[];

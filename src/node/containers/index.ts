@@ -1,46 +1,47 @@
 // The public API of the container simulation, in which a container's behavior is a function of its image and start
 // parameters.
-import type { ContainerProgram, ContainerStartContext, StartFailure } from './program.ts';
-import { getImageFiles } from './images/rootfs.ts';
-import { applyImageToStart } from './start.ts';
-import { imageOf, lookUpImage, imageOfStart } from './registry.ts';
-import { getPathKind } from './shell/directories.ts';
 
-export { attachToMain, execInContainer, execWithTimeout, type ContainerShellSession } from './containerExec.ts';
-export { runcFailurePrefix } from './start.ts';
+import { getImageFiles } from './images/rootfs.ts';
+import type { ContainerProgram, ContainerStartContext, StartFailure } from './program.ts';
+import { imageOf, imageOfStart, lookUpImage } from './registry.ts';
+import { getPathKind } from './shell/directories.ts';
+import { applyImageToStart } from './start.ts';
+
+export { inHosts, parseResolvConf } from '#linux/shell/index.ts';
+export { advancePrograms, type ProgramAdvanceRequest, type ProgramAdvanceResult } from './advance.ts';
+export { attachToMain, type ContainerShellSession, execInContainer, execWithTimeout } from './containerExec.ts';
 export { createKubectlEnvironment } from './images/kubectl/environment.ts';
 export { listNginxStatements } from './images/nginx/syntax.ts';
 export { describePlaceholder } from './images/placeholder.ts';
 export { mongosh } from './mongosh.ts';
-export { startProgram } from './prediction.ts';
-export { advancePrograms, type ProgramAdvanceRequest, type ProgramAdvanceResult } from './advance.ts';
-export type { ProgramReplayState } from './program.ts';
 export { resolveContainerHostname } from './nameResolution.ts';
-export { inHosts, parseResolvConf } from '#linux/shell/index.ts';
-export { chunksToLines } from './shell/lines.ts';
+export { startProgram } from './prediction.ts';
 export type {
+  ContainerProgram,
+  ContainerProgramMount,
+  ContainerRequest,
   ContainerResponse,
-  SharedProcess,
+  ContainerStartContext,
   FileChange,
   ProgramLogLine,
-  ContainerProgramMount,
-  ContainerProgram,
-  ContainerRequest,
-  ContainerStartContext,
-  StartFailure,
+  ProgramReplayState,
   ProgramUser,
+  SharedProcess,
+  StartFailure,
 } from './program.ts';
-export { type ProgramUsage, computeProgramUsage } from './usage.ts';
 export {
-  type RegistryCredentials,
+  findImageNotice,
   formatRegistryRequestError,
+  getPullAuthError,
   lookUpImage,
   lookUpPlaceholder,
+  type RegistryCredentials,
   type RegistryImage,
-  getPullAuthError,
   registryHostOf,
-  findImageNotice,
 } from './registry.ts';
+export { chunksToLines } from './shell/lines.ts';
+export { runcFailurePrefix } from './start.ts';
+export { computeProgramUsage, type ProgramUsage } from './usage.ts';
 
 export const isStartFailure = (started: ContainerProgram | StartFailure): started is StartFailure =>
   'startError' in started;

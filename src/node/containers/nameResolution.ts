@@ -1,14 +1,15 @@
 // Synchronous name resolution for servers in containers, without a shell.
+
+import type { Instant } from '#lib/sim/index.ts';
 import {
-  listSearchNames,
-  queryDnsServers,
   inHosts,
   isIPv4Literal,
-  toConnectResult,
+  listSearchNames,
   parseResolvConf,
+  queryDnsServers,
   resolveSearchNames,
+  toConnectResult,
 } from '#linux/shell/index.ts';
-import type { Instant } from '#lib/sim/index.ts';
 import type { ContainerStartContext } from './program.ts';
 
 /** The inputs of the C library's resolver: /etc/hosts, /etc/resolv.conf and the network. */

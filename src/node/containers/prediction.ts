@@ -1,22 +1,22 @@
 // Predicts what a container's program will do if its environment does not change, by simulating it ahead without side
 // effects.
 import { afterAwakeTime, awakeBetween, type Instant } from '#lib/sim/index.ts';
-import { ReplayLog } from './replayLog.ts';
 import type { Image } from './images/image.ts';
 import type {
+  ContainerProgram,
   ContainerResponse,
+  ContainerStartContext,
   FileChange,
   ProgramLogLine,
-  ContainerProgram,
-  ContainerStartContext,
   StartFailure,
 } from './program.ts';
 import { imageOfStart } from './registry.ts';
+import { ReplayLog } from './replayLog.ts';
 import { chunksToLines } from './shell/lines.ts';
 import { startNativeProgram } from './shell/native.ts';
-import { type ShellRunResult, runContainerArgv } from './shell/run.ts';
+import { runContainerArgv, type ShellRunResult } from './shell/run.ts';
 import type { ContainerWorld } from './shell/world.ts';
-import { resolveLaunch, createContainerWorld } from './start.ts';
+import { createContainerWorld, resolveLaunch } from './start.ts';
 
 /** Returns the predicted behavior of a container's program. The result is deterministic for a given start. */
 export function startProgram(given: ContainerStartContext): ContainerProgram | StartFailure {

@@ -1,18 +1,19 @@
 // The model of a container's program: its behavior up to any instant is derived from its start parameters.
+
+import type { Instant, SleepPeriod } from '#lib/sim/index.ts';
+import type { NetworkClient, WebRequest, WebResponse } from '#lib/wire/index.ts';
 import type {
-  CapturedExchange,
-  KernelInfo,
-  NetworkLink,
-  MountEntry,
-  ProcessPrivileges,
-  NetworkRoute,
   ApiClientStatus,
+  CapturedExchange,
   ContainerApiConnection,
+  KernelInfo,
+  MountEntry,
+  NetworkLink,
+  NetworkRoute,
+  ProcessPrivileges,
   RecurringLine,
 } from '#linux/host/index.ts';
-import type { OpenSocket, LoopCheckpoint } from '#linux/shell/index.ts';
-import type { NetworkClient, WebResponse, WebRequest } from '#lib/wire/index.ts';
-import type { Instant, SleepPeriod } from '#lib/sim/index.ts';
+import type { LoopCheckpoint, OpenSocket } from '#linux/shell/index.ts';
 
 /** The partial output lines that a program has not yet terminated with a newline. */
 export type OpenLines = Partial<Record<'stdout' | 'stderr', string>>;

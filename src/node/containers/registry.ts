@@ -1,14 +1,15 @@
 // The simulated image registries that the nodes can pull from: their repositories, tags and sizes.
-import { textBefore } from '#lib/strings.ts';
+
 import { countTypingErrors } from '#lib/formats/editDistance.ts';
-import { explainMissingImage, formatSandboxImageNotice } from '#lib/unsimulated/index.ts';
+import { parseImageReference, shortRepositoryOf } from '#lib/formats/imageReference.ts';
 import { memoizeByText } from '#lib/memoize.ts';
 import { seededBytes as chance } from '#lib/sim/index.ts';
+import { textBefore } from '#lib/strings.ts';
+import { explainMissingImage, formatSandboxImageNotice } from '#lib/unsimulated/index.ts';
 import { type Image, type ImageRepository, unknownImage } from './images/image.ts';
 import * as images from './images/index.ts';
 import { placeholderImage } from './images/placeholder.ts';
 import type { ContainerStartContext } from './program.ts';
-import { parseImageReference, shortRepositoryOf } from '#lib/formats/imageReference.ts';
 
 /** Registry prefixes that mirror another registry. */
 const mirrors: readonly (readonly [mirror: RegExp, of: string])[] = [

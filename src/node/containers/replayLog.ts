@@ -1,8 +1,8 @@
 // Records the inputs that a container's program reads, so that a replay of the program sees the same ones.
-import type { PackedInputs } from './program.ts';
+
 import type { Instant } from '#lib/sim/index.ts';
-import type { ContainerResponse, ContainerRequest, ProgramReplayState } from './program.ts';
 import type { Connection, NetworkClient } from '#lib/wire/index.ts';
+import type { ContainerRequest, ContainerResponse, PackedInputs, ProgramReplayState } from './program.ts';
 
 /**
  * Migrates a result saved by an older version, which stored resolved addresses without the DNS response, and DNS

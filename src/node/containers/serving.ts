@@ -1,5 +1,5 @@
 // Builds simple container programs, such as servers and programs that print a message or fail.
-import type { ProgramLogLine, ContainerProgram, ContainerRequest, ContainerStartContext } from './program.ts';
+import type { ContainerProgram, ContainerRequest, ContainerStartContext, ProgramLogLine } from './program.ts';
 
 /** Returns a request header by case-insensitive name. */
 export const headerOf = ({ headers }: ContainerRequest, name: string): string | undefined =>

@@ -1,21 +1,22 @@
 // Combines a container's start parameters with the files and programs of its image, and resolves the command to run.
-import { textAfterLast } from '#lib/strings.ts';
+
 import { getOwn, withFields } from '#lib/json.ts';
+import type { Instant } from '#lib/sim/index.ts';
+import { textAfterLast } from '#lib/strings.ts';
+import { resolveShellPath, runProgram, type ShellCommand } from '#linux/shell/index.ts';
 import { hasRealProgram, hasTool, type Image, type ProgramFactory } from './images/image.ts';
 import { getImageFiles } from './images/rootfs.ts';
-import { type ShellCommand, resolveShellPath, runProgram } from '#linux/shell/index.ts';
-import type { Instant } from '#lib/sim/index.ts';
+import type { ContainerProgram, ContainerStartContext, StartFailure } from './program.ts';
 import type { ReplayLog } from './replayLog.ts';
 import { applyRuntimeRequirements } from './requirements.ts';
-import type { ContainerProgram, ContainerStartContext, StartFailure } from './program.ts';
 import { createFailingProgram } from './serving.ts';
+import { isBash, isShell } from './shell/errorFormatters.ts';
 import { ContainerFiles, listDirectoryAtStart } from './shell/files.ts';
 import { findHostProgram } from './shell/hostPrograms.ts';
 import { nativeCommand } from './shell/native.ts';
-import { isTool, toolOf } from './shell/tools/index.ts';
-import { isShell, isBash } from './shell/errorFormatters.ts';
-import type { ImageToolset } from './shell/toolset.ts';
 import { SimulatedContainerWorld } from './shell/simulatedWorld.ts';
+import { isTool, toolOf } from './shell/tools/index.ts';
+import type { ImageToolset } from './shell/toolset.ts';
 import type { ContainerWorld } from './shell/world.ts';
 
 /**

@@ -1,21 +1,22 @@
 // Kubelet admission: decides whether to accept a new Pod. A rejected Pod is marked Failed and none of its containers
 // run.
-import { isPodTerminal } from '#kubernetes/apis/core/pod/phase.ts';
-import { parseTime } from '#lib/json.ts';
-import type { Pod, PodStatus } from '#kubernetes/apis/types.ts';
+
 import { formatTime } from '#kubernetes/apimachinery/object.ts';
 import { qosClass } from '#kubernetes/apis/core/pod/index.ts';
+import { isPodTerminal } from '#kubernetes/apis/core/pod/phase.ts';
+import type { Pod, PodStatus } from '#kubernetes/apis/types.ts';
 import { recordEvent } from '#kubernetes/client/index.ts';
-import { type HostPod, type HostState, nodeNameOf } from '#linux/host/index.ts';
 import { findAdmissionFailures } from '#kubernetes/scheduler/index.ts';
+import { parseTime } from '#lib/json.ts';
 import type { Instant, RequeueAt } from '#lib/sim/index.ts';
-import { logFailedAttempt } from './journal.ts';
+import { type HostPod, type HostState, nodeNameOf } from '#linux/host/index.ts';
+import type { PodAdmitAttributes, PodRejection } from './admissionTypes.ts';
 import { podForRecord } from './catchUp.ts';
+import { logFailedAttempt } from './journal.ts';
 import { getNodeAnyWay } from './node.ts';
+import { ifReachable, isSystemCritical } from './podSyncContext.ts';
 import { preemptForCriticalPod } from './preemption.ts';
 import { forbiddenSysctl } from './sysctls.ts';
-import { ifReachable, isSystemCritical } from './podSyncContext.ts';
-import type { PodAdmitAttributes, PodRejection } from './admissionTypes.ts';
 
 type AdmitHandler = (attributes: PodAdmitAttributes) => PodRejection | undefined;
 

@@ -1,7 +1,8 @@
 // Computes Node Allocatable: the share of a node's capacity that is available to Pods. Mirrors
 // cm/node_container_manager.
-import { getOwn } from '#lib/json.ts';
+
 import { parseQuantity, Quantity } from '#kubernetes/apimachinery/quantity.ts';
+import { getOwn } from '#lib/json.ts';
 import type { HostState } from '#linux/host/index.ts';
 import { getKubeletMapSetting } from './settings.ts';
 

@@ -1,33 +1,34 @@
 // The kubelet API that the API server calls: logs, exec, attach, port forwarding and resource usage.
-import type { Pod } from '#kubernetes/apis/types.ts';
+
 import { keyOf } from '#kubernetes/apimachinery/object.ts';
 import { type ApiError, genericServerError } from '#kubernetes/apimachinery/status.ts';
+import type { Pod } from '#kubernetes/apis/types.ts';
 import { unreachableClient } from '#kubernetes/client/connectionRefused.ts';
 import type { Client } from '#kubernetes/client/index.ts';
-import type { HostState } from '#linux/host/index.ts';
 import type { Instant, SleepPeriod } from '#lib/sim/index.ts';
-import type { ContainerRequest } from '../containers/index.ts';
 import type { WebResponse } from '#lib/wire/index.ts';
-import {
-  type ContainerAttachResult,
-  attachToContainer,
-  type KubeletExecResult,
-  type ExecRequest,
-  execIn,
-} from './exec.ts';
+import type { HostState } from '#linux/host/index.ts';
+import type { ContainerRequest } from '../containers/index.ts';
 import { logsAuthError, streamAuthError } from './auth.ts';
 import { findConnectionError, formatDialError, type KubeletCaller, logHandshakeError } from './connection.ts';
-import { sendHttpToPod, forwardToPodPort } from './forward.ts';
 import { serveKubeletEndpoint } from './endpoints.ts';
+import {
+  attachToContainer,
+  type ContainerAttachResult,
+  type ExecRequest,
+  execIn,
+  type KubeletExecResult,
+} from './exec.ts';
+import { forwardToPodPort, sendHttpToPod } from './forward.ts';
 import { containerLogs } from './logs.ts';
 import { type QueryLookup, serveNodeLogs } from './nodeLogs.ts';
-import { type NodeUsage, measureNodeUsage } from './usage.ts';
 import {
+  createPodSyncContext,
   type KubeletContext,
   type PodNetworkFactory,
   type PodSyncContext,
-  createPodSyncContext,
 } from './podSyncContext.ts';
+import { measureNodeUsage, type NodeUsage } from './usage.ts';
 
 export interface KubeletApi {
   containerLogs(pod: Pod, container: string, query: (name: string) => string | undefined): string;

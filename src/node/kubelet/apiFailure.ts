@@ -1,6 +1,7 @@
 // The errors that a kubelet logs while it cannot use the API server, or find its Node.
-import { type HostState, nodeNameOf } from '#linux/host/index.ts';
+
 import type { Instant } from '#lib/sim/index.ts';
+import { type HostState, nodeNameOf } from '#linux/host/index.ts';
 import { logOngoingFault } from './journal.ts';
 
 /** The longest backoff of the Lease controller, of registration and of certificate requests, in milliseconds. */

@@ -1,11 +1,11 @@
 // Kubelet authentication and authorization. The kubelet verifies the API server's client certificate with its client
 // CA, and then sends a SubjectAccessReview for the certificate's user.
 import { type ApiError, createApiError } from '#kubernetes/apimachinery/status.ts';
+import { hasValidCertificates } from '#kubernetes/componentconfig/pem.ts';
 import { parseTime } from '#lib/json.ts';
 import { findSignatureError, splitPemCertificates } from '#lib/pki/certificateVerification.ts';
 import { type Certificate, parseCertificate } from '#lib/pki/x509.ts';
 import type { Instant } from '#lib/sim/index.ts';
-import { hasValidCertificates } from '#kubernetes/componentconfig/pem.ts';
 import { type HostState, nodeNameOf, readFile } from '#linux/host/index.ts';
 import type { KubeletCaller } from './connection.ts';
 import { kubeletConfigOf, kubeletFlagsOf } from './settings.ts';

@@ -1,28 +1,29 @@
 // Lazy simulation of container programs; each period of time is simulated only once. Before their effects are read or
 // their inputs change, programs are advanced to the current time and their output is written to their logs.
-import { getOwn } from '#lib/json.ts';
+
 import type { Container, Pod } from '#kubernetes/apis/types.ts';
+import { getOwn } from '#lib/json.ts';
+import type { Instant } from '#lib/sim/index.ts';
+import { appendLog, type ContainerRun, type HostPod, type HostState, logPathOf, openLog } from '#linux/host/index.ts';
 import {
-  type FileChange,
   advancePrograms,
-  type ProgramLogLine,
+  type FileChange,
   type ProgramAdvanceRequest,
   type ProgramAdvanceResult,
+  type ProgramLogLine,
   type ProgramReplayState,
 } from '../containers/index.ts';
-import { appendLog, type ContainerRun, type HostPod, type HostState, logPathOf, openLog } from '#linux/host/index.ts';
-import type { Instant } from '#lib/sim/index.ts';
-import { propagateWrite, persistFileChanges, podsSharingHostDirectories } from './mounts.ts';
-import { buildProgramStart } from './programs.ts';
-import { staticPodsOf } from './staticPods.ts';
+import { exitReasonOf, recordTaskExit, updateTask, withdrawTaskExit } from '../runtime/task.ts';
+import { persistFileChanges, podsSharingHostDirectories, propagateWrite } from './mounts.ts';
 import {
   allContainers,
+  createPodSyncContext,
   ifReachable,
   type KubeletContext,
   type PodSyncContext,
-  createPodSyncContext,
 } from './podSyncContext.ts';
-import { exitReasonOf, recordTaskExit, updateTask, withdrawTaskExit } from '../runtime/task.ts';
+import { buildProgramStart } from './programs.ts';
+import { staticPodsOf } from './staticPods.ts';
 
 /** The exit code of a process killed with SIGKILL. */
 const sigkillExitCode = 137;

@@ -1,13 +1,14 @@
 // Obtains the kubelet's client certificate through a CertificateSigningRequest, initially with bootstrap credentials
 // (TLS bootstrapping). Mirrors client-go's certificate manager.
-import { rsaKeyPairAt, keyCount } from '#lib/pki/rsaKeys.ts';
-import { createCertificateRequest } from '#lib/pki/x509.ts';
+
 import type { Client, ComponentContext } from '#kubernetes/client/index.ts';
 import { credentialFromKubeconfig, currentIn, formatKubeconfig } from '#kubernetes/client/kubeconfig.ts';
-import { type HostState, readFile, writeFile, nodeNameOf } from '#linux/host/index.ts';
+import { keyCount, rsaKeyPairAt } from '#lib/pki/rsaKeys.ts';
+import { createCertificateRequest } from '#lib/pki/x509.ts';
 import { seededInt } from '#lib/sim/index.ts';
+import { type HostState, nodeNameOf, readFile, writeFile } from '#linux/host/index.ts';
 import { currentCertificatePath, loadKubeletClient } from './clientConfig.ts';
-import { kubeletRootDir, formatCertificateTimestamp } from './rootDirectory.ts';
+import { formatCertificateTimestamp, kubeletRootDir } from './rootDirectory.ts';
 import { kubeletFlagsOf } from './settings.ts';
 
 const csrResource = 'certificatesigningrequests.certificates.k8s.io';

@@ -1,6 +1,5 @@
 // The files of read-only volumes: ConfigMaps, Secrets, the downward API, ServiceAccount tokens and images.
-import { decodeBase64 } from '#lib/formats/base64.ts';
-import { getOwn, type Json } from '#lib/json.ts';
+
 import type {
   ConfigMap,
   DownwardAPIVolumeFile,
@@ -11,6 +10,8 @@ import type {
   Volume,
   VolumeProjection,
 } from '#kubernetes/apis/types.ts';
+import { decodeBase64 } from '#lib/formats/base64.ts';
+import { getOwn, type Json } from '#lib/json.ts';
 import { imageFiles } from '../containers/index.ts';
 import { resolveFieldRef, resolveResourceFieldRef } from './environment.ts';
 import { ifReachable, type PodSyncContext } from './podSyncContext.ts';

@@ -1,31 +1,32 @@
 // The lifecycle of one container: image pull, configuration, start, probes, exit, and the back-off before a restart.
-import { getOwn } from '#lib/json.ts';
-import type { Container } from '#kubernetes/apis/types.ts';
+
 import { shouldRestartContainer } from '#kubernetes/apis/core/pod/restartPolicy.ts';
-import { isStartFailure, type ContainerProgram } from '../containers/index.ts';
-import { type ContainerRun, type ContainerSlot, parseContainerLog, readFile, logOomKill } from '#linux/host/index.ts';
-import { awakeBetween, afterAwakeTime, type Instant } from '#lib/sim/index.ts';
-import { catchUpPod } from './catchUp.ts';
-import { buildContainerEnv } from './environment.ts';
-import { ensureImage, ensureImageVolumes } from './images.ts';
-import { runPostStartHook } from './hooks.ts';
-import { fileChangesFor, mountFailure } from './mounts.ts';
-import { probeContainer } from './probes.ts';
-import { prepareRun, predictProgram } from './programs.ts';
-import { buildContainerConfig, nextAttempt } from './runtimeConfig.ts';
-import { verifySecurityProfiles, verifyRunAsNonRoot } from './security.ts';
-import { stopContainerRun } from './termination.ts';
-import { syncVolumes } from './volumeSync.ts';
-import {
-  ContainerConfigError,
-  hasExited,
-  isRunning,
-  containerKindOf,
-  recordPodEvent,
-  type PodSyncContext,
-} from './podSyncContext.ts';
+import type { Container } from '#kubernetes/apis/types.ts';
+import { getOwn } from '#lib/json.ts';
+import { afterAwakeTime, awakeBetween, type Instant } from '#lib/sim/index.ts';
+import { type ContainerRun, type ContainerSlot, logOomKill, parseContainerLog, readFile } from '#linux/host/index.ts';
+import { type ContainerProgram, isStartFailure } from '../containers/index.ts';
 import { findTaskError } from '../runtime/index.ts';
 import { exitReasonOf, recordTaskExit, updateTask, withdrawTaskExit } from '../runtime/task.ts';
+import { catchUpPod } from './catchUp.ts';
+import { buildContainerEnv } from './environment.ts';
+import { runPostStartHook } from './hooks.ts';
+import { ensureImage, ensureImageVolumes } from './images.ts';
+import { fileChangesFor, mountFailure } from './mounts.ts';
+import {
+  ContainerConfigError,
+  containerKindOf,
+  hasExited,
+  isRunning,
+  type PodSyncContext,
+  recordPodEvent,
+} from './podSyncContext.ts';
+import { probeContainer } from './probes.ts';
+import { predictProgram, prepareRun } from './programs.ts';
+import { buildContainerConfig, nextAttempt } from './runtimeConfig.ts';
+import { verifyRunAsNonRoot, verifySecurityProfiles } from './security.ts';
+import { stopContainerRun } from './termination.ts';
+import { syncVolumes } from './volumeSync.ts';
 
 const backoff = { first: 10_000, longest: 300_000, resetAfter: 600_000 };
 /**

@@ -1,10 +1,11 @@
 // CSI drivers on a node. A node-driver-registrar sidecar registers each driver with the kubelet, which publishes it in
 // the node's CSINode.
-import { deepEqual } from '#lib/json.ts';
+
 import type { Node } from '#kubernetes/apis/types.ts';
 import type { ComponentContext } from '#kubernetes/client/index.ts';
-import { parseArgvFlags, type HostState, listComponentRuns, nodeNameOf } from '#linux/host/index.ts';
+import { deepEqual } from '#lib/json.ts';
 import type { Instant } from '#lib/sim/index.ts';
+import { type HostState, listComponentRuns, nodeNameOf, parseArgvFlags } from '#linux/host/index.ts';
 import { isRunning } from './podSyncContext.ts';
 
 interface Driver {

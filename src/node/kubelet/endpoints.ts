@@ -2,8 +2,8 @@
 import { formatTime } from '#kubernetes/apimachinery/object.ts';
 import { type HostState, nodeNameOf } from '#linux/host/index.ts';
 import { buildEffectiveConfig } from './configz.ts';
-import { type RequestRateLookup, type NodeUsage, measureNodeUsage } from './usage.ts';
 import { ifReachable, type KubeletContext } from './podSyncContext.ts';
+import { measureNodeUsage, type NodeUsage, type RequestRateLookup } from './usage.ts';
 
 type Endpoint = (host: HostState, context: KubeletContext, load: RequestRateLookup | undefined) => string;
 

@@ -2,18 +2,18 @@
 // kubelet is running.
 import type { Json } from '#lib/json.ts';
 import type { HostState } from '#linux/host/index.ts';
-import { createManualContainer, createManualSandbox, startManualContainer } from './manualContainers.ts';
 import { podForRecord } from './catchUp.ts';
 import {
-  type ContainerAttachResult,
   attachToContainer,
-  type KubeletExecResult,
+  type ContainerAttachResult,
   type ExecRequest,
   execIn,
+  type KubeletExecResult,
 } from './exec.ts';
 import { forwardToPodPort } from './forward.ts';
-import { type NodeUsage, measureNodeUsage } from './usage.ts';
-import { type KubeletContext, type PodSyncContext, createPodSyncContext } from './podSyncContext.ts';
+import { createManualContainer, createManualSandbox, startManualContainer } from './manualContainers.ts';
+import { createPodSyncContext, type KubeletContext, type PodSyncContext } from './podSyncContext.ts';
+import { measureNodeUsage, type NodeUsage } from './usage.ts';
 
 export interface ContainerEngine {
   exec(uid: string, container: string, request: ExecRequest): KubeletExecResult;

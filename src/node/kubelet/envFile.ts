@@ -1,6 +1,7 @@
 // Parses the env files that an init container writes for other containers: NAME='value' lines and comments.
-import { getOwn } from '#lib/json.ts';
+
 import type { FileKeySelector } from '#kubernetes/apis/types.ts';
+import { getOwn } from '#lib/json.ts';
 import { ContainerConfigError, type PodSyncContext } from './podSyncContext.ts';
 
 /** The value of one variable, or undefined if it is not set. Throws if a preceding line cannot be parsed. */

@@ -1,7 +1,6 @@
 // Builds a container's environment from literal values, ConfigMaps, Secrets, Pod fields and Services.
-import { decodeBase64 } from '#lib/formats/base64.ts';
-import { nodeNameOf } from '#linux/host/index.ts';
-import { getOwn } from '#lib/json.ts';
+
+import { parseQuantity } from '#kubernetes/apimachinery/quantity.ts';
 import type {
   ConfigMapKeySelector,
   Container,
@@ -9,10 +8,12 @@ import type {
   ResourceFieldSelector,
   SecretKeySelector,
 } from '#kubernetes/apis/types.ts';
-import { parseQuantity } from '#kubernetes/apimachinery/quantity.ts';
+import { decodeBase64 } from '#lib/formats/base64.ts';
+import { getOwn } from '#lib/json.ts';
+import { nodeNameOf } from '#linux/host/index.ts';
 import { type ConfigContent, readConfigSource } from './configCache.ts';
 import { resolveFileKeyRef } from './envFile.ts';
-import { allContainers, tryApiRequest, ContainerConfigError, type PodSyncContext } from './podSyncContext.ts';
+import { allContainers, ContainerConfigError, type PodSyncContext, tryApiRequest } from './podSyncContext.ts';
 
 function configOf(
   sync: PodSyncContext,

@@ -1,14 +1,15 @@
 // Evicts Pods that exceed their ephemeral storage limits. Usage is measured periodically, and only for Pods that have a
 // limit.
-import { getOwn } from '#lib/json.ts';
-import type { Container, PodSpec, Volume } from '#kubernetes/apis/types.ts';
+
 import { parseQuantity } from '#kubernetes/apimachinery/quantity.ts';
-import { type ContainerRun, type FileWrite, readFile } from '#linux/host/index.ts';
+import type { Container, PodSpec, Volume } from '#kubernetes/apis/types.ts';
+import { getOwn } from '#lib/json.ts';
 import { afterAwakeTime } from '#lib/sim/index.ts';
+import { type ContainerRun, type FileWrite, readFile } from '#linux/host/index.ts';
 import { catchUpPod } from './catchUp.ts';
+import { isRunning, type PodSyncContext, recordPodEvent } from './podSyncContext.ts';
 import { predictProgram } from './programs.ts';
 import { startPodTermination } from './termination.ts';
-import { isRunning, recordPodEvent, type PodSyncContext } from './podSyncContext.ts';
 
 /** How often the kubelet checks usage, in milliseconds (evictionMonitoringPeriod). */
 const period = 10_000;

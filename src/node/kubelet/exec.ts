@@ -1,16 +1,10 @@
 // Runs commands in a container from outside: kubectl exec, attach, and the features built on them.
-import { getOwn } from '#lib/json.ts';
-import type { Container } from '#kubernetes/apis/types.ts';
+
 import { createApiError, internalError } from '#kubernetes/apimachinery/status.ts';
+import type { Container } from '#kubernetes/apis/types.ts';
 import type { ExecResponse as Answer } from '#kubernetes/client/index.ts';
-import {
-  attachToMain,
-  chunksToLines,
-  type ProgramReplayState,
-  execInContainer,
-  type ContainerShellSession,
-  type ContainerStartContext,
-} from '../containers/index.ts';
+import { getOwn } from '#lib/json.ts';
+import { seededHex } from '#lib/sim/index.ts';
 import {
   type ContainerRun,
   type ContainerSlot,
@@ -19,15 +13,22 @@ import {
   processesOf,
   sendSignal,
 } from '#linux/host/index.ts';
-import { seededHex } from '#lib/sim/index.ts';
+import {
+  attachToMain,
+  type ContainerShellSession,
+  type ContainerStartContext,
+  chunksToLines,
+  execInContainer,
+  type ProgramReplayState,
+} from '../containers/index.ts';
+import { recordTaskExit, updateTask } from '../runtime/task.ts';
 import { catchUpPod } from './catchUp.ts';
 import { persistFileChanges } from './mounts.ts';
+import { allContainers, isRunning, type PodSyncContext } from './podSyncContext.ts';
 import { resumeProbes } from './probes.ts';
-import { predictProgram, processFactsOf, replayNetwork, buildProgramStart } from './programs.ts';
+import { buildProgramStart, predictProgram, processFactsOf, replayNetwork } from './programs.ts';
 import { stopContainerRun } from './termination.ts';
 import { createUsageLookup } from './usage.ts';
-import { allContainers, isRunning, type PodSyncContext } from './podSyncContext.ts';
-import { recordTaskExit, updateTask } from '../runtime/task.ts';
 
 export interface ExecRequest {
   command: readonly string[];

@@ -1,11 +1,12 @@
 // Gives the API server access to Pod ports: raw bytes for port-forward, HTTP for the proxy subresource.
-import type { Pod } from '#kubernetes/apis/types.ts';
+
 import { createApiError } from '#kubernetes/apimachinery/status.ts';
-import type { ContainerResponse, ContainerRequest } from '../containers/index.ts';
+import type { Pod } from '#kubernetes/apis/types.ts';
 import type { HostState } from '#linux/host/index.ts';
-import { findPodListener, findHostListener } from './listeners.ts';
-import { findPodRecord } from './staticPods.ts';
+import type { ContainerRequest, ContainerResponse } from '../containers/index.ts';
+import { findHostListener, findPodListener } from './listeners.ts';
 import type { KubeletContext } from './podSyncContext.ts';
+import { findPodRecord } from './staticPods.ts';
 
 function findListener(host: HostState, pod: Pod, port: number, context: KubeletContext) {
   return pod.spec.hostNetwork

@@ -1,13 +1,13 @@
 // Container lifecycle hooks: postStart and preStop.
 import type { Container, HTTPGetAction, LifecycleHandler } from '#kubernetes/apis/types.ts';
-import { execWithTimeout } from '../containers/index.ts';
 import type { ContainerRun } from '#linux/host/index.ts';
+import { execWithTimeout } from '../containers/index.ts';
 import { catchUpPod } from './catchUp.ts';
-import { resolveContainerPort, buildHttpGetRequest } from './httpGet.ts';
+import { buildHttpGetRequest, resolveContainerPort } from './httpGet.ts';
 import { findPodListener } from './listeners.ts';
 import { persistFileChanges } from './mounts.ts';
-import { predictProgram, buildProgramStart } from './programs.ts';
-import { recordPodEvent, type PodSyncContext } from './podSyncContext.ts';
+import { type PodSyncContext, recordPodEvent } from './podSyncContext.ts';
+import { buildProgramStart, predictProgram } from './programs.ts';
 
 interface HookResult {
   failed: boolean;

@@ -1,7 +1,7 @@
 // Builds the HTTP requests of probes and lifecycle hooks from the httpGet action in the Pod spec.
 import type { Container, HTTPGetAction } from '#kubernetes/apis/types.ts';
-import type { ContainerRequest } from '../containers/index.ts';
 import { type HostState, kubeletVersionOf } from '#linux/host/index.ts';
+import type { ContainerRequest } from '../containers/index.ts';
 import type { PodSyncContext } from './podSyncContext.ts';
 
 export function resolveContainerPort(container: Container, port: string | number): number {

@@ -1,20 +1,21 @@
 // Ensures that container images are present: uses a local copy, pulls the image, or reports a pull error.
-import { getOwn } from '#lib/json.ts';
+
 import type { Container } from '#kubernetes/apis/types.ts';
+import { getOwn } from '#lib/json.ts';
+import { type ContainerSlot, kubeletReleaseOf } from '#linux/host/index.ts';
 import {
   describePlaceholder,
   findImageNotice,
+  getPullAuthError,
   lookUpImage,
   lookUpPlaceholder,
   type RegistryImage,
-  getPullAuthError,
 } from '../containers/index.ts';
-import { type ContainerSlot, kubeletReleaseOf } from '#linux/host/index.ts';
 import { hasPlaceholderImage } from './placeholders.ts';
+import { type PodSyncContext, recordPodEvent } from './podSyncContext.ts';
 import { registryCredentialsFor, reportMissingPullSecrets } from './pullSecrets.ts';
 import { resolveImageFromHost } from './registryConnection.ts';
 import { pickDuration } from './timing.ts';
-import { recordPodEvent, type PodSyncContext } from './podSyncContext.ts';
 
 const backoff = { first: 10_000, longest: 300_000 };
 /** How long ErrImagePull is shown after a failed pull before ImagePullBackOff replaces it, in milliseconds. */

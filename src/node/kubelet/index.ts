@@ -1,31 +1,31 @@
 // The kubelet of one host as a simulation component: the resources it watches and the keys each event enqueues. The
 // sync code is loaded lazily (see build.mjs).
-import { deepEqual, withFields } from '#lib/json.ts';
-import type { ConfigMap, ContainerStatus, Node, Pod, Secret } from '#kubernetes/apis/types.ts';
+
 import { keyOf } from '#kubernetes/apimachinery/object.ts';
+import type { ConfigMap, ContainerStatus, Node, Pod, Secret } from '#kubernetes/apis/types.ts';
 import { type Client, type Component, type ObjectChange, watchResource } from '#kubernetes/client/index.ts';
+import { deepEqual, withFields } from '#lib/json.ts';
 import { type HostState, nodeNameOf } from '#linux/host/index.ts';
 import { faultsKey, hostKey } from './key.ts';
 import { recordLastHeartbeats } from './node.ts';
+import { isMemoryIntensive, type PodNetworkFactory, tryApiRequest } from './podSyncContext.ts';
 import { retainStaleVolumeData } from './staleVolumes.ts';
 import { syncKubeletKey } from './sync.ts';
-import { isMemoryIntensive, tryApiRequest, type PodNetworkFactory } from './podSyncContext.ts';
-
-export { findPodListener, findHostListener, listOutgoingTraffic } from './listeners.ts';
-export { findKubeletStartError, runKubeletStartup } from './startup.ts';
-export type { PodNetworkFactory } from './podSyncContext.ts';
 
 export { createKubeletApi, type KubeletApiDeps } from './api.ts';
-export type { KubeletCaller } from './connection.ts';
-export { resolveImageFromHost } from './registryConnection.ts';
-export { createContainerEngine } from './engine.ts';
-export type { NodeUsage } from './usage.ts';
 export { catchUpHostPods } from './catchUp.ts';
-export { probeTrafficBetween } from './probeTraffic.ts';
 export { loadKubeletClient } from './clientConfig.ts';
-export { findContainerInputs, type ContainerInputs } from './containerInputs.ts';
-export { recordLastHeartbeats };
+export type { KubeletCaller } from './connection.ts';
+export { type ContainerInputs, findContainerInputs } from './containerInputs.ts';
+export { createContainerEngine } from './engine.ts';
+export { findHostListener, findPodListener, listOutgoingTraffic } from './listeners.ts';
+export type { PodNetworkFactory } from './podSyncContext.ts';
+export { probeTrafficBetween } from './probeTraffic.ts';
+export { resolveImageFromHost } from './registryConnection.ts';
+export { findKubeletStartError, runKubeletStartup } from './startup.ts';
 export { resumeStaticPodProbes } from './sync.ts';
+export type { NodeUsage } from './usage.ts';
+export { recordLastHeartbeats };
 
 /** The groups of a kubelet that has no client certificate yet. */
 const nodeGroups = ['system:nodes', 'system:authenticated'];

@@ -1,7 +1,7 @@
 // Writes the kubelet's log to the host's journal, in klog format.
 import { formatKlogHeader, type KlogSeverity } from '#lib/go/klog.ts';
-import { type HostState, type JournalEntry, lastOccurrenceOf, mainPid, appendJournalEntry } from '#linux/host/index.ts';
 import type { Instant } from '#lib/sim/index.ts';
+import { appendJournalEntry, type HostState, type JournalEntry, lastOccurrenceOf, mainPid } from '#linux/host/index.ts';
 
 /**
  * Formats the message and key-value pairs of a line such as `E0302 10:00:00.123000 1234 pod_workers.go:1324] "..."

@@ -1,5 +1,5 @@
 // Reads the kubeconfig of a program that runs on a host.
-import { type ResolvedKubeconfig, loadCurrentContext } from '#kubernetes/client/kubeconfig.ts';
+import { loadCurrentContext, type ResolvedKubeconfig } from '#kubernetes/client/kubeconfig.ts';
 import { type HostState, readFile } from '#linux/host/index.ts';
 
 /** The current context of the kubeconfig at `path`, or undefined if it cannot be read. */

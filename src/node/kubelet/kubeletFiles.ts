@@ -2,9 +2,9 @@
 import type { HostAlias, Pod, PodSpec } from '#kubernetes/apis/types.ts';
 import { parseIpAddress } from '#lib/formats/ip.ts';
 import { exists, followLinks, type HostState, readFile } from '#linux/host/index.ts';
-import { getKubeletSetting } from './settings.ts';
 import { recordNodeEvent } from './nodeEvents.ts';
 import { type PodSyncContext, recordPodEvent } from './podSyncContext.ts';
+import { getKubeletSetting } from './settings.ts';
 
 /** The Pod's short hostname, as it appears in its /etc/hosts. */
 const shortNameOf = (spec: PodSpec, pod: Pod): string =>

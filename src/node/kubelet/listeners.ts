@@ -1,24 +1,25 @@
 // Finds the program that listens on a port of a node, either at a Pod's IP address or on the host network.
-import { getOwn } from '#lib/json.ts';
+
 import type { Container, Pod } from '#kubernetes/apis/types.ts';
-import type { ContainerResponse, ContainerProgram, ContainerRequest } from '../containers/index.ts';
+import { getOwn } from '#lib/json.ts';
 import type { PortListener } from '#lib/wire/index.ts';
 import type { ContainerRun, HostState } from '#linux/host/index.ts';
+import type { ContainerProgram, ContainerRequest, ContainerResponse } from '../containers/index.ts';
+import { updateTask } from '../runtime/task.ts';
 import { catchUpPod, podForRecord } from './catchUp.ts';
 import { persistFileChanges } from './mounts.ts';
-import { isBoundTo } from './probeTarget.ts';
-import { type RequestMode, predictProgram } from './programs.ts';
 import {
   allContainers,
+  createPodSyncContext,
   isRunning,
   type KubeletContext,
   type PodSyncContext,
-  createPodSyncContext,
 } from './podSyncContext.ts';
+import { isBoundTo } from './probeTarget.ts';
+import { predictProgram, type RequestMode } from './programs.ts';
 import { lacksServingCertificate, readServingCertificate } from './servingCertificate.ts';
 import { isKubeletOnNodeAddress } from './settings.ts';
 import { findPodRecord } from './staticPods.ts';
-import { updateTask } from '../runtime/task.ts';
 
 /** The IDs of the runs being evaluated. Prevents recursion when a program's network call leads back to itself. */
 const runsInProgress = new Set<string>();

@@ -1,18 +1,19 @@
 // The kubelet's containerLogs endpoint: catches the container up to the current time and returns its log file.
-import { getOwn } from '#lib/json.ts';
-import type { Pod } from '#kubernetes/apis/types.ts';
+
 import { badRequest } from '#kubernetes/apimachinery/status.ts';
+import type { Pod } from '#kubernetes/apis/types.ts';
+import { getOwn } from '#lib/json.ts';
+import type { Instant } from '#lib/sim/index.ts';
 import {
+  type ContainerLogLine,
   type ContainerRun,
   type HostPod,
   type HostState,
   parseContainerLog,
-  type ContainerLogLine,
   readFile,
 } from '#linux/host/index.ts';
-import type { Instant } from '#lib/sim/index.ts';
 import { catchUpPod } from './catchUp.ts';
-import { type KubeletContext, createPodSyncContext } from './podSyncContext.ts';
+import { createPodSyncContext, type KubeletContext } from './podSyncContext.ts';
 
 /** The reason a container has no log yet, taken from its status. */
 function waitingReason({ status = {} }: Pod, container: string): string {

@@ -1,19 +1,19 @@
 // Decodes and validates one static Pod manifest (upstream: pkg/kubelet/config/common.go).
 import { createHash } from 'node:crypto';
 import { formatFieldError } from '#kubernetes/apimachinery/fieldErrors.ts';
-import { checkJson } from '#lib/go/goJson.ts';
-import { toCompactJson } from '#lib/go/json.ts';
-import type { Json } from '#lib/json.ts';
 import type { ObjectMeta } from '#kubernetes/apimachinery/object.ts';
-import type { Pod, PodSpec, Volume, VolumeProjection } from '#kubernetes/apis/types.ts';
-import { parseYaml } from '#lib/yaml/yaml.ts';
 import { applyPodDefaults } from '#kubernetes/apis/core/pod/defaults.ts';
 import { validatePod } from '#kubernetes/apis/core/pod/validation.ts';
 import { applySchemaDefaults, decode } from '#kubernetes/apis/decode.ts';
-import { type OpenApiSchema, getSchemaByName, typeOfKind } from '#kubernetes/apis/schema.ts';
+import { getSchemaByName, type OpenApiSchema, typeOfKind } from '#kubernetes/apis/schema.ts';
+import type { Pod, PodSpec, Volume, VolumeProjection } from '#kubernetes/apis/types.ts';
 import { validateMetadata } from '#kubernetes/apis/validation/metadata.ts';
 import { notRegistered, requireTypeMeta } from '#kubernetes/componentconfig/decode.ts';
 import { ConfigFileError, parseWith, tryLoad, wrapError } from '#kubernetes/componentconfig/errors.ts';
+import { checkJson } from '#lib/go/goJson.ts';
+import { toCompactJson } from '#lib/go/json.ts';
+import type { Json } from '#lib/json.ts';
+import { parseYaml } from '#lib/yaml/yaml.ts';
 import { type HostState, nodeNameOf, readFile } from '#linux/host/index.ts';
 import { allContainers } from './podSyncContext.ts';
 

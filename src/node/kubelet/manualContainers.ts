@@ -1,15 +1,16 @@
 // Sandboxes and containers that the user creates directly in the container runtime. The kubelet does not know their Pod
 // and stops them as soon as it sees them.
-import { getOwn, type Json } from '#lib/json.ts';
+
 import type { Container, Pod } from '#kubernetes/apis/types.ts';
-import { isStartFailure } from '../containers/index.ts';
-import type { ContainerSlot, HostPod, HostState } from '#linux/host/index.ts';
+import { getOwn, type Json } from '#lib/json.ts';
 import { seededHex, seededUuid } from '#lib/sim/index.ts';
+import type { ContainerSlot, HostPod, HostState } from '#linux/host/index.ts';
+import { isStartFailure } from '../containers/index.ts';
 import { recordProgramOutcome } from './containerWorker.ts';
 import { setUpPodNetwork } from './podNetwork.ts';
+import { createPodSyncContext, type KubeletContext, type PodSyncContext } from './podSyncContext.ts';
 import { prepareRun } from './programs.ts';
 import { buildContainerConfig, buildSandboxConfig } from './runtimeConfig.ts';
-import { type KubeletContext, type PodSyncContext, createPodSyncContext } from './podSyncContext.ts';
 
 const syncContextFor = (
   host: HostState,

@@ -1,10 +1,11 @@
 // A container's mount table, in the order in which the runtime created the mounts.
-import type { Container } from '#kubernetes/apis/types.ts';
+
 import { parseQuantity } from '#kubernetes/apimachinery/quantity.ts';
-import { type ContainerRun, type MountEntry, parseKibibytes, mountAt, mountsOf } from '#linux/host/index.ts';
+import type { Container } from '#kubernetes/apis/types.ts';
+import { type ContainerRun, type MountEntry, mountAt, mountsOf, parseKibibytes } from '#linux/host/index.ts';
 import { mountPoints } from './mounts.ts';
-import { buildContainerConfig } from './runtimeConfig.ts';
 import type { PodSyncContext } from './podSyncContext.ts';
+import { buildContainerConfig } from './runtimeConfig.ts';
 
 const kernelMountOptions = 'rw,nosuid,nodev,noexec,relatime';
 const virtual = (source: string, path: string, options = kernelMountOptions, type = source): MountEntry => ({

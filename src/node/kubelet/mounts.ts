@@ -1,17 +1,13 @@
 // Reads and writes the files under a container's volume mounts.
-import { getOwn } from '#lib/json.ts';
-import type { Container, DownwardAPIVolumeFile, KeyToPath, Volume, VolumeMount } from '#kubernetes/apis/types.ts';
+
 import { parseQuantity } from '#kubernetes/apimachinery/quantity.ts';
-import {
-  type FileChange,
-  getImagePathKind,
-  type ContainerProgramMount,
-  runcFailurePrefix,
-} from '../containers/index.ts';
+import type { Container, DownwardAPIVolumeFile, KeyToPath, Volume, VolumeMount } from '#kubernetes/apis/types.ts';
+import { getOwn } from '#lib/json.ts';
+import type { Instant } from '#lib/sim/index.ts';
 import {
   type ContainerRun,
-  fileAt,
   type FileWrite,
+  fileAt,
   type HostPod,
   pathsBelow,
   readFile,
@@ -19,20 +15,25 @@ import {
   uidOf,
   writeFile,
 } from '#linux/host/index.ts';
-import { readConfigVolumeFile, listConfigVolumePaths, isConfigVolume } from './configFiles.ts';
 import {
+  type ContainerProgramMount,
+  type FileChange,
+  getImagePathKind,
+  runcFailurePrefix,
+} from '../containers/index.ts';
+import { updateTask } from '../runtime/task.ts';
+import { isConfigVolume, listConfigVolumePaths, readConfigVolumeFile } from './configFiles.ts';
+import { ifReachable, type PodSyncContext } from './podSyncContext.ts';
+import { containerUserOf } from './security.ts';
+import {
+  containerPathsOf,
   hostDirectory,
   isReadOnlyMount,
   isScratch,
   mountsIn,
-  containerPathsOf,
   resolveVolumeLocation,
   trimTrailingSlash,
 } from './volumePaths.ts';
-import type { Instant } from '#lib/sim/index.ts';
-import { containerUserOf } from './security.ts';
-import { ifReachable, type PodSyncContext } from './podSyncContext.ts';
-import { updateTask } from '../runtime/task.ts';
 
 const pathOn = (directory: string, inside: string): string =>
   inside === '' ? directory || '/' : `${directory}/${inside}`;

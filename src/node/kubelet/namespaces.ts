@@ -1,17 +1,17 @@
 // The Linux PID and network namespaces that a container shares with its Pod or its host.
 import type { Container, EphemeralContainer } from '#kubernetes/apis/types.ts';
-import type { SharedProcess, ContainerStartContext } from '../containers/index.ts';
 import {
   type ContainerRun,
-  readPodCapture,
+  type HostProcess,
   linksOf,
   podLinksOf,
   podRoutesOf,
-  type HostProcess,
   processesOf,
+  readPodCapture,
   routesOf,
   uidOf,
 } from '#linux/host/index.ts';
+import type { ContainerStartContext, SharedProcess } from '../containers/index.ts';
 import type { PodSyncContext } from './podSyncContext.ts';
 
 /** The container's view of the network: the Pod's network namespace, or the host's with hostNetwork. */

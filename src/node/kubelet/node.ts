@@ -1,20 +1,21 @@
 // Maintains the kubelet's Node object: registration, capacity, conditions and the node Lease.
-import type { Node, NodeCondition, NodeStatus, Taint, NewObject } from '#kubernetes/apis/types.ts';
-import { deepEqual, parseTime } from '#lib/json.ts';
+
 import { formatMicroTime, formatTime } from '#kubernetes/apimachinery/object.ts';
+import { parseQuantity } from '#kubernetes/apimachinery/quantity.ts';
 import { isReason } from '#kubernetes/apimachinery/status.ts';
+import type { NewObject, Node, NodeCondition, NodeStatus, Taint } from '#kubernetes/apis/types.ts';
 import type { ComponentContext } from '#kubernetes/client/index.ts';
 import { lastRenewalTime } from '#kubernetes/client/leaderElection.ts';
-import { type HostState, nodeNameOf, kubeletVersionOf, kubeletReleaseOf } from '#linux/host/index.ts';
-import { isCriAvailable, getActiveCniConfigPath } from '../runtime/index.ts';
+import { deepEqual, parseTime } from '#lib/json.ts';
 import type { Instant } from '#lib/sim/index.ts';
+import { type HostState, kubeletReleaseOf, kubeletVersionOf, nodeNameOf } from '#linux/host/index.ts';
+import { getActiveCniConfigPath, isCriAvailable } from '../runtime/index.ts';
 import { allocatableOf } from './allocatable.ts';
 import { logMissingNode } from './apiFailure.ts';
 import { registerDrivers } from './csiDrivers.ts';
-import { recordSchedulableEvent, recordNodeStatusEvents } from './nodeEvents.ts';
-import { getKubeletSetting, kubeletFlagsOf, parsePairs } from './settings.ts';
+import { recordNodeStatusEvents, recordSchedulableEvent } from './nodeEvents.ts';
 import { tryApiRequest } from './podSyncContext.ts';
-import { parseQuantity } from '#kubernetes/apimachinery/quantity.ts';
+import { getKubeletSetting, kubeletFlagsOf, parsePairs } from './settings.ts';
 
 const leaseNamespace = 'kube-node-lease';
 const leaseDuration = 40;

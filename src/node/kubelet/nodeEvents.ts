@@ -1,9 +1,10 @@
 // The Events that a kubelet records about its Node: kubelet start, reboot, readiness and schedulability.
-import type { Node, NodeStatus } from '#kubernetes/apis/types.ts';
+
 import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
+import type { Node, NodeStatus } from '#kubernetes/apis/types.ts';
 import { type ComponentContext, recordEvent } from '#kubernetes/client/index.ts';
-import { type HostState, nodeNameOf } from '#linux/host/index.ts';
 import type { Instant } from '#lib/sim/index.ts';
+import { type HostState, nodeNameOf } from '#linux/host/index.ts';
 import { ifReachable } from './podSyncContext.ts';
 
 /** The kubelet does not know the Node's UID and uses its name instead. */

@@ -1,6 +1,7 @@
 // The errors that a kubelet logs again and again while their cause persists, so that they end its journal.
-import { type HostPod, type HostState, isActive } from '#linux/host/index.ts';
+
 import type { Instant, RequeueAt } from '#lib/sim/index.ts';
+import { type HostPod, type HostState, isActive } from '#linux/host/index.ts';
 import { formatUnknownServiceError, isCriAvailable } from '../runtime/index.ts';
 import { faultCheckIntervalMs, logOngoingFault } from './journal.ts';
 import { networkNotReadyMessage } from './node.ts';

@@ -2,12 +2,12 @@
 // an error.
 import { blocksOf, claimBlock } from '#kubernetes/addons/calico/ipam.ts';
 import { ApiError } from '#kubernetes/apimachinery/status.ts';
-import { parseIpPrefix, formatIpAddress, networkOf } from '#lib/formats/ip.ts';
-import { decodeJwtClaims } from '#lib/pki/jwt.ts';
-import { getOwn, type Json } from '#lib/json.ts';
-import { formatLimitNotice } from '#lib/unsimulated/notice.ts';
 import type { Client, Credential } from '#kubernetes/client/index.ts';
-import { fileAt, type HostState, readFile, nodeNameOf } from '#linux/host/index.ts';
+import { formatIpAddress, networkOf, parseIpPrefix } from '#lib/formats/ip.ts';
+import { getOwn, type Json } from '#lib/json.ts';
+import { decodeJwtClaims } from '#lib/pki/jwt.ts';
+import { formatLimitNotice } from '#lib/unsimulated/notice.ts';
+import { fileAt, type HostState, nodeNameOf, readFile } from '#linux/host/index.ts';
 import { getActiveCniConfigPath } from '../runtime/index.ts';
 import { ifReachable, type KubeletContext } from './podSyncContext.ts';
 

@@ -1,11 +1,12 @@
 // The context and helpers shared by the steps of one Pod sync.
-import { getOwn } from '#lib/json.ts';
-import type { Container, Pod, PodSpec } from '#kubernetes/apis/types.ts';
+
 import { ApiError } from '#kubernetes/apimachinery/status.ts';
+import type { Container, Pod, PodSpec } from '#kubernetes/apis/types.ts';
 import { type Client, type ComponentContext, ConnectionRefusedError, recordEvent } from '#kubernetes/client/index.ts';
+import { getOwn } from '#lib/json.ts';
+import type { Instant } from '#lib/sim/index.ts';
 import type { NetworkClient } from '#lib/wire/index.ts';
 import { type ContainerSlot, type HostPod, type HostState, nodeNameOf } from '#linux/host/index.ts';
-import type { Instant } from '#lib/sim/index.ts';
 import type { HostProgramRunner } from '../containers/index.ts';
 import { createKubeletRuntimeService, type KubeletRuntimeService } from '../runtime/kubeletService.ts';
 import { logFailedAttempt, logOngoingFault } from './journal.ts';

@@ -1,32 +1,33 @@
 // Drives a Pod's lifecycle on the node up to the current time: volumes, sandbox, containers, probes and termination.
-import { releaseImmutableSources } from './configCache.ts';
-import { getOwn } from '#lib/json.ts';
+
+import { findRestartAction, shouldRestartContainer } from '#kubernetes/apis/core/pod/restartPolicy.ts';
 import type { Container } from '#kubernetes/apis/types.ts';
-import { shouldRestartContainer, findRestartAction } from '#kubernetes/apis/core/pod/restartPolicy.ts';
-import type { Sandbox } from '#linux/host/index.ts';
+import { getOwn } from '#lib/json.ts';
 import { afterAwakeTime, seededHex } from '#lib/sim/index.ts';
+import type { Sandbox } from '#linux/host/index.ts';
 import { getSandboxDelay } from './apiServerDelay.ts';
+import { releaseImmutableSources } from './configCache.ts';
 import { advanceContainer, finalizeExitedRun } from './containerWorker.ts';
 import { enforceStorageLimits } from './eviction.ts';
-import { setUpPodNetwork } from './podNetwork.ts';
+import { recordMissingClusterDns, resolvConf } from './kubeletFiles.ts';
 import { networkNotReadyMessage } from './node.ts';
-import { resolvConf, recordMissingClusterDns } from './kubeletFiles.ts';
+import { setUpPodNetwork } from './podNetwork.ts';
+import {
+  allContainers,
+  containerKindOf,
+  hasExited,
+  isRunning,
+  type PodSyncContext,
+  recordPodEvent,
+  slotOf,
+} from './podSyncContext.ts';
 import { resizePod } from './resize.ts';
 import { backfillRuntimeConfigs, buildSandboxConfig } from './runtimeConfig.ts';
 import { findSandboxError } from './sandboxErrors.ts';
-import { startPodTermination, stopContainerRun, schedulePendingExits, stopSidecars } from './termination.ts';
-import { mountVolumes } from './volumes.ts';
-import { syncVolumesIfDue } from './volumeSync.ts';
-import {
-  allContainers,
-  hasExited,
-  isRunning,
-  containerKindOf,
-  slotOf,
-  recordPodEvent,
-  type PodSyncContext,
-} from './podSyncContext.ts';
+import { schedulePendingExits, startPodTermination, stopContainerRun, stopSidecars } from './termination.ts';
 import { pickDuration } from './timing.ts';
+import { syncVolumesIfDue } from './volumeSync.ts';
+import { mountVolumes } from './volumes.ts';
 
 /** Brings the Pod to its desired state at the current time. Requeue times are added to `sync.requeueTimes`. */
 export function advancePod(sync: PodSyncContext): void {

@@ -1,18 +1,19 @@
 // Kubelet preemption: evicts as few Pods as possible to free the resources that a critical Pod needs, BestEffort Pods
 // first. Mirrors pkg/kubelet/preemption.
-import type { Pod, PodCondition, PodSpec } from '#kubernetes/apis/types.ts';
+
 import { formatTime } from '#kubernetes/apimachinery/object.ts';
 import { qosClass } from '#kubernetes/apis/core/pod/index.ts';
-import { requestsOf, type InsufficientResource } from '#kubernetes/scheduler/index.ts';
+import type { Pod, PodCondition, PodSpec } from '#kubernetes/apis/types.ts';
+import { type InsufficientResource, requestsOf } from '#kubernetes/scheduler/index.ts';
 import type { PodAdmitAttributes, PodRejection } from './admissionTypes.ts';
-import { startPodTermination } from './termination.ts';
 import {
+  createPodSyncContext,
   ifReachable,
   isSystemCritical,
-  recordPodEvent,
   type PodSyncContext,
-  createPodSyncContext,
+  recordPodEvent,
 } from './podSyncContext.ts';
+import { startPodTermination } from './termination.ts';
 
 interface AdmissionRequirement {
   resource: string;

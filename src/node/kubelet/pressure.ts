@@ -1,26 +1,27 @@
 // Memory and disk pressure: the kubelet reports the condition, removes unused images, and evicts Pods one at a time
 // until enough is free. Mirrors eviction/eviction_manager.go.
-import { parseGoDuration } from '#lib/go/duration.ts';
-import type { Container } from '#kubernetes/apis/types.ts';
+
 import { parseQuantity, Quantity } from '#kubernetes/apimachinery/quantity.ts';
-import { parseKibibytes, rootDiskOf, type HostState } from '#linux/host/index.ts';
-import { findImage, isPinned } from '../runtime/index.ts';
+import type { Container } from '#kubernetes/apis/types.ts';
+import { parseGoDuration } from '#lib/go/duration.ts';
 import { afterAwakeTime, earliest, type RequeueAt } from '#lib/sim/index.ts';
-import { resolveThreshold, evictionThresholdsOf } from './allocatable.ts';
+import { type HostState, parseKibibytes, rootDiskOf } from '#linux/host/index.ts';
+import { findImage, isPinned } from '../runtime/index.ts';
+import { evictionThresholdsOf, resolveThreshold } from './allocatable.ts';
 import { podForRecord } from './catchUp.ts';
 import { diskUsageByContainer, evictPod } from './eviction.ts';
 import { logFailedAttempt } from './journal.ts';
 import { recordNodeEvent } from './nodeEvents.ts';
-import { markDisrupted } from './preemption.ts';
-import { getKubeletSetting } from './settings.ts';
-import { measureNodeUsage } from './usage.ts';
 import {
+  createPodSyncContext,
   isMemoryIntensive,
   isSystemCritical,
   type KubeletContext,
   type PodSyncContext,
-  createPodSyncContext,
 } from './podSyncContext.ts';
+import { markDisrupted } from './preemption.ts';
+import { getKubeletSetting } from './settings.ts';
+import { measureNodeUsage } from './usage.ts';
 
 /** How long to wait for an evicted Pod before evicting the next one, in milliseconds. */
 const podCleanupMs = 3_000;

@@ -1,18 +1,19 @@
 // Reconstructs the network traffic of the kubelet's probes. Probes whose result cannot change are not simulated, but
 // must still appear in packet captures.
-import { getOwn } from '#lib/json.ts';
+
 import type { Container, Probe, TCPSocketAction } from '#kubernetes/apis/types.ts';
-import { type ContainerSlot, type HostState, nodeNameOf } from '#linux/host/index.ts';
+import { getOwn } from '#lib/json.ts';
 import type { Instant } from '#lib/sim/index.ts';
 import type { NetworkFlow } from '#lib/wire/flow.ts';
+import { type ContainerSlot, type HostState, nodeNameOf } from '#linux/host/index.ts';
 import { podForRecord } from './catchUp.ts';
-import { resolveContainerPort, buildHttpGetRequest } from './httpGet.ts';
+import { buildHttpGetRequest, resolveContainerPort } from './httpGet.ts';
 import {
   allContainers,
+  createPodSyncContext,
   isRunning,
   type KubeletContext,
   type PodSyncContext,
-  createPodSyncContext,
 } from './podSyncContext.ts';
 
 function probesOf({ startupProbe, readinessProbe, livenessProbe }: Container, { probes }: ContainerSlot): Probe[] {

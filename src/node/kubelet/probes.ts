@@ -1,18 +1,19 @@
 // Startup, readiness and liveness probes. While the result cannot change, the next probe is not scheduled.
-import { getOwn } from '#lib/json.ts';
-import { parseIpAddress } from '#lib/formats/ip.ts';
-import type { Container, HTTPGetAction, Probe } from '#kubernetes/apis/types.ts';
+
 import { shouldRestartContainer } from '#kubernetes/apis/core/pod/restartPolicy.ts';
-import { execWithTimeout, type ContainerProgram } from '../containers/index.ts';
-import { type ContainerSlot, type ProbeRecord, nodeNameOf } from '#linux/host/index.ts';
+import type { Container, HTTPGetAction, Probe } from '#kubernetes/apis/types.ts';
+import { parseIpAddress } from '#lib/formats/ip.ts';
+import { getOwn } from '#lib/json.ts';
 import type { Instant } from '#lib/sim/index.ts';
 import type { NetworkClient, WebRequest } from '#lib/wire/index.ts';
+import { type ContainerSlot, nodeNameOf, type ProbeRecord } from '#linux/host/index.ts';
+import { type ContainerProgram, execWithTimeout } from '../containers/index.ts';
 import { catchUpPod } from './catchUp.ts';
-import { resolveContainerPort, buildHttpGetRequest, toRequestPath } from './httpGet.ts';
+import { buildHttpGetRequest, resolveContainerPort, toRequestPath } from './httpGet.ts';
+import { allContainers, type PodSyncContext, recordPodEvent, tryApiRequest } from './podSyncContext.ts';
 import { isBoundTo, isPodAddress, resolveProbeHost } from './probeTarget.ts';
-import { predictProgram, buildProgramStart } from './programs.ts';
+import { buildProgramStart, predictProgram } from './programs.ts';
 import { stopContainerRun } from './termination.ts';
-import { allContainers, recordPodEvent, type PodSyncContext, tryApiRequest } from './podSyncContext.ts';
 
 type ProbeType = 'startup' | 'readiness' | 'liveness';
 const fields: Record<ProbeType, `${ProbeType}Probe`> = {

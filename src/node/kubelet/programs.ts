@@ -1,50 +1,51 @@
 // Connects a container run on this host to the simulated program that produces its logs and responses.
-import { getOwn, withFields } from '#lib/json.ts';
-import type { Container } from '#kubernetes/apis/types.ts';
+
 import { parseQuantity } from '#kubernetes/apimachinery/quantity.ts';
-import {
-  resolveContainerCommand,
-  isStartFailure,
-  type FileChange,
-  type ProgramReplayState,
-  type ContainerProgram,
-  type ContainerStartContext,
-  type StartFailure,
-  startProgram,
-  withImageContents,
-} from '../containers/index.ts';
+import type { Container } from '#kubernetes/apis/types.ts';
+import { getOwn, withFields } from '#lib/json.ts';
+import { type Instant, seededHex } from '#lib/sim/index.ts';
 import type { NetworkClient } from '#lib/wire/index.ts';
 import {
   type ContainerRun,
   type ContainerSlot,
-  listBasePathsBelow,
   getKernelInfo,
+  listBasePathsBelow,
   nextPid,
-  recordNotices,
+  nodeNameOf,
   processesOf,
   readFile,
+  recordNotices,
   reservedPids,
-  nodeNameOf,
 } from '#linux/host/index.ts';
-import { type Instant, seededHex } from '#lib/sim/index.ts';
+import {
+  type ContainerProgram,
+  type ContainerStartContext,
+  type FileChange,
+  isStartFailure,
+  type ProgramReplayState,
+  resolveContainerCommand,
+  type StartFailure,
+  startProgram,
+  withImageContents,
+} from '../containers/index.ts';
 import { expandEnvReferences } from './environment.ts';
 import { hostnameOf, kubeletFiles } from './kubeletFiles.ts';
-import { buildContainerMountTable } from './mountTable.ts';
 import {
-  fileChangesFor,
-  snapshotSubPathFiles,
   configFileModeAt,
+  fileChangesFor,
   isReadDenied,
-  readMountedFile,
   mountedPaths,
   mountPoints,
+  readMountedFile,
+  snapshotSubPathFiles,
 } from './mounts.ts';
+import { buildContainerMountTable } from './mountTable.ts';
 import { sharedNamespacesOf } from './namespaces.ts';
 import { configurePlaceholder, hasPlaceholderImage } from './placeholders.ts';
-import { lowestBindablePort, containerPrivilegesOf, containerUserOf } from './security.ts';
-import { sysctlsOf } from './sysctls.ts';
 import { allContainers, type PodSyncContext } from './podSyncContext.ts';
 import { effectiveLimits } from './runtimeConfig.ts';
+import { containerPrivilegesOf, containerUserOf, lowestBindablePort } from './security.ts';
+import { sysctlsOf } from './sysctls.ts';
 
 /** The sysctl directory. A Pod has separate values for some sysctls. */
 const sysctlDirectory = '/proc/sys/';

@@ -1,9 +1,10 @@
 // Reads registry credentials from a Pod's imagePullSecrets.
+
+import type { Secret } from '#kubernetes/apis/types.ts';
 import { decodeBase64 } from '#lib/formats/base64.ts';
 import type { Json } from '#lib/json.ts';
-import type { Secret } from '#kubernetes/apis/types.ts';
 import type { RegistryCredentials } from '../containers/index.ts';
-import { ifReachable, recordPodEvent, type PodSyncContext } from './podSyncContext.ts';
+import { ifReachable, type PodSyncContext, recordPodEvent } from './podSyncContext.ts';
 
 /** Where each Secret type stores its credentials. */
 const secretFormats: Readonly<Record<string, { key: string; in: (file: Json) => Json }>> = {

@@ -1,12 +1,13 @@
 // In-place Pod resize: applies a container's new resources if the node has room, and otherwise reports why not.
-import { isPodTerminal } from '#kubernetes/apis/core/pod/phase.ts';
-import { nodeNameOf } from '#linux/host/index.ts';
-import { deepEqual, getOwn } from '#lib/json.ts';
-import type { Container, PodSpec, ResourceRequirements } from '#kubernetes/apis/types.ts';
+
 import { parseQuantity } from '#kubernetes/apimachinery/quantity.ts';
+import { isPodTerminal } from '#kubernetes/apis/core/pod/phase.ts';
+import type { Container, PodSpec, ResourceRequirements } from '#kubernetes/apis/types.ts';
+import { deepEqual, getOwn } from '#lib/json.ts';
+import { nodeNameOf } from '#linux/host/index.ts';
+import { allContainers, ifReachable, isRunning, type PodSyncContext, recordPodEvent } from './podSyncContext.ts';
 import { resourcesOf } from './runtimeConfig.ts';
 import { stopContainerRun } from './termination.ts';
-import { allContainers, ifReachable, isRunning, recordPodEvent, type PodSyncContext } from './podSyncContext.ts';
 
 const resizableResources = ['cpu', 'memory'] as const;
 type ResizableResource = (typeof resizableResources)[number];

@@ -2,8 +2,8 @@
 import { formatTime } from '#kubernetes/apimachinery/object.ts';
 import { keyCount, rsaKeyPairAt } from '#lib/pki/rsaKeys.ts';
 import { issueCertificate, type KeyPair, type KeyUsage } from '#lib/pki/x509.ts';
-import { exists, type HostFile, type HostState, writeFile, nodeNameOf } from '#linux/host/index.ts';
 import { type Instant, seededInt } from '#lib/sim/index.ts';
+import { exists, type HostFile, type HostState, nodeNameOf, writeFile } from '#linux/host/index.ts';
 
 export const kubeletRootDir = '/var/lib/kubelet';
 

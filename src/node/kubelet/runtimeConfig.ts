@@ -1,9 +1,9 @@
 // Builds the CRI PodSandboxConfig and ContainerConfig that the kubelet passes to the runtime.
 import { createHash } from 'node:crypto';
-import { getOwn } from '#lib/json.ts';
-import type { Container, Volume } from '#kubernetes/apis/types.ts';
 import { parseQuantity } from '#kubernetes/apimachinery/quantity.ts';
 import { qosClass } from '#kubernetes/apis/core/pod/index.ts';
+import type { Container, Volume } from '#kubernetes/apis/types.ts';
+import { getOwn } from '#lib/json.ts';
 import {
   type ContainerConfig,
   type ContainerRun,
@@ -12,9 +12,9 @@ import {
   podLogDirectoryOf,
   type SandboxConfig,
 } from '#linux/host/index.ts';
-import { hostDirectory, isReadOnlyMount, trimTrailingSlash } from './volumePaths.ts';
-import { allContainers, isSystemCritical, type PodSyncContext } from './podSyncContext.ts';
 import { backfillConfig } from '../runtime/migrations.ts';
+import { allContainers, isSystemCritical, type PodSyncContext } from './podSyncContext.ts';
+import { hostDirectory, isReadOnlyMount, trimTrailingSlash } from './volumePaths.ts';
 
 /** The systemd slice that contains all of the Pod's processes. */
 function cgroupParent({ spec, record }: PodSyncContext): string {

@@ -1,7 +1,6 @@
 // Applies a Pod's security context to its containers: the user that they run as and their privileges.
-import { hasPlaceholderImage } from './placeholders.ts';
+
 import type { Container, PodSecurityContext, PodSpec, SecurityContext } from '#kubernetes/apis/types.ts';
-import { type ProgramUser, getImageUid, getImageUserName } from '../containers/index.ts';
 import {
   capabilityMask,
   capabilityNames,
@@ -11,9 +10,11 @@ import {
   type ProcessPrivileges,
   readFile,
 } from '#linux/host/index.ts';
+import { getImageUid, getImageUserName, type ProgramUser } from '../containers/index.ts';
 import { defaultContainerCapabilities } from '../runtime/index.ts';
-import { sysctlsOf } from './sysctls.ts';
+import { hasPlaceholderImage } from './placeholders.ts';
 import { ContainerConfigError, ContainerCreateError, type PodSyncContext } from './podSyncContext.ts';
+import { sysctlsOf } from './sysctls.ts';
 
 const nonRootUid = 65_532;
 

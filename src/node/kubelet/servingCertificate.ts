@@ -1,12 +1,13 @@
 // The certificate that the kubelet presents on its API port. With serverTLSBootstrap, it comes from a
 // CertificateSigningRequest, which no controller approves automatically. Mirrors pkg/kubelet/certificate/kubelet.go.
+
+import type { ComponentContext } from '#kubernetes/client/index.ts';
+import { hasValidCertificates } from '#kubernetes/componentconfig/pem.ts';
 import { splitPemCertificates } from '#lib/pki/certificateVerification.ts';
 import { keyCount, rsaKeyPairAt } from '#lib/pki/rsaKeys.ts';
 import { createCertificateRequest } from '#lib/pki/x509.ts';
-import type { ComponentContext } from '#kubernetes/client/index.ts';
-import { hasValidCertificates } from '#kubernetes/componentconfig/pem.ts';
-import { type HostState, nodeNameOf, readFile, writeFile } from '#linux/host/index.ts';
 import { seededInt } from '#lib/sim/index.ts';
+import { type HostState, nodeNameOf, readFile, writeFile } from '#linux/host/index.ts';
 import { submitCsr } from './clientCertificate.ts';
 import { formatCertificateTimestamp, kubeletRootDir } from './rootDirectory.ts';
 import { getKubeletSetting } from './settings.ts';

@@ -1,11 +1,12 @@
 // The settings that a kubelet read at startup: its flags, which take precedence, and its configuration file. The file
 // is not reread while it runs.
-import { textBefore } from '#lib/strings.ts';
-import type { Json } from '#lib/json.ts';
+
 import { decodeConfig } from '#kubernetes/componentconfig/decode.ts';
 import { tryLoad } from '#kubernetes/componentconfig/errors.ts';
-import { parseArgvFlags, type HostState, readFile } from '#linux/host/index.ts';
+import type { Json } from '#lib/json.ts';
 import type { DeclaredConfig, DeclaredFlag, DeclaredFlags } from '#lib/settings/index.ts';
+import { textBefore } from '#lib/strings.ts';
+import { type HostState, parseArgvFlags, readFile } from '#linux/host/index.ts';
 
 export type KubeletFlags = DeclaredFlags<'kubelet'>;
 export type KubeletConfig = DeclaredConfig<'kubelet'>;

@@ -1,13 +1,14 @@
 // Keeps the old contents of changed ConfigMaps and Secrets in Pod volumes until the Pod's next sync.
-import { deepEqual } from '#lib/json.ts';
+
 import type { ConfigMap, Pod, Secret } from '#kubernetes/apis/types.ts';
-import type { ObjectChange, ComponentContext } from '#kubernetes/client/index.ts';
-import type { HostPod, HostState } from '#linux/host/index.ts';
+import type { ComponentContext, ObjectChange } from '#kubernetes/client/index.ts';
+import { deepEqual } from '#lib/json.ts';
 import { afterAwakeTime, awakeBetween, type Instant } from '#lib/sim/index.ts';
+import type { HostPod, HostState } from '#linux/host/index.ts';
 import { holdImmutableSource } from './configCache.ts';
+import { ifReachable } from './podSyncContext.ts';
 import { pickDuration } from './timing.ts';
 import { configSourcesOf } from './volumes.ts';
-import { ifReachable } from './podSyncContext.ts';
 
 /** An idle Pod is synced every minute (syncFrequency), plus up to 50% jitter. */
 const period = [60_000, 90_000] as const;

@@ -1,8 +1,8 @@
 // The journal lines of a successful kubelet start: about a screen and a half of output, among which users search for
 // errors.
 import type { KlogSeverity } from '#lib/go/klog.ts';
-import { type HostState, kubeletVersionOf } from '#linux/host/index.ts';
 import type { Instant } from '#lib/sim/index.ts';
+import { type HostState, kubeletVersionOf } from '#linux/host/index.ts';
 import { writeKubeletLogLine } from './journal.ts';
 import { isStandalone } from './kubeconfig.ts';
 import { kubeletBindAddressOf } from './settings.ts';

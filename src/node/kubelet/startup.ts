@@ -1,40 +1,41 @@
 // Kubelet startup checks: the command line, the configuration, the files that they reference, and the runtime. If one
 // fails, the kubelet exits immediately.
-import { clearConfigCache } from './configCache.ts';
-import { textBefore } from '#lib/strings.ts';
-import { readHostKubeconfig } from './kubeconfig.ts';
-import { parseTime } from '#lib/json.ts';
-import { parseCertificate } from '#lib/pki/x509.ts';
+
 import { findStrictDecodingError } from '#kubernetes/componentconfig/decode.ts';
 import { tryLoad } from '#kubernetes/componentconfig/errors.ts';
 import { decodeKubeconfig, loadKubeconfig } from '#kubernetes/componentconfig/kubeconfig.ts';
 import { hasValidCertificates, loadCABundle } from '#kubernetes/componentconfig/pem.ts';
+import { parseTime } from '#lib/json.ts';
+import { parseCertificate } from '#lib/pki/x509.ts';
+import { findFlagValueError } from '#lib/settings/flagValues.ts';
+import { kubeletFlagNames } from '#lib/settings/kubeletFlags.ts';
+import type { Instant } from '#lib/sim/index.ts';
+import { textBefore } from '#lib/strings.ts';
 import {
-  parseProgramFlags,
-  type HostState,
-  isActive,
   buildSpawnFailure,
+  type HostState,
+  installedReleaseOf,
+  isActive,
+  parseProgramFlags,
   processesOf,
   programNameAt,
   readFile,
-  installedReleaseOf,
 } from '#linux/host/index.ts';
-import { isCriAvailable, formatUnknownServiceError } from '../runtime/index.ts';
-import type { Instant } from '#lib/sim/index.ts';
-import { loadKubeletConfig, resourceSettingsError } from './configuration.ts';
-import { logKubeletMessage, logFatalError } from './journal.ts';
-import { readKubeletConfigFile, kubeletFlagsOf } from './settings.ts';
-import { ensureKubeletFiles } from './rootDirectory.ts';
-import { logKubeletVersion, logKubeletStarted, logKubeletServing } from './startLog.ts';
-import { validateNodeAllocatable } from './allocatable.ts';
-import { loadKubeletClient } from './clientConfig.ts';
-import { manifestDirectory, manifestSourceExists } from './staticPods.ts';
 import { acceptsFlag, findFeatureGateError } from '#releases/commandLine.ts';
 import type { Release } from '#releases/index.ts';
-import { validateKubeletConfiguration } from './validation.ts';
+import { formatUnknownServiceError, isCriAvailable } from '../runtime/index.ts';
+import { validateNodeAllocatable } from './allocatable.ts';
+import { loadKubeletClient } from './clientConfig.ts';
+import { clearConfigCache } from './configCache.ts';
+import { loadKubeletConfig, resourceSettingsError } from './configuration.ts';
+import { logFatalError, logKubeletMessage } from './journal.ts';
+import { readHostKubeconfig } from './kubeconfig.ts';
+import { ensureKubeletFiles } from './rootDirectory.ts';
 import { logSettingNotices } from './settingNotices.ts';
-import { kubeletFlagNames } from '#lib/settings/kubeletFlags.ts';
-import { findFlagValueError } from '#lib/settings/flagValues.ts';
+import { kubeletFlagsOf, readKubeletConfigFile } from './settings.ts';
+import { logKubeletServing, logKubeletStarted, logKubeletVersion } from './startLog.ts';
+import { manifestDirectory, manifestSourceExists } from './staticPods.ts';
+import { validateKubeletConfiguration } from './validation.ts';
 
 /** Why the kubelet fails to start: its error message, or the path of a missing executable. */
 type StartupError = { message: string; subject?: StartupSubject | undefined } | { noProgram: string };

@@ -1,8 +1,10 @@
 // Static Pods, which run from manifests on the host whether or not the API server is reachable, and their mirror Pods.
-import { deepCopy } from '#lib/json.ts';
-import type { Pod } from '#kubernetes/apis/types.ts';
+
 import { ApiError } from '#kubernetes/apimachinery/status.ts';
+import type { Pod } from '#kubernetes/apis/types.ts';
 import type { ComponentContext } from '#kubernetes/client/index.ts';
+import { deepCopy } from '#lib/json.ts';
+import type { Instant, RequeueAt } from '#lib/sim/index.ts';
 import {
   exists,
   fileAt,
@@ -14,11 +16,10 @@ import {
   nodeNameOf,
   readFile,
 } from '#linux/host/index.ts';
-import type { Instant, RequeueAt } from '#lib/sim/index.ts';
 import { faultCheckIntervalMs, lastLogged, logFailedAttempt, logKubeletMessage, logOngoingFault } from './journal.ts';
 import { configHashAnnotation, loadManifest } from './manifest.ts';
-import { getKubeletSetting } from './settings.ts';
 import { tryApiRequest } from './podSyncContext.ts';
+import { getKubeletSetting } from './settings.ts';
 
 const mirrorAnnotation = 'kubernetes.io/config.mirror';
 /** The default of `fileCheckFrequency`. */

@@ -1,5 +1,6 @@
 // Computes a Pod's status from the state of its containers on the node.
-import { getOwn } from '#lib/json.ts';
+
+import { formatTime } from '#kubernetes/apimachinery/object.ts';
 import type {
   Container,
   ContainerState,
@@ -9,11 +10,11 @@ import type {
   PodStatus,
   VolumeMountStatus,
 } from '#kubernetes/apis/types.ts';
-import { formatTime } from '#kubernetes/apimachinery/object.ts';
+import { getOwn } from '#lib/json.ts';
 import { type ContainerRun, type ContainerSlot, kubeletReleaseOf } from '#linux/host/index.ts';
-import { allocatedResourcesOf } from './resize.ts';
-import { hasExited, isRunning, containerKindOf, type PodSyncContext } from './podSyncContext.ts';
+import { containerKindOf, hasExited, isRunning, type PodSyncContext } from './podSyncContext.ts';
 import { hasStarted, isPodFinished } from './podWorker.ts';
+import { allocatedResourcesOf } from './resize.ts';
 import { containerUserOf } from './security.ts';
 import { allContainersExited } from './termination.ts';
 

@@ -1,39 +1,40 @@
 // The kubelet's sync loop: its Node, its static Pods, and the Pods scheduled to it.
-import { isPodTerminal } from '#kubernetes/apis/core/pod/phase.ts';
-import { deepEqual } from '#lib/json.ts';
-import type { Pod } from '#kubernetes/apis/types.ts';
+
 import { splitKey } from '#kubernetes/apimachinery/object.ts';
 import { ApiError, ignoreNotFound } from '#kubernetes/apimachinery/status.ts';
+import { isPodTerminal } from '#kubernetes/apis/core/pod/phase.ts';
+import type { Pod } from '#kubernetes/apis/types.ts';
 import type { ComponentContext } from '#kubernetes/client/index.ts';
-import { removePodLogs, type HostPod, type HostState, nodeNameOf } from '#linux/host/index.ts';
-import { isCriAvailable, getActiveCniConfigPath } from '../runtime/index.ts';
+import { deepEqual } from '#lib/json.ts';
 import { earliest, type Instant, type RequeueAt } from '#lib/sim/index.ts';
-import { readmitPod, markAdmitted, rejectIfInadmissible } from './admission.ts';
+import { type HostPod, type HostState, nodeNameOf, removePodLogs } from '#linux/host/index.ts';
+import { getActiveCniConfigPath, isCriAvailable } from '../runtime/index.ts';
+import { markAdmitted, readmitPod, rejectIfInadmissible } from './admission.ts';
 import type { PodAdmitAttributes } from './admissionTypes.ts';
 import { logApiFailure } from './apiFailure.ts';
 import { ensureClientCertificate } from './clientCertificate.ts';
 import { driversOn } from './csiDrivers.ts';
-import { isStandalone } from './kubeconfig.ts';
 import { logFailedAttempt } from './journal.ts';
 import { faultsKey, hostKey } from './key.ts';
+import { isStandalone } from './kubeconfig.ts';
 import { syncNode } from './node.ts';
 import { syncPodOffline } from './offline.ts';
 import { logRuntimeFaults, logWaitingContainers } from './ongoingFaults.ts';
+import { createPodSyncContext, type KubeletContext, type PodSyncContext, tryApiRequest } from './podSyncContext.ts';
 import { advancePod, isPodFinished } from './podWorker.ts';
 import { syncNodePressure } from './pressure.ts';
 import { resumeProbes } from './probes.ts';
 import { ensureServingCertificate } from './servingCertificate.ts';
 import {
-  isMirror,
-  logInvalidManifests,
   ensureMirrorPod,
   findStaticPod,
+  isMirror,
+  logInvalidManifests,
   type StaticPod,
   staticPodsOf,
 } from './staticPods.ts';
 import { generatePodStatus } from './status.ts';
 import { allContainersExited, startPodTermination } from './termination.ts';
-import { tryApiRequest, type KubeletContext, type PodSyncContext, createPodSyncContext } from './podSyncContext.ts';
 
 /** How often the kubelet retries while the API server or the runtime is unavailable, in milliseconds. */
 const retryIntervalMs = 10_000;

@@ -1,20 +1,21 @@
 // Graceful termination of containers and Pods: SIGTERM first, then SIGKILL when the grace period expires.
-import { getOwn } from '#lib/json.ts';
+
 import type { Container } from '#kubernetes/apis/types.ts';
-import type { ContainerRun, ContainerSlot } from '#linux/host/index.ts';
+import { getOwn } from '#lib/json.ts';
 import { afterAwakeTime, type Instant } from '#lib/sim/index.ts';
+import type { ContainerRun, ContainerSlot } from '#linux/host/index.ts';
+import { updateTask } from '../runtime/task.ts';
 import { catchUpPod } from './catchUp.ts';
 import { runPreStopHook } from './hooks.ts';
-import { predictProgram } from './programs.ts';
 import {
   allContainers,
+  containerKindOf,
   hasExited,
   isRunning,
-  containerKindOf,
-  recordPodEvent,
   type PodSyncContext,
+  recordPodEvent,
 } from './podSyncContext.ts';
-import { updateTask } from '../runtime/task.ts';
+import { predictProgram } from './programs.ts';
 
 const sigkillExitCode = 137;
 /** The delay, in milliseconds, until the kubelet sees that a container has exited after SIGTERM. */

@@ -1,14 +1,15 @@
 // The resource usage of a node and its Pods, as reported by the kubelet's Summary API.
-import { getOwn } from '#lib/json.ts';
-import type { Container, Pod, PodSpec } from '#kubernetes/apis/types.ts';
+
 import { parseQuantity } from '#kubernetes/apimachinery/quantity.ts';
-import { type ProgramUsage, computeProgramUsage } from '../containers/index.ts';
+import type { Container, Pod, PodSpec } from '#kubernetes/apis/types.ts';
 import type { Client } from '#kubernetes/client/index.ts';
-import { type HostPod, type ContainerUsageLookup, nodeNameOf } from '#linux/host/index.ts';
-import { predictProgram, buildProgramStart } from './programs.ts';
-import { staticPodsOf } from './staticPods.ts';
+import { getOwn } from '#lib/json.ts';
+import { type ContainerUsageLookup, type HostPod, nodeNameOf } from '#linux/host/index.ts';
+import { computeProgramUsage, type ProgramUsage } from '../containers/index.ts';
 import { allContainers, createPodSyncContext, ifReachable, isRunning, type PodSyncContext } from './podSyncContext.ts';
+import { buildProgramStart, predictProgram } from './programs.ts';
 import { effectiveLimits } from './runtimeConfig.ts';
+import { staticPodsOf } from './staticPods.ts';
 
 interface PodUsage {
   name: string;

@@ -8,9 +8,9 @@ import type { Json } from '#lib/json.ts';
 import { parseArgvFlags } from '#linux/host/index.ts';
 import { isFeatureGateOn } from '#releases/commandLine.ts';
 import type { Release } from '#releases/index.ts';
+import { findConstructionError } from './constructionErrors.ts';
 import { flagOfField, type KubeletField, mergeKubeletSettings } from './effectiveSettings.ts';
 import { validateLogging, validateTracing } from './telemetryValidation.ts';
-import { findConstructionError } from './constructionErrors.ts';
 
 /** An error message, or false for a rule that is satisfied. */
 type Finding = string | false;

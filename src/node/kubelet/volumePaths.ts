@@ -1,6 +1,7 @@
 // Maps a path in a container to its backing storage: a Pod volume, a host directory or an API object.
-import { getOwn } from '#lib/json.ts';
+
 import type { Container, PodSpec, Volume, VolumeMount } from '#kubernetes/apis/types.ts';
+import { getOwn } from '#lib/json.ts';
 import type { PodSyncContext } from './podSyncContext.ts';
 
 /** A volume that is declared read-only overrides the setting of its mounts. */

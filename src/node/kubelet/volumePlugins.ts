@@ -1,6 +1,6 @@
 // The prerequisites of each volume plugin for mounting a volume on this node, and the kubelet's errors when they are
 // not met.
-import type { Json } from '#lib/json.ts';
+
 import type {
   CSIPersistentVolumeSource,
   CSIVolumeSource,
@@ -12,6 +12,7 @@ import type {
   PersistentVolumeSpec,
   Volume,
 } from '#kubernetes/apis/types.ts';
+import type { Json } from '#lib/json.ts';
 import { exists, fileAt, type HostState, isDirectory, makeDirectory, writeFile } from '#linux/host/index.ts';
 import { driversOn } from './csiDrivers.ts';
 import { ifReachable, type PodSyncContext } from './podSyncContext.ts';

@@ -1,10 +1,10 @@
 // Refreshes ConfigMap and Secret volumes from their sources at the Pod's next sync, and no earlier.
 import { deepEqual } from '#lib/json.ts';
+import { updateTask } from '../runtime/task.ts';
 import { catchUpPod } from './catchUp.ts';
+import { ifReachable, type PodSyncContext } from './podSyncContext.ts';
 import { resumeProbes } from './probes.ts';
 import { podSyncFingerprint } from './staleVolumes.ts';
-import { ifReachable, type PodSyncContext } from './podSyncContext.ts';
-import { updateTask } from '../runtime/task.ts';
 
 /** Updates the volumes to the current contents of their sources. The files of a deleted source remain. */
 export function syncVolumes(sync: PodSyncContext): void {

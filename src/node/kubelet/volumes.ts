@@ -1,8 +1,10 @@
 // Mounts a Pod's volumes: checks the objects that must exist before its containers start, and resolves their contents.
-import { getOwn } from '#lib/json.ts';
-import { claimNameOf, checkEphemeralClaimOwner } from '#kubernetes/apis/core/pod/claims.ts';
-import { makeDirectory } from '#linux/host/index.ts';
+
+import { checkEphemeralClaimOwner, claimNameOf } from '#kubernetes/apis/core/pod/claims.ts';
+import type { KeyToPath, PersistentVolume, PersistentVolumeClaim, PodSpec, Volume } from '#kubernetes/apis/types.ts';
 import { matchesNodeSelector } from '#kubernetes/scheduler/index.ts';
+import { getOwn } from '#lib/json.ts';
+import { makeDirectory } from '#linux/host/index.ts';
 import {
   type ConfigReference,
   holdImmutableSources,
@@ -12,10 +14,9 @@ import {
 import type { FileSource } from './configFiles.ts';
 import { csiVolumeDirectory } from './csiDrivers.ts';
 import { getNodeAnyWay } from './node.ts';
-import { volumeSourceOf, type MountBlocker, findPluginMountBlocker, unprocessedVolumeError } from './volumePlugins.ts';
-import { allContainers, tryApiRequest, ifReachable, recordPodEvent, type PodSyncContext } from './podSyncContext.ts';
-import type { KeyToPath, PersistentVolume, PersistentVolumeClaim, PodSpec, Volume } from '#kubernetes/apis/types.ts';
+import { allContainers, ifReachable, type PodSyncContext, recordPodEvent, tryApiRequest } from './podSyncContext.ts';
 import { findCertificateSourceError } from './trustBundles.ts';
+import { findPluginMountBlocker, type MountBlocker, unprocessedVolumeError, volumeSourceOf } from './volumePlugins.ts';
 
 /** Mount retry back-off, in milliseconds: starts at half a second and doubles up to about two minutes. */
 const firstRetry = 500;

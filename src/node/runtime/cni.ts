@@ -2,16 +2,16 @@
 // or removed, but does not notice a file that is only moved there.
 import { ConfigFileError, tryLoad, wrapError } from '#kubernetes/componentconfig/errors.ts';
 import { unmarshalJson } from '#kubernetes/componentconfig/json.ts';
+import { tryOr } from '#lib/errors.ts';
+import type { Instant } from '#lib/sim/index.ts';
 import {
+  appendJournalEntry,
   type HostState,
   listDirectory,
   logUnitNotices,
   mainPid,
-  appendJournalEntry,
   readFile,
 } from '#linux/host/index.ts';
-import type { Instant } from '#lib/sim/index.ts';
-import { tryOr } from '#lib/errors.ts';
 import { listCniNotices } from './cniNotices.ts';
 
 export const cniConfigDirectory = '/etc/cni/net.d';

@@ -1,18 +1,19 @@
 // Interprets containerd's config.toml. containerd reads the file at startup, so later edits take effect only after a
 // restart.
+
+import type { DeclaredKey } from '#lib/settings/index.ts';
+import type { Instant } from '#lib/sim/index.ts';
 import {
+  appendJournalEntry,
   type HostState,
   isActive,
   logUnitNotices,
   mainPid,
-  appendJournalEntry,
   readFile,
   unitEnvironmentOf,
 } from '#linux/host/index.ts';
-import type { Instant } from '#lib/sim/index.ts';
-import { parseToml, type TomlTable, TomlError, getTomlValue } from './toml.ts';
 import { listContainerdNotices, removeUnknownKeys } from './settingNotices.ts';
-import type { DeclaredKey } from '#lib/settings/index.ts';
+import { getTomlValue, parseToml, TomlError, type TomlTable } from './toml.ts';
 
 const path = '/etc/containerd/config.toml';
 

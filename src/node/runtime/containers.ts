@@ -1,16 +1,16 @@
 // Converts a host's containers to CRI messages.
 import { sortKeys } from '#lib/json.ts';
 import { logPathOf } from '#linux/host/index.ts';
-import { attemptOf, containerLabels, createdAt, type RuntimeContainer, toNanoseconds } from './inventory.ts';
 import type {
-  CriContainer,
   ContainerMetadata,
+  CriContainer,
   CriContainerStatus,
-  ImageSpec,
-  CriVerboseInfo,
-  LinuxContainerResources,
   CriMount,
+  CriVerboseInfo,
+  ImageSpec,
+  LinuxContainerResources,
 } from './cri.ts';
+import { attemptOf, containerLabels, createdAt, type RuntimeContainer, toNanoseconds } from './inventory.ts';
 import { buildRuntimeSpec, type ImageNames } from './spec.ts';
 
 const spec = (image: string, userSpecifiedImage = ''): ImageSpec => ({

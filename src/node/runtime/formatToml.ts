@@ -1,6 +1,7 @@
 // Serializes a configuration as containerd does: scalar values first, then nested tables, each indented one more level.
-import defaults from './defaults.json' with { type: 'json' };
+
 import { isTomlTable, type TomlTable } from '#lib/formats/toml.ts';
+import defaults from './defaults.json' with { type: 'json' };
 
 const quoted = (text: string): string => `'${text}'`;
 const formatKey = (key: string): string => (/^[\w-]+$/.test(key) ? key : quoted(key));

@@ -1,6 +1,6 @@
 // Resolves RuntimeClass handlers to the OCI runtimes that containerd can use for a sandbox.
 import type { HostState } from '#linux/host/index.ts';
-import { getContainerdConfig, defaultRuntimeType } from './configuration.ts';
+import { defaultRuntimeType, getContainerdConfig } from './configuration.ts';
 
 /** Returns containerd's error if the handler cannot run a sandbox, or undefined if it can. */
 export function getRuntimeHandlerError(host: HostState, handler: string, sandbox: string): string | undefined {

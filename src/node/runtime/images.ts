@@ -1,16 +1,17 @@
 // The CRI image service: lists, pulls and removes a host's images.
+
+import { type Instant, seededBytes } from '#lib/sim/index.ts';
 import type { HostImage, HostState } from '#linux/host/index.ts';
-import { seededBytes, type Instant } from '#lib/sim/index.ts';
-import type { ImageNames } from './spec.ts';
 import {
   type AuthConfig,
-  type FilesystemUsage,
+  CriError,
   type CriImage,
+  type FilesystemUsage,
   type ImageService,
   type PendingImagePull,
-  CriError,
 } from './cri.ts';
 import { toNanoseconds } from './inventory.ts';
+import type { ImageNames } from './spec.ts';
 
 /** The result of looking up an image in a registry: the image, or the runtime's error message. */
 type RegistryLookupResult =

@@ -1,67 +1,67 @@
 // Simulates containerd for its clients: the kubelet, crictl, ctr and nerdctl. It reads only host state, so it works
 // without an API server.
 import { getOwn } from '#lib/json.ts';
-import { exitContainerRun, type HostPod, type HostState, stopSandbox } from '#linux/host/index.ts';
 import type { Instant } from '#lib/sim/index.ts';
+import { exitContainerRun, type HostPod, type HostState, stopSandbox } from '#linux/host/index.ts';
 import { containerInfo, toContainer, toContainerStatus } from './containers.ts';
 import type {
-  CriContainerConfig,
   ContainerFilter,
-  ImageService,
+  CriContainerConfig,
   CriLabels,
+  CriStreamTarget,
+  ImageService,
   PodSandboxConfig,
   PodSandboxFilter,
   RuntimeService,
-  CriStreamTarget,
 } from './cri.ts';
 import { CriError } from './cri.ts';
-import { findImage, createImageService, resolveImageNames, criNamespace, type ImageRegistryLookup } from './images.ts';
+import { createImageService, criNamespace, findImage, type ImageRegistryLookup, resolveImageNames } from './images.ts';
 import {
   containerLabels,
-  listRuntimeContainers,
+  containerPidOf,
   findContainer,
   findSandbox,
+  listRuntimeContainers,
+  listRuntimeSandboxes,
+  pausePidOf,
   type RuntimeContainer,
   type RuntimeSandbox,
   rpcNotFoundError,
-  pausePidOf,
-  containerPidOf,
-  listRuntimeSandboxes,
   sandboxLabels,
 } from './inventory.ts';
 import { sandboxInfo, toPodSandbox, toPodSandboxStatus } from './sandboxes.ts';
-import { containerStats, podSandboxStats, type ContainerResourceUsage } from './stats.ts';
+import { type ContainerResourceUsage, containerStats, podSandboxStats } from './stats.ts';
 import { getRuntimeStatus } from './status.ts';
 
-export { findTaskError } from './executables.ts';
-export * from './cri.ts';
+export { defaultContainerCapabilities } from './capabilities.ts';
 export { getActiveCniConfigPath } from './cni.ts';
-export { isCriAvailable, getContainerdConfig, startContainerd, formatUnknownServiceError } from './configuration.ts';
+export { formatUnknownServiceError, getContainerdConfig, isCriAvailable, startContainerd } from './configuration.ts';
+export * from './cri.ts';
+export { findTaskError } from './executables.ts';
 export { renderDefaultContainerdConfig } from './formatToml.ts';
 export { getRuntimeHandlerError } from './handlers.ts';
 export {
   addImage,
+  criNamespace,
   findImage,
-  normalizeImageReference,
+  type ImageRegistryLookup,
   imageId,
   imagesIn,
   isPinned,
-  criNamespace,
-  type ImageRegistryLookup,
+  normalizeImageReference,
   removeImageName,
 } from './images.ts';
 export {
-  listRuntimeContainers,
+  containerPidOf,
   createdAt,
+  criLabelKeys,
+  listRuntimeContainers,
+  listRuntimeSandboxes,
   nanosecondsToInstant,
+  pausePidOf,
   type RuntimeContainer,
   type RuntimeSandbox,
-  criLabelKeys,
-  pausePidOf,
-  containerPidOf,
-  listRuntimeSandboxes,
 } from './inventory.ts';
-export { defaultContainerCapabilities } from './capabilities.ts';
 export { buildRuntimeSpec } from './spec.ts';
 
 export interface ContainerRuntimeDeps {

@@ -1,5 +1,6 @@
 // Lists the sandboxes and the running or exited containers that the runtime still has on a host.
 import { sortKeys } from '#lib/json.ts';
+import type { Instant } from '#lib/sim/index.ts';
 import {
   type ContainerRun,
   type ContainerSlot,
@@ -8,8 +9,7 @@ import {
   processesOf,
   type Sandbox,
 } from '#linux/host/index.ts';
-import type { Instant } from '#lib/sim/index.ts';
-import { type CriContainerState, type CriLabels, type Nanoseconds, CriError } from './cri.ts';
+import { type CriContainerState, CriError, type CriLabels, type Nanoseconds } from './cri.ts';
 
 /** The label keys with which the kubelet identifies the owner of a sandbox or container. */
 export const criLabelKeys = {

@@ -1,8 +1,8 @@
 // Converts a host's Pod sandboxes to CRI messages.
 import { sortKeys } from '#lib/json.ts';
-import type { CriVerboseInfo, NamespaceMode, PodSandbox, PodSandboxMetadata, PodSandboxStatus } from './cri.ts';
 import { podLogDirectoryOf } from '#linux/host/index.ts';
-import { type RuntimeSandbox, toNanoseconds, sandboxLabels } from './inventory.ts';
+import type { CriVerboseInfo, NamespaceMode, PodSandbox, PodSandboxMetadata, PodSandboxStatus } from './cri.ts';
+import { type RuntimeSandbox, sandboxLabels, toNanoseconds } from './inventory.ts';
 
 const metadataOf = ({ pod, sandbox }: RuntimeSandbox): PodSandboxMetadata => ({
   name: pod.name,

@@ -1,6 +1,7 @@
 // Builds the OCI runtime spec that runc receives for a container, limited to the fields that users inspect.
-import { attemptOf, type RuntimeContainer } from './inventory.ts';
+
 import { defaultContainerCapabilities } from './capabilities.ts';
+import { attemptOf, type RuntimeContainer } from './inventory.ts';
 
 /** The ID, tag and digest of a container's image. */
 export interface ImageNames {

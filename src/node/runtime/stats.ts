@@ -2,7 +2,6 @@
 import { sortKeys } from '#lib/json.ts';
 import type { Instant } from '#lib/sim/index.ts';
 import type { ContainerStats, CpuUsage, MemoryUsage, PodSandboxStats } from './cri.ts';
-import { toPodSandbox } from './sandboxes.ts';
 import {
   attemptOf,
   containerLabels,
@@ -11,6 +10,7 @@ import {
   type RuntimeSandbox,
   toNanoseconds,
 } from './inventory.ts';
+import { toPodSandbox } from './sandboxes.ts';
 
 /** CPU in nanocores and memory in bytes. */
 export interface ContainerResourceUsage {

@@ -1,7 +1,7 @@
 // containerd's CRI status: readiness conditions, configuration and loaded CNI plugins.
 import { toSortedJson } from '#lib/json.ts';
-import { type HostState, readFile } from '#linux/host/index.ts';
 import type { Instant } from '#lib/sim/index.ts';
+import { type HostState, readFile } from '#linux/host/index.ts';
 import { cniConfigDirectory, getActiveCniConfigPath } from './cni.ts';
 import { getContainerdConfig } from './configuration.ts';
 import containerd from './containerd.json' with { type: 'json' };

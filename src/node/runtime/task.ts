@@ -1,7 +1,8 @@
 // Records what a container's process (a task, in containerd's terms) does by itself. CRI has no calls for this, because
 // real processes are not simulated.
-import type { ContainerRun } from '#linux/host/index.ts';
+
 import type { Instant } from '#lib/sim/index.ts';
+import type { ContainerRun } from '#linux/host/index.ts';
 
 type TaskField =
   | 'asked'

@@ -1,8 +1,8 @@
 // Parses TOML for containerd's configuration, with the error messages of its TOML library.
-import { isTomlTable, parseToml as parse, type TomlTable, type TomlErrorMessages } from '#lib/formats/toml.ts';
+import { isTomlTable, parseToml as parse, type TomlErrorMessages, type TomlTable } from '#lib/formats/toml.ts';
 import { mapValues } from '#lib/json.ts';
 
-export { type TomlTable, TomlError } from '#lib/formats/toml.ts';
+export { TomlError, type TomlTable } from '#lib/formats/toml.ts';
 
 /** Formats an unexpected character as Go does: `U+006F 'o'`. */
 const formatCodePoint = (character: string): string =>

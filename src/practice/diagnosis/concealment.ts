@@ -1,8 +1,9 @@
 // Decides how much of each failed check may be displayed while finding the fault is the task.
-import { type CheckResult, checkStatusOf, type Lab } from '../labs/index.ts';
-import type { CheckSpec } from '../labs/checks/kind.ts';
+
 import { listRequiredAccess } from '../labs/checks/authz.ts';
+import type { CheckSpec } from '../labs/checks/kind.ts';
 import { protects } from '../labs/grade.ts';
+import { type CheckResult, checkStatusOf, type Lab } from '../labs/index.ts';
 import type { Concealment } from '../labs/score.ts';
 import { isAuthz } from './why/awaited.ts';
 import { hasValue } from './words.ts';

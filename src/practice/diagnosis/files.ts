@@ -8,10 +8,10 @@ import type { HostFile, HostState } from '#linux/host/state.ts';
 import type { FileSpec } from '../labs/checks/file.ts';
 import type { CheckSpec } from '../labs/checks/kind.ts';
 import { givenFilesOf, type Lab, taskHosts } from '../labs/index.ts';
+import { listFileReaders } from '../runner/gradedFiles.ts';
 import { candidateHome, createAnswerFileReader, writeFilesToBase } from '../runner/userFiles.ts';
 import type { Place } from './compare/difference.ts';
 import type { DiagnosedTask } from './types.ts';
-import { listFileReaders } from '../runner/gradedFiles.ts';
 
 export const baseNameOf = (path: string): string => path.slice(path.lastIndexOf('/') + 1);
 

@@ -1,11 +1,12 @@
 // Finds the fault of an incident that its hints follow: the lowest one whose evidence is still visible.
+
+import { copyClusterState } from '#cluster/copy.ts';
 import { Cluster } from '#cluster/index.ts';
 import { isPodTerminal } from '#kubernetes/apis/core/pod/phase.ts';
 import { withApi } from '../labs/incidents/health/observe.ts';
 import { type IncidentPlan, matchesOutput, type PlannedFault } from '../labs/index.ts';
 import { runScriptOnHost } from '../runner/scripts/run.ts';
 import { createLabWorld } from '../runner/world.ts';
-import { copyClusterState } from '#cluster/copy.ts';
 
 /** How long a repair that was just made may take to bring back the API server. */
 const apiRecoveryMs = 90_000;

@@ -10,6 +10,8 @@ import { describeFinding, explainLoss, observe, observeHarm } from './explain/ob
 import { explainOwnChanges } from './explain/ownChanges.ts';
 import { explainRepair, typeProvenRepair } from './explain/proven.ts';
 import { nameRequirement, type Statement } from './explain/statement.ts';
+import { explainUnapplied } from './explain/unapplied.ts';
+import { parseDocuments } from './files.ts';
 import { phrase } from './phrases.ts';
 import { createTypist, listRepairSteps } from './repair/index.ts';
 import { adviseRetry } from './repair/retry.ts';
@@ -17,12 +19,10 @@ import { recordReference, type ScriptRun } from './scripts.ts';
 import { compareWith } from './search/comparison.ts';
 import { RepairSearch } from './search/index.ts';
 import { findLostCheck } from './search/losses.ts';
+import { withInputs } from './trial.ts';
 import type { DiagnosedTask, Diagnosis, DiagnosisResult, Work } from './types.ts';
 import { waitFor } from './typing.ts';
-import { tryWithinBudget, type TypedRepair, Verifier, waits } from './verifier.ts';
-import { withInputs } from './trial.ts';
-import { explainUnapplied } from './explain/unapplied.ts';
-import { parseDocuments } from './files.ts';
+import { type TypedRepair, tryWithinBudget, Verifier, waits } from './verifier.ts';
 
 export interface DiagnosisOptions {
   /** In the units of `spendWork`. */

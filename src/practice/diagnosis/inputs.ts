@@ -7,10 +7,10 @@ import type { CheckResult } from '../labs/index.ts';
 import { readsFile } from '../runner/gradedFiles.ts';
 import { type Difference, isMissing, isPart, pathOf } from './compare/difference.ts';
 import { objectsOf, parseObjectId } from './compare/objects.ts';
+import { valueAt } from './compare/values.ts';
+import { findFile, parseDocuments } from './files.ts';
 import type { DiagnosedTask } from './types.ts';
 import { hasValue } from './words.ts';
-import { findFile, parseDocuments } from './files.ts';
-import { valueAt } from './compare/values.ts';
 
 /** A state of a task, with the results of its failed checks. */
 export interface GradedState {

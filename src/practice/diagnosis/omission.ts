@@ -2,6 +2,7 @@
 import { isObject } from '#lib/json.ts';
 import { appendPath } from '../labs/checks/differences.ts';
 import type { CheckSpec } from '../labs/checks/kind.ts';
+import type { CheckTarget } from '../labs/checks/target.ts';
 import { hasItems, protects } from '../labs/grade.ts';
 import { type CheckResult, checkStatusOf, isQuickCheck, type Lab } from '../labs/index.ts';
 import { listTaskItems, type TaskItem } from '../labs/items/text.ts';
@@ -12,7 +13,6 @@ import { type GradedState, readsSubject } from './inputs.ts';
 import { findUserChanges } from './readChanges.ts';
 import { withInputs } from './trial.ts';
 import type { Diagnosis } from './types.ts';
-import type { CheckTarget } from '../labs/checks/target.ts';
 
 /** The checks that grade only this item, or else those that it shares. */
 function listOwnChecks({ checks }: Lab, { number }: TaskItem): CheckSpec[] {

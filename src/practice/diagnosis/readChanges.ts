@@ -4,10 +4,10 @@ import { type CheckResult, isQuickCheck } from '../labs/index.ts';
 import type { Difference } from './compare/difference.ts';
 import { listUserChanges } from './compare/index.ts';
 import type { UserChanges } from './concealment.ts';
+import { readsField, readsSubject } from './inputs.ts';
 import { forkCluster } from './scripts.ts';
 import { listFailures, withInputs } from './trial.ts';
 import type { DiagnosedTask } from './types.ts';
-import { readsField, readsSubject } from './inputs.ts';
 
 const summarizeFindings = (result: CheckResult | undefined): string =>
   JSON.stringify(result?.findings.map(({ expected, found }) => [expected, found]) ?? []).replace(

@@ -1,12 +1,13 @@
 // Runs the scripts of a lab command by command, on copies of the cluster.
+
+import { copyClusterState } from '#cluster/copy.ts';
 import { Cluster, type ClusterState } from '#cluster/index.ts';
 import { EffectLog } from '#lib/effects.ts';
 import { spendWork, WorkBudget } from '#lib/sim/index.ts';
+import { isIncompleteCommand } from '../terminal/index.ts';
 import { EndlessWait } from '../terminal/scripts/driver.ts';
 import { createTerminal, runInSimulatedTime } from '../terminal/scripts/userScript.ts';
-import { isIncompleteCommand } from '../terminal/index.ts';
 import { startingTerminalOf } from '../walkthrough/typing.ts';
-import { copyClusterState } from '#cluster/copy.ts';
 import { addUserFiles } from './files.ts';
 import { countLinesBeforeLastWaits, selectEffectiveLines } from './lines.ts';
 import type { DiagnosedTask, Work, WorkStep } from './types.ts';

@@ -6,12 +6,13 @@ import { groupBy } from '#lib/groupBy.ts';
 import type { Json } from '#lib/json.ts';
 import { updateYamlText } from '#lib/yaml/yamlEdit.ts';
 import { fileAt, removeFile } from '#linux/host/index.ts';
-import { listResetCommands } from './compare/bootstrap.ts';
+import { computePoints } from '../labs/grade.ts';
 import { type CheckResult, givenFilesOf, type LabCluster } from '../labs/index.ts';
-import { namespaceFlag } from '../why/steps.ts';
 import { scoreLab } from '../runner/score.ts';
-import { writePatchedText } from '../walkthrough/patchedText.ts';
 import { createLabWorld } from '../runner/world.ts';
+import { writePatchedText } from '../walkthrough/patchedText.ts';
+import { namespaceFlag } from '../why/steps.ts';
+import { listResetCommands } from './compare/bootstrap.ts';
 import { type Difference, isPart, type PartDifference } from './compare/difference.ts';
 import {
   editStored,
@@ -25,7 +26,6 @@ import {
 import { applyLines, applyValues } from './compare/values.ts';
 import { findFile, findHost, parseDocument } from './files.ts';
 import { forkCluster, openShell } from './scripts.ts';
-import { computePoints } from '../labs/grade.ts';
 import type { DiagnosedTask } from './types.ts';
 
 export interface Trial {

@@ -1,5 +1,11 @@
 // Draws an exam from generated tasks and incidents, with the curriculum's weights, mixed levels and every family. At
 // least half of the generated tasks have a core goal.
+
+import type { ExamPlan, PlannedTask } from '../labs/exams/plan.ts';
+import { difficultyShares, examMinutes, targetTimeShare, toPercentages, totalMinutes } from '../labs/exams/random.ts';
+import { outlineIncident } from '../labs/incidents/generate.ts';
+import type { IncidentCatalog } from '../labs/incidents/types.ts';
+import { domainWeights, type ExamDomain, examDomains, type LabOutline } from '../labs/lab.ts';
 import { coreGoals, isCoreGoal } from './core.ts';
 import { TaskDraw } from './draw.ts';
 import { listTaskFamilies } from './families.ts';
@@ -8,11 +14,6 @@ import { findGoal } from './goalSeeds.ts';
 import type { GeneratedOptions } from './id.ts';
 import { outlineGeneratedTask } from './index.ts';
 import { locateSkill } from './skills.ts';
-import { outlineIncident } from '../labs/incidents/generate.ts';
-import type { IncidentCatalog } from '../labs/incidents/types.ts';
-import { domainWeights, type ExamDomain, examDomains, type LabOutline } from '../labs/lab.ts';
-import type { ExamPlan, PlannedTask } from '../labs/exams/plan.ts';
-import { difficultyShares, examMinutes, targetTimeShare, toPercentages, totalMinutes } from '../labs/exams/random.ts';
 
 export const generatedExamId = 'generated';
 

@@ -1,12 +1,13 @@
 // Finds the lab that follows a tutorial. Where no written lab fits, the tutorial names a goal or a fault to generate one.
-import { findGoal } from './goalSeeds.ts';
-import { parseGeneratedId } from './id.ts';
-import { generateTask } from './index.ts';
+
 import { generateIncident, outlineIncident } from '../labs/incidents/generate.ts';
 import type { IncidentCatalog } from '../labs/incidents/types.ts';
 import type { Lab } from '../labs/lab.ts';
 import { Syllabus } from '../labs/steps/syllabus.ts';
 import type { Tutorial } from '../labs/steps/tutorial.ts';
+import { findGoal } from './goalSeeds.ts';
+import { parseGeneratedId } from './id.ts';
+import { generateTask } from './index.ts';
 
 interface FollowUpSources {
   tutorials(): readonly Tutorial[];

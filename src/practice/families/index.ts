@@ -8,11 +8,11 @@ import { listTaskFamilies } from './families.ts';
 import { type TaskContent, type TaskLevel, taskLevels } from './family.ts';
 import { findGoal } from './goalSeeds.ts';
 import { formatGeneratedId, type GeneratedOptions } from './id.ts';
+import { withItems, withSkills } from './items.ts';
 import { toYaml } from './manifests.ts';
 import { script } from './scripts.ts';
 import { locateSkill } from './skills.ts';
 import { formatTaskText, presentItems } from './text.ts';
-import { withItems, withSkills } from './items.ts';
 
 interface GeneratedOutline extends LabOutline {
   goal: string;

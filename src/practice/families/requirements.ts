@@ -2,11 +2,11 @@
 import type { CheckCondition } from '../labs/checks/condition.ts';
 import type { CheckTarget } from '../labs/checks/target.ts';
 import { expectValue, objectCheck, type TaskCheck } from './checks.ts';
+import { linkSteps } from './items.ts';
 import { type Fields, fieldsAt, mergeFields } from './manifests.ts';
 import { taskScript } from './scripts.ts';
 import type { Subtask } from './subtasks.ts';
 import { code, type OptionalItems, paragraph, presentItems } from './text.ts';
-import { linkSteps } from './items.ts';
 
 export interface Requirement {
   id: string;

@@ -1,9 +1,9 @@
 // Composes a task from subtasks, each of which has its own steps, checks, commands and typical mistakes.
 import type { TaskCheck } from './checks.ts';
 import type { TaskContent, TaskScript } from './family.ts';
+import { linkSteps } from './items.ts';
 import { script, stepComment } from './scripts.ts';
 import { type OptionalItems, presentItems, type TaskText } from './text.ts';
-import { linkSteps } from './items.ts';
 
 /** Its `also` and `wrong` scripts replace only its own commands. */
 export interface Subtask {

@@ -1,7 +1,7 @@
 // Localized explanatory messages. Each language has one YAML file, and one more for each tutorial.
 import type { Json } from '#lib/json.ts';
-import { parseYamlStrictly } from '#lib/yaml/yaml.ts';
 import { escapeRegExp } from '#lib/strings.ts';
+import { parseYamlStrictly } from '#lib/yaml/yaml.ts';
 
 /** Values for a message's placeholders, such as `{node}`. */
 export type MessageParams = Readonly<Record<string, string | number>>;

@@ -4,8 +4,8 @@ import { getCheckKind } from './checks/index.ts';
 import { listPastTargets } from './checks/target.ts';
 import { createCheckFileReader } from './grade.ts';
 import type { Lab } from './lab.ts';
-import type { LabSnapshot } from './snapshot.ts';
 import type { LabCluster } from './labCluster.ts';
+import type { LabSnapshot } from './snapshot.ts';
 
 export function captureBaselines({ checks }: Lab, world: LabCluster): Record<string, string> {
   return Object.fromEntries(

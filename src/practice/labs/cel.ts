@@ -1,12 +1,12 @@
 // Evaluates lab conditions in CEL, the language that Kubernetes uses for such rules, with the Kubernetes function
 // libraries and the predicates of `predicates/`.
 import { Environment } from '@marcbachmann/cel-js';
-import { errorMessage, toError } from '#lib/errors.ts';
 import { toCel } from '#kubernetes/apimachinery/cel/cel.ts';
 import { registerLibraries } from '#kubernetes/apimachinery/cel/celLibraries.ts';
+import { Quantity } from '#kubernetes/apimachinery/quantity.ts';
+import { errorMessage, toError } from '#lib/errors.ts';
 import { getOwn, type Json, memoizeFrozen } from '#lib/json.ts';
 import { memoizeByText } from '#lib/memoize.ts';
-import { Quantity } from '#kubernetes/apimachinery/quantity.ts';
 import { MissingSubjectError } from './predicates/containers.ts';
 import { predicateDescriptions, registerPredicates } from './predicates/index.ts';
 

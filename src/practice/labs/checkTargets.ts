@@ -2,15 +2,15 @@
 import { formatGroupResource } from '#kubernetes/apis/resources.ts';
 import { didYouMean } from '#lib/formats/editDistance.ts';
 import { isObject, type Json, mapValues } from '#lib/json.ts';
-import { withoutComments } from './difference.ts';
-import { getCheckKind } from './checks/index.ts';
 import { catchApiErrors } from './checks/apiErrors.ts';
+import { getCheckKind } from './checks/index.ts';
 import type { CheckSpec } from './checks/kind.ts';
 import { recordSelections } from './checks/protection/compare.ts';
 import type { ProtectedSelection } from './checks/protection/spec.ts';
 import { listIfAvailable } from './checks/scope.ts';
 import { type CheckTarget, describeTarget, listTargetObjects } from './checks/target.ts';
 import type { UnchangedSpec } from './checks/unchanged.ts';
+import { withoutComments } from './difference.ts';
 import { createCheckFileReader } from './grade.ts';
 import { givenFilesOf, type Lab } from './lab.ts';
 import type { LabCluster } from './labCluster.ts';

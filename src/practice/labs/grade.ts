@@ -4,15 +4,15 @@ import { readFile } from '#linux/host/index.ts';
 import { catchApiErrors } from './checks/apiErrors.ts';
 import { shortenText } from './checks/differences.ts';
 import { getCheckKind } from './checks/index.ts';
-import type { CheckSpec, Finding, CheckContext } from './checks/kind.ts';
+import { getInputLog, InputLog, recordInputs } from './checks/inputs.ts';
+import type { CheckContext, CheckSpec, Finding } from './checks/kind.ts';
 import { pollOnCopy, pollTogether } from './checks/polling.ts';
 import { selectReason } from './checks/reasons.ts';
 import type { Lab } from './lab.ts';
-import { canGradeOnRealCluster, selectRealClusterChecks } from './realClusterChecks.ts';
-import { type CheckResult, type LabScore, computeScore } from './score.ts';
-import type { LabSnapshot } from './snapshot.ts';
 import { findLabHost, type LabCluster, resolveLabHostname } from './labCluster.ts';
-import { getInputLog, InputLog, recordInputs } from './checks/inputs.ts';
+import { canGradeOnRealCluster, selectRealClusterChecks } from './realClusterChecks.ts';
+import { type CheckResult, computeScore, type LabScore } from './score.ts';
+import type { LabSnapshot } from './snapshot.ts';
 
 /** `world` must be a copy for grading only. `readUserFile` reads from the user's working directory. */
 export function gradeLab(

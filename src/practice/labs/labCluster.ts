@@ -1,7 +1,7 @@
 // The interface through which lab checks and setup steps query a cluster, advance its clock and fork it.
-import type { Client, RecordedHistory, ObjectSelection } from '#kubernetes/client/index.ts';
-import type { HostState } from '#linux/host/index.ts';
+import type { Client, ObjectSelection, RecordedHistory } from '#kubernetes/client/index.ts';
 import type { Instant } from '#lib/sim/index.ts';
+import type { HostState } from '#linux/host/index.ts';
 
 /** The result of a kubectl or shell command. */
 export interface LabCommandResult {

@@ -2,7 +2,14 @@
 import { QuoteError } from '#lib/formats/shellWords.ts';
 import { isObject, type Json } from '#lib/json.ts';
 import { maxPageBytes } from '#lib/limits.ts';
+import { checkCelType } from './cel.ts';
+import { checkKinds, getCheckKind } from './checks/index.ts';
+import type { CheckSpec } from './checks/kind.ts';
+import { createTargetResolver } from './checkTargets.ts';
+import { expandDifference } from './difference.ts';
 import { resolveHomePaths } from './homePaths.ts';
+import { findUnlinkedItems, validateItems } from './items/links.ts';
+import type { Lab, PlaceholderValues } from './lab.ts';
 import {
   isSingleFileLab,
   type LabFiles,
@@ -11,17 +18,12 @@ import {
   validateEmbeddedFiles,
   withEmbeddedFiles,
 } from './labFiles.ts';
-import { checkCelType } from './cel.ts';
-import { checkKinds, getCheckKind } from './checks/index.ts';
-import type { CheckSpec } from './checks/kind.ts';
-import { createTargetResolver } from './checkTargets.ts';
-import { expandDifference } from './difference.ts';
-import { canGradeOnRealCluster, getSubstituteCheck } from './realClusterChecks.ts';
-import type { PlaceholderValues, Lab } from './lab.ts';
 import { defaultsForLab, findMissingKeys, validateNames } from './ownLab.ts';
 import { LabError, type PositionedYaml } from './positionedYaml.ts';
-import { invalidSetupStepMessage, type PreparationError, isSetupStep } from './prepare.ts';
-import { checkSchema, checkKindNames, difficultiesByName, outerLabSchema, resolveCheckAliases } from './schema.ts';
+import { invalidSetupStepMessage, isSetupStep, type PreparationError } from './prepare.ts';
+import { canGradeOnRealCluster, getSubstituteCheck } from './realClusterChecks.ts';
+import { declaredReleaseOf, describeUndefinedPlaceholder, releasePlaceholdersOf, releaseValuesOf } from './release.ts';
+import { checkKindNames, checkSchema, difficultiesByName, outerLabSchema, resolveCheckAliases } from './schema.ts';
 import { type Skill, validateSkillIds } from './skills.ts';
 import {
   listRawPages,
@@ -30,11 +32,9 @@ import {
   withCheckDefaults,
   withStepDefaults,
 } from './steps/load.ts';
-import { type SchemaViolation, validateAgainstSchema, type SchemaValuePath } from './validate.ts';
+import { type SchemaValuePath, type SchemaViolation, validateAgainstSchema } from './validate.ts';
 import { definedPlaceholders, validateValues } from './valueLists.ts';
-import { drawValues, fillPlaceholders, placeholderNamesIn, findPlaceholders } from './values.ts';
-import { declaredReleaseOf, describeUndefinedPlaceholder, releasePlaceholdersOf, releaseValuesOf } from './release.ts';
-import { findUnlinkedItems, validateItems } from './items/links.ts';
+import { drawValues, fillPlaceholders, findPlaceholders, placeholderNamesIn } from './values.ts';
 
 /**
  * Loads a built-in lab. `directory` is the lab's directory as shown in errors: `labs/<domain>/<lab>`. `pages` lists the IDs

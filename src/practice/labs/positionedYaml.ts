@@ -3,7 +3,7 @@ import { type Document, type ErrorCode, isNode, isPair, isScalar, LineCounter, p
 import { indexOfInvalidByte } from '#lib/formats/encoding.ts';
 import { isNestedDeeperThan, type Json } from '#lib/json.ts';
 import { maxNestingDepth, nestingLimitMessage } from '#lib/limits.ts';
-import type { SchemaViolation, SchemaValuePath } from './validate.ts';
+import type { SchemaValuePath, SchemaViolation } from './validate.ts';
 
 export class LabError extends Error {
   override name = 'LabError';

@@ -1,18 +1,19 @@
 // The JSON Schema of lab.yaml, used by the loader for validation and by editors for completion. lab.schema.json is
 // generated from it.
-import { embeddedFileFields } from './labFiles.ts';
+
+import { profileNames } from '#cluster/profiles/names.ts';
+import { resolveAliases } from './aliases.ts';
 import { conditionsField } from './checks/condition.ts';
-import { targetFields, withField } from './checks/target.ts';
 import { checkKinds } from './checks/index.ts';
 import type { JsonSchema } from './checks/kind.ts';
-import { profileNames } from '#cluster/profiles/names.ts';
+import { targetFields, withField } from './checks/target.ts';
 import { exemptionsField } from './exemptions.ts';
 import { domains } from './lab.ts';
+import { embeddedFileFields } from './labFiles.ts';
+import { kubernetesField } from './release.ts';
 import { skillsField } from './skills.ts';
 import { hostFilesField, pageSchema, stepsSchema, tutorialFields } from './steps/schema.ts';
 import { valuesField } from './valueLists.ts';
-import { kubernetesField } from './release.ts';
-import { resolveAliases } from './aliases.ts';
 
 export const stringField = (description: string): JsonSchema => ({ type: 'string', minLength: 1, description });
 export const stringListField = (description: string): JsonSchema => ({

@@ -1,7 +1,8 @@
 // Scoring: each check earns its points independently, except that protective checks count only if a goal check passes.
 // A finding can limit the total.
-import type { AwaitedState, Finding } from './checks/kind.ts';
+
 import type { CheckInputs } from './checks/inputs.ts';
+import type { AwaitedState, Finding } from './checks/kind.ts';
 
 export interface CheckResult {
   id: string;

@@ -1,6 +1,7 @@
 // The skills of the curriculum (labs/skills.yaml), and the `skills` field with which exercises and pages refer to them.
-import type { Json } from '#lib/json.ts';
+
 import { didYouMean } from '#lib/formats/editDistance.ts';
+import type { Json } from '#lib/json.ts';
 import type { JsonSchema } from './checks/kind.ts';
 import { domains, type ExamDomain } from './lab.ts';
 import { PositionedYaml } from './positionedYaml.ts';

@@ -1,5 +1,5 @@
 // The template for a new lab: a small, complete lab that passes its self-test and can be adapted step by step.
-import { type ExamDomain, domains } from './lab.ts';
+import { domains, type ExamDomain } from './lab.ts';
 import type { LabFiles } from './labFiles.ts';
 
 const labYaml = (id: string, domain: ExamDomain): string => `# yaml-language-server: $schema=../../lab.schema.json

@@ -1,5 +1,5 @@
 // Validates a value against a JSON Schema and reports every error with its path.
-import { getOwn, type Json, isObject } from '#lib/json.ts';
+import { getOwn, isObject, type Json } from '#lib/json.ts';
 import type { JsonSchema } from './checks/kind.ts';
 
 export type SchemaValuePath = readonly (string | number)[];

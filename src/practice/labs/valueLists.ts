@@ -1,7 +1,7 @@
 // The schema and validation of `values`, shared by labs and drills.
 import type { JsonSchema } from './checks/kind.ts';
 import type { ValueLists } from './lab.ts';
-import type { SchemaViolation, SchemaValuePath } from './validate.ts';
+import type { SchemaValuePath, SchemaViolation } from './validate.ts';
 import { isRecord } from './values.ts';
 
 export const valuesField: JsonSchema = {

@@ -1,10 +1,10 @@
 // Values that differ between attempts: `__NAME__` in any text of a lab is a placeholder for a value from `values`.
 import { getOwn, type Json } from '#lib/json.ts';
 import { fnv32 } from '#lib/sim/index.ts';
-import { resolveHomePaths } from './homePaths.ts';
-import type { PlaceholderValues, Lab, PlaceholderValue, ValueLists } from './lab.ts';
-import { declaredReleaseOf, releaseOfAttempt, releaseValuesOf } from './release.ts';
 import type { Release } from '#releases/index.ts';
+import { resolveHomePaths } from './homePaths.ts';
+import type { Lab, PlaceholderValue, PlaceholderValues, ValueLists } from './lab.ts';
+import { declaredReleaseOf, releaseOfAttempt, releaseValuesOf } from './release.ts';
 
 const token = /__([A-Z][A-Z0-9_]*?)__/g;
 

@@ -1,9 +1,9 @@
 // The saved record of a finished exam: the score and the time for each task.
 import type { Hostnames } from '#cluster/profiles/names.ts';
 import type { Instant } from '#lib/sim/index.ts';
-import type { SavedResult } from './attempt.ts';
 import type { ExamDomain, PlaceholderValues } from '../labs/lab.ts';
 import type { CheckResult } from '../labs/score.ts';
+import type { SavedResult } from './attempt.ts';
 
 /** A write that was meant for one task, but was made in the cluster of another. */
 export interface WrongHostWrite {

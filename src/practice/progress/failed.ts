@@ -1,7 +1,7 @@
 // Finds the labs that lost points in their most recent attempt, so that they can be repeated.
 import { examMinutes, targetTimeShare } from '../labs/exams/random.ts';
-import type { ExamRecord } from './examRecord.ts';
 import type { Lab } from '../labs/lab.ts';
+import type { ExamRecord } from './examRecord.ts';
 import type { UserProgress } from './progress.ts';
 
 /**

@@ -1,40 +1,41 @@
 // The public API for saved progress: attempts, results, positions, and their migrations.
+
+export type { LabAttempt, SavedResult } from './attempt.ts';
+export { isPlausibleTime, repairDurations } from './durations.ts';
 export type { ExamRecord, TaskRecord } from './examRecord.ts';
-export { findReservingExam, isUnseenExam, listOfferedLabs } from './reservedExams.ts';
 export { failedLabs } from './failed.ts';
+export { upgradeLegacyProgress } from './migrations/index.ts';
 export { classifyMistakes, sumPointsLostTo } from './mistakes.ts';
 export {
-  dailyMinutesRange,
-  experienceLevels,
-  type StudyGoal,
-  normalizeProgress,
+  type ClusterObjectRef,
+  createEmptyProgress,
   type DrillRun,
+  dailyMinutesRange,
+  ensureLabRecord,
+  experienceLevels,
   type LabRecord,
   mergeProgress,
-  createEmptyProgress,
+  normalizeProgress,
+  type Opened,
+  type RealCluster,
   recordAttempt,
   recordDrillRun,
-  type ClusterObjectRef,
-  type Opened,
-  type UserProgress,
-  type RealCluster,
   type SavedTerminalState,
-  ensureLabRecord,
+  type StudyGoal,
+  type UserProgress,
 } from './progress.ts';
+export { findReservingExam, isUnseenExam, listOfferedLabs } from './reservedExams.ts';
+export type { RunningExam, RunningTask } from './runningExam.ts';
 export { validateProgress } from './schema.ts';
-export { isPlausibleTime, repairDurations } from './durations.ts';
-export { upgradeLegacyProgress } from './migrations/index.ts';
-export type { LabAttempt, SavedResult } from './attempt.ts';
 export {
   findReplacementStep,
   finishTutorial,
   forgetTutorialPositions,
   positionAt,
-  saveTutorialPosition,
   type StepPosition,
-  tutorialPositionOf,
+  saveTutorialPosition,
   type TutorialState,
+  tutorialPositionOf,
   tutorialStateOf,
   viewedPageOf,
 } from './stepPosition.ts';
-export type { RunningExam, RunningTask } from './runningExam.ts';

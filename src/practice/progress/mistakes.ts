@@ -1,16 +1,17 @@
 // Classifies the mistakes in a lab or exam task into categories shared by all labs, so that recurring mistakes can be
 // identified.
+
+import { type CheckResult, checkStatusOf } from '../labs/score.ts';
 import {
   isSlipKind,
-  type SavedSlip,
-  slipDescriptions,
-  type SlipKind,
-  slipSentence,
   mergeSlips,
+  type SavedSlip,
+  type SlipKind,
+  slipDescriptions,
+  slipSentence,
 } from '../labs/slips.ts';
-import type { TaskRecord } from './examRecord.ts';
 import type { LabAttempt } from './attempt.ts';
-import { type CheckResult, checkStatusOf } from '../labs/score.ts';
+import type { TaskRecord } from './examRecord.ts';
 
 /** A recognized kind of mistake or, for any other failure, the kind of the failed check, such as `check/probe`. */
 export type MistakeCategory = SlipKind | `check/${string}`;

@@ -1,15 +1,15 @@
 // The user's saved progress: the open lab, the results for each lab, and every attempt, drill run and exam.
 import type { Hostnames } from '#cluster/profiles/names.ts';
 import type { Instant } from '#lib/sim/index.ts';
-import type { ExamRecord } from './examRecord.ts';
 import type { SealedAnswer } from '../families/finalChecks/cases.ts';
-import { mergeMistakes } from './mistakes.ts';
 import type { PlaceholderValues } from '../labs/lab.ts';
 import type { SavedOutline } from '../labs/outline.ts';
 import { mergeSlips, type SavedSlip, type SlipSentence } from '../labs/slips.ts';
 import type { LabSnapshot } from '../labs/snapshot.ts';
-import { mergeTutorialRecords, type SavedTutorials, type StepPosition } from './stepPosition.ts';
 import type { LabAttempt, SavedResult } from './attempt.ts';
+import type { ExamRecord } from './examRecord.ts';
+import { mergeMistakes } from './mistakes.ts';
+import { mergeTutorialRecords, type SavedTutorials, type StepPosition } from './stepPosition.ts';
 
 export interface LabRecord {
   /** The best score, out of 100. */

@@ -1,7 +1,8 @@
 // Reserved exams: their labs are not offered anywhere until the user has finished the exam.
+
+import type { ExamPlan } from '../labs/exams/plan.ts';
 import type { Lab } from '../labs/lab.ts';
 import type { UserProgress } from './progress.ts';
-import type { ExamPlan } from '../labs/exams/plan.ts';
 
 type ExamHistory = Pick<UserProgress, 'exams'>;
 

@@ -1,7 +1,7 @@
 // The saved state of an exam in progress.
 import type { Hostnames } from '#cluster/profiles/names.ts';
-import type { HostState } from '#linux/host/index.ts';
 import type { Instant } from '#lib/sim/index.ts';
+import type { HostState } from '#linux/host/index.ts';
 import type { PlannedTask } from '../labs/exams/plan.ts';
 import type { LabSnapshot, PlaceholderValues } from '../labs/index.ts';
 import type { SavedTerminalState } from './progress.ts';

@@ -3,8 +3,8 @@ import type { Json } from '#lib/json.ts';
 import type { JsonSchema } from '../labs/checks/kind.ts';
 import { domains } from '../labs/lab.ts';
 import { listSlipKinds } from '../labs/slips.ts';
-import { dailyMinutesRange, experienceLevels } from './progress.ts';
 import { validateAgainstSchema } from '../labs/validate.ts';
+import { dailyMinutesRange, experienceLevels } from './progress.ts';
 
 const count: JsonSchema = { type: 'integer', minimum: 0 };
 /** A negative duration is repaired after validation. */

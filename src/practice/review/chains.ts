@@ -2,11 +2,11 @@
 import { Cluster, type ClusterState } from '#cluster/index.ts';
 import { workHostOf } from '#cluster/state.ts';
 import { deepEqual } from '#lib/json.ts';
+import { explainReportedSymptom, followSymptom } from '../diagnosis/why/symptom.ts';
 import type { PlannedFault } from '../labs/index.ts';
+import { candidateHome } from '../runner/userFiles.ts';
 import { EndlessWait } from '../terminal/scripts/driver.ts';
 import { runScript } from '../terminal/scripts/userScript.ts';
-import { explainReportedSymptom, followSymptom } from '../diagnosis/why/symptom.ts';
-import { candidateHome } from '../runner/userFiles.ts';
 import type { FaultChain } from './record.ts';
 
 /** Returns false if the repair does not finish. */

@@ -1,13 +1,14 @@
 // The record of an attempt at a lab, an incident or an exam task, and the interface to its storage.
-import type { CommandEffects } from '#lib/effects.ts';
+
 import type { ClusterState } from '#cluster/index.ts';
 import type { Hostnames } from '#cluster/profiles/names.ts';
+import type { CommandEffects } from '#lib/effects.ts';
 import type { Instant } from '#lib/sim/index.ts';
+import type { DiagnosisResult } from '../diagnosis/types.ts';
 import type { Finding, Lab, LabSnapshot, PlaceholderValues } from '../labs/index.ts';
 import type { SavedSlip, SlipSentence } from '../labs/slips.ts';
-import type { Cause, Step } from '../why/types.ts';
-import type { DiagnosisResult } from '../diagnosis/types.ts';
 import type { SavedShell } from '../terminal/index.ts';
+import type { Cause, Step } from '../why/types.ts';
 
 /** All times in a record are wall-clock times. */
 export interface AttemptHeader {

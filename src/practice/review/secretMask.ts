@@ -1,7 +1,7 @@
 // Removes the values of Secrets from the objects and the text of a bug report.
 import type { CommandEffects } from '#lib/effects.ts';
-import { isObject, type Json } from '#lib/json.ts';
 import { tryOr } from '#lib/errors.ts';
+import { isObject, type Json } from '#lib/json.ts';
 import { escapeRegExp } from '#lib/strings.ts';
 
 const omitted = '<omitted>';

@@ -1,8 +1,9 @@
 // Suggests shorter commands that have the same effect as the user's, and the drills that teach them.
-import type { CommandEffects, WriteRequest } from '#lib/effects.ts';
+
 import type { ClusterState } from '#cluster/index.ts';
 import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
 import { builtInResources } from '#kubernetes/apis/resources.ts';
+import type { CommandEffects, WriteRequest } from '#lib/effects.ts';
 import { deepEqual, type Json } from '#lib/json.ts';
 import type { Drill } from '../labs/index.ts';
 import type { TimelineStep } from './timeline.ts';

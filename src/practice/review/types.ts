@@ -1,9 +1,9 @@
 // The review of an attempt. Times are milliseconds on the attempt's own clock, and commands are numbered from 1.
 import type { Diagnosis } from '../diagnosis/types.ts';
 import type { SlipKind } from '../labs/slips.ts';
+import type { SideEffect } from '../sideEffects/types.ts';
 import type { AttemptHeader, FaultChain } from './record.ts';
 import type { TimelineStep } from './timeline.ts';
-import type { SideEffect } from '../sideEffects/types.ts';
 
 export interface ReviewedCommand {
   number: number;

@@ -1,14 +1,15 @@
 // Opens a page of a lab that has steps: runs its setup on the lab's cluster.
 import type { Cluster } from '#cluster/index.ts';
+import { markNoticesSeen } from '#cluster/notices.ts';
 import {
   captureLabSnapshot,
   givenFilesOf,
   isTutorial,
   type Lab,
   type LabCluster,
+  type LabSnapshot,
   labAtPage,
   labPageAt,
-  type LabSnapshot,
   maxSettleMs,
   PreparationError,
   prepareLab,
@@ -17,11 +18,10 @@ import {
   type SetupProblem,
   type SetupReport,
 } from '../labs/index.ts';
-import { runPageScripts } from './scripts/setup.ts';
 import type { TerminalState } from '../terminal/index.ts';
+import { runPageScripts } from './scripts/setup.ts';
 import { writeFilesToBase } from './userFiles.ts';
 import { createLabWorld } from './world.ts';
-import { markNoticesSeen } from '#cluster/notices.ts';
 
 export interface OpenedPage {
   before: LabSnapshot;

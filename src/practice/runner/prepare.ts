@@ -1,26 +1,27 @@
 // Brings a new cluster into a lab's starting state.
-import { runCancelable } from '#lib/sim/index.ts';
+
 import { Cluster, type ClusterState } from '#cluster/index.ts';
 import { setLegacyBehaviors } from '#cluster/legacyBehaviors.ts';
+import { markNoticesSeen } from '#cluster/notices.ts';
 import { workHostOf } from '#cluster/state.ts';
+import { runCancelable } from '#lib/sim/index.ts';
 import {
+  captureLabSnapshot,
   firstPageOf,
   givenFilesOf,
   type Lab,
   type LabSnapshot,
-  type SetupReport,
   PreparationError,
   prepareLab,
-  captureLabSnapshot,
+  type SetupReport,
 } from '../labs/index.ts';
+import { listHealthFacts } from './healthFacts.ts';
 import { deployApplication } from './incidents/application.ts';
 import { injectIncident, scheduleJobs } from './incidents/injection.ts';
 import { mergeSetupReports, openLabPage } from './pages.ts';
 import { copyHostFiles } from './scripts/setup.ts';
 import { writeFilesToBase } from './userFiles.ts';
 import { createLabWorld } from './world.ts';
-import { markNoticesSeen } from '#cluster/notices.ts';
-import { listHealthFacts } from './healthFacts.ts';
 
 export interface PreparedLabCluster {
   state: ClusterState;

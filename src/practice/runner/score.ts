@@ -1,11 +1,12 @@
 // Grades a lab against the current state of the cluster and the user's files.
-import type { Json } from '#lib/json.ts';
-import { runCancelable } from '#lib/sim/index.ts';
+
+import { findRecoveryTime, setSlowApiServer } from '#cluster/apiServerOutage.ts';
 import { copyClusterState } from '#cluster/copy.ts';
 import { hasConnectedKubelet } from '#cluster/health.ts';
 import { Cluster } from '#cluster/index.ts';
 import { workHostOf } from '#cluster/state.ts';
-import { findRecoveryTime, setSlowApiServer } from '#cluster/apiServerOutage.ts';
+import type { Json } from '#lib/json.ts';
+import { runCancelable } from '#lib/sim/index.ts';
 import { givenFilesOf, gradeLab, type Lab, type LabScore, type LabSnapshot, taskHosts } from '../labs/index.ts';
 import { isReady } from './healthFacts.ts';
 import { createAnswerFileReader } from './userFiles.ts';

@@ -1,6 +1,6 @@
 // Locates the user's files, which are in the working directory on their computer or in their home directory on the base
 // host.
-import { makeDirectory, readFile, writeFile, type HostState } from '#linux/host/index.ts';
+import { type HostState, makeDirectory, readFile, writeFile } from '#linux/host/index.ts';
 
 export const candidateHome = '/home/candidate';
 

@@ -1,21 +1,22 @@
 // Adapts a simulated cluster for labs: administrator access, advancing time, and forking.
-import { download } from '#kubernetes/addons/published.ts';
-import type { Client, Transport } from '#kubernetes/client/index.ts';
-import { Cluster } from '#cluster/index.ts';
-import { copyClusterState } from '#cluster/copy.ts';
-import { adminConf, findLockedOutCertificate } from '#cluster/lockout.ts';
-import { bastionOf, workHostOf, selectedReleaseOf } from '#cluster/state.ts';
+
 import { type KubectlEnvironment, type KubectlFileSystem, run } from '#clients/kubectl/index.ts';
-import type { LabCommandResult, LabCluster } from '../labs/index.ts';
+import { copyClusterState } from '#cluster/copy.ts';
+import { Cluster } from '#cluster/index.ts';
+import { adminConf, findLockedOutCertificate } from '#cluster/lockout.ts';
+import { bastionOf, selectedReleaseOf, workHostOf } from '#cluster/state.ts';
+import { download } from '#kubernetes/addons/published.ts';
+import { findBuiltInByName } from '#kubernetes/apis/resources.ts';
+import type { Client, Transport } from '#kubernetes/client/index.ts';
 import type { Instant } from '#lib/sim/index.ts';
 import { resolveShellPath } from '#linux/shell/patterns.ts';
-import { findBuiltInByName } from '#kubernetes/apis/resources.ts';
-import { EndlessWait, runToCompletion } from '../terminal/scripts/driver.ts';
-import type { ProgramClock } from '../terminal/scripts/process.ts';
-import { createDisposableShell, runCheckScript, runScriptOnHost } from './scripts/run.ts';
-import type { WaitAnswers } from '../terminal/scripts/unattended.ts';
 import { getInputLog, type ObjectInput } from '../labs/checks/inputs.ts';
 import { kindOfResource } from '../labs/checks/target.ts';
+import type { LabCluster, LabCommandResult } from '../labs/index.ts';
+import { EndlessWait, runToCompletion } from '../terminal/scripts/driver.ts';
+import type { ProgramClock } from '../terminal/scripts/process.ts';
+import type { WaitAnswers } from '../terminal/scripts/unattended.ts';
+import { createDisposableShell, runCheckScript, runScriptOnHost } from './scripts/run.ts';
 
 /** How long a cluster must go without a write to count as settled, and the size of each clock step while waiting. */
 const quietPeriod = 30_000;

@@ -1,6 +1,7 @@
 // Lists and searches the documentation pages, and finds the pages related to a lab.
-import { type DocsLink, type DocsPage, type FoundPage, type Lab, relatedPagesFor, searchPages } from '../labs/index.ts';
+
 import { parseGeneratedId } from '../families/id.ts';
+import { type DocsLink, type DocsPage, type FoundPage, type Lab, relatedPagesFor, searchPages } from '../labs/index.ts';
 import type { SessionStore } from './sessionStore.ts';
 
 type LabTopics = Pick<Lab, 'pages' | 'competency' | 'skills'>;

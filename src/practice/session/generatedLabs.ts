@@ -1,8 +1,8 @@
 // The labs that are generated from their IDs rather than bundled: incidents, and the tasks of families.
 import { deepEqual } from '#lib/json.ts';
-import { generateIncident, type Lab, parseIncidentId, pinRelease, type SavedOutline } from '../labs/index.ts';
-import { generateTask, outlineGeneratedTask } from '../families/index.ts';
 import { parseGeneratedId } from '../families/id.ts';
+import { generateTask, outlineGeneratedTask } from '../families/index.ts';
+import { generateIncident, type Lab, parseIncidentId, pinRelease, type SavedOutline } from '../labs/index.ts';
 import type { UserProgress } from '../progress/index.ts';
 import type { SessionStore } from './sessionStore.ts';
 

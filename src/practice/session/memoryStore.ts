@@ -1,10 +1,10 @@
 // An in-memory, single-process SessionStore for the demo and for tests.
 import { Cluster, type ClusterState } from '#cluster/index.ts';
 import { type ClockReading, createClockReader, steadyTime } from '#lib/steadyClock.ts';
-import type { DocsPage, Drill, ExamPlan, IncidentCatalog, Lab, Skill, Tutorial } from '../labs/index.ts';
-import { type RunningExam, createEmptyProgress, listOfferedLabs } from '../progress/index.ts';
-import type { SessionStore, ClusterDeadline } from './sessionStore.ts';
 import { currentRelease } from '#releases/index.ts';
+import type { DocsPage, Drill, ExamPlan, IncidentCatalog, Lab, Skill, Tutorial } from '../labs/index.ts';
+import { createEmptyProgress, listOfferedLabs, type RunningExam } from '../progress/index.ts';
+import type { ClusterDeadline, SessionStore } from './sessionStore.ts';
 
 export interface MemorySessionStore extends SessionStore {
   /** The files in the working directory. */

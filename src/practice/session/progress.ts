@@ -11,14 +11,14 @@ import {
 } from '../progress/index.ts';
 import {
   buildStudyCalendar,
-  computeDrillStatistics,
-  type DrillStatistics,
   buildStudyPlan,
   buildTomorrowsPlan,
   type ChangeSubject,
   chooseTest,
   computeChanges,
+  computeDrillStatistics,
   computeReadiness,
+  type DrillStatistics,
   findSlipChanges,
   formatDay,
   isFailure,
@@ -26,11 +26,11 @@ import {
   type LabRecommendation,
   listAnswers,
   listTestSubjects,
-  resolveTestSubject,
-  parseDay,
   type ProgressChanges,
+  parseDay,
   type Readiness,
   type RecurringSlip,
+  resolveTestSubject,
   type SlipChanges,
   type StudyCalendar,
   StudyModel,
@@ -42,7 +42,7 @@ import { listSkillDrills } from './drills/skillRound.ts';
 import { formatProgressExport, parseProgressExport } from './progressExport.ts';
 import { type DailyEstimate, ProgressSnapshot } from './progressSnapshot.ts';
 import { buildProgressView, computeStreak, type ProgressView, type Streak } from './progressView.ts';
-import { type SessionStore, SessionError } from './sessionStore.ts';
+import { SessionError, type SessionStore } from './sessionStore.ts';
 
 function validateGoal({ examDate = 'none', minutes }: StudyGoal, today: number): void {
   const { minimum, maximum } = dailyMinutesRange;

@@ -1,5 +1,6 @@
 // The statistics of `progress --json`: totals by domain, best results, and the streak.
 import { domains, domainWeights, type ExamDomain, type Lab, parseIncidentId } from '../labs/index.ts';
+import { examDomains } from '../labs/lab.ts';
 import {
   type ExamRecord,
   isPlausibleTime,
@@ -7,7 +8,6 @@ import {
   type LabRecord,
   type UserProgress,
 } from '../progress/index.ts';
-import { examDomains } from '../labs/lab.ts';
 import {
   buildStudyPlan,
   computeDrillStanding,

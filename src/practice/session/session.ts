@@ -1,22 +1,19 @@
 // The user's actions on labs and tests: start one, get the score, a hint or the solution, reset, and stop.
-import { isUnseenExam, createEmptyProgress, type Opened, ensureLabRecord } from '../progress/index.ts';
-import { type Lab, labAtPage, type SetupReport, type LabScore } from '../labs/index.ts';
+
+import type { Translations } from '../i18n/index.ts';
+import { type Lab, type LabScore, labAtPage, type SetupReport } from '../labs/index.ts';
+import { createEmptyProgress, ensureLabRecord, isUnseenExam, type Opened } from '../progress/index.ts';
 import { dueLabs, finalCheckItem } from '../progress/study/index.ts';
-import type { LabSummary } from './labs/filter.ts';
-import {
-  describeMissingLab,
-  requireLabById,
-  fillOpenedLab,
-  labStateOf,
-  withPlausibleBestTime,
-} from './labs/selection.ts';
-import { type SessionStore, SessionError } from './sessionStore.ts';
+import type { TerminalState } from '../terminal/index.ts';
+import { DocsCatalog } from './docsCatalog.ts';
 import { DrillRunner } from './drills/index.ts';
-import { enterLab, enterTest, refuseHelp, refuseInExam, refuseWhenBusy } from './labs/enter.ts';
 import { ExamRunner } from './exams/index.ts';
 import { FinalChecks } from './finalChecks/index.ts';
-import { DocsCatalog } from './docsCatalog.ts';
-import type { Translations } from '../i18n/index.ts';
+import { isGeneratedLabId } from './generatedLabs.ts';
+import { enterLab, enterTest, refuseHelp, refuseInExam, refuseWhenBusy } from './labs/enter.ts';
+import type { LabSummary } from './labs/filter.ts';
+import { GeneratedTasks } from './labs/generatedTasks.ts';
+import { endTest, gradeOpenLab, recordCheck } from './labs/grading.ts';
 import {
   type HintOptions,
   type RevealedHint,
@@ -25,23 +22,27 @@ import {
   revealSolution,
   revealSolutionStep,
 } from './labs/help.ts';
-import { GeneratedTasks } from './labs/generatedTasks.ts';
-import { isGeneratedLabId } from './generatedLabs.ts';
-import { endTest, gradeOpenLab, recordCheck } from './labs/grading.ts';
 import type { OpenLab } from './labs/openLab.ts';
 import { recordScore } from './labs/results.ts';
+import { keepsSecret } from './labs/secret.ts';
+import {
+  describeMissingLab,
+  fillOpenedLab,
+  labStateOf,
+  requireLabById,
+  withPlausibleBestTime,
+} from './labs/selection.ts';
+import { Solutions } from './labs/solution.ts';
+import { isStillAt, openNextPage, scoreAllSteps, viewSteps } from './labs/steps.ts';
 import { readTimer, startTimer } from './labs/timer.ts';
+import { leaveTutorialCluster } from './labs/tutorialCluster.ts';
+import { TutorialRunner } from './labs/tutorials.ts';
 import { ProgressTracker } from './progress.ts';
 import { AttemptReviews } from './review/index.ts';
 import { AttemptPreparation } from './review/preparation.ts';
+import { SessionError, type SessionStore } from './sessionStore.ts';
 import { StartRequests } from './starts/index.ts';
-import { isStillAt, openNextPage, scoreAllSteps, viewSteps } from './labs/steps.ts';
-import { leaveTutorialCluster } from './labs/tutorialCluster.ts';
-import { TutorialRunner } from './labs/tutorials.ts';
 import { addCauses } from './why/causes.ts';
-import { Solutions } from './labs/solution.ts';
-import type { TerminalState } from '../terminal/index.ts';
-import { keepsSecret } from './labs/secret.ts';
 
 export class Session {
   /** Labs are unavailable while `exam.isRunning` is true. */

@@ -1,13 +1,13 @@
 // The storage, content and clock that a session depends on. There is a disk-backed implementation and an in-memory one.
 import type { Cluster, ClusterState } from '#cluster/index.ts';
 import type { ClockReading } from '#lib/steadyClock.ts';
+import type { Release } from '#releases/index.ts';
+import type { Translations } from '../i18n/index.ts';
 import type { DocsPage, Drill, ExamPlan, IncidentCatalog, Lab, Skill, Tutorial } from '../labs/index.ts';
 import type { RunningExam, UserProgress } from '../progress/index.ts';
-import type { Translations } from '../i18n/index.ts';
 import type { GeneratedTaskSource } from '../progress/study/index.ts';
 import type { AttemptStore } from '../review/record.ts';
 import type { StartCache } from './starts/cache.ts';
-import type { Release } from '#releases/index.ts';
 
 /**
  * A deadline for a cluster: its state at the wall-clock time `at` is saved as the suspended cluster `name`, regardless

@@ -1,4 +1,6 @@
 // Finds what a solved task has left broken. It runs after the verdict, on copies of the cluster.
+
+import { copyClusterState } from '#cluster/copy.ts';
 import { Cluster, type ClusterState } from '#cluster/index.ts';
 import { runCancelable } from '#lib/sim/index.ts';
 import { forkCluster, recordScript } from '../diagnosis/scripts.ts';
@@ -12,7 +14,6 @@ import {
   listStored,
   parseHealthFact,
 } from '../runner/healthFacts.ts';
-import { copyClusterState } from '#cluster/copy.ts';
 import { findOutages } from './outages.ts';
 import { restartOutdatedWorkloads } from './restarts.ts';
 import { findWeakenedSafeguards } from './safeguards.ts';

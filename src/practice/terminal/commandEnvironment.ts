@@ -1,9 +1,10 @@
 // Gives shells access to a cluster's hosts and network.
-import { download } from '#kubernetes/addons/published.ts';
-import type { Cluster } from '#cluster/index.ts';
+
 import { connectToApiServer } from '#cluster/connect.ts';
 import { kubeletStartupError } from '#cluster/hostLifecycle.ts';
+import type { Cluster } from '#cluster/index.ts';
 import { listProbeTraffic } from '#cluster/probeTraffic.ts';
+import { download } from '#kubernetes/addons/published.ts';
 import {
   type CommandEnvironment,
   createHostCommands,

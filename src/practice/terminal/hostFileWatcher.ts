@@ -1,6 +1,7 @@
 // Notifies a kubelet of file changes on its host as soon as they are written, before any simulated time passes.
-import { deepEqual } from '#lib/json.ts';
+
 import type { Cluster } from '#cluster/index.ts';
+import { deepEqual } from '#lib/json.ts';
 import type { HostState } from '#linux/host/index.ts';
 import type { DriverProgram } from '#linux/shell/index.ts';
 

@@ -1,48 +1,49 @@
 // The user's terminal: a stack of nested shells with their hosts and history. Runs one command line at a time.
-import type { Transport } from '#kubernetes/client/index.ts';
+
 import type { Cluster } from '#cluster/index.ts';
+import { takeUnseenNotices } from '#cluster/notices.ts';
 import { allMachines } from '#cluster/state.ts';
-import type { HostState } from '#linux/host/index.ts';
-import {
-  createHostCommands,
-  buildLoginEnvironment,
-  SimulatedHostMachine,
-  type HostMachine,
-  type CommandEnvironment,
-  getUserAccount,
-  startupScript,
-} from '#node/commands/index.ts';
-import {
-  type ShellFileSystem,
-  type ShellCommand,
-  type ShellIo,
-  takeJobNotices,
-  type ShellMachine,
-  type DriverProgram,
-  CallbackSink,
-  ShellInterpreter,
-  type Shell,
-  type InputSource,
-  TerminalSource,
-  TextSource,
-  isIncompleteCommand,
-  type ShellWindowSize,
-} from '#linux/shell/index.ts';
+import type { Transport } from '#kubernetes/client/index.ts';
 import { getOwn } from '#lib/json.ts';
 import type { ServeWait } from '#lib/sim/index.ts';
-import { createCompletionRunner } from './completion/runner.ts';
-import { type LineCompletions, completeLine } from './completion/index.ts';
-import { type HistoryExpansionResult, expandHistory } from './historyExpansion.ts';
-import { expandPrompt } from './prompt.ts';
+import type { HostState } from '#linux/host/index.ts';
+import {
+  CallbackSink,
+  type DriverProgram,
+  type InputSource,
+  isIncompleteCommand,
+  type Shell,
+  type ShellCommand,
+  type ShellFileSystem,
+  ShellInterpreter,
+  type ShellIo,
+  type ShellMachine,
+  type ShellWindowSize,
+  TerminalSource,
+  TextSource,
+  takeJobNotices,
+} from '#linux/shell/index.ts';
+import {
+  buildLoginEnvironment,
+  type CommandEnvironment,
+  createHostCommands,
+  getUserAccount,
+  type HostMachine,
+  SimulatedHostMachine,
+  startupScript,
+} from '#node/commands/index.ts';
 import { createCommandEnvironment, withHostPrograms } from './commandEnvironment.ts';
-import { withFileWatch, runWithFileWatch } from './hostFileWatcher.ts';
+import { completeLine, type LineCompletions } from './completion/index.ts';
+import { createCompletionRunner } from './completion/runner.ts';
+import { expandHistory, type HistoryExpansionResult } from './historyExpansion.ts';
+import { runWithFileWatch, withFileWatch } from './hostFileWatcher.ts';
 import { createErrorSink, LineObserver } from './lineObserver.ts';
 import { applyShellChanges, loginOf, returnHome } from './login.ts';
+import { expandPrompt } from './prompt.ts';
 import { newTerminal, type SavedShell, type TerminalState } from './savedState.ts';
 import { runInstantly } from './scripts/unattended.ts';
-import { readHistoryFile, HistoryTracker } from './shellHistory.ts';
+import { HistoryTracker, readHistoryFile } from './shellHistory.ts';
 import { diffShellState, restoreShellState, snapshotShell } from './shellState.ts';
-import { takeUnseenNotices } from '#cluster/notices.ts';
 
 export { newTerminal, type SavedShell, type TerminalState };
 

@@ -1,6 +1,6 @@
 // Shell history, as in bash: loaded from the user's history file on the host, with new lines appended when the shell
 // exits.
-import { FileError, type ShellMachine, type Shell, tryReadFile } from '#linux/shell/index.ts';
+import { FileError, type Shell, type ShellMachine, tryReadFile } from '#linux/shell/index.ts';
 import { joinForHistory } from './lineContinuation.ts';
 
 const maxHistoryLines = 2_000;

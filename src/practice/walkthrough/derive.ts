@@ -1,15 +1,16 @@
 // Derives a walkthrough from a solution script, by running each of its commands in the way that a user would type it.
-import { isReadOnly } from './readOnly.ts';
+
 import { parse } from 'unbash';
+import { listApiServerUids } from '#cluster/apiServerOutage.ts';
 import type { Cluster } from '#cluster/index.ts';
 import { allMachines } from '#cluster/state.ts';
 import { singleQuoted } from '#lib/formats/stringFormat.ts';
 import { getUserAccount, parseSshArguments } from '#node/commands/index.ts';
 import type { DocsLink, Lab } from '../labs/index.ts';
-import { listApiServerUids } from '#cluster/apiServerOutage.ts';
 import { EndlessWait } from '../terminal/scripts/driver.ts';
 import { type Conversion, convertEdit } from './edits.ts';
 import { type OutlinedCommand, type OutlinedStep, outlineScript } from './outline.ts';
+import { isReadOnly } from './readOnly.ts';
 import { ScriptShell } from './shell.ts';
 import { listCommands, listHereDocs, printHereDoc, sourceOf, stagesOf, wordsOf } from './syntax.ts';
 import { Transcript } from './transcript.ts';

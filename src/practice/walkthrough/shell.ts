@@ -3,8 +3,8 @@ import type { Cluster } from '#cluster/index.ts';
 import { quoteWord, singleQuoted } from '#lib/formats/stringFormat.ts';
 import { resolveShellPath, tryReadFile } from '#linux/shell/index.ts';
 import type { HostMachine } from '#node/commands/index.ts';
-import { createTerminal, runInSimulatedTime } from '../terminal/scripts/userScript.ts';
 import type { TerminalState, UserTerminal } from '../terminal/index.ts';
+import { createTerminal, runInSimulatedTime } from '../terminal/scripts/userScript.ts';
 import { listNodes, type ScriptPart } from './syntax.ts';
 
 /** The limit for one command of a solution. */

@@ -1,14 +1,15 @@
 // The terminal of the user who follows the walkthrough. It runs what the user would type, and records it in steps.
-import { isReadOnly } from './readOnly.ts';
+
 import type { Cluster } from '#cluster/index.ts';
 import { EffectLog } from '#lib/effects.ts';
 import { quoteWord } from '#lib/formats/stringFormat.ts';
-import { createTerminal } from '../terminal/scripts/userScript.ts';
-import type { UserTerminal } from '../terminal/index.ts';
 import { candidateHome } from '../runner/userFiles.ts';
+import type { UserTerminal } from '../terminal/index.ts';
+import { createTerminal } from '../terminal/scripts/userScript.ts';
 import { diffEdit } from './editDiff.ts';
 import { selectOutput } from './output.ts';
 import { findBaseDependency } from './ownShell.ts';
+import { isReadOnly } from './readOnly.ts';
 import type { ScriptShell } from './shell.ts';
 import { formatCopiedValue, type TypedLine, type WalkthroughStep } from './types.ts';
 import { lastLineOf, promptOf, startingTerminalOf, typeLine } from './typing.ts';

@@ -1,8 +1,9 @@
 // Runs the Verify step of a solution on any answer, and finds the commands whose output differs from a right answer's.
+
+import { copyClusterState } from '#cluster/copy.ts';
 import { Cluster, type ClusterState } from '#cluster/index.ts';
 import type { Lab } from '../labs/index.ts';
 import { EndlessWait } from '../terminal/scripts/driver.ts';
-import { copyClusterState } from '#cluster/copy.ts';
 import { convertCommand } from './derive.ts';
 import { normalizeOutputs } from './normalize.ts';
 import { type OutlinedCommand, outlineScript } from './outline.ts';

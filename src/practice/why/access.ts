@@ -1,11 +1,12 @@
 // Why a request is forbidden: finds the binding that comes closest to allowing it, in its subject, scope, role or rule.
-import { isTypo } from '#lib/formats/editDistance.ts';
+
 import { formatSelector, fromLabelSelector, type Selector } from '#kubernetes/apimachinery/labels.ts';
 import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
 import type { Pod } from '#kubernetes/apis/types.ts';
 import { describeMatchingSubject, type RbacRule, ruleAllows } from '#kubernetes/apiserver/authorization/rbac.ts';
 import type { AuthorizationAttributes } from '#kubernetes/apiserver/authorization/types.ts';
 import { serviceAccountUser } from '#kubernetes/apiserver/users.ts';
+import { isTypo } from '#lib/formats/editDistance.ts';
 import { quoteWord } from '#lib/formats/stringFormat.ts';
 import { describeStep, explainMissingObject, joinSentences, locatePodField, nameOf, withSteps } from './objects.ts';
 import { kubectlCommand, locate, namespaceFlag, sentence, step } from './steps.ts';

@@ -10,23 +10,23 @@ import { explainAgent, explainProgram } from './hosts/program.ts';
 import { explainRefusedRequest, listRefusalSymptoms } from './hosts/refusals.ts';
 import { explainMirrorPod, explainStaticPod } from './hosts/staticPod.ts';
 import { listHostSymptoms } from './hosts/symptoms.ts';
+import { findCommandError } from './input/command.ts';
+import { findManifestError, findStaleVersion } from './input/manifest.ts';
 import { explainConnection } from './network/connection.ts';
 import { explainLookup } from './network/dns.ts';
 import { findFailedConnection } from './network/flows.ts';
 import { explainRoute, listRouteSymptoms } from './network/routes.ts';
 import { explainService, listServiceSymptoms } from './network/service.ts';
-import { explainPod } from './pods/index.ts';
 import { explainOutput } from './output.ts';
+import { explainPod } from './pods/index.ts';
 import { explainRequest, findFailedRequest } from './requests.ts';
 import { explainScheduling } from './scheduling.ts';
-import { findCommandError } from './input/command.ts';
-import { findManifestError, findStaleVersion } from './input/manifest.ts';
 import { explainStatus, listStatusSymptoms } from './status.ts';
 import { explainClaim } from './storage.ts';
 import { listUnhealthyWorkloads } from './subjects.ts';
+import type { CommandTrace, Explainer, Question, QuestionKind, Symptom, WhyContext } from './types.ts';
 import { explainAutoscaler } from './workloads/autoscaling.ts';
 import { explainWorkload } from './workloads/index.ts';
-import type { CommandTrace, Explainer, Question, QuestionKind, Symptom, WhyContext } from './types.ts';
 
 export const explainers: { readonly [Kind in QuestionKind]?: Explainer<Kind> } = {
   // Commands, workloads, storage and access

@@ -3,8 +3,8 @@ import type { Pod } from '#kubernetes/apis/types.ts';
 import { ConnectionRefusedError } from '#kubernetes/client/index.ts';
 import { explainers } from './explainers.ts';
 import { addDuplicateManifest } from './hosts/duplicateManifests.ts';
-import { compareRevisions } from './workloads/revisions.ts';
 import type { Answer, Chain, Question, QuestionKind, Step, WhyContext } from './types.ts';
+import { compareRevisions } from './workloads/revisions.ts';
 
 const maxQuestions = 20;
 

@@ -1,9 +1,10 @@
 // Finds the object that the user edits, and explains a reference to an object that does not exist.
-import { findSimilarName } from '#lib/formats/editDistance.ts';
+
 import { controllerOf, type KubeObject } from '#kubernetes/apimachinery/object.ts';
 import type { Container, Pod } from '#kubernetes/apis/types.ts';
 import type { Client } from '#kubernetes/client/index.ts';
 import { resourceOfKind } from '#kubernetes/controllers/shared/resources.ts';
+import { findSimilarName } from '#lib/formats/editDistance.ts';
 import { kubectlCommand, locate, namespaceFlag, resourceArgument, sentence, step } from './steps.ts';
 import type { Answer, Location, Sentence, Step, WhyContext } from './types.ts';
 

@@ -1,5 +1,5 @@
 // Why a PersistentVolumeClaim (PVC) is not bound: the volume that comes closest, its StorageClass, or its provisioner.
-import { formatLabels, formatLabelSelector } from '#kubernetes/apimachinery/labels.ts';
+import { formatLabelSelector, formatLabels } from '#kubernetes/apimachinery/labels.ts';
 import { claimNameOf } from '#kubernetes/apis/core/pod/claims.ts';
 import type { PersistentVolume, PersistentVolumeClaim, Pod, StorageClass } from '#kubernetes/apis/types.ts';
 import { findProvisioningError, localPathProvisionerName } from '#kubernetes/controllers/localpath/index.ts';
@@ -13,10 +13,10 @@ import {
 import { isActive } from '#kubernetes/controllers/shared/pods.ts';
 import { findRunOfProgram } from '#linux/host/index.ts';
 import { findDeniedRequest } from './access.ts';
+import { findRefusalOf } from './hosts/refusals.ts';
 import { describeStep, explainMissingObject, joinSentences, withSteps, yamlStep } from './objects.ts';
 import { kubectlCommand, locate, sentence, step } from './steps.ts';
 import type { Answer, Explainer, Location, Sentence, WhyContext } from './types.ts';
-import { findRefusalOf } from './hosts/refusals.ts';
 
 const classes = 'storageclasses.storage.k8s.io';
 

@@ -4,9 +4,9 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, vi } from 'vitest';
-import { node, programs } from '../../shipped/package.ts';
-import { Choices } from '../../practice/diagnosis/mutation/random.ts';
 import type { Property } from '../../explore/property.ts';
+import { Choices } from '../../practice/diagnosis/mutation/random.ts';
+import { node, programs } from '../../shipped/package.ts';
 
 /** Gives the current test a new lab home with a cluster. */
 export function setUpLabHome(): void {

@@ -3,11 +3,9 @@ import { spawnSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { beforeAll, afterAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { inEnglish, plainTheme } from '#app/cli/text/outputStyle.ts';
 import { docsLinkLines } from '#app/ui/text/task.ts';
-import { node, shippedPackageDir } from '../../shipped/package.ts';
-import { findFinalCheckSeed } from '../../practice/session/finalChecks/seeds.ts';
 import {
   collapseWhitespace,
   getLab,
@@ -15,6 +13,8 @@ import {
   renderPlainMarkdown,
   solvedScreen,
 } from '../../practice/labs/labText.ts';
+import { findFinalCheckSeed } from '../../practice/session/finalChecks/seeds.ts';
+import { node, shippedPackageDir } from '../../shipped/package.ts';
 
 const lab = getLab('ca-rbac-sa-deployer');
 

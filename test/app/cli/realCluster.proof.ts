@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { getLab, solvedScreen } from '../../practice/labs/labText.ts';
 import { node, programs } from '../../shipped/package.ts';
-import { hasRealControlPlane, type ExternalTestCluster, startRealCluster, startServedCluster } from './clusters.ts';
+import { type ExternalTestCluster, hasRealControlPlane, startRealCluster, startServedCluster } from './clusters.ts';
 
 const { KUBECONFIG: _, CKA_LAB_SHELL: __, ...outer } = process.env;
 

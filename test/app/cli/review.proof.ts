@@ -1,6 +1,7 @@
 // Tests `cka-lab review` with the built programs, as separate processes in the user's own shell.
-import { isReadOnly } from '#practice/walkthrough/readOnly.ts';
+
 import { expect, it, onTestFinished } from 'vitest';
+import { isReadOnly } from '#practice/walkthrough/readOnly.ts';
 import { getLab } from '../../practice/labs/labText.ts';
 import { ShippedUser } from '../../shipped/user.ts';
 

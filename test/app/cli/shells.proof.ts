@@ -2,9 +2,9 @@
 import { appendFileSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
+import { fileLimitMessage } from '#app/system/userFile.ts';
 import { node, programs } from '../../shipped/package.ts';
 import { findOnTestPath, ShellUser } from '../../shipped/shellUser.ts';
-import { fileLimitMessage } from '#app/system/userFile.ts';
 
 const [first, second] = ['wl-daemonset-everywhere', 'ts-top-pod-to-file'];
 

@@ -2,7 +2,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'vitest';
-import { pick, type Property } from '../../explore/property.ts';
+import { type Property, pick } from '../../explore/property.ts';
 import { openHome } from './typedHome.ts';
 
 const pod =

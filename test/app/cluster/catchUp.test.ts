@@ -3,10 +3,10 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { newTerminal } from '#practice/session/index.ts';
+import { openLab } from '#app/cluster/index.ts';
 import { InteractiveShell } from '#app/shell/terminal.ts';
 import { stdioWindow } from '#app/system/terminalWindow.ts';
-import { openLab } from '#app/cluster/index.ts';
+import { newTerminal } from '#practice/session/index.ts';
 
 it('Ctrl-C interrupts a command line that waits for the cluster to catch up, and the next one continues', async () => {
   const home = mkdtempSync(join(tmpdir(), 'catch-up-'));

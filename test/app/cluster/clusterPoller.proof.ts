@@ -3,10 +3,10 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
-import { TraceStepCache } from '#practice/live/trace/index.ts';
+import { ClusterPoller } from '#app/cluster/clusterPoller.ts';
 import { openLab } from '#app/cluster/index.ts';
 import { withLease } from '#app/cluster/lease.ts';
-import { ClusterPoller } from '#app/cluster/clusterPoller.ts';
+import { TraceStepCache } from '#practice/live/trace/index.ts';
 import { createLabWorld } from '#practice/runner/world.ts';
 import { waitUntil } from '../../until.ts';
 

@@ -1,8 +1,8 @@
 // Tests that a cluster prebuilt in the package looks as if it had been created when the user starts it.
 import { expect, it } from 'vitest';
+import { packCluster, unpackCluster } from '#app/store/pack.ts';
 import { Cluster } from '#cluster/index.ts';
 import { timeShiftSavedCluster } from '#cluster/timeShift.ts';
-import { packCluster, unpackCluster } from '#app/store/pack.ts';
 import { prepareLab } from '#practice/labs/index.ts';
 import { createLabWorld } from '#practice/runner/world.ts';
 import { currentRelease } from '#releases/index.ts';

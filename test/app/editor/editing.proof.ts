@@ -3,9 +3,9 @@ import { chmodSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { newTerminal } from '#practice/session/index.ts';
 import { openLab } from '#app/cluster/index.ts';
 import { InteractiveShell } from '#app/shell/terminal.ts';
+import { newTerminal } from '#practice/session/index.ts';
 // The editor's shell is the built program.
 import '../../shipped/package.ts';
 

@@ -6,12 +6,12 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Worker } from 'node:worker_threads';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import type { Json } from '#lib/json.ts';
-import { type CertificateOptions, issueCertificate, type KeyPair } from '#lib/pki/x509.ts';
-import type { ApiRequest } from '#kubernetes/client/index.ts';
 import { createRemoteConnection } from '#app/remote/connection.ts';
 import { chooseProxy } from '#app/remote/proxy.ts';
 import { sendWithRetries } from '#app/remote/responses.ts';
+import type { ApiRequest } from '#kubernetes/client/index.ts';
+import type { Json } from '#lib/json.ts';
+import { type CertificateOptions, issueCertificate, type KeyPair } from '#lib/pki/x509.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'remote-'));
 const generateKeys = (): KeyPair =>

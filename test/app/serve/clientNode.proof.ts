@@ -12,8 +12,8 @@ import {
 } from '@kubernetes/client-node';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { waitUntil } from '../../until.ts';
-import { podOf, TestApiServer } from './fixture.ts';
 import { version } from '../../versions.ts';
+import { podOf, TestApiServer } from './fixture.ts';
 
 let lab: TestApiServer;
 let config: KubeConfig;

@@ -1,13 +1,13 @@
 // Serves a new cluster over HTTPS on a free port, with low-level request helpers.
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import type { IncomingHttpHeaders } from 'node:http';
-import { request, type RequestOptions } from 'node:https';
+import { type RequestOptions, request } from 'node:https';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { connect } from 'node:tls';
-import type { Json } from '#lib/json.ts';
+import { buildLocalKubeconfig, type ClusterLeaseHolder, type HttpsServerHandle, serveHttps } from '#app/serve/index.ts';
 import { Cluster, type ClusterOptions } from '#cluster/index.ts';
-import { type ClusterLeaseHolder, buildLocalKubeconfig, type HttpsServerHandle, serveHttps } from '#app/serve/index.ts';
+import type { Json } from '#lib/json.ts';
 import { currentRelease } from '#releases/index.ts';
 
 /** Returns an exclusive lease on a cluster whose clock follows the wall clock. */

@@ -4,9 +4,9 @@ import { spawn, spawnSync } from 'node:child_process';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { createRealFileSystem } from '#app/run/files.ts';
 import { run } from '#clients/helm/index.ts';
 import { runToCompletion } from '#practice/terminal/scripts/driver.ts';
-import { createRealFileSystem } from '#app/run/files.ts';
 import { TestApiServer } from './fixture.ts';
 
 const programs = new Map<string, string>();

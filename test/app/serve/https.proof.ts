@@ -1,11 +1,11 @@
 // Tests the API server over HTTPS: authentication, response formats, and errors for invalid requests.
 import { generateKeyPairSync } from 'node:crypto';
-import { issueCertificate } from '#lib/pki/x509.ts';
 import { gunzipSync } from 'node:zlib';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { issueCertificate } from '#lib/pki/x509.ts';
 import { waitUntil } from '../../until.ts';
-import { podOf, TestApiServer } from './fixture.ts';
 import { version } from '../../versions.ts';
+import { podOf, TestApiServer } from './fixture.ts';
 
 let lab: TestApiServer;
 beforeAll(async () => {

@@ -1,8 +1,8 @@
 // Tests the protobuf OpenAPI v2 document that client-go requests, decoded by gnostic's field numbers.
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import type { Json } from '#lib/json.ts';
 import { readProtobufFields } from '#app/serve/protobuf/wire.ts';
-import { type TestServerResponse, TestApiServer } from './fixture.ts';
+import type { Json } from '#lib/json.ts';
+import { TestApiServer, type TestServerResponse } from './fixture.ts';
 
 const acceptType = 'application/com.github.proto-openapi.spec.v2@v1.0+protobuf';
 const responseType = 'application/com.github.proto-openapi.spec.v2.v1.0+protobuf';

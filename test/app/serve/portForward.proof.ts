@@ -1,7 +1,7 @@
 // Tests Pod port forwarding with real clients: client-node's WebSocket channels, and kubectl's SPDY, both direct and
 // tunneled over WebSocket.
 import { spawn, spawnSync } from 'node:child_process';
-import { connect, createServer, type AddressInfo } from 'node:net';
+import { type AddressInfo, connect, createServer } from 'node:net';
 import { KubeConfig, PortForward } from '@kubernetes/client-node';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { waitUntil } from '../../until.ts';

@@ -1,15 +1,15 @@
 // Tests kubectl proxy and port-forward in the app's terminal: they listen, respond, and exit on Ctrl-C.
 import { mkdtempSync, rmSync } from 'node:fs';
-import { createServer } from 'node:net';
 import { get } from 'node:http';
+import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { writeFile } from '#linux/host/index.ts';
 import { type LabLease, openLab } from '#app/cluster/index.ts';
 import { withLease } from '#app/cluster/lease.ts';
-import { newTerminal } from '#practice/session/index.ts';
 import { InteractiveShell } from '#app/shell/terminal.ts';
+import { writeFile } from '#linux/host/index.ts';
+import { newTerminal } from '#practice/session/index.ts';
 import { waitUntil } from '../../until.ts';
 import { podOf } from './fixture.ts';
 

@@ -1,6 +1,6 @@
 // Tests streaming from containers: exec over WebSocket (handshake, channels, terminal and framing) and followed logs.
 import { request } from 'node:https';
-import { PassThrough, type Duplex } from 'node:stream';
+import { type Duplex, PassThrough } from 'node:stream';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { computeWebSocketAccept, WebSocketConnection } from '#app/serve/websocket/frames.ts';
 import { RemoteStdin } from '#app/serve/websocket/input.ts';

@@ -3,9 +3,9 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync, utimesSync, w
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import type { Cluster } from '#cluster/index.ts';
-import { closeOrphanedCluster, createDiskSessionStore } from '#app/session/diskSessionStore.ts';
 import { openLab } from '#app/cluster/index.ts';
+import { closeOrphanedCluster, createDiskSessionStore } from '#app/session/diskSessionStore.ts';
+import type { Cluster } from '#cluster/index.ts';
 import { hideWarningsOfPassingTests } from '../../warnings.ts';
 
 hideWarningsOfPassingTests();

@@ -3,12 +3,12 @@ import { spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join, relative, sep } from 'node:path';
 import { describe, expect, it, vi } from 'vitest';
-import { Ports } from '#app/serve/ports.ts';
-import { parseEditorArguments } from '#app/editor/arguments.ts';
-import { filterNanorc, filterVimrc } from '#app/editor/vimrc.ts';
 import { exportKubeconfig } from '#app/cluster/exportKubeconfig.ts';
 import { adminKubeconfig } from '#app/cluster/index.ts';
 import { withLease } from '#app/cluster/lease.ts';
+import { parseEditorArguments } from '#app/editor/arguments.ts';
+import { filterNanorc, filterVimrc } from '#app/editor/vimrc.ts';
+import { Ports } from '#app/serve/ports.ts';
 import { scp } from '#app/shell/ssh.ts';
 import { TerminalFixture } from './terminalFixture.ts';
 

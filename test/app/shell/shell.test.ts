@@ -3,10 +3,10 @@ import { chmodSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { newTerminal, type TerminalState } from '#practice/session/index.ts';
 import { type LabLease, openLab } from '#app/cluster/index.ts';
 import { chooseEditor } from '#app/editor/userEditor.ts';
 import { InteractiveShell } from '#app/shell/terminal.ts';
+import { newTerminal, type TerminalState } from '#practice/session/index.ts';
 import { waitUntil } from '../../until.ts';
 
 let folder: string;

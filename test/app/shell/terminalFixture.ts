@@ -3,10 +3,10 @@ import { mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { onTestFinished, vi } from 'vitest';
-import { newTerminal, type TerminalState } from '#practice/session/index.ts';
 import { type LabLease, openLab } from '#app/cluster/index.ts';
+import { InteractiveShell, type RunningCommandLine } from '#app/shell/terminal.ts';
 import { stdioWindow } from '#app/system/terminalWindow.ts';
-import { type RunningCommandLine, InteractiveShell } from '#app/shell/terminal.ts';
+import { newTerminal, type TerminalState } from '#practice/session/index.ts';
 
 export interface RunningLine {
   child: RunningCommandLine;

@@ -4,13 +4,13 @@ import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
-import { ApiClient } from '#kubernetes/client/index.ts';
-import type { Cluster } from '#cluster/index.ts';
-import { Session } from '#practice/session/index.ts';
+import { openLab } from '#app/cluster/index.ts';
 import { createDiskSessionStore } from '#app/session/diskSessionStore.ts';
 import { currentSaveFormat } from '#app/store/format.ts';
-import { openLab } from '#app/cluster/index.ts';
 import { migrationSteps } from '#app/store/migrations.ts';
+import type { Cluster } from '#cluster/index.ts';
+import { ApiClient } from '#kubernetes/client/index.ts';
+import { Session } from '#practice/session/index.ts';
 import { hideWarningsOfPassingTests } from '../../warnings.ts';
 
 hideWarningsOfPassingTests();

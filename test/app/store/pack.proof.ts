@@ -1,9 +1,9 @@
 // Tests that packing and unpacking preserves state, whether or not values were accessed in between.
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { Cluster, type ClusterState } from '#cluster/index.ts';
 import { decodeDelta, encodeDelta } from '#app/store/jsonDelta.ts';
 import { packCluster, unpackCluster } from '#app/store/pack.ts';
+import { Cluster, type ClusterState } from '#cluster/index.ts';
 import { ApiClient } from '#kubernetes/client/index.ts';
 import { findDeferredSource } from '#lib/deferred.ts';
 import { findRunOfProgram } from '#linux/host/index.ts';

@@ -1,15 +1,15 @@
 // Tests that the save file survives concurrent commands, kills at any point, and corruption.
 import { type ChildProcess, execFileSync, spawn, spawnSync } from 'node:child_process';
-import { existsSync, chownSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { chownSync, existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir, userInfo } from 'node:os';
 import { join } from 'node:path';
 import { buildSync } from 'esbuild';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { checksum } from '#app/store/checksum.ts';
-import { toDiskError, ensureDirectory } from '#app/system/disk.ts';
-import { labHome, userHomeDirectory } from '#app/system/home.ts';
 import { FileLock } from '#app/store/lock.ts';
 import { currentOwner } from '#app/store/lockOwner.ts';
+import { ensureDirectory, toDiskError } from '#app/system/disk.ts';
+import { labHome, userHomeDirectory } from '#app/system/home.ts';
 import { waitUntil } from '../../until.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'store-'));

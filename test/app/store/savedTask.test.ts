@@ -4,8 +4,8 @@ import { migrateLab } from '#app/store/migrations.ts';
 import { generateTask } from '#practice/families/index.ts';
 import type { Lab } from '#practice/labs/index.ts';
 import { prepareLabCluster } from '#practice/session/index.ts';
-import { TerminalDriver } from '../../terminalUser.ts';
 import { initialClusterState } from '../../practice/labs/learner.ts';
+import { TerminalDriver } from '../../terminalUser.ts';
 
 const { hidesFault: _, ...template } = generateTask({ family: 'gen-workloads', level: 3, seed: 8 });
 const withTask = (task: string): Lab => ({ ...template, task });

@@ -4,17 +4,17 @@ import { syncBuiltinESMExports } from 'node:module';
 import { join } from 'node:path';
 import { LowSync } from 'lowdb';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { HostFiles } from '#linux/shell/index.ts';
-import { Session } from '#practice/session/index.ts';
-import { createDiskSessionStore } from '#app/session/diskSessionStore.ts';
-import { performWait } from '#app/run/drive.ts';
+import { type LabLease, openLab, resetCluster } from '#app/cluster/index.ts';
+import { withLease } from '#app/cluster/lease.ts';
 import { FileMirror } from '#app/editor/mirror.ts';
 import { MirrorNames } from '#app/editor/names.ts';
 import { writeSession } from '#app/editor/session.ts';
-import { type LabLease, resetCluster, openLab } from '#app/cluster/index.ts';
-import { withLease } from '#app/cluster/lease.ts';
+import { performWait } from '#app/run/drive.ts';
+import { createDiskSessionStore } from '#app/session/diskSessionStore.ts';
 import { ProgressFile } from '#app/store/progress.ts';
 import { SaveFile } from '#app/store/saveFile.ts';
+import { HostFiles } from '#linux/shell/index.ts';
+import { Session } from '#practice/session/index.ts';
 import { TerminalFixture } from '../shell/terminalFixture.ts';
 
 /** Writes to a path that matches `pattern` fail with `code`. */

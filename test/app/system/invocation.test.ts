@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { formatUserMessage, formatEnvAssignment, detectInvocation } from '#app/system/invocation.ts';
+import { detectInvocation, formatEnvAssignment, formatUserMessage } from '#app/system/invocation.ts';
 
 const quote = process.platform === 'win32' ? '"' : "'";
 

@@ -1,6 +1,6 @@
 // Tests full frames of the app's screens, at the smallest standard size and in wide windows.
 import { expect, it } from 'vitest';
-import { keys, openTestApp, waitForStableFrame, sizes } from './window.tsx';
+import { keys, openTestApp, sizes, waitForStableFrame } from './window.tsx';
 
 it.each(sizes)('is at home at %dx%d', async (columns, rows) => {
   const { frame } = openTestApp(columns, rows);

@@ -3,11 +3,11 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
-import { newTerminal } from '#practice/session/index.ts';
 import { type LabLease, openLab } from '#app/cluster/index.ts';
 import { InteractiveShell } from '#app/shell/terminal.ts';
-import { Keyboard } from '#app/ui/tty/keyboard.ts';
 import { Terminal } from '#app/ui/terminal/terminal.ts';
+import { Keyboard } from '#app/ui/tty/keyboard.ts';
+import { newTerminal } from '#practice/session/index.ts';
 import { piecesOf } from './bash/keys.mjs';
 
 interface Recorded {

@@ -1,16 +1,16 @@
 // Tests full frames of the components view while commands run against a cluster.
 import { expect, it } from 'vitest';
-import { observeTraffic } from '#cluster/trafficLog.ts';
-import type { Cluster } from '#practice/live/trace/index.ts';
-import { runScriptOnHost } from '#practice/runner/scripts/run.ts';
 import { loadTranslations } from '#app/content/translations.ts';
 import type { AppClusterObserver } from '#app/ui/appDeps.ts';
 import { openTutorial } from '#app/ui/screens/sandbox/open.ts';
 import { createTheme } from '#app/ui/text/theme.ts';
 import { widthOf } from '#app/ui/text/width.ts';
+import { observeTraffic } from '#cluster/trafficLog.ts';
+import type { Cluster } from '#practice/live/trace/index.ts';
+import { runScriptOnHost } from '#practice/runner/scripts/run.ts';
+import { maskDiagram } from '../../masks.ts';
 import { createKubectlTerminal } from '../../node/containers/clusterSession.ts';
 import { keys, openTestApp, sizes } from './window.tsx';
-import { maskDiagram } from '../../masks.ts';
 
 const observerFactory = (cluster: Cluster): (() => AppClusterObserver) => {
   const type: AppClusterObserver['type'] = (lines) => {

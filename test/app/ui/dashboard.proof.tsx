@@ -1,6 +1,6 @@
 // Tests full dashboard frames for a small cluster with a problem and for one with 200 Pods.
 import { expect, it } from 'vitest';
-import type { DashboardNodeSummary, ClusterOverview, DashboardPodSummary } from '#practice/live/dashboard/index.ts';
+import type { ClusterOverview, DashboardNodeSummary, DashboardPodSummary } from '#practice/live/dashboard/index.ts';
 import { keys, openTestApp, waitForStableFrame } from './window.tsx';
 
 const pod = (name: string, more: Partial<DashboardPodSummary> = {}): DashboardPodSummary => ({

@@ -1,7 +1,7 @@
 // Tests the documentation overlay in a lab: searching, reading, copying and restoring the position.
 import { expect, it } from 'vitest';
 import { startExam } from '#app/ui/screens/exam/actions.ts';
-import { keys, openTestApp, waitForStableFrame, sizes } from './window.tsx';
+import { keys, openTestApp, sizes, waitForStableFrame } from './window.tsx';
 
 async function openLab(columns: number, rows: number) {
   const window = openTestApp(columns, rows);

@@ -1,15 +1,15 @@
 // Tests the drill screens as whole frames, with real drills and a shell in simulated time.
 import { expect, it } from 'vitest';
-import { createMemorySessionStore } from '#practice/session/memoryStore.ts';
-import { createTerminal, runInSimulatedTime } from '#practice/terminal/scripts/userScript.ts';
-import { DrillRunner } from '#practice/session/index.ts';
-import { drillGroups } from '#practice/labs/index.ts';
+import { plainTheme } from '#app/cli/text/outputStyle.ts';
 import { readDrills } from '#app/content/labs.ts';
 import { loadTranslations } from '#app/content/translations.ts';
 import type { AppShell } from '#app/ui/appDeps.ts';
 import { startDrills } from '#app/ui/screens/drill/start.ts';
 import { renderVerdict } from '#app/ui/text/drillFeedback.ts';
-import { plainTheme } from '#app/cli/text/outputStyle.ts';
+import { drillGroups } from '#practice/labs/index.ts';
+import { DrillRunner } from '#practice/session/index.ts';
+import { createMemorySessionStore } from '#practice/session/memoryStore.ts';
+import { createTerminal, runInSimulatedTime } from '#practice/terminal/scripts/userScript.ts';
 import { initialClusterState } from '../../practice/labs/learner.ts';
 import { keys, openTestApp, pauseTyping } from './window.tsx';
 

@@ -1,20 +1,21 @@
 // Fake exams, drills and progress with canned data, for screen tests.
+
+import type { Lab } from '#practice/labs/index.ts';
 import {
   type DrillRunner,
   type DrillSummary,
   type DrillView,
-  type ExamRunner,
   type ExamReport,
+  type ExamRunner,
   type ExamTask,
   type ExamView,
   type ProgressTracker,
   type ProgressView,
-  type TaskReport,
   Session,
+  type TaskReport,
 } from '#practice/session/index.ts';
-import type { Lab } from '#practice/labs/index.ts';
-import { SessionError } from '#practice/session/sessionStore.ts';
 import { createMemorySessionStore } from '#practice/session/memoryStore.ts';
+import { SessionError } from '#practice/session/sessionStore.ts';
 import { initialClusterState } from '../../practice/labs/learner.ts';
 
 const minute = 60_000;

@@ -1,7 +1,7 @@
 // A tutorial runner without a cluster, on two steps of the first tutorial.
 import { readTutorials } from '#app/content/labs.ts';
+import { type Tutorial, tutorialStepAt } from '#practice/labs/index.ts';
 import { positionAt } from '#practice/progress/index.ts';
-import { tutorialStepAt, type Tutorial } from '#practice/labs/index.ts';
 import type { OpenTutorial, TutorialSummary } from '#practice/session/index.ts';
 import { viewSteps } from '#practice/session/labs/steps.ts';
 

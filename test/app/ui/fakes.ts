@@ -1,17 +1,18 @@
 // A fake app backend for screen tests: three in-memory labs and a shell that supports two commands.
-import type { ClusterOverview } from '#practice/live/dashboard/index.ts';
+
+import { loadTranslations } from '#app/content/translations.ts';
+import type { AppDeps, AppShell, Running, TerminalWindow } from '#app/ui/appDeps.ts';
 import type { CheckResult, DocsPage, Lab, LabScore } from '#practice/labs/index.ts';
-import { type OpenLab, DocsCatalog, type Session, type WorkedSolution } from '#practice/session/index.ts';
+import type { ClusterOverview } from '#practice/live/dashboard/index.ts';
+import { DocsCatalog, type OpenLab, type Session, type WorkedSolution } from '#practice/session/index.ts';
 import { GeneratedTasks } from '#practice/session/labs/generatedTasks.ts';
 import { createMemorySessionStore } from '#practice/session/memoryStore.ts';
 import { AttemptReviews } from '#practice/session/review/index.ts';
 import { listScriptSteps } from '#practice/walkthrough/derive.ts';
-import { initialClusterState } from '../../practice/labs/learner.ts';
-import { FakeTutorial } from './fakeTutorial.ts';
-import { fakeDrills, fakeExam, fakeProgress } from './fakeRounds.ts';
-import { loadTranslations } from '#app/content/translations.ts';
-import type { AppDeps, TerminalWindow, Running, AppShell } from '#app/ui/appDeps.ts';
 import { currentRelease } from '#releases/index.ts';
+import { initialClusterState } from '../../practice/labs/learner.ts';
+import { fakeDrills, fakeExam, fakeProgress } from './fakeRounds.ts';
+import { FakeTutorial } from './fakeTutorial.ts';
 
 const labOf = (id: string, domain: Lab['domain'], title: string, minutes: number): Lab => ({
   ...{

@@ -6,11 +6,11 @@ import { Box, type BoxProps, type DOMElement, Text, type TextProps, Transform } 
 import { render } from 'ink-testing-library';
 import { createElement, createRef, type ReactElement } from 'react';
 import { expect, it } from 'vitest';
+import { stripStyles } from '#app/ui/text/width.ts';
+import { Frame } from '../../../build/frame.ts';
 import PatchedOutput from '../../../node_modules/ink/build/output.js';
 import renderNodeToOutput from '../../../node_modules/ink/build/render-node-to-output.js';
 import patchedSanitize from '../../../node_modules/ink/build/sanitize-ansi.js';
-import { Frame } from '../../../build/frame.ts';
-import { stripStyles } from '#app/ui/text/width.ts';
 
 // `require` bypasses the patches.
 const require = createRequire(import.meta.url);

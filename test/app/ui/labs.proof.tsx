@@ -1,10 +1,10 @@
 // Tests whole frames of the lab list: searching, filtering, the preview, and the mouse.
 import { describe, expect, it, vi } from 'vitest';
+import { readExams, readLabs } from '#app/content/labs.ts';
 import { loadTranslations } from '#app/content/translations.ts';
 import { widthOf } from '#app/ui/text/width.ts';
 import type { Lab } from '#practice/labs/index.ts';
 import type { LabSummary } from '#practice/session/index.ts';
-import { readExams, readLabs } from '#app/content/labs.ts';
 import { fixedCatalog } from '../../practice/progress/study/catalog.ts';
 import { Student } from '../../practice/progress/study/student.ts';
 import { openHome } from './study.ts';

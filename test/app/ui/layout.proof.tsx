@@ -1,8 +1,8 @@
 // Renders every task and every diagram in the standard windows, and requires that nothing is cut.
 import { expect, it } from 'vitest';
 import { readLabs, readTutorials } from '#app/content/labs.ts';
-import { renderTaskLines } from '#app/ui/screens/work/help.ts';
 import { joinTask } from '#app/ui/screens/work/fit.ts';
+import { renderTaskLines } from '#app/ui/screens/work/help.ts';
 import { stripStyles } from '#app/ui/text/width.ts';
 import { drawValues, withValues } from '#practice/labs/index.ts';
 import { openTestApp } from './window.tsx';

@@ -1,6 +1,6 @@
 // Tests bash's line editing keys. `|` marks the cursor.
 import { expect, it } from 'vitest';
-import { type EditedLine, applyEditKey, emptyLine, insertText } from '#app/ui/terminal/lineEditor.ts';
+import { applyEditKey, type EditedLine, emptyLine, insertText } from '#app/ui/terminal/lineEditor.ts';
 
 const lineAt = (marked: string): EditedLine => ({
   ...emptyLine,

@@ -1,7 +1,7 @@
 // Tests the Objects panel on a real cluster.
 import { expect, it } from 'vitest';
-import { readTaskObjects } from '#app/cluster/objectWatcher.ts';
 import { plainTheme } from '#app/cli/text/outputStyle.ts';
+import { readTaskObjects } from '#app/cluster/objectWatcher.ts';
 import { loadTranslations } from '#app/content/translations.ts';
 import { renderObjects } from '#app/ui/screens/lab/objects.tsx';
 import { createKubectlTerminal } from '../../node/containers/clusterSession.ts';

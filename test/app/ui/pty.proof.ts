@@ -4,8 +4,8 @@ import { existsSync, mkdtempSync, readdirSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { node, programs } from '../../shipped/package.ts';
 import { writeScenario } from '../../practice/labs/scenarios/fixture.ts';
+import { node, programs } from '../../shipped/package.ts';
 import { pty, start } from './ptyApp.ts';
 
 const homeScreen = /Where do you want to begin\?| Today ─/;

@@ -3,8 +3,8 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { onTestFinished } from 'vitest';
 import type { Terminal as ScreenType } from '@xterm/headless';
+import { onTestFinished } from 'vitest';
 import { node, programs } from '../../shipped/package.ts';
 
 const require = createRequire(import.meta.url);

@@ -1,16 +1,16 @@
 // Tests the results of a round, a tutorial and an exam with the real skill model.
 import { expect, it, vi } from 'vitest';
 import { loadTranslations } from '#app/content/translations.ts';
-import { roundResultScreen } from '#app/ui/screens/results/round.tsx';
 import { resultsScreen } from '#app/ui/screens/results/exam.tsx';
+import { roundResultScreen } from '#app/ui/screens/results/round.tsx';
 import { finishTutorial } from '#app/ui/screens/results/tutorial.tsx';
 import { renderTaskChecks } from '#app/ui/text/report.ts';
 import { createTheme } from '#app/ui/text/theme.ts';
-import { computeRoundTotals } from '#practice/session/drills/rounds.ts';
 import type { CheckResult, Lab } from '#practice/labs/index.ts';
+import { isPending } from '#practice/progress/study/index.ts';
+import { computeRoundTotals } from '#practice/session/drills/rounds.ts';
 import type { DrillResult, DrillRound } from '#practice/session/index.ts';
 import { listScriptSteps } from '#practice/walkthrough/derive.ts';
-import { isPending } from '#practice/progress/study/index.ts';
 import { sampleDiagnosis } from '../../practice/diagnosis/sample.ts';
 import { Student } from '../../practice/progress/study/student.ts';
 import { openHome } from './study.ts';

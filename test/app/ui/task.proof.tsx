@@ -1,12 +1,12 @@
 // Tests working on a task: practice and tests, results in a small window, and the documentation for the task.
 import { expect, it } from 'vitest';
-import { cutAtSentence } from '#app/ui/text/wrap.ts';
 import { startExam } from '#app/ui/screens/exam/actions.ts';
 import { startLab } from '#app/ui/screens/lab/start.ts';
-import type { SkillState } from '#practice/progress/study/index.ts';
+import { cutAtSentence } from '#app/ui/text/wrap.ts';
 import type { CheckResult } from '#practice/labs/index.ts';
+import type { SkillState } from '#practice/progress/study/index.ts';
 import type { Session } from '#practice/session/index.ts';
-import { keys, pauseTyping, openTestApp, sizes } from './window.tsx';
+import { keys, openTestApp, pauseTyping, sizes } from './window.tsx';
 
 async function openLab(columns: number, rows: number, id = 'web') {
   const window = openTestApp(columns, rows);

@@ -1,15 +1,15 @@
 // Tests full frames of the tutorial list, a step that hides its commands, and the screen after a tutorial.
 import { expect, it } from 'vitest';
-import { runScript } from '#practice/terminal/scripts/userScript.ts';
-import { createMemorySessionStore } from '#practice/session/memoryStore.ts';
-import { TutorialRunner } from '#practice/session/labs/tutorials.ts';
 import { readLabs, readTutorials } from '#app/content/labs.ts';
 import { loadTranslations } from '#app/content/translations.ts';
 import { openTutorial } from '#app/ui/screens/sandbox/open.ts';
 import { renderMissedPredictions } from '#app/ui/screens/tutorial/text.ts';
 import { stripStyles } from '#app/ui/text/width.ts';
-import { initialClusterState } from '../../practice/labs/learner.ts';
+import { TutorialRunner } from '#practice/session/labs/tutorials.ts';
+import { createMemorySessionStore } from '#practice/session/memoryStore.ts';
+import { runScript } from '#practice/terminal/scripts/userScript.ts';
 import { maskDiagram } from '../../masks.ts';
+import { initialClusterState } from '../../practice/labs/learner.ts';
 import { keys, openTestApp, sizes, waitForStableFrame } from './window.tsx';
 
 /** Opens the list with the first real tutorials. `first` is finished, and `pods` is at its last step. */

@@ -1,10 +1,10 @@
 // Renders the app in a test window that takes keys and returns frames.
 import { expect, onTestFinished } from 'vitest';
 import { AppController } from '#app/ui/app.ts';
-import { mountApp } from '#app/ui/appView.tsx';
-import { Keyboard } from '#app/ui/tty/keyboard.ts';
 import type { AppDeps } from '#app/ui/appDeps.ts';
+import { mountApp } from '#app/ui/appView.tsx';
 import { createTheme } from '#app/ui/text/theme.ts';
+import { Keyboard } from '#app/ui/tty/keyboard.ts';
 import { fakeMachine } from './fakes.ts';
 import { findMissingWayBack, findMisusedKeys, findUnreachableActions } from './keyRules.ts';
 

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { packCluster, unpackCluster } from '#app/store/pack.ts';
 import { initialClusterState } from '../../practice/labs/learner.ts';
 import { TerminalDriver } from '../../terminalUser.ts';
-import { etcdVersion, etcdStorageVersion } from '../../versions.ts';
+import { etcdStorageVersion, etcdVersion } from '../../versions.ts';
 
 const pki = '/etc/kubernetes/pki/etcd';
 const login = [

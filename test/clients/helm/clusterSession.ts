@@ -3,13 +3,13 @@
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import { download } from '#kubernetes/addons/published.ts';
-import { Cluster } from '#cluster/index.ts';
+import { adminKubeconfig } from '#app/cluster/index.ts';
+import { createLabPathRedirect, createRealFileSystem } from '#app/run/files.ts';
 import { run as helm } from '#clients/helm/index.ts';
 import { type KubectlEnvironment, run as kubectl } from '#clients/kubectl/index.ts';
+import { Cluster } from '#cluster/index.ts';
+import { download } from '#kubernetes/addons/published.ts';
 import { runToCompletion } from '#practice/terminal/scripts/driver.ts';
-import { createLabPathRedirect, createRealFileSystem } from '#app/run/files.ts';
-import { adminKubeconfig } from '#app/cluster/index.ts';
 import { currentRelease } from '#releases/index.ts';
 import { settledClusterState } from '../../initialClusters.ts';
 

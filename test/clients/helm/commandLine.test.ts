@@ -3,8 +3,8 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 import facts from '#clients/helm/helm.json' with { type: 'json' };
+import { helmBuild, helmShortVersion } from '../../versions.ts';
 import { HelmTestSession } from './clusterSession.ts';
-import { helmShortVersion, helmBuild } from '../../versions.ts';
 
 const helmSession = new HelmTestSession();
 afterAll(() => helmSession.leave());

@@ -3,8 +3,8 @@ import { describe, expect, it } from 'vitest';
 import { loadChartFiles } from '#clients/helm/chart/chart.ts';
 import { defaultCapabilitiesOf } from '#clients/helm/engine/capabilities.ts';
 import { renderChart } from '#clients/helm/engine/render.ts';
-import expressions from './expressions.json' with { type: 'json' };
 import { baselineRelease } from '#releases/index.ts';
+import expressions from './expressions.json' with { type: 'json' };
 
 const files = {
   'Chart.yaml': 'apiVersion: v2\nname: c\nversion: 0.1.0\nappVersion: "2"\n',

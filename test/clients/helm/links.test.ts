@@ -3,8 +3,8 @@ import { existsSync, lstatSync, mkdirSync, readFileSync, realpathSync, symlinkSy
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { packTarFiles } from '#lib/formats/tar.ts';
 import { unpackChartArchive } from '#clients/helm/chart/archive.ts';
+import { packTarFiles } from '#lib/formats/tar.ts';
 import { HelmTestSession } from './clusterSession.ts';
 
 const dependencies = 'dependencies: [{name: d, version: 1.0.0, repository: "file://../d"}]\n';

@@ -2,8 +2,8 @@
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import { run } from '#clients/helm/index.ts';
 import { createRealFileSystem } from '#app/run/files.ts';
+import { run } from '#clients/helm/index.ts';
 
 export interface OfflineHelmResult {
   stdout: string;

@@ -1,8 +1,9 @@
 // Test harness that runs kubectl against an API server without controllers and captures the output.
+
+import { run } from '#clients/kubectl/index.ts';
 import { ApiServer, type ApiServerDeps } from '#kubernetes/apiserver/index.ts';
 import type { ApiRequest, Transport } from '#kubernetes/client/index.ts';
 import { Etcd, emptyEtcd } from '#kubernetes/etcd/index.ts';
-import { run } from '#clients/kubectl/index.ts';
 import type { Wait } from '#lib/sim/index.ts';
 import { currentRelease } from '#releases/index.ts';
 

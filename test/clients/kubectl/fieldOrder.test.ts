@@ -1,6 +1,6 @@
 // Tests that JSON output follows Go's field order where kubectl uses typed objects, and is sorted otherwise.
 import { beforeEach, expect, test } from 'vitest';
-import { type KubectlHarness, createKubectlHarness } from './apiServerSession.ts';
+import { createKubectlHarness, type KubectlHarness } from './apiServerSession.ts';
 
 let lab: KubectlHarness;
 

@@ -1,7 +1,7 @@
 // Tests the request and response logging of -v at each level.
 import { expect, test } from 'vitest';
-import { createKubectlHarness } from './apiServerSession.ts';
 import { kubectlVersion } from '../../versions.ts';
+import { createKubectlHarness } from './apiServerSession.ts';
 
 const lab = createKubectlHarness('2026-11-21T06:50:00Z');
 const accept =

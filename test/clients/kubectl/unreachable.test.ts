@@ -1,8 +1,8 @@
 // Tests kubectl against an unreachable API server: the number of discovery attempts and the final error (verified
 // against kubectl v1.36.3).
 import { expect, test } from 'vitest';
-import { createOfflineKubectl } from './offline.ts';
 import { discoveryFailureLog } from './discoveryErrors.ts';
+import { createOfflineKubectl } from './offline.ts';
 
 const server = 'https://192.0.2.5:6443';
 const files = {

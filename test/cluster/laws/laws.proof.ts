@@ -1,20 +1,20 @@
 // Tests simulation invariants on both profiles: determinism, independence of step size, save and load, quiescence,
 // crash recovery, and object validity.
 import { beforeAll, describe, expect, it } from 'vitest';
-import { deepCopy } from '#lib/json.ts';
+import { Cluster, type ClusterState } from '#cluster/index.ts';
 import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
 import { builtInResources } from '#kubernetes/apis/resources.ts';
 import { validateMetadata } from '#kubernetes/apis/validation/metadata.ts';
-import { Cluster, type ClusterState } from '#cluster/index.ts';
+import { deepCopy } from '#lib/json.ts';
 import {
   type AdvanceStrategy,
   createAdminClient,
-  scenarioStartTime,
   createInitialState,
+  runScenario,
   runScenarioSteps,
   type ScenarioProfile,
+  scenarioStartTime,
   scenarioSteps,
-  runScenario,
 } from './scenario.ts';
 
 const profiles: ScenarioProfile[] = ['plain', 'standard'];

@@ -1,12 +1,12 @@
 // A property test: logs that are read once at the end, from a cluster that is saved and loaded after every change, equal
 // logs that are read every simulated second. A script that has exited has logged its last line.
 import { expect } from 'vitest';
-import { runScript } from '#practice/terminal/scripts/userScript.ts';
 import { packCluster, unpackCluster } from '#app/store/pack.ts';
 import { Cluster } from '#cluster/index.ts';
 import { fnv32 } from '#lib/sim/index.ts';
-import { settledClusterState } from '../../initialClusters.ts';
+import { runScript } from '#practice/terminal/scripts/userScript.ts';
 import type { Property } from '../../explore/property.ts';
+import { settledClusterState } from '../../initialClusters.ts';
 
 const request = 'wget -qO /dev/null -T 1 depot 2>/dev/null';
 

@@ -1,7 +1,7 @@
 // Tests the logs of programs that are simulated lazily and depend on each other.
 import { expect, it } from 'vitest';
-import { runScript } from '#practice/terminal/scripts/userScript.ts';
 import { Cluster } from '#cluster/index.ts';
+import { runScript } from '#practice/terminal/scripts/userScript.ts';
 import { settledClusterState } from '../../initialClusters.ts';
 
 it('logs the last line of Pods that wait for each other and then exit', () => {

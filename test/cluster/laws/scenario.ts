@@ -1,6 +1,7 @@
 // The scenario for the invariant tests: a list of user actions, each followed by a delay.
-import type { ApiClient } from '#kubernetes/client/index.ts';
+
 import { Cluster, type ClusterState } from '#cluster/index.ts';
+import type { ApiClient } from '#kubernetes/client/index.ts';
 import { baselineRelease, currentRelease } from '#releases/index.ts';
 
 export type ScenarioProfile = ClusterState['profile'];

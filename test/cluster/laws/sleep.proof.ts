@@ -1,11 +1,11 @@
 // Tests invariants of skipped time: suspending a cluster changes only ages, and no simulated instant loops forever.
 import { expect, it } from 'vitest';
-import { deepCopy } from '#lib/json.ts';
-import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
 import { Cluster, type ClusterState } from '#cluster/index.ts';
+import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
+import { deepCopy } from '#lib/json.ts';
 import { LoopError, Simulation } from '#lib/sim/index.ts';
 import { createKubectlTerminal } from '../../node/containers/clusterSession.ts';
-import { createAdminClient, scenarioStartTime, createInitialState } from './scenario.ts';
+import { createAdminClient, createInitialState, scenarioStartTime } from './scenario.ts';
 
 const minute = 60_000;
 const day = 1440 * minute;

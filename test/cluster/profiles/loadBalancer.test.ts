@@ -1,7 +1,7 @@
 // Tests the ha profile's load balancer: HAProxy on a dedicated host in front of three API servers.
 import { expect, it } from 'vitest';
-import { initialClusterState } from '../../practice/labs/learner.ts';
 import { openRootShell } from '../../node/commands/kubeadm/rootShell.ts';
+import { initialClusterState } from '../../practice/labs/learner.ts';
 import { TerminalDriver } from '../../terminalUser.ts';
 
 it('serves while any API server is up, and fails once it is stopped', async () => {

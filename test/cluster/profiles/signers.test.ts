@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { parseCertificate, isSignedByCa } from '#lib/pki/x509.ts';
 import { createProfilePki } from '#cluster/profiles/index.ts';
 import { rememberSigners } from '#cluster/profiles/signers.ts';
+import { isSignedByCa, parseCertificate } from '#lib/pki/x509.ts';
 
 const { files } = createProfilePki('signers', Date.parse('2026-05-01T00:00:00Z'), 'kubeadm');
 const certificates = Object.keys(files).filter((path) => path.startsWith('/etc/kubernetes/') && path.endsWith('.crt'));

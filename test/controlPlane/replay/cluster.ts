@@ -1,8 +1,8 @@
 // The disposable cluster of the replay: prepares it, runs the stand-in provisioner, and resets it between tasks.
 import { setTimeout as sleep } from 'node:timers/promises';
 import { standard } from '#cluster/profiles/standard.ts';
-import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
 import { localPath } from '#kubernetes/addons/localPath.ts';
+import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
 import { errorMessage } from '#lib/errors.ts';
 import type { PlaceholderValues } from '#practice/labs/index.ts';
 import { RealApi } from '../api.ts';

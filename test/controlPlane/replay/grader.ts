@@ -6,12 +6,12 @@ import { deepCopy } from '#lib/json.ts';
 import { listInOwnNamespaces } from '#practice/labs/checks/scope.ts';
 import { protects } from '#practice/labs/grade.ts';
 import {
-  selectRealClusterChecks,
   captureLabSnapshot,
   gradeOnRealCluster,
   type Lab,
   type LabSnapshot,
   type RealClusterWorld,
+  selectRealClusterChecks,
 } from '#practice/labs/index.ts';
 import { realWorld } from '#practice/session/real/world.ts';
 import { canProvision } from '../provisioner.ts';

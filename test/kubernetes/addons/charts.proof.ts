@@ -1,13 +1,13 @@
 // Tests that every public chart renders with its default values and that its images can be pulled.
 import { expect, it } from 'vitest';
+import { loadChartFiles } from '#clients/helm/chart/chart.ts';
+import { defaultCapabilitiesOf } from '#clients/helm/engine/capabilities.ts';
+import { renderChart } from '#clients/helm/engine/render.ts';
 import { buildChartFiles } from '#kubernetes/addons/charts/chart.ts';
 import { registries, repositories } from '#kubernetes/addons/charts/repositories.ts';
 import type { Json } from '#lib/json.ts';
 import { parseYaml } from '#lib/yaml/yaml.ts';
 import { lookUpImage } from '#node/containers/index.ts';
-import { loadChartFiles } from '#clients/helm/chart/chart.ts';
-import { defaultCapabilitiesOf } from '#clients/helm/engine/capabilities.ts';
-import { renderChart } from '#clients/helm/engine/render.ts';
 import { currentRelease } from '#releases/index.ts';
 
 const sources = new Set([...Object.values(repositories), ...Object.values(registries)].flat());

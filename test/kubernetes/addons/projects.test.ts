@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import { settledClusterState } from '../../initialClusters.ts';
 import { TerminalDriver } from '../../terminalUser.ts';
-import { helmShortVersion, helmBuild } from '../../versions.ts';
+import { helmBuild, helmShortVersion } from '../../versions.ts';
 
 const driver = new TerminalDriver(settledClusterState('standard', '2026-11-21T01:00:00Z'));
 

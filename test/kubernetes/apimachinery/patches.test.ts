@@ -2,9 +2,9 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { createMergePatch, createThreeWayJSONMergePatch, mergePatch } from '#kubernetes/apimachinery/jsonMerge.ts';
-import type { Json } from '#lib/json.ts';
 import { createThreeWayMergePatch, createTwoWayMergePatch } from '#kubernetes/apimachinery/strategicDiff.ts';
 import { type SchemaLookup, strategicMergePatch } from '#kubernetes/apimachinery/strategicMerge.ts';
+import type { Json } from '#lib/json.ts';
 
 const plain: SchemaLookup = { strategy: [], child: () => undefined, items: () => undefined };
 const listBy = (mergeKey: string | undefined, items: () => SchemaLookup): SchemaLookup => ({

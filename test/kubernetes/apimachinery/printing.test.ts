@@ -1,11 +1,11 @@
 // Tests output formatting against kubectl: YAML, KYAML, JSON, durations, columns and name validation messages.
 import { expect, test } from 'vitest';
-import { formatGoDuration, humanDuration, parseGoDuration, shortHumanDuration } from '#lib/go/duration.ts';
 import { hashText } from '#kubernetes/apimachinery/hash.ts';
 import { scaledValue } from '#kubernetes/apimachinery/intOrString.ts';
-import { toKyaml } from '#lib/yaml/kyaml.ts';
 import { isDNS1123Label, isQualifiedName, isValidPortName } from '#kubernetes/apimachinery/names.ts';
+import { formatGoDuration, humanDuration, parseGoDuration, shortHumanDuration } from '#lib/go/duration.ts';
 import { TabWriter, tableOptions } from '#lib/go/tabwriter.ts';
+import { toKyaml } from '#lib/yaml/kyaml.ts';
 import { parseYaml, parseYamlDocuments, toJson, toYaml } from '#lib/yaml/yaml.ts';
 
 test.each([

@@ -4,9 +4,9 @@ import { parseFieldSelector } from '#kubernetes/apimachinery/fields.ts';
 import {
   formatLabelSelector,
   formatLabels,
+  formatSelector,
   fromLabelSelector,
   parseSelector,
-  formatSelector,
   toLabelSelector,
 } from '#kubernetes/apimachinery/labels.ts';
 

@@ -1,7 +1,7 @@
 // Tests JSONPath and Go templates against kubectl: output, parse errors and execution errors.
 import { describe, expect, test } from 'vitest';
-import { parseGoTemplate } from '#lib/go/goTemplate.ts';
 import { parseJsonPath, relaxedJsonPath } from '#kubernetes/apimachinery/jsonpath.ts';
+import { parseGoTemplate } from '#lib/go/goTemplate.ts';
 
 const pod = {
   kind: 'Pod',

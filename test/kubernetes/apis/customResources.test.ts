@@ -1,12 +1,12 @@
 // Tests the exact error messages for custom resources that violate their schemas.
 import { describe, expect, test } from 'vitest';
 import { formatFieldError } from '#kubernetes/apimachinery/fieldErrors.ts';
-import type { Json } from '#lib/json.ts';
 import {
   validateCustomResource,
   validateCustomResourceStatus,
 } from '#kubernetes/apis/apiextensions/customresource/index.ts';
 import { applyCustomDefaults, decodeCustomResource } from '#kubernetes/apis/apiextensions/customresource/structural.ts';
+import type { Json } from '#lib/json.ts';
 
 const string = { type: 'string' };
 const object = (properties: Json, more: Json = {}): Json => ({ type: 'object', properties, ...more });

@@ -1,8 +1,8 @@
 // Tests the exact error messages for invalid CustomResourceDefinitions and their schemas.
 import { describe, expect, test } from 'vitest';
 import { formatFieldError } from '#kubernetes/apimachinery/fieldErrors.ts';
-import type { Json } from '#lib/json.ts';
 import { builtInApiOf } from '#kubernetes/apis/resources.ts';
+import type { Json } from '#lib/json.ts';
 import { baselineRelease } from '#releases/index.ts';
 
 const logic = builtInApiOf(baselineRelease).findByName('customresourcedefinitions.apiextensions.k8s.io')?.logic;

@@ -2,8 +2,8 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { expect, test } from 'vitest';
-import type { Json } from '#lib/json.ts';
 import schema from '#kubernetes/apis/facts/schema.json' with { type: 'json' };
+import type { Json } from '#lib/json.ts';
 
 /** Types whose fields are not read outside the API server, grouped by reason. */
 const typesByReason: Readonly<Record<string, RegExp>> = {

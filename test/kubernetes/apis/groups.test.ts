@@ -1,10 +1,10 @@
 // Tests validation in the smaller API groups: the exact error messages of a real API server, in order.
 import { describe, expect, test } from 'vitest';
 import { formatFieldError } from '#kubernetes/apimachinery/fieldErrors.ts';
-import { deepCopy, type Json } from '#lib/json.ts';
-import { parseYamlDocuments } from '#lib/yaml/yaml.ts';
 import { applySchemaDefaults, decode } from '#kubernetes/apis/decode.ts';
 import { builtInApiOf, type ResourceDefinition } from '#kubernetes/apis/resources.ts';
+import { deepCopy, type Json } from '#lib/json.ts';
+import { parseYamlDocuments } from '#lib/yaml/yaml.ts';
 import { baselineRelease } from '#releases/index.ts';
 
 function read(manifest: string): { info: ResourceDefinition; object: Json } {

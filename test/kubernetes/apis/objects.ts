@@ -1,11 +1,11 @@
 // Test helpers that build objects from manifests as the API server does: decoded, defaulted and prepared for creation.
 import { parseAllDocuments } from 'yaml';
+import { type FieldError, formatFieldError } from '#kubernetes/apimachinery/fieldErrors.ts';
 import { applySchemaDefaults, decode } from '#kubernetes/apis/decode.ts';
 import { builtInApiOf, formatGroupVersion, type ResourceDefinition } from '#kubernetes/apis/resources.ts';
-import { baselineRelease } from '#releases/index.ts';
 import { validateMetadata } from '#kubernetes/apis/validation/metadata.ts';
-import { type FieldError, formatFieldError } from '#kubernetes/apimachinery/fieldErrors.ts';
 import type { Json } from '#lib/json.ts';
+import { baselineRelease } from '#releases/index.ts';
 
 export const uid = '11111111-2222-3333-4444-555555555555';
 

@@ -2,12 +2,12 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { formatFieldError } from '#kubernetes/apimachinery/fieldErrors.ts';
-import type { Json } from '#lib/json.ts';
-import { parseYamlDocuments } from '#lib/yaml/yaml.ts';
 import { applySchemaDefaults, decode } from '#kubernetes/apis/decode.ts';
 import { builtInApiOf } from '#kubernetes/apis/resources.ts';
-import { baselineRelease } from '#releases/index.ts';
 import { validateMetadata } from '#kubernetes/apis/validation/metadata.ts';
+import type { Json } from '#lib/json.ts';
+import { parseYamlDocuments } from '#lib/yaml/yaml.ts';
+import { baselineRelease } from '#releases/index.ts';
 
 const recorded = new URL('../../recorded/', import.meta.url);
 

@@ -4,7 +4,7 @@ import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { loadSession } from '../../recorded/session.ts';
-import { prepareForStorage, decodeWithDefaults, uid, errorsOnCreate } from './objects.ts';
+import { decodeWithDefaults, errorsOnCreate, prepareForStorage, uid } from './objects.ts';
 
 const recorded = join(import.meta.dirname, '../../recorded');
 const kinds = [

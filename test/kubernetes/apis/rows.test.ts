@@ -1,7 +1,7 @@
 // Tests table rows against a real API server's, for kinds with nontrivial cells.
 import { expect, test } from 'vitest';
-import type { Json } from '#lib/json.ts';
 import { builtInApiOf } from '#kubernetes/apis/resources.ts';
+import type { Json } from '#lib/json.ts';
 import { baselineRelease } from '#releases/index.ts';
 
 const now = Date.parse('2026-11-21T02:00:00Z');

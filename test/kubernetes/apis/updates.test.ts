@@ -1,8 +1,8 @@
 // Tests updates that a real API server rejected, and the values that it keeps or drops in accepted updates.
 import { describe, expect, test } from 'vitest';
 import { formatFieldError } from '#kubernetes/apimachinery/fieldErrors.ts';
-import { deepCopy, type Json } from '#lib/json.ts';
 import { builtInApiOf } from '#kubernetes/apis/resources.ts';
+import { deepCopy, type Json } from '#lib/json.ts';
 import { baselineRelease } from '#releases/index.ts';
 
 const logicOf = (resource: string) => {

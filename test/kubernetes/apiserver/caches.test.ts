@@ -4,7 +4,7 @@ import { kinds } from '#kubernetes/apis/index.ts';
 import { getBuiltIn } from '#kubernetes/apis/resources.ts';
 import { fitToEtcdLimit } from '#kubernetes/apiserver/sizeLimits.ts';
 import { Storage } from '#kubernetes/apiserver/storage.ts';
-import { emptyEtcd, Etcd } from '#kubernetes/etcd/index.ts';
+import { Etcd, emptyEtcd } from '#kubernetes/etcd/index.ts';
 import { deepCopy, deepFreeze, type Json } from '#lib/json.ts';
 import { seededInt } from '#lib/sim/index.ts';
 import { ApiServerFixture, configMap } from './fixture.ts';

@@ -1,9 +1,9 @@
 // Tests custom resources: how the schema is applied to values, and what happens to objects when their definition is
 // deleted.
 import { beforeEach, describe, expect, test } from 'vitest';
-import type { Json } from '#lib/json.ts';
-import type { ApiRequest, Transport } from '#kubernetes/client/index.ts';
 import { Cluster, type ClusterState } from '#cluster/index.ts';
+import type { ApiRequest, Transport } from '#kubernetes/client/index.ts';
+import type { Json } from '#lib/json.ts';
 import { justStartedClusterState } from '../../initialClusters.ts';
 
 let cluster: Cluster;

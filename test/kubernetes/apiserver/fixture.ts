@@ -1,7 +1,8 @@
 // Shared fixture of the API server tests: a new cluster and helpers for sending requests to it.
-import type { Json } from '#lib/json.ts';
-import type { ApiRequest, ApiResponse, Credential, Transport } from '#kubernetes/client/index.ts';
+
 import { Cluster, type ClusterState } from '#cluster/index.ts';
+import type { ApiRequest, ApiResponse, Credential, Transport } from '#kubernetes/client/index.ts';
+import type { Json } from '#lib/json.ts';
 import { justStartedClusterState } from '../../initialClusters.ts';
 
 const admin: Credential = { kind: 'component', user: 'admin', groups: ['system:masters'] };

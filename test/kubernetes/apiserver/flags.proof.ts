@@ -1,7 +1,7 @@
 // Tests that flags in the API server's manifest change its behavior once the kubelet has restarted it.
 import { describe, expect, test } from 'vitest';
-import type { Json } from '#lib/json.ts';
 import { Cluster } from '#cluster/index.ts';
+import type { Json } from '#lib/json.ts';
 import type { HostState } from '#linux/host/index.ts';
 import { settledClusterState } from '../../initialClusters.ts';
 import { ApiServerFixture, configMap } from './fixture.ts';

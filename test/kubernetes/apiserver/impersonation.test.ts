@@ -1,7 +1,7 @@
 // Tests impersonation: which users may impersonate, for which requests, and with which groups.
 import { expect, test } from 'vitest';
-import type { Json } from '#lib/json.ts';
 import type { Credential, RequestHeaders } from '#kubernetes/client/index.ts';
+import type { Json } from '#lib/json.ts';
 import { ApiServerFixture } from './fixture.ts';
 
 const it = new ApiServerFixture();

@@ -1,7 +1,7 @@
 // Tests lists and watches: pagination, revisions, selectors, bookmarks and invalid options.
 import { beforeEach, describe, expect, test } from 'vitest';
-import type { Json } from '#lib/json.ts';
 import type { WatchCursor } from '#kubernetes/client/index.ts';
+import type { Json } from '#lib/json.ts';
 import { ApiServerFixture, configMap } from './fixture.ts';
 
 const path = '/api/v1/namespaces/default/configmaps';

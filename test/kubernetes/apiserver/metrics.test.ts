@@ -1,8 +1,8 @@
 // Tests that the metrics API is served while metrics-server is ready and reported as unavailable otherwise.
 import { expect, test } from 'vitest';
-import type { Json } from '#lib/json.ts';
-import type { ApiRequest, Credential, Transport } from '#kubernetes/client/index.ts';
 import { Cluster } from '#cluster/index.ts';
+import type { ApiRequest, Credential, Transport } from '#kubernetes/client/index.ts';
+import type { Json } from '#lib/json.ts';
 import { currentRelease } from '#releases/index.ts';
 
 const cluster = new Cluster(

@@ -1,8 +1,8 @@
 // Tests admission policies: denials, warnings and mutations, and the errors and warnings for their expressions.
 import { beforeEach, describe, expect, test } from 'vitest';
-import type { Json } from '#lib/json.ts';
-import type { ApiRequest, Transport } from '#kubernetes/client/index.ts';
 import { Cluster, type ClusterState } from '#cluster/index.ts';
+import type { ApiRequest, Transport } from '#kubernetes/client/index.ts';
+import type { Json } from '#lib/json.ts';
 import { justStartedClusterState } from '../../initialClusters.ts';
 
 let cluster: Cluster;

@@ -1,8 +1,8 @@
 // Cluster IPs: their allocation from ServiceCIDRs, their IPAddress objects, and the deletion of a range.
 import { expect, it } from 'vitest';
-import { runScript } from '#practice/terminal/scripts/userScript.ts';
 import { reconcileBootstrapObjects } from '#cluster/bootstrap.ts';
 import { Cluster } from '#cluster/index.ts';
+import { runScript } from '#practice/terminal/scripts/userScript.ts';
 import { settledClusterState } from '../../initialClusters.ts';
 
 const createCluster = (): Cluster => new Cluster(settledClusterState('solo', '2026-03-02T10:00:00Z'));

@@ -1,8 +1,8 @@
 // Tests ServiceAccount tokens: their claims, the identity that they authenticate, and when they become invalid.
 import { beforeEach, describe, expect, test } from 'vitest';
-import type { Json } from '#lib/json.ts';
-import type { ApiRequest, Credential, Transport } from '#kubernetes/client/index.ts';
 import { Cluster } from '#cluster/index.ts';
+import type { ApiRequest, Credential, Transport } from '#kubernetes/client/index.ts';
+import type { Json } from '#lib/json.ts';
 import { justStartedClusterState } from '../../initialClusters.ts';
 
 const admin: Credential = { kind: 'component', user: 'admin', groups: ['system:masters'] };

@@ -1,17 +1,16 @@
 // Tests the pure calculations of controllers: rollout sizes, volume matching, schedules, indexes, quotas and port
 // order.
 import { describe, expect, test } from 'vitest';
-import { formatMissingResources } from '#kubernetes/apiserver/admission/resourceQuota.ts';
-import type { Json } from '#lib/json.ts';
 import type { StoredObject } from '#kubernetes/apimachinery/object.ts';
+import { computeQuotaUsage, formatQuotaUsage } from '#kubernetes/apis/quota.ts';
 import type { Deployment, PersistentVolume, PersistentVolumeClaim, Pod, ReplicaSet } from '#kubernetes/apis/types.ts';
-import { formatQuotaUsage, computeQuotaUsage } from '#kubernetes/apis/quota.ts';
-import { getMissedSchedules, createCronJobSchedule } from '#kubernetes/controllers/cronjob/schedule.ts';
+import { formatMissingResources } from '#kubernetes/apiserver/admission/resourceQuota.ts';
+import { createCronJobSchedule, getMissedSchedules } from '#kubernetes/controllers/cronjob/schedule.ts';
 import {
-  resolveFenceposts,
   computeNewReplicaSetSize,
   computeProportionalSizes,
   countRemovableOldReplicas,
+  resolveFenceposts,
 } from '#kubernetes/controllers/deployment/replicaCounts.ts';
 import { formatIndexes, nextIndexes, parseIndexes } from '#kubernetes/controllers/job/indexes.ts';
 import { findBestMatchForClaim, findVolumeMismatch } from '#kubernetes/controllers/persistentvolume/match.ts';
@@ -21,6 +20,7 @@ import {
   sortSlicePorts,
 } from '#kubernetes/controllers/shared/endpointPorts.ts';
 import { secondsTolerated } from '#kubernetes/controllers/shared/taints.ts';
+import type { Json } from '#lib/json.ts';
 
 const object = (name: string, spec: Json, more: Json = {}): StoredObject & { spec: Json } => ({
   apiVersion: 'v1',

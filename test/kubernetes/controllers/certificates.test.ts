@@ -1,15 +1,15 @@
 // Tests CertificateSigningRequests: signing and validity periods, each signer's validation, and authentication with the
 // issued certificate.
 import { beforeEach, describe, expect, test } from 'vitest';
-import type { Json } from '#lib/json.ts';
-import { createCertificateRequest, parseCertificate, rsaKeyPair, isSignedByCa } from '#lib/pki/x509.ts';
-import type { ApiRequest, Credential, Transport } from '#kubernetes/client/index.ts';
 import { Cluster, type ClusterState } from '#cluster/index.ts';
+import rsaKeys from '#cluster/profiles/facts/keys.json' with { type: 'json' };
+import type { ApiRequest, Credential, Transport } from '#kubernetes/client/index.ts';
 import {
   validateKubeletClientCsr,
   validateKubeletServingCsr,
 } from '#kubernetes/controllers/certificates/validation.ts';
-import rsaKeys from '#cluster/profiles/facts/keys.json' with { type: 'json' };
+import type { Json } from '#lib/json.ts';
+import { createCertificateRequest, isSignedByCa, parseCertificate, rsaKeyPair } from '#lib/pki/x509.ts';
 import { currentRelease } from '#releases/index.ts';
 
 const initialState = Cluster.create({

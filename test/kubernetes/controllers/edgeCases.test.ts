@@ -1,8 +1,8 @@
 // Short scenarios on a full cluster for behavior that was found by manual testing and that no recording covers.
 import { beforeAll, expect, test } from 'vitest';
-import type { Json } from '#lib/json.ts';
-import type { Client } from '#kubernetes/client/index.ts';
 import { Cluster, type ClusterState } from '#cluster/index.ts';
+import type { Client } from '#kubernetes/client/index.ts';
+import type { Json } from '#lib/json.ts';
 import { currentRelease } from '#releases/index.ts';
 
 const createdAt = Date.parse('2026-11-21T00:00:00Z');

@@ -1,14 +1,14 @@
 // Tests autoscaling: immediate scale-up, scale-down after five minutes, the reasons reported without metrics, and
 // `behavior` limits.
 import { beforeEach, describe, expect, test } from 'vitest';
-import type { Json } from '#lib/json.ts';
+import { Cluster } from '#cluster/index.ts';
+import type { ProfileName } from '#cluster/profiles/index.ts';
 import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
 import type { HorizontalPodAutoscaler } from '#kubernetes/apis/types.ts';
 import type { ApiRequest, Credential, Transport } from '#kubernetes/client/index.ts';
-import { Cluster } from '#cluster/index.ts';
-import { normalizeDesiredReplicas } from '#kubernetes/controllers/horizontalpodautoscaler/limits.ts';
 import type { HpaHistory } from '#kubernetes/controllers/horizontalpodautoscaler/history.ts';
-import type { ProfileName } from '#cluster/profiles/index.ts';
+import { normalizeDesiredReplicas } from '#kubernetes/controllers/horizontalpodautoscaler/limits.ts';
+import type { Json } from '#lib/json.ts';
 import { settledClusterState } from '../../initialClusters.ts';
 
 const admin: Credential = { kind: 'component', user: 'admin', groups: ['system:masters'] };

@@ -1,9 +1,9 @@
 // Tests controllers working together in a cluster. Each test is a timed scenario.
 import { beforeAll, describe, expect, test } from 'vitest';
-import type { Json } from '#lib/json.ts';
+import { Cluster, type ClusterState } from '#cluster/index.ts';
 import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
 import type { Client } from '#kubernetes/client/index.ts';
-import { Cluster, type ClusterState } from '#cluster/index.ts';
+import type { Json } from '#lib/json.ts';
 import { currentRelease } from '#releases/index.ts';
 
 const createdAt = Date.parse('2026-11-21T00:00:00Z');

@@ -1,6 +1,5 @@
 // Tests the scheduler's messages and placement decisions, mostly from Pods and Nodes alone.
 import { describe, expect, test } from 'vitest';
-import type { Json } from '#lib/json.ts';
 import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
 import type { Node, ObjectOf, Pod, ResourceName } from '#kubernetes/apis/types.ts';
 import { createSchedulingCycle, runCycle } from '#kubernetes/scheduler/cycle.ts';
@@ -9,8 +8,9 @@ import { formatSchedulingFailure } from '#kubernetes/scheduler/message.ts';
 import { defaultSchedulerPlugins } from '#kubernetes/scheduler/plugins/index.ts';
 import { findVictims } from '#kubernetes/scheduler/preemption.ts';
 import { takeSnapshot } from '#kubernetes/scheduler/snapshot.ts';
-import { createKubectlTerminal } from '../../node/containers/clusterSession.ts';
+import type { Json } from '#lib/json.ts';
 import { currentRelease } from '#releases/index.ts';
+import { createKubectlTerminal } from '../../node/containers/clusterSession.ts';
 
 const node = (name: string, more: Json = {}): Node => ({
   apiVersion: 'v1',

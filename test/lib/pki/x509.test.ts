@@ -1,5 +1,5 @@
 // Tests that issued certificates and tokens parse and verify, including with openssl if it is installed.
-import { findRealProgram } from '../../realPrograms.ts';
+
 import { execFileSync } from 'node:child_process';
 import { createPublicKey } from 'node:crypto';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
@@ -10,14 +10,15 @@ import rsaKeys from '#cluster/profiles/facts/keys.json' with { type: 'json' };
 import {
   createCertificateRequest,
   ecKeyPair,
+  isSignedByCa,
   issueCertificate,
   parseCertificate,
   parseCertificateRequest,
   rsaKeyPair,
   signJwt,
-  isSignedByCa,
   verifyJwt,
 } from '#lib/pki/x509.ts';
+import { findRealProgram } from '../../realPrograms.ts';
 
 const caKeys = rsaKeyPair(rsaKeys.ca);
 const keys = rsaKeyPair(rsaKeys['admin.conf']);

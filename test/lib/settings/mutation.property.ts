@@ -1,7 +1,7 @@
 import { expect } from 'vitest';
+import type { Property } from '../../explore/property.ts';
 import { harmlessMutants } from './harmlessMutants.ts';
 import { findUnnoticedMutants, isUnnoticed, mutatedFiles, readLines } from './mutants.ts';
-import type { Property } from '../../explore/property.ts';
 
 const paths = Object.keys(mutatedFiles) as (keyof typeof mutatedFiles)[];
 

@@ -1,7 +1,7 @@
 // Tests which settings are reported as not simulated, and where the notices appear.
 import { describe, expect, it } from 'vitest';
-import { listNotices, takeUnseenNotices } from '#cluster/notices.ts';
 import { profileNames } from '#cluster/index.ts';
+import { listNotices, takeUnseenNotices } from '#cluster/notices.ts';
 import types from '#kubernetes/componentconfig/facts/types.json' with { type: 'json' };
 import type { GoStructs } from '#kubernetes/componentconfig/structs.ts';
 import type { Json } from '#lib/json.ts';

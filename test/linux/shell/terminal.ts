@@ -1,17 +1,18 @@
 // A test terminal on a single host without a cluster.
+
+import type { HostState } from '#linux/host/index.ts';
 import {
-  type ShellCommand,
+  CallbackSink,
   HostFiles,
+  type Shell,
+  type ShellCommand,
+  ShellInterpreter,
   ShellInterrupted,
   type ShellIo,
   type ShellMachine,
-  CallbackSink,
-  ShellInterpreter,
-  type Shell,
   TextSource,
   tools,
 } from '#linux/shell/index.ts';
-import type { HostState } from '#linux/host/index.ts';
 
 export interface ShellLineResult {
   stdout: string;

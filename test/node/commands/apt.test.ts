@@ -1,8 +1,8 @@
 // apt: the package lists, the releases of Kubernetes, and the Debian packages of a host.
 import { expect, it } from 'vitest';
+import { tools } from '#linux/shell/index.ts';
 import { createHostCommands } from '#node/commands/index.ts';
 import { packagesProviding } from '#node/commands/packages/debian.ts';
-import { tools } from '#linux/shell/index.ts';
 import { baselineRelease, currentRelease, previousRelease, type Release } from '#releases/index.ts';
 import { nextMinor } from '../../versions.ts';
 import { rootShell } from './rootShell.ts';

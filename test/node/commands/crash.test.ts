@@ -1,8 +1,8 @@
 // An error that a program does not catch terminates that program, and the command line continues.
 import { expect, it, onTestFinished } from 'vitest';
 import { observeCrashes } from '#linux/shell/crash.ts';
-import { TerminalDriver } from '../../terminalUser.ts';
 import { initialClusterState } from '../../practice/labs/learner.ts';
+import { TerminalDriver } from '../../terminalUser.ts';
 
 it.each([
   [new Error('yaml: line 2: did not find expected key'), 'crictl: yaml: line 2: did not find expected key\n1\n', false],

@@ -1,9 +1,9 @@
 // Tests a host's container runtime through crictl.
 import { expect, it } from 'vitest';
-import { initialClusterState } from '../../practice/labs/learner.ts';
-import { TerminalDriver } from '../../terminalUser.ts';
 import { discoveryFailureLog } from '../../clients/kubectl/discoveryErrors.ts';
 import { expectMasked } from '../../masks.ts';
+import { initialClusterState } from '../../practice/labs/learner.ts';
+import { TerminalDriver } from '../../terminalUser.ts';
 
 const rootOn = async (machine: string): Promise<TerminalDriver> => {
   const user = new TerminalDriver(initialClusterState('kubeadm'));

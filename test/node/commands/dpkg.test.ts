@@ -1,7 +1,7 @@
 // Tests package listings from dpkg-query and apt, and the line ending of an API server response.
 import { expect, it } from 'vitest';
+import { earlierPatches, latestPatch, version } from '../../versions.ts';
 import { openRootShell } from './kubeadm/rootShell.ts';
-import { earlierPatches, version, latestPatch } from '../../versions.ts';
 
 it('shows packages in a custom format', async () => {
   const lines = [

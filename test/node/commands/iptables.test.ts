@@ -1,8 +1,8 @@
 // Tests iptables on a node: kube-proxy's Service rules and user-defined rules.
 import { expect, it } from 'vitest';
+import { expectMasked } from '../../masks.ts';
 import { initialClusterState } from '../../practice/labs/learner.ts';
 import { TerminalDriver } from '../../terminalUser.ts';
-import { expectMasked } from '../../masks.ts';
 
 it('shows rules for a NodePort served only by nodes with a Pod, and for a Service without endpoints', async () => {
   const user = new TerminalDriver(initialClusterState('standard'));

@@ -1,9 +1,9 @@
 // Tests nerdctl, the Docker-compatible CLI for the same containerd containers.
 import { it } from 'vitest';
+import { expectMasked } from '../../masks.ts';
 import { initialClusterState } from '../../practice/labs/learner.ts';
 import { TerminalDriver } from '../../terminalUser.ts';
-import { expectMasked } from '../../masks.ts';
-import { version, imageTags } from '../../versions.ts';
+import { imageTags, version } from '../../versions.ts';
 
 it("shows Kubernetes' containers and images in their namespace", async () => {
   const user = new TerminalDriver(initialClusterState('kubeadm'));

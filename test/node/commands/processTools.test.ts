@@ -1,9 +1,9 @@
 // Tests commands that report a host's processes, sockets and mounts.
 import { expect, it } from 'vitest';
 import { listConnections } from '#linux/host/index.ts';
+import { expectMasked } from '../../masks.ts';
 import { initialClusterState } from '../../practice/labs/learner.ts';
 import { TerminalDriver } from '../../terminalUser.ts';
-import { expectMasked } from '../../masks.ts';
 
 const rootOn = async (node: string): Promise<TerminalDriver> => {
   const user = new TerminalDriver(initialClusterState('standard'));

@@ -2,9 +2,9 @@
 import { expect, it } from 'vitest';
 import type { ClusterState } from '#cluster/index.ts';
 import { type HostState, processesOf } from '#linux/host/index.ts';
+import { discoveryFailureLog } from '../../clients/kubectl/discoveryErrors.ts';
 import { initialClusterState } from '../../practice/labs/learner.ts';
 import { TerminalDriver } from '../../terminalUser.ts';
-import { discoveryFailureLog } from '../../clients/kubectl/discoveryErrors.ts';
 
 const rootOn = async (node: string): Promise<TerminalDriver> => {
   const user = new TerminalDriver(initialClusterState('standard'));

@@ -1,8 +1,8 @@
 // Tests that host commands treat Object.prototype property names as ordinary words, and that an `items` field makes any
 // object a list.
 import { beforeAll, expect, it } from 'vitest';
-import { openRootShell } from './kubeadm/rootShell.ts';
 import type { TerminalDriver } from '../../terminalUser.ts';
+import { openRootShell } from './kubeadm/rootShell.ts';
 
 let user: TerminalDriver;
 

@@ -1,11 +1,11 @@
 // Tests rebooting a host: the effect on logged-in users and on its Pods.
 import { expect, it } from 'vitest';
-import { migrateLegacyHosts } from '#cluster/migrations.ts';
 import { Cluster } from '#cluster/index.ts';
+import { migrateLegacyHosts } from '#cluster/migrations.ts';
 import type { HostState } from '#linux/host/index.ts';
+import { discoveryFailureLog } from '../../clients/kubectl/discoveryErrors.ts';
 import { initialClusterState } from '../../practice/labs/learner.ts';
 import { TerminalDriver } from '../../terminalUser.ts';
-import { discoveryFailureLog } from '../../clients/kubectl/discoveryErrors.ts';
 import { version } from '../../versions.ts';
 
 const typed = (user: TerminalDriver, ...lines: string[]): Promise<string> => user.session(lines);

@@ -1,8 +1,8 @@
 // Tests commands that report a host's name, clock, disks, CPUs and kernel log.
 import { expect, it } from 'vitest';
+import { expectMasked } from '../../masks.ts';
 import { initialClusterState } from '../../practice/labs/learner.ts';
 import { TerminalDriver } from '../../terminalUser.ts';
-import { expectMasked } from '../../masks.ts';
 
 async function onNode(before: readonly string[], lines: readonly string[]): Promise<string> {
   const user = new TerminalDriver(initialClusterState('standard'));

@@ -1,9 +1,9 @@
 // Tests systemctl and journalctl on hosts, and their effect on the node.
 import { expect, it } from 'vitest';
+import { expectMasked } from '../../masks.ts';
 import { initialClusterState } from '../../practice/labs/learner.ts';
 import { TerminalDriver } from '../../terminalUser.ts';
 import { version } from '../../versions.ts';
-import { expectMasked } from '../../masks.ts';
 
 const onNode = async (): Promise<TerminalDriver> => {
   const user = new TerminalDriver(initialClusterState('standard'));

@@ -1,7 +1,7 @@
 // Tests a debug Pod's access to the node's files under /host, directly and through chroot.
 import { expect, test } from 'vitest';
-import { createKubectlTerminal } from './clusterSession.ts';
 import { imageTags } from '../../versions.ts';
+import { createKubectlTerminal } from './clusterSession.ts';
 
 const { type } = createKubectlTerminal();
 

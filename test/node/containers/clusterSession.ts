@@ -1,8 +1,9 @@
 // Test helper that runs kubectl command lines against a full cluster in simulated time and returns their output.
-import { Cluster } from '#cluster/index.ts';
+
 import { type KubectlEnvironment, run } from '#clients/kubectl/index.ts';
-import { currentRelease } from '#releases/index.ts';
+import { Cluster } from '#cluster/index.ts';
 import { runToCompletion } from '#practice/terminal/scripts/driver.ts';
+import { currentRelease } from '#releases/index.ts';
 import { settledClusterState } from '../../initialClusters.ts';
 
 const adminConf = '/etc/kubernetes/admin.conf';

@@ -1,6 +1,6 @@
 // Tests that Apache httpd listens and serves according to its configuration file.
 import { expect, test } from 'vitest';
-import { isStartFailure, type ContainerProgram, startProgram } from '#node/containers/index.ts';
+import { type ContainerProgram, isStartFailure, startProgram } from '#node/containers/index.ts';
 
 const at = Date.parse('2026-11-21T01:00:00Z');
 function run(argv: string[]): ContainerProgram {

@@ -1,9 +1,9 @@
 // Tests the images in public registries: which ones exist, and that each starts with its default command.
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { resolveContainerCommand, isStartFailure, lookUpImage, startProgram } from '#node/containers/index.ts';
 import type { Image } from '#node/containers/images/image.ts';
 import * as images from '#node/containers/images/index.ts';
+import { isStartFailure, lookUpImage, resolveContainerCommand, startProgram } from '#node/containers/index.ts';
 
 const canBePulled = (name: string): boolean => 'digest' in lookUpImage(name);
 

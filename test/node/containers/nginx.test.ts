@@ -1,9 +1,9 @@
 // Tests nginx: configuration parsing, responses and logs.
 import { describe, expect, test } from 'vitest';
 import {
-  resolveContainerCommand,
-  isStartFailure,
   type ContainerProgram,
+  isStartFailure,
+  resolveContainerCommand,
   startProgram,
 } from '#node/containers/index.ts';
 

@@ -1,14 +1,14 @@
 // Tests the behavior of containers, given their image, command and environment.
 import { describe, expect, test } from 'vitest';
-import type { ContainerResponse, ContainerRequest } from '#node/containers/program.ts';
 import type { NetworkClient } from '#lib/wire/index.ts';
 import {
-  resolveContainerCommand,
+  type ContainerProgram,
   isStartFailure,
   lookUpImage,
-  type ContainerProgram,
+  resolveContainerCommand,
   startProgram,
 } from '#node/containers/index.ts';
+import type { ContainerRequest, ContainerResponse } from '#node/containers/program.ts';
 import { createFakeDnsServer } from './fakeDnsServer.ts';
 
 const at = Date.parse('2026-11-21T01:00:00Z');

@@ -1,6 +1,6 @@
 // Tests Python in containers: small programs, output buffering and web servers.
 import { describe, expect, test } from 'vitest';
-import { isStartFailure, type ContainerProgram, startProgram } from '#node/containers/index.ts';
+import { type ContainerProgram, isStartFailure, startProgram } from '#node/containers/index.ts';
 
 const at = Date.parse('2026-11-21T01:00:00Z');
 function run(argv: string[], env: Record<string, string> = {}): ContainerProgram {

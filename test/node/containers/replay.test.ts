@@ -1,15 +1,15 @@
 // Tests that a program's effects happen exactly once, however its simulation is split into intervals and saved between
 // them.
 import { describe, expect, it, test } from 'vitest';
+import type { NetworkClient } from '#lib/wire/index.ts';
+import type { KernelInfo } from '#linux/host/index.ts';
 import {
-  type FileChange,
   advancePrograms,
+  type ContainerStartContext,
+  type FileChange,
   type ProgramLogLine,
   type ProgramReplayState,
-  type ContainerStartContext,
 } from '#node/containers/index.ts';
-import type { KernelInfo } from '#linux/host/index.ts';
-import type { NetworkClient } from '#lib/wire/index.ts';
 import { createFakeDnsServer } from './fakeDnsServer.ts';
 
 const at = Date.parse('2026-11-21T01:00:00Z');

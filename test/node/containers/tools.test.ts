@@ -2,8 +2,8 @@
 // node's.
 import { expect, it } from 'vitest';
 import { getKernelInfo, readFile } from '#linux/host/index.ts';
-import { createKubectlTerminal } from './clusterSession.ts';
 import { expectMasked } from '../../masks.ts';
+import { createKubectlTerminal } from './clusterSession.ts';
 
 const { type, apply, pass, cluster } = createKubectlTerminal();
 

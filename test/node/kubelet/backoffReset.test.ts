@@ -1,7 +1,7 @@
 // Tests the ways to restart a crashing container without waiting for its back-off.
 import { expect, it } from 'vitest';
-import { runScript } from '#practice/terminal/scripts/userScript.ts';
 import { Cluster } from '#cluster/index.ts';
+import { runScript } from '#practice/terminal/scripts/userScript.ts';
 import { settledClusterState } from '../../initialClusters.ts';
 
 it.each([

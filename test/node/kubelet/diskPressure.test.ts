@@ -1,8 +1,8 @@
 // Tests that large files fill a host's disk and that the kubelet reclaims space.
 import { expect, it } from 'vitest';
+import { expectMasked } from '../../masks.ts';
 import { initialClusterState } from '../../practice/labs/learner.ts';
 import { TerminalDriver } from '../../terminalUser.ts';
-import { expectMasked } from '../../masks.ts';
 
 const condition = `kubectl get node node01 -o jsonpath='{.status.conditions[?(@.type=="DiskPressure")].reason}{" "}{.spec.taints[*].key}{"\\n"}'`;
 const onNode01 = `--image=nginx --overrides='{"spec":{"nodeName":"node01"}}'`;

@@ -1,9 +1,9 @@
 // Tests the Pod lifecycle on the nodes of a full cluster, from creation to deletion.
 import { describe, expect, test } from 'vitest';
-import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
-import type { Container, Pod, PodSpec, NewObject } from '#kubernetes/apis/types.ts';
-import type { Client } from '#kubernetes/client/index.ts';
 import { Cluster, type ClusterState } from '#cluster/index.ts';
+import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
+import type { Container, NewObject, Pod, PodSpec } from '#kubernetes/apis/types.ts';
+import type { Client } from '#kubernetes/client/index.ts';
 import { currentRelease } from '#releases/index.ts';
 
 const createdAt = Date.parse('2026-11-21T01:00:00Z');

@@ -1,7 +1,7 @@
 // Tests probe requests: the headers from the manifest and the User-Agent.
 import { expect, test } from 'vitest';
-import { createKubectlTerminal } from '../containers/clusterSession.ts';
 import { minor } from '../../versions.ts';
+import { createKubectlTerminal } from '../containers/clusterSession.ts';
 
 test("sends httpHeaders and the kubelet's User-Agent", () => {
   const { type, apply } = createKubectlTerminal();

@@ -11,7 +11,7 @@ import { findUserChanges } from '#practice/diagnosis/readChanges.ts';
 import { forkCluster, recordLines, splitScript } from '#practice/diagnosis/scripts.ts';
 import { listFailures } from '#practice/diagnosis/trial.ts';
 import type { Phrase } from '#practice/diagnosis/types.ts';
-import { pick, type Property } from '../../explore/property.ts';
+import { type Property, pick } from '../../explore/property.ts';
 import { getTask, listScriptedTaskIds } from '../../tasks/catalog.ts';
 import { ScriptedTask } from './scripts.ts';
 

@@ -2,9 +2,9 @@
 import { expect } from 'vitest';
 import { forkCluster, recordScript } from '#practice/diagnosis/scripts.ts';
 import { listFailures } from '#practice/diagnosis/trial.ts';
-import { ScriptedTask } from './scripts.ts';
 import type { Property } from '../../explore/property.ts';
 import { getTask, listScriptedTaskIds } from '../../tasks/catalog.ts';
+import { ScriptedTask } from './scripts.ts';
 
 export const solutionPrefixes: Property = {
   name: 'solution-prefixes',

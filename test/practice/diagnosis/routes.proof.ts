@@ -3,9 +3,9 @@ import { readFileSync } from 'node:fs';
 import { it } from 'vitest';
 import { readLabs } from '#app/content/labs.ts';
 import { parseYaml } from '#lib/yaml/yaml.ts';
-import { drawValues, withValues } from '#practice/labs/index.ts';
-import { generateTask } from '#practice/families/index.ts';
 import { parseGeneratedId } from '#practice/families/id.ts';
+import { generateTask } from '#practice/families/index.ts';
+import { drawValues, withValues } from '#practice/labs/index.ts';
 import { expectMasked } from '../../masks.ts';
 import { formatDiagnosis, ScriptedTask } from './scripts.ts';
 

@@ -1,7 +1,6 @@
 // Diagnoses the work of a script, as if a user had typed its commands.
 import { loadTranslations } from '#app/content/translations.ts';
 import { listCheckNotes } from '#app/ui/text/diagnosis.ts';
-import type { Lab } from '#practice/labs/index.ts';
 import { formatRepairMarkdown } from '#practice/diagnosis/hints.ts';
 import { diagnose } from '#practice/diagnosis/index.ts';
 import { formatPhrase, formatPhrases } from '#practice/diagnosis/phrases.ts';
@@ -15,6 +14,7 @@ import {
 } from '#practice/diagnosis/scripts.ts';
 import { listFailures } from '#practice/diagnosis/trial.ts';
 import type { DiagnosedTask, Diagnosis, Phrase, RepairStep, Work } from '#practice/diagnosis/types.ts';
+import type { Lab } from '#practice/labs/index.ts';
 import { maxDiagnosisWork } from '#practice/session/review/diagnosis.ts';
 import { prepareLabCached } from '../labs/learner.ts';
 

@@ -1,4 +1,6 @@
 // Finds what the check of an untouched task gives away: a field, a path or a value that its solution writes or removes.
+
+import { expect } from 'vitest';
 import { loadTranslations } from '#app/content/translations.ts';
 import { listShownResults } from '#app/ui/screens/pager/checks.ts';
 import { type Difference, isPart, keyOf } from '#practice/diagnosis/compare/difference.ts';
@@ -10,7 +12,6 @@ import { forkCluster, recordReference } from '#practice/diagnosis/scripts.ts';
 import { listFailures } from '#practice/diagnosis/trial.ts';
 import type { DiagnosedTask } from '#practice/diagnosis/types.ts';
 import { hasValue } from '#practice/diagnosis/words.ts';
-import { expect } from 'vitest';
 import type { Lab } from '#practice/labs/index.ts';
 import type { PreparedLabCluster } from '#practice/runner/prepare.ts';
 

@@ -2,9 +2,9 @@
 // ours can be narrower than its competency, so each subject that a competency names is listed with what covers it.
 import { expect, it } from 'vitest';
 import { readIncidentCatalog, readSkills } from '#app/content/labs.ts';
-import { outlineIncident } from '#practice/labs/incidents/generate.ts';
 import { listTaskFamilies } from '#practice/families/families.ts';
 import { outlineGeneratedTask } from '#practice/families/index.ts';
+import { outlineIncident } from '#practice/labs/incidents/generate.ts';
 
 /** By competency and subject: a goal as `FAMILY/GOAL`, or the skill of an incident as `incident/SKILL`. */
 const published: Record<string, Record<string, string>> = {

@@ -1,18 +1,18 @@
 // The solution of a generated task of any shape agrees with its text, and works with the hostnames of an exam.
 import { expect } from 'vitest';
 import { ProofRuns } from '#app/proofs/runs.ts';
-import { runScript } from '#practice/terminal/scripts/userScript.ts';
 import type { ProofOptions } from '#app/proofs/scriptProof.ts';
-import { labForTask, nameClusterHosts, withTaskHosts } from '#practice/session/exams/hosts.ts';
-import { declaredReleaseOf, drawValues } from '#practice/labs/index.ts';
-import { parseGeneratedId, type GeneratedOptions } from '#practice/families/id.ts';
+import { type GeneratedOptions, parseGeneratedId } from '#practice/families/id.ts';
 import { generateTask } from '#practice/families/index.ts';
+import { declaredReleaseOf, drawValues } from '#practice/labs/index.ts';
+import { labForTask, nameClusterHosts, withTaskHosts } from '#practice/session/exams/hosts.ts';
 import { prepareLabCluster } from '#practice/session/index.ts';
+import { runScript } from '#practice/terminal/scripts/userScript.ts';
+import type { Property } from '../../explore/property.ts';
+import { fillFirstValues, getTask, listTaskIds } from '../../tasks/catalog.ts';
 import { listFailedProofs, listProofsOfKind } from '../../tasks/lab.ts';
 import { initialClusterState } from '../labs/learner.ts';
 import { listContradictions } from './statedValues.ts';
-import type { Property } from '../../explore/property.ts';
-import { fillFirstValues, getTask, listTaskIds } from '../../tasks/catalog.ts';
 
 const host = 'cka5248';
 

@@ -2,12 +2,12 @@
 import { beforeAll, expect, it } from 'vitest';
 import { readIncidentCatalog } from '#app/content/labs.ts';
 import { coreGoals } from '#practice/families/core.ts';
-import { taskLevels } from '#practice/families/family.ts';
-import { domainWeights, type ExamPlan } from '#practice/labs/index.ts';
 import { drawGeneratedExam } from '#practice/families/exam.ts';
 import { listTaskFamilies } from '#practice/families/families.ts';
-import { outlineGeneratedTask } from '#practice/families/index.ts';
+import { taskLevels } from '#practice/families/family.ts';
 import { parseGeneratedId } from '#practice/families/id.ts';
+import { outlineGeneratedTask } from '#practice/families/index.ts';
+import { domainWeights, type ExamPlan } from '#practice/labs/index.ts';
 
 let plans: ExamPlan[];
 let tasks: { family: string; level: number; goal: string; domain: string }[];

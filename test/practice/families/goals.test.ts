@@ -4,10 +4,10 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { stringify } from 'yaml';
 import { TaskDraw } from '#practice/families/draw.ts';
-import { presentItems } from '#practice/families/text.ts';
-import { generateTask } from '#practice/families/index.ts';
-import type { Lab } from '#practice/labs/index.ts';
 import { listTaskFamilies } from '#practice/families/families.ts';
+import { generateTask } from '#practice/families/index.ts';
+import { presentItems } from '#practice/families/text.ts';
+import type { Lab } from '#practice/labs/index.ts';
 import { taskOfGoal } from './seeds.ts';
 
 const snapshotsOf = (family: string): string => join(import.meta.dirname, '__snapshots__', family);

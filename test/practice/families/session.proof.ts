@@ -1,17 +1,17 @@
 // Tests generated tasks as a user meets them: the choice of a new task, saving, review, and the generated exam.
 import { describe, expect, it } from 'vitest';
 import { readIncidentCatalog, readPages, readSkills } from '#app/content/labs.ts';
-import { runScript } from '#practice/terminal/scripts/userScript.ts';
-import { explainLab, domainWeights, parseIncidentId } from '#practice/labs/index.ts';
-import { ensureLabRecord } from '#practice/progress/index.ts';
-import { generateTask, outlineGeneratedTask, pickGeneratedTask } from '#practice/families/index.ts';
-import { parseGeneratedId } from '#practice/families/id.ts';
 import { listTaskFamilies } from '#practice/families/families.ts';
+import { parseGeneratedId } from '#practice/families/id.ts';
+import { generateTask, outlineGeneratedTask, pickGeneratedTask } from '#practice/families/index.ts';
+import { domainWeights, explainLab, parseIncidentId } from '#practice/labs/index.ts';
+import { ensureLabRecord } from '#practice/progress/index.ts';
+import { StudyModel } from '#practice/progress/study/index.ts';
 import { DocsCatalog } from '#practice/session/docsCatalog.ts';
 import { planExam } from '#practice/session/exams/plan.ts';
 import { Session } from '#practice/session/index.ts';
 import { createMemorySessionStore } from '#practice/session/memoryStore.ts';
-import { StudyModel } from '#practice/progress/study/index.ts';
+import { runScript } from '#practice/terminal/scripts/userScript.ts';
 import { initialClusterState } from '../labs/learner.ts';
 
 const family = 'gen-network-policy';

@@ -1,14 +1,14 @@
 // Tests what the proofs of a generated task refuse.
 import { describe, expect, it } from 'vitest';
+import type { TaskLevel } from '#practice/families/family.ts';
+import { generateTask } from '#practice/families/index.ts';
 import { priorityGoal } from '#practice/families/scheduling/priority.ts';
 import type { Lab } from '#practice/labs/index.ts';
-import { generateTask } from '#practice/families/index.ts';
-import type { TaskLevel } from '#practice/families/family.ts';
+import { fillFirstValues } from '../../tasks/catalog.ts';
 import { listFailedProofs, listProofsOfKind } from '../../tasks/lab.ts';
 import { createProofRuns } from '../labs/learner.ts';
 import { taskOfGoal } from './seeds.ts';
 import { listContradictions } from './statedValues.ts';
-import { fillFirstValues } from '../../tasks/catalog.ts';
 
 describe('the proofs refuse', () => {
   const taskAt = (level: TaskLevel): Lab =>

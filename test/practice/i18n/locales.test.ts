@@ -1,10 +1,11 @@
 // Tests that all languages have the same messages, and that text wraps by display width.
+
+import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { availableLanguages, loadTranslations } from '#app/content/translations.ts';
-import { detectLanguage, parseMessageCatalog, type MessageCatalog, Translations } from '#practice/i18n/index.ts';
-import { readFileSync } from 'node:fs';
 import { widthOf } from '#app/ui/text/width.ts';
 import { wrapSpans } from '#app/ui/text/wrap.ts';
+import { detectLanguage, type MessageCatalog, parseMessageCatalog, Translations } from '#practice/i18n/index.ts';
 
 const readMessages = (name: string): MessageCatalog =>
   parseMessageCatalog(readFileSync(`${import.meta.dirname}/../../../locales/${name}.yaml`, 'utf8'));

@@ -5,11 +5,11 @@ import { readIncidentCatalog, readLabs } from '#app/content/labs.ts';
 import { ProofRuns } from '#app/proofs/runs.ts';
 import { proveWalkthrough, typingSpeeds } from '#app/proofs/walkthrough/index.ts';
 import { setSlowApiServer } from '#cluster/apiServerOutage.ts';
-import { runScript } from '#practice/terminal/scripts/userScript.ts';
 import { copyClusterState } from '#cluster/copy.ts';
-import { createRunsOf } from '../../tasks/runs.ts';
+import { runScript } from '#practice/terminal/scripts/userScript.ts';
 import type { Property } from '../../explore/property.ts';
 import { getTask, listTaskIds } from '../../tasks/catalog.ts';
+import { createRunsOf } from '../../tasks/runs.ts';
 
 const replacesApiServer = (script: string): boolean =>
   /(sed|mv|cp) [^#]*kube-apiserver\.yaml|kubeadm (init|upgrade apply)|--control-plane\b/.test(script);

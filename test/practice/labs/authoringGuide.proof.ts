@@ -3,19 +3,19 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
+import { findConventionWarnings } from '#app/cli/text/labConventions.ts';
+import { proveLab } from '#app/proofs/lab.ts';
+import type { LabProofResult } from '#app/proofs/scriptProof.ts';
+import { inspectLabTargets } from '#app/proofs/targets.ts';
 import { checkKinds } from '#practice/labs/checks/index.ts';
 import {
+  createLabTemplate,
+  formatSetupError,
   type LabFiles,
   loadLab,
   loadOwnLab,
-  createLabTemplate,
   PreparationError,
-  formatSetupError,
 } from '#practice/labs/index.ts';
-import { findConventionWarnings } from '#app/cli/text/labConventions.ts';
-import { inspectLabTargets } from '#app/proofs/targets.ts';
-import { proveLab } from '#app/proofs/lab.ts';
-import type { LabProofResult } from '#app/proofs/scriptProof.ts';
 import { toSingleFileLab } from '#practice/labs/labFiles.ts';
 import { initialClusterState } from './learner.ts';
 

@@ -1,11 +1,11 @@
 // Tests the tutorials as a course: guidance fades, every skill is taught, and nothing comes before it is taught.
 import { describe, expect, it } from 'vitest';
-import { commandsOf, Syllabus } from '#practice/labs/index.ts';
-import { findFollowUp } from '#practice/families/followUp.ts';
-import { tutorialPositionOf } from '#practice/progress/index.ts';
 import { readDrills, readIncidentCatalog, readLabs, readSkills, readTutorials } from '#app/content/labs.ts';
 import { loadLanguages } from '#app/content/translations.ts';
 import { widthOf } from '#app/ui/text/width.ts';
+import { findFollowUp } from '#practice/families/followUp.ts';
+import { commandsOf, Syllabus } from '#practice/labs/index.ts';
+import { tutorialPositionOf } from '#practice/progress/index.ts';
 
 const tutorials = readTutorials();
 const languages = loadLanguages();

@@ -1,5 +1,9 @@
 // Tests the conventions of the built-in drills.
 import { expect, it } from 'vitest';
+import { readDrills } from '#app/content/labs.ts';
+import { Cluster } from '#cluster/index.ts';
+import type { CheckSpec } from '#practice/labs/checks/kind.ts';
+import type { ObjectCheckSpec } from '#practice/labs/checks/object.ts';
 import {
   allLabVariants,
   countKeystrokes,
@@ -13,12 +17,8 @@ import {
   shortestSolution,
   withReleaseValues,
 } from '#practice/labs/index.ts';
-import type { CheckSpec } from '#practice/labs/checks/kind.ts';
-import type { ObjectCheckSpec } from '#practice/labs/checks/object.ts';
-import { readDrills } from '#app/content/labs.ts';
 import { runScript } from '#practice/terminal/scripts/userScript.ts';
 import { initialClusterState } from './learner.ts';
-import { Cluster } from '#cluster/index.ts';
 
 it('there are enough drills, covering every group', () => {
   const drills = readDrills();

@@ -1,8 +1,8 @@
 // Verifies that the solutions use only tools that the exam promises. Checks and alternative answers may use others.
 import { expect, it } from 'vitest';
 import { readDrills, readIncidentCatalog, readLabs } from '#app/content/labs.ts';
-import { generateTask } from '#practice/families/index.ts';
 import { listTaskFamilies } from '#practice/families/families.ts';
+import { generateTask } from '#practice/families/index.ts';
 import { tasksOfSeeds } from '../families/seeds.ts';
 
 it('no solution needs jq', () => {

@@ -1,15 +1,15 @@
 // In an exam, a lab's hosts are reachable, its solution scores 100, and a wrong answer scores the same as in the lab.
 import { expect } from 'vitest';
+import { readExams, readLabs } from '#app/content/labs.ts';
 import { Cluster } from '#cluster/index.ts';
 import { type ExamPlan, givenFilesOf, type Lab, withValues } from '#practice/labs/index.ts';
 import { scoreLab } from '#practice/runner/score.ts';
 import type { ExamReport, ExamTask } from '#practice/session/index.ts';
-import { readExams, readLabs } from '#app/content/labs.ts';
 import { runScript } from '#practice/terminal/scripts/userScript.ts';
+import { type Property, pick } from '../../explore/property.ts';
+import { listTaskIds } from '../../tasks/catalog.ts';
 import { Candidate } from '../session/exams/candidate.ts';
 import { prepareLabCached } from './learner.ts';
-import { pick, type Property } from '../../explore/property.ts';
-import { listTaskIds } from '../../tasks/catalog.ts';
 
 /** Returns a mock exam, or an exam of one lab, since a generated exam can include any of them. */
 function planExam(id: string): ExamPlan {

@@ -1,9 +1,9 @@
 // Tests mock exam definitions and randomly generated exams.
 import { describe, expect, it } from 'vitest';
-import { type ExamDomain, drawExam, type Lab, loadExam, domainWeights } from '#practice/labs/index.ts';
-import { fillExamPlan } from '#practice/labs/exams/fill.ts';
-import { fnv32 } from '#lib/sim/index.ts';
 import { readExams, readLabs } from '#app/content/labs.ts';
+import { fnv32 } from '#lib/sim/index.ts';
+import { fillExamPlan } from '#practice/labs/exams/fill.ts';
+import { domainWeights, drawExam, type ExamDomain, type Lab, loadExam } from '#practice/labs/index.ts';
 
 it('mock exam weights total 100, and task times fit the limit except in the last exam', () => {
   expect(

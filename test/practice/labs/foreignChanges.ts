@@ -1,15 +1,16 @@
 // Detects a lab's changes to objects that it does not own, for labs that can run on a real cluster.
-import { deepEqual, type Json } from '#lib/json.ts';
+
+import { Cluster } from '#cluster/index.ts';
 import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
 import { builtInApiOf, formatGroupResource } from '#kubernetes/apis/resources.ts';
-import { currentRelease } from '#releases/index.ts';
-import { Cluster } from '#cluster/index.ts';
+import { deepEqual, type Json } from '#lib/json.ts';
 import type { Lab, LabCluster } from '#practice/labs/index.ts';
 import type { ClusterObjectRef } from '#practice/progress/index.ts';
-import { namespacesIn } from '#practice/session/real/guard.ts';
-import { dryRunLab } from '#practice/session/real/dryRun.ts';
 import { createLabWorld } from '#practice/runner/world.ts';
+import { dryRunLab } from '#practice/session/real/dryRun.ts';
+import { namespacesIn } from '#practice/session/real/guard.ts';
 import { runScript } from '#practice/terminal/scripts/userScript.ts';
+import { currentRelease } from '#releases/index.ts';
 import { initialClusterState, prepareLabCached } from './learner.ts';
 
 /** Resources that cluster components write continuously. */

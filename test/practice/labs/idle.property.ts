@@ -1,10 +1,10 @@
+import { expect } from 'vitest';
 import { describeFindings } from '#app/proofs/scriptProof.ts';
 import { runScript } from '#practice/terminal/scripts/userScript.ts';
-import { expect } from 'vitest';
-import { Choices } from '../diagnosis/mutation/random.ts';
-import { createRunsOf } from '../../tasks/runs.ts';
 import type { Property } from '../../explore/property.ts';
 import { listScriptedTaskIds, listTaskIds } from '../../tasks/catalog.ts';
+import { createRunsOf } from '../../tasks/runs.ts';
+import { Choices } from '../diagnosis/mutation/random.ts';
 
 export const idleTime: Property = {
   name: 'idle-time',

@@ -1,9 +1,9 @@
 // Tests that searches find English content by Korean terms.
 import { expect, it } from 'vitest';
 import { readLabs, readPages } from '#app/content/labs.ts';
+import { translateKoreanTerms } from '#practice/labs/index.ts';
 import { searchPages } from '#practice/labs/pages/search.ts';
 import { filterLabs } from '#practice/session/index.ts';
-import { translateKoreanTerms } from '#practice/labs/index.ts';
 
 it.each([
   ['파드', 'pod'],

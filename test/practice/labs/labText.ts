@@ -1,12 +1,12 @@
 // Expected screens that take their text from the built-in labs and pages, so that rewording a lab does not break these
 // tests.
-import { plainTheme, inEnglish } from '#app/cli/text/outputStyle.ts';
-import { drawValues, type Lab, withValues } from '#practice/labs/index.ts';
+import { inEnglish, plainTheme } from '#app/cli/text/outputStyle.ts';
 import { readLabs, readPages } from '#app/content/labs.ts';
+import { renderItemRow } from '#app/ui/text/items.ts';
 import { renderMarkdown } from '#app/ui/text/markdown.ts';
 import { wrapSpans } from '#app/ui/text/wrap.ts';
+import { drawValues, type Lab, withValues } from '#practice/labs/index.ts';
 import { groupByItem } from '#practice/labs/items/results.ts';
-import { renderItemRow } from '#app/ui/text/items.ts';
 
 /** The width that commands use when their output is not a terminal. */
 const width = 110;

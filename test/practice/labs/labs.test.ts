@@ -3,11 +3,11 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
+import { findConventionWarnings, findLinkWarnings, findTermWarnings } from '#app/cli/text/labConventions.ts';
+import { readDrills, readLabs, readPages } from '#app/content/labs.ts';
+import { listTaskFamilies } from '#practice/families/families.ts';
 import { generateTask } from '#practice/families/index.ts';
 import { type Lab, labSchema } from '#practice/labs/index.ts';
-import { listTaskFamilies } from '#practice/families/families.ts';
-import { readDrills, readLabs, readPages } from '#app/content/labs.ts';
-import { findConventionWarnings, findLinkWarnings, findTermWarnings } from '#app/cli/text/labConventions.ts';
 
 const root = join(import.meta.dirname, '..', '..', '..', 'labs');
 

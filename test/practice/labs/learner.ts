@@ -1,10 +1,10 @@
 import { ProofRuns } from '#app/proofs/runs.ts';
+import { copyClusterState } from '#cluster/copy.ts';
 import type { ClusterState } from '#cluster/index.ts';
 import { declaredReleaseOf, type Lab } from '#practice/labs/index.ts';
-import { prepareLabCluster, type PreparedLabCluster } from '#practice/runner/prepare.ts';
-import { copyClusterState } from '#cluster/copy.ts';
-import { settledClusterState } from '../../initialClusters.ts';
+import { type PreparedLabCluster, prepareLabCluster } from '#practice/runner/prepare.ts';
 import type { Release } from '#releases/index.ts';
+import { settledClusterState } from '../../initialClusters.ts';
 
 /** Caches the last prepared lab, because tests often run several scripts against it. A setup may read any field. */
 let cached: { key: string; prepare: typeof prepareLabCluster; prepared: PreparedLabCluster } | undefined;

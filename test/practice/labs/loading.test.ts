@@ -1,6 +1,6 @@
 // Tests the loader's errors for invalid labs, including file, line and column.
 import { describe, expect, it } from 'vitest';
-import { type LabFiles, LabError, loadLab } from '#practice/labs/index.ts';
+import { LabError, type LabFiles, loadLab } from '#practice/labs/index.ts';
 
 const good = `id: demo
 title: A lab

@@ -1,20 +1,20 @@
 // Verifies the documentation: on a new cluster, every manifest and command of a page works as written, in order.
 import { describe, expect, it } from 'vitest';
+import { readLabs, readPages } from '#app/content/labs.ts';
+import { getChosenRelease } from '#app/content/release.ts';
 import { Cluster } from '#cluster/index.ts';
 import {
+  codeBlockHost,
   type DocsPage,
-  manifestFileName,
   LabError,
   loadPage,
-  codeBlockHost,
+  manifestFileName,
   type PagePart,
-  splitPageParts,
   searchPages,
+  splitPageParts,
 } from '#practice/labs/index.ts';
-import { readPages, readLabs } from '#app/content/labs.ts';
 import { runScript } from '#practice/terminal/scripts/userScript.ts';
 import { initialClusterState } from './learner.ts';
-import { getChosenRelease } from '#app/content/release.ts';
 
 const pages = readPages();
 const file = 'labs/pages/storage/claims.md';

@@ -18,10 +18,10 @@ import { createRealClusterStore, RealLabs, type RealServer } from '#practice/ses
 import { createMemorySessionStore } from '#practice/session/memoryStore.ts';
 import { realWorld } from '#practice/session/real/world.ts';
 import { runScript } from '#practice/terminal/scripts/userScript.ts';
-import { initialClusterState } from './learner.ts';
-import { findModifiedObjects } from './foreignChanges.ts';
 import type { Property } from '../../explore/property.ts';
 import { getTask } from '../../tasks/catalog.ts';
+import { findModifiedObjects } from './foreignChanges.ts';
+import { initialClusterState } from './learner.ts';
 
 /** The `wrong/` scripts whose mistake no object shows. This list may only shrink. */
 export const undetected: Readonly<Record<string, readonly string[]>> = {

@@ -1,21 +1,22 @@
 // Runs a script on a lab's cluster as a recorded attempt, one command at a time and in simulated time.
-import { isReadOnly } from '#practice/walkthrough/readOnly.ts';
+
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished } from 'vitest';
+import { readDrills } from '#app/content/labs.ts';
+import type { ProofStart } from '#app/proofs/scriptProof.ts';
 import { recordLine } from '#app/shell/lineRecorder.ts';
 import { DiskAttemptStore } from '#app/store/attempts/store.ts';
-import { readDrills } from '#app/content/labs.ts';
 import { packCluster } from '#app/store/pack.ts';
-import { createTerminal, runInSimulatedTime } from '#practice/terminal/scripts/userScript.ts';
-import type { ProofStart } from '#app/proofs/scriptProof.ts';
 import type { Lab } from '#practice/labs/index.ts';
 import { createMemorySessionStore } from '#practice/session/memoryStore.ts';
 import { RecordedAttempt } from '#practice/session/review/grading.ts';
 import { type AttemptReview, AttemptReviews } from '#practice/session/review/index.ts';
 import { loadStateBefore } from '#practice/session/review/retry.ts';
 import { startRecording } from '#practice/session/review/start.ts';
+import { createTerminal, runInSimulatedTime } from '#practice/terminal/scripts/userScript.ts';
+import { isReadOnly } from '#practice/walkthrough/readOnly.ts';
 import { initialClusterState } from './learner.ts';
 
 export function finish<Result>(steps: Generator<unknown, Result>): Result {

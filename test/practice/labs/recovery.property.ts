@@ -2,19 +2,19 @@
 // sandbox survives both. Each case starts from a copy of one walk through the tutorial.
 import { expect } from 'vitest';
 import { readTutorials } from '#app/content/labs.ts';
+import { copyClusterState } from '#cluster/copy.ts';
 import type { ClusterState } from '#cluster/index.ts';
 import { isObjectCheck } from '#practice/labs/checks/object.ts';
 import { commandsOf, type Tutorial, type TutorialStep } from '#practice/labs/index.ts';
 import type { UserProgress } from '#practice/progress/index.ts';
+import { createLabWorld } from '#practice/runner/world.ts';
 import { Session } from '#practice/session/index.ts';
 import { readingTimeMs, typeCommand } from '#practice/session/labs/tutorialReplay.ts';
 import { createMemorySessionStore } from '#practice/session/memoryStore.ts';
 import { createTerminal } from '#practice/terminal/scripts/userScript.ts';
-import { createLabWorld } from '#practice/runner/world.ts';
-import { copyClusterState } from '#cluster/copy.ts';
 import { currentRelease } from '#releases/index.ts';
-import { initialClusterState } from './learner.ts';
 import type { Property } from '../../explore/property.ts';
+import { initialClusterState } from './learner.ts';
 
 interface Snapshot {
   state: ClusterState;

@@ -1,16 +1,16 @@
 // Tests which Kubernetes release a lab, an exam or a saved attempt runs on.
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import {
-  readDrills,
-  readExams,
-  readIncidentCatalog,
-  readLab,
-  readPages,
   loadDrillGroups,
   loadIncidentCatalog,
   loadLabs,
   loadPages,
   loadTutorials,
+  readDrills,
+  readExams,
+  readIncidentCatalog,
+  readLab,
+  readPages,
 } from '#app/content/labs.ts';
 import { selectedReleaseOf } from '#cluster/state.ts';
 import { type ExamPlan, type Lab, LabError, loadLab } from '#practice/labs/index.ts';

@@ -1,7 +1,7 @@
 // Tests the saved result of the verification proof as a whole. The proofs of each task compare its entry with a new run.
 import { expect, it } from 'vitest';
-import { revealedMistakes } from './savedRevealedMistakes.ts';
 import { listSurveyedTasks } from './revealedMistakes.ts';
+import { revealedMistakes } from './savedRevealedMistakes.ts';
 
 it('has every lab, and every goal at each level', () => {
   const ids = listSurveyedTasks().map(({ id }) => id);

@@ -2,11 +2,11 @@
 import { readLabs } from '#app/content/labs.ts';
 import type { ProofRuns } from '#app/proofs/runs.ts';
 import { surveyVerification } from '#app/proofs/verificationProof.ts';
+import { listTaskFamilies } from '#practice/families/families.ts';
 import { generateTask } from '#practice/families/index.ts';
 import type { Lab } from '#practice/labs/index.ts';
-import { listTaskFamilies } from '#practice/families/families.ts';
-import type { RevealedMistakes } from './savedRevealedMistakes.ts';
 import { taskOfGoal } from '../families/seeds.ts';
+import type { RevealedMistakes } from './savedRevealedMistakes.ts';
 
 export const listSurveyedTasks = (): Lab[] => [
   ...readLabs().filter(({ steps }) => !steps),

@@ -1,8 +1,8 @@
 import { quickChecksOf } from '#app/proofs/scriptProof.ts';
+import { type Property, pick } from '../../explore/property.ts';
+import { getTask, listScriptedTaskIds } from '../../tasks/catalog.ts';
 import { createProofRuns } from './learner.ts';
 import { runRecorded } from './recordedRun.ts';
-import { pick, type Property } from '../../explore/property.ts';
-import { getTask, listScriptedTaskIds } from '../../tasks/catalog.ts';
 
 export const review: Property = {
   name: 'review',

@@ -1,7 +1,7 @@
 // Tests searching the labs, and the lines that a documentation search shows.
 import { describe, expect, it } from 'vitest';
 import { readLabs, readPages } from '#app/content/labs.ts';
-import { searchPages, type Lab } from '#practice/labs/index.ts';
+import { type Lab, searchPages } from '#practice/labs/index.ts';
 import { filterLabs, type LabSummary, previewLab } from '#practice/session/index.ts';
 
 const summarize = (lab: Lab): LabSummary => ({ lab, state: 'new', record: undefined });

@@ -4,8 +4,8 @@ import { proveLab } from '#app/proofs/lab.ts';
 import { LabError, loadLab } from '#practice/labs/index.ts';
 import { Session } from '#practice/session/index.ts';
 import { createMemorySessionStore } from '#practice/session/memoryStore.ts';
-import { play, writeDirectory } from './scenarios/fixture.ts';
 import { initialClusterState } from './learner.ts';
+import { play, writeDirectory } from './scenarios/fixture.ts';
 
 const document = `title: Plant an orchard
 profile: playground1

@@ -2,9 +2,9 @@
 import { expect } from 'vitest';
 import { readLabs } from '#app/content/labs.ts';
 import { inspectLabTargets } from '#app/proofs/targets.ts';
-import { initialClusterState } from './learner.ts';
 import type { Property } from '../../explore/property.ts';
 import { getTask } from '../../tasks/catalog.ts';
+import { initialClusterState } from './learner.ts';
 
 export const protectedTargets: Property = {
   name: 'protected-targets',

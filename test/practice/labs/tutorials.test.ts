@@ -1,10 +1,10 @@
 // Tests that the text of every tutorial fits and is translated, and what the proof of a tutorial reports.
 import { describe, expect, it } from 'vitest';
-import { Translations } from '#practice/i18n/index.ts';
-import { loadLab, type Tutorial } from '#practice/labs/index.ts';
 import { readDrills, readTutorials } from '#app/content/labs.ts';
 import { availableLanguages, loadLanguages, loadTranslations } from '#app/content/translations.ts';
 import { type ShownStep, tutorialText } from '#app/ui/screens/tutorial/text.ts';
+import { Translations } from '#practice/i18n/index.ts';
+import { loadLab, type Tutorial } from '#practice/labs/index.ts';
 import { listFailures, prove, renderRows } from '../../tasks/tutorial.ts';
 
 /** The rows that the task pane keeps in a window of 80x24 when the terminal is full. */

@@ -1,11 +1,11 @@
 // Values that differ between attempts, and the texts that depend on where a task is shown.
 import { describe, expect, it } from 'vitest';
 import {
-  drawValues,
   allLabVariants,
+  checkStatusOf,
+  drawValues,
   LabError,
   loadLab,
-  checkStatusOf,
   taskHosts,
   withLocalPaths,
   withValues,

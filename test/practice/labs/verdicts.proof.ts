@@ -1,13 +1,13 @@
 // A proof shows only that a wrong answer loses points. These tests pin which checks report a mistake.
 import { expect, it } from 'vitest';
 import { readLabs } from '#app/content/labs.ts';
-import { runScript } from '#practice/terminal/scripts/userScript.ts';
 import { Cluster } from '#cluster/index.ts';
 import { checkStatusOf } from '#practice/labs/index.ts';
 import { allLabVariants } from '#practice/labs/values.ts';
 import { scoreLab } from '#practice/runner/score.ts';
-import { prepareLabCached } from './learner.ts';
+import { runScript } from '#practice/terminal/scripts/userScript.ts';
 import { createRunsOf } from '../../tasks/runs.ts';
+import { prepareLabCached } from './learner.ts';
 
 it.each([
   ['ca-encrypt-secrets', 'identity-removed-early', ['readable']],

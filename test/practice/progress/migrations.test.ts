@@ -6,8 +6,8 @@ import {
   createEmptyProgress,
   type LabAttempt,
   recordAttempt,
-  upgradeLegacyProgress,
   type UserProgress,
+  upgradeLegacyProgress,
   validateProgress,
 } from '#practice/progress/index.ts';
 import { outlineLegacyIncident } from '#practice/progress/migrations/incidents.ts';

@@ -1,7 +1,7 @@
 // Tests where checks look for the user's files, and how they report a file on the wrong host.
 import { expect, it } from 'vitest';
-import type { Lab } from '#practice/labs/index.ts';
 import { Cluster } from '#cluster/index.ts';
+import type { Lab } from '#practice/labs/index.ts';
 import { prepareLabCluster } from '#practice/runner/prepare.ts';
 import { scoreLab } from '#practice/runner/score.ts';
 import { runScript } from '#practice/terminal/scripts/userScript.ts';

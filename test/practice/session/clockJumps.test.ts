@@ -2,14 +2,14 @@
 import { describe, expect, it } from 'vitest';
 import { readDrills } from '#app/content/labs.ts';
 import { fnv32 } from '#lib/sim/index.ts';
-import { createEmptyProgress } from '#practice/progress/index.ts';
 import { type ExamPlan, type Lab, loadLab } from '#practice/labs/index.ts';
-import { Session } from '#practice/session/index.ts';
-import { createMemorySessionStore } from '#practice/session/memoryStore.ts';
+import { createEmptyProgress } from '#practice/progress/index.ts';
 import type { AttemptEvent } from '#practice/review/record.ts';
 import { computeTimeBreakdown, createAttemptClock } from '#practice/review/time.ts';
 import { buildTimeline } from '#practice/review/timeline.ts';
 import { createLabWorld } from '#practice/runner/world.ts';
+import { Session } from '#practice/session/index.ts';
+import { createMemorySessionStore } from '#practice/session/memoryStore.ts';
 import { initialClusterState } from '../labs/learner.ts';
 import { minute, Student } from '../progress/study/student.ts';
 

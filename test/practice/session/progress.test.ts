@@ -1,19 +1,19 @@
 // Tests progress tracking: attempts, due labs, the next suggestion, streaks, and export and import.
 import { beforeEach, describe, expect, it } from 'vitest';
 import { fnv32 } from '#lib/sim/index.ts';
-import {
-  normalizeProgress,
-  type LabAttempt,
-  validateProgress,
-  mergeProgress,
-  createEmptyProgress,
-  upgradeLegacyProgress,
-  type UserProgress,
-} from '#practice/progress/index.ts';
 import type { Lab } from '#practice/labs/index.ts';
-import { type MemorySessionStore, createMemorySessionStore } from '#practice/session/memoryStore.ts';
+import {
+  createEmptyProgress,
+  type LabAttempt,
+  mergeProgress,
+  normalizeProgress,
+  type UserProgress,
+  upgradeLegacyProgress,
+  validateProgress,
+} from '#practice/progress/index.ts';
 import { createLabWorld } from '#practice/runner/world.ts';
 import { Session } from '#practice/session/index.ts';
+import { createMemorySessionStore, type MemorySessionStore } from '#practice/session/memoryStore.ts';
 import { initialClusterState } from '../labs/learner.ts';
 
 const day = 24 * 3600_000;

@@ -2,7 +2,7 @@
 import { expect } from 'vitest';
 import { listHealthFacts } from '#practice/runner/healthFacts.ts';
 import { runScript } from '#practice/terminal/scripts/userScript.ts';
-import { pick, type Property } from '../../explore/property.ts';
+import { type Property, pick } from '../../explore/property.ts';
 import { listScriptedTaskIds } from '../../tasks/catalog.ts';
 import { createRunsOf } from '../../tasks/runs.ts';
 import { listSideEffects } from './remarks.ts';

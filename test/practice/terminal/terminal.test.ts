@@ -1,7 +1,7 @@
 // Tests terminal sessions on the base host and on nodes, comparing the full output.
 import { describe, expect, it } from 'vitest';
-import { initialClusterState } from '../labs/learner.ts';
 import { TerminalDriver } from '../../terminalUser.ts';
+import { initialClusterState } from '../labs/learner.ts';
 
 const driver = (edits?: (text: string) => string) =>
   new TerminalDriver(initialClusterState('standard'), undefined, edits);

@@ -2,12 +2,12 @@
 import { beforeAll, expect, it } from 'vitest';
 import { readLab } from '#app/content/labs.ts';
 import type { ClusterState } from '#cluster/index.ts';
-import type { ConvergeSpec } from '#practice/labs/checks/converge.ts';
-import type { Lab } from '#practice/labs/index.ts';
-import { scoreLab } from '#practice/runner/score.ts';
 import { createCheckContext, explainCheck } from '#practice/diagnosis/why/checks.ts';
 import { copyCluster } from '#practice/diagnosis/why/context.ts';
 import { verifySteps } from '#practice/diagnosis/why/evidence.ts';
+import type { ConvergeSpec } from '#practice/labs/checks/converge.ts';
+import type { Lab } from '#practice/labs/index.ts';
+import { scoreLab } from '#practice/runner/score.ts';
 import { demonstrate, sentence, step, stepWithAlternatives } from '#practice/why/steps.ts';
 import { formatChain } from './evidence.ts';
 import { newSandbox, runSetup } from './sandbox.ts';

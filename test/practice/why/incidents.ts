@@ -1,10 +1,10 @@
 // Verifies `why` on an incident with one fault: it names something that was changed, and nothing after the repair.
 import { loadTranslations } from '#app/content/translations.ts';
+import { copyClusterState } from '#cluster/copy.ts';
 import { Cluster, type ClusterState } from '#cluster/index.ts';
 import { deepEqual, type Json } from '#lib/json.ts';
-import { runScript } from '#practice/terminal/scripts/userScript.ts';
 import { explainReportedSymptom } from '#practice/diagnosis/why/symptom.ts';
-import { copyClusterState } from '#cluster/copy.ts';
+import { runScript } from '#practice/terminal/scripts/userScript.ts';
 import { formatWhere } from '#practice/why/format.ts';
 import type { Chain, Location } from '#practice/why/types.ts';
 import type { Incident } from '../labs/incidents/proof.ts';

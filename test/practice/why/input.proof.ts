@@ -2,11 +2,11 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { readLab, readTutorials } from '#app/content/labs.ts';
 import type { Cluster } from '#cluster/index.ts';
+import { commandOnHost, copyCluster, traceCommand } from '#practice/diagnosis/why/context.ts';
 import type { Lab } from '#practice/labs/index.ts';
 import { positionAt, saveTutorialPosition } from '#practice/progress/index.ts';
 import { Session } from '#practice/session/index.ts';
 import { createMemorySessionStore } from '#practice/session/memoryStore.ts';
-import { commandOnHost, copyCluster, traceCommand } from '#practice/diagnosis/why/context.ts';
 import type { RecordedFailure } from '#practice/session/why/index.ts';
 import { classifyOutcome } from '#practice/terminal/lineOutcome.ts';
 import { initialClusterState } from '../labs/learner.ts';

@@ -1,10 +1,10 @@
 // Explains a cluster without a working Pod network.
 import { expect, it } from 'vitest';
+import { verifyChain } from '#practice/diagnosis/why/evidence.ts';
+import { explainSymptoms } from '#practice/diagnosis/why/explain.ts';
 import { generateTask } from '#practice/families/index.ts';
 import { drawValues, withValues } from '#practice/labs/index.ts';
 import { runScript } from '#practice/terminal/scripts/userScript.ts';
-import { verifyChain } from '#practice/diagnosis/why/evidence.ts';
-import { explainSymptoms } from '#practice/diagnosis/why/explain.ts';
 import { createProofRuns } from '../labs/learner.ts';
 import { formatChain, listMissingEvidence } from './evidence.ts';
 import { expectSentences } from './sentences.ts';

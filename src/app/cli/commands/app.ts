@@ -1,37 +1,37 @@
 // cka-lab without a subcommand: opens the interactive app. Ink is imported lazily so that other commands do not load
 // it.
-import { switchPlaceholders } from '../../cluster/placeholders.ts';
+
 import { basename } from 'node:path';
 import { type Command, Option } from 'commander';
+import { createClockReader, steadyTime } from '#lib/steadyClock.ts';
+import type { Translations } from '#practice/i18n/index.ts';
+import { type ExamReport, newTerminal, Session } from '#practice/session/index.ts';
+import { explainForUser } from '#practice/session/why/index.ts';
 import { BackgroundRunner } from '../../background/runner.ts';
-import { type LabLease, recreateCluster, resetCluster } from '../../cluster/index.ts';
-import { openUserLab } from '../../run/kubectl.ts';
-import { createDiskSessionStore } from '../../session/diskSessionStore.ts';
-import { deferWarningsUntilExit } from '../../system/report.ts';
-import { writeError, writeOut } from '../../system/stdio.ts';
 import { runInBackground } from '../../cluster/background.ts';
+import { ClusterPoller, readLastRequest } from '../../cluster/clusterPoller.ts';
 import { Dashboard } from '../../cluster/dashboard.ts';
-import { closeOrphanedCluster, openDrillLab } from '../../session/diskSessionStore.ts';
+import { type LabLease, recreateCluster, resetCluster } from '../../cluster/index.ts';
 import { watchTaskObjects } from '../../cluster/objectWatcher.ts';
+import { switchPlaceholders } from '../../cluster/placeholders.ts';
+import { listRunningCommands } from '../../cluster/runningCommands.ts';
 import { TutorialWatcher } from '../../cluster/tutorialWatcher.ts';
+import { getChosenRelease } from '../../content/release.ts';
+import { availableLanguages, loadTranslations } from '../../content/translations.ts';
+import { openUserLab } from '../../run/kubectl.ts';
+import { closeOrphanedCluster, createDiskSessionStore, openDrillLab } from '../../session/diskSessionStore.ts';
+import { createDrillShellOpener, InteractiveShell, openExamShell, SavedTabs } from '../../shell/index.ts';
+import { createWhyCaller } from '../../shell/whyCaller.ts';
+import { readPreferences, savePreferences } from '../../store/preferences.ts';
 import { userHomeDirectory } from '../../system/home.ts';
 import { saveAsNewFile } from '../../system/newFile.ts';
-import { ClusterPoller, readLastRequest } from '../../cluster/clusterPoller.ts';
-import { readPreferences, savePreferences } from '../../store/preferences.ts';
-import { availableLanguages, loadTranslations } from '../../content/translations.ts';
-import { createDrillShellOpener, InteractiveShell, openExamShell, SavedTabs } from '../../shell/index.ts';
-import { type ExamReport, newTerminal, Session } from '#practice/session/index.ts';
-import type { AppDeps } from '../../ui/appDeps.ts';
-import type { Translations } from '#practice/i18n/index.ts';
-import { rejectUnknownCommand } from './help.ts';
-import { explainForUser } from '#practice/session/why/index.ts';
-import { createWhyCaller } from '../../shell/whyCaller.ts';
-import { saveDisputeReport } from '../text/disputeText.ts';
-import type { AddCommand } from './types.ts';
-import { getChosenRelease } from '../../content/release.ts';
 import { removeTree } from '../../system/remove.ts';
-import { createClockReader, steadyTime } from '#lib/steadyClock.ts';
-import { listRunningCommands } from '../../cluster/runningCommands.ts';
+import { deferWarningsUntilExit } from '../../system/report.ts';
+import { writeError, writeOut } from '../../system/stdio.ts';
+import type { AppDeps } from '../../ui/appDeps.ts';
+import { saveDisputeReport } from '../text/disputeText.ts';
+import { rejectUnknownCommand } from './help.ts';
+import type { AddCommand } from './types.ts';
 
 /** Screens count on from the last time that they read, so their clock must not go back. */
 const readClock = createClockReader(() => Date.now());

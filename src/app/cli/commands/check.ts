@@ -2,14 +2,14 @@
 import { joinLines } from '#lib/strings.ts';
 import { isSolvingScore, type LabScore } from '#practice/labs/index.ts';
 import type { Session } from '#practice/session/index.ts';
-import { openSession } from '../../session/diskSessionStore.ts';
 import {
-  withKubectlErrors,
-  isRealLabActive,
   type ClusterSelection,
+  isRealLabActive,
   openRealLabs,
   openServerOfLab,
+  withKubectlErrors,
 } from '../../remote/labs.ts';
+import { openSession } from '../../session/diskSessionStore.ts';
 import { formatUserMessage } from '../../system/invocation.ts';
 import { isStdoutTerminal, showStatus, writeError, writeOut } from '../../system/stdio.ts';
 import { formatRelatedPages } from '../text/docsText.ts';

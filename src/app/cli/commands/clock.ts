@@ -1,14 +1,14 @@
 // cka-lab clock: prints or advances the cluster's simulated time.
 import { InvalidArgumentError } from 'commander';
+import { takeUnseenNotices } from '#cluster/notices.ts';
 import { formatTime } from '#kubernetes/apimachinery/object.ts';
 import { maxClockAdvanceDays } from '#lib/limits.ts';
-import { openUserLab } from '../../run/kubectl.ts';
 import { withLease } from '../../cluster/lease.ts';
+import { openUserLab } from '../../run/kubectl.ts';
+import { connectSelectedTask } from '../../run/selectedTask.ts';
 import { createAdvanceReporter, reportInternalErrors } from '../../system/report.ts';
 import { writeError, writeOut } from '../../system/stdio.ts';
 import type { AddCommand } from './types.ts';
-import { takeUnseenNotices } from '#cluster/notices.ts';
-import { connectSelectedTask } from '../../run/selectedTask.ts';
 
 const units: Readonly<Record<string, number>> = { ms: 1, s: 1000, m: 60_000, h: 3_600_000, d: 86_400_000 };
 

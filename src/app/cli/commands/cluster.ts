@@ -1,15 +1,15 @@
 // cka-lab cluster: replaces the sandbox cluster with a new one, or turns its placeholders on and off.
 import { Argument, type Command, Option } from 'commander';
 import { listProfileHosts, profileNames, resolveProfile } from '#cluster/profiles/names.ts';
-import { openSession } from '../../session/diskSessionStore.ts';
-import { openUserLab } from '../../run/kubectl.ts';
-import { resetCluster, type LabProfile } from '../../cluster/index.ts';
+import { releaseOfProfile } from '#cluster/profiles/profile.ts';
+import { baselineRelease, currentRelease, selectableReleases } from '#releases/index.ts';
+import { type LabProfile, resetCluster } from '../../cluster/index.ts';
 import { switchPlaceholders } from '../../cluster/placeholders.ts';
+import { getChosenRelease, getSandboxRelease, parseRelease } from '../../content/release.ts';
+import { openUserLab } from '../../run/kubectl.ts';
+import { openSession } from '../../session/diskSessionStore.ts';
 import { writeError, writeOut } from '../../system/stdio.ts';
 import type { AddCommand } from './types.ts';
-import { releaseOfProfile } from '#cluster/profiles/profile.ts';
-import { getChosenRelease, getSandboxRelease, parseRelease } from '../../content/release.ts';
-import { baselineRelease, currentRelease, selectableReleases } from '#releases/index.ts';
 
 interface NewOptions {
   profile: LabProfile;

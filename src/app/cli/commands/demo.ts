@@ -1,20 +1,21 @@
 // cka-lab demo: shows one lab with a mistake, its Live picture, its diagnosis and its repair, with animated typing. It
 // does not touch the user's data.
+
+import { copyClusterState } from '#cluster/copy.ts';
 import { parseYamlStrictly } from '#lib/yaml/yaml.ts';
 import { diagnose } from '#practice/diagnosis/index.ts';
 import { recordScript } from '#practice/diagnosis/scripts.ts';
-import { maxDiagnosisWork } from '#practice/session/review/diagnosis.ts';
-import { copyClusterState } from '#cluster/copy.ts';
-import { createMemorySessionStore } from '#practice/session/memoryStore.ts';
-import { runScript } from '#practice/terminal/scripts/userScript.ts';
 import { Session } from '#practice/session/index.ts';
+import { createMemorySessionStore } from '#practice/session/memoryStore.ts';
+import { maxDiagnosisWork } from '#practice/session/review/diagnosis.ts';
+import { runScript } from '#practice/terminal/scripts/userScript.ts';
 import { createClusterState } from '../../cluster/index.ts';
 import { readLabs } from '../../content/labs.ts';
 import { sleep } from '../../system/sleep.ts';
 import { brokenPipeExitStatus, writeOut } from '../../system/stdio.ts';
 import { renderConnection } from '../../ui/text/connection.ts';
 import { renderDiagnosis } from '../../ui/text/diagnosis.ts';
-import { type OutputStyle, detectOutputStyle, inEnglish } from '../text/outputStyle.ts';
+import { detectOutputStyle, inEnglish, type OutputStyle } from '../text/outputStyle.ts';
 import { formatLabScore } from '../text/scoreText.ts';
 import { formatLabTask } from '../text/taskText.ts';
 import type { AddCommand } from './types.ts';

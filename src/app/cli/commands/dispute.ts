@@ -1,6 +1,7 @@
 // cka-lab dispute [ATTEMPT]: withdraws a result that the user thinks is wrong, and writes a file for a bug report.
-import type { DisputedAttempt } from '#practice/session/review/index.ts';
+
 import { printable } from '#lib/formats/printable.ts';
+import type { DisputedAttempt } from '#practice/session/review/index.ts';
 import { openSession } from '../../session/diskSessionStore.ts';
 import { formatUserMessage } from '../../system/invocation.ts';
 import { writeOut } from '../../system/stdio.ts';

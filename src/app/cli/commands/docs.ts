@@ -1,9 +1,9 @@
 // cka-lab docs: lists, searches or prints the same documentation pages as the app.
 import type { FoundPage } from '#practice/labs/index.ts';
-import { substituteInvocation, formatUserMessage } from '../../system/invocation.ts';
 import { openSession } from '../../session/diskSessionStore.ts';
+import { formatUserMessage, substituteInvocation } from '../../system/invocation.ts';
 import { writeOut } from '../../system/stdio.ts';
-import { formatSearchResults, formatOtherMatches, formatPageList, formatDocsPage } from '../text/docsText.ts';
+import { formatDocsPage, formatOtherMatches, formatPageList, formatSearchResults } from '../text/docsText.ts';
 import { toJson } from '../text/json.ts';
 import { detectOutputStyle } from '../text/outputStyle.ts';
 import type { AddCommand } from './types.ts';

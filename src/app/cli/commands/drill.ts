@@ -1,23 +1,23 @@
 // cka-lab drill: runs short, timed tasks in the current terminal. cka-lab drills lists them.
 import { CanceledError } from '#lib/sim/index.ts';
 import { defaultLanguage } from '#practice/i18n/index.ts';
-import { type DrillRunner, searchDrills, Session } from '#practice/session/index.ts';
 import { sprintRound } from '#practice/progress/study/index.ts';
-import { loadTranslations } from '../../content/translations.ts';
-import { createDrillShellOpener } from '../../shell/index.ts';
-import { createDiskSessionStore, openDrillLab, openSession } from '../../session/diskSessionStore.ts';
-import { openUserLab } from '../../run/kubectl.ts';
+import { type DrillRunner, Session, searchDrills } from '#practice/session/index.ts';
 import type { LabLease } from '../../cluster/index.ts';
+import { loadTranslations } from '../../content/translations.ts';
+import { openUserLab } from '../../run/kubectl.ts';
+import { createDiskSessionStore, openDrillLab, openSession } from '../../session/diskSessionStore.ts';
+import { createDrillShellOpener } from '../../shell/index.ts';
+import { removeTree } from '../../system/remove.ts';
 import { isStdoutTerminal, readStdinLine, writeOut } from '../../system/stdio.ts';
-import { DrillShell } from '../../ui/terminal/drillShell.ts';
 import type { InlineOutput } from '../../ui/inline/index.ts';
-import { renderNearMiss, renderVerdict, formatStillMissing } from '../../ui/text/drillFeedback.ts';
+import { DrillShell } from '../../ui/terminal/drillShell.ts';
+import { formatStillMissing, renderNearMiss, renderVerdict } from '../../ui/text/drillFeedback.ts';
 import type { TextStyle } from '../../ui/text/textStyle.ts';
 import { formatDrillGoal, formatDrillList, formatDrillRound, formatSprintStatus } from '../text/drillText.ts';
 import { detectOutputStyle } from '../text/outputStyle.ts';
 import { parseNumber } from './parseNumber.ts';
 import type { AddCommand } from './types.ts';
-import { removeTree } from '../../system/remove.ts';
 
 /** A sprint shows solutions only in its result. */
 const formatHelp = (name: string): string =>

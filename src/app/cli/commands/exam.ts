@@ -3,34 +3,34 @@ import { type Command, Option } from 'commander';
 import {
   addDiagnoses,
   type ExamOptions,
-  type WorkedSolution,
   type ExamReport,
   type ExamView,
   type Session,
+  type WorkedSolution,
 } from '#practice/session/index.ts';
 import { completeStagedResult } from '#practice/session/review/index.ts';
+import { formatStopQuestion } from '../../cluster/runningCommands.ts';
+import { readExams } from '../../content/labs.ts';
+import { openUserLab } from '../../run/kubectl.ts';
+import { openSession } from '../../session/diskSessionStore.ts';
 import { detectLabShell } from '../../system/callingShell.ts';
 import { confirm, confirmIfTyped, shouldAsk } from '../../system/confirm.ts';
 import { formatUserMessage } from '../../system/invocation.ts';
-import { openSession } from '../../session/diskSessionStore.ts';
 import { isStderrTerminal, writeError, writeOut } from '../../system/stdio.ts';
 import { formatClockDuration } from '../../ui/text/duration.ts';
 import { formatCount } from '../../ui/text/inlineText.ts';
 import { describeVerdict } from '../../ui/text/report.ts';
 import type { TextStyle } from '../../ui/text/textStyle.ts';
-import { formatExamClock, formatExamStatus, formatExamTask, formatExamList } from '../text/examText.ts';
+import { formatExamClock, formatExamList, formatExamStatus, formatExamTask } from '../text/examText.ts';
 import { detectOutputStyle, detectTextStyle } from '../text/outputStyle.ts';
 import { formatExamReport, reportMarkdown, type TaskSolutions } from '../text/reportText.ts';
-import { reportJson } from '../text/reviewText.ts';
 import { describeReplacedLab } from '../text/resultText.ts';
-import type { AddCommand } from './types.ts';
-import { readExams } from '../../content/labs.ts';
+import { reportJson } from '../text/reviewText.ts';
 import { rejectUnknownCommand } from './help.ts';
 import { parseNumber } from './parseNumber.ts';
 import { confirmDiscard } from './start.ts';
+import type { AddCommand } from './types.ts';
 import { createYesOption } from './yesOption.ts';
-import { formatStopQuestion } from '../../cluster/runningCommands.ts';
-import { openUserLab } from '../../run/kubectl.ts';
 
 /** Also diagnoses the tasks, which takes some seconds the first time. */
 function readReport(n: number | undefined): ExamReport {

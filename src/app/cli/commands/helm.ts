@@ -1,6 +1,7 @@
 // cka-lab helm ARGS: runs the simulated helm, for users who do not have it on their PATH.
-import type { AddCommand } from './types.ts';
+
 import { helm as run } from '../../run/helm.ts';
+import type { AddCommand } from './types.ts';
 
 export const helm: AddCommand = (program) =>
   program

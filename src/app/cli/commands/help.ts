@@ -2,8 +2,8 @@
 import type { Command } from 'commander';
 import { didYouMean } from '#lib/formats/editDistance.ts';
 import { readBuiltCommit } from '../../content/packageFolder.ts';
-import { writeOut } from '../../system/stdio.ts';
 import { substituteInvocation } from '../../system/invocation.ts';
+import { writeOut } from '../../system/stdio.ts';
 import { guessCommand } from '../text/guesses.ts';
 import { commandPathOf, fullHelp } from '../text/helpText.ts';
 import { toJson } from '../text/json.ts';

@@ -2,8 +2,8 @@
 import { openActiveSession } from '../../remote/labs.ts';
 import { writeOut } from '../../system/stdio.ts';
 import { renderRepairStep } from '../../ui/text/diagnosis.ts';
-import { formatHintTitle } from '../../ui/text/task.ts';
 import { renderMarkdown } from '../../ui/text/markdown.ts';
+import { formatHintTitle } from '../../ui/text/task.ts';
 import { withShellPaths } from '../text/localPaths.ts';
 import { detectOutputStyle, inEnglish } from '../text/outputStyle.ts';
 import type { AddCommand } from './types.ts';

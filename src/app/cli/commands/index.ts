@@ -18,8 +18,8 @@ import { inside } from './inside.ts';
 import { kubectl } from './kubectl.ts';
 import { lab } from './lab.ts';
 import { labs } from './labs.ts';
-import { next } from './next.ts';
 import { components, dashboard, live, parts } from './live.ts';
+import { next } from './next.ts';
 import { open, sandbox } from './open.ts';
 import { plan } from './plan.ts';
 import { play } from './play.ts';
@@ -40,8 +40,8 @@ import { stop } from './stop.ts';
 import { task } from './task.ts';
 import { submit, test } from './test.ts';
 import { tutorial } from './tutorial.ts';
-import { why } from './why.ts';
 import type { AddCommand } from './types.ts';
+import { why } from './why.ts';
 
 export const commands: readonly AddCommand[] = [
   helpSection('Labs'),

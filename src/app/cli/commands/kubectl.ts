@@ -1,6 +1,7 @@
 // cka-lab kubectl ARGS: runs the simulated kubectl, for users who do not have it on their PATH.
-import type { AddCommand } from './types.ts';
+
 import { kubectl as run } from '../../run/kubectl.ts';
+import type { AddCommand } from './types.ts';
 
 export const kubectl: AddCommand = (program) =>
   program

@@ -3,34 +3,34 @@ import { existsSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import type { Command } from 'commander';
 import { printable } from '#lib/formats/printable.ts';
+import { parseGeneratedId } from '#practice/families/id.ts';
+import { generateTask } from '#practice/families/index.ts';
 import {
-  type LabFiles,
-  LabError,
-  loadLab,
-  loadOwnLab,
-  formatLabViolation,
-  PreparationError,
-  formatSetupError,
+  createLabTemplate,
   domains,
+  formatLabViolation,
+  formatSetupError,
   isDomain,
   type Lab,
+  LabError,
+  type LabFiles,
   labSchema,
-  createLabTemplate,
+  loadLab,
+  loadOwnLab,
+  PreparationError,
 } from '#practice/labs/index.ts';
 import { domainOfId } from '#practice/labs/lab.ts';
 import { isSingleFileLab } from '#practice/labs/labFiles.ts';
-import { generateTask } from '#practice/families/index.ts';
-import { parseGeneratedId } from '#practice/families/id.ts';
 import { SessionError } from '#practice/session/index.ts';
-import { withScenarioErrors } from '../../content/scenarios.ts';
+import { readLabSources, readPages, readSkills } from '../../content/labs.ts';
 import { readLabFile, withoutIndexFile } from '../../content/scenarioDirectory.ts';
-import { quoteShellArgument, substituteInvocation, formatUserMessage } from '../../system/invocation.ts';
-import { readPages, readSkills, readLabSources } from '../../content/labs.ts';
-import { findConventionWarnings } from '../text/labConventions.ts';
+import { withScenarioErrors } from '../../content/scenarios.ts';
 import { proveLab } from '../../proofs/lab.ts';
 import { inspectLabTargets } from '../../proofs/targets.ts';
+import { formatUserMessage, quoteShellArgument, substituteInvocation } from '../../system/invocation.ts';
 import { writeError, writeOut } from '../../system/stdio.ts';
 import { formatCount } from '../../ui/text/inlineText.ts';
+import { findConventionWarnings } from '../text/labConventions.ts';
 import { detectOutputStyle } from '../text/outputStyle.ts';
 import type { AddCommand } from './types.ts';
 

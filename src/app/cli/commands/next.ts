@@ -1,7 +1,7 @@
 // cka-lab next: recommends the next lab and gives the reason. Also names what precedes it in today's plan.
 import { isPending, type PlanItem } from '#practice/progress/study/index.ts';
-import { formatUserMessage } from '../../system/invocation.ts';
 import { openSession } from '../../session/diskSessionStore.ts';
+import { formatUserMessage } from '../../system/invocation.ts';
 import { writeOut } from '../../system/stdio.ts';
 import { detectOutputStyle } from '../text/outputStyle.ts';
 import { planItemCommand } from '../text/planText.ts';

@@ -2,9 +2,9 @@
 import type { Command } from 'commander';
 import type { Course, CourseEntry } from '#practice/labs/scenarios/course.ts';
 import { printable, SessionError } from '#practice/session/index.ts';
+import { directoryOfEntry, findNextEntry, readCourseScenario, readScenarioOrCourse } from '../../content/scenarios.ts';
 import { openSession } from '../../session/diskSessionStore.ts';
 import { formatUserMessage } from '../../system/invocation.ts';
-import { directoryOfEntry, findNextEntry, readCourseScenario, readScenarioOrCourse } from '../../content/scenarios.ts';
 import { writeOut } from '../../system/stdio.ts';
 import { toJson } from '../text/json.ts';
 import { detectOutputStyle } from '../text/outputStyle.ts';

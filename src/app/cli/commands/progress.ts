@@ -1,21 +1,21 @@
 // cka-lab progress: shows, exports and imports the user's progress.
 import { statSync } from 'node:fs';
+import { errorMessage } from '#lib/errors.ts';
 import { decodeText } from '#lib/formats/encoding.ts';
 import { SessionError } from '#practice/session/index.ts';
 import { isProgressExport } from '#practice/session/progressExport.ts';
 import { completeStagedResult } from '#practice/session/review/index.ts';
 import { openSession } from '../../session/diskSessionStore.ts';
+import { overwriteFile } from '../../store/atomicWrite.ts';
 import { ignoreErrors } from '../../store/attempts/journal.ts';
 import { confirm, shouldAsk } from '../../system/confirm.ts';
+import { errorCode } from '../../system/errors.ts';
 import { writeOut } from '../../system/stdio.ts';
 import { readUserFile, readUserInput } from '../../system/userFile.ts';
 import { formatCount } from '../../ui/text/inlineText.ts';
 import { detectTextStyle } from '../text/outputStyle.ts';
 import { formatProgress, slipFields } from '../text/progressText.ts';
 import type { AddCommand } from './types.ts';
-import { errorCode } from '../../system/errors.ts';
-import { errorMessage } from '#lib/errors.ts';
-import { overwriteFile } from '../../store/atomicWrite.ts';
 import { createYesOption } from './yesOption.ts';
 
 const reasons: Readonly<Record<string, string>> = {

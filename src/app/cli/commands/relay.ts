@@ -1,8 +1,8 @@
 // cka-lab relay PROGRAM ARGS: a hidden command behind curl, wget and nc in the user's own shell.
 import { openUserLab } from '../../run/kubectl.ts';
 import { findRealProgram, isRequestForLab } from '../../shell/networkRelay.ts';
-import { isStderrTerminal, writeError, writeOut } from '../../system/stdio.ts';
 import { runNetworkProgram } from '../../shell/ssh.ts';
+import { isStderrTerminal, writeError, writeOut } from '../../system/stdio.ts';
 import type { AddCommand } from './types.ts';
 
 function printRealProgram(name: string): void {

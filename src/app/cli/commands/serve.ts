@@ -2,22 +2,22 @@
 import { existsSync, realpathSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { InvalidArgumentError } from 'commander';
-import { decodeText } from '#lib/formats/encoding.ts';
-import { mergeIntoKubeconfig, buildLocalKubeconfig, type HttpsServerHandle, serveHttps } from '../../serve/index.ts';
-import { recordClientWrites } from '../../store/attempts/stepRecorder.ts';
-import { formatEnvAssignment } from '../../system/invocation.ts';
-import { openUserLab } from '../../run/kubectl.ts';
-import { adminKubeconfig, type LabLease, servePortPath } from '../../cluster/index.ts';
-import { withDiskErrors } from '../../system/disk.ts';
-import { withLease } from '../../cluster/lease.ts';
-import { writeFileAtomically } from '../../store/atomicWrite.ts';
-import { writeOut } from '../../system/stdio.ts';
-import type { AddCommand } from './types.ts';
-import { errorCode } from '../../system/errors.ts';
 import { errorMessage } from '#lib/errors.ts';
-import { removeFile } from '../../system/remove.ts';
-import { readUserFile } from '../../system/userFile.ts';
+import { decodeText } from '#lib/formats/encoding.ts';
+import { adminKubeconfig, type LabLease, servePortPath } from '../../cluster/index.ts';
+import { withLease } from '../../cluster/lease.ts';
+import { openUserLab } from '../../run/kubectl.ts';
 import { connectSelectedTask } from '../../run/selectedTask.ts';
+import { buildLocalKubeconfig, type HttpsServerHandle, mergeIntoKubeconfig, serveHttps } from '../../serve/index.ts';
+import { writeFileAtomically } from '../../store/atomicWrite.ts';
+import { recordClientWrites } from '../../store/attempts/stepRecorder.ts';
+import { withDiskErrors } from '../../system/disk.ts';
+import { errorCode } from '../../system/errors.ts';
+import { formatEnvAssignment } from '../../system/invocation.ts';
+import { removeFile } from '../../system/remove.ts';
+import { writeOut } from '../../system/stdio.ts';
+import { readUserFile } from '../../system/userFile.ts';
+import type { AddCommand } from './types.ts';
 
 const defaultPort = 6443;
 

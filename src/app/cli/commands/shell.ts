@@ -1,9 +1,9 @@
 // cka-lab shell: opens the simulated bash, or starts the user's shell with the simulated kubectl available.
 import { Option } from 'commander';
-import { labHome } from '../../system/home.ts';
-import { closeOrphanedCluster, createDiskSessionStore } from '../../session/diskSessionStore.ts';
 import { openUserLab } from '../../run/kubectl.ts';
+import { closeOrphanedCluster, createDiskSessionStore } from '../../session/diskSessionStore.ts';
 import { runUserShell } from '../../shell/userShell.ts';
+import { labHome } from '../../system/home.ts';
 import { runSimulatedShell } from '../simulatedShell.ts';
 import type { AddCommand } from './types.ts';
 

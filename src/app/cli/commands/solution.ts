@@ -1,8 +1,8 @@
 // cka-lab solution: prints the worked solution of the current lab.
 import { joinLines } from '#lib/strings.ts';
-import { renderAlternatives } from '../../ui/text/alternatives.ts';
 import { openActiveSession } from '../../remote/labs.ts';
 import { writeOut } from '../../system/stdio.ts';
+import { renderAlternatives } from '../../ui/text/alternatives.ts';
 import { extractScriptCommands } from '../../ui/text/code.ts';
 import { formatRelatedPages } from '../text/docsText.ts';
 import { detectOutputStyle, inEnglish } from '../text/outputStyle.ts';

@@ -3,14 +3,18 @@
 import { existsSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { InvalidArgumentError, Option } from 'commander';
+import { joinLines } from '#lib/strings.ts';
+import { listTaskFamilies } from '#practice/families/families.ts';
+import type { TaskLevel } from '#practice/families/family.ts';
 import {
-  type Lab,
   faultLayerNames,
   formatIncidentId,
   type IncidentOptions,
+  type Lab,
   maxIncidentSeed,
   PreparationError,
 } from '#practice/labs/index.ts';
+import { finalCheckItem } from '#practice/progress/study/index.ts';
 import {
   type OpenLab,
   printable,
@@ -19,23 +23,19 @@ import {
   type Session,
   SessionError,
 } from '#practice/session/index.ts';
-import type { TaskLevel } from '#practice/families/family.ts';
-import { listTaskFamilies } from '#practice/families/families.ts';
-import { finalCheckItem } from '#practice/progress/study/index.ts';
-import { joinLines } from '#lib/strings.ts';
-import { mayBeFileName } from '../inProcess.ts';
-import { readScenarioOrCourse } from '../../content/scenarios.ts';
-import { taskJson } from '../text/json.ts';
-import { formatPreflight } from '../../ui/text/setup.ts';
 import { readLab } from '../../content/labs.ts';
-import { quoteShellArgument, substituteInvocation, formatUserMessage } from '../../system/invocation.ts';
+import { readScenarioOrCourse } from '../../content/scenarios.ts';
+import { openRealLabs, openRealServer, withKubectlErrors } from '../../remote/labs.ts';
 import { openSession } from '../../session/diskSessionStore.ts';
-import { withKubectlErrors, openRealLabs, openRealServer } from '../../remote/labs.ts';
 import { detectLabShell } from '../../system/callingShell.ts';
 import { canAsk, confirm } from '../../system/confirm.ts';
+import { formatUserMessage, quoteShellArgument, substituteInvocation } from '../../system/invocation.ts';
 import { writeError, writeOut } from '../../system/stdio.ts';
-import { inEnglish, detectOutputStyle } from '../text/outputStyle.ts';
-import { formatRealClusterPlan, formatRealClusterInstructions } from '../text/realClusterText.ts';
+import { formatPreflight } from '../../ui/text/setup.ts';
+import { mayBeFileName } from '../inProcess.ts';
+import { taskJson } from '../text/json.ts';
+import { detectOutputStyle, inEnglish } from '../text/outputStyle.ts';
+import { formatRealClusterInstructions, formatRealClusterPlan } from '../text/realClusterText.ts';
 import { describeReplacedLab, nameOpenLab } from '../text/resultText.ts';
 import { formatOpenedPage } from '../text/stepText.ts';
 import { formatLabTask } from '../text/taskText.ts';

@@ -1,12 +1,13 @@
 // cka-lab stop: stops the current lab. On a real cluster, it deletes the resources that the lab created.
-import { openSession } from '../../session/diskSessionStore.ts';
+
 import {
-  withKubectlErrors,
-  isRealLabActive,
   type ClusterSelection,
+  isRealLabActive,
   openRealLabs,
   openServerOfLab,
+  withKubectlErrors,
 } from '../../remote/labs.ts';
+import { openSession } from '../../session/diskSessionStore.ts';
 import { writeOut } from '../../system/stdio.ts';
 import { formatKeptResources, formatUserCreatedResources } from '../text/realClusterText.ts';
 import { describeReplacedLab } from '../text/resultText.ts';

@@ -3,8 +3,8 @@
 import type { Argument, Command, Option } from 'commander';
 import {
   type CompletionCandidates,
-  completionDirectives,
   type CompletionWord,
+  completionDirectives,
 } from '#clients/kubectl/verbs/completion/result.ts';
 import { findSubcommand } from '../commands/help.ts';
 import { commandPathOf } from '../text/helpText.ts';

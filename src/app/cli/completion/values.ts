@@ -1,13 +1,13 @@
 // The IDs and names that complete the arguments and flag values of cka-lab.
 import type { CompletionWord } from '#clients/kubectl/verbs/completion/result.ts';
 import { getOwn } from '#lib/json.ts';
-import { domains, drillGroups } from '#practice/labs/index.ts';
 import { listTaskFamilies } from '#practice/families/families.ts';
+import { domains, drillGroups } from '#practice/labs/index.ts';
 import { finalCheckItem } from '#practice/progress/study/index.ts';
+import { selectableReleases } from '#releases/index.ts';
 import { readDrills, readExams, readPages, readSkills, readTutorials } from '../../content/labs.ts';
 import { readOfferedLabs } from '../../content/offeredLabs.ts';
 import { availableLanguages } from '../../content/translations.ts';
-import { selectableReleases } from '#releases/index.ts';
 
 const describeItems = (items: readonly { id: string; title: string }[]): CompletionWord[] =>
   items.map(({ id, title }) => ({ word: id, text: title }));

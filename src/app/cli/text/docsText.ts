@@ -1,10 +1,10 @@
 // Formats documentation pages for the terminal.
 import Table from 'cli-table3';
 import {
-  type DocsPage,
   codeBlockLines,
-  firstSentence,
+  type DocsPage,
   type FoundPage,
+  firstSentence,
   pageGroups,
   splitPageParts,
 } from '#practice/labs/index.ts';

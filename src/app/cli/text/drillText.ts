@@ -1,14 +1,14 @@
 // Formats drills for the terminal: the list with personal bests, a goal, and a round summary.
 import Table from 'cli-table3';
-import type { DrillSummary, DrillRound, DrillView } from '#practice/session/index.ts';
 import { drillGroups } from '#practice/labs/index.ts';
+import type { DrillRound, DrillSummary, DrillView } from '#practice/session/index.ts';
 import { renderCorrection } from '../../ui/text/drillCommands.ts';
 import { renderDrillHeading, renderRoundTotals } from '../../ui/text/drillFeedback.ts';
-import { formatSprintPace, renderSprint, renderSprintMarks } from '../../ui/text/sprint.ts';
-import type { TextStyle } from '../../ui/text/textStyle.ts';
 import { formatClockDuration, formatShortDuration } from '../../ui/text/duration.ts';
 import { plainText } from '../../ui/text/inlineText.ts';
 import { renderMarkdown } from '../../ui/text/markdown.ts';
+import { formatSprintPace, renderSprint, renderSprintMarks } from '../../ui/text/sprint.ts';
+import type { TextStyle } from '../../ui/text/textStyle.ts';
 import { maxTextLength, trimLineEnds } from './labList.ts';
 import type { OutputStyle } from './outputStyle.ts';
 import { borderlessTableOptions } from './table.ts';

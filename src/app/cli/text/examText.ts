@@ -1,6 +1,7 @@
 // Formats exams for the terminal: the available exams, the exam status and the current task.
-import { nameExam } from '#practice/progress/study/index.ts';
+
 import Table from 'cli-table3';
+import { nameExam } from '#practice/progress/study/index.ts';
 import type { ExamSummary, ExamTask, ExamView } from '#practice/session/index.ts';
 import { substituteInvocation } from '../../system/invocation.ts';
 import { formatTaskHeading, formatTaskTable, renderExamTask } from '../../ui/screens/exam/taskText.ts';

@@ -1,14 +1,14 @@
 // The `--json` output of `check`, `task` and `labs`. These fields are a public interface (docs/scripting.md).
-import { type Lab, maxPointsOf, checkStatusOf, taskHosts, withLocalPaths } from '#practice/labs/index.ts';
+import { checkStatusOf, type Lab, maxPointsOf, taskHosts, withLocalPaths } from '#practice/labs/index.ts';
 import { type DiagnosedScore, type LabSummary, listManualSteps, type OpenLab } from '#practice/session/index.ts';
 import { labPageAt } from '#practice/session/labs/steps.ts';
+import type { SideEffect } from '#practice/sideEffects/types.ts';
 import { loadTranslations } from '../../content/translations.ts';
 import { diagnosisFields } from '../../ui/text/diagnosis.ts';
+import { sideEffectFields } from '../../ui/text/sideEffects.ts';
 import { listLinkedPages } from '../../ui/text/task.ts';
 import { withLocalFindings } from './localPaths.ts';
 import { pageMarkdown } from './stepText.ts';
-import { sideEffectFields } from '../../ui/text/sideEffects.ts';
-import type { SideEffect } from '#practice/sideEffects/types.ts';
 
 export type ExplainedScore = DiagnosedScore & { sideEffects?: readonly SideEffect[] };
 

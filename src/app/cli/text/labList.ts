@@ -1,7 +1,7 @@
 // Formats the lab list as one table per domain, with the user's progress.
 import Table from 'cli-table3';
-import { difficultyNameOf, type LabSummary } from '#practice/session/index.ts';
 import { domains } from '#practice/labs/index.ts';
+import { difficultyNameOf, type LabSummary } from '#practice/session/index.ts';
 import { formatClockDuration } from '../../ui/text/duration.ts';
 import type { OutputStyle } from './outputStyle.ts';
 import { borderlessTableOptions } from './table.ts';

@@ -2,13 +2,13 @@
 import { dailyMinutesRange } from '#practice/progress/index.ts';
 import {
   finalCheckItem,
+  findExamMinutes,
   isPending,
   nameExam,
+  needsTimeWarning,
   type PlanItem,
   type StudyPlan,
   targetOf,
-  findExamMinutes,
-  needsTimeWarning,
 } from '#practice/progress/study/index.ts';
 import { formatUserMessage, substituteInvocation } from '../../system/invocation.ts';
 import { renderMark } from '../../ui/text/glyphs.ts';

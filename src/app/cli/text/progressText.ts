@@ -1,8 +1,8 @@
 // Formats the user's progress for the terminal, with the content of the app's Progress screen.
 import type { ProgressOverview } from '#practice/session/index.ts';
 import { loadTranslations } from '../../content/translations.ts';
-import { describeSlip } from '../../ui/text/slips.ts';
 import { renderOverview, renderSkillTable } from '../../ui/text/progress.ts';
+import { describeSlip } from '../../ui/text/slips.ts';
 import type { TextStyle } from '../../ui/text/textStyle.ts';
 import { trimLineEnds } from './labList.ts';
 

@@ -3,8 +3,8 @@ import type { Lab, LabScore } from '#practice/labs/index.ts';
 import {
   formatObjectName,
   listManualSteps,
-  type RealLabPlan,
   printable,
+  type RealLabPlan,
   type RealServer,
 } from '#practice/session/index.ts';
 import { quoteShellArgument } from '../../system/invocation.ts';

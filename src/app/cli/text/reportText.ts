@@ -1,20 +1,25 @@
 // Formats an exam report for the terminal or as Markdown, from the same parts as the app's results screen.
+
+import { formatRepairMarkdown } from '#practice/diagnosis/hints.ts';
 import type { Translations } from '#practice/i18n/index.ts';
-import { checkStatusOf, type CheckResult } from '#practice/labs/index.ts';
+import { type CheckResult, checkStatusOf } from '#practice/labs/index.ts';
+import { groupByItem } from '#practice/labs/items/results.ts';
 import type { ExamReport, PracticeSuggestion, TaskReport, WorkedSolution } from '#practice/session/index.ts';
 import { formatUserMessage } from '../../system/invocation.ts';
 import { formatLocalDate } from '../../system/localTime.ts';
+import { describeDiagnosis, labelDiagnosis } from '../../ui/text/diagnosis.ts';
 import { formatClockDuration } from '../../ui/text/duration.ts';
 import { plainText } from '../../ui/text/inlineText.ts';
+import { formatItemPoints, formatItemText } from '../../ui/text/items.ts';
 import {
   describeExamScore,
   describeSuggestion,
   describeTaskResult,
   describeTimeAndTrend,
-  listCaveats,
   describeVerdict,
   formatReportTitle,
   formatSuggestionTitle,
+  listCaveats,
   listFindings,
   renderAnalysis,
   renderDomainPoints,
@@ -22,8 +27,6 @@ import {
   renderTaskChecks,
   renderVerdict,
 } from '../../ui/text/report.ts';
-import { formatRepairMarkdown } from '#practice/diagnosis/hints.ts';
-import { describeDiagnosis, labelDiagnosis } from '../../ui/text/diagnosis.ts';
 import { renderSection, type TextStyle, wrapText } from '../../ui/text/textStyle.ts';
 import { createTheme } from '../../ui/text/theme.ts';
 import { formatDomainTitle } from '../../ui/text/titles.ts';
@@ -33,8 +36,6 @@ import { describeWrongHost } from '../../ui/text/wrongHost.ts';
 import { escapeMarkdown, escapeTags } from './escapeMarkdown.ts';
 import { maxTextLength } from './labList.ts';
 import { renderWorkedSolution } from './solutionText.ts';
-import { groupByItem } from '#practice/labs/items/results.ts';
-import { formatItemPoints, formatItemText } from '../../ui/text/items.ts';
 
 /** The solutions that the user has asked for, by task number. */
 export type TaskSolutions = ReadonlyMap<number, WorkedSolution>;

@@ -4,14 +4,14 @@ import { type ExamReport, printable } from '#practice/session/index.ts';
 import type { AttemptListing, AttemptReview } from '#practice/session/review/index.ts';
 import { formatSentence, formatWhere } from '#practice/why/format.ts';
 import { loadTranslations } from '../../content/translations.ts';
-import { diagnosisFields } from '../../ui/text/diagnosis.ts';
 import { formatUserMessage } from '../../system/invocation.ts';
+import { formatLocalTime } from '../../system/localTime.ts';
+import { diagnosisFields } from '../../ui/text/diagnosis.ts';
 import { formatReviewTitle, renderCommandRows, renderHeadline, renderSummary } from '../../ui/text/review.ts';
+import { renderSideEffects, sideEffectFields } from '../../ui/text/sideEffects.ts';
 import { toJson } from './json.ts';
 import { inEnglish, type OutputStyle } from './outputStyle.ts';
 import { borderlessTableOptions } from './table.ts';
-import { formatLocalTime } from '../../system/localTime.ts';
-import { renderSideEffects, sideEffectFields } from '../../ui/text/sideEffects.ts';
 
 export function formatReview(review: AttemptReview, output: OutputStyle): string {
   const style = inEnglish(output);

@@ -1,16 +1,17 @@
 // The output of `cka-lab check`: each check with its points and status, then the total.
-import type { OpenLab } from '#practice/session/index.ts';
+
+import { joinLines } from '#lib/strings.ts';
 import { isSolvingScore, type LabScore, maxPointsOf } from '#practice/labs/index.ts';
-import { wrapText } from '../../ui/text/textStyle.ts';
+import type { OpenLab } from '#practice/session/index.ts';
+import { renderCheckDiagnosis } from '../../ui/text/diagnosis.ts';
 import { formatClockDuration } from '../../ui/text/duration.ts';
+import { renderSideEffects } from '../../ui/text/sideEffects.ts';
+import { wrapText } from '../../ui/text/textStyle.ts';
+import { renderCheckLines } from './checkLines.ts';
+import type { ExplainedScore } from './json.ts';
 import { describeWorkDirectory } from './localPaths.ts';
 import { inEnglish, type OutputStyle } from './outputStyle.ts';
 import { formatUngradedChecks } from './realClusterText.ts';
-import { joinLines } from '#lib/strings.ts';
-import { renderCheckDiagnosis } from '../../ui/text/diagnosis.ts';
-import { renderSideEffects } from '../../ui/text/sideEffects.ts';
-import type { ExplainedScore } from './json.ts';
-import { renderCheckLines } from './checkLines.ts';
 
 export function formatLabScore(
   score: LabScore,

@@ -1,11 +1,11 @@
 // The pages of a lab that has steps, as `play`, `task`, `check` and `skip` print them.
 import { joinLines } from '#lib/strings.ts';
-import type { Course } from '#practice/labs/scenarios/course.ts';
 import type { LabScore } from '#practice/labs/index.ts';
+import type { Course } from '#practice/labs/scenarios/course.ts';
 import { type OpenLab, printable } from '#practice/session/index.ts';
 import { checkScriptsOf, labPageAt, parsePage, renderPage, type SetupReport } from '#practice/session/labs/steps.ts';
-import { formatUserMessage, quoteShellArgument, substituteInvocation } from '../../system/invocation.ts';
 import { directoryOfEntry } from '../../content/scenarios.ts';
+import { formatUserMessage, quoteShellArgument, substituteInvocation } from '../../system/invocation.ts';
 import { renderMarkdown } from '../../ui/text/markdown.ts';
 import { formatCheckLimits, formatSetupProblems } from '../../ui/text/setup.ts';
 import { renderStepScore } from '../../ui/text/stepScore.ts';

@@ -1,7 +1,8 @@
 // Finds what makes a walkthrough a poor example, although it solves the task.
-import { isReadOnly } from '#practice/walkthrough/readOnly.ts';
+
 import type { Lab } from '#practice/labs/index.ts';
 import { maxPlainLines, omission } from '#practice/walkthrough/output.ts';
+import { isReadOnly } from '#practice/walkthrough/readOnly.ts';
 import { listTypedLines, type TypedLine, type WalkthroughStep } from '#practice/walkthrough/types.ts';
 
 /** Scripting that a candidate does not type, outside quotes. */

@@ -1,9 +1,9 @@
 // Proves the text that a user sees: it is rendered, read back and typed into a copy, which must then score 100 points.
 import type { Cluster } from '#cluster/index.ts';
 import { defaultLanguage } from '#practice/i18n/index.ts';
+import type { WalkthroughStep } from '#practice/session/labs/solution.ts';
 import { runScript } from '#practice/terminal/scripts/userScript.ts';
 import { deriveWalkthrough } from '#practice/walkthrough/derive.ts';
-import type { WalkthroughStep } from '#practice/session/labs/solution.ts';
 import { startingTerminalOf, typeActions } from '#practice/walkthrough/typing.ts';
 import { loadTranslations } from '../../content/translations.ts';
 import { createTheme } from '../../ui/text/theme.ts';

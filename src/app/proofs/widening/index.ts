@@ -1,6 +1,7 @@
 // Proves that the solution loses points if one of its lists of peers, ports, rules or subjects gets one more entry.
-import type { Json } from '#lib/json.ts';
+
 import { ApiError } from '#kubernetes/apimachinery/status.ts';
+import type { Json } from '#lib/json.ts';
 import { SearchLimitError } from '#practice/labs/checks/sets/solver.ts';
 import type { ProofExemption } from '#practice/labs/exemptions.ts';
 import { createLabWorld } from '#practice/runner/world.ts';

@@ -1,8 +1,9 @@
 // Finds the lists that a solution wrote in NetworkPolicies, roles and bindings, and the entries that could extend them.
-import { deepEqual, type Json } from '#lib/json.ts';
+
 import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
 import { ApiError } from '#kubernetes/apimachinery/status.ts';
 import { ConnectionRefusedError } from '#kubernetes/client/index.ts';
+import { deepEqual, type Json } from '#lib/json.ts';
 import type { WidenedField } from '#practice/labs/exemptions.ts';
 import type { LabCluster } from '#practice/labs/index.ts';
 

@@ -1,17 +1,17 @@
 // Reads a request body up to the server's size limit and decodes it from JSON, YAML or protobuf.
 import type { IncomingMessage } from 'node:http';
 import { gunzipSync } from 'node:zlib';
-import { errorMessage, withErrorPrefix } from '#lib/errors.ts';
-import type { Json } from '#lib/json.ts';
 import { badRequest, createApiError } from '#kubernetes/apimachinery/status.ts';
-import { parseYaml } from '#lib/yaml/yaml.ts';
-import type { RequestHeaders } from '#kubernetes/client/index.ts';
 import { unrecognizedBodyError } from '#kubernetes/apiserver/bodyKind.ts';
 import { maxRequestBodyBytes, requestTooLarge } from '#kubernetes/apiserver/sizeLimits.ts';
-import { decodeProtobuf } from '../protobuf/decode.ts';
+import type { RequestHeaders } from '#kubernetes/client/index.ts';
+import { errorMessage, withErrorPrefix } from '#lib/errors.ts';
 import { checkJson } from '#lib/go/goJson.ts';
 import { parseJson } from '#lib/go/int64.ts';
+import type { Json } from '#lib/json.ts';
+import { parseYaml } from '#lib/yaml/yaml.ts';
 import { errorCode } from '../../system/errors.ts';
+import { decodeProtobuf } from '../protobuf/decode.ts';
 
 /** Throws RequestEntityTooLarge as soon as the body exceeds the limit. */
 export async function readBody(request: IncomingMessage): Promise<Buffer> {

@@ -1,17 +1,17 @@
 // Handles one HTTP request: parses it, passes it to the API server and writes the response.
 import type { IncomingMessage, ServerResponse } from 'node:http';
-import { builtInApiOf } from '#kubernetes/apis/resources.ts';
 import { ApiError, createApiError } from '#kubernetes/apimachinery/status.ts';
-import { queryFlag, parseRequestInfo, type RequestInfo } from '#kubernetes/apiserver/route.ts';
+import { builtInApiOf } from '#kubernetes/apis/resources.ts';
+import { parseRequestInfo, queryFlag, type RequestInfo } from '#kubernetes/apiserver/route.ts';
 import type { ApiRequest, ApiResponse, RequestHeaders } from '#kubernetes/client/index.ts';
-import { type ServerContext, requireTransport, ApiServerUnreachableError } from '../serverContext.ts';
-import { type HttpResponseContext, toErrorResponse, defaultResponseFormat, writeApiResponse } from './response.ts';
+import { newestRelease } from '#releases/index.ts';
+import { ApiServerUnreachableError, requireTransport, type ServerContext } from '../serverContext.ts';
 import { type DecodedRequestBody, decodeBody, readBody } from './body.ts';
-import { parseImpersonationHeaders, methodOf, type HttpRequestTarget, parseRequestTarget } from './incoming.ts';
+import { type HttpRequestTarget, methodOf, parseImpersonationHeaders, parseRequestTarget } from './incoming.ts';
 import { followLog } from './log.ts';
 import { negotiateResponseFormat } from './negotiate.ts';
+import { defaultResponseFormat, type HttpResponseContext, toErrorResponse, writeApiResponse } from './response.ts';
 import { serveWatch } from './watch.ts';
-import { newestRelease } from '#releases/index.ts';
 
 const methodNotAllowed = () =>
   createApiError(405, 'MethodNotAllowed', 'the server does not allow this method on the requested resource', {});

@@ -1,8 +1,9 @@
 // Follows a container's log over HTTP, streaming new output until the container exits.
-import type { Json } from '#lib/json.ts';
+
 import { ApiError } from '#kubernetes/apimachinery/status.ts';
 import type { ApiRequest, Transport } from '#kubernetes/client/index.ts';
-import { type ServerContext, requireTransport } from '../serverContext.ts';
+import type { Json } from '#lib/json.ts';
+import { requireTransport, type ServerContext } from '../serverContext.ts';
 import { type HttpResponseContext, setCommonHeaders } from './response.ts';
 
 /** The log polling interval, in milliseconds. */

@@ -1,5 +1,5 @@
 // Chooses the response format from the Accept header. Mirrors k8s.io/apiserver/pkg/endpoints/handlers/negotiation.
-import { createApiError, type ApiError } from '#kubernetes/apimachinery/status.ts';
+import { type ApiError, createApiError } from '#kubernetes/apimachinery/status.ts';
 import type { RequestHeaders } from '#kubernetes/client/index.ts';
 
 export interface HttpResponseFormat {

@@ -1,16 +1,16 @@
 // Writes an API response over HTTP, with its encoding, warnings and status.
 import { randomUUID } from 'node:crypto';
 import type { ServerResponse } from 'node:http';
+import { ApiError, type ApiStatus, internalError } from '#kubernetes/apimachinery/status.ts';
+import { toWireFormat } from '#kubernetes/apis/fieldOrder.ts';
+import type { ApiResponse } from '#kubernetes/client/index.ts';
 import { errorMessage } from '#lib/errors.ts';
 import { toJson } from '#lib/go/json.ts';
 import type { Json } from '#lib/json.ts';
-import { ApiError, internalError, type ApiStatus } from '#kubernetes/apimachinery/status.ts';
 import { toYaml } from '#lib/yaml/yaml.ts';
-import { toWireFormat } from '#kubernetes/apis/fieldOrder.ts';
-import type { ApiResponse } from '#kubernetes/client/index.ts';
 import { encodeOpenapi } from '../openapi/encode.ts';
 import type { HttpResponseFormat } from './negotiate.ts';
-import { computeETag, type SerializedBody, serializeApiObject, gzipSerializedBody } from './serialize.ts';
+import { computeETag, gzipSerializedBody, type SerializedBody, serializeApiObject } from './serialize.ts';
 
 /** Responses up to this many bytes are not compressed. */
 const gzipThresholdBytes = 128 * 1024;

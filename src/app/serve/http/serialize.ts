@@ -2,10 +2,10 @@
 // serialized once, as is a list while its items stay the same.
 import { createHash } from 'node:crypto';
 import { gzipSync } from 'node:zlib';
-import type { Json } from '#lib/json.ts';
 import { isObjectList } from '#kubernetes/apimachinery/object.ts';
-import { stringifyJson } from '#lib/go/int64.ts';
 import { toWireFormat } from '#kubernetes/apis/fieldOrder.ts';
+import { stringifyJson } from '#lib/go/int64.ts';
+import type { Json } from '#lib/json.ts';
 
 /** The fastest of gzip's nine compression levels. */
 const fastest = 1;

@@ -1,9 +1,10 @@
 // Serves a watch over HTTP: streams one event per line until the client disconnects or the watch times out.
+
+import type { Cluster } from '#cluster/index.ts';
 import { ApiError, expired } from '#kubernetes/apimachinery/status.ts';
 import { parseRequestInfo } from '#kubernetes/apiserver/route.ts';
-import type { ApiRequest, Transport, WatchCursor, ClientWatchEvent } from '#kubernetes/client/index.ts';
-import type { Cluster } from '#cluster/index.ts';
-import { type ServerContext, requireTransport } from '../serverContext.ts';
+import type { ApiRequest, ClientWatchEvent, Transport, WatchCursor } from '#kubernetes/client/index.ts';
+import { requireTransport, type ServerContext } from '../serverContext.ts';
 import { type HttpResponseContext, setCommonHeaders, writeApiResponse } from './response.ts';
 import { serializeApiObject } from './serialize.ts';
 

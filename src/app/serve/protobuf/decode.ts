@@ -2,11 +2,12 @@
 // lists the number, name and type of every field, from the generated.proto files of k8s.io/api and k8s.io/apimachinery
 // v0.36. A type ending in `[]` is a list, one ending in `{}` is a map, and the name `*` marks a message whose fields
 // are inlined in the enclosing object.
-import type { Json } from '#lib/json.ts';
+
 import { formatMicroTime, formatTime } from '#kubernetes/apimachinery/object.ts';
 import { getSchemaByName } from '#kubernetes/apis/schema.ts';
+import type { Json } from '#lib/json.ts';
 import fields from './fields.json' with { type: 'json' };
-import { type ProtobufField, readProtobufFields, parseProtobufFieldType } from './wire.ts';
+import { type ProtobufField, parseProtobufFieldType, readProtobufFields } from './wire.ts';
 
 type Fields = Readonly<Record<string, string>>;
 const types: Readonly<Record<string, Fields>> = fields;

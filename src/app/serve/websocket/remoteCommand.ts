@@ -1,15 +1,15 @@
 // exec and attach for external clients: relays stdin, output and the exit status over the connection's channels.
 import type { IncomingMessage } from 'node:http';
-import type { Json } from '#lib/json.ts';
 import { ApiError } from '#kubernetes/apimachinery/status.ts';
 import { queryFlag } from '#kubernetes/apiserver/route.ts';
-import { endOfInputKey, type ExecResponse } from '#kubernetes/client/index.ts';
+import { type ExecResponse, endOfInputKey } from '#kubernetes/client/index.ts';
 import { toBytes } from '#lib/formats/bytes.ts';
-import { type ServerContext, requireTransport } from '../serverContext.ts';
-import { toErrorResponse } from '../http/response.ts';
+import type { Json } from '#lib/json.ts';
 import type { HttpRequestTarget } from '../http/incoming.ts';
 import { type ContainerLogSnapshot, readLogSnapshot } from '../http/log.ts';
-import { type ChannelConnection, remoteCommandChannels, type OpenChannels } from './channels.ts';
+import { toErrorResponse } from '../http/response.ts';
+import { requireTransport, type ServerContext } from '../serverContext.ts';
+import { type ChannelConnection, type OpenChannels, remoteCommandChannels } from './channels.ts';
 import { RemoteStdin } from './input.ts';
 import { buildUpgradeApiRequest } from './requests.ts';
 

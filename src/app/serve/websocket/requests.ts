@@ -1,8 +1,8 @@
 // Builds API requests on behalf of an upgraded connection.
 import type { IncomingMessage } from 'node:http';
 import type { ApiRequest } from '#kubernetes/client/index.ts';
-import type { ServerContext } from '../serverContext.ts';
 import { parseImpersonationHeaders } from '../http/incoming.ts';
+import type { ServerContext } from '../serverContext.ts';
 
 export function buildUpgradeApiRequest(
   serverContext: ServerContext,

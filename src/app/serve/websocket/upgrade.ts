@@ -4,12 +4,12 @@ import type { Duplex } from 'node:stream';
 import { ApiError, createApiError } from '#kubernetes/apimachinery/status.ts';
 import { queryFlag } from '#kubernetes/apiserver/route.ts';
 import type { ApiResponse } from '#kubernetes/client/index.ts';
-import { type ServerContext, requireTransport, ApiServerUnreachableError } from '../serverContext.ts';
-import { toErrorResponse, serializeJsonBody } from '../http/response.ts';
 import { type HttpRequestTarget, parseRequestTarget } from '../http/incoming.ts';
+import { serializeJsonBody, toErrorResponse } from '../http/response.ts';
+import { ApiServerUnreachableError, requireTransport, type ServerContext } from '../serverContext.ts';
 import { createSpdyChannels, createWebSocketChannels } from './channels.ts';
 import { computeWebSocketAccept, WebSocketConnection } from './frames.ts';
-import { type PodPortExchange, forwardPorts, forwardStreams } from './portForward.ts';
+import { forwardPorts, forwardStreams, type PodPortExchange } from './portForward.ts';
 import { RemoteCommandSession } from './remoteCommand.ts';
 import { buildUpgradeApiRequest } from './requests.ts';
 

@@ -18,11 +18,14 @@ import type {
   TimeSpan,
 } from '#practice/review/record.ts';
 import { SessionError } from '#practice/session/sessionStore.ts';
-import { replaceFile, writeWholeFile, writeFileAtomically } from '../atomicWrite.ts';
 import { ensureDirectory, isDiskFull, toDiskError, withDiskErrors } from '../../system/disk.ts';
+import { removeTree } from '../../system/remove.ts';
+import { replaceFile, writeFileAtomically, writeWholeFile } from '../atomicWrite.ts';
 import { currentOrigin, isSupportedFormat, type SaveOrigin } from '../format.ts';
+import { migrateLab } from '../migrations.ts';
 import { packCluster } from '../pack.ts';
 import { decodeSavedCluster } from '../savedCluster.ts';
+import { runTransaction } from '../transaction.ts';
 import {
   appendEvent,
   attemptDirectory,
@@ -43,9 +46,6 @@ import {
   recordWorkFiles,
   sizeOfFileVersions,
 } from './workFiles.ts';
-import { removeTree } from '../../system/remove.ts';
-import { migrateLab } from '../migrations.ts';
-import { runTransaction } from '../transaction.ts';
 
 /** The format of a record. It is independent of the save format, which applies only to the states in a record. */
 const recordFormat = 1;

@@ -3,9 +3,9 @@
 import { existsSync, lstatSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { FileVersion, FileVersions } from '#practice/review/record.ts';
-import { checksum } from '../checksum.ts';
 import { removeFile } from '../../system/remove.ts';
 import { replaceFile } from '../atomicWrite.ts';
+import { checksum } from '../checksum.ts';
 
 const maxFiles = 200;
 const maxDepth = 4;

@@ -1,8 +1,8 @@
 // A screen declares its actions once. The footer, the Ctrl-G menu, the help page and key handling derive from that list.
 import type { MessageParams, Translations } from '#practice/i18n/index.ts';
-import type { SectionName } from './sections.ts';
 import type { KeyPress } from '../tty/keyboard.ts';
 import { type KeyMeaning, keyTable } from './keys.ts';
+import type { SectionName } from './sections.ts';
 
 export interface Action {
   /** Identifies the messages `actions.NAME.label` and, optionally, `actions.NAME.help` in locales/*.yaml. */

@@ -1,9 +1,10 @@
 // Selects text with the mouse. While the app receives mouse events, the terminal selects text only if Shift is held, and
 // its selection would span several panes.
-import type { CursorPosition } from '../tty/screen.ts';
+
 import { extractEditedText } from '../text/editDiff.ts';
 import type { Theme } from '../text/theme.ts';
 import { charWidth, stripStyles, widthOf } from '../text/width.ts';
+import type { CursorPosition } from '../tty/screen.ts';
 import type { Pane } from './regions.ts';
 
 /** The longest pause between the clicks of a double click, in milliseconds. */

@@ -2,10 +2,10 @@
 import { findWorkingEditor } from '../../editor/vimSupport.ts';
 import { withEditorDirectories } from '../../editor/windowsEditors.ts';
 import type { AppShell, TerminalWindow } from '../appDeps.ts';
+import { Terminal } from '../terminal/terminal.ts';
 import { ActionRunner } from '../tty/actionRunner.ts';
 import { Keyboard, type KeyPress } from '../tty/keyboard.ts';
 import { RawTerminal, readWindowSize } from '../tty/rawTerminal.ts';
-import { Terminal } from '../terminal/terminal.ts';
 import { InlineDisplay } from './display.ts';
 import { type InlineStatus, StatusDisplay } from './statusDisplay.ts';
 

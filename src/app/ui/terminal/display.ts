@@ -1,6 +1,7 @@
 // The terminal's viewport: the latest output followed by the current input, or earlier output when scrolled back.
-import type { CursorPosition } from '../tty/screen.ts';
+
 import { widthOf } from '../text/width.ts';
+import type { CursorPosition } from '../tty/screen.ts';
 import { layOutInput } from './inputLayout.ts';
 import { Scrollback } from './scrollback.ts';
 

@@ -1,5 +1,5 @@
 // The foreground command, which owns the window and the keyboard until it exits.
-import type { TerminalWindow, Running, AppShell } from '../appDeps.ts';
+import type { AppShell, Running, TerminalWindow } from '../appDeps.ts';
 import type { TerminalDisplay } from './display.ts';
 import type { EditedLine } from './lineEditor.ts';
 import { PromptLineReader } from './lineReader.ts';

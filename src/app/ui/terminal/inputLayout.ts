@@ -1,6 +1,7 @@
 // Lays out input text in rows of a given width, as a terminal displays it.
-import type { CursorPosition } from '../tty/screen.ts';
+
 import { charWidth } from '../text/width.ts';
+import type { CursorPosition } from '../tty/screen.ts';
 
 const tab = 8;
 

@@ -2,12 +2,12 @@
 import type { KeyPress } from '../tty/keyboard.ts';
 import { HistoryNavigator } from './history.ts';
 import {
-  type EditedLine,
   applyEditKey,
+  type EditedLine,
   emptyLine,
-  startNewLine,
   insertText,
   moveCursor,
+  startNewLine,
   typeText,
 } from './lineEditor.ts';
 import { IncrementalSearch } from './search.ts';

@@ -4,11 +4,11 @@ import { restrictEscapes } from '#lib/formats/terminalOutput.ts';
 import {
   blankCells,
   cellsOf,
-  padCellsTo,
-  wrappedHeightOf,
-  type TerminalLine,
-  lineFromCells,
   createTerminalLine,
+  lineFromCells,
+  padCellsTo,
+  type TerminalLine,
+  wrappedHeightOf,
   wrapRuns,
 } from './cells.ts';
 

@@ -2,12 +2,12 @@
 // display.
 import { singleQuoted } from '#lib/formats/stringFormat.ts';
 import type { RunnableBlock } from '#practice/session/labs/steps.ts';
-import type { LineCompletions, TerminalWindow, AppShell } from '../appDeps.ts';
+import type { AppShell, LineCompletions, TerminalWindow } from '../appDeps.ts';
 import type { KeyPress } from '../tty/keyboard.ts';
-import { TabCompletion, formatCandidates } from './completion.ts';
+import { formatCandidates, TabCompletion } from './completion.ts';
 import { TerminalDisplay, type TerminalFrame } from './display.ts';
 import { ForegroundCommand } from './foreground.ts';
-import { applyEditKey, startNewLine, insertText, sanitizePaste } from './lineEditor.ts';
+import { applyEditKey, insertText, sanitizePaste, startNewLine } from './lineEditor.ts';
 import { PromptLineReader } from './lineReader.ts';
 
 export interface TerminalOptions {

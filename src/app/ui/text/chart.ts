@@ -1,6 +1,7 @@
 // Draws the estimate over time as columns, with the pass mark and the exam dates.
-import type { ProgressOverview } from '#practice/session/index.ts';
+
 import { parseDay } from '#practice/progress/study/index.ts';
+import type { ProgressOverview } from '#practice/session/index.ts';
 import type { TextStyle } from './textStyle.ts';
 import { alignLeftRight, truncateToWidth } from './width.ts';
 

@@ -1,6 +1,7 @@
 // Draws the user's last request: its hops on their hosts, and the one at which it ends.
-import { printable } from '#practice/session/index.ts';
+
 import type { Hop, RequestTrace } from '#practice/live/trace/index.ts';
+import { printable } from '#practice/session/index.ts';
 import { renderMark } from './glyphs.ts';
 import { hangIndent, type TextStyle, wrapText } from './textStyle.ts';
 import { fitToWidth, truncateToWidth, widthOf } from './width.ts';

@@ -1,7 +1,8 @@
 // Renders a diagnosis: what differs, for a check or `why`, and with its repair, for the last hint and for reports.
-import type { Translations } from '#practice/i18n/index.ts';
+
 import { formatPhrase, formatPhrases } from '#practice/diagnosis/phrases.ts';
 import type { CheckDiagnosis, Diagnosis, RepairStep } from '#practice/diagnosis/types.ts';
+import type { Translations } from '#practice/i18n/index.ts';
 import { printable } from '#practice/session/index.ts';
 import { renderCommand } from './commands.ts';
 import { renderEditDiff } from './editDiff.ts';

@@ -1,5 +1,5 @@
 // Renders where the user stands: one large number, the remaining days, and the trend of the estimate.
-import type { DailyEstimate, ProgressSnapshot } from '#practice/session/index.ts';
+
 import {
   minEstimateTasks,
   parseDay,
@@ -8,14 +8,15 @@ import {
   type SkillChange,
   type StudyPlan,
 } from '#practice/progress/study/index.ts';
+import type { DailyEstimate, ProgressSnapshot } from '#practice/session/index.ts';
 import { formatMonthDay } from './dates.ts';
+import { type DayStrip, renderDayStrip } from './dayStrip.ts';
 import { markOfPoints, renderMark } from './glyphs.ts';
 import { nameVerdict } from './readiness.ts';
 import { renderDifference, renderEstimateScale, renderFigure } from './scales.ts';
 import { countProgress, formatShortName, listGained } from './skillMap.ts';
 import { type TextStyle, wrapText } from './textStyle.ts';
 import { alignLeftRight, widthOf } from './width.ts';
-import { type DayStrip, renderDayStrip } from './dayStrip.ts';
 
 /** Counts the days with practice, including today. */
 export const describeDay = ({ practiceDays, today }: ProgressSnapshot, { translations }: TextStyle): string =>

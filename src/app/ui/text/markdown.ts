@@ -2,11 +2,11 @@
 // tables.
 import { Marked, type Token, Tokenizer, type Tokens, walkTokens } from 'marked';
 import { printable } from '#lib/formats/printable.ts';
-import type { Theme } from './theme.ts';
 import { renderCodeLines } from './code.ts';
 import { languageOfFence } from './highlight.ts';
-import { renderTable } from './table.ts';
 import { plainText } from './inlineText.ts';
+import { renderTable } from './table.ts';
+import type { Theme } from './theme.ts';
 import { widthOf } from './width.ts';
 import { type TextSpan, wrapSpans } from './wrap.ts';
 

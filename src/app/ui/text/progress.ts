@@ -1,16 +1,17 @@
 // Renders the user's progress for `cka-lab progress`.
+
+import { needsTimeWarning, type Readiness, type StudyCalendar } from '#practice/progress/study/index.ts';
 import type { ProgressOverview } from '#practice/session/index.ts';
-import { type Readiness, type StudyCalendar, needsTimeWarning } from '#practice/progress/study/index.ts';
 import { formatLocalDate } from '../../system/localTime.ts';
 import { chartMarks, hasTrend, renderChart } from './chart.ts';
 import {
+  renderAdvice,
   renderDomainScore,
   renderEstimate,
   renderEvidence,
   renderGaps,
   renderSkillLegend,
   renderSkillScore,
-  renderAdvice,
   type SkillReadiness,
   sortSkills,
 } from './readiness.ts';

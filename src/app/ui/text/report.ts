@@ -1,16 +1,20 @@
 // Renders the parts of an exam report, for the results screen and for `cka-lab report`.
-import { isSlipKind } from '#practice/labs/slips.ts';
+
 import type { Translations } from '#practice/i18n/index.ts';
 import { type CheckResult, checkStatusOf } from '#practice/labs/index.ts';
-import { type ExamReport, type PracticeSuggestion, printable, type TaskReport } from '#practice/session/index.ts';
+import { groupByItem } from '#practice/labs/items/results.ts';
+import { isSlipKind } from '#practice/labs/slips.ts';
 import { placementTest } from '#practice/progress/study/index.ts';
+import { type ExamReport, type PracticeSuggestion, printable, type TaskReport } from '#practice/session/index.ts';
 import { formatLocalDate } from '../../system/localTime.ts';
 import { maxFindings, renderLabeled } from '../screens/pager/checks.ts';
-import { renderChain } from './review.ts';
 import { renderDiagnosis, renderRepair } from './diagnosis.ts';
 import { formatClockDuration } from './duration.ts';
-import { renderMarkdown } from './markdown.ts';
 import { type MarkName, renderBar, renderMark } from './glyphs.ts';
+import { renderItemRow } from './items.ts';
+import { renderMarkdown } from './markdown.ts';
+import { renderChain } from './review.ts';
+import { formatSlipText } from './slips.ts';
 import { hangIndent, renderSection, type TextStyle, wrapText } from './textStyle.ts';
 import {
   formatDomainTitle,
@@ -22,9 +26,6 @@ import {
 } from './titles.ts';
 import { alignLeftRight, alignRight } from './width.ts';
 import { wrapSpans } from './wrap.ts';
-import { formatSlipText } from './slips.ts';
-import { groupByItem } from '#practice/labs/items/results.ts';
-import { renderItemRow } from './items.ts';
 
 export function formatReportTitle(
   { exam, title, practice, duration }: Pick<ExamReport, 'exam' | 'title' | 'practice'> & { duration?: number },

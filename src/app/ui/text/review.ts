@@ -11,8 +11,8 @@ import {
 import { formatSentence } from '#practice/why/format.ts';
 import { renderCodeLines } from './code.ts';
 import { renderDiagnosis, renderRepair } from './diagnosis.ts';
-import { renderMarkdown } from './markdown.ts';
 import { formatClockDuration } from './duration.ts';
+import { renderMarkdown } from './markdown.ts';
 import { formatSlipText } from './slips.ts';
 import { hangIndent, renderSection, type TextStyle, wrapText } from './textStyle.ts';
 import type { Theme } from './theme.ts';

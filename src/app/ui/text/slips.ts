@@ -2,7 +2,8 @@
 import { printable } from '#lib/formats/printable.ts';
 import { isObject, mapValues } from '#lib/json.ts';
 import type { Translations } from '#practice/i18n/index.ts';
-import { type SavedSlip, slipDescriptions, type SlipKind } from '#practice/labs/slips.ts';
+import { markDifferences } from '#practice/labs/index.ts';
+import { type SavedSlip, type SlipKind, slipDescriptions } from '#practice/labs/slips.ts';
 import type { CountedSlip, RecurringSlip } from '#practice/progress/study/index.ts';
 import type { ResultSlips } from '#practice/session/index.ts';
 import { renderMark } from './glyphs.ts';
@@ -11,7 +12,6 @@ import { hangIndent, renderSection, type TextStyle } from './textStyle.ts';
 import { translateContent } from './titles.ts';
 import { truncateToWidth } from './width.ts';
 import { wrapSpans } from './wrap.ts';
-import { markDifferences } from '#practice/labs/index.ts';
 
 export const formatSlipText = (
   translations: Translations,

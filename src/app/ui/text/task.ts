@@ -1,8 +1,8 @@
 // The standard text around a task: how to reach its hosts, its links to the documentation, and the title of a hint.
 import type { Translations } from '#practice/i18n/index.ts';
 import type { DocsLink } from '#practice/labs/index.ts';
-import type { TextStyle } from './textStyle.ts';
 import { plainText } from './inlineText.ts';
+import type { TextStyle } from './textStyle.ts';
 
 /** One line of Markdown, or undefined for a task that is solved on the base host alone. */
 export function connectionNote(hosts: readonly string[], translations: Translations): string | undefined {

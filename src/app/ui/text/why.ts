@@ -1,11 +1,11 @@
 // Parses the arguments of `cka-lab why` and renders its answer, for the CLI and for the app.
 import { printable } from '#lib/formats/printable.ts';
+import { splitShellWords } from '#lib/formats/shellWords.ts';
+import { formatPhrase } from '#practice/diagnosis/phrases.ts';
 import type { Translations } from '#practice/i18n/index.ts';
 import type { WhyReport, WhyTarget } from '#practice/session/why/index.ts';
 import { formatSentence, formatWhere } from '#practice/why/format.ts';
-import { splitShellWords } from '#lib/formats/shellWords.ts';
 import type { Sentence, Step } from '#practice/why/types.ts';
-import { formatPhrase } from '#practice/diagnosis/phrases.ts';
 import { describeDiagnosis, diagnosisFields, renderDiagnosis } from './diagnosis.ts';
 import { hangIndent, type TextStyle } from './textStyle.ts';
 import { widthOf } from './width.ts';

@@ -1,9 +1,9 @@
 // Reads and writes chart archives: gzipped tar files whose top-level directory is the chart's name.
 import { gunzipSync, gzipSync } from 'node:zlib';
+import { errorCode } from '#lib/errors.ts';
 import { packTarFiles, unpackTarFiles } from '#lib/formats/tar.ts';
 import { toYaml } from '#lib/yaml/yaml.ts';
 import type { Chart, ChartFile } from './types.ts';
-import { errorCode } from '#lib/errors.ts';
 
 const maxChartBytes = 100 * 1024 * 1024;
 const maxFileBytes = 5 * 1024 * 1024;

@@ -1,15 +1,15 @@
 // The Chart type, and loading a chart from a directory or an archive.
 import { withErrorPrefix } from '#lib/errors.ts';
-import { parseYaml } from '#lib/yaml/yaml.ts';
-import type { Json } from '#lib/json.ts';
 import type { Shape } from '#lib/go/unmarshal.ts';
-import { decodeStruct } from '../yaml.ts';
+import type { Json } from '#lib/json.ts';
+import { parseYaml } from '#lib/yaml/yaml.ts';
 import type { KubectlFileSystem } from '../../kubectl/environment.ts';
 import { readValues } from '../values/documents.ts';
+import { decodeStruct } from '../yaml.ts';
 import { unpackChartArchive } from './archive.ts';
 import { createIgnoreMatcher } from './ignore.ts';
-import { checkMetadata, lockShape, type ChartMetadata, metadataShape } from './metadata.ts';
-import type { ChartFile, Chart } from './types.ts';
+import { type ChartMetadata, checkMetadata, lockShape, metadataShape } from './metadata.ts';
+import type { Chart, ChartFile } from './types.ts';
 
 export type { ChartDependency } from './metadata.ts';
 

@@ -4,9 +4,9 @@ import { goText } from '#lib/go/goPrintf.ts';
 import { deepCopy, isObject, type Json } from '#lib/json.ts';
 import { textAfterLast } from '#lib/strings.ts';
 import { satisfiesRange } from '../semver.ts';
-import { coalesceValues, coalesceTables } from '../values/coalesce.ts';
+import { coalesceTables, coalesceValues } from '../values/coalesce.ts';
 import type { HelmValues } from '../values/documents.ts';
-import { setSubcharts, type ChartDependency, type HelmLogger } from './chart.ts';
+import { type ChartDependency, type HelmLogger, setSubcharts } from './chart.ts';
 import type { Chart } from './types.ts';
 
 /** Returns the mapping at a dotted path. Throws if a segment is not a mapping. */

@@ -2,7 +2,6 @@
 import { succeeds } from '#lib/errors.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
 import { goStringMap } from '#lib/go/goValues.ts';
-import { getOwn, type Json } from '#lib/json.ts';
 import {
   anything,
   bool,
@@ -16,6 +15,7 @@ import {
   struct,
   withDefaults,
 } from '#lib/go/unmarshal.ts';
+import { getOwn, type Json } from '#lib/json.ts';
 import { parseVersion } from '../semver.ts';
 
 export interface ChartDependency {

@@ -5,7 +5,7 @@ import { toYaml } from '#lib/yaml/yaml.ts';
 import { exists } from '../../kubectl/kubeconfig/load.ts';
 import { directoryOf, join } from '../../kubectl/kubeconfig/paths.ts';
 import { exactly, type HelmCall, type HelmCommand } from '../call.ts';
-import { loadChart, chartFileText } from '../chart/chart.ts';
+import { chartFileText, loadChart } from '../chart/chart.ts';
 import { scaffoldTemplates } from '../chart/scaffold/templates.ts';
 import { scaffoldBaseFiles } from '../chart/scaffold/values.ts';
 import { resolveHelmPath } from '../settings.ts';

@@ -1,15 +1,16 @@
 // helm get: prints the hooks, manifest, metadata, notes or values of a release.
-import { parseGoTemplate } from '#lib/go/goTemplate.ts';
-import type { Json } from '#lib/json.ts';
+
 import { toYaml } from '#kubernetes/apimachinery/index.ts';
 import { formatLabels } from '#kubernetes/apimachinery/labels.ts';
+import { parseGoTemplate } from '#lib/go/goTemplate.ts';
+import type { Json } from '#lib/json.ts';
 import { sortedKeys } from '../../kubectl/printers/index.ts';
 import { exactly, type HelmCall, type HelmCommand } from '../call.ts';
 import { toTemplateMetadata } from '../chart/metadata.ts';
 import { parseOutputFormat, printOutput } from '../output.ts';
-import type { HelmRelease } from '../releases/release.ts';
 import { computeValues, formatHooks, printRelease } from '../releases/printRelease.ts';
-import { findRelease, connectReleaseContext } from '../releases/releaseContext.ts';
+import type { HelmRelease } from '../releases/release.ts';
+import { connectReleaseContext, findRelease } from '../releases/releaseContext.ts';
 import { truncateToSeconds } from '../timestamps.ts';
 
 /** Creates a `helm get` subcommand that looks up the named release and prints part of it. */

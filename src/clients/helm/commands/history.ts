@@ -1,8 +1,8 @@
 // helm history: lists the revisions of a release.
 import { exactly, type HelmCommand } from '../call.ts';
-import { parseOutputFormat, formatUiTable, printOutput } from '../output.ts';
+import { formatUiTable, parseOutputFormat, printOutput } from '../output.ts';
 import { appVersionOf, chartNameOf, sortNewestFirst } from '../releases/release.ts';
-import { validateReleaseName, connectReleaseContext } from '../releases/releaseContext.ts';
+import { connectReleaseContext, validateReleaseName } from '../releases/releaseContext.ts';
 import { formatAnsic } from '../timestamps.ts';
 
 export const history: HelmCommand = {

@@ -1,24 +1,24 @@
 // helm install: installs a chart as a new release.
 import { parseGoTemplate } from '#lib/go/goTemplate.ts';
+import { clientReleaseOf } from '../../kubectl/environment.ts';
 import { atLeast, type HelmCall, type HelmCommand, type Program } from '../call.ts';
+import { checkInstallable, loadChartAndValues } from '../chartAndValues.ts';
 import { defaultCapabilitiesOf } from '../engine/capabilities.ts';
 import { createHelmTemplateFunctions } from '../engine/functions/index.ts';
 import { createRenderContext } from '../engine/render.ts';
-import { log, createLogger } from '../log.ts';
+import { formatHelmError, wrapHelmError } from '../errors.ts';
+import { createLogger, log } from '../log.ts';
 import { parseOutputFormat } from '../output.ts';
 import { type HelmInstallOptions, install as make } from '../releases/install.ts';
-import { parseDryRunFlag, parseLabelsFlag, checkExclusiveFlags, parseRenderFlags } from '../releases/options.ts';
-import type { HelmRelease } from '../releases/release.ts';
+import { checkExclusiveFlags, parseDryRunFlag, parseLabelsFlag, parseRenderFlags } from '../releases/options.ts';
 import { printRelease } from '../releases/printRelease.ts';
+import type { HelmRelease } from '../releases/release.ts';
 import {
-  parseWaitOptions,
   connectReleaseContext,
-  type ReleaseContext,
   createReleaseContext,
+  parseWaitOptions,
+  type ReleaseContext,
 } from '../releases/releaseContext.ts';
-import { checkInstallable, loadChartAndValues } from '../chartAndValues.ts';
-import { wrapHelmError, formatHelmError } from '../errors.ts';
-import { clientReleaseOf } from '../../kubectl/environment.ts';
 import { noteInstalledStandIns } from '../standIns.ts';
 
 /** Renders the release name from --name-template. */

@@ -1,12 +1,12 @@
 // helm lint: checks charts for problems.
 import { errorMessage } from '#lib/errors.ts';
-import { atLeast, CobraError, type KubectlFileSystem, type HelmCall, type HelmCommand } from '../call.ts';
-import { type KubeVersion, parseKubeVersion, defaultCapabilitiesOf } from '../engine/capabilities.ts';
+import { clientReleaseOf } from '../../kubectl/environment.ts';
+import { atLeast, CobraError, type HelmCall, type HelmCommand, type KubectlFileSystem } from '../call.ts';
+import { defaultCapabilitiesOf, type KubeVersion, parseKubeVersion } from '../engine/capabilities.ts';
 import { resolveNamespace } from '../kube/factory.ts';
 import { findingsIn } from '../lint/index.ts';
 import { createLogger } from '../log.ts';
-import { readUserValues, type HelmValues } from '../values/index.ts';
-import { clientReleaseOf } from '../../kubectl/environment.ts';
+import { type HelmValues, readUserValues } from '../values/index.ts';
 
 /** Yields the paths of all chart directories and archives under a directory. */
 function* findSubcharts(files: KubectlFileSystem, directory: string): Generator<string> {

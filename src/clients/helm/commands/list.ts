@@ -1,12 +1,13 @@
 // helm list: lists releases.
-import { goRegexp } from '#lib/go/goRegexp.ts';
+
 import { byCodePoint } from '#kubernetes/apimachinery/index.ts';
 import { parseSelector } from '#kubernetes/apimachinery/labels.ts';
+import { goRegexp } from '#lib/go/goRegexp.ts';
 import { exactly, type HelmCall, type HelmCommand } from '../call.ts';
-import { createColorizer, colorizeStatus, parseOutputFormat, formatUiTable, printOutput } from '../output.ts';
+import { colorizeStatus, createColorizer, formatUiTable, parseOutputFormat, printOutput } from '../output.ts';
 import { appVersionOf, chartNameOf, type HelmRelease } from '../releases/release.ts';
-import { ReleaseStorage } from '../releases/storage.ts';
 import { connectReleaseContext } from '../releases/releaseContext.ts';
+import { ReleaseStorage } from '../releases/storage.ts';
 import { formatGoTime } from '../timestamps.ts';
 
 /** The release statuses that each filter flag selects. */

@@ -4,11 +4,11 @@ import { directoryOf, join } from '../../kubectl/kubeconfig/paths.ts';
 import { atLeast, type HelmCall, type HelmCommand } from '../call.ts';
 import { packChartArchive } from '../chart/archive.ts';
 import { detectChart } from '../chart/chart.ts';
-import type { Chart } from '../chart/types.ts';
 import { checkMetadata } from '../chart/metadata.ts';
+import type { Chart } from '../chart/types.ts';
+import { checkDependencies } from '../chartAndValues.ts';
 import { updateDependencies } from '../dependencies/update.ts';
 import { createLogger } from '../log.ts';
-import { checkDependencies } from '../chartAndValues.ts';
 import { parseVersion } from '../semver.ts';
 
 /** Writes a chart's archive to a directory and returns its path. */

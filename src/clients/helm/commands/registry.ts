@@ -1,14 +1,15 @@
 // helm registry and helm push. Simulated registries are read-only, so every push is rejected.
-import { withErrorPrefix } from '#lib/errors.ts';
-import type { Json } from '#lib/json.ts';
+
 import { parseYaml } from '#kubernetes/apimachinery/index.ts';
+import { withErrorPrefix } from '#lib/errors.ts';
 import { toJson } from '#lib/go/json.ts';
+import type { Json } from '#lib/json.ts';
 import { directoryOf } from '../../kubectl/kubeconfig/paths.ts';
 import { atLeast, exactly, type HelmCall, type HelmCommand, type Program } from '../call.ts';
 import { loadChartArchive, readFileBytes } from '../chart/chart.ts';
 import { log } from '../log.ts';
-import { isOciReference } from '../repositories/registry.ts';
 import { fetchText } from '../repositories/http.ts';
+import { isOciReference } from '../repositories/registry.ts';
 
 /** Reads the stored registry credentials. */
 function readRegistryConfig({ environment, settings }: HelmCall): Json {

@@ -1,20 +1,21 @@
 // helm repo: adds, lists, removes, updates and indexes chart repositories.
+
+import { toYaml } from '#kubernetes/apimachinery/index.ts';
 import { errorMessage } from '#lib/errors.ts';
 import { toJson } from '#lib/go/json.ts';
 import { deepEqual, type Json } from '#lib/json.ts';
-import { toYaml } from '#kubernetes/apimachinery/index.ts';
 import { atLeast, exactly, type HelmCall, type HelmCommand, type Program } from '../call.ts';
-import { printOutput, formatUiTable, parseOutputFormat } from '../output.ts';
+import { formatUiTable, parseOutputFormat, printOutput } from '../output.ts';
 import { readIndex, sortIndex } from '../repositories/index.ts';
 import { indexDirectory, mergeIndexes } from '../repositories/indexDirectory.ts';
 import {
-  updateIndexes,
-  withRepositoryError,
-  removeCachedIndex,
-  loadRepositories,
   type HelmRepository,
+  loadRepositories,
+  removeCachedIndex,
   saveRepositories,
   updateIndex,
+  updateIndexes,
+  withRepositoryError,
 } from '../repositories/repositoryConfig.ts';
 
 /** Discontinued repositories and their replacements. */

@@ -2,9 +2,9 @@
 import { withErrorPrefix } from '#lib/errors.ts';
 import { atoi } from '#lib/go/strconv.ts';
 import { atLeast, type HelmCommand } from '../call.ts';
-import { parseDryRunFlag, checkExclusiveFlags } from '../releases/options.ts';
+import { checkExclusiveFlags, parseDryRunFlag } from '../releases/options.ts';
+import { connectReleaseContext, parseWaitOptions } from '../releases/releaseContext.ts';
 import { rollback as rollBackRelease } from '../releases/rollback.ts';
-import { parseWaitOptions, connectReleaseContext } from '../releases/releaseContext.ts';
 
 const parseRevision = (text: string): number =>
   withErrorPrefix('could not convert revision to a number: ', () => atoi(text));

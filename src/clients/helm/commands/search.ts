@@ -1,16 +1,17 @@
 // helm search: searches the configured repositories or Artifact Hub.
+
+import { byCodePoint } from '#kubernetes/apimachinery/index.ts';
 import { errorMessage, withErrorPrefix } from '#lib/errors.ts';
-import { explainMissingChart } from '#lib/unsimulated/index.ts';
 import { goRegexp } from '#lib/go/goRegexp.ts';
 import type { Json } from '#lib/json.ts';
-import { byCodePoint } from '#kubernetes/apimachinery/index.ts';
+import { explainMissingChart } from '#lib/unsimulated/index.ts';
 import { atLeast, type HelmCall, type HelmCommand } from '../call.ts';
 import { log } from '../log.ts';
-import { parseOutputFormat, formatUiTable, printOutput } from '../output.ts';
-import type { ChartVersion } from '../repositories/index.ts';
-import { readCachedIndex, loadRepositories } from '../repositories/repositoryConfig.ts';
+import { formatUiTable, parseOutputFormat, printOutput } from '../output.ts';
 import { fetchText } from '../repositories/http.ts';
-import { satisfiesRange, SemverRange } from '../semver.ts';
+import type { ChartVersion } from '../repositories/index.ts';
+import { loadRepositories, readCachedIndex } from '../repositories/repositoryConfig.ts';
+import { SemverRange, satisfiesRange } from '../semver.ts';
 import { findUnlistedVersion } from '../standIns.ts';
 
 interface RepoSearchResult {

@@ -1,10 +1,11 @@
 // helm show: prints a chart's metadata, values, README or CRDs.
-import { joinLines } from '#lib/strings.ts';
-import { withErrorPrefix } from '#lib/errors.ts';
+
 import { parseJsonPath } from '#kubernetes/apimachinery/jsonpath.ts';
+import { withErrorPrefix } from '#lib/errors.ts';
+import { joinLines } from '#lib/strings.ts';
 import { toYaml } from '#lib/yaml/yaml.ts';
 import { exactly, type HelmCall, type HelmCommand } from '../call.ts';
-import { crdsOf, chartFileText } from '../chart/chart.ts';
+import { chartFileText, crdsOf } from '../chart/chart.ts';
 import type { Chart } from '../chart/types.ts';
 import { locateChart } from '../repositories/locate.ts';
 

@@ -2,7 +2,7 @@
 import { exactly, type HelmCommand } from '../call.ts';
 import { parseOutputFormat } from '../output.ts';
 import { fetchReleaseResources, printRelease } from '../releases/printRelease.ts';
-import { findRelease, connectReleaseContext } from '../releases/releaseContext.ts';
+import { connectReleaseContext, findRelease } from '../releases/releaseContext.ts';
 
 export const status: HelmCommand = {
   path: 'status',

@@ -1,20 +1,21 @@
 // helm template: renders a chart's manifests locally without installing them.
+
+import { hasLength } from '#lib/tuples.ts';
+import { clientReleaseOf } from '../../kubectl/environment.ts';
 import { directoryOf } from '../../kubectl/kubeconfig/paths.ts';
 import { atLeast, CobraError, type HelmCall, type HelmCommand } from '../call.ts';
 import { compilePathPattern } from '../chart/patterns.ts';
-import { type HelmCapabilities, parseKubeVersion, defaultCapabilitiesOf } from '../engine/capabilities.ts';
-import { splitManifests, addSourceHeader } from '../engine/manifests.ts';
-import { type TemplateLookup, renderChart, type RenderedChart, RenderError } from '../engine/render.ts';
+import { checkInstallable, loadChartAndValues } from '../chartAndValues.ts';
+import { defaultCapabilitiesOf, type HelmCapabilities, parseKubeVersion } from '../engine/capabilities.ts';
+import { addSourceHeader, splitManifests } from '../engine/manifests.ts';
+import { RenderError, type RenderedChart, renderChart, type TemplateLookup } from '../engine/render.ts';
 import { resolveNamespace } from '../kube/factory.ts';
 import { lookupResource } from '../kube/templateQueries.ts';
-import { log, createLogger } from '../log.ts';
+import { createLogger, log } from '../log.ts';
 import { parseDryRunFlag, rejectPostRenderer } from '../releases/options.ts';
+import { connectReleaseContext, validateReleaseName } from '../releases/releaseContext.ts';
 import { discoverCapabilities } from '../releases/rendering.ts';
-import { validateReleaseName, connectReleaseContext } from '../releases/releaseContext.ts';
-import { checkInstallable, loadChartAndValues } from '../chartAndValues.ts';
 import { resolveNameAndChart } from './install.ts';
-import { clientReleaseOf } from '../../kubectl/environment.ts';
-import { hasLength } from '#lib/tuples.ts';
 
 /**
  * Returns the capabilities from the flags. With --validate or --dry-run=server, queries the cluster instead and enables

@@ -1,9 +1,9 @@
 // helm test: runs the test hooks of a release.
 import { exactly, type HelmCall, type HelmCommand } from '../call.ts';
-import { sortHooksByWeight, executeHooks } from '../releases/hooks.ts';
-import type { ReleaseHook } from '../releases/release.ts';
+import { executeHooks, sortHooksByWeight } from '../releases/hooks.ts';
 import { printRelease } from '../releases/printRelease.ts';
-import { findRelease, connectReleaseContext } from '../releases/releaseContext.ts';
+import type { ReleaseHook } from '../releases/release.ts';
+import { connectReleaseContext, findRelease } from '../releases/releaseContext.ts';
 
 /** Builds the predicate for --filter: `name=x` includes a test and `!name=x` excludes it. */
 function createHookFilter({ flags }: HelmCall): (hook: ReleaseHook) => boolean {

@@ -1,9 +1,9 @@
 // helm uninstall: removes releases and their resources.
 import { getOwn } from '#lib/json.ts';
 import { atLeast, type HelmCommand } from '../call.ts';
+import { connectReleaseContext, findRelease, parseWaitOptions } from '../releases/releaseContext.ts';
 import { ReleaseNotFound } from '../releases/storage.ts';
 import { type HelmUninstallOptions, uninstall as uninstallRelease } from '../releases/uninstall.ts';
-import { findRelease, parseWaitOptions, connectReleaseContext } from '../releases/releaseContext.ts';
 
 const cascades: Readonly<Record<string, HelmUninstallOptions['cascade']>> = {
   background: 'Background',

@@ -1,13 +1,13 @@
 // helm upgrade: upgrades a release, or installs it with --install.
 import { exactly, type HelmCall, type HelmCommand } from '../call.ts';
-import { parseOutputFormat } from '../output.ts';
-import { parseDryRunFlag, parseLabelsFlag, checkExclusiveFlags, parseRenderFlags } from '../releases/options.ts';
-import { printRelease } from '../releases/printRelease.ts';
-import { ReleaseNotFound } from '../releases/storage.ts';
-import { type HelmUpgradeOptions, upgrade as bringForward } from '../releases/upgrade.ts';
-import { parseWaitOptions, connectReleaseContext, type ReleaseContext } from '../releases/releaseContext.ts';
 import { loadChartAndValues } from '../chartAndValues.ts';
 import { wrapHelmError } from '../errors.ts';
+import { parseOutputFormat } from '../output.ts';
+import { checkExclusiveFlags, parseDryRunFlag, parseLabelsFlag, parseRenderFlags } from '../releases/options.ts';
+import { printRelease } from '../releases/printRelease.ts';
+import { connectReleaseContext, parseWaitOptions, type ReleaseContext } from '../releases/releaseContext.ts';
+import { ReleaseNotFound } from '../releases/storage.ts';
+import { upgrade as bringForward, type HelmUpgradeOptions } from '../releases/upgrade.ts';
 import { readInstallOptions, runInstall } from './install.ts';
 
 function valuesMode({ flags }: HelmCall): HelmUpgradeOptions['values'] {

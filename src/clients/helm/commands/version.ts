@@ -1,8 +1,9 @@
 // helm version: prints the build information.
-import { parseGoTemplate } from '#lib/go/goTemplate.ts';
+
 import { goQuote } from '#kubernetes/apimachinery/index.ts';
-import { exactly, type HelmCommand } from '../call.ts';
+import { parseGoTemplate } from '#lib/go/goTemplate.ts';
 import { clientReleaseOf } from '../../kubectl/environment.ts';
+import { exactly, type HelmCommand } from '../call.ts';
 
 export const version: HelmCommand = {
   path: 'version',

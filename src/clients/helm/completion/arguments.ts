@@ -2,8 +2,8 @@
 import { byCodePoint } from '#kubernetes/apimachinery/index.ts';
 import {
   type CompletionCandidates,
-  completionDirectives,
   type CompletionWord,
+  completionDirectives,
   toCandidates,
 } from '../../kubectl/verbs/completion/result.ts';
 import type { HelmCall } from '../call.ts';
@@ -11,7 +11,7 @@ import { getHelmEnvVars } from '../commands/env.ts';
 import { createKubectlFactory } from '../kube/factory.ts';
 import { appVersionOf, chartNameOf, sortNewestFirst } from '../releases/release.ts';
 import { createReleaseContext } from '../releases/releaseContext.ts';
-import { readCachedIndex, loadRepositories } from '../repositories/repositoryConfig.ts';
+import { loadRepositories, readCachedIndex } from '../repositories/repositoryConfig.ts';
 
 /** Returns candidates for the word `current`. `call` holds the command line before that word. */
 type Completer = (call: HelmCall, current: string) => CompletionCandidates;

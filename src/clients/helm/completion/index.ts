@@ -1,24 +1,25 @@
 // Shell completion for Helm commands, flags, flag values and arguments. Mirrors Cobra's __complete.
-import { type ParsedFlags, parseCobraCommand } from '../../cobra/index.ts';
+
 import {
-  subcommandsOf,
   type CobraFacts,
-  lookUpFlagFacts,
+  commandNameOf,
   findCommand,
   flagsFor,
   inheritedFlagsOf,
+  lookUpFlagFacts,
   type NamedCobraFlag,
-  commandNameOf,
+  subcommandsOf,
 } from '../../cobra/grammar.ts';
+import { type ParsedFlags, parseCobraCommand } from '../../cobra/index.ts';
 import {
   type CompletionCandidates,
-  directiveNames,
-  completionDirectives,
   type CompletionWord,
+  completionDirectives,
+  directiveNames,
 } from '../../kubectl/verbs/completion/result.ts';
-import type { KubectlEnvironment, HelmCall } from '../call.ts';
+import type { HelmCall, KubectlEnvironment } from '../call.ts';
 import { readHelmSettings } from '../settings.ts';
-import { completeArgument, fileCompletion, completeFlagValue } from './arguments.ts';
+import { completeArgument, completeFlagValue, fileCompletion } from './arguments.ts';
 
 const sortByName = (flags: readonly NamedCobraFlag[]): NamedCobraFlag[] =>
   [...flags].sort((a, b) => (a.name < b.name ? -1 : 1));

@@ -1,19 +1,20 @@
 // Resolves and downloads chart dependencies from repositories and OCI registries.
+
+import { createHash } from 'node:crypto';
 import { withErrorPrefix } from '#lib/errors.ts';
 import { getOwn } from '#lib/json.ts';
-import { createHash } from 'node:crypto';
 import type { HelmCall } from '../call.ts';
 import type { ChartDependency } from '../chart/chart.ts';
+import { fetchBytes, resolveRepositoryUrl } from '../repositories/http.ts';
 import type { ChartVersion, HelmRepositoryIndex } from '../repositories/index.ts';
+import { isOciReference, pullFromRegistry } from '../repositories/registry.ts';
 import {
-  readCachedIndex,
-  loadRepositories,
   type HelmRepository,
+  loadRepositories,
+  readCachedIndex,
   updateIndexes,
 } from '../repositories/repositoryConfig.ts';
-import { isOciReference, pullFromRegistry } from '../repositories/registry.ts';
-import { fetchBytes, resolveRepositoryUrl } from '../repositories/http.ts';
-import { satisfiesRange, parseVersion } from '../semver.ts';
+import { parseVersion, satisfiesRange } from '../semver.ts';
 import { findUnlistedVersion } from '../standIns.ts';
 
 export const isLocalDependency = ({ repository = '' }: ChartDependency): boolean =>

@@ -8,12 +8,12 @@ import { toYaml } from '#lib/yaml/yaml.ts';
 import { join } from '../../kubectl/kubeconfig/paths.ts';
 import type { HelmCall } from '../call.ts';
 import { packChartArchive } from '../chart/archive.ts';
-import { readFileBytes, loadChartArchive, type ChartDependency, loadChart, replaceArchive } from '../chart/chart.ts';
+import { type ChartDependency, loadChart, loadChartArchive, readFileBytes, replaceArchive } from '../chart/chart.ts';
 import type { Chart } from '../chart/types.ts';
 import { createLogger } from '../log.ts';
 import { parseVersion, SemverRange } from '../semver.ts';
 import { currentTimestamp } from '../timestamps.ts';
-import { isLocalDependency, ChartDependencySources } from './repositories.ts';
+import { ChartDependencySources, isLocalDependency } from './repositories.ts';
 
 const fields = ['name', 'version', 'repository', 'condition', 'tags', 'enabled', 'import-values', 'alias'] as const;
 

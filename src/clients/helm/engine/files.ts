@@ -3,8 +3,8 @@ import { goFunction } from '#lib/go/goFunctions.ts';
 import { type GoType, goStringSlice, withGoType } from '#lib/go/goValues.ts';
 import type { Json } from '#lib/json.ts';
 import { toYaml } from '#lib/yaml/yaml.ts';
-import type { ChartFile } from '../chart/types.ts';
 import { compileFilesGlob } from '../chart/patterns.ts';
+import type { ChartFile } from '../chart/types.ts';
 
 type Files = Record<string, Uint8Array>;
 

@@ -1,18 +1,19 @@
 // Renders a chart with the user's values into manifests, hooks, notes and CRDs.
 import { errorMessage } from '#lib/errors.ts';
 import { seededBytes as randomBytes } from '#lib/sim/index.ts';
-import { crdsOf, type HelmLogger, chartFullPath, chartFileText } from '../chart/chart.ts';
-import type { Chart } from '../chart/types.ts';
+import { chartFileText, chartFullPath, crdsOf, type HelmLogger } from '../chart/chart.ts';
 import { processDependencies } from '../chart/dependencies.ts';
+import type { Chart } from '../chart/types.ts';
 import { satisfiesRange } from '../semver.ts';
+import { checkValues } from '../values/check.ts';
 import { coalesceValues } from '../values/coalesce.ts';
 import type { HelmValues } from '../values/documents.ts';
-import { checkValues } from '../values/check.ts';
 import { type HelmCapabilities, normalizeKubeVersion } from './capabilities.ts';
-import { type HelmHook, type HelmManifest, sortManifests, addSourceHeader } from './manifests.ts';
-import { type TemplateLookup, type ReleaseOptions, renderTemplates, type ChartRenderContext } from './templates.ts';
+import { addSourceHeader, type HelmHook, type HelmManifest, sortManifests } from './manifests.ts';
+import { type ChartRenderContext, type ReleaseOptions, renderTemplates, type TemplateLookup } from './templates.ts';
+
 export type { HelmHook } from './manifests.ts';
-export type { TemplateLookup, ReleaseOptions } from './templates.ts';
+export type { ReleaseOptions, TemplateLookup } from './templates.ts';
 
 export interface ChartRenderOptions {
   release: ReleaseOptions;

@@ -9,14 +9,14 @@ import { GoTemplates } from '#lib/go/goTemplateRun.ts';
 import { type GoFunction, GoInt, type GoType, isNil, withGoType } from '#lib/go/goValues.ts';
 import type { Json } from '#lib/json.ts';
 import { toYaml } from '#lib/yaml/yaml.ts';
-import { type HelmLogger, chartFullPath, chartFileText } from '../chart/chart.ts';
-import type { Chart } from '../chart/types.ts';
+import { chartFileText, chartFullPath, type HelmLogger } from '../chart/chart.ts';
 import { toTemplateMetadata } from '../chart/metadata.ts';
+import type { Chart } from '../chart/types.ts';
 import type { HelmValues } from '../values/documents.ts';
 import { type HelmCapabilities, toTemplateCapabilities } from './capabilities.ts';
 import { toTemplateFiles } from './files.ts';
 import { createHelmTemplateFunctions } from './functions/index.ts';
-import { formatTemplateParseError, ChartFailError, formatTemplateExecError } from './templateErrors.ts';
+import { ChartFailError, formatTemplateExecError, formatTemplateParseError } from './templateErrors.ts';
 import type { TemplateFunctionDeps } from './templateFunctionDeps.ts';
 
 export interface ReleaseOptions {

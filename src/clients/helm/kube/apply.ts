@@ -1,16 +1,17 @@
 // Creates, updates and deletes the objects of a release, using server-side apply or client-side patches.
-import { collectError, errorMessage, toError, withErrorPrefix } from '#lib/errors.ts';
-import { deepEqual, type Json } from '#lib/json.ts';
+
 import { createMergePatch, createThreeWayMergePatch, isNotFound, isReason } from '#kubernetes/apimachinery/index.ts';
 import { createThreeWayJSONMergePatch } from '#kubernetes/apimachinery/jsonMerge.ts';
 import { patchLookupForKind } from '#kubernetes/apis/schema.ts';
+import { collectError, errorMessage, toError, withErrorPrefix } from '#lib/errors.ts';
+import { deepEqual, type Json } from '#lib/json.ts';
 import { upgradeManagedFields } from '../../kubectl/verbs/apply/migrate.ts';
 import {
-  type HelmKubeClient,
-  type ResourceInfo,
-  isSameResource,
   formatGroupVersionKind,
+  type HelmKubeClient,
   helmFieldManager,
+  isSameResource,
+  type ResourceInfo,
 } from './client.ts';
 
 export interface HelmApplyOptions {

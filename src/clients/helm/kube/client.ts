@@ -1,15 +1,16 @@
 // The Kubernetes client used by Helm's commands. Mirrors `Client` in Helm's pkg/kube.
-import { patchContentTypes, type PatchType } from '#kubernetes/client/patchTypes.ts';
-import { deepCopy, type Json } from '#lib/json.ts';
+
 import { ignoreNotFound } from '#kubernetes/apimachinery/index.ts';
 import type { PropagationPolicy } from '#kubernetes/client/index.ts';
+import { type PatchType, patchContentTypes } from '#kubernetes/client/patchTypes.ts';
+import { deepCopy, type Json } from '#lib/json.ts';
 import { rawErrorMessageOf } from '../../kubectl/errors.ts';
-import type { KubectlFactory } from '../../kubectl/factoryTypes.ts';
 import { buildResourcePath } from '../../kubectl/factory.ts';
+import type { KubectlFactory } from '../../kubectl/factoryTypes.ts';
 import { VisitorResult } from '../../kubectl/resources/result.ts';
 import { textSource } from '../../kubectl/resources/sources.ts';
-import type { ResourceInfo, ResourceBuilderOptions } from '../../kubectl/resources/types.ts';
-import type { KubectlEnvironment, HelmCall } from '../call.ts';
+import type { ResourceBuilderOptions, ResourceInfo } from '../../kubectl/resources/types.ts';
+import type { HelmCall, KubectlEnvironment } from '../call.ts';
 import { createKubectlFactory } from './factory.ts';
 
 export type { ResourceInfo } from '../../kubectl/resources/types.ts';

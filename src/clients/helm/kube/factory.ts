@@ -1,7 +1,7 @@
 // Creates Helm's cluster connection by translating its flags to kubectl's.
 import type { ParsedFlags } from '../../cobra/index.ts';
-import type { KubectlFactory } from '../../kubectl/factoryTypes.ts';
 import { createFactory } from '../../kubectl/factory.ts';
+import type { KubectlFactory } from '../../kubectl/factoryTypes.ts';
 import { rootCommand } from '../../kubectl/grammar/commands.ts';
 import { FlagSet } from '../../kubectl/grammar/flagTypes.ts';
 import { parseFlags } from '../../kubectl/grammar/parse.ts';

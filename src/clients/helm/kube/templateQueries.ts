@@ -1,8 +1,9 @@
 // Queries the cluster on behalf of templates, for `.Capabilities` and `lookup`.
-import type { Json } from '#lib/json.ts';
+
 import { isNotFound } from '#kubernetes/apimachinery/index.ts';
-import { buildResourcePath } from '../../kubectl/factory.ts';
+import type { Json } from '#lib/json.ts';
 import { NoKindMatch } from '../../kubectl/errors.ts';
+import { buildResourcePath } from '../../kubectl/factory.ts';
 import type { HelmKubeClient } from './client.ts';
 
 /** Lists every served group version and kind, such as `apps/v1` and `apps/v1/Deployment`. */

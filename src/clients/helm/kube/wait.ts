@@ -1,9 +1,10 @@
 // Waits for objects to become ready or to be deleted.
+
+import { formatSelector, selectorFromSet } from '#kubernetes/apimachinery/index.ts';
 import type { Json } from '#lib/json.ts';
-import { selectorFromSet, formatSelector } from '#kubernetes/apimachinery/index.ts';
 import type { Program } from '../call.ts';
 import type { HelmKubeClient, ResourceInfo } from './client.ts';
-import { type KstatusResult, computeResourceStatus, computeHookStatus, computeJobCompletionStatus } from './status.ts';
+import { computeHookStatus, computeJobCompletionStatus, computeResourceStatus, type KstatusResult } from './status.ts';
 
 /**
  * The --wait strategy: wait for all applied objects using kstatus (`watcher`) or Helm 3's logic (`legacy`), or wait

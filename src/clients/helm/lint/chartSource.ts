@@ -1,9 +1,9 @@
 // Gives the linter uniform access to a chart in a directory or an archive.
 import { tryOr, withErrorPrefix } from '#lib/errors.ts';
 import { clean, join } from '../../kubectl/kubeconfig/paths.ts';
-import { unpackChartArchive } from '../chart/archive.ts';
 import type { KubectlFileSystem } from '../call.ts';
-import { readFileBytes, loadChartFiles, loadChart, chartFileText } from '../chart/chart.ts';
+import { unpackChartArchive } from '../chart/archive.ts';
+import { chartFileText, loadChart, loadChartFiles, readFileBytes } from '../chart/chart.ts';
 import type { Chart, ChartFile } from '../chart/types.ts';
 import type { LintOptions } from './findings.ts';
 

@@ -6,8 +6,8 @@ import type { Json } from '#lib/json.ts';
 import { type ChartMetadata, metadataShape } from '../chart/metadata.ts';
 import { isStrictVersion, parseVersion, SemverRange } from '../semver.ts';
 import { decodeStruct, readYaml } from '../yaml.ts';
-import type { LintFindings } from './findings.ts';
 import type { LintChartSource } from './chartSource.ts';
+import type { LintFindings } from './findings.ts';
 
 const emailPattern = /^[^\s@<>()[\],;:\\"]+@([a-zA-Z0-9-]+\.)+[a-zA-Z]{2,}$/;
 const urlPattern =

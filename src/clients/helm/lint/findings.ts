@@ -1,8 +1,9 @@
 // Collects the findings of `helm lint` in the order in which they are reported.
+
+import type { Release } from '#releases/index.ts';
 import type { KubectlFileSystem } from '../call.ts';
 import type { HelmLogger } from '../chart/chart.ts';
 import type { KubeVersion } from '../engine/capabilities.ts';
-import type { Release } from '#releases/index.ts';
 
 export type LintSeverity = 'INFO' | 'WARNING' | 'ERROR';
 

@@ -1,13 +1,13 @@
 // Implements `helm lint`: checks Chart.yaml, values, rendered templates, dependencies and CRDs.
 import { errorMessage } from '#lib/errors.ts';
-import { coalesceTables } from '../values/coalesce.ts';
+import type { Chart } from '../chart/types.ts';
 import { validateAgainstSingleSchema } from '../values/check.ts';
+import { coalesceTables } from '../values/coalesce.ts';
 import type { HelmValues } from '../values/documents.ts';
 import { readYamlMapping } from '../yaml.ts';
-import type { Chart } from '../chart/types.ts';
 import { lintChartfile } from './chartfile.ts';
-import { LintFindings, type LintFinding, type LintOptions } from './findings.ts';
 import { type LintChartSource, openChartSource } from './chartSource.ts';
+import { type LintFinding, LintFindings, type LintOptions } from './findings.ts';
 import { lintCrds, lintTemplates } from './objects.ts';
 
 export type { LintFinding } from './findings.ts';

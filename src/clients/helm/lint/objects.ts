@@ -1,7 +1,5 @@
 // Lint rules for the objects that a chart's templates and CRD files produce.
-import { errorMessage } from '#lib/errors.ts';
-import { goQuote } from '#lib/go/goFormat.ts';
-import { jsonKind } from '#lib/go/goJson.ts';
+
 import {
   isDNS1035Label,
   isDNS1123Label,
@@ -9,11 +7,14 @@ import {
   isPathSegmentName,
   type NameRule,
 } from '#kubernetes/apimachinery/names.ts';
+import { errorMessage } from '#lib/errors.ts';
+import { goQuote } from '#lib/go/goFormat.ts';
+import { jsonKind } from '#lib/go/goJson.ts';
 import { getOwn, type Json } from '#lib/json.ts';
 import { yamlDocuments } from '#lib/yaml/yaml.ts';
-import { crdsOf, chartFullPath, chartFileText } from '../chart/chart.ts';
-import type { Chart } from '../chart/types.ts';
+import { chartFileText, chartFullPath, crdsOf } from '../chart/chart.ts';
 import { processDependencies } from '../chart/dependencies.ts';
+import type { Chart } from '../chart/types.ts';
 import { defaultCapabilitiesOf } from '../engine/capabilities.ts';
 import { createRenderContext } from '../engine/render.ts';
 import { renderTemplates } from '../engine/templates.ts';
@@ -21,9 +22,9 @@ import { checkValues } from '../values/check.ts';
 import { coalesceValues } from '../values/coalesce.ts';
 import type { HelmValues } from '../values/documents.ts';
 import { readYaml } from '../yaml.ts';
+import type { LintChartSource } from './chartSource.ts';
 import { findDeprecationWarning } from './deprecations.ts';
 import type { LintFindings, LintOptions } from './findings.ts';
-import type { LintChartSource } from './chartSource.ts';
 
 const nameRules: Readonly<Record<string, NameRule>> = {
   service: isDNS1035Label,

@@ -1,5 +1,5 @@
 // SIGINT and SIGTERM cancel an install or an upgrade. Helm has no such handler for rollback and uninstall.
-import { type WaitResult, interruptKey } from '#lib/sim/index.ts';
+import { interruptKey, type WaitResult } from '#lib/sim/index.ts';
 import type { HelmCall, Program } from '../call.ts';
 
 /**

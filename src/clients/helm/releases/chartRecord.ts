@@ -1,7 +1,7 @@
 // Converts between a chart and the form stored in a release, which omits subcharts but keeps the values they
 // contributed.
 import type { Chart, ChartFile } from '../chart/types.ts';
-import type { ChartRecord, ChartFileRecord } from './release.ts';
+import type { ChartFileRecord, ChartRecord } from './release.ts';
 
 const encodeFile = ({ name, data }: ChartFile): ChartFileRecord => ({
   name,

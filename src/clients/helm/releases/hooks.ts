@@ -1,13 +1,14 @@
 // Runs chart hooks: creates their objects at a lifecycle event, waits for them, and deletes them according to their
 // policy.
-import { errorMessage, toError } from '#lib/errors.ts';
+
 import { byCodePoint, parseYaml } from '#kubernetes/apimachinery/index.ts';
+import { errorMessage, toError } from '#lib/errors.ts';
 import type { Program } from '../call.ts';
 import { createAll, deleteAll, joinErrors } from '../kube/apply.ts';
 import { waitForHook, waitUntilDeleted } from '../kube/wait.ts';
 import { currentTimestamp } from '../timestamps.ts';
-import type { ReleaseHook, HelmRelease } from './release.ts';
-import { ignoreErrors, type HelmWaitOptions, type ReleaseContext } from './releaseContext.ts';
+import type { HelmRelease, ReleaseHook } from './release.ts';
+import { type HelmWaitOptions, ignoreErrors, type ReleaseContext } from './releaseContext.ts';
 
 export type HookEvent =
   | 'pre-install'

@@ -1,30 +1,31 @@
 // Installs a chart as a release. Mirrors Helm's pkg/action/install.go.
-import { errorMessage, toError, tryOr, withErrorPrefix } from '#lib/errors.ts';
+
 import { byCodePoint, isReason, toYaml } from '#kubernetes/apimachinery/index.ts';
-import { crdsOf, chartFileText } from '../chart/chart.ts';
-import type { Chart, ChartFile } from '../chart/types.ts';
+import { errorMessage, toError, tryOr, withErrorPrefix } from '#lib/errors.ts';
 import type { Program } from '../call.ts';
-import { createAll, updateAll, type HelmApplyOptions } from '../kube/apply.ts';
+import { chartFileText, crdsOf } from '../chart/chart.ts';
+import type { Chart, ChartFile } from '../chart/types.ts';
+import { createAll, type HelmApplyOptions, updateAll } from '../kube/apply.ts';
 import { type HelmKubeClient, type ResourceInfo, withOwnershipMetadata } from '../kube/client.ts';
 import { waitUntilReady } from '../kube/wait.ts';
 import { log } from '../log.ts';
 import { currentTimestamp } from '../timestamps.ts';
 import type { HelmValues } from '../values/index.ts';
 import { cancelable } from './cancel.ts';
-import { runHooks } from './hooks.ts';
-import { type HelmDryRunMode, type ReleaseRenderOptions, renderRelease } from './rendering.ts';
-import { findAdoptableResources } from './ownership.ts';
 import { toChartRecord } from './chartRecord.ts';
+import { runHooks } from './hooks.ts';
+import { findAdoptableResources } from './ownership.ts';
 import type { HelmRelease } from './release.ts';
+import {
+  type HelmWaitOptions,
+  ignoreErrors,
+  type ReleaseContext,
+  setReleaseStatus,
+  validateReleaseName,
+} from './releaseContext.ts';
+import { type HelmDryRunMode, type ReleaseRenderOptions, renderRelease } from './rendering.ts';
 import { systemLabels } from './storage.ts';
 import { uninstall } from './uninstall.ts';
-import {
-  ignoreErrors,
-  validateReleaseName,
-  type HelmWaitOptions,
-  setReleaseStatus,
-  type ReleaseContext,
-} from './releaseContext.ts';
 
 export interface HelmInstallOptions extends HelmWaitOptions, ReleaseRenderOptions {
   serverSide: boolean;

@@ -2,7 +2,7 @@
 import { parseBool } from '#lib/go/strconv.ts';
 import type { HelmCall } from '../call.ts';
 import { log } from '../log.ts';
-import type { ReleaseRenderOptions, HelmDryRunMode } from './rendering.ts';
+import type { HelmDryRunMode, ReleaseRenderOptions } from './rendering.ts';
 
 /** Parses --dry-run, including its deprecated boolean form. `helm template` is always a dry run. */
 export function parseDryRunFlag(

@@ -1,17 +1,18 @@
 // Prints a release for `helm install`, `upgrade`, `status` and similar commands.
+
+import { formatSelector, selectorFromSet, toYaml } from '#kubernetes/apimachinery/index.ts';
 import { errorMessage } from '#lib/errors.ts';
 import type { Json } from '#lib/json.ts';
-import { selectorFromSet, formatSelector, toYaml } from '#kubernetes/apimachinery/index.ts';
 import { alignColumns } from '../../kubectl/printers/index.ts';
 import { tablePrinter } from '../../kubectl/printers/table.ts';
 import type { HelmCall } from '../call.ts';
 import type { HelmKubeClient, ResourceInfo } from '../kube/client.ts';
 import { createLogger, log } from '../log.ts';
-import { createColorizer, colorizeStatus, printOutput } from '../output.ts';
+import { colorizeStatus, createColorizer, printOutput } from '../output.ts';
 import { formatAnsic } from '../timestamps.ts';
-import { appVersionOf, type ReleaseHook, releaseToJson, type HelmRelease } from './release.ts';
 import { coalesceValues } from '../values/index.ts';
 import { fromChartRecord } from './chartRecord.ts';
+import { appVersionOf, type HelmRelease, type ReleaseHook, releaseToJson } from './release.ts';
 
 /** Objects grouped by version and kind, such as `v1/Service` or `v1/Pod(related)`. */
 export type ReleaseResources = Record<string, Json[]>;

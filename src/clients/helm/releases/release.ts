@@ -1,7 +1,7 @@
 // The stored form of a release, compatible with real Helm. Mirrors pkg/release/v1 and uses its JSON field names.
 import { gunzipSync, gzipSync } from 'node:zlib';
-import type { Json } from '#lib/json.ts';
 import { toCompactJson } from '#lib/go/json.ts';
+import type { Json } from '#lib/json.ts';
 import { sortedKeys } from '../../kubectl/printers/index.ts';
 
 export type ReleaseStatus =

@@ -1,14 +1,15 @@
 // Renders the manifest, hooks and notes of a release revision.
+
+import { clientReleaseOf } from '../../kubectl/environment.ts';
 import type { Chart } from '../chart/types.ts';
-import { type HelmCapabilities, defaultCapabilitiesOf } from '../engine/capabilities.ts';
-import { type HelmManifest, addSourceHeader } from '../engine/manifests.ts';
-import { type HelmHook as RenderedHook, type ReleaseOptions, renderChart } from '../engine/render.ts';
+import { defaultCapabilitiesOf, type HelmCapabilities } from '../engine/capabilities.ts';
+import { addSourceHeader, type HelmManifest } from '../engine/manifests.ts';
+import { type ReleaseOptions, type HelmHook as RenderedHook, renderChart } from '../engine/render.ts';
 import { discoverApiVersions, lookupResource } from '../kube/templateQueries.ts';
 import { createLogger } from '../log.ts';
 import type { HelmValues } from '../values/index.ts';
 import type { ReleaseHook } from './release.ts';
 import type { ReleaseContext } from './releaseContext.ts';
-import { clientReleaseOf } from '../../kubectl/environment.ts';
 
 export type HelmDryRunMode = 'none' | 'client' | 'server';
 

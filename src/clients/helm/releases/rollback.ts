@@ -1,7 +1,7 @@
 // Rolls a release back to an earlier revision. Mirrors Helm's pkg/action/rollback.go.
 import { errorMessage } from '#lib/errors.ts';
 import type { Program } from '../call.ts';
-import { deleteAll, joinErrors, updateAll, type HelmApplyOptions } from '../kube/apply.ts';
+import { deleteAll, type HelmApplyOptions, joinErrors, updateAll } from '../kube/apply.ts';
 import { type ResourceInfo, withOwnershipMetadata } from '../kube/client.ts';
 import { waitUntilReady } from '../kube/wait.ts';
 import { log } from '../log.ts';
@@ -9,11 +9,11 @@ import { currentTimestamp } from '../timestamps.ts';
 import { runHooks } from './hooks.ts';
 import type { HelmRelease } from './release.ts';
 import {
-  ignoreErrors,
-  validateReleaseName,
   type HelmWaitOptions,
-  setReleaseStatus,
+  ignoreErrors,
   type ReleaseContext,
+  setReleaseStatus,
+  validateReleaseName,
 } from './releaseContext.ts';
 
 export interface HelmRollbackOptions extends HelmWaitOptions {

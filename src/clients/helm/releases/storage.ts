@@ -1,9 +1,10 @@
 // Stores each release revision in a Secret, or in a ConfigMap if HELM_DRIVER selects that driver.
+
+import { ApiError, isNotFound, isReason } from '#kubernetes/apimachinery/index.ts';
 import { toError, tryOr } from '#lib/errors.ts';
 import { getOwn, type Json } from '#lib/json.ts';
-import { ApiError, isNotFound, isReason } from '#kubernetes/apimachinery/index.ts';
 import type { HelmKubeClient } from '../kube/client.ts';
-import { decodeRelease, encodeRelease, sortNewestFirst, type HelmRelease } from './release.ts';
+import { decodeRelease, encodeRelease, type HelmRelease, sortNewestFirst } from './release.ts';
 
 export class ReleaseNotFound extends Error {
   constructor() {

@@ -1,18 +1,19 @@
 // Uninstalls a release. Mirrors Helm's pkg/action/uninstall.go.
-import { errorMessage, toError } from '#lib/errors.ts';
+
 import { parseYaml, yamlDocuments } from '#kubernetes/apimachinery/index.ts';
+import { errorMessage, toError } from '#lib/errors.ts';
 import type { Program } from '../call.ts';
 import { deleteAll, joinErrors } from '../kube/apply.ts';
 import { waitUntilDeleted } from '../kube/wait.ts';
 import { currentTimestamp } from '../timestamps.ts';
 import { runHooks } from './hooks.ts';
-import { sortNewestFirst, type HelmRelease } from './release.ts';
+import { type HelmRelease, sortNewestFirst } from './release.ts';
 import {
-  ignoreErrors,
-  validateReleaseName,
   type HelmWaitOptions,
-  setReleaseStatus,
+  ignoreErrors,
   type ReleaseContext,
+  setReleaseStatus,
+  validateReleaseName,
 } from './releaseContext.ts';
 
 export interface HelmUninstallOptions extends HelmWaitOptions {

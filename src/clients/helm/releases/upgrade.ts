@@ -1,31 +1,31 @@
 // Upgrades a release to a new chart or new values. Mirrors Helm's pkg/action/upgrade.go.
 import { errorMessage, toError, withErrorPrefix } from '#lib/errors.ts';
 import { deepCopy } from '#lib/json.ts';
-import type { Chart } from '../chart/types.ts';
 import type { Program } from '../call.ts';
-import { deleteAll, joinErrors, updateAll, type HelmApplyOptions } from '../kube/apply.ts';
-import { type ResourceInfo, isSameResource, withOwnershipMetadata } from '../kube/client.ts';
+import type { Chart } from '../chart/types.ts';
+import { deleteAll, type HelmApplyOptions, joinErrors, updateAll } from '../kube/apply.ts';
+import { isSameResource, type ResourceInfo, withOwnershipMetadata } from '../kube/client.ts';
 import { waitUntilReady } from '../kube/wait.ts';
-import { log, createLogger } from '../log.ts';
+import { createLogger, log } from '../log.ts';
 import { currentTimestamp } from '../timestamps.ts';
-import { coalesceValues, coalesceTables } from '../values/coalesce.ts';
+import { coalesceTables, coalesceValues } from '../values/coalesce.ts';
 import type { HelmValues } from '../values/index.ts';
 import { cancelable } from './cancel.ts';
+import { fromChartRecord, toChartRecord } from './chartRecord.ts';
 import { runHooks } from './hooks.ts';
 import { rejectSystemLabels } from './install.ts';
-import { type HelmDryRunMode, type ReleaseRenderOptions, renderRelease } from './rendering.ts';
 import { findAdoptableResources } from './ownership.ts';
-import { fromChartRecord, toChartRecord } from './chartRecord.ts';
-import { isPending, sortNewestFirst, type HelmRelease } from './release.ts';
+import { type HelmRelease, isPending, sortNewestFirst } from './release.ts';
+import {
+  type HelmWaitOptions,
+  ignoreErrors,
+  type ReleaseContext,
+  setReleaseStatus,
+  validateReleaseName,
+} from './releaseContext.ts';
+import { type HelmDryRunMode, type ReleaseRenderOptions, renderRelease } from './rendering.ts';
 import { isServerSide, rollback } from './rollback.ts';
 import { NoDeployedReleases, ReleaseNotFound } from './storage.ts';
-import {
-  ignoreErrors,
-  validateReleaseName,
-  type HelmWaitOptions,
-  setReleaseStatus,
-  type ReleaseContext,
-} from './releaseContext.ts';
 
 export interface HelmUpgradeOptions extends HelmWaitOptions, ReleaseRenderOptions {
   serverSide: string;

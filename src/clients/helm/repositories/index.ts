@@ -1,8 +1,9 @@
 // Parses and searches index.yaml, which lists the charts of a repository and their URLs.
-import { tryOr } from '#lib/errors.ts';
-import { getOwn, type Json } from '#lib/json.ts';
+
 import { byCodePoint } from '#kubernetes/apimachinery/index.ts';
+import { tryOr } from '#lib/errors.ts';
 import { bool, list, map, namedString, pointer, string, struct } from '#lib/go/unmarshal.ts';
+import { getOwn, type Json } from '#lib/json.ts';
 import { type ChartMetadata, metadataShape } from '../chart/metadata.ts';
 import { compareVersions, parseVersion, SemverRange } from '../semver.ts';
 import { findUnlistedVersion } from '../standIns.ts';

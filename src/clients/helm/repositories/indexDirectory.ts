@@ -1,7 +1,7 @@
 // Builds a repository index from a directory of packaged charts.
 import { createHash } from 'node:crypto';
 import type { KubectlEnvironment } from '../call.ts';
-import { readFileBytes, loadChartArchive } from '../chart/chart.ts';
+import { loadChartArchive, readFileBytes } from '../chart/chart.ts';
 import { currentTimestamp } from '../timestamps.ts';
 import type { ChartVersion, HelmRepositoryIndex } from './index.ts';
 

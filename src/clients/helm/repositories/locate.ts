@@ -3,15 +3,15 @@ import { errorMessage, withErrorPrefix } from '#lib/errors.ts';
 import { getOwn } from '#lib/json.ts';
 import { explainMissingChart, isKnownSite } from '#lib/unsimulated/index.ts';
 import { join } from '../../kubectl/kubeconfig/paths.ts';
-import { loadChartArchive, loadChart } from '../chart/chart.ts';
-import type { Chart } from '../chart/types.ts';
 import type { HelmCall } from '../call.ts';
-import { log, createLogger } from '../log.ts';
+import { loadChart, loadChartArchive } from '../chart/chart.ts';
+import type { Chart } from '../chart/types.ts';
+import { createLogger, log } from '../log.ts';
 import { explainMissingVersion } from '../standIns.ts';
-import { findVersion, type HelmRepositoryIndex, readIndex } from './index.ts';
-import { withRepositoryError, fetchIndexText, readCachedIndex, loadRepositories } from './repositoryConfig.ts';
-import { isOciReference, pullFromRegistry } from './registry.ts';
 import { fetchBytes, resolveRepositoryUrl } from './http.ts';
+import { findVersion, type HelmRepositoryIndex, readIndex } from './index.ts';
+import { isOciReference, pullFromRegistry } from './registry.ts';
+import { fetchIndexText, loadRepositories, readCachedIndex, withRepositoryError } from './repositoryConfig.ts';
 
 /** Returns the version constraint from --version. If it is empty, --devel allows prereleases. */
 function requestedVersionOf({ flags }: HelmCall): string {

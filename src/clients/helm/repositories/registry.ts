@@ -2,7 +2,7 @@
 import { errorMessage } from '#lib/errors.ts';
 import type { Json } from '#lib/json.ts';
 import type { HelmCall } from '../call.ts';
-import { compareVersions, isStrictVersion, parseVersion, SemverRange, formatSemanticVersion } from '../semver.ts';
+import { compareVersions, formatSemanticVersion, isStrictVersion, parseVersion, SemverRange } from '../semver.ts';
 import { fetchBytes, fetchText } from './http.ts';
 
 export const isOciReference = (reference: string): boolean => reference.startsWith('oci://');

@@ -1,8 +1,9 @@
 // Manages the repositories that the user has added: repositories.yaml and the cached copies of their indexes.
-import { errorMessage, errorCode, withErrorPrefix } from '#lib/errors.ts';
-import { type Json, mapValues } from '#lib/json.ts';
+
 import { toYaml } from '#kubernetes/apimachinery/index.ts';
+import { errorCode, errorMessage, withErrorPrefix } from '#lib/errors.ts';
 import { bool, list, pointer, string, struct, withDefaults } from '#lib/go/unmarshal.ts';
+import { type Json, mapValues } from '#lib/json.ts';
 import { directoryOf } from '../../kubectl/kubeconfig/paths.ts';
 import type { HelmCall } from '../call.ts';
 import { decodeStruct, readYaml } from '../yaml.ts';

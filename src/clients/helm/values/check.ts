@@ -1,7 +1,8 @@
 // Validates values against the schemas of a chart and its subcharts.
-import { getOwn, isObject } from '#lib/json.ts';
-import { goTypeOf } from '#lib/go/goValues.ts';
+
 import { checkJson } from '#lib/go/goJson.ts';
+import { goTypeOf } from '#lib/go/goValues.ts';
+import { getOwn, isObject } from '#lib/json.ts';
 import { chartFileText } from '../chart/chart.ts';
 import type { Chart } from '../chart/types.ts';
 import type { HelmValues } from './documents.ts';

@@ -1,8 +1,8 @@
 // Validators for the JSON Schema `format` keyword, with the messages of santhosh-tekuri/jsonschema.
 import { findErrorMessage } from '#lib/errors.ts';
-import { getOwn } from '#lib/json.ts';
-import { goQuote } from '#lib/go/goFormat.ts';
 import { parseIpAddress } from '#lib/formats/ip.ts';
+import { goQuote } from '#lib/go/goFormat.ts';
+import { getOwn } from '#lib/json.ts';
 import { parseVersion } from '../semver.ts';
 
 function validateIpv4(text: string): string | undefined {

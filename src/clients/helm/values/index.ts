@@ -2,12 +2,12 @@
 import { withErrorPrefix } from '#lib/errors.ts';
 import type { Json } from '#lib/json.ts';
 import { checkManifestSize } from '#lib/limits.ts';
+import type { Program } from '#lib/sim/index.ts';
 import type { ParsedFlags } from '../../cobra/index.ts';
 import type { KubectlEnvironment } from '../../kubectl/index.ts';
 import { readManifestInput, readManifestText } from '../../kubectl/textFiles.ts';
-import type { Program } from '#lib/sim/index.ts';
-import { mergeValues, readValues, type HelmValues } from './documents.ts';
-import { setValues, type SetValueMode, setValueModes } from './strvals.ts';
+import { type HelmValues, mergeValues, readValues } from './documents.ts';
+import { type SetValueMode, setValueModes, setValues } from './strvals.ts';
 
 export { coalesceValues } from './coalesce.ts';
 export type { HelmValues } from './documents.ts';

@@ -4,7 +4,7 @@ import { byCodePoint } from '#lib/go/goFormat.ts';
 import { goRegexp } from '#lib/go/goRegexp.ts';
 import { deepEqual, getOwn, type Json } from '#lib/json.ts';
 import { validateFormat } from './formats.ts';
-import { quoteSchemaString, formatSchemaValue, formatSchemaNumber } from './schemaMessages.ts';
+import { formatSchemaNumber, formatSchemaValue, quoteSchemaString } from './schemaMessages.ts';
 
 interface SchemaError {
   /** The path to the invalid value. */

@@ -1,8 +1,8 @@
 // Parses the arguments of --set and related flags, such as `image.tag=1.2,ports[0].name=web,hosts={a,b}`. Mirrors
 // Helm's pkg/strvals.
 import { goQuote } from '#lib/go/goFormat.ts';
-import { goTypeOf } from '#lib/go/goValues.ts';
 import { readJson } from '#lib/go/goJson.ts';
+import { goTypeOf } from '#lib/go/goValues.ts';
 import { isObject, type Json } from '#lib/json.ts';
 import type { HelmValues } from './documents.ts';
 

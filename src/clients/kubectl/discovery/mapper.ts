@@ -3,10 +3,10 @@
 import { formatGroupResource, formatGroupVersion } from '#kubernetes/apis/resources.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
 import type { Json } from '#lib/json.ts';
+import type { Release } from '#releases/index.ts';
 import { CommandError, NoKindMatch, Unreachable } from '../errors.ts';
 import type { DiscoveryDocuments } from './documents.ts';
 import type { MapperLookupOptions, RestMapper, RestMapping } from './mapping.ts';
-import type { Release } from '#releases/index.ts';
 
 interface DiscoveredGroup {
   name: string;

@@ -1,6 +1,7 @@
 // Describes an API resource as reported by discovery, and the interface that resolves user input to resources.
-import { goQuote } from '#lib/go/goFormat.ts';
+
 import { isPathSegmentName } from '#kubernetes/apimachinery/names.ts';
+import { goQuote } from '#lib/go/goFormat.ts';
 import { CommandError } from '../errors.ts';
 
 /** Combines meta.RESTMapping and metav1.APIResource. */

@@ -1,7 +1,8 @@
 // kubectl's command tree, built from the recorded data in commands.json and the global data in kubectl.json.
-import { getOwn } from '#lib/json.ts';
+
 import commands from '#kubernetes/apis/facts/commands.json' with { type: 'json' };
 import facts from '#kubernetes/apis/facts/kubectl.json' with { type: 'json' };
+import { getOwn } from '#lib/json.ts';
 
 export interface KubectlFlagFact {
   name: string;

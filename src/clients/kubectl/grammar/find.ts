@@ -1,11 +1,11 @@
 // Finds the command in an argument list, skipping flags and their values as Cobra does.
 import { goQuote } from '#lib/go/goFormat.ts';
-import { childrenOf, commandPath, findChild, rootCommand, type KubectlCommandFact } from './commands.ts';
-import { FlagSet } from './flagTypes.ts';
-import { CommandError, UnknownCommand } from '../errors.ts';
-import { suggestionsFor } from './suggest.ts';
-import { firstPositionalIndex } from './positionals.ts';
 import { baselineRelease } from '#releases/index.ts';
+import { CommandError, UnknownCommand } from '../errors.ts';
+import { childrenOf, commandPath, findChild, type KubectlCommandFact, rootCommand } from './commands.ts';
+import { FlagSet } from './flagTypes.ts';
+import { firstPositionalIndex } from './positionals.ts';
+import { suggestionsFor } from './suggest.ts';
 
 export interface ResolvedKubectlCommand {
   command: KubectlCommandFact;

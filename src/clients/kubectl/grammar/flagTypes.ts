@@ -1,8 +1,9 @@
 // Determines the type of each flag. The recorded data has only defaults, so the tables here cover flags whose type
 // cannot be inferred from the default.
-import { type KubectlCommandFact, type KubectlFlagFact, globalFlags } from './commands.ts';
+
 import { getOwn } from '#lib/json.ts';
 import { baselineRelease, type Release } from '#releases/index.ts';
+import { globalFlags, type KubectlCommandFact, type KubectlFlagFact } from './commands.ts';
 
 /** pflag's value types. A slice is split at commas, an array is not, and a map holds key=value pairs. */
 export type FlagType = 'string' | 'bool' | 'int' | 'int32' | 'duration' | 'slice' | 'array' | 'map' | 'pairs';

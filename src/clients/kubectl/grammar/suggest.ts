@@ -1,6 +1,7 @@
 // Suggests commands for an unknown command name.
-import { getOwn } from '#lib/json.ts';
+
 import { editDistance } from '#lib/formats/editDistance.ts';
+import { getOwn } from '#lib/json.ts';
 
 /**
  * Returns the "Did you mean this?" text that Cobra appends to its error. `suggestedFor` maps a command to dissimilar

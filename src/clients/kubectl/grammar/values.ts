@@ -1,7 +1,8 @@
 // Parses flag values like Go's strconv and encoding/csv, with their error messages.
-import { parseBool } from '#lib/go/strconv.ts';
-import { goQuote } from '#lib/go/goFormat.ts';
+
 import { parseGoDuration } from '#lib/go/duration.ts';
+import { goQuote } from '#lib/go/goFormat.ts';
+import { parseBool } from '#lib/go/strconv.ts';
 import type { FlagDefinition } from './flagTypes.ts';
 
 export type FlagValue = string | number | boolean | readonly string[];

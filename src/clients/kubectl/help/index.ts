@@ -1,11 +1,12 @@
 // Generates the text of --help in kubectl's layout.
-import { type KubectlCommandFact, childrenOf, commandPath, rootCommand } from '../grammar/commands.ts';
+
+import { getOwn } from '#lib/json.ts';
+import type { Release } from '#releases/index.ts';
+import { childrenOf, commandPath, type KubectlCommandFact, rootCommand } from '../grammar/commands.ts';
 import { type FlagDefinition, FlagSet } from '../grammar/flagTypes.ts';
 import { commandDescriptionOf } from './descriptions.ts';
 import examples from './examples.json' with { type: 'json' };
 import { flagDescription } from './flagDescriptions.ts';
-import type { Release } from '#releases/index.ts';
-import { getOwn } from '#lib/json.ts';
 
 const rootGroups: readonly (readonly [title: string, first: string])[] = [
   ['Basic Commands (Beginner)', 'create'],

@@ -2,7 +2,7 @@
 import { goQuote } from '#lib/go/goFormat.ts';
 import { jsonKind } from '#lib/go/goJson.ts';
 import type { Json } from '#lib/json.ts';
-import { kubeconfigFields, type KubeconfigSection, kubeconfigSections, sectionEntryKeys } from './config.ts';
+import { type KubeconfigSection, kubeconfigFields, kubeconfigSections, sectionEntryKeys } from './config.ts';
 
 const goNames: Readonly<Record<KubeconfigSection, readonly [list: string, entry: string]>> = {
   clusters: ['NamedCluster', 'Cluster'],

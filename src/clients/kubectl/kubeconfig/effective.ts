@@ -1,17 +1,18 @@
 // Resolves the server, credentials and namespace from the kubeconfig and flag overrides. Mirrors
 // clientcmd.DirectClientConfig.
+
+import type { Credential } from '#kubernetes/client/index.ts';
 import { errorMessage, tryOr } from '#lib/errors.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
 import type { Json } from '#lib/json.ts';
 import { splitPemCertificates, type TlsVerifyOptions } from '#lib/pki/certificateVerification.ts';
-import type { Credential } from '#kubernetes/client/index.ts';
-import type { KubectlFlags } from '../flagValues.ts';
+import { hasLength } from '#lib/tuples.ts';
 import type { KubectlEnvironment } from '../environment.ts';
 import { CommandError, ConfigurationError } from '../errors.ts';
+import type { KubectlFlags } from '../flagValues.ts';
 import { parseRequestTimeout } from '../requestTimeout.ts';
 import type { KubeconfigModel } from './config.ts';
-import { exists, loadConfig, type LoadingRules, loadingRules } from './load.ts';
-import { hasLength } from '#lib/tuples.ts';
+import { exists, type LoadingRules, loadConfig, loadingRules } from './load.ts';
 
 export interface Impersonation {
   user: string;

@@ -1,14 +1,14 @@
 // Locates kubeconfig files and merges them. Mirrors clientcmd.ClientConfigLoadingRules.
-import { errorMessage, errorCode, succeeds, withErrorPrefix } from '#lib/errors.ts';
+import { errorCode, errorMessage, succeeds, withErrorPrefix } from '#lib/errors.ts';
 import { deepCopy } from '#lib/json.ts';
 import { memoizeByText } from '#lib/memoize.ts';
+import { hasLength } from '#lib/tuples.ts';
 import { parseYaml } from '#lib/yaml/yaml.ts';
 import type { KubectlEnvironment } from '../environment.ts';
 import { readYamlText } from '../textFiles.ts';
-import { type KubeconfigModel, emptyConfig, decodeKubeconfig, pathFields, kubeconfigSections } from './config.ts';
 import { validateKubeconfigFile } from './check.ts';
+import { decodeKubeconfig, emptyConfig, type KubeconfigModel, kubeconfigSections, pathFields } from './config.ts';
 import { directoryOf, join, splitPathList, toSlashes } from './paths.ts';
-import { hasLength } from '#lib/tuples.ts';
 
 /** The kubeconfig files to load. `explicit` is the value of --kubeconfig. */
 export interface LoadingRules {

@@ -3,12 +3,12 @@ import { deepEqual } from '#lib/json.ts';
 import { toYaml } from '#lib/yaml/yaml.ts';
 import type { KubectlEnvironment } from '../environment.ts';
 import {
-  type KubeconfigModel,
+  encodeKubeconfig,
   type KubeconfigEntry,
-  pathFields,
+  type KubeconfigModel,
   type KubeconfigSection,
   kubeconfigSections,
-  encodeKubeconfig,
+  pathFields,
 } from './config.ts';
 import { exists, type LoadingRules, readConfigFile } from './load.ts';
 import { directoryOf, join, relative } from './paths.ts';

@@ -7,24 +7,24 @@ import { toYaml } from '#lib/yaml/yaml.ts';
 import type { KubectlEnvironment } from '../environment.ts';
 import { CommandError } from '../errors.ts';
 import { readYamlText } from '../textFiles.ts';
-import { resolveKustomizePath, assertDirectory, findKustomizationFile, loadFile } from './files.ts';
-import { addCrdDefinitions } from './crds.ts';
 import { addConfiguration, type TransformerConfig } from './configurations.ts';
-import { generateResource, type GeneratedResource } from './generators.ts';
+import { addCrdDefinitions } from './crds.ts';
 import { assertMetadata, MalformedYamlError, parseResources } from './documents.ts';
 import type { Kustomization, KustomizeVar } from './fields.ts';
+import { assertDirectory, findKustomizationFile, loadFile, resolveKustomizePath } from './files.ts';
+import { type GeneratedResource, generateResource } from './generators.ts';
 import { readKustomization } from './kustomization.ts';
+import { originPath, recordTransformer } from './origins.ts';
 import { applyMergePatch, applyPatch } from './patches.ts';
 import { runGeneratorPlugins, runTransformerPlugins } from './plugins.ts';
 import { cloneRepository, isRepository } from './remote.ts';
 import { applyReplacement } from './replacements.ts';
-import { recordTransformer, originPath } from './origins.ts';
 import {
   formatGoResourceId,
-  idOf,
   formatResourceId,
-  type ResourceOrigin,
+  idOf,
   type KustomizeResource,
+  type ResourceOrigin,
   sameId,
 } from './resource.ts';
 import {

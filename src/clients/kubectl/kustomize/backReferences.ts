@@ -1,18 +1,18 @@
 // Updates the references to objects that kustomize has renamed.
-import { deepEqual, type Json, isObject } from '#lib/json.ts';
+import { deepEqual, isObject, type Json } from '#lib/json.ts';
+import { hasAtLeast } from '#lib/tuples.ts';
 import { CommandError } from '../errors.ts';
 import { changeAt, splitFieldPath } from './fieldSpecs.ts';
-import { nameReferences, type NameReference } from './nameReferences.ts';
+import { type NameReference, nameReferences } from './nameReferences.ts';
 import {
   effectiveNamespace,
-  idOf,
   formatResourceId,
+  idOf,
   isClusterScoped,
+  type KustomizeResource,
   listSubjects,
   originalId,
-  type KustomizeResource,
 } from './resource.ts';
-import { hasAtLeast } from '#lib/tuples.ts';
 
 /** Returns the namespaces of the ServiceAccount subjects of a RoleBinding or ClusterRoleBinding. */
 const subjectNamespaces = (resource: KustomizeResource): string[] =>

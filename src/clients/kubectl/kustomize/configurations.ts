@@ -1,7 +1,8 @@
 // The kustomization's `configurations` field: files that specify where additional kinds keep names, labels, images and
 // replicas.
-import { parseYaml } from '#lib/yaml/yaml.ts';
+
 import { decode, list, struct, yamlUnmarshalOptions } from '#lib/go/unmarshal.ts';
+import { parseYaml } from '#lib/yaml/yaml.ts';
 import { type FieldSpec, fieldSpec, gvk } from './fields.ts';
 import type { NameReference } from './nameReferences.ts';
 

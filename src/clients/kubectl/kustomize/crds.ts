@@ -2,7 +2,7 @@
 // that hold names, labels and annotations.
 import { errorMessage } from '#lib/errors.ts';
 import { checkJson, jsonKind } from '#lib/go/goJson.ts';
-import { type Json, isObject } from '#lib/json.ts';
+import { isObject, type Json } from '#lib/json.ts';
 import { textAfterLast } from '#lib/strings.ts';
 import { parseYaml } from '#lib/yaml/yaml.ts';
 import { CommandError } from '../errors.ts';

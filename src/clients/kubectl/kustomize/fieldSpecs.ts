@@ -1,6 +1,7 @@
 // Field specs: the paths at which a transformer modifies objects. Paths traverse lists and can create missing fields.
+
+import { isObject, type Json } from '#lib/json.ts';
 import type { FieldSpec } from './fields.ts';
-import { type Json, isObject } from '#lib/json.ts';
 import { idOf, type KustomizeResource } from './resource.ts';
 
 /** Splits a path such as `spec/template/metadata/labels`. A slash inside a field name is escaped as `\/`. */

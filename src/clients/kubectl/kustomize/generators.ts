@@ -1,15 +1,16 @@
 // configMapGenerator and secretGenerator: build objects from literals, files and env files.
-import type { GeneratorArgs, GeneratorOptions } from './fields.ts';
+
 import { withErrorPrefix } from '#lib/errors.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
 import type { Json } from '#lib/json.ts';
 import { textAfterLast } from '#lib/strings.ts';
+import { hasLength } from '#lib/tuples.ts';
 import type { KubectlEnvironment } from '../environment.ts';
 import { CommandError } from '../errors.ts';
 import { configMapData } from '../verbs/create/sources.ts';
-import { resolveKustomizePath, loadFile, loadBytes } from './files.ts';
-import { newResource, type KustomizeResource } from './resource.ts';
-import { hasLength } from '#lib/tuples.ts';
+import type { GeneratorArgs, GeneratorOptions } from './fields.ts';
+import { loadBytes, loadFile, resolveKustomizePath } from './files.ts';
+import { type KustomizeResource, newResource } from './resource.ts';
 
 type Pair = [key: string, value: Uint8Array];
 

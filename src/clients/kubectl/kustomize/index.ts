@@ -1,18 +1,18 @@
 // The kustomize entry point: builds a kustomization directory into its final manifests.
 import { toYaml } from '#lib/yaml/yaml.ts';
-import { kustomizeVersion } from '../verbs/version.ts';
-import { configMapHash, secretHash } from '../verbs/create/hash.ts';
 import { CommandError } from '../errors.ts';
+import { toSlashes } from '../kubeconfig/paths.ts';
+import { configMapHash, secretHash } from '../verbs/create/hash.ts';
+import { kustomizeVersion } from '../verbs/version.ts';
 import { accumulate, type KustomizeTarget, loadKustomization } from './accumulate.ts';
 import { fixBackReferences } from './backReferences.ts';
 import { emptyTransformerConfig } from './configurations.ts';
 import type { Kustomization } from './fields.ts';
-import { toSlashes } from '../kubeconfig/paths.ts';
-import { resolveKustomizePath, assertDirectory, type KustomizeEnvironment } from './files.ts';
+import { assertDirectory, type KustomizeEnvironment, resolveKustomizePath } from './files.ts';
 import { sortInLegacyOrder } from './order.ts';
 import { annotateOrigins } from './origins.ts';
 import { cloneRepository, isRepository } from './remote.ts';
-import { storePreviousId, type KustomizeResource } from './resource.ts';
+import { type KustomizeResource, storePreviousId } from './resource.ts';
 import { addLabels } from './transformers.ts';
 import { replaceVars } from './vars.ts';
 

@@ -1,8 +1,8 @@
 // Parses and validates kustomization.yaml, including its deprecated fields.
 import { withErrorPrefix } from '#lib/errors.ts';
+import { decode } from '#lib/go/unmarshal.ts';
 import { parseYaml } from '#lib/yaml/yaml.ts';
 import { CommandError } from '../errors.ts';
-import { decode } from '#lib/go/unmarshal.ts';
 import { type Kustomization, kustomization as kustomizationShape } from './fields.ts';
 
 const editFix = "Run 'kustomize edit fix' to update your Kustomization automatically.";

@@ -1,10 +1,11 @@
 // Strategic merge as kustomize implements it: uses the kind's schema if known, and puts a list's patched items before
 // its other items.
-import { deepCopy, deepEqual, getOwn, type Json, isObject } from '#lib/json.ts';
+
+import type { SchemaLookup } from '#kubernetes/apimachinery/strategicMerge.ts';
+import { deepCopy, deepEqual, getOwn, isObject, type Json } from '#lib/json.ts';
 import { toStyledYaml } from '#lib/yaml/yamlPrint.ts';
 import { CommandError } from '../errors.ts';
 import { scalarText } from './resource.ts';
-import type { SchemaLookup } from '#kubernetes/apimachinery/strategicMerge.ts';
 
 /**
  * Undefined for a kind without a known schema. kustomize does not merge the lists of such kinds by name, not even lists

@@ -1,6 +1,6 @@
 // `buildMetadata`: annotates built objects with their origin and the transformers that modified them.
 import { join } from '../kubeconfig/paths.ts';
-import type { ResourceOrigin, KustomizeResource } from './resource.ts';
+import type { KustomizeResource, ResourceOrigin } from './resource.ts';
 
 /** The path of a file or directory relative to the build root. */
 export const originPath = (from: string, entry: string): string => join(from || '.', entry);

@@ -1,24 +1,25 @@
 // Applies kustomize patches: strategic merge patches to the object they name or to a target, and JSON patches to a
 // target.
-import type { Patch } from './fields.ts';
+
+import { applyJsonPatch } from '#kubernetes/apimachinery/jsonPatch.ts';
+import { patchLookupForKind } from '#kubernetes/apis/schema.ts';
 import { errorMessage } from '#lib/errors.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
-import { applyJsonPatch } from '#kubernetes/apimachinery/jsonPatch.ts';
-import { deepEqual, type Json, isObject } from '#lib/json.ts';
+import { deepEqual, isObject, type Json } from '#lib/json.ts';
 import { parseYamlPatch, splitYamlDocuments, toYaml } from '#lib/yaml/yaml.ts';
-import { patchLookupForKind } from '#kubernetes/apis/schema.ts';
 import type { KubectlEnvironment } from '../environment.ts';
 import { CommandError } from '../errors.ts';
+import type { Patch } from './fields.ts';
 import { loadFile } from './files.ts';
 import { mergeValue } from './merge.ts';
 import {
-  idOf,
   formatResourceId,
+  idOf,
+  type KustomizeResource,
   newResource,
+  sameId,
   scalarText,
   storePreviousId,
-  type KustomizeResource,
-  sameId,
 } from './resource.ts';
 import { matchesResourceSelector } from './selectors.ts';
 

@@ -1,26 +1,27 @@
 // `generators`, `transformers` and `validators`: kustomize's built-in plugins, each configured by an object. External
 // plugins are executables, which kubectl does not run.
-import { getOwn, type Json, isObject } from '#lib/json.ts';
+
+import { bool, type Decoded, decode, list, map, string, struct, yamlUnmarshalOptions } from '#lib/go/unmarshal.ts';
+import { getOwn, isObject, type Json } from '#lib/json.ts';
 import { parseYamlStrictly, splitYamlDocuments } from '#lib/yaml/yaml.ts';
 import type { KubectlEnvironment } from '../environment.ts';
 import { CommandError } from '../errors.ts';
-import { bool, decode, type Decoded, list, map, string, struct, yamlUnmarshalOptions } from '#lib/go/unmarshal.ts';
 import { assertMetadata } from './documents.ts';
-import { fieldSpec, generator, image, patch, replacementField, replica } from './fields.ts';
 import { changeFields } from './fieldSpecs.ts';
-import { resolveKustomizePath, fileTypeOf, findKustomizationFile, loadFile } from './files.ts';
-import { generateResource, type GeneratedResource } from './generators.ts';
+import { fieldSpec, generator, image, patch, replacementField, replica } from './fields.ts';
+import { fileTypeOf, findKustomizationFile, loadFile, resolveKustomizePath } from './files.ts';
+import { type GeneratedResource, generateResource } from './generators.ts';
+import { originPath, recordTransformer } from './origins.ts';
 import { applyMergePatch, applyPatch } from './patches.ts';
 import { applyReplacement } from './replacements.ts';
-import { recordTransformer, originPath } from './origins.ts';
 import {
-  idOf,
-  formatResourceId,
   formatGvk,
-  newResource,
-  scalarText,
-  type ResourceOrigin,
+  formatResourceId,
+  idOf,
   type KustomizeResource,
+  newResource,
+  type ResourceOrigin,
+  scalarText,
 } from './resource.ts';
 import { addAffix, setImage, setNamespace, setReplicas } from './transformers.ts';
 

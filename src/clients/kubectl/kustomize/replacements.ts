@@ -1,10 +1,10 @@
 // `replacements`: copies a value from one object into fields of others.
 import { goQuote } from '#lib/go/goFormat.ts';
-import { type Json, isObject } from '#lib/json.ts';
+import { decode, list, yamlUnmarshalOptions } from '#lib/go/unmarshal.ts';
+import { isObject, type Json } from '#lib/json.ts';
 import { parseYaml } from '#lib/yaml/yaml.ts';
 import type { KubectlEnvironment } from '../environment.ts';
 import { CommandError } from '../errors.ts';
-import { decode, list, yamlUnmarshalOptions } from '#lib/go/unmarshal.ts';
 import {
   type FieldOptions,
   type Replacement,

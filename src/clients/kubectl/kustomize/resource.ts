@@ -1,7 +1,8 @@
 // An object during a kustomize build, with its previous names and pending work.
+
+import { findBuiltInByKind, splitGroupVersion } from '#kubernetes/apis/resources.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
 import { deepCopy, isObject, type Json } from '#lib/json.ts';
-import { findBuiltInByKind, splitGroupVersion } from '#kubernetes/apis/resources.ts';
 
 /** Identifies an object in a build by group, version, kind, name and namespace. */
 export interface ResourceId {

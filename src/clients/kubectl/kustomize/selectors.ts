@@ -1,6 +1,7 @@
 // Matches objects against the selector of a patch or replacement.
-import { goRegexp } from '#lib/go/goRegexp.ts';
+
 import { parseSelector } from '#kubernetes/apimachinery/labels.ts';
+import { goRegexp } from '#lib/go/goRegexp.ts';
 import type { Selector } from './fields.ts';
 import { idOf, type KustomizeResource } from './resource.ts';
 

@@ -1,25 +1,26 @@
 // kustomize's built-in transformers: namespace, name prefix and suffix, labels, annotations, replicas and images.
-import type { FieldSpec, Image, Label, Replica } from './fields.ts';
-import { type Json, isObject } from '#lib/json.ts';
+
+import { isObject, type Json } from '#lib/json.ts';
 import { CommandError } from '../errors.ts';
 import {
-  fieldSpecApplies,
   changeAt,
   changeFields,
   commonAnnotations,
   commonLabels,
+  fieldSpecApplies,
   metadataLabels,
   replicaKinds,
   templateLabels,
 } from './fieldSpecs.ts';
+import type { FieldSpec, Image, Label, Replica } from './fields.ts';
 import {
   idOf,
-  listSubjects,
   isClusterScoped,
+  type KustomizeResource,
+  listSubjects,
+  sameId,
   scalarText,
   storePreviousId,
-  type KustomizeResource,
-  sameId,
 } from './resource.ts';
 
 const bindings = new Set(['RoleBinding', 'ClusterRoleBinding']);

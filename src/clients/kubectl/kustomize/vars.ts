@@ -1,18 +1,19 @@
 // `vars`: substitutes field values for $(NAME) in the strings of other objects. Superseded by `replacements`, but still
 // supported.
-import type { FieldSpec, KustomizeVar } from './fields.ts';
-import { goValue } from '#lib/go/goFormat.ts';
-import { type Json, isObject, mapValues } from '#lib/json.ts';
+
 import { splitGroupVersion } from '#kubernetes/apis/resources.ts';
+import { goValue } from '#lib/go/goFormat.ts';
+import { isObject, type Json, mapValues } from '#lib/json.ts';
 import type { KubectlEnvironment } from '../environment.ts';
 import { CommandError } from '../errors.ts';
 import { logLine } from '../log.ts';
 import { changeFields } from './fieldSpecs.ts';
+import type { FieldSpec, KustomizeVar } from './fields.ts';
 import {
   effectiveNamespace,
+  formatGvk,
   idOf,
   isClusterScoped,
-  formatGvk,
   type KustomizeResource,
   type ResourceId,
   sameKind,

@@ -1,12 +1,12 @@
 // Applies the user's kuberc preferences to a command line: expands aliases and overrides flag defaults.
 import { errorMessage, succeeds } from '#lib/errors.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
-import { type KubectlEnvironment, clientReleaseOf } from '../environment.ts';
+import type { Release } from '#releases/index.ts';
+import { clientReleaseOf, type KubectlEnvironment } from '../environment.ts';
 import { CommandError, exitError, UnknownCommand } from '../errors.ts';
 import { findCommand, type ResolvedKubectlCommand } from '../grammar/find.ts';
 import type { FlagDefinition } from '../grammar/flagTypes.ts';
 import { type KubercAlias, type KubercOption, type KubercPreferences, readPreferences } from './file.ts';
-import type { Release } from '#releases/index.ts';
 
 export interface CommandWithPreferences {
   found: ResolvedKubectlCommand;

@@ -1,5 +1,5 @@
 // Locates and parses the kuberc file, which holds the user's kubectl preferences. Mirrors kubectl/pkg/kuberc.
-import { errorMessage, errorCode, tryOr, withErrorPrefix } from '#lib/errors.ts';
+import { errorCode, errorMessage, tryOr, withErrorPrefix } from '#lib/errors.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
 import { type Json, mapValues } from '#lib/json.ts';
 import { parseYaml, splitYamlDocuments } from '#lib/yaml/yaml.ts';

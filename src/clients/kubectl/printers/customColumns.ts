@@ -1,16 +1,17 @@
 // -o custom-columns: one JSONPath for each column, given inline or in a file.
+
+import { type JsonPath, parseJsonPath, relaxedJsonPath } from '#kubernetes/apimachinery/jsonpath.ts';
 import { withErrorPrefix } from '#lib/errors.ts';
 import { goValue } from '#lib/go/goFormat.ts';
-import { type JsonPath, parseJsonPath, relaxedJsonPath } from '#kubernetes/apimachinery/jsonpath.ts';
 import type { Json } from '#lib/json.ts';
 import { CommandError } from '../errors.ts';
 import {
-  type OutputFormatFamily,
   isList,
   itemsOf,
-  type ResourcePrinter,
+  type OutputFormatFamily,
   type PrintRequest,
   parseTemplateArgument,
+  type ResourcePrinter,
 } from './printer.ts';
 import { escapeTerminal } from './table.ts';
 import { alignColumns } from './tabs.ts';

@@ -2,28 +2,28 @@
 // get.
 export { customColumnsFormats } from './customColumns.ts';
 export {
+  buildPrintRequest,
   type DryRunStrategy,
   dryRunDeprecationWarning,
   getDryRunStrategy,
-  objectPrinter,
   type OperationPrinterOptions,
+  objectPrinter,
   operationPrinter,
-  buildPrintRequest,
 } from './operation.ts';
 export {
   choosePrinter,
-  type OutputFormatFamily,
   isList,
-  unknownFormatError,
-  type ResourcePrinter,
+  type OutputFormatFamily,
   type PrinterWrite,
+  type ResourcePrinter,
+  unknownFormatError,
 } from './printer.ts';
-export { jsonYamlFormats, nameFormats, formatQualifiedName, sortedKeys, withoutManagedFields } from './structured.ts';
-export { alignColumns, columnWriter, type ColumnWriter } from './tabs.ts';
+export { formatQualifiedName, jsonYamlFormats, nameFormats, sortedKeys, withoutManagedFields } from './structured.ts';
 export {
   escapeTerminal,
   type PrintableTable,
   type TablePrinterOptions,
   tablePrinter,
 } from './table.ts';
+export { alignColumns, type ColumnWriter, columnWriter } from './tabs.ts';
 export { templateFormats } from './templates.ts';

@@ -2,7 +2,7 @@
 import { parseGoBoolean } from '#lib/go/strconv.ts';
 import type { KubectlCall } from '../call.ts';
 import { CommandError } from '../errors.ts';
-import { choosePrinter, type ResourcePrinter, type PrintRequest } from './printer.ts';
+import { choosePrinter, type PrintRequest, type ResourcePrinter } from './printer.ts';
 import { jsonYamlFormats, nameFormats } from './structured.ts';
 import { templateFormats } from './templates.ts';
 

@@ -1,11 +1,11 @@
 // The json, yaml, kyaml and name output formats, which need only the object.
 import { byCodePoint } from '#lib/go/goFormat.ts';
 import { toJson } from '#lib/go/json.ts';
-import { toKyaml } from '#lib/yaml/kyaml.ts';
 import type { Json } from '#lib/json.ts';
+import { toKyaml } from '#lib/yaml/kyaml.ts';
 import { toYaml } from '#lib/yaml/yamlPrint.ts';
 import { CommandError } from '../errors.ts';
-import { type OutputFormatFamily, isList, itemsOf, type ResourcePrinter, type PrintRequest } from './printer.ts';
+import { isList, itemsOf, type OutputFormatFamily, type PrintRequest, type ResourcePrinter } from './printer.ts';
 
 export function withoutManagedFields(object: Json): Json {
   if (isList(object)) return { ...object, items: object.items.map(withoutManagedFields) };

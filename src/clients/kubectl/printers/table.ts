@@ -1,8 +1,9 @@
 // Prints the server's metav1.Table as human-readable rows of tab-separated cells. Mirrors printers/tableprinter.go.
-import { humanDuration } from '#lib/go/duration.ts';
+
 import { formatLabels } from '#kubernetes/apimachinery/labels.ts';
+import { humanDuration } from '#lib/go/duration.ts';
 import { deepEqual, getOwn, type Json, parseTime } from '#lib/json.ts';
-import { itemsOf, type ResourcePrinter, type PrinterWrite } from './printer.ts';
+import { itemsOf, type PrinterWrite, type ResourcePrinter } from './printer.ts';
 
 interface TableColumn {
   name: string;

@@ -1,8 +1,9 @@
 // The go-template and jsonpath printers.
-import { errorMessage, withErrorPrefix } from '#lib/errors.ts';
-import { goSyntax, goQuote, goValue } from '#lib/go/goFormat.ts';
-import { GoTemplateError, parseGoTemplate } from '#lib/go/goTemplate.ts';
+
 import { parseJsonPath } from '#kubernetes/apimachinery/jsonpath.ts';
+import { errorMessage, withErrorPrefix } from '#lib/errors.ts';
+import { goQuote, goSyntax, goValue } from '#lib/go/goFormat.ts';
+import { GoTemplateError, parseGoTemplate } from '#lib/go/goTemplate.ts';
 import { toJson } from '#lib/go/json.ts';
 import { CommandError } from '../errors.ts';
 import type { ResourcePrinter } from './printer.ts';

@@ -1,8 +1,8 @@
 // Parses the arguments `type name`, `type/name` and `type1,type2`. Mirrors Builder.ResourceTypeOrNameArgs.
 import { formatGroupResource } from '#kubernetes/apis/resources.ts';
+import { hasAtLeast } from '#lib/tuples.ts';
 import { CommandError } from '../errors.ts';
 import type { RestMapper } from '../factory.ts';
-import { hasAtLeast } from '#lib/tuples.ts';
 
 export interface ResourceArguments {
   /** Resource types. Each applies to all of `names`, or to a selector. */

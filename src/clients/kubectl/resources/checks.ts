@@ -1,11 +1,12 @@
 // The checks that a decoded document must pass to be treated as an object.
+
+import { DecodeError, decode } from '#kubernetes/apis/decode.ts';
+import { getSchemaByName, specialTypeNames } from '#kubernetes/apis/schema.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
 import { jsonKind } from '#lib/go/goJson.ts';
-import { type Json, isObject } from '#lib/json.ts';
-import { decode, DecodeError } from '#kubernetes/apis/decode.ts';
-import { specialTypeNames, getSchemaByName } from '#kubernetes/apis/schema.ts';
-import { CommandError } from '../errors.ts';
+import { isObject, type Json } from '#lib/json.ts';
 import { hasLength } from '#lib/tuples.ts';
+import { CommandError } from '../errors.ts';
 
 const stopValidation = 'if you choose to ignore these errors, turn validation off with --validate=false';
 

@@ -1,9 +1,9 @@
 // Decodes the JSON or YAML documents in a file or stream.
 import { errorMessage } from '#lib/errors.ts';
+import { readJson } from '#lib/go/goJson.ts';
 import { isNestedDeeperThan, type Json } from '#lib/json.ts';
 import { maxNestingDepth, nestingLimitMessage } from '#lib/limits.ts';
 import { parseYaml, SeparatorError, yamlDocuments } from '#lib/yaml/yaml.ts';
-import { readJson } from '#lib/go/goJson.ts';
 
 /** A document, with its source text if that was JSON, or the error that ends the stream. */
 export type DecodedDocument = { document: Json; json?: string } | { error: Error };

@@ -6,11 +6,11 @@ import { checkManifestSize } from '#lib/limits.ts';
 import { CommandError, Unreachable } from '../errors.ts';
 import { logLine } from '../log.ts';
 import { checkItem, checkObject, kindErrors, throwValidationErrors, validationError } from './checks.ts';
-import type { ResourceInfo, ResourceBuilderOptions } from './types.ts';
 import { decodeStream } from './decode.ts';
+import { buildResourceInfo, guessMapping, type ResourceBuilderContext, type ResourceSourceItem } from './infos.ts';
 import { isGenericList, listErrors } from './listSchema.ts';
-import { type ResourceBuilderContext, guessMapping, buildResourceInfo, type ResourceSourceItem } from './infos.ts';
 import { isList, itemsOf } from './lists.ts';
+import type { ResourceBuilderOptions, ResourceInfo } from './types.ts';
 
 export function* readDocumentInfos(
   context: ResourceBuilderContext,

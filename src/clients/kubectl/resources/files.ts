@@ -1,7 +1,7 @@
 // Expands a -f argument to file paths.
-import { errorMessage, errorCode, tryOr, withErrorPrefix } from '#lib/errors.ts';
+import { errorCode, errorMessage, tryOr, withErrorPrefix } from '#lib/errors.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
-import type { KubectlEnvironment, FileStat } from '../environment.ts';
+import type { FileStat, KubectlEnvironment } from '../environment.ts';
 import { CommandError } from '../errors.ts';
 import { rootOf, toSlashes } from '../kubeconfig/paths.ts';
 

@@ -2,28 +2,28 @@
 import { formatGroupResource, formatGroupVersion } from '#kubernetes/apis/resources.ts';
 import { collectError } from '#lib/errors.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
+import type { Program } from '#lib/sim/index.ts';
 import { textBefore } from '#lib/strings.ts';
 import type { KubectlCall } from '../call.ts';
 import type { RestMapping } from '../discovery/mapping.ts';
-import { aggregateErrors, CommandError, Unreachable } from '../errors.ts';
 import { dnsLookupError } from '../dnsLookup.ts';
-import type { Program } from '#lib/sim/index.ts';
-import { type ResourceArguments, parseResourceArguments, parseResourceNames } from './arguments.ts';
-import type { FilenameOptions, ResourceBuilderOptions, ResourceResult } from './types.ts';
-import { expandPattern, listManifestFiles, noManifestsError } from './files.ts';
+import { aggregateErrors, CommandError, Unreachable } from '../errors.ts';
 import { buildKustomization } from '../kustomize/index.ts';
-import { type ResourceVisitPlan, VisitorResult } from './result.ts';
-import type { ResourceBuilderContext } from './infos.ts';
 import { readManifestInput } from '../textFiles.ts';
-import { fileSource, lazyTextSource, nameSource, selectorSource, type ResourceSource, textSource } from './sources.ts';
+import { parseResourceArguments, parseResourceNames, type ResourceArguments } from './arguments.ts';
+import { expandPattern, listManifestFiles, noManifestsError } from './files.ts';
+import type { ResourceBuilderContext } from './infos.ts';
+import { type ResourceVisitPlan, VisitorResult } from './result.ts';
+import { fileSource, lazyTextSource, nameSource, type ResourceSource, selectorSource, textSource } from './sources.ts';
+import type { FilenameOptions, ResourceBuilderOptions, ResourceResult } from './types.ts';
 
+export { assertNotList, normalizeObjectResponse } from './lists.ts';
 export type {
   FilenameOptions,
-  ResourceInfo,
   ResourceBuilderOptions,
+  ResourceInfo,
   ResourceResult,
 } from './types.ts';
-export { normalizeObjectResponse, assertNotList } from './lists.ts';
 
 export const localResourceErrorMessage = `you must specify resources by --filename when --local is set.
 Example resource specifications include:

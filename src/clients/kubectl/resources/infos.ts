@@ -4,7 +4,7 @@ import type { Json } from '#lib/json.ts';
 import type { KubectlCall } from '../call.ts';
 import type { RestMapping } from '../discovery/mapping.ts';
 import { CommandError, NoKindMatch, Unreachable } from '../errors.ts';
-import type { ResourceInfo, ResourceBuilderOptions } from './types.ts';
+import type { ResourceBuilderOptions, ResourceInfo } from './types.ts';
 
 export type ResourceBuilderContext = Pick<KubectlCall, 'factory' | 'environment'> & Partial<Pick<KubectlCall, 'flags'>>;
 

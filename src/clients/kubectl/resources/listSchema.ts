@@ -1,15 +1,15 @@
 // Client-side validation of a List. It can hold any kinds and the server never validates it as a whole, so kubectl
 // checks its items against the OpenAPI schema before sending any. Mirrors kubectl/pkg/validation.
 import { splitGroupVersion } from '#kubernetes/apis/resources.ts';
-import { type Json, isObject } from '#lib/json.ts';
-import { isIntegerValue } from '#lib/go/int64.ts';
 import {
-  resolveSchemaRef,
-  type OpenApiSchema,
-  specialTypeNames,
   getSchemaByName,
+  type OpenApiSchema,
+  resolveSchemaRef,
+  specialTypeNames,
   typeOfKind,
 } from '#kubernetes/apis/schema.ts';
+import { isIntegerValue } from '#lib/go/int64.ts';
+import { isObject, type Json } from '#lib/json.ts';
 import { kindErrors } from './checks.ts';
 
 interface ValidationPath {

@@ -1,20 +1,21 @@
 // Visits the objects that the builder resolved. Mirrors resource.Result and its visitors, including how errors are
 // nested, which affects how they are printed.
+
+import { parseSelector } from '#kubernetes/apimachinery/labels.ts';
 import { errorMessage, toError } from '#lib/errors.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
-import { parseSelector } from '#kubernetes/apimachinery/labels.ts';
 import type { Program } from '#lib/sim/index.ts';
-import { aggregateErrors, CommandError } from '../errors.ts';
 import type { RestMapping } from '../discovery/mapping.ts';
-import type { GatheredResources, ResourceInfo, ResourceBuilderOptions, ResourceResult } from './types.ts';
-import { isList, itemsOf } from './lists.ts';
+import { aggregateErrors, CommandError } from '../errors.ts';
 import {
-  type ResourceBuilderContext,
   buildListItemInfo,
   nameAndNamespaceOf,
+  type ResourceBuilderContext,
   type ResourceSourceItem,
 } from './infos.ts';
+import { isList, itemsOf } from './lists.ts';
 import { fetchObject, type ResourceSource, withNamespace } from './sources.ts';
+import type { GatheredResources, ResourceBuilderOptions, ResourceInfo, ResourceResult } from './types.ts';
 
 export interface ResourceVisitPlan {
   sources: ResourceSource[];

@@ -1,15 +1,16 @@
 // Lazy sources of resource infos: documents in files, named objects and selector queries.
+
+import { ApiError, isNotFound } from '#kubernetes/apimachinery/status.ts';
 import { toError } from '#lib/errors.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
 import { deepCopy, type Json } from '#lib/json.ts';
-import { ApiError, isNotFound } from '#kubernetes/apimachinery/status.ts';
-import { type RestMapping, buildResourcePath } from '../discovery/mapping.ts';
+import { buildResourcePath, type RestMapping } from '../discovery/mapping.ts';
 import type { KubectlRequestOptions } from '../factoryTypes.ts';
-import type { ResourceInfo, ResourceBuilderOptions } from './types.ts';
+import { readManifestText } from '../textFiles.ts';
 import { readDocumentInfos } from './documents.ts';
 import type { ResourceBuilderContext, ResourceSourceItem } from './infos.ts';
 import { normalizeObjectResponse } from './lists.ts';
-import { readManifestText } from '../textFiles.ts';
+import type { ResourceBuilderOptions, ResourceInfo } from './types.ts';
 
 /** One file, stream, name or selector. More items may follow an error. */
 export type ResourceSource = () => Iterable<ResourceSourceItem>;

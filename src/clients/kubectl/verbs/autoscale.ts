@@ -1,16 +1,17 @@
 // kubectl autoscale: creates a HorizontalPodAutoscaler for a scalable object.
+
+import { canonicalizeQuantity } from '#kubernetes/apimachinery/quantity.ts';
+import { ApiError } from '#kubernetes/apimachinery/status.ts';
 import { formatGroupVersion } from '#kubernetes/apis/resources.ts';
 import { errorMessage } from '#lib/errors.ts';
 import type { Json } from '#lib/json.ts';
-import { canonicalizeQuantity } from '#kubernetes/apimachinery/quantity.ts';
-import { ApiError } from '#kubernetes/apimachinery/status.ts';
-import { type KubectlCall, CommandError, type Program, type KubectlVerb } from '../call.ts';
+import { CommandError, type KubectlCall, type KubectlVerb, type Program } from '../call.ts';
 import type { RestMapping } from '../discovery/mapping.ts';
 import { getDryRunStrategy } from '../printers/index.ts';
 import { buildResources, fileOptionsOf, type ResourceInfo } from '../resources/index.ts';
+import { typedPrinter } from '../typedObjects.ts';
 import { withLastApplied } from './lastApplied.ts';
 import { writeQuery } from './write.ts';
-import { typedPrinter } from '../typedObjects.ts';
 
 const units = { cpu: 'm', memory: 'Mi' } as const;
 type Resource = keyof typeof units;

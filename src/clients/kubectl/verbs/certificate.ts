@@ -1,9 +1,10 @@
 // kubectl certificate approve and deny: records a decision in the conditions of a CertificateSigningRequest.
-import { goQuote } from '#lib/go/goFormat.ts';
-import { deepCopy, type Json } from '#lib/json.ts';
+
 import { formatTime } from '#kubernetes/apimachinery/object.ts';
 import { isReason } from '#kubernetes/apimachinery/status.ts';
-import { type KubectlCall, CommandError, type Program, type KubectlVerb } from '../call.ts';
+import { goQuote } from '#lib/go/goFormat.ts';
+import { deepCopy, type Json } from '#lib/json.ts';
+import { CommandError, type KubectlCall, type KubectlVerb, type Program } from '../call.ts';
 import { operationPrinter } from '../printers/index.ts';
 import { buildResources, fileOptionsOf, hasFiles, type ResourceInfo } from '../resources/index.ts';
 import { pathOfInfo } from './write.ts';

@@ -1,13 +1,14 @@
 // kubectl cluster-info dump: dumps the Nodes, then the workloads, Events and Pod logs of each namespace.
-import type { Json } from '#lib/json.ts';
+
 import { inFieldOrder } from '#kubernetes/apis/fieldOrder.ts';
+import type { Json } from '#lib/json.ts';
 import type { KubectlCall, KubectlVerb } from '../call.ts';
+import { clientReleaseOf } from '../environment.ts';
 import { podRunningTimeout } from '../pods.ts';
 import { buildPrintRequest } from '../printers/index.ts';
 import { choosePrinter } from '../printers/printer.ts';
 import { jsonYamlFormats } from '../printers/structured.ts';
 import { templateFormats } from '../printers/templates.ts';
-import { clientReleaseOf } from '../environment.ts';
 
 const perNamespace: readonly (readonly [file: string, root: string, resource: string])[] = [
   ['events', '/api/v1', 'events'],

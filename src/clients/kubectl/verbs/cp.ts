@@ -1,13 +1,14 @@
 // kubectl cp: copies files and directories to or from a container by running tar in it.
+
+import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
+import type { ExecResponse } from '#kubernetes/client/index.ts';
 import { succeeds } from '#lib/errors.ts';
 import { packTarFiles, type TarFile, unpackTarFiles } from '#lib/formats/tar.ts';
-import type { ExecResponse } from '#kubernetes/client/index.ts';
-import { type KubectlCall, CommandError, exitError, type Program, type KubectlVerb } from '../call.ts';
-import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
-import { findOrDefaultContainer } from '../pods.ts';
-import { sendExecRequest } from './exec/remote.ts';
-import { assertPodNotCompleted } from './exec/find.ts';
 import { hasLength } from '#lib/tuples.ts';
+import { CommandError, exitError, type KubectlCall, type KubectlVerb, type Program } from '../call.ts';
+import { findOrDefaultContainer } from '../pods.ts';
+import { assertPodNotCompleted } from './exec/find.ts';
+import { sendExecRequest } from './exec/remote.ts';
 
 interface FileSpec {
   /** '' for a local path. */

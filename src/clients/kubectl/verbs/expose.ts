@@ -1,17 +1,18 @@
 // kubectl expose: creates a Service for an object's Pods.
+
+import { type ExposedPort, type ExposeStrategy, getExposeStrategy } from '#kubernetes/apis/exposeStrategies.ts';
 import { formatGroupResource } from '#kubernetes/apis/resources.ts';
 import { withErrorPrefix } from '#lib/errors.ts';
 import { atoi } from '#lib/go/strconv.ts';
 import type { Json } from '#lib/json.ts';
-import { type ExposeStrategy, type ExposedPort, getExposeStrategy } from '#kubernetes/apis/exposeStrategies.ts';
-import { type KubectlCall, CommandError, type Program, type KubectlVerb } from '../call.ts';
+import { CommandError, type KubectlCall, type KubectlVerb, type Program } from '../call.ts';
+import { clientReleaseOf } from '../environment.ts';
 import { getDryRunStrategy, operationPrinter, type ResourcePrinter } from '../printers/index.ts';
 import { buildResources, fileOptionsOf, type ResourceInfo } from '../resources/index.ts';
 import { typedInfo } from '../typedObjects.ts';
-import { collectionPath, writeQuery } from './write.ts';
 import { withLastApplied } from './lastApplied.ts';
 import { applyOverridesFlag } from './overrides.ts';
-import { clientReleaseOf } from '../environment.ts';
+import { collectionPath, writeQuery } from './write.ts';
 
 type Labels = Record<string, string>;
 

@@ -1,10 +1,10 @@
 // kubectl help: prints the help for the command that the arguments name.
 import type { KubectlVerb } from '../call.ts';
+import { clientReleaseOf } from '../environment.ts';
 import { rootCommand } from '../grammar/commands.ts';
 import { findCommand } from '../grammar/find.ts';
 import { FlagSet } from '../grammar/flagTypes.ts';
 import { helpText } from '../help/index.ts';
-import { clientReleaseOf } from '../environment.ts';
 
 export const help: KubectlVerb = {
   command: 'help',

@@ -1,5 +1,5 @@
 // kubectl kustomize: builds a kustomization directory and prints the result.
-import { type KubectlCall, CommandError, type Program, type KubectlVerb } from '../call.ts';
+import { CommandError, type KubectlCall, type KubectlVerb, type Program } from '../call.ts';
 import { buildKustomization } from '../kustomize/index.ts';
 
 const restrictors = ['LoadRestrictionsRootOnly', 'LoadRestrictionsNone'];

@@ -1,7 +1,8 @@
 // The annotation in which `kubectl apply` stores the last applied configuration.
+
+import { parseJson, stringifyJson } from '#lib/go/int64.ts';
 import { escapeJsonForHtml } from '#lib/go/json.ts';
 import { deepCopy, type Json } from '#lib/json.ts';
-import { parseJson, stringifyJson } from '#lib/go/int64.ts';
 import { sortedKeys } from '../printers/index.ts';
 
 export const lastAppliedAnnotation = 'kubectl.kubernetes.io/last-applied-configuration';

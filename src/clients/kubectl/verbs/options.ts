@@ -1,7 +1,7 @@
 // kubectl options: lists the global flags.
 import type { KubectlVerb } from '../call.ts';
-import { globalOptionsText } from '../help/index.ts';
 import { clientReleaseOf } from '../environment.ts';
+import { globalOptionsText } from '../help/index.ts';
 
 export const options: KubectlVerb = {
   command: 'options',

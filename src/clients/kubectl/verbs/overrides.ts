@@ -1,15 +1,16 @@
 // Applies --overrides to a generated object according to --override-type, then converts the result back to the object's
 // Go type.
-import { checkJson } from '#lib/go/goJson.ts';
+
 import { mergePatch } from '#kubernetes/apimachinery/jsonMerge.ts';
 import { applyJsonPatch } from '#kubernetes/apimachinery/jsonPatch.ts';
-import { getOwn, type Json, isObject } from '#lib/json.ts';
 import { strategicMergePatch } from '#kubernetes/apimachinery/strategicMerge.ts';
-import { parseJson } from '#lib/go/int64.ts';
 import { patchLookupForKind } from '#kubernetes/apis/schema.ts';
-import { type KubectlCall, CommandError } from '../call.ts';
-import { typedCopy } from '../typedObjects.ts';
+import { checkJson } from '#lib/go/goJson.ts';
+import { parseJson } from '#lib/go/int64.ts';
+import { getOwn, isObject, type Json } from '#lib/json.ts';
+import { CommandError, type KubectlCall } from '../call.ts';
 import { clientReleaseOf } from '../environment.ts';
+import { typedCopy } from '../typedObjects.ts';
 
 type PatchFunction = (object: Json, patch: Json) => Json;
 

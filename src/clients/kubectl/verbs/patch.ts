@@ -1,17 +1,18 @@
 // kubectl patch: updates fields of an object.
+
+import { mergePatch } from '#kubernetes/apimachinery/jsonMerge.ts';
+import { applyJsonPatch } from '#kubernetes/apimachinery/jsonPatch.ts';
+import { badRequest } from '#kubernetes/apimachinery/status.ts';
+import { strategicMergePatch } from '#kubernetes/apimachinery/strategicMerge.ts';
+import { patchLookupForKind } from '#kubernetes/apis/schema.ts';
 import type { PatchType } from '#kubernetes/client/patchTypes.ts';
 import { withErrorPrefix } from '#lib/errors.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
 import { checkJson } from '#lib/go/goJson.ts';
-import { mergePatch } from '#kubernetes/apimachinery/jsonMerge.ts';
-import { applyJsonPatch } from '#kubernetes/apimachinery/jsonPatch.ts';
-import { deepCopy, deepEqual, type Json } from '#lib/json.ts';
-import { badRequest } from '#kubernetes/apimachinery/status.ts';
-import { strategicMergePatch } from '#kubernetes/apimachinery/strategicMerge.ts';
 import { parseJson } from '#lib/go/int64.ts';
+import { deepCopy, deepEqual, type Json } from '#lib/json.ts';
 import { parseYaml } from '#lib/yaml/yaml.ts';
-import { patchLookupForKind } from '#kubernetes/apis/schema.ts';
-import { type KubectlCall, CommandError, type Program, type KubectlVerb } from '../call.ts';
+import { CommandError, type KubectlCall, type KubectlVerb, type Program } from '../call.ts';
 import { getDryRunStrategy, operationPrinter } from '../printers/index.ts';
 import { buildResources, fileOptionsOf, type ResourceInfo } from '../resources/index.ts';
 import { readYamlText } from '../textFiles.ts';

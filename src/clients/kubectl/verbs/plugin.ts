@@ -4,7 +4,7 @@ import { goQuote } from '#lib/go/goFormat.ts';
 import { textAfterLast } from '#lib/strings.ts';
 import type { KubectlCall, KubectlVerb } from '../call.ts';
 import { CommandError } from '../errors.ts';
-import { type KubectlCommandFact, commandPath, findChild, rootCommand } from '../grammar/commands.ts';
+import { commandPath, findChild, type KubectlCommandFact, rootCommand } from '../grammar/commands.ts';
 import { splitPathList } from '../kubeconfig/paths.ts';
 
 function namesIn(call: KubectlCall, directory: string): string[] {

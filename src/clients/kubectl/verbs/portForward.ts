@@ -1,15 +1,16 @@
 // kubectl port-forward: forwards local ports to a Pod.
+
+import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
 import { formatGroupResource } from '#kubernetes/apis/resources.ts';
+import type { PortForwardService } from '#kubernetes/client/localPortServices.ts';
 import { errorMessage } from '#lib/errors.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
 import type { Json } from '#lib/json.ts';
-import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
-import { type KubectlCall, CommandError, type Program, usageError, type KubectlVerb } from '../call.ts';
-import type { PortForwardService } from '#kubernetes/client/localPortServices.ts';
 import type { ListenResult } from '#lib/sim/index.ts';
+import { CommandError, type KubectlCall, type KubectlVerb, type Program, usageError } from '../call.ts';
 import { logLine } from '../log.ts';
 import type { ResourceInfo } from '../resources/index.ts';
-import { findSingleResource, findAttachablePod } from './exec/find.ts';
+import { findAttachablePod, findSingleResource } from './exec/find.ts';
 
 /** Splits a port argument: `8080:80`, `80` or `:80`. */
 function splitPort(text: string): { local: string; remote: string } {

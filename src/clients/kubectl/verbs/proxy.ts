@@ -1,10 +1,11 @@
 // kubectl proxy: serves the API on a local port, for clients that have no credentials.
-import { errorMessage } from '#lib/errors.ts';
-import { getOwn } from '#lib/json.ts';
-import { type GoRegexp, goRegexp } from '#lib/go/goRegexp.ts';
+
 import type { LocalProxyResponse, ProxyService } from '#kubernetes/client/localPortServices.ts';
+import { errorMessage } from '#lib/errors.ts';
+import { type GoRegexp, goRegexp } from '#lib/go/goRegexp.ts';
+import { getOwn } from '#lib/json.ts';
 import type { ListenResult } from '#lib/sim/index.ts';
-import { type KubectlCall, CommandError, exitError, type Program, type KubectlVerb } from '../call.ts';
+import { CommandError, exitError, type KubectlCall, type KubectlVerb, type Program } from '../call.ts';
 import { logLine } from '../log.ts';
 
 const defaultPort = 8001;

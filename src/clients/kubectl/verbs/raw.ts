@@ -1,16 +1,17 @@
 // --raw: sends one request to the given path, with a file as its body, and prints the server's response unchanged.
+
+import { badRequest } from '#kubernetes/apimachinery/status.ts';
+import { toWireFormat } from '#kubernetes/apis/fieldOrder.ts';
+import type { WatchCursor } from '#kubernetes/client/index.ts';
+import { readWatchChunk, watchDeadline } from '#kubernetes/client/watchStream.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
 import { checkJson } from '#lib/go/goJson.ts';
+import { parseJson } from '#lib/go/int64.ts';
 import { toCompactJson, toJson } from '#lib/go/json.ts';
 import { parseGoBoolean } from '#lib/go/strconv.ts';
 import type { Json } from '#lib/json.ts';
-import { badRequest } from '#kubernetes/apimachinery/status.ts';
-import { parseJson } from '#lib/go/int64.ts';
-import { toWireFormat } from '#kubernetes/apis/fieldOrder.ts';
-import type { WatchCursor } from '#kubernetes/client/index.ts';
-import { watchDeadline, readWatchChunk } from '#kubernetes/client/watchStream.ts';
+import { CommandError, type KubectlCall, type Program, readInput } from '../call.ts';
 import { streamDeadline } from '../requestTimeout.ts';
-import { type KubectlCall, CommandError, type Program, readInput } from '../call.ts';
 
 type Method = 'GET' | 'POST' | 'PUT' | 'DELETE';
 

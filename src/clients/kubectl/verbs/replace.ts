@@ -1,17 +1,17 @@
 // kubectl replace: replaces existing objects in full. With --force, deletes and recreates them.
 import { goQuote } from '#lib/go/goFormat.ts';
 import type { Json } from '#lib/json.ts';
-import { type KubectlCall, CommandError, type Program, usageError, type KubectlVerb } from '../call.ts';
+import { CommandError, type KubectlCall, type KubectlVerb, type Program, usageError } from '../call.ts';
 import { addSource } from '../errors.ts';
 import { getDryRunStrategy, operationPrinter } from '../printers/index.ts';
 import {
   buildResources,
   fileOptionsOf,
   type ResourceInfo,
-  requireFiles,
   type ResourceResult,
+  requireFiles,
 } from '../resources/index.ts';
-import { checkCascadeFlag, cascadePolicy } from './delete/index.ts';
+import { cascadePolicy, checkCascadeFlag } from './delete/index.ts';
 import { type DeletedObject, waitUntilGone } from './delete/wait.ts';
 import { lastAppliedAnnotation, withConfiguration } from './lastApplied.ts';
 import { checkRawFile, checkRawPath, sendRaw } from './raw.ts';

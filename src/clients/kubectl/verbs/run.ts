@@ -1,20 +1,21 @@
 // kubectl run: creates a Pod from flags and, with --expose, a Service for it.
+
+import { isEnvVarName } from '#kubernetes/apimachinery/names.ts';
 import { toError } from '#lib/errors.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
-import { isEnvVarName } from '#kubernetes/apimachinery/names.ts';
 import { atoi } from '#lib/go/strconv.ts';
 import type { Json } from '#lib/json.ts';
-import { type KubectlCall, CommandError, type Program, usageError, type KubectlVerb } from '../call.ts';
+import { hasLength } from '#lib/tuples.ts';
+import { CommandError, type KubectlCall, type KubectlVerb, type Program, usageError } from '../call.ts';
+import { clientReleaseOf } from '../environment.ts';
 import { buildResourcePath } from '../factory.ts';
 import { getDryRunStrategy } from '../printers/index.ts';
+import { typedPrinter } from '../typedObjects.ts';
 import { withChangeCause } from './changeCause.ts';
 import { withLastApplied } from './lastApplied.ts';
 import { applyOverridesFlag } from './overrides.ts';
 import { runAttached } from './runAttached.ts';
 import { writeQuery } from './write.ts';
-import { typedPrinter } from '../typedObjects.ts';
-import { clientReleaseOf } from '../environment.ts';
-import { hasLength } from '#lib/tuples.ts';
 
 /** Matches the image references that Go's parser (distribution/reference) accepts. */
 const imageReferencePattern =

@@ -1,15 +1,16 @@
 // kubectl run with --attach, -i or --rm: streams the new Pod's output, returns its exit status, and optionally deletes
 // it.
+
+import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
+import { ApiError, isNotFound, notFound } from '#kubernetes/apimachinery/status.ts';
 import { isPodTerminal } from '#kubernetes/apis/core/pod/phase.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
 import type { Json } from '#lib/json.ts';
-import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
-import { ApiError, isNotFound, notFound } from '#kubernetes/apimachinery/status.ts';
-import { type KubectlCall, CommandError, type Program } from '../call.ts';
+import { CommandError, type KubectlCall, type Program } from '../call.ts';
 import { exitError } from '../errors.ts';
 import { buildResourcePath } from '../factory.ts';
 import { watchNamed } from '../watch.ts';
-import { resolveAttachTarget, attachTo } from './exec/attach.ts';
+import { attachTo, resolveAttachTarget } from './exec/attach.ts';
 import { printContainerLog } from './logs/consume.ts';
 
 const isReady = ({ status }: Json): boolean =>

@@ -1,7 +1,7 @@
 // kubectl scale: sets the number of replicas through the scale subresource.
 import { goQuote } from '#lib/go/goFormat.ts';
 import type { Json } from '#lib/json.ts';
-import { type KubectlCall, CommandError, type Program, type KubectlVerb } from '../call.ts';
+import { CommandError, type KubectlCall, type KubectlVerb, type Program } from '../call.ts';
 import { getDryRunStrategy, operationPrinter } from '../printers/index.ts';
 import { buildResources, fileOptionsOf, type ResourceInfo } from '../resources/index.ts';
 import { changeCausePatch } from './changeCause.ts';

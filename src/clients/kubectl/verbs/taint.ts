@@ -1,17 +1,18 @@
 // kubectl taint: adds and removes node taints.
-import { errorMessage } from '#lib/errors.ts';
-import { goQuote } from '#lib/go/goFormat.ts';
+
 import { isQualifiedName, isValidLabelValue } from '#kubernetes/apimachinery/names.ts';
-import { deepCopy, type Json } from '#lib/json.ts';
 import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
 import { createTwoWayMergePatch } from '#kubernetes/apimachinery/strategicDiff.ts';
 import { patchLookupForKind } from '#kubernetes/apis/schema.ts';
-import { type KubectlCall, CommandError, type Program, usageError, type KubectlVerb } from '../call.ts';
+import { errorMessage } from '#lib/errors.ts';
+import { goQuote } from '#lib/go/goFormat.ts';
+import { deepCopy, type Json } from '#lib/json.ts';
+import { CommandError, type KubectlCall, type KubectlVerb, type Program, usageError } from '../call.ts';
 import { aggregateErrors, NoResourceMatch } from '../errors.ts';
 import { getDryRunStrategy } from '../printers/index.ts';
 import { buildResources, type ResourceInfo } from '../resources/index.ts';
-import { fieldValidation, patchInfo } from './write.ts';
 import { typedPrinter } from '../typedObjects.ts';
+import { fieldValidation, patchInfo } from './write.ts';
 
 interface Taint {
   key: string;

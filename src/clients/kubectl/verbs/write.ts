@@ -1,12 +1,13 @@
 // Helpers for commands that write objects: request paths, and the query parameters for --dry-run, --field-manager and
 // --validate.
-import { patchContentTypes, type PatchType } from '#kubernetes/client/patchTypes.ts';
+
+import { isReason } from '#kubernetes/apimachinery/status.ts';
+import { type PatchType, patchContentTypes } from '#kubernetes/client/patchTypes.ts';
 import { errorMessage } from '#lib/errors.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
 import { getOwn, type Json } from '#lib/json.ts';
-import { isReason } from '#kubernetes/apimachinery/status.ts';
-import { type KubectlCall, CommandError } from '../call.ts';
-import { type RestMapping, buildResourcePath } from '../factory.ts';
+import { CommandError, type KubectlCall } from '../call.ts';
+import { buildResourcePath, type RestMapping } from '../factory.ts';
 import { getDryRunStrategy } from '../printers/index.ts';
 import { normalizeObjectResponse, type ResourceInfo } from '../resources/index.ts';
 

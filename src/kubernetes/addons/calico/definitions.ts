@@ -1,8 +1,9 @@
 // The CustomResourceDefinitions of Calico and the Tigera operator.
-import { getDescribedSchema } from '../../apis/descriptions.ts';
+
 import { type Json, mapValues } from '#lib/json.ts';
 import type { KubeObject } from '../../apimachinery/object.ts';
-import { freeFormSchema, buildCrd as definitionOf, type CrdOptions } from '../definitions.ts';
+import { getDescribedSchema } from '../../apis/descriptions.ts';
+import { type CrdOptions, buildCrd as definitionOf, freeFormSchema } from '../definitions.ts';
 
 const open = freeFormSchema;
 const text = { type: 'string' };

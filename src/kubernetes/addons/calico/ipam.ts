@@ -1,9 +1,9 @@
 // Calico IPAM: each node is assigned address blocks from the IPPools for its Pods.
-import { parseIpPrefix, networkOf, formatIpPrefix } from '#lib/formats/ip.ts';
+import { formatIpPrefix, networkOf, parseIpPrefix } from '#lib/formats/ip.ts';
 import type { Json } from '#lib/json.ts';
+import { seededInt } from '#lib/sim/index.ts';
 import type { KubeObject } from '../../apimachinery/object.ts';
 import type { Client } from '../../client/index.ts';
-import { seededInt } from '#lib/sim/index.ts';
 
 const group = 'crd.projectcalico.org';
 export const ipPoolsResource = `ippools.${group}`;

@@ -1,7 +1,7 @@
 // The calico.yaml manifest, which installs Calico without the operator.
 import type { Json } from '#lib/json.ts';
 import type { KubeObject } from '../../apimachinery/object.ts';
-import { account, roleBinding, clusterRole, configMap, buildMetadata, envVars } from '../objects.ts';
+import { account, buildMetadata, clusterRole, configMap, envVars, roleBinding } from '../objects.ts';
 import { calicoDefinitions } from './definitions.ts';
 import { controllerRules, kubeControllers, networkConfig, nodeDaemonSet, nodeRules, pluginRules } from './node.ts';
 

@@ -3,13 +3,13 @@
 import type { Json } from '#lib/json.ts';
 import type { KubeObject } from '../../apimachinery/object.ts';
 import {
-  fieldRefEnvVars,
-  hostPathVolumes,
   type AddonLabels,
   buildMetadata,
+  envVars,
+  fieldRefEnvVars,
+  hostPathVolumes,
   mounts,
   rule,
-  envVars,
   workload,
 } from '../objects.ts';
 

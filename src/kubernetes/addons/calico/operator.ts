@@ -3,15 +3,15 @@ import type { Json } from '#lib/json.ts';
 import type { KubeObject } from '../../apimachinery/object.ts';
 import {
   account,
-  roleBinding,
+  buildMetadata,
   clusterRole,
+  envVars,
   fieldRefEnvVars,
   hostPathVolumes,
-  buildMetadata,
   mounts,
   namespaceObject,
+  roleBinding,
   rule,
-  envVars,
   workload,
 } from '../objects.ts';
 import { calicoDefinitions, operatorDefinitions } from './definitions.ts';

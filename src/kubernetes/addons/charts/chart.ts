@@ -2,7 +2,7 @@
 // as in the real chart.
 import type { Json } from '#lib/json.ts';
 import { textAfterLast } from '#lib/strings.ts';
-import { resolveStandInVersion, standInAnnotations, type StandInVersion } from '#lib/unsimulated/standIns.ts';
+import { resolveStandInVersion, type StandInVersion, standInAnnotations } from '#lib/unsimulated/standIns.ts';
 import { toYaml } from '#lib/yaml/yaml.ts';
 import type { KubeObject } from '../../apimachinery/object.ts';
 import { type ChartComponent, type ChartSource, servicePortsOf, valuesKeyOf } from './source.ts';

@@ -2,10 +2,10 @@
 import { createHash } from 'node:crypto';
 import { gzipSync } from 'node:zlib';
 import { packTar } from '#lib/formats/tar.ts';
-import { textAfterLast } from '#lib/strings.ts';
-import { toYaml } from '#lib/yaml/yaml.ts';
 import type { Json } from '#lib/json.ts';
+import { textAfterLast } from '#lib/strings.ts';
 import type { WebResponse } from '#lib/wire/index.ts';
+import { toYaml } from '#lib/yaml/yaml.ts';
 import { buildChartFiles, chartMetadataOf, findChartVersion, listedVersionsOf } from './chart.ts';
 import { hubNames, registries, repositories } from './repositories.ts';
 import type { ChartSource } from './source.ts';

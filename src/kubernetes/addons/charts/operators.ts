@@ -1,11 +1,12 @@
 // Helm charts for cluster infrastructure: controllers, certificate management, GitOps and metrics.
-import type { ChartSource } from './source.ts';
+
 import { argoCdDefinitions, argoCdLimit, dexImage } from '../argoCd.ts';
 import { certManagerDefinitions } from '../certManager/definitions.ts';
 import { certManagerRules } from '../certManager/manifest.ts';
-import { configMap } from './extras.ts';
-import { optionalField, schedulingFields } from './templates.ts';
 import { rule } from '../objects.ts';
+import { configMap } from './extras.ts';
+import type { ChartSource } from './source.ts';
+import { optionalField, schedulingFields } from './templates.ts';
 
 const readVerbs = ['get', 'list', 'watch'];
 const everything = rule(['*'], ['*'], ['*']);

@@ -1,6 +1,7 @@
 // Small practice charts, served by the repository in the lab network. All of their versions are installable.
-import type { ChartSource } from './source.ts';
+
 import { buildCrd, buildSchemalessCrds, stringSchema } from '../definitions.ts';
+import type { ChartSource } from './source.ts';
 
 const buildVaultletCrd = () =>
   buildCrd({

@@ -1,5 +1,5 @@
 // Commonly used chart repository URLs and the charts that each one serves.
-import { argoCd, certManager, ingressNginx, metricsServer } from './operators.ts';
+
 import {
   brigadeCharts,
   grafana,
@@ -10,10 +10,11 @@ import {
   prometheus,
 } from './applications.ts';
 import { bitnamiCharts } from './bitnami.ts';
-import { traefik } from './traefik.ts';
-import type { ChartSource } from './source.ts';
 import { metallb, nginxGatewayFabric, tigera } from './manifests.ts';
+import { argoCd, certManager, ingressNginx, metricsServer } from './operators.ts';
 import { practiceCharts } from './practice.ts';
+import type { ChartSource } from './source.ts';
+import { traefik } from './traefik.ts';
 
 /** Keyed by URL without the scheme or a trailing slash. */
 export const repositories: Readonly<Record<string, readonly ChartSource[]>> = {

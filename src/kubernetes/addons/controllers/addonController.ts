@@ -1,11 +1,11 @@
 // The common framework of installable controllers. They list and watch with their Pod's ServiceAccount and resync
 // everything after each change.
 import { formatKlogHeader } from '#lib/go/klog.ts';
+import { earliest, type RequeueAt } from '#lib/sim/index.ts';
 import type { KubeObject } from '../../apimachinery/object.ts';
 import { ApiError } from '../../apimachinery/status.ts';
 import type { ObjectOf, ResourceName } from '../../apis/types.ts';
 import type { Client, Component, ComponentContext, ComponentInstance } from '../../client/index.ts';
-import { earliest, type RequeueAt } from '#lib/sim/index.ts';
 
 /** Returns the objects in the controller's informer cache for a resource. */
 export type InformerCache = <R extends string>(resource: ResourceName<R>) => readonly ObjectOf<R>[];

@@ -1,8 +1,8 @@
 // Simulates flanneld's effects on the API: it annotates its Node so that peers know where to send packets for that
 // node.
 import type { Component } from '../../client/index.ts';
-import { internalIpOf, markNodeNetworkReady, nodeOf } from './nodeNetwork.ts';
 import { createAddonComponent } from './addonController.ts';
+import { internalIpOf, markNodeNetworkReady, nodeOf } from './nodeNetwork.ts';
 
 export const flannel: Component = createAddonComponent({
   name: 'flannel',

@@ -1,10 +1,10 @@
 // Helpers with which Pod network agents update their Node: the NetworkUnavailable condition, and annotations for their
 // peers.
 import { parseTime } from '#lib/json.ts';
+import type { Instant } from '#lib/sim/index.ts';
 import { formatTime } from '../../apimachinery/object.ts';
 import type { Node } from '../../apis/types.ts';
 import type { ComponentInstance } from '../../client/index.ts';
-import type { Instant } from '#lib/sim/index.ts';
 import type { InformerCache } from './addonController.ts';
 
 /** Returns the Node on which the instance runs. */

@@ -1,7 +1,7 @@
 // Simulates Weave Net's effects on the API.
 import type { Component } from '../../client/index.ts';
-import { markNodeNetworkReady, nodeOf } from './nodeNetwork.ts';
 import { createAddonComponent } from './addonController.ts';
+import { markNodeNetworkReady, nodeOf } from './nodeNetwork.ts';
 
 export const weave: Component = createAddonComponent({
   name: 'weave',

@@ -1,11 +1,11 @@
 // Documentation examples for the guestbook, MongoDB, MySQL and WordPress.
 import { envVars } from '../objects.ts';
 import {
-  type DocsExamples,
   claim,
   claimSpec,
   claimVolume,
   container,
+  type DocsExamples,
   deployment,
   envFromKey,
   labeled,

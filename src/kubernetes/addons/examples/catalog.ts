@@ -1,7 +1,8 @@
 // All documentation examples. To add a topic, create its file and list it here.
-import type { DocsExamples } from './builders.ts';
+
 import { apiExamples } from './api.ts';
 import { applicationExamples } from './applications.ts';
+import type { DocsExamples } from './builders.ts';
 import { configMapExamples } from './configMaps.ts';
 import { environmentExamples } from './environment.ts';
 import { ingressExamples } from './ingress.ts';

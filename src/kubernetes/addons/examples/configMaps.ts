@@ -1,8 +1,8 @@
 // Documentation examples for ConfigMaps.
 import {
-  type DocsExamples,
   config,
   container,
+  type DocsExamples,
   deployment,
   emptyDir,
   envFromKey,

@@ -1,8 +1,8 @@
 // Documentation examples for environment variables and the downward API.
 import { envVars } from '../objects.ts';
 import {
-  type DocsExamples,
   container,
+  type DocsExamples,
   emptyDir,
   envFromField,
   envValueFrom,

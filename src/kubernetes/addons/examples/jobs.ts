@@ -1,8 +1,8 @@
 // Documentation examples for Jobs and CronJobs.
 import { envVars } from '../objects.ts';
 import {
-  type DocsExamples,
   container,
+  type DocsExamples,
   emptyDir,
   job,
   labeled,

@@ -1,9 +1,9 @@
 // Documentation examples for logging, sidecar containers and node agents.
 import { envVars } from '../objects.ts';
 import {
-  type DocsExamples,
   config,
   container,
+  type DocsExamples,
   deployment,
   emptyDir,
   hostPath,

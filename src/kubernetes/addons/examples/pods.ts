@@ -1,5 +1,5 @@
 // Pod examples from the documentation: commands, lifecycle hooks and probes.
-import { type DocsExamples, container, mounts, pod, withPorts } from './builders.ts';
+import { container, type DocsExamples, mounts, pod, withPorts } from './builders.ts';
 
 const goproxy = 'registry.k8s.io/goproxy:0.1';
 const agnhost = 'registry.k8s.io/e2e-test-images/agnhost:2.40';

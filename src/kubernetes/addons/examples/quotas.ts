@@ -1,5 +1,5 @@
 // Documentation examples for namespaces, LimitRanges and ResourceQuotas.
-import { type DocsExamples, claim, container, deployment, labeled, object, pod, withResources } from './builders.ts';
+import { claim, container, type DocsExamples, deployment, labeled, object, pod, withResources } from './builders.ts';
 
 const limits = (name: string, limit: object) => object('v1', 'LimitRange', name, { spec: { limits: [limit] } });
 const quota = (name: string, hard: object) => object('v1', 'ResourceQuota', name, { spec: { hard } });

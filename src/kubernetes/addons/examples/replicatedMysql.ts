@@ -1,10 +1,10 @@
 // Documentation examples for a replicated MySQL StatefulSet. Its replicas start empty and replicate everything from the
 import { envVars } from '../objects.ts';
 import {
-  type DocsExamples,
   claimSpec,
   config,
   container,
+  type DocsExamples,
   emptyDir,
   labeled,
   mounts,

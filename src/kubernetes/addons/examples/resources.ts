@@ -1,5 +1,5 @@
 // Documentation examples for resource requests and limits, QoS classes and resizing.
-import { type DocsExamples, container, inNamespace, pod, withResources } from './builders.ts';
+import { container, type DocsExamples, inNamespace, pod, withResources } from './builders.ts';
 
 const stress = (name: string, memory: string, requests: string, limits: string) =>
   container(`${name}-ctr`, 'polinux/stress', {

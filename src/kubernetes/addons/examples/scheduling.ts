@@ -1,9 +1,9 @@
 // Documentation examples for affinity, tolerations, topology spread, priorities and additional schedulers.
 import {
-  type DocsExamples,
   binding,
   config,
   container,
+  type DocsExamples,
   deployment,
   inNamespace,
   keyIn,

@@ -2,8 +2,8 @@
 import { encodeBase64 } from '#lib/formats/base64.ts';
 import { mapValues } from '#lib/json.ts';
 import {
-  type DocsExamples,
   container,
+  type DocsExamples,
   envFromKey,
   inNamespace,
   mounts,

@@ -1,6 +1,6 @@
 // Documentation examples for security contexts, RBAC, certificates and auditing.
 import { toYaml } from '#lib/yaml/yaml.ts';
-import { type DocsExamples, binding, container, mounts, pod, role, rule, withPorts } from './builders.ts';
+import { binding, container, type DocsExamples, mounts, pod, role, rule, withPorts } from './builders.ts';
 
 const readVerbs = ['get', 'watch', 'list'];
 const certificates = 'certificates.k8s.io';

@@ -1,8 +1,8 @@
 // Documentation examples for Services and DNS.
 import {
-  type DocsExamples,
   binding,
   container,
+  type DocsExamples,
   deployment,
   inNamespace,
   labeled,

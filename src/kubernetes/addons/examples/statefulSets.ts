@@ -1,9 +1,9 @@
 // Documentation examples for StatefulSets and disruption budgets.
 import { envVars } from '../objects.ts';
 import {
-  type DocsExamples,
   claimSpec,
   container,
+  type DocsExamples,
   envFromField,
   labeled,
   mounts,

@@ -1,9 +1,9 @@
 // Documentation examples for volumes, PersistentVolumes and StorageClasses.
 import {
-  type DocsExamples,
   claim,
   claimVolume,
   container,
+  type DocsExamples,
   hostPath,
   mounts,
   object,

@@ -1,8 +1,8 @@
 // Documentation examples for Deployments, ReplicaSets and their autoscalers.
 import { envVars } from '../objects.ts';
 import {
-  type DocsExamples,
   container,
+  type DocsExamples,
   deployment,
   labeled,
   object,

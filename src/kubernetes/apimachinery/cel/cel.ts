@@ -2,21 +2,21 @@
 // messages.
 import { Environment } from '@marcbachmann/cel-js';
 import { errorMessage } from '#lib/errors.ts';
+import { getOwn, type Json } from '#lib/json.ts';
 import { textBefore } from '#lib/strings.ts';
-import type { CelNode } from './celCheckContext.ts';
+import { Quantity } from '../quantity.ts';
 import { checkCel } from './celCheck.ts';
+import type { CelNode } from './celCheckContext.ts';
 import { estimateCelCost } from './celCost.ts';
 import { extendHasCalls } from './celHas.ts';
 import { goMatchesName, registerLibraries } from './celLibraries.ts';
 import { rewriteMessageLiterals } from './celMessages.ts';
 import { CelMeter, celPerCallLimit, costLimitExceededMessage } from './celMeter.ts';
 import { escapeCelName } from './celNames.ts';
-import { formatCelError, formatCelSyntaxError } from './celSyntax.ts';
-import { CelAuthorizer } from './celValues.ts';
 import type { CelSizeBounds } from './celSizes.ts';
+import { formatCelError, formatCelSyntaxError } from './celSyntax.ts';
 import { type CelType, formatCelType } from './celTypes.ts';
-import { getOwn, type Json } from '#lib/json.ts';
-import { Quantity } from '../quantity.ts';
+import { CelAuthorizer } from './celValues.ts';
 
 export type CelVariables = Readonly<Record<string, unknown>>;
 

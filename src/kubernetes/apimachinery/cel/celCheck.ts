@@ -1,13 +1,15 @@
 // The CEL type checker. Reports the same compile-time errors as cel-go, at the same positions.
 import { getOwn } from '#lib/json.ts';
+import type { CelCheckContext, CelNode } from './celCheckContext.ts';
+import { macros } from './celMacros.ts';
+import { overloadsOf } from './celOverloads.ts';
 import {
-  unifyTypes,
-  type CelTypeBindings,
   boolType,
   type CelType,
-  formatCelType,
+  type CelTypeBindings,
   dynType,
   errorType,
+  formatCelType,
   intType,
   isDynamic,
   listType,
@@ -20,11 +22,9 @@ import {
   stringType,
   substitute,
   typeType,
+  unifyTypes,
   unwrapOptional,
 } from './celTypes.ts';
-import { macros } from './celMacros.ts';
-import { overloadsOf } from './celOverloads.ts';
-import type { CelNode, CelCheckContext } from './celCheckContext.ts';
 
 /** A type-check error and its character offset. */
 interface CelCheckIssue {

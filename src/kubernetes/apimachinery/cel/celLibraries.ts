@@ -1,10 +1,10 @@
 // The Kubernetes CEL libraries: lists, strings, regular expressions, quantities and IP addresses.
 import type { Environment } from '@marcbachmann/cel-js';
 import { succeeds } from '#lib/errors.ts';
-import { registerComprehensions } from './celComprehensions.ts';
-import { registerValues } from './celValues.ts';
 import { goRegexp } from '#lib/go/goRegexp.ts';
 import { parseQuantity, Quantity } from '../quantity.ts';
+import { registerComprehensions } from './celComprehensions.ts';
+import { registerValues } from './celValues.ts';
 
 /**
  * The built-in `matches` uses JavaScript regular expressions, so cel.ts redirects calls to the function with this name.

@@ -1,11 +1,11 @@
 // Type-checks the CEL macros: list and map comprehensions, has(), and the macros of optional values.
-import type { CelNode, CelCheckContext } from './celCheckContext.ts';
+import type { CelCheckContext, CelNode } from './celCheckContext.ts';
 import {
   boolType,
   type CelType,
-  formatCelType,
   dynType,
   errorType,
+  formatCelType,
   intType,
   listType,
   mapType,

@@ -1,18 +1,19 @@
 // Kubernetes-specific CEL values: IP addresses, CIDRs, URLs, semantic versions, name formats and the authorizer.
-import { tryOr } from '#lib/errors.ts';
-import { getOwn } from '#lib/json.ts';
+
 import type { Environment } from '@marcbachmann/cel-js';
+import { tryOr } from '#lib/errors.ts';
 import {
+  formatIpAddress,
+  formatIpPrefix,
   type IpAddress,
   type IpPrefix,
   isInPrefix,
+  networkOf,
   parseIpAddress,
   parseIpPrefix,
-  formatIpAddress,
-  networkOf,
   prefixContains,
-  formatIpPrefix,
 } from '#lib/formats/ip.ts';
+import { getOwn } from '#lib/json.ts';
 import {
   isDNS1035Label,
   isDNS1123Label,

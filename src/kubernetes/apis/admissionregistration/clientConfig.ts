@@ -1,8 +1,9 @@
 // Validates a webhook's clientConfig, which is either a URL or a reference to a Service.
-import { type FieldError, type FieldPath, invalidValue, required } from '../../apimachinery/fieldErrors.ts';
-import { isDNS1123Subdomain, isValidPortNum } from '../../apimachinery/names.ts';
+
 import type { Json } from '#lib/json.ts';
 import { hasAtLeast } from '#lib/tuples.ts';
+import { type FieldError, type FieldPath, invalidValue, required } from '../../apimachinery/fieldErrors.ts';
+import { isDNS1123Subdomain, isValidPortNum } from '../../apimachinery/names.ts';
 
 const form = '; desired format: https://host[/path]';
 

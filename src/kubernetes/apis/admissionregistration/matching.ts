@@ -1,4 +1,6 @@
 // Validation and defaults for the rules, selectors and match conditions of webhooks and admission policies.
+
+import type { Json } from '#lib/json.ts';
 import {
   duplicate,
   type FieldError,
@@ -8,11 +10,10 @@ import {
   required,
   tooMany,
 } from '../../apimachinery/fieldErrors.ts';
-import type { Json } from '#lib/json.ts';
 import { validateOptionalOneOf, validatePathSegment, validateQualifiedName } from '../support/checks.ts';
 import { validateEach } from '../validation/each.ts';
 import { validateLabelSelector } from '../validation/labels.ts';
-import { expressionErrors, type AdmissionCelScope } from './expressions.ts';
+import { type AdmissionCelScope, expressionErrors } from './expressions.ts';
 
 const operations = ['*', 'CONNECT', 'CREATE', 'DELETE', 'UPDATE'];
 const scopes = ['*', 'Cluster', 'Namespaced'];

@@ -1,4 +1,6 @@
 // Defaults, validation and table rows shared by validating and mutating admission policies and their bindings.
+
+import type { Json } from '#lib/json.ts';
 import { isReserved } from '../../apimachinery/cel/celNames.ts';
 import { dynType, objectType } from '../../apimachinery/cel/celTypes.ts';
 import {
@@ -13,7 +15,6 @@ import {
 } from '../../apimachinery/fieldErrors.ts';
 import { formatLabels } from '../../apimachinery/labels.ts';
 import { isDNS1035Label, isDNS1123Subdomain } from '../../apimachinery/names.ts';
-import type { Json } from '#lib/json.ts';
 import type { TableRowCell } from '../kind.ts';
 import {
   validateDns1123Subdomain,
@@ -22,15 +23,15 @@ import {
   validatePathSegment,
 } from '../support/checks.ts';
 import { ageOf } from '../support/columns.ts';
-import { validateEach } from '../validation/each.ts';
-import { validateLabelSelector } from '../validation/labels.ts';
 import type {
   MutatingAdmissionPolicy,
   MutatingAdmissionPolicyBinding,
   ValidatingAdmissionPolicy,
   ValidatingAdmissionPolicyBinding,
 } from '../types.ts';
-import { expressionErrors, type AdmissionCelScope, createAdmissionScope, withVariables } from './expressions.ts';
+import { validateEach } from '../validation/each.ts';
+import { validateLabelSelector } from '../validation/labels.ts';
+import { type AdmissionCelScope, createAdmissionScope, expressionErrors, withVariables } from './expressions.ts';
 import { applyMatchDefaults, validateMatchConditions, validateMatchResources } from './matching.ts';
 
 const noVariables = objectType('kubernetes.variables', {});

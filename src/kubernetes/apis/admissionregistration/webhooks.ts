@@ -1,16 +1,17 @@
 // Validation shared by validating and mutating webhooks.
-import { duplicate, type FieldError, FieldPath, invalidValue, required } from '../../apimachinery/fieldErrors.ts';
+
 import type { Json } from '#lib/json.ts';
-import type { TableRowCell } from '../kind.ts';
+import { duplicate, type FieldError, FieldPath, invalidValue, required } from '../../apimachinery/fieldErrors.ts';
 import { isDNS1123Subdomain } from '../../apimachinery/names.ts';
+import type { TableRowCell } from '../kind.ts';
 import { validateDns1035Label, validateOneOf, validateOptionalOneOf } from '../support/checks.ts';
 import { ageOf } from '../support/columns.ts';
+import type { MutatingWebhookConfiguration, ValidatingWebhookConfiguration } from '../types.ts';
 import { validateEach } from '../validation/each.ts';
 import { validateLabelSelector } from '../validation/labels.ts';
-import type { MutatingWebhookConfiguration, ValidatingWebhookConfiguration } from '../types.ts';
 import { clientConfigErrors } from './clientConfig.ts';
 import { createAdmissionScope } from './expressions.ts';
-import { validateMatchConditions, ruleErrors } from './matching.ts';
+import { ruleErrors, validateMatchConditions } from './matching.ts';
 
 const versions = ['v1', 'v1beta1'];
 const effects = ['None', 'NoneOnDryRun'];

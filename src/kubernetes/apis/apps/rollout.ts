@@ -1,6 +1,7 @@
 // Types and helpers for `kubectl rollout`: status, revision history and rollback.
-import { fromLabelSelector, formatSelector } from '../../apimachinery/labels.ts';
+
 import { deepCopy, deepEqual, type Json } from '#lib/json.ts';
+import { formatSelector, fromLabelSelector } from '../../apimachinery/labels.ts';
 import { controllerOf, type KubeObject } from '../../apimachinery/object.ts';
 import { strategicMergePatch } from '../../apimachinery/strategicMerge.ts';
 import { patchLookupForKind } from '../schema.ts';

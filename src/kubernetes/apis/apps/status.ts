@@ -1,6 +1,7 @@
 // Validates the counters in a workload's status: none may be negative or exceed the total that bounds it.
-import { type FieldError, FieldPath, invalidValue } from '../../apimachinery/fieldErrors.ts';
+
 import type { Json } from '#lib/json.ts';
+import { type FieldError, FieldPath, invalidValue } from '../../apimachinery/fieldErrors.ts';
 import { validateNonNegative } from '../support/checks.ts';
 
 interface Counts {

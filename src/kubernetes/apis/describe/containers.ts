@@ -13,7 +13,7 @@ import type {
 } from '../types.ts';
 import type { DescribeWriter } from './describeWriter.ts';
 import { writeEnvironment } from './environment.ts';
-import { orNone, sortedKeys, formatTrueFalse } from './metadata.ts';
+import { formatTrueFalse, orNone, sortedKeys } from './metadata.ts';
 import { formatProbe } from './probes.ts';
 
 interface ContainersOptions {

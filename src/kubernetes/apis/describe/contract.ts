@@ -1,8 +1,9 @@
 // The interface of a `kubectl describe` describer and its read access to the cluster.
+
+import type { Release } from '#releases/index.ts';
 import type { KubeObject } from '../../apimachinery/object.ts';
 import type { ObjectOf, ResourceName } from '../types.ts';
 import type { DescribeWriter } from './describeWriter.ts';
-import type { Release } from '#releases/index.ts';
 
 interface DescribeListQuery {
   /** Omit to list across all namespaces. */

@@ -1,8 +1,8 @@
 // The output writer for `kubectl describe`: collects indented lines of tab-separated cells and aligns them on flush.
-import { shortMonthNames, shortDayNames } from '#lib/formats/calendar.ts';
-import { parseTime } from '#lib/json.ts';
+import { shortDayNames, shortMonthNames } from '#lib/formats/calendar.ts';
 import { describeOptions, TabWriter } from '#lib/go/tabwriter.ts';
 import { wallTime } from '#lib/go/timeZone.ts';
+import { parseTime } from '#lib/json.ts';
 import type { Release } from '#releases/index.ts';
 
 /** Indents by two spaces per level. */

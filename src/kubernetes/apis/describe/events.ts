@@ -1,8 +1,9 @@
 // The Events section of `kubectl describe`.
-import { escapeFieldValue } from '../../apimachinery/fields.ts';
+
 import { parseTime } from '#lib/json.ts';
-import { formatTimeSince } from '../support/columns.ts';
+import { escapeFieldValue } from '../../apimachinery/fields.ts';
 import type { KubeObject } from '../../apimachinery/object.ts';
+import { formatTimeSince } from '../support/columns.ts';
 import type { Event } from '../types.ts';
 import type { DescribeContext, DescribeReader, Describer, EventReference } from './contract.ts';
 import type { DescribeWriter } from './describeWriter.ts';

@@ -1,8 +1,8 @@
 // Shared helpers that print names, labels, annotations and timestamps for `kubectl describe`.
 import { byCodePoint } from '#lib/go/goFormat.ts';
 import { parseTime } from '#lib/json.ts';
-import { controllerOf, type KubeObject } from '../../apimachinery/object.ts';
 import type { Labels } from '../../apimachinery/labels.ts';
+import { controllerOf, type KubeObject } from '../../apimachinery/object.ts';
 import type { DescribeWriter } from './describeWriter.ts';
 
 export const sortedKeys = (map: object | undefined): string[] => Object.keys(map ?? {}).sort(byCodePoint);

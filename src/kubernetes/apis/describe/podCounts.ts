@@ -1,5 +1,5 @@
 // Counts a controller's Pods by phase for `kubectl describe`.
-import { fromLabelSelector, formatSelector } from '../../apimachinery/labels.ts';
+import { formatSelector, fromLabelSelector } from '../../apimachinery/labels.ts';
 import { controllerOf, type KubeObject } from '../../apimachinery/object.ts';
 import type { LabelSelector } from '../types.ts';
 import type { DescribeReader } from './contract.ts';

@@ -1,7 +1,7 @@
 // Formats a container probe as one line for `kubectl describe`.
 import { goValue } from '#lib/go/goFormat.ts';
-import type { HTTPGetAction, Probe } from '../types.ts';
 import type { Release } from '#releases/index.ts';
+import type { HTTPGetAction, Probe } from '../types.ts';
 
 const percentEncode = (char: string): string =>
   [...Buffer.from(char)].map((byte) => `%${byte.toString(16).toUpperCase().padStart(2, '0')}`).join('');

@@ -2,9 +2,9 @@
 import { goValue } from '#lib/go/goFormat.ts';
 import { parseQuantity } from '../../apimachinery/quantity.ts';
 import type {
+  ConfigMapProjection,
   CSIPersistentVolumeSource,
   CSIVolumeSource,
-  ConfigMapProjection,
   DownwardAPIVolumeSource,
   EmptyDirVolumeSource,
   ISCSIPersistentVolumeSource,

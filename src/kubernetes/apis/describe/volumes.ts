@@ -3,9 +3,9 @@ import type { Json } from '#lib/json.ts';
 import type { PersistentVolumeSpec, Volume } from '../types.ts';
 import type { DescribeWriter } from './describeWriter.ts';
 import {
-  type VolumeSourceField,
   persistentVolumeSourceFormats,
   podVolumeSourceFormats,
+  type VolumeSourceField,
   type VolumeSourceFormat,
 } from './volumeSources.ts';
 

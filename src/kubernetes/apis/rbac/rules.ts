@@ -1,9 +1,10 @@
 // Validation, defaults and table rows shared by Role, ClusterRole and their bindings.
+
+import { deepEqual, type Json } from '#lib/json.ts';
 import { type FieldError, FieldPath, invalidValue, notSupported, required } from '../../apimachinery/fieldErrors.ts';
 import { isDNS1123Subdomain } from '../../apimachinery/names.ts';
-import { deepEqual, type Json } from '#lib/json.ts';
 import type { TableRowCell } from '../kind.ts';
-import { validateWithNameRule, validatePathSegment } from '../support/checks.ts';
+import { validatePathSegment, validateWithNameRule } from '../support/checks.ts';
 import { ageOf } from '../support/columns.ts';
 import { toGoStruct } from '../support/goStructs.ts';
 import type { ClusterRoleBinding, RoleBinding, Subject } from '../types.ts';

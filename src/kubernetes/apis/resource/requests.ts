@@ -1,4 +1,6 @@
 // Defaults and validation for the device requests of a ResourceClaim. ResourceClaimTemplates use the same spec.
+
+import type { Json } from '#lib/json.ts';
 import {
   duplicate,
   type FieldError,
@@ -8,15 +10,14 @@ import {
   required,
   tooMany,
 } from '../../apimachinery/fieldErrors.ts';
-import type { Json } from '#lib/json.ts';
 import { validateDns1123Label, validateDns1123Subdomain } from '../support/checks.ts';
 import { validateEach } from '../validation/each.ts';
 import {
-  validateDeviceConfigs,
-  validateQualifiedAttributeName,
   validateBoundedList,
+  validateDeviceConfigs,
   validateDeviceSelectors,
   validateDeviceToleration,
+  validateQualifiedAttributeName,
 } from './selectors.ts';
 
 const maxRequests = 32;

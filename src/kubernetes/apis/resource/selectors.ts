@@ -1,4 +1,6 @@
 // Validation shared by ResourceClaims and DeviceClasses: CEL device selectors and opaque driver parameters.
+
+import type { Json } from '#lib/json.ts';
 import { compileCel } from '../../apimachinery/cel/cel.ts';
 import { boolType, dynType, mapType, objectType, opaqueType, stringType } from '../../apimachinery/cel/celTypes.ts';
 import {
@@ -11,7 +13,6 @@ import {
   tooMany,
 } from '../../apimachinery/fieldErrors.ts';
 import { isValidLabelValue } from '../../apimachinery/names.ts';
-import type { Json } from '#lib/json.ts';
 import { validateDns1123Subdomain, validateQualifiedName, validateWithNameRule } from '../support/checks.ts';
 import { validateEach } from '../validation/each.ts';
 

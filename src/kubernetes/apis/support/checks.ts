@@ -1,4 +1,6 @@
 // Field validators shared by several kinds. Each returns a list of FieldErrors.
+
+import { deepEqual, type Json } from '#lib/json.ts';
 import {
   duplicate,
   type FieldError,
@@ -17,7 +19,6 @@ import {
   isValidPortNum,
   type NameRule,
 } from '../../apimachinery/names.ts';
-import { deepEqual, type Json } from '#lib/json.ts';
 
 /** Applies a name rule and returns one Invalid error per message. */
 export const validateWithNameRule = (rule: NameRule, at: FieldPath | string, value: string): FieldError[] =>

@@ -1,14 +1,15 @@
 // Strict validation of IP address and CIDR fields, as required for new values.
-import { textBefore } from '#lib/strings.ts';
-import { type FieldError, type FieldPath, invalidValue } from '../../apimachinery/fieldErrors.ts';
+
 import {
+  formatIpAddress,
+  formatIpPrefix,
   isInPrefix,
+  networkOf,
   parseIpAddress,
   parseIpPrefix,
-  formatIpAddress,
-  networkOf,
-  formatIpPrefix,
 } from '#lib/formats/ip.ts';
+import { textBefore } from '#lib/strings.ts';
+import { type FieldError, type FieldPath, invalidValue } from '../../apimachinery/fieldErrors.ts';
 
 /** Strips the leading zeros that legacy parsers accept in IPv4 octets. */
 const stripLeadingZeros = (text: string): string => text.replace(/(^|[.:])0+(?=\d+(\.|$|\/))/g, '$1');

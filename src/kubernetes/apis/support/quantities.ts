@@ -1,6 +1,7 @@
 // Validates and formats resource quantities.
-import { type FieldError, type FieldPath, invalidValue } from '../../apimachinery/fieldErrors.ts';
+
 import type { Json } from '#lib/json.ts';
+import { type FieldError, type FieldPath, invalidValue } from '../../apimachinery/fieldErrors.ts';
 import { canonicalizeQuantity, parseQuantity } from '../../apimachinery/quantity.ts';
 
 export const validateNonNegativeQuantity = (at: FieldPath, amount: Json): FieldError[] =>

@@ -1,6 +1,7 @@
 // Helpers that apply a validator to each item of a list or to an optional value.
-import type { FieldError, FieldPath } from '../../apimachinery/fieldErrors.ts';
+
 import type { Json } from '#lib/json.ts';
+import type { FieldError, FieldPath } from '../../apimachinery/fieldErrors.ts';
 
 export type FieldValidator = (at: FieldPath, value: Json) => FieldError[];
 

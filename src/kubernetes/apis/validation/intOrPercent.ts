@@ -1,7 +1,8 @@
 // Validates fields that hold a count or a percentage: `maxSurge: 1`, `minAvailable: 50%`.
+
+import type { Json } from '#lib/json.ts';
 import { type FieldError, type FieldPath, invalidValue } from '../../apimachinery/fieldErrors.ts';
 import { isValidPercent } from '../../apimachinery/names.ts';
-import type { Json } from '#lib/json.ts';
 import { validateNonNegative } from '../support/checks.ts';
 
 /** Accepts a percentage or a non-negative count. */

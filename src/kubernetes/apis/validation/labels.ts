@@ -1,10 +1,11 @@
 // Validates labels, annotations and label selectors. Mirrors apimachinery's metav1 validation.
+
+import type { Json } from '#lib/json.ts';
 import { memoizeByText } from '#lib/memoize.ts';
 import { compareText } from '#lib/strings.ts';
 import type { FieldError } from '../../apimachinery/fieldErrors.ts';
 import { type FieldPath, forbiddenField, invalidValue, required, tooLong } from '../../apimachinery/fieldErrors.ts';
 import { isQualifiedName, isValidLabelValue } from '../../apimachinery/names.ts';
-import type { Json } from '#lib/json.ts';
 import { validateImmutableField, validateQualifiedName, validateWithNameRule } from '../support/checks.ts';
 
 const annotationsLimit = 256 * 1024;

@@ -10,7 +10,7 @@ import {
 } from '../../apimachinery/names.ts';
 import type { KubeObject, ObjectMeta, OwnerReference } from '../../apimachinery/object.ts';
 import type { Kind } from '../kind.ts';
-import { validateImmutableField, validateWithNameRule, validateNonNegative } from '../support/checks.ts';
+import { validateImmutableField, validateNonNegative, validateWithNameRule } from '../support/checks.ts';
 import { validateAnnotations, validateLabels } from './labels.ts';
 
 export interface MetadataValidationOptions {

@@ -1,4 +1,6 @@
 // Validators for the volume sources of Pods and PersistentVolumes.
+
+import type { Json } from '#lib/json.ts';
 import {
   type FieldError,
   type FieldPath,
@@ -8,7 +10,6 @@ import {
   tooLong,
 } from '../../apimachinery/fieldErrors.ts';
 import { inclusiveRangeError } from '../../apimachinery/names.ts';
-import type { Json } from '#lib/json.ts';
 import { validateDns1123Label, validateDns1123Subdomain, validateOptionalOneOf } from '../support/checks.ts';
 import type { FieldValidator } from './each.ts';
 import { sortedEntries } from './labels.ts';

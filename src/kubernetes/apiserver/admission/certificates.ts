@@ -1,7 +1,8 @@
 // Admission plugins for certificates: they check the permission to approve, sign or attest for a signer, and
 // reject client certificates for system:masters.
-import { parseCertificateRequest } from '#lib/pki/x509.ts';
+
 import { deepEqual } from '#lib/json.ts';
+import { parseCertificateRequest } from '#lib/pki/x509.ts';
 import { forbidden } from '../../apimachinery/status.ts';
 import type { CertificateSigningRequest, CertificateSigningRequestStatus } from '../../apis/types.ts';
 import { type AdmissionPlugin, type AdmissionRequest, isRequestFor } from './types.ts';

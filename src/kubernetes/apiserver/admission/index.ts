@@ -1,7 +1,8 @@
 // Runs the admission chain, which can mutate or reject a request that is otherwise valid and authorized.
-import { formatGroupResource } from '../../apis/resources.ts';
+
 import type { Json } from '#lib/json.ts';
 import type { KubeObject } from '../../apimachinery/object.ts';
+import { formatGroupResource } from '../../apis/resources.ts';
 import type { ResourceContext } from '../context.ts';
 import { orderedAdmissionPlugins } from './plugins.ts';
 import type { AdmissionOperation, AdmissionPlugin, AdmissionRequest } from './types.ts';

@@ -1,10 +1,11 @@
 // The LimitRanger admission plugin: applies the default requests and limits of LimitRanges and enforces their bounds.
-import { podResources } from '../../apis/quota.ts';
+
+import { joinErrorMessages } from '#lib/errors.ts';
 import { canonicalizeQuantity, parseQuantity, type Quantity } from '../../apimachinery/quantity.ts';
 import { forbidden } from '../../apimachinery/status.ts';
+import { podResources } from '../../apis/quota.ts';
 import type { Container, LimitRangeItem, PersistentVolumeClaimSpec, Pod } from '../../apis/types.ts';
 import { type AdmissionPlugin, type AdmissionRequest, createAdmissionReader, isRequestFor } from './types.ts';
-import { joinErrorMessages } from '#lib/errors.ts';
 
 type Amounts = Record<string, string>;
 

@@ -4,7 +4,7 @@ import { deepEqual } from '#lib/json.ts';
 import { textBefore } from '#lib/strings.ts';
 import { forbidden } from '../../apimachinery/status.ts';
 import type { Node, Pod } from '../../apis/types.ts';
-import { type AdmissionPlugin, type AdmissionRequest, isWrite, createAdmissionReader, isRequestFor } from './types.ts';
+import { type AdmissionPlugin, type AdmissionRequest, createAdmissionReader, isRequestFor, isWrite } from './types.ts';
 
 const throwForbidden = (request: AdmissionRequest, reason: string): never => {
   throw forbidden(request.resource, request.name, reason);

@@ -1,7 +1,7 @@
 // Small admission plugins that are disabled by default: AlwaysPullImages, DenyServiceExternalIPs and AlwaysDeny.
 import { forbidden } from '../../apimachinery/status.ts';
 import type { Pod } from '../../apis/types.ts';
-import { type AdmissionPlugin, type AdmissionRequest, isWrite, isRequestFor } from './types.ts';
+import { type AdmissionPlugin, type AdmissionRequest, isRequestFor, isWrite } from './types.ts';
 
 const isPod = (request: AdmissionRequest): request is AdmissionRequest<Pod> =>
   isRequestFor(request, 'pods') && (request.subresource === '' || request.subresource === 'ephemeralcontainers');

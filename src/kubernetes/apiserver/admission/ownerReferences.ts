@@ -1,9 +1,10 @@
 // The OwnerReferencesPermissionEnforcement admission plugin. Changing ownerReferences requires permission to delete the
 // object, and setting blockOwnerDeletion requires permission to update the owner's finalizers. Disabled by default.
-import { findBuiltInByKind, splitGroupVersion } from '../../apis/resources.ts';
+
 import { deepEqual } from '#lib/json.ts';
 import type { OwnerReference } from '../../apimachinery/object.ts';
 import { forbidden } from '../../apimachinery/status.ts';
+import { findBuiltInByKind, splitGroupVersion } from '../../apis/resources.ts';
 import { type AdmissionPlugin, type AdmissionRequest, isWrite } from './types.ts';
 
 function isAuthorized(

@@ -19,11 +19,11 @@ import {
   podNodeSelector,
   podTolerationRestriction,
 } from './placement.ts';
+import { podResizeValidator } from './podResize.ts';
 import { podSecurity } from './podSecurity/index.ts';
 import { mutatingAdmissionPolicy } from './policies/mutating.ts';
 import { validatingAdmissionPolicy } from './policies/validating.ts';
 import { mutatingAdmissionWebhook, validatingAdmissionWebhook } from './policies/webhooks.ts';
-import { podResizeValidator } from './podResize.ts';
 import { priority } from './priority.ts';
 import { resourceQuota } from './resourceQuota.ts';
 import { runtimeClass } from './runtimeClass.ts';

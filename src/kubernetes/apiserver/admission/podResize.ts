@@ -1,7 +1,8 @@
 // The PodResizeValidator admission plugin: rejects a resize that requests more than the Node's allocatable resources.
-import { podResources } from '../../apis/quota.ts';
+
 import { parseQuantity } from '../../apimachinery/quantity.ts';
 import { forbidden } from '../../apimachinery/status.ts';
+import { podResources } from '../../apis/quota.ts';
 import { type AdmissionPlugin, createAdmissionReader, isRequestFor } from './types.ts';
 
 /** Divisors that convert nano-units to millicores and bytes. */

@@ -1,12 +1,13 @@
 // The ResourceQuota admission plugin: checks that a request fits every matching quota in its namespace and charges the
 // usage immediately.
-import { matchesQuotaScopes, resourceForQuotaName, type QuotaUsage, computeQuotaUsage } from '../../apis/quota.ts';
+
 import { deepCopy } from '#lib/json.ts';
+import { hasAtLeast } from '#lib/tuples.ts';
 import { parseQuantity, Quantity } from '../../apimachinery/quantity.ts';
 import { forbidden } from '../../apimachinery/status.ts';
+import { computeQuotaUsage, matchesQuotaScopes, type QuotaUsage, resourceForQuotaName } from '../../apis/quota.ts';
 import type { Container, Pod, ResourceQuota } from '../../apis/types.ts';
 import { type AdmissionPlugin, type AdmissionRequest, createAdmissionReader, isRequestFor } from './types.ts';
-import { hasAtLeast } from '#lib/tuples.ts';
 
 /** Resources that every container must specify if a quota limits them. */
 const compute = /^(cpu|memory|(requests|limits)\.(cpu|memory))$/;

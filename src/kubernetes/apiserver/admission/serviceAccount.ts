@@ -1,7 +1,8 @@
 // The ServiceAccount admission plugin: assigns a ServiceAccount to each new Pod and mounts its token.
+
+import { seededSuffix } from '#lib/sim/index.ts';
 import { forbidden } from '../../apimachinery/status.ts';
 import type { Pod, Volume } from '../../apis/types.ts';
-import { seededSuffix } from '#lib/sim/index.ts';
 import { type AdmissionPlugin, type AdmissionRequest, createAdmissionReader, isRequestFor } from './types.ts';
 
 const mountPath = '/var/run/secrets/kubernetes.io/serviceaccount';

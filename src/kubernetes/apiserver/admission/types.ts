@@ -1,6 +1,7 @@
 // The admission plugin interface and the request that plugins receive.
-import type { ResourceDefinition } from '../../apis/resources.ts';
+
 import type { KubeObject } from '../../apimachinery/object.ts';
+import type { ResourceDefinition } from '../../apis/resources.ts';
 import type { BuiltInResources, ObjectOf, ResourceName } from '../../apis/types.ts';
 import type { ResourceContext } from '../context.ts';
 

@@ -2,7 +2,7 @@
 // kube-aggregator's remote available controller.
 import { deepEqual, type Json } from '#lib/json.ts';
 import { formatTime, type KubeObject } from '../../apimachinery/object.ts';
-import type { ObjectChange, Client, Component, ComponentContext } from '../../client/index.ts';
+import type { Client, Component, ComponentContext, ObjectChange } from '../../client/index.ts';
 import { findMetricsServerFlags } from '../../client/metricsServerFlags.ts';
 import { isAuthenticationConfigMap, isProxyClientRejected } from './requestHeader.ts';
 

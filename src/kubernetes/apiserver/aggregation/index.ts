@@ -1,9 +1,10 @@
 // API aggregation: the resources of groups that APIServices delegate to other servers, and whether those servers are
 // available.
-import { type ResourceDefinition, formatGroupResource, getBuiltIn } from '../../apis/resources.ts';
+
 import type { Json } from '#lib/json.ts';
 import type { KubeObject } from '../../apimachinery/object.ts';
 import { createApiError } from '../../apimachinery/status.ts';
+import { formatGroupResource, getBuiltIn, type ResourceDefinition } from '../../apis/resources.ts';
 import type { RequestInfo } from '../route.ts';
 import type { LazyObjectList, Storage } from '../storage.ts';
 import { metricsResources } from './metricsResources.ts';

@@ -1,12 +1,13 @@
 // Simulates metrics-server, which serves the results of its latest kubelet scrape. The values are computed on read.
-import { getBuiltIn } from '../../apis/resources.ts';
-import { notFound } from '../../apimachinery/status.ts';
+
 import type { Json } from '#lib/json.ts';
-import { formatTime, type KubeObject } from '../../apimachinery/object.ts';
 import { seededInt } from '#lib/sim/index.ts';
-import type { MetricsScraper, NodeUsageSummary, ResourceContext, CpuMemoryUsage } from '../context.ts';
-import type { RegistryHooks } from '../registry/hooks.ts';
+import { formatTime, type KubeObject } from '../../apimachinery/object.ts';
+import { notFound } from '../../apimachinery/status.ts';
+import { getBuiltIn } from '../../apis/resources.ts';
 import { findMetricsServerFlags } from '../../client/metricsServerFlags.ts';
+import type { CpuMemoryUsage, MetricsScraper, NodeUsageSummary, ResourceContext } from '../context.ts';
+import type { RegistryHooks } from '../registry/hooks.ts';
 
 const group = 'metrics.k8s.io';
 /** The scrape interval in milliseconds (--metric-resolution). */

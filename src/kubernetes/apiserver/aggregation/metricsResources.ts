@@ -1,10 +1,11 @@
 // The metrics.k8s.io/v1beta1 resources that metrics-server serves.
-import type { TableRowCell } from '../../apis/kind.ts';
-import type { ColumnDefinition, ResourceDefinition } from '../../apis/resources.ts';
-import type { OpenApiSchema } from '../../apis/schema.ts';
+
 import type { Json } from '#lib/json.ts';
 import type { KubeObject } from '../../apimachinery/object.ts';
 import { parseQuantity } from '../../apimachinery/quantity.ts';
+import type { TableRowCell } from '../../apis/kind.ts';
+import type { ColumnDefinition, ResourceDefinition } from '../../apis/resources.ts';
+import type { OpenApiSchema } from '../../apis/schema.ts';
 
 const group = 'metrics.k8s.io';
 const version = 'v1beta1';

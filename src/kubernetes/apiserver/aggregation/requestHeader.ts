@@ -4,7 +4,7 @@ import { tryOr } from '#lib/errors.ts';
 import { findSignatureError, splitPemCertificates } from '#lib/pki/certificateVerification.ts';
 import { parseCertificate } from '#lib/pki/x509.ts';
 import type { KubeObject } from '../../apimachinery/object.ts';
-import { commandLineOf, type Component, type ComponentContext } from '../../client/index.ts';
+import { type Component, type ComponentContext, commandLineOf } from '../../client/index.ts';
 
 const [name, namespace] = ['extension-apiserver-authentication', 'kube-system'];
 const [clientCa, proxyCa, allowedNames] = [

@@ -2,10 +2,10 @@
 import { nodeAuthorizer } from './node.ts';
 import { rbacAuthorizer } from './rbac.ts';
 import type {
-  RbacRuleSource,
   AuthorizationAttributes,
   AuthorizationDecision,
   AuthorizerObjectLister,
+  RbacRuleSource,
   RequestAuthorizer,
 } from './types.ts';
 

@@ -2,7 +2,7 @@
 // reference.
 import type { Json } from '#lib/json.ts';
 import type { KubeObject } from '../../apimachinery/object.ts';
-import type { AuthorizationAttributes, RequestAuthorizer, AuthorizerObjectLister } from './types.ts';
+import type { AuthorizationAttributes, AuthorizerObjectLister, RequestAuthorizer } from './types.ts';
 
 const nodePrefix = 'system:node:';
 

@@ -2,9 +2,9 @@
 // request.
 import type { Json } from '#lib/json.ts';
 import type { KubeObject } from '../../apimachinery/object.ts';
-import type { AuthenticatedUser } from '../users.ts';
 import type { LazyObjectList } from '../storage.ts';
-import type { AuthorizationAttributes, RequestAuthorizer, RbacRuleSource } from './types.ts';
+import type { AuthenticatedUser } from '../users.ts';
+import type { AuthorizationAttributes, RbacRuleSource, RequestAuthorizer } from './types.ts';
 
 export interface RbacRule {
   verbs: string[];

@@ -1,7 +1,7 @@
 // The inputs and the result of an authorizer.
 import type { KubeObject } from '../../apimachinery/object.ts';
-import type { AuthenticatedUser } from '../users.ts';
 import type { LazyObjectList } from '../storage.ts';
+import type { AuthenticatedUser } from '../users.ts';
 
 /** Read access to roles and bindings. */
 export interface RbacRuleSource {

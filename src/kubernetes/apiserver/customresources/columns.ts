@@ -1,8 +1,8 @@
 // Table columns for custom resources. Each cell is the result of a JSONPath, formatted according to the column type.
 import { tryOr } from '#lib/errors.ts';
 import { humanDuration } from '#lib/go/duration.ts';
-import { type JsonPath, parseJsonPath } from '../../apimachinery/jsonpath.ts';
 import { type Json, parseTime } from '#lib/json.ts';
+import { type JsonPath, parseJsonPath } from '../../apimachinery/jsonpath.ts';
 import type { TableRowCell } from '../../apis/kind.ts';
 import type { ColumnDefinition } from '../../apis/resources.ts';
 

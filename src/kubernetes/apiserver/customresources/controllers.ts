@@ -1,15 +1,16 @@
 // The API server's CustomResourceDefinition controllers: they accept a CRD's names and delete its custom resources when
 // it is deleted.
+
+import { joinErrorMessages } from '#lib/errors.ts';
 import { deepEqual, type Json } from '#lib/json.ts';
+import type { RequeueAt } from '#lib/sim/index.ts';
 import { formatTime, type KubeObject } from '../../apimachinery/object.ts';
 import { ApiError } from '../../apimachinery/status.ts';
-import type { Client, Component, ComponentContext, Credential } from '../../client/index.ts';
-import type { RequeueAt } from '#lib/sim/index.ts';
 import { approvalOf } from '../../apis/apiextensions/customresourcedefinition/approval.ts';
+import type { Client, Component, ComponentContext, Credential } from '../../client/index.ts';
 import { cleanupFinalizer } from '../registry/customResourceDefinitions.ts';
 import { crdRegistrationController } from './registration.ts';
 import { isEstablished } from './resource.ts';
-import { joinErrorMessages } from '#lib/errors.ts';
 
 const resource = 'customresourcedefinitions.apiextensions.k8s.io';
 const credential: Credential = { kind: 'component', user: 'system:apiserver', groups: ['system:masters'] };

@@ -2,7 +2,7 @@
 // as the CRD is established.
 import { deepFreeze } from '#lib/json.ts';
 import type { KubeObject } from '../../apimachinery/object.ts';
-import { type ResourceDefinition, formatGroupResource, getBuiltIn } from '../../apis/resources.ts';
+import { formatGroupResource, getBuiltIn, type ResourceDefinition } from '../../apis/resources.ts';
 import type { LazyObjectList, Storage } from '../storage.ts';
 import { getCrdResources } from './resource.ts';
 

@@ -1,7 +1,7 @@
 // Maintains an APIService for each served CRD version, which the aggregation layer uses to order groups. Mirrors
 // upstream's crdregistration and autoregister controllers.
 import type { KubeObject } from '../../apimachinery/object.ts';
-import type { ObjectChange, Component } from '../../client/index.ts';
+import type { Component, ObjectChange } from '../../client/index.ts';
 
 const definitions = 'customresourcedefinitions.apiextensions.k8s.io';
 const services = 'apiservices.apiregistration.k8s.io';

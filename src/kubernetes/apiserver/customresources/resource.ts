@@ -9,9 +9,9 @@ import {
 } from '../../apis/apiextensions/customresource/structural.ts';
 import type { Kind, ScalePaths } from '../../apis/kind.ts';
 import type { ResourceDefinition, Subresource } from '../../apis/resources.ts';
-import { bareFinalizerWarnings } from '../../apis/validation/metadata.ts';
 import { type OpenApiSchema, specialTypeNames } from '../../apis/schema.ts';
-import { columnDefinitions, printerColumnsOrDefault, buildCustomResourceRow } from './columns.ts';
+import { bareFinalizerWarnings } from '../../apis/validation/metadata.ts';
+import { buildCustomResourceRow, columnDefinitions, printerColumnsOrDefault } from './columns.ts';
 
 const verbs = ['delete', 'deletecollection', 'get', 'list', 'patch', 'create', 'update', 'watch'];
 

@@ -1,7 +1,8 @@
 // Builds the OpenAPI definitions of custom resources. Mirrors the OpenAPI builder of apiextensions-apiserver.
+
+import { type Json, mapValues } from '#lib/json.ts';
 import { getDescribedSchema } from '../../apis/descriptions.ts';
 import type { ResourceDefinition } from '../../apis/resources.ts';
-import { type Json, mapValues } from '#lib/json.ts';
 
 const meta = 'io.k8s.apimachinery.pkg.apis.meta.v1';
 const unknownFields = 'x-kubernetes-preserve-unknown-fields';

@@ -3,11 +3,11 @@
 import { createHash } from 'node:crypto';
 import { byCodePoint } from '#lib/go/goFormat.ts';
 import { deepFreeze, type Json } from '#lib/json.ts';
+import { hasAtLeast } from '#lib/tuples.ts';
 import { noSuchResource } from '../../apimachinery/status.ts';
 import { builtInApiOf, formatGroupVersion, type ResourceDefinition, type Subresource } from '../../apis/resources.ts';
 import type { RequestContext } from '../context.ts';
 import { compareKubeVersions } from '../customresources/resource.ts';
-import { hasAtLeast } from '#lib/tuples.ts';
 
 interface Group {
   name: string;

@@ -2,13 +2,13 @@
 import { createHash } from 'node:crypto';
 import { groupBy } from '#lib/groupBy.ts';
 import type { Json } from '#lib/json.ts';
+import type { Release } from '#releases/index.ts';
 import { noSuchResource } from '../../apimachinery/status.ts';
 import type { ResourceDefinition } from '../../apis/resources.ts';
 import type { RequestContext } from '../context.ts';
 import { listGroupVersionResources } from './groups.ts';
-import { type OpenApiOperation, type OpenApiParameter, type OpenApiPath, buildOpenApiPaths } from './operations.ts';
+import { buildOpenApiPaths, type OpenApiOperation, type OpenApiParameter, type OpenApiPath } from './operations.ts';
 import { collectOpenApiSchemas } from './schemas.ts';
-import type { Release } from '#releases/index.ts';
 
 const infoOf = ({ build }: Release): Json => ({ title: 'Kubernetes', version: build.gitVersion });
 const v3 = { version: 3, prefix: '#/components/schemas/' } as const;

@@ -1,11 +1,11 @@
 // Collects the schemas that an OpenAPI document needs for a set of resources, with references in that document's
 // format.
 import { type Json, mapValues, sortKeys } from '#lib/json.ts';
-import type { ResourceDefinition } from '../../apis/resources.ts';
+import { newestRelease, type Release } from '#releases/index.ts';
 import { getDescribedSchema } from '../../apis/descriptions.ts';
+import type { ResourceDefinition } from '../../apis/resources.ts';
 import { typeOfKind } from '../../apis/schema.ts';
 import { buildCustomResourceSchemas } from './customTypes.ts';
-import { newestRelease, type Release } from '#releases/index.ts';
 
 const meta = 'io.k8s.apimachinery.pkg.apis.meta.v1';
 export const patchType = `${meta}.Patch`;

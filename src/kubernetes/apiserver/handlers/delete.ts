@@ -8,7 +8,7 @@ import type { ApiHandlerResult, ResourceContext } from '../context.ts';
 import { parseListOptions } from '../listOptions.ts';
 import { registryHooksOf } from '../registry/index.ts';
 import { buildSelectionPredicate } from '../selectors.ts';
-import { type ParsedDeleteOptions, deleteOptionsOf } from '../writeOptions.ts';
+import { deleteOptionsOf, type ParsedDeleteOptions } from '../writeOptions.ts';
 
 /** The finalizers that make the garbage collector handle dependents before the object is removed. */
 const policyFinalizers: Readonly<Record<string, string>> = { Orphan: 'orphan', Foreground: 'foregroundDeletion' };

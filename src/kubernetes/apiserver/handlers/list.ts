@@ -1,11 +1,12 @@
 // The list handler: returns the objects that match the selectors, at the latest or an earlier revision, optionally
 // paginated.
-import { formatGroupVersion } from '../../apis/resources.ts';
+
 import type { KubeObject } from '../../apimachinery/object.ts';
 import { badRequest, expired } from '../../apimachinery/status.ts';
+import { formatGroupVersion } from '../../apis/resources.ts';
 import { CompactedError } from '../../etcd/index.ts';
-import { type ContinueToken, decodeContinue, encodeContinue, expiredContinueError } from '../continueToken.ts';
 import { type ApiHandlerResult, getQueryParam, type ResourceContext } from '../context.ts';
+import { type ContinueToken, decodeContinue, encodeContinue, expiredContinueError } from '../continueToken.ts';
 import {
   type ParsedListOptions,
   parseListOptions,

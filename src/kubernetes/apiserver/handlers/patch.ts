@@ -1,18 +1,19 @@
 // The patch handler: applies one of the four patch types to the stored object and writes the result as an update.
-import { findConversionError } from '../../apis/conversion.ts';
-import { formatGroupVersion } from '../../apis/resources.ts';
-import { inFieldOrder } from '../../apis/fieldOrder.ts';
-import { createPatchLookup, type OpenApiSchema } from '../../apis/schema.ts';
-import { invalidValue } from '../../apimachinery/fieldErrors.ts';
+
 import { byCodePoint, goValue } from '#lib/go/goFormat.ts';
 import { jsonKind } from '#lib/go/goJson.ts';
-import { mergePatch } from '../../apimachinery/jsonMerge.ts';
-import { applyJsonPatch } from '../../apimachinery/jsonPatch.ts';
 import { toCompactJson } from '#lib/go/json.ts';
 import { deepCopy, type Json } from '#lib/json.ts';
+import { invalidValue } from '../../apimachinery/fieldErrors.ts';
+import { mergePatch } from '../../apimachinery/jsonMerge.ts';
+import { applyJsonPatch } from '../../apimachinery/jsonPatch.ts';
 import type { KubeObject } from '../../apimachinery/object.ts';
 import { type ApiError, badRequest, createApiError, invalid } from '../../apimachinery/status.ts';
 import { consumePatch, strategicMergePatch } from '../../apimachinery/strategicMerge.ts';
+import { findConversionError } from '../../apis/conversion.ts';
+import { inFieldOrder } from '../../apis/fieldOrder.ts';
+import { formatGroupVersion } from '../../apis/resources.ts';
+import { createPatchLookup, type OpenApiSchema } from '../../apis/schema.ts';
 import { handleServerSideApply } from '../apply.ts';
 import type { ApiHandlerResult, ResourceContext } from '../context.ts';
 import { decodeObject } from '../decodeBody.ts';

@@ -1,7 +1,8 @@
 // The get handler: returns one stored object in the requested API version.
-import type { ResourceDefinition } from '../../apis/resources.ts';
+
 import type { KubeObject } from '../../apimachinery/object.ts';
 import { notFound } from '../../apimachinery/status.ts';
+import type { ResourceDefinition } from '../../apis/resources.ts';
 import { type ApiHandlerResult, getQueryParam, type ResourceContext } from '../context.ts';
 import { parseResourceVersion, tooLargeRevisionError } from '../listOptions.ts';
 import { registryHooksOf } from '../registry/index.ts';

@@ -1,9 +1,10 @@
 // The watch handler: returns the changes to matching objects since a revision, plus bookmarks if the client allows
 // them.
-import { formatGroupVersion, type ResourceDefinition } from '../../apis/resources.ts';
+
 import type { KubeObject } from '../../apimachinery/object.ts';
 import { expired } from '../../apimachinery/status.ts';
-import type { WatchCursor, ClientWatchEvent } from '../../client/index.ts';
+import { formatGroupVersion, type ResourceDefinition } from '../../apis/resources.ts';
+import type { ClientWatchEvent, WatchCursor } from '../../client/index.ts';
 import { CompactedError } from '../../etcd/index.ts';
 import type { ApiHandlerResult, ResourceContext } from '../context.ts';
 import { type ParsedListOptions, parseListOptions, parseResourceVersion } from '../listOptions.ts';

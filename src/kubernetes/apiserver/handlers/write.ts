@@ -1,21 +1,22 @@
 // The shared create and update path to etcd: admission, server-managed metadata, the kind's strategy and validation,
 // generation, managed fields, and removal of objects whose last finalizer is gone.
-import { applySchemaDefaults } from '../../apis/decode.ts';
-import { dropDisabledFields } from '../../apis/featureGates.ts';
-import type { SubresourceStrategy, StrategyContext } from '../../apis/kind.ts';
-import type { ResourceDefinition } from '../../apis/resources.ts';
-import { validateMetadata, validateMetadataUpdate } from '../../apis/validation/metadata.ts';
+
 import { deepCopy, deepEqual, type Json, withFields, withoutField } from '#lib/json.ts';
+import { seededSuffix, seededUuid } from '#lib/sim/index.ts';
+import { type FieldError, invalidValue } from '../../apimachinery/fieldErrors.ts';
 import { copyMetadata, formatTime, type KubeObject } from '../../apimachinery/object.ts';
 import { alreadyExists, badRequest, createApiError, invalid, objectModifiedError } from '../../apimachinery/status.ts';
-import { type FieldError, invalidValue } from '../../apimachinery/fieldErrors.ts';
-import { seededSuffix, seededUuid } from '#lib/sim/index.ts';
+import { applySchemaDefaults } from '../../apis/decode.ts';
+import { dropDisabledFields } from '../../apis/featureGates.ts';
+import type { StrategyContext, SubresourceStrategy } from '../../apis/kind.ts';
+import type { ResourceDefinition } from '../../apis/resources.ts';
+import { validateMetadata, validateMetadataUpdate } from '../../apis/validation/metadata.ts';
 import { createAdmissionRequest, runMutatingAdmission, runValidatingAdmission } from '../admission/index.ts';
 import type { ResourceContext } from '../context.ts';
-import { trackManagedFields } from '../managedFields.ts';
-import { registryHooksOf } from '../registry/index.ts';
-import { checkPodLimit } from '../podLimit.ts';
 import { recordFieldNotices } from '../fieldNotices.ts';
+import { trackManagedFields } from '../managedFields.ts';
+import { checkPodLimit } from '../podLimit.ts';
+import { registryHooksOf } from '../registry/index.ts';
 
 function strategyContext({ now, user }: ResourceContext): StrategyContext {
   const { name, groups, uid, extra } = user;

@@ -8,7 +8,7 @@ import {
   isManagedByAllocator,
   parseServiceRanges,
 } from '../../apis/networking/servicecidr/ranges.ts';
-import { type ResourceDefinition, getBuiltIn } from '../../apis/resources.ts';
+import { getBuiltIn, type ResourceDefinition } from '../../apis/resources.ts';
 import type { ResourceContext } from '../context.ts';
 
 interface IpRange {

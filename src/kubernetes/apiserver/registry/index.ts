@@ -1,16 +1,17 @@
 // Per-resource API server behavior beyond plain storage, such as allocating cluster IPs or keeping a Namespace until it
 // is empty.
-import { type ResourceDefinition, formatGroupResource } from '../../apis/resources.ts';
+
 import { getOwn } from '#lib/json.ts';
+import { formatGroupResource, type ResourceDefinition } from '../../apis/resources.ts';
 import { nodeMetricsHooks, podMetricsHooks } from '../aggregation/metrics.ts';
 import { bindings } from './bindings.ts';
 import { componentstatuses } from './componentstatuses.ts';
+import { customResourceDefinitions } from './customResourceDefinitions.ts';
+import type { RegistryHooks } from './hooks.ts';
 import { namespaces } from './namespaces.ts';
 import { accessReview, selfAccessReview, selfReview, selfRulesReview, tokenReview } from './reviews.ts';
-import { customResourceDefinitions } from './customResourceDefinitions.ts';
-import { roleHooks, roleBindingHooks } from './roles.ts';
+import { roleBindingHooks, roleHooks } from './roles.ts';
 import { services } from './services.ts';
-import type { RegistryHooks } from './hooks.ts';
 
 const returnsDeletedObject: RegistryHooks = { returnsDeletedObject: true };
 const createsOnUpdate: RegistryHooks = { createsOnUpdate: true };

@@ -4,11 +4,11 @@ import { errorMessage } from '#lib/errors.ts';
 import type { Json } from '#lib/json.ts';
 import { type FieldError, invalidValue } from '../../apimachinery/fieldErrors.ts';
 import { badRequest, invalid } from '../../apimachinery/status.ts';
-import { type AuthenticatedUser, toUserInfo } from '../users.ts';
-import type { AuthorizationAttributes } from '../authorization/types.ts';
 import { iterateRbacGrants } from '../authorization/rbac.ts';
+import type { AuthorizationAttributes } from '../authorization/types.ts';
 import type { ResourceContext } from '../context.ts';
 import { authenticateToken } from '../serviceAccountTokens.ts';
+import { type AuthenticatedUser, toUserInfo } from '../users.ts';
 import type { RegistryHooks } from './hooks.ts';
 
 function attributesOf(spec: Json, user: AuthenticatedUser): AuthorizationAttributes {

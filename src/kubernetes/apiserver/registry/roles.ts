@@ -1,10 +1,10 @@
 // RBAC privilege escalation prevention. A user can write a role or binding only if they already hold all of its
 // permissions, or have the `escalate` or `bind` verb.
-import { type Json, deepEqual } from '#lib/json.ts';
+import { deepEqual, type Json } from '#lib/json.ts';
 import type { KubeObject } from '../../apimachinery/object.ts';
 import { forbidden, notFound } from '../../apimachinery/status.ts';
-import { findUncoveredRules, formatPolicyRule } from '../authorization/ruleCoverage.ts';
 import { iterateRbacGrants, type RbacRule } from '../authorization/rbac.ts';
+import { findUncoveredRules, formatPolicyRule } from '../authorization/ruleCoverage.ts';
 import type { ResourceContext } from '../context.ts';
 import type { RegistryHooks } from './hooks.ts';
 

@@ -1,11 +1,11 @@
 // Allocates cluster IPs and node ports for Services. The random choice is seeded by the Service's namespace and name,
 // so unrelated changes do not shift allocations.
 import type { Json } from '#lib/json.ts';
-import type { KubeObject } from '../../apimachinery/object.ts';
+import { seededInt } from '#lib/sim/index.ts';
 import { invalidValue } from '../../apimachinery/fieldErrors.ts';
+import type { KubeObject } from '../../apimachinery/object.ts';
 import { internalError, invalid } from '../../apimachinery/status.ts';
 import { needsHealthCheckPort, normalizeClusterIps, validateClusterIps } from '../../apis/core/service/index.ts';
-import { seededInt } from '#lib/sim/index.ts';
 import type { ResourceContext } from '../context.ts';
 import { checkClusterIp, pickClusterIp } from './clusterIpAllocator.ts';
 import type { RegistryHooks } from './hooks.ts';

@@ -2,8 +2,8 @@
 // the client to follow the container log.
 import { getObject } from '../handlers/read.ts';
 import { queryFlag } from '../route.ts';
+import { kubeletOfPod, preflightOkResponse, resolveContainerName } from './podContainer.ts';
 import type { SubresourceHandlers } from './types.ts';
-import { resolveContainerName, kubeletOfPod, preflightOkResponse } from './podContainer.ts';
 
 export const attach: SubresourceHandlers = {
   POST(context) {

@@ -1,6 +1,7 @@
 // POST pods/NAME/binding: the scheduler's request to assign a Pod to a node.
-import { bindPodToNode } from '../registry/bindings.ts';
+
 import { decodeKind } from '../decodeBody.ts';
+import { bindPodToNode } from '../registry/bindings.ts';
 import type { SubresourceHandlers } from './types.ts';
 
 export const binding: SubresourceHandlers = {

@@ -1,7 +1,8 @@
 // POST pods/NAME/eviction: deletes a Pod if its PodDisruptionBudget allows it. Mirrors
 // pkg/registry/core/pod/storage/eviction.go.
-import { fromLabelSelector } from '../../apimachinery/labels.ts';
+
 import { deepCopy, type Json } from '#lib/json.ts';
+import { fromLabelSelector } from '../../apimachinery/labels.ts';
 import { formatTime, type KubeObject } from '../../apimachinery/object.ts';
 import { createApiError, internalError, notFound } from '../../apimachinery/status.ts';
 import type { ResourceContext } from '../context.ts';

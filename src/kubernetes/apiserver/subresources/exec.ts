@@ -4,8 +4,8 @@ import { badRequest } from '../../apimachinery/status.ts';
 import type { ResourceContext } from '../context.ts';
 import { getObject } from '../handlers/read.ts';
 import { queryFlag } from '../route.ts';
+import { kubeletOfPod, preflightOkResponse, resolveContainerName } from './podContainer.ts';
 import type { SubresourceHandlers } from './types.ts';
-import { resolveContainerName, kubeletOfPod, preflightOkResponse } from './podContainer.ts';
 
 function commandOf({ request }: ResourceContext): string[] {
   const command = [request.query?.command ?? []].flat();

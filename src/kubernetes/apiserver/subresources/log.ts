@@ -2,8 +2,8 @@
 import { getQueryParam } from '../context.ts';
 import { getObject } from '../handlers/read.ts';
 import { queryFlag } from '../route.ts';
+import { kubeletOfPod, resolveContainerName } from './podContainer.ts';
 import type { SubresourceHandlers } from './types.ts';
-import { resolveContainerName, kubeletOfPod } from './podContainer.ts';
 
 const flags = ['previous', 'timestamps'];
 

@@ -1,9 +1,9 @@
 // Resolves the container that a Pod subresource request targets and the kubelet that runs it.
 import type { Json } from '#lib/json.ts';
+import { hasLength } from '#lib/tuples.ts';
 import type { KubeObject } from '../../apimachinery/object.ts';
 import { badRequest, notFound } from '../../apimachinery/status.ts';
-import { type KubeletClient, getQueryParam, type ResourceContext } from '../context.ts';
-import { hasLength } from '#lib/tuples.ts';
+import { getQueryParam, type KubeletClient, type ResourceContext } from '../context.ts';
 
 /**
  * The response to a successful preflight request, which a client sends to get any error as a plain response before it

@@ -1,8 +1,8 @@
 // POST pods/NAME/portforward: sends bytes to a Pod's port and returns the reply.
 import { badRequest } from '../../apimachinery/status.ts';
 import { getObject } from '../handlers/read.ts';
-import type { SubresourceHandlers } from './types.ts';
 import { kubeletOfPod, preflightOkResponse } from './podContainer.ts';
+import type { SubresourceHandlers } from './types.ts';
 
 export const portforward: SubresourceHandlers = {
   POST(context) {

@@ -1,12 +1,12 @@
 // pods/NAME/proxy, services/NAME/proxy and nodes/NAME/proxy: forwards HTTP requests to a Pod, a Service endpoint or a
 // kubelet.
 import type { Json } from '#lib/json.ts';
+import type { WebResponse } from '#lib/wire/index.ts';
 import type { KubeObject } from '../../apimachinery/object.ts';
 import { type ApiError, createApiError, notFound } from '../../apimachinery/status.ts';
-import type { WebResponse } from '#lib/wire/index.ts';
 import { type ApiHandlerResult, getQueryParam, type ResourceContext } from '../context.ts';
-import type { SubresourceHandlers } from './types.ts';
 import { kubeletFor } from './podContainer.ts';
+import type { SubresourceHandlers } from './types.ts';
 
 interface ProxyTarget {
   tls: boolean;

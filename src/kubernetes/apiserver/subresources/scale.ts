@@ -1,8 +1,9 @@
 // The scale subresource: exposes any resource with replicas as an autoscaling/v1 Scale.
-import { fromLabelSelector, selectorFromSet, formatSelector } from '../../apimachinery/labels.ts';
+
 import { deepCopy, type Json } from '#lib/json.ts';
-import type { KubeObject } from '../../apimachinery/object.ts';
 import { invalidValue } from '../../apimachinery/fieldErrors.ts';
+import { formatSelector, fromLabelSelector, selectorFromSet } from '../../apimachinery/labels.ts';
+import type { KubeObject } from '../../apimachinery/object.ts';
 import { internalError, invalid, objectModifiedError } from '../../apimachinery/status.ts';
 import type { ScalePaths } from '../../apis/kind.ts';
 import { createAdmissionRequest, runMutatingAdmission, runValidatingAdmission } from '../admission/index.ts';

@@ -1,11 +1,11 @@
 // POST serviceaccounts/NAME/token: issues a signed, expiring ServiceAccount token, optionally bound to an object.
 import { getOwn, type Json } from '#lib/json.ts';
-import { formatTime, type KubeObject } from '../../apimachinery/object.ts';
-import { invalidValue } from '../../apimachinery/fieldErrors.ts';
-import { badRequest, conflict, invalid, notFound } from '../../apimachinery/status.ts';
 import { signJwt } from '#lib/pki/x509.ts';
-import { splitGroupVersion } from '../../apis/resources.ts';
 import { seededUuid } from '#lib/sim/index.ts';
+import { invalidValue } from '../../apimachinery/fieldErrors.ts';
+import { formatTime, type KubeObject } from '../../apimachinery/object.ts';
+import { badRequest, conflict, invalid, notFound } from '../../apimachinery/status.ts';
+import { splitGroupVersion } from '../../apis/resources.ts';
 import type { ResourceContext } from '../context.ts';
 import { decodeKind } from '../decodeBody.ts';
 import { getObject } from '../handlers/read.ts';

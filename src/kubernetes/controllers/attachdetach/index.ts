@@ -1,13 +1,13 @@
 // Attach/detach controller: creates a VolumeAttachment for each CSI volume that must be attached before the kubelet can
 // mount it. No simulated node runs a driver to fulfill it, so the Pod waits and gets an Event after each timeout.
 import { createHash } from 'node:crypto';
-import { isPodTerminal } from '../../apis/core/pod/phase.ts';
 import { parseTime } from '#lib/json.ts';
+import { afterAwakeTime, earliest } from '#lib/sim/index.ts';
 import { keyOf, splitKey } from '../../apimachinery/object.ts';
 import { claimNameOf } from '../../apis/core/pod/claims.ts';
+import { isPodTerminal } from '../../apis/core/pod/phase.ts';
 import type { PersistentVolume, Pod } from '../../apis/types.ts';
 import { type Client, type Component, watchResource } from '../../client/index.ts';
-import { afterAwakeTime, earliest } from '#lib/sim/index.ts';
 import { eventRecorderFor } from '../shared/events.ts';
 import { controllerCredential } from '../shared/identity.ts';
 

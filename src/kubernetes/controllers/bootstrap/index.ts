@@ -1,8 +1,8 @@
 // The bootstrap token controllers: the signer signs the cluster-info ConfigMap that joining nodes read, and the cleaner
 // deletes expired tokens. Mirrors pkg/controller/bootstrap.
 import { parseTime } from '#lib/json.ts';
-import { keyOf, splitKey } from '../../apimachinery/object.ts';
 import { detachedSignature } from '#lib/pki/x509.ts';
+import { keyOf, splitKey } from '../../apimachinery/object.ts';
 import { ignoreNotFound } from '../../apimachinery/status.ts';
 import type { Secret } from '../../apis/types.ts';
 import { type Client, type Component, watchResource } from '../../client/index.ts';

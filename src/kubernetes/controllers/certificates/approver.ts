@@ -1,8 +1,8 @@
 // Auto-approves authorized CertificateSigningRequests for kubelet client certificates. Mirrors
 // pkg/controller/certificates/approver.
 import { parseTime } from '#lib/json.ts';
-import { formatTime } from '../../apimachinery/object.ts';
 import { parseCertificateRequest } from '#lib/pki/x509.ts';
+import { formatTime } from '../../apimachinery/object.ts';
 import type { CertificateSigningRequest } from '../../apis/types.ts';
 import type { Client, Component } from '../../client/index.ts';
 import { controllerCredential } from '../shared/identity.ts';

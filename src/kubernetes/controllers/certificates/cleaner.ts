@@ -1,9 +1,9 @@
 // Deletes CertificateSigningRequests one hour after they are approved, denied or failed, or after a day pending.
 import { parseTime } from '#lib/json.ts';
+import { afterAwakeTime, type SleepHistory } from '#lib/sim/index.ts';
 import { ignoreNotFound } from '../../apimachinery/status.ts';
 import type { CertificateSigningRequest } from '../../apis/types.ts';
 import type { Component } from '../../client/index.ts';
-import { afterAwakeTime, type SleepHistory } from '#lib/sim/index.ts';
 import { controllerCredential } from '../shared/identity.ts';
 
 const resource = 'certificatesigningrequests.certificates.k8s.io';

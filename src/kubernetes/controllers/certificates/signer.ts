@@ -1,6 +1,5 @@
 // Signs approved CertificateSigningRequests for the built-in signers. Mirrors pkg/controller/certificates/signer.
 import { getOwn } from '#lib/json.ts';
-import { formatTime } from '../../apimachinery/object.ts';
 import {
   type CertificateRequest,
   issueCertificate,
@@ -8,15 +7,16 @@ import {
   parseCertificate,
   parseCertificateRequest,
 } from '#lib/pki/x509.ts';
+import { type Instant, seededBytes } from '#lib/sim/index.ts';
+import { formatTime } from '../../apimachinery/object.ts';
 import type { CertificateSigningRequest } from '../../apis/types.ts';
 import { type Component, type ComponentContext, commandLineOf } from '../../client/index.ts';
-import { seededBytes, type Instant } from '#lib/sim/index.ts';
 import { controllerCredential } from '../shared/identity.ts';
 import {
+  type CsrValidator,
   validateClientCsr,
   validateKubeletClientCsr,
   validateKubeletServingCsr,
-  type CsrValidator,
 } from './validation.ts';
 
 const resource = 'certificatesigningrequests.certificates.k8s.io';

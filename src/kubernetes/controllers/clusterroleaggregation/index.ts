@@ -1,10 +1,11 @@
 // Fills each aggregated ClusterRole with the rules of the ClusterRoles that its selectors match. Mirrors
 // pkg/controller/clusterroleaggregation.
+
+import { toCanonicalJson } from '#lib/formats/canonicalJson.ts';
 import { deepEqual } from '#lib/json.ts';
 import { fromLabelSelector } from '../../apimachinery/labels.ts';
 import type { ClusterRole, PolicyRule } from '../../apis/types.ts';
 import { type Component, watchResource } from '../../client/index.ts';
-import { toCanonicalJson } from '#lib/formats/canonicalJson.ts';
 import { controllerCredential } from '../shared/identity.ts';
 
 const resource = 'clusterroles.rbac.authorization.k8s.io';

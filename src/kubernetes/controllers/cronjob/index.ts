@@ -1,22 +1,22 @@
 // CronJob controller: creates a Job at each scheduled time. Mirrors pkg/controller/cronjob.
 import { errorMessage } from '#lib/errors.ts';
 import { deepCopy, parseTime } from '#lib/json.ts';
+import type { Instant, PeriodicResync, RequeueAt } from '#lib/sim/index.ts';
 import { controllerReference, formatTime, keyOf, splitKey } from '../../apimachinery/object.ts';
 import { ApiError, isReason } from '../../apimachinery/status.ts';
 import type { CronJob, Job, NewObject } from '../../apis/types.ts';
-import { type ObjectChange, type Component, type ComponentContext, watchResource } from '../../client/index.ts';
-import type { Instant, RequeueAt, PeriodicResync } from '#lib/sim/index.ts';
+import { type Component, type ComponentContext, type ObjectChange, watchResource } from '../../client/index.ts';
 import { controllerCredential } from '../shared/identity.ts';
 import { isControlledBy, keysOfOwners, type OwnerKind } from '../shared/owners.ts';
 import {
   cleanupFinishedJobs,
+  cronJobControllerName,
   deleteJob,
   getJobOutcome,
   recordCronJobEvent,
-  cronJobControllerName,
   syncActiveJobs,
 } from './history.ts';
-import { type MissedSchedules, getMissedSchedules, type CronJobSchedule, createCronJobSchedule } from './schedule.ts';
+import { type CronJobSchedule, createCronJobSchedule, getMissedSchedules, type MissedSchedules } from './schedule.ts';
 
 const cronJobs: OwnerKind<'cronjobs.batch'> = { resource: 'cronjobs.batch', apiVersion: 'batch/v1', kind: 'CronJob' };
 /** More missed start times than this indicate a problem with the clock or the controller. */

@@ -1,6 +1,7 @@
 // Computes the times at which a cron schedule fires in its time zone.
-import { parseSchedule, type CronFields } from '../../apis/batch/cronjob/schedule.ts';
+
 import type { Instant } from '#lib/sim/index.ts';
+import { type CronFields, parseSchedule } from '../../apis/batch/cronjob/schedule.ts';
 
 export interface CronJobSchedule {
   /** Returns the first scheduled time after `from`, or undefined if there is none within five years. */

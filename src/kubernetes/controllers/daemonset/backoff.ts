@@ -1,9 +1,9 @@
 // Exponential backoff for deleting failed DaemonSet Pods, since a kubelet may reject every replacement. The first
 // failed Pod is deleted immediately.
 import { parseTime } from '#lib/json.ts';
+import type { Instant } from '#lib/sim/index.ts';
 import type { DaemonSet, Pod } from '../../apis/types.ts';
 import { type ComponentContext, isBackoffCanceled } from '../../client/index.ts';
-import type { Instant } from '#lib/sim/index.ts';
 
 const initialBackoffMs = 1_000;
 const maxBackoffMs = 900_000;

@@ -1,28 +1,28 @@
 // DaemonSet controller: runs one Pod on every eligible node. Mirrors pkg/controller/daemon/daemon_controller.go.
 import { groupBy } from '#lib/groupBy.ts';
+import { deepEqual, parseTime } from '#lib/json.ts';
+import type { Instant, RequeueAt } from '#lib/sim/index.ts';
+import { fromLabelSelector } from '../../apimachinery/labels.ts';
+import { keyOf, splitKey } from '../../apimachinery/object.ts';
 import { ignoreNotFound } from '../../apimachinery/status.ts';
 import { isPodTerminal } from '../../apis/core/pod/phase.ts';
-import { deepEqual, parseTime } from '#lib/json.ts';
-import { keyOf, splitKey } from '../../apimachinery/object.ts';
-import { fromLabelSelector } from '../../apimachinery/labels.ts';
 import type { DaemonSet, DaemonSetStatus, Node, Pod } from '../../apis/types.ts';
-import { type ObjectChange, type Component, type ComponentContext, watchResource } from '../../client/index.ts';
-import type { Instant, RequeueAt } from '#lib/sim/index.ts';
+import { type Component, type ComponentContext, type ObjectChange, watchResource } from '../../client/index.ts';
 import { eventRecorderFor } from '../shared/events.ts';
 import { controllerCredential } from '../shared/identity.ts';
 import { claimObjects, keysOfOwners, type OwnerKind } from '../shared/owners.ts';
 import { createOwnedPod, recordPodDeletion } from '../shared/podControl.ts';
 import { isActive, isAvailable, isReady, nextAvailability } from '../shared/pods.ts';
 import {
+  claimRevisions,
   ensureCurrentRevision,
   revisionHashOf,
   revisionLabel,
-  claimRevisions,
   truncateHistory,
 } from '../shared/revisions.ts';
 import { withoutZeros } from '../shared/status.ts';
 import { getFailedPodBackoffEnd } from './backoff.ts';
-import { getTargetNodeName, getDaemonPlacement, buildDaemonPod } from './placement.ts';
+import { buildDaemonPod, getDaemonPlacement, getTargetNodeName } from './placement.ts';
 import { planUpdate } from './update.ts';
 
 const source = 'daemonset-controller';

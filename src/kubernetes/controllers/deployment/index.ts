@@ -1,18 +1,19 @@
 // Deployment controller: rolls out the Pod template by scaling ReplicaSets. Mirrors
 // pkg/controller/deployment/deployment_controller.go.
-import { controllerOf, formatTime, splitKey } from '../../apimachinery/object.ts';
-import { fromLabelSelector } from '../../apimachinery/labels.ts';
-import type { Deployment, Pod, ReplicaSet } from '../../apis/types.ts';
-import { type ObjectChange, type Component, type ComponentContext, watchResource } from '../../client/index.ts';
+
 import type { RequeueAt } from '#lib/sim/index.ts';
+import { fromLabelSelector } from '../../apimachinery/labels.ts';
+import { controllerOf, formatTime, splitKey } from '../../apimachinery/object.ts';
+import type { Deployment, Pod, ReplicaSet } from '../../apis/types.ts';
+import { type Component, type ComponentContext, type ObjectChange, watchResource } from '../../client/index.ts';
 import { eventRecorderFor } from '../shared/events.ts';
 import { controllerCredential } from '../shared/identity.ts';
 import { keysOfOwners, type OwnerKind } from '../shared/owners.ts';
 import { conditionOf } from '../shared/pods.ts';
 import { hasProgressDeadline, setCondition } from './conditions.ts';
+import { computeProportionalSizes, desiredReplicasAnnotation, isRolling, replicasOf } from './replicaCounts.ts';
 import { syncRevision } from './revision.ts';
-import { deploymentControllerName, DeploymentRollout } from './rollout.ts';
-import { desiredReplicasAnnotation, isRolling, computeProportionalSizes, replicasOf } from './replicaCounts.ts';
+import { DeploymentRollout, deploymentControllerName } from './rollout.ts';
 import { writeReplicaCounts } from './status.ts';
 import { cleanUpOldReplicaSets, rolloutRecreate, rolloutRolling } from './strategies.ts';
 

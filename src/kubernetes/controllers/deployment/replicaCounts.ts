@@ -1,8 +1,9 @@
 // Pure functions that compute each ReplicaSet's replica count during a rollout. Mirrors parts of
 // pkg/controller/deployment/util/deployment_util.go.
-import { scaledValue } from '../../apimachinery/intOrString.ts';
+
 import { parseTime } from '#lib/json.ts';
-import type { Deployment, DeploymentStrategy, ReplicaSet, NewObject } from '../../apis/types.ts';
+import { scaledValue } from '../../apimachinery/intOrString.ts';
+import type { Deployment, DeploymentStrategy, NewObject, ReplicaSet } from '../../apis/types.ts';
 
 export const desiredReplicasAnnotation = 'deployment.kubernetes.io/desired-replicas';
 export const maxReplicasAnnotation = 'deployment.kubernetes.io/max-replicas';

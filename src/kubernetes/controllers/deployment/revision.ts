@@ -1,24 +1,25 @@
 // Finds or creates the ReplicaSet that has the Deployment's template, and assigns revision numbers. Mirrors part of
 // pkg/controller/deployment/sync.go.
-import { hashText } from '../../apimachinery/hash.ts';
+
+import { toCanonicalJson } from '#lib/formats/canonicalJson.ts';
 import { deepCopy, deepEqual } from '#lib/json.ts';
+import { hashText } from '../../apimachinery/hash.ts';
 import { controllerReference } from '../../apimachinery/object.ts';
 import { ApiError, isNamespaceTerminating, isReason } from '../../apimachinery/status.ts';
-import type { Deployment, PodTemplateSpec, ReplicaSet, NewObject } from '../../apis/types.ts';
-import { toCanonicalJson } from '#lib/formats/canonicalJson.ts';
+import type { Deployment, NewObject, PodTemplateSpec, ReplicaSet } from '../../apis/types.ts';
 import { eventRecorderFor } from '../shared/events.ts';
 import { isControlledBy } from '../shared/owners.ts';
 import { conditionOf } from '../shared/pods.ts';
-import { hasProgressDeadline, type DeploymentConditionUpdate, setCondition } from './conditions.ts';
-import { deploymentControllerName, type DeploymentRollout } from './rollout.ts';
+import { type DeploymentConditionUpdate, hasProgressDeadline, setCondition } from './conditions.ts';
 import {
   byCreation,
+  computeNewReplicaSetSize,
   desiredReplicasAnnotation,
   maxReplicasAnnotation,
   maxSurge,
-  computeNewReplicaSetSize,
   replicasOf,
 } from './replicaCounts.ts';
+import { type DeploymentRollout, deploymentControllerName } from './rollout.ts';
 
 const recordEvent = eventRecorderFor(deploymentControllerName);
 

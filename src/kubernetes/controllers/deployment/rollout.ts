@@ -1,6 +1,7 @@
 // A Deployment and its ReplicaSets during one reconcile, with helpers to read and scale them.
-import { controllerOf } from '../../apimachinery/object.ts';
+
 import { fromLabelSelector } from '../../apimachinery/labels.ts';
+import { controllerOf } from '../../apimachinery/object.ts';
 import type { Deployment, Pod, ReplicaSet } from '../../apis/types.ts';
 import type { ComponentContext } from '../../client/index.ts';
 import { eventRecorderFor } from '../shared/events.ts';

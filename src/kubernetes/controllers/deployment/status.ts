@@ -7,11 +7,11 @@ import { conditionOf } from '../shared/pods.ts';
 import {
   type CalculatedStatus,
   calculateStatus,
+  type DeploymentConditionUpdate,
   getProgressDeadline,
   hasProgressDeadline,
   isComplete,
   isProgressing,
-  type DeploymentConditionUpdate,
   setCondition,
   withoutCondition,
 } from './conditions.ts';

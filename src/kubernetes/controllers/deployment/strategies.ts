@@ -1,19 +1,20 @@
 // The RollingUpdate and Recreate strategies. Mirrors rolling.go and recreate.go in pkg/controller/deployment.
-import { isPodTerminal } from '../../apis/core/pod/phase.ts';
+
 import type { RequeueAt } from '#lib/sim/index.ts';
+import { isPodTerminal } from '../../apis/core/pod/phase.ts';
 import type { ReplicaSet } from '../../apis/types.ts';
 import { isComplete } from './conditions.ts';
-import { revisionOf, syncRevision } from './revision.ts';
-import type { DeploymentRollout } from './rollout.ts';
 import {
   byCreation,
-  maxUnavailable,
   computeNewReplicaSetSize,
   countRemovableOldReplicas,
+  maxUnavailable,
   replicasOf,
   totalAvailable,
   totalReplicas,
 } from './replicaCounts.ts';
+import { revisionOf, syncRevision } from './revision.ts';
+import type { DeploymentRollout } from './rollout.ts';
 import { writeRolloutStatus } from './status.ts';
 
 export function rolloutRolling(rollout: DeploymentRollout): RequeueAt {

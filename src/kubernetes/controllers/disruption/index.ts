@@ -1,9 +1,11 @@
 // Disruption controller: computes each PodDisruptionBudget's healthy Pods and allowed disruptions. Mirrors
 // pkg/controller/disruption/disruption.go.
-import { scaledValue } from '../../apimachinery/intOrString.ts';
+
 import { deepEqual, parseTime } from '#lib/json.ts';
-import { controllerOf, formatTime, type KubeObject, keyOf, splitKey } from '../../apimachinery/object.ts';
+import { afterAwakeTime, type Instant, type RequeueAt } from '#lib/sim/index.ts';
+import { scaledValue } from '../../apimachinery/intOrString.ts';
 import { fromLabelSelector } from '../../apimachinery/labels.ts';
+import { controllerOf, formatTime, type KubeObject, keyOf, splitKey } from '../../apimachinery/object.ts';
 import type {
   Condition,
   Deployment,
@@ -15,18 +17,17 @@ import type {
   StatefulSet,
 } from '../../apis/types.ts';
 import {
-  type ObjectChange,
   type Client,
   type Component,
   type ComponentContext,
+  type ObjectChange,
   watchResource,
 } from '../../client/index.ts';
-import { afterAwakeTime, type Instant, type RequeueAt } from '#lib/sim/index.ts';
 import { eventRecorderFor } from '../shared/events.ts';
+import { formatGoLabelSelector } from '../shared/goLabelSelector.ts';
 import { controllerCredential } from '../shared/identity.ts';
 import { conditionOf, isReady } from '../shared/pods.ts';
 import { resourceOfKind } from '../shared/resources.ts';
-import { formatGoLabelSelector } from '../shared/goLabelSelector.ts';
 
 const source = 'controllermanager';
 const recordEvent = eventRecorderFor(source);

@@ -1,23 +1,23 @@
 // Endpoints controller: maintains the Endpoints object of every Service that has a selector.
 import { deepEqual } from '#lib/json.ts';
+import type { RequeueAt } from '#lib/sim/index.ts';
 import { compareText } from '#lib/strings.ts';
 import { keyOf, splitKey } from '../../apimachinery/object.ts';
 import { ignoreNotFound } from '../../apimachinery/status.ts';
 import type { EndpointAddress, EndpointSubset, Pod, Service } from '../../apis/types.ts';
 import { type Component, type ComponentContext, watchResource } from '../../client/index.ts';
-import type { RequeueAt } from '#lib/sim/index.ts';
 import {
   addressesOf,
   addressOfFamily,
-  type ResolvedEndpointPort,
+  findServicesForPods,
   hasSelector,
-  sortEndpointsPorts,
   isHeadless,
-  shouldPodBeInEndpoints,
   podsOfService,
   portsKey,
+  type ResolvedEndpointPort,
   resolveEndpointPorts,
-  findServicesForPods,
+  shouldPodBeInEndpoints,
+  sortEndpointsPorts,
   targetReference,
 } from '../shared/endpointPorts.ts';
 import { controllerCredential } from '../shared/identity.ts';

@@ -1,29 +1,30 @@
 // EndpointSlice controller: maintains the EndpointSlices of every Service that has a selector.
+
+import type { RequeueAt } from '#lib/sim/index.ts';
 import { keyOf, splitKey } from '../../apimachinery/object.ts';
 import type { Endpoint, EndpointHints, EndpointSlice, Node, Pod, Service } from '../../apis/types.ts';
 import {
-  type ObjectChange,
   type Client,
   type Component,
   type ComponentContext,
+  type ObjectChange,
   watchResource,
 } from '../../client/index.ts';
-import type { RequeueAt } from '#lib/sim/index.ts';
 import {
   addressOfFamily,
-  type ResolvedEndpointPort,
-  hasSelector,
-  sortSlicePorts,
-  isHeadless,
-  shouldPodBeInEndpoints,
-  podsOfService,
-  resolveEndpointPorts,
   findServicesForPods,
+  hasSelector,
+  isHeadless,
+  podsOfService,
+  type ResolvedEndpointPort,
+  resolveEndpointPorts,
+  shouldPodBeInEndpoints,
+  sortSlicePorts,
   targetReference,
 } from '../shared/endpointPorts.ts';
+import { type EndpointPortGroup, managedByLabel, serviceNameLabel, syncSlices } from '../shared/endpointSlices.ts';
 import { controllerCredential } from '../shared/identity.ts';
 import { isReady } from '../shared/pods.ts';
-import { type EndpointPortGroup, managedByLabel, serviceNameLabel, syncSlices } from '../shared/endpointSlices.ts';
 
 const manager = 'endpointslice-controller.k8s.io';
 const headlessLabel = 'service.kubernetes.io/headless';

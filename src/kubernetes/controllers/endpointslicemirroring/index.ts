@@ -1,12 +1,12 @@
 // Mirrors the manually managed Endpoints of Services without a selector into EndpointSlices.
 import { parseIpAddress } from '#lib/formats/ip.ts';
+import type { RequeueAt } from '#lib/sim/index.ts';
 import { keyOf, splitKey } from '../../apimachinery/object.ts';
 import { ignoreNotFound } from '../../apimachinery/status.ts';
 import type { Endpoint, EndpointAddress, EndpointSlice, EndpointSubset, Endpoints } from '../../apis/types.ts';
-import { type ObjectChange, type Component, type ComponentContext, watchResource } from '../../client/index.ts';
-import type { RequeueAt } from '#lib/sim/index.ts';
-import { controllerCredential } from '../shared/identity.ts';
+import { type Component, type ComponentContext, type ObjectChange, watchResource } from '../../client/index.ts';
 import { type EndpointPortGroup, managedByLabel, serviceNameLabel, syncSlices } from '../shared/endpointSlices.ts';
+import { controllerCredential } from '../shared/identity.ts';
 
 const manager = 'endpointslicemirroring-controller.k8s.io';
 const skipLabel = 'endpointslice.kubernetes.io/skip-mirror';

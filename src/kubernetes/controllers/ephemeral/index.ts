@@ -2,7 +2,7 @@
 // pkg/controller/volume/ephemeral.
 import { controllerReference, keyOf, splitKey } from '../../apimachinery/object.ts';
 import { internalError } from '../../apimachinery/status.ts';
-import { claimNameOf, checkEphemeralClaimOwner } from '../../apis/core/pod/claims.ts';
+import { checkEphemeralClaimOwner, claimNameOf } from '../../apis/core/pod/claims.ts';
 import type { PersistentVolumeClaim, Pod, Volume } from '../../apis/types.ts';
 import { type Component, type ComponentContext, watchResource } from '../../client/index.ts';
 import { eventRecorderFor } from '../shared/events.ts';

@@ -1,23 +1,23 @@
 // Garbage collector: deletes objects whose owners are all gone, and completes foreground and orphan deletions. Mirrors
 // pkg/controller/garbagecollector.
 import { deepEqual } from '#lib/json.ts';
+import type { RequeueAt } from '#lib/sim/index.ts';
 import type { KubeObject, OwnerReference } from '../../apimachinery/object.ts';
 import { ignoreNotFound } from '../../apimachinery/status.ts';
-import type { ObjectChange, Client, Component, ComponentContext, PropagationPolicy } from '../../client/index.ts';
-import type { RequeueAt } from '#lib/sim/index.ts';
+import type { Client, Component, ComponentContext, ObjectChange, PropagationPolicy } from '../../client/index.ts';
 import { eventRecorderFor } from '../shared/events.ts';
 import { hasFinalizer, removeFinalizer } from '../shared/finalizers.ts';
 import { controllerCredential } from '../shared/identity.ts';
 import { resourceOfKind, watchEverything } from '../shared/resources.ts';
 import { untilThrottled } from '../shared/throttling.ts';
 import {
+  classifyOwner,
   dependentsOf,
+  findOwnerReference,
   foregroundFinalizer,
   type GarbageCollectorItem,
   isWaitingForDependents,
   orphanFinalizer,
-  findOwnerReference,
-  classifyOwner,
 } from './graph.ts';
 
 const name = 'garbage-collector-controller';

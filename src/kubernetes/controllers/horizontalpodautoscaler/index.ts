@@ -2,20 +2,20 @@
 // pkg/controller/podautoscaler/horizontal.go.
 import { errorMessage } from '#lib/errors.ts';
 import { deepCopy, deepEqual, parseTime } from '#lib/json.ts';
+import type { Instant } from '#lib/sim/index.ts';
+import { formatSelector, fromLabelSelector } from '../../apimachinery/labels.ts';
 import { formatTime, type KubeObject, keyOf, splitKey } from '../../apimachinery/object.ts';
-import { fromLabelSelector, formatSelector } from '../../apimachinery/labels.ts';
 import { parseQuantity } from '../../apimachinery/quantity.ts';
 import { ApiError } from '../../apimachinery/status.ts';
-import type { HPAScalingRules, HorizontalPodAutoscaler, HorizontalPodAutoscalerStatus } from '../../apis/types.ts';
-import { type Component, type ComponentContext, watchResource, featuresOf } from '../../client/index.ts';
-import type { Instant } from '#lib/sim/index.ts';
+import type { HorizontalPodAutoscaler, HorizontalPodAutoscalerStatus, HPAScalingRules } from '../../apis/types.ts';
+import { type Component, type ComponentContext, featuresOf, watchResource } from '../../client/index.ts';
 import { tryRecordEvent } from '../shared/events.ts';
 import { controllerCredential } from '../shared/identity.ts';
 import { resourceOfKind } from '../shared/resources.ts';
-import { findScaleTarget } from './scaleTarget.ts';
+import { getOrCreateHistory, type HpaHistory, type HpaHistoryByKey, recordScaleEvent } from './history.ts';
 import { normalizeDesiredReplicas } from './limits.ts';
-import { type HpaHistoryByKey, getOrCreateHistory, type HpaHistory, recordScaleEvent } from './history.ts';
-import { MetricError, type ReplicaProposal, proposeReplicas, type HpaScaleTarget } from './metrics.ts';
+import { type HpaScaleTarget, MetricError, proposeReplicas, type ReplicaProposal } from './metrics.ts';
+import { findScaleTarget } from './scaleTarget.ts';
 
 const source = 'horizontal-pod-autoscaler';
 const resource = 'horizontalpodautoscalers.autoscaling';

@@ -1,7 +1,7 @@
 // Constrains an HPA's recommendation by its stabilization windows, replica bounds and scaling policies.
 import type { Instant } from '#lib/sim/index.ts';
-import type { HPAScalingRules, HorizontalPodAutoscaler, HorizontalPodAutoscalerBehavior } from '../../apis/types.ts';
-import { recordRecommendation, type HpaHistory, type ScaleEvent } from './history.ts';
+import type { HorizontalPodAutoscaler, HorizontalPodAutoscalerBehavior, HPAScalingRules } from '../../apis/types.ts';
+import { type HpaHistory, recordRecommendation, type ScaleEvent } from './history.ts';
 
 interface ConditionReason {
   reason: string;

@@ -1,11 +1,11 @@
 // Computes the replica count that each HPA metric proposes. Mirrors pkg/controller/podautoscaler/replica_calculator.go.
 import { errorMessage } from '#lib/errors.ts';
+import type { Instant } from '#lib/sim/index.ts';
 import { parseQuantity, Quantity } from '../../apimachinery/quantity.ts';
 import type { MetricSpec, MetricStatus, MetricValueStatus, Pod } from '../../apis/types.ts';
 import type { Client } from '../../client/index.ts';
-import type { Instant } from '#lib/sim/index.ts';
 import { formatGoLabelSelector } from '../shared/goLabelSelector.ts';
-import { type PodMetricGroups, groupPodsByMetrics, type ResourceMetricQuery } from './pods.ts';
+import { groupPodsByMetrics, type PodMetricGroups, type ResourceMetricQuery } from './pods.ts';
 
 export interface ReplicaProposal {
   replicas: number;

@@ -2,12 +2,12 @@
 import { withErrorPrefix } from '#lib/errors.ts';
 import { parseGoDuration } from '#lib/go/duration.ts';
 import { type Json, parseTime } from '#lib/json.ts';
+import type { Instant } from '#lib/sim/index.ts';
 import type { KubeObject } from '../../apimachinery/object.ts';
 import { parseQuantity } from '../../apimachinery/quantity.ts';
 import { ApiError } from '../../apimachinery/status.ts';
 import type { Pod } from '../../apis/types.ts';
 import type { Client } from '../../client/index.ts';
-import type { Instant } from '#lib/sim/index.ts';
 
 /**
  * Defaults of --horizontal-pod-autoscaler-cpu-initialization-period and

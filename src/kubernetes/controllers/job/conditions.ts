@@ -1,7 +1,7 @@
 // Job conditions, and the rules that decide whether a Job has succeeded or failed.
 import { parseTime } from '#lib/json.ts';
-import { formatTime } from '../../apimachinery/object.ts';
 import { afterAwakeTime, type Instant, type SleepHistory } from '#lib/sim/index.ts';
+import { formatTime } from '../../apimachinery/object.ts';
 import type { Job, JobCondition } from '../../apis/types.ts';
 
 export interface JobVerdict {

@@ -1,38 +1,39 @@
 // Job controller: runs Pods until enough have succeeded or the Job fails. Mirrors pkg/controller/job/job_controller.go.
-import { isPodTerminal } from '../../apis/core/pod/phase.ts';
+
 import { deepCopy, deepEqual } from '#lib/json.ts';
-import { formatTime, splitKey } from '../../apimachinery/object.ts';
+import { earliest, type RequeueAt } from '#lib/sim/index.ts';
 import { fromLabelSelector } from '../../apimachinery/labels.ts';
+import { formatTime, splitKey } from '../../apimachinery/object.ts';
+import { isPodTerminal } from '../../apis/core/pod/phase.ts';
 import type { Job, JobCondition, JobStatus, Pod } from '../../apis/types.ts';
 import { type Component, type ComponentContext, watchResource } from '../../client/index.ts';
-import { earliest, type RequeueAt } from '#lib/sim/index.ts';
-import { untilThrottled } from '../shared/throttling.ts';
 import { eventRecorderFor } from '../shared/events.ts';
 import { hasFinalizer, removeFinalizerByPatch } from '../shared/finalizers.ts';
 import { controllerCredential } from '../shared/identity.ts';
 import { claimObjects, keysOfOwners, type OwnerKind } from '../shared/owners.ts';
 import { isPodTerminating } from '../shared/pods.ts';
+import { untilThrottled } from '../shared/throttling.ts';
 import {
+  ensureJobCondition,
+  evaluateJob,
   findTrueCondition,
   getActiveDeadline,
-  ensureJobCondition,
   isFinished,
-  evaluateJob,
-  newCondition,
   type JobVerdict,
+  newCondition,
 } from './conditions.ts';
 import { completionIndexOf, isIndexed, nextIndexes } from './indexes.ts';
 import { hasBackoffLimitPerIndex } from './perIndex.ts';
 import {
-  sortPodsForRemoval,
   createPod,
   deletePod,
-  getJobBackoffEnd,
   getIndexBackoffEnd,
+  getJobBackoffEnd,
   jobControllerName,
   jobTrackingFinalizer,
+  sortPodsForRemoval,
 } from './pods.ts';
-import { buildStatusCounts, releaseCountedPods, type JobPodTally, tallyJobPods } from './tally.ts';
+import { buildStatusCounts, type JobPodTally, releaseCountedPods, tallyJobPods } from './tally.ts';
 
 const jobs: OwnerKind<'jobs.batch'> = {
   resource: 'jobs.batch',

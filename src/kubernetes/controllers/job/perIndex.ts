@@ -3,7 +3,7 @@
 import { parseTime } from '#lib/json.ts';
 import type { Instant } from '#lib/sim/index.ts';
 import type { Job, Pod } from '../../apis/types.ts';
-import { type PodFailurePolicyMatch, matchPodFailurePolicy } from './failurePolicy.ts';
+import { matchPodFailurePolicy, type PodFailurePolicyMatch } from './failurePolicy.ts';
 import { completionIndexOf } from './indexes.ts';
 
 const failureCountAnnotation = 'batch.kubernetes.io/job-index-failure-count';

@@ -1,16 +1,17 @@
 // Creates and deletes a Job's Pods, and computes the backoff after failures.
+
+import { parseTime } from '#lib/json.ts';
+import { afterAwakeTime, type Instant } from '#lib/sim/index.ts';
+import { controllerReference } from '../../apimachinery/object.ts';
 import { ignoreNotFound } from '../../apimachinery/status.ts';
 import { isPodTerminal } from '../../apis/core/pod/phase.ts';
-import { parseTime } from '#lib/json.ts';
-import { controllerReference } from '../../apimachinery/object.ts';
 import type { Job, Pod } from '../../apis/types.ts';
 import { type ComponentContext, isBackoffCanceled } from '../../client/index.ts';
-import { afterAwakeTime, type Instant } from '#lib/sim/index.ts';
 import { hasFinalizer, removeFinalizerByPatch } from '../shared/finalizers.ts';
 import { createOwnedPod, recordPodDeletion } from '../shared/podControl.ts';
 import { isReady, type NewPod, podFromTemplate } from '../shared/pods.ts';
-import { indexAnnotation, completionIndexOf } from './indexes.ts';
-import { hasBackoffLimitPerIndex, failureAnnotations, countIndexFailures, finishedAt } from './perIndex.ts';
+import { completionIndexOf, indexAnnotation } from './indexes.ts';
+import { countIndexFailures, failureAnnotations, finishedAt, hasBackoffLimitPerIndex } from './perIndex.ts';
 
 export const jobControllerName = 'job-controller';
 export const jobTrackingFinalizer = 'batch.kubernetes.io/job-tracking';

@@ -4,9 +4,9 @@ import type { Client } from '../../client/index.ts';
 import { hasFinalizer, removeFinalizerByPatch } from '../shared/finalizers.ts';
 import { isActive, isPodTerminating, isReady } from '../shared/pods.ts';
 import type { JobPodCounts } from './conditions.ts';
-import { type PodFailurePolicyMatch, matchPodFailurePolicy } from './failurePolicy.ts';
-import { formatIndexes, completionIndexOf, isIndexed, parseIndexes } from './indexes.ts';
-import { isIndexFailed, hasBackoffLimitPerIndex, lastFailures } from './perIndex.ts';
+import { matchPodFailurePolicy, type PodFailurePolicyMatch } from './failurePolicy.ts';
+import { completionIndexOf, formatIndexes, isIndexed, parseIndexes } from './indexes.ts';
+import { hasBackoffLimitPerIndex, isIndexFailed, lastFailures } from './perIndex.ts';
 import { jobTrackingFinalizer } from './pods.ts';
 import { matchSuccessPolicy } from './successPolicy.ts';
 

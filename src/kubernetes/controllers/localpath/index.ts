@@ -1,10 +1,11 @@
 // Rancher's local-path provisioner: creates a hostPath PersistentVolume on the selected node for a PVC, and deletes it
 // once released.
+
+import type { RequeueAt } from '#lib/sim/index.ts';
 import { keyOf, splitKey } from '../../apimachinery/object.ts';
 import { ignoreApiError, ignoreNotFound, internalError } from '../../apimachinery/status.ts';
-import type { PersistentVolume, PersistentVolumeClaim, Pod, StorageClass, NewObject } from '../../apis/types.ts';
+import type { NewObject, PersistentVolume, PersistentVolumeClaim, Pod, StorageClass } from '../../apis/types.ts';
 import { type Component, type ComponentContext, type ObjectChange, watchResource } from '../../client/index.ts';
-import type { RequeueAt } from '#lib/sim/index.ts';
 import {
   claimReference,
   classOf,
@@ -15,7 +16,9 @@ import {
 import { tryRecordEvent } from '../shared/events.ts';
 
 const provisioner = 'rancher.io/local-path';
+
 export { provisioner as localPathProvisionerName };
+
 const root = '/opt/local-path-provisioner';
 const account = 'system:serviceaccount:local-path-storage:local-path-provisioner-service-account';
 

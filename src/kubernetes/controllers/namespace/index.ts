@@ -1,13 +1,13 @@
 // Namespace controller: deletes the contents of a terminating Namespace, reports the remaining objects in its
 // conditions, and then finalizes it. Mirrors pkg/controller/namespace.
 import { deepEqual, parseTime } from '#lib/json.ts';
+import { afterAwakeTime, type RequeueAt } from '#lib/sim/index.ts';
 import { formatTime, type KubeObject } from '../../apimachinery/object.ts';
 import { ApiError, ignoreNotFound } from '../../apimachinery/status.ts';
 import type { Namespace, NamespaceCondition } from '../../apis/types.ts';
 import { type Client, type Component, type ComponentContext, watchResource } from '../../client/index.ts';
-import { afterAwakeTime, type RequeueAt } from '#lib/sim/index.ts';
 import { controllerCredential } from '../shared/identity.ts';
-import { type DeletableResource, allResources, watchEverything } from '../shared/resources.ts';
+import { allResources, type DeletableResource, watchEverything } from '../shared/resources.ts';
 
 const apiServices = 'apiservices.apiregistration.k8s.io';
 const finalizer = 'kubernetes';

@@ -1,14 +1,14 @@
 // Node IPAM controller: allocates each node's Pod CIDR from the cluster CIDR.
 import {
   countAddresses,
-  type IpPrefix,
-  parseIpPrefix,
-  networkOf,
-  prefixContains,
   formatIpPrefix,
+  type IpPrefix,
+  networkOf,
+  parseIpPrefix,
+  prefixContains,
 } from '#lib/formats/ip.ts';
 import type { Node } from '../../apis/types.ts';
-import { type ComponentCommandLine, type Component, type ComponentContext, commandLineOf } from '../../client/index.ts';
+import { type Component, type ComponentCommandLine, type ComponentContext, commandLineOf } from '../../client/index.ts';
 import { controllerCredential } from '../shared/identity.ts';
 
 /**

@@ -1,17 +1,17 @@
 // Node lifecycle controller: detects missed kubelet heartbeats and maps node conditions to taints. Mirrors
 // pkg/controller/nodelifecycle.
 import { deepEqual, parseTime } from '#lib/json.ts';
+import { afterAwakeTime, type Instant, type RequeueAt } from '#lib/sim/index.ts';
 import { formatTime } from '../../apimachinery/object.ts';
 import { ignoreNotFound } from '../../apimachinery/status.ts';
 import type { Lease, Node, Taint } from '../../apis/types.ts';
 import {
-  type ObjectChange,
   type Component,
   type ComponentContext,
   commandLineOf,
+  type ObjectChange,
   watchResource,
 } from '../../client/index.ts';
-import { afterAwakeTime, type Instant, type RequeueAt } from '#lib/sim/index.ts';
 import { eventRecorderFor } from '../shared/events.ts';
 import { controllerCredential } from '../shared/identity.ts';
 import { conditionOf, isReady } from '../shared/pods.ts';

@@ -1,10 +1,10 @@
 // Syncs one PVC: binds it, leaves it Pending or marks it Lost. Mirrors syncClaim in
 // pkg/controller/volume/persistentvolume/pv_controller.go.
 import { parseTime } from '#lib/json.ts';
+import type { RequeueAt } from '#lib/sim/index.ts';
 import { claimNameOf } from '../../apis/core/pod/claims.ts';
 import type { PersistentVolumeClaim, Pod, StorageClass } from '../../apis/types.ts';
 import type { ComponentContext, EventToRecord } from '../../client/index.ts';
-import type { RequeueAt } from '#lib/sim/index.ts';
 import {
   betaProvisionerAnnotation,
   bindCompletedAnnotation,
@@ -17,7 +17,7 @@ import {
   selectedNodeAnnotation,
 } from '../shared/claims.ts';
 import { tryRecordEvent } from '../shared/events.ts';
-import { bindVolumeToClaim, pvcResource, setClaimPhase, pvResource } from './bind.ts';
+import { bindVolumeToClaim, pvcResource, pvResource, setClaimPhase } from './bind.ts';
 import { findBestMatchForClaim, findVolumeMismatch } from './match.ts';
 import { nextResync } from './resync.ts';
 

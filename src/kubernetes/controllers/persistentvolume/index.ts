@@ -1,9 +1,9 @@
 // PersistentVolume controller: binds PVCs to PersistentVolumes and reclaims volumes whose PVC was deleted.
 import { parseTime } from '#lib/json.ts';
+import type { RequeueAt } from '#lib/sim/index.ts';
 import { keyOf, splitKey } from '../../apimachinery/object.ts';
 import type { PersistentVolume, PersistentVolumeClaim } from '../../apis/types.ts';
-import { type ObjectChange, type Component, type ComponentContext, watchResource } from '../../client/index.ts';
-import type { RequeueAt } from '#lib/sim/index.ts';
+import { type Component, type ComponentContext, type ObjectChange, watchResource } from '../../client/index.ts';
 import { bindCompletedAnnotation } from '../shared/claims.ts';
 import { controllerCredential } from '../shared/identity.ts';
 import { pvcResource, pvResource } from './bind.ts';

@@ -1,8 +1,8 @@
 // The Recycle reclaim policy: a recycler Pod empties the volume so that it can be bound again.
 import { parseQuantity } from '../../apimachinery/quantity.ts';
 import { ignoreNotFound } from '../../apimachinery/status.ts';
-import type { PersistentVolume, Pod, NewObject } from '../../apis/types.ts';
-import type { ObjectChange, ComponentContext } from '../../client/index.ts';
+import type { NewObject, PersistentVolume, Pod } from '../../apis/types.ts';
+import type { ComponentContext, ObjectChange } from '../../client/index.ts';
 import { eventRecorderFor } from '../shared/events.ts';
 import { setVolumePhase } from './bind.ts';
 import { pvControllerName } from './claim.ts';

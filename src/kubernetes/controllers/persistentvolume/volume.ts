@@ -5,7 +5,7 @@ import type { PersistentVolume } from '../../apis/types.ts';
 import type { ComponentContext } from '../../client/index.ts';
 import { boundByControllerAnnotation, provisionedByAnnotation } from '../shared/claims.ts';
 import { eventRecorderFor } from '../shared/events.ts';
-import { pvcResource, setVolumePhase, pvResource } from './bind.ts';
+import { pvcResource, pvResource, setVolumePhase } from './bind.ts';
 import { pvControllerName } from './claim.ts';
 import { recycleVolume } from './recycle.ts';
 

@@ -1,18 +1,19 @@
 // Pod garbage collector: deletes Pods of deleted nodes, terminated Pods beyond a threshold, and terminating Pods that
 // are unscheduled or on an out-of-service node. Mirrors pkg/controller/podgc.
+
+import { parseTime } from '#lib/json.ts';
+import { afterAwakeTime, type RequeueAt } from '#lib/sim/index.ts';
+import { formatTime, keyOf, splitKey } from '../../apimachinery/object.ts';
 import { ignoreNotFound } from '../../apimachinery/status.ts';
 import { isPodTerminal } from '../../apis/core/pod/phase.ts';
-import { parseTime } from '#lib/json.ts';
-import { formatTime, keyOf, splitKey } from '../../apimachinery/object.ts';
 import type { Node, Pod } from '../../apis/types.ts';
 import {
-  type ObjectChange,
   type Component,
   type ComponentContext,
   commandLineOf,
+  type ObjectChange,
   watchResource,
 } from '../../client/index.ts';
-import { afterAwakeTime, type RequeueAt } from '#lib/sim/index.ts';
 import { controllerCredential } from '../shared/identity.ts';
 import { conditionOf } from '../shared/pods.ts';
 import { taintsOf } from '../shared/taints.ts';

@@ -1,8 +1,9 @@
 // Uses a finalizer to delay the deletion of a PVC while a scheduled Pod uses it, and reports whether a PVC is unused.
 // Mirrors pkg/controller/volume/pvcprotection.
-import { isPodTerminal } from '../../apis/core/pod/phase.ts';
+
 import { formatTime, splitKey } from '../../apimachinery/object.ts';
 import { claimNameOf } from '../../apis/core/pod/claims.ts';
+import { isPodTerminal } from '../../apis/core/pod/phase.ts';
 import type { PersistentVolumeClaim, Pod } from '../../apis/types.ts';
 import { type Component, type ComponentContext, featuresOf, watchResource } from '../../client/index.ts';
 import { addFinalizer, hasFinalizer, removeFinalizer } from '../shared/finalizers.ts';

@@ -1,10 +1,10 @@
 // ResourceQuota controller: recalculates each quota's `status.used`.
 import { deepEqual, mapValues } from '#lib/json.ts';
-import { keyOf, splitKey, type KubeObject } from '../../apimachinery/object.ts';
+import { type KubeObject, keyOf, splitKey } from '../../apimachinery/object.ts';
 import { parseQuantity, Quantity } from '../../apimachinery/quantity.ts';
-import { matchesQuotaScopes, resourceForQuotaName, hasQuotaUsageChanged, computeQuotaUsage } from '../../apis/quota.ts';
-import type { ObjectChange, Client, Component, ComponentContext } from '../../client/index.ts';
 import { ignoreNotFound } from '../../apimachinery/status.ts';
+import { computeQuotaUsage, hasQuotaUsageChanged, matchesQuotaScopes, resourceForQuotaName } from '../../apis/quota.ts';
+import type { Client, Component, ComponentContext, ObjectChange } from '../../client/index.ts';
 import { controllerCredential } from '../shared/identity.ts';
 import { resourceOfKind, watchEverything } from '../shared/resources.ts';
 

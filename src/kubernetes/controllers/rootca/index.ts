@@ -3,11 +3,11 @@
 import { deepEqual } from '#lib/json.ts';
 import type { ConfigMap } from '../../apis/types.ts';
 import {
-  type ObjectChange,
   type Client,
-  commandLineOf,
   type Component,
   type ComponentContext,
+  commandLineOf,
+  type ObjectChange,
   watchResource,
 } from '../../client/index.ts';
 import { controllerCredential } from '../shared/identity.ts';

@@ -1,15 +1,15 @@
 // Populates ServiceAccount token Secrets and deletes them with their ServiceAccount. Mirrors
 // pkg/controller/serviceaccount/tokens_controller.go.
 import { encodeBase64 } from '#lib/formats/base64.ts';
+import { signJwt } from '#lib/pki/x509.ts';
 import { keyOf, splitKey } from '../../apimachinery/object.ts';
 import { ignoreNotFound, isReason } from '../../apimachinery/status.ts';
-import { signJwt } from '#lib/pki/x509.ts';
 import type { Secret, ServiceAccount } from '../../apis/types.ts';
 import {
-  type ObjectChange,
   type Component,
   type ComponentContext,
   commandLineOf,
+  type ObjectChange,
   watchResource,
 } from '../../client/index.ts';
 

@@ -1,8 +1,8 @@
 // Helpers shared by the Endpoints and EndpointSlice controllers: selecting a Service's Pods, and resolving and ordering
 // its ports.
 import { createHash } from 'node:crypto';
-import { isPodTerminal } from '../../apis/core/pod/phase.ts';
 import { parseIpAddress } from '#lib/formats/ip.ts';
+import { isPodTerminal } from '../../apis/core/pod/phase.ts';
 import type { ObjectReference, Pod, Service, ServicePort } from '../../apis/types.ts';
 
 export interface ResolvedEndpointPort {

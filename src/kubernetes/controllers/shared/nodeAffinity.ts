@@ -1,6 +1,7 @@
 // Matches a node against a Pod's nodeSelector and required node affinity.
-import { fromLabelSelector } from '../../apimachinery/labels.ts';
+
 import { getOwn } from '#lib/json.ts';
+import { fromLabelSelector } from '../../apimachinery/labels.ts';
 import type { Node, NodeSelectorRequirement, NodeSelectorTerm, PodSpec } from '../../apis/types.ts';
 
 export function matchesNodeSelectorAndAffinity(spec: PodSpec, node: Node): boolean {

@@ -2,15 +2,15 @@
 // their owners' keys.
 import { deepCopy } from '#lib/json.ts';
 import {
-  controllerReference,
   controllerOf,
+  controllerReference,
   type KubeObject,
   keyOf,
   type OwnerReference,
 } from '../../apimachinery/object.ts';
 import { ignoreNotFound } from '../../apimachinery/status.ts';
 import type { ObjectOf, ResourceName } from '../../apis/types.ts';
-import type { ObjectChange, Client, ComponentContext } from '../../client/index.ts';
+import type { Client, ComponentContext, ObjectChange } from '../../client/index.ts';
 
 export const isControlledBy = (object: KubeObject, owner: KubeObject): boolean =>
   controllerOf(object)?.uid === owner.metadata.uid;

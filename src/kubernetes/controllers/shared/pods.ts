@@ -1,8 +1,9 @@
 // Pod helpers for controllers: whether a Pod is active, ready or available, and building a Pod from a template.
-import { isPodTerminal } from '../../apis/core/pod/phase.ts';
+
 import { deepCopy, parseTime } from '#lib/json.ts';
-import type { KubeObject, OwnerReference } from '../../apimachinery/object.ts';
 import { afterAwakeTime, type Instant, type SleepHistory } from '#lib/sim/index.ts';
+import type { KubeObject, OwnerReference } from '../../apimachinery/object.ts';
+import { isPodTerminal } from '../../apis/core/pod/phase.ts';
 import type { Pod, PodTemplateSpec } from '../../apis/types.ts';
 
 export const isActive = (pod: Pod): boolean => !isPodTerminal(pod) && !pod.metadata.deletionTimestamp;

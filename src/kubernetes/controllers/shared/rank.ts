@@ -1,7 +1,7 @@
 // Ranks Pods for deletion on scale-down. Mirrors ActivePodsWithRanks in pkg/controller/controller_utils.go.
 import { parseTime } from '#lib/json.ts';
-import { controllerOf } from '../../apimachinery/object.ts';
 import type { Instant } from '#lib/sim/index.ts';
+import { controllerOf } from '../../apimachinery/object.ts';
 import type { Pod, ReplicaSet, ReplicationController } from '../../apis/types.ts';
 import { conditionOf, isReady } from './pods.ts';
 

@@ -1,7 +1,8 @@
 // Shared controller for ReplicaSets and ReplicationControllers. Mirrors pkg/controller/replicaset/replica_set.go.
 import { errorMessage } from '#lib/errors.ts';
 import { deepEqual } from '#lib/json.ts';
-import { controllerReference, controllerOf, formatTime, splitKey } from '../../apimachinery/object.ts';
+import type { RequeueAt } from '#lib/sim/index.ts';
+import { controllerOf, controllerReference, formatTime, splitKey } from '../../apimachinery/object.ts';
 import { ApiError } from '../../apimachinery/status.ts';
 import type {
   ObjectOf,
@@ -12,7 +13,6 @@ import type {
   ReplicationController,
 } from '../../apis/types.ts';
 import { type Component, type ComponentContext, watchResource } from '../../client/index.ts';
-import type { RequeueAt } from '#lib/sim/index.ts';
 import { tryRecordEvent } from './events.ts';
 import { controllerCredential } from './identity.ts';
 import { claimObjects, keysOfOwners } from './owners.ts';
@@ -26,9 +26,9 @@ import {
   nextAvailability,
   podFromTemplate,
 } from './pods.ts';
-import { untilThrottled } from './throttling.ts';
+import { siblingUids, sortPodsForDeletion } from './rank.ts';
 import { withoutZeros } from './status.ts';
-import { sortPodsForDeletion, siblingUids } from './rank.ts';
+import { untilThrottled } from './throttling.ts';
 
 type ReplicaResource = 'replicasets.apps' | 'replicationcontrollers';
 type ReplicaOwner = ReplicaSet | ReplicationController;

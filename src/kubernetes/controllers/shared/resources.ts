@@ -1,16 +1,17 @@
 // Enumerates all listable and deletable resources, including custom ones, for controllers that handle every kind.
+
+import { groupBy } from '#lib/groupBy.ts';
+import { baselineRelease } from '#releases/index.ts';
 import type { KubeObject } from '../../apimachinery/object.ts';
 import {
   builtInApiOf,
   builtInResources,
-  formatGroupVersion,
   formatGroupResource,
+  formatGroupVersion,
   splitGroupVersion,
 } from '../../apis/resources.ts';
 import type { CustomResourceDefinition } from '../../apis/types.ts';
 import type { Client, ComponentWatch } from '../../client/index.ts';
-import { groupBy } from '#lib/groupBy.ts';
-import { baselineRelease } from '#releases/index.ts';
 
 export interface DeletableResource {
   /** The resource name as passed to the client. */

@@ -1,13 +1,14 @@
 // Manages the ControllerRevisions that store the template history of a DaemonSet or StatefulSet.
+
+import { toCanonicalJson } from '#lib/formats/canonicalJson.ts';
 import { deepEqual } from '#lib/json.ts';
-import { controllerReference } from '../../apimachinery/object.ts';
 import { hashText } from '../../apimachinery/hash.ts';
 import { fromLabelSelector } from '../../apimachinery/labels.ts';
+import { controllerReference } from '../../apimachinery/object.ts';
 import { ignoreNotFound, isReason } from '../../apimachinery/status.ts';
 import { revisionDataOf } from '../../apis/apps/rollout.ts';
-import type { ControllerRevision, DaemonSet, StatefulSet, NewObject } from '../../apis/types.ts';
+import type { ControllerRevision, DaemonSet, NewObject, StatefulSet } from '../../apis/types.ts';
 import type { Client } from '../../client/index.ts';
-import { toCanonicalJson } from '#lib/formats/canonicalJson.ts';
 import { claimObjects } from './owners.ts';
 
 type RevisionOwner = DaemonSet | StatefulSet;

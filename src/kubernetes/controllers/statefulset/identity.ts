@@ -1,7 +1,7 @@
 // The stable identity of a StatefulSet's Pods: ordinal, name, PVCs and revision.
 import { deepCopy } from '#lib/json.ts';
 import { controllerReference } from '../../apimachinery/object.ts';
-import type { ControllerRevision, PersistentVolumeClaim, Pod, StatefulSet, NewObject } from '../../apis/types.ts';
+import type { ControllerRevision, NewObject, PersistentVolumeClaim, Pod, StatefulSet } from '../../apis/types.ts';
 import { podFromTemplate } from '../shared/pods.ts';
 import { revisionLabel } from '../shared/revisions.ts';
 

@@ -1,26 +1,27 @@
 // StatefulSet controller: manages ordered Pods with stable names and PVCs. Mirrors pkg/controller/statefulset.
-import { isPodTerminal } from '../../apis/core/pod/phase.ts';
+
 import { deepEqual } from '#lib/json.ts';
-import { splitKey } from '../../apimachinery/object.ts';
+import type { RequeueAt } from '#lib/sim/index.ts';
 import { scaledValue } from '../../apimachinery/intOrString.ts';
 import { fromLabelSelector } from '../../apimachinery/labels.ts';
+import { splitKey } from '../../apimachinery/object.ts';
+import { isPodTerminal } from '../../apis/core/pod/phase.ts';
 import type { ControllerRevision, Pod, StatefulSet, StatefulSetStatus } from '../../apis/types.ts';
-import { type Client, type Component, type ComponentContext, watchResource, featuresOf } from '../../client/index.ts';
-import type { RequeueAt } from '#lib/sim/index.ts';
+import { type Client, type Component, type ComponentContext, featuresOf, watchResource } from '../../client/index.ts';
 import { controllerCredential } from '../shared/identity.ts';
 import { claimObjects, keysOfOwners, type OwnerKind } from '../shared/owners.ts';
 import { isAvailable, isReady, nextAvailability } from '../shared/pods.ts';
-import { ensureCurrentRevision, claimRevisions, truncateHistory } from '../shared/revisions.ts';
+import { claimRevisions, ensureCurrentRevision, truncateHistory } from '../shared/revisions.ts';
 import { withoutZeros } from '../shared/status.ts';
+import { buildStatefulSetPod, ordinalOf, podName, replicasOf, revisionOfPod, startOrdinalOf } from './identity.ts';
 import {
   createClaims,
   createPod,
   deletePod,
+  recordRecreatingPodEvent,
   statefulSetControllerName,
   syncClaimOwners,
-  recordRecreatingPodEvent,
 } from './podControl.ts';
-import { ordinalOf, buildStatefulSetPod, podName, replicasOf, revisionOfPod, startOrdinalOf } from './identity.ts';
 
 const revisionOptions = { hashLabel: 'controller.kubernetes.io/hash' };
 

@@ -3,7 +3,7 @@
 import { deepEqual } from '#lib/json.ts';
 import type { OwnerReference } from '../../apimachinery/object.ts';
 import { ApiError, ignoreNotFound, isNamespaceTerminating } from '../../apimachinery/status.ts';
-import type { PersistentVolumeClaim, Pod, StatefulSet, NewObject } from '../../apis/types.ts';
+import type { NewObject, PersistentVolumeClaim, Pod, StatefulSet } from '../../apis/types.ts';
 import type { ComponentContext } from '../../client/index.ts';
 import { eventRecorderFor } from '../shared/events.ts';
 import { buildClaims, ordinalOf, replicasOf, startOrdinalOf } from './identity.ts';

@@ -1,11 +1,11 @@
 // Evicts Pods from nodes with NoExecute taints that they do not tolerate, or once tolerationSeconds has elapsed.
 // Mirrors pkg/controller/tainteviction.
 import { deepEqual, parseTime } from '#lib/json.ts';
+import { afterAwakeTime, type RequeueAt } from '#lib/sim/index.ts';
 import { formatTime, keyOf, splitKey } from '../../apimachinery/object.ts';
 import { ignoreNotFound } from '../../apimachinery/status.ts';
 import type { Node, Pod } from '../../apis/types.ts';
-import { type ObjectChange, type Component, type ComponentContext, watchResource } from '../../client/index.ts';
-import { afterAwakeTime, type RequeueAt } from '#lib/sim/index.ts';
+import { type Component, type ComponentContext, type ObjectChange, watchResource } from '../../client/index.ts';
 import { tryRecordEvent } from '../shared/events.ts';
 import { controllerCredential } from '../shared/identity.ts';
 import { noExecuteTaints, secondsTolerated } from '../shared/taints.ts';

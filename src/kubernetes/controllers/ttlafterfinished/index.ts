@@ -1,10 +1,10 @@
 // Deletes finished Jobs after ttlSecondsAfterFinished. Mirrors pkg/controller/ttlafterfinished.
 import { parseTime } from '#lib/json.ts';
+import { afterAwakeTime } from '#lib/sim/index.ts';
 import { splitKey } from '../../apimachinery/object.ts';
 import { ignoreNotFound } from '../../apimachinery/status.ts';
 import type { Job } from '../../apis/types.ts';
 import type { Component } from '../../client/index.ts';
-import { afterAwakeTime } from '#lib/sim/index.ts';
 import { controllerCredential } from '../shared/identity.ts';
 
 const resource = 'jobs.batch';

@@ -4,8 +4,8 @@ import { getOwn } from '#lib/json.ts';
 import type {
   AuthStatusResponse,
   DeleteRangeRequest,
-  EtcdResponseHeader,
   EtcdPermission,
+  EtcdResponseHeader,
   PutRequest,
   RequestOp,
   RoleGetResponse,
@@ -15,15 +15,15 @@ import type {
   UserListResponse,
 } from '#lib/wire/etcd.ts';
 import {
-  isRangePermitted,
-  emptyAuthState,
-  type EtcdKeyRange,
-  rootRole,
-  type EtcdUser,
   type EtcdAuthState,
+  type EtcdKeyRange,
+  type EtcdUser,
+  emptyAuthState,
+  isRangePermitted,
+  rootRole,
 } from '../users.ts';
 import { etcdErrors } from './errors.ts';
-import { headerWithoutRevision, type EtcdRequestContext } from './requestContext.ts';
+import { type EtcdRequestContext, headerWithoutRevision } from './requestContext.ts';
 
 const rootUser = 'root';
 

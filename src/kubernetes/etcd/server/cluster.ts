@@ -1,8 +1,8 @@
 // etcdserverpb.Cluster: adds, removes, updates and promotes members, and rejects changes that would lose quorum.
 import type { EtcdId, EtcdMemberInfo, MembersResponse } from '#lib/wire/etcd.ts';
-import { byId, isStarted, type EtcdMembership, memberId, votersOf } from '../membership.ts';
+import { byId, type EtcdMembership, isStarted, memberId, votersOf } from '../membership.ts';
 import { etcdErrors } from './errors.ts';
-import { headerWithoutRevision, membershipOf, type EtcdRequestContext } from './requestContext.ts';
+import { type EtcdRequestContext, headerWithoutRevision, membershipOf } from './requestContext.ts';
 
 /** How long a member must be connected before it counts as healthy, in milliseconds. */
 const healthIntervalMs = 5_000;

@@ -1,15 +1,15 @@
 // Dispatches gRPC requests to an etcd member, applying the restrictions for learners and for a cluster without quorum.
-import type { RangeRequest, EtcdReply } from '#lib/wire/etcd.ts';
+import type { EtcdReply, RangeRequest } from '#lib/wire/etcd.ts';
 import * as auth from './auth.ts';
 import { memberAdd, memberList, memberPromote, memberRemove, memberUpdate } from './cluster.ts';
-import { RpcError, etcdErrors } from './errors.ts';
+import { etcdErrors, RpcError } from './errors.ts';
 import { compact, deleteRange, put, range, txn, watch } from './kv.ts';
-import { leaseGrant, leaseKeepAlive, listLeases, leaseRevoke, leaseTimeToLive } from './lease.ts';
+import { leaseGrant, leaseKeepAlive, leaseRevoke, leaseTimeToLive, listLeases } from './lease.ts';
 import { alarms, defragment, hashKV, moveLeader, snapshot, status } from './maintenance.ts';
-import { isLearner, type EtcdRequestContext } from './requestContext.ts';
+import { type EtcdRequestContext, isLearner } from './requestContext.ts';
 
 export { historyHash } from './maintenance.ts';
-export { isLearner, type EtcdRequestContext } from './requestContext.ts';
+export { type EtcdRequestContext, isLearner } from './requestContext.ts';
 export { databaseSize } from './size.ts';
 
 // biome-ignore lint/suspicious/noExplicitAny: each method has a different request type

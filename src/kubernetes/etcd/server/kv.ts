@@ -1,23 +1,23 @@
 // etcdserverpb.KV and Watch: ranges, puts, deletes, transactions, compaction and watches.
 import type {
-  EtcdCompare,
   DeleteRangeRequest,
   DeleteRangeResponse,
-  EtcdKeyValue as Shown,
+  EtcdCompare,
+  EtcdWatchRequest,
+  EtcdWatchResponse,
   PutRequest,
   PutResponse,
   RangeRequest,
   RangeResponse,
   ResponseOp,
+  EtcdKeyValue as Shown,
   TxnRequest,
   TxnResponse,
-  EtcdWatchRequest,
-  EtcdWatchResponse,
 } from '#lib/wire/etcd.ts';
-import { CompactedError, type Etcd, type KeyValue, type EtcdOperation } from '../store.ts';
+import { CompactedError, type Etcd, type EtcdOperation, type KeyValue } from '../store.ts';
 import { etcdErrors } from './errors.ts';
 import { leaseId, leaseNumber } from './lease.ts';
-import { responseHeader, type EtcdRequestContext } from './requestContext.ts';
+import { type EtcdRequestContext, responseHeader } from './requestContext.ts';
 import { checkQuota, recordAllocatedSize } from './size.ts';
 
 const maxRequestBytes = 1_572_864;

@@ -1,7 +1,7 @@
 // etcdserverpb.Lease: leases whose keys are deleted unless the lease is kept alive.
 import type { EtcdId, LeaseResponse } from '#lib/wire/etcd.ts';
 import { etcdErrors } from './errors.ts';
-import { headerWithoutRevision, responseHeader, type EtcdRequestContext } from './requestContext.ts';
+import { type EtcdRequestContext, headerWithoutRevision, responseHeader } from './requestContext.ts';
 
 /** Base for lease IDs, which are sequential here. Real etcd derives them from the member ID and the time. */
 const leaseIdBase = 0x694d_9b6f_0cc7_1a00n;

@@ -2,21 +2,21 @@
 import { createHash } from 'node:crypto';
 import type {
   EtcdAlarmMember,
-  HashKVResponse,
-  EtcdResponseHeader,
   EtcdId,
-  SnapshotResponse,
+  EtcdResponseHeader,
   EtcdStatusResponse,
+  HashKVResponse,
+  SnapshotResponse,
 } from '#lib/wire/etcd.ts';
 import { votersOf } from '../membership.ts';
 import type { EtcdState, KeyValue } from '../store.ts';
 import { etcdErrors } from './errors.ts';
 import {
+  type EtcdRequestContext,
   headerWithoutRevision,
-  responseHeader,
   isLearner,
   membershipOf,
-  type EtcdRequestContext,
+  responseHeader,
 } from './requestContext.ts';
 import { databaseSize } from './size.ts';
 

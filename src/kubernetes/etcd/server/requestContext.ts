@@ -1,6 +1,6 @@
 // The context in which an etcd member handles one request.
 import type { Instant } from '#lib/sim/index.ts';
-import type { EtcdResponseHeader, EtcdId } from '#lib/wire/etcd.ts';
+import type { EtcdId, EtcdResponseHeader } from '#lib/wire/etcd.ts';
 import type { EtcdMembership } from '../membership.ts';
 import type { Etcd } from '../store.ts';
 

@@ -1,6 +1,6 @@
 // Rejects nodes that cannot fit the Pod's requests, and favors less allocated nodes (LeastAllocated).
-import { requestsOf, nonZeroRequestsOf, type ResourceAmounts } from '../amounts.ts';
-import { maxNodeScore, type NodeInfo, type SchedulerPlugin, type FilterRejection } from '../framework.ts';
+import { nonZeroRequestsOf, type ResourceAmounts, requestsOf } from '../amounts.ts';
+import { type FilterRejection, maxNodeScore, type NodeInfo, type SchedulerPlugin } from '../framework.ts';
 
 const basic = ['cpu', 'memory', 'ephemeral-storage'];
 

@@ -3,11 +3,11 @@ import { getOwn } from '#lib/json.ts';
 import { controllerOf } from '../../apimachinery/object.ts';
 import type { LabelSelector, Pod, PodSpec, Taint, TopologySpreadConstraint } from '../../apis/types.ts';
 import {
-  type SchedulingCycle,
   maxNodeScore,
   type NodeInfo,
-  type SchedulerPlugin,
   type PreparedPlugin,
+  type SchedulerPlugin,
+  type SchedulingCycle,
 } from '../framework.ts';
 import { matchesLabelSelector, matchesLabels, matchesRequiredNodeAffinity, toleratesAll } from '../selectors.ts';
 

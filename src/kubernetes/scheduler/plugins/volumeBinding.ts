@@ -1,7 +1,7 @@
 // Matches a Pod's PersistentVolumeClaims (PVCs) to nodes. A bound volume may be restricted to certain nodes, and a
 // WaitForFirstConsumer PVC is bound for the node that is chosen.
 import { deepCopy } from '#lib/json.ts';
-import { claimNameOf, checkEphemeralClaimOwner } from '../../apis/core/pod/claims.ts';
+import { checkEphemeralClaimOwner, claimNameOf } from '../../apis/core/pod/claims.ts';
 import type {
   NodeSelectorTerm,
   ObjectReference,
@@ -13,7 +13,7 @@ import type {
 } from '../../apis/types.ts';
 import type { Client } from '../../client/index.ts';
 import { quantityToNumber } from '../amounts.ts';
-import type { SchedulerLister, NodeInfo, SchedulerPlugin, FilterRejection } from '../framework.ts';
+import type { FilterRejection, NodeInfo, SchedulerLister, SchedulerPlugin } from '../framework.ts';
 import { matchesLabelSelector, matchesNodeSelector, matchesNodeTerm } from '../selectors.ts';
 
 const boundBy = 'pv.kubernetes.io/bound-by-controller';

@@ -1,8 +1,9 @@
 // The package lists that a host starts with, as if `apt-get update` had run when it was set up.
-import type { HostState } from '../state.ts';
-import { type BaseFileSource, textFile } from './tree.ts';
+
 import { releases } from '#releases/index.ts';
 import { initialReleaseOf } from '../release.ts';
+import type { HostState } from '../state.ts';
+import { type BaseFileSource, textFile } from './tree.ts';
 
 export const aptListsDirectory = '/var/lib/apt/lists';
 export const debianList = `${aptListsDirectory}/deb.debian.org_debian_dists_bookworm_main_binary-amd64_Packages`;

@@ -1,8 +1,9 @@
 // The files of a Debian 12 installation that users are likely to inspect: configuration in /etc, the layout of /usr and
 // /var, and logs.
-import type { HostState } from '../state.ts';
-import { directoryEntry, symlinkFile, type BaseFileSource, executableFile, textFile } from './tree.ts';
+
 import { initialReleaseOf } from '../release.ts';
+import type { HostState } from '../state.ts';
+import { type BaseFileSource, directoryEntry, executableFile, symlinkFile, textFile } from './tree.ts';
 
 const profile = `# /etc/profile: system-wide .profile file for the Bourne shell (sh(1))
 # and Bourne compatible shells (bash(1), ksh(1), ash(1), ...).

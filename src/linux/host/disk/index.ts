@@ -3,7 +3,7 @@ import type { HostFile, HostState } from '../state.ts';
 import { accountFiles } from './accounts.ts';
 import { aptListFiles } from './aptLists.ts';
 import { debianFiles } from './debian.ts';
-import { kernelFiles, sysctlFileAt, listSysctlDirectory } from './kernelFiles.ts';
+import { kernelFiles, listSysctlDirectory, sysctlFileAt } from './kernelFiles.ts';
 import { packageFiles } from './packageFiles.ts';
 import { syslog } from './syslog.ts';
 import { BaseFileTree } from './tree.ts';

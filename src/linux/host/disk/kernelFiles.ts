@@ -1,9 +1,9 @@
 // Kernel-provided files: /dev and the commonly inspected parts of /proc and /sys. Per-process directories are in
 // processFiles.ts.
 import { textBefore } from '#lib/strings.ts';
-import { parseKibibytes, getMemoryStats, swapAreaKiB } from '../memory.ts';
+import { getMemoryStats, parseKibibytes, swapAreaKiB } from '../memory.ts';
 import type { HostFile, HostState } from '../state.ts';
-import { deviceFile, directoryEntry, symlinkFile, type BaseFileSource, textFile } from './tree.ts';
+import { type BaseFileSource, deviceFile, directoryEntry, symlinkFile, textFile } from './tree.ts';
 
 /** The kernel build string printed by `uname -v`. */
 export const kernelBuild = '#1 SMP PREEMPT_DYNAMIC Debian 6.1.140-1 (2025-05-22)';

@@ -2,7 +2,7 @@
 // instead.
 import { textAfterLast } from '#lib/strings.ts';
 import type { HostState } from '../state.ts';
-import { directoryEntry, type BaseFileSource, executableFile, socketFile } from './tree.ts';
+import { type BaseFileSource, directoryEntry, executableFile, socketFile } from './tree.ts';
 
 /** Makes a file exist only if one of the space-separated packages is installed. */
 const ifInstalled = (names: string, source: BaseFileSource): BaseFileSource => {

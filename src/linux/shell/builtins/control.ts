@@ -1,14 +1,14 @@
 // Control-flow builtins: eval, source, exit, return, break, shift, trap, test and let.
 import { singleQuoted } from '#lib/formats/stringFormat.ts';
-import { evaluateArithmetic, ArithmeticError } from '../arithmetic.ts';
+import { ArithmeticError, evaluateArithmetic } from '../arithmetic.ts';
 import { arithmeticVariablesOf } from '../expand.ts';
 import { ShellExit, ShellLoopControl, ShellReturn } from '../flow.ts';
-import { runInFrame, callLineOf } from '../frames.ts';
-import { type ShellCommand, FileError } from '../machine.ts';
-import type { Shell } from '../types.ts';
-import type { ShellProgram } from '../tasks.ts';
-import { TestError, evaluateTestArgs } from '../test.ts';
+import { callLineOf, runInFrame } from '../frames.ts';
+import { FileError, type ShellCommand } from '../machine.ts';
 import { formatSignalList, signalName } from '../signals.ts';
+import type { ShellProgram } from '../tasks.ts';
+import { evaluateTestArgs, TestError } from '../test.ts';
+import type { Shell } from '../types.ts';
 import { reportBuiltinError, reportBuiltinUsageError, syncCommand } from './helpers.ts';
 
 export const colon = syncCommand(() => 0);

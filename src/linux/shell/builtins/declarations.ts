@@ -1,11 +1,12 @@
 // Builtins for variables and aliases: export, declare, local, readonly, unset and alias.
-import { textBefore } from '#lib/strings.ts';
+
 import { singleQuoted } from '#lib/formats/stringFormat.ts';
+import { textBefore } from '#lib/strings.ts';
 import type { CommandCall } from '../machine.ts';
+import { formatShellFunction } from '../printer.ts';
 import type { Shell } from '../types.ts';
 import { AssignmentError, declareFlagsOf, type ShellValue, type ShellVariable } from '../variables.ts';
-import { formatShellFunction } from '../printer.ts';
-import { reportBuiltinError, parseShortOptions, reportBuiltinUsageError, syncCommand } from './helpers.ts';
+import { parseShortOptions, reportBuiltinError, reportBuiltinUsageError, syncCommand } from './helpers.ts';
 
 const isName = (text: string): boolean => /^[A-Za-z_]\w*$/.test(text);
 

@@ -1,8 +1,9 @@
 // Working directory builtins: cd, pwd, pushd, popd and dirs.
-import { FileError } from '../machine.ts';
+
 import type { CommandCall } from '../machine.ts';
+import { FileError } from '../machine.ts';
 import { directoryStackOf } from '../specialParameters.ts';
-import { reportBuiltinError, parseShortOptions, reportBuiltinUsageError, syncCommand } from './helpers.ts';
+import { parseShortOptions, reportBuiltinError, reportBuiltinUsageError, syncCommand } from './helpers.ts';
 
 function changeDirectory(call: CommandCall, path: string, shown = path): number {
   const { shell } = call;

@@ -3,9 +3,9 @@ import type { ShellCommand } from '../machine.ts';
 import {
   caller,
   colon,
+  createLoopControlBuiltin,
   evalCommand,
   exit,
-  createLoopControlBuiltin,
   letCommand,
   returnCommand,
   shift,
@@ -13,15 +13,15 @@ import {
   test,
   trap,
 } from './control.ts';
+import { alias, declare, exportCommand, local, readonly, unalias, unset } from './declarations.ts';
+import { cd, dirs, popd, pushd, pwd } from './directories.ts';
 import { getopts } from './getopts.ts';
+import { builtin, command, complete, exec, help, history, type } from './introspection.ts';
 import { bg, disown, fg, jobs, kill, wait } from './jobs.ts';
 import { ulimit, umask } from './limits.ts';
-import { builtin, command, complete, exec, help, history, type } from './introspection.ts';
-import { cd, dirs, popd, pushd, pwd } from './directories.ts';
+import { set, shopt } from './options.ts';
 import { echo, printf } from './printing.ts';
 import { mapfile, read } from './reading.ts';
-import { set, shopt } from './options.ts';
-import { alias, declare, exportCommand, local, readonly, unalias, unset } from './declarations.ts';
 
 export const builtins: Readonly<Record<string, ShellCommand>> = {
   ':': colon,

@@ -1,11 +1,11 @@
 // Builtins for command lookup and introspection: type, command, exec, builtin, history, complete and help.
 import { getOwn } from '#lib/json.ts';
 import { ShellExit } from '../flow.ts';
-import { type CommandCall, deriveCall, type ShellCommand } from '../machine.ts';
 import { findProgram, findProgramPath } from '../lookup.ts';
-import { quote } from '../quote.ts';
+import { type CommandCall, deriveCall, type ShellCommand } from '../machine.ts';
 import { formatShellFunction } from '../printer.ts';
-import { reportBuiltinError, parseShortOptions, syncCommand } from './helpers.ts';
+import { quote } from '../quote.ts';
+import { parseShortOptions, reportBuiltinError, syncCommand } from './helpers.ts';
 import { builtinUsages } from './usages.ts';
 
 const keywords = [

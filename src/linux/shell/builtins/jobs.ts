@@ -1,12 +1,13 @@
 // Job control builtins: jobs, wait, kill, fg, bg and disown.
-import { signalProcess, readProcessTable } from '../tools/processes/table.ts';
+
 import { ShellExit } from '../flow.ts';
 import type { CommandCall, ShellCommand } from '../machine.ts';
-import type { ShellIo, ShellJob, Shell } from '../types.ts';
 import type { StreamWait } from '../program.ts';
-import { sigint, sigtstp, type ShellTask } from '../tasks.ts';
 import { describeSignalExit, formatSignalList, signalName, signalNumber } from '../signals.ts';
-import { reportBuiltinError, parseShortOptions, reportBuiltinUsageError, syncCommand } from './helpers.ts';
+import { type ShellTask, sigint, sigtstp } from '../tasks.ts';
+import { readProcessTable, signalProcess } from '../tools/processes/table.ts';
+import type { Shell, ShellIo, ShellJob } from '../types.ts';
+import { parseShortOptions, reportBuiltinError, reportBuiltinUsageError, syncCommand } from './helpers.ts';
 
 function jobOf({ shell }: CommandCall, text: string): ShellJob | undefined {
   if (text === '%%' || text === '%+' || text === '%') return shell.jobs.at(-1);

@@ -1,6 +1,6 @@
 // The umask and ulimit builtins.
 import { parseFileMode } from '../tools/modes.ts';
-import { reportBuiltinError, parseShortOptions, reportBuiltinUsageError, syncCommand } from './helpers.ts';
+import { parseShortOptions, reportBuiltinError, reportBuiltinUsageError, syncCommand } from './helpers.ts';
 
 const octal = (mask: number): string => mask.toString(8).padStart(4, '0');
 

@@ -1,10 +1,11 @@
 // set and shopt: shell options and positional parameters.
-import type { CommandCall } from '../machine.ts';
-import { quote } from '../quote.ts';
-import { isShellOptionOn, setOptionNames, optionOfLetter, shoptNames, setShellOption } from '../options.ts';
-import { formatVariableValue } from './declarations.ts';
-import { reportBuiltinError, parseShortOptions, reportBuiltinUsageError, syncCommand } from './helpers.ts';
+
 import { formatLimitNotice } from '#lib/unsimulated/notice.ts';
+import type { CommandCall } from '../machine.ts';
+import { isShellOptionOn, optionOfLetter, setOptionNames, setShellOption, shoptNames } from '../options.ts';
+import { quote } from '../quote.ts';
+import { formatVariableValue } from './declarations.ts';
+import { parseShortOptions, reportBuiltinError, reportBuiltinUsageError, syncCommand } from './helpers.ts';
 
 const row = (name: string, on: boolean): string => `${name.padEnd(15)}\t${on ? 'on' : 'off'}\n`;
 const command = (name: string, on: boolean): string => `set ${on ? '-' : '+'}o ${name}\n`;

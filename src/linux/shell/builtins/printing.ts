@@ -1,6 +1,7 @@
 // echo and printf.
-import type { ShellCommand } from '../machine.ts';
+
 import { expandEscapes } from '../escapes.ts';
+import type { ShellCommand } from '../machine.ts';
 import { write } from '../streams.ts';
 import { dateText } from '../tools/dates.ts';
 import { reportBuiltinError, reportBuiltinUsageError } from './helpers.ts';

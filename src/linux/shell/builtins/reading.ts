@@ -4,7 +4,7 @@ import { arithmeticVariablesOf } from '../expand.ts';
 import type { CommandCall, ShellCommand } from '../machine.ts';
 import type { InputSource } from '../streams.ts';
 import { readLine } from '../streams.ts';
-import { reportBuiltinError, parseShortOptions, reportBuiltinUsageError } from './helpers.ts';
+import { parseShortOptions, reportBuiltinError, reportBuiltinUsageError } from './helpers.ts';
 
 function sourceOf({ shell, input }: CommandCall, number: string | undefined): InputSource | undefined {
   if (number === undefined || number === '0') return input;

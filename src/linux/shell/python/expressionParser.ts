@@ -1,7 +1,7 @@
 // Parses Python expressions. The statement parser builds on it.
 import { getOwn } from '#lib/json.ts';
-import { unescapeFStringText, PythonSyntaxError, type PythonToken, tokenizePython } from './lexer.ts';
 import type { PyComprehensionClause, PyEntry, PyExpression, PyFormatField, PyParameter } from './ast.ts';
+import { PythonSyntaxError, type PythonToken, tokenizePython, unescapeFStringText } from './lexer.ts';
 
 const precedenceLevels: readonly (readonly string[])[] = [
   ['|'],

@@ -1,7 +1,8 @@
 // A parser for the subset of Python that short scripts use.
-import { PythonSyntaxError, tokenizePython } from './lexer.ts';
+
 import type { PyExceptClause, PyExpression, PyStatement } from './ast.ts';
 import { ExpressionParser } from './expressionParser.ts';
+import { PythonSyntaxError, tokenizePython } from './lexer.ts';
 
 class Parser extends ExpressionParser {
   program(): PyStatement[] {

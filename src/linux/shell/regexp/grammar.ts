@@ -1,11 +1,11 @@
 // Parses POSIX basic and extended regular expressions, with GNU extensions, into a syntax tree.
 import {
-  type CodePointRange,
-  parseBracketExpression,
   BracketExpressionError,
-  wordRanges,
-  posixClassRanges,
+  type CodePointRange,
   codePointOf,
+  parseBracketExpression,
+  posixClassRanges,
+  wordRanges,
 } from './sets.ts';
 
 export type RegexNode =

@@ -2,12 +2,12 @@
 // catastrophic backtracking.
 import { RE2JS } from 're2js';
 import { Backtracker } from './backtrack.ts';
-import { type RegexCost, analyzeRegexCost } from './cost.ts';
-import { type RegexSyntax, PatternError, parsePosixRegex, type RegexNode } from './grammar.ts';
+import { analyzeRegexCost, type RegexCost } from './cost.ts';
+import { PatternError, parsePosixRegex, type RegexNode, type RegexSyntax } from './grammar.ts';
 import { PerlRegexParser } from './perl.ts';
 import { type CodePointRange, wordRanges } from './sets.ts';
 
-export { bareClassMessage, type RegexSyntax, PatternError } from './grammar.ts';
+export { bareClassMessage, PatternError, type RegexSyntax } from './grammar.ts';
 
 export interface RegexMatch {
   index: number;

@@ -2,7 +2,7 @@
 // lookaround.
 import { getOwn } from '#lib/json.ts';
 import { literalNode, PatternError, type RegexNode } from './grammar.ts';
-import { posixClassRanges, type CodePointRange, wordRanges, codePointOf } from './sets.ts';
+import { type CodePointRange, codePointOf, posixClassRanges, wordRanges } from './sets.ts';
 
 const set = (ranges: readonly CodePointRange[], negated = false): RegexNode => ({ type: 'set', ranges, negated });
 const edge = (of: Extract<RegexNode, { type: 'edge' }>['of']): RegexNode => ({ type: 'edge', of });

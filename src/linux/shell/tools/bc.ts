@@ -1,5 +1,5 @@
 // The `bc` command: decimal arithmetic with the precision set by `scale`.
-import { type ShellCommand, FileError } from '../machine.ts';
+import { FileError, type ShellCommand } from '../machine.ts';
 import { readAll, write } from '../streams.ts';
 import { printToolError } from './options.ts';
 import { defineTool } from './tool.ts';

@@ -1,10 +1,11 @@
 // The `cat` command: concatenates files, optionally numbering lines or showing nonprinting characters.
-import type { CommandCall } from '../machine.ts';
+
 import { toBytes } from '../bytes.ts';
+import type { CommandCall } from '../machine.ts';
 import { write } from '../streams.ts';
 import type { ShellProgram } from '../tasks.ts';
 import { printToolError, type ToolOptions } from './options.ts';
-import { openOperand, defineTool } from './tool.ts';
+import { defineTool, openOperand } from './tool.ts';
 
 /** Passes each file to `show` in turn. Stdin is streamed as it arrives. */
 function* streamFiles(

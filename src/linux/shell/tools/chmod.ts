@@ -3,7 +3,7 @@ import { deriveCall, type ShellCommand } from '../machine.ts';
 import { parseFileMode } from './modes.ts';
 import { printToolError } from './options.ts';
 import { walkPaths } from './pathHelpers.ts';
-import { tryFileOperation, reportMissingOperand, defineSyncTool } from './tool.ts';
+import { defineSyncTool, reportMissingOperand, tryFileOperation } from './tool.ts';
 
 const changeModes = defineSyncTool(
   ['R|recursive', 'v|verbose', 'f|silent', '!c|changes', '!reference='],

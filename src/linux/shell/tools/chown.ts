@@ -2,7 +2,7 @@
 import { accountExists, accountNameOf } from '../accounts.ts';
 import { printToolError } from './options.ts';
 import { walkPaths } from './pathHelpers.ts';
-import { tryFileOperation, reportMissingOperand, defineSyncTool } from './tool.ts';
+import { defineSyncTool, reportMissingOperand, tryFileOperation } from './tool.ts';
 
 export const chown = defineSyncTool(['R|recursive', 'v|verbose', 'f|silent', 'h|no-dereference'], (call, options) => {
   const [ownerSpec, ...words] = options.words;

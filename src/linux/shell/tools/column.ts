@@ -1,7 +1,7 @@
 // column: formats lines as a table or arranges them in columns.
 import { write } from '../streams.ts';
 import { printToolError, type ToolOptions } from './options.ts';
-import { splitIntoLines, readInputFiles, defineTool, withDirectoryMessage } from './tool.ts';
+import { defineTool, readInputFiles, splitIntoLines, withDirectoryMessage } from './tool.ts';
 
 /** Arranges names in as many columns as fit. Column widths are multiples of the tab width. */
 function formatColumns(names: readonly string[], width: number, across: boolean): string {

@@ -1,15 +1,15 @@
 // Commands that operate on parts of lines: cut, tr, rev.
 import { getOwn } from '#lib/json.ts';
-import { write } from '../streams.ts';
 import { expandEscapes } from '../escapes.ts';
+import { write } from '../streams.ts';
 import { printToolError, type ToolOptions } from './options.ts';
 import {
+  defineTool,
+  readInputFiles,
   reportExtraOperand,
-  splitIntoLines,
   reportMissingOperand,
   reportUsageError,
-  readInputFiles,
-  defineTool,
+  splitIntoLines,
   withDirectoryMessage,
 } from './tool.ts';
 

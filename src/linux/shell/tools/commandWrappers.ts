@@ -1,20 +1,20 @@
 // Commands that run other commands (env, timeout, nohup, nice, bash), plus printenv and sleep.
 import { getOwn } from '#lib/json.ts';
-import type { CommandCall, ShellCommand } from '../machine.ts';
-import { readAll, write } from '../streams.ts';
-import { signalName, signalNumber } from '../signals.ts';
-import { ShellTask, type ShellProgram } from '../tasks.ts';
 import { runScript } from '../lookup.ts';
+import type { CommandCall, ShellCommand } from '../machine.ts';
+import { signalName, signalNumber } from '../signals.ts';
+import { readAll, write } from '../streams.ts';
 import { findSyntaxError } from '../syntax.ts';
+import { type ShellProgram, ShellTask } from '../tasks.ts';
 import { printToolError } from './options.ts';
 import { runChildProgram } from './runner.ts';
 import {
-  reportUsageError,
-  reportMissingOperand,
   defineSyncTool,
-  printOutputLine,
   defineTool,
   printHelpHint,
+  printOutputLine,
+  reportMissingOperand,
+  reportUsageError,
 } from './tool.ts';
 import { splitXargsInput } from './xargs.ts';
 

@@ -2,9 +2,9 @@
 import { type CommandCall, FileError } from '../machine.ts';
 import { readLine } from '../streams.ts';
 import type { ShellProgram } from '../tasks.ts';
-import { baseNameOf, joinDirectoryAndName } from './pathHelpers.ts';
 import { printToolError, type ToolOptions } from './options.ts';
-import { tryFileOperation, reportUsageError, reportMissingOperand, defineTool } from './tool.ts';
+import { baseNameOf, joinDirectoryAndName } from './pathHelpers.ts';
+import { defineTool, reportMissingOperand, reportUsageError, tryFileOperation } from './tool.ts';
 
 function* confirm(call: CommandCall, question: string): ShellProgram<boolean> {
   call.err.push(`${call.name}: ${question}? `);

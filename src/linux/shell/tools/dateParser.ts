@@ -1,7 +1,8 @@
 // Parses the date strings accepted by GNU date, touch and find: `2026-03-02 +3 days`, `Dec 23 12:43:04 2027 GMT`, `next
 // monday`.
-import { getOwn } from '#lib/json.ts';
+
 import { dayNames, monthNames } from '#lib/formats/calendar.ts';
+import { getOwn } from '#lib/json.ts';
 import { type DateParts, fromDateParts, toDateParts } from './dates.ts';
 
 const units: Readonly<Record<string, readonly [index: 0 | 1 | 2 | 3 | 4 | 5, factor: number]>> = {

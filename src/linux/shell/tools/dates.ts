@@ -1,6 +1,6 @@
 // Date formatting (strftime) and time zone conversion. Hosts run on UTC; other zones are selected by name.
-import { padTwoDigits, monthNames, dayNames } from '#lib/formats/calendar.ts';
-import { utcOffsetMinutes, timeZoneAbbreviation } from '#lib/go/timeZone.ts';
+import { dayNames, monthNames, padTwoDigits } from '#lib/formats/calendar.ts';
+import { timeZoneAbbreviation, utcOffsetMinutes } from '#lib/go/timeZone.ts';
 
 const minute = 60_000;
 const day = 24 * 60 * minute;

@@ -1,7 +1,7 @@
 // The `dd` command: copies blocks of bytes, including from endless devices such as /dev/zero.
 import { fromBytes, toBytes } from '../bytes.ts';
 import { isEndlessDevice } from '../devices.ts';
-import { type CommandCall, type ShellCommand, type ShellFileSystem, FileError } from '../machine.ts';
+import { type CommandCall, FileError, type ShellCommand, type ShellFileSystem } from '../machine.ts';
 import { write } from '../streams.ts';
 import { printToolError } from './options.ts';
 

@@ -2,19 +2,19 @@
 import { diffArrays } from 'diff';
 import { toBytes } from '../bytes.ts';
 import { type CommandCall, FileError } from '../machine.ts';
-import { isPatternError, compilePosixRegex } from '../regexp/index.ts';
+import { compilePosixRegex, isPatternError } from '../regexp/index.ts';
 import { readAll, write } from '../streams.ts';
 import type { ShellProgram } from '../tasks.ts';
 import { dateText } from './dates.ts';
 import {
-  formatSideBySideDiff,
   type DiffChange,
   formatContextDiff,
   formatNormalDiff,
+  formatSideBySideDiff,
   formatUnifiedDiff,
 } from './diffFormats.ts';
 import { printToolError, type ToolOptions } from './options.ts';
-import { splitIntoLines, reportMissingOperand, readInputFiles, defineTool } from './tool.ts';
+import { defineTool, readInputFiles, reportMissingOperand, splitIntoLines } from './tool.ts';
 
 /** Normalizes a line for comparison according to the whitespace and case options. */
 function normalizeLine(line: string, options: ToolOptions): string {

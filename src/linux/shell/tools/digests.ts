@@ -1,12 +1,13 @@
 // Encoding and checksum commands: base64, base32, cksum, md5sum and the sha*sum family.
-import { fromBase32, base32 } from '#lib/formats/base32.ts';
+
 import { createHash } from 'node:crypto';
+import { base32, fromBase32 } from '#lib/formats/base32.ts';
 import { byteLength, fromBytes, toBytes } from '../bytes.ts';
 import type { CommandCall, ShellCommand } from '../machine.ts';
 import { write } from '../streams.ts';
 import type { ShellProgram } from '../tasks.ts';
 import { printToolError, type ToolOptions } from './options.ts';
-import { reportExtraOperand, splitIntoLines, readInputFiles, defineTool, withDirectoryMessage } from './tool.ts';
+import { defineTool, readInputFiles, reportExtraOperand, splitIntoLines, withDirectoryMessage } from './tool.ts';
 
 const wrapLines = (text: string, width: number): string =>
   width === 0 ? text : `${text.match(new RegExp(`.{1,${width}}`, 'g'))?.join('\n') ?? ''}${text === '' ? '' : '\n'}`;

@@ -1,9 +1,9 @@
 // The `du` command: reports disk usage.
 import type { CommandCall } from '../machine.ts';
-import { resolveShellPath, compileGlob } from '../patterns.ts';
+import { compileGlob, resolveShellPath } from '../patterns.ts';
 import { formatHumanSize } from './ls.ts';
 import { printToolError, type ToolOptions } from './options.ts';
-import { reportUsageError, defineSyncTool } from './tool.ts';
+import { defineSyncTool, reportUsageError } from './tool.ts';
 import { sizeUnits } from './truncate.ts';
 
 interface UsageEntry {

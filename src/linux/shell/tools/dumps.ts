@@ -2,7 +2,7 @@
 import { fromBytes, toBytes } from '../bytes.ts';
 import { write } from '../streams.ts';
 import { printToolError, type ToolOptions } from './options.ts';
-import { readInputFiles, defineTool } from './tool.ts';
+import { defineTool, readInputFiles } from './tool.ts';
 
 const hex = (value: number, width = 2): string => value.toString(16).padStart(width, '0');
 const printableChar = (byte: number): string => (byte >= 32 && byte < 127 ? String.fromCharCode(byte) : '.');

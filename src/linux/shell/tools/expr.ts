@@ -1,7 +1,7 @@
 // The `expr` command: evaluates an expression given as arguments.
 import { characterCount } from '../bytes.ts';
 import type { ShellCommand } from '../machine.ts';
-import { isPatternError, compilePosixRegex } from '../regexp/index.ts';
+import { compilePosixRegex, isPatternError } from '../regexp/index.ts';
 import { write } from '../streams.ts';
 import { printToolError } from './options.ts';
 import { reportMissingOperand } from './tool.ts';

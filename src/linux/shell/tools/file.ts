@@ -1,6 +1,6 @@
 // The `file` command: identifies the type of a file from its contents.
 import { parseExecutableName } from '../../host/index.ts';
-import { type CommandCall, type ShellCommand, FileError, type FileInfo } from '../machine.ts';
+import { type CommandCall, FileError, type FileInfo, type ShellCommand } from '../machine.ts';
 import { defineSyncTool } from './tool.ts';
 
 const specialKind = ({ special, device }: FileInfo): string =>

@@ -1,7 +1,7 @@
 // gzip, gunzip, zcat, zgrep and zless.
 import { gunzipSync, gzipSync } from 'node:zlib';
 import { byteLength, fromBytes, toBytes } from '../bytes.ts';
-import { type CommandCall, deriveCall, type ShellCommand, FileError } from '../machine.ts';
+import { type CommandCall, deriveCall, FileError, type ShellCommand } from '../machine.ts';
 import { readAll, readLine, TextSource, write } from '../streams.ts';
 import type { ShellProgram } from '../tasks.ts';
 import { grep } from './grep/index.ts';

@@ -1,21 +1,21 @@
 // The `head` command: prints the first lines or bytes of files.
 import { truncateDatabaseFile } from '../../host/index.ts';
+import { byteLength, fromBytes, toBytes } from '../bytes.ts';
 import { isEndlessDevice } from '../devices.ts';
 import type { CommandCall, ShellCommand } from '../machine.ts';
-import { printToolError } from './options.ts';
-import { byteLength, fromBytes, toBytes } from '../bytes.ts';
-import { readLine, type OutputSink, type InputSource, write } from '../streams.ts';
+import { type InputSource, type OutputSink, readLine, write } from '../streams.ts';
 import type { ShellProgram } from '../tasks.ts';
 import {
+  type Amount,
   cannotRead,
+  failWith,
   parseAmount,
   printFiles,
   reportInvalidAmount,
   titleOf,
-  failWith,
-  type Amount,
 } from './headTail.ts';
-import { isDirectory, openOperand, splitIntoLines, defineTool } from './tool.ts';
+import { printToolError } from './options.ts';
+import { defineTool, isDirectory, openOperand, splitIntoLines } from './tool.ts';
 
 /** Copies the start of a source, reading no more than necessary. */
 function* headOf(input: InputSource, out: OutputSink, { bytes, count }: Amount): ShellProgram<void> {

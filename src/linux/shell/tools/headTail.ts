@@ -3,7 +3,7 @@ import type { CommandCall } from '../machine.ts';
 import { write } from '../streams.ts';
 import type { ShellProgram } from '../tasks.ts';
 import { printToolError, type ToolOptions } from './options.ts';
-import { isDirectory, cannotOpen, readInputFiles, withDirectoryMessage } from './tool.ts';
+import { cannotOpen, isDirectory, readInputFiles, withDirectoryMessage } from './tool.ts';
 
 /** A line or byte count, as in `-n 5`, `-n -1` or `-c 60`. */
 export interface Amount {

@@ -1,15 +1,15 @@
 // Miscellaneous small commands: install, sync, arch, numfmt.
 import { write } from '../streams.ts';
-import { baseNameOf, joinDirectoryAndName } from './pathHelpers.ts';
 import { parseFileMode } from './modes.ts';
 import { printToolError } from './options.ts';
+import { baseNameOf, joinDirectoryAndName } from './pathHelpers.ts';
 import {
-  tryFileOperation,
-  splitIntoLines,
-  reportMissingOperand,
   defineSyncTool,
-  readInputFiles,
   defineTool,
+  readInputFiles,
+  reportMissingOperand,
+  splitIntoLines,
+  tryFileOperation,
 } from './tool.ts';
 
 /** Copies files and sets their mode, which is executable by default. */

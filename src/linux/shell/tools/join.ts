@@ -1,8 +1,8 @@
 // The `join` command: joins lines of two sorted files on a common field. It merges the files, so lines that are out of
 // order can be missed.
 import { write } from '../streams.ts';
-import { readFilePair } from './textLayout.ts';
 import { printToolError, type ToolOptions } from './options.ts';
+import { readFilePair } from './textLayout.ts';
 import { defineTool } from './tool.ts';
 
 type Row = readonly string[];

@@ -3,12 +3,12 @@ import { BufferedWriter, Pipe, write } from '../streams.ts';
 import { formatAwkPrintf } from './awk/values.ts';
 import { printToolError, type ToolOptions } from './options.ts';
 import {
+  defineTool,
+  readInputFiles,
   reportExtraOperand,
-  splitIntoLines,
   reportMissingOperand,
   reportUsageError,
-  readInputFiles,
-  defineTool,
+  splitIntoLines,
   withDirectoryMessage,
 } from './tool.ts';
 

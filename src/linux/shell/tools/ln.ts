@@ -1,9 +1,9 @@
 // The `ln` command: creates symbolic and hard links.
 import { FileError } from '../machine.ts';
 import { resolveShellPath } from '../patterns.ts';
-import { baseNameOf, joinDirectoryAndName } from './pathHelpers.ts';
 import { printToolError } from './options.ts';
-import { tryFileOperation, reportUsageError, defineSyncTool } from './tool.ts';
+import { baseNameOf, joinDirectoryAndName } from './pathHelpers.ts';
+import { defineSyncTool, reportUsageError, tryFileOperation } from './tool.ts';
 
 /** Returns the relative path from a directory to a path. */
 export function relativePathFrom(directory: string, path: string): string {

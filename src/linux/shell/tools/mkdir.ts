@@ -2,7 +2,7 @@
 import { FileError } from '../machine.ts';
 import { parseFileMode } from './modes.ts';
 import { printToolError } from './options.ts';
-import { tryFileOperation, reportMissingOperand, defineSyncTool } from './tool.ts';
+import { defineSyncTool, reportMissingOperand, tryFileOperation } from './tool.ts';
 
 export const mkdir = defineSyncTool(['p|parents', 'm|mode=', 'v|verbose'], (call, options) => {
   if (options.words.length === 0) return reportMissingOperand(call);

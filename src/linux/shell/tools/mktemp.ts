@@ -1,6 +1,6 @@
 // The `mktemp` command: creates a temporary file or directory.
 import { printToolError } from './options.ts';
-import { tryFileOperation, defineSyncTool, printOutputLine } from './tool.ts';
+import { defineSyncTool, printOutputLine, tryFileOperation } from './tool.ts';
 
 export const mktemp = defineSyncTool(
   ['d|directory', 'q|quiet', 'u|dry-run', 'p|tmpdir=', 't', 'suffix='],

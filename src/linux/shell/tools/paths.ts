@@ -1,8 +1,8 @@
 // Path commands: readlink, realpath, basename, dirname.
-import { type CommandCall, type ShellFileSystem, FileError } from '../machine.ts';
+import { type CommandCall, FileError, type ShellFileSystem } from '../machine.ts';
 import { resolveShellPath } from '../patterns.ts';
 import { relativePathFrom } from './ln.ts';
-import { tryFileOperation, reportExtraOperand, reportMissingOperand, defineSyncTool } from './tool.ts';
+import { defineSyncTool, reportExtraOperand, reportMissingOperand, tryFileOperation } from './tool.ts';
 
 /** Which path components must exist: `all`, `most` (all but the last) or `none`. */
 type RequiredComponents = 'all' | 'most' | 'none';

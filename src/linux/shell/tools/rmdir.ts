@@ -1,6 +1,6 @@
 // The `rmdir` command: removes empty directories.
 import { FileError } from '../machine.ts';
-import { tryFileOperation, reportMissingOperand, defineSyncTool } from './tool.ts';
+import { defineSyncTool, reportMissingOperand, tryFileOperation } from './tool.ts';
 
 export const rmdir = defineSyncTool(['p|parents', 'v|verbose', 'ignore-fail-on-non-empty'], (call, options) => {
   if (options.words.length === 0) return reportMissingOperand(call);

@@ -1,9 +1,9 @@
 // Lets a command run another program. The child inherits the streams and exported variables, but no other shell state.
 import { logProgram } from '../effects.ts';
+import { ShellExit, Signaled } from '../flow.ts';
 import { findProgram } from '../lookup.ts';
 import type { CommandCall } from '../machine.ts';
-import { ShellExit, Signaled } from '../flow.ts';
-import { BrokenPipe, sigpipe, type InputSource } from '../streams.ts';
+import { BrokenPipe, type InputSource, sigpipe } from '../streams.ts';
 import type { ShellProgram } from '../tasks.ts';
 
 interface ChildProgramOptions {

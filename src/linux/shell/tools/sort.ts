@@ -1,8 +1,8 @@
 // sort: orders lines by keys, numbers, sizes or versions, with byte order as the last resort.
 import { write } from '../streams.ts';
-import { shuffleWithSeed } from './textLayout.ts';
 import { printToolError, type ToolOptions } from './options.ts';
-import { splitIntoLines, readInputFiles, defineTool, withDirectoryMessage } from './tool.ts';
+import { shuffleWithSeed } from './textLayout.ts';
+import { defineTool, readInputFiles, splitIntoLines, withDirectoryMessage } from './tool.ts';
 
 interface Key {
   from: { field: number; char: number };

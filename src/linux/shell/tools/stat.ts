@@ -1,13 +1,13 @@
 // stat: prints file metadata.
 import { type MountEntry, mountAt } from '../../host/index.ts';
-import { systemOf } from '../system.ts';
-import { reportUnsimulated } from './realOptions.ts';
 import { accountIdOf } from '../accounts.ts';
 import { expandEscapes } from '../escapes.ts';
 import type { CommandCall, FileInfo } from '../machine.ts';
-import { type LsEntry, inodeAt, linkCount, formatFileMode } from './ls.ts';
+import { systemOf } from '../system.ts';
+import { formatFileMode, inodeAt, type LsEntry, linkCount } from './ls.ts';
 import { printToolError } from './options.ts';
-import { reportMissingOperand, defineSyncTool } from './tool.ts';
+import { reportUnsimulated } from './realOptions.ts';
+import { defineSyncTool, reportMissingOperand } from './tool.ts';
 
 const specialText = ({ special }: Pick<FileInfo, 'special'>): string =>
   special === 'socket' ? 'socket' : `${special} special file`;

@@ -1,18 +1,19 @@
 // Commands that report on the host and the user: hostname, whoami, id, groups, uname, date, which, whereis, tty, clear.
-import { reportUnsimulated } from './realOptions.ts';
-import { textBefore } from '#lib/strings.ts';
+
 import { getOwn } from '#lib/json.ts';
+import { textBefore } from '#lib/strings.ts';
 import { parseHostsFile } from '../../host/index.ts';
-import { credentialsOf, accountNameOf } from '../accounts.ts';
+import { accountNameOf, credentialsOf } from '../accounts.ts';
 import { findProgramPath } from '../lookup.ts';
 import type { CommandCall } from '../machine.ts';
 import { interfaceAddressesOf, networkEnvironmentOf } from '../networkEnvironment.ts';
-import type { ProcessCredentials } from '../systemTypes.ts';
 import { systemOf } from '../system.ts';
-import { dateText } from './dates.ts';
+import type { ProcessCredentials } from '../systemTypes.ts';
 import { parseDateString } from './dateParser.ts';
+import { dateText } from './dates.ts';
 import { printToolError } from './options.ts';
-import { reportExtraOperand, reportUsageError, defineSyncTool, printOutputLine } from './tool.ts';
+import { reportUnsimulated } from './realOptions.ts';
+import { defineSyncTool, printOutputLine, reportExtraOperand, reportUsageError } from './tool.ts';
 
 export const hostname = defineSyncTool(
   ['s|short', 'f|fqdn|long', 'd|domain', 'i|ip-address', 'I|all-ip-addresses', '!F|file='],

@@ -1,6 +1,6 @@
 // The `tac` command: prints the lines of files in reverse order.
 import { write } from '../streams.ts';
-import { splitIntoLines, readInputFiles, defineTool, withDirectoryMessage } from './tool.ts';
+import { defineTool, readInputFiles, splitIntoLines, withDirectoryMessage } from './tool.ts';
 
 export const tac = defineTool(['!b|before', '!r|regex', '!s|separator='], function* (call, { words }) {
   const all = yield* readInputFiles(

@@ -1,12 +1,13 @@
 // The `tail` command: prints the last lines or bytes of files, and follows a file as it grows.
-import { type CommandCall, deriveCall, type ShellCommand } from '../machine.ts';
+
 import { fromBytes, toBytes } from '../bytes.ts';
 import { compareFileContents } from '../fileSystem.ts';
+import { type CommandCall, deriveCall, type ShellCommand } from '../machine.ts';
 import { LineReader, write } from '../streams.ts';
 import type { ShellProgram } from '../tasks.ts';
-import { parseAmount, printFiles, reportInvalidAmount, failWith, type Amount } from './headTail.ts';
+import { type Amount, failWith, parseAmount, printFiles, reportInvalidAmount } from './headTail.ts';
 import { printToolError } from './options.ts';
-import { splitIntoLines, defineTool } from './tool.ts';
+import { defineTool, splitIntoLines } from './tool.ts';
 
 function tailOf(text: string, { bytes, sign, count }: Amount): string {
   if (bytes) return count === 0 ? '' : fromBytes(toBytes(text).subarray(sign === '+' ? count - 1 : -count));

@@ -1,17 +1,18 @@
 // The `tar` command. Archives are files or pipes, and gzip is used when requested or detected.
-import { defineOptionTable, reportUnsimulated } from './realOptions.ts';
+
 import { gunzipSync, gzipSync } from 'node:zlib';
 import { packTarFiles, TarError, type TarFile, unpackTarFiles } from '#lib/formats/tar.ts';
 import { fromBytes, toBytes } from '../bytes.ts';
-import { type CommandCall, type ShellCommand, FileError } from '../machine.ts';
+import { type CommandCall, FileError, type ShellCommand } from '../machine.ts';
 import { compileGlob } from '../patterns.ts';
 import { readAll, write } from '../streams.ts';
 import type { ShellProgram } from '../tasks.ts';
 import { dateText } from './dates.ts';
 import { isZipped } from './gzip.ts';
 import { formatFileMode } from './ls.ts';
+import { OptionError, parseToolOptions, printToolError, type ToolOptions, UnsimulatedOptionError } from './options.ts';
+import { defineOptionTable, reportUnsimulated } from './realOptions.ts';
 import { tryFileOperation } from './tool.ts';
-import { printToolError, UnsimulatedOptionError, OptionError, type ToolOptions, parseToolOptions } from './options.ts';
 
 const optionTableOf = defineOptionTable([
   'c|create',

@@ -1,6 +1,6 @@
 // The `tee` command: copies stdin to stdout and to files.
 import { type OutputSink, write } from '../streams.ts';
-import { tryFileOperation, defineTool } from './tool.ts';
+import { defineTool, tryFileOperation } from './tool.ts';
 
 export const tee = defineTool(['a|append', 'i|ignore-interrupts'], function* (call, options) {
   const { shell } = call;

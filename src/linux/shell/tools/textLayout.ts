@@ -2,19 +2,19 @@
 import { seededInt } from '#lib/sim/index.ts';
 import { joinLines } from '#lib/strings.ts';
 import { expandEscapes } from '../escapes.ts';
+import type { CommandCall } from '../machine.ts';
 import { compilePosixRegex } from '../regexp/index.ts';
 import { readAll, write } from '../streams.ts';
-import type { CommandCall } from '../machine.ts';
 import type { ShellProgram } from '../tasks.ts';
 import { printToolError, type ToolOptions } from './options.ts';
 import {
   cannotOpen,
+  defineTool,
+  readInputFiles,
   reportExtraOperand,
-  splitIntoLines,
   reportMissingOperand,
   reportUsageError,
-  readInputFiles,
-  defineTool,
+  splitIntoLines,
   withDirectoryMessage,
 } from './tool.ts';
 

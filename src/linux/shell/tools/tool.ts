@@ -1,9 +1,9 @@
 // Helpers for GNU-style commands: option parsing, input files and standard error messages.
-import { type CommandCall, type ShellCommand, FileError } from '../machine.ts';
+import { type CommandCall, FileError, type ShellCommand } from '../machine.ts';
 import { type InputSource, readAll } from '../streams.ts';
 import type { ShellProgram } from '../tasks.ts';
 import { procpsUsageOf } from './help/index.ts';
-import { printToolError, UnsimulatedOptionError, OptionError, type ToolOptions, parseToolOptions } from './options.ts';
+import { OptionError, parseToolOptions, printToolError, type ToolOptions, UnsimulatedOptionError } from './options.ts';
 import { defineOptionTable, reportUnsimulated } from './realOptions.ts';
 
 interface ToolConfig {

@@ -1,7 +1,8 @@
 // The `touch` command: creates files and sets their timestamps.
-import { printToolError } from './options.ts';
+
 import { parseDateString } from './dateParser.ts';
-import { tryFileOperation, defineSyncTool } from './tool.ts';
+import { printToolError } from './options.ts';
+import { defineSyncTool, tryFileOperation } from './tool.ts';
 
 /** Parses a `touch -t` timestamp such as `202601010000.30`. */
 function parseTouchTimestamp(text: string, now: number): number | undefined {

@@ -1,7 +1,7 @@
 // The `truncate` command: shrinks or extends files to a given size.
 import type { ShellCommand } from '../machine.ts';
 import { printToolError } from './options.ts';
-import { tryFileOperation, reportMissingOperand, defineSyncTool } from './tool.ts';
+import { defineSyncTool, reportMissingOperand, tryFileOperation } from './tool.ts';
 
 export const sizeUnits: Readonly<Record<string, number>> = {
   '': 1,

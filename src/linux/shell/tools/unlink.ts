@@ -1,6 +1,6 @@
 // The `unlink` command: removes a single file.
 import { FileError } from '../machine.ts';
-import { tryFileOperation, reportExtraOperand, reportMissingOperand, defineSyncTool } from './tool.ts';
+import { defineSyncTool, reportExtraOperand, reportMissingOperand, tryFileOperation } from './tool.ts';
 
 export const unlink = defineSyncTool([], (call, { words: [word, extra] }) => {
   if (word === undefined) return reportMissingOperand(call);

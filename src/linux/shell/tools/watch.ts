@@ -1,11 +1,11 @@
 // watch: runs a command repeatedly and shows as much of its output as fits in the terminal.
 import { runScript } from '../lookup.ts';
-import { runChildProgram } from './runner.ts';
 import { type CommandCall, deriveCall } from '../machine.ts';
 import { CallbackSink, readLine, TextSource, write } from '../streams.ts';
 import type { ShellProgram } from '../tasks.ts';
-import { printToolError, type ToolOptions } from './options.ts';
 import { procpsUsageOf } from './help/index.ts';
+import { printToolError, type ToolOptions } from './options.ts';
+import { runChildProgram } from './runner.ts';
 import { defineTool } from './tool.ts';
 
 /**

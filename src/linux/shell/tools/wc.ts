@@ -1,9 +1,10 @@
 // The `wc` command: counts lines, words, characters and bytes.
-import type { ShellCommand } from '../machine.ts';
+
 import { byteLength, characterCount } from '../bytes.ts';
+import type { ShellCommand } from '../machine.ts';
 import type { InputSource } from '../streams.ts';
 import type { ShellProgram } from '../tasks.ts';
-import { isDirectory, openOperand, defineTool } from './tool.ts';
+import { defineTool, isDirectory, openOperand } from './tool.ts';
 
 type Counts = Record<'l' | 'w' | 'c' | 'm' | 'L', number>;
 

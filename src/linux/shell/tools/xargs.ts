@@ -4,7 +4,7 @@ import { readAll, readLine, TextSource } from '../streams.ts';
 import type { ShellProgram } from '../tasks.ts';
 import { printToolError, type ToolOptions } from './options.ts';
 import { runChildProgram } from './runner.ts';
-import { reportUsageError, defineTool } from './tool.ts';
+import { defineTool, reportUsageError } from './tool.ts';
 
 interface SplitResult {
   words: string[];

@@ -1,10 +1,11 @@
 // The flags and JSON input of cfssl: certificate requests and signing profiles.
+
+import { type GoStructs, unmarshalValue } from '#kubernetes/componentconfig/structs.ts';
 import { errorMessage, withErrorPrefix } from '#lib/errors.ts';
 import { parseIpAddress } from '#lib/formats/ip.ts';
 import { parseGoDuration } from '#lib/go/duration.ts';
 import { getOwn, type Json } from '#lib/json.ts';
 import type { DistinguishedNameAttributes, KeyUsage } from '#lib/pki/x509.ts';
-import { type GoStructs, unmarshalValue } from '#kubernetes/componentconfig/structs.ts';
 import { type CommandCall, readAll, type ShellProgram } from '#linux/shell/index.ts';
 import { mapFileError } from '#linux/shell/tools/fileErrors.ts';
 import { type OpensslSubject, subjectFromAttributes } from '../openssl/names.ts';

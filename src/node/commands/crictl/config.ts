@@ -6,9 +6,9 @@ import { parseYaml } from '#lib/yaml/yaml.ts';
 import type { CommandCall } from '#linux/shell/index.ts';
 import { mapFileError } from '#linux/shell/tools/fileErrors.ts';
 import { writeLogrusLine } from '../logrus.ts';
-import { type UrfaveAction, type UrfaveContext, UrfaveCommandError } from '../urfave/index.ts';
-import { clearScreen, formatCrictlTable } from './print.ts';
+import { type UrfaveAction, UrfaveCommandError, type UrfaveContext } from '../urfave/index.ts';
 import { withErrorContext } from './errors.ts';
+import { clearScreen, formatCrictlTable } from './print.ts';
 
 type Value = string | number | boolean;
 export type CrictlConfig = Record<string, Value>;

@@ -1,10 +1,10 @@
 // Selects crictl's runtime endpoint: from flags, environment variables, the configuration file, or else the first
 // default endpoint that responds.
-import { type ImageService, type RuntimeService, formatUnknownServiceError } from '../../runtime/index.ts';
-import { dialRuntimeSocket } from '../containerdClient.ts';
+import { formatUnknownServiceError, type ImageService, type RuntimeService } from '../../runtime/index.ts';
 import { type HostContainerRuntime, machineOf } from '../commandEnvironment.ts';
+import { dialRuntimeSocket } from '../containerdClient.ts';
 import { writeLogrusLine } from '../logrus.ts';
-import { type UrfaveContext, UrfaveCommandError } from '../urfave/index.ts';
+import { UrfaveCommandError, type UrfaveContext } from '../urfave/index.ts';
 import { readConfig } from './config.ts';
 import { withErrorContext } from './errors.ts';
 

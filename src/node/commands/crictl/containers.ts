@@ -1,32 +1,33 @@
 // crictl ps and inspect.
-import { machineOf } from '../commandEnvironment.ts';
+
 import {
   type CriContainer,
   type CriContainerState,
   type CriContainerStatus,
-  type ImageService,
   type CriLabels,
-  criLabelKeys,
-  type RuntimeService,
   type CriVerboseStatus,
+  criLabelKeys,
+  type ImageService,
+  type RuntimeService,
 } from '../../runtime/index.ts';
+import { machineOf } from '../commandEnvironment.ts';
 import { writeLogrusLine } from '../logrus.ts';
-import { type UrfaveAction, type UrfaveContext, UrfaveExitError, UrfaveCommandError } from '../urfave/index.ts';
+import { type UrfaveAction, UrfaveCommandError, type UrfaveContext, UrfaveExitError } from '../urfave/index.ts';
 import { getImageService, getRuntimeService } from './connect.ts';
+import { callRuntime, withErrorContext } from './errors.ts';
 import {
+  formatCrictlTable,
+  formatLabelLines,
+  formatRfc3339,
   formatTimeAgo,
   matchesRegexp,
-  formatLabelLines,
   parseLabelFlags,
-  selectNewest,
-  zeroTime,
-  printUnlessTable,
   printStatuses,
-  formatRfc3339,
+  printUnlessTable,
+  selectNewest,
   truncateId,
-  formatCrictlTable,
+  zeroTime,
 } from './print.ts';
-import { callRuntime, withErrorContext } from './errors.ts';
 
 const states: Readonly<Record<string, CriContainerState>> = {
   created: 'CONTAINER_CREATED',

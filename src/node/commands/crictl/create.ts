@@ -1,18 +1,19 @@
 // crictl runp, create, start and run: create Pod sandboxes and containers from files, bypassing Kubernetes. A kubelet
 // on the host stops them.
-import { withErrorPrefix } from '#lib/errors.ts';
-import { parseYaml } from '#lib/yaml/yaml.ts';
+
 import { unmarshalJson } from '#kubernetes/componentconfig/json.ts';
 import type { GoStructs } from '#kubernetes/componentconfig/structs.ts';
+import { withErrorPrefix } from '#lib/errors.ts';
+import { parseYaml } from '#lib/yaml/yaml.ts';
+import type { ShellProgram } from '#linux/shell/index.ts';
 import { mapFileError } from '#linux/shell/tools/fileErrors.ts';
 import type { CriContainerConfig, PodSandboxConfig } from '../../runtime/index.ts';
-import type { ShellProgram } from '#linux/shell/index.ts';
 import { writeLogrusLine } from '../logrus.ts';
-import { type UrfaveAction, type UrfaveContext, UrfaveCommandError } from '../urfave/index.ts';
+import { type UrfaveAction, UrfaveCommandError, type UrfaveContext } from '../urfave/index.ts';
 import { getImageService, getRuntimeService } from './connect.ts';
 import { requireId } from './containers.ts';
-import { readRegistryCredentials, pullImage } from './images.ts';
 import { withErrorContext } from './errors.ts';
+import { pullImage, readRegistryCredentials } from './images.ts';
 
 /** The fields of the CRI's messages that are simulated. */
 const configStructs: GoStructs = {

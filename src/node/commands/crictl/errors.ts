@@ -1,9 +1,10 @@
 // Reports and wraps the errors of crictl's runtime calls.
-import { machineOf } from '../commandEnvironment.ts';
+
 import { formatKlogHeader } from '#lib/go/klog.ts';
 import { seededInt } from '#lib/sim/index.ts';
-import { CriError } from '../../runtime/index.ts';
 import type { CommandCall } from '#linux/shell/index.ts';
+import { CriError } from '../../runtime/index.ts';
+import { machineOf } from '../commandEnvironment.ts';
 import { UrfaveCommandError } from '../urfave/index.ts';
 
 export type KlogFields = Readonly<Record<string, string | readonly string[]>>;

@@ -1,8 +1,9 @@
 // crictl events: streams container state changes until interrupted.
-import { machineOf } from '../commandEnvironment.ts';
-import type { CriContainer, CriContainerState, RuntimeService } from '../../runtime/index.ts';
+
 import type { ShellProgram } from '#linux/shell/index.ts';
-import { type UrfaveAction, type UrfaveContext, UrfaveCommandError } from '../urfave/index.ts';
+import type { CriContainer, CriContainerState, RuntimeService } from '../../runtime/index.ts';
+import { machineOf } from '../commandEnvironment.ts';
+import { type UrfaveAction, UrfaveCommandError, type UrfaveContext } from '../urfave/index.ts';
 import { getRuntimeService } from './connect.ts';
 import { printMessage, printTemplate } from './print.ts';
 

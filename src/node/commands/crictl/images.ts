@@ -1,15 +1,15 @@
 // crictl images, inspecti, pull, rmi and imagefsinfo.
 import { decodeBase64 } from '#lib/formats/base64.ts';
-import { machineOf } from '../commandEnvironment.ts';
-import type { AuthConfig, FilesystemUsage, CriImage, ImageService } from '../../runtime/index.ts';
 import { readLine, type ShellProgram } from '#linux/shell/index.ts';
+import type { AuthConfig, CriImage, FilesystemUsage, ImageService } from '../../runtime/index.ts';
+import { machineOf } from '../commandEnvironment.ts';
 import { humanSize } from '../goUnits.ts';
 import { writeLogrusLine } from '../logrus.ts';
-import { type UrfaveAction, type UrfaveContext, UrfaveCommandError } from '../urfave/index.ts';
+import { type UrfaveAction, UrfaveCommandError, type UrfaveContext } from '../urfave/index.ts';
 import { getImageService, getRuntimeService } from './connect.ts';
 import { resolveTargetIds } from './containers.ts';
-import { matchesRegexp, printMessage, printStatuses, truncateId, formatCrictlTable } from './print.ts';
-import { callRuntime, withErrorContext, forEachCollectingErrors } from './errors.ts';
+import { callRuntime, forEachCollectingErrors, withErrorContext } from './errors.ts';
+import { formatCrictlTable, matchesRegexp, printMessage, printStatuses, truncateId } from './print.ts';
 
 const repositoryOf = ({ repoDigests: [digest] }: CriImage): string => digest?.split('@')[0] ?? '<none>';
 

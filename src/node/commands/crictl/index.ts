@@ -1,25 +1,26 @@
 // crictl: a client that calls a host's container runtime over CRI, as the kubelet does.
-import { machineOf } from '../commandEnvironment.ts';
+
+import { type HostState, initialReleaseOf } from '#linux/host/index.ts';
 import type { ShellCommand } from '#linux/shell/index.ts';
+import { machineOf } from '../commandEnvironment.ts';
 import { withRpcErrorHandling } from '../containerdClient.ts';
 import { writeLogrusLine } from '../logrus.ts';
-import { type UrfaveAction, type UrfaveApp, type UrfaveAppSpec, runUrfaveApp } from '../urfave/index.ts';
-import { completion, info, runtimeConfig, update, updateRuntimeConfig, version } from './runtimeInfo.ts';
+import { runUrfaveApp, type UrfaveAction, type UrfaveApp, type UrfaveAppSpec } from '../urfave/index.ts';
 import spec from './commands.json' with { type: 'json' };
 import { config } from './config.ts';
 import { checkConfig } from './connect.ts';
 import { inspect, ps } from './containers.ts';
-import { rm, rmp, stop, stopp } from './stopAndRemove.ts';
+import { create, run as runContainer, runp, start } from './create.ts';
 import { events } from './events.ts';
 import { imagefsinfo, images, inspecti, pull, rmi } from './images.ts';
 import { logs } from './logs.ts';
-import { create, run as runContainer, runp, start } from './create.ts';
 import { checkpoint, metricdescs, metricsp } from './metrics.ts';
 import { inspectp, pods } from './pods.ts';
 import { portForward } from './portForward.ts';
+import { completion, info, runtimeConfig, update, updateRuntimeConfig, version } from './runtimeInfo.ts';
 import { stats, statsp } from './stats.ts';
+import { rm, rmp, stop, stopp } from './stopAndRemove.ts';
 import { attach, exec } from './streams.ts';
-import { type HostState, initialReleaseOf } from '#linux/host/index.ts';
 
 const actions: Readonly<Record<string, UrfaveAction>> = {
   attach,

@@ -1,12 +1,13 @@
 // crictl logs: reads the log file that the runtime reports for a container. Lines have the format `TIME stdout F text`.
-import { mapFileError } from '#linux/shell/tools/fileErrors.ts';
-import { machineOf } from '../commandEnvironment.ts';
+
 import { parseGoDuration } from '#lib/go/duration.ts';
-import type { CriContainerStatus } from '../../runtime/index.ts';
 import type { Instant } from '#lib/sim/index.ts';
 import type { ShellProgram } from '#linux/shell/index.ts';
+import { mapFileError } from '#linux/shell/tools/fileErrors.ts';
+import type { CriContainerStatus } from '../../runtime/index.ts';
+import { machineOf } from '../commandEnvironment.ts';
 import { writeLogrusLine } from '../logrus.ts';
-import { type UrfaveAction, type UrfaveContext, UrfaveCommandError } from '../urfave/index.ts';
+import { type UrfaveAction, UrfaveCommandError, type UrfaveContext } from '../urfave/index.ts';
 import { getRuntimeService } from './connect.ts';
 import { requireId } from './containers.ts';
 import { callRuntime, withErrorContext } from './errors.ts';

@@ -1,7 +1,8 @@
 // crictl metricdescs and metricsp: container resource usage as cAdvisor metrics.
-import { machineOf } from '../commandEnvironment.ts';
+
 import type { ContainerStats } from '../../runtime/index.ts';
-import { type UrfaveAction, type UrfaveContext, UrfaveCommandError } from '../urfave/index.ts';
+import { machineOf } from '../commandEnvironment.ts';
+import { type UrfaveAction, UrfaveCommandError, type UrfaveContext } from '../urfave/index.ts';
 import { getRuntimeService } from './connect.ts';
 import { requireId } from './containers.ts';
 import { printMessage } from './print.ts';

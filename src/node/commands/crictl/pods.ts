@@ -1,28 +1,28 @@
 // crictl pods and inspectp.
 import type {
   CriLabels,
+  CriVerboseStatus,
   PodSandbox,
   PodSandboxState,
   PodSandboxStatus,
   RuntimeService,
-  CriVerboseStatus,
 } from '../../runtime/index.ts';
 import type { UrfaveAction, UrfaveContext } from '../urfave/index.ts';
 import { getRuntimeService } from './connect.ts';
-import { resolveTargetIds, parseStateFlag } from './containers.ts';
+import { parseStateFlag, resolveTargetIds } from './containers.ts';
+import { withErrorContext } from './errors.ts';
 import {
+  formatCrictlTable,
+  formatLabelLines,
+  formatRfc3339,
   formatTimeAgo,
   matchesRegexp,
-  formatLabelLines,
   parseLabelFlags,
-  selectNewest,
-  printUnlessTable,
   printStatuses,
-  formatRfc3339,
+  printUnlessTable,
+  selectNewest,
   truncateId,
-  formatCrictlTable,
 } from './print.ts';
-import { withErrorContext } from './errors.ts';
 
 const states: Readonly<Record<string, PodSandboxState>> = { ready: 'SANDBOX_READY', notready: 'SANDBOX_NOTREADY' };
 const stateName = (state: PodSandboxState): string => (state === 'SANDBOX_READY' ? 'Ready' : 'NotReady');

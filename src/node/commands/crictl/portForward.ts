@@ -1,7 +1,8 @@
 // crictl port-forward: forwards host ports to the ports of a Pod.
-import { machineOf } from '../commandEnvironment.ts';
+
 import type { PortForwardService } from '#kubernetes/client/localPortServices.ts';
 import type { ListenResult } from '#lib/sim/index.ts';
+import { machineOf } from '../commandEnvironment.ts';
 import { type UrfaveAction, UrfaveCommandError } from '../urfave/index.ts';
 import { connectStreamingRuntime } from './connect.ts';
 import { callRuntime, withErrorContext } from './errors.ts';

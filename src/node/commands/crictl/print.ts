@@ -1,15 +1,16 @@
 // Formats runtime responses for crictl as tables, JSON, YAML or Go templates.
-import { machineOf } from '../commandEnvironment.ts';
+
 import { tryOr, withErrorPrefix } from '#lib/errors.ts';
 import { goFunction } from '#lib/go/goFunctions.ts';
 import { goRegexp } from '#lib/go/goRegexp.ts';
 import { GoTemplateError, parseGoTemplate } from '#lib/go/goTemplate.ts';
-import type { Json } from '#lib/json.ts';
 import { alignRows } from '#lib/go/tabwriter.ts';
+import type { Json } from '#lib/json.ts';
 import { toCompactJson, toJson, toYaml } from '#lib/yaml/yaml.ts';
-import { type CriVerboseInfo, nanosecondsToInstant, type CriLabels, type Nanoseconds } from '../../runtime/index.ts';
+import { type CriLabels, type CriVerboseInfo, type Nanoseconds, nanosecondsToInstant } from '../../runtime/index.ts';
+import { machineOf } from '../commandEnvironment.ts';
 import { humanDuration } from '../goUnits.ts';
-import { type UrfaveContext, UrfaveCommandError } from '../urfave/index.ts';
+import { UrfaveCommandError, type UrfaveContext } from '../urfave/index.ts';
 
 const idLength = 13;
 export const truncateId = (id: string): string => id.replace(/^sha256:/, '').slice(0, idLength);

@@ -7,8 +7,8 @@ import { type UrfaveAction, UrfaveCommandError } from '../urfave/index.ts';
 import spec from './commands.json' with { type: 'json' };
 import { connectStreamingRuntime, getRuntimeService } from './connect.ts';
 import { requireId } from './containers.ts';
-import { printStatuses, formatCrictlTable } from './print.ts';
 import { callRuntime, withErrorContext } from './errors.ts';
+import { formatCrictlTable, printStatuses } from './print.ts';
 
 export const version: UrfaveAction = (context) => {
   if (context.args.length > 0) return context.showHelp();

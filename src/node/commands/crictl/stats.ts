@@ -1,12 +1,13 @@
 // crictl stats and statsp. CPU usage is sampled over one second, unless --seconds specifies more.
-import { machineOf } from '../commandEnvironment.ts';
+
 import type { Instant } from '#lib/sim/index.ts';
 import type { ShellProgram } from '#linux/shell/index.ts';
+import { machineOf } from '../commandEnvironment.ts';
 import { humanSize } from '../goUnits.ts';
-import { type UrfaveAction, type UrfaveContext, UrfaveCommandError } from '../urfave/index.ts';
+import { type UrfaveAction, UrfaveCommandError, type UrfaveContext } from '../urfave/index.ts';
 import { getRuntimeService } from './connect.ts';
 import { withErrorContext } from './errors.ts';
-import { clearScreen, parseLabelFlags, printMessage, truncateId, formatCrictlTable } from './print.ts';
+import { clearScreen, formatCrictlTable, parseLabelFlags, printMessage, truncateId } from './print.ts';
 
 /** Formats CPU usage as a percentage of one core. */
 const formatCpuPercent = ({ usageNanoCores }: { usageNanoCores: { value: string } }): string =>

@@ -1,11 +1,12 @@
 // crictl stop, rm, stopp and rmp.
-import { machineOf } from '../commandEnvironment.ts';
-import type { CriContainerStatus, RuntimeService } from '../../runtime/index.ts';
+
 import { type CommandCall, FileError } from '#linux/shell/index.ts';
+import type { CriContainerStatus, RuntimeService } from '../../runtime/index.ts';
+import { machineOf } from '../commandEnvironment.ts';
 import { writeLogrusLine } from '../logrus.ts';
-import { type UrfaveAction, type UrfaveContext, UrfaveExitError, UrfaveCommandError } from '../urfave/index.ts';
+import { type UrfaveAction, UrfaveCommandError, type UrfaveContext, UrfaveExitError } from '../urfave/index.ts';
 import { getRuntimeService } from './connect.ts';
-import { callRuntime, withErrorContext, forEachCollectingErrors } from './errors.ts';
+import { callRuntime, forEachCollectingErrors, withErrorContext } from './errors.ts';
 
 export const stop: UrfaveAction = function* (context) {
   const { call, flags, args } = context;

@@ -1,17 +1,17 @@
 // crictl exec and attach.
 import { ApiError } from '#kubernetes/apimachinery/status.ts';
 import type { ExecResponse } from '#kubernetes/client/index.ts';
-import { CriError } from '../../runtime/index.ts';
 import type { ShellProgram } from '#linux/shell/index.ts';
+import { CriError } from '../../runtime/index.ts';
+import type { ContainerInput, HostContainerRuntime } from '../commandEnvironment.ts';
 import { relayExecSession } from '../containerdClient.ts';
-import type { HostContainerRuntime, ContainerInput } from '../commandEnvironment.ts';
 import { writeLogrusLine } from '../logrus.ts';
-import { type UrfaveAction, type UrfaveContext, UrfaveExitError, UrfaveCommandError } from '../urfave/index.ts';
-import { getImageService, connectStreamingRuntime } from './connect.ts';
-import { selectContainers, requireId } from './containers.ts';
+import { type UrfaveAction, UrfaveCommandError, type UrfaveContext, UrfaveExitError } from '../urfave/index.ts';
+import { connectStreamingRuntime, getImageService } from './connect.ts';
+import { requireId, selectContainers } from './containers.ts';
+import { callRuntime, withErrorContext } from './errors.ts';
 import { followContainerOutput } from './logs.ts';
 import { parseLabelFlags } from './print.ts';
-import { callRuntime, withErrorContext } from './errors.ts';
 
 const filters = ['name', 'pod', 'image', 'state', 'label', 'latest', 'last'];
 

@@ -1,12 +1,13 @@
 // ctr images export and import: image archives for hosts without registry access. A simulated archive holds only image
 // names and sizes, not layers.
-import { mapFileError } from '#linux/shell/tools/fileErrors.ts';
-import { machineOf } from '../commandEnvironment.ts';
+
 import { packTar, TarError, unpackTar } from '#lib/formats/tar.ts';
-import { addImage, imagesIn } from '../../runtime/index.ts';
 import type { HostImage } from '#linux/host/index.ts';
 import { readAll, type ShellProgram } from '#linux/shell/index.ts';
-import { type UrfaveAction, type UrfaveContext, UrfaveCommandError } from '../urfave/index.ts';
+import { mapFileError } from '#linux/shell/tools/fileErrors.ts';
+import { addImage, imagesIn } from '../../runtime/index.ts';
+import { machineOf } from '../commandEnvironment.ts';
+import { type UrfaveAction, UrfaveCommandError, type UrfaveContext } from '../urfave/index.ts';
 import { connect, namespaceOf } from './connect.ts';
 import { digestOf, findReference, formatImageProgress } from './images.ts';
 

@@ -1,8 +1,9 @@
 // Connects ctr to containerd and looks up the containers in a namespace.
-import { dialRuntimeSocket, type ContainerdContainer, listContainerdContainers } from '../containerdClient.ts';
+
 import { type HostContainerRuntime, machineOf } from '../commandEnvironment.ts';
+import { type ContainerdContainer, dialRuntimeSocket, listContainerdContainers } from '../containerdClient.ts';
 import { writeLogrusLine } from '../logrus.ts';
-import { type UrfaveContext, UrfaveCommandError } from '../urfave/index.ts';
+import { UrfaveCommandError, type UrfaveContext } from '../urfave/index.ts';
 
 export const namespaceOf = ({ global }: UrfaveContext): string => global.string('namespace');
 

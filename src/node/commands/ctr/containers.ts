@@ -1,16 +1,17 @@
 // ctr containers and ctr tasks: containerd's containers, and those of them that are running.
-import { machineOf } from '../commandEnvironment.ts';
+
 import { toJson } from '#lib/yaml/yaml.ts';
-import { criLabelKeys, pausePidOf, containerPidOf, buildRuntimeSpec } from '../../runtime/index.ts';
+import { buildRuntimeSpec, containerPidOf, criLabelKeys, pausePidOf } from '../../runtime/index.ts';
+import { machineOf } from '../commandEnvironment.ts';
 import {
-  stopContainerOrSandbox,
-  execInRuntimeContainer,
   type ContainerdContainer,
-  removeContainerOrSandbox,
   containerStartTimeOf,
+  execInRuntimeContainer,
+  removeContainerOrSandbox,
+  stopContainerOrSandbox,
 } from '../containerdClient.ts';
 import { writeLogrusLine } from '../logrus.ts';
-import { type UrfaveAction, type UrfaveContext, UrfaveCommandError } from '../urfave/index.ts';
+import { type UrfaveAction, UrfaveCommandError, type UrfaveContext } from '../urfave/index.ts';
 import { connect, findContainerById, findTask, listNamespaceContainers } from './connect.ts';
 import { formatCtrTable } from './table.ts';
 

@@ -1,14 +1,15 @@
 // ctr images. Each name of an image is a separate reference.
-import { machineOf } from '../commandEnvironment.ts';
-import { textBefore } from '#lib/strings.ts';
+
 import { errorMessage } from '#lib/errors.ts';
-import { imageId, imagesIn, isPinned, criNamespace, removeImageName } from '../../runtime/index.ts';
+import { textBefore } from '#lib/strings.ts';
 import type { HostImage } from '#linux/host/index.ts';
 import type { ShellProgram } from '#linux/shell/index.ts';
+import { criNamespace, imageId, imagesIn, isPinned, removeImageName } from '../../runtime/index.ts';
+import { machineOf } from '../commandEnvironment.ts';
 import { matchesRegexp } from '../crictl/print.ts';
 import { binarySize } from '../goUnits.ts';
 import { writeLogrusLine } from '../logrus.ts';
-import { type UrfaveAction, type UrfaveContext, UrfaveCommandError } from '../urfave/index.ts';
+import { type UrfaveAction, UrfaveCommandError, type UrfaveContext } from '../urfave/index.ts';
 import { connect, namespaceOf } from './connect.ts';
 import { formatCtrTable } from './table.ts';
 

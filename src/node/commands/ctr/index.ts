@@ -1,15 +1,16 @@
 // ctr: containerd's native client. Kubernetes containers are in the namespace k8s.io.
-import { machineOf } from '../commandEnvironment.ts';
+
 import { seededUuid } from '#lib/sim/index.ts';
 import type { ShellCommand } from '#linux/shell/index.ts';
+import { machineOf } from '../commandEnvironment.ts';
 import { withRpcErrorHandling } from '../containerdClient.ts';
 import {
+  runUrfaveApp,
   type UrfaveAction,
   type UrfaveApp,
   type UrfaveAppSpec,
-  type UrfaveContext,
   UrfaveCommandError,
-  runUrfaveApp,
+  type UrfaveContext,
 } from '../urfave/index.ts';
 import { exportImages, importImages } from './archives.ts';
 import spec from './commands.json' with { type: 'json' };

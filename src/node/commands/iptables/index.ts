@@ -1,22 +1,23 @@
 // iptables and iptables-save: print a node's rules. kube-proxy manages the Service rules; the user can modify the
 // filter table.
-import { textBefore } from '#lib/strings.ts';
-import { proxyClusterCidrOn, proxyModeOn } from '../network/proxyMode.ts';
+
+import type { ServiceProxyRule } from '#kubernetes/network/index.ts';
 import { getOwn } from '#lib/json.ts';
-import { type PacketCounter, emptyFilter, type HostState } from '#linux/host/index.ts';
+import { textBefore } from '#lib/strings.ts';
+import { emptyFilter, type HostState, type PacketCounter } from '#linux/host/index.ts';
 import {
   type CommandCall,
-  type ShellCommand,
-  printToolError,
-  type ToolOptions,
   defineSyncTool,
+  printToolError,
   reportUnsimulated,
+  type ShellCommand,
+  type ToolOptions,
 } from '#linux/shell/index.ts';
-import type { ServiceProxyRule } from '#kubernetes/network/index.ts';
 import { machineOf } from '../commandEnvironment.ts';
-import { applyFilterChange, parseFilterChange, clear, iptablesVersion } from './modifyRules.ts';
-import { toDisplayRule } from './userRules.ts';
+import { proxyClusterCidrOn, proxyModeOn } from '../network/proxyMode.ts';
+import { applyFilterChange, clear, iptablesVersion, parseFilterChange } from './modifyRules.ts';
 import { buildFilterTable, buildNatTable, type IptablesRule, type IptablesTable } from './rules.ts';
+import { toDisplayRule } from './userRules.ts';
 
 type Endpoint = ServiceProxyRule['endpoints'][number];
 

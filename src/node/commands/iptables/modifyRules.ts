@@ -4,8 +4,8 @@ import { getOwn } from '#lib/json.ts';
 import { emptyFilter, type FilterRule, type PacketFilter } from '#linux/host/index.ts';
 import { type CommandCall, reportUnsimulated, UnsimulatedOptionError } from '#linux/shell/index.ts';
 import { machineOf } from '../commandEnvironment.ts';
-import { parseFilterRule, RuleError } from './userRules.ts';
 import type { IptablesTable } from './rules.ts';
+import { parseFilterRule, RuleError } from './userRules.ts';
 
 export const iptablesVersion = 'iptables v1.8.9 (nf_tables)';
 const longNames: Readonly<Record<string, string>> = {

@@ -1,7 +1,8 @@
 // Generates the iptables rules that the kubelet and kube-proxy write on a node. Mirrors pkg/proxy/iptables/proxier.go.
-import { base32 } from '#lib/formats/base32.ts';
+
 import { createHash } from 'node:crypto';
 import type { ServiceProxyRule } from '#kubernetes/network/index.ts';
+import { base32 } from '#lib/formats/base32.ts';
 import type { PacketCounter } from '#linux/host/index.ts';
 
 type Match = readonly [saved: string, listed: string];

@@ -1,7 +1,8 @@
 // Parses user-defined iptables rules and converts them for display.
-import { isOptionOf, UnsimulatedOptionError } from '#linux/shell/index.ts';
+
 import { getOwn } from '#lib/json.ts';
 import type { FilterRule } from '#linux/host/index.ts';
+import { isOptionOf, UnsimulatedOptionError } from '#linux/shell/index.ts';
 import type { IptablesRule } from './rules.ts';
 
 /** An error in a rule's arguments; `message` is the complete error text. */

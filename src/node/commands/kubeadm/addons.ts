@@ -1,15 +1,15 @@
 // The add-ons that every cluster gets: CoreDNS and kube-proxy.
 import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
+import type { Client } from '#kubernetes/client/index.ts';
 import { formatLimitNotice } from '#lib/unsimulated/index.ts';
 import { toYaml } from '#lib/yaml/yaml.ts';
-import type { Client } from '#kubernetes/client/index.ts';
-import { buildCoreDnsObjects, buildKubeProxyObjects } from './phases/addons.ts';
-import { type InitConfiguration, controlPlaneUrlOf } from './phases/configuration.ts';
-import { kubeSystemNamespace } from './phases/objects.ts';
 import type { CommandCall } from '#linux/shell/index.ts';
-import { wrapErrors } from './wrapErrors.ts';
-import { printLines, getInstalledVersion, getKubeadmRelease } from './host.ts';
+import { getInstalledVersion, getKubeadmRelease, printLines } from './host.ts';
 import { createOrUpdate } from './initData.ts';
+import { buildCoreDnsObjects, buildKubeProxyObjects } from './phases/addons.ts';
+import { controlPlaneUrlOf, type InitConfiguration } from './phases/configuration.ts';
+import { kubeSystemNamespace } from './phases/objects.ts';
+import { wrapErrors } from './wrapErrors.ts';
 import type { KubeadmWriteContext } from './writeContext.ts';
 
 const listDirectives = (corefile: string): string[] => corefile.match(/(?<=^[ \t]+)[a-z]\w*/gm) ?? [];

@@ -1,29 +1,26 @@
 // kubeadm certs: checks the expiration of control plane certificates and renews them.
-import { machineOf } from '../commandEnvironment.ts';
+
+import { type CobraAction, type CobraContext, CobraError } from '#clients/cobra/index.ts';
+import type { Client } from '#kubernetes/client/index.ts';
+import { formatKubeconfig } from '#kubernetes/client/kubeconfig.ts';
+import { checkCertificates } from '#kubernetes/componentconfig/pem.ts';
+import { withErrorPrefix } from '#lib/errors.ts';
 import { shortMonthNames } from '#lib/formats/calendar.ts';
 import { humanDuration } from '#lib/go/duration.ts';
 import { byCodePoint } from '#lib/go/goFormat.ts';
 import { type Json, parseTime } from '#lib/json.ts';
 import {
-  type Certificate,
-  createCertificateRequest,
   allowsClientAuth,
   allowsServerAuth,
+  type Certificate,
+  createCertificateRequest,
   type KeyUsage,
   parseCertificate,
 } from '#lib/pki/x509.ts';
-import { formatKubeconfig } from '#kubernetes/client/kubeconfig.ts';
-import type { Client } from '#kubernetes/client/index.ts';
-import { checkCertificates } from '#kubernetes/componentconfig/pem.ts';
-import { type CobraAction, type CobraContext, CobraError } from '#clients/cobra/index.ts';
-import { kubeadmCertificates, type CertificateAndKey } from './phases/certificates.ts';
-import { type ClusterConfiguration, clusterConfiguration, type InitConfiguration } from './phases/configuration.ts';
-import { kubeconfigs, kubeconfigServerUrlOf } from './phases/kubeconfigs.ts';
 import type { CommandCall, ShellProgram } from '#linux/shell/index.ts';
-import { withErrorPrefix } from '#lib/errors.ts';
+import { machineOf } from '../commandEnvironment.ts';
 import { createKubeadmClient, loadKubeconfig, parseCurrentContext } from './client.ts';
-import { fetchInitConfigurationQuietly, fetchInitConfiguration, isControlPlane } from './fetchConfig.ts';
-import { wrapErrors } from './wrapErrors.ts';
+import { fetchInitConfiguration, fetchInitConfigurationQuietly, isControlPlane } from './fetchConfig.ts';
 import {
   adminConfPath,
   filesOf,
@@ -35,16 +32,20 @@ import {
   tryReadHostFile,
   writeFileWithParents,
 } from './host.ts';
+import { loadInitConfiguration } from './loadConfig.ts';
 import { createKubeadmPrinter, formatKubeadmTable } from './output.ts';
+import { type CertificateAndKey, kubeadmCertificates } from './phases/certificates.ts';
+import { type ClusterConfiguration, clusterConfiguration, type InitConfiguration } from './phases/configuration.ts';
+import { kubeconfigServerUrlOf, kubeconfigs } from './phases/kubeconfigs.ts';
 import {
-  loadCertificateAuthority,
-  loadPkiCertificate,
+  generateSeededKeyPair,
   isExternalCa,
   issueKubeadmCertificate,
-  generateSeededKeyPair,
+  loadCertificateAuthority,
+  loadPkiCertificate,
   writeCertificateAndKey,
 } from './pki.ts';
-import { loadInitConfiguration } from './loadConfig.ts';
+import { wrapErrors } from './wrapErrors.ts';
 
 /** A renewable certificate: where it is stored and which CA signs it. */
 interface RenewableCertificate {

@@ -1,15 +1,16 @@
 // Builds kubeadm's API client from a kubeconfig. Errors are worded like those of Go's HTTP client.
-import { machineOf } from '../commandEnvironment.ts';
-import { withErrorPrefix } from '#lib/errors.ts';
-import { findServerCertificateError } from '#lib/pki/certificateVerification.ts';
-import { credentialFromKubeconfig, currentIn, type ResolvedKubeconfig } from '#kubernetes/client/kubeconfig.ts';
+
+import { CobraError } from '#clients/cobra/index.ts';
 import { ApiClient, type ApiRequest, type ApiResponse, type Client, type Transport } from '#kubernetes/client/index.ts';
+import { credentialFromKubeconfig, currentIn, type ResolvedKubeconfig } from '#kubernetes/client/kubeconfig.ts';
 import { RequestTimeoutError } from '#kubernetes/client/requestTimeout.ts';
 import { decodeConfig } from '#kubernetes/componentconfig/decode.ts';
-import { CobraError } from '#clients/cobra/index.ts';
+import { withErrorPrefix } from '#lib/errors.ts';
+import { findServerCertificateError } from '#lib/pki/certificateVerification.ts';
 import type { CommandCall } from '#linux/shell/index.ts';
+import { machineOf } from '../commandEnvironment.ts';
+import { adminConfPath, filesOf, pathExists, tryReadHostFile } from './host.ts';
 import { wrapErrors } from './wrapErrors.ts';
-import { adminConfPath, pathExists, filesOf, tryReadHostFile } from './host.ts';
 
 const urlOf = (server: string, { path, query = {} }: ApiRequest): string => {
   const search = new URLSearchParams({ ...(query as Record<string, string>), timeout: '10s' });

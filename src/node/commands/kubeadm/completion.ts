@@ -1,8 +1,9 @@
 // kubeadm completion: prints a shell completion script.
-import { goQuote } from '#lib/go/goFormat.ts';
+
 import { completionGenerators } from '#clients/cobra/completion.ts';
 import type { CobraFacts } from '#clients/cobra/grammar.ts';
 import { type CobraAction, CobraError } from '#clients/cobra/index.ts';
+import { goQuote } from '#lib/go/goFormat.ts';
 
 export const createCompletionAction =
   (facts: CobraFacts): CobraAction =>

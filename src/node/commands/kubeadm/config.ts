@@ -1,22 +1,23 @@
 // kubeadm config: prints defaults for, validates and migrates the configuration files of init, join and other commands.
-import { machineOf } from '../commandEnvironment.ts';
-import { errorMessage } from '#lib/errors.ts';
-import { toYaml } from '#lib/yaml/yaml.ts';
-import { getOwn, type Json } from '#lib/json.ts';
+
 import { type CobraAction, type CobraContext, CobraError } from '#clients/cobra/index.ts';
-import { kubeletConfiguration, kubeProxyConfiguration } from './phases/componentConfigs.ts';
-import {
-  clusterConfiguration,
-  serializeKubeadmDocument,
-  initConfiguration,
-  serializeInitConfiguration,
-} from './phases/configuration.ts';
-import { joinConfiguration, resetConfiguration, upgradeConfiguration } from './phases/commandConfigurations.ts';
-import { formatAggregateErrors, validateResetConfiguration } from './phases/validation.ts';
+import { errorMessage } from '#lib/errors.ts';
+import { getOwn, type Json } from '#lib/json.ts';
+import { toYaml } from '#lib/yaml/yaml.ts';
 import type { CommandCall, ShellProgram } from '#linux/shell/index.ts';
+import { machineOf } from '../commandEnvironment.ts';
 import { parseConfigDocuments } from './documents.ts';
 import { filesOf, getKubeadmRelease } from './host.ts';
 import { initConfigFromDocuments, joinConfigFromDocuments } from './loadConfig.ts';
+import { joinConfiguration, resetConfiguration, upgradeConfiguration } from './phases/commandConfigurations.ts';
+import { kubeletConfiguration, kubeProxyConfiguration } from './phases/componentConfigs.ts';
+import {
+  clusterConfiguration,
+  initConfiguration,
+  serializeInitConfiguration,
+  serializeKubeadmDocument,
+} from './phases/configuration.ts';
+import { formatAggregateErrors, validateResetConfiguration } from './phases/validation.ts';
 
 /** A placeholder for the bootstrap token. */
 const token = 'abcdef.0123456789abcdef';

@@ -1,19 +1,20 @@
 // Discovery for kubeadm join: establishes trust in an unknown cluster through a shared bootstrap token or a discovery
 // file.
+
+import { CobraError } from '#clients/cobra/index.ts';
+import type { ResolvedKubeconfig } from '#kubernetes/client/kubeconfig.ts';
+import { decodeConfig } from '#kubernetes/componentconfig/decode.ts';
 import { errorMessage } from '#lib/errors.ts';
-import { detachedSignature } from '#lib/pki/x509.ts';
 import { parseGoDuration } from '#lib/go/duration.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
-import { decodeConfig } from '#kubernetes/componentconfig/decode.ts';
-import type { ResolvedKubeconfig } from '#kubernetes/client/kubeconfig.ts';
-import { CobraError } from '#clients/cobra/index.ts';
-import type { JoinConfiguration } from './phases/commandConfigurations.ts';
+import { detachedSignature } from '#lib/pki/x509.ts';
 import type { CommandCall, ShellProgram } from '#linux/shell/index.ts';
 import { createKubeadmClient, parseCurrentContext } from './client.ts';
-import { wrapErrors } from './wrapErrors.ts';
 import { filesOf } from './host.ts';
-import { computeCaCertHashes } from './tokens.ts';
+import type { JoinConfiguration } from './phases/commandConfigurations.ts';
 import { retryUntilTimeout } from './polling.ts';
+import { computeCaCertHashes } from './tokens.ts';
+import { wrapErrors } from './wrapErrors.ts';
 
 type TokenDiscovery = NonNullable<JoinConfiguration['discovery']['bootstrapToken']>;
 

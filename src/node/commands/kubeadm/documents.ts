@@ -1,17 +1,18 @@
 // Parses kubeadm configuration files, which consist of YAML documents of known kinds.
+
+import { CobraError } from '#clients/cobra/index.ts';
+import { parseWith, tryLoad } from '#kubernetes/componentconfig/errors.ts';
+import { strictDecodingError } from '#kubernetes/componentconfig/structs.ts';
 import { withErrorPrefix } from '#lib/errors.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
 import { jsonKind } from '#lib/go/goJson.ts';
 import { getOwn, type Json, mapValues } from '#lib/json.ts';
 import { parseYaml, splitYamlDocuments } from '#lib/yaml/yaml.ts';
-import { parseWith, tryLoad } from '#kubernetes/componentconfig/errors.ts';
-import { strictDecodingError } from '#kubernetes/componentconfig/structs.ts';
-import { CobraError } from '#clients/cobra/index.ts';
+import type { CommandCall } from '#linux/shell/index.ts';
+import { filesOf, getKubeadmRelease, logKlogWarning } from './host.ts';
 import { apiVersion as current } from './phases/configuration.ts';
 import { unmarshalDocument, unmarshalV1beta3Document } from './phases/fields.ts';
-import type { CommandCall } from '#linux/shell/index.ts';
 import { wrapErrors } from './wrapErrors.ts';
-import { filesOf, logKlogWarning, getKubeadmRelease } from './host.ts';
 
 const group = 'kubeadm.k8s.io';
 const ownKinds = [

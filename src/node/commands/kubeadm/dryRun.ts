@@ -1,8 +1,8 @@
 // kubeadm --dry-run: prints the files and API objects that would be written.
-import type { Json } from '#lib/json.ts';
+
+import { CobraError } from '#clients/cobra/index.ts';
 import type { KubeList, KubeObject } from '#kubernetes/apimachinery/object.ts';
 import { ApiError, type GroupResource, notFound } from '#kubernetes/apimachinery/status.ts';
-import { toYaml } from '#lib/yaml/yaml.ts';
 import type {
   Client,
   ClientDeleteOptions,
@@ -11,10 +11,11 @@ import type {
   ObjectOf,
   ResourceName,
 } from '#kubernetes/client/index.ts';
-import { CobraError } from '#clients/cobra/index.ts';
-import { controlPlaneComponentNames, staticPodManifestDirectory } from './phases/manifests.ts';
+import type { Json } from '#lib/json.ts';
+import { toYaml } from '#lib/yaml/yaml.ts';
 import type { CommandCall } from '#linux/shell/index.ts';
 import { kubeletDir, printLines, tryReadHostFile } from './host.ts';
+import { controlPlaneComponentNames, staticPodManifestDirectory } from './phases/manifests.ts';
 import type { KubeadmWriteContext } from './writeContext.ts';
 
 /** Prints the temporary file `written`; `path` is where a real run would write it. */

@@ -1,16 +1,17 @@
 // kubeadm's etcd membership client: adds a member when a control plane node joins and removes it on reset.
+
+import { CobraError } from '#clients/cobra/index.ts';
+import type { Client } from '#kubernetes/client/index.ts';
 import { tryOr } from '#lib/errors.ts';
-import { machineOf } from '../commandEnvironment.ts';
 import type { Json } from '#lib/json.ts';
 import { findServerCertificateError } from '#lib/pki/certificateVerification.ts';
-import type { Client } from '#kubernetes/client/index.ts';
-import { CobraError } from '#clients/cobra/index.ts';
+import type { EtcdMemberInfo, EtcdReply, EtcdStatusResponse, MembersResponse } from '#lib/wire/etcd.ts';
+import { type CommandCall, networkEnvironmentOf, type ShellProgram } from '#linux/shell/index.ts';
+import { machineOf } from '../commandEnvironment.ts';
 import type { KubeadmApiEndpoint } from './phases/configuration.ts';
 import { peerURL } from './phases/manifests.ts';
-import type { EtcdMemberInfo, MembersResponse, EtcdReply, EtcdStatusResponse } from '#lib/wire/etcd.ts';
-import { type CommandCall, type ShellProgram, networkEnvironmentOf } from '#linux/shell/index.ts';
 import { loadPkiCertificate } from './pki.ts';
-import { retryUntilTimeout, pollUntil } from './polling.ts';
+import { pollUntil, retryUntilTimeout } from './polling.ts';
 
 export interface KubeadmEtcdClient {
   call: CommandCall;

@@ -1,8 +1,9 @@
 // Parses kubeadm's --feature-gates flag.
-import { getOwn } from '#lib/json.ts';
+
 import { CobraError } from '#clients/cobra/index.ts';
+import { getOwn } from '#lib/json.ts';
 import type { CommandCall } from '#linux/shell/index.ts';
-import { logKlogWarning, getKubeadmRelease } from './host.ts';
+import { getKubeadmRelease, logKlogWarning } from './host.ts';
 
 const booleanValues: Readonly<Record<string, boolean>> = {
   1: true,

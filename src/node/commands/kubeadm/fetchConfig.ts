@@ -1,37 +1,38 @@
 // Reads kubeadm's configuration from the cluster's kubeadm-config ConfigMap. Mirrors
 // cmd/kubeadm/app/util/config/cluster.go.
-import { machineOf } from '../commandEnvironment.ts';
-import type { Json } from '#lib/json.ts';
-import { parseYaml, parseYamlDocuments } from '#lib/yaml/yaml.ts';
-import { parseCertificate } from '#lib/pki/x509.ts';
+
+import { CobraError } from '#clients/cobra/index.ts';
 import type { Client } from '#kubernetes/client/index.ts';
 import { notRegistered, readTypeMeta, unmarshalConfig } from '#kubernetes/componentconfig/decode.ts';
 import { parseWith, tryLoad } from '#kubernetes/componentconfig/errors.ts';
 import { hasValidCertificates } from '#kubernetes/componentconfig/pem.ts';
-import { CobraError } from '#clients/cobra/index.ts';
+import type { Json } from '#lib/json.ts';
+import { parseCertificate } from '#lib/pki/x509.ts';
+import { parseYaml, parseYamlDocuments } from '#lib/yaml/yaml.ts';
+import type { CommandCall } from '#linux/shell/index.ts';
+import { machineOf } from '../commandEnvironment.ts';
+import { parseCurrentContext } from './client.ts';
+import { kubeadmScheme, parseConfigDocuments } from './documents.ts';
+import {
+  getKubeadmRelease,
+  kubeletDir,
+  kubernetesDir,
+  logKlogWarning,
+  pathExists,
+  printLines,
+  tryReadHostFile,
+} from './host.ts';
 import { findNonRecommendedSettings, withDefaultProxyMode } from './phases/componentConfigs.ts';
 import {
   apiVersion,
   clusterConfiguration,
-  type KubeadmApiEndpoint,
   type InitConfiguration,
   initConfiguration,
+  type KubeadmApiEndpoint,
   type NodeRegistration,
 } from './phases/configuration.ts';
 import { staticPodManifestDirectory } from './phases/manifests.ts';
-import type { CommandCall } from '#linux/shell/index.ts';
-import { parseCurrentContext } from './client.ts';
 import { wrapErrors } from './wrapErrors.ts';
-import { parseConfigDocuments, kubeadmScheme } from './documents.ts';
-import {
-  pathExists,
-  kubeletDir,
-  kubernetesDir,
-  printLines,
-  tryReadHostFile,
-  logKlogWarning,
-  getKubeadmRelease,
-} from './host.ts';
 
 const system = 'kube-system';
 

@@ -1,5 +1,5 @@
 // Builds the description of a command for kubeadm's help.
-import { subcommandsOf, type CommandFact, type CobraFacts, commandNameOf } from '#clients/cobra/grammar.ts';
+import { type CobraFacts, type CommandFact, commandNameOf, subcommandsOf } from '#clients/cobra/grammar.ts';
 import { mapValues } from '#lib/json.ts';
 import type { Release } from '#releases/index.ts';
 

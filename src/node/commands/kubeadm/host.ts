@@ -1,13 +1,14 @@
 // kubeadm's access to its host: files with Go-style errors, log output, seeded random values and the installed version.
-import { succeeds, tryOr } from '#lib/errors.ts';
-import { machineOf } from '../commandEnvironment.ts';
-import { formatKlogHeader } from '#lib/go/klog.ts';
-import { createKubectlEnvironment } from '../../containers/index.ts';
+
 import type { KubectlFileSystem } from '#clients/kubectl/index.ts';
+import { succeeds, tryOr } from '#lib/errors.ts';
+import { formatKlogHeader } from '#lib/go/klog.ts';
 import { type RandomKey, seededBytes, seededInt } from '#lib/sim/index.ts';
-import { type CommandCall, parseResolvConf } from '#linux/shell/index.ts';
 import { installedReleaseOf, installedVersionOf } from '#linux/host/index.ts';
+import { type CommandCall, parseResolvConf } from '#linux/shell/index.ts';
 import type { Release } from '#releases/index.ts';
+import { createKubectlEnvironment } from '../../containers/index.ts';
+import { machineOf } from '../commandEnvironment.ts';
 
 export const filesOf = (call: CommandCall): KubectlFileSystem => createKubectlEnvironment(call).files;
 

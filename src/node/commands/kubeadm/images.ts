@@ -1,15 +1,16 @@
 // kubeadm config images: lists and pre-pulls the images that a cluster needs.
+
+import { type CobraAction, type CobraContext, CobraError } from '#clients/cobra/index.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
 import type { Json } from '#lib/json.ts';
-import { type CobraAction, type CobraContext, CobraError } from '#clients/cobra/index.ts';
-import type { InitConfiguration } from './phases/configuration.ts';
-import { listRequiredImages } from './phases/images.ts';
 import type { ShellProgram } from '#linux/shell/index.ts';
 import { parseFeatureGatesFlag } from './featureGates.ts';
-import { printLines, getInstalledVersion } from './host.ts';
-import { createKubeadmPrinter } from './output.ts';
-import { pullImageWithRetries, connectCriRuntime } from './runtime.ts';
+import { getInstalledVersion, printLines } from './host.ts';
 import { getStringFlag, loadInitConfiguration } from './loadConfig.ts';
+import { createKubeadmPrinter } from './output.ts';
+import type { InitConfiguration } from './phases/configuration.ts';
+import { listRequiredImages } from './phases/images.ts';
+import { connectCriRuntime, pullImageWithRetries } from './runtime.ts';
 
 function* loadImagesConfig({ call, flags }: CobraContext, detectsCri = false): ShellProgram<InitConfiguration> {
   const gates = parseFeatureGatesFlag(call, flags.string('feature-gates'));

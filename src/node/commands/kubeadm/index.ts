@@ -1,16 +1,18 @@
 // kubeadm: bootstraps and maintains clusters.
-import { machineOf } from '../commandEnvironment.ts';
-import { ApiError } from '#kubernetes/apimachinery/status.ts';
-import { ConfigFileError } from '#kubernetes/componentconfig/errors.ts';
+
 import { formatCobraHelp } from '#clients/cobra/help.ts';
 import { type CobraAction, type CobraApp, CobraError, runCobraApp } from '#clients/cobra/index.ts';
+import { ApiError } from '#kubernetes/apimachinery/status.ts';
+import { ConfigFileError } from '#kubernetes/componentconfig/errors.ts';
 import { nextPid } from '#linux/host/index.ts';
 import type { ShellCommand } from '#linux/shell/index.ts';
-import { createCommandDescriber, describeFlags, type KubeadmFacts } from './help.ts';
+import { machineOf } from '../commandEnvironment.ts';
 import { actions as certs } from './certs.ts';
 import commands from './commands.json' with { type: 'json' };
 import { createCompletionAction } from './completion.ts';
 import { actions as config } from './config.ts';
+import { createCommandDescriber, describeFlags, type KubeadmFacts } from './help.ts';
+import { getKubeadmRelease } from './host.ts';
 import { actions as images } from './images.ts';
 import { actions as init } from './init.ts';
 import { actions as join } from './join.ts';
@@ -20,7 +22,6 @@ import { actions as upgrade } from './upgrade.ts';
 import { actions as plan } from './upgradePlan.ts';
 import { actions as users } from './users.ts';
 import { actions as version } from './version.ts';
-import { getKubeadmRelease } from './host.ts';
 
 const facts: KubeadmFacts = commands;
 

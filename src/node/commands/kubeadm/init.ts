@@ -1,31 +1,32 @@
 // kubeadm init: creates a new cluster on one host.
-import { formatGoDuration } from '#lib/go/duration.ts';
-import type { Json } from '#lib/json.ts';
-import type { InitConfiguration } from './phases/configuration.ts';
-import { isToken, tokenPattern } from './phases/validation.ts';
-import { goQuote } from '#lib/go/goFormat.ts';
+
 import { type CobraAction, type CobraContext, CobraError, type ParsedFlags } from '#clients/cobra/index.ts';
+import { formatGoDuration } from '#lib/go/duration.ts';
+import { goQuote } from '#lib/go/goFormat.ts';
+import type { Json } from '#lib/json.ts';
 import { parseFeatureGatesFlag } from './featureGates.ts';
 import { printLines } from './host.ts';
 import { clusterPhases } from './initCluster.ts';
-import { usesExternalCa, type InitData } from './initData.ts';
+import { type InitData, usesExternalCa } from './initData.ts';
 import { filePhases } from './initFiles.ts';
-import { listPhaseCommands, type KubeadmPhase, runPhases } from './workflow.ts';
-import { checkRootUser, parseIgnoredChecks, initChecks, pullRequiredImages, runPreflightChecks } from './preflight.ts';
 import {
   startKubelet,
   stopKubelet,
-  writeKubeletFlags,
   writeInstanceConfig,
   writeKubeletConfig,
+  writeKubeletFlags,
 } from './kubeletService.ts';
 import {
-  validateMixedArguments,
-  getStringFlag,
   getListFlag,
-  loadInitConfiguration,
   getSkippedPhases,
+  getStringFlag,
+  loadInitConfiguration,
+  validateMixedArguments,
 } from './loadConfig.ts';
+import type { InitConfiguration } from './phases/configuration.ts';
+import { isToken, tokenPattern } from './phases/validation.ts';
+import { checkRootUser, initChecks, parseIgnoredChecks, pullRequiredImages, runPreflightChecks } from './preflight.ts';
+import { type KubeadmPhase, listPhaseCommands, runPhases } from './workflow.ts';
 import { createWriteContext } from './writeContext.ts';
 
 const phases: readonly KubeadmPhase<InitData>[] = [

@@ -1,42 +1,43 @@
 // The kubeadm init phases that need the API server: waiting for the control plane, then creating the objects that nodes
 // and users rely on.
-import { machineOf } from '../commandEnvironment.ts';
+
 import { createCipheriv } from 'node:crypto';
-import type { Json } from '#lib/json.ts';
-import { controllerReference } from '#kubernetes/apimachinery/object.ts';
-import { type InitConfiguration, localApiServerUrl } from './phases/configuration.ts';
-import {
-  bootstrapRules,
-  certificateRules,
-  buildClusterInfo,
-  clusterInfoRules,
-  buildKubeadmConfigObjects,
-  buildKubeletConfigObjects,
-  tokenSecretName,
-} from './phases/objects.ts';
-import { toYaml } from '#lib/yaml/yaml.ts';
-import type { Client } from '#kubernetes/client/index.ts';
 import { CobraError } from '#clients/cobra/index.ts';
+import { controllerReference } from '#kubernetes/apimachinery/object.ts';
+import type { Client } from '#kubernetes/client/index.ts';
+import type { Json } from '#lib/json.ts';
+import { toYaml } from '#lib/yaml/yaml.ts';
 import { findCommandLine } from '#linux/host/index.ts';
 import type { CommandCall, ShellProgram } from '#linux/shell/index.ts';
-import { type KubeadmAddOn, addOns, printAddOn, applyAddOn } from './addons.ts';
+import { machineOf } from '../commandEnvironment.ts';
+import { addOns, applyAddOn, type KubeadmAddOn, printAddOn } from './addons.ts';
 import { loadKubeconfig, parseCurrentContext } from './client.ts';
 import { printDryRunFiles } from './dryRun.ts';
 import {
-  seededRandomBytes,
-  pathExists,
   kubeletDir,
   kubernetesDir,
+  pathExists,
   printLines,
+  seededRandomBytes,
   tryReadHostFile,
   writeFileWithParents,
 } from './host.ts';
-import { getInitClient, type InitData, createOrUpdate } from './initData.ts';
+import { createOrUpdate, getInitClient, type InitData } from './initData.ts';
+import { awaitKubelet, formatElapsed, formatTaint, startKubelet, stopKubelet } from './kubeletService.ts';
+import { generateBootstrapToken, getBoolFlag } from './loadConfig.ts';
+import { type InitConfiguration, localApiServerUrl } from './phases/configuration.ts';
+import {
+  bootstrapRules,
+  buildClusterInfo,
+  buildKubeadmConfigObjects,
+  buildKubeletConfigObjects,
+  certificateRules,
+  clusterInfoRules,
+  tokenSecretName,
+} from './phases/objects.ts';
+import { pollUntil, retryUntilTimeout } from './polling.ts';
+import { createOrUpdateTokens, formatJoinCommand } from './tokens.ts';
 import type { KubeadmPhase } from './workflow.ts';
-import { awaitKubelet, formatElapsed, startKubelet, stopKubelet, formatTaint } from './kubeletService.ts';
-import { retryUntilTimeout, pollUntil } from './polling.ts';
-import { formatJoinCommand, createOrUpdateTokens } from './tokens.ts';
-import { getBoolFlag, generateBootstrapToken } from './loadConfig.ts';
 
 const system = 'kube-system';
 

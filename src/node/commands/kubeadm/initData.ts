@@ -1,24 +1,25 @@
 // State shared by the phases of kubeadm init: the configuration, the flags and the lazily created API client.
-import { machineOf } from '../commandEnvironment.ts';
-import { formatLimitNotice } from '#lib/unsimulated/index.ts';
-import { parseCertificate } from '#lib/pki/x509.ts';
-import { findSignatureError } from '#lib/pki/certificateVerification.ts';
-import type { Json } from '#lib/json.ts';
+
+import { CobraError, type ParsedFlags } from '#clients/cobra/index.ts';
 import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
 import { isReason } from '#kubernetes/apimachinery/status.ts';
 import type { Client } from '#kubernetes/client/index.ts';
-import { CobraError, type ParsedFlags } from '#clients/cobra/index.ts';
-import { type InitConfiguration, localApiServerUrl } from './phases/configuration.ts';
-import { adminBinding } from './phases/objects.ts';
+import type { Json } from '#lib/json.ts';
+import { findSignatureError } from '#lib/pki/certificateVerification.ts';
+import { parseCertificate } from '#lib/pki/x509.ts';
+import { formatLimitNotice } from '#lib/unsimulated/index.ts';
 import { findCommandLine, type HostState, readFile } from '#linux/host/index.ts';
 import type { CommandCall, ShellProgram } from '#linux/shell/index.ts';
+import { machineOf } from '../commandEnvironment.ts';
 import { createKubeadmClient, loadKubeconfig } from './client.ts';
-import { wrapErrors } from './wrapErrors.ts';
 import { DryRunClient } from './dryRun.ts';
-import { adminConfPath, pathExists, kubernetesDir } from './host.ts';
-import { loadPkiCertificate, loadPkiKey } from './pki.ts';
+import { adminConfPath, kubernetesDir, pathExists } from './host.ts';
 import { getStringFlag } from './loadConfig.ts';
+import { type InitConfiguration, localApiServerUrl } from './phases/configuration.ts';
+import { adminBinding } from './phases/objects.ts';
+import { loadPkiCertificate, loadPkiKey } from './pki.ts';
 import { retryUntilTimeout } from './polling.ts';
+import { wrapErrors } from './wrapErrors.ts';
 import type { KubeadmWriteContext } from './writeContext.ts';
 
 export interface InitData extends KubeadmWriteContext {

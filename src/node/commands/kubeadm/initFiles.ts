@@ -1,55 +1,56 @@
 // The kubeadm init phases that write files: certificates, kubeconfigs and control plane manifests.
-import { toYaml } from '#lib/yaml/yaml.ts';
-import { machineOf } from '../commandEnvironment.ts';
+
+import { CobraError } from '#clients/cobra/index.ts';
+import { formatKubeconfig } from '#kubernetes/client/kubeconfig.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
 import { findSignatureError } from '#lib/pki/certificateVerification.ts';
 import { parseCertificate } from '#lib/pki/x509.ts';
-import { formatKubeconfig } from '#kubernetes/client/kubeconfig.ts';
-import { CobraError } from '#clients/cobra/index.ts';
+import { toYaml } from '#lib/yaml/yaml.ts';
+import type { CommandCall } from '#linux/shell/index.ts';
+import { machineOf } from '../commandEnvironment.ts';
+import { parseCurrentContext } from './client.ts';
+import { printDryRunFile } from './dryRun.ts';
 import {
-  kubeadmCertificates,
+  getInstalledVersion,
+  kubernetesDir,
+  logKlogWarning,
+  pathExists,
+  printLines,
+  tryReadHostFile,
+  writeFileWithParents,
+} from './host.ts';
+import type { InitData } from './initData.ts';
+import { makeDirectory } from './kubeletService.ts';
+import { getStringFlag } from './loadConfig.ts';
+import {
   type CertificateSpec,
   clientUsages,
   computeValidityPeriod,
   createSelfSignedCa,
+  kubeadmCertificates,
 } from './phases/certificates.ts';
 import type { InitConfiguration } from './phases/configuration.ts';
-import { type KubeadmKubeconfigSpec, kubeconfigs, kubeconfigServerUrlOf } from './phases/kubeconfigs.ts';
+import { type KubeadmKubeconfigSpec, kubeconfigServerUrlOf, kubeconfigs } from './phases/kubeconfigs.ts';
 import {
+  buildControlPlaneManifest,
+  buildEtcdManifest,
   type ControlPlaneComponentName,
   controlPlaneComponentNames,
-  buildEtcdManifest,
   staticPodManifestDirectory,
-  buildControlPlaneManifest,
 } from './phases/manifests.ts';
-import type { CommandCall } from '#linux/shell/index.ts';
-import { wrapErrors } from './wrapErrors.ts';
-import { printDryRunFile } from './dryRun.ts';
 import {
-  pathExists,
-  kubernetesDir,
-  printLines,
-  tryReadHostFile,
-  getInstalledVersion,
-  logKlogWarning,
-  writeFileWithParents,
-} from './host.ts';
-import type { InitData } from './initData.ts';
-import {
-  loadCertificateAuthority,
-  loadPkiCertificate,
   certificateOrKeyExists,
   checkValidityPeriod,
   generateKeysAndSerial,
-  issueKubeadmCertificate,
   generateSeededKeyPair,
+  issueKubeadmCertificate,
+  loadCertificateAuthority,
   loadKubeconfigCa,
+  loadPkiCertificate,
   writeCertificateAndKey,
 } from './pki.ts';
-import { parseCurrentContext } from './client.ts';
-import { getStringFlag } from './loadConfig.ts';
 import type { KubeadmPhase } from './workflow.ts';
-import { makeDirectory } from './kubeletService.ts';
+import { wrapErrors } from './wrapErrors.ts';
 import type { KubeadmWriteContext } from './writeContext.ts';
 
 const nameOfAuthority = (path: string): string => kubeadmCertificates.find((each) => each.path === path)?.name ?? path;

@@ -1,44 +1,45 @@
 // kubeadm join: adds a host to a cluster.
+
+import { type CobraAction, CobraError, type ParsedFlags } from '#clients/cobra/index.ts';
 import type { Client } from '#kubernetes/client/index.ts';
 import { formatKubeconfig } from '#kubernetes/client/kubeconfig.ts';
 import type { Json } from '#lib/json.ts';
-import { type CobraAction, CobraError, type ParsedFlags } from '#clients/cobra/index.ts';
-import { clusterConfiguration, localApiServerUrl } from './phases/configuration.ts';
 import type { ShellProgram } from '#linux/shell/index.ts';
-import { wrapErrors } from './wrapErrors.ts';
 import { parseConfigDocuments, readConfig } from './documents.ts';
 import { printDryRunFiles } from './dryRun.ts';
-import { pathExists, kubernetesDir, printLines, writeFileWithParents } from './host.ts';
-import { getJoinInitConfiguration, type JoinData, createBootstrapClient, getBootstrapKubeconfig } from './joinData.ts';
+import { kubernetesDir, pathExists, printLines, writeFileWithParents } from './host.ts';
 import {
-  runControlPlaneJoinPreflight,
-  etcdJoinPhase,
   controlPlaneJoinPhases,
-  formatControlPlaneJoinedMessage as goodbyeOfSecond,
   controlPlanePreparePhases,
+  etcdJoinPhase,
+  formatControlPlaneJoinedMessage as goodbyeOfSecond,
+  runControlPlaneJoinPreflight,
 } from './joinControlPlane.ts';
-import { listPhaseCommands, type KubeadmPhase, runPhases } from './workflow.ts';
-import { checkRootUser, parseIgnoredChecks, joinChecks, runPreflightChecks } from './preflight.ts';
+import { createBootstrapClient, getBootstrapKubeconfig, getJoinInitConfiguration, type JoinData } from './joinData.ts';
 import {
   awaitKubelet,
   removeAll,
   startKubelet,
   stopKubelet,
-  writeKubeletFlags,
   writeInstanceConfig,
   writeKubeletConfig,
+  writeKubeletFlags,
 } from './kubeletService.ts';
-import { pollUntil } from './polling.ts';
-import { createWriteContext } from './writeContext.ts';
 import {
-  validateMixedArguments,
-  getStringFlag,
-  getListFlag,
   getBoolFlag,
-  joinConfigFromDocuments,
+  getListFlag,
   getSkippedPhases,
+  getStringFlag,
+  joinConfigFromDocuments,
+  validateMixedArguments,
 } from './loadConfig.ts';
+import { clusterConfiguration, localApiServerUrl } from './phases/configuration.ts';
+import { pollUntil } from './polling.ts';
+import { checkRootUser, joinChecks, parseIgnoredChecks, runPreflightChecks } from './preflight.ts';
 import { withDetectedRegistration } from './runtime.ts';
+import { type KubeadmPhase, listPhaseCommands, runPhases } from './workflow.ts';
+import { wrapErrors } from './wrapErrors.ts';
+import { createWriteContext } from './writeContext.ts';
 
 const bootstrapConf = ({ directories }: JoinData): string => `${directories.kubeconfigs}/bootstrap-kubelet.conf`;
 

@@ -1,30 +1,30 @@
 // The additional phases of kubeadm join for a control plane node.
 import { createDecipheriv } from 'node:crypto';
-import { mapValues } from '#lib/json.ts';
-import { kubeadmCertificates, type CertificateSpec } from './phases/certificates.ts';
-import type { InitConfiguration } from './phases/configuration.ts';
-import { kubeconfigs } from './phases/kubeconfigs.ts';
-import { controlPlaneComponentNames, peerURL } from './phases/manifests.ts';
-import { goQuote } from '#lib/go/goFormat.ts';
 import { CobraError } from '#clients/cobra/index.ts';
+import { goQuote } from '#lib/go/goFormat.ts';
+import { mapValues } from '#lib/json.ts';
 import type { CommandCall, ShellProgram } from '#linux/shell/index.ts';
 import { createKubeadmClient, loadKubeconfig } from './client.ts';
-import { wrapErrors } from './wrapErrors.ts';
+import { addLearner, connectToEtcdCluster, promoteLearner, waitForEtcdHealth } from './etcdMembers.ts';
 import { adminConfPath, pathExists, printLines, writeFileWithParents } from './host.ts';
 import { awaitControlPlane, markControlPlane, sharedCertificateFiles } from './initCluster.ts';
 import {
-  withCertificatesDir,
   ensureCertificate,
   ensureKubeconfig,
   ensureServiceAccountKeys,
+  withCertificatesDir,
   writeEtcdManifest,
   writeManifest,
 } from './initFiles.ts';
-import { getJoinInitConfiguration, type JoinData, createBootstrapClient } from './joinData.ts';
-import { addLearner, waitForEtcdHealth, connectToEtcdCluster, promoteLearner } from './etcdMembers.ts';
+import { createBootstrapClient, getJoinInitConfiguration, type JoinData } from './joinData.ts';
+import { makeDirectory } from './kubeletService.ts';
+import { type CertificateSpec, kubeadmCertificates } from './phases/certificates.ts';
+import type { InitConfiguration } from './phases/configuration.ts';
+import { kubeconfigs } from './phases/kubeconfigs.ts';
+import { controlPlaneComponentNames, peerURL } from './phases/manifests.ts';
 import { initChecks, pullRequiredImages, runPreflightChecks } from './preflight.ts';
 import type { KubeadmPhase } from './workflow.ts';
-import { makeDirectory } from './kubeletService.ts';
+import { wrapErrors } from './wrapErrors.ts';
 
 const notReady = (reason: string): string => `
 One or more conditions for hosting a new control plane instance is not satisfied.

@@ -1,13 +1,14 @@
 // State shared by the phases of kubeadm join: the bootstrap credentials and the configuration fetched from the cluster.
-import type { ResolvedKubeconfig } from '#kubernetes/client/kubeconfig.ts';
-import type { InitConfiguration } from './phases/configuration.ts';
-import type { JoinConfiguration } from './phases/commandConfigurations.ts';
-import type { ShellProgram } from '#linux/shell/index.ts';
+
 import type { Client } from '#kubernetes/client/index.ts';
+import type { ResolvedKubeconfig } from '#kubernetes/client/kubeconfig.ts';
+import type { ShellProgram } from '#linux/shell/index.ts';
 import { createKubeadmClient } from './client.ts';
+import { discoverCluster } from './discovery.ts';
 import { DryRunClient } from './dryRun.ts';
 import { fetchInitConfiguration } from './fetchConfig.ts';
-import { discoverCluster } from './discovery.ts';
+import type { JoinConfiguration } from './phases/commandConfigurations.ts';
+import type { InitConfiguration } from './phases/configuration.ts';
 import { wrapErrors } from './wrapErrors.ts';
 import type { KubeadmWriteContext } from './writeContext.ts';
 

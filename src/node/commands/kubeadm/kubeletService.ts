@@ -1,13 +1,14 @@
 // Controls the kubelet's systemd service, writes its configuration files, and removes files for kubeadm.
-import { machineOf } from '../commandEnvironment.ts';
+
+import { CobraError } from '#clients/cobra/index.ts';
 import type { Json } from '#lib/json.ts';
 import { toYaml } from '#lib/yaml/yaml.ts';
-import { CobraError } from '#clients/cobra/index.ts';
-import { kubeletConfiguration } from './phases/componentConfigs.ts';
-import type { InitConfiguration, NodeRegistration } from './phases/configuration.ts';
 import { isActive, startUnit, stopUnit } from '#linux/host/index.ts';
 import type { CommandCall, ShellProgram } from '#linux/shell/index.ts';
-import { seededRandomInt, filesOf, printLines, writeFileWithParents } from './host.ts';
+import { machineOf } from '../commandEnvironment.ts';
+import { filesOf, printLines, seededRandomInt, writeFileWithParents } from './host.ts';
+import { kubeletConfiguration } from './phases/componentConfigs.ts';
+import type { InitConfiguration, NodeRegistration } from './phases/configuration.ts';
 import { pollUntil } from './polling.ts';
 import type { KubeadmWriteContext } from './writeContext.ts';
 

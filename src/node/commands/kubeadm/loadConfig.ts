@@ -1,36 +1,37 @@
 // Loads a kubeadm command's configuration from its file or flags, and fills in defaults from the host.
-import { machineOf } from '../commandEnvironment.ts';
-import { goQuote } from '#lib/go/goFormat.ts';
-import { parseIpAddress } from '#lib/formats/ip.ts';
-import type { Json } from '#lib/json.ts';
-import { parseGoDuration } from '#lib/go/duration.ts';
+
 import { CobraError, type ParsedFlags } from '#clients/cobra/index.ts';
+import { parseIpAddress } from '#lib/formats/ip.ts';
+import { parseGoDuration } from '#lib/go/duration.ts';
+import { goQuote } from '#lib/go/goFormat.ts';
+import type { Json } from '#lib/json.ts';
+import type { CommandCall, ShellProgram } from '#linux/shell/index.ts';
+import { machineOf } from '../commandEnvironment.ts';
+import { type KubeadmConfigDocuments, parseConfigDocuments, readConfig } from './documents.ts';
+import { warnAboutNonRecommendedValues } from './fetchConfig.ts';
+import { getKubeadmRelease, logKlogWarning, seededRandomInt } from './host.ts';
+import { type JoinConfiguration, joinConfiguration } from './phases/commandConfigurations.ts';
+import {
+  kubeletConfiguration,
+  kubeProxyConfiguration,
+  mergeOverDefaults,
+  withDefaultProxyMode,
+} from './phases/componentConfigs.ts';
 import {
   type BootstrapToken,
   clusterConfiguration,
   controlPlaneTaint,
-  type KubeadmApiEndpoint,
   type InitConfiguration,
   initConfiguration,
+  type KubeadmApiEndpoint,
   type NodeRegistration,
 } from './phases/configuration.ts';
-import {
-  mergeOverDefaults,
-  withDefaultProxyMode,
-  kubeletConfiguration,
-  kubeProxyConfiguration,
-} from './phases/componentConfigs.ts';
-import { type JoinConfiguration, joinConfiguration } from './phases/commandConfigurations.ts';
 import {
   formatAggregateErrors,
   parseHostPort,
   validateInitConfiguration,
   validateJoinConfiguration,
 } from './phases/validation.ts';
-import type { CommandCall, ShellProgram } from '#linux/shell/index.ts';
-import { warnAboutNonRecommendedValues } from './fetchConfig.ts';
-import { type KubeadmConfigDocuments, parseConfigDocuments, readConfig } from './documents.ts';
-import { seededRandomInt, logKlogWarning, getKubeadmRelease } from './host.ts';
 import { resolveDeployableVersion } from './release.ts';
 import { withDetectedRegistration } from './runtime.ts';
 

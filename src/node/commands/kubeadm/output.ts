@@ -1,15 +1,16 @@
 // Handles kubeadm's -o output formats.
-import type { Json } from '#lib/json.ts';
-import { alignRows } from '#lib/go/tabwriter.ts';
+
 import { type CobraContext, CobraError } from '#clients/cobra/index.ts';
 import { CommandError } from '#clients/kubectl/errors.ts';
 import {
   choosePrinter,
-  type OutputFormatFamily,
   jsonYamlFormats,
+  type OutputFormatFamily,
   type ResourcePrinter,
   templateFormats,
 } from '#clients/kubectl/printers/index.ts';
+import { alignRows } from '#lib/go/tabwriter.ts';
+import type { Json } from '#lib/json.ts';
 import { filesOf } from './host.ts';
 
 const apiVersion = 'output.kubeadm.k8s.io/v1alpha3';

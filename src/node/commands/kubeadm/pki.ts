@@ -1,31 +1,32 @@
 // Reads, issues and writes the certificates and keys on a host's disk.
-import { machineOf } from '../commandEnvironment.ts';
+
 import { createPrivateKey } from 'node:crypto';
-import { withErrorPrefix } from '#lib/errors.ts';
-import { rsaKeyPairAt, keyCount } from '#lib/pki/rsaKeys.ts';
-import { splitPemCertificates } from '#lib/pki/certificateVerification.ts';
-import { parseTime } from '#lib/json.ts';
-import { type Certificate, type KeyPair, parseCertificate } from '#lib/pki/x509.ts';
-import { checkCertificates } from '#kubernetes/componentconfig/pem.ts';
 import { CobraError } from '#clients/cobra/index.ts';
+import { checkCertificates } from '#kubernetes/componentconfig/pem.ts';
+import { withErrorPrefix } from '#lib/errors.ts';
+import { parseTime } from '#lib/json.ts';
+import { splitPemCertificates } from '#lib/pki/certificateVerification.ts';
+import { keyCount, rsaKeyPairAt } from '#lib/pki/rsaKeys.ts';
+import { type Certificate, type KeyPair, parseCertificate } from '#lib/pki/x509.ts';
+import type { CommandCall } from '#linux/shell/index.ts';
+import { machineOf } from '../commandEnvironment.ts';
 import {
-  computeValidityPeriod,
-  type CertificateKeyMaterial,
+  filesOf,
+  logKlogWarning,
+  pathExists,
+  seededRandomBytes,
+  seededRandomInt,
+  writeFileWithParents,
+} from './host.ts';
+import {
   type CertificateAndKey,
+  type CertificateKeyMaterial,
+  computeValidityPeriod,
   createSignedCertificate,
   type KubeadmCertificateSubject,
 } from './phases/certificates.ts';
 import type { ClusterConfiguration } from './phases/configuration.ts';
-import type { CommandCall } from '#linux/shell/index.ts';
 import { wrapErrors } from './wrapErrors.ts';
-import {
-  seededRandomBytes,
-  seededRandomInt,
-  pathExists,
-  filesOf,
-  logKlogWarning,
-  writeFileWithParents,
-} from './host.ts';
 
 export const generateSeededKeyPair = (call: CommandCall, name: string): KeyPair =>
   rsaKeyPairAt(seededRandomInt(call, keyCount, 'key', name));

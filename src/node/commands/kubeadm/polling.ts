@@ -1,8 +1,9 @@
 // Polling and retry helpers on the simulated clock.
-import { machineOf } from '../commandEnvironment.ts';
-import { ApiError } from '#kubernetes/apimachinery/status.ts';
+
 import { CobraError } from '#clients/cobra/index.ts';
+import { ApiError } from '#kubernetes/apimachinery/status.ts';
 import type { CommandCall, ShellProgram } from '#linux/shell/index.ts';
+import { machineOf } from '../commandEnvironment.ts';
 
 /** Polls until the condition holds or the timeout expires, and returns whether it holds. Times are in milliseconds. */
 export function* pollUntil(

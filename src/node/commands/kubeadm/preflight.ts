@@ -1,24 +1,25 @@
 // kubeadm's preflight checks. A failed check is an error, or a warning if the user ignores it. Mirrors
 // cmd/kubeadm/app/preflight/checks.go.
-import { machineOf } from '../commandEnvironment.ts';
+
 import { CobraError } from '#clients/cobra/index.ts';
-import { isOlder, offsetMinorVersion, parseKubeadmVersion, formatKubeadmVersion } from './phases/versions.ts';
-import type { ClusterConfiguration, InitConfiguration, NodeRegistration } from './phases/configuration.ts';
-import { staticPodManifestDirectory } from './phases/manifests.ts';
-import { listRequiredImages } from './phases/images.ts';
-import type { JoinConfiguration } from './phases/commandConfigurations.ts';
 import { unitFileState } from '#linux/host/index.ts';
-import { type CommandCall, type ShellProgram, networkEnvironmentOf, systemOf } from '#linux/shell/index.ts';
+import { type CommandCall, networkEnvironmentOf, type ShellProgram, systemOf } from '#linux/shell/index.ts';
+import { machineOf } from '../commandEnvironment.ts';
 import {
-  pathExists,
-  kubernetesDir,
   formatNoSuchHost,
+  getInstalledVersion,
+  kubernetesDir,
+  pathExists,
   printLines,
   tryReadHostFile,
-  getInstalledVersion,
 } from './host.ts';
-import { pullImageWithRetries, connectCriRuntime } from './runtime.ts';
 import { isDirectoryEmpty } from './kubeletService.ts';
+import type { JoinConfiguration } from './phases/commandConfigurations.ts';
+import type { ClusterConfiguration, InitConfiguration, NodeRegistration } from './phases/configuration.ts';
+import { listRequiredImages } from './phases/images.ts';
+import { staticPodManifestDirectory } from './phases/manifests.ts';
+import { formatKubeadmVersion, isOlder, offsetMinorVersion, parseKubeadmVersion } from './phases/versions.ts';
+import { connectCriRuntime, pullImageWithRetries } from './runtime.ts';
 
 interface PreflightResult {
   warnings?: readonly string[];

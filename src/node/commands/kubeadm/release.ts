@@ -1,10 +1,11 @@
 // Resolves a Kubernetes version: either an explicit number, or a label such as `stable` that kubeadm looks up on the
 // internet.
-import { goQuote } from '#lib/go/goFormat.ts';
+
 import { CobraError } from '#clients/cobra/index.ts';
-import { isOlder, offsetMinorVersion, parseKubeadmVersion, formatKubeadmVersion } from './phases/versions.ts';
-import { fetchHttpUrl, type CommandCall, parseUrl, type ShellProgram } from '#linux/shell/index.ts';
+import { goQuote } from '#lib/go/goFormat.ts';
+import { type CommandCall, fetchHttpUrl, parseUrl, type ShellProgram } from '#linux/shell/index.ts';
 import { formatNoSuchHost, getInstalledVersion, logKlogWarning } from './host.ts';
+import { formatKubeadmVersion, isOlder, offsetMinorVersion, parseKubeadmVersion } from './phases/versions.ts';
 
 const versionPattern = /^v?(0|[1-9]\d*)\.(0|[1-9]\d*)\.(0|[1-9]\d*)([-\w.+]*)?$/;
 const labelPattern = /^(latest|stable)+(-[1-9](\.[1-9](\d)?)?)?$/;

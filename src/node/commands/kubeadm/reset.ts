@@ -1,35 +1,36 @@
 // kubeadm reset: reverts the changes that init and join made to a host.
-import { machineOf } from '../commandEnvironment.ts';
-import { connectToEtcdCluster, removeMember } from './etcdMembers.ts';
-import { parseYaml } from '#lib/yaml/yaml.ts';
-import type { Json } from '#lib/json.ts';
-import { parseWith, tryLoad } from '#kubernetes/componentconfig/errors.ts';
+
 import { type CobraAction, CobraError, type ParsedFlags } from '#clients/cobra/index.ts';
-import type { InitConfiguration } from './phases/configuration.ts';
-import { staticPodManifestDirectory } from './phases/manifests.ts';
-import { type ResetConfiguration, resetConfiguration } from './phases/commandConfigurations.ts';
-import { formatAggregateErrors, validateResetConfiguration } from './phases/validation.ts';
-import { CriError } from '../../runtime/index.ts';
+import { parseWith, tryLoad } from '#kubernetes/componentconfig/errors.ts';
+import type { Json } from '#lib/json.ts';
+import { parseYaml } from '#lib/yaml/yaml.ts';
 import { type CommandCall, readLine, type ShellProgram } from '#linux/shell/index.ts';
+import { CriError } from '../../runtime/index.ts';
+import { machineOf } from '../commandEnvironment.ts';
 import { createKubeadmClient, loadKubeconfig } from './client.ts';
-import { fetchInitConfiguration, isControlPlane } from './fetchConfig.ts';
 import { parseConfigDocuments, readConfig } from './documents.ts';
 import { DryRunClient } from './dryRun.ts';
-import { isDryRun } from './writeContext.ts';
+import { connectToEtcdCluster, removeMember } from './etcdMembers.ts';
+import { fetchInitConfiguration, isControlPlane } from './fetchConfig.ts';
 import {
   adminConfPath,
-  pathExists,
   kubeletDir,
   kubernetesDir,
+  logKlogWarning,
+  pathExists,
   printLines,
   tryReadHostFile,
-  logKlogWarning,
 } from './host.ts';
-import { type KubeadmPhase, runPhases } from './workflow.ts';
+import { emptyDirectory, isDirectoryEmpty, removeAll, stopKubelet } from './kubeletService.ts';
+import { getBoolFlag, getListFlag, getSkippedPhases, getStringFlag, validateMixedArguments } from './loadConfig.ts';
+import { type ResetConfiguration, resetConfiguration } from './phases/commandConfigurations.ts';
+import type { InitConfiguration } from './phases/configuration.ts';
+import { staticPodManifestDirectory } from './phases/manifests.ts';
+import { formatAggregateErrors, validateResetConfiguration } from './phases/validation.ts';
 import { checkRootUser, parseIgnoredChecks } from './preflight.ts';
 import { connectCriRuntime, withDetectedCriSocket } from './runtime.ts';
-import { emptyDirectory, isDirectoryEmpty, removeAll, stopKubelet } from './kubeletService.ts';
-import { validateMixedArguments, getStringFlag, getListFlag, getBoolFlag, getSkippedPhases } from './loadConfig.ts';
+import { type KubeadmPhase, runPhases } from './workflow.ts';
+import { isDryRun } from './writeContext.ts';
 
 interface ResetData {
   call: CommandCall;

@@ -1,11 +1,12 @@
 // kubeadm's client for the container runtime.
-import type { Json } from '#lib/json.ts';
+
 import { CobraError } from '#clients/cobra/index.ts';
-import { type ImageService, CriError } from '../../runtime/index.ts';
+import type { Json } from '#lib/json.ts';
 import type { CommandCall, ShellProgram } from '#linux/shell/index.ts';
+import { CriError, type ImageService } from '../../runtime/index.ts';
+import { type HostContainerRuntime, machineOf } from '../commandEnvironment.ts';
 import { connect } from '../crictl/connect.ts';
 import { callRuntime } from '../crictl/errors.ts';
-import { type HostContainerRuntime, machineOf } from '../commandEnvironment.ts';
 import { UrfaveCommandError as RuntimeFailure } from '../urfave/index.ts';
 
 export function connectCriRuntime(call: CommandCall, socket: string): HostContainerRuntime {

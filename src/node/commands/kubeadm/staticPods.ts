@@ -1,14 +1,15 @@
 // Upgrades a running control plane by replacing its static Pod manifests, one component at a time.
-import { machineOf } from '../commandEnvironment.ts';
-import { ApiError } from '#kubernetes/apimachinery/status.ts';
-import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
+
 import { CobraError } from '#clients/cobra/index.ts';
-import { controlPlaneComponentNames, staticPodManifestDirectory } from './phases/manifests.ts';
+import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
+import { ApiError } from '#kubernetes/apimachinery/status.ts';
 import type { CommandCall, ShellProgram } from '#linux/shell/index.ts';
+import { machineOf } from '../commandEnvironment.ts';
 import { renewCertificates } from './certs.ts';
-import { seededRandomInt, kubernetesDir, printLines, tryReadHostFile, writeFileWithParents } from './host.ts';
+import { kubernetesDir, printLines, seededRandomInt, tryReadHostFile, writeFileWithParents } from './host.ts';
 import { writeEtcdManifest, writeManifest } from './initFiles.ts';
 import { makeDirectory, removeAll } from './kubeletService.ts';
+import { controlPlaneComponentNames, staticPodManifestDirectory } from './phases/manifests.ts';
 import { pollUntil } from './polling.ts';
 import { listComponentPods, type UpgradeData } from './upgradeData.ts';
 

@@ -1,24 +1,25 @@
 // kubeadm token: manages bootstrap tokens, which are stored as Secrets and let hosts join the cluster.
-import { machineOf } from '../commandEnvironment.ts';
+
 import { createHash, createPublicKey } from 'node:crypto';
+import { type CobraAction, type CobraContext, CobraError } from '#clients/cobra/index.ts';
+import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
+import type { Client } from '#kubernetes/client/index.ts';
+import { hasValidCertificates } from '#kubernetes/componentconfig/pem.ts';
 import { formatGoDuration, shortHumanDuration } from '#lib/go/duration.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
 import { type Json, parseTime } from '#lib/json.ts';
-import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
 import { splitPemCertificates } from '#lib/pki/certificateVerification.ts';
 import { parseCertificate } from '#lib/pki/x509.ts';
-import type { Client } from '#kubernetes/client/index.ts';
-import { hasValidCertificates } from '#kubernetes/componentconfig/pem.ts';
-import { type CobraAction, type CobraContext, CobraError } from '#clients/cobra/index.ts';
+import type { CommandCall } from '#linux/shell/index.ts';
+import { machineOf } from '../commandEnvironment.ts';
+import { createKubeadmClient, loadKubeconfig, parseCurrentContext, resolveKubeconfigPath } from './client.ts';
+import { getInstalledVersion, printLines, tryReadHostFile } from './host.ts';
+import { generateBootstrapToken, loadInitConfiguration, validateMixedArguments } from './loadConfig.ts';
+import { createKubeadmPrinter, formatKubeadmTable } from './output.ts';
 import type { BootstrapToken } from './phases/configuration.ts';
 import { buildBootstrapTokenSecret, tokenSecretName } from './phases/objects.ts';
 import { isToken, isTokenID, tokenIDPattern, tokenPattern } from './phases/validation.ts';
-import type { CommandCall } from '#linux/shell/index.ts';
-import { createKubeadmClient, loadKubeconfig, parseCurrentContext, resolveKubeconfigPath } from './client.ts';
 import { wrapErrors } from './wrapErrors.ts';
-import { printLines, tryReadHostFile, getInstalledVersion } from './host.ts';
-import { createKubeadmPrinter, formatKubeadmTable } from './output.ts';
-import { validateMixedArguments, loadInitConfiguration, generateBootstrapToken } from './loadConfig.ts';
 
 const system = 'kube-system';
 

@@ -1,34 +1,34 @@
 // kubeadm upgrade apply and node: upgrade the control plane, then each node's configuration.
 import { type CobraAction, type CobraContext, CobraError } from '#clients/cobra/index.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
-import { clusterConfiguration, localApiServerUrl, controlPlaneUrlOf } from './phases/configuration.ts';
-import { controlPlaneComponentNames } from './phases/manifests.ts';
-import {
-  isOlder,
-  offsetMinorVersion,
-  type KubeadmVersion,
-  parseKubeadmVersion,
-  formatKubeadmVersion,
-} from './phases/versions.ts';
 import type { ShellProgram } from '#linux/shell/index.ts';
-import { type KubeadmAddOn, addOns, printAddOn, applyAddOn } from './addons.ts';
+import { addOns, applyAddOn, type KubeadmAddOn, printAddOn } from './addons.ts';
 import { createKubeadmClient, loadKubeconfig } from './client.ts';
-import { fetchInitConfiguration, isControlPlane } from './fetchConfig.ts';
-import { wrapErrors } from './wrapErrors.ts';
 import { DryRunClient, printDryRunFile, printDryRunManifests } from './dryRun.ts';
+import { fetchInitConfiguration, isControlPlane } from './fetchConfig.ts';
 import {
   adminConfPath,
+  getInstalledVersion,
   kubeletDir,
   kubernetesDir,
+  logKlogWarning,
   printLines,
   tryReadHostFile,
-  getInstalledVersion,
-  logKlogWarning,
   writeFileWithParents,
 } from './host.ts';
 import { applyBootstrapRbac, uploadClusterConfiguration, uploadKubeletConfiguration } from './initCluster.ts';
 import { writeManifest } from './initFiles.ts';
-import { type KubeadmPhase, runPhases } from './workflow.ts';
+import { removeAll, writeKubeletConfig } from './kubeletService.ts';
+import { getBoolFlag, getListFlag, getSkippedPhases, getStringFlag, validateMixedArguments } from './loadConfig.ts';
+import { clusterConfiguration, controlPlaneUrlOf, localApiServerUrl } from './phases/configuration.ts';
+import { controlPlaneComponentNames } from './phases/manifests.ts';
+import {
+  formatKubeadmVersion,
+  isOlder,
+  type KubeadmVersion,
+  offsetMinorVersion,
+  parseKubeadmVersion,
+} from './phases/versions.ts';
 import {
   checkRootUser,
   parseIgnoredChecks,
@@ -38,12 +38,12 @@ import {
 } from './preflight.ts';
 import { resolveDeployableVersion } from './release.ts';
 import { requireConfirmation } from './reset.ts';
-import { removeAll, writeKubeletConfig } from './kubeletService.ts';
-import { validateMixedArguments, getStringFlag, getListFlag, getBoolFlag, getSkippedPhases } from './loadConfig.ts';
 import { formatBackupTimestamp, upgradeControlPlane } from './staticPods.ts';
 import { applyUpgradeConfiguration } from './upgradeConfiguration.ts';
 import { getClusterVersion, getKubeletVersions, listComponentPods, type UpgradeData } from './upgradeData.ts';
 import { checkClusterHealth } from './upgradeHealth.ts';
+import { type KubeadmPhase, runPhases } from './workflow.ts';
+import { wrapErrors } from './wrapErrors.ts';
 import { createWriteContext } from './writeContext.ts';
 
 interface VersionSkewErrors {

@@ -1,6 +1,7 @@
 // The UpgradeConfiguration that `kubeadm upgrade --config FILE` reads. A flag on the command line overrides the file.
-import type { Json } from '#lib/json.ts';
+
 import { type CobraContext, CobraError, type ParsedFlags } from '#clients/cobra/index.ts';
+import type { Json } from '#lib/json.ts';
 import { parseConfigDocuments, readConfig } from './documents.ts';
 import { getStringFlag } from './loadConfig.ts';
 

@@ -1,28 +1,28 @@
 // kubeadm upgrade plan and diff: preview the changes of an upgrade.
 import { createTwoFilesPatch } from 'diff';
+import { type CobraAction, type CobraContext, CobraError } from '#clients/cobra/index.ts';
 import { imageTagOf } from '#lib/formats/imageReference.ts';
 import type { Json } from '#lib/json.ts';
-import { type CobraAction, type CobraContext, CobraError } from '#clients/cobra/index.ts';
 import { toYaml } from '#lib/yaml/yaml.ts';
-import { etcdImage, dnsImage } from './phases/images.ts';
-import {
-  controlPlaneComponentNames,
-  staticPodManifestDirectory,
-  buildControlPlaneManifest,
-} from './phases/manifests.ts';
-import { isOlder, type KubeadmVersion, parseKubeadmVersion, formatKubeadmVersion } from './phases/versions.ts';
 import type { ShellProgram } from '#linux/shell/index.ts';
 import { createKubeadmClient, loadKubeconfig } from './client.ts';
-import { fetchInitConfigurationQuietly, fetchInitConfiguration, isControlPlane } from './fetchConfig.ts';
-import { adminConfPath, pathExists, printLines, tryReadHostFile, getInstalledVersion } from './host.ts';
+import { fetchInitConfiguration, fetchInitConfigurationQuietly, isControlPlane } from './fetchConfig.ts';
+import { adminConfPath, getInstalledVersion, pathExists, printLines, tryReadHostFile } from './host.ts';
+import { getStringFlag, validateMixedArguments } from './loadConfig.ts';
 import { createKubeadmPrinter, formatKubeadmTable } from './output.ts';
+import { dnsImage, etcdImage } from './phases/images.ts';
+import {
+  buildControlPlaneManifest,
+  controlPlaneComponentNames,
+  staticPodManifestDirectory,
+} from './phases/manifests.ts';
+import { formatKubeadmVersion, isOlder, type KubeadmVersion, parseKubeadmVersion } from './phases/versions.ts';
 import { checkRootUser, parseIgnoredChecks } from './preflight.ts';
 import { resolveKubernetesVersion } from './release.ts';
-import { validateMixedArguments, getStringFlag } from './loadConfig.ts';
-import { wrapErrors } from './wrapErrors.ts';
 import { applyUpgradeConfiguration } from './upgradeConfiguration.ts';
-import { getClusterVersion, getKubeletVersions, type NodesByVersion, getComponentVersions } from './upgradeData.ts';
+import { getClusterVersion, getComponentVersions, getKubeletVersions, type NodesByVersion } from './upgradeData.ts';
 import { checkClusterHealth } from './upgradeHealth.ts';
+import { wrapErrors } from './wrapErrors.ts';
 
 interface Component {
   name: string;

@@ -1,13 +1,14 @@
 // kubeadm kubeconfig user: prints a kubeconfig for an additional user.
+
+import type { CobraAction } from '#clients/cobra/index.ts';
+import { formatKubeconfig } from '#kubernetes/client/kubeconfig.ts';
 import { formatGoDuration } from '#lib/go/duration.ts';
 import { parseCertificate } from '#lib/pki/x509.ts';
-import { formatKubeconfig } from '#kubernetes/client/kubeconfig.ts';
-import type { CobraAction } from '#clients/cobra/index.ts';
+import { logKlogWarning, printLines } from './host.ts';
+import { loadInitConfiguration } from './loadConfig.ts';
 import { clientUsages } from './phases/certificates.ts';
 import { controlPlaneUrlOf } from './phases/configuration.ts';
-import { printLines, logKlogWarning } from './host.ts';
 import { checkValidityPeriod, issueKubeadmCertificate, loadKubeconfigCa } from './pki.ts';
-import { loadInitConfiguration } from './loadConfig.ts';
 
 const year = 365 * 86_400_000;
 

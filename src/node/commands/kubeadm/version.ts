@@ -1,11 +1,11 @@
 // kubeadm version.
 import { createHash } from 'node:crypto';
-import type { Json } from '#lib/json.ts';
-import { toYaml } from '#lib/yaml/yaml.ts';
 import { type CobraAction, CobraError } from '#clients/cobra/index.ts';
 import { formatVersionInfo } from '#clients/kubectl/serverVersion.ts';
+import type { Json } from '#lib/json.ts';
+import { toYaml } from '#lib/yaml/yaml.ts';
 import type { CommandCall } from '#linux/shell/index.ts';
-import { printLines, getInstalledVersion, getKubeadmRelease } from './host.ts';
+import { getInstalledVersion, getKubeadmRelease, printLines } from './host.ts';
 
 function infoOf(call: CommandCall): Json {
   const gitVersion = getInstalledVersion(call);

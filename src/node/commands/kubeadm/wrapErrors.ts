@@ -1,7 +1,8 @@
 // Adds context to kubeadm errors.
+
+import { CobraError } from '#clients/cobra/index.ts';
 import { ApiError } from '#kubernetes/apimachinery/status.ts';
 import { ConfigFileError } from '#kubernetes/componentconfig/errors.ts';
-import { CobraError } from '#clients/cobra/index.ts';
 
 /** Runs a function and prefixes file, API and connection errors with a description of the operation. */
 export function wrapErrors<T>(operation: string, run: () => T): T {

@@ -1,29 +1,30 @@
 // The directories that a kubeadm command writes to, and the user's --dry-run and --patches options.
+
+import { CobraError, type ParsedFlags } from '#clients/cobra/index.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
 import type { Json } from '#lib/json.ts';
-import { CobraError, type ParsedFlags } from '#clients/cobra/index.ts';
-import { staticPodManifestDirectory } from './phases/manifests.ts';
-import {
-  KubeadmPatchError,
-  type KubeadmPatchFile,
-  applyPatchFile,
-  parsePatches,
-  type KubeadmPatchTarget,
-  parsePatchFileName,
-} from './phases/patches.ts';
 import type { CommandCall } from '#linux/shell/index.ts';
-import { wrapErrors } from './wrapErrors.ts';
 import {
-  seededRandomInt,
   filesOf,
+  getKubeadmRelease,
   kubeletDir,
   kubernetesDir,
-  printLines,
-  tryReadHostFile,
   logKlogWarning,
-  getKubeadmRelease,
+  printLines,
+  seededRandomInt,
+  tryReadHostFile,
 } from './host.ts';
 import { getStringFlag } from './loadConfig.ts';
+import { staticPodManifestDirectory } from './phases/manifests.ts';
+import {
+  applyPatchFile,
+  KubeadmPatchError,
+  type KubeadmPatchFile,
+  type KubeadmPatchTarget,
+  parsePatches,
+  parsePatchFileName,
+} from './phases/patches.ts';
+import { wrapErrors } from './wrapErrors.ts';
 
 /** The output directories. In a dry run, all of them are one temporary directory. */
 interface KubeadmDirectories {

@@ -1,22 +1,23 @@
 // nerdctl ps, inspect, exec, logs, stop, kill and rm.
-import { machineOf } from '../commandEnvironment.ts';
+
 import { alignRows } from '#lib/go/tabwriter.ts';
 import { parseContainerLog, readFile } from '#linux/host/index.ts';
+import { machineOf } from '../commandEnvironment.ts';
 import {
-  stopContainerOrSandbox,
-  execInRuntimeContainer,
   type ContainerdContainer,
-  removeContainerOrSandbox,
   containerStartTimeOf,
+  execInRuntimeContainer,
+  removeContainerOrSandbox,
+  stopContainerOrSandbox,
 } from '../containerdClient.ts';
 import { humanDuration } from '../goUnits.ts';
 import { UrfaveCommandError } from '../urfave/index.ts';
 import {
-  type NerdctlContext,
   findNerdctlContainer,
   listNerdctlContainers,
-  nerdctlNameOf,
+  type NerdctlContext,
   type NerdctlSubcommand,
+  nerdctlNameOf,
 } from './context.ts';
 
 export function formatNerdctlTable(rows: readonly (readonly string[])[]): string {

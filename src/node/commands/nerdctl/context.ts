@@ -2,8 +2,8 @@
 
 import type { CommandCall, ShellProgram } from '#linux/shell/index.ts';
 import type { ToolOptions } from '#linux/shell/tools/options.ts';
-import { type ContainerdContainer, listContainerdContainers } from '../containerdClient.ts';
 import { type HostContainerRuntime, machineOf } from '../commandEnvironment.ts';
+import { type ContainerdContainer, listContainerdContainers } from '../containerdClient.ts';
 import { UrfaveCommandError } from '../urfave/index.ts';
 
 export interface NerdctlContext {

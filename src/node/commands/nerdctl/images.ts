@@ -1,8 +1,8 @@
 // nerdctl images, pull, rmi and tag. Short names are expanded as in Docker.
 import { toFamiliarName } from '#lib/formats/imageReference.ts';
-import { machineOf } from '../commandEnvironment.ts';
-import { findImage, normalizeImageReference, imageId, imagesIn, removeImageName } from '../../runtime/index.ts';
 import type { HostImage } from '#linux/host/index.ts';
+import { findImage, imageId, imagesIn, normalizeImageReference, removeImageName } from '../../runtime/index.ts';
+import { machineOf } from '../commandEnvironment.ts';
 import { binarySize, humanDuration, humanSize } from '../goUnits.ts';
 import { UrfaveCommandError } from '../urfave/index.ts';
 import { formatNerdctlTable } from './containers.ts';

@@ -1,13 +1,14 @@
 // nerdctl: a Docker-compatible CLI for containerd. Kubernetes containers are in the namespace k8s.io.
-import { machineOf } from '../commandEnvironment.ts';
+
 import { getOwn } from '#lib/json.ts';
+import { type CommandCall, reportUnsimulated, type ShellCommand, type ShellProgram } from '#linux/shell/index.ts';
+import { compileOptionSpecs, OptionError, parseToolOptions, type ToolOptions } from '#linux/shell/tools/options.ts';
 import { CriError } from '../../runtime/index.ts';
-import { type CommandCall, type ShellCommand, type ShellProgram, reportUnsimulated } from '#linux/shell/index.ts';
-import { compileOptionSpecs, OptionError, type ToolOptions, parseToolOptions } from '#linux/shell/tools/options.ts';
-import { dialRuntimeSocket, containerdSocketPath } from '../containerdClient.ts';
+import { machineOf } from '../commandEnvironment.ts';
+import { containerdSocketPath, dialRuntimeSocket } from '../containerdClient.ts';
 import { writeLogrusLine } from '../logrus.ts';
-import { UrfaveExitError, UrfaveCommandError } from '../urfave/index.ts';
-import { exec, inspect, kill, logs, ps, rm, stop, formatNerdctlTable } from './containers.ts';
+import { UrfaveCommandError, UrfaveExitError } from '../urfave/index.ts';
+import { exec, formatNerdctlTable, inspect, kill, logs, ps, rm, stop } from './containers.ts';
 import type { NerdctlSubcommand } from './context.ts';
 import { images, pull, rmi, tag } from './images.ts';
 

@@ -1,8 +1,8 @@
 // systemd-resolved: the stub DNS resolver for a host's local programs.
 import type { DnsMessage, DnsQuery, ResourceRecord } from '#lib/wire/dns.ts';
-import type { NetworkClient, WebResponse, WebRequest } from '#lib/wire/index.ts';
+import type { NetworkClient, WebRequest, WebResponse } from '#lib/wire/index.ts';
 import { parseHostsFile, readFile } from '#linux/host/index.ts';
-import { queryDnsServers, reverseLookupName, toConnectResult, parseResolvConf } from '#linux/shell/index.ts';
+import { parseResolvConf, queryDnsServers, reverseLookupName, toConnectResult } from '#linux/shell/index.ts';
 import type { HostMachine } from '../commandEnvironment.ts';
 
 export const stubResolverAddress = '127.0.0.53';

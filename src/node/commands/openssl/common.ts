@@ -8,12 +8,12 @@ import {
   type CommandCall,
   FileError,
   fromBytes,
+  isRealOption,
   readAll,
   type ShellProgram,
   toBytes,
-  write,
-  isRealOption,
   UnsimulatedOptionError,
+  write,
 } from '#linux/shell/index.ts';
 import { mapFileError } from '#linux/shell/tools/fileErrors.ts';
 import type { ToolOptions } from '#linux/shell/tools/options.ts';

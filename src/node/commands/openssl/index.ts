@@ -1,26 +1,27 @@
 // The subset of openssl that CKA candidates use: keys, requests, certificates, verification and inspecting servers.
-import { getOwn } from '#lib/json.ts';
+
 import { X509Certificate } from 'node:crypto';
+import { getOwn } from '#lib/json.ts';
 import { splitPemCertificates } from '#lib/pki/certificateVerification.ts';
 import {
   type CommandCall,
-  type ShellCommand,
   fromBytes,
   readAll,
+  reportUnsimulated,
+  type ShellCommand,
   type ShellProgram,
   toBytes,
-  write,
-  reportUnsimulated,
   UnsimulatedOptionError,
+  write,
 } from '#linux/shell/index.ts';
 import { mapFileError } from '#linux/shell/tools/fileErrors.ts';
-import { sClient } from './sClient.ts';
-import { parseOpensslOptions, writeOpensslOutput, readOpensslInput } from './common.ts';
-import { OpensslError, formatOpensslError } from './errors.ts';
+import { parseOpensslOptions, readOpensslInput, writeOpensslOutput } from './common.ts';
+import { formatOpensslError, OpensslError } from './errors.ts';
 import { req, x509 } from './issuing.ts';
 import { dgst, ecparam, genpkey, genrsa, runKeyCommand } from './keys.ts';
 import { formatOpensslName } from './names.ts';
 import { passwd } from './passwords.ts';
+import { sClient } from './sClient.ts';
 import { readCertificate } from './x509Text.ts';
 
 function loadCaFile(call: CommandCall, path: string | undefined): string[] {

@@ -2,30 +2,30 @@
 import { createHash, createPublicKey } from 'node:crypto';
 import { createCertificateRequest, issueCertificate, parseCertificateRequest } from '#lib/pki/x509.ts';
 import { type CommandCall, type ShellProgram, write } from '#linux/shell/index.ts';
-import { promptForSubject } from './subjectPrompt.ts';
 import {
-  toOutputFormat,
   generateRsaKeyForPath,
+  loadSigningKeyPair,
   type OpensslOptions,
   parseOpensslOptions,
-  loadSigningKeyPair,
-  writeOpensslOutput,
   readOpensslInput,
+  toOutputFormat,
+  writeOpensslOutput,
 } from './common.ts';
 import { OpensslError } from './errors.ts';
 import { getSetting, parseOpensslConfiguration, readExtensions } from './extensions.ts';
 import { formatOpensslName, type OpensslSubject, parseSubjectString } from './names.ts';
+import { promptForSubject } from './subjectPrompt.ts';
 import {
+  computeHexDigest,
   formatCertificateText,
   formatColonHex,
-  formatOpensslDate,
-  computeHexDigest,
+  formatCsrText,
   formatExtensionLines,
+  formatOpensslDate,
   modulusOf,
   type OpensslCertificate,
   readCertificate,
   readRequest,
-  formatCsrText,
 } from './x509Text.ts';
 
 const day = 24 * 3600_000;

@@ -3,11 +3,11 @@ import { createPrivateKey, createPublicKey, type KeyObject } from 'node:crypto';
 import { ecKeyPair } from '#lib/pki/x509.ts';
 import { type CommandCall, fromBytes, type ShellProgram, toBytes, write } from '#linux/shell/index.ts';
 import {
-  toOutputFormat,
   generateRsaKeyForPath,
   parseOpensslOptions,
-  writeOpensslOutput,
   readOpensslInput,
+  toOutputFormat,
+  writeOpensslOutput,
 } from './common.ts';
 import { cannotReadError, OpensslError } from './errors.ts';
 import { computeHexDigest, modulusOf } from './x509Text.ts';

@@ -1,6 +1,6 @@
 // Parses distinguished names such as `/C=DE/CN=anna` and formats them as openssl does.
 import { getOwn } from '#lib/json.ts';
-import { readDerChildren, type DerValue, decodeOid, tags } from '#lib/pki/der.ts';
+import { type DerValue, decodeOid, readDerChildren, tags } from '#lib/pki/der.ts';
 import type { DistinguishedNameAttributes } from '#lib/pki/x509.ts';
 import { OpensslError } from './errors.ts';
 

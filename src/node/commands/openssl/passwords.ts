@@ -1,19 +1,19 @@
 // openssl passwd: hashes passwords for /etc/shadow and web servers with md5crypt or SHA-crypt.
 import { createHash } from 'node:crypto';
+import { fnv32 } from '#lib/sim/index.ts';
 import {
   type CommandCall,
-  splitIntoLines,
   readAll,
   readLine,
   type ShellProgram,
+  splitIntoLines,
   toBytes,
   write,
 } from '#linux/shell/index.ts';
 import { mapFileError } from '#linux/shell/tools/fileErrors.ts';
 import { md5Crypt } from '../../containers/images/htpasswd.ts';
-import { fnv32 } from '#lib/sim/index.ts';
-import { fopenError, OpensslError } from './errors.ts';
 import { parseOpensslOptions } from './common.ts';
+import { fopenError, OpensslError } from './errors.ts';
 
 const letters = './0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz';
 

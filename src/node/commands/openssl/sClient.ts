@@ -1,11 +1,11 @@
 // openssl s_client: connects to a server and prints its certificate and handshake details.
 import {
   type CommandCall,
+  checkServerCertificate,
   cipherOf,
   negotiateTls,
-  checkServerCertificate,
-  type ShellProgram,
   networkEnvironmentOf,
+  type ShellProgram,
   write,
 } from '#linux/shell/index.ts';
 import { parseOpensslOptions, readOpensslInput } from './common.ts';

@@ -1,10 +1,10 @@
 // Parses certificates and certificate requests, and formats them as `openssl -text` does.
-import { createPublicKey, createHash, type KeyObject } from 'node:crypto';
+import { createHash, createPublicKey, type KeyObject } from 'node:crypto';
 import { shortMonthNames } from '#lib/formats/calendar.ts';
-import { readDerChildren, type DerValue, decodeOid, pem, readDer, readPem, decodeDerTime } from '#lib/pki/der.ts';
 import { formatIpAddress } from '#lib/formats/ip.ts';
+import { type DerValue, decodeDerTime, decodeOid, pem, readDer, readDerChildren, readPem } from '#lib/pki/der.ts';
 import { cannotReadError } from './errors.ts';
-import { formatOpensslName, type OpensslSubject, decodeDerSubject } from './names.ts';
+import { decodeDerSubject, formatOpensslName, type OpensslSubject } from './names.ts';
 
 interface Extension {
   type: string;

@@ -6,13 +6,13 @@ import { runAptCache } from './aptCache.ts';
 import { aptGetOptionSpecs, runAptGet } from './aptGet.ts';
 import { defineAptTool } from './aptOptions.ts';
 import {
-  getAllInstalledPackages,
   findInstallCandidate,
+  getAllInstalledPackages,
   isKnownPackage,
-  matchesPackagePattern,
   listUpgradablePackages,
+  matchesPackagePattern,
 } from './installed.ts';
-import { packageDescriptions, listAvailableVersions } from './repositories.ts';
+import { listAvailableVersions, packageDescriptions } from './repositories.ts';
 
 /** Formats the status suffix for the installed version, or for a newer version that it can be upgraded to. */
 function formatInstallStatus(machine: HostMachine, name: string, version: string): string {

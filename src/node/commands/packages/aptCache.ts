@@ -1,11 +1,12 @@
 // apt-cache: shows a package's available versions and its install candidate.
-import { defineAptTool } from './aptOptions.ts';
-import { explainMissingPackage } from '#lib/unsimulated/index.ts';
+
 import { getOwn } from '#lib/json.ts';
-import type { CommandCall, ToolOptions, ShellProgram } from '#linux/shell/index.ts';
+import { explainMissingPackage } from '#lib/unsimulated/index.ts';
+import type { CommandCall, ShellProgram, ToolOptions } from '#linux/shell/index.ts';
 import { type HostMachine, machineOf } from '../commandEnvironment.ts';
-import { getAllInstalledPackages, findInstallCandidate, isKnownPackage } from './installed.ts';
-import { packageDescriptions, listAvailableVersions } from './repositories.ts';
+import { defineAptTool } from './aptOptions.ts';
+import { findInstallCandidate, getAllInstalledPackages, isKnownPackage } from './installed.ts';
+import { listAvailableVersions, packageDescriptions } from './repositories.ts';
 
 function madison(machine: HostMachine, name: string): string {
   const offers = listAvailableVersions(machine, name);

@@ -1,20 +1,21 @@
 // apt-get and apt: install, upgrade and remove packages.
-import { explainMissingPackage } from '#lib/unsimulated/index.ts';
+
 import { getOwn } from '#lib/json.ts';
-import { compileGlob, type CommandCall, type ShellProgram, type ToolOptions } from '#linux/shell/index.ts';
+import { explainMissingPackage } from '#lib/unsimulated/index.ts';
+import { type CommandCall, compileGlob, type ShellProgram, type ToolOptions } from '#linux/shell/index.ts';
 import { type HostMachine, machineOf } from '../commandEnvironment.ts';
 import { defineAptTool } from './aptOptions.ts';
 import { readDebArchive } from './archive.ts';
-import { essential, dependenciesOf } from './debian.ts';
+import { dependenciesOf, essential } from './debian.ts';
 import {
   getAllInstalledPackages,
+  getPackageTable,
   isKnownPackage,
   listUpgradablePackages,
-  getPackageTable,
   uninstall,
 } from './installed.ts';
-import { comparePackageVersions, type AvailablePackageVersion, listAvailableVersions } from './repositories.ts';
 import { installPackages, runPackageRemoval } from './maintainerScripts.ts';
+import { type AvailablePackageVersion, comparePackageVersions, listAvailableVersions } from './repositories.ts';
 import { updatePackageLists } from './update.ts';
 
 class AptError extends Error {

@@ -1,7 +1,7 @@
 // apt-mark: holds packages at their installed version.
 import { machineOf } from '../commandEnvironment.ts';
 import { defineAptTool } from './aptOptions.ts';
-import { setPackageHold, isKnownPackage, getPackageTable } from './installed.ts';
+import { getPackageTable, isKnownPackage, setPackageHold } from './installed.ts';
 
 export const aptMark = defineAptTool([], function* (call, options) {
   const { out, err } = call;

@@ -1,12 +1,13 @@
 // dpkg and dpkg-query: list, inspect and install packages.
-import { machineOf } from '../commandEnvironment.ts';
+
 import { getOwn } from '#lib/json.ts';
-import { type CommandCall, type ShellCommand, isRealOption, reportUnsimulated } from '#linux/shell/index.ts';
+import { type CommandCall, isRealOption, reportUnsimulated, type ShellCommand } from '#linux/shell/index.ts';
+import { machineOf } from '../commandEnvironment.ts';
 import { readDebArchive } from './archive.ts';
 import { listFiles, searchFiles, verifyFiles } from './dpkgFiles.ts';
-import { getAllInstalledPackages, matchesPackagePattern, getPackageTable } from './installed.ts';
-import { packageDescriptions } from './repositories.ts';
+import { getAllInstalledPackages, getPackageTable, matchesPackagePattern } from './installed.ts';
 import { installPackages } from './maintainerScripts.ts';
+import { packageDescriptions } from './repositories.ts';
 
 function selectPackages(call: CommandCall, patterns: readonly string[]): string[] {
   const names = Object.keys(getAllInstalledPackages(machineOf(call))).sort();

@@ -1,5 +1,5 @@
 // gpg --dearmor, the only gpg operation needed for the keys of package repositories.
-import { type ShellCommand, readAll } from '#linux/shell/index.ts';
+import { readAll, type ShellCommand } from '#linux/shell/index.ts';
 
 const armoredKeyPattern =
   /-----BEGIN PGP PUBLIC KEY BLOCK-----\n(?:.+: .*\n)*\n([\s\S]*?)\n(?:=\S+\n)?-----END PGP PUBLIC KEY BLOCK-----/;

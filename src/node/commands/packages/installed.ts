@@ -4,7 +4,7 @@ import type { InstalledPackage } from '#linux/host/index.ts';
 import { compileGlob } from '#linux/shell/index.ts';
 import type { HostMachine } from '../commandEnvironment.ts';
 import { debianPackages, isPreinstalled } from './debian.ts';
-import { comparePackageVersions, type AvailablePackageVersion, listAvailableVersions } from './repositories.ts';
+import { type AvailablePackageVersion, comparePackageVersions, listAvailableVersions } from './repositories.ts';
 
 export const getPackageTable = ({ host }: HostMachine): Record<string, InstalledPackage> => {
   host.packages ??= {};

@@ -1,13 +1,13 @@
 // Installs and removes the files of packages, and starts or stops their services.
 import { getOwn } from '#lib/json.ts';
 import {
-  unitKeyOf,
   reloadUnits,
   restorePackageFiles,
   startUnit,
   stopUnit,
   unitFileState,
   unitFilesByPackage,
+  unitKeyOf,
 } from '#linux/host/index.ts';
 import type { HostMachine } from '../commandEnvironment.ts';
 import { getPackageTable } from './installed.ts';

@@ -1,9 +1,9 @@
 // Simulated package repositories. Kubernetes has one per minor version, and a host knows only those in its apt sources.
 import { getOwn, mapValues } from '#lib/json.ts';
 import { debianList, fileAt, kubernetesList } from '#linux/host/index.ts';
+import { baselineRelease, type Release, releases } from '#releases/index.ts';
 import type { HostMachine } from '../commandEnvironment.ts';
 import { debianPackages } from './debian.ts';
-import { baselineRelease, type Release, releases } from '#releases/index.ts';
 
 export interface AvailablePackageVersion {
   version: string;

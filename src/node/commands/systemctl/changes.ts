@@ -1,26 +1,26 @@
 // The systemctl subcommands that change state: which units run, and which start at boot.
 import { getOwn } from '#lib/json.ts';
 import {
-  hasBadSetting,
-  readUnitDefinition,
-  unitFileNameOf,
-  fragmentPathOf,
-  hasChangedOnDisk,
-  unitKeyOf,
-  wantsSymlinkPath,
-  mainPid,
   adminUnitFilePath,
+  fragmentPathOf,
+  hasBadSetting,
+  hasChangedOnDisk,
+  mainPid,
+  readUnitDefinition,
   reloadUnits,
   removeFile,
-  type UnitStartError,
   startUnit,
   stopUnit,
+  type UnitStartError,
+  unitFileNameOf,
   unitFileState,
+  unitKeyOf,
   wantedBy,
+  wantsSymlinkPath,
 } from '#linux/host/index.ts';
 import { signalName } from '#linux/shell/index.ts';
 import { bootUnitStateOf, switchBootUnit } from './bootUnits.ts';
-import { isRoot, type SystemctlContext, authRequiredMessage, printDiagnostic, type SystemctlVerb } from './context.ts';
+import { authRequiredMessage, isRoot, printDiagnostic, type SystemctlContext, type SystemctlVerb } from './context.ts';
 import { swapUnits, switchSwap } from './otherUnits.ts';
 
 const formatDetailsHint = (unit: string): string =>

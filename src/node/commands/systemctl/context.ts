@@ -1,8 +1,8 @@
 // The context passed to each systemctl subcommand (host, unit arguments and options), and output helpers.
 import type { HostState } from '#linux/host/index.ts';
 import { type CommandCall, type ShellProgram, write } from '#linux/shell/index.ts';
-import { writeWithPager } from '../editors.ts';
 import type { HostMachine } from '../commandEnvironment.ts';
+import { writeWithPager } from '../editors.ts';
 
 export interface SystemctlContext {
   call: CommandCall;

@@ -1,6 +1,6 @@
 // systemctl list-dependencies: prints the tree of a unit's dependencies, or of its reverse dependencies.
-import { unitFileNameOf, type HostState, unitDependenciesOf, unitNames } from '#linux/host/index.ts';
-import { type SystemctlContext, printPaged, type SystemctlVerb } from './context.ts';
+import { type HostState, unitDependenciesOf, unitFileNameOf, unitNames } from '#linux/host/index.ts';
+import { printPaged, type SystemctlContext, type SystemctlVerb } from './context.ts';
 import { activeStateOf, unitStateSymbols } from './lists.ts';
 
 /**

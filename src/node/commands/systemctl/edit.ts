@@ -2,17 +2,17 @@
 // the daemon.
 import { textBefore } from '#lib/strings.ts';
 import {
-  dropInsOf,
-  unitFileNameOf,
-  fragmentPathOf,
-  unitKeyOf,
   adminUnitFilePath,
+  dropInsOf,
+  fragmentPathOf,
   readFile,
   reloadUnits,
+  unitFileNameOf,
   unitFileState,
+  unitKeyOf,
 } from '#linux/host/index.ts';
 import { runSubprocessOnHost } from '../subprocess.ts';
-import { isRoot, type SystemctlContext, printDiagnostic, type SystemctlVerb } from './context.ts';
+import { isRoot, printDiagnostic, type SystemctlContext, type SystemctlVerb } from './context.ts';
 
 const startMarker = '### Anything between here and the comment below will become the new contents of the file';
 const endMarker = '### Lines below this comment will be discarded';

@@ -3,17 +3,17 @@ import { getOwn } from '#lib/json.ts';
 import { unitNames } from '#linux/host/index.ts';
 import {
   type CommandCall,
-  type ShellCommand,
-  type ShellProgram,
   isRealOption,
   reportUnsimulated,
+  type ShellCommand,
+  type ShellProgram,
 } from '#linux/shell/index.ts';
-import { outputFormats } from '../journalFormats.ts';
 import { type HostMachine, machineOf } from '../commandEnvironment.ts';
+import { outputFormats } from '../journalFormats.ts';
 import { rebootHost } from '../power.ts';
-import type { SystemctlContext, SystemctlVerb } from './context.ts';
 import { reportMissingUnits } from './bootUnits.ts';
 import { mutatingVerbs } from './changes.ts';
+import type { SystemctlContext, SystemctlVerb } from './context.ts';
 import { listDependencies } from './dependencies.ts';
 import { edit } from './edit.ts';
 import { matchesPatterns, queryVerbs } from './lists.ts';

@@ -4,19 +4,19 @@ import { getOwn } from '#lib/json.ts';
 import { joinLines } from '#lib/strings.ts';
 import {
   dropInsOf,
-  unitFileNameOf,
   fragmentPathOf,
   type HostState,
-  unitKeyOf,
   readFile,
   type SystemdUnit,
+  unitFileNameOf,
   unitFileState,
+  unitKeyOf,
   unitNames,
 } from '#linux/host/index.ts';
 import { compileGlob, write } from '#linux/shell/index.ts';
-import { type SystemctlContext, printPaged, type SystemctlVerb } from './context.ts';
 import { bootUnitStateOf } from './bootUnits.ts';
 import { loadedDefinition } from './changes.ts';
+import { printPaged, type SystemctlContext, type SystemctlVerb } from './context.ts';
 import { type ListedUnit, otherUnits, swapUnits } from './otherUnits.ts';
 
 function* printUnlessQuiet(context: SystemctlContext, lines: readonly string[]) {

@@ -1,28 +1,28 @@
 // systemctl show: prints a unit's properties in the same order as systemd.
 import { getOwn } from '#lib/json.ts';
+import { formatLimitNotice } from '#lib/unsimulated/index.ts';
 import {
-  hasBadSetting,
   dropInsOf,
-  unitFileNameOf,
-  fragmentPathOf,
-  hasChangedOnDisk,
-  type HostState,
-  isActive,
-  unitKeyOf,
-  mainPid,
   fallbackPidOf,
+  fragmentPathOf,
+  type HostState,
+  hasBadSetting,
+  hasChangedOnDisk,
+  isActive,
+  mainPid,
   processesOf,
   restartPolicyOf,
-  unitResultOf,
   type SystemdUnit,
+  unitFileNameOf,
   unitFileState,
+  unitKeyOf,
+  unitResultOf,
   wantedBy,
 } from '#linux/host/index.ts';
-import { formatLimitNotice } from '#lib/unsimulated/index.ts';
 import { signalNumber } from '#linux/shell/index.ts';
 import { formatSystemdTimestamp, formatTimespan } from '../systemdTime.ts';
-import { type SystemctlContext, printPaged, type SystemctlVerb } from './context.ts';
 import { loadedDefinition } from './changes.ts';
+import { printPaged, type SystemctlContext, type SystemctlVerb } from './context.ts';
 import { activeStateOf, subStateOf } from './lists.ts';
 
 const yesNo = (is: boolean): string => (is ? 'yes' : 'no');

@@ -1,26 +1,26 @@
 // systemctl status: prints each unit's status block and its latest journal entries.
 import { getOwn } from '#lib/json.ts';
 import {
-  hasBadSetting,
   cgroupOf,
   dropInsOf,
-  unitFileNameOf,
-  fragmentPathOf,
-  hasChangedOnDisk,
-  unitKeyOf,
-  mainPid,
-  fallbackPidOf,
-  processesOf,
-  unitResultOf,
   exitStatusName,
+  fallbackPidOf,
+  fragmentPathOf,
+  hasBadSetting,
+  hasChangedOnDisk,
+  mainPid,
+  processesOf,
   type SystemdUnit,
+  unitFileNameOf,
   unitFileState,
+  unitKeyOf,
+  unitResultOf,
 } from '#linux/host/index.ts';
 import { filterJournalEntries } from '../journal.ts';
 import { formatEntry } from '../journalFormats.ts';
-import { formatTimeAgo, formatSystemdTimestamp, formatTimespan } from '../systemdTime.ts';
-import { type SystemctlContext, printPaged, type SystemctlVerb } from './context.ts';
+import { formatSystemdTimestamp, formatTimeAgo, formatTimespan } from '../systemdTime.ts';
 import { loadedDefinition } from './changes.ts';
+import { printPaged, type SystemctlContext, type SystemctlVerb } from './context.ts';
 import { unitStateSymbols } from './lists.ts';
 import { formatCgroupTree } from './systemStatus.ts';
 

@@ -1,7 +1,7 @@
 // System-wide systemctl output: `is-system-running`, and `status` without a unit, which includes the cgroup tree.
-import { cgroupOf, type HostState, type HostProcess, processesOf } from '#linux/host/index.ts';
-import { formatTimeAgo, formatSystemdTimestamp } from '../systemdTime.ts';
-import { type SystemctlContext, printPaged, type SystemctlVerb } from './context.ts';
+import { cgroupOf, type HostProcess, type HostState, processesOf } from '#linux/host/index.ts';
+import { formatSystemdTimestamp, formatTimeAgo } from '../systemdTime.ts';
+import { printPaged, type SystemctlContext, type SystemctlVerb } from './context.ts';
 
 const countFailedUnits = (host: HostState): number =>
   Object.values(host.units).filter(({ active }) => active === 'failed').length;

@@ -1,8 +1,8 @@
 // Command-line parsing for programs built with urfave/cli (crictl, ctr). Flags precede positional arguments and take
 // one or two dashes.
 import { tryOr } from '#lib/errors.ts';
-import { parseGoBoolean } from '#lib/go/strconv.ts';
 import { parseGoDuration } from '#lib/go/duration.ts';
+import { parseGoBoolean } from '#lib/go/strconv.ts';
 
 /** A tuple of the value type, the help line (the flag's names precede the tab) and the default value. */
 export type UrfaveFlag = readonly string[];

@@ -1,11 +1,11 @@
 // Renders help text for programs built with urfave/cli.
 import { alignTabbedText } from '#lib/go/tabwriter.ts';
 import {
+  helpCommand,
+  helpFlagOf,
   type UrfaveAppSpec,
   type UrfaveCommandSpec,
   type UrfaveFlag,
-  helpCommand,
-  helpFlagOf,
   versionFlagOf,
 } from './grammar.ts';
 

@@ -1,15 +1,15 @@
 // Runs a program built with urfave/cli: resolves the subcommand, parses its flags and passes it the remaining
 // arguments.
-import { type CommandCall, type ShellProgram, reportUnsimulated } from '#linux/shell/index.ts';
+import { type CommandCall, reportUnsimulated, type ShellProgram } from '#linux/shell/index.ts';
 import {
-  type UrfaveAppSpec,
-  type UrfaveCommandSpec,
   helpCommand,
   helpFlagOf,
   isNamed,
   readFlags,
-  UrfaveUsageError,
+  type UrfaveAppSpec,
+  type UrfaveCommandSpec,
   UrfaveFlagValues,
+  UrfaveUsageError,
   versionFlagOf,
 } from './grammar.ts';
 import { formatAppHelp, formatCommandHelp } from './help.ts';

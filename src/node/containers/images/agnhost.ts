@@ -1,13 +1,13 @@
 // agnhost, the Kubernetes end-to-end test image, which bundles many small servers.
 import { getOwn, mapValues } from '#lib/json.ts';
-import { parseArgvFlags } from '#linux/host/index.ts';
 import type { Instant } from '#lib/sim/index.ts';
+import { parseArgvFlags } from '#linux/host/index.ts';
 import type { ContainerResponse, ContainerStartContext } from '../program.ts';
 import { createFailingProgram, headerOf } from '../serving.ts';
 import type { ProgramFactory } from './image.ts';
 import { getImageFiles } from './rootfs.ts';
-import { type ServerImageRequest, createServerProgram, defineServerImage } from './server.ts';
-import { formatKlogPrefix, formatDateTimeMs } from './timestamps.ts';
+import { createServerProgram, defineServerImage, type ServerImageRequest } from './server.ts';
+import { formatDateTimeMs, formatKlogPrefix } from './timestamps.ts';
 
 const portIn = (argv: readonly string[], fallback: number, flag = 'http-port'): number =>
   Number(parseArgvFlags(argv).get(flag) ?? parseArgvFlags(argv).get('port') ?? fallback);

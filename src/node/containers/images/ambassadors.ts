@@ -1,9 +1,10 @@
 // Proxy images that forward requests to another port, or to the API server as their Pod's ServiceAccount.
-import type { ContainerResponse } from '../program.ts';
+
 import type { Connection } from '#lib/wire/index.ts';
 import { resolveContainerHostname } from '../nameResolution.ts';
+import type { ContainerResponse } from '../program.ts';
 import { connectToHost } from './connections.ts';
-import { type ServerImageRequest, foregroundNginx, defineServerImage } from './server.ts';
+import { defineServerImage, foregroundNginx, type ServerImageRequest } from './server.ts';
 
 const badGateway = { status: 502, body: '' };
 

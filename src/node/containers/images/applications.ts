@@ -1,7 +1,7 @@
 // Images of browser-based web applications. Only a minimal landing page is simulated, since their full pages are not
 // useful in a terminal.
 import type { Image, ImageRepository } from './image.ts';
-import { type ServerImageSpec, defineServerImage } from './server.ts';
+import { defineServerImage, type ServerImageSpec } from './server.ts';
 
 const tags = /^(latest|stable|lts|alpine|\d+(\.\d+){0,3})(-[a-z0-9.]+)*$/;
 

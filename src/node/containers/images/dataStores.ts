@@ -1,7 +1,7 @@
 // Images of databases, caches and queues for which only the open ports and HTTP responses are simulated.
 import { imageTagOf } from '#lib/formats/imageReference.ts';
 import { missingFromDebianSlim } from './image.ts';
-import { type ServerImageSpec, defineServerImage } from './server.ts';
+import { defineServerImage, type ServerImageSpec } from './server.ts';
 import { formatDateTimeSeconds } from './timestamps.ts';
 
 const debianBase = {

@@ -1,12 +1,12 @@
 // Applies the declarations in lib/settings/ to programs in containers: a flag that the real program lacks stops it, and
 // one that is not simulated gets a notice. addonFlags.json has the flags of the real add-ons.
 import { goQuote } from '#lib/go/goFormat.ts';
+import type { Json } from '#lib/json.ts';
 import type { AddonProgram } from '#lib/settings/addons.ts';
 import { findFlagValueError } from '#lib/settings/flagValues.ts';
 import { isHelpRequest } from '#lib/settings/help.ts';
 import type { DeclaredFlags } from '#lib/settings/index.ts';
 import { listSettingNotices } from '#lib/settings/notices.ts';
-import type { Json } from '#lib/json.ts';
 import type { Instant } from '#lib/sim/index.ts';
 import { formatLimitNotice } from '#lib/unsimulated/notice.ts';
 import { parseArgvFlags } from '#linux/host/index.ts';

@@ -2,8 +2,8 @@
 import { formatLimitNotice } from '#lib/unsimulated/notice.ts';
 import { httpReasonPhrase } from '#linux/shell/index.ts';
 import { anyVersionTags, resolveImageVersion } from './image.ts';
-import { type ServerImageRequest, defineServerImage } from './server.ts';
-import { formatIsoTime, formatGoLogTime } from './timestamps.ts';
+import { defineServerImage, type ServerImageRequest } from './server.ts';
+import { formatGoLogTime, formatIsoTime } from './timestamps.ts';
 
 const notFound = { status: 404, body: '404 page not found\n' };
 

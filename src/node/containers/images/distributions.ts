@@ -1,5 +1,5 @@
 // Minimal base images of Linux distributions.
-import { type Image, procps, missingFromDebianSlim } from './image.ts';
+import { type Image, missingFromDebianSlim, procps } from './image.ts';
 
 const debianLikeImage = (repositories: Image['repositories'], rest: Partial<Image> = {}): Image => ({
   repositories,

@@ -1,7 +1,7 @@
 // Echo servers, which respond with the request and the identity of the Pod that received it.
 import type { ContainerStartContext } from '../program.ts';
 import { anyVersionTags } from './image.ts';
-import { type ServerImageRequest, foregroundNginx, defineServerImage } from './server.ts';
+import { defineServerImage, foregroundNginx, type ServerImageRequest } from './server.ts';
 
 const formatHeaders = (headers: Readonly<Record<string, string>>): string =>
   Object.entries(headers)

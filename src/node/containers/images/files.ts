@@ -1,7 +1,7 @@
 // File helpers for simulated servers that serve from the container's file system.
 import { getOwn } from '#lib/json.ts';
 import type { ContainerStartContext } from '../program.ts';
-import { readFileAt, listDirectoryAt } from '../shell/files.ts';
+import { listDirectoryAt, readFileAt } from '../shell/files.ts';
 
 export const isDirectory = (start: ContainerStartContext, path: string, at: number): boolean =>
   readFileAt(start, path, at) === undefined && listDirectoryAt(start, path, at) !== undefined;

@@ -1,12 +1,13 @@
 // The flannel images: the Pod network daemon and the CNI plugin that it installs on each node.
-import { parseIpPrefix, networkOf, prefixContains, formatIpPrefix } from '#lib/formats/ip.ts';
+
 import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
 import { ApiError } from '#kubernetes/apimachinery/status.ts';
 import { ConfigFileError, readRequired, tryLoad, wrapError } from '#kubernetes/componentconfig/errors.ts';
 import { unmarshalJson } from '#kubernetes/componentconfig/json.ts';
+import { formatIpPrefix, networkOf, parseIpPrefix, prefixContains } from '#lib/formats/ip.ts';
 import type { DeclaredConfig, DeclaredFlags } from '#lib/settings/index.ts';
 import { syncCommand } from '#linux/shell/index.ts';
-import type { ProgramLogLine, ContainerProgram, ContainerStartContext } from '../program.ts';
+import type { ContainerProgram, ContainerStartContext, ProgramLogLine } from '../program.ts';
 import { createServingProgram } from '../serving.ts';
 import { failWithMessage } from '../shell/tools/common.ts';
 import { defineAddonProgram } from './declaredSettings.ts';

@@ -1,12 +1,13 @@
 // The HAProxy image. It ships without a configuration file, so the user must provide one.
-import { parseHaproxyPorts, listRequiredServers } from '#linux/host/index.ts';
+
 import type { Instant } from '#lib/sim/index.ts';
 import type { PortListener } from '#lib/wire/index.ts';
+import { listRequiredServers, parseHaproxyPorts } from '#linux/host/index.ts';
+import { resolveAtStartup } from '../nameResolution.ts';
 import type { ContainerResponse, ContainerStartContext } from '../program.ts';
 import { createFailingProgram, createServingProgram } from '../serving.ts';
-import { resolveAtStartup } from '../nameResolution.ts';
-import { type Image, type ProgramFactory, missingFromDebianSlim, resolveImageVersion } from './image.ts';
 import { connectToHost, roundRobinOrder } from './connections.ts';
+import { type Image, missingFromDebianSlim, type ProgramFactory, resolveImageVersion } from './image.ts';
 
 const versions = ['3.2.9', '3.0.12', '2.8.16', '2.6.23', '1.7.14'];
 const configPath = '/usr/local/etc/haproxy/haproxy.cfg';

@@ -2,7 +2,7 @@
 import type { Image } from './image.ts';
 import { nginx } from './nginx/index.ts';
 import { defineServerImage } from './server.ts';
-import { formatIsoTime, formatGoLogTime } from './timestamps.ts';
+import { formatGoLogTime, formatIsoTime } from './timestamps.ts';
 
 const portIn = ({ env }: { env: Readonly<Record<string, string>> }): number => Number(env.PORT ?? 8080);
 

@@ -1,6 +1,7 @@
 // The hello-world image, which prints a greeting and exits.
-import type { Image } from './image.ts';
+
 import { createPrintingProgram } from '../serving.ts';
+import type { Image } from './image.ts';
 
 const text = `
 Hello from Docker!

@@ -2,7 +2,7 @@
 import { sortKeys } from '#lib/json.ts';
 import { httpReasonPhrase } from '#linux/shell/index.ts';
 import { missingFromDebianSlim } from './image.ts';
-import { type ServerImageRequest, defineServerImage } from './server.ts';
+import { defineServerImage, type ServerImageRequest } from './server.ts';
 
 /** Formats a value like Python's json.dumps. The caller must sort the keys. */
 const pretty = (value: unknown): string => `${JSON.stringify(value, undefined, 2)}\n`;

@@ -1,12 +1,12 @@
 // The Apache httpd image. Its ports, content and logging are read from httpd.conf.
 import { textBefore } from '#lib/strings.ts';
+import type { ContainerRequest, ContainerResponse, ContainerStartContext } from '../program.ts';
 import { getListenError } from '../requirements.ts';
-import type { ContainerResponse, ContainerRequest, ContainerStartContext } from '../program.ts';
 import { createFailingProgram, createPrintingProgram, createServingProgram } from '../serving.ts';
-import { readFileAt, listDirectoryAt } from '../shell/files.ts';
-import { isDirectory, mimeTypeOf } from './files.ts';
-import { type Image, type ProgramFactory, missingFromDebianSlim, resolveImageVersion } from './image.ts';
+import { listDirectoryAt, readFileAt } from '../shell/files.ts';
 import { connectToHost } from './connections.ts';
+import { isDirectory, mimeTypeOf } from './files.ts';
+import { type Image, missingFromDebianSlim, type ProgramFactory, resolveImageVersion } from './image.ts';
 import { formatAccessLogTime, formatApacheLogTime, formatHttpDate } from './timestamps.ts';
 
 const versions = ['2.4.65'];

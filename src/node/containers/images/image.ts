@@ -1,7 +1,8 @@
 // The definition of a simulated container image. Each image has a separate file or directory, which `index.ts`
 // re-exports.
-import type { ShellCommand } from '#linux/shell/index.ts';
+
 import type { Instant } from '#lib/sim/index.ts';
+import type { ShellCommand } from '#linux/shell/index.ts';
 import type { ContainerProgram, ContainerStartContext } from '../program.ts';
 import { createServingProgram } from '../serving.ts';
 import type { ClientRepl } from '../shell/repl.ts';

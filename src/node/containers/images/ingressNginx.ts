@@ -1,15 +1,15 @@
 // The ingress-nginx controller image, including its embedded nginx and its validating admission webhook for Ingresses.
 import { formatKlogHeader } from '#lib/go/klog.ts';
 import type { Json } from '#lib/json.ts';
-import { syncCommand } from '#linux/shell/index.ts';
 import { seededBytes } from '#lib/sim/index.ts';
 import type { IngressControllerState } from '#lib/wire/proxy.ts';
-import type { ContainerResponse, ContainerRequest, ContainerStartContext } from '../program.ts';
+import { syncCommand } from '#linux/shell/index.ts';
+import type { ContainerRequest, ContainerResponse, ContainerStartContext } from '../program.ts';
 import { createServingProgram } from '../serving.ts';
 import { defineAddonProgram } from './declaredSettings.ts';
 import { type Image, releaseTags, resolveImageVersion } from './image.ts';
-import { headerOf, getRequestHost } from './proxy/routeMatching.ts';
-import { type ProxyBehavior, createProxyHandlers } from './proxy/index.ts';
+import { createProxyHandlers, type ProxyBehavior } from './proxy/index.ts';
+import { getRequestHost, headerOf } from './proxy/routeMatching.ts';
 import { formatAccessLogTime } from './timestamps.ts';
 
 const requestId = ({ key, served = 0 }: ContainerStartContext, at: number): string =>

@@ -2,8 +2,8 @@
 import { imageTagOf } from '#lib/formats/imageReference.ts';
 import type { ProgramLogLine } from '../program.ts';
 import { createServingProgram } from '../serving.ts';
-import type { Image, ProgramFactory } from './image.ts';
 import { canConnectTo } from './connections.ts';
+import type { Image, ProgramFactory } from './image.ts';
 import { defineServerImage } from './server.ts';
 import { formatDateTimeMs } from './timestamps.ts';
 

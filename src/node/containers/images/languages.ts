@@ -1,8 +1,8 @@
 // Images of other programming languages. Their compilers and interpreters do little more than print their version.
 import { type ShellCommand, syncCommand } from '#linux/shell/index.ts';
 import { worldOf } from '../shell/tools/common.ts';
-import { runNode } from './nodeJs.ts';
 import { anyVersionTags, type Image, missingFromDebianSlim, resolveImageVersion } from './image.ts';
+import { runNode } from './nodeJs.ts';
 
 const defineDebianImage = (
   repositories: Image['repositories'],

@@ -1,11 +1,12 @@
 // The metrics-server image, which reports node and Pod resource usage. It is ready once it has scraped the kubelets.
-import { formatGoDuration, parseGoDuration } from '#lib/go/duration.ts';
-import type { DeclaredFlags } from '#lib/settings/index.ts';
-import { resolveShellPath } from '#linux/shell/index.ts';
+
 import { ignoreApiError } from '#kubernetes/apimachinery/status.ts';
 import { readMetricsServerFlags } from '#kubernetes/client/metricsServerFlags.ts';
+import { formatGoDuration, parseGoDuration } from '#lib/go/duration.ts';
 import { findServerCertificateError } from '#lib/pki/certificateVerification.ts';
-import type { ProgramLogLine, ContainerStartContext } from '../program.ts';
+import type { DeclaredFlags } from '#lib/settings/index.ts';
+import { resolveShellPath } from '#linux/shell/index.ts';
+import type { ContainerStartContext, ProgramLogLine } from '../program.ts';
 import { getListenError, getWriteError } from '../requirements.ts';
 import { createFailingProgram } from '../serving.ts';
 import { defineAddonProgram } from './declaredSettings.ts';

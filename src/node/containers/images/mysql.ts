@@ -1,15 +1,16 @@
 // The MySQL and MariaDB images. Databases are stored in the data directory, so they outlive the container if it is on a
 // volume.
-import { executableFile } from '#linux/host/index.ts';
+
 import { formatLimitNotice } from '#lib/unsimulated/index.ts';
+import { executableFile } from '#linux/host/index.ts';
 import { syncCommand } from '#linux/shell/index.ts';
 import type { ContainerStartContext } from '../program.ts';
 import { createFailingProgram, createPrintingProgram, createServingProgram } from '../serving.ts';
 import { listDirectoryAt, readFileAt } from '../shell/files.ts';
-import { type Image, type ProgramFactory, missingFromDebianSlim, resolveImageVersion } from './image.ts';
-import { mysqlAdmin, mysqlClient, createMysqlRepl } from './sql/mysqlClient.ts';
-import { handleSqlRequest, serializeSqlData, type SqlServerConfig } from './sql/server.ts';
-import { formatIsoTime, formatDateTimeSeconds } from './timestamps.ts';
+import { type Image, missingFromDebianSlim, type ProgramFactory, resolveImageVersion } from './image.ts';
+import { createMysqlRepl, mysqlAdmin, mysqlClient } from './sql/mysqlClient.ts';
+import { handleSqlRequest, type SqlServerConfig, serializeSqlData } from './sql/server.ts';
+import { formatDateTimeSeconds, formatIsoTime } from './timestamps.ts';
 
 const versions = [
   '9.5.0',

@@ -1,21 +1,22 @@
 // The NGINX Gateway Fabric images: the controller, and the nginx data plane created for each Gateway.
+
+import { ApiError } from '#kubernetes/apimachinery/status.ts';
 import { encodeBase64 } from '#lib/formats/base64.ts';
 import { getOwn } from '#lib/json.ts';
-import { ApiError } from '#kubernetes/apimachinery/status.ts';
+import type { DeclaredFlags } from '#lib/settings/index.ts';
+import type { ProxyConfiguration } from '#lib/wire/proxy.ts';
 import { parseArgvFlags } from '#linux/host/index.ts';
 import { type ShellCommand, syncCommand } from '#linux/shell/index.ts';
-import type { ProxyConfiguration } from '#lib/wire/proxy.ts';
 import type { ContainerResponse, ContainerStartContext } from '../program.ts';
 import { createServingProgram } from '../serving.ts';
 import { nativeCommand } from '../shell/native.ts';
 import { worldOf } from '../shell/tools/common.ts';
 import { generateSelfSignedCerts } from './certificates.ts';
-import { type Image, releaseTags, type ProgramFactory, resolveImageVersion } from './image.ts';
-import { createInClusterClient } from './kubectl/connect.ts';
 import { defineAddonProgram } from './declaredSettings.ts';
-import type { DeclaredFlags } from '#lib/settings/index.ts';
-import { type ProxyBehavior, type ProxyRequestContext, createProxyHandlers } from './proxy/index.ts';
-import { headerOf, getRequestHost } from './proxy/routeMatching.ts';
+import { type Image, type ProgramFactory, releaseTags, resolveImageVersion } from './image.ts';
+import { createInClusterClient } from './kubectl/connect.ts';
+import { createProxyHandlers, type ProxyBehavior, type ProxyRequestContext } from './proxy/index.ts';
+import { getRequestHost, headerOf } from './proxy/routeMatching.ts';
 import { formatAccessLogTime, formatIsoTime } from './timestamps.ts';
 
 const stamp = (at: number): string => `${formatIsoTime(at).slice(0, 19)}Z`;

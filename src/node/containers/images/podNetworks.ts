@@ -9,9 +9,9 @@ import type { ContainerStartContext } from '../program.ts';
 import { createFailingProgram } from '../serving.ts';
 import { failWithMessage, printLines, worldOf } from '../shell/tools/common.ts';
 import type { ContainerWorld } from '../shell/world.ts';
-import { createInClusterClient } from './kubectl/connect.ts';
 import { type Image, type ProgramFactory, releaseTags } from './image.ts';
-import { defineServerImage, createServerProgram } from './server.ts';
+import { createInClusterClient } from './kubectl/connect.ts';
+import { createServerProgram, defineServerImage } from './server.ts';
 import { formatDateTimeMs } from './timestamps.ts';
 
 const calicoRepositories = (name: string, megabytes: number) => ({

@@ -1,11 +1,11 @@
 // The PostgreSQL images. Databases are stored in the data directory, so they outlive the container if it is on a
 // volume.
 import { textBefore } from '#lib/strings.ts';
-import type { FileChange, ContainerStartContext } from '../program.ts';
+import type { ContainerStartContext, FileChange } from '../program.ts';
 import { createFailingProgram, createPrintingProgram, createServingProgram } from '../serving.ts';
-import { type Image, type ProgramFactory, missingFromDebianSlim, resolveImageVersion } from './image.ts';
-import { pgIsReady, psql, createPsqlRepl } from './sql/psql.ts';
-import { handleSqlRequest, serializeSqlData, type SqlServerConfig } from './sql/server.ts';
+import { type Image, missingFromDebianSlim, type ProgramFactory, resolveImageVersion } from './image.ts';
+import { createPsqlRepl, pgIsReady, psql } from './sql/psql.ts';
+import { handleSqlRequest, type SqlServerConfig, serializeSqlData } from './sql/server.ts';
 import { formatDateTimeMs } from './timestamps.ts';
 
 const versions = ['18.1', '17.7', '16.11', '15.15', '14.20', '13.23', '12.22', '11.22', '10.23', '9.6.24'];

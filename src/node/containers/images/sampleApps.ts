@@ -1,8 +1,8 @@
 // Small sample applications from books and courses that respond with a line or two.
 import { formatLimitNotice } from '#lib/unsimulated/index.ts';
 import { syncCommand } from '#linux/shell/index.ts';
-import { type Image, anyVersionTags } from './image.ts';
-import { type ServerImageRequest, type ServerImageSpec, defineServerImage } from './server.ts';
+import { anyVersionTags, type Image } from './image.ts';
+import { defineServerImage, type ServerImageRequest, type ServerImageSpec } from './server.ts';
 
 const latest = { tags: /^(latest|v?[1-4](\.\d+){0,2})$/, megabytes: 262 };
 

@@ -1,6 +1,6 @@
 // Helpers to define an image with a single server that starts, listens, logs a few lines and keeps running.
 import { textBefore } from '#lib/strings.ts';
-import type { ContainerResponse, ContainerProgram, ContainerRequest, ContainerStartContext } from '../program.ts';
+import type { ContainerProgram, ContainerRequest, ContainerResponse, ContainerStartContext } from '../program.ts';
 import { createServingProgram } from '../serving.ts';
 import type { Image, ProgramFactory } from './image.ts';
 

@@ -1,6 +1,6 @@
 // Third-party images that serve a single static page.
 import type { Image, ImageRepository } from './image.ts';
-import { foregroundNginx, defineServerImage } from './server.ts';
+import { defineServerImage, foregroundNginx } from './server.ts';
 
 const defineStaticSite = (
   name: string,

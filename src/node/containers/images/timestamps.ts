@@ -1,5 +1,5 @@
 // Timestamp formats used in server logs.
-import { padTwoDigits, shortMonthNames, shortDayNames } from '#lib/formats/calendar.ts';
+import { padTwoDigits, shortDayNames, shortMonthNames } from '#lib/formats/calendar.ts';
 import { formatKlogHeader, type KlogSeverity } from '#lib/go/klog.ts';
 
 /** Formats a time as `2026-11-21T01:00:00.020Z`. */

@@ -1,7 +1,7 @@
 // Docker's example voting application (cats versus dogs).
 import { connectToHost } from './connections.ts';
-import { createServerProgram, defineServerImage } from './server.ts';
 import type { Image } from './image.ts';
+import { createServerProgram, defineServerImage } from './server.ts';
 
 const tags = /^(latest|before|after)$/;
 const page = (title: string, text: string): string =>

@@ -1,9 +1,10 @@
 // Miscellaneous web server images: Ghost, PHP, Envoy, and small demos that show which Pod responded.
-import { readFileAt } from '../shell/files.ts';
+
 import { createFailingProgram, createPrintingProgram } from '../serving.ts';
+import { readFileAt } from '../shell/files.ts';
 import { anyVersionTags, type Image, missingFromDebianSlim, resolveImageVersion } from './image.ts';
-import { foregroundNginx, defineServerImage, createServerProgram } from './server.ts';
-import { formatAccessLogTime, formatIsoTime, formatDateTimeSeconds } from './timestamps.ts';
+import { createServerProgram, defineServerImage, foregroundNginx } from './server.ts';
+import { formatAccessLogTime, formatDateTimeSeconds, formatIsoTime } from './timestamps.ts';
 
 export const ghost = defineServerImage({
   repositories: { ghost: { tags: /^(latest|alpine|[1-6](\.\d+){0,2})(-alpine)?$/, megabytes: 190 } },

@@ -1,6 +1,7 @@
 // The WordPress image, whose pages require a reachable database.
-import { missingFromDebianSlim } from './image.ts';
+
 import { canConnectTo } from './connections.ts';
+import { missingFromDebianSlim } from './image.ts';
 import { defineServerImage } from './server.ts';
 
 const databaseErrorPage =

@@ -1,7 +1,7 @@
 // ZooKeeper as in the Kubernetes tutorial: an ensemble in a StatefulSet, with each member's data on a volume.
 import { executableFile } from '#linux/host/index.ts';
-import { type ShellCommand, type CommandCall, printToolError, type ShellProgram } from '#linux/shell/index.ts';
-import type { ContainerResponse, ContainerRequest, ContainerStartContext } from '../program.ts';
+import { type CommandCall, printToolError, type ShellCommand, type ShellProgram } from '#linux/shell/index.ts';
+import type { ContainerRequest, ContainerResponse, ContainerStartContext } from '../program.ts';
 import { createFailingProgram, createServingProgram } from '../serving.ts';
 import { readFileAt } from '../shell/files.ts';
 import { worldOf } from '../shell/tools/common.ts';

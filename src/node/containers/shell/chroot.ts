@@ -1,5 +1,5 @@
 // chroot: a view of a container with one of its directories as the root.
-import { type FileInfo, type ShellFileSystem, resolveShellPath, type SystemView } from '#linux/shell/index.ts';
+import { type FileInfo, resolveShellPath, type ShellFileSystem, type SystemView } from '#linux/shell/index.ts';
 import type { ImageToolset } from './toolset.ts';
 import type { ContainerWorld } from './world.ts';
 

@@ -1,12 +1,13 @@
 // Path lookups in a container: merges the image, the mounts, /proc and the writes of all programs into one tree.
-import { textBefore } from '#lib/strings.ts';
+
 import type { Instant } from '#lib/sim/index.ts';
-import { type ProcFilesystem, processFileAt, listProcDirectory } from '#linux/host/index.ts';
+import { textBefore } from '#lib/strings.ts';
+import { listProcDirectory, type ProcFilesystem, processFileAt } from '#linux/host/index.ts';
 import { byteLength, compareFileContents, FileError, type FileGrowth, type FileInfo } from '#linux/shell/index.ts';
+import type { ContainerProgramMount, ContainerStartContext, FileChange } from '../program.ts';
 import type { ReplayLog } from '../replayLog.ts';
-import type { FileChange, ContainerProgramMount, ContainerStartContext } from '../program.ts';
 import { hasRootCapability } from '../requirements.ts';
-import { worldWritableDirectories, standardDirectoryPaths } from './directories.ts';
+import { standardDirectoryPaths, worldWritableDirectories } from './directories.ts';
 
 export const parentOf = (path: string): string => path.slice(0, path.lastIndexOf('/')) || '/';
 export const isIn = (path: string, directory: string): boolean =>

@@ -1,15 +1,16 @@
 // A container's file system as one program sees it: the image, the mounts, writes by others, and the program's writes.
-import { textBefore } from '#lib/strings.ts';
+
 import type { Instant } from '#lib/sim/index.ts';
+import { textBefore } from '#lib/strings.ts';
 import {
   byteLength,
   checkStorageLimit,
   FileError,
-  type ShellFileSystem,
   resolveShellPath,
+  type ShellFileSystem,
 } from '#linux/shell/index.ts';
+import type { ContainerStartContext, FileChange } from '../program.ts';
 import { hasRootCapability } from '../requirements.ts';
-import type { FileChange, ContainerStartContext } from '../program.ts';
 import { worldWritableDirectories } from './directories.ts';
 import { ContainerFileTree, type FileEntry, isIn, parentOf, readDevice } from './fileTree.ts';
 

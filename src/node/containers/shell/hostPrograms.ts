@@ -1,6 +1,6 @@
 // The node's own programs, as seen after chroot to its root file system. They run outside the container's simulation.
 import { formatLimitNotice } from '#lib/unsimulated/notice.ts';
-import { syncCommand, type ShellCommand } from '#linux/shell/index.ts';
+import { type ShellCommand, syncCommand } from '#linux/shell/index.ts';
 import { worldOf } from './tools/common.ts';
 
 /** The programs that a node has in addition to the common tools. */

@@ -1,7 +1,6 @@
 // A program's raw output chunks, and their conversion to log lines.
 import type { Instant } from '#lib/sim/index.ts';
-import type { OpenLines } from '../program.ts';
-import type { ProgramLogLine } from '../program.ts';
+import type { OpenLines, ProgramLogLine } from '../program.ts';
 
 export interface ContainerOutputChunk {
   at: Instant;

@@ -1,11 +1,11 @@
 // Runs one of an image's native programs as a shell command, which prints on the program's schedule and then exits or
 // keeps running.
 import { withFields } from '#lib/json.ts';
-import { type ShellCommand, describeCrash } from '#linux/shell/index.ts';
+import { describeCrash, type ShellCommand } from '#linux/shell/index.ts';
 import type { ProgramFactory } from '../images/image.ts';
-import { ReplayLog } from '../replayLog.ts';
-import { resolveFqdn, dnsPathPrefix } from '../nameResolution.ts';
+import { dnsPathPrefix, resolveFqdn } from '../nameResolution.ts';
 import type { ContainerProgram, ContainerStartContext } from '../program.ts';
+import { ReplayLog } from '../replayLog.ts';
 import { createFailingProgram } from '../serving.ts';
 import { readFileAt } from './files.ts';
 import { blockForever, worldOf } from './tools/common.ts';

@@ -1,7 +1,8 @@
 // The network environment of shell commands in a container.
-import type { CapturedExchange } from '#linux/host/index.ts';
-import { type CaptureHandle, resolveHostname, toConnectResult, type NetworkEnvironment } from '#linux/shell/index.ts';
+
 import type { Instant } from '#lib/sim/index.ts';
+import type { CapturedExchange } from '#linux/host/index.ts';
+import { type CaptureHandle, type NetworkEnvironment, resolveHostname, toConnectResult } from '#linux/shell/index.ts';
 import { blockForever } from './tools/common.ts';
 import type { ContainerWorld } from './world.ts';
 

@@ -1,18 +1,19 @@
 // Runs a shell program in a container until it exits, reaches its time limit, or can be predicted no further.
+
+import type { Instant } from '#lib/sim/index.ts';
 import {
   type CommandCall,
-  ShellExit,
-  findProgram,
-  ShellInterrupted,
   type DriverProgram,
+  findProgram,
   reportCrash,
   type Shell,
+  ShellExit,
+  ShellInterrupted,
   type ShellProgram,
   ShellTask,
 } from '#linux/shell/index.ts';
-import type { Instant } from '#lib/sim/index.ts';
 import type { ProgramExit } from '../program.ts';
-import type { HaltReason, ContainerWorld } from './world.ts';
+import type { ContainerWorld, HaltReason } from './world.ts';
 
 export interface ShellRunResult {
   ending?: ProgramExit;

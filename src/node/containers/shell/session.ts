@@ -1,8 +1,9 @@
 // The state of an interactive container shell between input lines, and its prompt.
-import type { Shell } from '#linux/shell/index.ts';
+
 import type { Instant } from '#lib/sim/index.ts';
+import type { Shell } from '#linux/shell/index.ts';
 import type { ProgramReplayState } from '../program.ts';
-import type { InteractiveProgram, TerminalReply, ContainerWorld } from './world.ts';
+import type { ContainerWorld, InteractiveProgram, TerminalReply } from './world.ts';
 
 /** A command, and everything that is needed to replay it up to the point where it was suspended. */
 export interface Invocation {

@@ -1,39 +1,40 @@
 // The execution environment of one program in a container: its clock, files, network and output. The program can be
 // replayed from the start at any time.
-import {
-  type ShellCommand,
-  homeOf,
-  type ShellIo,
-  type ResumableLoop,
-  type LoopCheckpoint,
-  ShellInterpreter,
-  shellDialectOptions,
-  type Shell,
-  type NetworkEnvironment,
-  type SystemView,
-  tryReadFile,
-  type ErrorFormatter,
-} from '#linux/shell/index.ts';
+
 import { afterAwakeTime, awakeBetween, type Instant, type Wait } from '#lib/sim/index.ts';
+import type { NetworkClient } from '#lib/wire/index.ts';
+import {
+  type ErrorFormatter,
+  homeOf,
+  type LoopCheckpoint,
+  type NetworkEnvironment,
+  type ResumableLoop,
+  type Shell,
+  type ShellCommand,
+  ShellInterpreter,
+  type ShellIo,
+  type SystemView,
+  shellDialectOptions,
+  tryReadFile,
+} from '#linux/shell/index.ts';
 import type {
-  OpenLines,
-  ProgramReplayState,
-  SharedProcess,
   ContainerProgram,
   ContainerStartContext,
+  OpenLines,
+  ProgramReplayState,
   ProgramUser,
+  SharedProcess,
 } from '../program.ts';
 import { type ReplayLog, withNetworkReplay } from '../replayLog.ts';
-import type { NetworkClient } from '#lib/wire/index.ts';
+import { getErrorFormatter } from './errorFormatters.ts';
 import { ContainerFiles } from './files.ts';
 import type { ContainerOutputChunk } from './lines.ts';
 import { createContainerNetworkEnvironment } from './networkEnvironment.ts';
 import { createStandardStreams } from './stdio.ts';
 import { createContainerProc, createContainerSystem } from './system.ts';
 import { interactiveShell, withDialogue } from './terminal.ts';
-import type { ContainerTerminal, HaltReason, ContainerWait, SentSignal, ContainerWorld } from './world.ts';
 import type { ImageToolset } from './toolset.ts';
-import { getErrorFormatter } from './errorFormatters.ts';
+import type { ContainerTerminal, ContainerWait, ContainerWorld, HaltReason, SentSignal } from './world.ts';
 
 /** Minimum duration of a command, in milliseconds. */
 const commandTime = 1;

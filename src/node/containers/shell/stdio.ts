@@ -1,5 +1,5 @@
 // The standard streams of a container's process.
-import { type ShellIo, CallbackSink, type InputSource, TextSource } from '#linux/shell/index.ts';
+import { CallbackSink, type InputSource, type ShellIo, TextSource } from '#linux/shell/index.ts';
 import type { ContainerOutputChunk } from './lines.ts';
 import type { ContainerWorld } from './world.ts';
 

@@ -2,12 +2,12 @@
 // with it.
 import {
   commOf,
-  type ProcessDetails,
   getProcessUsage,
+  type ProcessDetails,
   type ProcFilesystem,
   socketsForPorts,
 } from '#linux/host/index.ts';
-import { supplementaryGroupsOf, accountNameOf, type VisibleProcess, type SystemView } from '#linux/shell/index.ts';
+import { accountNameOf, type SystemView, supplementaryGroupsOf, type VisibleProcess } from '#linux/shell/index.ts';
 import { hasRootCapability } from '../requirements.ts';
 import type { ContainerWorld } from './world.ts';
 

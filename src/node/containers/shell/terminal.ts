@@ -5,16 +5,16 @@
 import {
   type CommandCall,
   deriveCall,
+  type InputSource,
   type ShellCommand,
   type ShellProgram,
-  type InputSource,
   TextSource,
   tools,
 } from '#linux/shell/index.ts';
+import { isBash } from './errorFormatters.ts';
 import type { ClientRepl } from './repl.ts';
 import { worldOf } from './tools/common.ts';
-import { isBash } from './errorFormatters.ts';
-import type { ContainerWorld, InteractiveProgram, TerminalReply, ContainerTerminal } from './world.ts';
+import type { ContainerTerminal, ContainerWorld, InteractiveProgram, TerminalReply } from './world.ts';
 
 export class ReplayingTerminal implements ContainerTerminal {
   pending: InteractiveProgram | 'read' | undefined;

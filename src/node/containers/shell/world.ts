@@ -1,24 +1,25 @@
 // The interfaces through which tools reach the container process that runs them, and its terminal.
+
+import type { Instant } from '#lib/sim/index.ts';
+import type { NetworkClient } from '#lib/wire/index.ts';
 import type {
+  CommandCall,
+  InputSource,
+  NetworkEnvironment,
+  Shell,
   ShellIo,
   ShellMachine,
-  Shell,
-  NetworkEnvironment,
-  SystemView,
-  CommandCall,
   ShellProgram,
-  InputSource,
+  SystemView,
 } from '#linux/shell/index.ts';
-import type { Instant } from '#lib/sim/index.ts';
-import type { ReplayLog } from '../replayLog.ts';
 import type {
-  ProgramReplayState,
-  SharedProcess,
   ContainerProgram,
   ContainerStartContext,
+  ProgramReplayState,
   ProgramUser,
+  SharedProcess,
 } from '../program.ts';
-import type { NetworkClient } from '#lib/wire/index.ts';
+import type { ReplayLog } from '../replayLog.ts';
 import type { ContainerFiles } from './files.ts';
 import type { ContainerOutputChunk } from './lines.ts';
 import type { ImageToolset } from './toolset.ts';

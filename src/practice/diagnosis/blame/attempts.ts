@@ -1,10 +1,11 @@
 // Finds the commands with which the user tried to make a change, but did not. The record says how each one ended, and
 // what it was aimed at. Resemblance to a command of the solution only selects which of these facts are worth stating.
-import { isReadOnly } from '../../walkthrough/readOnly.ts';
-import { isTypo } from '#lib/formats/editDistance.ts';
-import { quoteWord } from '#lib/formats/stringFormat.ts';
+
 import type { CommandEffects, KubectlInvocation, ObjectTarget } from '#lib/effects.ts';
+import { isTypo } from '#lib/formats/editDistance.ts';
 import { splitCommandList } from '#lib/formats/shellWords.ts';
+import { quoteWord } from '#lib/formats/stringFormat.ts';
+import { isReadOnly } from '../../walkthrough/readOnly.ts';
 import { type Difference, isExtra, isSameSubject, keyOf, pathOf } from '../compare/difference.ts';
 import { parseObjectId } from '../compare/objects.ts';
 import { baseNameOf, isScratchFile } from '../files.ts';

@@ -1,11 +1,12 @@
 // Finds in the record the command that gave a place its value, and follows that value back through the files it read.
-import { quoteWord } from '#lib/formats/stringFormat.ts';
-import { isReadOnly } from '../../walkthrough/readOnly.ts';
+
 import type { ClusterState } from '#cluster/index.ts';
 import { workHostOf } from '#cluster/state.ts';
 import type { FileAccess, ObjectTarget } from '#lib/effects.ts';
+import { quoteWord } from '#lib/formats/stringFormat.ts';
 import { deepEqual } from '#lib/json.ts';
 import { candidateHome } from '../../runner/userFiles.ts';
+import { isReadOnly } from '../../walkthrough/readOnly.ts';
 import { type Difference, isPart, isSameSubject, keyOf, type Place } from '../compare/difference.ts';
 import { readDocument } from '../compare/index.ts';
 import { objectsOf, parseObjectId, provisionedPrefix, summarizeRelease } from '../compare/objects.ts';

@@ -3,9 +3,9 @@ import type { ClusterState } from '#cluster/index.ts';
 import { fileAt, type HostState } from '#linux/host/index.ts';
 import { candidateHome } from '../../runner/userFiles.ts';
 import { hadFile } from '../files.ts';
-import { indexObjects } from './objects.ts';
 import type { DiagnosedTask } from '../types.ts';
 import type { BootstrapDifference } from './difference.ts';
+import { indexObjects } from './objects.ts';
 
 const kubeletConfig = '/etc/kubernetes/kubelet.conf';
 

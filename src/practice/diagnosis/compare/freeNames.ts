@@ -1,9 +1,10 @@
 // Adapts the objects of a correct script to the names that the user chose, where the task leaves them open.
-import { isObject, type Json, mapValues } from '#lib/json.ts';
+
+import type { ClusterState } from '#cluster/index.ts';
 import { groupBy } from '#lib/groupBy.ts';
+import { isObject, type Json, mapValues } from '#lib/json.ts';
 import { hasKind } from '../../labs/checks/inputs.ts';
 import type { CheckResult } from '../../labs/index.ts';
-import type { ClusterState } from '#cluster/index.ts';
 import { gradeAtOnce } from '../../runner/gradedFiles.ts';
 import { directoryOf } from '../files.ts';
 import type { DiagnosedTask } from '../types.ts';

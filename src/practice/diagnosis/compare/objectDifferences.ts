@@ -1,6 +1,7 @@
 // Compares the objects of two states. Where the task leaves a name open, the user's choice is no difference.
-import { deepEqual } from '#lib/json.ts';
+
 import type { ClusterState } from '#cluster/index.ts';
+import { deepEqual } from '#lib/json.ts';
 import type { DiagnosedTask } from '../types.ts';
 import type { Difference } from './difference.ts';
 import { adoptVolumeNames, divideRoles, pairObjects, rename } from './freeNames.ts';

@@ -1,12 +1,16 @@
 // Without a repair, a diagnosis only observes: the failed check, the user's changes to what it reads, and failed commands.
-import { printable } from '#lib/formats/printable.ts';
+
 import type { ObjectTarget, ProgramRun } from '#lib/effects.ts';
+import { printable } from '#lib/formats/printable.ts';
 import { shortenText } from '../../labs/checks/differences.ts';
+import { coversObject } from '../../labs/checks/inputs.ts';
 import type { CheckSpec } from '../../labs/checks/kind.ts';
+import { protects } from '../../labs/grade.ts';
 import { type CheckResult, isQuickCheck } from '../../labs/index.ts';
 import { type BlameContext, traceWriter } from '../blame/index.ts';
 import { isAnswerFile } from '../files.ts';
 import { hidesFault } from '../hidden.ts';
+import { listReadObjects, readsSubject } from '../inputs.ts';
 import { phrase } from '../phrases.ts';
 import { forkCluster } from '../scripts.ts';
 import { findBreakingStep } from '../search/losses.ts';
@@ -15,9 +19,6 @@ import { describeState } from '../text/states.ts';
 import { listFailures } from '../trial.ts';
 import type { Phrase, Work, WorkStep } from '../types.ts';
 import { nameRequirement, type Statement } from './statement.ts';
-import { protects } from '../../labs/grade.ts';
-import { listReadObjects, readsSubject } from '../inputs.ts';
-import { coversObject } from '../../labs/checks/inputs.ts';
 
 interface Observation {
   step: WorkStep;

@@ -3,7 +3,6 @@
 import { groupBy } from '#lib/groupBy.ts';
 import type { CheckResult } from '../../labs/index.ts';
 import type { Cause } from '../../why/types.ts';
-import { findFailureChain } from '../why/failure.ts';
 import { traceWriter } from '../blame/index.ts';
 import { findOwnValue, findWriter, isTarget } from '../blame/writers.ts';
 import {
@@ -32,10 +31,11 @@ import { namePlace } from '../text/places.ts';
 import { describeState } from '../text/states.ts';
 import { describePartialRepair, describeUndoing, describeVerdict, judgeEdit } from '../text/verdicts.ts';
 import type { Phrase, Work } from '../types.ts';
-import { type Necessary, type ProvenRepair, tryWithinBudget, type TypedRepair, type Verifier } from '../verifier.ts';
+import { type Necessary, type ProvenRepair, type TypedRepair, tryWithinBudget, type Verifier } from '../verifier.ts';
+import { findFailureChain } from '../why/failure.ts';
 import { splitWords } from '../words.ts';
-import type { Statement } from './statement.ts';
 import { findSlip } from './slipKinds.ts';
+import type { Statement } from './statement.ts';
 
 const maxReverts = 4;
 

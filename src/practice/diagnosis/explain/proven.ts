@@ -26,6 +26,7 @@ import {
 import { subtract } from '../compare/values.ts';
 import { isAnswerFile } from '../files.ts';
 import { hidesFault } from '../hidden.ts';
+import { type GradedState, hasFreeName } from '../inputs.ts';
 import { phrase } from '../phrases.ts';
 import { createTypist, typeRepair } from '../repair/index.ts';
 import { isWrittenByTool, listLines, listNecessaryChanges, type Repair } from '../search/commands.ts';
@@ -46,11 +47,10 @@ import {
 } from '../text/verdicts.ts';
 import { creationOrderOf } from '../trial.ts';
 import type { Phrase, WorkStep } from '../types.ts';
-import { type Necessary, tryWithinBudget, type TypedRepair, type Verifier } from '../verifier.ts';
+import { type Necessary, type TypedRepair, tryWithinBudget, type Verifier } from '../verifier.ts';
 import { countOtherMistakes } from './otherMistakes.ts';
-import { nameRequirement, type Statement } from './statement.ts';
 import { findSlip } from './slipKinds.ts';
-import { type GradedState, hasFreeName } from '../inputs.ts';
+import { nameRequirement, type Statement } from './statement.ts';
 
 interface TracedEdit {
   necessary: Necessary;

@@ -6,6 +6,7 @@ import { findOwnValue } from '../blame/writers.ts';
 import { type Difference, isPart, isSameSubject } from '../compare/difference.ts';
 import { parseObjectId } from '../compare/objects.ts';
 import { isAnswerFile, isEnablement } from '../files.ts';
+import type { GradedState } from '../inputs.ts';
 import { toSlipSentence } from '../phrases.ts';
 import { findOtherNamespace, quoteMessage } from '../text/origins.ts';
 import { nameSubject } from '../text/places.ts';
@@ -13,7 +14,6 @@ import { describeVerdict, judgeEdit } from '../text/verdicts.ts';
 import type { DiagnosedSlip, Work, WorkStep } from '../types.ts';
 import type { Necessary } from '../verifier.ts';
 import { hasValue } from '../words.ts';
-import type { GradedState } from '../inputs.ts';
 
 interface SlipFacts {
   kind: SlipKind;

@@ -1,8 +1,8 @@
 // What a diagnosis says, before its repair has been typed.
 import { printable } from '#lib/formats/printable.ts';
 import { phrase } from '../phrases.ts';
-import type { Diagnosis, Phrase, WorkStep } from '../types.ts';
 import type { ProvenRetry } from '../repair/retry.ts';
+import type { Diagnosis, Phrase, WorkStep } from '../types.ts';
 import type { TypedRepair } from '../verifier.ts';
 
 export interface Statement

@@ -1,8 +1,8 @@
 // Finds the manifests that the user has saved but not applied, by applying them to a copy and grading the result.
 import { allMachines } from '#cluster/state.ts';
-import { deepEqual, type Json } from '#lib/json.ts';
-import type { FileAccess } from '#lib/effects.ts';
 import { builtInResources } from '#kubernetes/apis/resources.ts';
+import type { FileAccess } from '#lib/effects.ts';
+import { deepEqual, type Json } from '#lib/json.ts';
 import { slipSentence } from '../../labs/slips.ts';
 import { namespaceFlag } from '../../why/steps.ts';
 import { findLastChange, toPlace } from '../blame/writers.ts';

@@ -1,5 +1,6 @@
 // Drafts what a user would type to make some edits, and to run some commands of the solution.
 import { groupBy } from '#lib/groupBy.ts';
+import { normalizeLines } from '../../labs/checks/file.ts';
 import { kubectlCommand, namespaceFlag } from '../../why/steps.ts';
 import { findSource, findWriter, listScriptWriters } from '../blame/writers.ts';
 import { needsEncodedCredentials } from '../compare/credentials.ts';
@@ -13,7 +14,6 @@ import {
   type Place,
 } from '../compare/difference.ts';
 import { objectsOf, parseObjectId } from '../compare/objects.ts';
-import { normalizeLines } from '../../labs/checks/file.ts';
 import { applyLines, subtract } from '../compare/values.ts';
 import {
   findFile,

@@ -5,7 +5,7 @@ import { isOwnedByHelm, listKubectlEdits } from '../damage.ts';
 import { phrase } from '../phrases.ts';
 import type { ScriptStep } from '../scripts.ts';
 import type { RepairStep } from '../types.ts';
-import { tryWithinBudget, type TypedRepair, type Verifier } from '../verifier.ts';
+import { type TypedRepair, tryWithinBudget, type Verifier } from '../verifier.ts';
 import { type DraftContext, draftStyles, RepairDraft } from './draft.ts';
 import { leadsToSolution, type ProvenRetry } from './retry.ts';
 

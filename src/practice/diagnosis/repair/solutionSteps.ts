@@ -1,6 +1,7 @@
 // Drafts commands of a solution as the user would type them in the present state, with an editor instead of `sed`.
-import { isReadOnly } from '../../walkthrough/readOnly.ts';
+
 import { deriveWalkthrough } from '../../walkthrough/derive.ts';
+import { isReadOnly } from '../../walkthrough/readOnly.ts';
 import type { WalkthroughAction } from '../../walkthrough/types.ts';
 import { forkCluster, type ScriptRun, type ScriptStep } from '../scripts.ts';
 import { addPreparation } from '../search/preparation.ts';

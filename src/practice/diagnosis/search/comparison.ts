@@ -1,5 +1,6 @@
 // Compares the user's state with the end of a correct script, and ranks the differences by how likely they matter.
 import type { ClusterState } from '#cluster/index.ts';
+import { hasKind } from '../../labs/checks/inputs.ts';
 import type { CheckSpec } from '../../labs/checks/kind.ts';
 import type { CheckResult } from '../../labs/index.ts';
 import { listScriptWriters } from '../blame/writers.ts';
@@ -7,11 +8,10 @@ import { type Difference, isExtra, isPart, isRestart, keyOf, pathOf, signatureOf
 import { listStateDifferences } from '../compare/index.ts';
 import { objectsOf, parseObjectId } from '../compare/objects.ts';
 import { isScratchFile } from '../files.ts';
+import { type GradedState, listReadObjects, readsField, readsSubject } from '../inputs.ts';
 import type { ScriptRun } from '../scripts.ts';
 import type { DiagnosedTask } from '../types.ts';
 import { hasValue } from '../words.ts';
-import { type GradedState, listReadObjects, readsField, readsSubject } from '../inputs.ts';
-import { hasKind } from '../../labs/checks/inputs.ts';
 
 export interface Comparison {
   reference: ScriptRun;

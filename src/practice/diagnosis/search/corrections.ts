@@ -1,6 +1,7 @@
 // Proposes small corrections of what the user wrote, which may take another route than the solution.
-import { isTypo } from '#lib/formats/editDistance.ts';
+
 import type { ClusterState } from '#cluster/index.ts';
+import { isTypo } from '#lib/formats/editDistance.ts';
 import { groupBy } from '#lib/groupBy.ts';
 import { deepEqual, isObject } from '#lib/json.ts';
 import {
@@ -17,11 +18,11 @@ import { readDocument } from '../compare/index.ts';
 import { objectsOf, toWritten } from '../compare/objects.ts';
 import { subtract, valueAt } from '../compare/values.ts';
 import { directoryOf, findFile, findHost, isEditable } from '../files.ts';
+import { isRequired, readsField } from '../inputs.ts';
 import type { DiagnosedTask } from '../types.ts';
 import { type ProvenRepair, tryWithinBudget, type Verifier } from '../verifier.ts';
 import { replaceWord, splitWords } from '../words.ts';
 import { listReaders } from './restarts.ts';
-import { isRequired, readsField } from '../inputs.ts';
 
 /** Each correction costs a trial. */
 const maxCorrections = 4;

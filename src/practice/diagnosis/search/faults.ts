@@ -3,10 +3,10 @@ import type { ClusterState } from '#cluster/index.ts';
 import type { PlannedFault } from '../../labs/index.ts';
 import { type Difference, isRestart, isSameSubject, pathOf } from '../compare/difference.ts';
 import { listStateDifferences } from '../compare/index.ts';
-import { splitWords } from '../words.ts';
 import { baseNameOf } from '../files.ts';
 import { recordReference, type ScriptRun, splitScript } from '../scripts.ts';
 import type { DiagnosedTask } from '../types.ts';
+import { splitWords } from '../words.ts';
 
 export interface TouchedFault {
   /** The user's change of a place that the fault has changed. */

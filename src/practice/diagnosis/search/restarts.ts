@@ -1,7 +1,7 @@
 // Proposes the restarts without which a correct value has no effect.
 import type { ClusterState } from '#cluster/index.ts';
 import { groupBy } from '#lib/groupBy.ts';
-import { type Difference, isPart, pathOf, type Place, type Restart, signatureOf } from '../compare/difference.ts';
+import { type Difference, isPart, type Place, pathOf, type Restart, signatureOf } from '../compare/difference.ts';
 import { listStateDifferences } from '../compare/index.ts';
 import { listStoredObjects, objectsOf, parseObjectId } from '../compare/objects.ts';
 import { listScalars, valueAt } from '../compare/values.ts';

@@ -8,10 +8,10 @@ import { isCredentialLine } from '../compare/credentials.ts';
 import type { Difference } from '../compare/difference.ts';
 import { applyLines, compareLines, type Hunk, subtract, valueAt } from '../compare/values.ts';
 import { baseNameOf, isAnswerFile, isFileCheck, isKubeconfig, maxComparedLength, parseDocuments } from '../files.ts';
+import type { GradedState } from '../inputs.ts';
 import { asCode, phrase } from '../phrases.ts';
 import { forkCluster } from '../scripts.ts';
 import type { Phrase } from '../types.ts';
-import type { GradedState } from '../inputs.ts';
 
 const isPem = (text: string): boolean => text.startsWith('-----BEGIN ');
 

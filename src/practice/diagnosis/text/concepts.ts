@@ -1,12 +1,12 @@
 // Finds the author's sentence for a mistake: that of a `wrong` script which makes the same one, and no other.
 import { WorkBudget } from '#lib/sim/index.ts';
-import { describeScripts } from '../knownMistakes.ts';
 import type { BlameContext, Origin } from '../blame/index.ts';
 import { listScriptWriters } from '../blame/writers.ts';
 import { type Difference, isRestart, isSameSubject, pathOf, signatureOf } from '../compare/difference.ts';
 import { listStateDifferences } from '../compare/index.ts';
 import { subtract } from '../compare/values.ts';
 import { isAnswerFile } from '../files.ts';
+import { describeScripts } from '../knownMistakes.ts';
 import { recordReference } from '../scripts.ts';
 import { applyEdits, listFailures } from '../trial.ts';
 import type { WorkStep } from '../types.ts';

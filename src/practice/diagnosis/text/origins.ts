@@ -13,11 +13,11 @@ import { type Difference, isExtra, isMissing, isPart, isSameSubject, keyOf, path
 import { readDocument } from '../compare/index.ts';
 import { findOwnedObject, parseObjectId } from '../compare/objects.ts';
 import { baseNameOf, isAnswerFile, isEnablement, shortenPath } from '../files.ts';
+import type { GradedState } from '../inputs.ts';
 import { asCode, phrase } from '../phrases.ts';
 import type { Phrase, WorkStep } from '../types.ts';
 import { hasValue } from '../words.ts';
 import { formatPath, namePlace, nameSubject } from './places.ts';
-import type { GradedState } from '../inputs.ts';
 
 const maxLengths = { line: 50, pipeline: 70, query: 120, argument: 45, message: 240 };
 

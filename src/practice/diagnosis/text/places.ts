@@ -2,13 +2,13 @@
 import { printable } from '#lib/formats/printable.ts';
 import { type Difference, type FieldPath, isPart, pathOf } from '../compare/difference.ts';
 import { readDocument } from '../compare/index.ts';
-import { hasValue } from '../words.ts';
 import { objectsOf, parseObjectId, provisionedPrefix } from '../compare/objects.ts';
 import { valueAt } from '../compare/values.ts';
 import { shortenPath } from '../files.ts';
+import type { GradedState } from '../inputs.ts';
 import { asCode, phrase } from '../phrases.ts';
 import type { Phrase } from '../types.ts';
-import type { GradedState } from '../inputs.ts';
+import { hasValue } from '../words.ts';
 
 /** It does if the task does not name it, or if another one has an object with the same name. */
 function namespaceMatters({ task, state }: GradedState, id: string): boolean {

@@ -19,11 +19,11 @@ import { readDocument } from '../compare/index.ts';
 import { findOwnedObject, objectsOf, parseObjectId } from '../compare/objects.ts';
 import { applyLines, compareValues, listScalars, subtract, valueAt } from '../compare/values.ts';
 import { baseNameOf, findFile, findHost, isAnswerFile, isEnablement } from '../files.ts';
+import { type GradedState, hasFreeName, isRequired } from '../inputs.ts';
 import { asCode, phrase } from '../phrases.ts';
 import type { Phrase } from '../types.ts';
 import { describeAnswer } from './answers.ts';
 import { formatPath, labelOf, namePlace, nameSubject } from './places.ts';
-import { type GradedState, hasFreeName, isRequired } from '../inputs.ts';
 
 const maxValueLength = 100;
 

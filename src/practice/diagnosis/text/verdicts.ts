@@ -1,20 +1,20 @@
 // The sentences that call something wrong. Each one takes the verifier's proof that its edit is necessary.
 import { isTypo } from '#lib/formats/editDistance.ts';
 import { printable } from '#lib/formats/printable.ts';
+import type { Origin } from '../blame/index.ts';
 import { type Difference, isMissing, isPart, keyOf, pathOf } from '../compare/difference.ts';
 import { readDocument } from '../compare/index.ts';
 import { parseObjectId } from '../compare/objects.ts';
 import { subtract, valueAt } from '../compare/values.ts';
+import { isAnswerFile } from '../files.ts';
+import { type GradedState, isRequired } from '../inputs.ts';
 import { asCode, phrase } from '../phrases.ts';
 import type { Phrase, WorkStep } from '../types.ts';
 import type { Necessary } from '../verifier.ts';
 import { splitWords } from '../words.ts';
+import { nameStep } from './origins.ts';
 import { formatPath, nameSubject } from './places.ts';
 import { describeState, findReleaseChange } from './states.ts';
-import type { Origin } from '../blame/index.ts';
-import { nameStep } from './origins.ts';
-import { type GradedState, isRequired } from '../inputs.ts';
-import { isAnswerFile } from '../files.ts';
 
 const splitSettings = (lines: readonly unknown[]): string[] => lines.join(' ').split(/[\s=,;"']+/);
 

@@ -1,5 +1,6 @@
 // Gives the explainers a copy of a cluster, and runs commands on further copies while it observes what they do.
 import { connectToApiServer } from '#cluster/connect.ts';
+import { copyClusterState } from '#cluster/copy.ts';
 import { Cluster, type ClusterState } from '#cluster/index.ts';
 import { workHostOf } from '#cluster/state.ts';
 import { observeTraffic } from '#cluster/trafficLog.ts';
@@ -9,15 +10,14 @@ import { quoteWord } from '#lib/formats/stringFormat.ts';
 import { maxScriptWork } from '#lib/limits.ts';
 import { WorkBudget } from '#lib/sim/index.ts';
 import { CallbackSink, type DriverProgram, type ShellIo, TextSource } from '#linux/shell/index.ts';
-import type { CommandTrace, UserShell, WhyContext } from '../../why/types.ts';
-import { EndlessWait, runToCompletion } from '../../terminal/scripts/driver.ts';
 import { openScriptShell } from '../../runner/scripts/run.ts';
+import { createLabWorld } from '../../runner/world.ts';
 import { withHostPrograms } from '../../terminal/commandEnvironment.ts';
 import { runWithFileWatch } from '../../terminal/hostFileWatcher.ts';
 import { type SavedShell, UserTerminal } from '../../terminal/index.ts';
 import { loginOf } from '../../terminal/login.ts';
-import { createLabWorld } from '../../runner/world.ts';
-import { copyClusterState } from '#cluster/copy.ts';
+import { EndlessWait, runToCompletion } from '../../terminal/scripts/driver.ts';
+import type { CommandTrace, UserShell, WhyContext } from '../../why/types.ts';
 
 /** A command that can be run on any copy of the cluster. */
 export interface UserCommand {

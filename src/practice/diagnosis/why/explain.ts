@@ -1,30 +1,31 @@
 // Explains an object, a command or a whole cluster. It also looks at the near future, because a Pod that is starting,
 // or that is in backoff after a repair, has no cause. The links are not verified yet: see evidence.ts.
-import { findSimilarName } from '#lib/formats/editDistance.ts';
+
 import type { ClusterState } from '#cluster/index.ts';
 import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
 import { formatGroupResource } from '#kubernetes/apis/resources.ts';
+import { findSimilarName } from '#lib/formats/editDistance.ts';
 import { quoteWord } from '#lib/formats/stringFormat.ts';
 import { deepEqual } from '#lib/json.ts';
 import { findCommandFailure, listSymptoms } from '../../why/explainers.ts';
-import { explainMissingMirrorPod } from '../../why/hosts/missingMirror.ts';
 import { listAlarmSymptoms } from '../../why/hosts/etcdAlarm.ts';
+import { explainMissingMirrorPod } from '../../why/hosts/missingMirror.ts';
 import { listRefusalSymptoms } from '../../why/hosts/refusals.ts';
 import { listHostSymptoms } from '../../why/hosts/symptoms.ts';
 import { followChain } from '../../why/index.ts';
+import { inCommand } from '../../why/input/command.ts';
+import { findRemovedUsage } from '../../why/input/removed.ts';
+import { retryAsRoot, retryInReleaseNamespace } from '../../why/input/retries.ts';
 import { explainObjectLimit, findCommandLimit, isLimitCause } from '../../why/limits.ts';
 import { explainPendingAddress } from '../../why/network/loadBalancer.ts';
 import { subjectOf } from '../../why/objects.ts';
 import { explainOutput } from '../../why/output.ts';
-import { inCommand } from '../../why/input/command.ts';
-import { findRemovedUsage } from '../../why/input/removed.ts';
 import { reportsFailure, showStatus } from '../../why/status.ts';
 import { namespaceFlag, sentence, step } from '../../why/steps.ts';
 import { askAbout } from '../../why/subjects.ts';
-import { explainUnusedChange } from '../../why/unusedChanges.ts';
 import type { Chain, Sentence, WhyContext } from '../../why/types.ts';
+import { explainUnusedChange } from '../../why/unusedChanges.ts';
 import { copyCluster, createWhyContext, openUserShell, traceCommand, type UserCommand } from './context.ts';
-import { retryAsRoot, retryInReleaseNamespace } from '../../why/input/retries.ts';
 
 export interface Explanation extends Chain {
   /** The object or the command line that the chain is about. */

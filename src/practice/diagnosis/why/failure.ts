@@ -4,14 +4,14 @@ import { Cluster } from '#cluster/index.ts';
 import { workHostOf } from '#cluster/state.ts';
 import { runCancelable } from '#lib/sim/index.ts';
 import { type CheckResult, checkStatusOf, type Lab } from '../../labs/index.ts';
+import { namespaceFlag, sentence, step } from '../../why/steps.ts';
 import type { Chain } from '../../why/types.ts';
 import { findOpenFault } from '../incidentHints.ts';
 import { mayHaveCause } from './awaited.ts';
 import { createCheckContext, explainCheck } from './checks.ts';
+import { commandOnHost, copyCluster, traceCommand } from './context.ts';
 import { verifySteps } from './evidence.ts';
 import { followSymptom } from './symptom.ts';
-import { commandOnHost, copyCluster, traceCommand } from './context.ts';
-import { namespaceFlag, sentence, step } from '../../why/steps.ts';
 
 /** The grader replaces the application's Pods, so it also finds a fault that the running ones do not show. */
 function explainTrialRestart(state: ClusterState, { namespace }: Lab): Chain | undefined {

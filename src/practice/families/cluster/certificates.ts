@@ -5,7 +5,7 @@ import { defineGoal, type TaskContent } from '../family.ts';
 import { namespaceNames } from '../names.ts';
 import { adminKubectl, onHost, script, stepComment, taskScript, withOutput } from '../scripts.ts';
 import { composeTask, type Subtask } from '../subtasks.ts';
-import { code, paragraph, gradedBy } from '../text.ts';
+import { code, gradedBy, paragraph } from '../text.ts';
 import { certificateFiles, describeFile, linesOf } from './common.ts';
 
 const host = 'controlplane';

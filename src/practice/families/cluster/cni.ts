@@ -7,7 +7,7 @@ import { deploymentManifest, echoContainer, type Manifest, namespaceManifest, to
 import { namespaceNames, serverNames } from '../names.ts';
 import { adminKubectl, onHost, script, stepComment, tableColumns, taskScript, withOutput } from '../scripts.ts';
 import { composeTask, type Subtask } from '../subtasks.ts';
-import { code, codeList, type OptionalItems, gradedBy } from '../text.ts';
+import { code, codeList, gradedBy, type OptionalItems } from '../text.ts';
 import {
   type CniSpec,
   createNetworkCheck,

@@ -1,6 +1,6 @@
 // The specification of the goal `install-cni`, and the checks of the Pod network that it requires.
 import type { TaskCheck } from '../checks.ts';
-import { describeFlannelNetwork, flannelConfigTarget, dnsIsAvailable, dnsTarget, nodesAreReady } from './newCluster.ts';
+import { describeFlannelNetwork, dnsIsAvailable, dnsTarget, flannelConfigTarget, nodesAreReady } from './newCluster.ts';
 
 export type Plugin = 'Flannel' | 'Calico';
 

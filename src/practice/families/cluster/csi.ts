@@ -15,7 +15,7 @@ import {
   mountedApp,
 } from '../storage/volumes.ts';
 import { composeTask, type Subtask } from '../subtasks.ts';
-import { code, paragraph, gradedBy } from '../text.ts';
+import { code, gradedBy, paragraph } from '../text.ts';
 import { workerNodes } from './common.ts';
 import { type CsiSpec, listDriverFiles, tiers } from './csiManifests.ts';
 

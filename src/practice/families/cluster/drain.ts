@@ -14,7 +14,7 @@ import {
 import { clientNames, namespaceNames, serverNames } from '../names.ts';
 import { script, stepComment, tableColumns, taskScript, withOutput } from '../scripts.ts';
 import { composeTask, type Subtask } from '../subtasks.ts';
-import { code, paragraph, presentItems, gradedBy } from '../text.ts';
+import { code, gradedBy, paragraph, presentItems } from '../text.ts';
 
 const obstacles = ['bare-pod', 'local-data', 'cordoned', 'budget'] as const;
 

@@ -5,7 +5,7 @@ import { defineGoal, type TaskContent } from '../family.ts';
 import { teamNames } from '../names.ts';
 import { onHost, script, stepComment, taskScript, withOutput } from '../scripts.ts';
 import { composeTask, type Subtask } from '../subtasks.ts';
-import { code, paragraph, gradedBy } from '../text.ts';
+import { code, gradedBy, paragraph } from '../text.ts';
 import { isReady, isSchedulable, workerNodes } from './common.ts';
 
 /** What makes the preflight checks of `kubeadm join` fail. */

@@ -5,7 +5,7 @@ import type { TaskDraw } from '../draw.ts';
 import type { TaskContent } from '../family.ts';
 import { heredoc, onHost, script, stepComment, tableColumns, taskScript, withOutput } from '../scripts.ts';
 import { composeTask, type Subtask } from '../subtasks.ts';
-import { code, plainText, gradedBy } from '../text.ts';
+import { code, gradedBy, plainText } from '../text.ts';
 import { isReady } from './common.ts';
 
 export interface KubeletSetting {

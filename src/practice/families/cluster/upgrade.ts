@@ -6,7 +6,7 @@ import { deploymentManifest, idleContainer, namespaceManifest } from '../manifes
 import { namespaceNames, serverNames } from '../names.ts';
 import { onHost, script, stepComment, tableColumns, taskScript, withOutput } from '../scripts.ts';
 import { composeTask, type Subtask } from '../subtasks.ts';
-import { code, paragraph, gradedBy } from '../text.ts';
+import { code, gradedBy, paragraph } from '../text.ts';
 import {
   certificateFiles,
   createPackagesCheck,

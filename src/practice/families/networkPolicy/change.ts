@@ -2,7 +2,7 @@
 import type { TaskCheck } from '../checks.ts';
 import { defineGoal, type TaskContent } from '../family.ts';
 import { script, stepComment, taskScript } from '../scripts.ts';
-import { code, codeList, paragraph, gradedBy } from '../text.ts';
+import { code, codeList, gradedBy, paragraph } from '../text.ts';
 import { createPolicyCheck, createTrafficChecks, policyResource } from './checks.ts';
 import {
   allowSteps,

@@ -4,7 +4,7 @@ import type { TaskCheck } from '../checks.ts';
 import { kubernetesDocs } from '../docs.ts';
 import type { TaskContent, TaskOutline, TaskScript } from '../family.ts';
 import { applyCommand, taskScript } from '../scripts.ts';
-import { code, type OptionalItems, paragraph, presentItems, gradedBy } from '../text.ts';
+import { code, gradedBy, type OptionalItems, paragraph, presentItems } from '../text.ts';
 import { policyResource } from './checks.ts';
 import type { PolicyMistake } from './mistakes.ts';
 import { describeRule, type Policy, policyManifest, policySpec, servicePort, shapeOfRule } from './policy.ts';

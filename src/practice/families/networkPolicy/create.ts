@@ -2,7 +2,7 @@
 import { defineGoal, type TaskContent, type TaskGoal } from '../family.ts';
 import { clientNames, namespaceNames } from '../names.ts';
 import { script, taskScript } from '../scripts.ts';
-import { code, codeList, paragraph, gradedBy } from '../text.ts';
+import { code, codeList, gradedBy, paragraph } from '../text.ts';
 import { createPolicyCheck, createTrafficChecks } from './checks.ts';
 import {
   allowSteps,
@@ -19,11 +19,11 @@ import {
 } from './content.ts';
 import { bothTypesMistake, listMistakes } from './mistakes.ts';
 import {
+  type Direction,
   describePorts,
   describeRule,
   describeRules,
   describeSelection,
-  type Direction,
   oppositeOf,
   type Policy,
   policyTypesOf,

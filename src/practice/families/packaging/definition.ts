@@ -8,7 +8,7 @@ import { kubernetesDocs } from '../docs.ts';
 import { defineGoal, type TaskContent } from '../family.ts';
 import { adminKubectl, applyCommand, script, stepComment, taskScript, withOutput } from '../scripts.ts';
 import { composeTask } from '../subtasks.ts';
-import { code, codeList, type OptionalItems, presentItems, gradedBy } from '../text.ts';
+import { code, codeList, gradedBy, type OptionalItems, presentItems } from '../text.ts';
 import { apiGroupNames, type CustomKind, customKinds, definitionManifest } from './customKinds.ts';
 
 const features = ['short-name', 'enum', 'range', 'required', 'default', 'column'] as const;

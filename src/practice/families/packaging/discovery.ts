@@ -9,8 +9,8 @@ import { composeTask, type Subtask } from '../subtasks.ts';
 import { code } from '../text.ts';
 import {
   apiGroupNames,
-  createDocumentedSchema,
   type CustomKind,
+  createDocumentedSchema,
   customKinds,
   definitionManifest,
   describeChoice,

@@ -8,7 +8,7 @@ import { askForFile } from '../fileQuestions.ts';
 import { namespaceManifest, toYaml } from '../manifests.ts';
 import { script, stepComment, taskScript, withOutput } from '../scripts.ts';
 import { composeTask, type Subtask } from '../subtasks.ts';
-import { code, paragraph, plainText, presentItems, gradedBy } from '../text.ts';
+import { code, gradedBy, paragraph, plainText, presentItems } from '../text.ts';
 import {
   addRepository,
   appVersions,
@@ -20,9 +20,9 @@ import {
   directCommand,
   drawChartValues,
   drawRelease,
+  type HelmRelease,
   helmCommand,
   helmLink,
-  type HelmRelease,
   normalizeMemoryLimit,
   repository,
   showRelease,

@@ -8,7 +8,7 @@ import { deploymentManifest, namespaceManifest, serviceManifest, toYaml } from '
 import { namespaceNames, serverNames, teamNames } from '../names.ts';
 import { heredoc, onHost, script, stepComment, taskScript, withOutput } from '../scripts.ts';
 import { composeTask, type Subtask } from '../subtasks.ts';
-import { code, paragraph, gradedBy } from '../text.ts';
+import { code, gradedBy, paragraph } from '../text.ts';
 import {
   advancedFeatures,
   builtLines,

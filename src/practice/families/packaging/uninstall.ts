@@ -5,7 +5,7 @@ import { namespaceNames, neutralNames } from '../names.ts';
 import { script, stepComment, tableColumns, taskScript, withOutput } from '../scripts.ts';
 import { composeTask, type Subtask } from '../subtasks.ts';
 import { code, paragraph } from '../text.ts';
-import { chartVersions, drawRelease, helmLink, type HelmRelease, listReleases, prepareRelease } from './release.ts';
+import { chartVersions, drawRelease, type HelmRelease, helmLink, listReleases, prepareRelease } from './release.ts';
 
 interface UninstallSpec {
   /** The first must be uninstalled. The second has the same name, and the third is in the same namespace. */

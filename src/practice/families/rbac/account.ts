@@ -16,7 +16,7 @@ import {
 import { kubernetesDocs, seeExplain } from '../docs.ts';
 import { defineGoal, type TaskContent } from '../family.ts';
 import { script, stepComment, taskScript } from '../scripts.ts';
-import { code, paragraph, presentItems, gradedBy } from '../text.ts';
+import { code, gradedBy, paragraph, presentItems } from '../text.ts';
 import {
   type Access,
   describeAccesses,
@@ -24,8 +24,8 @@ import {
   drawSubject,
   explainAccesses,
   listPrerequisites,
-  shapeOfAccesses,
   type Subject,
+  shapeOfAccesses,
 } from './access.ts';
 import {
   bindAdmin,

@@ -4,7 +4,7 @@ import { defineGoal } from '../family.ts';
 import type { Manifest } from '../manifests.ts';
 import { namespaceNames } from '../names.ts';
 import { script, stepComment, taskScript, withOutput } from '../scripts.ts';
-import { code, paragraph, gradedBy } from '../text.ts';
+import { code, gradedBy, paragraph } from '../text.ts';
 import {
   type Access,
   describeAccesses,
@@ -13,8 +13,8 @@ import {
   explainAccesses,
   listPrerequisites,
   nameSubject,
-  shapeOfAccesses,
   type Subject,
+  shapeOfAccesses,
 } from './access.ts';
 import {
   applyRole,
@@ -24,9 +24,9 @@ import {
   createRbacProtection,
   createRole,
   createRoleCheck,
+  type RbacName,
   rbacDocs,
   rbacKinds,
-  type RbacName,
   roleManifest,
   withAllVerbs,
 } from './roles.ts';

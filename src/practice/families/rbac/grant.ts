@@ -4,7 +4,7 @@ import { defineGoal, type TaskContent, type TaskLevel } from '../family.ts';
 import type { Manifest } from '../manifests.ts';
 import { namespaceNames, neutralNames } from '../names.ts';
 import { applyCommand, script, stepComment, taskScript } from '../scripts.ts';
-import { code, codeList, paragraph, gradedBy } from '../text.ts';
+import { code, codeList, gradedBy, paragraph } from '../text.ts';
 import {
   type Access,
   describeAccesses,
@@ -14,8 +14,8 @@ import {
   explainAccesses,
   listPrerequisites,
   ruleOf,
-  shapeOfAccesses,
   type Subject,
+  shapeOfAccesses,
 } from './access.ts';
 import {
   applyRole,
@@ -33,8 +33,8 @@ import {
   createRoleCheck,
   type GrantScope,
   hintCanI,
-  rbacDocs,
   type RbacName,
+  rbacDocs,
   roleKindOf,
   roleKinds,
   roleManifest,

@@ -19,8 +19,8 @@ import {
 } from './access.ts';
 import {
   applyRole,
-  bindAdmin,
   type Binding,
+  bindAdmin,
   bindingManifest,
   confuseKind,
   createAllowChecks,
@@ -32,9 +32,9 @@ import {
   editRules,
   editSubjects,
   hintCanI,
+  type RbacName,
   rbacDocs,
   rbacKinds,
-  type RbacName,
   roleManifest,
   withAllVerbs,
 } from './roles.ts';

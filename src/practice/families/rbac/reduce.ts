@@ -17,13 +17,13 @@ import {
   nameSubject,
   requestsOf,
   ruleOf,
-  shapeOfAccesses,
   type Subject,
+  shapeOfAccesses,
 } from './access.ts';
 import {
   applyRole,
-  bindAdmin,
   type Binding,
+  bindAdmin,
   bindingKindOf,
   bindingManifest,
   createBinding,
@@ -32,8 +32,8 @@ import {
   editRules,
   editSubjects,
   hintCanI,
-  rbacDocs,
   type RbacName,
+  rbacDocs,
   roleManifest,
   withAllVerbs,
 } from './roles.ts';

@@ -2,7 +2,7 @@
 import { generateAndApply, script, stepComment, tableColumns, withOutput } from '../scripts.ts';
 import { paragraph } from '../text.ts';
 import { type Access, impersonate, ruleOf, type Subject } from './access.ts';
-import { createRole, type GrantScope, rbacDocs, type RbacName, roleKindOf } from './roles.ts';
+import { createRole, type GrantScope, type RbacName, rbacDocs, roleKindOf } from './roles.ts';
 
 const bindingColumns = '\\b(NAME|ROLE|USERS|GROUPS|SERVICEACCOUNTS)\\b';
 

@@ -5,7 +5,7 @@ import { defineGoal, type TaskScript } from '../family.ts';
 import { type Fields, namespaceManifest } from '../manifests.ts';
 import { namespaceNames } from '../names.ts';
 import { applyCommand, script, stepComment, taskScript, withOutput } from '../scripts.ts';
-import { code, paragraph, presentItems, gradedBy } from '../text.ts';
+import { code, gradedBy, paragraph, presentItems } from '../text.ts';
 import { createRuleChecks, resourceOf } from './checks.ts';
 import {
   createSecretStep,
@@ -15,8 +15,8 @@ import {
   gatewayManifest,
   httpListener,
   httpsListener,
-  listBackendObjects,
   type Listener,
+  listBackendObjects,
   siteManifest,
 } from './objects.ts';
 import { drawSite, type Site } from './site.ts';

@@ -3,7 +3,7 @@ import { expectThat, expectValue, type TaskCheck } from '../checks.ts';
 import { defineGoal, type TaskContent } from '../family.ts';
 import type { Manifest } from '../manifests.ts';
 import { applyCommand, script, stepComment, taskScript, withOutput } from '../scripts.ts';
-import { code, paragraph, presentItems, gradedBy } from '../text.ts';
+import { code, gradedBy, paragraph, presentItems } from '../text.ts';
 import { createRuleChecks, createSiteCheck, forbidOtherRules, protectSite, requestTo, resourceOf } from './checks.ts';
 import { listAdditionScripts, listMistakeScripts } from './mistakes.ts';
 import {
@@ -14,12 +14,12 @@ import {
   gatewayManifest,
   httpListener,
   httpsListener,
-  listBackendObjects,
   type Listener,
+  listBackendObjects,
   redirectGuide,
   siteManifest,
 } from './objects.ts';
-import { controllerClass, describeRule, drawSite, explainSite, shapeOfSite, type Site } from './site.ts';
+import { controllerClass, describeRule, drawSite, explainSite, type Site, shapeOfSite } from './site.ts';
 import { createSite, explainRequest, findAddress, findServicePorts, requestRules, verifySite } from './steps.ts';
 
 interface GatewaySpec {

@@ -3,15 +3,15 @@ import type { TaskCheck } from '../checks.ts';
 import type { TaskDraw } from '../draw.ts';
 import { defineGoal, type TaskContent, type TaskGoal, type TaskLevel, type TaskOutline } from '../family.ts';
 import { applyCommand, script, stepComment, tableColumns, taskScript, withOutput } from '../scripts.ts';
-import { code, codeList, type OptionalItems, paragraph, presentItems, type TaskText, gradedBy } from '../text.ts';
+import { code, codeList, gradedBy, type OptionalItems, paragraph, presentItems, type TaskText } from '../text.ts';
 import { createRuleChecks, createSiteCheck, forbidOtherRules, protectSite, requestTo } from './checks.ts';
-import { listAdditionScripts, listMistakes, listMistakeScripts, type SiteMistake } from './mistakes.ts';
+import { listAdditionScripts, listMistakeScripts, listMistakes, type SiteMistake } from './mistakes.ts';
 import {
   createSecretStep,
   gatewayManifest,
   httpListener,
-  listBackendObjects,
   type Listener,
+  listBackendObjects,
   listSiteDocs,
   siteManifest,
 } from './objects.ts';
@@ -22,10 +22,10 @@ import {
   explainSite,
   hostsOf,
   type RuleFeature,
-  shapeOfRule,
-  shapeOfSite,
   type Site,
   type SiteKind,
+  shapeOfRule,
+  shapeOfSite,
 } from './site.ts';
 import {
   createSite,

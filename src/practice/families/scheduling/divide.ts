@@ -6,13 +6,13 @@ import { kubernetesDocs } from '../docs.ts';
 import { defineGoal, type TaskScript } from '../family.ts';
 import { namespaceManifest } from '../manifests.ts';
 import { script, stepComment, taskScript, withOutput } from '../scripts.ts';
-import { code, paragraph, gradedBy } from '../text.ts';
+import { code, gradedBy, paragraph } from '../text.ts';
 import {
   createPlacedCheck,
   drawPlacement,
   ensureAvailable,
-  pinTo,
   type PlacementSpec,
+  pinTo,
   protectNodes,
   recreatedApp,
   scaleApp,

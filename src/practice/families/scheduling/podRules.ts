@@ -13,16 +13,16 @@ import { defineGoal, type TaskContent } from '../family.ts';
 import { namespaceManifest } from '../manifests.ts';
 import { clientNames, namespaceNames } from '../names.ts';
 import { script, stepComment, taskScript } from '../scripts.ts';
-import { code, paragraph, gradedBy } from '../text.ts';
+import { code, gradedBy, paragraph } from '../text.ts';
 import {
   createPlacedCheck,
   drawPlacement,
   ensureAvailable,
   expectOnlyRules,
   otherRulesConstraint,
+  type PlacementSpec,
   pinTo,
   placementDocs,
-  type PlacementSpec,
   protectNodes,
   schedulingRules,
   showNodesOfPods,

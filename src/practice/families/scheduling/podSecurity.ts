@@ -15,7 +15,7 @@ import { kubernetesDocs, seeExplain } from '../docs.ts';
 import { defineGoal } from '../family.ts';
 import { namespaceManifest } from '../manifests.ts';
 import { script, stepComment, taskScript, withOutput } from '../scripts.ts';
-import { code, paragraph, presentItems, gradedBy } from '../text.ts';
+import { code, gradedBy, paragraph, presentItems } from '../text.ts';
 import { ensureAvailable, recreatedApp, scaleApp, stopApp } from './placement.ts';
 
 interface Violation {

@@ -15,7 +15,7 @@ import { namespaceManifest, toYaml } from '../manifests.ts';
 import { clientNames } from '../names.ts';
 import { script, stepComment, taskScript, withOutput } from '../scripts.ts';
 import { composeTask, type Subtask } from '../subtasks.ts';
-import { code, paragraph, presentItems, gradedBy } from '../text.ts';
+import { code, gradedBy, paragraph, presentItems } from '../text.ts';
 import { ensureAvailable, recreatedApp } from './placement.ts';
 import { type Amounts, hasAmount, quotaDocs, quotaManifest } from './quotas.ts';
 

@@ -5,7 +5,7 @@ import { createRolloutCheck, describeApp, expectOfPods, patchApp } from '../depl
 import { kubernetesDocs, seeExplain } from '../docs.ts';
 import { defineGoal, type TaskContent } from '../family.ts';
 import { script, stepComment, tableColumns, taskScript, withOutput } from '../scripts.ts';
-import { code, paragraph, gradedBy } from '../text.ts';
+import { code, gradedBy, paragraph } from '../text.ts';
 import {
   drawPlacement,
   ensureAvailable,

@@ -6,7 +6,7 @@ import { kubernetesDocs, seeExplain } from '../docs.ts';
 import { defineGoal } from '../family.ts';
 import { teamNames } from '../names.ts';
 import { script, stepComment, taskScript, withOutput } from '../scripts.ts';
-import { code, paragraph, gradedBy } from '../text.ts';
+import { code, gradedBy, paragraph } from '../text.ts';
 import { expectNoOtherNodes, isIn } from './labelRules.ts';
 import {
   controlPlaneRole,
@@ -15,8 +15,8 @@ import {
   drawPlacement,
   ensureAvailable,
   labelNode,
-  pairOf,
   type PlacementSpec,
+  pairOf,
   podTemplate,
   protectNodes,
   startOnOtherNode,

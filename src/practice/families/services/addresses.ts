@@ -5,7 +5,7 @@ import { defineGoal } from '../family.ts';
 import { idleContainer, type Manifest, namespaceManifest, podManifest, serviceManifest } from '../manifests.ts';
 import { clientNames, namespaceNames } from '../names.ts';
 import { script, stepComment, tableColumns, taskScript, withOutput } from '../scripts.ts';
-import { code, paragraph, gradedBy } from '../text.ts';
+import { code, gradedBy, paragraph } from '../text.ts';
 import { dnsDocs, drawServer, type Server, serviceTarget } from './server.ts';
 
 type Question = 'pod-ip' | 'response' | 'service-name' | 'pod-name' | 'srv-name';

@@ -7,7 +7,7 @@ import { defineGoal, type TaskContent } from '../family.ts';
 import { coreManifest, type Manifest, namespaceManifest, podManifest, serviceManifest } from '../manifests.ts';
 import { neutralNames } from '../names.ts';
 import { runInTestPod, script, stepComment, taskScript } from '../scripts.ts';
-import { code, paragraph, presentItems, gradedBy } from '../text.ts';
+import { code, gradedBy, paragraph, presentItems } from '../text.ts';
 import { drawServer, type Server, serverPod, serviceTarget } from './server.ts';
 
 type Feature = 'forward' | 'record' | 'alias' | 'domain';

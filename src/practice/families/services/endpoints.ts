@@ -15,7 +15,7 @@ import {
   taskScript,
   withOutput,
 } from '../scripts.ts';
-import { code, paragraph, gradedBy } from '../text.ts';
+import { code, gradedBy, paragraph } from '../text.ts';
 import { drawServer, protectObject, type Server, serviceTarget } from './server.ts';
 
 interface HeadlessSpec extends Server {

@@ -5,15 +5,15 @@ import { deploymentTarget } from '../deployment.ts';
 import type { TaskDraw } from '../draw.ts';
 import { defineGoal, type TaskContent, type TaskGoal, type TaskOutline, type TaskScript } from '../family.ts';
 import { type Fields, mergeFields } from '../manifests.ts';
-import { combineRequirements, requireFields, type Requirement, requireSetting } from '../requirements.ts';
+import { combineRequirements, type Requirement, requireFields, requireSetting } from '../requirements.ts';
 import { applyFields, taskScript } from '../scripts.ts';
 import { composeTask } from '../subtasks.ts';
 import { code, paragraph } from '../text.ts';
 import { listObjects, manifestOf } from './exposeSetup.ts';
 import {
+  type ExposureSpec,
   editService,
   exposeDeployment,
-  type ExposureSpec,
   type Feature,
   inspectPorts,
   metricsPort,

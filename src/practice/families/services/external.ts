@@ -3,7 +3,7 @@ import { expectThat, expectValue, objectCheck, type TaskCheck } from '../checks.
 import { defineGoal, type TaskContent } from '../family.ts';
 import { coreManifest, type Fields, type Manifest, namespaceManifest } from '../manifests.ts';
 import { applyCommand, script, stepComment, tableColumns, taskScript, withOutput } from '../scripts.ts';
-import { code, codeList, presentItems, gradedBy } from '../text.ts';
+import { code, codeList, gradedBy, presentItems } from '../text.ts';
 import { expectOnlyPort } from './endpoints.ts';
 import { drawServer, protectObject, type Server, serviceDocs, serviceTarget } from './server.ts';
 

@@ -18,7 +18,7 @@ import { kubernetesDocs } from '../docs.ts';
 import { defineGoal } from '../family.ts';
 import { deploymentManifest, idleContainer, type Manifest, namespaceManifest, serviceManifest } from '../manifests.ts';
 import { clientNames, namespaceNames } from '../names.ts';
-import { combineRequirements, requireFields, type Requirement } from '../requirements.ts';
+import { combineRequirements, type Requirement, requireFields } from '../requirements.ts';
 import { adminKubectl, patchCommand, script, stepComment, taskScript } from '../scripts.ts';
 import { composeTask } from '../subtasks.ts';
 import { code, presentItems } from '../text.ts';

@@ -6,7 +6,7 @@ import { defineGoal, type TaskContent, type TaskScript } from '../family.ts';
 import { namespaceManifest } from '../manifests.ts';
 import { neutralNames, teamNames } from '../names.ts';
 import { applyCommand, script, stepComment, tableColumns, taskScript, withOutput } from '../scripts.ts';
-import { code, formatLabels, paragraph, gradedBy } from '../text.ts';
+import { code, formatLabels, gradedBy, paragraph } from '../text.ts';
 import {
   applyClaim,
   type Claim,
@@ -23,8 +23,8 @@ import {
   hostPathSource,
   mountedApp,
   protectStorage,
-  showClaim,
   type StorageApp,
+  showClaim,
   type Volume,
   volumeDocs,
   volumeManifest,

@@ -5,7 +5,7 @@ import { kubernetesDocs } from '../docs.ts';
 import { defineGoal } from '../family.ts';
 import { namespaceManifest } from '../manifests.ts';
 import { applyCommand, script, stepComment, tableColumns, taskScript, withOutput } from '../scripts.ts';
-import { code, paragraph, presentItems, gradedBy } from '../text.ts';
+import { code, gradedBy, paragraph, presentItems } from '../text.ts';
 import {
   applyClaim,
   claimDocs,
@@ -25,8 +25,8 @@ import {
   mountDocs,
   protectStorage,
   provisioner,
-  showMountedClaim,
   type StorageApp,
+  showMountedClaim,
   writeClaim,
 } from './volumes.ts';
 

@@ -4,7 +4,7 @@ import { describeApp } from '../deployment.ts';
 import { defineGoal } from '../family.ts';
 import { script, stepComment, tableColumns, taskScript, withOutput } from '../scripts.ts';
 import { composeTask, type Subtask } from '../subtasks.ts';
-import { code, paragraph, presentItems, gradedBy } from '../text.ts';
+import { code, gradedBy, paragraph, presentItems } from '../text.ts';
 import { drawNeighbors, findClaimStep, findVolume, listNeighbors, type NeighborsSpec } from './lifecycle.ts';
 import {
   type Claim,

@@ -1,12 +1,12 @@
 // The family `gen-storage`: create, bind, reclaim, expand and mount volumes.
 import type { TaskFamily } from '../family.ts';
-import { rebindGoal } from './rebind.ts';
 import { repairGoal, selectGoal } from './bind.ts';
 import { classGoal } from './class.ts';
-import { staticGoal } from './static.ts';
 import { expandGoal } from './expand.ts';
 import { reclaimGoal } from './lifecycle.ts';
 import { mountGoal } from './mounts.ts';
+import { rebindGoal } from './rebind.ts';
+import { staticGoal } from './static.ts';
 
 export const storageFamily: TaskFamily = {
   id: 'gen-storage',

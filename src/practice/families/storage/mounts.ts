@@ -17,7 +17,7 @@ import { kubernetesDocs, seeExplain } from '../docs.ts';
 import { defineGoal, type TaskContent } from '../family.ts';
 import { idleContainer, namespaceManifest } from '../manifests.ts';
 import { script, stepComment, taskScript, withOutput } from '../scripts.ts';
-import { code, paragraph, gradedBy } from '../text.ts';
+import { code, gradedBy, paragraph } from '../text.ts';
 import { claimManifest, defaultClass, drawStorageApp, expectMount, type StorageApp, usesClaim } from './volumes.ts';
 
 type MountType = 'scratch' | 'memory' | 'host' | 'sub-path' | 'ephemeral';

@@ -4,7 +4,7 @@ import { defineGoal, type TaskContent } from '../family.ts';
 import { namespaceManifest } from '../manifests.ts';
 import { neutralNames } from '../names.ts';
 import { script, stepComment, tableColumns, taskScript, withOutput } from '../scripts.ts';
-import { code, paragraph, presentItems, gradedBy } from '../text.ts';
+import { code, gradedBy, paragraph, presentItems } from '../text.ts';
 import { volumeFor } from './bind.ts';
 import {
   applyClaim,
@@ -24,8 +24,8 @@ import {
   mountClaimStep,
   mountDocs,
   protectStorage,
-  showMountedClaim,
   type StorageApp,
+  showMountedClaim,
   volumeDocs,
   volumeManifest,
   writeClaim,

@@ -7,7 +7,7 @@ import { defineGoal, type TaskContent } from '../family.ts';
 import { namespaceManifest } from '../manifests.ts';
 import { neutralNames } from '../names.ts';
 import { applyCommand, script, stepComment, tableColumns, taskScript, withOutput } from '../scripts.ts';
-import { code, paragraph, presentItems, gradedBy } from '../text.ts';
+import { code, gradedBy, paragraph, presentItems } from '../text.ts';
 import {
   type AccessMode,
   applyClaim,
@@ -31,9 +31,9 @@ import {
   mountClaimStep,
   mountDocs,
   protectStorage,
+  type StorageApp,
   showClaim,
   showMountedClaim,
-  type StorageApp,
   type Volume,
   volumeDocs,
   volumeManifest,

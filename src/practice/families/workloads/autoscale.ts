@@ -13,7 +13,7 @@ import {
 import { kubernetesDocs } from '../docs.ts';
 import { defineGoal, type TaskScript } from '../family.ts';
 import { type Fields, fieldsAt, mergeFields, namespaceManifest } from '../manifests.ts';
-import { combineRequirements, requireFields, type Requirement, requireSetting } from '../requirements.ts';
+import { combineRequirements, type Requirement, requireFields, requireSetting } from '../requirements.ts';
 import { applyFields, patchCommand, script, stepComment, tableColumns, taskScript, withOutput } from '../scripts.ts';
 import { composeTask, type Subtask } from '../subtasks.ts';
 import { code, gradedBy } from '../text.ts';

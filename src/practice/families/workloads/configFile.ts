@@ -16,7 +16,7 @@ import {
   withOutput,
 } from '../scripts.ts';
 import { composeTask, type Subtask } from '../subtasks.ts';
-import { code, paragraph, gradedBy } from '../text.ts';
+import { code, gradedBy, paragraph } from '../text.ts';
 import { createBehaviorCheck, listProtectiveChecks, listScaleCommands } from './configFileChecks.ts';
 import {
   type ConfigFileSpec,

@@ -19,7 +19,7 @@ import { kubernetesDocs } from '../docs.ts';
 import { defineGoal, type TaskScript } from '../family.ts';
 import { deploymentManifest, namespaceManifest } from '../manifests.ts';
 import { adminKubectl, patchCommand, script, stepComment, taskScript, withOutput } from '../scripts.ts';
-import { code, paragraph, gradedBy } from '../text.ts';
+import { code, gradedBy, paragraph } from '../text.ts';
 import { expectCommand } from './application.ts';
 
 interface SidecarSpec extends TaskApp {

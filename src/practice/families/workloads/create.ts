@@ -7,7 +7,7 @@ import { kubernetesDocs } from '../docs.ts';
 import type { TaskDraw } from '../draw.ts';
 import { defineGoal, type TaskContent, type TaskGoal, type TaskLevel } from '../family.ts';
 import { type Fields, fieldsAt, namespaceManifest, serviceManifest } from '../manifests.ts';
-import { combineRequirements, requireFields, type Requirement, requireSetting, type Setting } from '../requirements.ts';
+import { combineRequirements, type Requirement, requireFields, requireSetting, type Setting } from '../requirements.ts';
 import { applyFields, taskScript } from '../scripts.ts';
 import type { SkillId } from '../skills.ts';
 import { composeTask } from '../subtasks.ts';

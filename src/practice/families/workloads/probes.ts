@@ -18,7 +18,7 @@ import {
 import { kubernetesDocs } from '../docs.ts';
 import { defineGoal } from '../family.ts';
 import type { Fields } from '../manifests.ts';
-import { combineRequirements, requireFields, type Requirement } from '../requirements.ts';
+import { combineRequirements, type Requirement, requireFields } from '../requirements.ts';
 import { patchCommand, script, stepComment } from '../scripts.ts';
 import { composeTask } from '../subtasks.ts';
 import { code, paragraph } from '../text.ts';

@@ -16,7 +16,7 @@ import {
 import { kubernetesDocs, seeExplain } from '../docs.ts';
 import { defineGoal } from '../family.ts';
 import { type Fields, fieldsAt, mergeFields } from '../manifests.ts';
-import { combineRequirements, requireFields, type Requirement, requireSetting, type Setting } from '../requirements.ts';
+import { combineRequirements, type Requirement, requireFields, requireSetting, type Setting } from '../requirements.ts';
 import { patchCommand, script, stepComment, tableColumns, withOutput } from '../scripts.ts';
 import { composeTask, type Subtask } from '../subtasks.ts';
 import { code, paragraph, presentItems } from '../text.ts';

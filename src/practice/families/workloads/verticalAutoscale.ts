@@ -5,7 +5,7 @@ import { appImage, drawTaskApp, type TaskApp } from '../deployment.ts';
 import { kubernetesDocs } from '../docs.ts';
 import { defineGoal, type TaskContent } from '../family.ts';
 import { type Fields, idleContainer, type Manifest, mergeFields, namespaceManifest } from '../manifests.ts';
-import { combineRequirements, requireFields, type Requirement, requireSetting } from '../requirements.ts';
+import { combineRequirements, type Requirement, requireFields, requireSetting } from '../requirements.ts';
 import { applyFields, script, stepComment, tableColumns, taskScript, withOutput } from '../scripts.ts';
 import { composeTask, type Subtask } from '../subtasks.ts';
 import { code, paragraph, presentItems } from '../text.ts';

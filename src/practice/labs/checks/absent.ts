@@ -1,5 +1,6 @@
 // The `absent` check: objects that must not exist.
 import { isCelTrue, toCel } from '../cel.ts';
+import { withoutRecording } from './inputs.ts';
 import type { CheckKind, CheckSpec } from './kind.ts';
 import {
   type CheckTarget,
@@ -10,7 +11,6 @@ import {
   targetFields,
   withField,
 } from './target.ts';
-import { withoutRecording } from './inputs.ts';
 
 export interface AbsentSpec extends CheckSpec, CheckTarget {
   with?: Record<string, CheckTarget>;

@@ -1,8 +1,8 @@
 // The findings that a check reports when the API server is unreachable or returns an error.
 import { ApiError } from '#kubernetes/apimachinery/status.ts';
+import { ConnectionRefusedError } from '#kubernetes/client/index.ts';
 import type { CheckSpec, Finding } from './kind.ts';
 import { SearchLimitError } from './sets/solver.ts';
-import { ConnectionRefusedError } from '#kubernetes/client/index.ts';
 
 const expected = 'a working API server';
 

@@ -6,9 +6,9 @@ import { keptField } from './client.ts';
 import type { CheckKind, CheckSpec, Finding } from './kind.ts';
 import { comparePermissions, findAccessSource, needsRbacState } from './permissions/compare.ts';
 import {
+  type PermissionSpec,
   parseResourceName,
   permissionFields,
-  type PermissionSpec,
   type ResourceAccess,
   validatePermissionSpec,
 } from './permissions/spec.ts';

@@ -1,12 +1,13 @@
 // The clients from which traffic and DNS checks send requests, on a copy of the cluster: an ephemeral container in an
 // existing Pod, or a temporary Pod.
-import { singleQuoted } from '#lib/formats/stringFormat.ts';
-import { ApiError } from '#kubernetes/apimachinery/status.ts';
-import type { Json } from '#lib/json.ts';
+
 import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
-import { resolveLabHostname, type LabCluster } from '../labCluster.ts';
-import type { Finding, JsonSchema } from './kind.ts';
+import { ApiError } from '#kubernetes/apimachinery/status.ts';
+import { singleQuoted } from '#lib/formats/stringFormat.ts';
+import type { Json } from '#lib/json.ts';
 import { fieldWithAlias } from '../aliases.ts';
+import { type LabCluster, resolveLabHostname } from '../labCluster.ts';
+import type { Finding, JsonSchema } from './kind.ts';
 
 export interface CheckClientSpec {
   /** A host to use instead of a Pod. */
@@ -46,7 +47,9 @@ export const fromField: JsonSchema = {
 /** This image includes curl, nc and dig. */
 const image = 'nicolaka/netshoot:v0.13';
 const name = 'lab-client';
+
 export { name as checkClientName };
+
 const startsWithin = 60_000;
 const stepMs = 1000;
 

@@ -7,9 +7,9 @@ import {
   listCelWords,
   listRequiredLiterals,
 } from '../cel.ts';
+import { getInputLog } from './inputs.ts';
 import type { CheckObservation, Finding, JsonSchema } from './kind.ts';
 import { describeNearMiss, listReadFields } from './nearMiss.ts';
-import { getInputLog } from './inputs.ts';
 
 export interface CheckCondition {
   /** A CEL expression that must be true. */

@@ -1,7 +1,8 @@
 // The `converge` check: conditions that must become true as time passes, and stay true. Evaluated on a copy of the
 // cluster.
-import { PreparationError, runSetupStep } from '../prepare.ts';
+
 import type { LabCluster } from '../labCluster.ts';
+import { PreparationError, runSetupStep } from '../prepare.ts';
 import { conditionNotMet, createConditionObserver, expressionsOf } from './condition.ts';
 import type {
   CheckContext,

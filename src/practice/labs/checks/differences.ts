@@ -1,6 +1,7 @@
 // Describes how an object or a file has changed: the deepest fields or the lines that differ, with both values.
-import { deepEqual, getOwn, isObject, type Json } from '#lib/json.ts';
+
 import { unifiedDiff } from '#kubernetes/apis/support/unifiedDiff.ts';
+import { deepEqual, getOwn, isObject, type Json } from '#lib/json.ts';
 
 export interface FieldDifference {
   path: string;

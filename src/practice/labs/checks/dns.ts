@@ -2,14 +2,14 @@
 import { evaluateCel, toCel } from '../cel.ts';
 import type { LabCluster } from '../labCluster.ts';
 import {
-  resolveClientHost,
-  retryUntilPassing,
-  CheckClients,
-  describeClient,
   type CheckClientSpec,
+  CheckClients,
+  defaultWithinSeconds,
+  describeClient,
   fromField,
   keptField,
-  defaultWithinSeconds,
+  resolveClientHost,
+  retryUntilPassing,
   withinField,
 } from './client.ts';
 import { type ConvergeSpec, firstField, runTestSteps } from './converge.ts';

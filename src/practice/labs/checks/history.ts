@@ -1,11 +1,12 @@
 // The `history` check: conditions that held at all times, or at least once, since the lab started.
-import { type Json, withoutNulls } from '#lib/json.ts';
+
 import { formatTime, type KubeObject } from '#kubernetes/apimachinery/object.ts';
-import { type RecordedHistory, buildSelectionMatcher, type ObjectVersion } from '#kubernetes/client/index.ts';
+import { buildSelectionMatcher, type ObjectVersion, type RecordedHistory } from '#kubernetes/client/index.ts';
+import { type Json, withoutNulls } from '#lib/json.ts';
 import type { Instant } from '#lib/sim/index.ts';
 import { isCelTrue, toCel } from '../cel.ts';
 import { keptField } from './client.ts';
-import { type CheckCondition, conditionsField, expressionsOf, evaluateConditions } from './condition.ts';
+import { type CheckCondition, conditionsField, evaluateConditions, expressionsOf } from './condition.ts';
 import type { CheckKind, CheckSpec, Finding } from './kind.ts';
 import { type CheckTarget, reportTarget, targetFields, targetVariableName } from './target.ts';
 

@@ -2,24 +2,24 @@
 // run there.
 import { fileAt, type HostState } from '#linux/host/index.ts';
 import { isCelTrue, listCelWords, toCel, toCelVariables } from '../cel.ts';
-import type { LabSnapshot } from '../snapshot.ts';
 import {
-  type LabCommandResult,
-  waitForHost,
-  isHostDown,
   findLabHost,
+  isHostDown,
+  type LabCluster,
+  type LabCommandResult,
   listLabHosts,
   resolveLabHostname,
-  type LabCluster,
+  waitForHost,
 } from '../labCluster.ts';
+import type { LabSnapshot } from '../snapshot.ts';
 import { unpackBaseline } from './baseline.ts';
 import { keptField, retryIntervalMs, withinField } from './client.ts';
-import { type CheckCondition, conditionsField, expressionsOf, evaluateConditions } from './condition.ts';
+import { type CheckCondition, conditionsField, evaluateConditions, expressionsOf } from './condition.ts';
 import { lastErrorLine } from './converge.ts';
-import type { CheckKind, CheckSpec, Finding } from './kind.ts';
 import { buildHostVariable } from './hostVariable.ts';
-import { type CheckTarget, resolveWithVariables, withField } from './target.ts';
 import { withoutRecording } from './inputs.ts';
+import type { CheckKind, CheckSpec, Finding } from './kind.ts';
+import { type CheckTarget, resolveWithVariables, withField } from './target.ts';
 
 export interface HostSpec extends CheckSpec {
   host: string;

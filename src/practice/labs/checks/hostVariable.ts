@@ -3,17 +3,17 @@
 import { getOwn, type Json } from '#lib/json.ts';
 import { splitPemCertificates } from '#lib/pki/certificateVerification.ts';
 import { type Certificate, parseCertificate } from '#lib/pki/x509.ts';
+import type { Instant } from '#lib/sim/index.ts';
 import { parseYaml } from '#lib/yaml/yaml.ts';
 import {
-  parseArgvFlags,
   type HostFile,
   type HostState,
   isAlive,
   listHostPrograms,
+  parseArgvFlags,
   unitFileState,
   unitNames,
 } from '#linux/host/index.ts';
-import type { Instant } from '#lib/sim/index.ts';
 import { toCel } from '../cel.ts';
 import { getInputLog } from './inputs.ts';
 

@@ -1,9 +1,9 @@
 // The interface of a check kind: the fields that it takes in lab.yaml, and how it is evaluated.
 import type { ObjectSelection } from '#kubernetes/client/index.ts';
 import type { Instant } from '#lib/sim/index.ts';
-import type { LabSnapshot } from '../snapshot.ts';
 import type { LabCluster } from '../labCluster.ts';
 import type { SlipKind } from '../slips.ts';
+import type { LabSnapshot } from '../snapshot.ts';
 
 /** The subset of JSON Schema that describes labs. */
 export interface JsonSchema {

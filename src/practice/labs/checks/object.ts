@@ -2,15 +2,15 @@
 import { toCelVariables } from '../cel.ts';
 import type { LabCluster } from '../labCluster.ts';
 import { keptField } from './client.ts';
-import { type CheckCondition, conditionsField, expressionsOf, evaluateConditions } from './condition.ts';
+import { type CheckCondition, conditionsField, evaluateConditions, expressionsOf } from './condition.ts';
 import type { CheckKind, CheckSpec, Finding } from './kind.ts';
 import {
-  missingObjectFinding,
-  targetVariableName,
   type CheckTarget,
-  targetFields,
+  missingObjectFinding,
   resolveTarget,
   resolveWithVariables,
+  targetFields,
+  targetVariableName,
   whenField,
   withField,
 } from './target.ts';

@@ -1,8 +1,8 @@
 // The `output` check: runs a script that the user wrote on a copy of the cluster, and evaluates what it prints. The copy
 // is changed first, so a script that only prints a saved result fails.
 import { writeFile } from '#linux/host/index.ts';
-import { validateAnswerPath } from '../homePaths.ts';
 import { toCel } from '../cel.ts';
+import { validateAnswerPath } from '../homePaths.ts';
 import { waitForHost } from '../labCluster.ts';
 import { type CheckCondition, conditionsField, evaluateConditions, expressionsOf } from './condition.ts';
 import { firstField, runTestSteps, type TestStep } from './converge.ts';

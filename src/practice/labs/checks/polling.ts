@@ -3,8 +3,8 @@
 import type { Instant } from '#lib/sim/index.ts';
 import type { LabCluster } from '../labCluster.ts';
 import { catchApiErrors, describeApiError } from './apiErrors.ts';
-import type { CheckContext, CheckObservation, CheckPolling, CheckPolls, CheckSpec, Finding } from './kind.ts';
 import { type InputLog, recordInputs } from './inputs.ts';
+import type { CheckContext, CheckObservation, CheckPolling, CheckPolls, CheckSpec, Finding } from './kind.ts';
 
 export const pollIntervalMs = 1000;
 

@@ -1,33 +1,34 @@
 // The `probe` check: tests network connectivity from client Pods on a copy of the cluster, and compares everything that
 // the NetworkPolicies allow with what the task allows.
-import { splitPemCertificates } from '#lib/pki/certificateVerification.ts';
+
 import type { Client } from '#kubernetes/client/index.ts';
+import { splitPemCertificates } from '#lib/pki/certificateVerification.ts';
+import { fieldWithAlias } from '../aliases.ts';
 import type { LabCluster } from '../labCluster.ts';
 import { unpackBaseline } from './baseline.ts';
 import {
-  resolveClientHost,
-  retryUntilPassing,
-  CheckClients,
-  describeClient,
   type CheckClientSpec,
+  CheckClients,
+  defaultWithinSeconds,
+  describeClient,
   fromField,
   keptField,
-  defaultWithinSeconds,
+  resolveClientHost,
+  retryUntilPassing,
   withinField,
 } from './client.ts';
+import { getInputLog } from './inputs.ts';
 import type { CheckKind, CheckSpec, Finding, JsonSchema } from './kind.ts';
 import {
-  buildProbeCommand,
   buildCountingCommand,
+  buildProbeCommand,
   type ProbeCheckOutcome,
+  type ProbeRequestSpec,
   parseProbeOutcome,
   requestFields,
-  type ProbeRequestSpec,
 } from './request.ts';
 import { compareTraffic, readTrafficBaseline, readTrafficEnvironment } from './traffic/compare.ts';
-import { trafficField, type TrafficSpec, validateTrafficSpec } from './traffic/spec.ts';
-import { fieldWithAlias } from '../aliases.ts';
-import { getInputLog } from './inputs.ts';
+import { type TrafficSpec, trafficField, validateTrafficSpec } from './traffic/spec.ts';
 
 interface ProbeDestination extends ProbeRequestSpec {
   /** A DNS name as the client resolves it, or an IP address. */

@@ -1,20 +1,20 @@
 // The `reboot` check: conditions that must become true after a host is rebooted, and stay true. Evaluated on a copy of
 // the cluster.
 import { toCelVariables } from '../cel.ts';
-import { waitForHost, findLabHost, resolveLabHostname, type LabCluster } from '../labCluster.ts';
+import { findLabHost, type LabCluster, resolveLabHostname, waitForHost } from '../labCluster.ts';
 import { keptField } from './client.ts';
 import { type CheckCondition, conditionsField, createConditionObserver, expressionsOf } from './condition.ts';
 import { hostField } from './host.ts';
-import type { CheckKind, CheckObservation, CheckPolling, CheckPolls, CheckSpec } from './kind.ts';
 import { buildHostVariable } from './hostVariable.ts';
+import type { CheckKind, CheckObservation, CheckPolling, CheckPolls, CheckSpec } from './kind.ts';
 import { failedObservation, observeWithApi, pollIntervalMs, runAlone } from './polling.ts';
 import {
+  type CheckTarget,
   lookUpTarget,
   missingObjectFinding,
-  targetVariableName,
-  type CheckTarget,
-  targetFields,
   resolveWithVariables,
+  targetFields,
+  targetVariableName,
   withField,
 } from './target.ts';
 

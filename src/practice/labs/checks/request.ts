@@ -1,6 +1,7 @@
 // Builds the client command for a `probe` check and parses its result.
-import { splitPemCertificates } from '#lib/pki/certificateVerification.ts';
+
 import { singleQuoted } from '#lib/formats/stringFormat.ts';
+import { splitPemCertificates } from '#lib/pki/certificateVerification.ts';
 import type { CheckCommandResult } from './client.ts';
 import type { JsonSchema } from './kind.ts';
 

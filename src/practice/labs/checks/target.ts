@@ -1,7 +1,6 @@
 // The target of a check: one object by name or several by selector, plus the additional objects that its conditions
 // use.
-import { isTypo } from '#lib/formats/editDistance.ts';
-import { type Json, memoizeFrozen, withoutNulls } from '#lib/json.ts';
+
 import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
 import { findBuiltInByName } from '#kubernetes/apis/resources.ts';
 import {
@@ -10,9 +9,11 @@ import {
   type ObjectSelection,
   type RecordedHistory,
 } from '#kubernetes/client/index.ts';
+import { isTypo } from '#lib/formats/editDistance.ts';
+import { type Json, memoizeFrozen, withoutNulls } from '#lib/json.ts';
 import type { LabCluster } from '../labCluster.ts';
-import type { CheckSpec, Finding, JsonSchema } from './kind.ts';
 import { getInputLog, withoutRecording } from './inputs.ts';
+import type { CheckSpec, Finding, JsonSchema } from './kind.ts';
 
 export interface CheckTarget {
   /** The full resource name, as kubectl accepts it: `pods`, `deployments.apps`. */

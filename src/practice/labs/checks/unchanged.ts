@@ -1,6 +1,8 @@
 // The `unchanged` check: protected objects or a file must be the same as after the lab's setup.
-import { type Json, withoutNulls } from '#lib/json.ts';
+
 import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
+import { type Json, withoutNulls } from '#lib/json.ts';
+import { fieldWithAlias } from '../aliases.ts';
 import { isCelTrue, listCelWords, toCel } from '../cel.ts';
 import { unpackBaseline } from './baseline.ts';
 import { describeDifferences, describeTextChange, type FieldDifference, listDifferences } from './differences.ts';
@@ -8,8 +10,7 @@ import { isInWorkingDirectory } from './file.ts';
 import type { CheckContext, CheckKind, CheckSpec, Finding } from './kind.ts';
 import { compareSelections, recordSelections } from './protection/compare.ts';
 import { type ProtectedSelection, selectionsField, validateSelections } from './protection/spec.ts';
-import { lookUpTarget, describeTarget, type CheckTarget, targetFields } from './target.ts';
-import { fieldWithAlias } from '../aliases.ts';
+import { type CheckTarget, describeTarget, lookUpTarget, targetFields } from './target.ts';
 
 export interface UnchangedSpec extends CheckSpec, Partial<CheckTarget> {
   /** The field paths that must not change. Defaults to the object's identity and everything except its status. */

@@ -1,6 +1,7 @@
 // The editor steps of a drill's solution: `vim FILE`, with the finished file. Users see a diff, and proofs write the file.
-import { getOwn } from '#lib/json.ts';
+
 import { unifiedDiff } from '#kubernetes/apis/support/unifiedDiff.ts';
+import { getOwn } from '#lib/json.ts';
 
 type FileContents = Readonly<Record<string, string>>;
 

@@ -1,11 +1,13 @@
 // Loads the drills of one group from their file. Every error is reported with its file, line and column.
-import type { Json } from '#lib/json.ts';
+
 import { profileNames } from '#cluster/profiles/names.ts';
+import type { Json } from '#lib/json.ts';
 import type { CheckSpec, JsonSchema } from '../checks/kind.ts';
 import { exemptionsField } from '../exemptions.ts';
-import { validateCheck, validateSetupSteps } from '../load.ts';
 import type { ValueLists } from '../lab.ts';
+import { validateCheck, validateSetupSteps } from '../load.ts';
 import { PositionedYaml } from '../positionedYaml.ts';
+import { describeUndefinedPlaceholder, kubernetesField, releasePlaceholdersOf } from '../release.ts';
 import { checkKindNames, resolveCheckAliases, stringField, stringListField } from '../schema.ts';
 import { type Skill, skillsField, validateSkillIds } from '../skills.ts';
 import { type SchemaValuePath, type SchemaViolation, validateAgainstSchema } from '../validate.ts';
@@ -13,7 +15,6 @@ import { definedPlaceholders, validateValues, valuesField } from '../valueLists.
 import { placeholderNamesIn } from '../values.ts';
 import { type Drill, drillGroups } from './drill.ts';
 import { parseEditorCommand } from './edits.ts';
-import { describeUndefinedPlaceholder, kubernetesField, releasePlaceholdersOf } from '../release.ts';
 
 const solutionsField = (description: string): JsonSchema => ({
   type: 'array',

@@ -1,16 +1,16 @@
 // A custom exam drawn from the user's selection: some domains or competencies, or previously failed labs. It can have
 // any length and keeps the real exam's pace.
-import { type ExamDomain, type Lab, domainWeights } from '../lab.ts';
-import { type StringHasher, labsInDomain } from './fill.ts';
+import { domainWeights, type ExamDomain, type Lab } from '../lab.ts';
+import { labsInDomain, type StringHasher } from './fill.ts';
 import type { ExamPlan } from './plan.ts';
 import {
   byDomain,
   examMinutes,
-  totalMinutes,
   pickNextByDifficulty,
-  targetTimeShare,
   shuffleLabs,
+  targetTimeShare,
   toExamTasks,
+  totalMinutes,
 } from './random.ts';
 
 /** The exam's size, in minutes or in tasks. Without either, it is the size of a full exam. */

@@ -3,9 +3,9 @@ import type { Json } from '#lib/json.ts';
 import type { JsonSchema } from '../checks/kind.ts';
 import { domains } from '../lab.ts';
 import { PositionedYaml } from '../positionedYaml.ts';
+import { kubernetesField } from '../release.ts';
 import { type SchemaViolation, validateAgainstSchema } from '../validate.ts';
 import type { ExamPlan } from './plan.ts';
-import { kubernetesField } from '../release.ts';
 
 const name: JsonSchema = { type: 'string', pattern: '^[a-z0-9]+(-[a-z0-9]+)*$' };
 

@@ -1,7 +1,7 @@
 // Draws a random exam: each domain gets its share of the time, easy, medium and hard labs appear in fixed proportions,
 // and the total fits the time limit.
-import { examDomains, type Lab, domainWeights } from '../lab.ts';
-import { type StringHasher, labsInDomain } from './fill.ts';
+import { domainWeights, examDomains, type Lab } from '../lab.ts';
+import { labsInDomain, type StringHasher } from './fill.ts';
 import type { ExamPlan } from './plan.ts';
 
 export const examMinutes = 120;

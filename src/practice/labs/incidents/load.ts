@@ -3,6 +3,7 @@ import { errorMessage } from '#lib/errors.ts';
 import type { Json } from '#lib/json.ts';
 import type { JsonSchema } from '../checks/kind.ts';
 import { PositionedYaml } from '../positionedYaml.ts';
+import { releasePlaceholdersOf } from '../release.ts';
 import { type Skill, validateSkillIds } from '../skills.ts';
 import { type SchemaViolation, validateAgainstSchema } from '../validate.ts';
 import { placeholderNamesIn } from '../values.ts';
@@ -11,7 +12,6 @@ import { type FaultLayer, layerSkills } from './layers.ts';
 import { observations } from './observations.ts';
 import { applicationSchema, distractionSchema, faultSchema } from './schema.ts';
 import type { Distraction, Fault, IncidentApplication } from './types.ts';
-import { releasePlaceholdersOf } from '../release.ts';
 
 function parseFile(file: string, source: string, schema: JsonSchema): PositionedYaml {
   const document = new PositionedYaml(file, source);

@@ -2,13 +2,13 @@
 import { profileNames } from '#cluster/profiles/names.ts';
 import type { JsonSchema } from '../checks/kind.ts';
 import { flowList } from '../checks/traffic/spec.ts';
+import { kubernetesField } from '../release.ts';
 import { stringField, stringListField } from '../schema.ts';
 import { skillsField } from '../skills.ts';
 import { faultLayerNames } from './layers.ts';
 import { observationNames } from './observations.ts';
 import { symptomNames } from './symptoms.ts';
 import { candidateKinds } from './types.ts';
-import { kubernetesField } from '../release.ts';
 
 const objectSchema = (
   required: Readonly<Record<string, JsonSchema>>,

@@ -1,10 +1,10 @@
 // The building blocks of incidents (applications, faults and distractions), and the plan of one generated incident.
 import type { ProfileName } from '#cluster/profiles/names.ts';
 import type { TrafficFlow } from '../checks/traffic/spec.ts';
+import type { VersionedContent } from '../versionedContent.ts';
 import type { FaultLayer } from './layers.ts';
 import type { ObservationName } from './observations.ts';
 import type { SymptomName } from './symptoms.ts';
-import type { VersionedContent } from '../versionedContent.ts';
 
 /** A script that runs as root: on the base host if it is a string. */
 export type InjectionStep = string | { host: string; run: string };

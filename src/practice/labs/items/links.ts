@@ -1,10 +1,10 @@
 // The links from a task's checks to its items and its skills.
 import type { CheckSpec } from '../checks/kind.ts';
-import { protects, hasItems } from '../grade.ts';
+import { hasItems, protects } from '../grade.ts';
 import type { Lab } from '../lab.ts';
+import type { LabScore } from '../score.ts';
 import type { SchemaValuePath, SchemaViolation } from '../validate.ts';
 import { listTaskItems } from './text.ts';
-import type { LabScore } from '../score.ts';
 
 type LinkedTask = Pick<Lab, 'task' | 'checks' | 'skills' | 'ungradedItems'>;
 

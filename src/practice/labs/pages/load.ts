@@ -1,12 +1,12 @@
 // Loads a documentation page. Every error is reported with its file, line and column.
 import { profileNames } from '#cluster/profiles/names.ts';
+import { fieldWithAlias, resolveAliases } from '../aliases.ts';
 import type { JsonSchema } from '../checks/kind.ts';
 import { LabError, PositionedYaml } from '../positionedYaml.ts';
 import { docsField, stringField, stringListField } from '../schema.ts';
 import { type Skill, skillsField, validateSkillIds } from '../skills.ts';
 import { validateAgainstSchema } from '../validate.ts';
 import { type DocsPage, type PageGroup, pageGroups } from './page.ts';
-import { fieldWithAlias, resolveAliases } from '../aliases.ts';
 
 /** The schema of the YAML front matter. */
 const frontMatterSchema: JsonSchema = {

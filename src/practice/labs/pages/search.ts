@@ -1,7 +1,8 @@
 // Searches the documentation. Matches rank by location: titles first, then kinds, headings and body text.
+
+import { editDistance } from '#lib/formats/editDistance.ts';
 import { escapeRegExp } from '#lib/strings.ts';
 import { translateKoreanTerms } from '../koreanTerms.ts';
-import { editDistance } from '#lib/formats/editDistance.ts';
 import { type DocsPage, splitPageParts } from './page.ts';
 
 export interface FoundPage {

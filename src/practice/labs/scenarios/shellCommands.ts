@@ -1,8 +1,8 @@
 // Lists the commands in shell code without running it.
 import { type Command, parse } from 'unbash';
 import type { Json } from '#lib/json.ts';
-import { parseSshArguments } from '#node/commands/index.ts';
 import { getOwn } from '#lib/json.ts';
+import { parseSshArguments } from '#node/commands/index.ts';
 
 /** Programs that run another one, each with its options that take a value. */
 const wrappers: Readonly<Record<string, RegExp>> = {

@@ -2,10 +2,10 @@
 import { listProfileHosts } from '#cluster/profiles/names.ts';
 import { errorMessage } from '#lib/errors.ts';
 import { getOwn, type Json } from '#lib/json.ts';
-import { withoutHomePrefix } from '../homePaths.ts';
-import { isSingleFileLab } from '../labFiles.ts';
 import { resolveAliases } from '../aliases.ts';
+import { withoutHomePrefix } from '../homePaths.ts';
 import { domains, type Lab } from '../lab.ts';
+import { isSingleFileLab } from '../labFiles.ts';
 import type { SchemaValuePath, SchemaViolation } from '../validate.ts';
 import { isValidEdit } from './edit.ts';
 import { tutorialStepFields } from './schema.ts';

@@ -1,10 +1,10 @@
 // Data for the cluster dashboard: nodes, their Pods and any problems. It is read through the API server like any other
 // client.
 import type { Json } from '#lib/json.ts';
-import { type NodeLoad, fetchMeasuredLoad, computeRequestedLoad } from './load.ts';
+import { computeRequestedLoad, fetchMeasuredLoad, type NodeLoad } from './load.ts';
 import { findMissingPods } from './missing.ts';
 import { type DashboardHealth, type DashboardPodSummary, summarizePod } from './pod.ts';
-import { type ApiGetter, readTable, type DashboardTableRow } from './table.ts';
+import { type ApiGetter, type DashboardTableRow, readTable } from './table.ts';
 
 export type { NodeLoad } from './load.ts';
 export type { DashboardHealth, DashboardPodSummary } from './pod.ts';

@@ -1,8 +1,9 @@
 // Computes a node's load, from metrics-server or from its Pods' resource requests.
-import { isPodTerminal } from '#kubernetes/apis/core/pod/phase.ts';
-import type { Json } from '#lib/json.ts';
+
 import { parseQuantity, type Quantity } from '#kubernetes/apimachinery/quantity.ts';
+import { isPodTerminal } from '#kubernetes/apis/core/pod/phase.ts';
 import { podResources } from '#kubernetes/apis/quota.ts';
+import type { Json } from '#lib/json.ts';
 import type { ApiGetter } from './table.ts';
 
 /** Fractions of the node's allocatable resources: 0.5 is half. */

@@ -1,8 +1,8 @@
 // Finds the objects that a task names, with what they own or select.
 import { fromLabelSelector } from '#kubernetes/apimachinery/labels.ts';
+import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
 import { podRow } from '#kubernetes/apis/core/pod/columns.ts';
 import type { Json } from '#lib/json.ts';
-import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
 
 export interface ObjectNode {
   /** Empty for the address of an endpoint. */

@@ -1,10 +1,11 @@
 // Counts the work that piles up while a component is stopped.
-import { isPodTerminal } from '#kubernetes/apis/core/pod/phase.ts';
-import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
-import { findBuiltInByName, type ResourceDefinition } from '#kubernetes/apis/resources.ts';
+
 import type { Cluster } from '#cluster/index.ts';
+import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
+import { isPodTerminal } from '#kubernetes/apis/core/pod/phase.ts';
+import { findBuiltInByName, type ResourceDefinition } from '#kubernetes/apis/resources.ts';
 import { nodeNameOf } from '#linux/host/index.ts';
-import { findKubeletHost, type ClusterComponent } from './components.ts';
+import { type ClusterComponent, findKubeletHost } from './components.ts';
 
 /** Lists a resource's objects directly from storage, so it works without a running API server. */
 export const listStoredObjects = ({ server }: Cluster, resource: string): KubeObject[] =>

@@ -1,6 +1,7 @@
 // Computes the field-by-field diff of an API write.
-import { type Json, isObject } from '#lib/json.ts';
+
 import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
+import { isObject, type Json } from '#lib/json.ts';
 import { toYaml } from '#lib/yaml/yaml.ts';
 import type { TraceStep } from './steps.ts';
 

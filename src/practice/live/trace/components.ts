@@ -1,6 +1,6 @@
 // The components that can be stopped, and the commands that an administrator runs on a host to stop and start them.
 import type { Cluster } from '#cluster/index.ts';
-import { findCommandLine, exists, type HostState, isActive, nodeNameOf } from '#linux/host/index.ts';
+import { exists, findCommandLine, type HostState, isActive, nodeNameOf } from '#linux/host/index.ts';
 
 /** A component that appears in the cluster diagram and can be stopped. */
 export type ClusterComponent =

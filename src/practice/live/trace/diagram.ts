@@ -1,15 +1,16 @@
 // Builds the cluster diagram for a trace step: the components, each one's role in the step, and which are notified of
 // it.
+
+import type { RegisteredComponent as Component } from '#cluster/components.ts';
+import type { Cluster } from '#cluster/index.ts';
+import { isServing } from '#cluster/profiles/etcdConnection.ts';
 import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
 import { findBuiltInByName, type ResourceDefinition } from '#kubernetes/apis/resources.ts';
-import type { Cluster } from '#cluster/index.ts';
-import type { RegisteredComponent as Component } from '#cluster/components.ts';
 import { findCommandLine, type HostState, isActive, nodeNameOf } from '#linux/host/index.ts';
-import { isServing } from '#cluster/profiles/etcdConnection.ts';
 import type { Translations } from '../../i18n/index.ts';
-import { isComponentRunning, type ClusterComponent } from './components.ts';
+import { countBacklog, filterUnscheduledPods } from './backlog.ts';
+import { type ClusterComponent, isComponentRunning } from './components.ts';
 import type { TraceStep } from './steps.ts';
-import { filterUnscheduledPods, countBacklog } from './backlog.ts';
 
 export interface ComponentBox {
   /** The component to stop when this box is selected; undefined for the user's box. */

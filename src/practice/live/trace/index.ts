@@ -6,14 +6,14 @@ export type { RequestTrace } from '#cluster/requestTrace/tracer.ts';
 export { fitActions } from './actions.ts';
 export { type ClusterActivity, summarizeActivity } from './activity.ts';
 export { diffTraceStep } from './changes.ts';
-export { type ComponentBox, type ClusterDiagram, buildClusterDiagram } from './diagram.ts';
-export { type TracedRequest, listTracedRequests, describeRequestOutcome } from './requests.ts';
 export {
-  getComponentCommands,
-  isComponentRunning,
   type ClusterComponent,
-  listClusterComponents,
+  getComponentCommands,
   type HostCommandLine,
+  isComponentRunning,
+  listClusterComponents,
 } from './components.ts';
-export { type TraceStep, TraceStepCache } from './steps.ts';
 export { describeStepAction, describeStepActor, describeStepReason } from './describeStep.ts';
+export { buildClusterDiagram, type ClusterDiagram, type ComponentBox } from './diagram.ts';
+export { describeRequestOutcome, listTracedRequests, type TracedRequest } from './requests.ts';
+export { type TraceStep, TraceStepCache } from './steps.ts';

@@ -1,14 +1,15 @@
 // Describes recorded network requests: the client Pod, the Service and its kube-proxy rule, the NetworkPolicies that
 // apply, and the response.
-import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
+
 import type { Cluster } from '#cluster/index.ts';
+import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
 import { findSelectingPolicies } from '#kubernetes/network/index.ts';
-import { serviceChainNamesOf } from '#node/commands/iptables/rules.ts';
 import type { DnsMessage, DnsQuery } from '#lib/wire/dns.ts';
 import type { FlowExchange, NetworkFlow } from '#lib/wire/flow.ts';
+import { serviceChainNamesOf } from '#node/commands/iptables/rules.ts';
 import type { MessageParams, Translations } from '../../i18n/index.ts';
-import { abbreviateObjectName } from './steps.ts';
 import { listStoredObjects } from './backlog.ts';
+import { abbreviateObjectName } from './steps.ts';
 
 export interface TracedRequest {
   at: number;

@@ -1,9 +1,10 @@
 // Classifies a trace step by its actor and the change it made. The first matching kind selects the messages
 // `parts.what.NAME` and `parts.why.NAME`; several kinds may share an explanation.
-import { isPodTerminal } from '#kubernetes/apis/core/pod/phase.ts';
-import { deepEqual, type Json } from '#lib/json.ts';
+
 import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
+import { isPodTerminal } from '#kubernetes/apis/core/pod/phase.ts';
 import type { ObjectChange } from '#kubernetes/client/index.ts';
+import { deepEqual, type Json } from '#lib/json.ts';
 import type { MessageParams } from '../../i18n/index.ts';
 import type { WriteActor } from './actor.ts';
 

@@ -1,12 +1,13 @@
 // The recent history of a cluster as trace steps: each write still in etcd's history, with its actor and
 // classification.
-import { type ResourceDefinition, formatGroupResource } from '#kubernetes/apis/resources.ts';
+
+import type { Cluster } from '#cluster/index.ts';
+import { formatGroupResource, type ResourceDefinition } from '#kubernetes/apis/resources.ts';
 import type { WriteRecord } from '#kubernetes/apiserver/index.ts';
 import { storageKeyOf } from '#kubernetes/apiserver/storage.ts';
 import type { ObjectChange } from '#kubernetes/client/index.ts';
-import type { Cluster } from '#cluster/index.ts';
+import { identifyWriteActor, type WriteActor } from './actor.ts';
 import { classifyStep, type StepClassification } from './stepKinds.ts';
-import { type WriteActor, identifyWriteActor } from './actor.ts';
 
 export interface TraceStep extends StepClassification {
   /** The etcd revision. A rejected request has none, so it gets a fractional value between two revisions. */

@@ -1,7 +1,7 @@
 // What the generated tasks of save format 5 were. goals.json is frozen: it must not follow changes to the families.
 import { getOwn } from '#lib/json.ts';
-import { taskLevels } from '../../families/family.ts';
 import { curriculum } from '../../families/curriculum.ts';
+import { taskLevels } from '../../families/family.ts';
 import type { SavedOutline } from '../../labs/outline.ts';
 import table from './goals.json' with { type: 'json' };
 

@@ -1,8 +1,9 @@
 // Upgrades the progress of save formats 1 to 5 and export formats 1 to 3. Nothing in this directory uses today's
 // draws or scoring, so the result is the same for a user who skips releases.
+
+import type { SavedOutline } from '../../labs/outline.ts';
 import type { SavedResult } from '../attempt.ts';
 import { repairDurations } from '../durations.ts';
-import type { SavedOutline } from '../../labs/outline.ts';
 import type { LabRecord, UserProgress } from '../progress.ts';
 import { describeUndatedResult, scoreLegacyAttempts, scoreLegacyExamTask } from './evidence.ts';
 import { outlineLegacyTask } from './generated.ts';

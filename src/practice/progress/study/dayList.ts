@@ -3,19 +3,19 @@ import { domainWeights, type LabOutline, parseIncidentId, type Tutorial } from '
 import { isSameItem } from './dayOrder.ts';
 import { checkPlannedRound, type DoneItem, listDoneItems } from './doneItems.ts';
 import { planFinalCheck } from './finalChecks.ts';
-import { isLabReason, LabPicker, type LabRecommendation, findLabForSkill } from './labPicker.ts';
 import { listFirstTests } from './firstTests.ts';
+import { findLabForSkill, isLabReason, LabPicker, type LabRecommendation } from './labPicker.ts';
 import type { MockExam } from './mockExams.ts';
 import type { StudyModel } from './model.ts';
 import {
   findBeginnerSyllabus,
   isPending,
   listNeededTutorials,
-  planExamTechnique,
-  planDrillRound,
-  planLookupDrill,
-  planIncident,
   type PlanItem,
+  planDrillRound,
+  planExamTechnique,
+  planIncident,
+  planLookupDrill,
   planSmallerSteps,
   planSprint,
   planTutorial,
@@ -25,11 +25,11 @@ import { sumOf } from './practiceLevel.ts';
 import { explain, nameSkill, type PlanExplanation } from './reasons.ts';
 import { listLackingDomains, minEstimateTasks, placementTest } from './requirements.ts';
 import { listCopiedLabs } from './setbacks.ts';
-import { planSlipPractice, listOmittedSkills, planCarelessLosses } from './slipPractice.ts';
+import { listOmittedSkills, planCarelessLosses, planSlipPractice } from './slipPractice.ts';
 import { listRecurringSlips } from './slips.ts';
 import type { TaskOutline } from './sources.ts';
-import { explainDueTest, findTest, findTestInDomain, rankSkillsForTest } from './tests.ts';
 import { sprintRound } from './sprints.ts';
+import { explainDueTest, findTest, findTestInDomain, rankSkillsForTest } from './tests.ts';
 
 /** The share of a day that tests can take while the core path has new labs, and afterward. */
 const maxTestShare = { onPath: 1 / 3, afterward: 2 / 3 };

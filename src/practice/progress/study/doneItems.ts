@@ -1,12 +1,12 @@
 // The items of today's list that are done, under the titles with which they were planned.
 import type { Instant } from '#lib/sim/index.ts';
+import { formatGeneratedId, parseGeneratedId } from '../../families/id.ts';
 import { type Drill, drillGroups, parseIncidentId, worksOffline } from '../../labs/index.ts';
 import { parseSlipRound, slipDescriptions } from '../../labs/slips.ts';
 import type { DrillRun } from '../index.ts';
-import { formatGeneratedId, parseGeneratedId } from '../../families/id.ts';
 import { finalCheckItem } from './finalChecks.ts';
 import type { StudyModel } from './model.ts';
-import { pageMinutes, type PlanItem } from './planItems.ts';
+import { type PlanItem, pageMinutes } from './planItems.ts';
 import { sumOf } from './practiceLevel.ts';
 import { explain, type PlanExplanation } from './reasons.ts';
 import { isFailure } from './results.ts';

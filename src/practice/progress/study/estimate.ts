@@ -4,7 +4,7 @@ import { domainWeights, type ExamDomain, targetTimeShare } from '../../labs/inde
 import { examDomains } from '../../labs/lab.ts';
 import type { Evidence } from './history.ts';
 import { dayLength } from './memory.ts';
-import { secondaryShare, type SkillStanding, sumOf } from './practiceLevel.ts';
+import { type SkillStanding, secondaryShare, sumOf } from './practiceLevel.ts';
 import { isFailure, type PracticeResult } from './results.ts';
 
 export interface SkillEvidence extends Evidence {

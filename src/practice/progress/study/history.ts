@@ -3,7 +3,7 @@ import type { Instant } from '#lib/sim/index.ts';
 import type { ExamRecord, LabAttempt, SavedResult, TaskRecord, UserProgress } from '../index.ts';
 import { dayLength } from './memory.ts';
 import { discountRepeats, treatFutureAsNow, undatedAge } from './results.ts';
-import { isAbandoned, listDecidedTasks, scoreAttempt, type ScoredTask, scoreExamTask } from './scoring.ts';
+import { isAbandoned, listDecidedTasks, type ScoredTask, scoreAttempt, scoreExamTask } from './scoring.ts';
 import type { TaskOutline } from './sources.ts';
 
 /** A test, an unseen exam task, or a first attempt that an earlier release counted. */

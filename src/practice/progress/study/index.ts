@@ -37,7 +37,7 @@ export { isFailure, isMiss } from './results.ts';
 export { finalDays, formatDay, needsTimeWarning, parseDay } from './schedule.ts';
 export { listDecidedTasks, ranOutOfTime, wasAttempted } from './scoring.ts';
 export { rankBySkills, rankLostTasks } from './setbacks.ts';
-export { isProven, levelOf, type SkillLevel, skillLevels, type SkillState } from './skillStates.ts';
+export { isProven, levelOf, type SkillLevel, type SkillState, skillLevels } from './skillStates.ts';
 export { listSlipDrills, planSlipPractice, slipRound } from './slipPractice.ts';
 export {
   type Answer,
@@ -49,16 +49,16 @@ export {
   type SlipChanges,
 } from './slips.ts';
 export { findEndOfDay, type GeneratedTaskSource } from './sources.ts';
-export { computeDrillStanding, type DrillStanding, dueLabs, groupRunsByDrill, isLabDue } from './standings.ts';
-export { findTestInDomain, findUnseenIncident, shuffleSkills } from './tests.ts';
-export { explainMissingVim, listAvailableDrills, listBlockedDrills, listBlockedTutorials } from './vimLessons.ts';
 export {
   computeDrillStatistics,
-  type DrillStatistics,
   computeSpeed,
-  type SprintResult,
+  type DrillStatistics,
   findSprintRecord,
   isSprintDrill,
   listSprints,
+  type SprintResult,
   sprintRound,
 } from './sprints.ts';
+export { computeDrillStanding, type DrillStanding, dueLabs, groupRunsByDrill, isLabDue } from './standings.ts';
+export { findTestInDomain, findUnseenIncident, shuffleSkills } from './tests.ts';
+export { explainMissingVim, listAvailableDrills, listBlockedDrills, listBlockedTutorials } from './vimLessons.ts';

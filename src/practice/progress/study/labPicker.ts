@@ -1,4 +1,6 @@
 // Picks practice labs one after another, so that each domain gets its share of the time and repetition stays limited.
+
+import { findFollowUp } from '../../families/followUp.ts';
 import {
   domainWeights,
   type ExamDomain,
@@ -7,9 +9,9 @@ import {
   Syllabus,
   type Tutorial,
 } from '../../labs/index.ts';
-import { findFollowUp } from '../../families/followUp.ts';
 import { examDomains } from '../../labs/lab.ts';
 import { listCoreLabs } from './corePath.ts';
+import { isCarelessLoss } from './losses.ts';
 import { grades } from './memory.ts';
 import { listHeldLabs } from './mockExams.ts';
 import type { StudyModel } from './model.ts';
@@ -19,7 +21,6 @@ import { placementTest } from './requirements.ts';
 import { isFailure } from './results.ts';
 import { findStuckSkills, type LostTask, rankLostTasks, type StuckSkill } from './setbacks.ts';
 import { isDrawn, type TaskOutline } from './sources.ts';
-import { isCarelessLoss } from './losses.ts';
 
 const labReasons = ['new', 'due', 'retry', 'exam', 'smaller', 'early'] as const;
 

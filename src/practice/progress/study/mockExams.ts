@@ -1,8 +1,8 @@
 // Schedules the placement test and the mock exams, and keeps the labs of a planned exam unseen.
-import { examMinutes, type ExamPlan } from '../../labs/index.ts';
+import { type ExamPlan, examMinutes } from '../../labs/index.ts';
 import type { StudyModel } from './model.ts';
 import { countDifferentTasks } from './requirements.ts';
-import { findExamDay, formatDay, finalDays } from './schedule.ts';
+import { finalDays, findExamDay, formatDay } from './schedule.ts';
 import { generatedTasksOf } from './sources.ts';
 
 /** The English name of an exam. Saved results and `--json` keep the titles of earlier releases. */

@@ -5,7 +5,7 @@ import type { ExamDomain, LabOutline } from '../../labs/index.ts';
 import { type ExamRecord, tutorialStateOf, type UserProgress } from '../index.ts';
 import { computePace, Estimate, isTimed, type SkillEvidence } from './estimate.ts';
 import { never, TaskHistory } from './history.ts';
-import { computeSkillStandings, secondaryShare, type SkillResult, type SkillStanding, sumOf } from './practiceLevel.ts';
+import { computeSkillStandings, type SkillResult, type SkillStanding, secondaryShare, sumOf } from './practiceLevel.ts';
 import {
   isFailure,
   listDrillResults,

@@ -1,16 +1,16 @@
 // Builds today's list from the model and the user's goal. The first lab of the list is the recommended lab.
 import type { StudyGoal } from '../index.ts';
 import { DayList } from './dayList.ts';
-import { buildEarlierModel, mergeDoneItems, sumExtraMinutes, restrictModel } from './dayOrder.ts';
+import { buildEarlierModel, mergeDoneItems, restrictModel, sumExtraMinutes } from './dayOrder.ts';
 import type { LabRecommendation } from './labPicker.ts';
 import { dayLength } from './memory.ts';
 import { type MockExam, needsPlacementTest, scheduleMockExams } from './mockExams.ts';
 import { StudyModel } from './model.ts';
 import { isPending, listNeededTutorials, type PlanItem } from './planItems.ts';
-import { placementTest } from './requirements.ts';
-import { computeTimeBudget, findExamDay, formatDay, type TimeBudget, coversNewSkills, finalDays } from './schedule.ts';
-import { type StudySources, findEndOfDay } from './sources.ts';
 import { sumOf } from './practiceLevel.ts';
+import { placementTest } from './requirements.ts';
+import { computeTimeBudget, coversNewSkills, finalDays, findExamDay, formatDay, type TimeBudget } from './schedule.ts';
+import { findEndOfDay, type StudySources } from './sources.ts';
 
 const defaultDailyMinutes = 45;
 /** What drills and labs take of a day that begins with tests, as measured with simulated learners. */

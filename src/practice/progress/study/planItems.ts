@@ -2,28 +2,28 @@
 import {
   chooseIncidentSeed,
   type Drill,
-  drillGroups,
   type DrillGroup,
+  drillGroups,
   type ExamDomain,
+  examMinutes,
   formatIncidentId,
   incidentMinutes,
   parseIncidentId,
   Syllabus,
   type Tutorial,
   worksOffline,
-  examMinutes,
 } from '../../labs/index.ts';
 import { type LabRecommendation, maxBy } from './labPicker.ts';
 import type { StudyModel } from './model.ts';
+import { sumOf } from './practiceLevel.ts';
 import { explain, nameSkill, type PlanExplanation } from './reasons.ts';
 import { isFailure } from './results.ts';
+import { finalDays } from './schedule.ts';
 import { rankBySkills, type StuckSkill } from './setbacks.ts';
 import { findSprintRecord, isSprintDrill, listSprints, sprintRound } from './sprints.ts';
 import { computeDrillStanding, groupRunsByDrill } from './standings.ts';
 import { findUnseenIncident } from './tests.ts';
-import { sumOf } from './practiceLevel.ts';
 import { listAvailableDrills, listAvailableTutorials, listBlockedTutorials } from './vimLessons.ts';
-import { finalDays } from './schedule.ts';
 
 export interface PlanItem extends PlanExplanation {
   kind: 'tutorial' | 'drill' | 'lab' | 'incident' | 'test' | 'exam' | 'page';

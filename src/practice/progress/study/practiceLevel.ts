@@ -1,9 +1,9 @@
 // How well each skill has been practiced, from all results. It decides what to practice, and is not the estimate.
 import type { Instant } from '#lib/sim/index.ts';
 import { domainWeights, type Skill } from '../../labs/index.ts';
+import { attributeResult } from './losses.ts';
 import { grades, type Memory, recallOf, reviewMemory } from './memory.ts';
 import type { PracticeResult } from './results.ts';
-import { attributeResult } from './losses.ts';
 
 export interface SkillResult extends PracticeResult {
   /** Main skill first. */

@@ -4,6 +4,7 @@ import { domains, domainWeights, type ExamDomain } from '../../labs/index.ts';
 import { examDomains } from '../../labs/lab.ts';
 import { isTimed, type ScoreRange, type SkillEvidence } from './estimate.ts';
 import { findLabForSkill } from './labPicker.ts';
+import { countsAgainst } from './losses.ts';
 import type { StudyModel } from './model.ts';
 import { type SkillStanding, sumOf } from './practiceLevel.ts';
 import {
@@ -14,7 +15,6 @@ import {
   type ReadinessGap,
 } from './requirements.ts';
 import { isProven, type SkillState } from './skillStates.ts';
-import { countsAgainst } from './losses.ts';
 
 /** All three are null if there is too little evidence. */
 type ScoreEstimate = Record<keyof ScoreRange, number | null>;

@@ -1,6 +1,6 @@
 // Why an item is in the plan, as a value that can be translated, and in English.
 import { domains, type ExamDomain } from '../../labs/index.ts';
-import { slipDescriptions, type SlipKind } from '../../labs/slips.ts';
+import { type SlipKind, slipDescriptions } from '../../labs/slips.ts';
 
 interface SkillName {
   /** The skill's ID and its English title. */

@@ -1,7 +1,7 @@
 // What an estimate needs, and what the verdict `ready` needs in addition.
 import { domainWeights, type ExamDomain } from '../../labs/index.ts';
-import type { ExamRecord, TaskRecord } from '../index.ts';
 import { examDomains } from '../../labs/lab.ts';
+import type { ExamRecord, TaskRecord } from '../index.ts';
 import type { Estimate } from './estimate.ts';
 import type { StudyModel, TaskResult } from './model.ts';
 import { sumOf } from './practiceLevel.ts';

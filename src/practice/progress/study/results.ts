@@ -2,9 +2,9 @@
 import type { Grade } from 'ts-fsrs';
 import type { Instant } from '#lib/sim/index.ts';
 import { type Drill, type Tutorial, worksOffline } from '../../labs/index.ts';
+import type { SlipKind } from '../../labs/slips.ts';
 import type { DrillRun } from '../index.ts';
 import { dayLength, grades } from './memory.ts';
-import type { SlipKind } from '../../labs/slips.ts';
 
 export interface PracticeResult {
   /** `lab` is any task in practice, and `exam` is one task of an exam. */

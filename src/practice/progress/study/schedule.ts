@@ -3,9 +3,9 @@ import type { Tutorial } from '../../labs/index.ts';
 import { listCoreLabs } from './corePath.ts';
 import { dayLength } from './memory.ts';
 import type { StudyModel } from './model.ts';
+import { sumOf } from './practiceLevel.ts';
 import { isFailure } from './results.ts';
 import { isProven } from './skillStates.ts';
-import { sumOf } from './practiceLevel.ts';
 
 export const formatDay = (day: number): string => new Date(day * dayLength).toISOString().slice(0, 10);
 

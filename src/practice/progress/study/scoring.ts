@@ -1,12 +1,12 @@
 // Scores an attempt or an exam task for the plan, and decides which tasks of an exam show what the user can do.
 import type { Instant } from '#lib/sim/index.ts';
 import { type ExamRecord, isPlausibleTime, type LabAttempt, type TaskRecord } from '../index.ts';
+import { listExamTaskSlips } from '../mistakes.ts';
+import { describeLoss } from './losses.ts';
 import { grades } from './memory.ts';
 import { sumOf } from './practiceLevel.ts';
 import { type PracticeResult, weights } from './results.ts';
 import type { TaskOutline } from './sources.ts';
-import { describeLoss } from './losses.ts';
-import { listExamTaskSlips } from '../mistakes.ts';
 
 export interface ScoredTask extends PracticeResult {
   lab: TaskOutline;

@@ -1,11 +1,11 @@
 // What to practice after a setback: the tasks that lost points in an exam, and smaller steps after two failures.
 import type { Instant } from '#lib/sim/index.ts';
+import type { LabOutline } from '../../labs/index.ts';
 import type { ExamRecord, TaskRecord } from '../index.ts';
 import { listExamTaskSlips } from '../mistakes.ts';
-import type { LabOutline } from '../../labs/index.ts';
 import type { StudyModel } from './model.ts';
-import { isFailure } from './results.ts';
 import type { SkillStanding } from './practiceLevel.ts';
+import { isFailure } from './results.ts';
 
 export interface LostTask {
   task: TaskRecord;

@@ -1,14 +1,14 @@
 // The existing drills, or the task, in which a kind of slip can happen.
 import { type Drill, parseIncidentId, worksOffline } from '../../labs/index.ts';
-import { nameSlipRound, slipDescriptions, type SlipKind } from '../../labs/slips.ts';
-import type { StudyModel } from './model.ts';
-import type { PlanItem } from './planItems.ts';
-import { explain } from './reasons.ts';
-import type { RecurringSlip } from './slips.ts';
+import { nameSlipRound, type SlipKind, slipDescriptions } from '../../labs/slips.ts';
 import { finalCheckItem } from './finalChecks.ts';
 import { isCarelessLoss, isOmissionOf } from './losses.ts';
+import type { StudyModel } from './model.ts';
+import type { PlanItem } from './planItems.ts';
 import type { SkillResult, SkillStanding } from './practiceLevel.ts';
+import { explain } from './reasons.ts';
 import { isFailure } from './results.ts';
+import type { RecurringSlip } from './slips.ts';
 
 export const slipRound = { length: 6, minutes: 3 };
 

@@ -1,6 +1,6 @@
 // Finds the slips that recur in the user's latest answers. docs/readiness.md explains the rules.
 import type { Instant } from '#lib/sim/index.ts';
-import { listSlipKinds, mergeSlips, type SavedSlip, slipDescriptions, type SlipKind } from '../../labs/slips.ts';
+import { listSlipKinds, mergeSlips, type SavedSlip, type SlipKind, slipDescriptions } from '../../labs/slips.ts';
 import type { UserProgress } from '../index.ts';
 import { listAttemptSlips, listExamTaskSlips } from '../mistakes.ts';
 import { sumOf } from './practiceLevel.ts';

@@ -1,5 +1,9 @@
 // What the study model reads: the content, the progress and the clock.
 import type { Instant } from '#lib/sim/index.ts';
+import { isCoreGoal, isCoreSkill } from '../../families/core.ts';
+import { listTaskFamilies } from '../../families/families.ts';
+import { parseGeneratedId } from '../../families/id.ts';
+import { generateTask, outlineGeneratedTask } from '../../families/index.ts';
 import {
   type DocsPage,
   type Drill,
@@ -12,11 +16,7 @@ import {
   type Skill,
   type Tutorial,
 } from '../../labs/index.ts';
-import { generateTask, outlineGeneratedTask } from '../../families/index.ts';
-import { parseGeneratedId } from '../../families/id.ts';
-import { listTaskFamilies } from '../../families/families.ts';
 import type { UserProgress } from '../index.ts';
-import { isCoreGoal, isCoreSkill } from '../../families/core.ts';
 import { dayLength } from './memory.ts';
 
 /** A lab, an incident with the IDs of its faults, or a generated task with its shape. */

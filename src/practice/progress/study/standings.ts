@@ -1,7 +1,7 @@
 // The user's standing on single labs and drills: the last result, and when a review is due.
 import type { Instant } from '#lib/sim/index.ts';
-import type { DrillRun, UserProgress } from '../index.ts';
 import type { Lab } from '../../labs/index.ts';
+import type { DrillRun, UserProgress } from '../index.ts';
 import { TaskHistory } from './history.ts';
 import { dueTimeOf, type Memory, recallOf, reviewMemory } from './memory.ts';
 import { gradeDrillRun, isFailure, isMiss, type PracticeResult } from './results.ts';

@@ -1,5 +1,7 @@
 // Chooses tests: which skill needs one, and which generated task or incident tests it.
 import { fnv32, seededInt } from '#lib/sim/index.ts';
+import { formatGeneratedId } from '../../families/id.ts';
+import { maxIncidentSeed } from '../../labs/incidents/id.ts';
 import {
   type ExamDomain,
   formatIncidentId,
@@ -7,8 +9,6 @@ import {
   parseIncidentId,
   type Syllabus,
 } from '../../labs/index.ts';
-import { formatGeneratedId } from '../../families/id.ts';
-import { maxIncidentSeed } from '../../labs/incidents/id.ts';
 import { never } from './history.ts';
 import type { StudyModel } from './model.ts';
 import type { SkillStanding } from './practiceLevel.ts';

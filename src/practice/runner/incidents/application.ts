@@ -1,16 +1,16 @@
 // Deploys the healthy application of an incident. The build does this in advance for every set of names.
 import { Cluster, type ClusterState } from '#cluster/index.ts';
 import { fnv32 } from '#lib/sim/index.ts';
+import type { Release } from '#releases/index.ts';
 import {
+  declaredReleaseOf,
   fillPlaceholders,
   type IncidentCatalog,
   type Lab,
   prepareLab,
-  declaredReleaseOf,
   withReleaseValues,
 } from '../../labs/index.ts';
 import { createLabWorld } from '../world.ts';
-import type { Release } from '#releases/index.ts';
 
 export interface ApplicationDeployment {
   profile: Lab['profile'];

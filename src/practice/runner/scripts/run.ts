@@ -1,12 +1,13 @@
 // Runs shell scripts unattended on a cluster's hosts, in simulated time.
 import type { Cluster } from '#cluster/index.ts';
+import type { EffectLog } from '#lib/effects.ts';
 import { toPlainOutput } from '#lib/formats/terminalOutput.ts';
 import { maxScriptWork, scriptWorkLimit } from '#lib/limits.ts';
-import { type Wait, WorkBudget, CanceledError } from '#lib/sim/index.ts';
+import { CanceledError, type Wait, WorkBudget } from '#lib/sim/index.ts';
 import {
   CallbackSink,
-  describeCrash,
   type DriverProgram,
+  describeCrash,
   ShellInterpreter,
   type ShellIo,
   TextSource,
@@ -17,6 +18,7 @@ import {
   getUserAccount,
   SimulatedHostMachine,
 } from '#node/commands/index.ts';
+import { getInputLog, ShellInputLog } from '../../labs/checks/inputs.ts';
 import type { LabCluster, LabCommandResult, LabScript } from '../../labs/index.ts';
 import { createCommandEnvironment } from '../../terminal/commandEnvironment.ts';
 import { runWithFileWatch } from '../../terminal/hostFileWatcher.ts';
@@ -24,8 +26,6 @@ import { loginOf } from '../../terminal/login.ts';
 import { EndlessWait, runScripts, runToCompletion } from '../../terminal/scripts/driver.ts';
 import { ScriptProcess } from '../../terminal/scripts/process.ts';
 import { ScriptTrace } from './trace.ts';
-import type { EffectLog } from '#lib/effects.ts';
-import { getInputLog, ShellInputLog } from '../../labs/checks/inputs.ts';
 
 /** Opens a shell in the user's home directory. It has no terminal, so ssh, su and sudo run only commands. */
 export function openScriptShell(

@@ -1,8 +1,8 @@
 // Copies a lab's files to its hosts, and runs the background and foreground scripts of a page.
 import type { Cluster } from '#cluster/index.ts';
 import type { ShellChange } from '#cluster/state.ts';
-import { singleQuoted } from '#lib/formats/stringFormat.ts';
 import { printable } from '#lib/formats/printable.ts';
+import { singleQuoted } from '#lib/formats/stringFormat.ts';
 import { toPlainOutput } from '#lib/formats/terminalOutput.ts';
 import { getOwn } from '#lib/json.ts';
 import { maxScriptWork, scriptWorkLimit } from '#lib/limits.ts';
@@ -11,12 +11,12 @@ import { FileError, type ShellFileSystem } from '#linux/shell/index.ts';
 import { type HostMachine, startupScript } from '#node/commands/index.ts';
 import type { Lab, LabPage, LabScript, SetupProblem, SetupReport } from '../../labs/index.ts';
 import { withFileWatch } from '../../terminal/hostFileWatcher.ts';
-import { applyShellChanges, loginOf } from '../../terminal/login.ts';
-import { diffShellState, snapshotShell } from '../../terminal/shellState.ts';
 import type { TerminalState } from '../../terminal/index.ts';
+import { applyShellChanges, loginOf } from '../../terminal/login.ts';
 import { runScripts, type ScriptLimit } from '../../terminal/scripts/driver.ts';
-import { openScriptShell, TracedScript } from './run.ts';
 import { runInstantly } from '../../terminal/scripts/unattended.ts';
+import { diffShellState, snapshotShell } from '../../terminal/shellState.ts';
+import { openScriptShell, TracedScript } from './run.ts';
 
 const minute = 60_000;
 const setupLimits = { total: 120 * minute, withoutProgress: 10 * minute };

@@ -12,14 +12,19 @@ import {
   computeDrillStanding,
   explainMissingVim,
   findSlipChanges,
+  findSprintRecord,
   listAnswers,
   listBlockedDrills,
   listSprints,
-  findSprintRecord,
   type SlipChanges,
   sprintRound,
 } from '../../progress/study/index.ts';
+import { scoreLab } from '../../runner/score.ts';
+import { SessionError, type SessionStore } from '../sessionStore.ts';
+import { createDrillInput, type StartRequest } from '../starts/index.ts';
+import { loadOrPrepareStart } from '../starts/setup.ts';
 import { AnswerHistory } from './accuracy/index.ts';
+import { fillDrill, summarizeDrill } from './offers.ts';
 import { buildDrillResult, buildDrillRun, summarizeRound } from './results.ts';
 import {
   type DrillRoundPlan,
@@ -31,15 +36,10 @@ import {
   planVariedSprint,
   startWithEasiest,
 } from './rounds.ts';
-import { fillDrill, summarizeDrill } from './offers.ts';
 import type { QueuedDrill, RunningDrill, RunningRound } from './running.ts';
-import type { DrillRound, DrillSummary, DrillView } from './types.ts';
-import { createDrillInput, type StartRequest } from '../starts/index.ts';
-import { loadOrPrepareStart } from '../starts/setup.ts';
 import { planSkillRound } from './skillRound.ts';
-import { isMisplacement, planSlipRound, saveDrillSlip, addCorrection } from './slips.ts';
-import { scoreLab } from '../../runner/score.ts';
-import { SessionError, type SessionStore } from '../sessionStore.ts';
+import { addCorrection, isMisplacement, planSlipRound, saveDrillSlip } from './slips.ts';
+import type { DrillRound, DrillSummary, DrillView } from './types.ts';
 
 interface LineGrade {
   passed: boolean;

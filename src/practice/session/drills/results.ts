@@ -1,6 +1,7 @@
 // Builds the result of a drill, its saved run, and the summary of its round.
-import type { DrillRun } from '../../progress/index.ts';
+
 import { worksOffline } from '../../labs/index.ts';
+import type { DrillRun } from '../../progress/index.ts';
 import { computeSpeed, findSprintRecord, isMiss, sprintRound } from '../../progress/study/index.ts';
 import { computeRoundTotals } from './rounds.ts';
 import type { RunningDrill, RunningRound } from './running.ts';

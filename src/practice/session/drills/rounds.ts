@@ -1,18 +1,19 @@
 // Searches the drills, chooses those of a round, and computes the totals of rounds.
+
+import { didYouMean } from '#lib/formats/editDistance.ts';
+import { fnv32 } from '#lib/sim/index.ts';
 import {
-  translateKoreanTerms,
   type Drill,
   type DrillGroup,
   drillGroups,
   type Tutorial,
+  translateKoreanTerms,
   worksOffline,
 } from '../../labs/index.ts';
-import { didYouMean } from '#lib/formats/editDistance.ts';
-import { fnv32 } from '#lib/sim/index.ts';
 import type { DrillRun } from '../../progress/index.ts';
 import { isSprintDrill, sprintRound } from '../../progress/study/index.ts';
-import type { DrillRoundTotals, DrillSummary } from './types.ts';
 import { SessionError } from '../sessionStore.ts';
+import type { DrillRoundTotals, DrillSummary } from './types.ts';
 
 export interface DrillRoundPlan {
   name: string;

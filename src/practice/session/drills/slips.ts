@@ -5,13 +5,13 @@ import { fnv32 } from '#lib/sim/index.ts';
 import {
   parseSlipRound,
   type SavedSlip,
-  slipDescriptions,
   type SlipKind,
   type SlipSentence,
+  slipDescriptions,
   slipSentence,
 } from '../../labs/slips.ts';
 import { listAvailableDrills, listSlipDrills, slipRound } from '../../progress/study/index.ts';
-import { toSavedSlip, maskSlipCommand } from '../../review/savedSlips.ts';
+import { maskSlipCommand, toSavedSlip } from '../../review/savedSlips.ts';
 import { createMaskOfStates } from '../review/userChanges.ts';
 import type { SessionStore } from '../sessionStore.ts';
 import type { DrillMistake, DrillSlip } from './accuracy/types.ts';

@@ -1,8 +1,8 @@
 // The exam clock. It keeps running while the program is closed and stops during a pause.
 import { steadyTime } from '#lib/steadyClock.ts';
 import type { RunningExam, RunningTask } from '../../progress/index.ts';
-import type { SessionStore } from '../sessionStore.ts';
 import type { TimeSpan } from '../../review/record.ts';
+import type { SessionStore } from '../sessionStore.ts';
 
 export const minute = 60_000;
 

@@ -1,9 +1,9 @@
 // Plans the exam that consists of generated tasks and incidents.
 import { joinWithAnd } from '#lib/formats/stringFormat.ts';
-import { domains, examMinutes, type ExamPlan } from '../../labs/index.ts';
 import { drawGeneratedExam } from '../../families/exam.ts';
+import { domains, type ExamPlan, examMinutes } from '../../labs/index.ts';
 import { StudyModel } from '../../progress/study/index.ts';
-import { type SessionStore, SessionError } from '../sessionStore.ts';
+import { SessionError, type SessionStore } from '../sessionStore.ts';
 
 const leastMinutes = 10;
 

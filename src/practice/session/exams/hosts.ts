@@ -5,10 +5,10 @@ import type { ClusterState } from '#cluster/index.ts';
 import { type Hostnames, listProfileHosts } from '#cluster/profiles/names.ts';
 import { renameHosts, replaceHostnames } from '#cluster/renameHosts.ts';
 import type { TaskNumbers } from '#cluster/state.ts';
-import { type Lab, taskHosts, withValues } from '../../labs/index.ts';
-import type { RunningExam, RunningTask } from '../../progress/index.ts';
 import { deepCopy } from '#lib/json.ts';
 import { fnv32 } from '#lib/sim/index.ts';
+import { type Lab, taskHosts, withValues } from '../../labs/index.ts';
+import type { RunningExam, RunningTask } from '../../progress/index.ts';
 import type { TaskHosts } from '../starts/cache.ts';
 
 const nameOf = (number: number): string => `cka${1000 + (number % 9000)}`;

@@ -1,19 +1,20 @@
 // Runs exams. Each task has a separate cluster. One task is displayed and one is connected, which need not be the same.
 // The clock keeps running while the program is closed.
-import type { ExamRecord, RunningExam, RunningTask } from '../../progress/index.ts';
+
 import type { WrongHostWrite } from '../../progress/examRecord.ts';
+import type { ExamRecord, RunningExam, RunningTask } from '../../progress/index.ts';
 import { placementTest, StudyModel } from '../../progress/study/index.ts';
-import { type SessionStore, SessionError } from '../sessionStore.ts';
 import { DrillRunner } from '../drills/index.ts';
-import { displayedTaskOf, isOver, minute, readExamClock, setDisplayedTask } from './clock.ts';
 import { generateLabs } from '../generatedLabs.ts';
 import { endTest } from '../labs/grading.ts';
+import { SessionError, type SessionStore } from '../sessionStore.ts';
+import { displayedTaskOf, isOver, minute, readExamClock, setDisplayedTask } from './clock.ts';
 import { type ExamSelection, type PlannedExam, planExam } from './plan.ts';
-import { type ExamReport, buildExamReport } from './report.ts';
-import { createRunningExam, type ExamSummary, type ExamOptions, listExams, listLabsToFill } from './start.ts';
+import { buildExamReport, type ExamReport } from './report.ts';
+import { createRunningExam, type ExamOptions, type ExamSummary, listExams, listLabsToFill } from './start.ts';
 import { ExamTasks } from './tasks.ts';
-import { type ExamTask, type ExamView, examWarnings, buildExamView } from './view.ts';
 import { ExamTerminal } from './terminal.ts';
+import { buildExamView, type ExamTask, type ExamView, examWarnings } from './view.ts';
 
 function refuseWhenObsolete(exam: RunningExam, latest: RunningExam): void {
   if (latest.startedAt !== exam.startedAt || latest.pausedAt !== undefined)

@@ -1,24 +1,25 @@
 // Plans an exam: either a bundled one, or one drawn at random from all labs or from the user's selection.
-import { joinWithAnd } from '#lib/formats/stringFormat.ts';
+
 import { didYouMean } from '#lib/formats/editDistance.ts';
+import { joinWithAnd } from '#lib/formats/stringFormat.ts';
+import { fnv32, seededInt } from '#lib/sim/index.ts';
+import { generatedExamId } from '../../families/exam.ts';
 import {
-  type ExamDomain,
   domains,
   drawCustomExam,
-  timeLimitFor,
   drawExam,
+  type ExamDomain,
   type ExamPlan,
   isDomain,
   type Lab,
+  timeLimitFor,
 } from '../../labs/index.ts';
 import { failedLabs } from '../../progress/index.ts';
-import { generatedExamId } from '../../families/exam.ts';
-import { planGeneratedExam } from './generated.ts';
-import { fnv32, seededInt } from '#lib/sim/index.ts';
-import { withIncidentTasks } from './incidents.ts';
 import { placementTest, StudyModel } from '../../progress/study/index.ts';
+import { SessionError, type SessionStore } from '../sessionStore.ts';
+import { planGeneratedExam } from './generated.ts';
+import { withIncidentTasks } from './incidents.ts';
 import { drawPlacementTest, keepUnseenByDomain, keepUnseenForSize } from './unseen.ts';
-import { type SessionStore, SessionError } from '../sessionStore.ts';
 
 /** Filters and size for the `random` exam. By default it draws from all labs and is as long as the real exam. */
 export interface ExamSelection {

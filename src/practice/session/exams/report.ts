@@ -1,14 +1,15 @@
 // The exam report: results and explanations per task and check, scores by domain and competency, a comparison with
 // earlier attempts, and time usage.
-import { explainLab, type CheckResult, type ExamDomain, domains, domainWeights, type Lab } from '../../labs/index.ts';
-import type { ExamRecord, UserProgress, TaskRecord } from '../../progress/index.ts';
-import { estimateScoreAt, type ScoreRange } from '../../progress/study/index.ts';
+
 import type { Diagnosis } from '../../diagnosis/types.ts';
+import { type CheckResult, domains, domainWeights, type ExamDomain, explainLab, type Lab } from '../../labs/index.ts';
+import type { ExamRecord, TaskRecord, UserProgress } from '../../progress/index.ts';
+import { estimateScoreAt, type ScoreRange } from '../../progress/study/index.ts';
 import type { FaultChain, SavedDiagnosis } from '../../review/record.ts';
 import { buildExamAdvice, pointsEarned, type ReportCause, roundToTenth } from './advice.ts';
 import { labForTask } from './hosts.ts';
-import { type MistakeReport, findMistakes } from './mistakes.ts';
-import { tasksWithLostPoints, suggestPractice, type PracticeSuggestion, type PracticeSources } from './suggestions.ts';
+import { findMistakes, type MistakeReport } from './mistakes.ts';
+import { type PracticeSources, type PracticeSuggestion, suggestPractice, tasksWithLostPoints } from './suggestions.ts';
 
 export interface TaskReport extends Omit<TaskRecord, 'results'> {
   results: readonly CheckResult[];

@@ -1,23 +1,24 @@
 // Lists the available exams and starts one by assigning available labs to its tasks and drawing their values.
+
+import { fnv32 } from '#lib/sim/index.ts';
+import { generatedExamId } from '../../families/exam.ts';
 import {
   countAvailableTasks,
-  drawValues,
-  examMinutes,
-  type ExamPlan,
-  fillExamPlan,
-  type Lab,
-  withValues,
   declaredReleaseOf,
+  drawValues,
+  type ExamPlan,
+  examMinutes,
+  fillExamPlan,
   hasValues,
+  type Lab,
   pinRelease,
+  withValues,
 } from '../../labs/index.ts';
-import { type RunningExam, type RunningTask, isUnseenExam } from '../../progress/index.ts';
-import { generatedExamId } from '../../families/exam.ts';
-import { fnv32 } from '#lib/sim/index.ts';
+import { isUnseenExam, type RunningExam, type RunningTask } from '../../progress/index.ts';
 import { placementTest } from '../../progress/study/index.ts';
-import { type SessionStore, SessionError } from '../sessionStore.ts';
-import { assignTaskHostnames, nameClusterHosts } from './hosts.ts';
 import { generateLabs, isGeneratedLabId } from '../generatedLabs.ts';
+import { SessionError, type SessionStore } from '../sessionStore.ts';
+import { assignTaskHostnames, nameClusterHosts } from './hosts.ts';
 import { type ExamSelection, planExam } from './plan.ts';
 import { examWarnings } from './view.ts';
 

@@ -1,6 +1,7 @@
 // Suggests practice after an exam: the labs that lost the most points, with related documentation pages and drills.
-import type { ExamRecord, TaskRecord } from '../../progress/index.ts';
+
 import { type Lab, type LabOutline, worksOffline } from '../../labs/index.ts';
+import type { ExamRecord, TaskRecord } from '../../progress/index.ts';
 import {
   buildStudyPlan,
   listAvailableDrills,

@@ -1,40 +1,41 @@
 // Exam tasks. Each has a separate cluster, which is suspended while another task is connected and graded at the end.
-import { runCancelable } from '#lib/sim/index.ts';
+
+import { setSlowApiServer } from '#cluster/apiServerOutage.ts';
+import { copyClusterState } from '#cluster/copy.ts';
 import { Cluster, type ClusterState } from '#cluster/index.ts';
 import { bastionOf } from '#cluster/state.ts';
-import { setSlowApiServer } from '#cluster/apiServerOutage.ts';
-import type { ExamRecord, TaskRecord, RunningExam, RunningTask } from '../../progress/index.ts';
+import { runCancelable } from '#lib/sim/index.ts';
 import { givenFilesOf, type Lab, type LabScore, unopenedScore } from '../../labs/index.ts';
+import { describeLostSkills } from '../../labs/items/links.ts';
 import type { WrongHostWrite } from '../../progress/examRecord.ts';
-import { findWrongHostWrites } from './wrongHost.ts';
-import { type SessionStore, SessionError } from '../sessionStore.ts';
-import { describeSavedTask } from '../generatedLabs.ts';
-import { labForTask, sshHostsOfTask, withExamBastion } from './hosts.ts';
-import {
-  displayedTaskOf,
-  listTaskSpans,
-  examEndTime,
-  isOver,
-  minute,
-  accrueTaskTime,
-  setDisplayedTask,
-  sinceOpened,
-  elapsedExamTime,
-  examDeadline,
-  readExamClock,
-  wallDeadline,
-} from './clock.ts';
-import { excuseStartingState } from './mistakes.ts';
+import type { ExamRecord, RunningExam, RunningTask, TaskRecord } from '../../progress/index.ts';
+import type { TimeSpan } from '../../review/record.ts';
 import type { PreparedLabCluster } from '../../runner/prepare.ts';
-import { createTaskInput } from '../starts/index.ts';
-import { loadOrPrepareStart } from '../starts/setup.ts';
+import { scoreLab } from '../../runner/score.ts';
+import { describeSavedTask } from '../generatedLabs.ts';
 import { describeMissingLab } from '../labs/selection.ts';
 import { RecordedAttempt } from '../review/grading.ts';
 import { startRecording } from '../review/start.ts';
-import { scoreLab } from '../../runner/score.ts';
-import { copyClusterState } from '#cluster/copy.ts';
-import type { TimeSpan } from '../../review/record.ts';
-import { describeLostSkills } from '../../labs/items/links.ts';
+import { SessionError, type SessionStore } from '../sessionStore.ts';
+import { createTaskInput } from '../starts/index.ts';
+import { loadOrPrepareStart } from '../starts/setup.ts';
+import {
+  accrueTaskTime,
+  displayedTaskOf,
+  elapsedExamTime,
+  examDeadline,
+  examEndTime,
+  isOver,
+  listTaskSpans,
+  minute,
+  readExamClock,
+  setDisplayedTask,
+  sinceOpened,
+  wallDeadline,
+} from './clock.ts';
+import { labForTask, sshHostsOfTask, withExamBastion } from './hosts.ts';
+import { excuseStartingState } from './mistakes.ts';
+import { findWrongHostWrites } from './wrongHost.ts';
 
 /** The key under which a task's cluster and files are stored. */
 export const taskStorageKey = (n: number): string => `exam/${String(n).padStart(2, '0')}`;

@@ -1,8 +1,8 @@
 // The exam's terminal, which all tasks share: its saved tabs, and the clusters of the hosts that they are logged in to.
 import { Cluster } from '#cluster/index.ts';
 import type { RunningExam, RunningTask } from '../../progress/index.ts';
-import { SessionError, type SessionStore } from '../sessionStore.ts';
 import type { SavedShell, TerminalState } from '../../terminal/index.ts';
+import { SessionError, type SessionStore } from '../sessionStore.ts';
 import { findTaskOfHost } from './hosts.ts';
 import { taskStorageKey } from './tasks.ts';
 

@@ -1,22 +1,22 @@
 // Chooses the tasks for exams that should be new to the user: the placement test, and random exams without a seed.
 import { fnv32 } from '#lib/sim/index.ts';
+import { toPercentages } from '../../labs/exams/random.ts';
 import {
   domainWeights,
-  examMinutes,
   type ExamPlan,
+  examMinutes,
   incidentMinutes,
   type Lab,
   type LabOutline,
   shuffleLabs,
 } from '../../labs/index.ts';
-import { toPercentages } from '../../labs/exams/random.ts';
 import { examDomains } from '../../labs/lab.ts';
 import {
   findTestInDomain,
   listHeldLabs,
   placementTest,
-  shuffleSkills,
   type StudyModel,
+  shuffleSkills,
 } from '../../progress/study/index.ts';
 
 const sumMinutes = (labs: readonly LabOutline[]): number => labs.reduce((sum, { minutes }) => sum + minutes, 0);

@@ -2,7 +2,7 @@
 import type { Lab } from '../../labs/index.ts';
 import type { RunningExam, RunningTask } from '../../progress/index.ts';
 import type { SessionStore } from '../sessionStore.ts';
-import { displayedTaskOf, isOver, minute, sinceOpened, elapsedExamTime, readExamClock } from './clock.ts';
+import { displayedTaskOf, elapsedExamTime, isOver, minute, readExamClock, sinceOpened } from './clock.ts';
 import { sshHostsOfTask } from './hosts.ts';
 import { type ExamTasks, taskStorageKey, wasOpened } from './tasks.ts';
 

@@ -1,8 +1,8 @@
 // Finds the work that was meant for the displayed task, but was done on the host of another one. Reading ahead while
 // finishing a task is no mistake, so a write counts only if the displayed task names its target and the host's task does not.
 import type { CommandEffects, WriteRequest } from '#lib/effects.ts';
-import type { WrongHostWrite } from '../../progress/examRecord.ts';
 import type { Lab } from '../../labs/index.ts';
+import type { WrongHostWrite } from '../../progress/examRecord.ts';
 import type { RunningExam, RunningTask } from '../../progress/index.ts';
 import type { AttemptEvent } from '../../review/record.ts';
 import { maskSlipCommand } from '../../review/savedSlips.ts';

@@ -4,15 +4,15 @@ import { markNoticesSeen } from '#cluster/notices.ts';
 import { allMachines, workHostOf } from '#cluster/state.ts';
 import { seededInt } from '#lib/sim/index.ts';
 import { removeFile } from '#linux/host/index.ts';
-import type { SealedAnswer } from '../../families/finalChecks/cases.ts';
-import type { Lab } from '../../labs/index.ts';
 import { isDraftFile } from '../../diagnosis/files.ts';
+import { describeScripts } from '../../diagnosis/knownMistakes.ts';
 import { selectEffectiveLines } from '../../diagnosis/lines.ts';
 import { forkCluster, openShell, splitScript } from '../../diagnosis/scripts.ts';
 import type { DiagnosedTask, WorkStep } from '../../diagnosis/types.ts';
-import { describeScripts } from '../../diagnosis/knownMistakes.ts';
-import { SessionError } from '../sessionStore.ts';
+import type { SealedAnswer } from '../../families/finalChecks/cases.ts';
+import type { Lab } from '../../labs/index.ts';
 import { candidateHome } from '../../runner/userFiles.ts';
+import { SessionError } from '../sessionStore.ts';
 
 export const solutionName = 'solution.sh';
 

@@ -1,12 +1,12 @@
 // Explains a submitted final check with the task's Verify step, which runs on copies of the answer and of a right one.
 import type { ClusterState } from '#cluster/index.ts';
-import type { LabScore } from '../../labs/index.ts';
 import { type Difference, isRestart, isSameSubject, pathOf } from '../../diagnosis/compare/difference.ts';
 import { listStateDifferences } from '../../diagnosis/compare/index.ts';
 import { addUserFiles } from '../../diagnosis/files.ts';
 import { forkCluster } from '../../diagnosis/scripts.ts';
 import { applyEdits, listFailures } from '../../diagnosis/trial.ts';
 import type { DiagnosedTask } from '../../diagnosis/types.ts';
+import type { LabScore } from '../../labs/index.ts';
 import { normalizeOutputs } from '../../walkthrough/normalize.ts';
 import type { TypedLine } from '../../walkthrough/types.ts';
 import { findRevealingCommands, runVerification, type VerifyingCommand } from '../../walkthrough/verification.ts';

@@ -1,4 +1,6 @@
 // Final checks: tests whose task has already been answered, correctly or with one mistake.
+
+import { copyClusterState } from '#cluster/copy.ts';
 import { fnv32, runCancelable } from '#lib/sim/index.ts';
 import { drawAnswer, rankFinalCheckTasks } from '../../families/finalChecks/cases.ts';
 import { givenFilesOf, type LabScore, withValues } from '../../labs/index.ts';
@@ -14,7 +16,6 @@ import type { OpenLab } from '../labs/openLab.ts';
 import { fillOpenedLab, requireLabById } from '../labs/selection.ts';
 import { SessionError, type SessionStore } from '../sessionStore.ts';
 import { loadOrPrepareStart } from '../starts/setup.ts';
-import { copyClusterState } from '#cluster/copy.ts';
 import { listAnswerFiles, plantAnswer, sealAnswer, unsealAnswer } from './answer.ts';
 import { explainFinalCheck, type FinalCheckExplanation } from './explanation.ts';
 

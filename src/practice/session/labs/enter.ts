@@ -1,7 +1,7 @@
 // Opens a lab in two phases. Preparing is slow and saves nothing, so it can be canceled. Committing is one transaction.
 import { setSlowApiServer } from '#cluster/apiServerOutage.ts';
+import { copyClusterState } from '#cluster/copy.ts';
 import type { ClusterState } from '#cluster/index.ts';
-import { ensureLabRecord, type Opened, positionAt } from '../../progress/index.ts';
 import {
   firstPageOf,
   givenFilesOf,
@@ -12,16 +12,16 @@ import {
   withoutAnswerFiles,
   withValues,
 } from '../../labs/index.ts';
+import { ensureLabRecord, type Opened, positionAt } from '../../progress/index.ts';
+import type { AttemptHeader, AttemptSetup } from '../../review/record.ts';
 import { describeSavedTask, isGeneratedLabId } from '../generatedLabs.ts';
+import { startRecording } from '../review/start.ts';
+import { SessionError, type SessionStore } from '../sessionStore.ts';
+import { loadOrPrepareStart } from '../starts/setup.ts';
 import { endTest } from './grading.ts';
 import { drawNextAttemptValues } from './selection.ts';
-import { loadOrPrepareStart } from '../starts/setup.ts';
-import { leaveTutorialCluster } from './tutorialCluster.ts';
-import { startRecording } from '../review/start.ts';
-import type { AttemptHeader, AttemptSetup } from '../../review/record.ts';
-import { copyClusterState } from '#cluster/copy.ts';
 import { stepStartName } from './steps.ts';
-import { type SessionStore, SessionError } from '../sessionStore.ts';
+import { leaveTutorialCluster } from './tutorialCluster.ts';
 
 /** A new attempt at a lab, of which nothing has been saved yet. */
 export interface PreparedAttempt {

@@ -1,14 +1,15 @@
 // The entries of the lab list, and how the app and the command line filter them.
+
+import { getOwn } from '#lib/json.ts';
 import {
-  translateKoreanTerms,
   createLabMatcher,
   drawValues,
   type ExamDomain,
   isDomain,
   type Lab,
+  translateKoreanTerms,
   withValues,
 } from '../../labs/index.ts';
-import { getOwn } from '#lib/json.ts';
 import type { LabRecord } from '../../progress/index.ts';
 
 /** `due` means solved and due for review. `passed` means that a real cluster could grade only some checks, which passed. */

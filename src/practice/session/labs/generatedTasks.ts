@@ -1,10 +1,11 @@
 // The families of generated tasks with the user's results, and the choice of the next task.
+
+import { listTaskFamilies } from '../../families/families.ts';
+import type { TaskFamily, TaskLevel } from '../../families/family.ts';
 import { formatGeneratedId, parseGeneratedId } from '../../families/id.ts';
 import { pickGeneratedTask } from '../../families/index.ts';
-import type { TaskFamily, TaskLevel } from '../../families/family.ts';
-import { listTaskFamilies } from '../../families/families.ts';
 import { listSeenShapes } from '../generatedLabs.ts';
-import { type SessionStore, SessionError } from '../sessionStore.ts';
+import { SessionError, type SessionStore } from '../sessionStore.ts';
 
 export interface FamilySummary extends Pick<TaskFamily, 'id' | 'title' | 'domain' | 'skills'> {
   /** The number of tasks that were started and solved outside exams. */

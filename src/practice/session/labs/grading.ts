@@ -2,9 +2,9 @@
 import { setSlowApiServer } from '#cluster/apiServerOutage.ts';
 import type { Lab, LabScore } from '../../labs/index.ts';
 import type { Opened } from '../../progress/index.ts';
+import { scoreLab } from '../../runner/score.ts';
 import type { SessionStore } from '../sessionStore.ts';
 import { recordScore } from './results.ts';
-import { scoreLab } from '../../runner/score.ts';
 import { fillOpenedLab } from './selection.ts';
 
 export const gradeOpenLab = (store: SessionStore, lab: Lab, { before }: Opened): LabScore =>

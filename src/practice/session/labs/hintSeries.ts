@@ -1,9 +1,7 @@
 // Chooses the hints for the present state of the open lab.
 import { workHostOf } from '#cluster/state.ts';
 import { runCancelable } from '#lib/sim/index.ts';
-import type { Translations } from '../../i18n/index.ts';
-import { type CheckResult, checkStatusOf, type IncidentPlan, type Lab } from '../../labs/index.ts';
-import type { Opened } from '../../progress/index.ts';
+import { hidesFault } from '../../diagnosis/hidden.ts';
 import {
   type HintSeries,
   listChainHints,
@@ -12,14 +10,16 @@ import {
   listRequirementHints,
   omitKnownHints,
 } from '../../diagnosis/hints.ts';
-import type { Diagnosis } from '../../diagnosis/types.ts';
 import { findOpenFault } from '../../diagnosis/incidentHints.ts';
+import type { Diagnosis } from '../../diagnosis/types.ts';
+import { findFailureChain } from '../../diagnosis/why/failure.ts';
+import type { Translations } from '../../i18n/index.ts';
+import { type CheckResult, checkStatusOf, type IncidentPlan, type Lab } from '../../labs/index.ts';
+import type { Opened } from '../../progress/index.ts';
 import type { AttemptReviews } from '../review/index.ts';
 import type { SessionStore } from '../sessionStore.ts';
-import { findFailureChain } from '../../diagnosis/why/failure.ts';
 import { gradeOpenLab } from './grading.ts';
 import { commandNameOf } from './stepHint.ts';
-import { hidesFault } from '../../diagnosis/hidden.ts';
 
 const noEvidenceHint = 'The evidence of the original causes is gone. Check your work.';
 

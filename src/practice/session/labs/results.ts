@@ -1,4 +1,7 @@
 // Records the score and the help of the open lab in the user's progress.
+
+import { isSolvingScore, type Lab, type LabScore, playedLabPrefix } from '../../labs/index.ts';
+import { describeLostSkills } from '../../labs/items/links.ts';
 import {
   classifyMistakes,
   createEmptyProgress,
@@ -9,11 +12,9 @@ import {
   recordAttempt,
   type UserProgress,
 } from '../../progress/index.ts';
-import { isSolvingScore, type Lab, type LabScore, playedLabPrefix } from '../../labs/index.ts';
 import { describeSavedTask } from '../generatedLabs.ts';
 import type { SessionStore } from '../sessionStore.ts';
 import { readTimer, stopTimer, type TimerReading } from './timer.ts';
-import { describeLostSkills } from '../../labs/items/links.ts';
 
 /** For this long, a solution is fresh in the user's mind, and also applies to a new attempt at its lab. */
 const solutionMemory = 8 * 3600_000;

@@ -1,10 +1,11 @@
 // Looks up a lab by ID and picks the values that vary in its next attempt.
 import { didYouMean } from '#lib/formats/editDistance.ts';
+import { listTaskFamilies } from '../../families/families.ts';
 import {
-  type PlaceholderValues,
   drawValues,
   type Lab,
   maxPointsOf,
+  type PlaceholderValues,
   playedLabPrefix,
   selectRealClusterChecks,
 } from '../../labs/index.ts';
@@ -16,11 +17,10 @@ import {
   type Opened,
   type UserProgress,
 } from '../../progress/index.ts';
-import { listTaskFamilies } from '../../families/families.ts';
 import { labForTask } from '../exams/hosts.ts';
 import { generateLab, isGeneratedLabId } from '../generatedLabs.ts';
+import { SessionError, type SessionStore } from '../sessionStore.ts';
 import type { LabSummary } from './filter.ts';
-import { type SessionStore, SessionError } from '../sessionStore.ts';
 
 /** The ID of an incident or of a generated task is accepted too, and generates that lab. */
 export function requireLabById(store: SessionStore, id: string): Lab {

@@ -1,20 +1,21 @@
 // The worked solutions of the open lab, of recorded attempts and of exam tasks. Getting one records nothing.
-import { isReadOnly } from '../../walkthrough/readOnly.ts';
+
+import { copyClusterState } from '#cluster/copy.ts';
 import { Cluster, type ClusterState } from '#cluster/index.ts';
 import { runCancelable } from '#lib/sim/index.ts';
-import type { ExamRecord } from '../../progress/index.ts';
 import { explainLab, givenFilesOf, type Lab, type LabSnapshot } from '../../labs/index.ts';
-import { labForTask } from '../exams/hosts.ts';
-import { recordSolution } from './results.ts';
+import type { ExamRecord } from '../../progress/index.ts';
 import { scoreLab } from '../../runner/score.ts';
+import { deriveWalkthrough, listScriptSteps } from '../../walkthrough/derive.ts';
+import { isReadOnly } from '../../walkthrough/readOnly.ts';
+import { listTypedLines, type WalkthroughStep } from '../../walkthrough/types.ts';
+import { typeActions } from '../../walkthrough/typing.ts';
+import { labForTask } from '../exams/hosts.ts';
 import { type AttemptSnapshot, RecordedAttempt, savedSnapshot } from '../review/grading.ts';
 import { SessionError, type SessionStore } from '../sessionStore.ts';
 import { createTaskInput } from '../starts/index.ts';
 import { loadOrPrepareStart } from '../starts/setup.ts';
-import { copyClusterState } from '#cluster/copy.ts';
-import { deriveWalkthrough, listScriptSteps } from '../../walkthrough/derive.ts';
-import { listTypedLines, type WalkthroughStep } from '../../walkthrough/types.ts';
-import { typeActions } from '../../walkthrough/typing.ts';
+import { recordSolution } from './results.ts';
 
 export type { TypedLine, WalkthroughAction, WalkthroughStep } from '../../walkthrough/types.ts';
 

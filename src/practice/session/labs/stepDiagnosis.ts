@@ -1,10 +1,11 @@
 // Diagnoses the open step of a lab with steps. Such a lab has no record, so the state at the start of the step is kept.
-import { type CheckResult, labAtPage } from '../../labs/index.ts';
+
+import { copyClusterState } from '#cluster/copy.ts';
 import { diagnose } from '../../diagnosis/index.ts';
 import type { DiagnosisResult } from '../../diagnosis/types.ts';
+import { type CheckResult, labAtPage } from '../../labs/index.ts';
 import { guardDiagnosis, optionsOfBudget } from '../review/diagnosis.ts';
 import type { SessionStore } from '../sessionStore.ts';
-import { copyClusterState } from '#cluster/copy.ts';
 import { fillOpenedLab } from './selection.ts';
 import { stepStartName } from './steps.ts';
 

@@ -1,30 +1,31 @@
 // Moves through the pages of the open lab, if it has steps.
+
+import { copyClusterState } from '#cluster/copy.ts';
 import { runCancelable } from '#lib/sim/index.ts';
 import { isScriptCheck, type Lab, type LabScore, type SetupReport } from '../../labs/index.ts';
 import type { Opened, StepPosition } from '../../progress/index.ts';
 import { mergeSetupReports, openLabPage } from '../../runner/pages.ts';
-import { readTimer, stopTimer } from './timer.ts';
-import { fillOpenedLab } from './selection.ts';
-import { type SessionStore, SessionError } from '../sessionStore.ts';
 import type { TerminalState } from '../../terminal/index.ts';
-import { copyClusterState } from '#cluster/copy.ts';
+import { SessionError, type SessionStore } from '../sessionStore.ts';
+import { fillOpenedLab } from './selection.ts';
+import { readTimer, stopTimer } from './timer.ts';
 
 export {
   commandsOf,
-  isTutorial,
-  tutorialStepAt,
   firstPageOf,
   formatBlockLabel,
+  isTutorial,
+  type LabSource,
   labAtPage,
   labPageAt,
-  type LabSource,
   type MissingRequirement,
   parsePage,
   playedLabPrefix,
-  renderPage,
   type RunnableBlock,
+  renderPage,
   type SetupProblem,
   type SetupReport,
+  tutorialStepAt,
 } from '../../labs/index.ts';
 export { viewedPageOf } from '../../progress/index.ts';
 

@@ -1,8 +1,8 @@
 // Switches between the sandbox and the temporary cluster of a tutorial that names a profile. As during a lab, the
 // sandbox is backed up meanwhile. Call these functions in a transaction.
 import type { ClusterState } from '#cluster/index.ts';
-import type { SavedTerminalState } from '../../progress/index.ts';
 import type { Tutorial } from '../../labs/index.ts';
+import type { SavedTerminalState } from '../../progress/index.ts';
 import { SessionError, type SessionStore } from '../sessionStore.ts';
 import { loadOrPrepareStart } from '../starts/setup.ts';
 

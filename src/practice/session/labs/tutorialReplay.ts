@@ -4,13 +4,13 @@ import type { Cluster } from '#cluster/index.ts';
 import { readFile, writeFile } from '#linux/host/index.ts';
 import { FileError, resolveShellPath, tryReadFile } from '#linux/shell/index.ts';
 import { applyEdit, commandsOf, type Tutorial, type TutorialStep } from '../../labs/index.ts';
+import { openLabPage, runIgnoringFailures } from '../../runner/pages.ts';
+import { candidateHome } from '../../runner/userFiles.ts';
+import { createLabWorld } from '../../runner/world.ts';
+import type { TerminalState, UserTerminal } from '../../terminal/index.ts';
 import { EndlessWait } from '../../terminal/scripts/driver.ts';
 import type { WaitAnswers } from '../../terminal/scripts/unattended.ts';
 import { createTerminal, runInSimulatedTime } from '../../terminal/scripts/userScript.ts';
-import type { TerminalState, UserTerminal } from '../../terminal/index.ts';
-import { candidateHome } from '../../runner/userFiles.ts';
-import { createLabWorld } from '../../runner/world.ts';
-import { openLabPage, runIgnoringFailures } from '../../runner/pages.ts';
 import { readUserFile, StepTracker, type TypedCommand } from './stepTracker.ts';
 
 /** The time for the user to read the step or the output, and for the cluster to act on a command. */

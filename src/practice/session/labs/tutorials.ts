@@ -1,35 +1,36 @@
 // Lists the tutorials, and follows the user through the steps of one.
+
+import { Cluster } from '#cluster/index.ts';
 import { didYouMean } from '#lib/formats/editDistance.ts';
 import { printable } from '#lib/formats/printable.ts';
 import { deepEqual } from '#lib/json.ts';
 import { runCancelable } from '#lib/sim/index.ts';
-import { Cluster } from '#cluster/index.ts';
+import { findFollowUp } from '../../families/followUp.ts';
 import {
   commandsOf,
-  PreparationError,
   type Lab,
+  PreparationError,
   type Tutorial,
   tutorialStepAt,
   type UnmetCondition,
 } from '../../labs/index.ts';
-import { findFollowUp } from '../../families/followUp.ts';
 import {
   findReplacementStep,
   finishTutorial,
   forgetTutorialPositions,
   positionAt,
-  saveTutorialPosition,
   type StepPosition,
-  tutorialPositionOf,
+  saveTutorialPosition,
   type TutorialState,
+  tutorialPositionOf,
   tutorialStateOf,
   viewedPageOf,
 } from '../../progress/index.ts';
 import { explainMissingVim, listBlockedTutorials } from '../../progress/study/index.ts';
-import { SessionError, type SessionStore } from '../sessionStore.ts';
-import type { TerminalState } from '../../terminal/index.ts';
-import { loadOrPrepareStart } from '../starts/setup.ts';
 import { openLabPage } from '../../runner/pages.ts';
+import type { TerminalState } from '../../terminal/index.ts';
+import { SessionError, type SessionStore } from '../sessionStore.ts';
+import { loadOrPrepareStart } from '../starts/setup.ts';
 import { type OpenSteps, viewSteps } from './steps.ts';
 import { checkTutorialStep, readUserFile, type StepStatus, StepTracker, type TypedCommand } from './stepTracker.ts';
 import {

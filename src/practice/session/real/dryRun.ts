@@ -1,12 +1,12 @@
 // Predicts the objects that a lab would create on a real cluster by running its setup on a simulated cluster with the
 // same restrictions.
 import { Cluster, type ClusterState } from '#cluster/index.ts';
-import { givenFilesOf, type Lab, PreparationError, prepareLab, type LabCluster } from '../../labs/index.ts';
+import { givenFilesOf, type Lab, type LabCluster, PreparationError, prepareLab } from '../../labs/index.ts';
 import type { ClusterObjectRef } from '../../progress/index.ts';
-import { SessionError } from '../sessionStore.ts';
 import { candidateHome, writeFilesToBase } from '../../runner/userFiles.ts';
 import { createLabWorld } from '../../runner/world.ts';
-import { RealClusterGuard, namespacesIn } from './guard.ts';
+import { SessionError } from '../sessionStore.ts';
+import { namespacesIn, RealClusterGuard } from './guard.ts';
 
 export interface LabDryRun {
   made: readonly ClusterObjectRef[];

@@ -1,8 +1,9 @@
 // Restricts a lab on a real cluster to creating new objects and working in the namespaces that it created. All other
 // writes are rejected.
-import { deepCopy, getOwn, type Json } from '#lib/json.ts';
+
 import { parseRequestInfo } from '#kubernetes/apiserver/route.ts';
 import type { ApiRequest, ApiResponse, Transport } from '#kubernetes/client/index.ts';
+import { deepCopy, getOwn, type Json } from '#lib/json.ts';
 import type { ClusterObjectRef } from '../../progress/index.ts';
 
 /** The label on every object that a lab creates. Its value identifies the attempt. */

@@ -1,29 +1,30 @@
 // Runs labs on a real cluster: sets them up in dedicated namespaces, grades them, and deletes their resources.
+
+import type { Client } from '#kubernetes/client/index.ts';
 import { errorMessage } from '#lib/errors.ts';
 import { deepCopy } from '#lib/json.ts';
-import type { Client } from '#kubernetes/client/index.ts';
 import {
+  captureLabSnapshot,
+  declaredReleaseOf,
   givenFilesOf,
   gradeOnRealCluster,
-  selectRealClusterChecks,
-  type Lab,
-  prepareLab,
-  captureLabSnapshot,
-  type LabScore,
-  withValues,
-  declaredReleaseOf,
   hasValues,
+  type Lab,
+  type LabScore,
+  prepareLab,
+  selectRealClusterChecks,
+  withValues,
 } from '../../labs/index.ts';
-import { type ClusterObjectRef, type Opened, type RealCluster, ensureLabRecord } from '../../progress/index.ts';
-import { requireLabById, drawNextAttemptValues } from '../labs/selection.ts';
-import { type SessionStore, SessionError } from '../sessionStore.ts';
-import { RealClusterGuard, attemptLabel, readOnlyTransport } from './guard.ts';
-import { formatObjectName, type RealLabPlan, planRealLab, getClusterUid } from './plan.ts';
+import { type ClusterObjectRef, ensureLabRecord, type Opened, type RealCluster } from '../../progress/index.ts';
+import { drawNextAttemptValues, requireLabById } from '../labs/selection.ts';
+import { SessionError, type SessionStore } from '../sessionStore.ts';
 import { dryRunLab } from './dryRun.ts';
+import { attemptLabel, RealClusterGuard, readOnlyTransport } from './guard.ts';
+import { formatObjectName, getClusterUid, planRealLab, type RealLabPlan } from './plan.ts';
 import { awaitingServiceAccounts, clientOf, type RealServer, realWorld } from './world.ts';
 
-export { createRealClusterStore } from './sessionStore.ts';
 export { formatObjectName, type RealLabPlan } from './plan.ts';
+export { createRealClusterStore } from './sessionStore.ts';
 export { listManualSteps } from './verification.ts';
 export type { RealServer } from './world.ts';
 

@@ -1,11 +1,11 @@
 // Preflight checks for a lab on a real cluster: identifies the cluster and user, and checks for name conflicts and
 // missing permissions.
 import type { Client } from '#kubernetes/client/index.ts';
-import { type PlaceholderValues, type Lab, describeTarget } from '../../labs/index.ts';
+import { describeTarget, type Lab, type PlaceholderValues } from '../../labs/index.ts';
 import type { ClusterObjectRef } from '../../progress/index.ts';
 import { SessionError } from '../sessionStore.ts';
-import { attemptLabel, readOnlyTransport } from './guard.ts';
 import type { LabDryRun } from './dryRun.ts';
+import { attemptLabel, readOnlyTransport } from './guard.ts';
 import { clientOf, type RealServer } from './world.ts';
 
 export interface RealLabPlan extends LabDryRun {

@@ -2,13 +2,13 @@
 // be forked.
 import { ApiClient, type Client, type Transport } from '#kubernetes/client/index.ts';
 import { formatKubeconfig } from '#kubernetes/client/kubeconfig.ts';
-import type { ClusterObjectRef } from '../../progress/index.ts';
+import type { Instant } from '#lib/sim/index.ts';
 import type { RealClusterWorld } from '../../labs/index.ts';
+import type { ClusterObjectRef } from '../../progress/index.ts';
+import { runKubectlAsAdmin } from '../../runner/world.ts';
+import type { ProgramClock } from '../../terminal/scripts/process.ts';
 import { namespacesIn } from './guard.ts';
 import { isPodInTransition, PodWatcher } from './podWatcher.ts';
-import type { Instant } from '#lib/sim/index.ts';
-import type { ProgramClock } from '../../terminal/scripts/process.ts';
-import { runKubectlAsAdmin } from '../../runner/world.ts';
 
 /** The API server that the user's kubeconfig points to. The transport adds the credentials to each request. */
 export interface RealServer {

@@ -1,9 +1,10 @@
 // The common mistakes and other solutions of a lab, from the scripts that its proofs run.
-import type { Lab } from '../../labs/index.ts';
-import type { GradingTarget, RecordedAttempt } from './grading.ts';
+
 import { describeScripts } from '../../diagnosis/knownMistakes.ts';
+import type { Lab } from '../../labs/index.ts';
 import type { StateGrade } from '../../review/record.ts';
 import type { LabAlternatives } from '../../review/types.ts';
+import type { GradingTarget, RecordedAttempt } from './grading.ts';
 
 export const noAlternatives: LabAlternatives = { commonMistakes: [], otherSolutions: [] };
 

@@ -1,27 +1,28 @@
 // Diagnoses the last state of a recorded attempt. The result is saved with the record, so that a check, the hints, `why`
 // and the reports show the same one.
-import { isReadOnly } from '../../walkthrough/readOnly.ts';
+
 import type { ClusterState } from '#cluster/index.ts';
 import { deepEqual } from '#lib/json.ts';
 import { CanceledError } from '#lib/sim/index.ts';
 import { describeCrash } from '#linux/shell/crash.ts';
-import { type CheckResult, checkStatusOf, givenFilesOf } from '../../labs/index.ts';
+import { noChanges, type UserChanges } from '../../diagnosis/concealment.ts';
 import { addUserFiles } from '../../diagnosis/files.ts';
-import { diagnose, type DiagnosisOptions } from '../../diagnosis/index.ts';
+import { type DiagnosisOptions, diagnose } from '../../diagnosis/index.ts';
+import { findOmittedItem } from '../../diagnosis/omission.ts';
+import { findUserChanges } from '../../diagnosis/readChanges.ts';
 import { forkCluster } from '../../diagnosis/scripts.ts';
 import { listFailures } from '../../diagnosis/trial.ts';
 import type { DiagnosedTask, DiagnosisResult, WorkStep } from '../../diagnosis/types.ts';
-import { type SessionStore, SessionError } from '../sessionStore.ts';
-import { loadOrPrepareStart } from '../starts/setup.ts';
 import { findFailureChain } from '../../diagnosis/why/failure.ts';
-import { RecordedAttempt } from './grading.ts';
-import { proveSlips } from './provedSlips.ts';
+import { type CheckResult, checkStatusOf, givenFilesOf } from '../../labs/index.ts';
 import type { FaultChain, SavedDiagnosis } from '../../review/record.ts';
 import { isFailureStatus } from '../../review/slips.ts';
 import { createAttemptClock } from '../../review/time.ts';
-import { noChanges, type UserChanges } from '../../diagnosis/concealment.ts';
-import { findUserChanges } from '../../diagnosis/readChanges.ts';
-import { findOmittedItem } from '../../diagnosis/omission.ts';
+import { isReadOnly } from '../../walkthrough/readOnly.ts';
+import { SessionError, type SessionStore } from '../sessionStore.ts';
+import { loadOrPrepareStart } from '../starts/setup.ts';
+import { RecordedAttempt } from './grading.ts';
+import { proveSlips } from './provedSlips.ts';
 
 /** About one second and five seconds. A command that also has a verdict to print is quick. */
 export const maxDiagnosisWork = { quick: 120_000, patient: 600_000 };

@@ -2,10 +2,10 @@
 import type { Instant } from '#lib/sim/index.ts';
 import type { Lab } from '../../labs/index.ts';
 import type { LabAttempt, TaskRecord, UserProgress } from '../../progress/index.ts';
-import { refuseHelp } from '../labs/enter.ts';
-import { type SessionStore, SessionError } from '../sessionStore.ts';
-import { RecordedAttempt } from './grading.ts';
 import type { AttemptHeader, RecordedScore } from '../../review/record.ts';
+import { refuseHelp } from '../labs/enter.ts';
+import { SessionError, type SessionStore } from '../sessionStore.ts';
+import { RecordedAttempt } from './grading.ts';
 import { createSecretMask, listUserChanges, type UserChanges } from './userChanges.ts';
 
 /** An attempt, or an exam task. Its record may have been deleted, and a lab on a real cluster has none. */

@@ -1,8 +1,12 @@
 // Loads and grades the recorded states of an attempt. Each distinct state is graded once, and its grade is cached.
-import { runCancelable } from '#lib/sim/index.ts';
+
+import { copyClusterState } from '#cluster/copy.ts';
 import { Cluster, type ClusterState } from '#cluster/index.ts';
 import { workHostOf } from '#cluster/state.ts';
 import { getOwn } from '#lib/json.ts';
+import { runCancelable } from '#lib/sim/index.ts';
+import { findOpenFault } from '../../diagnosis/incidentHints.ts';
+import type { CheckSpec } from '../../labs/checks/kind.ts';
 import {
   type CheckResult,
   checkStatusOf,
@@ -11,19 +15,16 @@ import {
   type LabScore,
   resolveCheckAliases,
 } from '../../labs/index.ts';
-import { labForTask } from '../exams/hosts.ts';
-import { findOpenFault } from '../../diagnosis/incidentHints.ts';
-import { scoreLab } from '../../runner/score.ts';
-import { EndlessWait } from '../../terminal/scripts/driver.ts';
-import { runScript } from '../../terminal/scripts/userScript.ts';
-import type { SessionStore } from '../sessionStore.ts';
-import { candidateHome } from '../../runner/userFiles.ts';
-import { copyClusterState } from '#cluster/copy.ts';
 import type { AttemptRecord, AttemptStore, StateGrade } from '../../review/record.ts';
 import type { GradeSeries } from '../../review/slips.ts';
 import { buildTimeline, type Checkpoint, listCheckpoints, type Timeline } from '../../review/timeline.ts';
 import type { GradingProgress } from '../../review/types.ts';
-import type { CheckSpec } from '../../labs/checks/kind.ts';
+import { scoreLab } from '../../runner/score.ts';
+import { candidateHome } from '../../runner/userFiles.ts';
+import { EndlessWait } from '../../terminal/scripts/driver.ts';
+import { runScript } from '../../terminal/scripts/userScript.ts';
+import { labForTask } from '../exams/hosts.ts';
+import type { SessionStore } from '../sessionStore.ts';
 
 /** With this, another process reads a record exactly as the app did, although the attempt may have continued. */
 export interface AttemptSnapshot {

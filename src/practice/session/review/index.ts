@@ -1,13 +1,15 @@
 // The user's actions on recorded attempts: list, review, retry and delete them.
 import { type Instant, runCancelable } from '#lib/sim/index.ts';
-import { type SessionStore, SessionError } from '../sessionStore.ts';
+import { withoutAnswer } from '../../diagnosis/phrases.ts';
+import type { CheckDiagnosis, DiagnosedScore, Diagnosis, DiagnosisResult } from '../../diagnosis/types.ts';
 import type { CheckResult, Lab, LabScore } from '../../labs/index.ts';
 import { type ExamRecord, findReservingExam } from '../../progress/index.ts';
+import type { AttemptHeader, AttemptStore, SavedDiagnosis } from '../../review/record.ts';
+import type { AttemptReview, GradingProgress, LabAlternatives } from '../../review/types.ts';
 import { refuseHelp } from '../labs/enter.ts';
 import { diagnoseOpenStep } from '../labs/stepDiagnosis.ts';
+import { SessionError, type SessionStore } from '../sessionStore.ts';
 import { listAlternatives, noAlternatives } from './alternatives.ts';
-import { Disputes } from './disputes.ts';
-import { RecordedAttempt } from './grading.ts';
 import {
   diagnoseAttempt,
   diagnoseGradedAttempt,
@@ -15,23 +17,21 @@ import {
   maxDiagnosisWork,
   mayHaveStarted,
 } from './diagnosis.ts';
-import { withoutAnswer } from '../../diagnosis/phrases.ts';
-import type { CheckDiagnosis, DiagnosedScore, Diagnosis, DiagnosisResult } from '../../diagnosis/types.ts';
-import type { AttemptHeader, AttemptStore, SavedDiagnosis } from '../../review/record.ts';
+import { Disputes } from './disputes.ts';
+import { RecordedAttempt } from './grading.ts';
 import { retryFrom } from './retry.ts';
 import { saveExamSlips, trackOpenSlips } from './slipRecording.ts';
 import {
   completeStagedResult,
+  type StagedResult,
+  StagedReview,
   stageAlternatives,
   stageDiagnosis,
   stageExamDiagnoses,
-  type StagedResult,
-  StagedReview,
 } from './staged.ts';
-import type { AttemptReview, GradingProgress, LabAlternatives } from '../../review/types.ts';
 
-export type { DisputedAttempt, DisputeReport } from './disputes.ts';
 export { isFailureStatus } from '../../review/slips.ts';
+export type { DisputedAttempt, DisputeReport } from './disputes.ts';
 export {
   completeStagedResult,
   type ReviewJob,
@@ -39,10 +39,12 @@ export {
   runReviewJob,
   type StagedResult,
 } from './staged.ts';
+
 import { concealChecks } from '../../diagnosis/concealment.ts';
-import { keepsSecret } from '../labs/secret.ts';
 import type { SideEffect } from '../../sideEffects/types.ts';
+import { keepsSecret } from '../labs/secret.ts';
 import { findAttemptSideEffects } from './sideEffects.ts';
+
 export type { AttemptReview, LabAlternatives, ReviewedCheck, ReviewedCommand } from '../../review/types.ts';
 
 /** `header` is undefined if the record cannot be read. */

@@ -1,7 +1,7 @@
 // The jobs that run while the user works on a lab, so that its solution and its result open without a wait.
 import { fillOpenedLab } from '../labs/selection.ts';
-import type { SessionStore } from '../sessionStore.ts';
 import type { Solutions } from '../labs/solution.ts';
+import type { SessionStore } from '../sessionStore.ts';
 import { RecordedAttempt, savedSnapshot } from './grading.ts';
 import type { ReviewJob, ReviewJobResult } from './staged.ts';
 

@@ -2,6 +2,7 @@
 import { toSlipSentence } from '../../diagnosis/phrases.ts';
 import type { Diagnosis } from '../../diagnosis/types.ts';
 import { type CheckResult, checkStatusOf } from '../../labs/index.ts';
+import type { TaskItem } from '../../labs/items/text.ts';
 import { mergeSlips, type SlipKind, type SlipSentence, slipSentence } from '../../labs/slips.ts';
 import { sumPointsLostTo } from '../../progress/index.ts';
 import type { SavedDiagnosis } from '../../review/record.ts';
@@ -10,7 +11,6 @@ import { findUnverifiedCommand, slipKindOf } from '../../review/slips.ts';
 import type { TimelineStep } from '../../review/timeline.ts';
 import type { RecordedAttempt } from './grading.ts';
 import { createMaskOfStates } from './userChanges.ts';
-import type { TaskItem } from '../../labs/items/text.ts';
 
 interface ProvedSlip {
   kind: SlipKind;

@@ -1,7 +1,6 @@
 // Builds the review of an attempt from its steps and their grades.
 import type { Lab } from '../../labs/index.ts';
 import { timeFaults } from '../../review/evidence.ts';
-import type { RecordedAttempt } from './grading.ts';
 import type { StateGrade } from '../../review/record.ts';
 import { findSlips, type GradeSeries } from '../../review/slips.ts';
 import { type AttemptClock, computeTimeBreakdown, createAttemptClock } from '../../review/time.ts';
@@ -14,6 +13,7 @@ import type {
   ReviewedCommand,
   ShorterCommand,
 } from '../../review/types.ts';
+import type { RecordedAttempt } from './grading.ts';
 
 const findCheck = (grade: StateGrade | undefined, id: string) => grade?.checks.find((check) => check.id === id);
 

@@ -1,12 +1,12 @@
 // Retry from here: opens an attempt's lab as practice, with the cluster and files as they were before a command.
 import type { ClusterState } from '#cluster/index.ts';
 import { printable } from '#lib/formats/printable.ts';
-import { candidateHome } from '../../runner/userFiles.ts';
-import { type SessionStore, SessionError } from '../sessionStore.ts';
-import type { SavedShell, TerminalState } from '../../terminal/index.ts';
-import type { RecordedAttempt } from './grading.ts';
 import type { TimelineStep } from '../../review/timeline.ts';
+import { candidateHome } from '../../runner/userFiles.ts';
+import type { SavedShell, TerminalState } from '../../terminal/index.ts';
 import { commitAttempt } from '../labs/enter.ts';
+import { SessionError, type SessionStore } from '../sessionStore.ts';
+import type { RecordedAttempt } from './grading.ts';
 
 /** Returns the state before a command. Throws if there is no such command, or its state is not available. */
 export function loadStateBefore(

@@ -1,19 +1,19 @@
 // Results that can be shown at once and are completed by slow jobs, which may run in another process.
 import { runCancelable } from '#lib/sim/index.ts';
+import { withoutAnswer } from '../../diagnosis/phrases.ts';
 import type { CheckResult, Lab } from '../../labs/index.ts';
 import type { TaskRecord } from '../../progress/index.ts';
-import { withoutAnswer } from '../../diagnosis/phrases.ts';
-import { type SessionStore, SessionError } from '../sessionStore.ts';
-import { Solutions, type WalkthroughStep } from '../labs/solution.ts';
-import { listAlternatives, listUngradedForMistakes, noAlternatives } from './alternatives.ts';
 import { traceFaults } from '../../review/chains.ts';
-import { type AttemptSnapshot, type GradingTarget, RecordedAttempt } from './grading.ts';
-import { diagnoseGradedAttempt, readGradedDiagnosis } from './diagnosis.ts';
 import type { FaultChain, SavedDiagnosis, StateGrade } from '../../review/record.ts';
-import { buildReview } from './report.ts';
 import { suggestShorterCommands } from '../../review/shorter.ts';
 import type { AttemptReview, LabAlternatives, ShorterCommand } from '../../review/types.ts';
 import type { SideEffect } from '../../sideEffects/types.ts';
+import { Solutions, type WalkthroughStep } from '../labs/solution.ts';
+import { SessionError, type SessionStore } from '../sessionStore.ts';
+import { listAlternatives, listUngradedForMistakes, noAlternatives } from './alternatives.ts';
+import { diagnoseGradedAttempt, readGradedDiagnosis } from './diagnosis.ts';
+import { type AttemptSnapshot, type GradingTarget, RecordedAttempt } from './grading.ts';
+import { buildReview } from './report.ts';
 import { canHaveSideEffects, findAttemptSideEffects } from './sideEffects.ts';
 
 export interface ReviewJob {

@@ -1,8 +1,8 @@
 // Starts the record of an attempt.
 import type { ClusterState } from '#cluster/index.ts';
+import type { AttemptHeader, AttemptSetup } from '../../review/record.ts';
 import { labForTask } from '../exams/hosts.ts';
 import type { SessionStore } from '../sessionStore.ts';
-import type { AttemptHeader, AttemptSetup } from '../../review/record.ts';
 
 /**
  * Tags the cluster, so that every process that uses it records to the same attempt. Call in the transaction that writes

@@ -5,8 +5,8 @@ import { ApiError } from '#kubernetes/apimachinery/status.ts';
 import { builtInResources } from '#kubernetes/apis/resources.ts';
 import { deepEqual, getOwn, isObject, type Json } from '#lib/json.ts';
 import { toYaml } from '#lib/yaml/yaml.ts';
-import type { RecordedAttempt } from './grading.ts';
 import { SecretMask } from '../../review/secretMask.ts';
+import type { RecordedAttempt } from './grading.ts';
 
 interface UserChange {
   name: string;

@@ -10,12 +10,12 @@ import {
   listUnmetRequirements,
   withoutAnswerFiles,
 } from '../../labs/index.ts';
-import { withTaskHosts } from '../exams/hosts.ts';
 import { deploymentKeyOf } from '../../runner/incidents/application.ts';
 import { type PreparedLabCluster, prepareLabCluster, runLabSetup } from '../../runner/prepare.ts';
 import { scoreLab } from '../../runner/score.ts';
-import type { SessionStore } from '../sessionStore.ts';
 import { createLabWorld } from '../../runner/world.ts';
+import { withTaskHosts } from '../exams/hosts.ts';
+import type { SessionStore } from '../sessionStore.ts';
 import type { PreparedStart, StartInput } from './cache.ts';
 
 /** Prepares the cluster for a drill, including the directory for answer files. */

@@ -1,11 +1,11 @@
 // Adds the cause to each failed check that has one.
 import { runCancelable } from '#lib/sim/index.ts';
+import { hidesFault } from '../../diagnosis/hidden.ts';
+import { mayHaveCause } from '../../diagnosis/why/awaited.ts';
+import { createCheckContext, findCheckCause } from '../../diagnosis/why/checks.ts';
 import type { Lab, LabScore } from '../../labs/index.ts';
 import { formatSentence, formatWhere } from '../../why/format.ts';
 import type { SessionStore } from '../sessionStore.ts';
-import { mayHaveCause } from '../../diagnosis/why/awaited.ts';
-import { hidesFault } from '../../diagnosis/hidden.ts';
-import { createCheckContext, findCheckCause } from '../../diagnosis/why/checks.ts';
 
 /** Where the task hides a fault, the cause is the solution, so the score only points to `why`. */
 export function addCauses(store: SessionStore, lab: Lab, score: LabScore): LabScore {

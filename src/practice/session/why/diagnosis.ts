@@ -1,7 +1,8 @@
 // The diagnosis of the open lab, as `why` shows it.
-import { labAtPage } from '../../labs/index.ts';
+
 import { withoutAnswer } from '../../diagnosis/phrases.ts';
 import type { Diagnosis } from '../../diagnosis/types.ts';
+import { labAtPage } from '../../labs/index.ts';
 import { gradeOpenLab } from '../labs/grading.ts';
 import { fillOpenedLab } from '../labs/selection.ts';
 import { AttemptReviews } from '../review/index.ts';

@@ -3,26 +3,26 @@ import type { Cluster, ClusterState } from '#cluster/index.ts';
 import { workHostOf } from '#cluster/state.ts';
 import { deepEqual } from '#lib/json.ts';
 import { runCancelable } from '#lib/sim/index.ts';
-import { matchesStepOutput, type TutorialStep } from '../../labs/index.ts';
-import type { Location, Sentence } from '../../why/types.ts';
 import { formatObjectId } from '../../diagnosis/compare/objects.ts';
 import { hidesFault } from '../../diagnosis/hidden.ts';
 import { summarizeWhy } from '../../diagnosis/hints.ts';
 import type { Diagnosis } from '../../diagnosis/types.ts';
-import { refuseHelp } from '../labs/enter.ts';
-import { recordForReview } from '../labs/help.ts';
-import { findOpenDiagnosis } from './diagnosis.ts';
-import type { SessionStore } from '../sessionStore.ts';
 import type { UserCommand } from '../../diagnosis/why/context.ts';
 import { verifyChain } from '../../diagnosis/why/evidence.ts';
 import {
-  type Explanation,
   changesConfiguration,
+  type Explanation,
   explainObject,
   explainSymptoms,
   isInInput,
   readDefaultNamespace,
 } from '../../diagnosis/why/explain.ts';
+import { matchesStepOutput, type TutorialStep } from '../../labs/index.ts';
+import type { Location, Sentence } from '../../why/types.ts';
+import { refuseHelp } from '../labs/enter.ts';
+import { recordForReview } from '../labs/help.ts';
+import type { SessionStore } from '../sessionStore.ts';
+import { findOpenDiagnosis } from './diagnosis.ts';
 import { explainOpenTask, findOpenTutorialStep, isRelatedToCheck } from './requirement.ts';
 import { explainUserCommand } from './userCommand.ts';
 

@@ -1,14 +1,19 @@
 // Explains the first failing check of the open lab or tutorial step.
 import type { Cluster, ClusterState } from '#cluster/index.ts';
 import { quoteWord } from '#lib/formats/stringFormat.ts';
+import { mayHaveCause } from '../../diagnosis/why/awaited.ts';
+import { createCheckContext, explainCheck } from '../../diagnosis/why/checks.ts';
+import { copyCluster, createWhyContext } from '../../diagnosis/why/context.ts';
+import { verifySteps } from '../../diagnosis/why/evidence.ts';
+import type { Explanation } from '../../diagnosis/why/explain.ts';
 import { conditionNotMet } from '../../labs/checks/condition.ts';
 import type { ConvergeSpec } from '../../labs/checks/converge.ts';
 import type { FileSpec } from '../../labs/checks/file.ts';
 import type { CheckSpec, Finding } from '../../labs/checks/kind.ts';
 import { type CheckTarget, kindOfResource } from '../../labs/checks/target.ts';
 import {
-  checkStatusOf,
   type CheckResult,
+  checkStatusOf,
   type Lab,
   labAtPage,
   type Tutorial,
@@ -16,20 +21,15 @@ import {
   tutorialStepAt,
 } from '../../labs/index.ts';
 import { type Opened, tutorialPositionOf, tutorialStateOf } from '../../progress/index.ts';
-import { explainMissingObject, joinSentences } from '../../why/objects.ts';
+import { scoreLab } from '../../runner/score.ts';
+import { createAnswerFileReader } from '../../runner/userFiles.ts';
 import { findFileError } from '../../why/input/manifest.ts';
+import { explainMissingObject, joinSentences } from '../../why/objects.ts';
 import { demonstrate, namespaceFlag, resourceArgument, sentence, stepWithAlternatives } from '../../why/steps.ts';
 import type { Demonstration, Location, Sentence, Step, WhyContext } from '../../why/types.ts';
-import { scoreLab } from '../../runner/score.ts';
 import { fillOpenedLab } from '../labs/selection.ts';
 import { checkTutorialStep, maxWaitOf, readUserFile } from '../labs/stepTracker.ts';
 import type { SessionStore } from '../sessionStore.ts';
-import { createAnswerFileReader } from '../../runner/userFiles.ts';
-import { mayHaveCause } from '../../diagnosis/why/awaited.ts';
-import { createCheckContext, explainCheck } from '../../diagnosis/why/checks.ts';
-import { copyCluster, createWhyContext } from '../../diagnosis/why/context.ts';
-import { verifySteps } from '../../diagnosis/why/evidence.ts';
-import type { Explanation } from '../../diagnosis/why/explain.ts';
 
 /** The fields that tell what a check of any kind reads. */
 type CheckSubject = CheckSpec &

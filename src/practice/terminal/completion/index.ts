@@ -1,8 +1,9 @@
 // Tab completion for the word before the cursor: commands, files, variables, and the suggestions of kubectl and helm.
-import { type HostMachine, systemctlVerbs } from '#node/commands/index.ts';
+
 import { parseHostsFile } from '#linux/host/index.ts';
 import { builtinNames, type Shell } from '#linux/shell/index.ts';
-import { quoteCompletion, type PartialCommandLine, parsePartialCommandLine } from './commandLine.ts';
+import { type HostMachine, systemctlVerbs } from '#node/commands/index.ts';
+import { type PartialCommandLine, parsePartialCommandLine, quoteCompletion } from './commandLine.ts';
 
 export interface LineCompletions {
   /** The offset in the line of the word that a candidate replaces. */

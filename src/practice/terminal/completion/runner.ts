@@ -1,9 +1,10 @@
 // Runs kubectl or helm without displaying output to get their completions, using the shell's working directory and
 // environment.
-import type { Transport } from '#kubernetes/client/index.ts';
-import type { Cluster } from '#cluster/index.ts';
+
 import { run as helm } from '#clients/helm/index.ts';
 import { run as kubectl } from '#clients/kubectl/index.ts';
+import type { Cluster } from '#cluster/index.ts';
+import type { Transport } from '#kubernetes/client/index.ts';
 import type { Shell } from '#linux/shell/index.ts';
 import { runToCompletion } from '../scripts/driver.ts';
 

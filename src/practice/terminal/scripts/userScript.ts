@@ -1,5 +1,7 @@
 // Runs scripts as the user on a cluster's base host in simulated time, so that lab scripts need neither bash nor real
 // waiting.
+
+import { connectToApiServer } from '#cluster/connect.ts';
 import type { Cluster } from '#cluster/index.ts';
 import type { EditorResult, EditorWait } from '#lib/sim/index.ts';
 import { writeFile } from '#linux/host/index.ts';
@@ -7,7 +9,6 @@ import type { DriverProgram } from '#linux/shell/index.ts';
 import { type TerminalState, UserTerminal } from '../index.ts';
 import { runToCompletion, type ScriptLimits } from './driver.ts';
 import type { WaitAnswers } from './unattended.ts';
-import { connectToApiServer } from '#cluster/connect.ts';
 
 /** Runs a non-interactive editor, such as `KUBE_EDITOR='sed -i …'`, on the base host. */
 function runScriptedEditor({ command, prefix, extension, text }: EditorWait, cluster: Cluster): EditorResult {

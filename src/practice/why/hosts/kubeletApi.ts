@@ -9,7 +9,7 @@ import { lacksServingCertificate } from '#node/kubelet/servingCertificate.ts';
 import { isKubeletOnNodeAddress, kubeletBindAddressOf } from '#node/kubelet/settings.ts';
 import { findOnly } from '../network/peers.ts';
 import { withSteps } from '../objects.ts';
-import { logsCommand, locate, sentence, step } from '../steps.ts';
+import { locate, logsCommand, sentence, step } from '../steps.ts';
 import type { Answer, CommandTrace, Question, WhyContext } from '../types.ts';
 import { locateFlag, showFlag } from './apiClient.ts';
 import { explainBlockedPort } from './firewall.ts';

@@ -1,6 +1,7 @@
 // Explains a node that is not ready or cannot run a Pod: its kubelet, its runtime, its network and its resources.
-import { commandLineFor } from '#cluster/profiles/programs.ts';
+
 import { servingHosts } from '#cluster/profiles/etcdConnection.ts';
+import { commandLineFor } from '#cluster/profiles/programs.ts';
 import type { Node, Pod } from '#kubernetes/apis/types.ts';
 import { deepEqual } from '#lib/json.ts';
 import { type ApiConnectionError, findHostOfNode, type HostState, nodeNameOf, rootDiskOf } from '#linux/host/index.ts';

@@ -1,16 +1,17 @@
 // Explains the programs of add-ons, such as CoreDNS, kube-proxy and flannel, that exit or cannot use the API server.
-import { acceptsOwnTokens } from '#cluster/apiServerConnectivity.ts';
+
 import { watchesOf } from '#cluster/apiClients/programs.ts';
+import { acceptsOwnTokens } from '#cluster/apiServerConnectivity.ts';
 import { servingHosts } from '#cluster/profiles/etcdConnection.ts';
 import { formatLabels, selectorFromSet } from '#kubernetes/apimachinery/labels.ts';
 import { ignoreApiError } from '#kubernetes/apimachinery/status.ts';
 import type { Pod } from '#kubernetes/apis/types.ts';
 import { serviceAccountUser } from '#kubernetes/apiserver/users.ts';
+import { isReady } from '#kubernetes/controllers/shared/pods.ts';
 import { type ApiConnectionError, commOf } from '#linux/host/index.ts';
 import { predictProgram } from '#node/kubelet/programs.ts';
-import { isReady } from '#kubernetes/controllers/shared/pods.ts';
 import { withSteps } from '../objects.ts';
-import { kubectlCommand, logsCommand, locate, sentence, step } from '../steps.ts';
+import { kubectlCommand, locate, logsCommand, sentence, step } from '../steps.ts';
 import type { Answer, Location, Question, Step, WhyContext } from '../types.ts';
 import { explainApiClient, explainTokenKeys, findDeniedRequest } from './apiClient.ts';
 import { asNewRun, findContainer, findLogFragment, type HostContainer, predictStartError } from './containers.ts';

@@ -9,6 +9,7 @@ import { resolveImageFromHost } from '#node/kubelet/registryConnection.ts';
 import { cniConfigDirectory, getActiveCniConfigPath } from '#node/runtime/cni.ts';
 import { getContainerdConfig } from '#node/runtime/configuration.ts';
 import { findTaskError } from '#node/runtime/executables.ts';
+import { findLimitCause } from '../limits.ts';
 import { withSteps } from '../objects.ts';
 import { kubectlCommand, sentence, step } from '../steps.ts';
 import type { Answer, Step, WhyContext } from '../types.ts';
@@ -16,7 +17,6 @@ import { createKubeletContext, showJournal } from './containers.ts';
 import { explainBlockedPort } from './firewall.ts';
 import { locateInUnit, locateKubeletSetting } from './locations.ts';
 import { containerdConfigPath, explainMissingFile, explainRestart } from './units.ts';
-import { findLimitCause } from '../limits.ts';
 
 /** The Calico operator creates no DaemonSet for an Installation that it rejects. */
 function explainMissingPlugin({ client }: WhyContext): Answer {

@@ -1,6 +1,7 @@
 // Lists what is unhealthy on the hosts and in the control plane, from the lowest layer up.
-import { isMirror, staticPodsOf } from '#node/kubelet/staticPods.ts';
+
 import { findHostOfNode, type HostState, nodeNameOf } from '#linux/host/index.ts';
+import { isMirror, staticPodsOf } from '#node/kubelet/staticPods.ts';
 import type { Symptom, WhyContext } from '../types.ts';
 import { explainComponent, listControlPlaneHosts } from './components.ts';
 import { explainEmptyDatabase } from './etcd.ts';

@@ -1,9 +1,15 @@
 // Explains why the kubelet or containerd is not running on a host.
+
+import { tryLoad } from '#kubernetes/componentconfig/errors.ts';
+import { decodeKubeconfig, loadKubeconfig } from '#kubernetes/componentconfig/kubeconfig.ts';
+import { tryOr } from '#lib/errors.ts';
+import { parseTime } from '#lib/json.ts';
+import { parseCertificate } from '#lib/pki/x509.ts';
 import {
   fileAt,
   findSpawnFailure,
-  hasChangedOnDisk,
   type HostState,
+  hasChangedOnDisk,
   isActive,
   readFile,
   readUnitDefinition,
@@ -15,11 +21,6 @@ import { readHostKubeconfig } from '#node/kubelet/kubeconfig.ts';
 import { getKubeletMapSetting } from '#node/kubelet/settings.ts';
 import { findStartupError } from '#node/kubelet/startup.ts';
 import { findConfigError, isCriAvailable } from '#node/runtime/configuration.ts';
-import { parseCertificate } from '#lib/pki/x509.ts';
-import { tryOr } from '#lib/errors.ts';
-import { parseTime } from '#lib/json.ts';
-import { decodeKubeconfig, loadKubeconfig } from '#kubernetes/componentconfig/kubeconfig.ts';
-import { tryLoad } from '#kubernetes/componentconfig/errors.ts';
 import { withSteps } from '../objects.ts';
 import { sentence, step } from '../steps.ts';
 import type { Answer, Cause, Location, Step, WhyContext } from '../types.ts';

@@ -1,10 +1,11 @@
 // Finds the error in a kubectl command. Each rule proposes corrected commands, and a run on a copy decides between them.
-import { findTypo } from '#lib/formats/editDistance.ts';
+
 import { commandPath, findChild, rootCommand } from '#clients/kubectl/grammar/commands.ts';
-import { FlagSet } from '#clients/kubectl/grammar/flagTypes.ts';
 import { findCommand } from '#clients/kubectl/grammar/find.ts';
+import { FlagSet } from '#clients/kubectl/grammar/flagTypes.ts';
 import { firstPositionalIndex } from '#clients/kubectl/grammar/positionals.ts';
 import type { Container } from '#kubernetes/apis/types.ts';
+import { findTypo } from '#lib/formats/editDistance.ts';
 import { splitShellWords } from '#lib/formats/shellWords.ts';
 import { quoteWord } from '#lib/formats/stringFormat.ts';
 import { sentence } from '../steps.ts';

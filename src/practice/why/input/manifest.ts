@@ -1,11 +1,12 @@
 // Finds the line of a manifest that kubectl or the API server has rejected, and its repair.
-import { findTypo } from '#lib/formats/editDistance.ts';
+
 import { parseQuantity } from '#kubernetes/apimachinery/quantity.ts';
+import { formatGroupVersion } from '#kubernetes/apis/resources.ts';
 import { specialTypeNames } from '#kubernetes/apis/schema.ts';
+import { findTypo } from '#lib/formats/editDistance.ts';
 import { splitShellWords } from '#lib/formats/shellWords.ts';
 import { jsonKind } from '#lib/go/goJson.ts';
 import { getOwn } from '#lib/json.ts';
-import { formatGroupVersion } from '#kubernetes/apis/resources.ts';
 import { joinSentences, quoteMessage } from '../objects.ts';
 import { sentence, step } from '../steps.ts';
 import type { Answer, CommandTrace, Location, Sentence, WhyContext } from '../types.ts';

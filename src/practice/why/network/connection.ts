@@ -4,7 +4,7 @@ import type { Pod, Service } from '#kubernetes/apis/types.ts';
 import { findProxyRule, type ServiceProxyRule } from '#kubernetes/network/proxyRules.ts';
 import { deepEqual } from '#lib/json.ts';
 import type { NetworkFlow } from '#lib/wire/flow.ts';
-import { type HostState, findHostOfNode, nodeNameOf } from '#linux/host/index.ts';
+import { findHostOfNode, type HostState, nodeNameOf } from '#linux/host/index.ts';
 import { explainPacketDrop } from '../hosts/firewall.ts';
 import { withSteps } from '../objects.ts';
 import { kubectlCommand, locate, sentence, step } from '../steps.ts';

@@ -1,7 +1,7 @@
 // Explains a name that does not resolve: the client's DNS server, the way to it, CoreDNS, and the name itself.
 import { isDNS1123Label } from '#kubernetes/apimachinery/names.ts';
-import { isSimilarName } from '#lib/formats/editDistance.ts';
 import type { Pod, Service } from '#kubernetes/apis/types.ts';
+import { isSimilarName } from '#lib/formats/editDistance.ts';
 import { quoteWord } from '#lib/formats/stringFormat.ts';
 import type { NetworkFlow } from '#lib/wire/flow.ts';
 import { findHostOfNode, type HostState } from '#linux/host/index.ts';

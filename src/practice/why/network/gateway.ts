@@ -1,5 +1,5 @@
 // Explains a Gateway or a route that does not serve requests, from the graph that the Gateway controller builds.
-import { isSimilarName } from '#lib/formats/editDistance.ts';
+
 import {
   buildGatewayGraph,
   type GatewayGraph,
@@ -7,6 +7,7 @@ import {
   type GraphRoute,
 } from '#kubernetes/addons/controllers/gateway/graph.ts';
 import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
+import { isSimilarName } from '#lib/formats/editDistance.ts';
 import type { Json } from '#lib/json.ts';
 import { findRefusalOf } from '../hosts/refusals.ts';
 import { findCondition, withSteps } from '../objects.ts';

@@ -1,15 +1,16 @@
 // Explains an Ingress that does not serve requests: its class, its controller and its backends.
-import { isSimilarName } from '#lib/formats/editDistance.ts';
+
 import { listIngressPaths, resolveIngressClass } from '#kubernetes/addons/controllers/ingressnginx/classes.ts';
 import { findServicePort, listReadyEndpoints } from '#kubernetes/addons/controllers/services.ts';
 import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
 import type { Ingress, IngressBackend } from '#kubernetes/apis/types.ts';
 import { CommandLine } from '#kubernetes/client/commandLine.ts';
+import { isSimilarName } from '#lib/formats/editDistance.ts';
 import { listComponentRuns, parseArgvFlags } from '#linux/host/index.ts';
+import { findRefusalOf } from '../hosts/refusals.ts';
 import { kubectlCommand, locate, sentence, step } from '../steps.ts';
 import type { Answer, WhyContext } from '../types.ts';
 import { findOnly, formatList } from './peers.ts';
-import { findRefusalOf } from '../hosts/refusals.ts';
 
 interface BackendReference {
   /** The Ingress or route, and the path of the reference in it. */

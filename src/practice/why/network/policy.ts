@@ -1,5 +1,5 @@
 // Explains a connection that NetworkPolicies deny. A near miss is a rule that allows it once one field is relaxed.
-import { formatLabels, formatLabelSelector } from '#kubernetes/apimachinery/labels.ts';
+import { formatLabelSelector, formatLabels } from '#kubernetes/apimachinery/labels.ts';
 import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
 import { type ConnectionPeer, findBlockingDirection, findSelectingPolicies } from '#kubernetes/network/policies.ts';
 import type { Json } from '#lib/json.ts';

@@ -1,5 +1,5 @@
 // Explains an HTTP error from ingress-nginx or from a Gateway's nginx, by routing the request as the proxy does.
-import { isSimilarName } from '#lib/formats/editDistance.ts';
+
 import { buildGatewayProxyConfiguration } from '#kubernetes/addons/controllers/gateway/configuration.ts';
 import { hostnamesOverlap } from '#kubernetes/addons/controllers/gateway/hostnames.ts';
 import { gatewayLabel } from '#kubernetes/addons/controllers/gateway/provisioning.ts';
@@ -7,6 +7,7 @@ import { listIngressPaths } from '#kubernetes/addons/controllers/ingressnginx/cl
 import { buildIngressProxyConfiguration } from '#kubernetes/addons/controllers/ingressnginx/configuration.ts';
 import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
 import type { Ingress, Pod } from '#kubernetes/apis/types.ts';
+import { isSimilarName } from '#lib/formats/editDistance.ts';
 import type { Json } from '#lib/json.ts';
 import type { FlowExchange, NetworkFlow } from '#lib/wire/flow.ts';
 import type { WebRequest } from '#lib/wire/index.ts';

@@ -1,5 +1,5 @@
 // Explains a Service without a working endpoint: its selector, its Pods, and its target ports.
-import { isSimilarName } from '#lib/formats/editDistance.ts';
+
 import { gatewayLabel } from '#kubernetes/addons/controllers/gateway/provisioning.ts';
 import { formatLabels } from '#kubernetes/apimachinery/labels.ts';
 import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
@@ -7,12 +7,13 @@ import { isPodTerminal } from '#kubernetes/apis/core/pod/phase.ts';
 import type { Pod, Service } from '#kubernetes/apis/types.ts';
 import { endpointSlice } from '#kubernetes/controllers/endpointslice/index.ts';
 import { hasSelector, podsOfService, resolveEndpointPorts } from '#kubernetes/controllers/shared/endpointPorts.ts';
+import { isReady } from '#kubernetes/controllers/shared/pods.ts';
+import { isSimilarName } from '#lib/formats/editDistance.ts';
 import { deepEqual } from '#lib/json.ts';
 import { findHostOfNode } from '#linux/host/index.ts';
 import { listPodPorts } from '#node/kubelet/listeners.ts';
 import { createKubeletContext } from '../hosts/containers.ts';
 import { locateInPod } from '../hosts/locations.ts';
-import { isReady } from '#kubernetes/controllers/shared/pods.ts';
 import { withSteps } from '../objects.ts';
 import { kubectlCommand, locate, sentence, step } from '../steps.ts';
 import type { Answer, Cause, Question, Step, Symptom, WhyContext } from '../types.ts';

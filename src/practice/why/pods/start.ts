@@ -10,6 +10,7 @@ import { ContainerConfigError, isRunning, type PodSyncContext } from '#node/kube
 import { registryCredentialsFor } from '#node/kubelet/pullSecrets.ts';
 import { resolveImageFromHost } from '#node/kubelet/registryConnection.ts';
 import { verifyRunAsNonRoot, verifySecurityProfiles } from '#node/kubelet/security.ts';
+import { findLimitCause } from '../limits.ts';
 import {
   containerField,
   describeStep,
@@ -18,7 +19,6 @@ import {
   quoteMessage,
   withSteps,
 } from '../objects.ts';
-import { findLimitCause } from '../limits.ts';
 import { sentence } from '../steps.ts';
 import type { Answer, Location, WhyContext } from '../types.ts';
 import { explainReference } from './references.ts';

@@ -2,10 +2,10 @@
 import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
 import { resourceOfKind } from '#kubernetes/controllers/shared/resources.ts';
 import {
-  describeStep,
-  findCondition,
   type Condition,
+  describeStep,
   explainMissingObject,
+  findCondition,
   locatePodField,
   nameOf,
   quoteMessage,

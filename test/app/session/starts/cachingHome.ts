@@ -3,7 +3,7 @@ import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
-import { onTestFinished, beforeEach, vi } from 'vitest';
+import { beforeEach, onTestFinished, vi } from 'vitest';
 import { openLab } from '#app/cluster/index.ts';
 import { replaceCluster } from '#app/cluster/switch.ts';
 import { createDiskSessionStore } from '#app/session/diskSessionStore.ts';

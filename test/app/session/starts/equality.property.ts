@@ -6,9 +6,9 @@ import { labForTask, nameClusterHosts } from '#practice/session/exams/hosts.ts';
 import type { StartInput } from '#practice/session/starts/cache.ts';
 import { createDrillInput, createTaskInput } from '#practice/session/starts/index.ts';
 import { loadOrPrepareStart } from '#practice/session/starts/setup.ts';
-import { CachingHome, describeStart, passTime, setUpCachingHome, withoutDrawnValues } from './cachingHome.ts';
 import type { Property } from '../../../explore/property.ts';
 import { getTask, listTaskIds } from '../../../tasks/catalog.ts';
+import { CachingHome, describeStart, passTime, setUpCachingHome, withoutDrawnValues } from './cachingHome.ts';
 
 export const inputOf = (lab: Lab): StartInput => ({ lab: withValues(lab, drawValues(lab, 0)) });
 

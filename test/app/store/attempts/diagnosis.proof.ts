@@ -1,17 +1,17 @@
 // Tests the diagnosis of a recorded attempt, as a check, the hints and the review show it.
 import { expect, it } from 'vitest';
-import { plainTheme } from '#app/cli/text/outputStyle.ts';
 import { scoreJson } from '#app/cli/text/json.ts';
+import { plainTheme } from '#app/cli/text/outputStyle.ts';
 import { formatReview } from '#app/cli/text/reviewText.ts';
 import { formatLabScore, formatRemarks } from '#app/cli/text/scoreText.ts';
 import { loadTranslations } from '#app/content/translations.ts';
 import { createDiskSessionStore } from '#app/session/diskSessionStore.ts';
 import { describeDiagnosis } from '#app/ui/text/diagnosis.ts';
-import type { CheckResult, Lab } from '#practice/labs/index.ts';
 import { formatHint } from '#practice/diagnosis/hints.ts';
 import type { Diagnosis } from '#practice/diagnosis/types.ts';
-import { explainForUser } from '#practice/session/why/index.ts';
 import { commandOnHost } from '#practice/diagnosis/why/context.ts';
+import type { CheckResult, Lab } from '#practice/labs/index.ts';
+import { explainForUser } from '#practice/session/why/index.ts';
 import { AttemptFixture } from './fixture.ts';
 import { reviewLabs } from './reviewLab.ts';
 

@@ -1,9 +1,10 @@
 // The record of what each command did, whatever its spelling.
-import { SecretMask } from '#practice/review/secretMask.ts';
-import { findSlips, isFailureStatus } from '#practice/review/slips.ts';
-import type { CommandEffects, FileAccess, ObjectTarget } from '#lib/effects.ts';
+
 import { expect, test } from 'vitest';
 import { DiskAttemptStore } from '#app/store/attempts/store.ts';
+import type { CommandEffects, FileAccess, ObjectTarget } from '#lib/effects.ts';
+import { SecretMask } from '#practice/review/secretMask.ts';
+import { findSlips, isFailureStatus } from '#practice/review/slips.ts';
 import { buildTimeline } from '#practice/review/timeline.ts';
 import { AttemptFixture } from './fixture.ts';
 import { reviewLabs } from './reviewLab.ts';

@@ -9,8 +9,8 @@ import { describeReplacedLab } from '#app/cli/text/resultText.ts';
 import { readLastRequest } from '#app/cluster/clusterPoller.ts';
 import { formatProgressExport, parseProgressExport } from '#practice/session/progressExport.ts';
 import { listTypedLines } from '#practice/walkthrough/types.ts';
-import { findFinalCheckSeed } from '../../../practice/session/finalChecks/seeds.ts';
 import { Student } from '../../../practice/progress/study/student.ts';
+import { findFinalCheckSeed } from '../../../practice/session/finalChecks/seeds.ts';
 import { AttemptFixture } from './fixture.ts';
 
 const [roleTask, fileTask] = ['gen-rbac-1-507', 'gen-queries-1-29'];

@@ -1,13 +1,13 @@
 // A session that records to a temporary lab home, with terminals and a clock that a test can advance.
 import { onTestFinished, vi } from 'vitest';
-import { InteractiveShell } from '#app/shell/terminal.ts';
 import { createDiskSessionStore } from '#app/session/diskSessionStore.ts';
+import { InteractiveShell } from '#app/shell/terminal.ts';
 import { Cluster } from '#cluster/index.ts';
 import type { Lab } from '#practice/labs/index.ts';
 import { newTerminal, Session, type SessionStore } from '#practice/session/index.ts';
 import type { AttemptReview } from '#practice/session/review/index.ts';
-import { finish } from '../../../practice/labs/recordedRun.ts';
 import { initialClusterState } from '../../../practice/labs/learner.ts';
+import { finish } from '../../../practice/labs/recordedRun.ts';
 import { TerminalFixture } from '../../shell/terminalFixture.ts';
 import { reviewExam, reviewLabs } from './reviewLab.ts';
 

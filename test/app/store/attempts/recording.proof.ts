@@ -2,9 +2,9 @@
 import { appendFileSync, existsSync, mkdirSync, readdirSync, readFileSync, utimesSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
+import { kubectl } from '#app/run/kubectl.ts';
 import { decodeLine, encodeLine, maxJournalSize } from '#app/store/attempts/journal.ts';
 import { currentSaveFormat } from '#app/store/format.ts';
-import { kubectl } from '#app/run/kubectl.ts';
 import { AttemptFixture } from './fixture.ts';
 
 const patiently = { timeout: 60_000 };

@@ -4,10 +4,10 @@ import { appendFileSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'n
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
-import { onTestFinished, expect, vi } from 'vitest';
+import { expect, onTestFinished, vi } from 'vitest';
+import { replaceCluster } from '#app/cluster/switch.ts';
 import { workHostOf } from '#cluster/state.ts';
 import { writeFile } from '#linux/host/index.ts';
-import { replaceCluster } from '#app/cluster/switch.ts';
 import { initialClusterState } from '../../../practice/labs/learner.ts';
 import { findFinalCheckSeed } from '../../../practice/session/finalChecks/seeds.ts';
 import { captureDirectory, type DirectoryImage, interceptFileOperations, restoreDirectory } from './faultyDisk.ts';

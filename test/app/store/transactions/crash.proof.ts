@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { crashEverywhere, type DirectoryImage } from './faultyDisk.ts';
 import { actions, prepare, withHome } from './actions.ts';
+import { crashEverywhere, type DirectoryImage } from './faultyDisk.ts';
 
 it.each(actions)('%s is atomic if the process is killed', (_, arrange, act) => {
   const { image, inspect, expectRepeatable } = prepare(arrange, act);

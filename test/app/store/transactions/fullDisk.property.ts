@@ -1,9 +1,9 @@
 import { expect } from 'vitest';
 import { errorMessage } from '#lib/errors.ts';
+import type { Property } from '../../../explore/property.ts';
+import { actions, prepare, withHome } from './actions.ts';
 import { fillDiskAt } from './faultyDisk.ts';
 import { LabHome } from './labHome.ts';
-import { actions, prepare, withHome } from './actions.ts';
-import type { Property } from '../../../explore/property.ts';
 
 export const fullDisk: Property = {
   name: 'full-disk',

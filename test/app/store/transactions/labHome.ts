@@ -10,12 +10,12 @@ import { LabsFile } from '#app/store/progress.ts';
 import { hasSandboxBackup, loadSandboxBackup } from '#app/store/sandboxBackup.ts';
 import { Cluster, type ClusterState } from '#cluster/index.ts';
 import { workHostOf } from '#cluster/state.ts';
+import type { HostState } from '#linux/host/index.ts';
 import type { ExamPlan, Lab, Tutorial } from '#practice/labs/index.ts';
+import { writeFilesToBase } from '#practice/runner/userFiles.ts';
 import { Session, type SessionStore } from '#practice/session/index.ts';
 import { initialClusterState } from '../../../practice/labs/learner.ts';
 import { captureDirectory } from './faultyDisk.ts';
-import type { HostState } from '#linux/host/index.ts';
-import { writeFilesToBase } from '#practice/runner/userFiles.ts';
 
 const first: Lab = {
   id: 'wl-first',

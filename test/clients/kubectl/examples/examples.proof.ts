@@ -2,9 +2,9 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, expect, test } from 'vitest';
-import type { ClusterState } from '#cluster/index.ts';
 import examples from '#clients/kubectl/help/examples.json' with { type: 'json' };
 import { copyClusterState } from '#cluster/copy.ts';
+import type { ClusterState } from '#cluster/index.ts';
 import { initialClusterState } from '../../../practice/labs/learner.ts';
 import { TerminalDriver } from '../../../terminalUser.ts';
 

@@ -1,11 +1,11 @@
 // Tests the source and layout of the descriptions that kubectl explain prints.
 import { expect, test } from 'vitest';
+import { ExplainSchemaSet } from '#clients/kubectl/verbs/explain/document.ts';
+import { renderPlaintext } from '#clients/kubectl/verbs/explain/plaintext.ts';
+import { reflowText, wrap } from '#clients/kubectl/verbs/explain/wrap.ts';
 import { getDescribedSchema } from '#kubernetes/apis/descriptions.ts';
 import descriptions from '#kubernetes/apis/facts/descriptions.json' with { type: 'json' };
 import { getSchemaByName, typeNames } from '#kubernetes/apis/schema.ts';
-import { renderPlaintext } from '#clients/kubectl/verbs/explain/plaintext.ts';
-import { ExplainSchemaSet } from '#clients/kubectl/verbs/explain/document.ts';
-import { reflowText, wrap } from '#clients/kubectl/verbs/explain/wrap.ts';
 
 test('describes enum values and fields that refer to another type', () => {
   const textOf = (type: string, field: string) =>

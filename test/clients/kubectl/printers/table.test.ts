@@ -1,7 +1,7 @@
 // Tests human-readable table output, byte for byte.
 import { expect, test } from 'vitest';
-import { columnWriter } from '#clients/kubectl/printers/tabs.ts';
 import { type TablePrinterOptions, tablePrinter } from '#clients/kubectl/printers/table.ts';
+import { columnWriter } from '#clients/kubectl/printers/tabs.ts';
 
 const pods = {
   kind: 'Table',

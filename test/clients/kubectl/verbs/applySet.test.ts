@@ -1,7 +1,7 @@
 // Tests apply --applyset: the parent object, its members, and pruning.
 import { beforeEach, expect, test } from 'vitest';
-import { type KubectlHarness, createKubectlHarness } from '../apiServerSession.ts';
 import { kubectlVersion } from '../../../versions.ts';
+import { createKubectlHarness, type KubectlHarness } from '../apiServerSession.ts';
 
 let lab: KubectlHarness;
 

@@ -1,6 +1,6 @@
 // Tests describe: argument forms, output for multiple objects, and errors.
 import { beforeEach, expect, test } from 'vitest';
-import { type KubectlHarness, createKubectlHarness } from '../apiServerSession.ts';
+import { createKubectlHarness, type KubectlHarness } from '../apiServerSession.ts';
 
 let lab: KubectlHarness;
 const maps = '/api/v1/namespaces/default/configmaps';

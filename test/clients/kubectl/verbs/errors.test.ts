@@ -1,6 +1,6 @@
 // Tests the full output for errors in multi-document input and in client-side generators.
 import { beforeEach, expect, test } from 'vitest';
-import { type KubectlHarness, createKubectlHarness } from '../apiServerSession.ts';
+import { createKubectlHarness, type KubectlHarness } from '../apiServerSession.ts';
 
 let lab: KubectlHarness;
 

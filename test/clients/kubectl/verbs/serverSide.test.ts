@@ -1,6 +1,6 @@
 // Tests migration from client-side to server-side apply, and how a second apply affects maps and lists.
 import { beforeEach, expect, test } from 'vitest';
-import { type KubectlHarness, createKubectlHarness } from '../apiServerSession.ts';
+import { createKubectlHarness, type KubectlHarness } from '../apiServerSession.ts';
 
 let lab: KubectlHarness;
 

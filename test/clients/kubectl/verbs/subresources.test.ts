@@ -1,8 +1,8 @@
 // Tests get --subresource (the object's columns for status, Scale columns for scale), and discovery commands without a
 // server.
 import { expect, test } from 'vitest';
-import { createOfflineKubectl } from '../offline.ts';
 import { createKubectlHarness } from '../apiServerSession.ts';
+import { createOfflineKubectl } from '../offline.ts';
 
 test('status and scale are shown as tables', () => {
   const lab = createKubectlHarness('2026-11-21T01:00:00Z');

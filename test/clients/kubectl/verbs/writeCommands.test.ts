@@ -1,6 +1,6 @@
 // Tests delete, diff, apply's last-applied subcommands, scale, set and --raw against an API server.
 import { beforeEach, expect, test } from 'vitest';
-import { type KubectlHarness, createKubectlHarness } from '../apiServerSession.ts';
+import { createKubectlHarness, type KubectlHarness } from '../apiServerSession.ts';
 
 let lab: KubectlHarness;
 

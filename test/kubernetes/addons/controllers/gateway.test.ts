@@ -1,8 +1,8 @@
 // Tests NGINX Gateway Fabric in a cluster: the status of Gateways and routes, and request routing.
 import { expect, it } from 'vitest';
+import { expectMasked } from '../../../masks.ts';
 import { initialClusterState } from '../../../practice/labs/learner.ts';
 import { TerminalDriver } from '../../../terminalUser.ts';
-import { expectMasked } from '../../../masks.ts';
 
 const driver = new TerminalDriver(initialClusterState('gw'));
 const screen = async (lines: readonly string[]): Promise<string> =>

@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import { settledClusterState } from '../../../initialClusters.ts';
 import { TerminalDriver } from '../../../terminalUser.ts';
-import { version, minor } from '../../../versions.ts';
+import { minor, version } from '../../../versions.ts';
 
 const raw = 'https://raw.githubusercontent.com';
 const calico = `${raw}/projectcalico/calico/v3.31.2/manifests`;

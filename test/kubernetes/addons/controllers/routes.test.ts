@@ -1,12 +1,12 @@
 // Tests how a Gateway's nginx applies HTTPRoutes: which rule matches a request, and how filters modify it.
 import { expect, it } from 'vitest';
-import type { Json } from '#lib/json.ts';
+import { buildGatewayProxyConfiguration } from '#kubernetes/addons/controllers/gateway/configuration.ts';
+import { buildGatewayGraph, type GraphGateway } from '#kubernetes/addons/controllers/gateway/graph.ts';
 import type { StoredObject } from '#kubernetes/apimachinery/object.ts';
 import type { EndpointSlice } from '#kubernetes/apis/types.ts';
+import type { Json } from '#lib/json.ts';
 import { createProxyHandlers } from '#node/containers/images/proxy/index.ts';
 import type { ContainerRequest, ContainerStartContext } from '#node/containers/program.ts';
-import { buildGatewayProxyConfiguration } from '#kubernetes/addons/controllers/gateway/configuration.ts';
-import { type GraphGateway, buildGatewayGraph } from '#kubernetes/addons/controllers/gateway/graph.ts';
 
 const object = (kind: string, name: string, spec: Json, namespace = 'mill'): StoredObject & { spec: Json } => ({
   apiVersion: 'v1',

@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { formatMetricTargets } from '#kubernetes/apis/autoscaling/horizontalpodautoscaler/columns.ts';
 import type { MetricSpec, MetricStatus, MetricTarget } from '#kubernetes/apis/types.ts';
-import { resourceOf, buildStoredObject } from '../objects.ts';
+import { buildStoredObject, resourceOf } from '../objects.ts';
 
 const v1 =
   '{apiVersion: autoscaling/v1, kind: HorizontalPodAutoscaler, metadata: {name: h}, spec: {maxReplicas: 5, targetCPUUtilizationPercentage: 70, scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: web}}}';

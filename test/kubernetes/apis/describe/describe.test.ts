@@ -1,15 +1,15 @@
 // Compares the complete describe output of each case with described.txt.
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { notFound } from '#kubernetes/apimachinery/status.ts';
 import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
+import { notFound } from '#kubernetes/apimachinery/status.ts';
 import type { DescribeReader } from '#kubernetes/apis/describe/contract.ts';
 import { formatFieldLabel } from '#kubernetes/apis/describe/generic.ts';
 import { describeObject } from '#kubernetes/apis/describe/object.ts';
 import { describerFor } from '#kubernetes/apis/describers.ts';
 import type { ObjectOf } from '#kubernetes/apis/types.ts';
-import { cases, now } from './cases.ts';
 import { baselineRelease } from '#releases/index.ts';
+import { cases, now } from './cases.ts';
 
 const sections = readFileSync(new URL('described.txt', import.meta.url), 'utf8').split(/^# (.*)\n/m);
 const textOf = (name: string): string | undefined => sections[sections.indexOf(name) + 1];

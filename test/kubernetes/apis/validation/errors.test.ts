@@ -1,6 +1,6 @@
 // Tests invalid manifests against the API server's exact error messages, in order.
 import { describe, expect, test } from 'vitest';
-import { podWith, buildStoredObject, errorsOnCreate } from '../objects.ts';
+import { buildStoredObject, errorsOnCreate, podWith } from '../objects.ts';
 
 type Case = readonly [name: string, manifest: string, expected: readonly string[]];
 

@@ -1,6 +1,6 @@
 // Tests the warnings that the API server returns for accepted objects.
 import { expect, test } from 'vitest';
-import { resourceOf, buildStoredObject } from '../objects.ts';
+import { buildStoredObject, resourceOf } from '../objects.ts';
 
 const warnings = (manifest: string): string[] => {
   const object = buildStoredObject(manifest);

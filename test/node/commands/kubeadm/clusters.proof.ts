@@ -1,7 +1,7 @@
 // Tests kubeadm init, join and reset.
 import { expect, it } from 'vitest';
-import { openRootShell } from './rootShell.ts';
 import { version } from '../../../versions.ts';
+import { openRootShell } from './rootShell.ts';
 
 it('a worker leaves and rejoins', async () => {
   const lines = [

@@ -1,7 +1,7 @@
 // Tests the kubeadm commands that inspect a cluster or make small changes to it.
 import { expect, it } from 'vitest';
+import { previousMinor, version } from '../../../versions.ts';
 import { openRootShell } from './rootShell.ts';
-import { version, previousMinor } from '../../../versions.ts';
 
 it('a bootstrap token is valid for joining until it is deleted', async () => {
   const lines = [

@@ -1,8 +1,8 @@
 // Tests adding and removing a control plane node with an etcd member.
 import { it } from 'vitest';
-import { openRootShell } from './rootShell.ts';
 import { expectMasked } from '../../../masks.ts';
 import { version } from '../../../versions.ts';
+import { openRootShell } from './rootShell.ts';
 
 it('a worker rejoins as a control plane node', async () => {
   const lines = [

@@ -1,9 +1,9 @@
 // Tests the files and objects that kubeadm writes: with --dry-run, with user patches, and with component
 // configurations.
 import { expect, it } from 'vitest';
-import { openRootShell } from './rootShell.ts';
 import { expectMasked } from '../../../masks.ts';
 import { version } from '../../../versions.ts';
+import { openRootShell } from './rootShell.ts';
 
 it('a dry run writes files to a temporary directory and prints the API changes', async () => {
   const lines = [

@@ -1,16 +1,16 @@
 // Tests host package management and the cluster upgrade that starts with it.
 import { expect, it } from 'vitest';
-import { openRootShell } from './rootShell.ts';
 import {
   earlierPatches,
-  previousPatches,
-  nextMinor,
-  version,
-  latestPatch,
   imageTags,
-  previousMinor,
+  latestPatch,
   minor,
+  nextMinor,
+  previousMinor,
+  previousPatches,
+  version,
 } from '../../../versions.ts';
+import { openRootShell } from './rootShell.ts';
 
 it('holds, installs and removes packages', async () => {
   const lines = [

@@ -1,10 +1,10 @@
 // Tests tcpdump on hosts: live captures, and capture files compared with recorded tcpdump 4.99 output (packets.json).
 import { expect, it } from 'vitest';
+import { fromBytes, ShellInterrupted } from '#linux/shell/index.ts';
+import { expectMasked } from '../../../masks.ts';
 import { initialClusterState } from '../../../practice/labs/learner.ts';
 import { TerminalDriver } from '../../../terminalUser.ts';
-import { fromBytes, ShellInterrupted } from '#linux/shell/index.ts';
 import packets from './packets.json' with { type: 'json' };
-import { expectMasked } from '../../../masks.ts';
 
 it('prints a capture file exactly as tcpdump does', async () => {
   const user = new TerminalDriver(initialClusterState('standard'));

@@ -1,12 +1,12 @@
 // A user who types the last hint exactly as it is displayed, again and again, until the task is solved.
 import { copyClusterState } from '#cluster/copy.ts';
+import { addsFinding } from '#practice/diagnosis/damage.ts';
 import { addUserFiles } from '#practice/diagnosis/files.ts';
-import { diagnose, type DiagnosisOptions } from '#practice/diagnosis/index.ts';
+import { type DiagnosisOptions, diagnose } from '#practice/diagnosis/index.ts';
 import { forkCluster, recordReference, scriptInterval } from '#practice/diagnosis/scripts.ts';
 import { listFailures } from '#practice/diagnosis/trial.ts';
 import type { DiagnosedTask, Diagnosis, RepairStep, Work } from '#practice/diagnosis/types.ts';
 import { RepairTerminal, waitFor } from '#practice/diagnosis/typing.ts';
-import { addsFinding } from '#practice/diagnosis/damage.ts';
 import type { CheckResult } from '#practice/labs/index.ts';
 
 export interface FollowedHints {

@@ -1,7 +1,7 @@
 // The hints lead from any injected mistake to a solved task. How often they blame the right command is a measurement.
 import { expect } from 'vitest';
-import { isDeadEnd, runMutants } from './mutants.ts';
 import type { Property } from '../../../explore/property.ts';
+import { isDeadEnd, runMutants } from './mutants.ts';
 
 export const mutants: Property = {
   name: 'mutants',

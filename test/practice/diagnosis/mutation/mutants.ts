@@ -2,20 +2,20 @@
 // displayed hints until the task is solved.
 import { readIncidentCatalog, readLabs } from '#app/content/labs.ts';
 import { loadTranslations } from '#app/content/translations.ts';
-import { drawValues, type Lab, withValues } from '#practice/labs/index.ts';
-import { generateTask } from '#practice/families/index.ts';
-import { listTaskFamilies } from '#practice/families/families.ts';
-import { type FollowedHints, followHints } from './follow.ts';
-import { formatRepairMarkdown } from '#practice/diagnosis/hints.ts';
 import { listStateDifferences } from '#practice/diagnosis/compare/index.ts';
+import { formatRepairMarkdown } from '#practice/diagnosis/hints.ts';
 import { isWait, selectEffectiveLines } from '#practice/diagnosis/lines.ts';
 import { formatPhrases } from '#practice/diagnosis/phrases.ts';
 import { forkCluster, recordLines, recordReference, type ScriptRun, splitScript } from '#practice/diagnosis/scripts.ts';
 import { listFailures } from '#practice/diagnosis/trial.ts';
 import type { DiagnosedTask } from '#practice/diagnosis/types.ts';
+import { listTaskFamilies } from '#practice/families/families.ts';
+import { generateTask } from '#practice/families/index.ts';
+import { drawValues, type Lab, withValues } from '#practice/labs/index.ts';
 import { maxDiagnosisWork } from '#practice/session/review/diagnosis.ts';
 import { createIncidentWith, prepareIncident } from '../../labs/incidents/proof.ts';
 import { prepareLabCached } from '../../labs/learner.ts';
+import { type FollowedHints, followHints } from './follow.ts';
 import { combineMutations, listCopies, listMutations, listSecondValues, type Mutation } from './mutations.ts';
 import { addNoise, freePrefix, noisePrefix, renameFreeNames, respell, type ScriptLine } from './noise.ts';
 import { Choices } from './random.ts';

@@ -1,12 +1,13 @@
 // The kinds of mistakes that the mutation test injects. When a reader finds a wrong diagnosis, add its kind here.
-import { isReadOnly } from '#practice/walkthrough/readOnly.ts';
-import type { Lab } from '#practice/labs/index.ts';
-import { isShellSetup } from '#practice/diagnosis/lines.ts';
-import type { ScriptLine } from './noise.ts';
+
 import { type Difference, isPart } from '#practice/diagnosis/compare/difference.ts';
 import { listScalars, subtract } from '#practice/diagnosis/compare/values.ts';
+import { isShellSetup } from '#practice/diagnosis/lines.ts';
 import type { ScriptRun } from '#practice/diagnosis/scripts.ts';
 import { asWholeValue, hasValue } from '#practice/diagnosis/words.ts';
+import type { Lab } from '#practice/labs/index.ts';
+import { isReadOnly } from '#practice/walkthrough/readOnly.ts';
+import type { ScriptLine } from './noise.ts';
 
 export interface Mutation {
   kind: string;

@@ -1,15 +1,15 @@
 // Helpers that evaluate one check directly, or grade a minimal lab, consisting only of checks, after running a script.
 import { Cluster } from '#cluster/index.ts';
-import { type CheckResult, loadLab, checkStatusOf } from '#practice/labs/index.ts';
-import { scoreLab } from '#practice/runner/score.ts';
-import { runScript } from '#practice/terminal/scripts/userScript.ts';
 import { packBaseline } from '#practice/labs/checks/baseline.ts';
 import { getCheckKind } from '#practice/labs/checks/index.ts';
 import type { CheckContext } from '#practice/labs/checks/kind.ts';
+import { type CheckResult, checkStatusOf, loadLab } from '#practice/labs/index.ts';
 import type { LabCluster } from '#practice/labs/labCluster.ts';
 import { validateCheck } from '#practice/labs/load.ts';
 import { runSetupStep } from '#practice/labs/prepare.ts';
+import { scoreLab } from '#practice/runner/score.ts';
 import { createLabWorld } from '#practice/runner/world.ts';
+import { runScript } from '#practice/terminal/scripts/userScript.ts';
 import { initialClusterState, prepareLabCached } from '../learner.ts';
 
 /** Runs setup steps on a copy of `base`, or on a new cluster. */

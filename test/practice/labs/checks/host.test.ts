@@ -1,8 +1,8 @@
 // host: the state that conditions can read, and how a failure is reported.
 import { describe, expect, it } from 'vitest';
 import { PreparationError, runSetupStep } from '#practice/labs/prepare.ts';
-import { clusterAfter, findingsOf, findingsSince } from './fixture.ts';
 import { version } from '../../../versions.ts';
+import { clusterAfter, findingsOf, findingsSince } from './fixture.ts';
 
 const world = clusterAfter([]);
 

@@ -1,6 +1,7 @@
 // file with `as: kustomization`: the build of the user's files, and how its errors are reported.
-import { getOwn } from '#lib/json.ts';
+
 import { expect, it } from 'vitest';
+import { getOwn } from '#lib/json.ts';
 import { clusterAfter, errorsOf, findingsOf } from './fixture.ts';
 
 const world = clusterAfter([]);

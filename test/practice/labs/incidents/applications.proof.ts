@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { readIncidentCatalog } from '#app/content/labs.ts';
 import { Cluster } from '#cluster/index.ts';
 import { findContradiction } from './observations.ts';
-import { brokenState, drawValuesOf, createIncident, createIncidentWith, grade, healthyState } from './proof.ts';
+import { brokenState, createIncident, createIncidentWith, drawValuesOf, grade, healthyState } from './proof.ts';
 
 const catalog = readIncidentCatalog();
 

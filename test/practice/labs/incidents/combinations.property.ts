@@ -1,10 +1,10 @@
 // Proves incidents with several faults, and that no fault hides what the walkthrough shows of another.
 import { expect } from 'vitest';
-import { deriveWalkthrough } from '#practice/walkthrough/derive.ts';
-import { Cluster } from '#cluster/index.ts';
 import { copyClusterState } from '#cluster/copy.ts';
-import { brokenState, createIncident, proveIncident } from './proof.ts';
+import { Cluster } from '#cluster/index.ts';
+import { deriveWalkthrough } from '#practice/walkthrough/derive.ts';
 import type { Property } from '../../../explore/property.ts';
+import { brokenState, createIncident, proveIncident } from './proof.ts';
 
 export const faultCombinations: Property = {
   name: 'fault-combinations',

@@ -1,11 +1,11 @@
 // The repairs that are derived from a fault get their verdicts, and its walkthrough can be typed.
 import { expect } from 'vitest';
-import { proveCandidates } from './candidates/proof.ts';
-import { brokenState, createIncidentWith, drawValuesOf, getFault, healthyState } from './proof.ts';
-import { listFailedProofs, listProofsOfKind } from '../../../tasks/lab.ts';
-import { createRunsOf } from '../../../tasks/runs.ts';
 import type { Property } from '../../../explore/property.ts';
 import { listTaskIds } from '../../../tasks/catalog.ts';
+import { listFailedProofs, listProofsOfKind } from '../../../tasks/lab.ts';
+import { createRunsOf } from '../../../tasks/runs.ts';
+import { proveCandidates } from './candidates/proof.ts';
+import { brokenState, createIncidentWith, drawValuesOf, getFault, healthyState } from './proof.ts';
 
 export const derivedRepairs: Property = {
   name: 'derived-repairs',

@@ -1,10 +1,11 @@
 // Verifies that a broken cluster shows what the ticket of level 1 reports.
+
+import { copyClusterState } from '#cluster/copy.ts';
 import { Cluster, type ClusterState } from '#cluster/index.ts';
 import type { ObservationName } from '#practice/labs/incidents/observations.ts';
 import type { FaultObservation } from '#practice/labs/incidents/types.ts';
 import { fillPlaceholders, type PlaceholderValues } from '#practice/labs/index.ts';
 import { runScript } from '#practice/terminal/scripts/userScript.ts';
-import { copyClusterState } from '#cluster/copy.ts';
 
 const request = "__REQUEST__ -m 40 -o /dev/null -w 'status %{http_code}\\n'";
 

@@ -1,30 +1,30 @@
 // Verifies an incident: it scores 0 untouched, the hints follow its faults one by one, and its solution scores 100.
 import { readIncidentCatalog } from '#app/content/labs.ts';
 import { ProofRuns } from '#app/proofs/runs.ts';
-import { runScript } from '#practice/terminal/scripts/userScript.ts';
+import { copyClusterState } from '#cluster/copy.ts';
 import { Cluster, type ClusterState } from '#cluster/index.ts';
+import { listNotices } from '#cluster/notices.ts';
+import { fnv32 } from '#lib/sim/index.ts';
+import { findOpenFault, findVisibleFault } from '#practice/diagnosis/incidentHints.ts';
 import { drawIncident } from '#practice/labs/incidents/draw.ts';
 import type { Fault } from '#practice/labs/incidents/types.ts';
-import { fnv32 } from '#lib/sim/index.ts';
 import {
   declaredReleaseOf,
   drawValues,
-  withValues,
   generateIncident,
   type IncidentCatalog,
   type IncidentOptions,
   type Lab,
   type PlaceholderValues,
+  withValues,
 } from '#practice/labs/index.ts';
 import { deployApplication } from '#practice/runner/incidents/application.ts';
-import { findOpenFault, findVisibleFault } from '#practice/diagnosis/incidentHints.ts';
 import { injectIncident, scheduleJobs } from '#practice/runner/incidents/injection.ts';
 import { type PreparedLabCluster, prepareLabCluster } from '#practice/runner/prepare.ts';
 import { scoreLab } from '#practice/runner/score.ts';
+import { runScript } from '#practice/terminal/scripts/userScript.ts';
 import { findRevealingCommands, runVerification } from '#practice/walkthrough/verification.ts';
-import { copyClusterState } from '#cluster/copy.ts';
 import { settledClusterState } from '../../../initialClusters.ts';
-import { listNotices } from '#cluster/notices.ts';
 
 const deployedAt = '2026-11-21T09:30:00Z';
 

@@ -1,9 +1,9 @@
 // Tests that a repair which disables a safeguard scores at most 60, and that an equivalent or stricter one scores 100.
 import { describe, expect, it } from 'vitest';
 import { readIncidentCatalog } from '#app/content/labs.ts';
-import { runScript } from '#practice/terminal/scripts/userScript.ts';
 import { Cluster } from '#cluster/index.ts';
 import { scoreLab } from '#practice/runner/score.ts';
+import { runScript } from '#practice/terminal/scripts/userScript.ts';
 import { brokenState, grade, healthyState } from './proof.ts';
 import { container, editCorefile, gradeRepair, incidentOf, manifests, patch, waitForApi } from './repairs.ts';
 

@@ -1,12 +1,12 @@
 // Tests incidents as a user meets them: traces of the injection, hints, progress, upgrades and exams.
 import { expect, it } from 'vitest';
 import { readIncidentCatalog, readLabs } from '#app/content/labs.ts';
-import { runScript } from '#practice/terminal/scripts/userScript.ts';
 import { Cluster, type ClusterState } from '#cluster/index.ts';
 import type { IncidentCatalog, Lab } from '#practice/labs/index.ts';
 import { planExam } from '#practice/session/exams/plan.ts';
 import { Session } from '#practice/session/index.ts';
 import { createMemorySessionStore } from '#practice/session/memoryStore.ts';
+import { runScript } from '#practice/terminal/scripts/userScript.ts';
 import { Candidate } from '../../session/exams/candidate.ts';
 import { initialClusterState } from '../learner.ts';
 import { brokenState, createIncidentWith, healthyState } from './proof.ts';

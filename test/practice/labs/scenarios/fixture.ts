@@ -5,12 +5,12 @@ import { dirname, join } from 'node:path';
 import { onTestFinished } from 'vitest';
 import { plainTheme } from '#app/cli/text/outputStyle.ts';
 import { formatOpenedPage, formatSetupReport, formatStepCheck } from '#app/cli/text/stepText.ts';
-import { detectInvocation } from '#app/system/invocation.ts';
 import { readScenarioOrCourse } from '#app/content/scenarios.ts';
-import { runScript } from '#practice/terminal/scripts/userScript.ts';
+import { detectInvocation } from '#app/system/invocation.ts';
 import type { Lab } from '#practice/labs/index.ts';
 import { Session } from '#practice/session/index.ts';
 import { createMemorySessionStore } from '#practice/session/memoryStore.ts';
+import { runScript } from '#practice/terminal/scripts/userScript.ts';
 import { initialClusterState } from '../learner.ts';
 
 export const bakery = join(import.meta.dirname, 'bakery');

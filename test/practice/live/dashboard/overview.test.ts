@@ -1,12 +1,12 @@
 // Tests the dashboard's summary of a cluster and that it tracks changes.
 import { expect, it } from 'vitest';
+import type { Transport } from '#kubernetes/client/index.ts';
 import {
-  createApiGetter,
-  ClusterOverviewReader,
   type ClusterOverview,
+  ClusterOverviewReader,
+  createApiGetter,
   type DashboardPodSummary,
 } from '#practice/live/dashboard/index.ts';
-import type { Transport } from '#kubernetes/client/index.ts';
 import { createLabWorld } from '#practice/runner/world.ts';
 import { createKubectlTerminal } from '../../../node/containers/clusterSession.ts';
 

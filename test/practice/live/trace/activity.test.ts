@@ -1,8 +1,8 @@
 // Tests what the picture of a tutorial step reports after a command.
 import { expect, it } from 'vitest';
 import { loadTranslations } from '#app/content/translations.ts';
-import { runScript } from '#practice/terminal/scripts/userScript.ts';
 import { fitActions, summarizeActivity, TraceStepCache } from '#practice/live/trace/index.ts';
+import { runScript } from '#practice/terminal/scripts/userScript.ts';
 import { maskDiagram } from '../../../masks.ts';
 import { createKubectlTerminal } from '../../../node/containers/clusterSession.ts';
 

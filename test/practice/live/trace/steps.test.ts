@@ -1,13 +1,13 @@
 // Tests the steps derived from etcd's history of writes and their authors.
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
+import { loadTranslations } from '#app/content/translations.ts';
 import type { Cluster } from '#cluster/index.ts';
+import { describeStepAction, describeStepActor, describeStepReason } from '#practice/live/trace/describeStep.ts';
 import { buildClusterDiagram } from '#practice/live/trace/diagram.ts';
 import { TraceStepCache } from '#practice/live/trace/steps.ts';
-import { describeStepAction, describeStepActor, describeStepReason } from '#practice/live/trace/describeStep.ts';
-import { loadTranslations } from '#app/content/translations.ts';
-import { createKubectlTerminal } from '../../../node/containers/clusterSession.ts';
 import { maskDiagram } from '../../../masks.ts';
+import { createKubectlTerminal } from '../../../node/containers/clusterSession.ts';
 
 const words = loadTranslations('en');
 

@@ -1,8 +1,8 @@
 // Follows a beginner through the built-in course, and compares each day's tasks with what the tutorials have taught.
 import { expect, it } from 'vitest';
-import { generateIncident, parseIncidentId, Syllabus } from '#practice/labs/index.ts';
-import { generateTask } from '#practice/families/index.ts';
 import { parseGeneratedId } from '#practice/families/id.ts';
+import { generateTask } from '#practice/families/index.ts';
+import { generateIncident, parseIncidentId, Syllabus } from '#practice/labs/index.ts';
 import type { PlanItem } from '#practice/progress/study/index.ts';
 import { readBuiltInCatalog } from './catalog.ts';
 import { Student } from './student.ts';

@@ -1,6 +1,6 @@
 // Tests how today's list changes during a day, and what counts as practice.
 import { describe, expect, it } from 'vitest';
-import { positionAt, saveTutorialPosition, type StudyGoal } from '#practice/progress/index.ts';
+import { positionAt, type StudyGoal, saveTutorialPosition } from '#practice/progress/index.ts';
 import { isPending, type PlanItem } from '#practice/progress/study/index.ts';
 import { readBuiltInCatalog } from './catalog.ts';
 import { minute, Student } from './student.ts';

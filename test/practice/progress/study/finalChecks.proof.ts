@@ -1,8 +1,8 @@
 // Tests when the plan offers a final check, and which task it gets.
 import { expect, it } from 'vitest';
 import { planItemCommand } from '#app/cli/text/planText.ts';
-import { pickFinalCheckTask } from '#practice/session/finalChecks/index.ts';
 import { isPending, type PlanItem, StudyModel } from '#practice/progress/study/index.ts';
+import { pickFinalCheckTask } from '#practice/session/finalChecks/index.ts';
 import { readBuiltInCatalog } from './catalog.ts';
 import { Student } from './student.ts';
 

@@ -1,6 +1,7 @@
 // A simulated learner with a hidden ability per skill. Nothing here uses the formulas of the model: results come from a
 // logistic curve, and the true score from playing many exams against the clock.
-import { planSprintRound } from '#practice/session/drills/rounds.ts';
+
+import { domainWeights, type ExamDomain } from '#practice/labs/index.ts';
 import {
   createEmptyProgress,
   ensureLabRecord,
@@ -11,8 +12,6 @@ import {
   type StudyGoal,
   type TaskRecord,
 } from '#practice/progress/index.ts';
-import { domainWeights, type ExamDomain } from '#practice/labs/index.ts';
-import { drawPlacementTest } from '#practice/session/exams/unseen.ts';
 import {
   buildStudyPlan,
   computeReadiness,
@@ -25,6 +24,8 @@ import {
 } from '#practice/progress/study/index.ts';
 import { outlineDrawnTask, type StudySources, type TaskOutline } from '#practice/progress/study/sources.ts';
 import { findTest } from '#practice/progress/study/tests.ts';
+import { planSprintRound } from '#practice/session/drills/rounds.ts';
+import { drawPlacementTest } from '#practice/session/exams/unseen.ts';
 import { readBuiltInCatalog } from './catalog.ts';
 
 const catalog = readBuiltInCatalog();

@@ -1,14 +1,14 @@
 // Tests today's list, and the text of `readiness` and `plan`.
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
-import { loadTranslations } from '#app/content/translations.ts';
 import { plainTheme } from '#app/cli/text/outputStyle.ts';
 import { formatPlan, planJson } from '#app/cli/text/planText.ts';
 import { formatReadiness } from '#app/cli/text/readinessText.ts';
+import { loadTranslations } from '#app/content/translations.ts';
 import type { DrillGroup } from '#practice/labs/index.ts';
 import type { StudyGoal } from '#practice/progress/index.ts';
 import { isPending } from '#practice/progress/study/index.ts';
-import { Student } from './student.ts';
 import { fixedCatalog } from './catalog.ts';
+import { Student } from './student.ts';
 
 const style = { theme: plainTheme, width: 80, translations: loadTranslations('en') };
 

@@ -4,8 +4,8 @@ import { expect, it } from 'vitest';
 import { readDrills, readIncidentCatalog, readLabs, readPages, readSkills, readTutorials } from '#app/content/labs.ts';
 import { layerSkills } from '#practice/labs/incidents/layers.ts';
 import { createLabTemplate, type Lab, loadFault, loadLab, loadSkills } from '#practice/labs/index.ts';
-import { requireLabById } from '#practice/session/labs/selection.ts';
 import { StudyModel } from '#practice/progress/study/index.ts';
+import { requireLabById } from '#practice/session/labs/selection.ts';
 import { Student } from './student.ts';
 
 const skills = readSkills();

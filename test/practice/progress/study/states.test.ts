@@ -1,9 +1,9 @@
 // Tests the states of a skill, its next step, and the choice of a test from the real task families.
 import { describe, expect, it } from 'vitest';
 import { readinessFields } from '#app/cli/text/readinessText.ts';
-import { domainWeights } from '#practice/labs/index.ts';
-import { outlineGeneratedTask } from '#practice/families/index.ts';
 import { parseGeneratedId } from '#practice/families/id.ts';
+import { outlineGeneratedTask } from '#practice/families/index.ts';
+import { domainWeights } from '#practice/labs/index.ts';
 import { isPending } from '#practice/progress/study/index.ts';
 import { fixedCatalog } from './catalog.ts';
 import { Student } from './student.ts';

@@ -1,6 +1,7 @@
 // A simulated student who follows the plan over a catalog. Results are recorded directly, without a cluster.
-import { planSprintRound } from '#practice/session/drills/rounds.ts';
+
 import { fnv32 } from '#lib/sim/index.ts';
+import type { ExamDomain, ExamPlan, LabOutline } from '#practice/labs/index.ts';
 import {
   ensureLabRecord,
   finishTutorial,
@@ -8,14 +9,14 @@ import {
   recordAttempt,
   type TaskRecord,
 } from '#practice/progress/index.ts';
-import type { ExamDomain, ExamPlan, LabOutline } from '#practice/labs/index.ts';
-import { Session } from '#practice/session/index.ts';
-import { drawPlacementTest } from '#practice/session/exams/unseen.ts';
-import { createMemorySessionStore, type MemorySessionStore } from '#practice/session/memoryStore.ts';
 import { finalCheckItem, isPending, type PlanItem, StudyModel } from '#practice/progress/study/index.ts';
 import { outlineDrawnTask } from '#practice/progress/study/sources.ts';
 import { findTest } from '#practice/progress/study/tests.ts';
+import { planSprintRound } from '#practice/session/drills/rounds.ts';
+import { drawPlacementTest } from '#practice/session/exams/unseen.ts';
 import { pickFinalCheckTask } from '#practice/session/finalChecks/index.ts';
+import { Session } from '#practice/session/index.ts';
+import { createMemorySessionStore, type MemorySessionStore } from '#practice/session/memoryStore.ts';
 import { fixedCatalog, type StudyCatalog } from './catalog.ts';
 
 export const minute = 60_000;

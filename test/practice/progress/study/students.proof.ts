@@ -2,8 +2,8 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { domainWeights, type ExamDomain } from '#practice/labs/index.ts';
 import type { PlanItem } from '#practice/progress/study/index.ts';
-import { Student, type Traits } from './student.ts';
 import { readBuiltInCatalog, type StudyCatalog } from './catalog.ts';
+import { Student, type Traits } from './student.ts';
 
 const sumMinutes = (items: readonly PlanItem[]): number => items.reduce((sum, { minutes }) => sum + minutes, 0);
 

@@ -6,13 +6,13 @@ import { loadTranslations } from '#app/content/translations.ts';
 import { renderNearMiss } from '#app/ui/text/drillFeedback.ts';
 import { renderSprint } from '#app/ui/text/sprint.ts';
 import { drawValues, fillPlaceholders, markDifferences } from '#practice/labs/index.ts';
+import { computeDrillStatistics } from '#practice/progress/study/index.ts';
 import { openPrompt } from '#practice/session/drills/accuracy/trial.ts';
 import { planRound, planSprintRound } from '#practice/session/drills/rounds.ts';
 import { DrillRunner } from '#practice/session/index.ts';
 import { createMemorySessionStore, type MemorySessionStore } from '#practice/session/memoryStore.ts';
 import { formatProgressExport, parseProgressExport } from '#practice/session/progressExport.ts';
 import { runScript } from '#practice/terminal/scripts/userScript.ts';
-import { computeDrillStatistics } from '#practice/progress/study/index.ts';
 import { initialClusterState } from '../../labs/learner.ts';
 
 let now = 0;

@@ -3,8 +3,8 @@ import { expect } from 'vitest';
 import { readDrills } from '#app/content/labs.ts';
 import { forkCluster, splitScript } from '#practice/diagnosis/scripts.ts';
 import {
-  declaredReleaseOf,
   type Drill,
+  declaredReleaseOf,
   drawValues,
   drillToLab,
   fillPlaceholders,
@@ -15,9 +15,9 @@ import { scoreLab } from '#practice/runner/score.ts';
 import { AnswerHistory } from '#practice/session/drills/accuracy/index.ts';
 import { openPrompt } from '#practice/session/drills/accuracy/trial.ts';
 import { prepareDrill } from '#practice/session/starts/setup.ts';
-import { prepareLabCached } from '../../labs/learner.ts';
 import type { Property } from '../../../explore/property.ts';
 import { listTaskIds } from '../../../tasks/catalog.ts';
+import { prepareLabCached } from '../../labs/learner.ts';
 
 const fillLab = (drill: Drill, changes: ReturnType<typeof drawValues> = {}): Lab =>
   withReleaseValues(

@@ -1,12 +1,12 @@
 // Tests drills in a session, with a test-controlled clock.
 import { beforeEach, describe, expect, it } from 'vitest';
+import { readDrills, readLabs } from '#app/content/labs.ts';
 import { type Lab, loadDrills, worksOffline } from '#practice/labs/index.ts';
 import { rankBySkills } from '#practice/progress/study/index.ts';
-import { type MemorySessionStore, createMemorySessionStore } from '#practice/session/memoryStore.ts';
-import { planRound } from '#practice/session/drills/rounds.ts';
 import { openPrompt } from '#practice/session/drills/accuracy/trial.ts';
-import { searchDrills, Session } from '#practice/session/index.ts';
-import { readDrills, readLabs } from '#app/content/labs.ts';
+import { planRound } from '#practice/session/drills/rounds.ts';
+import { Session, searchDrills } from '#practice/session/index.ts';
+import { createMemorySessionStore, type MemorySessionStore } from '#practice/session/memoryStore.ts';
 import { initialClusterState } from '../../labs/learner.ts';
 
 let now = 0;

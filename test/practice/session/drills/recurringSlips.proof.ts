@@ -5,7 +5,7 @@ import { readDrills } from '#app/content/labs.ts';
 import { loadTranslations } from '#app/content/translations.ts';
 import { renderAdvice } from '#app/ui/text/drillCommands.ts';
 import { drawValues, fillPlaceholders } from '#practice/labs/index.ts';
-import { listSlipKinds, nameSlipRound, slipDescriptions, type SlipKind } from '#practice/labs/slips.ts';
+import { listSlipKinds, nameSlipRound, type SlipKind, slipDescriptions } from '#practice/labs/slips.ts';
 import { openPrompt } from '#practice/session/drills/accuracy/trial.ts';
 import { type DrillRound, Session } from '#practice/session/index.ts';
 import { createMemorySessionStore } from '#practice/session/memoryStore.ts';

@@ -1,10 +1,10 @@
 // A simulated exam candidate that opens tasks and types in their terminals, in simulated time.
 import type { ExamPlan, IncidentCatalog, Lab } from '#practice/labs/index.ts';
-import { type MemorySessionStore, createMemorySessionStore } from '#practice/session/memoryStore.ts';
-import { type UserTerminal, Session } from '#practice/session/index.ts';
-import { initialClusterState } from '../../labs/learner.ts';
-import { TerminalDriver } from '../../../terminalUser.ts';
+import { Session, type UserTerminal } from '#practice/session/index.ts';
+import { createMemorySessionStore, type MemorySessionStore } from '#practice/session/memoryStore.ts';
 import { runLineForOutput } from '../../../terminalScreen.ts';
+import { TerminalDriver } from '../../../terminalUser.ts';
+import { initialClusterState } from '../../labs/learner.ts';
 
 /** Splits a script into commands, keeping multiline quotes and here-documents together. */
 function commandsIn(script: string, terminal: UserTerminal): string[] {

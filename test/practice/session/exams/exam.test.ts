@@ -2,10 +2,10 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import { splitCommandLine } from '#lib/formats/shellWords.ts';
 import type { ExamPlan, Lab } from '#practice/labs/index.ts';
-import { assignTaskHostnames } from '#practice/session/exams/hosts.ts';
-import { type MemorySessionStore, createMemorySessionStore } from '#practice/session/memoryStore.ts';
 import { createLabWorld } from '#practice/runner/world.ts';
+import { assignTaskHostnames } from '#practice/session/exams/hosts.ts';
 import { Session } from '#practice/session/index.ts';
+import { createMemorySessionStore, type MemorySessionStore } from '#practice/session/memoryStore.ts';
 import { initialClusterState } from '../../labs/learner.ts';
 
 const minute = 60_000;

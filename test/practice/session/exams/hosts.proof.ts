@@ -1,8 +1,8 @@
 // Tests exam navigation between the base host, each task's host, and nodes.
 import { describe, expect, it } from 'vitest';
 import type { ExamPlan, Lab } from '#practice/labs/index.ts';
-import type { ExamTask } from '#practice/session/index.ts';
 import { assignTaskHostnames } from '#practice/session/exams/hosts.ts';
+import type { ExamTask } from '#practice/session/index.ts';
 import { Candidate } from './candidate.ts';
 
 const labOf = (id: string, checks: readonly object[]): Lab => ({

@@ -1,8 +1,8 @@
 // Tests that the report of an exam blames the user only for what the user did.
 import { expect, it } from 'vitest';
 import { readIncidentCatalog } from '#app/content/labs.ts';
-import { formatGeneratedId } from '#practice/families/id.ts';
 import { listTaskFamilies } from '#practice/families/families.ts';
+import { formatGeneratedId } from '#practice/families/id.ts';
 import type { ExamPlan } from '#practice/labs/index.ts';
 import { taskOfGoal } from '../../families/seeds.ts';
 import { Candidate } from './candidate.ts';

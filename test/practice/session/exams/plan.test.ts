@@ -1,9 +1,9 @@
 // Tests exams generated from the user's options: task selection, task count and duration.
 import { beforeEach, expect, it } from 'vitest';
-import type { LabAttempt, ExamRecord, TaskRecord } from '#practice/progress/index.ts';
 import type { ExamDomain, Lab } from '#practice/labs/index.ts';
-import { type MemorySessionStore, createMemorySessionStore } from '#practice/session/memoryStore.ts';
+import type { ExamRecord, LabAttempt, TaskRecord } from '#practice/progress/index.ts';
 import { type ExamOptions, Session } from '#practice/session/index.ts';
+import { createMemorySessionStore, type MemorySessionStore } from '#practice/session/memoryStore.ts';
 import { initialClusterState } from '../../labs/learner.ts';
 
 const minute = 60_000;

@@ -1,24 +1,24 @@
 // Tests the exam report, which is derived only from check results, times and earlier mistakes.
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
+import { formatExamReport, reportMarkdown } from '#app/cli/text/reportText.ts';
 import { loadTranslations } from '#app/content/translations.ts';
-import { reportMarkdown, formatExamReport } from '#app/cli/text/reportText.ts';
+import { createTheme } from '#app/ui/text/theme.ts';
+import { stripStyles } from '#app/ui/text/width.ts';
+import type { CheckResult, Drill, Finding, Lab } from '#practice/labs/index.ts';
 import {
-  type LabAttempt,
-  type ExamRecord,
   classifyMistakes,
   createEmptyProgress,
+  type ExamRecord,
+  type LabAttempt,
   recordAttempt,
-  type UserProgress,
   type TaskRecord,
+  type UserProgress,
 } from '#practice/progress/index.ts';
-import type { CheckResult, Drill, Finding, Lab } from '#practice/labs/index.ts';
+import { StudyModel } from '#practice/progress/study/index.ts';
 import { excuseStartingState } from '#practice/session/exams/mistakes.ts';
 import { buildExamReport } from '#practice/session/exams/report.ts';
 import { createMemorySessionStore } from '#practice/session/memoryStore.ts';
-import { StudyModel } from '#practice/progress/study/index.ts';
 import { initialClusterState } from '../../labs/learner.ts';
-import { createTheme } from '#app/ui/text/theme.ts';
-import { stripStyles } from '#app/ui/text/width.ts';
 
 // Otherwise, the suggested commands would name the script of Vitest's worker.
 beforeAll(() => void vi.stubEnv('CKA_LAB_SHELL', '1'));

@@ -2,9 +2,9 @@
 import { expect, it } from 'vitest';
 import { readExams } from '#app/content/labs.ts';
 import { drawAnswer, rankFinalCheckTasks, readFinalCheckCases } from '#practice/families/finalChecks/cases.ts';
-import { domains as examDomains } from '#practice/labs/index.ts';
-import { generateTask } from '#practice/families/index.ts';
 import { parseGeneratedId } from '#practice/families/id.ts';
+import { generateTask } from '#practice/families/index.ts';
+import { domains as examDomains } from '#practice/labs/index.ts';
 import { isRightAnswer, listAnswerScripts } from '#practice/session/finalChecks/answer.ts';
 import { FinalCheckJudge } from './eligibility.ts';
 

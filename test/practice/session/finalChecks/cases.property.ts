@@ -2,9 +2,9 @@
 import { expect } from 'vitest';
 import { readFinalCheckCases } from '#practice/families/finalChecks/cases.ts';
 import { maxDiagnosisWork } from '#practice/session/review/diagnosis.ts';
+import { type Property, pick } from '../../../explore/property.ts';
 import { toTaskId } from '../../../tasks/catalog.ts';
 import { FinalCheckJudge } from './eligibility.ts';
-import { pick, type Property } from '../../../explore/property.ts';
 
 const cases = Object.entries(readFinalCheckCases())
   .filter(([, { wrong }]) => wrong.length > 0)

@@ -3,17 +3,16 @@ import { lastAppliedAnnotation } from '#clients/kubectl/verbs/lastApplied.ts';
 import type { ClusterState } from '#cluster/index.ts';
 import { allMachines } from '#cluster/state.ts';
 import type { WriteRequest } from '#lib/effects.ts';
-import { declaredReleaseOf, drawValues, withValues } from '#practice/labs/index.ts';
-import { generateTask } from '#practice/families/index.ts';
-import { parseGeneratedId } from '#practice/families/id.ts';
 import { type Difference, isMissing, isRestart } from '#practice/diagnosis/compare/difference.ts';
 import { listStateDifferences } from '#practice/diagnosis/compare/index.ts';
 import { listStoredObjects } from '#practice/diagnosis/compare/objects.ts';
-import { followHints } from '../../diagnosis/mutation/follow.ts';
 import { isWait } from '#practice/diagnosis/lines.ts';
 import { forkCluster, recordReference, type ScriptRun } from '#practice/diagnosis/scripts.ts';
 import { listFailures } from '#practice/diagnosis/trial.ts';
 import type { DiagnosedTask, RepairStep } from '#practice/diagnosis/types.ts';
+import { parseGeneratedId } from '#practice/families/id.ts';
+import { generateTask } from '#practice/families/index.ts';
+import { declaredReleaseOf, drawValues, withValues } from '#practice/labs/index.ts';
 import {
   answerDuration,
   describeAnswer,
@@ -27,6 +26,7 @@ import { prepareLabCluster } from '#practice/session/index.ts';
 import { maxDiagnosisWork } from '#practice/session/review/diagnosis.ts';
 import { runVerification, type VerifyingCommand } from '#practice/walkthrough/verification.ts';
 import { settledClusterState } from '../../../initialClusters.ts';
+import { followHints } from '../../diagnosis/mutation/follow.ts';
 
 const maxRepairSteps = 3;
 

@@ -2,9 +2,9 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import { splitCommandLine } from '#lib/formats/shellWords.ts';
 import type { Lab } from '#practice/labs/index.ts';
-import { type MemorySessionStore, createMemorySessionStore } from '#practice/session/memoryStore.ts';
 import { createLabWorld } from '#practice/runner/world.ts';
 import { Session, SessionError } from '#practice/session/index.ts';
+import { createMemorySessionStore, type MemorySessionStore } from '#practice/session/memoryStore.ts';
 import { initialClusterState } from '../../labs/learner.ts';
 
 const lab: Lab = {

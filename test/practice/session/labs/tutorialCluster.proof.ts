@@ -3,14 +3,14 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { isTutorial, loadLab } from '#practice/labs/index.ts';
-import { Session } from '#practice/session/index.ts';
-import { createLabWorld } from '#practice/runner/world.ts';
 import { openLab } from '#app/cluster/index.ts';
 import { withLease } from '#app/cluster/lease.ts';
 import { TutorialWatcher } from '#app/cluster/tutorialWatcher.ts';
 import { readTutorials } from '#app/content/labs.ts';
 import { closeOrphanedCluster, createDiskSessionStore } from '#app/session/diskSessionStore.ts';
+import { isTutorial, loadLab } from '#practice/labs/index.ts';
+import { createLabWorld } from '#practice/runner/world.ts';
+import { Session } from '#practice/session/index.ts';
 
 const source = `{kind: tutorial, id: own, order: 99, title: T, summary: T, minutes: 1, skills: [pods], drills: [d], lab: l,
   kubernetes: current, profile: old, prepare: [kubectl create configmap prepared], steps: [

@@ -1,15 +1,15 @@
 // Tests the tutorial runner: unmet requirements, saved positions, and errors in tutorial files.
 import { expect, it } from 'vitest';
+import { readTutorials } from '#app/content/labs.ts';
+import { loadTranslations } from '#app/content/translations.ts';
 import { applyEdit, isTutorial, loadLab, type Tutorial } from '#practice/labs/index.ts';
 import { createEmptyProgress, mergeProgress } from '#practice/progress/index.ts';
-import { createMemorySessionStore } from '#practice/session/memoryStore.ts';
-import { TutorialRunner } from '#practice/session/labs/tutorials.ts';
 import { createLabWorld } from '#practice/runner/world.ts';
 import { formatStepHint } from '#practice/session/labs/stepHint.ts';
 import { typeCommand } from '#practice/session/labs/tutorialReplay.ts';
+import { TutorialRunner } from '#practice/session/labs/tutorials.ts';
+import { createMemorySessionStore } from '#practice/session/memoryStore.ts';
 import { createTerminal } from '#practice/terminal/scripts/userScript.ts';
-import { loadTranslations } from '#app/content/translations.ts';
-import { readTutorials } from '#app/content/labs.ts';
 import { initialClusterState } from '../../labs/learner.ts';
 
 /** Milliseconds for the user to read the output and for the cluster to act on a command. */

@@ -1,13 +1,13 @@
 // Tests labs on a user's real cluster, represented by a second simulated one: object creation, refusals and cleanup.
 import { beforeEach, describe, expect, it } from 'vitest';
+import { Cluster } from '#cluster/index.ts';
 import { toWireFormat } from '#kubernetes/apis/fieldOrder.ts';
 import type { ApiRequest, ApiResponse } from '#kubernetes/client/index.ts';
-import { Cluster } from '#cluster/index.ts';
 import { splitCommandLine } from '#lib/formats/shellWords.ts';
 import type { Lab, LabScore } from '#practice/labs/index.ts';
-import { type MemorySessionStore, createMemorySessionStore } from '#practice/session/memoryStore.ts';
 import { createLabWorld } from '#practice/runner/world.ts';
 import { createRealClusterStore, RealLabs, type RealServer, Session } from '#practice/session/index.ts';
+import { createMemorySessionStore, type MemorySessionStore } from '#practice/session/memoryStore.ts';
 import { initialClusterState } from '../../labs/learner.ts';
 
 const manifest = `apiVersion: v1

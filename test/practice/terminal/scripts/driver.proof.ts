@@ -1,9 +1,9 @@
 // Tests the driver of unattended scripts: its limits, its answers to waits, and the cost of busy loops.
 import { describe, expect, it } from 'vitest';
-import { runScript } from '#practice/terminal/scripts/userScript.ts';
 import { Cluster } from '#cluster/index.ts';
-import { EndlessWait } from '#practice/terminal/scripts/driver.ts';
 import { runCheckScript, runScriptOnHost } from '#practice/runner/scripts/run.ts';
+import { EndlessWait } from '#practice/terminal/scripts/driver.ts';
+import { runScript } from '#practice/terminal/scripts/userScript.ts';
 import { settledClusterState } from '../../../initialClusters.ts';
 
 const createCluster = (): Cluster => new Cluster(settledClusterState('plain', '2026-03-02T10:00:00Z'), false);

@@ -1,7 +1,7 @@
 // The tab of Live that shows the path of the user's last request.
 import { hidesFault } from '#practice/diagnosis/hidden.ts';
-import type { OpenLab } from '#practice/session/index.ts';
 import type { RequestTrace } from '#practice/live/trace/index.ts';
+import type { OpenLab } from '#practice/session/index.ts';
 import { useApp } from '../../frame/hooks.ts';
 import { Screen } from '../../frame/screen.tsx';
 import { Lines, useTextStyle } from '../../frame/text.tsx';

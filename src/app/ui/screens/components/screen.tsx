@@ -1,12 +1,12 @@
 // Live, the screen that shows the cluster at work: the task's objects, the control plane, connections, and the nodes.
 import { Activity, useState } from 'react';
-import { tutorialStepAt, viewedPageOf } from '#practice/session/labs/steps.ts';
 import {
   getComponentCommands,
   listClusterComponents,
   listTracedRequests,
   TraceStepCache,
 } from '#practice/live/trace/index.ts';
+import { tutorialStepAt, viewedPageOf } from '#practice/session/labs/steps.ts';
 import type { AppClusterObserver } from '../../appDeps.ts';
 import type { App, AppScreen } from '../../context.ts';
 import { type Action, leaveAction } from '../../frame/actions.ts';

@@ -1,17 +1,18 @@
 // Computes what the components view shows for the selected step and component.
+
+import type { Translations } from '#practice/i18n/index.ts';
 import {
-  type Cluster,
   buildClusterDiagram,
-  isComponentRunning,
+  type Cluster,
   type ClusterComponent,
   type ClusterDiagram,
-  type TraceStep,
-  type TraceStepCache,
   describeStepAction,
   describeStepActor,
   describeStepReason,
+  isComponentRunning,
+  type TraceStep,
+  type TraceStepCache,
 } from '#practice/live/trace/index.ts';
-import type { Translations } from '#practice/i18n/index.ts';
 
 export interface StepRow {
   number: number;

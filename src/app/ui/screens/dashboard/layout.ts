@@ -1,4 +1,6 @@
 // The dashboard layout: a column of Nodes, each with its Pods, in as much detail as fits in the window.
+
+import type { Translations } from '#practice/i18n/index.ts';
 import type {
   ClusterOverview,
   DashboardHealth,
@@ -6,7 +8,6 @@ import type {
   DashboardPodSummary,
   NodeLoad,
 } from '#practice/live/dashboard/index.ts';
-import type { Translations } from '#practice/i18n/index.ts';
 import { alignRight, widthOf } from '../../text/width.ts';
 
 export type DashboardItem = DashboardNodeSummary | DashboardPodSummary;

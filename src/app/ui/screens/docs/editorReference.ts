@@ -2,8 +2,8 @@
 import type { DocsPage } from '#practice/labs/index.ts';
 import type { EditorReference } from '../../../system/terminalWindow.ts';
 import type { App } from '../../context.ts';
-import { stripStyles } from '../../text/width.ts';
 import { formatPageTitle } from '../../text/titles.ts';
+import { stripStyles } from '../../text/width.ts';
 
 /** `task` starts with its title. `readClock` returns the task's own timer, which an exam's timer replaces. */
 export function createEditorReference(

@@ -17,10 +17,10 @@ import { languageOfFence } from '../../text/highlight.ts';
 import { renderMarkdown } from '../../text/markdown.ts';
 import { docsLinkLines } from '../../text/task.ts';
 import type { TextStyle } from '../../text/textStyle.ts';
+import { formatPageTitle } from '../../text/titles.ts';
 import { fitToWidth, stripStyles } from '../../text/width.ts';
 import { DocsFrame, measureDocs } from './frame.tsx';
 import type { DocsOverlay } from './overlay.ts';
-import { formatPageTitle } from '../../text/titles.ts';
 
 /** A fenced code block and its line range. */
 interface CodeExample {

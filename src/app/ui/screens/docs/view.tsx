@@ -3,14 +3,14 @@ import { useMemo, useState } from 'react';
 import { type DocsPage, type FoundPage, pageGroups } from '#practice/labs/index.ts';
 import { type Action, closeAction, enterAction } from '../../frame/actions.ts';
 import { useApp, useKeys } from '../../frame/hooks.ts';
+import { startsWord } from '../../frame/input.ts';
 import { List, type ListRow, selectAction } from '../../frame/list.tsx';
 import { SearchField, useSearch } from '../../frame/search.tsx';
 import { Line } from '../../frame/text.tsx';
+import { formatPageTitle } from '../../text/titles.ts';
 import { DocsFrame, measureDocs } from './frame.tsx';
 import type { DocsOverlay } from './overlay.ts';
 import { PagePreview, PageReader } from './pageReader.tsx';
-import { formatPageTitle } from '../../text/titles.ts';
-import { startsWord } from '../../frame/input.ts';
 
 /** Without a query, the task's pages come first, and the others are grouped. */
 function useSearchRows(query: string, related: readonly DocsPage[]): ListRow<FoundPage>[] {

@@ -8,7 +8,7 @@ import { useApp } from '../../frame/hooks.ts';
 import { DrillShell } from '../../terminal/drillShell.ts';
 import { TerminalTabs } from '../../terminal/tabs.ts';
 import { Terminal } from '../../terminal/terminal.ts';
-import { renderNearMiss, renderVerdict, translateRoundTitle, formatStillMissing } from '../../text/drillFeedback.ts';
+import { formatStillMissing, renderNearMiss, renderVerdict, translateRoundTitle } from '../../text/drillFeedback.ts';
 import { formatClockDuration } from '../../text/duration.ts';
 import { renderBar } from '../../text/glyphs.ts';
 import { formatSprintPace, renderSprintMarks } from '../../text/sprint.ts';

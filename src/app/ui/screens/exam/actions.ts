@@ -2,8 +2,8 @@
 import type { ExamOptions } from '#practice/session/index.ts';
 import type { App } from '../../context.ts';
 import type { Action } from '../../frame/actions.ts';
-import { confirmIfRunning } from './commands.ts';
 import { hasUnsavedWork } from '../lab/start.ts';
+import { confirmIfRunning } from './commands.ts';
 
 export function startExam(app: App, id: string, minutes: number, chosen: ExamOptions): void {
   const options = { ...chosen, drawnAt: app.upcoming.drawnAt };

@@ -4,10 +4,10 @@ import type { Translations } from '#practice/i18n/index.ts';
 import { type DocsLink, taskHosts } from '#practice/labs/index.ts';
 import type { ExamTask } from '#practice/session/index.ts';
 import { formatClockDuration } from '../../text/duration.ts';
-import { alignRight, fitToWidth, truncateToWidth, widthOf } from '../../text/width.ts';
 import { renderMarkdown } from '../../text/markdown.ts';
 import { listLinkedPages, taskSummary } from '../../text/task.ts';
 import type { TextStyle } from '../../text/textStyle.ts';
+import { alignRight, fitToWidth, truncateToWidth, widthOf } from '../../text/width.ts';
 import { wrapSpans } from '../../text/wrap.ts';
 
 /** Formats a heading such as `Task 4 of 17, 7%, flagged`. */

@@ -1,21 +1,21 @@
 // Divides the rows of the home screen among the figure, the list of the day, the slips and the map.
 import { Box } from 'ink';
 import { type ComponentProps, useEffect, useState } from 'react';
+import { needsTimeWarning, type StudyPlan } from '#practice/progress/study/index.ts';
 import type { DailyEstimate, ProgressSnapshot } from '#practice/session/index.ts';
-import { type StudyPlan, needsTimeWarning } from '#practice/progress/study/index.ts';
 import { useApp } from '../../frame/hooks.ts';
 import { isWide, Panel, panelRows } from '../../frame/panel.tsx';
 import { bodyHeight } from '../../frame/screen.tsx';
 import { Lines } from '../../frame/text.tsx';
-import { renderStanding, renderTrend, type Standing, describeExamDay } from '../../text/estimate.ts';
+import { type DayStrip, hasDayStrip } from '../../text/dayStrip.ts';
+import { describeExamDay, renderStanding, renderTrend, type Standing } from '../../text/estimate.ts';
 import { nameVerdict } from '../../text/readiness.ts';
 import { type TextStyle, wrapText } from '../../text/textStyle.ts';
+import { alignLeftRight, widthOf } from '../../text/width.ts';
 import { MapPanel, measureMapRows } from './mapPanel.tsx';
 import { SkillPanel } from './skillPanel.tsx';
 import { SlipPanel } from './slipPanel.tsx';
 import { type DayList, measureDayList, renderDayDone, TodayPanel } from './todayPanel.tsx';
-import { type DayStrip, hasDayStrip } from '../../text/dayStrip.ts';
-import { alignLeftRight, widthOf } from '../../text/width.ts';
 
 export interface HomeContent extends Pick<DayList, 'plan' | 'tomorrow'> {
   snapshot: ProgressSnapshot;

@@ -1,6 +1,7 @@
 // The places at which a command can open the app. Each behaves like the corresponding item of the home screen.
-import type { Course } from '#practice/labs/scenarios/course.ts';
+
 import type { Lab } from '#practice/labs/index.ts';
+import type { Course } from '#practice/labs/scenarios/course.ts';
 import type { App } from '../../context.ts';
 import { openSandbox, openTutorial } from '../sandbox/open.ts';
 import { courseScreen } from '../steps/course.tsx';

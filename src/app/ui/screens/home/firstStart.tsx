@@ -2,11 +2,11 @@
 import { Box } from 'ink';
 import { useMemo, useState } from 'react';
 import {
-  placementTest,
-  type SkillLevel,
   finalDays,
   needsTimeWarning,
   parseDay,
+  placementTest,
+  type SkillLevel,
 } from '#practice/progress/study/index.ts';
 import type { App, AppScreen } from '../../context.ts';
 import { type Action, appAction, backAction, enterAction } from '../../frame/actions.ts';

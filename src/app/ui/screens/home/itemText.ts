@@ -3,9 +3,9 @@ import { parseIncidentId, type Tutorial } from '#practice/labs/index.ts';
 import type { PlanItem } from '#practice/progress/study/index.ts';
 import type { App } from '../../context.ts';
 import { translateRoundTitle } from '../../text/drillFeedback.ts';
-import { formatPageTitle, formatExamTitle, formatSkillTitle, formatTaskTitle } from '../../text/titles.ts';
 import { formatShortName } from '../../text/skillMap.ts';
 import { formatSlipText } from '../../text/slips.ts';
+import { formatExamTitle, formatPageTitle, formatSkillTitle, formatTaskTitle } from '../../text/titles.ts';
 import { tutorialText } from '../tutorial/text.ts';
 
 const findTutorial = ({ session }: App, id: string): Tutorial | undefined =>

@@ -6,8 +6,8 @@ import { Lines, useTextStyle } from '../../frame/text.tsx';
 import { renderMark } from '../../text/glyphs.ts';
 import {
   cellOf,
-  type DomainRow,
   countProgress,
+  type DomainRow,
   formatShortName,
   groupByDomain,
   type MapSkill,

@@ -1,7 +1,8 @@
 // The rows of the home screen's lists: the items of a day, and the exercises for one skill.
-import type { ProgressSnapshot, SkillDetail } from '#practice/session/index.ts';
+
 import type { SlipKind } from '#practice/labs/slips.ts';
 import { type PlanItem, targetOf } from '#practice/progress/study/index.ts';
+import type { ProgressSnapshot, SkillDetail } from '#practice/session/index.ts';
 import type { App } from '../../context.ts';
 import { formatClockDuration } from '../../text/duration.ts';
 import { type MarkName, renderMark } from '../../text/glyphs.ts';

@@ -1,4 +1,6 @@
 // The slips that recur, and the page of one: the user's own examples, the habit that prevents it, and its practice.
+
+import { printable } from '#lib/formats/printable.ts';
 import { formatDay, type RecurringSlip } from '#practice/progress/study/index.ts';
 import type { ProgressSnapshot } from '#practice/session/index.ts';
 import type { App } from '../../context.ts';
@@ -7,14 +9,13 @@ import { useApp } from '../../frame/hooks.ts';
 import { List } from '../../frame/list.tsx';
 import { Panel } from '../../frame/panel.tsx';
 import { formatMonthDay, formatWeekday } from '../../text/dates.ts';
+import { renderCommandPair } from '../../text/drillCommands.ts';
 import { translateRoundTitle } from '../../text/drillFeedback.ts';
 import { describeSlip, formatSlipCommand, formatSlipText, renderSlipText, summarizeSlip } from '../../text/slips.ts';
 import { type TextStyle, wrapText } from '../../text/textStyle.ts';
 import { formatDrillTitle, formatTaskTitle } from '../../text/titles.ts';
 import { alignLeftRight, fitToWidth, truncateToWidth, widthOf } from '../../text/width.ts';
-import { printable } from '#lib/formats/printable.ts';
 import { openPlanItem } from './today.ts';
-import { renderCommandPair } from '../../text/drillCommands.ts';
 
 const maxExamples = 4;
 

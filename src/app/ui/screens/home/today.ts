@@ -1,12 +1,13 @@
 // Today's list: how its items are opened, and how one leads to the next.
-import type { ExamView } from '#practice/session/index.ts';
+
 import {
   finalCheckItem,
+  findExamMinutes,
   isPending,
   type PlanItem,
   type StudyPlan,
-  findExamMinutes,
 } from '#practice/progress/study/index.ts';
+import type { ExamView } from '#practice/session/index.ts';
 import type { App } from '../../context.ts';
 import { startDrills } from '../drill/start.ts';
 import { showExamTask, startExam } from '../exam/actions.ts';

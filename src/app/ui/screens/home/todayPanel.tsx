@@ -8,6 +8,7 @@ import { isWide, Panel, panelRows } from '../../frame/panel.tsx';
 import { firstVisibleRow } from '../../frame/scrollView.tsx';
 import { Lines } from '../../frame/text.tsx';
 import { formatMonthDay } from '../../text/dates.ts';
+import { hasDayStrip } from '../../text/dayStrip.ts';
 import { renderMark, renderSegments } from '../../text/glyphs.ts';
 import { measureList } from '../../text/listRows.ts';
 import { hangIndent, type TextStyle, wrapText } from '../../text/textStyle.ts';
@@ -15,7 +16,6 @@ import { formatExamTitle } from '../../text/titles.ts';
 import { fitToWidth, widthOf } from '../../text/width.ts';
 import { findOpenWork, formatMinutes, type HomeRow, markOf, toItemRow } from './rows.ts';
 import { isDone, isToDo, isUnsolved } from './today.ts';
-import { hasDayStrip } from '../../text/dayStrip.ts';
 
 export interface DayList {
   plan: StudyPlan;

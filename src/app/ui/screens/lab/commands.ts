@@ -2,10 +2,10 @@
 import { errorMessage } from '#lib/errors.ts';
 import type { LabCommandHandler, LabCommandResult } from '../../appDeps.ts';
 import type { App } from '../../context.ts';
+import { translateSentence } from '../../text/titles.ts';
 import { describeItem } from '../home/itemText.ts';
 import { startLab } from './start.ts';
 import { whyCommand } from './why.ts';
-import { translateSentence } from '../../text/titles.ts';
 
 const commandNames = ['check', 'submit', 'hint', 'task', 'next'] as const;
 

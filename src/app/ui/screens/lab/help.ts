@@ -1,12 +1,14 @@
 // The help panels of a lab: the last check, and the hints.
 import { findEvidenceLine } from '#practice/diagnosis/evidence.ts';
 import { type CheckResult, checkStatusOf, type LabScore } from '#practice/labs/index.ts';
+import type { ItemResult } from '#practice/labs/items/results.ts';
 import { type CheckDiagnosis, type Diagnosis, printable, type RevealedHint } from '#practice/session/index.ts';
 import type { StagedResult } from '#practice/session/review/index.ts';
 import type { App } from '../../context.ts';
 import { describeDiagnosis, listCheckNotes, renderRepairStep } from '../../text/diagnosis.ts';
 import { type MarkName, renderMark, renderSegments } from '../../text/glyphs.ts';
 import { splitInlineCode } from '../../text/inlineCode.ts';
+import { renderItemRow } from '../../text/items.ts';
 import { hangIndent, type TextStyle, wrapText } from '../../text/textStyle.ts';
 import { alignLeftRight } from '../../text/width.ts';
 import { wrapSpans } from '../../text/wrap.ts';
@@ -14,8 +16,6 @@ import { listReasons, listShownResults, mergeRepeatedFindings, renderLabeled } f
 import { type HelpPart, optionalRank } from '../work/fit.ts';
 import { renderProse } from '../work/help.ts';
 import type { HelpContent } from '../work/panes.ts';
-import type { ItemResult } from '#practice/labs/items/results.ts';
-import { renderItemRow } from '../../text/items.ts';
 
 const isFailed = (result: CheckResult): boolean => checkStatusOf(result) === 'failed';
 

@@ -1,7 +1,7 @@
 // The Live picture of a lab: the task's objects with what they own or select, updated live.
 import { memo, useLayoutEffect, useState } from 'react';
-import type { ObjectNode } from '#practice/live/dashboard/objects.ts';
 import type { Lab } from '#practice/labs/index.ts';
+import type { ObjectNode } from '#practice/live/dashboard/objects.ts';
 import { printable } from '#practice/session/index.ts';
 import { useApp } from '../../frame/hooks.ts';
 import { useColumnWidth } from '../../frame/layout.tsx';

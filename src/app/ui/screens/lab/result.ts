@@ -1,11 +1,10 @@
 // The result of the open lab, or of the test that has become it.
 import { listDiagnosisHints } from '#practice/diagnosis/hints.ts';
-import type { CheckDiagnosis, OpenLab } from '#practice/session/index.ts';
 import type { LabScore } from '#practice/labs/index.ts';
-import type { StagedResult } from '#practice/session/review/index.ts';
 import type { ProgressChanges } from '#practice/progress/study/index.ts';
+import type { CheckDiagnosis, OpenLab, ResultSlips } from '#practice/session/index.ts';
+import type { StagedResult } from '#practice/session/review/index.ts';
 import type { App } from '../../context.ts';
-import type { ResultSlips } from '#practice/session/index.ts';
 import { closeAction, homeAction } from '../../frame/actions.ts';
 import { formatSpokenDuration, subtractDurations } from '../../text/duration.ts';
 import { markOfPoints } from '../../text/glyphs.ts';

@@ -2,14 +2,16 @@
 import { useMemo, useRef } from 'react';
 import { formatHint } from '#practice/diagnosis/hints.ts';
 import { type LabScore, taskHosts } from '#practice/labs/index.ts';
-import type { OpenLab, RevealedHint } from '#practice/session/index.ts';
+import { groupByItem } from '#practice/labs/items/results.ts';
 import type { RequestTrace } from '#practice/live/trace/index.ts';
+import type { OpenLab, RevealedHint } from '#practice/session/index.ts';
 import type { LabCommandResult } from '../../appDeps.ts';
 import type { App, AppScreen } from '../../context.ts';
 import type { Action } from '../../frame/actions.ts';
 import { useApp } from '../../frame/hooks.ts';
 import { formatClockDuration } from '../../text/duration.ts';
 import { renderMark } from '../../text/glyphs.ts';
+import type { ItemMarks } from '../../text/items.ts';
 import { connectionNote, formatHintTitle } from '../../text/task.ts';
 import { ConnectionPicture, hidesConnection } from '../components/connection.tsx';
 import { completeInBackground } from '../results/background.ts';
@@ -30,8 +32,6 @@ import { TaskObjects } from './objects.tsx';
 import { type LabOutcome, showLabResult } from './result.ts';
 import { revealSolutionStep, solutionAction } from './solution.ts';
 import { resetAction, stopAction } from './start.ts';
-import { groupByItem } from '#practice/labs/items/results.ts';
-import type { ItemMarks } from '../../text/items.ts';
 
 /** How often the timer is read, in seconds. It stops when the user is away. */
 const timerInterval = 10;

@@ -1,7 +1,7 @@
 // Starts, continues and resets labs and tests. Prompts for confirmation if work would be lost or a test would end.
 import type { Lab } from '#practice/labs/index.ts';
-import type { OpenLab } from '#practice/session/index.ts';
 import { finalCheckItem } from '#practice/progress/study/index.ts';
+import type { OpenLab } from '#practice/session/index.ts';
 import type { App } from '../../context.ts';
 import type { Action } from '../../frame/actions.ts';
 

@@ -1,7 +1,7 @@
 // `cka-lab why` at the app's prompt, and its key.
 import { printable } from '#lib/formats/printable.ts';
-import type { SavedShell } from '#practice/terminal/index.ts';
 import type { WhyReport, WhyTarget } from '#practice/session/why/index.ts';
+import type { SavedShell } from '#practice/terminal/index.ts';
 import { formatSentence, formatWhere } from '#practice/why/format.ts';
 import type { LabCommandResult } from '../../appDeps.ts';
 import type { App } from '../../context.ts';

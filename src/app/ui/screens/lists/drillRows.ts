@@ -1,7 +1,7 @@
 // The rows of the drill list: the rounds, the groups with their progress, and the drills of open groups.
 import { drillGroups } from '#practice/labs/index.ts';
-import { type DrillSummary, searchDrills } from '#practice/session/index.ts';
 import { finalCheckItem, sprintRound } from '#practice/progress/study/index.ts';
+import { type DrillSummary, searchDrills } from '#practice/session/index.ts';
 import type { ListRow } from '../../frame/list.tsx';
 import { formatShortDuration } from '../../text/duration.ts';
 import { renderBar, renderMark } from '../../text/glyphs.ts';

@@ -1,8 +1,8 @@
 // The list of drills: groups that open to show their drills, and a search.
 import { Box } from 'ink';
 import { useState } from 'react';
-import { type DrillSummary, searchDrills } from '#practice/session/index.ts';
 import { finalCheckItem } from '#practice/progress/study/index.ts';
+import { type DrillSummary, searchDrills } from '#practice/session/index.ts';
 import type { App, AppScreen } from '../../context.ts';
 import { type Action, enterAction } from '../../frame/actions.ts';
 import { useApp, useUpcoming } from '../../frame/hooks.ts';
@@ -12,11 +12,11 @@ import { Screen } from '../../frame/screen.tsx';
 import { SearchField, useSearch } from '../../frame/search.tsx';
 import { renderMarkdown } from '../../text/markdown.ts';
 import { wrapText } from '../../text/textStyle.ts';
+import { formatDrillTitle } from '../../text/titles.ts';
 import { startDrills } from '../drill/start.ts';
 import { openFinalCheck } from '../lab/start.ts';
 import { listSectionFooter } from './actions.ts';
 import { listRows } from './drillRows.ts';
-import { formatDrillTitle } from '../../text/titles.ts';
 
 function describeSelection(
   app: App,

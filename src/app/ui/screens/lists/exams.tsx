@@ -1,8 +1,8 @@
 // The list of available exams and previous attempts.
 import { useState } from 'react';
-import type { ExamOptions, ExamSummary } from '#practice/session/index.ts';
 import type { ExamRecord } from '#practice/progress/index.ts';
 import { placementTest } from '#practice/progress/study/index.ts';
+import type { ExamOptions, ExamSummary } from '#practice/session/index.ts';
 import { formatLocalTime } from '../../../system/localTime.ts';
 import type { App, AppScreen } from '../../context.ts';
 import { useApp } from '../../frame/hooks.ts';

@@ -1,7 +1,7 @@
 // The search, the filters and the rows of the lab list: the incident, and then the generated tasks and labs by domain.
 import { Box } from 'ink';
-import { difficultyNameOf, type FamilySummary, type LabSummary } from '#practice/session/index.ts';
 import { domains } from '#practice/labs/index.ts';
+import { difficultyNameOf, type FamilySummary, type LabSummary } from '#practice/session/index.ts';
 import type { App } from '../../context.ts';
 import { useApp } from '../../frame/hooks.ts';
 import { Column, Region, useColumnWidth } from '../../frame/layout.tsx';

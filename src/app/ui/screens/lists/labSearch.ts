@@ -1,16 +1,16 @@
 // The filter and the selection of the lab list.
 import { useMemo, useState } from 'react';
+import { domains, translateKoreanTerms } from '#practice/labs/index.ts';
 import {
   difficultyNames,
   type FamilySummary,
   filterLabs,
   type LabFilter,
-  labStates,
   type LabSummary,
+  labStates,
 } from '#practice/session/index.ts';
-import { domains, translateKoreanTerms } from '#practice/labs/index.ts';
-import { useSearch } from '../../frame/search.tsx';
 import { useApp } from '../../frame/hooks.ts';
+import { useSearch } from '../../frame/search.tsx';
 
 const compare = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 0);
 

@@ -1,6 +1,7 @@
 // The list of levels at which an incident or a generated task can be started.
-import type { FamilySummary } from '#practice/session/index.ts';
+
 import { formatIncidentId } from '#practice/labs/index.ts';
+import type { FamilySummary } from '#practice/session/index.ts';
 import type { App } from '../../context.ts';
 import { backAction } from '../../frame/actions.ts';
 import { ListScreen } from '../../frame/listScreen.tsx';

@@ -6,8 +6,8 @@ import { type CheckResult, checkStatusOf, type LabScore } from '#practice/labs/i
 import { printable } from '#practice/session/index.ts';
 import { splitInlineCode } from '../../text/inlineCode.ts';
 import { hangIndent, type TextStyle, wrapText } from '../../text/textStyle.ts';
-import { fitToWidth, widthOf } from '../../text/width.ts';
 import type { Theme } from '../../text/theme.ts';
+import { fitToWidth, widthOf } from '../../text/width.ts';
 import { splitPaths, type TextSpan, wrapSpans } from '../../text/wrap.ts';
 
 /** Maximum number of findings to list; the rest are only counted. */

@@ -1,8 +1,8 @@
 // The exam report: the score, the tasks with the most lost points first, and the hint for the selected one.
 import { useMemo, useState } from 'react';
-import { addDiagnoses, type ExamReport, type TaskReport } from '#practice/session/index.ts';
+import { type ProgressChanges, placementTest } from '#practice/progress/study/index.ts';
 import type { SavedDiagnosis } from '#practice/review/record.ts';
-import { placementTest, type ProgressChanges } from '#practice/progress/study/index.ts';
+import { addDiagnoses, type ExamReport, type TaskReport } from '#practice/session/index.ts';
 import { formatLocalDate } from '../../../system/localTime.ts';
 import type { App, AppScreen } from '../../context.ts';
 import { type Action, backAction, docsAction, enterAction, homeAction } from '../../frame/actions.ts';
@@ -18,8 +18,8 @@ import { markOfPoints, renderMark } from '../../text/glyphs.ts';
 import { formatReportTitle, renderAnalysis, renderDomainPoints } from '../../text/report.ts';
 import { renderScoreScale, renderTargetBar, targetColumnOf } from '../../text/scales.ts';
 import { renderSlipNotes } from '../../text/slips.ts';
-import { alignRight } from '../../text/width.ts';
 import { wrapText } from '../../text/textStyle.ts';
+import { alignRight } from '../../text/width.ts';
 import { disputeAction } from '../lab/dispute.ts';
 import { joinParts, optionalRank } from '../work/fit.ts';
 import { useSession } from '../work/useSession.ts';
@@ -30,10 +30,10 @@ import {
   finishAsLab,
   formatTitle,
   listTaskHints,
-  renderWrongHost,
   type ReportedTask,
-  showTaskResult,
   renderTaskGrading,
+  renderWrongHost,
+  showTaskResult,
 } from './examTask.ts';
 import { allChecksAction, PartsPanel, useResultHint } from './hints.tsx';
 import { nextPlanRow } from './next.tsx';

@@ -1,23 +1,23 @@
 // What the exam report offers for one task: its hints, its solution, its result, and finishing it as a lab.
 import { listChainHints, listDiagnosisHints } from '#practice/diagnosis/hints.ts';
+import { groupByItem } from '#practice/labs/items/results.ts';
 import type { ExamReport, RevealedHint, TaskReport } from '#practice/session/index.ts';
 import type { App } from '../../context.ts';
 import { type Action, backAction } from '../../frame/actions.ts';
 import { formatSpokenDuration } from '../../text/duration.ts';
 import { markOfPoints } from '../../text/glyphs.ts';
+import { type TextStyle, wrapText } from '../../text/textStyle.ts';
 import { formatTaskTitle } from '../../text/titles.ts';
-import { wrapText, type TextStyle } from '../../text/textStyle.ts';
 import { describeWrongHost } from '../../text/wrongHost.ts';
-import type { HelpPart } from '../work/fit.ts';
+import { renderChecks, renderItems } from '../lab/help.ts';
 import { readSolution } from '../lab/solution.ts';
 import { startLab } from '../lab/start.ts';
+import type { HelpPart } from '../work/fit.ts';
 import { retryAttempt } from './commands.tsx';
 import { type HintSource, hintAt } from './hints.tsx';
 import type { NextRow } from './next.tsx';
 import { describeTime } from './summary.tsx';
 import { openReview, taskResultScreen } from './task.tsx';
-import { groupByItem } from '#practice/labs/items/results.ts';
-import { renderChecks, renderItems } from '../lab/help.ts';
 
 export interface ReportedTask {
   app: App;

@@ -1,7 +1,8 @@
 // The result of a final check: the verdict, and the command that settles it.
-import type { FinalCheckReport } from '#practice/session/index.ts';
+
 import type { LabScore } from '#practice/labs/index.ts';
 import { finalCheckItem, isPending } from '#practice/progress/study/index.ts';
+import type { FinalCheckReport } from '#practice/session/index.ts';
 import type { App } from '../../context.ts';
 import { type Action, backAction, enterAction } from '../../frame/actions.ts';
 import { useApp, useUpcoming } from '../../frame/hooks.ts';

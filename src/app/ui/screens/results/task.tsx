@@ -1,6 +1,7 @@
 // The result of a lab, a test or an exam task: the verdict, the hint, the checks, the commands, and what comes next.
 import { useState } from 'react';
 import type { CheckResult, LabScore } from '#practice/labs/index.ts';
+import { groupByItem } from '#practice/labs/items/results.ts';
 import { SessionError } from '#practice/session/index.ts';
 import type { AttemptReview, StagedResult } from '#practice/session/review/index.ts';
 import type { App, AppScreen } from '../../context.ts';
@@ -10,6 +11,7 @@ import { selectAction } from '../../frame/list.tsx';
 import { panelRows } from '../../frame/panel.tsx';
 import { bodyHeight, Screen } from '../../frame/screen.tsx';
 import { Lines } from '../../frame/text.tsx';
+import { renderSideEffects } from '../../text/sideEffects.ts';
 import type { TextStyle } from '../../text/textStyle.ts';
 import { formatCheckCount, renderChecks, renderItems } from '../lab/help.ts';
 import { listShownResults } from '../pager/checks.ts';
@@ -19,8 +21,6 @@ import { CommandsPanel, listCommandActions, measureCommands } from './commands.t
 import { allChecksAction, type HintSource, PartsPanel, useResultHint } from './hints.tsx';
 import { type NextRow, useNextPanel } from './next.tsx';
 import { renderSummary, type Summary } from './summary.tsx';
-import { renderSideEffects } from '../../text/sideEffects.ts';
-import { groupByItem } from '#practice/labs/items/results.ts';
 
 interface TaskResultContent {
   label: string;

@@ -1,6 +1,7 @@
 // The values of the settings form, and how keys change them.
-import { printable } from '#practice/session/index.ts';
+
 import { dailyMinutesRange, experienceLevels, formatDay, parseDay } from '#practice/progress/study/index.ts';
+import { printable } from '#practice/session/index.ts';
 import type { App } from '../../context.ts';
 import type { KeyPress } from '../../tty/keyboard.ts';
 

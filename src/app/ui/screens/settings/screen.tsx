@@ -7,16 +7,16 @@ import { Region } from '../../frame/layout.tsx';
 import { moveSelection, selectAction } from '../../frame/list.tsx';
 import { Panel } from '../../frame/panel.tsx';
 import { Screen } from '../../frame/screen.tsx';
-import { renderMark } from '../../text/glyphs.ts';
 import { Line, Paragraph } from '../../frame/text.tsx';
+import { renderMark } from '../../text/glyphs.ts';
 import {
   cycleOption,
   editText,
   findFieldError,
   isTextField,
-  saveSettings,
   type SettingsField,
   type SettingsValues,
+  saveSettings,
 } from './form.ts';
 
 interface FieldProps {

@@ -1,22 +1,22 @@
 // The Live picture of a tutorial step. It shows what has happened since the step opened, in the largest form that fits.
 import { useLayoutEffect, useRef, useState } from 'react';
-import { printable } from '#practice/session/index.ts';
 import {
   type ClusterActivity,
   fitActions,
   type Observations,
-  readObservations,
   type RequestTrace,
+  readObservations,
   summarizeActivity,
   TraceStepCache,
 } from '#practice/live/trace/index.ts';
+import { printable } from '#practice/session/index.ts';
 import { useApp } from '../../frame/hooks.ts';
 import { bodyHeight } from '../../frame/screen.tsx';
 import { Lines } from '../../frame/text.tsx';
+import { renderConnection } from '../../text/connection.ts';
 import { renderBar, renderMark } from '../../text/glyphs.ts';
 import type { TextStyle } from '../../text/textStyle.ts';
 import { fitToWidth, widthOf } from '../../text/width.ts';
-import { renderConnection } from '../../text/connection.ts';
 import { ComponentBoxes, fitsShortBoxes } from '../components/drawing.tsx';
 import { joinTask, type TaskText } from '../work/fit.ts';
 import { stackRows } from '../work/layout.ts';

@@ -1,8 +1,9 @@
 // Renders the text of a tutorial step in the user's language, with English as the fallback.
-import type { Translations } from '#practice/i18n/index.ts';
+
 import { escapeText } from '#practice/diagnosis/hints.ts';
-import type { OpenTutorial } from '#practice/session/index.ts';
+import type { Translations } from '#practice/i18n/index.ts';
 import type { Tutorial } from '#practice/labs/index.ts';
+import type { OpenTutorial } from '#practice/session/index.ts';
 import { commandsOf, formatStepHint, type StepView } from '#practice/session/labs/steps.ts';
 import type { App } from '../../context.ts';
 import { renderDiffLine } from '../../text/drillCommands.ts';

@@ -1,14 +1,15 @@
 // Builds the text that several work screens show: a task with its context, and commands that can be inserted.
+
+import { splitTask } from '#practice/labs/items/text.ts';
 import { isIncompleteCommand } from '#practice/terminal/index.ts';
 import type { App } from '../../context.ts';
-import { renderSegments } from '../../text/glyphs.ts';
 import { renderCommand } from '../../text/commands.ts';
+import { renderSegments } from '../../text/glyphs.ts';
+import { type ItemMarks, markItems } from '../../text/items.ts';
 import { renderMarkdown } from '../../text/markdown.ts';
 import type { TextStyle } from '../../text/textStyle.ts';
 import { splitPaths, wrapSpans } from '../../text/wrap.ts';
 import type { HelpPart, TaskLines } from './fit.ts';
-import { splitTask } from '#practice/labs/items/text.ts';
-import { type ItemMarks, markItems } from '../../text/items.ts';
 
 /** Renders Markdown with its names in bold, because cyan is for commands. */
 export const renderProse = (markdown: string, { width, theme }: TextStyle): readonly string[] =>

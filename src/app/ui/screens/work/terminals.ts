@@ -4,9 +4,9 @@ import type { App } from '../../context.ts';
 import { type TabHandle, TerminalTabs } from '../../terminal/tabs.ts';
 import { Terminal, type TerminalOptions } from '../../terminal/terminal.ts';
 import { stripStyles } from '../../text/width.ts';
-import { RequestFollower } from './requestFollower.ts';
-import type { HelpContent } from './panes.ts';
 import { createLabCommandHandler, type LabCommands, sandboxCommands } from '../lab/commands.ts';
+import type { HelpContent } from './panes.ts';
+import { RequestFollower } from './requestFollower.ts';
 
 /** How the screen responds to its terminals. `WorkScreen` replaces them after each render. */
 export interface TerminalHandlers extends Pick<TerminalOptions, 'onCommand'> {

@@ -1,13 +1,13 @@
 // Sprig's functions that generate keys and certificates.
 import { createPrivateKey, createPublicKey } from 'node:crypto';
 import { withErrorPrefix } from '#lib/errors.ts';
-import { pem, readPem } from '#lib/pki/der.ts';
+import { parseIpAddress } from '#lib/formats/ip.ts';
 import { fromBase64 } from '#lib/go/goBase64.ts';
 import { goFunction } from '#lib/go/goFunctions.ts';
 import { goText } from '#lib/go/goPrintf.ts';
 import { type GoFunction, type GoType, withGoType } from '#lib/go/goValues.ts';
-import { parseIpAddress } from '#lib/formats/ip.ts';
 import type { Json } from '#lib/json.ts';
+import { pem, readPem } from '#lib/pki/der.ts';
 import { keyCount, rsaKeyPairAt } from '#lib/pki/rsaKeys.ts';
 import { ecKeyPair, issueCertificate, parseCertificate } from '#lib/pki/x509.ts';
 import type { TemplateFunctionDeps } from '../templateFunctionDeps.ts';

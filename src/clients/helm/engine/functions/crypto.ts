@@ -1,11 +1,12 @@
 // Sprig's cryptographic functions: hashes, random strings, passwords and AES.
-import { checkTemplateIterations } from '#lib/go/goTemplateErrors.ts';
-import { getOwn } from '#lib/json.ts';
-import { encodeBase64, hashSync } from 'bcryptjs';
+
 import { createCipheriv, createDecipheriv, createHash, createHmac, scryptSync } from 'node:crypto';
+import { encodeBase64, hashSync } from 'bcryptjs';
 import { fromBase64 } from '#lib/go/goBase64.ts';
 import { goFunction } from '#lib/go/goFunctions.ts';
+import { checkTemplateIterations } from '#lib/go/goTemplateErrors.ts';
 import { type GoFunction, GoInt } from '#lib/go/goValues.ts';
+import { getOwn } from '#lib/json.ts';
 import type { TemplateFunctionDeps } from '../templateFunctionDeps.ts';
 
 const hash =

@@ -1,6 +1,6 @@
 // Sprig's dictionary functions. Some of them mutate their arguments.
 import { goFunction } from '#lib/go/goFunctions.ts';
-import { type GoFunction, goTypeOf, isMap, isNil, goStringSlice } from '#lib/go/goValues.ts';
+import { type GoFunction, goStringSlice, goTypeOf, isMap, isNil } from '#lib/go/goValues.ts';
 import type { Json } from '#lib/json.ts';
 import { isEmpty } from './reflection.ts';
 import { toGoString } from './strings.ts';

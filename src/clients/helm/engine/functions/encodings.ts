@@ -2,8 +2,8 @@
 import { errorMessage, tryOr } from '#lib/errors.ts';
 import { base32, fromBase32 } from '#lib/formats/base32.ts';
 import { fromBase64 } from '#lib/go/goBase64.ts';
-import { checkJson, jsonKind, findUnmarshalMapError } from '#lib/go/goJson.ts';
 import { goFunction } from '#lib/go/goFunctions.ts';
+import { checkJson, findUnmarshalMapError, jsonKind } from '#lib/go/goJson.ts';
 import { type GoFunction, GoInt, isList, isMap, taggedGoTypeOf } from '#lib/go/goValues.ts';
 import { type Json, mapValues } from '#lib/json.ts';
 import { toCompactJson, toJson, toYaml } from '#lib/yaml/yaml.ts';

@@ -1,9 +1,9 @@
 // Go's time.Time for templates, formatted and parsed with layouts based on the reference time (Mon Jan 2 15:04:05 MST
 // 2006).
-import { padTwoDigits, monthNames, dayNames } from '#lib/formats/calendar.ts';
+import { dayNames, monthNames, padTwoDigits } from '#lib/formats/calendar.ts';
 import { goFunction } from '#lib/go/goFunctions.ts';
-import { GoInt, type GoType, withGoType, taggedGoTypeOf } from '#lib/go/goValues.ts';
-import { utcOffsetMinutes, wallTime, timeZoneAbbreviation } from '#lib/go/timeZone.ts';
+import { GoInt, type GoType, taggedGoTypeOf, withGoType } from '#lib/go/goValues.ts';
+import { timeZoneAbbreviation, utcOffsetMinutes, wallTime } from '#lib/go/timeZone.ts';
 import { escapeRegExp } from '#lib/strings.ts';
 
 export interface GoTime {

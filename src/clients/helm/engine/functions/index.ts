@@ -1,16 +1,16 @@
 // Collects the Sprig and Helm template functions, except those that execute templates.
 import type { GoFunction } from '#lib/go/goValues.ts';
 import type { TemplateFunctionDeps } from '../templateFunctionDeps.ts';
-import { pathUrlSemverFunctions } from './pathUrlSemver.ts';
 import { createCertificateFunctions } from './certificates.ts';
-import { createDateFunctions } from './dates.ts';
-import { encodingFunctions } from './encodings.ts';
-import { reflectionFunctions } from './reflection.ts';
-import { listFunctions } from './lists.ts';
-import { dictFunctions } from './dicts.ts';
-import { numberFunctions } from './numbers.ts';
-import { regexpFunctions } from './regexps.ts';
 import { createCryptoFunctions } from './crypto.ts';
+import { createDateFunctions } from './dates.ts';
+import { dictFunctions } from './dicts.ts';
+import { encodingFunctions } from './encodings.ts';
+import { listFunctions } from './lists.ts';
+import { numberFunctions } from './numbers.ts';
+import { pathUrlSemverFunctions } from './pathUrlSemver.ts';
+import { reflectionFunctions } from './reflection.ts';
+import { regexpFunctions } from './regexps.ts';
 import { stringFunctions } from './strings.ts';
 
 const statelessFunctions = {

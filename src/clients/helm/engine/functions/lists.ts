@@ -1,9 +1,9 @@
 // Sprig's list functions. None of them mutates its input.
 import { goFunction } from '#lib/go/goFunctions.ts';
-import { type GoFunction, goKindOf, isList, isNil, withGoType, taggedGoTypeOf } from '#lib/go/goValues.ts';
+import { type GoFunction, goKindOf, isList, isNil, taggedGoTypeOf, withGoType } from '#lib/go/goValues.ts';
 import type { Json } from '#lib/json.ts';
-import { isEmpty, isGoDeepEqual } from './reflection.ts';
 import { toInt64 } from './numbers.ts';
+import { isEmpty, isGoDeepEqual } from './reflection.ts';
 
 /**
  * Returns a copy of a list's items. For a non-list, throws an error with the value's Go kind between the prefix and

@@ -1,10 +1,11 @@
 // Sprig's math functions. Integers are int64 and wrap on overflow; floats use decimal arithmetic.
-import { checkTemplateIterations } from '#lib/go/goTemplateErrors.ts';
+
 import { goFunction } from '#lib/go/goFunctions.ts';
 import { goText } from '#lib/go/goPrintf.ts';
-import { type GoFunction, GoInt, type GoType, withGoType, goIntegerOf } from '#lib/go/goValues.ts';
+import { checkTemplateIterations } from '#lib/go/goTemplateErrors.ts';
+import { type GoFunction, GoInt, type GoType, goIntegerOf, withGoType } from '#lib/go/goValues.ts';
 import type { Json } from '#lib/json.ts';
-import { add, divide, fromFloat, multiply, subtract, toFloat, type Decimal } from './decimal.ts';
+import { add, type Decimal, divide, fromFloat, multiply, subtract, toFloat } from './decimal.ts';
 
 const int64 = (value: bigint): bigint => BigInt.asIntN(64, value);
 const minInt64 = -(2n ** 63n);

@@ -6,10 +6,10 @@ import type { Json } from '#lib/json.ts';
 import { clean, directoryOf } from '../../../kubectl/kubeconfig/paths.ts';
 import {
   compareVersions,
-  parseVersion,
-  SemverRange,
-  type SemanticVersion,
   formatSemanticVersion,
+  parseVersion,
+  type SemanticVersion,
+  SemverRange,
 } from '../../semver.ts';
 
 const base = (path: string): string => (path === '' ? '.' : path.replace(/(?<=.)\/+$/, '').replace(/^.*\/(?=.)/s, ''));

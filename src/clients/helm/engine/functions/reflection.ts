@@ -9,8 +9,8 @@ import {
   isMap,
   isNil,
   isTrue,
-  withGoType,
   taggedGoTypeOf,
+  withGoType,
 } from '#lib/go/goValues.ts';
 import { type Json, mapValues } from '#lib/json.ts';
 

@@ -1,9 +1,10 @@
 // Sprig's string functions.
-import { checkTemplateOutput } from '#lib/go/goTemplateErrors.ts';
+
 import { byCodePoint, goQuote } from '#lib/go/goFormat.ts';
 import { goFunction } from '#lib/go/goFunctions.ts';
 import { goText } from '#lib/go/goPrintf.ts';
-import { type GoFunction, isList, isNil, goStringSlice, goStringMap as textsByName } from '#lib/go/goValues.ts';
+import { checkTemplateOutput } from '#lib/go/goTemplateErrors.ts';
+import { type GoFunction, goStringSlice, isList, isNil, goStringMap as textsByName } from '#lib/go/goValues.ts';
 import type { Json } from '#lib/json.ts';
 import { kebabCase, pascalCase, snakeCase, swapCase } from './cases.ts';
 

@@ -1,9 +1,10 @@
 // TOML encoding and decoding for templates, with the output format and error messages of BurntSushi/toml.
+
+import { parseToml, TomlError, type TomlErrorMessages } from '#lib/formats/toml.ts';
 import { byCodePoint, goQuote } from '#lib/go/goFormat.ts';
 import { goText } from '#lib/go/goPrintf.ts';
 import { isList, isMap, isNil } from '#lib/go/goValues.ts';
 import type { Json } from '#lib/json.ts';
-import { parseToml, TomlError, type TomlErrorMessages } from '#lib/formats/toml.ts';
 
 const escapes: Readonly<Record<string, string>> = {
   '"': '\\"',

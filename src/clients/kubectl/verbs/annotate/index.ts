@@ -1,7 +1,7 @@
 // kubectl annotate: sets and removes annotations.
 import type { KubectlVerb } from '../../call.ts';
 import { CommandError } from '../../errors.ts';
-import { type MetadataMapChanges, updateMetadataMap, type MetadataMapCommand } from '../label/change.ts';
+import { type MetadataMapChanges, type MetadataMapCommand, updateMetadataMap } from '../label/change.ts';
 
 /** Can be overwritten without --overwrite, because the rollout history depends on it. */
 const changeCause = 'kubernetes.io/change-cause';

@@ -1,15 +1,15 @@
 // --applyset (alpha, enabled by KUBECTL_APPLYSET): a parent object tracks which objects were applied together, so that
 // those removed from the files can be pruned.
 import { createHash } from 'node:crypto';
+import { ApiError, isReason } from '#kubernetes/apimachinery/status.ts';
 import { formatGroupVersion } from '#kubernetes/apis/resources.ts';
 import { errorMessage } from '#lib/errors.ts';
 import { byCodePoint, goQuote } from '#lib/go/goFormat.ts';
 import type { Json } from '#lib/json.ts';
-import { ApiError, isReason } from '#kubernetes/apimachinery/status.ts';
-import { type KubectlCall, CommandError } from '../../call.ts';
-import { aggregateErrors } from '../../errors.ts';
-import { type RestMapping, buildResourcePath } from '../../factory.ts';
+import { CommandError, type KubectlCall } from '../../call.ts';
 import { clientVersionOf } from '../../environment.ts';
+import { aggregateErrors } from '../../errors.ts';
+import { buildResourcePath, type RestMapping } from '../../factory.ts';
 import { logLine } from '../../log.ts';
 import { getDryRunStrategy } from '../../printers/index.ts';
 import type { ResourceInfo } from '../../resources/index.ts';

@@ -1,10 +1,11 @@
 // kubectl apply --overwrite=false: fails instead of reverting changes that others made since the last apply.
-import { type Json, isObject } from '#lib/json.ts';
+
 import { patchesConflict } from '#kubernetes/apimachinery/strategicConflicts.ts';
 import { createTwoWayMergePatch } from '#kubernetes/apimachinery/strategicDiff.ts';
 import { patchDirectives, type SchemaLookup } from '#kubernetes/apimachinery/strategicMerge.ts';
+import { isObject, type Json } from '#lib/json.ts';
 import { toYaml } from '#lib/yaml/yaml.ts';
-import { type KubectlCall, CommandError } from '../../call.ts';
+import { CommandError, type KubectlCall } from '../../call.ts';
 import { sortedKeys } from '../../printers/index.ts';
 import { compactJson, lastAppliedAnnotation, lastAppliedOf } from '../lastApplied.ts';
 

@@ -1,16 +1,17 @@
 // kubectl apply: makes the cluster match the files, either with patches based on the last applied configuration or with
 // server-side apply.
+
+import { ApiError } from '#kubernetes/apimachinery/status.ts';
 import { toError } from '#lib/errors.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
 import { type Json, withoutNulls } from '#lib/json.ts';
-import { ApiError } from '#kubernetes/apimachinery/status.ts';
-import { type KubectlCall, CommandError, type Program, usageError, type KubectlVerb } from '../../call.ts';
+import { CommandError, type KubectlCall, type KubectlVerb, type Program, usageError } from '../../call.ts';
 import { addSource, aggregateErrors, withMessage } from '../../errors.ts';
 import { getDryRunStrategy, objectPrinter, operationPrinter, sortedKeys } from '../../printers/index.ts';
 import { buildResources, fileOptionsOf, type ResourceInfo, requireFiles } from '../../resources/index.ts';
+import { withChangeCause } from '../changeCause.ts';
 import { checkCascadeFlag } from '../delete/index.ts';
 import { lastAppliedAnnotation, withConfiguration } from '../lastApplied.ts';
-import { withChangeCause } from '../changeCause.ts';
 import { createInfo, fieldValidation, pathOfInfo } from '../write.ts';
 import { ApplySet } from './applySet.ts';
 import { describeInfo, patchToMatch } from './patcher.ts';

@@ -1,7 +1,7 @@
 // kubectl apply view-last-applied and set-last-applied.
 import type { Json } from '#lib/json.ts';
 import { toYaml } from '#lib/yaml/yaml.ts';
-import { type KubectlCall, CommandError, type Program, usageError, type KubectlVerb } from '../../call.ts';
+import { CommandError, type KubectlCall, type KubectlVerb, type Program, usageError } from '../../call.ts';
 import { getDryRunStrategy, operationPrinter, sortedKeys } from '../../printers/index.ts';
 import { buildResources, fileOptionsOf, type ResourceInfo } from '../../resources/index.ts';
 import { configurationText, lastAppliedAnnotation, lastAppliedOf } from '../lastApplied.ts';

@@ -1,7 +1,8 @@
 // Migrates from client-side to server-side apply: moves the fields of kubectl's Update managers to its Apply manager,
 // and gives the last-applied annotation an owner.
-import { deepEqual, type Json } from '#lib/json.ts';
+
 import { isReason } from '#kubernetes/apimachinery/status.ts';
+import { deepEqual, type Json } from '#lib/json.ts';
 import type { KubectlCall } from '../../call.ts';
 import type { ResourceInfo } from '../../resources/index.ts';
 import { lastAppliedAnnotation } from '../lastApplied.ts';

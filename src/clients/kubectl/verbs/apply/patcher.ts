@@ -1,20 +1,21 @@
 // Client-side apply of one object: a three-way patch from the last applied, desired and live configurations.
-import { errorMessage } from '#lib/errors.ts';
-import { goQuote, goValue } from '#lib/go/goFormat.ts';
+
 import { createThreeWayJSONMergePatch, mergePatch } from '#kubernetes/apimachinery/jsonMerge.ts';
-import { deepCopy, type Json } from '#lib/json.ts';
 import { ApiError, isReason } from '#kubernetes/apimachinery/status.ts';
 import { createThreeWayMergePatch } from '#kubernetes/apimachinery/strategicDiff.ts';
 import { strategicMergePatch } from '#kubernetes/apimachinery/strategicMerge.ts';
 import { patchLookupForKind } from '#kubernetes/apis/schema.ts';
+import { errorMessage } from '#lib/errors.ts';
+import { goQuote, goValue } from '#lib/go/goFormat.ts';
+import { deepCopy, type Json } from '#lib/json.ts';
 import type { KubectlCall, Program } from '../../call.ts';
 import { addSource, CommandError } from '../../errors.ts';
 import { getDryRunStrategy, sortedKeys } from '../../printers/index.ts';
 import type { ResourceInfo } from '../../resources/index.ts';
 import { type DeletedObject, waitUntilGone } from '../delete/wait.ts';
-import { assertNoApplyConflicts } from './conflicts.ts';
 import { compactJson, lastAppliedAnnotation, lastAppliedOf, withConfiguration } from '../lastApplied.ts';
 import { createInfo, patchInfo, pathOfInfo, writeQuery } from '../write.ts';
+import { assertNoApplyConflicts } from './conflicts.ts';
 
 /**
  * Retries after a conflict: the total attempts, the number of retries without a delay, and the delay in milliseconds.

@@ -1,12 +1,12 @@
 // --prune: deletes previously applied objects that are no longer in the files.
 import type { Json } from '#lib/json.ts';
-import { type KubectlCall, CommandError } from '../../call.ts';
-import { type RestMapping, buildResourcePath } from '../../factory.ts';
-import { getDryRunStrategy, operationPrinter } from '../../printers/index.ts';
+import { hasLength } from '#lib/tuples.ts';
+import { CommandError, type KubectlCall } from '../../call.ts';
+import { buildResourcePath, type RestMapping } from '../../factory.ts';
 import { logLine } from '../../log.ts';
+import { getDryRunStrategy, operationPrinter } from '../../printers/index.ts';
 import { cascadePolicy } from '../delete/index.ts';
 import { lastAppliedAnnotation } from '../lastApplied.ts';
-import { hasLength } from '#lib/tuples.ts';
 
 /** The kinds that are pruned unless --prune-allowlist is given (upstream: pkg/cmd/util/prune). */
 const defaultKinds = [

@@ -1,11 +1,12 @@
 // Server-side apply of one object: the server merges and tracks field ownership.
+
+import { isReason } from '#kubernetes/apimachinery/status.ts';
 import { errorMessage } from '#lib/errors.ts';
 import type { Json } from '#lib/json.ts';
-import { isReason } from '#kubernetes/apimachinery/status.ts';
-import { type KubectlCall, CommandError } from '../../call.ts';
+import { CommandError, type KubectlCall } from '../../call.ts';
 import type { ResourceInfo } from '../../resources/index.ts';
 import { patchInfo, writeQuery } from '../write.ts';
-import { type ServerSideApplier, defaultServerSideManager, keepLastApplied, migrateManagers } from './migrate.ts';
+import { defaultServerSideManager, keepLastApplied, migrateManagers, type ServerSideApplier } from './migrate.ts';
 
 const hint = `Please review the fields above--they currently have other managers. Here
 are the ways you can resolve this warning:

@@ -1,12 +1,12 @@
 // kubectl auth can-i: checks whether the current user, or the one given with --as, may perform an action.
 import type { Json } from '#lib/json.ts';
 import { compareText } from '#lib/strings.ts';
-import { type KubectlCall, CommandError, type Program, type KubectlVerb } from '../../call.ts';
+import { hasLength } from '#lib/tuples.ts';
+import { CommandError, type KubectlCall, type KubectlVerb, type Program } from '../../call.ts';
 import { exitError, Unreachable } from '../../errors.ts';
 import type { RestMapping } from '../../factory.ts';
 import { columnWriter } from '../../printers/index.ts';
-import { breakdownRule, compactRules, type AuthPolicyRule, formatPolicyRule } from './rules.ts';
-import { hasLength } from '#lib/tuples.ts';
+import { type AuthPolicyRule, breakdownRule, compactRules, formatPolicyRule } from './rules.ts';
 
 const knownVerbs = new Set([
   'create',

@@ -1,14 +1,15 @@
 // kubectl auth reconcile: adds the rules and subjects from files to roles and bindings, and optionally removes extra
 // ones.
-import { deepCopy, deepEqual, type Json } from '#lib/json.ts';
-import { type KubectlCall, CommandError, type Program, type KubectlVerb } from '../../call.ts';
+
 import { ApiError } from '#kubernetes/apimachinery/status.ts';
+import { deepCopy, deepEqual, type Json } from '#lib/json.ts';
+import { CommandError, type KubectlCall, type KubectlVerb, type Program } from '../../call.ts';
+import { clientReleaseOf } from '../../environment.ts';
 import { getDryRunStrategy, type ResourcePrinter } from '../../printers/index.ts';
 import { buildResources, fileOptionsOf, type ResourceInfo, requireFiles } from '../../resources/index.ts';
-import { createInfo, pathOfInfo, replaceInfo } from '../write.ts';
-import { formatPolicyRule, findUncoveredRules } from './rules.ts';
 import { typedInfo, typedPrinter } from '../../typedObjects.ts';
-import { clientReleaseOf } from '../../environment.ts';
+import { createInfo, pathOfInfo, replaceInfo } from '../write.ts';
+import { findUncoveredRules, formatPolicyRule } from './rules.ts';
 
 interface Change {
   /** The desired object. */

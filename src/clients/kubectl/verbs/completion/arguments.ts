@@ -2,11 +2,11 @@
 import { formatGroupResource } from '#kubernetes/apis/resources.ts';
 import { tryOr } from '#lib/errors.ts';
 import type { Json } from '#lib/json.ts';
+import { hasLength } from '#lib/tuples.ts';
 import type { KubectlCall } from '../../call.ts';
-import { type RestMapping, buildResourcePath } from '../../discovery/mapping.ts';
+import { buildResourcePath, type RestMapping } from '../../discovery/mapping.ts';
 import { comparePodsByActivity, isPod, waitForPodsOf } from '../../pods.ts';
 import { type CompletionCandidates, completionDirectives, toCandidates } from './result.ts';
-import { hasLength } from '#lib/tuples.ts';
 
 type Complete = (call: KubectlCall, args: readonly string[], current: string) => CompletionCandidates;
 

@@ -1,7 +1,8 @@
 // Computes completions for the last word: commands, flags, flag values and arguments. Mirrors cobra's __complete.
 import type { KubectlCall } from '../../call.ts';
+import { clientReleaseOf } from '../../environment.ts';
 import { createFactory } from '../../factory.ts';
-import { type KubectlCommandFact, childrenOf, lookupCommand, rootCommand } from '../../grammar/commands.ts';
+import { childrenOf, type KubectlCommandFact, lookupCommand, rootCommand } from '../../grammar/commands.ts';
 import { findCommand, type ResolvedKubectlCommand } from '../../grammar/find.ts';
 import type { FlagDefinition } from '../../grammar/flagTypes.ts';
 import { type ParsedKubectlArguments, parseFlags } from '../../grammar/parse.ts';
@@ -9,8 +10,7 @@ import { requiredFlags } from '../../grammar/required.ts';
 import { commandDescriptionOf } from '../../help/descriptions.ts';
 import { flagDescription } from '../../help/flagDescriptions.ts';
 import { completeArguments, completeFlagValue } from './arguments.ts';
-import { type CompletionCandidates, completionDirectives, type CompletionWord } from './result.ts';
-import { clientReleaseOf } from '../../environment.ts';
+import { type CompletionCandidates, type CompletionWord, completionDirectives } from './result.ts';
 
 const files: CompletionCandidates = { words: [], directive: completionDirectives.usual };
 const isList = ({ type }: FlagDefinition): boolean => ['slice', 'array', 'map', 'pairs'].includes(type);

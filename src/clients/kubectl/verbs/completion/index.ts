@@ -1,11 +1,12 @@
 // kubectl completion, and the hidden __complete commands that its scripts call.
-import { getOwn } from '#lib/json.ts';
+
 import { goQuote } from '#lib/go/goFormat.ts';
+import { getOwn } from '#lib/json.ts';
 import type { KubectlCall, KubectlVerb } from '../../call.ts';
 import { CommandError, usageError } from '../../errors.ts';
 import { findCompletions } from './candidates.ts';
-import { completionScripts } from './scripts.ts';
 import { directiveNames } from './result.ts';
+import { completionScripts } from './scripts.ts';
 
 export const completion: KubectlVerb = {
   command: 'completion',

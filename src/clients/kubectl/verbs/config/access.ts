@@ -5,7 +5,7 @@ import { lookupCommand } from '../../grammar/commands.ts';
 import { FlagSet } from '../../grammar/flagTypes.ts';
 import { helpText } from '../../help/index.ts';
 import type { KubeconfigModel } from '../../kubeconfig/config.ts';
-import { loadRawConfig, type LoadingRules, loadingRules } from '../../kubeconfig/load.ts';
+import { type LoadingRules, loadingRules, loadRawConfig } from '../../kubeconfig/load.ts';
 import { modifyConfig } from '../../kubeconfig/modify.ts';
 
 export const loadingRulesOf = (call: KubectlCall): LoadingRules =>

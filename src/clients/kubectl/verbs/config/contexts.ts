@@ -3,7 +3,7 @@ import { goQuote } from '#lib/go/goFormat.ts';
 import type { KubectlCall, KubectlVerb } from '../../call.ts';
 import { CommandError } from '../../errors.ts';
 import type { KubeconfigModel } from '../../kubeconfig/config.ts';
-import { changeConfig, requireArgs, loadingRulesOf, unexpectedArgs } from './access.ts';
+import { changeConfig, loadingRulesOf, requireArgs, unexpectedArgs } from './access.ts';
 
 const quote = goQuote;
 

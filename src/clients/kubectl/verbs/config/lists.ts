@@ -2,8 +2,8 @@
 import { byCodePoint } from '#lib/go/goFormat.ts';
 import type { KubectlCall, KubectlVerb } from '../../call.ts';
 import { aggregateErrors, CommandError } from '../../errors.ts';
-import { alignColumns } from '../../printers/tabs.ts';
 import type { KubeconfigModel } from '../../kubeconfig/config.ts';
+import { alignColumns } from '../../printers/tabs.ts';
 import { startingConfig } from './access.ts';
 
 export const currentContext: KubectlVerb = {

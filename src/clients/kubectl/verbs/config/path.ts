@@ -3,9 +3,9 @@
 import { getOwn } from '#lib/json.ts';
 import { CommandError } from '../../errors.ts';
 import {
-  kubeconfigFields,
   type KubeconfigFieldKind,
   type KubeconfigSection,
+  kubeconfigFields,
   kubeconfigSections,
 } from '../../kubeconfig/config.ts';
 

@@ -6,7 +6,7 @@ import type { KubectlCall, KubectlVerb } from '../../call.ts';
 import { CommandError } from '../../errors.ts';
 import type { KubeconfigModel } from '../../kubeconfig/config.ts';
 import { changeConfig, requireArgs } from './access.ts';
-import { parsePropertyPath, type PropertyPath } from './path.ts';
+import { type PropertyPath, parsePropertyPath } from './path.ts';
 
 function parseDataValue(call: KubectlCall, text: string): string {
   if (call.flags.bool('set-raw-bytes')) return Buffer.from(text).toString('base64');

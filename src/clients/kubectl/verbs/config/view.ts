@@ -3,10 +3,10 @@ import type { Json } from '#lib/json.ts';
 import type { KubectlCall, KubectlVerb } from '../../call.ts';
 import { CommandError } from '../../errors.ts';
 import {
-  type KubeconfigModel,
-  type KubeconfigEntry,
-  type KubeconfigSection,
   encodeKubeconfig,
+  type KubeconfigEntry,
+  type KubeconfigModel,
+  type KubeconfigSection,
 } from '../../kubeconfig/config.ts';
 import { readConfigFile } from '../../kubeconfig/load.ts';
 import { directoryOf, join } from '../../kubeconfig/paths.ts';

@@ -1,12 +1,12 @@
 // kubectl create configmap, secret generic, secret tls, secret docker-registry.
 import { withErrorPrefix } from '#lib/errors.ts';
 import { encodeBase64 } from '#lib/formats/base64.ts';
-import { validateKeyPair } from '#lib/pki/keyPair.ts';
 import type { Json } from '#lib/json.ts';
-import { type KubectlCall, CommandError, type KubectlVerb } from '../../call.ts';
+import { validateKeyPair } from '#lib/pki/keyPair.ts';
+import { CommandError, type KubectlCall, type KubectlVerb } from '../../call.ts';
 import { configMapHash, secretHash } from './hash.ts';
-import { defineCreateSubcommand, buildObjectMeta } from './shared.ts';
-import { addFileSources, configMapData, type KeyValueData, collectKeyValueData } from './sources.ts';
+import { buildObjectMeta, defineCreateSubcommand } from './shared.ts';
+import { addFileSources, collectKeyValueData, configMapData, type KeyValueData } from './sources.ts';
 
 function appendHash(call: KubectlCall, object: Json, hash: (object: Json) => string): Json {
   return call.flags.bool('append-hash')

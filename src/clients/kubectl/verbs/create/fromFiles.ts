@@ -1,13 +1,13 @@
 // kubectl create -f: creates each object in the files as written.
 import type { Json } from '#lib/json.ts';
-import { type KubectlCall, CommandError, type Program, usageError, type KubectlVerb } from '../../call.ts';
+import { CommandError, type KubectlCall, type KubectlVerb, type Program, usageError } from '../../call.ts';
 import { addSource } from '../../errors.ts';
 import { getDryRunStrategy, operationPrinter } from '../../printers/index.ts';
 import { buildResources, fileOptionsOf, hasFiles, type ResourceInfo } from '../../resources/index.ts';
+import { withChangeCause } from '../changeCause.ts';
 import { checkEditFormat, editBeforeCreate } from '../edit/index.ts';
 import { withConfiguration } from '../lastApplied.ts';
 import { checkRawFile, checkRawPath, sendRaw } from '../raw.ts';
-import { withChangeCause } from '../changeCause.ts';
 import { createInfo, fieldValidation, writeQuery } from '../write.ts';
 
 function checkRaw({ flags }: KubectlCall): void {

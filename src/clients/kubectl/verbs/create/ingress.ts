@@ -2,7 +2,7 @@
 import { groupPairs } from '#lib/groupBy.ts';
 import type { Json } from '#lib/json.ts';
 import { CommandError, type KubectlVerb } from '../../call.ts';
-import { defineCreateSubcommand, buildObjectMeta, splitPair } from './shared.ts';
+import { buildObjectMeta, defineCreateSubcommand, splitPair } from './shared.ts';
 
 /** Matches `host/path=service:port`. The rest, such as `,tls[=secret]`, is not validated. */
 const ruleForm = /^[\w*\-.]*\/.*=[\w-]+:[\w-]+/;

@@ -1,10 +1,11 @@
 // kubectl create role, clusterrole, rolebinding, clusterrolebinding.
-import { byCodePoint } from '#lib/go/goFormat.ts';
+
 import { parseSelector, toLabelSelector } from '#kubernetes/apimachinery/labels.ts';
+import { byCodePoint } from '#lib/go/goFormat.ts';
 import { getOwn, type Json } from '#lib/json.ts';
-import { type KubectlCall, CommandError, type KubectlVerb } from '../../call.ts';
+import { CommandError, type KubectlCall, type KubectlVerb } from '../../call.ts';
 import { NoResourceMatch } from '../../errors.ts';
-import { defineCreateSubcommand, buildObjectMeta } from './shared.ts';
+import { buildObjectMeta, defineCreateSubcommand } from './shared.ts';
 
 const apiVersion = 'rbac.authorization.k8s.io/v1';
 const apiGroup = 'rbac.authorization.k8s.io';

@@ -1,9 +1,10 @@
 // kubectl create service clusterip, nodeport, loadbalancer, externalname.
-import { goQuote } from '#lib/go/goFormat.ts';
+
 import { isDNS1123Subdomain, isValidPortName, isValidPortNum } from '#kubernetes/apimachinery/names.ts';
+import { goQuote } from '#lib/go/goFormat.ts';
 import type { Json } from '#lib/json.ts';
-import { type KubectlCall, CommandError, type KubectlVerb } from '../../call.ts';
-import { defineCreateSubcommand, buildObjectMeta } from './shared.ts';
+import { CommandError, type KubectlCall, type KubectlVerb } from '../../call.ts';
+import { buildObjectMeta, defineCreateSubcommand } from './shared.ts';
 
 function parsePort(text: string): number {
   if (!/^\d+$/.test(text)) throw new CommandError(`strconv.ParseUint: parsing ${goQuote(text)}: invalid syntax`);

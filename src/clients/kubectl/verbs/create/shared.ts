@@ -1,14 +1,14 @@
 // The flow shared by the `kubectl create` subcommands: take one name, build an object, then create it or only print it.
 import type { Json } from '#lib/json.ts';
-import { type KubectlCall, CommandError, type Program, usageError, type KubectlVerb } from '../../call.ts';
+import { hasLength } from '#lib/tuples.ts';
+import { CommandError, type KubectlCall, type KubectlVerb, type Program, usageError } from '../../call.ts';
 import { prefixRequestError, Unreachable } from '../../errors.ts';
-import { type RestMapping, buildResourcePath } from '../../factory.ts';
+import { buildResourcePath, type RestMapping } from '../../factory.ts';
 import { getDryRunStrategy } from '../../printers/index.ts';
 import { guessMapping } from '../../resources/infos.ts';
+import { typedPrinter } from '../../typedObjects.ts';
 import { withLastApplied } from '../lastApplied.ts';
 import { fieldValidation, writeQuery } from '../write.ts';
-import { typedPrinter } from '../../typedObjects.ts';
-import { hasLength } from '#lib/tuples.ts';
 
 export interface CreateSubcommand {
   /** For example `create deployment`. */

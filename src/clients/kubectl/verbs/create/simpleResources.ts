@@ -1,12 +1,13 @@
 // kubectl create namespace, serviceaccount, quota, poddisruptionbudget, priorityclass.
+
+import { parseSelector, toLabelSelector } from '#kubernetes/apimachinery/labels.ts';
+import { canonicalizeQuantity } from '#kubernetes/apimachinery/quantity.ts';
 import { withErrorPrefix } from '#lib/errors.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
-import { parseSelector, toLabelSelector } from '#kubernetes/apimachinery/labels.ts';
 import type { Json } from '#lib/json.ts';
-import { canonicalizeQuantity } from '#kubernetes/apimachinery/quantity.ts';
-import { CommandError, type KubectlVerb } from '../../call.ts';
-import { defineCreateSubcommand, buildObjectMeta } from './shared.ts';
 import { hasLength } from '#lib/tuples.ts';
+import { CommandError, type KubectlVerb } from '../../call.ts';
+import { buildObjectMeta, defineCreateSubcommand } from './shared.ts';
 
 export const namespace: KubectlVerb = defineCreateSubcommand({
   command: 'create namespace',

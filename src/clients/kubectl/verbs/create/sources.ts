@@ -1,9 +1,10 @@
 // Reads ConfigMap and Secret data from --from-literal, --from-file and --from-env-file.
+
+import { isConfigMapKey, isEnvVarName } from '#kubernetes/apimachinery/names.ts';
 import { tryDecodeUtf8 } from '#lib/formats/encoding.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
-import { isConfigMapKey, isEnvVarName } from '#kubernetes/apimachinery/names.ts';
 import type { Json } from '#lib/json.ts';
-import { type KubectlCall, CommandError } from '../../call.ts';
+import { CommandError, type KubectlCall } from '../../call.ts';
 import type { KubectlEnvironment } from '../../environment.ts';
 import { toSlashes } from '../../kubeconfig/paths.ts';
 

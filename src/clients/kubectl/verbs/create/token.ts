@@ -1,9 +1,9 @@
 // kubectl create token: requests a signed ServiceAccount token from the server.
 import { getOwn, type Json } from '#lib/json.ts';
-import { type KubectlCall, CommandError, type KubectlVerb } from '../../call.ts';
+import { CommandError, type KubectlCall, type KubectlVerb } from '../../call.ts';
 import { prefixRequestError } from '../../errors.ts';
-import { requireNameArgument } from './shared.ts';
 import { typedObjectPrinter } from '../../typedObjects.ts';
+import { requireNameArgument } from './shared.ts';
 
 const boundKinds: Readonly<Record<string, string>> = { Pod: 'v1', Secret: 'v1', Node: 'v1' };
 

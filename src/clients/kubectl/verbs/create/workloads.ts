@@ -1,12 +1,12 @@
 // kubectl create deployment, job, cronjob.
 import type { Json } from '#lib/json.ts';
 import { seededSuffix } from '#lib/sim/index.ts';
-import { type KubectlCall, CommandError, type Program, type KubectlVerb } from '../../call.ts';
+import { hasLength } from '#lib/tuples.ts';
+import { CommandError, type KubectlCall, type KubectlVerb, type Program } from '../../call.ts';
+import { clientReleaseOf } from '../../environment.ts';
 import { buildResources } from '../../resources/index.ts';
 import { typedCopy } from '../../typedObjects.ts';
-import { argsAfterDash, defineCreateSubcommand, buildObjectMeta } from './shared.ts';
-import { clientReleaseOf } from '../../environment.ts';
-import { hasLength } from '#lib/tuples.ts';
+import { argsAfterDash, buildObjectMeta, defineCreateSubcommand } from './shared.ts';
 
 /** Derives a container name from an image: the last path segment, without tag or digest. */
 function nameOfImage(image: string): string {

@@ -1,10 +1,11 @@
 // Waits for a container to run and attaches to it. If it has already exited, prints its logs.
-import type { Json } from '#lib/json.ts';
+
 import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
 import { notFound } from '#kubernetes/apimachinery/status.ts';
+import type { Json } from '#lib/json.ts';
 import type { KubectlCall, Program } from '../../call.ts';
 import { watchNamed } from '../../watch.ts';
-import { resolveAttachTarget, attachTo } from '../exec/attach.ts';
+import { attachTo, resolveAttachTarget } from '../exec/attach.ts';
 import { printContainerLog } from '../logs/consume.ts';
 
 function stateOf({ status = {} }: Json, name: string): Json {

@@ -1,11 +1,12 @@
 // Builds the Pod that kubectl debug sends: one with an added ephemeral container, a modified copy, or a node debugging
 // Pod.
-import { deepCopy, type Json } from '#lib/json.ts';
+
 import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
 import { strategicMergePatch } from '#kubernetes/apimachinery/strategicMerge.ts';
 import { createPatchLookup } from '#kubernetes/apis/schema.ts';
+import { deepCopy, type Json } from '#lib/json.ts';
 import { seededSuffix } from '#lib/sim/index.ts';
-import { type KubectlCall, CommandError } from '../../call.ts';
+import { CommandError, type KubectlCall } from '../../call.ts';
 import { findContainerByName } from '../../pods.ts';
 import type { DebugOptions } from './options.ts';
 import type { DebugStyle } from './profiles.ts';

@@ -1,16 +1,17 @@
 // kubectl debug: runs a debugging container in a Pod, in a copy of a Pod, or on a node.
-import { formatGroupResource } from '#kubernetes/apis/resources.ts';
-import { goQuote } from '#lib/go/goFormat.ts';
-import type { Json } from '#lib/json.ts';
+
 import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
 import { ApiError } from '#kubernetes/apimachinery/status.ts';
 import { createTwoWayMergePatch } from '#kubernetes/apimachinery/strategicDiff.ts';
+import { formatGroupResource } from '#kubernetes/apis/resources.ts';
 import { patchLookupForKind } from '#kubernetes/apis/schema.ts';
-import { type KubectlCall, CommandError, type Program, type KubectlVerb } from '../../call.ts';
+import { goQuote } from '#lib/go/goFormat.ts';
+import type { Json } from '#lib/json.ts';
+import { CommandError, type KubectlCall, type KubectlVerb, type Program } from '../../call.ts';
 import { buildResources, fileOptionsOf, type ResourceInfo } from '../../resources/index.ts';
 import { waitAndAttach } from './attach.ts';
-import { buildDebugPodCopy, type GeneratedDebugPod, buildNodeDebugPod, withEphemeralContainer } from './generate.ts';
-import { validateDebugOptions, type DebugOptions, parseDebugOptions } from './options.ts';
+import { buildDebugPodCopy, buildNodeDebugPod, type GeneratedDebugPod, withEphemeralContainer } from './generate.ts';
+import { type DebugOptions, parseDebugOptions, validateDebugOptions } from './options.ts';
 
 /** The Pod that the server returned, and the container to attach to. */
 interface DebugSession {

@@ -1,11 +1,12 @@
 // Parses and validates the flags of kubectl debug.
+
+import { decode } from '#kubernetes/apis/decode.ts';
+import { getSchemaByName } from '#kubernetes/apis/schema.ts';
 import { errorMessage, withErrorPrefix } from '#lib/errors.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
 import type { Json } from '#lib/json.ts';
 import { parseYaml } from '#lib/yaml/yaml.ts';
-import { decode } from '#kubernetes/apis/decode.ts';
-import { getSchemaByName } from '#kubernetes/apis/schema.ts';
-import { type KubectlCall, CommandError } from '../../call.ts';
+import { CommandError, type KubectlCall } from '../../call.ts';
 import { readYamlText } from '../../textFiles.ts';
 import { isValidImageReference } from '../run.ts';
 import { type DebugProfile, getDebugProfile } from './profiles.ts';

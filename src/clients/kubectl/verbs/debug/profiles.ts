@@ -1,6 +1,6 @@
 // The profiles of kubectl debug: the privileges each grants to the debug container, and its changes to the Pod.
 import { getOwn, type Json } from '#lib/json.ts';
-import { type KubectlCall, CommandError } from '../../call.ts';
+import { CommandError, type KubectlCall } from '../../call.ts';
 
 /** Where the debug container runs: on a node, in a copy of a Pod, or as an ephemeral container. */
 export type DebugStyle = 'node' | 'copy' | 'ephemeral';

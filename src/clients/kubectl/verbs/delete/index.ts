@@ -1,9 +1,10 @@
 // kubectl delete: deletes objects by file, name, selector or --all.
-import { goQuote } from '#lib/go/goFormat.ts';
+
 import { ApiError } from '#kubernetes/apimachinery/status.ts';
+import { goQuote } from '#lib/go/goFormat.ts';
 import { parseGoBoolean } from '#lib/go/strconv.ts';
 import { getOwn, type Json } from '#lib/json.ts';
-import { addSource, type KubectlCall, CommandError, type Program, type KubectlVerb } from '../../call.ts';
+import { addSource, CommandError, type KubectlCall, type KubectlVerb, type Program } from '../../call.ts';
 import { getDryRunStrategy } from '../../printers/index.ts';
 import { buildResources, fileOptionsOf, type ResourceInfo, type ResourceResult } from '../../resources/index.ts';
 import { checkRawFile, checkRawPath, sendRaw } from '../raw.ts';

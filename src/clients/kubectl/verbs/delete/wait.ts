@@ -1,7 +1,7 @@
 // Waits until deleted objects are gone. An object that was recreated under the same name counts as gone.
 import { ApiError } from '#kubernetes/apimachinery/status.ts';
 import type { Json } from '#lib/json.ts';
-import { type KubectlCall, CommandError, type Program } from '../../call.ts';
+import { CommandError, type KubectlCall, type Program } from '../../call.ts';
 import { buildResourcePath } from '../../factory.ts';
 import type { ResourceInfo } from '../../resources/index.ts';
 

@@ -1,21 +1,22 @@
 // kubectl describe: prints human-readable details of resources.
-import { formatGroupResource } from '#kubernetes/apis/resources.ts';
-import { errorMessage, toError } from '#lib/errors.ts';
+
+import { isNotFound } from '#kubernetes/apimachinery/status.ts';
 import type { DescribeContext, Describer } from '#kubernetes/apis/describe/contract.ts';
 import { describeObject } from '#kubernetes/apis/describe/object.ts';
 import { describerFor } from '#kubernetes/apis/describers.ts';
-import { isNotFound } from '#kubernetes/apimachinery/status.ts';
-import type { KubectlCall, Program, KubectlVerb } from '../../call.ts';
+import { formatGroupResource } from '#kubernetes/apis/resources.ts';
+import { errorMessage, toError } from '#lib/errors.ts';
+import type { KubectlCall, KubectlVerb, Program } from '../../call.ts';
+import { buildResourcePath, type RestMapping } from '../../discovery/mapping.ts';
+import { clientReleaseOf } from '../../environment.ts';
 import { CommandError } from '../../errors.ts';
-import { type RestMapping, buildResourcePath } from '../../discovery/mapping.ts';
 import {
   buildResources,
   fileOptionsOf,
   hasFiles,
-  type ResourceInfo,
   type ResourceBuilderOptions,
+  type ResourceInfo,
 } from '../../resources/index.ts';
-import { clientReleaseOf } from '../../environment.ts';
 
 const noType =
   'You must specify the type of resource to describe. Use "kubectl api-resources" for a complete list of supported resources.\n';

@@ -1,19 +1,19 @@
 // kubectl diff: shows the changes that apply would make as a unified diff. Exits with 1 if there are differences.
 import { createTwoFilesPatch } from 'diff';
+import { isReason } from '#kubernetes/apimachinery/status.ts';
 import { formatGroupVersion } from '#kubernetes/apis/resources.ts';
 import { byCodePoint, goQuote } from '#lib/go/goFormat.ts';
-import type { Json } from '#lib/json.ts';
-import { isReason } from '#kubernetes/apimachinery/status.ts';
-import { toYaml } from '#lib/yaml/yaml.ts';
 import { wallTime } from '#lib/go/timeZone.ts';
+import type { Json } from '#lib/json.ts';
 import type { SubprocessResult } from '#lib/sim/index.ts';
-import { type KubectlCall, CommandError, type Program, usageError, type KubectlVerb } from '../../call.ts';
+import { toYaml } from '#lib/yaml/yaml.ts';
+import { CommandError, type KubectlCall, type KubectlVerb, type Program, usageError } from '../../call.ts';
 import type { RestMapping } from '../../factory.ts';
 import { logLine } from '../../log.ts';
 import { sortedKeys } from '../../printers/index.ts';
 import { buildResources, fileOptionsOf, type ResourceInfo, requireFiles } from '../../resources/index.ts';
 import { dryRunApply } from '../apply/dryRun.ts';
-import { findPrunableObjects, prunableMappings, type PruneScope } from '../apply/prune.ts';
+import { findPrunableObjects, type PruneScope, prunableMappings } from '../apply/prune.ts';
 import { pathOfInfo } from '../write.ts';
 
 interface DiffPair {

@@ -1,11 +1,12 @@
 // Evicts Pods concurrently. Each eviction is retried until the PodDisruptionBudget allows it, and the Pod is then
 // polled until it is gone.
-import { errorMessage } from '#lib/errors.ts';
-import { goQuote } from '#lib/go/goFormat.ts';
-import { formatGoDuration } from '#lib/go/duration.ts';
-import type { Json } from '#lib/json.ts';
+
 import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
 import { ApiError, isNotFound, isReason } from '#kubernetes/apimachinery/status.ts';
+import { errorMessage } from '#lib/errors.ts';
+import { formatGoDuration } from '#lib/go/duration.ts';
+import { goQuote } from '#lib/go/goFormat.ts';
+import type { Json } from '#lib/json.ts';
 import type { KubectlCall, Program } from '../../call.ts';
 import { getDryRunStrategy } from '../../printers/index.ts';
 import { exceedsSkipWaitTimeout } from './filters.ts';

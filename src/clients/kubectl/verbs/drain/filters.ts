@@ -1,10 +1,11 @@
 // Decides which Pods of a node drain deletes, skips or rejects with an error. Mirrors drain/filters.go.
+
+import { controllerOf, type KubeObject } from '#kubernetes/apimachinery/object.ts';
+import { isNotFound } from '#kubernetes/apimachinery/status.ts';
+import { daemonSetOwnerOf, hasLocalStorage, isMirror } from '#kubernetes/apis/core/pod/drain.ts';
 import { isPodTerminal } from '#kubernetes/apis/core/pod/phase.ts';
 import { errorMessage } from '#lib/errors.ts';
 import { parseTime } from '#lib/json.ts';
-import { controllerOf, type KubeObject } from '#kubernetes/apimachinery/object.ts';
-import { isNotFound } from '#kubernetes/apimachinery/status.ts';
-import { hasLocalStorage, isMirror, daemonSetOwnerOf } from '#kubernetes/apis/core/pod/drain.ts';
 import type { KubectlCall } from '../../call.ts';
 
 interface Verdict {

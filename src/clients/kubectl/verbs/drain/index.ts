@@ -1,15 +1,16 @@
 // kubectl cordon, uncordon and drain: take nodes out of service and return them to it.
-import { toError, joinErrorMessages } from '#lib/errors.ts';
-import { goQuote } from '#lib/go/goFormat.ts';
+
 import { parseSelector } from '#kubernetes/apimachinery/labels.ts';
 import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
 import { ignoreNotFound } from '#kubernetes/apimachinery/status.ts';
-import { type KubectlCall, CommandError, type Program, type KubectlVerb } from '../../call.ts';
+import { joinErrorMessages, toError } from '#lib/errors.ts';
+import { goQuote } from '#lib/go/goFormat.ts';
+import { CommandError, type KubectlCall, type KubectlVerb, type Program } from '../../call.ts';
 import { getDryRunStrategy } from '../../printers/index.ts';
 import type { ResourceInfo } from '../../resources/index.ts';
-import { deleteOptions, evictAll, checkPodDeleted, podPath } from './evict.ts';
+import { checkPodDeleted, deleteOptions, evictAll, podPath } from './evict.ts';
 import { podsToDelete } from './filters.ts';
-import { setUnschedulable, findNodes, printOperationResult } from './nodes.ts';
+import { findNodes, printOperationResult, setUnschedulable } from './nodes.ts';
 
 const pollIntervalMs = 1000;
 

@@ -1,8 +1,8 @@
 // Shared by cordon, uncordon and drain: finds the target nodes and sets whether they are schedulable.
 import { errorMessage } from '#lib/errors.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
-import { type KubectlCall, CommandError, type Program, usageError } from '../../call.ts';
-import { getDryRunStrategy, formatQualifiedName } from '../../printers/index.ts';
+import { CommandError, type KubectlCall, type Program, usageError } from '../../call.ts';
+import { formatQualifiedName, getDryRunStrategy } from '../../printers/index.ts';
 import { buildResources, type ResourceInfo } from '../../resources/index.ts';
 import { patchInfo } from '../write.ts';
 

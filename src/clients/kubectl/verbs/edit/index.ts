@@ -1,15 +1,15 @@
 // kubectl edit: opens objects in the user's editor and sends the changes as patches.
 import { createMergePatch } from '#kubernetes/apimachinery/jsonMerge.ts';
-import { deepEqual, type Json } from '#lib/json.ts';
 import { createTwoWayMergePatch } from '#kubernetes/apimachinery/strategicDiff.ts';
 import { patchLookupForKind } from '#kubernetes/apis/schema.ts';
-import { type KubectlCall, CommandError, type Program, type KubectlVerb } from '../../call.ts';
-import { jsonYamlFormats, unknownFormatError, operationPrinter, sortedKeys } from '../../printers/index.ts';
+import { deepEqual, type Json } from '#lib/json.ts';
+import { CommandError, type KubectlCall, type KubectlVerb, type Program } from '../../call.ts';
+import { jsonYamlFormats, operationPrinter, sortedKeys, unknownFormatError } from '../../printers/index.ts';
 import {
+  assertNotList,
   buildResources,
   fileOptionsOf,
   type ResourceInfo,
-  assertNotList,
   type ResourceResult,
 } from '../../resources/index.ts';
 import { compactJson, lastAppliedAnnotation, lastAppliedOf, withConfiguration } from '../lastApplied.ts';

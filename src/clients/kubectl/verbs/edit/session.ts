@@ -1,21 +1,22 @@
 // The edit loop: opens the editor, tries to save the result, and reopens invalid input until it succeeds or the user
 // gives up.
+
+import { ApiError } from '#kubernetes/apimachinery/status.ts';
 import { formatGroupResource } from '#kubernetes/apis/resources.ts';
 import { errorMessage, toError } from '#lib/errors.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
 import type { Json } from '#lib/json.ts';
-import { ApiError } from '#kubernetes/apimachinery/status.ts';
 import type { EditorResult } from '#lib/sim/index.ts';
-import { type KubectlCall, CommandError, exitError, type Program } from '../../call.ts';
+import { CommandError, exitError, type KubectlCall, type Program } from '../../call.ts';
 import type { ResourceInfo } from '../../resources/index.ts';
 import { fieldValidation } from '../write.ts';
 import {
-  serializeForEditing,
+  type EditFailureReason,
   type EditFormat,
   type editHeaders,
   normalizeEditedText,
   parseEditedObjects,
-  type EditFailureReason,
+  serializeForEditing,
   stripCommentLines,
   withHeader,
 } from './buffer.ts';

@@ -1,16 +1,16 @@
 // kubectl events: lists Events, oldest first.
 import { formatTimeSince } from '#kubernetes/apis/support/columns.ts';
+import type { WatchCursor } from '#kubernetes/client/index.ts';
 import { goSort } from '#lib/go/goSort.ts';
 import { type Json, parseTime } from '#lib/json.ts';
-import type { WatchCursor } from '#kubernetes/client/index.ts';
-import type { KubectlCall, Program, KubectlVerb } from '../../call.ts';
+import type { KubectlCall, KubectlVerb, Program } from '../../call.ts';
 import { CommandError, NoResourceMatch } from '../../errors.ts';
 import {
   type ColumnWriter,
   columnWriter,
   escapeTerminal,
-  type ResourcePrinter,
   type PrinterWrite,
+  type ResourcePrinter,
 } from '../../printers/index.ts';
 import { typedObjectPrinter } from '../../typedObjects.ts';
 

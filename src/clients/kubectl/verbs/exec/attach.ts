@@ -1,11 +1,12 @@
 // Attaches to a container and streams its output from now until it exits.
-import { withErrorPrefix } from '#lib/errors.ts';
+
 import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
 import type { ExecResponse } from '#kubernetes/client/index.ts';
-import { type KubectlCall, CommandError, type Program } from '../../call.ts';
-import { type PodContainerRef, findOrDefaultContainer } from '../../pods.ts';
+import { withErrorPrefix } from '#lib/errors.ts';
+import { CommandError, type KubectlCall, type Program } from '../../call.ts';
+import { findOrDefaultContainer, type PodContainerRef } from '../../pods.ts';
 import { followContainerLogs } from '../logs/consume.ts';
-import { runRemoteSession, toStreamError, negotiateTty, type RemoteSessionInput } from './remote.ts';
+import { negotiateTty, type RemoteSessionInput, runRemoteSession, toStreamError } from './remote.ts';
 
 /** How long to wait for the container to start, in milliseconds. */
 const startTimeoutMs = 60_000;

@@ -1,9 +1,9 @@
 // Resolves the target Pod for exec, attach and port-forward.
 import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
-import { type KubectlCall, CommandError, type Program } from '../../call.ts';
-import { comparePodsByActivity, isPod, waitForPodsOf } from '../../pods.ts';
-import { buildResources, type ResourceInfo, type ResourceBuilderOptions } from '../../resources/index.ts';
 import { hasLength } from '#lib/tuples.ts';
+import { CommandError, type KubectlCall, type Program } from '../../call.ts';
+import { comparePodsByActivity, isPod, waitForPodsOf } from '../../pods.ts';
+import { buildResources, type ResourceBuilderOptions, type ResourceInfo } from '../../resources/index.ts';
 
 /** Resolves exactly one object. A name without a type refers to a Pod. */
 export function* findSingleResource(

@@ -1,11 +1,11 @@
 // kubectl exec and attach.
-import { type KubectlCall, CommandError, type Program, usageError, type KubectlVerb } from '../../call.ts';
+import { CommandError, type KubectlCall, type KubectlVerb, type Program, usageError } from '../../call.ts';
+import { clientReleaseOf } from '../../environment.ts';
 import { findOrDefaultContainer, podRunningTimeout, requireContainer } from '../../pods.ts';
 import { fileOptionsOf } from '../../resources/index.ts';
 import { attachTo, resolveAttachTarget } from './attach.ts';
-import { findSingleResource, findAttachablePod, assertPodNotCompleted } from './find.ts';
-import { runRemote, negotiateTty } from './remote.ts';
-import { clientReleaseOf } from '../../environment.ts';
+import { assertPodNotCompleted, findAttachablePod, findSingleResource } from './find.ts';
+import { negotiateTty, runRemote } from './remote.ts';
 
 interface ExecArguments {
   /** '' if the target comes from a file. */

@@ -1,11 +1,12 @@
 // Runs commands in containers. The server responds with the output and the exit code.
-import { errorMessage } from '#lib/errors.ts';
-import type { Json } from '#lib/json.ts';
+
 import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
 import { ApiError, isReason } from '#kubernetes/apimachinery/status.ts';
-import { endOfInputKey, type ExecResponse } from '#kubernetes/client/index.ts';
+import { type ExecResponse, endOfInputKey } from '#kubernetes/client/index.ts';
+import { errorMessage } from '#lib/errors.ts';
+import type { Json } from '#lib/json.ts';
 import { interruptKey } from '#lib/sim/index.ts';
-import { type KubectlCall, CommandError, type Program, readInput } from '../../call.ts';
+import { CommandError, type KubectlCall, type Program, readInput } from '../../call.ts';
 import { exitError } from '../../errors.ts';
 
 export interface RemoteCommand {

@@ -2,10 +2,10 @@
 import type { KubectlCall, KubectlVerb } from '../../call.ts';
 import { CommandError } from '../../errors.ts';
 import type { RestMapping } from '../../factory.ts';
-import { parseExplainTarget } from './subject.ts';
-import { fetchSchemas, type ExplainedResource, ExplainSchemaSet } from './document.ts';
+import { type ExplainedResource, ExplainSchemaSet, fetchSchemas } from './document.ts';
 import { plaintextOpenApiV2 } from './openapiv2.ts';
 import { formatExplainHeader, renderPlaintext } from './plaintext.ts';
+import { parseExplainTarget } from './subject.ts';
 
 /** Applies --api-version. The kind depends on the group: `nodes` in metrics.k8s.io are NodeMetrics. */
 function withVersion(call: KubectlCall, mapping: RestMapping, apiVersion: string): ExplainedResource {

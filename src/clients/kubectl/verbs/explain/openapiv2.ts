@@ -1,7 +1,7 @@
 // kubectl explain --output=plaintext-openapiv2: the legacy layout, which does not name object types.
 import { CommandError } from '../../errors.ts';
 import type { ExplainedResource, ExplainSchema, ExplainSchemaSet } from './document.ts';
-import { reflowText, indent } from './wrap.ts';
+import { indent, reflowText } from './wrap.ts';
 
 const width = 75;
 

@@ -1,9 +1,9 @@
 // Human-readable output of kubectl get: tables, with an empty line between kinds. Mirrors GetOptions.Run.
 import type { Json } from '#lib/json.ts';
 import type { KubectlCall } from '../../call.ts';
-import type { RestMapping } from '../../factory.ts';
-import { columnWriter, type ResourcePrinter, type PrinterWrite } from '../../printers/index.ts';
 import { FatalLog } from '../../errors.ts';
+import type { RestMapping } from '../../factory.ts';
+import { columnWriter, type PrinterWrite, type ResourcePrinter } from '../../printers/index.ts';
 import type { ResourceInfo } from '../../resources/index.ts';
 import type { GetOptions } from './options.ts';
 import { createGetPrinter } from './printing.ts';

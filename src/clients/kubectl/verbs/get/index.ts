@@ -1,12 +1,12 @@
 // kubectl get: displays one or many resources.
 import { isNotFound } from '#kubernetes/apimachinery/status.ts';
-import type { KubectlCall, Program, KubectlVerb } from '../../call.ts';
+import type { KubectlCall, KubectlVerb, Program } from '../../call.ts';
 import { aggregateErrors, flattenErrors, withoutErrors } from '../../errors.ts';
 import { buildResources, type ResourceBuilderOptions, type ResourceResult } from '../../resources/index.ts';
+import { sendRaw } from '../raw.ts';
 import { printGeneric } from './generic.ts';
 import { printHumanReadable } from './human.ts';
 import { type GetOptions, parseGetOptions } from './options.ts';
-import { sendRaw } from '../raw.ts';
 import { watchResources } from './watch.ts';
 
 function resourceOptions(options: GetOptions): ResourceBuilderOptions {

@@ -1,9 +1,9 @@
 // Parses and validates the flags of kubectl get. Mirrors GetOptions.Complete and Validate.
 import type { KubectlCall } from '../../call.ts';
+import { clientReleaseOf } from '../../environment.ts';
 import { CommandError, usageError } from '../../errors.ts';
 import { type FilenameOptions, fileOptionsOf, hasFiles } from '../../resources/index.ts';
 import { checkRawPath } from '../raw.ts';
-import { clientReleaseOf } from '../../environment.ts';
 
 export interface GetOptions {
   args: readonly string[];

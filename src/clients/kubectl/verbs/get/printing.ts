@@ -2,13 +2,13 @@
 import type { KubectlCall } from '../../call.ts';
 import type { RestMapping } from '../../factory.ts';
 import {
+  buildPrintRequest,
   choosePrinter,
   customColumnsFormats,
-  type OutputFormatFamily,
   jsonYamlFormats,
   nameFormats,
+  type OutputFormatFamily,
   type ResourcePrinter,
-  buildPrintRequest,
   type TablePrinterOptions,
   tablePrinter,
   templateFormats,

@@ -1,13 +1,14 @@
 // --sort-by: sorts table rows and list items by a field, comparing values as kubectl does. Mirrors cmd/get/sorter.go.
+
+import { type JsonPath, parseJsonPath, relaxedJsonPath } from '#kubernetes/apimachinery/jsonpath.ts';
+import { parseQuantity } from '#kubernetes/apimachinery/quantity.ts';
 import { tryOr } from '#lib/errors.ts';
 import { byCodePoint, goQuote } from '#lib/go/goFormat.ts';
 import { goSort } from '#lib/go/goSort.ts';
-import { type JsonPath, parseJsonPath, relaxedJsonPath } from '#kubernetes/apimachinery/jsonpath.ts';
-import type { Json } from '#lib/json.ts';
-import { parseQuantity } from '#kubernetes/apimachinery/quantity.ts';
 import { isIntegerValue } from '#lib/go/int64.ts';
+import type { Json } from '#lib/json.ts';
 import { CommandError, FatalLog } from '../../errors.ts';
-import { isList, type ResourcePrinter, type PrintableTable } from '../../printers/index.ts';
+import { isList, type PrintableTable, type ResourcePrinter } from '../../printers/index.ts';
 
 /** Compares two strings as quantities if both parse as such, and otherwise by code point. */
 function textLess(a: string, b: string): boolean {

@@ -1,6 +1,7 @@
 // kubectl get -w: prints the current objects, then every change until the user interrupts. Mirrors GetOptions.watch.
+
+import type { ClientWatchEvent, WatchCursor } from '#kubernetes/client/index.ts';
 import type { Json } from '#lib/json.ts';
-import type { WatchCursor, ClientWatchEvent } from '#kubernetes/client/index.ts';
 import type { KubectlCall, Program } from '../../call.ts';
 import { CommandError } from '../../errors.ts';
 import { buildResourcePath } from '../../factory.ts';

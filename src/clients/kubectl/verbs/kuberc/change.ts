@@ -2,8 +2,8 @@
 import { toError } from '#lib/errors.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
 import type { Json } from '#lib/json.ts';
-import type { KubectlFlags } from '../../flagValues.ts';
 import { aggregateErrors, CommandError } from '../../errors.ts';
+import type { KubectlFlags } from '../../flagValues.ts';
 
 type Change = (preference: Json) => Json;
 

@@ -1,13 +1,13 @@
 // kubectl kuberc view and set: show and modify the user's preferences.
-import { errorMessage, errorCode } from '#lib/errors.ts';
+import { errorCode, errorMessage } from '#lib/errors.ts';
 import type { Json } from '#lib/json.ts';
+import type { Program } from '#lib/sim/index.ts';
 import { toYaml } from '#lib/yaml/yamlPrint.ts';
 import type { KubectlCall, KubectlVerb } from '../../call.ts';
 import { CommandError } from '../../errors.ts';
 import { directoryOf } from '../../kubeconfig/paths.ts';
 import { apiVersion, kubercFile, parseRawPreferences } from '../../preferences/file.ts';
 import { objectPrinter } from '../../printers/index.ts';
-import type { Program } from '#lib/sim/index.ts';
 import { buildKubercChange } from './change.ts';
 
 const fileOf = (call: KubectlCall): { path: string; explicit: boolean } | undefined =>

@@ -1,22 +1,23 @@
 // Shared by label and annotate: turns `TYPE NAME KEY=VALUE...` into a patch of one metadata map and prints the result
 // for each object.
-import { goQuote } from '#lib/go/goFormat.ts';
+
 import { createMergePatch } from '#kubernetes/apimachinery/jsonMerge.ts';
+import { goQuote } from '#lib/go/goFormat.ts';
 import { deepCopy, type Json } from '#lib/json.ts';
 import type { KubectlCall, Program } from '../../call.ts';
 import { aggregateErrors, CommandError } from '../../errors.ts';
 import { buildResourcePath } from '../../factory.ts';
 import { type DryRunStrategy, getDryRunStrategy, operationPrinter } from '../../printers/index.ts';
-import { withChangeCause } from '../changeCause.ts';
 import {
+  assertNotList,
   buildResources,
   type FilenameOptions,
   fileOptionsOf,
   hasFiles,
   type ResourceInfo,
-  assertNotList,
   type ResourceResult,
 } from '../../resources/index.ts';
+import { withChangeCause } from '../changeCause.ts';
 
 /** The differences between `label` and `annotate`. */
 export interface MetadataMapCommand {

@@ -1,10 +1,11 @@
 // kubectl label: sets and removes labels.
-import { goQuote } from '#lib/go/goFormat.ts';
+
 import { isValidLabelValue } from '#kubernetes/apimachinery/names.ts';
+import { goQuote } from '#lib/go/goFormat.ts';
 import { deepEqual, type Json } from '#lib/json.ts';
 import type { KubectlVerb } from '../../call.ts';
 import { CommandError } from '../../errors.ts';
-import { type MetadataMapChanges, updateMetadataMap, type MetadataMapCommand } from './change.ts';
+import { type MetadataMapChanges, type MetadataMapCommand, updateMetadataMap } from './change.ts';
 
 function parseLabels(pairs: readonly string[]): MetadataMapChanges {
   const set: Record<string, string> = {};

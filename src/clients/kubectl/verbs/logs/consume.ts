@@ -1,7 +1,7 @@
 // Reads container logs, either once or by following them.
 import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
 import { ApiError } from '#kubernetes/apimachinery/status.ts';
-import { type KubectlCall, CommandError, type Program } from '../../call.ts';
+import { CommandError, type KubectlCall, type Program } from '../../call.ts';
 import { streamDeadline } from '../../requestTimeout.ts';
 import type { LogQuery } from './options.ts';
 import type { ContainerLogStream } from './streams.ts';

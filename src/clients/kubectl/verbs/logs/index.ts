@@ -1,14 +1,15 @@
 // kubectl logs: prints container logs.
-import { errorMessage } from '#lib/errors.ts';
-import { goQuote } from '#lib/go/goFormat.ts';
+
 import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
 import { isNotFound } from '#kubernetes/apimachinery/status.ts';
-import { type KubectlCall, CommandError, type Program, usageError, type KubectlVerb } from '../../call.ts';
+import { errorMessage } from '#lib/errors.ts';
+import { goQuote } from '#lib/go/goFormat.ts';
+import { CommandError, type KubectlCall, type KubectlVerb, type Program, usageError } from '../../call.ts';
 import { comparePodsForLogging, isPod, podRunningTimeout, waitForPodsOf } from '../../pods.ts';
 import { buildResources, type ResourceInfo } from '../../resources/index.ts';
 import { followContainerLogs, printContainerLog } from './consume.ts';
-import { validateLogOptions, buildLogQuery } from './options.ts';
-import { type LogContainerSelection, type ContainerLogStream, selectLogStreams } from './streams.ts';
+import { buildLogQuery, validateLogOptions } from './options.ts';
+import { type ContainerLogStream, type LogContainerSelection, selectLogStreams } from './streams.ts';
 
 const usage =
   "expected 'logs [-f] [-p] (POD | TYPE/NAME) [-c CONTAINER]'.\nPOD or TYPE/NAME is a required argument for the logs command";

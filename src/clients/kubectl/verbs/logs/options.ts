@@ -1,6 +1,6 @@
 // Converts the flags of `kubectl logs` to the query of the log subresource.
 import { goQuote } from '#lib/go/goFormat.ts';
-import { type KubectlCall, CommandError } from '../../call.ts';
+import { CommandError, type KubectlCall } from '../../call.ts';
 
 /** The number of lines per container with a selector and no --tail. */
 const selectorTailLines = 10;

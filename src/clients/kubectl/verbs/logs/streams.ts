@@ -1,12 +1,13 @@
 // Selects the containers whose logs are read.
-import { goQuote } from '#lib/go/goFormat.ts';
+
 import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
+import { goQuote } from '#lib/go/goFormat.ts';
 import type { KubectlCall } from '../../call.ts';
 import {
   annotatedContainer,
-  findContainerByName,
   containersOf,
   defaultedContainerMessage,
+  findContainerByName,
   hasSeveralContainers,
   requireContainer,
 } from '../../pods.ts';

@@ -1,9 +1,9 @@
 // kubectl rollout pause, resume, restart.
 import { formatRfc3339InZone } from '#lib/go/timeZone.ts';
-import { type KubectlCall, CommandError, type Program, type KubectlVerb } from '../../call.ts';
+import { CommandError, type KubectlCall, type KubectlVerb, type Program } from '../../call.ts';
 import type { ResourceInfo } from '../../resources/index.ts';
-import { type RolloutChange, patchEachTarget, rolloutFor } from './shared.ts';
 import { typedPrinter } from '../../typedObjects.ts';
+import { patchEachTarget, type RolloutChange, rolloutFor } from './shared.ts';
 
 const restartedAt = 'kubectl.kubernetes.io/restartedAt';
 

@@ -1,9 +1,13 @@
 // kubectl rollout history: lists the revisions of a workload, or shows the details of one revision.
-import { TabWriter } from '#lib/go/tabwriter.ts';
+
 import type { WorkloadRevision } from '#kubernetes/apis/rollouts.ts';
-import { type KubectlCall, CommandError, type Program, type KubectlVerb } from '../../call.ts';
+import { TabWriter } from '#lib/go/tabwriter.ts';
+import type { Release } from '#releases/index.ts';
+import { CommandError, type KubectlCall, type KubectlVerb, type Program } from '../../call.ts';
+import { clientReleaseOf } from '../../environment.ts';
 import type { ResourcePrinter } from '../../printers/index.ts';
 import type { ResourceInfo } from '../../resources/index.ts';
+import { typedObjectPrinter, typedPrinter } from '../../typedObjects.ts';
 import {
   fetchLatest,
   findRolloutTargets,
@@ -13,9 +17,6 @@ import {
   requireRollout,
 } from './shared.ts';
 import { describePodTemplate } from './template.ts';
-import { typedObjectPrinter, typedPrinter } from '../../typedObjects.ts';
-import { clientReleaseOf } from '../../environment.ts';
-import type { Release } from '#releases/index.ts';
 
 const columns = { minwidth: 0, tabwidth: 8, padding: 2 };
 

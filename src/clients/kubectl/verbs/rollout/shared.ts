@@ -1,14 +1,15 @@
 // Helpers shared by the `kubectl rollout` subcommands: finding the objects and looking up the rollout implementation
 // for their kind.
+
+import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
+import { podSpecPath } from '#kubernetes/apis/podSpecs.ts';
 import { formatGroupResource } from '#kubernetes/apis/resources.ts';
+import { type RolloutHandler, rolloutOf } from '#kubernetes/apis/rollouts.ts';
 import { collectError, withErrorPrefix } from '#lib/errors.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
 import type { Json } from '#lib/json.ts';
-import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
-import { podSpecPath } from '#kubernetes/apis/podSpecs.ts';
-import { type RolloutHandler, rolloutOf } from '#kubernetes/apis/rollouts.ts';
-import { type KubectlCall, CommandError, type Program } from '../../call.ts';
-import { type RestMapping, buildResourcePath } from '../../factory.ts';
+import { CommandError, type KubectlCall, type Program } from '../../call.ts';
+import { buildResourcePath, type RestMapping } from '../../factory.ts';
 import {
   buildResources,
   fileOptionsOf,

@@ -1,16 +1,17 @@
 // kubectl rollout status: prints the progress of a rollout until it completes.
-import type { Json } from '#lib/json.ts';
+
 import type { RolloutHandler } from '#kubernetes/apis/rollouts.ts';
-import { type KubectlCall, CommandError, type Program, type KubectlVerb } from '../../call.ts';
-import { watchNamed } from '../../watch.ts';
+import type { Json } from '#lib/json.ts';
+import { CommandError, type KubectlCall, type KubectlVerb, type Program } from '../../call.ts';
 import type { ResourceInfo } from '../../resources/index.ts';
+import { watchNamed } from '../../watch.ts';
 import {
   findRolloutTargets,
   formatGroupKind,
+  printNoResourcesFound,
   requireResource,
   requireRevision,
   rolloutFor,
-  printNoResourcesFound,
 } from './shared.ts';
 
 function rolloutOrFail({ mapping }: ResourceInfo): RolloutHandler {

@@ -1,8 +1,9 @@
 // Describes a Pod template for `kubectl rollout history`. Tabs are printed literally, because no tab writer aligns that
 // output.
-import type { Json } from '#lib/json.ts';
+
 import { DescribeWriter } from '#kubernetes/apis/describe/describeWriter.ts';
 import { writePodTemplate } from '#kubernetes/apis/describe/podTemplate.ts';
+import type { Json } from '#lib/json.ts';
 import type { Release } from '#releases/index.ts';
 
 class PlainDescription extends DescribeWriter {

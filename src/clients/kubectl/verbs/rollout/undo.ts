@@ -1,16 +1,17 @@
 // kubectl rollout undo: restores the Pod template of an earlier revision of a workload.
-import { withErrorPrefix } from '#lib/errors.ts';
+
 import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
-import type { WorkloadRevision, RolloutHandler } from '#kubernetes/apis/rollouts.ts';
-import { type KubectlCall, CommandError, type Program, type KubectlVerb } from '../../call.ts';
+import type { RolloutHandler, WorkloadRevision } from '#kubernetes/apis/rollouts.ts';
+import { withErrorPrefix } from '#lib/errors.ts';
+import { CommandError, type KubectlCall, type KubectlVerb, type Program } from '../../call.ts';
+import { clientReleaseOf } from '../../environment.ts';
 import { getDryRunStrategy } from '../../printers/index.ts';
 import type { ResourceInfo } from '../../resources/index.ts';
+import { typedPrinter } from '../../typedObjects.ts';
 import { lastAppliedAnnotation } from '../lastApplied.ts';
 import { patchInfo } from '../write.ts';
 import { fetchLatest, findRolloutTargets, readerOf, requireResource, requireRollout } from './shared.ts';
 import { describePodTemplate } from './template.ts';
-import { typedPrinter } from '../../typedObjects.ts';
-import { clientReleaseOf } from '../../environment.ts';
 
 function findTargetRevision(
   rollout: RolloutHandler,

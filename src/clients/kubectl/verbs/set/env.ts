@@ -1,18 +1,19 @@
 // kubectl set env: updates the environment variables of containers, or prints them with --list.
-import { formatGroupResource } from '#kubernetes/apis/resources.ts';
-import { byCodePoint, goQuote } from '#lib/go/goFormat.ts';
+
 import { isEnvVarName } from '#kubernetes/apimachinery/names.ts';
-import type { Json } from '#lib/json.ts';
+import { formatGroupResource } from '#kubernetes/apis/resources.ts';
 import { variableSources } from '#kubernetes/apis/settable.ts';
+import { byCodePoint, goQuote } from '#lib/go/goFormat.ts';
+import type { Json } from '#lib/json.ts';
 import { textBefore } from '#lib/strings.ts';
-import { type KubectlCall, CommandError, type Program, readInput, type KubectlVerb } from '../../call.ts';
+import { CommandError, type KubectlCall, type KubectlVerb, type Program, readInput } from '../../call.ts';
 import { getDryRunStrategy, operationPrinter } from '../../printers/index.ts';
 import type { ResourceInfo } from '../../resources/index.ts';
 import { listVariables } from './envList.ts';
 import {
   allWithSelectorError,
-  changePodSpec,
   applySetOperation,
+  changePodSpec,
   findObjects,
   isLocal,
   localWithServerDryRunError,

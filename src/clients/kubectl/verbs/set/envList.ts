@@ -1,9 +1,10 @@
 // kubectl set env --list: prints a container's environment variables and, with --resolve, the values they reference.
+
+import { parseQuantity } from '#kubernetes/apimachinery/quantity.ts';
 import { errorMessage } from '#lib/errors.ts';
 import { byCodePoint, goQuote } from '#lib/go/goFormat.ts';
 import type { Json } from '#lib/json.ts';
-import { parseQuantity } from '#kubernetes/apimachinery/quantity.ts';
-import { type KubectlCall, CommandError } from '../../call.ts';
+import { CommandError, type KubectlCall } from '../../call.ts';
 import type { ResourceInfo } from '../../resources/index.ts';
 
 function formatValueFrom({ configMapKeyRef, secretKeyRef, fieldRef, resourceFieldRef }: Json): string {

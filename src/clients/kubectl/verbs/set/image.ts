@@ -1,14 +1,14 @@
 // kubectl set image: updates container images by container name.
 import { goQuote } from '#lib/go/goFormat.ts';
 import type { Json } from '#lib/json.ts';
-import { type KubectlCall, CommandError, type Program, type KubectlVerb } from '../../call.ts';
+import { CommandError, type KubectlCall, type KubectlVerb, type Program } from '../../call.ts';
 import { getDryRunStrategy, operationPrinter } from '../../printers/index.ts';
 import { fileOptionsOf, hasFiles, type ResourceInfo } from '../../resources/index.ts';
 import { splitArguments } from '../label/change.ts';
 import {
   allWithSelectorError,
-  changePodSpec,
   applySetOperation,
+  changePodSpec,
   findObjects,
   isLocal,
   localWithServerDryRunError,

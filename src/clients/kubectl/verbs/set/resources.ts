@@ -1,12 +1,13 @@
 // kubectl set resources: updates the resource requests and limits of containers.
-import type { Json } from '#lib/json.ts';
+
 import { canonicalizeQuantity } from '#kubernetes/apimachinery/quantity.ts';
-import { type KubectlCall, CommandError, type Program, type KubectlVerb } from '../../call.ts';
+import type { Json } from '#lib/json.ts';
+import { CommandError, type KubectlCall, type KubectlVerb, type Program } from '../../call.ts';
 import { getDryRunStrategy, operationPrinter } from '../../printers/index.ts';
 import {
   allWithSelectorError,
-  changePodSpec,
   applySetOperation,
+  changePodSpec,
   findObjects,
   isLocal,
   localWithServerDryRunError,

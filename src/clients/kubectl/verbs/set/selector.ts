@@ -1,17 +1,18 @@
 // kubectl set selector: sets the Pod selector of a Service.
-import { formatGroupResource } from '#kubernetes/apis/resources.ts';
-import { collectError, withErrorPrefix } from '#lib/errors.ts';
+
 import { parseSelector, toLabelSelector } from '#kubernetes/apimachinery/labels.ts';
+import { ensurePodSpec } from '#kubernetes/apis/podSpecs.ts';
+import { formatGroupResource } from '#kubernetes/apis/resources.ts';
+import { selectorPaths } from '#kubernetes/apis/settable.ts';
+import { collectError, withErrorPrefix } from '#lib/errors.ts';
 import { goValue } from '#lib/go/goFormat.ts';
 import type { Json } from '#lib/json.ts';
-import { selectorPaths } from '#kubernetes/apis/settable.ts';
-import { ensurePodSpec } from '#kubernetes/apis/podSpecs.ts';
-import { type KubectlCall, CommandError, type Program, type KubectlVerb } from '../../call.ts';
+import { CommandError, type KubectlCall, type KubectlVerb, type Program } from '../../call.ts';
 import { getDryRunStrategy } from '../../printers/index.ts';
 import type { ResourceInfo } from '../../resources/index.ts';
+import { typedPrinter } from '../../typedObjects.ts';
 import { patchInfo } from '../write.ts';
 import { calculatePatch, findObjects, isLocal } from './shared.ts';
-import { typedPrinter } from '../../typedObjects.ts';
 
 function selectorOf(text: string): Json {
   return withErrorPrefix(

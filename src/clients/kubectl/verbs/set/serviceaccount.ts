@@ -1,7 +1,7 @@
 // kubectl set serviceaccount: sets the ServiceAccount in a Pod template.
-import { CommandError, type Program, type KubectlVerb } from '../../call.ts';
+import { CommandError, type KubectlVerb, type Program } from '../../call.ts';
 import { getDryRunStrategy, operationPrinter } from '../../printers/index.ts';
-import { changePodSpec, applySetOperation, findObjects, isLocal, localWithServerDryRunError } from './shared.ts';
+import { applySetOperation, changePodSpec, findObjects, isLocal, localWithServerDryRunError } from './shared.ts';
 
 export const serviceaccount: KubectlVerb = {
   command: 'set serviceaccount',

@@ -1,19 +1,20 @@
 // Helpers shared by the `kubectl set` subcommands: find the objects, modify a copy of each, then send the patch or
 // print the copy.
-import { formatGroupResource } from '#kubernetes/apis/resources.ts';
-import { errorMessage } from '#lib/errors.ts';
-import { deepCopy, type Json } from '#lib/json.ts';
+
 import { createTwoWayMergePatch } from '#kubernetes/apimachinery/strategicDiff.ts';
 import { ensurePodSpec, podSpecPath } from '#kubernetes/apis/podSpecs.ts';
+import { formatGroupResource } from '#kubernetes/apis/resources.ts';
 import { patchLookupForKind } from '#kubernetes/apis/schema.ts';
+import { errorMessage } from '#lib/errors.ts';
+import { deepCopy, type Json } from '#lib/json.ts';
 import { escapeRegExp } from '#lib/strings.ts';
-import { type KubectlCall, CommandError, type Program } from '../../call.ts';
+import { CommandError, type KubectlCall, type Program } from '../../call.ts';
+import { clientReleaseOf } from '../../environment.ts';
 import { getDryRunStrategy, type ResourcePrinter } from '../../printers/index.ts';
-import { buildResources, fileOptionsOf, type ResourceInfo, localResourceErrorMessage } from '../../resources/index.ts';
+import { buildResources, fileOptionsOf, localResourceErrorMessage, type ResourceInfo } from '../../resources/index.ts';
 import { typedInfo, typedPrinter } from '../../typedObjects.ts';
 import { recordChangeCause } from '../changeCause.ts';
 import { patchInfo } from '../write.ts';
-import { clientReleaseOf } from '../../environment.ts';
 
 export const localWithServerDryRunError = (): CommandError =>
   new CommandError('cannot specify --local and --dry-run=server - did you mean --dry-run=client?');

@@ -1,9 +1,9 @@
 // kubectl set subject: adds subjects to a RoleBinding or ClusterRoleBinding.
 import { formatGroupResource } from '#kubernetes/apis/resources.ts';
+import { subjectFields } from '#kubernetes/apis/settable.ts';
 import { byCodePoint } from '#lib/go/goFormat.ts';
 import { deepEqual, type Json } from '#lib/json.ts';
-import { subjectFields } from '#kubernetes/apis/settable.ts';
-import { type KubectlCall, CommandError, type Program, type KubectlVerb } from '../../call.ts';
+import { CommandError, type KubectlCall, type KubectlVerb, type Program } from '../../call.ts';
 import { getDryRunStrategy, operationPrinter } from '../../printers/index.ts';
 import type { ResourceInfo } from '../../resources/index.ts';
 import { allWithSelectorError, applySetOperation, findObjects, isLocal, localWithServerDryRunError } from './shared.ts';

@@ -1,12 +1,13 @@
 // kubectl top node and kubectl top pod: CPU and memory usage as reported by the metrics API.
+
+import { keyOf } from '#kubernetes/apimachinery/object.ts';
+import { parseQuantity } from '#kubernetes/apimachinery/quantity.ts';
 import { formatGoDuration } from '#lib/go/duration.ts';
 import { type Json, parseTime } from '#lib/json.ts';
-import { parseQuantity } from '#kubernetes/apimachinery/quantity.ts';
-import { type KubectlCall, CommandError, type Program, usageError, type KubectlVerb } from '../../call.ts';
-import { checkSort, fetchMetrics, sortMetrics, metricsPath, type TopResourceUsage, usageOf } from './metrics.ts';
-import { formatUsage, measuredResources, printTable, formatUsagePercent } from './print.ts';
+import { CommandError, type KubectlCall, type KubectlVerb, type Program, usageError } from '../../call.ts';
 import { clientReleaseOf } from '../../environment.ts';
-import { keyOf } from '#kubernetes/apimachinery/object.ts';
+import { checkSort, fetchMetrics, metricsPath, sortMetrics, type TopResourceUsage, usageOf } from './metrics.ts';
+import { formatUsage, formatUsagePercent, measuredResources, printTable } from './print.ts';
 
 /** The Pod age, in milliseconds, after which missing metrics are unexpected. */
 const metricsDelay = 120_000;

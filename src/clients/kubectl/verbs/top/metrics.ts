@@ -1,9 +1,10 @@
 // Queries the metrics API the way kubectl top does.
+
+import { parseQuantity, type Quantity } from '#kubernetes/apimachinery/quantity.ts';
 import { byCodePoint } from '#lib/go/goFormat.ts';
 import { goSort } from '#lib/go/goSort.ts';
 import type { Json } from '#lib/json.ts';
-import { parseQuantity, type Quantity } from '#kubernetes/apimachinery/quantity.ts';
-import { type KubectlCall, CommandError } from '../../call.ts';
+import { CommandError, type KubectlCall } from '../../call.ts';
 
 const group = 'metrics.k8s.io';
 const versions = ['v1', 'v1beta1'];

@@ -1,6 +1,7 @@
 // Parses the --for flag of kubectl wait. Mirrors conditionFuncFor in kubectl's cmd/wait.
-import { goQuote, goValue } from '#lib/go/goFormat.ts';
+
 import { type JsonPath, parseJsonPath, relaxedJsonPath } from '#kubernetes/apimachinery/jsonpath.ts';
+import { goQuote, goValue } from '#lib/go/goFormat.ts';
 import type { Json } from '#lib/json.ts';
 import { CommandError } from '../../errors.ts';
 

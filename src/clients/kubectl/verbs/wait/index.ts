@@ -1,18 +1,19 @@
 // kubectl wait: waits until objects are created, are deleted, or meet the --for condition.
+
+import { isNotFound } from '#kubernetes/apimachinery/status.ts';
 import { toError } from '#lib/errors.ts';
 import type { Json } from '#lib/json.ts';
-import { isNotFound } from '#kubernetes/apimachinery/status.ts';
-import type { KubectlCall, Program, KubectlVerb } from '../../call.ts';
+import type { KubectlCall, KubectlVerb, Program } from '../../call.ts';
 import { CommandError, withoutErrors } from '../../errors.ts';
 import { objectPrinter, type ResourcePrinter } from '../../printers/index.ts';
 import {
   buildResources,
   fileOptionsOf,
-  type ResourceInfo,
   type ResourceBuilderOptions,
+  type ResourceInfo,
 } from '../../resources/index.ts';
 import { fetchCurrent } from '../delete/wait.ts';
-import { type WaitCondition, parseCondition } from './conditions.ts';
+import { parseCondition, type WaitCondition } from './conditions.ts';
 
 const aWeek = 168 * 3_600_000;
 

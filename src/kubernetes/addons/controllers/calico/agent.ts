@@ -1,9 +1,10 @@
 // Simulates calico-node's effects on the API: it creates the default IPPool if there is none and claims an address
 // block for its node.
-import { blocksOf, claimBlock, buildIpPool, ipPoolsResource } from '../../calico/ipam.ts';
+
 import type { Client, Component, ComponentInstance } from '../../../client/index.ts';
-import { internalIpOf, markNodeNetworkReady, nodeOf } from '../nodeNetwork.ts';
+import { blocksOf, buildIpPool, claimBlock, ipPoolsResource } from '../../calico/ipam.ts';
 import { createAddonComponent } from '../addonController.ts';
+import { internalIpOf, markNodeNetworkReady, nodeOf } from '../nodeNetwork.ts';
 
 /** Returns the Pod CIDR from the kubeadm configuration. */
 export function readKubeadmPodSubnet(client: Client): string | undefined {

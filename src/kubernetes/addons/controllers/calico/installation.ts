@@ -2,25 +2,25 @@
 import type { Json } from '#lib/json.ts';
 import type { KubeObject } from '../../../apimachinery/object.ts';
 import type { PodSpec, Toleration } from '../../../apis/types.ts';
-import {
-  account,
-  roleBinding,
-  clusterRole,
-  type AddonLabels,
-  buildMetadata,
-  namespaceObject,
-  envVars,
-  workload,
-} from '../../objects.ts';
 import { buildIpPool } from '../../calico/ipam.ts';
 import {
-  controllerRules,
   calicoImageOf,
+  controllerRules,
   kubeControllers,
   networkConfig,
   nodeDaemonSet,
   nodeRules,
 } from '../../calico/node.ts';
+import {
+  type AddonLabels,
+  account,
+  buildMetadata,
+  clusterRole,
+  envVars,
+  namespaceObject,
+  roleBinding,
+  workload,
+} from '../../objects.ts';
 
 const namespace = 'calico-system';
 const linux = { nodeSelector: { 'kubernetes.io/os': 'linux' } };

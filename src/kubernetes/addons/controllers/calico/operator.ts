@@ -1,6 +1,7 @@
 // Simulates the Tigera operator, which installs Calico.
-import { calicoVersionFor } from '../../calico/operator.ts';
+
 import type { Component } from '../../../client/index.ts';
+import { calicoVersionFor } from '../../calico/operator.ts';
 import { createAddonComponent } from '../addonController.ts';
 import { reconcileCalico } from './sync.ts';
 

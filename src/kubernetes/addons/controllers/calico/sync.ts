@@ -2,10 +2,10 @@
 // progress in TigeraStatus.
 import { parseIpPrefix, prefixContains } from '#lib/formats/ip.ts';
 import type { Json } from '#lib/json.ts';
+import type { Instant } from '#lib/sim/index.ts';
 import { controllerReference, formatTime, type KubeObject, type ObjectMeta } from '../../../apimachinery/object.ts';
 import { ignoreApiError } from '../../../apimachinery/status.ts';
 import type { Client } from '../../../client/index.ts';
-import type { Instant } from '#lib/sim/index.ts';
 import { readKubeadmPodSubnet } from './agent.ts';
 import {
   buildApiServerObjects,

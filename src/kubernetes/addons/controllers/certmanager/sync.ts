@@ -1,15 +1,16 @@
 // One pass of cert-manager over its issuers, annotated Ingresses, CertificateRequests and Certificates.
+
+import { formatKlogHeader } from '#lib/go/klog.ts';
 import { earliest, type RequeueAt } from '#lib/sim/index.ts';
 import { formatLimitNotice } from '#lib/unsimulated/index.ts';
-import { formatKlogHeader } from '#lib/go/klog.ts';
-import { controllerOf, controllerReference, keyOf, type KubeObject } from '../../../apimachinery/object.ts';
+import { controllerOf, controllerReference, type KubeObject, keyOf } from '../../../apimachinery/object.ts';
 import { ApiError } from '../../../apimachinery/status.ts';
 import type { Ingress } from '../../../apis/types.ts';
 import type { ComponentContext, ComponentInstance } from '../../../client/index.ts';
 import type { InformerCache } from '../addonController.ts';
 import { type ObjectLimit, reportLimits } from '../limitEvents.ts';
-import { reconcileCertificate } from './certificates.ts';
 import { listUnsimulatedFields } from './certificateSpec.ts';
+import { reconcileCertificate } from './certificates.ts';
 import { type CertManagerContext, findCondition, recordNormalEvent } from './common.ts';
 import { findIssuer, reconcileIssuer, reconcileRequest } from './issuers.ts';
 

@@ -1,8 +1,8 @@
 // The csi-provisioner sync loop: has the driver create a volume for each pending PersistentVolumeClaim, and deletes
 // released volumes.
 import { formatKlogHeader } from '#lib/go/klog.ts';
+import { earliest, type Instant, type RequeueAt, seededUuid } from '#lib/sim/index.ts';
 import { parseQuantity } from '../../../apimachinery/quantity.ts';
-import type { PersistentVolume, PersistentVolumeClaim, StorageClass, NewObject } from '../../../apis/types.ts';
 import {
   claimReference,
   classOf,
@@ -10,15 +10,15 @@ import {
   provisionerAnnotation,
   selectedNodeAnnotation,
 } from '../../../apis/core/persistentvolumeclaim/binding.ts';
+import type { NewObject, PersistentVolume, PersistentVolumeClaim, StorageClass } from '../../../apis/types.ts';
 import {
   type ComponentContext,
   type ComponentInstance,
   isBackoffCanceled,
   recordEvent,
 } from '../../../client/index.ts';
-import { earliest, type Instant, type RequeueAt, seededUuid } from '#lib/sim/index.ts';
 import type { InformerCache } from '../addonController.ts';
-import { type CsiHostPathDriver, findDriverInPod, checkDriverCapacity, topologyKey } from './driver.ts';
+import { type CsiHostPathDriver, checkDriverCapacity, findDriverInPod, topologyKey } from './driver.ts';
 
 const finalizer = 'external-provisioner.volume.kubernetes.io/finalizer';
 /**

@@ -1,19 +1,20 @@
 // Resolves and validates the backendRefs of a route rule.
+
+import type { Json } from '#lib/json.ts';
+import type { ProxyUpstream } from '#lib/wire/proxy.ts';
 import {
-  formatFieldError,
   forbiddenField,
+  formatFieldError,
   notFoundValue,
   notSupported,
   required,
   tooMany,
 } from '../../../apimachinery/fieldErrors.ts';
-import type { Json } from '#lib/json.ts';
 import type { KubeObject } from '../../../apimachinery/object.ts';
 import type { EndpointSlice, Service } from '../../../apis/types.ts';
-import type { ProxyUpstream } from '#lib/wire/proxy.ts';
-import { type GatewayCondition, falseCondition } from './conditions.ts';
-import { type ReferenceGrantSource, isReferenceAllowed } from './grants.ts';
-import { describeBackendService, listReadyEndpoints, findServicePort, findServiceByName } from '../services.ts';
+import { describeBackendService, findServiceByName, findServicePort, listReadyEndpoints } from '../services.ts';
+import { falseCondition, type GatewayCondition } from './conditions.ts';
+import { isReferenceAllowed, type ReferenceGrantSource } from './grants.ts';
 
 export interface BackendResources {
   grants: readonly KubeObject[];

@@ -1,15 +1,15 @@
 // Builds the nginx configuration of a Gateway: one server per hostname and port, with the rules of all attached routes.
 import type { Json } from '#lib/json.ts';
 import type {
-  ProxyRouteMatch,
   HeaderChanges,
   PathRewrite,
   ProxyConfiguration,
-  ProxyRoute,
   ProxyRedirect,
+  ProxyRoute,
+  ProxyRouteMatch,
   VirtualServer,
 } from '#lib/wire/proxy.ts';
-import type { GraphGateway, GatewayGraph, GraphRoute } from './graph.ts';
+import type { GatewayGraph, GraphGateway, GraphRoute } from './graph.ts';
 import { sortByPrecedence } from './precedence.ts';
 
 const pathTypes: Readonly<Record<string, NonNullable<ProxyRouteMatch['path']>['type']>> = {

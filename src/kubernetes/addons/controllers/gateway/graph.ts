@@ -2,10 +2,10 @@
 import type { Json } from '#lib/json.ts';
 import type { StoredObject } from '../../../apimachinery/object.ts';
 import type { Namespace, Secret } from '../../../apis/types.ts';
-import { type ResolvedBackend, resolveBackendRef, type BackendResources as KnownServices } from './backends.ts';
-import { type GatewayCondition, falseCondition, trueCondition } from './conditions.ts';
+import { type BackendResources as KnownServices, type ResolvedBackend, resolveBackendRef } from './backends.ts';
+import { falseCondition, type GatewayCondition, trueCondition } from './conditions.ts';
 import { intersectHostnames } from './hostnames.ts';
-import { type GraphListener, buildListeners, allowsRoutesFrom } from './listeners.ts';
+import { allowsRoutesFrom, buildListeners, type GraphListener } from './listeners.ts';
 
 export interface GatewayResources extends KnownServices {
   gateways: readonly StoredObject[];

@@ -1,17 +1,18 @@
 // Validates the listeners of a Gateway and computes their conditions.
+
+import { getOwn, type Json } from '#lib/json.ts';
 import {
   type FieldError,
   forbiddenField,
+  formatFieldError,
   invalidValue,
   notSupported,
   required,
-  formatFieldError,
 } from '../../../apimachinery/fieldErrors.ts';
 import { fromLabelSelector } from '../../../apimachinery/labels.ts';
-import { getOwn, type Json } from '#lib/json.ts';
 import type { KubeObject } from '../../../apimachinery/object.ts';
 import type { Namespace, Secret } from '../../../apis/types.ts';
-import { type GatewayCondition, falseCondition, notAcceptedConditions, trueCondition } from './conditions.ts';
+import { falseCondition, type GatewayCondition, notAcceptedConditions, trueCondition } from './conditions.ts';
 import { isReferenceAllowed } from './grants.ts';
 import { hostnamesOverlap } from './hostnames.ts';
 

@@ -1,5 +1,5 @@
 // Implements HTTPRoute match precedence, which selects among several rules that match a request.
-import type { ProxyRouteMatch, ProxyRoute } from '#lib/wire/proxy.ts';
+import type { ProxyRoute, ProxyRouteMatch } from '#lib/wire/proxy.ts';
 
 const pathTypePrecedence: readonly NonNullable<ProxyRouteMatch['path']>['type'][] = ['Exact', 'Prefix', 'Pattern'];
 

@@ -6,6 +6,7 @@ import type {
   ConfigMap,
   Container,
   Deployment,
+  NewObject,
   PodSpec,
   Secret,
   SecurityContext,
@@ -13,7 +14,6 @@ import type {
   ServiceAccount,
   ServicePort,
   ServiceSpec,
-  NewObject,
 } from '../../../apis/types.ts';
 import type { Client } from '../../../client/index.ts';
 

@@ -4,8 +4,8 @@ import type { KubeObject } from '../../../apimachinery/object.ts';
 import type { Service } from '../../../apis/types.ts';
 import type { Client } from '../../../client/index.ts';
 import {
-  type GatewayCondition,
   falseCondition,
+  type GatewayCondition,
   notAcceptedConditions,
   toStatusConditions,
   trueCondition,

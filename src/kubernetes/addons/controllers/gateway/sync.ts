@@ -1,13 +1,13 @@
 // One reconciliation pass of NGINX Gateway Fabric over all resources that it watches.
 import { deepEqual, type Json } from '#lib/json.ts';
+import type { RequeueAt } from '#lib/sim/index.ts';
 import { formatTime, type KubeObject } from '../../../apimachinery/object.ts';
 import type { ComponentContext, ComponentInstance } from '../../../client/index.ts';
-import type { RequeueAt } from '#lib/sim/index.ts';
 import type { InformerCache } from '../addonController.ts';
 import { nginxAgentName } from './agent.ts';
 import { buildGatewayProxyConfiguration } from './configuration.ts';
 import { buildGatewayGraph, type GatewayGraph } from './graph.ts';
-import { gatewayLabel, nginxResourceNameOf, provisionNginx, type NginxProvisionerConfig } from './provisioning.ts';
+import { gatewayLabel, type NginxProvisionerConfig, nginxResourceNameOf, provisionNginx } from './provisioning.ts';
 import { clearRouteStatus, updateGatewayClassStatus, updateGatewayStatus, updateRouteStatus } from './status.ts';
 
 const inGroup = (resource: string): string => `${resource}.gateway.networking.k8s.io`;

@@ -1,6 +1,7 @@
 // Translates ingress-nginx annotations into proxy route settings.
+
+import type { ProxyRedirect, ProxyRoute, ProxyRouteMatch, ProxyUpstream } from '#lib/wire/proxy.ts';
 import type { Ingress, Secret } from '../../../apis/types.ts';
-import type { ProxyRouteMatch, ProxyRoute, ProxyRedirect, ProxyUpstream } from '#lib/wire/proxy.ts';
 
 export interface IngressAnnotations {
   text(name: string): string | undefined;

@@ -1,9 +1,10 @@
 // Builds the nginx configuration from the controller's Ingresses: for each host, one server on port 80 and one on port
 // 443.
+
+import type { ProxyConfiguration, ProxyRoute, ProxyRouteMatch, ProxyUpstream, VirtualServer } from '#lib/wire/proxy.ts';
 import type { EndpointSlice, Ingress, IngressBackend, Secret, Service } from '../../../apis/types.ts';
-import type { ProxyRouteMatch, ProxyConfiguration, ProxyRoute, ProxyUpstream, VirtualServer } from '#lib/wire/proxy.ts';
 import { describeBackendService, listExternalEndpoints, listReadyEndpoints } from '../services.ts';
-import { readIngressAnnotations, tlsOf, buildRouteSettings, withCanary } from './annotations.ts';
+import { buildRouteSettings, readIngressAnnotations, tlsOf, withCanary } from './annotations.ts';
 import { type IngressPathRule, listIngressPaths } from './classes.ts';
 
 export interface IngressResources {

@@ -1,24 +1,24 @@
 // One reconciliation pass of ingress-nginx over all resources that it watches.
 import { formatKlogHeader, type KlogSeverity } from '#lib/go/klog.ts';
 import { deepEqual } from '#lib/json.ts';
+import type { RequeueAt } from '#lib/sim/index.ts';
+import { listAnnotationNotices } from '#lib/unsimulated/ingressAnnotations.ts';
+import type { IngressControllerState } from '#lib/wire/proxy.ts';
 import { keyOf } from '../../../apimachinery/object.ts';
 import type { Ingress } from '../../../apis/types.ts';
 import {
   type ComponentContext,
-  type EventToRecord,
   type ComponentInstance,
+  type EventToRecord,
   recordEvent,
 } from '../../../client/index.ts';
-import type { RequeueAt } from '#lib/sim/index.ts';
-import { listAnnotationNotices } from '#lib/unsimulated/ingressAnnotations.ts';
-import type { IngressControllerState } from '#lib/wire/proxy.ts';
 import type { InformerCache } from '../addonController.ts';
 import { type ObjectLimit, reportLimits } from '../limitEvents.ts';
 import { listReadyEndpoints } from '../services.ts';
-import { resolveIngressClass, listIngressPaths } from './classes.ts';
+import { listIngressPaths, resolveIngressClass } from './classes.ts';
 import { buildIngressProxyConfiguration, type IngressResources } from './configuration.ts';
 import { fakeCertificate } from './fakeCertificate.ts';
-import { resolvePublishedAddresses, isStatusUpToDate, nextStatusSyncAt } from './status.ts';
+import { isStatusUpToDate, nextStatusSyncAt, resolvePublishedAddresses } from './status.ts';
 
 type KlogWriter = (source: string, text: string, severity?: KlogSeverity) => void;
 

@@ -1,11 +1,11 @@
 // The keeper operator's reconciliation: each Vaultlet owns a StatefulSet and reports in its status how many members are
 // ready.
 import { deepEqual, type Json } from '#lib/json.ts';
+import type { RequeueAt } from '#lib/sim/index.ts';
 import { controllerReference, formatTime, type KubeObject } from '../../../apimachinery/object.ts';
 import { ApiError } from '../../../apimachinery/status.ts';
-import type { StatefulSet, NewObject } from '../../../apis/types.ts';
+import type { NewObject, StatefulSet } from '../../../apis/types.ts';
 import { type ComponentContext, type ComponentInstance, recordEvent } from '../../../client/index.ts';
-import type { RequeueAt } from '#lib/sim/index.ts';
 import type { InformerCache } from '../addonController.ts';
 
 const name = 'keeper-operator';

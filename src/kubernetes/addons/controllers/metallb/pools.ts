@@ -1,5 +1,5 @@
 // MetalLB address pools: selects the pools that a Service may use and finds a free address.
-import { parseIpAddress, parseIpPrefix, formatIpAddress, networkOf } from '#lib/formats/ip.ts';
+import { formatIpAddress, networkOf, parseIpAddress, parseIpPrefix } from '#lib/formats/ip.ts';
 import { fromLabelSelector } from '../../../apimachinery/labels.ts';
 import type { KubeObject } from '../../../apimachinery/object.ts';
 import type { LabelSelector, Namespace, Service } from '../../../apis/types.ts';

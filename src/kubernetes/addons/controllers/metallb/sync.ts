@@ -1,9 +1,9 @@
 // The MetalLB controller's reconciliation: each LoadBalancer Service is assigned an address from a pool and keeps it.
 import { deepEqual, type Json } from '#lib/json.ts';
+import type { RequeueAt } from '#lib/sim/index.ts';
 import { formatTime, type KubeObject } from '../../../apimachinery/object.ts';
 import type { Namespace, Service } from '../../../apis/types.ts';
 import { type Client, type ComponentContext, type ComponentInstance, recordEvent } from '../../../client/index.ts';
-import type { RequeueAt } from '#lib/sim/index.ts';
 import type { InformerCache } from '../addonController.ts';
 import { findFreeAddress, poolContains, selectEligiblePools } from './pools.ts';
 

@@ -1,4 +1,6 @@
 // MutatingAdmissionPolicy: CEL mutations that are applied to requests.
+
+import { getOwn, type Json } from '#lib/json.ts';
 import {
   type FieldError,
   type FieldPath,
@@ -7,11 +9,10 @@ import {
   required,
   specPath,
 } from '../../../apimachinery/fieldErrors.ts';
-import { getOwn, type Json } from '#lib/json.ts';
 import type { Kind } from '../../kind.ts';
 import { validateOneOf } from '../../support/checks.ts';
-import { validateEach } from '../../validation/each.ts';
 import type { MutatingAdmissionPolicy } from '../../types.ts';
+import { validateEach } from '../../validation/each.ts';
 import { expressionErrors, withVariables } from '../expressions.ts';
 import { applyPolicyDefaults, policyErrors, policyRow, policyScope } from '../policies.ts';
 

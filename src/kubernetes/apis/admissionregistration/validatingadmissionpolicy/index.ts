@@ -1,4 +1,7 @@
 // ValidatingAdmissionPolicy: CEL conditions that requests must satisfy.
+
+import type { Json } from '#lib/json.ts';
+import type { FieldPath } from '../../../apimachinery/fieldErrors.ts';
 import {
   duplicate,
   type FieldError,
@@ -7,12 +10,10 @@ import {
   required,
   specPath,
 } from '../../../apimachinery/fieldErrors.ts';
-import type { FieldPath } from '../../../apimachinery/fieldErrors.ts';
-import type { Json } from '#lib/json.ts';
 import type { Kind } from '../../kind.ts';
 import { validateQualifiedName } from '../../support/checks.ts';
-import { validateEach } from '../../validation/each.ts';
 import type { ValidatingAdmissionPolicy } from '../../types.ts';
+import { validateEach } from '../../validation/each.ts';
 import { expressionErrors, withVariables } from '../expressions.ts';
 import { applyPolicyDefaults, policyErrors, policyRow, policyScope } from '../policies.ts';
 

@@ -1,11 +1,12 @@
 // Type-checks a policy's expressions against the kinds it matches. Problems are only warnings, because the kinds can
 // change.
+
+import type { Json } from '#lib/json.ts';
 import { compileCel } from '../../../apimachinery/cel/cel.ts';
 import { type CelSchema, celTypeOf } from '../../../apimachinery/cel/celSchema.ts';
 import { type CelType, dynType } from '../../../apimachinery/cel/celTypes.ts';
-import type { Json } from '#lib/json.ts';
 import { builtInResources, formatGroupVersion, type ResourceDefinition } from '../../resources.ts';
-import { resolveSchemaRef, type OpenApiSchema } from '../../schema.ts';
+import { type OpenApiSchema, resolveSchemaRef } from '../../schema.ts';
 import { createAdmissionScope, withVariables } from '../expressions.ts';
 
 const maxKindsToCheck = 10;

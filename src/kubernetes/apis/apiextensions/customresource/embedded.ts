@@ -1,7 +1,8 @@
 // Validates embedded objects (x-kubernetes-embedded-resource) in custom resources.
+
+import { getOwn, isObject, type Json } from '#lib/json.ts';
 import { type FieldError, FieldPath, invalidValue, required } from '../../../apimachinery/fieldErrors.ts';
 import { isDNS1035Label } from '../../../apimachinery/names.ts';
-import { getOwn, type Json, isObject } from '#lib/json.ts';
 import { validateMetadata } from '../../validation/metadata.ts';
 import { fieldSchema, type StructuralSchema } from './structural.ts';
 

@@ -1,6 +1,7 @@
 // The string formats that the API server validates (kube-openapi's strfmt). Unknown formats accept any value.
-import { getOwn } from '#lib/json.ts';
+
 import { parseIpAddress, parseIpPrefix } from '#lib/formats/ip.ts';
+import { getOwn } from '#lib/json.ts';
 import { isDNS1123Label, isDNS1123Subdomain } from '../../../apimachinery/names.ts';
 
 const isDate = (text: string): boolean =>

@@ -1,9 +1,10 @@
 // Validates a custom resource in the API server's order: schema, scale, embedded objects, lists, CEL rules.
-import { type FieldError, invalidValue } from '../../../apimachinery/fieldErrors.ts';
-import type { Json } from '#lib/json.ts';
+
 import { isIntegerValue } from '#lib/go/int64.ts';
+import type { Json } from '#lib/json.ts';
+import { type FieldError, invalidValue } from '../../../apimachinery/fieldErrors.ts';
 import { embeddedErrors } from './embedded.ts';
-import { hasRules, type RuleValidationResult, evaluateSchemaRules } from './rules.ts';
+import { evaluateSchemaRules, hasRules, type RuleValidationResult } from './rules.ts';
 import type { StructuralSchema } from './structural.ts';
 import { duplicateErrors, schemaErrors } from './validation.ts';
 

@@ -1,19 +1,20 @@
 // Evaluates x-kubernetes-validations: CEL rules on a value, including transition rules that compare it with the old
 // value.
+
+import { goQuote } from '#lib/go/goFormat.ts';
+import { deepEqual, getOwn, isObject, type Json } from '#lib/json.ts';
 import { type CelEvalResult, evaluateCel, runCel, toCel } from '../../../apimachinery/cel/cel.ts';
-import { costLimitExceededMessage, celRuntimeCostBudget } from '../../../apimachinery/cel/celMeter.ts';
+import { celRuntimeCostBudget, costLimitExceededMessage } from '../../../apimachinery/cel/celMeter.ts';
 import {
   duplicate,
   type FieldError,
-  formatFieldError,
   forbiddenField,
+  formatFieldError,
   invalidValue,
   omittedValue,
   required,
 } from '../../../apimachinery/fieldErrors.ts';
-import { goQuote } from '#lib/go/goFormat.ts';
-import { deepEqual, getOwn, type Json, isObject } from '#lib/json.ts';
-import { fieldSchema, findOldItem, type CelValidationRule, type StructuralSchema } from './structural.ts';
+import { type CelValidationRule, fieldSchema, findOldItem, type StructuralSchema } from './structural.ts';
 
 export function hasRules(schema: StructuralSchema): boolean {
   if (schema['x-kubernetes-validations']?.length) return true;

@@ -1,5 +1,5 @@
 // The structural schema of a custom resource, with pruning of unknown fields and defaulting.
-import { deepCopy, deepEqual, getOwn, type Json, isObject } from '#lib/json.ts';
+import { deepCopy, deepEqual, getOwn, isObject, type Json } from '#lib/json.ts';
 import { decode } from '../../decode.ts';
 import { type OpenApiSchema, specialTypeNames } from '../../schema.ts';
 

@@ -1,5 +1,9 @@
 // Validates a value against its schema, with the messages of the API server's OpenAPI validator (kube-openapi's
 // validate).
+
+import { goRegexp } from '#lib/go/goRegexp.ts';
+import { isIntegerValue } from '#lib/go/int64.ts';
+import { deepEqual, getOwn, isObject, type Json } from '#lib/json.ts';
 import {
   duplicate,
   type FieldError,
@@ -10,11 +14,8 @@ import {
   tooMany,
   typeInvalid,
 } from '../../../apimachinery/fieldErrors.ts';
-import { goRegexp } from '#lib/go/goRegexp.ts';
-import { deepEqual, getOwn, type Json, isObject } from '#lib/json.ts';
-import { isIntegerValue } from '#lib/go/int64.ts';
 import { hasFormat, inRange } from './formats.ts';
-import { fieldSchema, itemKey, findOldItem, type StructuralSchema } from './structural.ts';
+import { fieldSchema, findOldItem, itemKey, type StructuralSchema } from './structural.ts';
 
 /**
  * The errors and the number of passed checks. Among failing alternatives, the one with the most matches is reported.

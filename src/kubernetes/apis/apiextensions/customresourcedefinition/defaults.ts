@@ -1,6 +1,7 @@
 // Validates the defaults in a CRD schema against that schema.
+
+import { deepEqual, isObject, type Json } from '#lib/json.ts';
 import { type FieldError, type FieldPath, invalidValue } from '../../../apimachinery/fieldErrors.ts';
-import { deepEqual, type Json, isObject } from '#lib/json.ts';
 import { embeddedErrors } from '../customresource/embedded.ts';
 import { evaluateSchemaRules } from '../customresource/rules.ts';
 import { pruneUnknownFields } from '../customresource/structural.ts';

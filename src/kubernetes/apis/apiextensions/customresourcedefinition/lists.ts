@@ -1,5 +1,7 @@
 // Validates the x-kubernetes-list-type, x-kubernetes-list-map-keys and x-kubernetes-map-type extensions of a CRD
 // schema.
+
+import type { Json } from '#lib/json.ts';
 import {
   type FieldError,
   type FieldPath,
@@ -8,7 +10,6 @@ import {
   notSupported,
   required,
 } from '../../../apimachinery/fieldErrors.ts';
-import type { Json } from '#lib/json.ts';
 
 const listTypes = ['atomic', 'set', 'map'];
 const mapTypes = ['atomic', 'granular'];

@@ -1,7 +1,9 @@
 // Walks a CRD schema to validate its use of OpenAPI features and its CEL rules.
+
+import { isObject, type Json } from '#lib/json.ts';
+import { celTypeOf } from '../../../apimachinery/cel/celSchema.ts';
 import { sizeBoundsOf } from '../../../apimachinery/cel/celSizes.ts';
 import { dynType } from '../../../apimachinery/cel/celTypes.ts';
-import { celTypeOf } from '../../../apimachinery/cel/celSchema.ts';
 import {
   type FieldError,
   type FieldPath,
@@ -9,14 +11,13 @@ import {
   invalidValue,
   notSupported,
 } from '../../../apimachinery/fieldErrors.ts';
-import { type Json, isObject } from '#lib/json.ts';
 import { topologyErrors } from './lists.ts';
 import {
-  type RuleCostObserver,
+  type CelRuleTarget,
   formatBudgetExceeded,
+  type RuleCostObserver,
   ruleCompileErrors,
   ruleFormErrors,
-  type CelRuleTarget,
 } from './rules.ts';
 
 const types = ['array', 'boolean', 'integer', 'number', 'object', 'string'];

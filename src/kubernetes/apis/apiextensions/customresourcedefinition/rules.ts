@@ -1,6 +1,8 @@
 // Validates the x-kubernetes-validations of a CRD schema: the fields of each rule, and whether its expressions compile.
+
+import type { Json } from '#lib/json.ts';
 import { compileCel } from '../../../apimachinery/cel/cel.ts';
-import { maxCardinality, type CelSizeBounds } from '../../../apimachinery/cel/celSizes.ts';
+import { type CelSizeBounds, maxCardinality } from '../../../apimachinery/cel/celSizes.ts';
 import { type CelType, optionalType } from '../../../apimachinery/cel/celTypes.ts';
 import {
   type FieldError,
@@ -10,7 +12,6 @@ import {
   notSupported,
   required,
 } from '../../../apimachinery/fieldErrors.ts';
-import type { Json } from '#lib/json.ts';
 import { type GoStruct, toGoStruct } from '../../support/goStructs.ts';
 import { validateEach } from '../../validation/each.ts';
 import { resolveSchemaField } from './fieldPath.ts';

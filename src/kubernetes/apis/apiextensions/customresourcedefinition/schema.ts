@@ -1,6 +1,7 @@
 // Validates the schema of a CRD version: its structure, its defaults and its other OpenAPI fields.
-import { type FieldError, type FieldPath, forbiddenField, invalidValue } from '../../../apimachinery/fieldErrors.ts';
+
 import type { Json } from '#lib/json.ts';
+import { type FieldError, type FieldPath, forbiddenField, invalidValue } from '../../../apimachinery/fieldErrors.ts';
 import { defaultErrors } from './defaults.ts';
 import { openApiErrors } from './openapi.ts';
 import { structuralErrors } from './structure.ts';

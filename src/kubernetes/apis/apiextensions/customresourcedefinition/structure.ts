@@ -1,17 +1,17 @@
 // Checks that a schema is structural: every field has a type, and allOf, anyOf, oneOf and not only constrain fields
 // that are declared outside them.
 import { errorMessage } from '#lib/errors.ts';
+import { goRegexp } from '#lib/go/goRegexp.ts';
+import { deepEqual, isObject, type Json } from '#lib/json.ts';
 import { compareText } from '#lib/strings.ts';
 import {
   type FieldError,
-  formatFieldError,
   type FieldPath,
   forbiddenField,
+  formatFieldError,
   invalidValue,
   required,
 } from '../../../apimachinery/fieldErrors.ts';
-import { goRegexp } from '#lib/go/goRegexp.ts';
-import { deepEqual, isObject, type Json } from '#lib/json.ts';
 
 /** The position of a schema, which determines its required fields. */
 type SchemaLevel = 'root' | 'items' | 'properties';

@@ -1,21 +1,22 @@
 // Validation of CustomResourceDefinitions.
+
+import { deepEqual, type Json } from '#lib/json.ts';
 import {
   type FieldError,
-  formatFieldError,
   FieldPath,
   forbiddenField,
+  formatFieldError,
   invalidValue,
   required,
 } from '../../../apimachinery/fieldErrors.ts';
 import { isDNS1035Label, isDNS1123Subdomain } from '../../../apimachinery/names.ts';
-import { deepEqual, type Json } from '#lib/json.ts';
-import { validateImmutableField, validateOneOf } from '../../support/checks.ts';
 import { clientConfigErrors } from '../../admissionregistration/clientConfig.ts';
+import { validateImmutableField, validateOneOf } from '../../support/checks.ts';
 import { capitalizeKeys, toGoStruct } from '../../support/goStructs.ts';
 import { validateEach } from '../../validation/each.ts';
 import { approvalAnnotation, approvalOf } from './approval.ts';
-import { columnErrors, scaleErrors, selectableFieldErrors } from './versionFields.ts';
 import { schemaErrors } from './schema.ts';
+import { columnErrors, scaleErrors, selectableFieldErrors } from './versionFields.ts';
 
 const specAt = FieldPath.root('spec');
 const versionsAt = specAt.child('versions');

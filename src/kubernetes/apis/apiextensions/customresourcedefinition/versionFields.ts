@@ -1,4 +1,6 @@
 // Validates the printer columns, scale subresource and selectable fields of a CRD version.
+
+import type { Json } from '#lib/json.ts';
 import {
   duplicate,
   type FieldError,
@@ -7,7 +9,6 @@ import {
   required,
   tooMany,
 } from '../../../apimachinery/fieldErrors.ts';
-import type { Json } from '#lib/json.ts';
 import { validateEach } from '../../validation/each.ts';
 import { resolveSchemaField } from './fieldPath.ts';
 

@@ -1,6 +1,7 @@
 // APIService: registers the server that handles an API group version.
-import { type FieldError, FieldPath, invalidValue, notSupported, required } from '../../../apimachinery/fieldErrors.ts';
+
 import type { Json } from '#lib/json.ts';
+import { type FieldError, FieldPath, invalidValue, notSupported, required } from '../../../apimachinery/fieldErrors.ts';
 import type { Kind } from '../../kind.ts';
 import { validateDns1035Label, validateDns1123Subdomain } from '../../support/checks.ts';
 import { ageOf } from '../../support/columns.ts';

@@ -1,6 +1,7 @@
 // ControllerRevision: a snapshot of the Pod template of a DaemonSet or StatefulSet.
-import { type FieldError, FieldPath, required } from '../../../apimachinery/fieldErrors.ts';
+
 import type { Json } from '#lib/json.ts';
+import { type FieldError, FieldPath, required } from '../../../apimachinery/fieldErrors.ts';
 import { controllerOf } from '../../../apimachinery/object.ts';
 import type { Kind } from '../../kind.ts';
 import { validateImmutableField, validateNonNegative } from '../../support/checks.ts';

@@ -1,5 +1,5 @@
 // The output of `kubectl describe daemonset`.
-import { formatLabels, fromLabelSelector, formatSelector } from '../../../apimachinery/labels.ts';
+import { formatLabels, formatSelector, fromLabelSelector } from '../../../apimachinery/labels.ts';
 import type { Describer } from '../../describe/contract.ts';
 import { writeLabelsAndAnnotations, writeName } from '../../describe/metadata.ts';
 import { formatPodCounts } from '../../describe/podCounts.ts';

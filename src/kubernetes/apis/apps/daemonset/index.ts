@@ -1,10 +1,11 @@
 // DaemonSet: runs one Pod on every eligible node.
-import { formatLabelSelector, formatLabels } from '../../../apimachinery/labels.ts';
+
 import { deepEqual, type Json } from '#lib/json.ts';
+import { formatLabelSelector, formatLabels } from '../../../apimachinery/labels.ts';
 import { containerCells } from '../../core/pod/columns.ts';
 import { applyTemplateDefaults, setDefaults } from '../../core/pod/defaults.ts';
 import { templateWarnings } from '../../core/pod/warnings.ts';
-import type { TableRowCell, Kind, TableContext } from '../../kind.ts';
+import type { Kind, TableContext, TableRowCell } from '../../kind.ts';
 import { ageOf } from '../../support/columns.ts';
 import type { DaemonSet } from '../../types.ts';
 import { createStatusCountsValidator } from '../status.ts';

@@ -3,9 +3,9 @@ import type { Json } from '#lib/json.ts';
 import {
   controllerRevisionHistory,
   finishedStatus,
-  requireRollingUpdate,
   type RolloutHandler,
   type RolloutStatus,
+  requireRollingUpdate,
   waitingStatus,
 } from '../rollout.ts';
 

@@ -1,4 +1,6 @@
 // Create and update validation of DaemonSets.
+
+import type { Json } from '#lib/json.ts';
 import {
   type FieldError,
   type FieldPath,
@@ -7,7 +9,6 @@ import {
   required,
   specPath,
 } from '../../../apimachinery/fieldErrors.ts';
-import type { Json } from '#lib/json.ts';
 import { validatePodTemplate } from '../../core/pod/spec.ts';
 import {
   tryParseLabelSelector,
@@ -22,9 +23,9 @@ import {
   validatePositiveIntOrPercent,
 } from '../../validation/intOrPercent.ts';
 import {
-  validateImmutableSelector,
   isEmptySelector,
   toGoSelector,
+  validateImmutableSelector,
   validateLabelSelector,
 } from '../../validation/labels.ts';
 import { strategyShape } from '../strategyShape.ts';

@@ -1,7 +1,7 @@
 // The output of `kubectl describe deployment`.
 import { byCodePoint } from '#lib/go/goFormat.ts';
-import { fromLabelSelector, formatSelector } from '../../../apimachinery/labels.ts';
 import { deepEqual } from '#lib/json.ts';
+import { formatSelector, fromLabelSelector } from '../../../apimachinery/labels.ts';
 import { controllerOf } from '../../../apimachinery/object.ts';
 import { writeConditionsWithReason } from '../../describe/conditions.ts';
 import type { DescribeReader, Describer } from '../../describe/contract.ts';

@@ -1,9 +1,10 @@
 // Deployment: replicas of a Pod that are replaced gradually when the template changes.
-import { formatLabelSelector } from '../../../apimachinery/labels.ts';
+
 import { deepEqual } from '#lib/json.ts';
+import { formatLabelSelector } from '../../../apimachinery/labels.ts';
 import { containerCells } from '../../core/pod/columns.ts';
 import { workloadWarnings } from '../../core/pod/warnings.ts';
-import type { TableRowCell, Kind, TableContext } from '../../kind.ts';
+import type { Kind, TableContext, TableRowCell } from '../../kind.ts';
 import { ageOf } from '../../support/columns.ts';
 import type { Deployment } from '../../types.ts';
 import { createStatusCountsValidator } from '../status.ts';

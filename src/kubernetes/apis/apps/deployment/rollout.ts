@@ -3,13 +3,13 @@ import { deepEqual, type Json } from '#lib/json.ts';
 import type { KubeObject } from '../../../apimachinery/object.ts';
 import {
   changeCauseAnnotation,
-  listControlledObjects,
   finishedStatus,
+  listControlledObjects,
   type RollbackPlan,
-  type WorkloadRevision,
   type RolloutHandler,
   type RolloutReader,
   type RolloutStatus,
+  type WorkloadRevision,
   waitingStatus,
 } from '../rollout.ts';
 

@@ -1,4 +1,6 @@
 // Create and update validation of Deployments.
+
+import type { Json } from '#lib/json.ts';
 import {
   type FieldError,
   type FieldPath,
@@ -8,16 +10,15 @@ import {
   required,
   specPath,
 } from '../../../apimachinery/fieldErrors.ts';
-import type { Json } from '#lib/json.ts';
 import { validateSelectorAndTemplate } from '../../core/pod/templateOwner.ts';
 import { validateNonNegative } from '../../support/checks.ts';
 import { toGoStruct } from '../../support/goStructs.ts';
-import { validateImmutableSelector } from '../../validation/labels.ts';
 import {
   getIntOrPercentValue,
   validateAtMost100Percent,
   validatePositiveIntOrPercent,
 } from '../../validation/intOrPercent.ts';
+import { validateImmutableSelector } from '../../validation/labels.ts';
 import { strategyShape } from '../strategyShape.ts';
 
 function validateRollingUpdate(at: FieldPath, { maxUnavailable, maxSurge }: Json): FieldError[] {

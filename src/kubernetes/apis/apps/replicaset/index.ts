@@ -1,17 +1,18 @@
 // ReplicaSet: maintains a number of Pods from one template.
+
+import type { Json } from '#lib/json.ts';
 import { type FieldError, specPath } from '../../../apimachinery/fieldErrors.ts';
 import { formatLabelSelector } from '../../../apimachinery/labels.ts';
-import type { Json } from '#lib/json.ts';
 import { containerCells } from '../../core/pod/columns.ts';
 import { applyTemplateDefaults, setDefaults } from '../../core/pod/defaults.ts';
 import { validateSelectorAndTemplate } from '../../core/pod/templateOwner.ts';
 import { workloadWarnings } from '../../core/pod/warnings.ts';
-import type { TableRowCell, Kind, TableContext } from '../../kind.ts';
+import type { Kind, TableContext, TableRowCell } from '../../kind.ts';
 import { validateNonNegative } from '../../support/checks.ts';
 import { ageOf } from '../../support/columns.ts';
 import type { ReplicaSet } from '../../types.ts';
-import { createStatusCountsValidator } from '../status.ts';
 import { validateImmutableSelector } from '../../validation/labels.ts';
+import { createStatusCountsValidator } from '../status.ts';
 
 function validateReplicaSet({ spec }: Json): FieldError[] {
   return [

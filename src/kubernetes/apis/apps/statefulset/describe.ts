@@ -1,5 +1,5 @@
 // The output of `kubectl describe statefulset`.
-import { fromLabelSelector, formatSelector } from '../../../apimachinery/labels.ts';
+import { formatSelector, fromLabelSelector } from '../../../apimachinery/labels.ts';
 import { writeClaimTemplates } from '../../describe/claims.ts';
 import type { Describer } from '../../describe/contract.ts';
 import { writeLabelsAndAnnotations, writeName } from '../../describe/metadata.ts';

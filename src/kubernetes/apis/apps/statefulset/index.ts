@@ -2,7 +2,7 @@
 import type { Json } from '#lib/json.ts';
 import { containerCells } from '../../core/pod/columns.ts';
 import { templateWarnings } from '../../core/pod/warnings.ts';
-import type { TableRowCell, Kind, TableContext } from '../../kind.ts';
+import type { Kind, TableContext, TableRowCell } from '../../kind.ts';
 import { ageOf } from '../../support/columns.ts';
 import { fractionalByteWarnings } from '../../support/quantities.ts';
 import type { StatefulSet } from '../../types.ts';

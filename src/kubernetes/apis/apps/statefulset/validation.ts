@@ -1,4 +1,6 @@
 // Create and update validation of StatefulSets.
+
+import { deepEqual, type Json } from '#lib/json.ts';
 import {
   type FieldError,
   type FieldPath,
@@ -8,20 +10,19 @@ import {
   required,
   specPath,
 } from '../../../apimachinery/fieldErrors.ts';
-import { deepEqual, type Json } from '#lib/json.ts';
 import { validateClaimSpec } from '../../core/persistentvolumeclaim/validation.ts';
 import { validatePodAnnotations } from '../../core/pod/annotations.ts';
 import { validatePodTemplate } from '../../core/pod/spec.ts';
 import { validateSelectorAndTemplate } from '../../core/pod/templateOwner.ts';
 import { validateDns1123Label, validateNonNegative } from '../../support/checks.ts';
-import { type FieldValidator, validateEach } from '../../validation/each.ts';
 import { type GoStruct, toGoStruct } from '../../support/goStructs.ts';
-import { validateAnnotations, validateLabels } from '../../validation/labels.ts';
+import { type FieldValidator, validateEach } from '../../validation/each.ts';
 import {
   getIntOrPercentValue,
   validateAtMost100Percent,
   validatePositiveIntOrPercent,
 } from '../../validation/intOrPercent.ts';
+import { validateAnnotations, validateLabels } from '../../validation/labels.ts';
 
 const rollingShape: GoStruct = [
   ['Partition', 'partition', 0],

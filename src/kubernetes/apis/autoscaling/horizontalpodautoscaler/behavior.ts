@@ -1,4 +1,6 @@
 // Defaults and validation of a HorizontalPodAutoscaler's scale-up and scale-down behavior.
+
+import type { Json } from '#lib/json.ts';
 import {
   type FieldError,
   type FieldPath,
@@ -6,7 +8,6 @@ import {
   notSupported,
   required,
 } from '../../../apimachinery/fieldErrors.ts';
-import type { Json } from '#lib/json.ts';
 import { parseQuantity } from '../../../apimachinery/quantity.ts';
 import { validateEach } from '../../validation/each.ts';
 

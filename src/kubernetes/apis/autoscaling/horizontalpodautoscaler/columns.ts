@@ -1,5 +1,5 @@
 // The table row of a HorizontalPodAutoscaler, including current and target metric values.
-import type { TableRowCell, TableContext } from '../../kind.ts';
+import type { TableContext, TableRowCell } from '../../kind.ts';
 import { ageOf } from '../../support/columns.ts';
 import type {
   HorizontalPodAutoscaler,

@@ -6,9 +6,9 @@ import type { DescribeWriter } from '../../describe/describeWriter.ts';
 import { orUnset, writeLabelsAndAnnotations, writeName } from '../../describe/metadata.ts';
 import { formatQuantityCell } from '../../support/quantities.ts';
 import type {
-  HPAScalingRules,
   HorizontalPodAutoscaler,
   HorizontalPodAutoscalerCondition,
+  HPAScalingRules,
   MetricSpec,
   MetricTarget,
   MetricValueStatus,

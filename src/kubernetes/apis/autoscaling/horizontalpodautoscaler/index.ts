@@ -1,15 +1,16 @@
 // HorizontalPodAutoscaler: scales a workload between a minimum and a maximum based on metrics.
-import { type FieldError, FieldPath, invalidValue, required, specPath } from '../../../apimachinery/fieldErrors.ts';
+
 import type { Json } from '#lib/json.ts';
-import { validateNonNegative } from '../../support/checks.ts';
-import type { Kind } from '../../kind.ts';
+import type { Release } from '#releases/index.ts';
+import { type FieldError, FieldPath, invalidValue, required, specPath } from '../../../apimachinery/fieldErrors.ts';
 import { setDefaults } from '../../core/pod/defaults.ts';
+import type { Kind } from '../../kind.ts';
+import { validateNonNegative } from '../../support/checks.ts';
 import type { HorizontalPodAutoscaler } from '../../types.ts';
 import { applyBehaviorDefaults, validateBehavior } from './behavior.ts';
 import { autoscalerRow } from './columns.ts';
 import { validateMetrics, validateReference } from './metrics.ts';
 import { fromV2, toV2 } from './versions.ts';
-import type { Release } from '#releases/index.ts';
 
 function applyDefaults(autoscaler: Json): void {
   autoscaler.spec ??= {};

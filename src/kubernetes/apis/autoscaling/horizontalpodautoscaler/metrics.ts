@@ -1,4 +1,6 @@
 // Validates the metric sources and targets of a HorizontalPodAutoscaler.
+
+import { getOwn, type Json } from '#lib/json.ts';
 import {
   type FieldError,
   type FieldPath,
@@ -8,7 +10,6 @@ import {
   required,
 } from '../../../apimachinery/fieldErrors.ts';
 import { isPathSegmentName } from '../../../apimachinery/names.ts';
-import { getOwn, type Json } from '#lib/json.ts';
 import { parseQuantity } from '../../../apimachinery/quantity.ts';
 import { validateDns1123Label, validateWithNameRule } from '../../support/checks.ts';
 import { validateEach } from '../../validation/each.ts';

@@ -1,7 +1,7 @@
 // The output of `kubectl describe cronjob`.
 import type { Describer } from '../../describe/contract.ts';
 import type { DescribeWriter } from '../../describe/describeWriter.ts';
-import { orNone, orUnset, formatTrueFalse, writeLabelsAndAnnotations, writeName } from '../../describe/metadata.ts';
+import { formatTrueFalse, orNone, orUnset, writeLabelsAndAnnotations, writeName } from '../../describe/metadata.ts';
 import { writePodTemplate } from '../../describe/podTemplate.ts';
 import type { CronJob, JobSpec } from '../../types.ts';
 import { formatJobSelector } from '../job/describe.ts';

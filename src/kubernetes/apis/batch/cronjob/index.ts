@@ -1,24 +1,25 @@
 // CronJob: creates Jobs on a schedule.
+
+import { isTimeZone } from '#lib/go/timeZone.ts';
+import type { Json } from '#lib/json.ts';
 import {
   type FieldError,
   type FieldPath,
-  FieldPath as Path,
   invalidValue,
   notSupported,
+  FieldPath as Path,
   required,
   specPath,
 } from '../../../apimachinery/fieldErrors.ts';
 import { formatLabelSelector } from '../../../apimachinery/labels.ts';
-import type { Json } from '#lib/json.ts';
-import { isTimeZone } from '#lib/go/timeZone.ts';
 import { containerCells } from '../../core/pod/columns.ts';
 import { applyTemplateDefaults, setDefaults } from '../../core/pod/defaults.ts';
 import { workloadWarnings } from '../../core/pod/warnings.ts';
-import type { TableRowCell, Kind, TableContext } from '../../kind.ts';
+import type { Kind, TableContext, TableRowCell } from '../../kind.ts';
 import { validateNonNegative, validateOneOf } from '../../support/checks.ts';
 import { ageOf, formatTimeSince } from '../../support/columns.ts';
-import { toGoSelector } from '../../validation/labels.ts';
 import type { CronJob } from '../../types.ts';
+import { toGoSelector } from '../../validation/labels.ts';
 import { jobSpecWarnings, validateJobSpec } from '../job/validation.ts';
 import { scheduleError } from './schedule.ts';
 

@@ -1,6 +1,7 @@
 // The project's only cron schedule parser. Its error messages match those of the API server's parser.
-import { getOwn } from '#lib/json.ts';
+
 import { parseGoDuration } from '#lib/go/duration.ts';
+import { getOwn } from '#lib/json.ts';
 import { hasLength } from '#lib/tuples.ts';
 
 /** The values that a cron field matches. If day of month or day of week is `*`, the other one decides. */

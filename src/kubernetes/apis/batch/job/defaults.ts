@@ -1,7 +1,7 @@
 // Default values for Jobs, and the selector generated from a Job's UID.
 import type { Json } from '#lib/json.ts';
-import { sortedMap } from '../../support/goStructs.ts';
 import { applyTemplateDefaults, setDefaults } from '../../core/pod/defaults.ts';
+import { sortedMap } from '../../support/goStructs.ts';
 
 export const controllerUidLabel = 'batch.kubernetes.io/controller-uid';
 export const jobNameLabel = 'batch.kubernetes.io/job-name';

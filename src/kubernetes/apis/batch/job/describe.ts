@@ -1,8 +1,8 @@
 // The output of `kubectl describe job`.
 import { errorMessage } from '#lib/errors.ts';
 import { humanDuration } from '#lib/go/duration.ts';
-import { fromLabelSelector, formatSelector } from '../../../apimachinery/labels.ts';
 import { parseTime } from '#lib/json.ts';
+import { formatSelector, fromLabelSelector } from '../../../apimachinery/labels.ts';
 import type { Describer } from '../../describe/contract.ts';
 import type { DescribeWriter } from '../../describe/describeWriter.ts';
 import { orUnset, writeController, writeLabelsAndAnnotations, writeName } from '../../describe/metadata.ts';

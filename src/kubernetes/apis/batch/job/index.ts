@@ -1,10 +1,10 @@
 // Job: runs Pods until a specified number of them succeed.
 import { humanDuration } from '#lib/go/duration.ts';
-import { formatLabelSelector } from '../../../apimachinery/labels.ts';
 import { parseTime } from '#lib/json.ts';
+import { formatLabelSelector } from '../../../apimachinery/labels.ts';
 import { containerCells } from '../../core/pod/columns.ts';
 import { workloadWarnings } from '../../core/pod/warnings.ts';
-import type { TableRowCell, Kind, TableContext } from '../../kind.ts';
+import type { Kind, TableContext, TableRowCell } from '../../kind.ts';
 import { ageOf } from '../../support/columns.ts';
 import type { Job } from '../../types.ts';
 import { applyJobDefaults, generateSelector } from './defaults.ts';

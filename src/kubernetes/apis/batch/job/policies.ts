@@ -1,4 +1,7 @@
 // Validates a Job's podFailurePolicy and successPolicy.
+
+import type { Json } from '#lib/json.ts';
+import { hasLength } from '#lib/tuples.ts';
 import {
   duplicate,
   type FieldError,
@@ -11,11 +14,9 @@ import {
   tooMany,
 } from '../../../apimachinery/fieldErrors.ts';
 import { isQualifiedName } from '../../../apimachinery/names.ts';
-import type { Json } from '#lib/json.ts';
-import { validateWithNameRule, validateNonNegative } from '../../support/checks.ts';
+import { validateNonNegative, validateWithNameRule } from '../../support/checks.ts';
 import { type GoStruct, toGoStruct } from '../../support/goStructs.ts';
 import { validateEach } from '../../validation/each.ts';
-import { hasLength } from '#lib/tuples.ts';
 
 const limits = { rules: 20, codes: 255, patterns: 20, indexes: 64 * 1024 };
 const actions = ['Count', 'FailIndex', 'FailJob', 'Ignore'];

@@ -1,16 +1,17 @@
 // Create and update validation of Jobs.
+
+import { deepEqual, type Json } from '#lib/json.ts';
 import {
   type FieldError,
   type FieldPath,
-  FieldPath as Path,
   invalidValue,
   notSupported,
+  FieldPath as Path,
   required,
-  tooLong,
   specPath,
+  tooLong,
 } from '../../../apimachinery/fieldErrors.ts';
 import { isDNS1123Label } from '../../../apimachinery/names.ts';
-import { deepEqual, type Json } from '#lib/json.ts';
 import { toGoPodSpec, toGoPodTemplate } from '../../core/pod/goShapes.ts';
 import { validatePodTemplate } from '../../core/pod/spec.ts';
 import { selectorMismatchMessage, tryParseLabelSelector } from '../../core/pod/templateOwner.ts';
@@ -21,7 +22,7 @@ import {
   validateOptionalOneOf,
 } from '../../support/checks.ts';
 import { type GoStruct, toGoStruct } from '../../support/goStructs.ts';
-import { validateImmutableSelector, toGoSelector, validateLabelSelector } from '../../validation/labels.ts';
+import { toGoSelector, validateImmutableSelector, validateLabelSelector } from '../../validation/labels.ts';
 import { controllerUidLabel, jobNameLabel, legacyLabels } from './defaults.ts';
 import { podFailurePolicyShape, successPolicyShape, validateFailurePolicy, validateSuccessPolicy } from './policies.ts';
 

@@ -6,7 +6,7 @@ import type { Describer } from '../../describe/contract.ts';
 import type { DescribeWriter } from '../../describe/describeWriter.ts';
 import type { CertificateSigningRequest } from '../../types.ts';
 import { formatCsrCondition } from './index.ts';
-import { nameTags, type CsrNames, parseCsrNames } from './names.ts';
+import { type CsrNames, nameTags, parseCsrNames } from './names.ts';
 
 const commonName = '2.5.4.3';
 const serialNumber = '2.5.4.5';

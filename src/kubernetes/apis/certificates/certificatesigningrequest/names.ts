@@ -1,7 +1,8 @@
 // Extracts the subject and the subject alternative names from a certificate signing request.
-import { groupPairs } from '#lib/groupBy.ts';
-import { readDerChildren, type DerValue, decodeOid, readDer, readPem, tags, readDerFields } from '#lib/pki/der.ts';
+
 import { formatIpAddress } from '#lib/formats/ip.ts';
+import { groupPairs } from '#lib/groupBy.ts';
+import { type DerValue, decodeOid, readDer, readDerChildren, readDerFields, readPem, tags } from '#lib/pki/der.ts';
 
 const extensionRequest = '1.2.840.113549.1.9.14';
 const subjectAltName = '2.5.29.17';

@@ -1,4 +1,6 @@
 // Validates the spec and conditions of a CertificateSigningRequest.
+
+import type { Json } from '#lib/json.ts';
 import {
   duplicate,
   type FieldError,
@@ -9,7 +11,6 @@ import {
   tooLong,
 } from '../../../apimachinery/fieldErrors.ts';
 import { isDNS1123Label, isDNS1123Subdomain } from '../../../apimachinery/names.ts';
-import type { Json } from '#lib/json.ts';
 import { validateNoDuplicates } from '../../support/checks.ts';
 import { validateEach } from '../../validation/each.ts';
 

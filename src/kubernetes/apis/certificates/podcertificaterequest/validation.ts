@@ -1,7 +1,7 @@
 // Validates a PodCertificateRequest. Mirrors pkg/apis/certificates/validation.
 import type { Json } from '#lib/json.ts';
 import { parseCertificateRequest } from '#lib/pki/x509.ts';
-import { type FieldError, invalidValue, omittedValue, tooLong, specPath } from '../../../apimachinery/fieldErrors.ts';
+import { type FieldError, invalidValue, omittedValue, specPath, tooLong } from '../../../apimachinery/fieldErrors.ts';
 import { validateDns1123Subdomain, validateImmutableField } from '../../support/checks.ts';
 import { validateSignerName } from '../../validation/signers.ts';
 

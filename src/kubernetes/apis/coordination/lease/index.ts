@@ -1,6 +1,7 @@
 // Lease: a lock with a holder and a duration. Nodes use Leases as heartbeats.
-import { type FieldError, FieldPath, forbiddenField, invalidValue } from '../../../apimachinery/fieldErrors.ts';
+
 import type { Json } from '#lib/json.ts';
+import { type FieldError, FieldPath, forbiddenField, invalidValue } from '../../../apimachinery/fieldErrors.ts';
 import type { Kind } from '../../kind.ts';
 import { validateNonNegative, validateOptionalOneOf, validateQualifiedName } from '../../support/checks.ts';
 import { ageOf } from '../../support/columns.ts';

@@ -1,6 +1,7 @@
 // Binding: the scheduler's assignment of a Pod to a node.
-import { type FieldError, FieldPath, notSupported, required } from '../../../apimachinery/fieldErrors.ts';
+
 import type { Json } from '#lib/json.ts';
+import { type FieldError, FieldPath, notSupported, required } from '../../../apimachinery/fieldErrors.ts';
 import type { Kind } from '../../kind.ts';
 
 function validateBinding(binding: Json): FieldError[] {

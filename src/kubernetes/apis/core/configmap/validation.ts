@@ -1,4 +1,6 @@
 // Validates the keys, size and immutability of a ConfigMap.
+
+import type { Json } from '#lib/json.ts';
 import {
   type FieldError,
   FieldPath,
@@ -7,7 +9,6 @@ import {
   tooLong,
 } from '../../../apimachinery/fieldErrors.ts';
 import { isConfigMapKey } from '../../../apimachinery/names.ts';
-import type { Json } from '#lib/json.ts';
 import { isSemanticallyEqual } from '../../support/checks.ts';
 
 /** The maximum total size in bytes of the values of a ConfigMap or Secret. */

@@ -1,6 +1,7 @@
 // Validates the addresses and ports of Endpoints.
-import { type FieldError, FieldPath, required } from '../../../apimachinery/fieldErrors.ts';
+
 import type { Json } from '#lib/json.ts';
+import { type FieldError, FieldPath, required } from '../../../apimachinery/fieldErrors.ts';
 import {
   validateDns1123Label,
   validateDns1123Subdomain,

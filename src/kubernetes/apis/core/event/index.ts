@@ -1,6 +1,6 @@
 // Event: a component's report about an object.
 import type { Json } from '#lib/json.ts';
-import type { TableRowCell, Kind } from '../../kind.ts';
+import type { Kind, TableRowCell } from '../../kind.ts';
 import { formatTimeSince } from '../../support/columns.ts';
 import type { Event } from '../../types.ts';
 import { validateEvent } from './validation.ts';

@@ -1,6 +1,7 @@
 // Event validation: legacy rules for all Events, and strict rules for the events.k8s.io API.
-import { type FieldError, FieldPath, invalidValue, required } from '../../../apimachinery/fieldErrors.ts';
+
 import { deepEqual, type Json } from '#lib/json.ts';
+import { type FieldError, FieldPath, invalidValue, required } from '../../../apimachinery/fieldErrors.ts';
 import { validateDns1123Subdomain, validateImmutableField, validateQualifiedName } from '../../support/checks.ts';
 
 const limits = { reportingInstance: 128, action: 128, reason: 128, message: 1024 };

@@ -1,4 +1,6 @@
 // Validates that the bounds, defaults and ratios of a LimitRange are consistent.
+
+import type { Json } from '#lib/json.ts';
 import {
   duplicate,
   type FieldError,
@@ -8,7 +10,6 @@ import {
   required,
 } from '../../../apimachinery/fieldErrors.ts';
 import { isQualifiedName } from '../../../apimachinery/names.ts';
-import type { Json } from '#lib/json.ts';
 import { parseQuantity, type Quantity } from '../../../apimachinery/quantity.ts';
 import { validateWithNameRule } from '../../support/checks.ts';
 import { sortedEntries } from '../../validation/labels.ts';

@@ -1,6 +1,7 @@
 // Namespace: a scope for object names.
-import { type FieldError, FieldPath, invalidValue } from '../../../apimachinery/fieldErrors.ts';
+
 import type { Json } from '#lib/json.ts';
+import { type FieldError, FieldPath, invalidValue } from '../../../apimachinery/fieldErrors.ts';
 import type { Kind } from '../../kind.ts';
 import { validateQualifiedName } from '../../support/checks.ts';
 import { ageOf } from '../../support/columns.ts';

@@ -1,6 +1,6 @@
 // Node: a host that runs Pods.
 import type { Json } from '#lib/json.ts';
-import type { TableRowCell, Kind } from '../../kind.ts';
+import type { Kind, TableRowCell } from '../../kind.ts';
 import { ageOf } from '../../support/columns.ts';
 import type { Node, NodeSystemInfo } from '../../types.ts';
 import { applyNodeDefaults } from './defaults.ts';

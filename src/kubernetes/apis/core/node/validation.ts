@@ -1,4 +1,7 @@
 // Create and update validation of Nodes: taints, Pod CIDRs, status and immutable fields.
+
+import { parseIpPrefix } from '#lib/formats/ip.ts';
+import { deepEqual, type Json } from '#lib/json.ts';
 import {
   duplicate,
   type FieldError,
@@ -6,9 +9,7 @@ import {
   forbiddenField,
   invalidValue,
 } from '../../../apimachinery/fieldErrors.ts';
-import { parseIpPrefix } from '#lib/formats/ip.ts';
 import { isValidLabelValue } from '../../../apimachinery/names.ts';
-import { deepEqual, type Json } from '#lib/json.ts';
 import { validateOneOf, validateQualifiedName } from '../../support/checks.ts';
 import { type GoStruct, toGoStruct } from '../../support/goStructs.ts';
 import { validateCidrField } from '../../support/ip.ts';

@@ -1,7 +1,7 @@
 // PersistentVolume: a piece of storage in the cluster.
 import { formatTime } from '../../../apimachinery/object.ts';
-import type { TableRowCell, Kind } from '../../kind.ts';
-import { formatAccessModes, ageOf } from '../../support/columns.ts';
+import type { Kind, TableRowCell } from '../../kind.ts';
+import { ageOf, formatAccessModes } from '../../support/columns.ts';
 import { formatQuantityCell } from '../../support/quantities.ts';
 import type { PersistentVolume, PersistentVolumeClaim } from '../../types.ts';
 import { validatePersistentVolume, validatePersistentVolumeUpdate } from './validation.ts';

@@ -1,7 +1,8 @@
 // Validates the node affinity of a PersistentVolume.
-import { type FieldError, type FieldPath, required } from '../../../apimachinery/fieldErrors.ts';
+
 import type { Json } from '#lib/json.ts';
-import { toGoStruct, type GoStruct } from '../../support/goStructs.ts';
+import { type FieldError, type FieldPath, required } from '../../../apimachinery/fieldErrors.ts';
+import { type GoStruct, toGoStruct } from '../../support/goStructs.ts';
 import { validateNodeSelector } from '../pod/affinity.ts';
 
 export function validateVolumeNodeAffinity(at: FieldPath, affinity: Json): FieldError[] {

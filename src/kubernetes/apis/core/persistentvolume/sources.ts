@@ -1,4 +1,6 @@
 // Validates that a PersistentVolume has exactly one valid volume source, and formats sources as Go structs for errors.
+
+import type { Json } from '#lib/json.ts';
 import {
   type FieldError,
   type FieldPath,
@@ -6,24 +8,23 @@ import {
   invalidValue,
   required,
 } from '../../../apimachinery/fieldErrors.ts';
-import type { Json } from '#lib/json.ts';
 import { validateDns1123Label, validateDns1123Subdomain } from '../../support/checks.ts';
-import { capitalizeKeys, toGoStruct, type GoStruct } from '../../support/goStructs.ts';
+import { capitalizeKeys, type GoStruct, toGoStruct } from '../../support/goStructs.ts';
 import type { FieldValidator } from '../../validation/each.ts';
 import { validateNoBacksteps } from '../../validation/paths.ts';
 import {
   combineValidators,
-  withExtraValidators,
   commonVolumeSources,
-  validateCsiDriverName,
-  createIscsiValidator,
   createIscsiInitiatorValidator,
-  isIscsiNameTooLong,
+  createIscsiValidator,
   iscsiNameTooLongMessage,
+  isIscsiNameTooLong,
   requireFields,
   requireSecretRefFields,
   type VolumeSourceValidator,
+  validateCsiDriverName,
   validateFieldIfSet,
+  withExtraValidators,
 } from '../../validation/volumeSources.ts';
 
 const iscsiText = 'must be valid format';

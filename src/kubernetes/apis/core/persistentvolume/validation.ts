@@ -1,4 +1,6 @@
 // Create and update validation of PersistentVolumes.
+
+import { deepEqual, type Json } from '#lib/json.ts';
 import {
   type FieldError,
   FieldPath,
@@ -7,13 +9,12 @@ import {
   notSupported,
   required,
 } from '../../../apimachinery/fieldErrors.ts';
-import { deepEqual, type Json } from '#lib/json.ts';
 import { validateDns1123Subdomain, validateImmutableField, validateOptionalOneOf } from '../../support/checks.ts';
 import { goDiff } from '../../support/goStructs.ts';
 import { validateBasicResource, validatePositiveQuantity } from '../../support/quantities.ts';
 import { sortedEntries } from '../../validation/labels.ts';
-import { goVolumeSource, validateVolumeSource } from './sources.ts';
 import { goVolumeNodeAffinity, validateVolumeNodeAffinity } from './nodeAffinity.ts';
+import { goVolumeSource, validateVolumeSource } from './sources.ts';
 
 const specAt = FieldPath.root('spec');
 const supportedModes = ['ReadOnlyMany', 'ReadWriteMany', 'ReadWriteOnce', 'ReadWriteOncePod'];

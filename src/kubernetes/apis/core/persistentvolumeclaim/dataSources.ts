@@ -1,6 +1,7 @@
 // Normalizes and validates a PVC's dataSource and dataSourceRef, which both specify its initial content.
-import { type FieldError, type FieldPath, invalidValue, required } from '../../../apimachinery/fieldErrors.ts';
+
 import { deepEqual, type Json } from '#lib/json.ts';
+import { type FieldError, type FieldPath, invalidValue, required } from '../../../apimachinery/fieldErrors.ts';
 import { validateDns1123Label, validateDns1123Subdomain } from '../../support/checks.ts';
 
 const isKnown = ({ apiGroup, kind }: Json): boolean =>

@@ -1,6 +1,6 @@
 // PersistentVolumeClaim: a request for storage.
-import type { TableRowCell, Kind } from '../../kind.ts';
-import { formatAccessModes, ageOf } from '../../support/columns.ts';
+import type { Kind, TableRowCell } from '../../kind.ts';
+import { ageOf, formatAccessModes } from '../../support/columns.ts';
 import { formatQuantityCell, fractionalByteWarnings } from '../../support/quantities.ts';
 import type { PersistentVolumeClaim } from '../../types.ts';
 import { storageClassOf } from '../persistentvolume/index.ts';

@@ -1,4 +1,6 @@
 // Create, update and status validation of PersistentVolumeClaims.
+
+import { deepCopy, deepEqual, type Json } from '#lib/json.ts';
 import {
   type FieldError,
   FieldPath,
@@ -7,7 +9,6 @@ import {
   notSupported,
   required,
 } from '../../../apimachinery/fieldErrors.ts';
-import { deepCopy, deepEqual, type Json } from '#lib/json.ts';
 import { parseQuantity } from '../../../apimachinery/quantity.ts';
 import {
   validateDns1123Subdomain,
@@ -15,7 +16,7 @@ import {
   validateOptionalOneOf,
   validateQualifiedName,
 } from '../../support/checks.ts';
-import { goDiff, toGoStruct, type GoStruct } from '../../support/goStructs.ts';
+import { type GoStruct, goDiff, toGoStruct } from '../../support/goStructs.ts';
 import { validateBasicResource, validatePositiveQuantity } from '../../support/quantities.ts';
 import { sortedEntries, validateLabelSelector } from '../../validation/labels.ts';
 import { validateAccessModes } from '../persistentvolume/validation.ts';

@@ -1,4 +1,6 @@
 // Validates node affinity, Pod affinity and Pod anti-affinity.
+
+import type { Json } from '#lib/json.ts';
 import {
   type FieldError,
   type FieldPath,
@@ -7,10 +9,9 @@ import {
   required,
 } from '../../../apimachinery/fieldErrors.ts';
 import { isDNS1123Label, isDNS1123Subdomain } from '../../../apimachinery/names.ts';
-import type { Json } from '#lib/json.ts';
 import { validateQualifiedName, validateWithNameRule } from '../../support/checks.ts';
 import { validateEach, validateIfSet } from '../../validation/each.ts';
-import { validateLabelValue, validateLabelSelector } from '../../validation/labels.ts';
+import { validateLabelSelector, validateLabelValue } from '../../validation/labels.ts';
 
 const requiredField = 'requiredDuringSchedulingIgnoredDuringExecution';
 const preferredField = 'preferredDuringSchedulingIgnoredDuringExecution';

@@ -1,6 +1,7 @@
 // Validates the Pod and Pod template annotations that the API server interprets.
-import { type FieldError, type FieldPath, invalidValue } from '../../../apimachinery/fieldErrors.ts';
+
 import type { Json } from '#lib/json.ts';
+import { type FieldError, type FieldPath, invalidValue } from '../../../apimachinery/fieldErrors.ts';
 import { validateProfileAnnotations } from './profiles.ts';
 
 export const mirrorAnnotation = 'kubernetes.io/config.mirror';

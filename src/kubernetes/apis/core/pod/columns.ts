@@ -1,11 +1,12 @@
 // The table row of a Pod. READY, STATUS and RESTARTS are derived from the status as in upstream's printer.
-import { isPodTerminal } from './phase.ts';
+
 import { humanDuration } from '#lib/go/duration.ts';
 import { parseTime } from '#lib/json.ts';
-import type { TableRowCell, TableContext } from '../../kind.ts';
+import type { TableContext, TableRowCell } from '../../kind.ts';
 import { ageOf } from '../../support/columns.ts';
 import type { ContainerStateTerminated, ContainerStatus, Pod, PodTemplateSpec } from '../../types.ts';
 import { isSidecar } from './context.ts';
+import { isPodTerminal } from './phase.ts';
 
 const none = '<none>';
 

@@ -1,4 +1,6 @@
 // Validates regular, init and ephemeral containers.
+
+import type { Json } from '#lib/json.ts';
 import {
   duplicate,
   type FieldError,
@@ -11,8 +13,7 @@ import {
   tooMany,
 } from '../../../apimachinery/fieldErrors.ts';
 import { isDNS1123Label, isValidPortName, isValidPortNum } from '../../../apimachinery/names.ts';
-import type { Json } from '#lib/json.ts';
-import { validateWithNameRule, validateOneOf } from '../../support/checks.ts';
+import { validateOneOf, validateWithNameRule } from '../../support/checks.ts';
 import { validateEach } from '../../validation/each.ts';
 import { isSidecar, type PodSpecValidationContext, usesHostUsers } from './context.ts';
 import { validateEnv, validateEnvFrom } from './env.ts';

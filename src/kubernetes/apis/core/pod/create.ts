@@ -2,7 +2,7 @@
 import { deepEqual, getOwn, type Json } from '#lib/json.ts';
 import { containersOf } from './context.ts';
 import { mirrorServiceAccount } from './defaults.ts';
-import { parseAppArmorAnnotation, appArmorPrefix } from './profiles.ts';
+import { appArmorPrefix, parseAppArmorAnnotation } from './profiles.ts';
 import { qosClass } from './qos.ts';
 
 const gated = {

@@ -1,4 +1,6 @@
 // Validates a Pod's DNS configuration, hostname override and host aliases.
+
+import type { Json } from '#lib/json.ts';
 import {
   type FieldError,
   type FieldPath,
@@ -8,7 +10,6 @@ import {
   tooLong,
 } from '../../../apimachinery/fieldErrors.ts';
 import { isDNS1123Subdomain } from '../../../apimachinery/names.ts';
-import type { Json } from '#lib/json.ts';
 import { validateWithNameRule } from '../../support/checks.ts';
 import { validateIpField } from '../../support/ip.ts';
 import { validateEach } from '../../validation/each.ts';

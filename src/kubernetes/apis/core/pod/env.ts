@@ -1,4 +1,6 @@
 // Validates a container's env and envFrom.
+
+import type { Json } from '#lib/json.ts';
 import {
   type FieldError,
   type FieldPath,
@@ -7,7 +9,6 @@ import {
   required,
 } from '../../../apimachinery/fieldErrors.ts';
 import { isConfigMapKey, isDNS1123Label, isDNS1123Subdomain, isQualifiedName } from '../../../apimachinery/names.ts';
-import type { Json } from '#lib/json.ts';
 import { parseQuantity } from '../../../apimachinery/quantity.ts';
 import { validateWithNameRule } from '../../support/checks.ts';
 import { validateEach } from '../../validation/each.ts';

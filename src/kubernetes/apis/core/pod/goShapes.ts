@@ -1,7 +1,7 @@
 // Formats Pod specs and templates for error messages as upstream does, with the field names and order of its internal
 // Go structs.
 import type { Json } from '#lib/json.ts';
-import { type GoField, type GoShape, type GoStruct, toGoStruct, sortedMap } from '../../support/goStructs.ts';
+import { type GoField, type GoShape, type GoStruct, sortedMap, toGoStruct } from '../../support/goStructs.ts';
 import { securityContextShape } from './securityContext.ts';
 
 /** Go field names that are not simply the capitalized JSON name. */

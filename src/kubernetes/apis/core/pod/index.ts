@@ -1,14 +1,16 @@
 // Pod: containers that run together on one node.
-import { isPodTerminal } from './phase.ts';
+
 import type { Json } from '#lib/json.ts';
 import type { Kind } from '../../kind.ts';
 import type { Pod } from '../../types.ts';
 import { podRow } from './columns.ts';
 import { preparePodForCreate } from './create.ts';
 import { applyPodDefaults, mirrorServiceAccount } from './defaults.ts';
-import { validatePod, validatePodStatusUpdate, validatePodUpdate } from './validation.ts';
+import { isPodTerminal } from './phase.ts';
 import { podSubresources } from './subresources.ts';
+import { validatePod, validatePodStatusUpdate, validatePodUpdate } from './validation.ts';
 import { podWarnings } from './warnings.ts';
+
 export { qosClass } from './qos.ts';
 
 const text = (value: Json): string => (value === undefined || value === null ? '' : String(value));

@@ -1,4 +1,6 @@
 // Validates a container's volumeMounts and volumeDevices.
+
+import type { Json } from '#lib/json.ts';
 import {
   type FieldError,
   type FieldPath,
@@ -8,7 +10,6 @@ import {
   notSupported,
   required,
 } from '../../../apimachinery/fieldErrors.ts';
-import type { Json } from '#lib/json.ts';
 import { validateEach, validateIfSet } from '../../validation/each.ts';
 import { validateDescendingPath } from '../../validation/paths.ts';
 

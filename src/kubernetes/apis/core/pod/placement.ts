@@ -1,4 +1,6 @@
 // Validates tolerations, topology spread constraints, readiness gates and scheduling gates.
+
+import type { Json } from '#lib/json.ts';
 import {
   duplicate,
   type FieldError,
@@ -8,7 +10,6 @@ import {
   required,
 } from '../../../apimachinery/fieldErrors.ts';
 import { isQualifiedName, isValidLabelValue } from '../../../apimachinery/names.ts';
-import type { Json } from '#lib/json.ts';
 import { validateQualifiedName, validateWithNameRule } from '../../support/checks.ts';
 import { validateEach, validateIfSet } from '../../validation/each.ts';
 import { validateLabelSelector } from '../../validation/labels.ts';

@@ -1,6 +1,7 @@
 // Warnings for container ports that are valid but conflict with each other.
-import type { FieldPath } from '../../../apimachinery/fieldErrors.ts';
+
 import type { Json } from '#lib/json.ts';
+import type { FieldPath } from '../../../apimachinery/fieldErrors.ts';
 import { containersOf } from './context.ts';
 
 interface Port {

@@ -1,4 +1,6 @@
 // Validates a container's probes and lifecycle hooks.
+
+import type { Json } from '#lib/json.ts';
 import {
   type FieldError,
   type FieldPath,
@@ -8,8 +10,7 @@ import {
   required,
 } from '../../../apimachinery/fieldErrors.ts';
 import { isHTTPHeaderName, isValidPortName, isValidPortNum } from '../../../apimachinery/names.ts';
-import type { Json } from '#lib/json.ts';
-import { validateWithNameRule, validateNonNegative } from '../../support/checks.ts';
+import { validateNonNegative, validateWithNameRule } from '../../support/checks.ts';
 import { validateIfSet } from '../../validation/each.ts';
 
 function portNumberOrName(at: FieldPath, port: Json): FieldError[] {

@@ -1,6 +1,7 @@
 // Validates the legacy seccomp and AppArmor annotations, and checks that they match the fields that replaced them.
-import { type FieldError, type FieldPath, forbiddenField, invalidValue } from '../../../apimachinery/fieldErrors.ts';
+
 import { getOwn, type Json } from '#lib/json.ts';
+import { type FieldError, type FieldPath, forbiddenField, invalidValue } from '../../../apimachinery/fieldErrors.ts';
 import { sortedEntries } from '../../validation/labels.ts';
 import { validateDescendingPath } from '../../validation/paths.ts';
 import { containersOf } from './context.ts';

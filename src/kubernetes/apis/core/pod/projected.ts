@@ -1,4 +1,6 @@
 // Validates secret, configMap, downwardAPI and projected volumes.
+
+import type { Json } from '#lib/json.ts';
 import {
   type FieldError,
   type FieldPath,
@@ -7,12 +9,11 @@ import {
   notSupported,
   required,
 } from '../../../apimachinery/fieldErrors.ts';
-import type { Json } from '#lib/json.ts';
+import { validateQualifiedName } from '../../support/checks.ts';
 import { validateEach } from '../../validation/each.ts';
 import { sortedEntries, validateLabelSelector } from '../../validation/labels.ts';
-import { validateTrustBundleName, validateSignerName } from '../../validation/signers.ts';
-import { validateQualifiedName } from '../../support/checks.ts';
 import { validateNonReservedPath } from '../../validation/paths.ts';
+import { validateSignerName, validateTrustBundleName } from '../../validation/signers.ts';
 import { validateFieldRef, validateResourceFieldRef, volumeFieldPaths } from './env.ts';
 
 const fileModeText = 'must be a number between 0 and 0777 (octal), both inclusive';

@@ -1,4 +1,6 @@
 // Validates updates through a Pod's ephemeralcontainers and resize subresources.
+
+import { deepCopy, deepEqual, type Json } from '#lib/json.ts';
 import {
   type FieldError,
   type FieldPath,
@@ -6,7 +8,6 @@ import {
   invalidValue,
   specPath,
 } from '../../../apimachinery/fieldErrors.ts';
-import { deepCopy, deepEqual, type Json } from '#lib/json.ts';
 import { goDiff } from '../../support/goStructs.ts';
 import { validateEach } from '../../validation/each.ts';
 import { mirrorAnnotation } from './annotations.ts';

@@ -1,4 +1,6 @@
 // Validates the resource requests and limits of containers and Pods.
+
+import type { Json } from '#lib/json.ts';
 import {
   duplicate,
   type FieldError,
@@ -9,7 +11,6 @@ import {
   required,
 } from '../../../apimachinery/fieldErrors.ts';
 import { countedQuotaResources, isDNS1123Label, isQualifiedName } from '../../../apimachinery/names.ts';
-import type { Json } from '#lib/json.ts';
 import { parseQuantity } from '../../../apimachinery/quantity.ts';
 import { validateWithNameRule } from '../../support/checks.ts';
 import { validateEach } from '../../validation/each.ts';

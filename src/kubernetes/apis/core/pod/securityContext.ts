@@ -1,4 +1,6 @@
 // Validates the security contexts of Pods and containers: users, groups, profiles and sysctls.
+
+import type { Json } from '#lib/json.ts';
 import {
   duplicate,
   type FieldError,
@@ -10,7 +12,6 @@ import {
   tooLong,
 } from '../../../apimachinery/fieldErrors.ts';
 import { isInRange } from '../../../apimachinery/names.ts';
-import type { Json } from '#lib/json.ts';
 import { type GoStruct, toGoStruct } from '../../support/goStructs.ts';
 import { validateEach, validateIfSet } from '../../validation/each.ts';
 import { validateDescendingPath } from '../../validation/paths.ts';

@@ -1,4 +1,6 @@
 // Validates Pod specs and Pod templates, in the API server's order.
+
+import type { Json } from '#lib/json.ts';
 import {
   type FieldError,
   type FieldPath,
@@ -8,11 +10,11 @@ import {
   required,
 } from '../../../apimachinery/fieldErrors.ts';
 import { inclusiveRangeError, isDNS1123Label, isDNS1123Subdomain } from '../../../apimachinery/names.ts';
-import type { Json } from '#lib/json.ts';
-import { validateWithNameRule, validateOneOf } from '../../support/checks.ts';
+import { validateOneOf, validateWithNameRule } from '../../support/checks.ts';
 import { validateEach } from '../../validation/each.ts';
 import { validateAnnotations, validateLabels } from '../../validation/labels.ts';
 import { validateAffinity } from './affinity.ts';
+import { validatePodAnnotations } from './annotations.ts';
 import {
   validateContainers,
   validateEphemeralContainers,
@@ -20,20 +22,19 @@ import {
   validateInitContainers,
 } from './containers.ts';
 import { containersOf, type PodSpecValidationContext } from './context.ts';
-import { validateFileKeyVolumes } from './env.ts';
 import { validateDnsConfig, validateHostAliases, validateHostnameOverride } from './dns.ts';
+import { validateFileKeyVolumes } from './env.ts';
 import {
   validateReadinessGates,
   validateSchedulingGates,
   validateTolerations,
   validateTopologySpread,
 } from './placement.ts';
+import { validateProfilesMatch } from './profiles.ts';
 import { validateContainerResources, validatePodResources } from './resources.ts';
 import { validateHostUsers, validatePodSecurityContext } from './securityContext.ts';
-import { validateHostProcess, validateLinuxPod, validateWindowsPod } from './windows.ts';
-import { validatePodAnnotations } from './annotations.ts';
-import { validateProfilesMatch } from './profiles.ts';
 import { validateVolumes } from './volumes.ts';
+import { validateHostProcess, validateLinuxPod, validateWindowsPod } from './windows.ts';
 
 export interface PodSpecValidationOptions {
   /** True for the spec of a Pod, false for that of a template. */

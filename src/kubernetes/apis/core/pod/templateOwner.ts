@@ -1,5 +1,6 @@
 // Selector and Pod template validation shared by kinds that keep Pods running from a template.
 import { tryOr } from '#lib/errors.ts';
+import type { Json } from '#lib/json.ts';
 import {
   type FieldError,
   type FieldPath,
@@ -9,7 +10,6 @@ import {
   required,
 } from '../../../apimachinery/fieldErrors.ts';
 import { fromLabelSelector, type Selector } from '../../../apimachinery/labels.ts';
-import type { Json } from '#lib/json.ts';
 import type { FieldValidator } from '../../validation/each.ts';
 import { isEmptySelector, toGoSelector, validateLabelSelector } from '../../validation/labels.ts';
 import { validatePodTemplate } from './spec.ts';

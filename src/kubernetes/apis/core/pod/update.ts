@@ -1,4 +1,6 @@
 // Validates which fields of an existing Pod an update may change.
+
+import { deepCopy, deepEqual, type Json } from '#lib/json.ts';
 import {
   type FieldError,
   forbiddenField,
@@ -7,11 +9,10 @@ import {
   specPath,
 } from '../../../apimachinery/fieldErrors.ts';
 import { inclusiveRangeError } from '../../../apimachinery/names.ts';
-import { deepCopy, deepEqual, type Json } from '#lib/json.ts';
 import { goDiff } from '../../support/goStructs.ts';
 import { validateEach } from '../../validation/each.ts';
-import { toGoPodSpec } from './goShapes.ts';
 import { validateImageWhitespace } from './containers.ts';
+import { toGoPodSpec } from './goShapes.ts';
 import { validateTolerations } from './placement.ts';
 
 const mutableFields = [

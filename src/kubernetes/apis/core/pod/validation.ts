@@ -1,4 +1,6 @@
 // Create, update and status validation of Pods.
+
+import type { Json } from '#lib/json.ts';
 import {
   type FieldError,
   FieldPath,
@@ -6,12 +8,11 @@ import {
   invalidValue,
   specPath,
 } from '../../../apimachinery/fieldErrors.ts';
-import type { Json } from '#lib/json.ts';
 import { validateEach } from '../../validation/each.ts';
 import { validatePodAnnotations } from './annotations.ts';
 import { validateImageWhitespace } from './containers.ts';
 import { validateImmutableAnnotations, validateProfilesMatch } from './profiles.ts';
-import { shouldRestartContainer, mayRestartAll } from './restartPolicy.ts';
+import { mayRestartAll, shouldRestartContainer } from './restartPolicy.ts';
 import { validatePodSpec } from './spec.ts';
 import { validatePodChange } from './update.ts';
 

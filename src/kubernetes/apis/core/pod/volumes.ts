@@ -1,4 +1,6 @@
 // Validates a Pod's volumes, each of which needs exactly one valid source.
+
+import type { Json } from '#lib/json.ts';
 import {
   duplicate,
   type FieldError,
@@ -8,23 +10,22 @@ import {
   required,
 } from '../../../apimachinery/fieldErrors.ts';
 import { isDNS1123Label, isDNS1123Subdomain } from '../../../apimachinery/names.ts';
-import type { Json } from '#lib/json.ts';
 import { parseQuantity } from '../../../apimachinery/quantity.ts';
-import { validateWithNameRule, validateOptionalOneOf } from '../../support/checks.ts';
+import { validateOptionalOneOf, validateWithNameRule } from '../../support/checks.ts';
 import { type FieldValidator, validateEach } from '../../validation/each.ts';
 import { validateAnnotations, validateLabels } from '../../validation/labels.ts';
 import {
   combineValidators,
-  withExtraValidators,
   commonVolumeSources,
-  validateCsiDriverName,
-  createIscsiValidator,
   createIscsiInitiatorValidator,
-  isIscsiNameTooLong,
+  createIscsiValidator,
   iscsiNameTooLongMessage,
+  isIscsiNameTooLong,
   requireFields,
   requireSecretRefFields,
   type VolumeSourceValidator,
+  validateCsiDriverName,
+  withExtraValidators,
 } from '../../validation/volumeSources.ts';
 import { validateClaimSpec } from '../persistentvolumeclaim/validation.ts';
 import {

@@ -1,16 +1,17 @@
 // API warnings for Pods and Pod templates that are valid but probably unintended. Mirrors pkg/api/pod/warnings.go.
+
+import { deepEqual, getOwn, type Json } from '#lib/json.ts';
 import { FieldPath } from '../../../apimachinery/fieldErrors.ts';
 import { isDNS1123Label, isValidLabelValue } from '../../../apimachinery/names.ts';
-import { deepEqual, getOwn, type Json } from '#lib/json.ts';
 import { parseQuantity } from '../../../apimachinery/quantity.ts';
-import { containersOf } from './context.ts';
 import { ipWarnings } from '../../support/ip.ts';
 import { betaNodeLabels } from '../../support/nodeLabels.ts';
 import { fractionalByteWarnings as claimAmount } from '../../support/quantities.ts';
 import { sortedEntries } from '../../validation/labels.ts';
+import { containersOf } from './context.ts';
 import { overlapWarnings } from './overlaps.ts';
 import { portWarnings } from './portWarnings.ts';
-import { parseAppArmorAnnotation, appArmorPrefix, seccompContainerPrefix, seccompPodAnnotation } from './profiles.ts';
+import { appArmorPrefix, parseAppArmorAnnotation, seccompContainerPrefix, seccompPodAnnotation } from './profiles.ts';
 
 const deprecatedAnnotations: Readonly<Record<string, string>> = {
   'scheduler.alpha.kubernetes.io/critical-pod': 'non-functional in v1.16+; use the "priorityClassName" field instead',

@@ -1,10 +1,11 @@
 // Validates Windows-specific Pod options and the fields that are not allowed for a Pod's OS.
+
+import type { Json } from '#lib/json.ts';
+import { hasLength } from '#lib/tuples.ts';
 import { type FieldError, type FieldPath, forbiddenField, invalidValue } from '../../../apimachinery/fieldErrors.ts';
 import { isDNS1123Subdomain } from '../../../apimachinery/names.ts';
-import type { Json } from '#lib/json.ts';
 import { validateWithNameRule } from '../../support/checks.ts';
 import { containersOf } from './context.ts';
-import { hasLength } from '#lib/tuples.ts';
 
 const limits = { specKiB: 64, domain: 256, user: 104 };
 const netBios = /^[^\\/:*?"<>|.][^\\/:*?"<>|]{0,14}$/;

@@ -1,9 +1,10 @@
 // ReplicationController: the predecessor of ReplicaSet, with equality-based selectors only.
+
+import type { Json } from '#lib/json.ts';
 import { type FieldError, required, specPath } from '../../../apimachinery/fieldErrors.ts';
 import { formatLabels, selectorFromSet } from '../../../apimachinery/labels.ts';
-import type { Json } from '#lib/json.ts';
-import type { TableRowCell, Kind, TableContext } from '../../kind.ts';
 import { createStatusCountsValidator } from '../../apps/status.ts';
+import type { Kind, TableContext, TableRowCell } from '../../kind.ts';
 import { validateNonNegative } from '../../support/checks.ts';
 import { ageOf } from '../../support/columns.ts';
 import type { ReplicationController } from '../../types.ts';

@@ -1,6 +1,7 @@
 // Validates the resources and scopes of a ResourceQuota.
-import { type FieldError, FieldPath, invalidValue, required } from '../../../apimachinery/fieldErrors.ts';
+
 import { getOwn, type Json } from '#lib/json.ts';
+import { type FieldError, FieldPath, invalidValue, required } from '../../../apimachinery/fieldErrors.ts';
 import { countedQuotaResources } from '../../../apimachinery/names.ts';
 import { sortedEntries } from '../../validation/labels.ts';
 import { validateResourceAmount, validateResourceName } from '../pod/resources.ts';

@@ -1,10 +1,11 @@
 // Validates Secrets, including the keys that each type requires.
+
+import { findUnmarshalMapError } from '#lib/go/goJson.ts';
+import { getOwn, type Json } from '#lib/json.ts';
 import { type FieldError, FieldPath, invalidValue, required, tooLong } from '../../../apimachinery/fieldErrors.ts';
 import { isConfigMapKey } from '../../../apimachinery/names.ts';
-import { getOwn, type Json } from '#lib/json.ts';
 import { validateImmutableField } from '../../support/checks.ts';
-import { findUnmarshalMapError } from '#lib/go/goJson.ts';
-import { validateImmutableData, maxDataBytes } from '../configmap/validation.ts';
+import { maxDataBytes, validateImmutableData } from '../configmap/validation.ts';
 
 const dataAt = FieldPath.root('data');
 const serviceAccountName = 'kubernetes.io/service-account.name';

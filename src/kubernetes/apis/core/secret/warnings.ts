@@ -1,6 +1,7 @@
 // Warns about a TLS Secret whose certificate and key are not a valid pair.
-import { validateKeyPair } from '#lib/pki/keyPair.ts';
+
 import type { Json } from '#lib/json.ts';
+import { validateKeyPair } from '#lib/pki/keyPair.ts';
 
 const textOf = (data: string | undefined): string => Buffer.from(data ?? '', 'base64').toString('latin1');
 

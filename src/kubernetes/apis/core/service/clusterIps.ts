@@ -1,4 +1,7 @@
 // Validates clusterIP, clusterIPs, ipFamilies and ipFamilyPolicy together, for a cluster with IPv4-only Services.
+
+import { parseIpAddress } from '#lib/formats/ip.ts';
+import type { Json } from '#lib/json.ts';
 import {
   duplicate,
   type FieldError,
@@ -7,8 +10,6 @@ import {
   notSupported,
   required,
 } from '../../../apimachinery/fieldErrors.ts';
-import { parseIpAddress } from '#lib/formats/ip.ts';
-import type { Json } from '#lib/json.ts';
 import { validateOptionalOneOf } from '../../support/checks.ts';
 import { validateIpField } from '../../support/ip.ts';
 import { isHeadless } from './transitions.ts';

@@ -3,8 +3,8 @@ import { tryOr } from '#lib/errors.ts';
 import { formatLabels } from '../../../apimachinery/labels.ts';
 import type { DescribeReader, Describer } from '../../describe/contract.ts';
 import type { DescribeWriter } from '../../describe/describeWriter.ts';
-import { formatServiceEndpoints, listServiceEndpointSlices } from '../../describe/serviceEndpoints.ts';
 import { orNone, writeLabelsAndAnnotations, writeName } from '../../describe/metadata.ts';
+import { formatServiceEndpoints, listServiceEndpointSlices } from '../../describe/serviceEndpoints.ts';
 import type { EndpointSlice, LoadBalancerIngress, Service, ServicePort, ServiceSpec } from '../../types.ts';
 
 const ingressText = ({ ip, ipMode, hostname = '' }: LoadBalancerIngress): string =>

@@ -4,7 +4,7 @@ import type { Kind } from '../../kind.ts';
 import type { Service } from '../../types.ts';
 import { serviceRow } from './columns.ts';
 import { applyServiceDefaults } from './defaults.ts';
-import { defaultIpFamilies, dropTypeFields, preserveAllocatedValues, normalizeClusterIps } from './transitions.ts';
+import { defaultIpFamilies, dropTypeFields, normalizeClusterIps, preserveAllocatedValues } from './transitions.ts';
 import { validateService, validateServiceUpdate } from './validation.ts';
 import { serviceWarnings } from './warnings.ts';
 

@@ -1,6 +1,7 @@
 // Validates Service ports and detects duplicates.
-import { duplicate, type FieldError, type FieldPath } from '../../../apimachinery/fieldErrors.ts';
+
 import type { Json } from '#lib/json.ts';
+import { duplicate, type FieldError, type FieldPath } from '../../../apimachinery/fieldErrors.ts';
 import {
   validateDns1123Label,
   validateOneOf,

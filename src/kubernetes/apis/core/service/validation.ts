@@ -1,4 +1,6 @@
 // Validates Services, in the order of upstream's ValidateService.
+
+import type { Json } from '#lib/json.ts';
 import {
   duplicate,
   type FieldError,
@@ -8,7 +10,6 @@ import {
   notSupported,
   required,
 } from '../../../apimachinery/fieldErrors.ts';
-import type { Json } from '#lib/json.ts';
 import {
   validateDns1123Subdomain,
   validateOneOf,
@@ -20,7 +21,7 @@ import { validateCidrField, validateIpField, validateNonSpecialIp } from '../../
 import { validateLabels } from '../../validation/labels.ts';
 import { validateClusterIpChange, validateClusterIps, validateFamilyChange } from './clusterIps.ts';
 import { externallyAccessible } from './defaults.ts';
-import { findDuplicateNodePorts, validateUniquePorts, validateServicePort } from './ports.ts';
+import { findDuplicateNodePorts, validateServicePort, validateUniquePorts } from './ports.ts';
 import { isHeadless, needsHealthCheckPort } from './transitions.ts';
 
 const spec = FieldPath.root('spec');

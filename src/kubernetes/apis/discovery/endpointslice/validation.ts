@@ -1,4 +1,7 @@
 // Validates the endpoints and ports of an EndpointSlice. Mirrors pkg/apis/discovery/validation/validation.go.
+
+import { parseIpAddress } from '#lib/formats/ip.ts';
+import { getOwn, type Json } from '#lib/json.ts';
 import {
   duplicate,
   type FieldError,
@@ -7,19 +10,17 @@ import {
   required,
   tooMany,
 } from '../../../apimachinery/fieldErrors.ts';
-import { parseIpAddress } from '#lib/formats/ip.ts';
 import { isValidLabelValue } from '../../../apimachinery/names.ts';
-import { getOwn, type Json } from '#lib/json.ts';
 import {
   validateDns1123Label,
   validateDns1123Subdomain,
   validateImmutableField,
-  validateWithNameRule,
   validateOneOf,
   validateQualifiedName,
+  validateWithNameRule,
 } from '../../support/checks.ts';
-import { validateLabels } from '../../validation/labels.ts';
 import { validateIpField, validateNonSpecialIp } from '../../support/ip.ts';
+import { validateLabels } from '../../validation/labels.ts';
 
 const maxCounts = { endpoints: 1000, addresses: 100, ports: 20000, topology: 16, zones: 8, nodes: 8 };
 

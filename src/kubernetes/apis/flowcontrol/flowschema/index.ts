@@ -1,11 +1,12 @@
 // FlowSchema: assigns API requests to a priority level.
-import { type FieldError, FieldPath, invalidValue, notSupported, required } from '../../../apimachinery/fieldErrors.ts';
+
 import type { Json } from '#lib/json.ts';
+import { type FieldError, FieldPath, invalidValue, notSupported, required } from '../../../apimachinery/fieldErrors.ts';
 import type { Kind } from '../../kind.ts';
 import { validateDns1123Subdomain } from '../../support/checks.ts';
 import { ageOf } from '../../support/columns.ts';
-import { validateEach } from '../../validation/each.ts';
 import type { FlowSchema } from '../../types.ts';
+import { validateEach } from '../../validation/each.ts';
 import { validateFlowSchemaRule } from './rules.ts';
 
 const specAt = FieldPath.root('spec');

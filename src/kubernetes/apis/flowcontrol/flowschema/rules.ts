@@ -1,4 +1,6 @@
 // Validates the rules of a FlowSchema, which match requests by subject and by resource or URL.
+
+import { getOwn, type Json } from '#lib/json.ts';
 import {
   type FieldError,
   type FieldPath,
@@ -7,7 +9,6 @@ import {
   notSupported,
   required,
 } from '../../../apimachinery/fieldErrors.ts';
-import { getOwn, type Json } from '#lib/json.ts';
 import { validateDns1123Label, validateDns1123Subdomain } from '../../support/checks.ts';
 import { validateEach } from '../../validation/each.ts';
 

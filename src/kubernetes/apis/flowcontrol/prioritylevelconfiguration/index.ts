@@ -1,5 +1,7 @@
 // PriorityLevelConfiguration: the concurrency limit of a priority level, and whether excess requests are queued or
 // rejected.
+
+import type { Json } from '#lib/json.ts';
 import {
   type FieldError,
   FieldPath,
@@ -8,7 +10,6 @@ import {
   notSupported,
   required,
 } from '../../../apimachinery/fieldErrors.ts';
-import type { Json } from '#lib/json.ts';
 import type { Kind } from '../../kind.ts';
 import { ageOf } from '../../support/columns.ts';
 import type { PriorityLevelConfiguration } from '../../types.ts';

@@ -2,8 +2,8 @@
 import { ApiError } from '../../../apimachinery/status.ts';
 import type { DescribeReader, Describer } from '../../describe/contract.ts';
 import type { DescribeWriter } from '../../describe/describeWriter.ts';
-import { formatServiceEndpoints, listServiceEndpointSlices } from '../../describe/serviceEndpoints.ts';
 import { writeAnnotations, writeLabels } from '../../describe/metadata.ts';
+import { formatServiceEndpoints, listServiceEndpointSlices } from '../../describe/serviceEndpoints.ts';
 import type {
   Ingress,
   IngressBackend,

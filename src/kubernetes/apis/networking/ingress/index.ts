@@ -1,6 +1,6 @@
 // Ingress: routes HTTP hosts and paths to Services.
 import { loadBalancerAddresses } from '../../core/service/columns.ts';
-import type { TableRowCell, Kind } from '../../kind.ts';
+import type { Kind, TableRowCell } from '../../kind.ts';
 import { ageOf } from '../../support/columns.ts';
 import type { Ingress, IngressRule } from '../../types.ts';
 import { ingressClassAnnotation, validateIngress, validateIngressSpec, validateIngressStatus } from './validation.ts';

@@ -1,15 +1,16 @@
 // Validates the rules, backends and TLS entries of an Ingress.
-import { type FieldError, FieldPath, invalidValue, notSupported, required } from '../../../apimachinery/fieldErrors.ts';
+
 import { parseIpAddress } from '#lib/formats/ip.ts';
-import { isWildcardDNS1123Subdomain } from '../../../apimachinery/names.ts';
 import { getOwn, type Json } from '#lib/json.ts';
+import { type FieldError, FieldPath, invalidValue, notSupported, required } from '../../../apimachinery/fieldErrors.ts';
+import { isWildcardDNS1123Subdomain } from '../../../apimachinery/names.ts';
 import {
   validateDns1123Label,
   validateDns1123Subdomain,
-  validateWithNameRule,
   validatePathSegment,
   validatePortName,
   validatePortNumber,
+  validateWithNameRule,
 } from '../../support/checks.ts';
 import { validateIpField } from '../../support/ip.ts';
 import { validateEach } from '../../validation/each.ts';

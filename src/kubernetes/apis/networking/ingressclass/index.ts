@@ -1,4 +1,6 @@
 // IngressClass: names the controller that implements the Ingresses of a class.
+
+import type { Json } from '#lib/json.ts';
 import {
   type FieldError,
   FieldPath,
@@ -9,7 +11,6 @@ import {
   tooLong,
 } from '../../../apimachinery/fieldErrors.ts';
 import { regexError } from '../../../apimachinery/names.ts';
-import type { Json } from '#lib/json.ts';
 import type { Kind } from '../../kind.ts';
 import { validateDns1123Label, validateDns1123Subdomain, validateImmutableField } from '../../support/checks.ts';
 import { ageOf, formatNameWithDefault } from '../../support/columns.ts';

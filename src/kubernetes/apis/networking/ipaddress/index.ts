@@ -1,7 +1,8 @@
 // IPAddress: an allocated address of the Service CIDR, with a reference to the object that uses it.
-import { type FieldError, FieldPath, invalidValue, required } from '../../../apimachinery/fieldErrors.ts';
-import { parseIpAddress, formatIpAddress } from '#lib/formats/ip.ts';
+
+import { formatIpAddress, parseIpAddress } from '#lib/formats/ip.ts';
 import { deepEqual, type Json } from '#lib/json.ts';
+import { type FieldError, FieldPath, invalidValue, required } from '../../../apimachinery/fieldErrors.ts';
 import type { Kind } from '../../kind.ts';
 import { validateDns1123Subdomain, validatePathSegment } from '../../support/checks.ts';
 import { validateIpField } from '../../support/ip.ts';

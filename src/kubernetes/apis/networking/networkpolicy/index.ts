@@ -1,6 +1,7 @@
 // NetworkPolicy: restricts the ingress and egress traffic of the Pods that it selects.
-import { formatLabelSelector } from '../../../apimachinery/labels.ts';
+
 import type { Json } from '#lib/json.ts';
+import { formatLabelSelector } from '../../../apimachinery/labels.ts';
 import type { Kind } from '../../kind.ts';
 import { ageOf } from '../../support/columns.ts';
 import type { NetworkPolicy } from '../../types.ts';

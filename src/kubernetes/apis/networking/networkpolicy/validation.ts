@@ -1,4 +1,7 @@
 // Validates the peers and ports of a NetworkPolicy.
+
+import { parseIpPrefix, prefixContains } from '#lib/formats/ip.ts';
+import type { Json } from '#lib/json.ts';
 import {
   type FieldError,
   FieldPath,
@@ -7,8 +10,6 @@ import {
   notSupported,
   required,
 } from '../../../apimachinery/fieldErrors.ts';
-import { parseIpPrefix, prefixContains } from '#lib/formats/ip.ts';
-import type { Json } from '#lib/json.ts';
 import { validatePortName, validatePortNumber } from '../../support/checks.ts';
 import { validateCidrField } from '../../support/ip.ts';
 import { validateEach } from '../../validation/each.ts';

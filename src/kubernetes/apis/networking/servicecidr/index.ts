@@ -1,12 +1,13 @@
 // ServiceCIDR: an IP range from which the cluster IPs of Services are allocated.
-import { type FieldError, FieldPath, invalidValue, required } from '../../../apimachinery/fieldErrors.ts';
-import { parseIpPrefix, formatIpPrefix } from '#lib/formats/ip.ts';
+
+import { formatIpPrefix, parseIpPrefix } from '#lib/formats/ip.ts';
 import type { Json } from '#lib/json.ts';
+import { type FieldError, FieldPath, invalidValue, required } from '../../../apimachinery/fieldErrors.ts';
 import type { Kind } from '../../kind.ts';
 import { ageOf } from '../../support/columns.ts';
 import { validateCidrField } from '../../support/ip.ts';
-import { validateEach } from '../../validation/each.ts';
 import type { ServiceCIDR } from '../../types.ts';
+import { validateEach } from '../../validation/each.ts';
 
 const cidrsAt = FieldPath.root('spec').child('cidrs');
 

@@ -1,14 +1,15 @@
 // RuntimeClass: selects the container runtime configuration that runs a Pod.
-import { duplicate, type FieldError, FieldPath, required } from '../../../apimachinery/fieldErrors.ts';
+
 import type { Json } from '#lib/json.ts';
+import { duplicate, type FieldError, FieldPath, required } from '../../../apimachinery/fieldErrors.ts';
+import { validateTolerations } from '../../core/pod/placement.ts';
+import { validateContainerResources } from '../../core/pod/resources.ts';
 import type { Kind } from '../../kind.ts';
 import { validateDns1123Label, validateImmutableField } from '../../support/checks.ts';
 import { ageOf } from '../../support/columns.ts';
 import { type GoStruct, toGoStruct } from '../../support/goStructs.ts';
-import { validateLabels } from '../../validation/labels.ts';
-import { validateTolerations } from '../../core/pod/placement.ts';
-import { validateContainerResources } from '../../core/pod/resources.ts';
 import type { RuntimeClass } from '../../types.ts';
+import { validateLabels } from '../../validation/labels.ts';
 
 const handlerAt = FieldPath.root('handler');
 

@@ -1,14 +1,15 @@
 // PodDisruptionBudget: how many of the selected Pods must remain available during evictions.
-import { type FieldError, FieldPath, invalidValue, notSupported, specPath } from '../../../apimachinery/fieldErrors.ts';
+
 import type { Json } from '#lib/json.ts';
-import type { TableRowCell, Kind, TableContext } from '../../kind.ts';
+import { type FieldError, FieldPath, invalidValue, notSupported, specPath } from '../../../apimachinery/fieldErrors.ts';
+import type { Kind, TableContext, TableRowCell } from '../../kind.ts';
 import { validateNonNegative } from '../../support/checks.ts';
 import { ageOf } from '../../support/columns.ts';
 import { type GoStruct, toGoStruct } from '../../support/goStructs.ts';
+import type { PodDisruptionBudget } from '../../types.ts';
 import { validateIfSet } from '../../validation/each.ts';
 import { validateAtMost100Percent, validatePositiveIntOrPercent } from '../../validation/intOrPercent.ts';
 import { toGoSelector, validateLabelSelector } from '../../validation/labels.ts';
-import type { PodDisruptionBudget } from '../../types.ts';
 
 const specShape: GoStruct = [
   ['MinAvailable', 'minAvailable', null],

@@ -1,10 +1,11 @@
 // ClusterRole: permissions that can be granted cluster-wide or in any namespace.
-import { type FieldError, FieldPath, invalidValue, required } from '../../../apimachinery/fieldErrors.ts';
+
 import type { Json } from '#lib/json.ts';
+import { type FieldError, FieldPath, invalidValue, required } from '../../../apimachinery/fieldErrors.ts';
 import type { Kind } from '../../kind.ts';
 import { createdAt } from '../../support/columns.ts';
-import { validateLabelSelector } from '../../validation/labels.ts';
 import type { ClusterRole } from '../../types.ts';
+import { validateLabelSelector } from '../../validation/labels.ts';
 import { validateRules } from '../rules.ts';
 
 function validateAggregationRule(rule: Json): FieldError[] {

@@ -1,7 +1,8 @@
 // DeviceClass: a category of devices that ResourceClaims can request.
+
+import type { Json } from '#lib/json.ts';
 import { type FieldError, FieldPath, invalidValue } from '../../../apimachinery/fieldErrors.ts';
 import { isQualifiedName } from '../../../apimachinery/names.ts';
-import type { Json } from '#lib/json.ts';
 import type { Kind } from '../../kind.ts';
 import { ageOf } from '../../support/columns.ts';
 import type { DeviceClass } from '../../types.ts';

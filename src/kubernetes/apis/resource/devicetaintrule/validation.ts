@@ -9,7 +9,7 @@ import {
 } from '../../support/checks.ts';
 import { validateIfSet } from '../../validation/each.ts';
 import { validateLabelValue } from '../../validation/labels.ts';
-import { validateTaintEffect, validateDeviceDriverName } from '../selectors.ts';
+import { validateDeviceDriverName, validateTaintEffect } from '../selectors.ts';
 
 const selectorPath = FieldPath.root('spec').child('deviceSelector');
 const taintPath = FieldPath.root('spec').child('taint');

@@ -1,6 +1,7 @@
 // ResourceClaim: a request for devices (Dynamic Resource Allocation).
-import { FieldPath, invalidValue } from '../../../apimachinery/fieldErrors.ts';
+
 import { deepEqual } from '#lib/json.ts';
+import { FieldPath, invalidValue } from '../../../apimachinery/fieldErrors.ts';
 import type { Kind } from '../../kind.ts';
 import { ageOf } from '../../support/columns.ts';
 import type { ResourceClaim } from '../../types.ts';

@@ -1,6 +1,7 @@
 // ResourceClaimTemplate: the template from which a separate ResourceClaim is created for each Pod.
-import { FieldPath, invalidValue } from '../../../apimachinery/fieldErrors.ts';
+
 import { deepEqual } from '#lib/json.ts';
+import { FieldPath, invalidValue } from '../../../apimachinery/fieldErrors.ts';
 import type { Kind } from '../../kind.ts';
 import { ageOf } from '../../support/columns.ts';
 import type { ResourceClaimTemplate } from '../../types.ts';

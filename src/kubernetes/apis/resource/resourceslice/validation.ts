@@ -1,4 +1,6 @@
 // Validates a ResourceSlice: its driver, pool, node selection and devices.
+
+import type { Json } from '#lib/json.ts';
 import {
   duplicate,
   type FieldError,
@@ -8,7 +10,6 @@ import {
   tooLong,
   tooMany,
 } from '../../../apimachinery/fieldErrors.ts';
-import type { Json } from '#lib/json.ts';
 import { validateDns1123Label, validateDns1123Subdomain, validateImmutableField } from '../../support/checks.ts';
 import { validateEach } from '../../validation/each.ts';
 import { sortedEntries } from '../../validation/labels.ts';

@@ -1,6 +1,7 @@
 // PriorityClass: maps a name to a Pod priority.
-import { type FieldError, FieldPath, forbiddenField } from '../../../apimachinery/fieldErrors.ts';
+
 import { getOwn, type Json } from '#lib/json.ts';
+import { type FieldError, FieldPath, forbiddenField } from '../../../apimachinery/fieldErrors.ts';
 import type { Kind } from '../../kind.ts';
 import { validateImmutableField, validateOneOf } from '../../support/checks.ts';
 import { ageOf } from '../../support/columns.ts';

@@ -1,4 +1,7 @@
 // CSIDriver: describes the capabilities and requirements of a CSI driver.
+
+import type { Json } from '#lib/json.ts';
+import type { Release } from '#releases/index.ts';
 import {
   duplicate,
   type FieldError,
@@ -6,12 +9,10 @@ import {
   invalidValue,
   notSupported,
 } from '../../../apimachinery/fieldErrors.ts';
-import type { Json } from '#lib/json.ts';
 import type { Kind } from '../../kind.ts';
 import { validateImmutableField, validateOptionalOneOf } from '../../support/checks.ts';
 import { ageOf } from '../../support/columns.ts';
 import type { CSIDriver } from '../../types.ts';
-import type { Release } from '#releases/index.ts';
 
 const specAt = FieldPath.root('spec');
 const modes = ['Persistent', 'Ephemeral'];

@@ -1,12 +1,13 @@
 // CSINode: the CSI drivers installed on a node.
-import { duplicate, type FieldError, FieldPath, invalidValue, required } from '../../../apimachinery/fieldErrors.ts';
+
 import { deepEqual, type Json } from '#lib/json.ts';
-import { validateCsiDriverName } from '../../validation/volumeSources.ts';
+import { duplicate, type FieldError, FieldPath, invalidValue, required } from '../../../apimachinery/fieldErrors.ts';
 import type { Kind } from '../../kind.ts';
 import { validateNonNegative, validateQualifiedName } from '../../support/checks.ts';
 import { ageOf } from '../../support/columns.ts';
 import { type GoStruct, toGoStruct } from '../../support/goStructs.ts';
 import type { CSINode } from '../../types.ts';
+import { validateCsiDriverName } from '../../validation/volumeSources.ts';
 
 const maxNodeIdLength = 256;
 const goDriver: GoStruct = [

@@ -1,12 +1,13 @@
 // CSIStorageCapacity: the available capacity of a StorageClass in one topology segment.
-import { type FieldError, FieldPath } from '../../../apimachinery/fieldErrors.ts';
+
 import type { Json } from '#lib/json.ts';
+import { type FieldError, FieldPath } from '../../../apimachinery/fieldErrors.ts';
 import type { Kind } from '../../kind.ts';
 import { validateDns1123Subdomain, validateImmutableField } from '../../support/checks.ts';
 import { createdAt } from '../../support/columns.ts';
 import { validateNonNegativeQuantity } from '../../support/quantities.ts';
-import { validateLabelSelector } from '../../validation/labels.ts';
 import type { CSIStorageCapacity } from '../../types.ts';
+import { validateLabelSelector } from '../../validation/labels.ts';
 
 const className = FieldPath.root('storageClassName');
 const topology = FieldPath.root('nodeTopology');

@@ -1,11 +1,11 @@
 // StorageClass: defines how volumes are provisioned for PersistentVolumeClaims.
 import type { Json } from '#lib/json.ts';
+import { findNewest } from '../../../apimachinery/object.ts';
 import type { Kind, TableContext, TableRowCell } from '../../kind.ts';
 import { ageOf, formatNameWithDefault } from '../../support/columns.ts';
 import type { StorageClass } from '../../types.ts';
-import { topologyWarnings, validateStorageClass, validateStorageClassUpdate } from './validation.ts';
-import { findNewest } from '../../../apimachinery/object.ts';
 import { defaultClassAnnotations } from './defaultClass.ts';
+import { topologyWarnings, validateStorageClass, validateStorageClassUpdate } from './validation.ts';
 
 const settingCells = (object: StorageClass, now: number): TableRowCell[] => [
   object.provisioner ?? '',

@@ -1,4 +1,6 @@
 // Validates a StorageClass. Most of its fields are immutable.
+
+import { deepEqual, getOwn, type Json } from '#lib/json.ts';
 import {
   duplicate,
   type FieldError,
@@ -8,7 +10,6 @@ import {
   required,
 } from '../../../apimachinery/fieldErrors.ts';
 import { isQualifiedName } from '../../../apimachinery/names.ts';
-import { deepEqual, getOwn, type Json } from '#lib/json.ts';
 import { validateImmutableField, validateQualifiedName } from '../../support/checks.ts';
 import { betaNodeLabels } from '../../support/nodeLabels.ts';
 

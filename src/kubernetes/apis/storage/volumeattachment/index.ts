@@ -1,13 +1,14 @@
 // VolumeAttachment: a request to attach a volume to a node.
+
+import { deepEqual, type Json } from '#lib/json.ts';
 import { type FieldError, FieldPath, invalidValue, required, tooLong } from '../../../apimachinery/fieldErrors.ts';
 import { inclusiveRangeError } from '../../../apimachinery/names.ts';
-import { deepEqual, type Json } from '#lib/json.ts';
-import { validateCsiDriverName } from '../../validation/volumeSources.ts';
 import type { Kind } from '../../kind.ts';
 import { validateDns1123Subdomain } from '../../support/checks.ts';
 import { ageOf } from '../../support/columns.ts';
 import { toGoStruct } from '../../support/goStructs.ts';
 import type { VolumeAttachment } from '../../types.ts';
+import { validateCsiDriverName } from '../../validation/volumeSources.ts';
 
 const specAt = FieldPath.root('spec');
 const exactlyOne = 'must specify exactly one of inlineVolumeSpec and persistentVolumeName';

@@ -1,10 +1,11 @@
 // VolumeAttributesClass: volume attributes that can be changed while a volume is in use.
-import { type FieldError, FieldPath, forbiddenField } from '../../../apimachinery/fieldErrors.ts';
+
 import { deepEqual, type Json } from '#lib/json.ts';
+import { type FieldError, FieldPath, forbiddenField } from '../../../apimachinery/fieldErrors.ts';
 import type { Kind } from '../../kind.ts';
 import { ageOf, formatNameWithDefault } from '../../support/columns.ts';
 import type { VolumeAttributesClass } from '../../types.ts';
-import { validateStorageParameters, validateProvisionerName } from '../storageclass/validation.ts';
+import { validateProvisionerName, validateStorageParameters } from '../storageclass/validation.ts';
 
 const driverAt = FieldPath.root('driverName');
 const parametersAt = FieldPath.root('parameters');

@@ -9,17 +9,17 @@ import type {
 } from '../../../apis/types.ts';
 import {
   type AnyContainer,
-  type PodSecurityCheck,
-  formatContainerNames,
-  containersOf,
-  usesUserNamespace,
   containerNamesWhere,
-  type PodLike,
-  plural,
-  joinQuoted,
+  containersOf,
+  formatContainerNames,
   formatOffenders,
-  sortedSet,
+  joinQuoted,
+  type PodLike,
+  type PodSecurityCheck,
   type PodSecurityViolation,
+  plural,
+  sortedSet,
+  usesUserNamespace,
 } from './checks.ts';
 
 const capabilities = new Set([

@@ -3,19 +3,19 @@
 import { deepEqual, type Json } from '#lib/json.ts';
 import { forbidden, invalid } from '../../../apimachinery/status.ts';
 import type { Namespace, Pod } from '../../../apis/types.ts';
-import { type AdmissionPlugin, type AdmissionRequest, isWrite, createAdmissionReader, isRequestFor } from '../types.ts';
+import { type AdmissionPlugin, type AdmissionRequest, createAdmissionReader, isRequestFor, isWrite } from '../types.ts';
+import { containersOf, type PodLike } from './checks.ts';
 import {
+  evaluatePodSecurity,
+  formatLevelVersion,
   formatViolationDetails,
+  formatViolationReasons,
   isRelaxed,
   isSameLevelVersion,
-  formatLevelVersion,
   type LevelVersion,
   type PodSecurityPolicyLevels,
   parsePodSecurityLabels,
-  formatViolationReasons,
-  evaluatePodSecurity,
 } from './policy.ts';
-import { containersOf, type PodLike } from './checks.ts';
 
 function warnAboutViolations({ context }: AdmissionRequest, level: LevelVersion, pod: PodLike): void {
   const violations = evaluatePodSecurity(level, pod, context.server.release());

@@ -1,9 +1,10 @@
 // Parses the Pod Security labels of a namespace and evaluates a Pod against a level.
+
+import type { Release } from '#releases/index.ts';
 import { type FieldError, invalidValue } from '../../../apimachinery/fieldErrors.ts';
 import { baselineChecks } from './baseline.ts';
-import type { PodSecurityCheck, PodLike, PodSecurityViolation } from './checks.ts';
+import type { PodLike, PodSecurityCheck, PodSecurityViolation } from './checks.ts';
 import { restrictedChecks } from './restricted.ts';
-import type { Release } from '#releases/index.ts';
 
 const levels = ['privileged', 'baseline', 'restricted'] as const;
 type PodSecurityLevel = (typeof levels)[number];

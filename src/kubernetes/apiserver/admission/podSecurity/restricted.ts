@@ -3,18 +3,18 @@ import type { Volume } from '../../../apis/types.ts';
 import { checkSeccompBaseline } from './baseline.ts';
 import {
   type AnyContainer,
-  type PodSecurityCheck,
-  formatContainerNames,
-  containersOf,
-  usesUserNamespace,
-  isWindows,
   containerNamesWhere,
-  type PodLike,
-  plural,
-  joinQuoted,
+  containersOf,
+  formatContainerNames,
   formatOffenders,
-  sortedSet,
+  isWindows,
+  joinQuoted,
+  type PodLike,
+  type PodSecurityCheck,
   type PodSecurityViolation,
+  plural,
+  sortedSet,
+  usesUserNamespace,
 } from './checks.ts';
 
 function allowPrivilegeEscalation(pod: PodLike, minor: number): PodSecurityViolation | undefined {

@@ -1,8 +1,9 @@
 // Evaluates the CEL expressions of admission policies, including cost budgets and evaluation errors.
+
+import { hasLength } from '#lib/tuples.ts';
 import { CelError, type CelEvalResult, runCel } from '../../../apimachinery/cel/cel.ts';
 import { celMatchConditionsBudget, celRuntimeCostBudget } from '../../../apimachinery/cel/celMeter.ts';
 import type { ValidatingWebhook } from '../../../apis/types.ts';
-import { hasLength } from '#lib/tuples.ts';
 
 /** An expression failed to evaluate. The message appears in the denial. */
 export class PolicyEvaluationError extends Error {}

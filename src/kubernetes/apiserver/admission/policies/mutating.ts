@@ -1,19 +1,19 @@
 // The MutatingAdmissionPolicy admission plugin: applies the CEL mutations of bound policies to requests.
 import { errorMessage } from '#lib/errors.ts';
+import { deepEqual, type Json, mapValues } from '#lib/json.ts';
 import { compareText } from '#lib/strings.ts';
 import { applyJsonPatch } from '../../../apimachinery/jsonPatch.ts';
-import { deepEqual, type Json, mapValues } from '#lib/json.ts';
 import type { KubeObject } from '../../../apimachinery/object.ts';
-import { applySchemaDefaults, decode } from '../../../apis/decode.ts';
 import { type ApiError, forbidden } from '../../../apimachinery/status.ts';
+import { applySchemaDefaults, decode } from '../../../apis/decode.ts';
 import type { MutatingAdmissionPolicy, MutatingAdmissionPolicyBinding, Mutation } from '../../../apis/types.ts';
 import { mergeTyped } from '../../mergeTyped.ts';
 import { type AdmissionPlugin, type AdmissionRequest, createAdmissionReader } from '../types.ts';
 import {
-  PolicyEvaluationError,
   evaluatePolicyExpression,
   isExemptFromPolicies,
   matchesConditions,
+  PolicyEvaluationError,
 } from './evaluation.ts';
 import { matchesResources } from './matching.ts';
 import { PolicyParamsError, resolvePolicyParams } from './params.ts';

@@ -1,13 +1,13 @@
 // Resolves the parameter objects that a binding passes to its admission policy.
 import { fromLabelSelector } from '../../../apimachinery/labels.ts';
 import type { KubeObject } from '../../../apimachinery/object.ts';
+import { formatGroupVersion } from '../../../apis/resources.ts';
 import type {
   MutatingAdmissionPolicy,
   MutatingAdmissionPolicyBinding,
   ValidatingAdmissionPolicy,
   ValidatingAdmissionPolicyBinding,
 } from '../../../apis/types.ts';
-import { formatGroupVersion } from '../../../apis/resources.ts';
 import type { AdmissionRequest } from '../types.ts';
 
 /** The parameters could not be resolved. `ofPolicy` is set if the cause is the policy, not the binding. */

@@ -11,12 +11,12 @@ import type {
 import { type AdmissionPlugin, type AdmissionRequest, createAdmissionReader } from '../types.ts';
 import {
   type CelCostBudget,
-  PolicyEvaluationError,
+  CostBudgetExceededError,
+  createCostBudget,
   evaluatePolicyExpression,
   isExemptFromPolicies,
   matchesConditions,
-  createCostBudget,
-  CostBudgetExceededError,
+  PolicyEvaluationError,
 } from './evaluation.ts';
 import { matchesResources } from './matching.ts';
 import { PolicyParamsError, resolvePolicyParams } from './params.ts';

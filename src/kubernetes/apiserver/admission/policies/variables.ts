@@ -1,8 +1,9 @@
 // The CEL variables available to admission policy expressions: the request, its objects, the parameters and the
 // policy's variables.
-import { runCel, toCel } from '../../../apimachinery/cel/cel.ts';
-import { CelAuthorizer, type CelAuthorizationRequest } from '../../../apimachinery/cel/celValues.ts';
+
 import type { Json } from '#lib/json.ts';
+import { runCel, toCel } from '../../../apimachinery/cel/cel.ts';
+import { type CelAuthorizationRequest, CelAuthorizer } from '../../../apimachinery/cel/celValues.ts';
 import type { KubeObject } from '../../../apimachinery/object.ts';
 import { getQueryParam } from '../../context.ts';
 import { type AdmissionRequest, createAdmissionReader } from '../types.ts';

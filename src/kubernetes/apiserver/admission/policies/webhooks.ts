@@ -1,17 +1,17 @@
 // Admission webhooks: the API server calls each matching webhook over the simulated network, and the webhook's
 // failurePolicy decides the outcome if the call fails.
 import { checkJson } from '#lib/go/goJson.ts';
-import { applyJsonPatch } from '../../../apimachinery/jsonPatch.ts';
 import type { Json } from '#lib/json.ts';
-import { createApiError, internalError, type StatusReason } from '../../../apimachinery/status.ts';
-import type { MutatingWebhook, ServiceReference, ValidatingWebhook } from '../../../apis/types.ts';
 import { findServerCertificateError } from '#lib/pki/certificateVerification.ts';
 import { seededUuid } from '#lib/sim/index.ts';
 import { dialErrorMessages, type PortListener } from '#lib/wire/index.ts';
+import { applyJsonPatch } from '../../../apimachinery/jsonPatch.ts';
+import { createApiError, internalError, type StatusReason } from '../../../apimachinery/status.ts';
+import type { MutatingWebhook, ServiceReference, ValidatingWebhook } from '../../../apis/types.ts';
 import { type AdmissionPlugin, type AdmissionRequest, createAdmissionReader } from '../types.ts';
 import { matchesConditions } from './evaluation.ts';
 import { matchesAdmissionRequest } from './matching.ts';
-import { toAdmissionReviewRequest, buildPolicyVariables } from './variables.ts';
+import { buildPolicyVariables, toAdmissionReviewRequest } from './variables.ts';
 
 type Webhook = MutatingWebhook | ValidatingWebhook;
 

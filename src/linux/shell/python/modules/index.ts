@@ -4,8 +4,8 @@ import type { PythonProcess } from '../process.ts';
 import { PyModule, type PyValue } from '../values.ts';
 import { createJsonModule } from './json.ts';
 import { createSocketModule, createUrllibModule } from './network.ts';
-import { createOsModule, createPathlibModule, createSubprocessModule, createSysModule } from './system.ts';
 import { createRegexModule } from './regex.ts';
+import { createOsModule, createPathlibModule, createSubprocessModule, createSysModule } from './system.ts';
 import { createDatetimeModule, createTimeModule } from './time.ts';
 import { findUtilityModule } from './utilities.ts';
 

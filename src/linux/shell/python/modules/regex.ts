@@ -1,6 +1,7 @@
 // Python's re module, on top of the shell's Perl-compatible engine.
-import { type CompiledRegex, compilePerlRegex, isPatternError, type RegexMatch } from '../../regexp/index.ts';
+
 import type { ShellProgram } from '../../program.ts';
+import { type CompiledRegex, compilePerlRegex, isPatternError, type RegexMatch } from '../../regexp/index.ts';
 import { repr, str } from '../format.ts';
 import { callValue, iterateOver } from '../objects.ts';
 import {

@@ -1,8 +1,9 @@
 // Python's sys, os, pathlib and subprocess modules.
+
+import { findProgram } from '../../lookup.ts';
 import { deriveCall, FileError } from '../../machine.ts';
 import type { ShellProgram } from '../../program.ts';
 import { CallbackSink, type OutputSink, TextSource } from '../../streams.ts';
-import { findProgram } from '../../lookup.ts';
 import { runChildProgram } from '../../tools/runner.ts';
 import { createReader, createWriter, openFile, withOsErrors } from '../files.ts';
 import { str } from '../format.ts';

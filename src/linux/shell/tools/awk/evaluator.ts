@@ -1,10 +1,11 @@
 // The operations of the awk interpreter that built-in functions and input handling use.
-import type { CommandCall } from '../../types.ts';
+
 import type { ShellProgram } from '../../program.ts';
+import type { CommandCall } from '../../types.ts';
 import type { AwkArray } from './arrays.ts';
+import type { AwkExpression, AwkLvalue } from './ast.ts';
 import type { AwkOutputs } from './outputs.ts';
 import type { AwkRecord } from './records.ts';
-import type { AwkExpression, AwkLvalue } from './ast.ts';
 import type { AwkValue } from './values.ts';
 
 /**

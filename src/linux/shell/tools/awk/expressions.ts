@@ -1,6 +1,7 @@
 // Recursive descent parser for awk expressions, from lowest to highest precedence.
-import { AwkError, compileAwkRegex, type AwkToken, tokenizeAwk } from './lexer.ts';
+
 import type { AwkExpression, AwkLvalue } from './ast.ts';
+import { AwkError, type AwkToken, compileAwkRegex, tokenizeAwk } from './lexer.ts';
 
 const assignmentOperators = new Set(['=', '+=', '-=', '*=', '/=', '%=', '^=', '**=']);
 const comparisonOperators = new Set(['<', '<=', '==', '!=', '>', '>=']);

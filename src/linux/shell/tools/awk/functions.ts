@@ -1,11 +1,11 @@
 // The built-in functions of awk.
 import type { ShellProgram } from '../../tasks.ts';
 import { dateText, fromDateParts } from '../dates.ts';
+import type { AwkExpression, AwkLvalue } from './ast.ts';
+import type { AwkEvaluator } from './evaluator.ts';
 import { AwkError, compileAwkRegex } from './lexer.ts';
 import { splitFields } from './records.ts';
-import type { AwkExpression, AwkLvalue } from './ast.ts';
-import { formatAwkPrintf, fromInput, toAwkNumber, type AwkValue } from './values.ts';
-import type { AwkEvaluator } from './evaluator.ts';
+import { type AwkValue, formatAwkPrintf, fromInput, toAwkNumber } from './values.ts';
 
 type Builtin = (awk: AwkEvaluator, args: readonly AwkExpression[]) => ShellProgram<AwkValue>;
 

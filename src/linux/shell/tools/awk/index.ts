@@ -2,10 +2,10 @@
 import { FileError, type ShellCommand } from '../../machine.ts';
 import { printToolError } from '../options.ts';
 import { defineTool } from '../tool.ts';
-import { AwkError, expandAwkEscapes } from './lexer.ts';
 import { AwkArray } from './arrays.ts';
-import { parseAwkProgram } from './parser.ts';
 import { AwkInterpreter } from './interpreter.ts';
+import { AwkError, expandAwkEscapes } from './lexer.ts';
+import { parseAwkProgram } from './parser.ts';
 import { fromInput } from './values.ts';
 
 const usage = `Usage: mawk [Options] [Program] [file ...]

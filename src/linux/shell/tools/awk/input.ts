@@ -1,11 +1,12 @@
 // Input for awk: the file operands and the sources of `getline`.
+
+import type { ShellProgram } from '../../tasks.ts';
 import { ignoreFileError, mapFileError } from '../fileErrors.ts';
+import type { AwkExpression } from './ast.ts';
+import type { AwkEvaluator } from './evaluator.ts';
 import { AwkError } from './lexer.ts';
 import { AwkRecordReader } from './records.ts';
-import type { AwkExpression } from './ast.ts';
-import { fromInput, toAwkNumber, type AwkValue } from './values.ts';
-import type { ShellProgram } from '../../tasks.ts';
-import type { AwkEvaluator } from './evaluator.ts';
+import { type AwkValue, fromInput, toAwkNumber } from './values.ts';
 
 export class AwkInput {
   private readonly sources = new Map<string, AwkRecordReader>();

@@ -2,15 +2,15 @@
 import type { CommandCall } from '../../machine.ts';
 import { yieldToScheduler } from '../../streams.ts';
 import type { ShellProgram } from '../../tasks.ts';
-import { awkBuiltins } from './functions.ts';
-import { AwkError, compileAwkRegex } from './lexer.ts';
 import { AwkArray } from './arrays.ts';
-import { AwkOutputs } from './outputs.ts';
-import { AwkInput } from './input.ts';
-import { AwkRecord } from './records.ts';
-import type { AwkExpression, AwkProgram, AwkStatement, AwkLvalue } from './ast.ts';
-import { compare, formatAwkPrintf, fromInput, isTrue, toAwkNumber, toAwkString, type AwkValue } from './values.ts';
+import type { AwkExpression, AwkLvalue, AwkProgram, AwkStatement } from './ast.ts';
 import type { AwkCell, AwkEvaluator } from './evaluator.ts';
+import { awkBuiltins } from './functions.ts';
+import { AwkInput } from './input.ts';
+import { AwkError, compileAwkRegex } from './lexer.ts';
+import { AwkOutputs } from './outputs.ts';
+import { AwkRecord } from './records.ts';
+import { type AwkValue, compare, formatAwkPrintf, fromInput, isTrue, toAwkNumber, toAwkString } from './values.ts';
 
 type ControlFlow = 'break' | 'continue' | 'next' | 'nextfile' | 'exit' | 'return' | undefined;
 

@@ -1,5 +1,5 @@
 // The awk lexer. A slash is division after an operand, and otherwise starts a regular expression.
-import { isPatternError, type CompiledRegex, compilePosixRegex } from '../../regexp/index.ts';
+import { type CompiledRegex, compilePosixRegex, isPatternError } from '../../regexp/index.ts';
 
 export interface AwkToken {
   kind: 'number' | 'string' | 'pattern' | 'name' | 'call' | 'builtin' | 'keyword' | 'operator' | 'newline' | 'end';

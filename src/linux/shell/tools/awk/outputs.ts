@@ -1,6 +1,6 @@
 // Output for awk: stdout, files and pipes to commands. A command runs on its buffered input when the pipe is closed.
 import { type CommandCall, FileError } from '../../machine.ts';
-import { CallbackSink, BufferedWriter, TextSource } from '../../streams.ts';
+import { BufferedWriter, CallbackSink, TextSource } from '../../streams.ts';
 import type { ShellProgram } from '../../tasks.ts';
 import { AwkError } from './lexer.ts';
 import { AwkRecordReader } from './records.ts';

@@ -1,7 +1,8 @@
 // Parses an awk program: rules, functions and statements.
-import { AwkError } from './lexer.ts';
+
+import type { AwkExpression, AwkFunctionDefinition, AwkProgram, AwkRedirect, AwkRule, AwkStatement } from './ast.ts';
 import { AwkExpressionParser } from './expressions.ts';
-import type { AwkFunctionDefinition, AwkExpression, AwkProgram, AwkRedirect, AwkRule, AwkStatement } from './ast.ts';
+import { AwkError } from './lexer.ts';
 
 class AwkParser extends AwkExpressionParser {
   private readonly functions = new Map<string, AwkFunctionDefinition>();

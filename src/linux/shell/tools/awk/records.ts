@@ -1,9 +1,9 @@
 // Splits awk input into records and fields, and keeps `$0` and the fields in sync.
 import type { CompiledRegex } from '../../regexp/index.ts';
-import { LineReader, readAll, type InputSource, TextSource } from '../../streams.ts';
+import { type InputSource, LineReader, readAll, TextSource } from '../../streams.ts';
 import type { ShellProgram } from '../../tasks.ts';
 import { compileAwkRegex } from './lexer.ts';
-import { fromInput, type AwkValue } from './values.ts';
+import { type AwkValue, fromInput } from './values.ts';
 
 /** Splits text on a separator. A space matches any run of whitespace; any other single character is literal. */
 export function splitFields(text: string, separator: string | CompiledRegex): string[] {

@@ -1,5 +1,5 @@
 // Values in awk: numbers, strings, and numeric strings (input that looks like a number and acts as both).
-import { formatPrintfInteger, padToFieldWidth, formatPrintfFloat } from '../../numberFormat.ts';
+import { formatPrintfFloat, formatPrintfInteger, padToFieldWidth } from '../../numberFormat.ts';
 import { AwkError } from './lexer.ts';
 
 class AwkNumericString {

@@ -1,8 +1,8 @@
 // Parses the expression of find: tests and actions combined with and, or and not.
 import { getOwn } from '#lib/json.ts';
 import type { CommandCall } from '../../machine.ts';
-import { FindError, type FindEntry, testsWithoutArgument, testsWithArgument } from './predicates.ts';
 import type { ShellProgram } from '../../tasks.ts';
+import { type FindEntry, FindError, testsWithArgument, testsWithoutArgument } from './predicates.ts';
 
 /** The side effects that an expression can trigger during traversal. They may block on a command. */
 export interface FindActions {

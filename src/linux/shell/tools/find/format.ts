@@ -3,7 +3,7 @@ import { expandEscapes } from '../../escapes.ts';
 import { padToFieldWidth } from '../../numberFormat.ts';
 import { dateText } from '../dates.ts';
 import { formatFileMode, formatLsTime } from '../ls.ts';
-import { fileTypeLetter, type FindEntry } from './predicates.ts';
+import { type FindEntry, fileTypeLetter } from './predicates.ts';
 
 const directoryOf = (shown: string): string =>
   shown.includes('/') ? shown.slice(0, shown.lastIndexOf('/')) || '/' : '.';

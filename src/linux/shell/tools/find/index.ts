@@ -1,13 +1,14 @@
 // The `find` command: walks directory trees and evaluates the expression for each entry.
-import { isRealOption, reportUnsimulated } from '../realOptions.ts';
-import { type CommandCall, type ShellCommand, FileError } from '../../machine.ts';
-import { yieldToScheduler, BufferedWriter, readLine, TextSource } from '../../streams.ts';
+
+import { type CommandCall, FileError, type ShellCommand } from '../../machine.ts';
+import { BufferedWriter, readLine, TextSource, yieldToScheduler } from '../../streams.ts';
 import type { ShellProgram } from '../../tasks.ts';
 import { printToolError } from '../options.ts';
+import { isRealOption, reportUnsimulated } from '../realOptions.ts';
 import { runChildProgram } from '../runner.ts';
 import { type FindActions, type FindExpression, parseFindExpression } from './expression.ts';
-import { formatFindPrintf, formatFindLs } from './format.ts';
-import { FindError, type FindEntry } from './predicates.ts';
+import { formatFindLs, formatFindPrintf } from './format.ts';
+import { type FindEntry, FindError } from './predicates.ts';
 
 /** The number of files between yields to other processes. */
 const filesPerYield = 500;

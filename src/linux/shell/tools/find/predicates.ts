@@ -1,7 +1,7 @@
 // The predicates of find: name, type, size, time and permission tests.
 import type { CommandCall, FileInfo } from '../../machine.ts';
 import { compileGlob } from '../../patterns.ts';
-import { isPatternError, compilePosixRegex } from '../../regexp/index.ts';
+import { compilePosixRegex, isPatternError } from '../../regexp/index.ts';
 import { parseDateString } from '../dateParser.ts';
 import { parseFileMode } from '../modes.ts';
 

@@ -1,12 +1,12 @@
 // The `grep` command. Input is streamed, so matches are printed as lines arrive.
 import { textAfterLast } from '#lib/strings.ts';
-import { type CommandCall, type ShellCommand, FileError } from '../../machine.ts';
+import { type CommandCall, FileError, type ShellCommand } from '../../machine.ts';
 import { compileGlob } from '../../patterns.ts';
-import { isPatternError, type CompiledRegex, compilePosixRegex, compilePerlRegex } from '../../regexp/index.ts';
+import { type CompiledRegex, compilePerlRegex, compilePosixRegex, isPatternError } from '../../regexp/index.ts';
 import type { ShellProgram } from '../../tasks.ts';
 import { printToolError, type ToolOptions } from '../options.ts';
 import { defineTool } from '../tool.ts';
-import { type GrepSearch, GrepFileSearcher } from './search.ts';
+import { GrepFileSearcher, type GrepSearch } from './search.ts';
 
 /** Escapes a fixed string for use as a basic regular expression. */
 const escapeFixedString = (text: string): string => text.replace(/[\\^$.*[]/g, '\\$&');

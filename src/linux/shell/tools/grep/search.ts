@@ -1,7 +1,7 @@
 // Searches one file for grep: selects lines and prints them with their context.
 import type { CommandCall } from '../../machine.ts';
-import type { RegexMatch, CompiledRegex } from '../../regexp/index.ts';
-import { yieldToScheduler, LineReader, BufferedWriter, type InputSource } from '../../streams.ts';
+import type { CompiledRegex, RegexMatch } from '../../regexp/index.ts';
+import { BufferedWriter, type InputSource, LineReader, yieldToScheduler } from '../../streams.ts';
 import type { ShellProgram } from '../../tasks.ts';
 import type { ToolOptions } from '../options.ts';
 

@@ -1,11 +1,11 @@
 // The jq constructs that bind variables through destructuring patterns: `as`, `reduce` and `foreach`.
 import type { JqBindingPattern, JqNode } from './ast.ts';
+import type { JqEvaluator } from './evaluator.ts';
 import type { JqItem, JqOutputs } from './items.ts';
 import { boundVariableNames } from './names.ts';
 import { getIn } from './paths.ts';
 import type { JqScope } from './scope.ts';
 import { JqError, type JqValue } from './values.ts';
-import type { JqEvaluator } from './evaluator.ts';
 
 export function* evaluateBinding(
   jq: JqEvaluator,

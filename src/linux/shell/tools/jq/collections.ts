@@ -2,10 +2,10 @@
 import { characterCount } from '../../bytes.ts';
 import { iterateItem } from './items.ts';
 import { formatJqJson } from './json.ts';
-import { describeJqValue, type JqNativeFunction, defineStringFunction, defineValueFunction } from './native.ts';
+import { defineStringFunction, defineValueFunction, describeJqValue, type JqNativeFunction } from './native.ts';
 import { applyJqOperator } from './operators.ts';
-import { getIn, findSubarrayIndexes } from './paths.ts';
-import { compare, isArray, isNumber, isObject, JqError, numberOf, sortedKeys, typeOf, type JqValue } from './values.ts';
+import { findSubarrayIndexes, getIn } from './paths.ts';
+import { compare, isArray, isNumber, isObject, JqError, type JqValue, numberOf, sortedKeys, typeOf } from './values.ts';
 
 const requireArray = (value: JqValue, what: string): readonly JqValue[] => {
   if (!isArray(value)) throw new JqError(`${describeJqValue(value)} ${what}`);

@@ -1,8 +1,8 @@
 // The date functions of jq. A broken-down time is an array of numbers with a zero-based month.
 import { monthNames } from '#lib/formats/calendar.ts';
 import { dateText } from '../dates.ts';
-import { type JqNativeFunction, defineValueFunction } from './native.ts';
-import { isArray, isNumber, JqError, numberOf, type JqValue } from './values.ts';
+import { defineValueFunction, type JqNativeFunction } from './native.ts';
+import { isArray, isNumber, JqError, type JqValue, numberOf } from './values.ts';
 
 function toBrokenDownTime(seconds: number): JqValue {
   const date = new Date(seconds * 1000);

@@ -1,7 +1,8 @@
 // The operations of the jq interpreter that native functions, bindings and assignments use.
-import type { JqPath } from './paths.ts';
-import type { JqItem, JqOutputs } from './items.ts';
+
 import type { JqNode } from './ast.ts';
+import type { JqItem, JqOutputs } from './items.ts';
+import type { JqPath } from './paths.ts';
 import type { JqClosure, JqScope } from './scope.ts';
 import type { JqValue } from './values.ts';
 

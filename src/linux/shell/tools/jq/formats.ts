@@ -3,7 +3,7 @@ import { singleQuoted } from '#lib/formats/stringFormat.ts';
 import { getOwn } from '#lib/json.ts';
 import { fromBytes, toBytes } from '../../bytes.ts';
 import { formatJqJson, formatTruncatedJson } from './json.ts';
-import { isArray, isNumber, isObject, JqError, formatJqNumber, typeOf, type JqValue } from './values.ts';
+import { formatJqNumber, isArray, isNumber, isObject, JqError, type JqValue, typeOf } from './values.ts';
 
 export const toJqString = (value: JqValue): string => (typeof value === 'string' ? value : formatJqJson(value));
 

@@ -6,17 +6,17 @@ import { traverseItems } from './items.ts';
 import { formatJqJson, parseJqJson } from './json.ts';
 import { matchFunctions } from './matches.ts';
 import {
-  describeJqValue,
-  JqHalt,
-  type JqNativeFunction,
   defineHostFunction,
   defineStringFunction,
   defineValueFunction,
+  describeJqValue,
+  JqHalt,
+  type JqNativeFunction,
 } from './native.ts';
 import { splitJqString } from './operators.ts';
 import { deletePaths, getIn, type JqPath, setIn } from './paths.ts';
 import type { JqClosure } from './scope.ts';
-import { isArray, isNumber, isTrue, JqError, numberOf, typeOf, type JqValue } from './values.ts';
+import { isArray, isNumber, isTrue, JqError, type JqValue, numberOf, typeOf } from './values.ts';
 
 const ofNumber = (run: (number: number) => number): JqNativeFunction =>
   defineValueFunction((value) => {

@@ -1,21 +1,21 @@
 // The `jq` command.
 import { textBefore } from '#lib/strings.ts';
 import { KilledBySignal } from '../../flow.ts';
-import { type CommandCall, type ShellCommand, FileError } from '../../machine.ts';
-import { yieldToScheduler, BufferedWriter, readAll } from '../../streams.ts';
+import { type CommandCall, FileError, type ShellCommand } from '../../machine.ts';
+import { BufferedWriter, readAll, yieldToScheduler } from '../../streams.ts';
 import type { ShellProgram } from '../../tasks.ts';
+import type { JqNode } from './ast.ts';
+import type { JqHost } from './evaluator.ts';
 import { jqNativeFunctions } from './functions.ts';
-import { JqJsonError, JqJsonReader, formatJqJson } from './json.ts';
+import { JqInterpreter, JqOutOfMemory } from './interpreter.ts';
+import { formatJqJson, JqJsonError, JqJsonReader } from './json.ts';
 import { JqSyntaxError } from './lexer.ts';
 import { getJqLibrary } from './library.ts';
 import { checkNames } from './names.ts';
 import { JqHalt } from './native.ts';
-import { parseJqOptions, type JqOptions, JqUsageError, usage } from './options.ts';
+import { type JqOptions, JqUsageError, parseJqOptions, usage } from './options.ts';
 import { parseJqProgram } from './parser.ts';
-import type { JqHost } from './evaluator.ts';
-import { JqInterpreter, JqOutOfMemory } from './interpreter.ts';
 import { createRootScope } from './scope.ts';
-import type { JqNode } from './ast.ts';
 import { isTrue, JqError, type JqValue } from './values.ts';
 
 const knownNames = (): Set<string> =>

@@ -1,18 +1,19 @@
 // The jq interpreter. Each node takes one input value and yields any number of outputs. Where the location in the input
 // matters (`path`, `|=`, `del`), a value carries its path.
-import type { JqPath } from './paths.ts';
-import { evaluateBinding, evaluateReduction } from './bindings.ts';
-import { jqNativeFunctions } from './functions.ts';
-import { indexItem, iterateItem, recurseItem, type JqItem, type JqOutputs } from './items.ts';
-import { applyJqOperator as operations } from './operators.ts';
-import { applyJqFormat } from './formats.ts';
+
 import { OutOfMemory } from '../../streams.ts';
 import type { JqNode } from './ast.ts';
+import { evaluateBinding, evaluateReduction } from './bindings.ts';
+import type { JqEvaluator, JqHost } from './evaluator.ts';
+import { applyJqFormat } from './formats.ts';
+import { jqNativeFunctions } from './functions.ts';
+import { indexItem, iterateItem, type JqItem, type JqOutputs, recurseItem } from './items.ts';
+import { formatTruncatedJson } from './json.ts';
+import { applyJqOperator as operations } from './operators.ts';
+import type { JqPath } from './paths.ts';
 import { type JqClosure, type JqFunction, type JqScope, withFunction } from './scope.ts';
 import { evaluateAssignment } from './update.ts';
-import { isNumber, isTrue, JqError, type JqObjectMembers, numberOf, typeOf, type JqValue } from './values.ts';
-import { formatTruncatedJson } from './json.ts';
-import type { JqHost, JqEvaluator } from './evaluator.ts';
+import { isNumber, isTrue, JqError, type JqObjectMembers, type JqValue, numberOf, typeOf } from './values.ts';
 
 class Break extends Error {
   constructor(readonly id: object) {

@@ -1,7 +1,7 @@
 // Indexing, iteration and recursive descent over jq values, with path tracking.
 import { formatTruncatedJson } from './json.ts';
-import { getIn, type JqPathKey, type JqPath } from './paths.ts';
-import { isArray, isObject, JqError, typeOf, type JqValue } from './values.ts';
+import { getIn, type JqPath, type JqPathKey } from './paths.ts';
+import { isArray, isObject, JqError, type JqValue, typeOf } from './values.ts';
 
 export interface JqItem {
   value: JqValue;

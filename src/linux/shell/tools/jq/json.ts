@@ -1,15 +1,15 @@
 // Parses and prints JSON as jq does: value streams, errors with line and column, colors and indentation.
 import { textAfterLast } from '#lib/strings.ts';
 import {
+  formatJqNumber,
   isArray,
   isNumber,
   isObject,
   JqError,
+  type JqValue,
   jsonEscapes,
   parseNumberLiteral,
-  formatJqNumber,
   sortedKeys,
-  type JqValue,
 } from './values.ts';
 
 /** Invalid JSON input. */

@@ -1,6 +1,7 @@
 // The jq builtins that are defined in the jq language, like jq's builtin.jq.
-import { parseJqDefinitions } from './parser.ts';
+
 import type { JqDefinition } from './ast.ts';
+import { parseJqDefinitions } from './parser.ts';
 
 const text = `
 def select(f): if f then . else empty end;

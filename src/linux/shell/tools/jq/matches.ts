@@ -1,13 +1,13 @@
 // Regular expressions in jq: match, test, split.
 import { getOwn } from '#lib/json.ts';
 import { characterCount as points } from '../../bytes.ts';
-import { isPatternError, type CompiledRegex, compilePerlRegex } from '../../regexp/index.ts';
+import { type CompiledRegex, compilePerlRegex, isPatternError } from '../../regexp/index.ts';
+import type { JqEvaluator } from './evaluator.ts';
+import type { JqOutputs } from './items.ts';
 import { formatTruncatedJson } from './json.ts';
 import type { JqNativeFunction } from './native.ts';
-import type { JqOutputs } from './items.ts';
 import type { JqClosure } from './scope.ts';
-import { JqError, typeOf, type JqValue } from './values.ts';
-import type { JqEvaluator } from './evaluator.ts';
+import { JqError, type JqValue, typeOf } from './values.ts';
 
 /** Maps the error messages of `grep -P` to those of Oniguruma, jq's regex library. */
 const onigurumaMessages: Readonly<Record<string, string>> = {

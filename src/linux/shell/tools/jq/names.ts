@@ -1,6 +1,7 @@
 // Name resolution for jq programs: variables bound by patterns, and undefined names.
+
+import type { JqBindingPattern, JqNode } from './ast.ts';
 import { JqSyntaxError } from './lexer.ts';
-import type { JqNode, JqBindingPattern } from './ast.ts';
 
 export const boundVariableNames = (pattern: JqBindingPattern): string[] =>
   pattern.type === 'name'

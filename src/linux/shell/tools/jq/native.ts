@@ -1,9 +1,10 @@
 // Types and helpers for jq builtins that are implemented in TypeScript.
-import { formatTruncatedJson } from './json.ts';
-import type { JqItem, JqOutputs } from './items.ts';
-import type { JqClosure } from './scope.ts';
-import { JqError, typeOf, type JqValue } from './values.ts';
+
 import type { JqEvaluator } from './evaluator.ts';
+import type { JqItem, JqOutputs } from './items.ts';
+import { formatTruncatedJson } from './json.ts';
+import type { JqClosure } from './scope.ts';
+import { JqError, type JqValue, typeOf } from './values.ts';
 
 export type JqNativeFunction = (jq: JqEvaluator, item: JqItem, ...args: JqClosure[]) => JqOutputs;
 

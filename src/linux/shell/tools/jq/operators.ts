@@ -7,9 +7,9 @@ import {
   isObject,
   JqError,
   type JqObjectMembers,
+  type JqValue,
   numberOf,
   typeOf,
-  type JqValue,
 } from './values.ts';
 
 const describeValue = (value: JqValue): string =>

@@ -1,7 +1,8 @@
 // Parses a jq program.
+
+import type { JqBindingPattern, JqDefinition, JqNode } from './ast.ts';
 import { JqLexer, JqSyntaxError, type JqToken } from './lexer.ts';
-import type { JqDefinition, JqNode, JqBindingPattern } from './ast.ts';
-import { parseNumberLiteral, type JqValue } from './values.ts';
+import { type JqValue, parseNumberLiteral } from './values.ts';
 
 const identity: JqNode = { type: 'identity' };
 /** Binary operators from lowest to highest precedence. `|` and `,` are handled separately. */

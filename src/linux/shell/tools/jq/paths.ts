@@ -1,5 +1,5 @@
 // Gets, sets and deletes parts of a jq value by path.
-import { compare, isArray, isNumber, isObject, JqError, numberOf, typeOf, type JqValue } from './values.ts';
+import { compare, isArray, isNumber, isObject, JqError, type JqValue, numberOf, typeOf } from './values.ts';
 
 /** An object key, an array index or a slice. */
 export type JqPathKey = JqValue;

@@ -1,10 +1,11 @@
 // The assignment operators of jq, such as `=`, `|=` and `+=`. They modify the values at the paths of the left operand.
-import { deletePaths, getIn, type JqPath, setIn } from './paths.ts';
-import type { JqItem } from './items.ts';
-import type { JqClosure, JqScope } from './scope.ts';
+
 import type { JqNode } from './ast.ts';
-import { isTrue, type JqValue } from './values.ts';
 import type { JqEvaluator } from './evaluator.ts';
+import type { JqItem } from './items.ts';
+import { deletePaths, getIn, type JqPath, setIn } from './paths.ts';
+import type { JqClosure, JqScope } from './scope.ts';
+import { isTrue, type JqValue } from './values.ts';
 
 export function* evaluateAssignment(
   jq: JqEvaluator,

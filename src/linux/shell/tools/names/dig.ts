@@ -2,18 +2,18 @@
 import { seededInt } from '#lib/sim/index.ts';
 import type { DnsMessage, ResourceRecord } from '#lib/wire/dns.ts';
 import type { CommandCall, ShellCommand } from '../../machine.ts';
-import { listSearchNames, isIPv4Literal, reverseLookupName, readResolverConfig } from '../../resolver.ts';
-import type { ShellProgram } from '../../tasks.ts';
 import { networkEnvironmentOf } from '../../networkEnvironment.ts';
+import { isIPv4Literal, listSearchNames, readResolverConfig, reverseLookupName } from '../../resolver.ts';
+import type { ShellProgram } from '../../tasks.ts';
+import { dnsResponseLength } from './lengths.ts';
 import {
+  type DnsQueryServer,
+  formatCommunicationError,
+  resolveDnsServer,
+  searchDnsNames,
   sendDnsQuery,
   stripTrailingDot,
-  formatCommunicationError,
-  searchDnsNames,
-  type DnsQueryServer,
-  resolveDnsServer,
 } from './query.ts';
-import { dnsResponseLength } from './lengths.ts';
 
 const types = /^(A|AAAA|ANY|CAA|CNAME|HINFO|MX|NS|PTR|SOA|SRV|TXT)$/i;
 /** The EDNS UDP payload size in bytes. CoreDNS advertises the same value. */

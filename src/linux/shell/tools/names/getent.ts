@@ -1,6 +1,7 @@
 // The `getent` command: resolves hosts like the C library, and reads the other databases from their files in /etc.
-import type { CommandCall, ShellCommand } from '../../machine.ts';
+
 import { parseHostsFile } from '../../../host/hostsFile.ts';
+import type { CommandCall, ShellCommand } from '../../machine.ts';
 import { isIPv4Literal, resolveHostname } from '../../resolver.ts';
 import type { ShellProgram } from '../../tasks.ts';
 

@@ -1,24 +1,24 @@
 // The `nslookup` command in three variants: BIND 9.18, current BusyBox and old BusyBox.
 import type { DnsMessage, DnsQuery } from '#lib/wire/dns.ts';
 import type { CommandCall, ShellCommand } from '../../machine.ts';
-import {
-  listSearchNames,
-  queryDnsServer,
-  isIPv4Literal,
-  resolveHostname,
-  reverseLookupName,
-  readResolverConfig,
-  type DnsQueryFailure,
-} from '../../resolver.ts';
-import type { ShellProgram } from '../../tasks.ts';
 import { networkEnvironmentOf } from '../../networkEnvironment.ts';
 import {
+  type DnsQueryFailure,
+  isIPv4Literal,
+  listSearchNames,
+  queryDnsServer,
+  readResolverConfig,
+  resolveHostname,
+  reverseLookupName,
+} from '../../resolver.ts';
+import type { ShellProgram } from '../../tasks.ts';
+import {
+  type DnsQueryServer,
+  formatCommunicationError,
+  resolveDnsServer,
+  searchDnsNames,
   sendDnsQuery,
   stripTrailingDot,
-  formatCommunicationError,
-  searchDnsNames,
-  type DnsQueryServer,
-  resolveDnsServer,
 } from './query.ts';
 import { formatNslookupRecord } from './records.ts';
 

@@ -1,15 +1,15 @@
 // DNS query logic shared by nslookup, dig and host: sends a query to one DNS server and waits for the response.
 import type { DnsMessage, DnsQuery } from '#lib/wire/dns.ts';
 import type { CommandCall } from '../../machine.ts';
+import { networkEnvironmentOf } from '../../networkEnvironment.ts';
 import {
-  queryDnsServer,
-  isIPv4Literal,
-  resolveHostname,
-  readResolverConfig,
   type DnsQueryFailure,
+  isIPv4Literal,
+  queryDnsServer,
+  readResolverConfig,
+  resolveHostname,
 } from '../../resolver.ts';
 import type { ShellProgram } from '../../tasks.ts';
-import { networkEnvironmentOf } from '../../networkEnvironment.ts';
 
 /** BIND's tools try three times. */
 const tries = 3;

@@ -1,7 +1,7 @@
 // Connection timeouts and error messages shared by the network commands.
 import type { CommandCall, ShellCommand } from '../../machine.ts';
-import type { ConnectResult } from '../../networkTypes.ts';
 import { networkEnvironmentOf } from '../../networkEnvironment.ts';
+import type { ConnectResult } from '../../networkTypes.ts';
 import type { ShellProgram } from '../../tasks.ts';
 
 export type ConnectFailureText = Exclude<ConnectResult['outcome'], 'open'>;

@@ -2,13 +2,13 @@
 import { inNetwork } from '#lib/formats/ip.ts';
 import type { NetworkLink, NetworkRoute } from '../../../host/index.ts';
 import type { CommandCall, ShellCommand } from '../../machine.ts';
-import { isIPv4Literal } from '../../resolver.ts';
-import type { NetworkEnvironment } from '../../types.ts';
 import { networkEnvironmentOf } from '../../networkEnvironment.ts';
+import { isIPv4Literal } from '../../resolver.ts';
 import { systemOf } from '../../system.ts';
+import type { NetworkEnvironment } from '../../types.ts';
 import { reportUnsimulated } from '../realOptions.ts';
-import { expandAbbreviation, ipCommands, ipObjects, ipOptions, ipSelectors } from './ipSyntax.ts';
 import { selectNetworkToolVariant } from './connectFailures.ts';
+import { expandAbbreviation, ipCommands, ipObjects, ipOptions, ipSelectors } from './ipSyntax.ts';
 
 /** Derives the IPv6 link-local address from a MAC address (EUI-64). */
 function linkLocal(hardware: string): string {

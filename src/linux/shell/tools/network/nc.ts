@@ -1,8 +1,8 @@
 // The `nc` command (OpenBSD and BusyBox variants): probes a port, exchanges data with it, or listens on one.
 import type { WebRequest } from '#lib/wire/index.ts';
 import type { CommandCall } from '../../machine.ts';
-import type { ConnectResult } from '../../networkTypes.ts';
 import { networkEnvironmentOf } from '../../networkEnvironment.ts';
+import type { ConnectResult } from '../../networkTypes.ts';
 import { readAll } from '../../streams.ts';
 import type { ShellProgram } from '../../tasks.ts';
 import { printToolError, type ToolOptions } from '../options.ts';
@@ -11,9 +11,9 @@ import { defineTool } from '../tool.ts';
 import { formatResponseHead } from '../web/request.ts';
 import {
   type ConnectFailureText,
-  selectNetworkToolVariant,
-  isMusl,
   connectErrorMessages,
+  isMusl,
+  selectNetworkToolVariant,
   unknownHostMessage,
   waitForConnectFailure,
 } from './connectFailures.ts';

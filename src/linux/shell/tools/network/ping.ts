@@ -1,8 +1,8 @@
 // The `ping` command, in its iputils and BusyBox variants.
 import { seededInt } from '#lib/sim/index.ts';
 import type { CommandCall } from '../../machine.ts';
-import type { PingResult } from '../../networkTypes.ts';
 import { networkEnvironmentOf } from '../../networkEnvironment.ts';
+import type { PingResult } from '../../networkTypes.ts';
 import type { ShellProgram } from '../../tasks.ts';
 import { printToolError, type ToolOptions } from '../options.ts';
 import { defineTool } from '../tool.ts';

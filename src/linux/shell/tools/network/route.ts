@@ -1,5 +1,5 @@
 // The legacy `route` and `arp` commands: show the routing table and the neighbor table.
-import { parseHostsFile, type NetworkRoute } from '../../../host/index.ts';
+import { type NetworkRoute, parseHostsFile } from '../../../host/index.ts';
 import type { CommandCall } from '../../machine.ts';
 import { networkEnvironmentOf } from '../../networkEnvironment.ts';
 import { reportUnsimulated } from '../realOptions.ts';

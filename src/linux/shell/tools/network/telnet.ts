@@ -2,7 +2,7 @@
 import type { CommandCall } from '../../machine.ts';
 import { networkEnvironmentOf } from '../../networkEnvironment.ts';
 import { printToolError } from '../options.ts';
-import { gnuOrBusybox, defineTool } from '../tool.ts';
+import { defineTool, gnuOrBusybox } from '../tool.ts';
 import { connectErrorMessages, unknownHostMessage, waitForConnectFailure } from './connectFailures.ts';
 
 const print = ({ out }: CommandCall, lines: readonly string[]): number => {

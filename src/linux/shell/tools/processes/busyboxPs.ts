@@ -5,7 +5,7 @@ import type { VisibleProcess } from '../../systemTypes.ts';
 import { printToolError } from '../options.ts';
 import { formatBusyboxShortSize } from '../system/busyboxSize.ts';
 import { defineTool } from '../tool.ts';
-import { cpuTimeOf, waitForPipelineStart, type ProcessTable, readProcessTable } from './table.ts';
+import { cpuTimeOf, type ProcessTable, readProcessTable, waitForPipelineStart } from './table.ts';
 
 interface Column {
   head: string;

@@ -4,7 +4,7 @@ import { extractSignalOption, signalName } from '../../signals.ts';
 import type { VisibleProcess } from '../../systemTypes.ts';
 import { printToolError } from '../options.ts';
 import { defineSyncTool } from '../tool.ts';
-import { signalProcess, readProcessTable } from './table.ts';
+import { readProcessTable, signalProcess } from './table.ts';
 
 /** Matches the kernel's `comm` name or the path in argv[0]. */
 const isNamed = ({ comm, argv: [path = ''] }: VisibleProcess, name: string): boolean =>

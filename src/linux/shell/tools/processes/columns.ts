@@ -1,5 +1,5 @@
 // The columns of ps, with the names, headers and widths of procps.
-import { padTwoDigits, shortMonthNames, shortDayNames } from '#lib/formats/calendar.ts';
+import { padTwoDigits, shortDayNames, shortMonthNames } from '#lib/formats/calendar.ts';
 import type { Instant } from '#lib/sim/index.ts';
 import { exeOf } from '../../../host/index.ts';
 import { uidOf } from '../../accounts.ts';

@@ -1,12 +1,12 @@
 // The pgrep and pkill commands, which list or signal the processes that match a pattern.
 import { uidOf } from '../../accounts.ts';
 import { type CommandCall, deriveCall, type ShellFileSystem } from '../../machine.ts';
-import { isPatternError, compilePosixRegex } from '../../regexp/index.ts';
+import { compilePosixRegex, isPatternError } from '../../regexp/index.ts';
 import { extractSignalOption, signalName } from '../../signals.ts';
 import type { VisibleProcess } from '../../systemTypes.ts';
 import { printToolError, type ToolOptions } from '../options.ts';
 import { defineSyncTool } from '../tool.ts';
-import { signalProcess, readProcessTable } from './table.ts';
+import { readProcessTable, signalProcess } from './table.ts';
 
 const optionSpecs = [
   'a|list-full',

@@ -1,15 +1,16 @@
 // The `ps` command: process selection, sorting and column layout.
-import { isRealOption, reportUnsimulated } from '../realOptions.ts';
+
 import { getOwn } from '#lib/json.ts';
 import { accountExists, uidOf } from '../../accounts.ts';
 import type { ShellCommand, ShellFileSystem } from '../../machine.ts';
 import { write } from '../../streams.ts';
 import type { VisibleProcess } from '../../systemTypes.ts';
+import { isRealOption, reportUnsimulated } from '../realOptions.ts';
 import { gnuOrBusybox } from '../tool.ts';
 import { busyboxPs } from './busyboxPs.ts';
-import { psColumnAliases, type PsColumn, psColumns } from './columns.ts';
-import { type PsColumnSpec, type PsSelector, PsError, type PsOptions, parsePsOptions } from './psOptions.ts';
-import { waitForPipelineStart, type ProcessTable, readProcessTable } from './table.ts';
+import { type PsColumn, psColumnAliases, psColumns } from './columns.ts';
+import { type PsColumnSpec, PsError, type PsOptions, type PsSelector, parsePsOptions } from './psOptions.ts';
+import { type ProcessTable, readProcessTable, waitForPipelineStart } from './table.ts';
 
 const help = `
 Usage:

@@ -3,11 +3,11 @@ import { parse } from 'unbash';
 import type { Instant } from '#lib/sim/index.ts';
 import { commOf, getProcessUsage } from '../../../host/index.ts';
 import type { CommandCall, ShellMachine } from '../../machine.ts';
-import type { VisibleProcess } from '../../systemTypes.ts';
-import type { SystemView } from '../../types.ts';
-import { systemOf } from '../../system.ts';
 import { signalNumber } from '../../signals.ts';
+import { systemOf } from '../../system.ts';
+import type { VisibleProcess } from '../../systemTypes.ts';
 import type { ShellProgram, ShellTask } from '../../tasks.ts';
+import type { SystemView } from '../../types.ts';
 
 export interface ProcessTable {
   machine: ShellMachine;

@@ -5,10 +5,10 @@ import { write } from '../../streams.ts';
 import type { VisibleProcess } from '../../systemTypes.ts';
 import { printToolError } from '../options.ts';
 import { formatUptimeLine } from '../system/uptime.ts';
-import { gnuOrBusybox, defineTool } from '../tool.ts';
+import { defineTool, gnuOrBusybox } from '../tool.ts';
 import { busyboxTop } from './busyboxTop.ts';
 import { psColumns } from './columns.ts';
-import { cpuUtilizationPercent, cpuTimeOf, type ProcessTable, readProcessTable } from './table.ts';
+import { cpuTimeOf, cpuUtilizationPercent, type ProcessTable, readProcessTable } from './table.ts';
 
 const fixed = (count: number, width: number, digits = 1): string => count.toFixed(digits).padStart(width);
 const mebibytes = (kib: number): string => fixed(kib / 1024, 8);

@@ -1,14 +1,14 @@
 // The `sed` command, modeled on GNU sed. It edits stdin or files, optionally in place.
 import { type CommandCall, FileError } from '../../machine.ts';
 import { isPatternError } from '../../regexp/index.ts';
-import { LineReader, BufferedWriter, TextSource } from '../../streams.ts';
+import { BufferedWriter, LineReader, TextSource } from '../../streams.ts';
 import type { ShellProgram } from '../../tasks.ts';
 import { ignoreFileError } from '../fileErrors.ts';
 import { printToolError, type ToolOptions } from '../options.ts';
-import { usage } from './help.ts';
 import { defineTool } from '../tool.ts';
+import { usage } from './help.ts';
 import { SedInterpreter, type SedIo } from './interpreter.ts';
-import { type SedInstruction, parseSedScript, SedError } from './script.ts';
+import { parseSedScript, SedError, type SedInstruction } from './script.ts';
 
 /** Reads a list of files as one stream of lines, and handles the output. */
 class SedFileStream implements SedIo {

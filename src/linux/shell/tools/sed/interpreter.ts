@@ -3,8 +3,8 @@ import { textBefore } from '#lib/strings.ts';
 import type { CompiledRegex } from '../../regexp/index.ts';
 import { yieldToScheduler } from '../../streams.ts';
 import type { ShellProgram } from '../../tasks.ts';
-import { type SedAddress, type SedInstruction, SedError } from './script.ts';
 import { expandSedReplacement } from './replacement.ts';
+import { type SedAddress, SedError, type SedInstruction } from './script.ts';
 
 /** The input and output of a sed script. */
 export interface SedIo {

@@ -1,6 +1,6 @@
 // Parses a sed script into addresses, commands and their arguments.
-import { bareClassMessage, isPatternError, type CompiledRegex, compilePosixRegex } from '../../regexp/index.ts';
-import { type SedReplacement, parseSedReplacement, SedError } from './replacement.ts';
+import { bareClassMessage, type CompiledRegex, compilePosixRegex, isPatternError } from '../../regexp/index.ts';
+import { parseSedReplacement, SedError, type SedReplacement } from './replacement.ts';
 
 export { SedError } from './replacement.ts';
 

@@ -1,8 +1,8 @@
 // Lists a host's sockets with their owning processes, for ss, netstat, lsof and fuser.
 import { formatLimitNotice } from '#lib/unsimulated/index.ts';
 import type { CommandCall } from '../../machine.ts';
-import type { OpenSocket, VisibleProcess } from '../../systemTypes.ts';
 import { systemOf } from '../../system.ts';
+import type { OpenSocket, VisibleProcess } from '../../systemTypes.ts';
 import type { ToolOptions } from '../options.ts';
 import { readProcessTable } from '../processes/table.ts';
 

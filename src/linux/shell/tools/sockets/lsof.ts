@@ -6,11 +6,11 @@ import type { VisibleProcess } from '../../systemTypes.ts';
 import { printToolError } from '../options.ts';
 import { defineSyncTool } from '../tool.ts';
 import {
-  type SocketEntry,
+  formatServicePort,
   listSocketEntries,
   normalizeSocketAddress,
-  formatServicePort,
   parseServicePort,
+  type SocketEntry,
 } from './entries.ts';
 
 /** A socket whose owning process is visible to the user. */

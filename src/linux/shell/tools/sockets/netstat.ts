@@ -4,13 +4,13 @@ import type { CommandCall } from '../../machine.ts';
 import { networkEnvironmentOf } from '../../networkEnvironment.ts';
 import { toKernelRoute } from '../network/route.ts';
 import type { ToolOptions } from '../options.ts';
-import { gnuOrBusybox, defineSyncTool } from '../tool.ts';
+import { defineSyncTool, gnuOrBusybox } from '../tool.ts';
 import {
-  type SocketEntry,
+  formatServicePort,
   listSocketEntries,
   normalizeSocketAddress,
-  formatServicePort,
   noteMissingUnixSockets,
+  type SocketEntry,
 } from './entries.ts';
 
 const longestName = 19;

@@ -2,9 +2,9 @@
 import type { CommandCall, ShellCommand } from '../../machine.ts';
 import { printToolError, type ToolOptions } from '../options.ts';
 import { defineSyncTool } from '../tool.ts';
-import { type SocketEntry, listSocketEntries, formatServicePort, noteMissingUnixSockets } from './entries.ts';
+import { formatServicePort, listSocketEntries, noteMissingUnixSockets, type SocketEntry } from './entries.ts';
 import { parseSocketFilter, type SocketFilter, stateOf } from './filter.ts';
-import { type SocketTableColumn, formatSocketTable } from './table.ts';
+import { formatSocketTable, type SocketTableColumn } from './table.ts';
 
 const optionSpec = [
   't|tcp',

@@ -3,7 +3,7 @@ import { type MountEntry, mountAt } from '../../../host/index.ts';
 import type { CommandCall } from '../../machine.ts';
 import { systemOf } from '../../system.ts';
 import { printToolError, type ToolOptions } from '../options.ts';
-import { gnuOrBusybox, defineSyncTool } from '../tool.ts';
+import { defineSyncTool, gnuOrBusybox } from '../tool.ts';
 import { formatBusyboxSize } from './busyboxSize.ts';
 import { formatUsagePercent } from './size.ts';
 

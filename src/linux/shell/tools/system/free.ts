@@ -2,7 +2,7 @@
 import type { CommandCall } from '../../machine.ts';
 import { systemOf } from '../../system.ts';
 import type { ToolOptions } from '../options.ts';
-import { gnuOrBusybox, defineSyncTool } from '../tool.ts';
+import { defineSyncTool, gnuOrBusybox } from '../tool.ts';
 import { formatBusyboxSize } from './busyboxSize.ts';
 
 const units: readonly (readonly [number, string])[] = [

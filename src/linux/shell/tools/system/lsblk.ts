@@ -6,7 +6,7 @@ import type { CommandCall } from '../../machine.ts';
 import { systemOf } from '../../system.ts';
 import { printToolError, type ToolOptions } from '../options.ts';
 import { defineSyncTool } from '../tool.ts';
-import { formatUtilLinuxSize, formatUsagePercent } from './size.ts';
+import { formatUsagePercent, formatUtilLinuxSize } from './size.ts';
 
 interface Device {
   name: string;

@@ -1,13 +1,14 @@
 // mount, umount and findmnt.
-import { reportUnsimulated } from '../realOptions.ts';
+
 import { getOwn } from '#lib/json.ts';
 import { type MountEntry, mountAt } from '../../../host/index.ts';
 import type { CommandCall, ShellCommand } from '../../machine.ts';
-import type { MountOperations } from '../../systemTypes.ts';
 import { systemOf } from '../../system.ts';
+import type { MountOperations } from '../../systemTypes.ts';
 import { printToolError, type ToolOptions } from '../options.ts';
+import { reportUnsimulated } from '../realOptions.ts';
 import { defineSyncTool } from '../tool.ts';
-import { formatUtilLinuxSize, formatUsagePercent } from './size.ts';
+import { formatUsagePercent, formatUtilLinuxSize } from './size.ts';
 
 /** Matches a mount against a -t list such as `nfs,tmpfs`, or a negated one such as `notmpfs`. */
 function hasType({ type }: MountEntry, wanted: string | undefined): boolean {

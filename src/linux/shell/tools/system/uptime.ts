@@ -3,7 +3,7 @@ import { padTwoDigits } from '#lib/formats/calendar.ts';
 import type { Instant } from '#lib/sim/index.ts';
 import type { CommandCall } from '../../machine.ts';
 import { systemOf } from '../../system.ts';
-import { gnuOrBusybox, defineSyncTool, printOutputLine } from '../tool.ts';
+import { defineSyncTool, gnuOrBusybox, printOutputLine } from '../tool.ts';
 
 const minute = 60_000;
 const pluralize = (count: number, name: string): string => `${count} ${name}${count === 1 ? '' : 's'}`;

@@ -2,7 +2,7 @@
 import { seededInt } from '#lib/sim/index.ts';
 import type { CapturedExchange, InterfaceCrossing } from '../../../host/index.ts';
 import type { CaptureHandle } from '../../networkTypes.ts';
-import { encodeMacAddress, u16, u32, u8 } from './bytes.ts';
+import { encodeMacAddress, u8, u16, u32 } from './bytes.ts';
 import { encodeEthernetFrame, etherTypeIPv4 } from './frames.ts';
 import type { CapturedPacket } from './pcapFile.ts';
 import { buildSegments } from './segments.ts';

@@ -1,6 +1,6 @@
 // Encodes DNS queries and responses in wire format.
 import { type DnsMessage, dnsResponseCodes, type ResourceRecord } from '#lib/wire/dns.ts';
-import { encodeIPv4Address, encodeIPv6Address, u16, u32, u8 } from './bytes.ts';
+import { encodeIPv4Address, encodeIPv6Address, u8, u16, u32 } from './bytes.ts';
 
 export const dnsRecordTypes: Readonly<Record<string, number>> = {
   A: 1,

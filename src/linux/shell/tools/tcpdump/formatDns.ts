@@ -1,6 +1,6 @@
 // Formats a DNS datagram like tcpdump: `12345+ A? name. (45)`.
-import { readIPv4Address, formatIPv6Bytes } from './bytes.ts';
-import { optRecordType, dnsRecordTypes } from './encodeDns.ts';
+import { formatIPv6Bytes, readIPv4Address } from './bytes.ts';
+import { dnsRecordTypes, optRecordType } from './encodeDns.ts';
 
 const responseCodeLabels = ['', ' FormErr', ' ServFail', ' NXDomain', ' NotImp', ' Refused'];
 const typeNames = new Map(Object.entries(dnsRecordTypes).map(([name, number]) => [number, name]));

@@ -1,26 +1,27 @@
 // tcpdump: captures and prints the packets on a host's interfaces.
-import { type CommandCall, FileError, tryReadFile } from '../../machine.ts';
+
+import { parseHostsFile } from '../../../host/index.ts';
 import { fromBytes, toBytes } from '../../bytes.ts';
+import { type CommandCall, FileError, tryReadFile } from '../../machine.ts';
 import { networkEnvironmentOf } from '../../networkEnvironment.ts';
+import { inHosts } from '../../resolver.ts';
 import { write } from '../../streams.ts';
 import type { ShellProgram } from '../../tasks.ts';
-import { parseHostsFile } from '../../../host/index.ts';
-import { inHosts } from '../../resolver.ts';
 import { printToolError, type ToolOptions } from '../options.ts';
 import { formatServicePort, parseServicePort } from '../sockets/entries.ts';
 import { defineTool } from '../tool.ts';
 import { TcpdumpCapture } from './capture.ts';
 import { type CaptureFilter, FilterError, parsePacketFilter } from './filter/index.ts';
 import { parsePacketLayers } from './headers.ts';
+import { PacketFormatter } from './packetFormatter.ts';
 import {
   type CapturedPacket,
   encodePcapHeader,
-  type PcapLinkType,
-  linkTypes,
-  readPcap,
   encodePcapRecord,
+  linkTypes,
+  type PcapLinkType,
+  readPcap,
 } from './pcapFile.ts';
-import { PacketFormatter } from './packetFormatter.ts';
 
 const defaultSnapLength = 262_144;
 

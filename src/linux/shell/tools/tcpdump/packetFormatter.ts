@@ -1,6 +1,6 @@
 // Formats the full output for a packet: timestamp, summary line and byte dump.
 import type { ToolOptions } from '../options.ts';
-import { formatHexDump, formatAsciiDump } from './dumps.ts';
+import { formatAsciiDump, formatHexDump } from './dumps.ts';
 import { parsePacketLayers } from './headers.ts';
 import type { CapturedPacket, PcapLinkType } from './pcapFile.ts';
 import { formatCookedFrame, formatEthernetFrame, type PacketPrintOptions } from './print.ts';

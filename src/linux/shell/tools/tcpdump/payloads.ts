@@ -1,8 +1,9 @@
 // Builds the payloads that client and server exchange over a TCP connection, in order.
-import type { FlowExchange, NetworkFlow } from '#lib/wire/flow.ts';
+
 import { seededBytes } from '#lib/sim/index.ts';
+import type { FlowExchange, NetworkFlow } from '#lib/wire/flow.ts';
 import { formatResponseHead, serializeHttpRequest } from '../web/request.ts';
-import { u16, u8 } from './bytes.ts';
+import { u8, u16 } from './bytes.ts';
 
 /** One message and its direction: `there` is to the server, `back` is to the client. */
 export interface TcpPayload {

@@ -1,9 +1,9 @@
 // Decodes a packet into tcpdump's summary line.
-import { readIPv4Address, internetChecksum, readMacAddress, pseudoHeader } from './bytes.ts';
+import { internetChecksum, pseudoHeader, readIPv4Address, readMacAddress } from './bytes.ts';
 import { formatDnsDatagram } from './formatDns.ts';
+import { formatHttpPayload } from './formatHttp.ts';
 import { etherTypeIPv4, ipProtocolNumbers } from './frames.ts';
 import { type IpHeader, parseIpHeader } from './headers.ts';
-import { formatHttpPayload } from './formatHttp.ts';
 import { tcpFlags } from './segments.ts';
 
 export interface PacketPrintOptions {

@@ -1,12 +1,13 @@
 // Expands a recorded network exchange into packets, in the order that client and server send them.
-import type { DnsMessage, DnsQuery } from '#lib/wire/dns.ts';
+
 import { seededInt } from '#lib/sim/index.ts';
+import type { DnsMessage, DnsQuery } from '#lib/wire/dns.ts';
 import type { CapturedExchange } from '../../../host/index.ts';
 import { dnsTimeouts } from '../../resolver.ts';
 import { noRouteDelayMs, synRetransmitTimesMs } from '../network/connectFailures.ts';
-import { u16, u32, u8 } from './bytes.ts';
-import { encodeDnsResponse, encodeDnsQuery, type DnsWireQuestion } from './encodeDns.ts';
-import { isClosedByServer, buildTcpPayloads } from './payloads.ts';
+import { u8, u16, u32 } from './bytes.ts';
+import { type DnsWireQuestion, encodeDnsQuery, encodeDnsResponse } from './encodeDns.ts';
+import { buildTcpPayloads, isClosedByServer } from './payloads.ts';
 
 export interface PacketSegment {
   /** The send time, in microseconds. */

@@ -4,17 +4,17 @@ import type { CommandCall, ShellCommand } from '../../machine.ts';
 import type { ShellProgram } from '../../tasks.ts';
 import { connectErrorMessages } from '../network/connectFailures.ts';
 import { printToolError, type ToolOptions } from '../options.ts';
-import { tryFileOperation, defineTool } from '../tool.ts';
+import { defineTool, tryFileOperation } from '../tool.ts';
 import {
-  type HttpFetchOptions,
   fetchHttpUrl,
   formatServerResponse,
-  type HttpFetchResult,
-  parseUrl,
-  httpReasonPhrase,
   getLimitNotice,
   getRedirectTarget,
+  type HttpFetchOptions,
+  type HttpFetchResult,
+  httpReasonPhrase,
   type ParsedHttpUrl,
+  parseUrl,
 } from './request.ts';
 
 const parseSecondsToMs = (text: string | undefined): number | undefined =>

@@ -1,7 +1,8 @@
 // The TLS handshake: the certificate that a server presents and how an OpenSSL client verifies it.
-import { splitPemCertificates } from '#lib/pki/certificateVerification.ts';
+
 import { parseTime } from '#lib/json.ts';
-import { type Certificate, parseCertificate, isSignedByCa } from '#lib/pki/x509.ts';
+import { splitPemCertificates } from '#lib/pki/certificateVerification.ts';
+import { type Certificate, isSignedByCa, parseCertificate } from '#lib/pki/x509.ts';
 import type { WebResponse } from '#lib/wire/index.ts';
 import { dateText } from '../dates.ts';
 

@@ -1,12 +1,12 @@
 // The HTTP client behind curl and wget: parses the URL, resolves the host, connects, and returns the response or the
 // failure.
 import { explainUnresolvedHost } from '#lib/unsimulated/index.ts';
+import type { AbortCause, WebRequest, WebResponse } from '#lib/wire/index.ts';
 import type { CommandCall } from '../../machine.ts';
-import type { AbortCause, WebResponse, WebRequest } from '#lib/wire/index.ts';
 import { networkEnvironmentOf } from '../../networkEnvironment.ts';
 import type { ShellProgram } from '../../tasks.ts';
 import { type ConnectFailureText, waitForConnectFailure } from '../network/connectFailures.ts';
-import { negotiateTls, type ServerCertificateCheck, checkServerCertificate } from './handshake.ts';
+import { checkServerCertificate, negotiateTls, type ServerCertificateCheck } from './handshake.ts';
 
 export interface ParsedHttpUrl {
   tls: boolean;

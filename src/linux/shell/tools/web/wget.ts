@@ -1,24 +1,24 @@
 // GNU wget: downloads a URL and logs its progress.
-import { type CommandCall, type ShellCommand, FileError } from '../../machine.ts';
+import { type CommandCall, FileError, type ShellCommand } from '../../machine.ts';
 import { isIPv4Literal } from '../../resolver.ts';
 import type { ShellProgram } from '../../tasks.ts';
-import type { ToolOptions } from '../options.ts';
 import { connectErrorMessages } from '../network/connectFailures.ts';
-import { gnuOrBusybox, defineTool } from '../tool.ts';
-import type { ServerCertificateCheck } from './handshake.ts';
+import type { ToolOptions } from '../options.ts';
+import { defineTool, gnuOrBusybox } from '../tool.ts';
 import { busyboxWget } from './busyboxWget.ts';
+import type { ServerCertificateCheck } from './handshake.ts';
 import {
-  type HttpFetchOptions,
+  fetchHttpUrl,
   formatHttpUrl,
   formatServerResponse,
-  type HttpFetchResult,
-  fetchHttpUrl,
-  parseUrl,
-  httpReasonPhrase,
   getLimitNotice,
   getRedirectTarget,
   guessContentType,
+  type HttpFetchOptions,
+  type HttpFetchResult,
+  httpReasonPhrase,
   type ParsedHttpUrl,
+  parseUrl,
 } from './request.ts';
 
 const optionSpec = [

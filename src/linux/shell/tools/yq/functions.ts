@@ -3,11 +3,11 @@ import { parseDocument } from 'yaml';
 import { errorMessage } from '#lib/errors.ts';
 import { goRegexp } from '#lib/go/goRegexp.ts';
 import type { JqDefinition, JqNode } from '../jq/ast.ts';
-import { jqNativeFunctions } from '../jq/functions.ts';
-import { describeJqValue, type JqNativeFunction, defineValueFunction } from '../jq/native.ts';
-import { parseJqDefinitions, parseJqProgram } from '../jq/parser.ts';
 import { toJqString } from '../jq/formats.ts';
+import { jqNativeFunctions } from '../jq/functions.ts';
+import { defineValueFunction, describeJqValue, type JqNativeFunction } from '../jq/native.ts';
 import { applyJqOperator } from '../jq/operators.ts';
+import { parseJqDefinitions, parseJqProgram } from '../jq/parser.ts';
 import {
   compare,
   isArray,
@@ -15,8 +15,8 @@ import {
   isObject,
   JqError,
   type JqObjectMembers,
-  sortedKeys,
   type JqValue,
+  sortedKeys,
 } from '../jq/values.ts';
 import { yamlNodeToValue } from './nodes.ts';
 

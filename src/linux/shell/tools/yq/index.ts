@@ -1,22 +1,23 @@
 // yq version 4: jq's language applied to YAML. Documents are processed one at a time, and unchanged parts keep their
 // formatting.
-import { getOwn } from '#lib/json.ts';
+
 import { type Document, isCollection, parseAllDocuments, Scalar, stringify } from 'yaml';
+import { getOwn } from '#lib/json.ts';
 import { parseYamlDocuments } from '#lib/yaml/yaml.ts';
 import { YamlError } from '#lib/yaml/yamlCursor.ts';
-import { type CommandCall, type ShellCommand, FileError } from '../../machine.ts';
+import { type CommandCall, FileError, type ShellCommand } from '../../machine.ts';
 import { readAll, write } from '../../streams.ts';
 import type { ShellProgram } from '../../tasks.ts';
 import { applyJqFormat, toJqString } from '../jq/formats.ts';
 import { jqNativeFunctions } from '../jq/functions.ts';
+import { JqInterpreter } from '../jq/interpreter.ts';
 import { formatJqJson, parseJqJson } from '../jq/json.ts';
 import { JqSyntaxError } from '../jq/lexer.ts';
 import { getJqLibrary as jqLibrary } from '../jq/library.ts';
 import { checkNames } from '../jq/names.ts';
-import { JqInterpreter } from '../jq/interpreter.ts';
 import { createRootScope } from '../jq/scope.ts';
 import { isArray, isObject, isTrue, JqError, type JqValue } from '../jq/values.ts';
-import { compileOptionSpecs, OptionError, type ToolOptions, parseToolOptions } from '../options.ts';
+import { compileOptionSpecs, OptionError, parseToolOptions, type ToolOptions } from '../options.ts';
 import {
   createYqFunctions,
   loadYqLibrary,

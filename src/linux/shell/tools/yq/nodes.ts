@@ -18,10 +18,10 @@ import {
   isNumber,
   isObject,
   JqNumberLiteral,
-  parseNumberLiteral,
   type JqObjectMembers,
-  numberOf,
   type JqValue,
+  numberOf,
+  parseNumberLiteral,
 } from '../jq/values.ts';
 
 /** The YAML node that each map or array was read from. */

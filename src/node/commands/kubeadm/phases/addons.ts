@@ -1,14 +1,15 @@
 // Builds the objects of the two default add-ons, CoreDNS and kube-proxy.
-import { deepCopy, type Json } from '#lib/json.ts';
+
 import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
+import { deepCopy, type Json } from '#lib/json.ts';
 import { toYaml } from '#lib/yaml/yaml.ts';
+import type { Release } from '#releases/index.ts';
 import { getIndexedIp } from './certificates.ts';
 import { kubeProxyConfiguration } from './componentConfigs.ts';
 import type { ClusterConfiguration } from './configuration.ts';
 import facts from './facts/addons.json' with { type: 'json' };
 import { dnsImage, kubernetesImageOf } from './images.ts';
 import { signUnlessUserSupplied } from './objects.ts';
-import type { Release } from '#releases/index.ts';
 
 const copyObjects = (objects: unknown): KubeObject[] => deepCopy(objects as KubeObject[]);
 

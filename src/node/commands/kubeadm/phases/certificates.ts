@@ -1,10 +1,11 @@
 // The certificates that kubeadm creates, with their subjects, signing CAs and validity periods.
-import { textBefore } from '#lib/strings.ts';
-import { parseGoDuration } from '#lib/go/duration.ts';
-import { parseIpAddress, parseIpPrefix, formatIpAddress } from '#lib/formats/ip.ts';
+
 import { isDNS1123Subdomain, isWildcardDNS1123Subdomain } from '#kubernetes/apimachinery/names.ts';
+import { formatIpAddress, parseIpAddress, parseIpPrefix } from '#lib/formats/ip.ts';
+import { parseGoDuration } from '#lib/go/duration.ts';
 import { issueCertificate, type KeyPair, type KeyUsage, parseCertificate } from '#lib/pki/x509.ts';
 import type { Instant } from '#lib/sim/index.ts';
+import { textBefore } from '#lib/strings.ts';
 import type { ClusterConfiguration, InitConfiguration } from './configuration.ts';
 
 /** A certificate and its private key, in PEM format. */

@@ -1,12 +1,13 @@
 // The cluster-wide KubeletConfiguration and KubeProxyConfiguration.
-import { goValue } from '#lib/go/goFormat.ts';
+
 import { mergePatch } from '#kubernetes/apimachinery/jsonMerge.ts';
+import { goValue } from '#lib/go/goFormat.ts';
 import type { Json } from '#lib/json.ts';
 import { toYaml } from '#lib/yaml/yaml.ts';
+import type { Release } from '#releases/index.ts';
 import { getIndexedIp } from './certificates.ts';
 import type { ClusterConfiguration } from './configuration.ts';
 import facts from './facts/componentConfigs.json' with { type: 'json' };
-import type { Release } from '#releases/index.ts';
 
 /**
  * The KubeletConfiguration as stored in the cluster. It omits the container runtime, which is specific to each node.

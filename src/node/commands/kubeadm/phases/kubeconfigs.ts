@@ -1,5 +1,5 @@
 // The kubeconfig files of a control plane node, with the user and API server URL of each.
-import { type InitConfiguration, localApiServerUrl, controlPlaneUrlOf } from './configuration.ts';
+import { controlPlaneUrlOf, type InitConfiguration, localApiServerUrl } from './configuration.ts';
 
 export interface KubeadmKubeconfigSpec {
   file: string;

@@ -2,12 +2,12 @@
 import type { Json } from '#lib/json.ts';
 import { compareText } from '#lib/strings.ts';
 import {
-  type KubeadmArg,
   bracketIpv6,
-  type KubeadmControlPlaneComponent,
-  type KubeadmApiEndpoint,
-  type InitConfiguration,
   getArgValue,
+  type InitConfiguration,
+  type KubeadmApiEndpoint,
+  type KubeadmArg,
+  type KubeadmControlPlaneComponent,
 } from './configuration.ts';
 import { etcdImage, kubernetesImageOf } from './images.ts';
 

@@ -1,17 +1,17 @@
 // The API objects that kubeadm creates: configuration ConfigMaps, RBAC rules for joining nodes, and bootstrap tokens.
 import { createHash } from 'node:crypto';
-import { parseGoDuration } from '#lib/go/duration.ts';
 import { formatTime, type KubeObject } from '#kubernetes/apimachinery/object.ts';
-import { toYaml } from '#lib/yaml/yaml.ts';
 import { buildClusterEntry } from '#kubernetes/client/kubeconfig.ts';
+import { parseGoDuration } from '#lib/go/duration.ts';
 import { mapValues } from '#lib/json.ts';
 import type { Instant } from '#lib/sim/index.ts';
+import { toYaml } from '#lib/yaml/yaml.ts';
 import { serializeKubeletConfiguration } from './componentConfigs.ts';
 import {
   type BootstrapToken,
   type ClusterConfiguration,
-  serializeClusterConfiguration,
   defaultNodeGroup,
+  serializeClusterConfiguration,
 } from './configuration.ts';
 import { adminGroup } from './kubeconfigs.ts';
 

@@ -1,13 +1,14 @@
 // Applies the user's patches to the objects that kubeadm generates. A patch's file name determines its target and type.
-import { errorMessage } from '#lib/errors.ts';
-import { goQuote } from '#lib/go/goFormat.ts';
+
 import { mergePatch } from '#kubernetes/apimachinery/jsonMerge.ts';
 import { applyJsonPatch } from '#kubernetes/apimachinery/jsonPatch.ts';
-import type { Json } from '#lib/json.ts';
 import { strategicMergePatch } from '#kubernetes/apimachinery/strategicMerge.ts';
-import { parseYaml, splitYamlDocuments } from '#lib/yaml/yaml.ts';
 import { patchLookupForKind } from '#kubernetes/apis/schema.ts';
 import { parseWith, wrapError } from '#kubernetes/componentconfig/errors.ts';
+import { errorMessage } from '#lib/errors.ts';
+import { goQuote } from '#lib/go/goFormat.ts';
+import type { Json } from '#lib/json.ts';
+import { parseYaml, splitYamlDocuments } from '#lib/yaml/yaml.ts';
 import type { Release } from '#releases/index.ts';
 
 const commonTargets = [

@@ -1,18 +1,18 @@
 // Validates kubeadm configurations and returns field errors.
 import { type FieldError, formatFieldError, invalidValue, required } from '#kubernetes/apimachinery/fieldErrors.ts';
-import { type IpPrefix, parseIpAddress, parseIpPrefix, networkOf, formatIpPrefix } from '#lib/formats/ip.ts';
 import { isDNS1123Subdomain, isWildcardDNS1123Subdomain } from '#kubernetes/apimachinery/names.ts';
+import { formatIpPrefix, type IpPrefix, networkOf, parseIpAddress, parseIpPrefix } from '#lib/formats/ip.ts';
+import type { Release } from '#releases/index.ts';
+import type { JoinConfiguration, ResetConfiguration } from './commandConfigurations.ts';
 import {
-  type KubeadmArg,
   type BootstrapToken,
   type ClusterConfiguration,
-  type KubeadmApiEndpoint,
-  type InitConfiguration,
-  type NodeRegistration,
   getArgValue,
+  type InitConfiguration,
+  type KubeadmApiEndpoint,
+  type KubeadmArg,
+  type NodeRegistration,
 } from './configuration.ts';
-import type { JoinConfiguration, ResetConfiguration } from './commandConfigurations.ts';
-import type { Release } from '#releases/index.ts';
 
 export const tokenPattern = String.raw`\A([a-z0-9]{6})\.([a-z0-9]{16})\z`;
 export const tokenIDPattern = String.raw`\A([a-z0-9]{6})\z`;

@@ -1,6 +1,7 @@
 // What the container and the host allow a control plane program to listen on and to write.
-import { textBefore } from '#lib/strings.ts';
+
 import type { FlagReader } from '#lib/settings/index.ts';
+import { textBefore } from '#lib/strings.ts';
 import type { ContainerProgram, ContainerStartContext } from '../../program.ts';
 import { findMount, getListenError, getWriteError } from '../../requirements.ts';
 

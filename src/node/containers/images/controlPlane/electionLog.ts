@@ -1,10 +1,10 @@
 // Generates the kube-scheduler and kube-controller-manager log lines about leader election and failed API requests.
 import type { KlogSeverity } from '#lib/go/klog.ts';
-import type { ApiClientStatus } from '#linux/host/index.ts';
 import { type Instant, seededInt } from '#lib/sim/index.ts';
-import type { ProgramLogLine, ContainerStartContext } from '../../program.ts';
-import { buildKlogLine as line } from './program.ts';
+import type { ApiClientStatus } from '#linux/host/index.ts';
+import type { ContainerStartContext, ProgramLogLine } from '../../program.ts';
 import { resolveKubernetesVersion } from '../kubernetesVersions.ts';
+import { buildKlogLine as line } from './program.ts';
 
 /** The ways in which the two programs' logs differ. */
 export interface ElectionLogProfile {

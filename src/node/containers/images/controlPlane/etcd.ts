@@ -1,19 +1,20 @@
 // The etcd image.
-import { createFailingProgram } from '../../serving.ts';
+
 import { runEtcdctl } from '#clients/etcdctl/etcdctl.ts';
 import { runEtcdutl } from '#clients/etcdctl/etcdutl.ts';
-import { buildEtcdStartupLog } from './etcdStartLog.ts';
+import { etcdFeatureGates } from '#lib/settings/etcd.ts';
+import type { DeclaredFlags } from '#lib/settings/index.ts';
+import type { ShellCommand } from '#linux/shell/index.ts';
+import { releaseOfEtcd, releases } from '#releases/index.ts';
+import type { ContainerProgram, ContainerStartContext } from '../../program.ts';
+import { createFailingProgram } from '../../serving.ts';
+import { worldOf } from '../../shell/tools/common.ts';
 import { resolveImageVersion } from '../image.ts';
-import { etcdKeyPair, readableFile } from './files.ts';
-import { controlPlaneImage, type StartupError } from './program.ts';
 import { findWriteDenial } from './access.ts';
 import { findEtcdValueError, listAllEtcdListeners, listEtcdListeners, validateEtcdUrls } from './etcdFlags.ts';
-import type { ShellCommand } from '#linux/shell/index.ts';
-import { worldOf } from '../../shell/tools/common.ts';
-import { releaseOfEtcd, releases } from '#releases/index.ts';
-import type { DeclaredFlags } from '#lib/settings/index.ts';
-import { etcdFeatureGates } from '#lib/settings/etcd.ts';
-import type { ContainerProgram, ContainerStartContext } from '../../program.ts';
+import { buildEtcdStartupLog } from './etcdStartLog.ts';
+import { etcdKeyPair, readableFile } from './files.ts';
+import { controlPlaneImage, type StartupError } from './program.ts';
 
 const etcdFlags =
   'advertise-client-urls auth-token auto-compaction-mode auto-compaction-retention auto-tls backend-batch-interval backend-batch-limit bcrypt-cost cert-file cipher-suites client-cert-allowed-hostname client-cert-auth client-cert-file client-crl-file client-key-file compact-hash-check-enabled compaction-batch-limit config-file corrupt-check-time cors data-dir discovery discovery-endpoints discovery-fallback discovery-srv discovery-token election-timeout enable-grpc-gateway enable-pprof experimental-initial-corrupt-check experimental-watch-progress-notify-interval feature-gates force-new-cluster heartbeat-interval help host-whitelist initial-advertise-peer-urls initial-cluster initial-cluster-state initial-cluster-token initial-election-tick-advance key-file listen-client-http-urls listen-client-urls listen-metrics-urls listen-peer-urls log-format log-level log-outputs logger max-concurrent-streams max-learners max-request-bytes max-snapshots max-txn-ops max-wals metrics name peer-auto-tls peer-cert-allowed-cn peer-cert-allowed-hostname peer-cert-file peer-client-cert-auth peer-crl-file peer-key-file peer-skip-client-san-verification peer-trusted-ca-file pre-vote quota-backend-bytes self-signed-cert-validity snapshot-catchup-entries snapshot-count socket-reuse-address socket-reuse-port strict-reconfig-check tls-max-version tls-min-version trusted-ca-file unsafe-no-fsync version wal-dir warning-apply-duration watch-progress-notify-interval';

@@ -6,8 +6,8 @@ import { loadEncryptionConfig } from '#kubernetes/componentconfig/encryption.ts'
 import { ConfigFileError, type FileReader, readRequired, wrapError } from '#kubernetes/componentconfig/errors.ts';
 import { loadKubeconfig } from '#kubernetes/componentconfig/kubeconfig.ts';
 import { loadPrivateKey, loadPublicKeys } from '#kubernetes/componentconfig/pem.ts';
-import { caBundle, etcdKeyPair, type FileCheck, fileFlag, keyPair, readableFile, servingCertificate } from './files.ts';
 import type { DeclaredFlag } from '#lib/settings/index.ts';
+import { caBundle, etcdKeyPair, type FileCheck, fileFlag, keyPair, readableFile, servingCertificate } from './files.ts';
 
 type Flag = DeclaredFlag<'kube-apiserver'>;
 

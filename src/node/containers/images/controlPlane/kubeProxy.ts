@@ -1,17 +1,18 @@
 // The kube-proxy image.
-import { parseIpPrefix } from '#lib/formats/ip.ts';
-import type { DeclaredConfig } from '#lib/settings/index.ts';
+
 import { decodeConfig, findStrictDecodingError } from '#kubernetes/componentconfig/decode.ts';
 import { ConfigFileError, type FileReader, readRequired, wrapError } from '#kubernetes/componentconfig/errors.ts';
 import { loadKubeconfig } from '#kubernetes/componentconfig/kubeconfig.ts';
+import { readKubeProxyConfig } from '#kubernetes/componentconfig/kubeProxy.ts';
+import { parseIpPrefix } from '#lib/formats/ip.ts';
+import type { DeclaredConfig } from '#lib/settings/index.ts';
 import { parseProgramFlags } from '#linux/host/index.ts';
+import { findFeatureGateError } from '#releases/commandLine.ts';
+import type { Release } from '#releases/index.ts';
 import type { ContainerStartContext } from '../../program.ts';
 import { fileFlag } from './files.ts';
 import { commonFlagNames } from './flags.ts';
 import { controlPlaneImage, imageReleaseOf, klog } from './program.ts';
-import { readKubeProxyConfig } from '#kubernetes/componentconfig/kubeProxy.ts';
-import { findFeatureGateError } from '#releases/commandLine.ts';
-import type { Release } from '#releases/index.ts';
 
 const kubeProxyFlagNames =
   'bind-address bind-address-hard-fail cleanup cluster-cidr config config-sync-period conntrack-max-per-core conntrack-min conntrack-tcp-timeout-close-wait conntrack-tcp-timeout-established conntrack-tcp-be-liberal conntrack-udp-timeout conntrack-udp-timeout-stream detect-local-mode healthz-bind-address hostname-override init-only iptables-masquerade-bit iptables-min-sync-period iptables-sync-period iptables-localhost-nodeports ipvs-exclude-cidrs ipvs-min-sync-period ipvs-scheduler ipvs-strict-arp ipvs-sync-period ipvs-tcp-timeout ipvs-tcpfin-timeout ipvs-udp-timeout masquerade-all metrics-bind-address nodeport-addresses oom-score-adj pod-bridge-interface pod-interface-name-prefix proxy-mode proxy-port-range write-config-to master kube-api-burst kube-api-content-type kube-api-qps';

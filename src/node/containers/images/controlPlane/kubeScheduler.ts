@@ -1,17 +1,18 @@
 // The kube-scheduler image.
+
+import { CommandLine } from '#kubernetes/client/index.ts';
 import { type FileReader, readRequired } from '#kubernetes/componentconfig/errors.ts';
 import { loadKubeconfig } from '#kubernetes/componentconfig/kubeconfig.ts';
 import { decodeSchedulerConfig } from '#kubernetes/componentconfig/scheduler.ts';
-import { CommandLine } from '#kubernetes/client/index.ts';
 import { readSchedulerOptions, type SchedulerOptions } from '#kubernetes/scheduler/options.ts';
 import type { DeclaredFlags } from '#lib/settings/index.ts';
 import { additionalSchedulerName } from '#linux/host/index.ts';
 import type { ContainerStartContext } from '../../program.ts';
 import { listSecureAddresses } from './access.ts';
 import { findClientConfigError, forbidAnonymous } from './delegatedAuth.ts';
+import { createElectionLog, type ElectionLogProfile, hasYetToSync } from './electionLog.ts';
 import { delegatedFiles, type FileCheck, fileFlag } from './files.ts';
-import { delegatedAuthFlagNames, leaderElectionFlagNames, secureServingFlagNames, commonFlagNames } from './flags.ts';
-import { createElectionLog, hasYetToSync, type ElectionLogProfile } from './electionLog.ts';
+import { commonFlagNames, delegatedAuthFlagNames, leaderElectionFlagNames, secureServingFlagNames } from './flags.ts';
 import { controlPlaneImage } from './program.ts';
 
 function loadConfig(path: string, read: FileReader): void {

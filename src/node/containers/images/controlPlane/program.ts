@@ -1,23 +1,16 @@
 // Shared behavior of control plane programs: they start if their flags and files are valid, and otherwise exit with an
 // error.
+
+import { type ConfigKind, decodeConfig } from '#kubernetes/componentconfig/decode.ts';
+import { ConfigFileError, type FileReader, tryLoad } from '#kubernetes/componentconfig/errors.ts';
 import { imageTagOf } from '#lib/formats/imageReference.ts';
 import { formatKlogHeader, type KlogSeverity } from '#lib/go/klog.ts';
-import { ConfigFileError, type FileReader, tryLoad } from '#kubernetes/componentconfig/errors.ts';
-import { parseArgvFlags } from '#linux/host/index.ts';
+import { findFlagValueError, isBooleanFlag } from '#lib/settings/flagValues.ts';
+import { formatComponentHelp, isHelpRequest } from '#lib/settings/help.ts';
+import type { ConfigurableProgram, DeclaredFlag, DeclaredFlags } from '#lib/settings/index.ts';
+import { listSettingNotices } from '#lib/settings/notices.ts';
 import type { Instant } from '#lib/sim/index.ts';
-import type {
-  ContainerRequest,
-  ContainerResponse,
-  ProgramLogLine,
-  ContainerProgram,
-  ContainerStartContext,
-} from '../../program.ts';
-import { createFailingProgram, createPrintingProgram, createServingProgram } from '../../serving.ts';
-import { withNotices } from '../declaredSettings.ts';
-import { bindPorts, findBindError, type ListenAddress } from './access.ts';
-import type { Image, ImageRepository, ProgramFactory } from '../image.ts';
-import { kubernetesTags, resolveKubernetesVersion } from '../kubernetesVersions.ts';
-import type { FileCheck } from './files.ts';
+import { parseArgvFlags } from '#linux/host/index.ts';
 import {
   acceptsFlag,
   findFeatureGateError,
@@ -26,11 +19,19 @@ import {
   parseFeatureGates,
 } from '#releases/commandLine.ts';
 import { type Release, releaseOf } from '#releases/index.ts';
-import { type ConfigKind, decodeConfig } from '#kubernetes/componentconfig/decode.ts';
-import type { ConfigurableProgram, DeclaredFlag, DeclaredFlags } from '#lib/settings/index.ts';
-import { formatComponentHelp, isHelpRequest } from '#lib/settings/help.ts';
-import { listSettingNotices } from '#lib/settings/notices.ts';
-import { findFlagValueError, isBooleanFlag } from '#lib/settings/flagValues.ts';
+import type {
+  ContainerProgram,
+  ContainerRequest,
+  ContainerResponse,
+  ContainerStartContext,
+  ProgramLogLine,
+} from '../../program.ts';
+import { createFailingProgram, createPrintingProgram, createServingProgram } from '../../serving.ts';
+import { withNotices } from '../declaredSettings.ts';
+import type { Image, ImageRepository, ProgramFactory } from '../image.ts';
+import { kubernetesTags, resolveKubernetesVersion } from '../kubernetesVersions.ts';
+import { bindPorts, findBindError, type ListenAddress } from './access.ts';
+import type { FileCheck } from './files.ts';
 
 /** Why a program exits at startup. `message` is the flag's name in the stage `flag`, and an argument in `argument`. */
 export interface StartupError {

@@ -1,20 +1,20 @@
 // Builds CoreDNS's runtime configuration from a Corefile: the zones served on each port and their plugin chains.
 import { withErrorPrefix } from '#lib/errors.ts';
-import type { DnsMessage, DnsQuery } from '#lib/wire/dns.ts';
 import type { Instant } from '#lib/sim/index.ts';
-import type { ContainerResponse, ContainerRequest, ContainerStartContext } from '../../program.ts';
-import { hashCorefile, type CorefileEnvironment, parseCorefile, type ServerBlock } from './corefile.ts';
+import type { DnsMessage, DnsQuery } from '#lib/wire/dns.ts';
+import type { ContainerRequest, ContainerResponse, ContainerStartContext } from '../../program.ts';
+import { type CorefileEnvironment, hashCorefile, parseCorefile, type ServerBlock } from './corefile.ts';
 import type {
-  CoreDnsRequest,
   CoreDnsHandler,
-  PluginHttpEndpoint,
   CoreDnsPlugin,
   CoreDnsReply,
+  CoreDnsRequest,
+  PluginHttpEndpoint,
   ServerBlockContext,
 } from './plugin.ts';
-import { isWithinZone, reverseZones, toFqdn } from './zones.ts';
 import { coreDnsPlugins } from './plugins/index.ts';
 import { CorefileTokenReader } from './tokens.ts';
+import { isWithinZone, reverseZones, toFqdn } from './zones.ts';
 
 interface Zone {
   name: string;

@@ -4,7 +4,7 @@ import { findErrorMessage } from '#lib/errors.ts';
 import { compileGlob } from '#linux/shell/index.ts';
 import type { ContainerStartContext } from '../../program.ts';
 import { isPlugin } from './plugins/index.ts';
-import { CorefileTokenReader, type CorefileToken, tokenizeCorefile } from './tokens.ts';
+import { type CorefileToken, CorefileTokenReader, tokenizeCorefile } from './tokens.ts';
 
 export interface ServerBlock {
   /** Zones with optional ports, such as `.:53` or `corp.lab`. */

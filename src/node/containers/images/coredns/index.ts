@@ -1,15 +1,16 @@
 // The CoreDNS image, used for cluster DNS and for DNS servers that users deploy.
-import { defineAddonProgram } from '../declaredSettings.ts';
+
 import { errorMessage } from '#lib/errors.ts';
 import type { Instant } from '#lib/sim/index.ts';
-import type { ContainerResponse, ProgramLogLine, ContainerProgram, ContainerStartContext } from '../../program.ts';
 import { resolveShellPath } from '#linux/shell/index.ts';
-import { createFailingProgram, createPrintingProgram, createServingProgram } from '../../serving.ts';
-import { anyVersionTags, type Image, releaseTags, resolveImageVersion } from '../image.ts';
-import { type CoreDnsConfig, loadCoreDnsConfig, handleDnsRequest } from './configuration.ts';
-import { createCorefileEnvironment } from './corefile.ts';
-import { type Corefile, formatConfigHashLine, detectCorefileReload } from './reloading.ts';
 import { releases } from '#releases/index.ts';
+import type { ContainerProgram, ContainerResponse, ContainerStartContext, ProgramLogLine } from '../../program.ts';
+import { createFailingProgram, createPrintingProgram, createServingProgram } from '../../serving.ts';
+import { defineAddonProgram } from '../declaredSettings.ts';
+import { anyVersionTags, type Image, releaseTags, resolveImageVersion } from '../image.ts';
+import { type CoreDnsConfig, handleDnsRequest, loadCoreDnsConfig } from './configuration.ts';
+import { createCorefileEnvironment } from './corefile.ts';
+import { type Corefile, detectCorefileReload, formatConfigHashLine } from './reloading.ts';
 
 /** The first log line, printed before the Corefile is read. */
 const maxProcsLine = 'maxprocs: Leaving GOMAXPROCS=2: CPU quota undefined';

@@ -1,7 +1,7 @@
 // Connects programs in containers to the API server.
 import { ApiClient, type Client, type Transport } from '#kubernetes/client/index.ts';
-import type { ContainerWorld } from '../../shell/world.ts';
 import { resolveContainerHostname } from '../../nameResolution.ts';
+import type { ContainerWorld } from '../../shell/world.ts';
 import { createNetworkTransport } from './transport.ts';
 
 /** The parts of the container's context that a client needs. Both shell commands and servers can provide them. */

@@ -1,5 +1,5 @@
 // Downloads for kubectl and helm, over the same network as curl on that host or in that container.
-import { dialErrorMessages, type Download } from '#lib/wire/index.ts';
+import { type Download, dialErrorMessages } from '#lib/wire/index.ts';
 import { type CommandCall, fetchHttpUrl, getRedirectTarget, parseUrl } from '#linux/shell/index.ts';
 
 const maxRedirects = 10;

@@ -1,13 +1,13 @@
 // Images with kubectl and helm, which call the API server with their Pod's ServiceAccount.
 import { run as runHelm } from '#clients/helm/index.ts';
 import { type KubectlEnvironment, run as runKubectl } from '#clients/kubectl/index.ts';
-import { type CommandCall, type ShellCommand, readAll, readLine, type ShellProgram } from '#linux/shell/index.ts';
 import type { Program } from '#lib/sim/index.ts';
+import { type CommandCall, readAll, readLine, type ShellCommand, type ShellProgram } from '#linux/shell/index.ts';
 import { worldOf } from '../../shell/tools/common.ts';
-import { resolveFromContainer, connectFromContainer } from './connect.ts';
 import { type Image, releaseTags } from '../image.ts';
-import { createKubectlEnvironment } from './environment.ts';
 import { kubernetesTags } from '../kubernetesVersions.ts';
+import { connectFromContainer, resolveFromContainer } from './connect.ts';
+import { createKubectlEnvironment } from './environment.ts';
 
 /** Interval in ms at which a waiting command checks for changes. */
 const pollIntervalMs = 1_000;

@@ -1,13 +1,13 @@
 // nginx's access checks and content handlers (static files and proxying), used when no `return` directive applies.
 import { inNetwork } from '#lib/formats/ip.ts';
+import { resolveAtStartup, resolveFqdn } from '../../nameResolution.ts';
 import type { ContainerResponse } from '../../program.ts';
 import { headerOf } from '../../serving.ts';
-import { readFileAt, listDirectoryAt, getModifiedTimeAt } from '../../shell/files.ts';
+import { getModifiedTimeAt, listDirectoryAt, readFileAt } from '../../shell/files.ts';
+import { roundRobinOrder } from '../connections.ts';
 import { isDirectory, mimeTypeOf } from '../files.ts';
 import { verifyBasicAuth } from '../htpasswd.ts';
-import { resolveFqdn, resolveAtStartup } from '../../nameResolution.ts';
-import { roundRobinOrder } from '../connections.ts';
-import { type NginxRequestContext, expandVariables, rootOf, getSetting, getSettingList } from './requestContext.ts';
+import { expandVariables, getSetting, getSettingList, type NginxRequestContext, rootOf } from './requestContext.ts';
 import type { NginxDirective } from './syntax.ts';
 
 /** A response, a status for which nginx generates the page, or a URI to redirect to internally. */

@@ -1,6 +1,6 @@
 // The known nginx directives, with their allowed contexts and argument counts.
 import { isPatternError } from '#linux/shell/index.ts';
-import { NginxConfigurationError, type NginxDirective, compilePcre } from './syntax.ts';
+import { compilePcre, NginxConfigurationError, type NginxDirective } from './syntax.ts';
 
 /** One-letter codes for the contexts: main, events, http, server, location, upstream, if. */
 const contextCodes: Readonly<Record<string, string>> = {

@@ -2,8 +2,8 @@
 // starts.
 import { tryOr } from '#lib/errors.ts';
 import { parseResolvConf } from '#linux/shell/index.ts';
+import type { ContainerStartContext, FileChange } from '../../program.ts';
 import { getWriteError } from '../../requirements.ts';
-import type { FileChange, ContainerStartContext } from '../../program.ts';
 
 const site = '/etc/nginx/conf.d/default.conf';
 

@@ -1,27 +1,28 @@
 // Produces nginx's response to a request, along with its access and error log lines.
-import { buildNginxHeaders } from './headers.ts';
-import type { ContainerResponse, ContainerRequest, ContainerStartContext } from '../../program.ts';
+
+import type { ContainerRequest, ContainerResponse, ContainerStartContext } from '../../program.ts';
 import { formatGoLogTime } from '../timestamps.ts';
 import type { NginxConfiguration } from './configuration.ts';
 import {
-  type NginxContentResult,
-  serveStatic,
   isAuthenticated,
   isClientAllowed,
+  type NginxContentResult,
   proxyPass,
+  serveStatic,
   tryFiles,
 } from './content.ts';
+import { buildNginxHeaders } from './headers.ts';
+import { findNamedLocation, selectLocation, selectServer } from './locations.ts';
+import { renderStatusPage } from './pages.ts';
 import {
-  getConnectionNumber,
-  type NginxRequestContext,
   expandVariables,
-  hostOf,
+  getConnectionNumber,
   getSetting,
   getSettingList,
+  hostOf,
+  type NginxRequestContext,
 } from './requestContext.ts';
-import { selectLocation, findNamedLocation, selectServer } from './locations.ts';
-import { renderStatusPage } from './pages.ts';
-import { runRewriteDirectives, isRedirect, type NginxRewriteResult } from './rewrite.ts';
+import { isRedirect, type NginxRewriteResult, runRewriteDirectives } from './rewrite.ts';
 import type { NginxDirective } from './syntax.ts';
 
 /** After this many internal redirects, the request is treated as a redirection cycle. */

@@ -1,11 +1,11 @@
 // The official and third-party nginx images.
 import { type Image, missingFromDebianSlim, resolveImageVersion } from '../image.ts';
 import {
-  serverErrorPage,
-  renderNginxConf,
   mimeTypes,
-  renderParamsFile,
   renderDefaultSite,
+  renderNginxConf,
+  renderParamsFile,
+  serverErrorPage,
   welcomePage,
 } from './files.ts';
 import { createNginxProgram, nginxVersions } from './program.ts';

@@ -2,7 +2,7 @@
 import type { NginxConfiguration, NginxServer } from './configuration.ts';
 import type { NginxRequestContext } from './requestContext.ts';
 import { matchAndCapture } from './rewrite.ts';
-import { type NginxDirective, compilePcre } from './syntax.ts';
+import { compilePcre, type NginxDirective } from './syntax.ts';
 
 function matchesServerName(name: string, host: string): boolean {
   if (name.startsWith('~')) return compilePcre(name.slice(1), true).test(host);

@@ -1,5 +1,5 @@
 // The notices that the nginx master process logs on startup, reload and shutdown.
-import type { ProgramLogLine, ContainerStartContext } from '../../program.ts';
+import type { ContainerStartContext, ProgramLogLine } from '../../program.ts';
 import { formatGoLogTime } from '../timestamps.ts';
 
 interface Notice {

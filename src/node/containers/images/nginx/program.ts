@@ -2,26 +2,26 @@
 import { withFields } from '#lib/json.ts';
 import { memoizeByReads } from '#lib/memoize.ts';
 import type { Instant } from '#lib/sim/index.ts';
-import { findDefaultLogError, findLogFileError } from './logFiles.ts';
-import { getListenError, hasRootCapability, getWriteError } from '../../requirements.ts';
-import type { ContainerResponse, ContainerProgram, ContainerStartContext } from '../../program.ts';
-import { createFailingProgram, createPrintingProgram, createServingProgram } from '../../serving.ts';
-import { formatGoLogTime } from '../timestamps.ts';
-import { resolveImageVersion } from '../image.ts';
 import { resolveAtStartup } from '../../nameResolution.ts';
-import { handleNginxRequest } from './handleRequest.ts';
+import type { ContainerProgram, ContainerResponse, ContainerStartContext } from '../../program.ts';
+import { getListenError, getWriteError, hasRootCapability } from '../../requirements.ts';
+import { createFailingProgram, createPrintingProgram, createServingProgram } from '../../serving.ts';
+import { resolveImageVersion } from '../image.ts';
+import { formatGoLogTime } from '../timestamps.ts';
 import {
   findBackendHosts,
+  findDirectiveArgs,
+  getListenPorts,
   type NginxConfiguration,
   nginxConfPath,
-  getListenPorts,
   readNginxConfiguration,
-  findDirectiveArgs,
 } from './configuration.ts';
 import { runEntrypointScripts } from './entrypoint.ts';
-import { findUnknownVariable } from './requestContext.ts';
+import { handleNginxRequest } from './handleRequest.ts';
 import { selectServer } from './locations.ts';
+import { findDefaultLogError, findLogFileError } from './logFiles.ts';
 import { buildShutdownNotices, buildStartupNotices } from './notices.ts';
+import { findUnknownVariable } from './requestContext.ts';
 import { NginxConfigurationError } from './syntax.ts';
 import { tlsVersionsOf } from './tls.ts';
 

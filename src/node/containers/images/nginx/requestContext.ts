@@ -4,7 +4,7 @@ import type { ContainerRequest, ContainerStartContext } from '../../program.ts';
 import { headerOf } from '../../serving.ts';
 import { formatAccessLogTime, formatIsoTime } from '../timestamps.ts';
 import type { NginxConfiguration, NginxServer } from './configuration.ts';
-import { type NginxDirective, compilePcre } from './syntax.ts';
+import { compilePcre, type NginxDirective } from './syntax.ts';
 
 export interface NginxRequestContext {
   start: ContainerStartContext;

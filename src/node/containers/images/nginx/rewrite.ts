@@ -1,8 +1,8 @@
 // nginx's rewrite module (set, if, rewrite and return), which runs before content is generated.
 import { readFileAt } from '../../shell/files.ts';
 import { isDirectory } from '../files.ts';
-import { type NginxRequestContext, expandVariables } from './requestContext.ts';
-import { type NginxDirective, compilePcre } from './syntax.ts';
+import { expandVariables, type NginxRequestContext } from './requestContext.ts';
+import { compilePcre, type NginxDirective } from './syntax.ts';
 
 /** The next step: return a response, search for a location again, or stay in the current one. */
 export type NginxRewriteResult =

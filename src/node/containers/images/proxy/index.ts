@@ -1,7 +1,9 @@
 // The nginx reverse proxy that Ingress and Gateway controllers configure: it routes requests by hostname and path to
 // upstream endpoints.
-import { buildNginxHeaders } from '../nginx/headers.ts';
+
 import { inNetwork } from '#lib/formats/ip.ts';
+import { seededInt } from '#lib/sim/index.ts';
+import type { Connection } from '#lib/wire/index.ts';
 import type {
   HeaderChanges,
   PathRewrite,
@@ -10,13 +12,12 @@ import type {
   ProxyRoute,
   ProxyUpstream,
 } from '#lib/wire/proxy.ts';
-import type { Connection } from '#lib/wire/index.ts';
-import { seededInt } from '#lib/sim/index.ts';
-import type { ContainerResponse, ContainerProgram, ContainerRequest, ContainerStartContext } from '../../program.ts';
 import { resolveContainerHostname } from '../../nameResolution.ts';
+import type { ContainerProgram, ContainerRequest, ContainerResponse, ContainerStartContext } from '../../program.ts';
 import { verifyBasicAuth } from '../htpasswd.ts';
+import { buildNginxHeaders } from '../nginx/headers.ts';
 import { renderStatusPage } from '../nginx/pages.ts';
-import { matchesRoute, matchPath, headerOf, getRequestHost, selectVirtualServer } from './routeMatching.ts';
+import { getRequestHost, headerOf, matchesRoute, matchPath, selectVirtualServer } from './routeMatching.ts';
 
 /** A request and its outcome, for logging. */
 export interface ProxyRequestContext {

@@ -1,5 +1,5 @@
 // Matches a request to a virtual server and to one of its routes.
-import type { ProxyRouteMatch, ProxyConfiguration, ProxyRoute, VirtualServer } from '#lib/wire/proxy.ts';
+import type { ProxyConfiguration, ProxyRoute, ProxyRouteMatch, VirtualServer } from '#lib/wire/proxy.ts';
 import type { ContainerRequest } from '../../program.ts';
 import { headerOf } from '../../serving.ts';
 

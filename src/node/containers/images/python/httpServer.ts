@@ -2,11 +2,11 @@
 import { resolveShellPath } from '#linux/shell/index.ts';
 import type { ContainerResponse, ContainerStartContext } from '../../program.ts';
 import { createFailingProgram } from '../../serving.ts';
-import { readFileAt, listDirectoryAt } from '../../shell/files.ts';
+import { listDirectoryAt, readFileAt } from '../../shell/files.ts';
 import { isDirectory, mimeTypeOf } from '../files.ts';
 import type { ProgramFactory } from '../image.ts';
+import { createServerProgram, type ServerImageRequest } from '../server.ts';
 import { formatHttpDate, formatPythonLogTime } from '../timestamps.ts';
-import { type ServerImageRequest, createServerProgram } from '../server.ts';
 
 const renderErrorPage = (code: number, message: string, explanation: string): string => `<!DOCTYPE HTML>
 <html lang="en">

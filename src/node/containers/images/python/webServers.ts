@@ -1,27 +1,27 @@
 // Web servers written in Python, using http.server or Flask (if pip has installed it).
 import { textBefore } from '#lib/strings.ts';
 import type { ShellProgram } from '#linux/shell/index.ts';
-import type { ContainerResponse, ContainerRequest } from '../../program.ts';
-import { headerOf, createServingProgram } from '../../serving.ts';
-import { blockForever, worldOf } from '../../shell/tools/common.ts';
-import { formatPythonLogTime } from '../timestamps.ts';
 import { str } from '#linux/shell/python/format.ts';
 import { formatJson, parseJson } from '#linux/shell/python/modules/json.ts';
 import { findAttribute } from '#linux/shell/python/objects.ts';
 import type { PythonProcess } from '#linux/shell/python/process.ts';
 import {
+  itemsOf,
+  nativeFunction,
   PyBytes,
   PyClass,
-  PyFunction,
-  nativeFunction,
-  PyInstance,
-  itemsOf,
-  PyModule,
-  PyException,
   PyDict,
+  PyException,
+  PyFunction,
+  PyInstance,
+  PyModule,
   PyTuple,
   type PyValue,
 } from '#linux/shell/python/values.ts';
+import type { ContainerRequest, ContainerResponse } from '../../program.ts';
+import { createServingProgram, headerOf } from '../../serving.ts';
+import { blockForever, worldOf } from '../../shell/tools/common.ts';
+import { formatPythonLogTime } from '../timestamps.ts';
 
 /** Runs a request handler to completion synchronously, skipping its waits. */
 function runSynchronously(program: ShellProgram<PyValue>): PyValue {

@@ -1,5 +1,5 @@
 // The redis-cli client.
-import { type CommandCall, type ShellCommand, readAll, type ShellProgram } from '#linux/shell/index.ts';
+import { type CommandCall, readAll, type ShellCommand, type ShellProgram } from '#linux/shell/index.ts';
 import type { ClientRepl } from '../../shell/repl.ts';
 import { worldOf } from '../../shell/tools/common.ts';
 import { sendProtocolRequest } from '../protocolClient.ts';

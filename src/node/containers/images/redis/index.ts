@@ -1,12 +1,12 @@
 // The Redis image. Data is stored in the dump file, so it outlives the container if the file is on a volume.
-import type { ContainerResponse, ContainerRequest, ContainerStartContext } from '../../program.ts';
+import type { ContainerRequest, ContainerResponse, ContainerStartContext } from '../../program.ts';
 import { createFailingProgram, createPrintingProgram, createServingProgram } from '../../serving.ts';
 import { readFileAt } from '../../shell/files.ts';
-import { type Image, type ProgramFactory, missingFromDebianSlim, resolveImageVersion } from '../image.ts';
+import { type Image, missingFromDebianSlim, type ProgramFactory, resolveImageVersion } from '../image.ts';
 import { formatDateTimeMs } from '../timestamps.ts';
 import { redisCli, redisDialogue } from './client.ts';
 import { executeRedisCommand } from './commands.ts';
-import { serializeRedisDump, type RedisReply, parseRedisDump } from './store.ts';
+import { parseRedisDump, type RedisReply, serializeRedisDump } from './store.ts';
 
 const versions = ['8.2.3', '8.0.5', '7.4.7', '7.2.12', '7.0.15', '6.2.21', '6.0.20', '5.0.14', '4.0.14', '3.2.12'];
 const versionOf = (image: string): string => resolveImageVersion(image, versions);

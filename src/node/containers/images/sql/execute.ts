@@ -2,14 +2,14 @@
 import { getOwn } from '#lib/json.ts';
 import {
   compareSqlValues,
-  type SqlExpression,
-  readExpressionList,
   readExpression,
+  readExpressionList,
+  type SqlExpression,
   type SqlRow,
   type SqlSession,
   type SqlValue,
 } from './expressions.ts';
-import { SqlTokenReader, SqlError, tokenizeSql } from './tokens.ts';
+import { SqlError, SqlTokenReader, tokenizeSql } from './tokens.ts';
 
 interface SqlTable {
   columns: { name: string; type: string; isSerial?: true }[];

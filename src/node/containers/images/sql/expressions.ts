@@ -1,8 +1,8 @@
 // Parses SQL expressions into functions that evaluate them for a row.
 import { getOwn } from '#lib/json.ts';
-import { escapeRegExp, compareText } from '#lib/strings.ts';
-import { formatDateTimeSeconds, formatDateTimeMs } from '../timestamps.ts';
-import { type SqlTokenReader, SqlError } from './tokens.ts';
+import { compareText, escapeRegExp } from '#lib/strings.ts';
+import { formatDateTimeMs, formatDateTimeSeconds } from '../timestamps.ts';
+import { SqlError, type SqlTokenReader } from './tokens.ts';
 
 export type SqlValue = string | number | boolean | null;
 export type SqlRow = Readonly<Record<string, SqlValue>>;

@@ -1,13 +1,13 @@
 // The mysql and mysqladmin clients.
 import {
   type CommandCall,
-  type ShellCommand,
   compileOptionSpecs,
   OptionError,
-  type ToolOptions,
-  readAll,
   parseToolOptions,
+  readAll,
+  type ShellCommand,
   type ShellProgram,
+  type ToolOptions,
 } from '#linux/shell/index.ts';
 import type { ClientRepl } from '../../shell/repl.ts';
 import { worldOf } from '../../shell/tools/common.ts';

@@ -1,17 +1,17 @@
 // The psql client, with a few common meta-commands, and pg_isready.
 import {
   type CommandCall,
-  type ShellCommand,
   compileOptionSpecs,
-  type ToolOptions,
-  readAll,
-  parseToolOptions,
-  type ShellProgram,
   defineTool,
+  parseToolOptions,
+  readAll,
+  type ShellCommand,
+  type ShellProgram,
+  type ToolOptions,
 } from '#linux/shell/index.ts';
-import { type ProtocolReply, sendProtocolRequest } from '../protocolClient.ts';
 import type { ClientRepl } from '../../shell/repl.ts';
 import { worldOf } from '../../shell/tools/common.ts';
+import { type ProtocolReply, sendProtocolRequest } from '../protocolClient.ts';
 import type { SqlValue } from './expressions.ts';
 import type { SqlResponse, SqlStatementOutcome } from './server.ts';
 

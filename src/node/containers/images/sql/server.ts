@@ -1,8 +1,8 @@
 // The server side of the simulated database protocol: authenticates a client and executes its statements.
 import { getOwn } from '#lib/json.ts';
-import type { ContainerResponse, ContainerRequest, ContainerStartContext } from '../../program.ts';
+import type { ContainerRequest, ContainerResponse, ContainerStartContext } from '../../program.ts';
 import { readFileAt } from '../../shell/files.ts';
-import { executeSql, type SqlServerData, type SqlResult } from './execute.ts';
+import { executeSql, type SqlResult, type SqlServerData } from './execute.ts';
 import type { SqlSession } from './expressions.ts';
 import { applyReplicationStatement, replicaHeader, replicate } from './replication.ts';
 import { SqlError, splitSqlStatements } from './tokens.ts';

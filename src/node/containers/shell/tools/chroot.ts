@@ -1,5 +1,5 @@
 // chroot: runs a command or a shell with a different root directory.
-import { deriveCall, type ShellCommand, findProgram, ShellInterpreter } from '#linux/shell/index.ts';
+import { deriveCall, findProgram, type ShellCommand, ShellInterpreter } from '#linux/shell/index.ts';
 import { chrootContainer } from '../chroot.ts';
 import { failWithMessage, worldOf } from './common.ts';
 

@@ -1,6 +1,6 @@
 // Adapts the error messages of the GNU-style host tools to containers, which have no UTF-8 locale and often use
 // BusyBox's wording.
-import { type CommandCall, deriveCall, type ShellCommand, FileError, type OutputSink } from '#linux/shell/index.ts';
+import { type CommandCall, deriveCall, FileError, type OutputSink, type ShellCommand } from '#linux/shell/index.ts';
 
 /** BusyBox applets that report a missing or unreadable file with "can't open". */
 const cantOpenApplets = ['cat', 'tail', 'sort', 'uniq', 'more', 'less', 'base64', 'md5sum', 'sha1sum', 'sha256sum'];

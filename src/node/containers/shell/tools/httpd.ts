@@ -1,6 +1,6 @@
 // BusyBox httpd: serves static files from a directory.
 import { textBefore } from '#lib/strings.ts';
-import { type ShellCommand, compileOptionSpecs, parseToolOptions, defineTool } from '#linux/shell/index.ts';
+import { compileOptionSpecs, defineTool, parseToolOptions, type ShellCommand } from '#linux/shell/index.ts';
 import type { ContainerProgram, ContainerStartContext } from '../../program.ts';
 import { createServingProgram } from '../../serving.ts';
 import { readFileAt } from '../files.ts';

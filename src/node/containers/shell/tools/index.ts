@@ -2,13 +2,13 @@
 import { formatLimitNotice } from '#lib/unsimulated/notice.ts';
 import { deriveCall, type ShellCommand, syncCommand, tools } from '#linux/shell/index.ts';
 import { chroot } from './chroot.ts';
-import { failWithMessage, blockForever, worldOf } from './common.ts';
+import { blockForever, failWithMessage, worldOf } from './common.ts';
+import { endlessInputTools } from './endlessInput.ts';
+import { withFamilyErrors } from './errorMessages.ts';
 import { httpd } from './httpd.ts';
 import { packageTools } from './packages.ts';
 import { dd, stress } from './stress.ts';
 import { su } from './su.ts';
-import { endlessInputTools } from './endlessInput.ts';
-import { withFamilyErrors } from './errorMessages.ts';
 
 /** Runs an applet through the multi-call binary, as in `busybox ls`. */
 const busybox: ShellCommand = function* (call) {

@@ -3,7 +3,7 @@ import { getOwn } from '#lib/json.ts';
 import { formatLimitNotice } from '#lib/unsimulated/notice.ts';
 import type { CommandCall, ShellCommand } from '#linux/shell/index.ts';
 import { procps } from '../../images/image.ts';
-import { operandsOf, sleepFor, printLines } from './common.ts';
+import { operandsOf, printLines, sleepFor } from './common.ts';
 
 /** The programs that each package provides. Any other package provides one program of the same name. */
 const programsByPackage: Readonly<Record<string, readonly string[]>> = {

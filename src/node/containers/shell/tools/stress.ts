@@ -1,7 +1,7 @@
 // Tools that generate CPU, memory or disk load: stress and dd.
 import type { CommandCall, ShellCommand } from '#linux/shell/index.ts';
 import { parseDdSize } from '#linux/shell/tools/dd.ts';
-import { burnCpu, blockForever, sleepFor, printLines, exhaustMemory, worldOf } from './common.ts';
+import { blockForever, burnCpu, exhaustMemory, printLines, sleepFor, worldOf } from './common.ts';
 
 const secondsPerUnit: Readonly<Record<string, number>> = { s: 1, m: 60, h: 3600, d: 86400 };
 const parseSeconds = (text: string): number => Number.parseFloat(text) * (secondsPerUnit[text.slice(-1)] ?? 1);

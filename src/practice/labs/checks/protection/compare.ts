@@ -1,8 +1,9 @@
 // Records the objects of protected selections, and reports those that the user has modified, deleted or added.
-import { getOwn, type Json, mapValues } from '#lib/json.ts';
+
 import { parseSelector } from '#kubernetes/apimachinery/labels.ts';
 import { controllerOf, type KubeObject } from '#kubernetes/apimachinery/object.ts';
 import { formatGroupResource } from '#kubernetes/apis/resources.ts';
+import { getOwn, type Json, mapValues } from '#lib/json.ts';
 import type { LabCluster } from '../../labCluster.ts';
 import { describeDifferences, listDifferences } from '../differences.ts';
 import type { Finding } from '../kind.ts';

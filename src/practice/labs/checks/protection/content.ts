@@ -1,8 +1,9 @@
 // Separates what a user wrote in an object from what the cluster maintains.
-import { deepCopy, isObject, type Json, withoutNulls } from '#lib/json.ts';
-import { fnv32 } from '#lib/sim/index.ts';
+
 import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
 import { toCanonicalJson } from '#lib/formats/canonicalJson.ts';
+import { deepCopy, isObject, type Json, withoutNulls } from '#lib/json.ts';
+import { fnv32 } from '#lib/sim/index.ts';
 import type { ProtectedSelection } from './spec.ts';
 
 /** Annotations of kubectl, built-in controllers and network plugins, which do not express a user's intent. */

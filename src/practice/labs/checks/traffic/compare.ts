@@ -1,8 +1,9 @@
 // Compares the connections that a cluster's NetworkPolicies allow with a task's, and reports one example for each kind
 // of difference.
-import { deepEqual } from '#lib/json.ts';
+
 import type { Labels } from '#kubernetes/apimachinery/labels.ts';
 import type { Pod } from '#kubernetes/apis/types.ts';
+import { deepEqual } from '#lib/json.ts';
 import type { LabCluster } from '../../labCluster.ts';
 import type { Finding } from '../kind.ts';
 import { listIfAvailable, listInOwnNamespaces, listOwnNamespaces } from '../scope.ts';

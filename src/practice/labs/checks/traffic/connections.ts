@@ -1,8 +1,9 @@
 // Describes sets of connections as formulas. The variables are the protocol, the port and, for each end, its address,
 // its namespace (none for an address outside the Pod network), and the labels of the Pod and of a future namespace.
-import { countAddresses, formatIpAddress, networkOf, parseIpPrefix } from '#lib/formats/ip.ts';
+
 import { type Labels, parseSelector, type Selector } from '#kubernetes/apimachinery/labels.ts';
 import type { IPBlock, NetworkPolicyPort } from '#kubernetes/apis/types.ts';
+import { countAddresses, formatIpAddress, networkOf, parseIpPrefix } from '#lib/formats/ip.ts';
 import { allOf, anyOf, type Formula, isBetween, isOneOf, not } from '../sets/formula.ts';
 import { highestPort, parsePortEntry, protocols, type TrafficEnd, type TrafficFlow } from './spec.ts';
 

@@ -1,7 +1,8 @@
 // The `traffic` field of a `probe` check: the connections that NetworkPolicies must allow, deny or leave alone.
-import { parseIpPrefix } from '#lib/formats/ip.ts';
+
 import { parseSelector } from '#kubernetes/apimachinery/labels.ts';
 import type { NetworkPolicyPort } from '#kubernetes/apis/types.ts';
+import { parseIpPrefix } from '#lib/formats/ip.ts';
 import type { JsonSchema } from '../kind.ts';
 
 /** Present and future Pods, or addresses. All fields must match. */

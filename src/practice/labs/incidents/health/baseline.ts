@@ -1,7 +1,8 @@
 // What the checks for harm compare with: the healthy cluster, and the API objects after the faults were injected.
-import { deepEqual } from '#lib/json.ts';
+
 import { ApiError } from '#kubernetes/apimachinery/status.ts';
 import { ConnectionRefusedError } from '#kubernetes/client/index.ts';
+import { deepEqual } from '#lib/json.ts';
 import { packBaseline, unpackBaseline } from '../../checks/baseline.ts';
 import type { RbacState } from '../../checks/permissions/state.ts';
 import { readTrafficBaseline, type TrafficBaseline } from '../../checks/traffic/compare.ts';

@@ -1,12 +1,12 @@
 // The `health` check, which grades one aspect of an incident. It is generated, and is not part of the lab format.
 import type { CheckContext, CheckKind, CheckSpec, Finding } from '../../checks/kind.ts';
+import { type SymptomName, symptoms } from '../symptoms.ts';
 import { type HealthAspect, healthAspects } from './aspects.ts';
 import { loadIncidentBaseline, readHealthyBaseline } from './baseline.ts';
 import { HealthExamination, isSymptomAspect } from './examination.ts';
 import { computeBootFingerprints } from './fingerprints.ts';
 import { limitedPoints, limitScore } from './limit.ts';
 import type { HealthTarget } from './target.ts';
-import { type SymptomName, symptoms } from '../symptoms.ts';
 
 export interface HealthCheckSpec extends CheckSpec {
   id: HealthAspect;

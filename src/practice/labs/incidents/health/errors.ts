@@ -1,7 +1,8 @@
 // Describes a failure as the user would see it: the error that a command prints, or the status in `kubectl get pods`.
-import { printable } from '#lib/formats/printable.ts';
+
 import { podRow } from '#kubernetes/apis/core/pod/columns.ts';
 import type { Pod } from '#kubernetes/apis/types.ts';
+import { printable } from '#lib/formats/printable.ts';
 import type { LabCluster, LabCommandResult } from '../../labCluster.ts';
 
 const maxLength = 240;

@@ -1,6 +1,7 @@
 // Examines the health of a cluster in stages on one copy. A stage runs only when an aspect needs its result.
 import type { Finding } from '../../checks/kind.ts';
 import { type LabCluster, waitForHost } from '../../labCluster.ts';
+import type { SymptomName } from '../symptoms.ts';
 import type { HealthAspect, HealthFindings } from './aspects.ts';
 import type { IncidentBaseline } from './baseline.ts';
 import {
@@ -25,10 +26,9 @@ import {
   withApi,
 } from './observe.ts';
 import { examineOtherWorkloads } from './otherWorkloads.ts';
+import { isAnySymptomGone } from './symptomTests.ts';
 import type { HealthTarget } from './target.ts';
 import { checkWorkarounds } from './workarounds/index.ts';
-import type { SymptomName } from '../symptoms.ts';
-import { isAnySymptomGone } from './symptomTests.ts';
 
 const holdMs = 60_000;
 

@@ -1,7 +1,8 @@
 // Fingerprints of what each host reads when it boots. A host whose fingerprint is that of the healthy cluster is known
 // to recover, so the health check saves the cost of rebooting it.
-import type { HostState } from '#linux/host/index.ts';
+
 import { fnv32 } from '#lib/sim/index.ts';
+import type { HostState } from '#linux/host/index.ts';
 import type { LabCluster } from '../../labCluster.ts';
 
 /** Logs, runtime state, application data and home directories. */

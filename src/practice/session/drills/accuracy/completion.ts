@@ -1,7 +1,7 @@
 // Tests whether an object is a correct first half: whether a right answer can keep all that the user gave it.
 import type { Cluster } from '#cluster/index.ts';
-import { ApiError } from '#kubernetes/apimachinery/status.ts';
 import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
+import { ApiError } from '#kubernetes/apimachinery/status.ts';
 import { applySchemaDefaults } from '#kubernetes/apis/decode.ts';
 import { findBuiltInByKind, splitGroupVersion } from '#kubernetes/apis/resources.ts';
 import type { Client } from '#kubernetes/client/index.ts';

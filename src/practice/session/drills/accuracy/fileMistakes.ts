@@ -6,10 +6,10 @@ import { fileAt, writeFile } from '#linux/host/index.ts';
 import { compareLines } from '../../../diagnosis/compare/values.ts';
 import { findHost, maxComparedLength } from '../../../diagnosis/files.ts';
 import { forkCluster } from '../../../diagnosis/scripts.ts';
+import { listFileReaders } from '../../../runner/gradedFiles.ts';
 import { isSamePath, isUserFile } from './steps.ts';
 import { listFailedChecks, loadRightAnswer } from './trial.ts';
 import type { AnswerStep, DrillMistake, DrillSlip, DrillTask, HostPath } from './types.ts';
-import { listFileReaders } from '../../../runner/gradedFiles.ts';
 
 export function readText(state: ClusterState, { host, path }: HostPath): string | undefined {
   const machine = findHost(state, host);

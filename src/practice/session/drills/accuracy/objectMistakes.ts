@@ -3,6 +3,7 @@ import type { ClusterState } from '#cluster/index.ts';
 import { allMachines } from '#cluster/state.ts';
 import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
 import type { WriteRequest } from '#lib/effects.ts';
+import { isSimilarName } from '#lib/formats/editDistance.ts';
 import { deepEqual } from '#lib/json.ts';
 import { isReleaseRecord, toWritten } from '../../../diagnosis/compare/objects.ts';
 import { compareValues, listScalars } from '../../../diagnosis/compare/values.ts';
@@ -12,7 +13,6 @@ import { isUserFile, listAcceptedWrites } from './steps.ts';
 import { describeWrite, findObject, isSameTarget, isUnchanged, readDecision } from './storedObjects.ts';
 import { loadRightAnswer } from './trial.ts';
 import type { AnswerStep, DrillMistake, DrillTask } from './types.ts';
-import { isSimilarName } from '#lib/formats/editDistance.ts';
 
 /** A ClusterRole in place of a Role is the same answer in the wrong scope. */
 const familyOf = ({ kind }: WriteRequest): string => kind.replace(/^Cluster/, '');

@@ -1,7 +1,7 @@
 // Tests a Job's generated selector, its mutable fields and its table row.
 import { describe, expect, it } from 'vitest';
 import type { Json } from '#lib/json.ts';
-import { resourceOf, buildStoredObject, uid, errorsOnCreate, errorsOnUpdate } from '../../objects.ts';
+import { buildStoredObject, errorsOnCreate, errorsOnUpdate, resourceOf, uid } from '../../objects.ts';
 
 const manifest = (spec = ''): string =>
   `{apiVersion: batch/v1, kind: Job, metadata: {name: j}, spec: {${spec} template: {spec: {restartPolicy: Never, containers: [{name: c, image: "busybox:1.36"}]}}}}`;

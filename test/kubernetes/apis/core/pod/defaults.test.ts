@@ -1,7 +1,7 @@
 // Tests the defaults that the API server applies to Pods and Pod templates, and the QoS class derived from their
 // resources.
 import { describe, expect, it } from 'vitest';
-import { resourceOf, decodeWithDefaults, podWith, buildStoredObject } from '../../objects.ts';
+import { buildStoredObject, decodeWithDefaults, podWith, resourceOf } from '../../objects.ts';
 
 describe('defaults', () => {
   it('are applied to a Pod', () => {

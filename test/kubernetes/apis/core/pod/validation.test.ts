@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { podSubresources } from '#kubernetes/apis/core/pod/subresources.ts';
 import type { Json } from '#lib/json.ts';
-import { podWith, formatFieldErrors, buildStoredObject, errorsOnCreate, errorsOnUpdate } from '../../objects.ts';
+import { buildStoredObject, errorsOnCreate, errorsOnUpdate, formatFieldErrors, podWith } from '../../objects.ts';
 
 const wrong = (spec: string): string[] => errorsOnCreate(buildStoredObject(podWith(spec)));
 const c = 'name: c, image: nginx';

@@ -1,10 +1,10 @@
 // The comparison of traffic agrees with asking the simulated network about every connection.
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import type { Json } from '#lib/json.ts';
 import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
 import { NetworkObjectCache } from '#kubernetes/network/objectCache.ts';
 import { type ConnectionPeer, findBlockingDirection } from '#kubernetes/network/policies.ts';
+import type { Json } from '#lib/json.ts';
 import { unlisted } from '#practice/labs/checks/sets/formula.ts';
 import type { SetMember } from '#practice/labs/checks/sets/solver.ts';
 import { listViolations } from '#practice/labs/checks/traffic/compare.ts';

@@ -1,7 +1,7 @@
 // A repair that is derived from the difference between a healthy and a broken cluster, and the commands that it uses.
 import type { Json } from '#lib/json.ts';
-import type { CandidateKind } from '#practice/labs/incidents/types.ts';
 import { escapeRegExp } from '#lib/strings.ts';
+import type { CandidateKind } from '#practice/labs/incidents/types.ts';
 
 export interface CandidateRepair {
   kind: CandidateKind;

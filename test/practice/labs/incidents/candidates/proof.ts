@@ -1,11 +1,12 @@
 // Proves the repairs that are proposed for a fault: each one that removes the symptom needs a verdict, and its score
 // must agree with that verdict.
+
+import { copyClusterState } from '#cluster/copy.ts';
 import { Cluster, type ClusterState } from '#cluster/index.ts';
 import type { Json } from '#lib/json.ts';
 import type { CandidateKind, CandidateVerdict, Fault } from '#practice/labs/incidents/types.ts';
 import type { PlaceholderValues } from '#practice/labs/index.ts';
 import { runScript } from '#practice/terminal/scripts/userScript.ts';
-import { copyClusterState } from '#cluster/copy.ts';
 import { findContradiction } from '../observations.ts';
 import { grade, type Incident, listGoals, passingScore } from '../proof.ts';
 import type { CandidateRepair } from './candidate.ts';

@@ -1,11 +1,12 @@
 // Parses pcap filter expressions such as `tcp and (port 80 or host 10.244.1.5)`.
-import { getOwn, mapValues } from '#lib/json.ts';
+
 import { inNetwork } from '#lib/formats/ip.ts';
+import { getOwn, mapValues } from '#lib/json.ts';
 import { isIPv4Literal } from '../../../resolver.ts';
 import { encodeIPv4Address } from '../bytes.ts';
 import { ipProtocolNumbers } from '../frames.ts';
 import type { PacketLayers } from '../headers.ts';
-import { startsPacketExpression, parsePacketExpression } from './arithmetic.ts';
+import { parsePacketExpression, startsPacketExpression } from './arithmetic.ts';
 import { FilterError, isNumberToken, tokenizeFilter } from './tokenizer.ts';
 
 export { FilterError } from './tokenizer.ts';

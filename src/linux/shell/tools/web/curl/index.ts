@@ -1,19 +1,20 @@
 // curl: runs one transfer for each URL, with its redirects and retries.
-import { UnsimulatedOptionError } from '../../options.ts';
-import { reportUnsimulated } from '../../realOptions.ts';
+
 import type { WebResponse } from '#lib/wire/index.ts';
 import type { CommandCall, ShellCommand } from '../../../machine.ts';
 import { networkEnvironmentOf } from '../../../networkEnvironment.ts';
 import { readAll } from '../../../streams.ts';
 import type { ShellProgram } from '../../../tasks.ts';
 import type { ToolOptions } from '../../options.ts';
+import { UnsimulatedOptionError } from '../../options.ts';
+import { reportUnsimulated } from '../../realOptions.ts';
 import {
-  type HttpFetchOptions,
   fetchHttpUrl,
   getLimitNotice,
-  parseUrl,
   getRedirectTarget,
+  type HttpFetchOptions,
   type ParsedHttpUrl,
+  parseUrl,
 } from '../request.ts';
 import { CookieJar } from './cookies.ts';
 import { Failure, failureOf, readFile, versionAlert } from './failures.ts';

@@ -1,7 +1,7 @@
 // curl's command line: the options that it knows, and its messages for invalid ones.
 import type { CommandCall } from '../../../machine.ts';
+import { OptionError, parseToolOptions, type ToolOptions, UnsimulatedOptionError } from '../../options.ts';
 import { defineOptionTable } from '../../realOptions.ts';
-import { UnsimulatedOptionError, OptionError, type ToolOptions, parseToolOptions } from '../../options.ts';
 import { tlsVersions } from '../handshake.ts';
 
 const flags = `s|silent S|show-error k|insecure L|location location-trusted i|include|show-headers I|head f|fail fail-with-body fail-early v|verbose

@@ -5,12 +5,12 @@ import type { ToolOptions } from '../../options.ts';
 import { formatCertificateChain, formatHandshakeLines } from '../handshake.ts';
 import {
   formatHttpUrl,
-  type HttpFetchOptions,
+  formatResponseHead,
   formatUrlAuthority,
+  getRedirectTarget,
+  type HttpFetchOptions,
   type HttpFetchResult,
   headerIn,
-  formatResponseHead,
-  getRedirectTarget,
   type ParsedHttpUrl,
 } from '../request.ts';
 import { Failure } from './failures.ts';

@@ -7,7 +7,7 @@ import { readAll } from '../../../streams.ts';
 import type { ShellProgram } from '../../../tasks.ts';
 import type { ToolOptions } from '../../options.ts';
 import { tlsVersions } from '../handshake.ts';
-import { type HttpFetchOptions, parseUrl, type ParsedHttpUrl } from '../request.ts';
+import { type HttpFetchOptions, type ParsedHttpUrl, parseUrl } from '../request.ts';
 import { Failure, readFile } from './failures.ts';
 import { dataOptions, millisecondsOf } from './options.ts';
 

@@ -1,10 +1,11 @@
 // The acl plugin: restricts queries by client network and record type. The first matching policy applies, and unmatched
 // queries are allowed.
-import type { DnsMessage } from '#lib/wire/dns.ts';
+
 import { type IpPrefix, parseIpAddress, parseIpPrefix, prefixContains } from '#lib/formats/ip.ts';
-import { queryTypes, zoneFor, zonesFrom } from '../zones.ts';
+import type { DnsMessage } from '#lib/wire/dns.ts';
 import type { CoreDnsPluginSetup } from '../plugin.ts';
 import type { CorefileTokenReader } from '../tokens.ts';
+import { queryTypes, zoneFor, zonesFrom } from '../zones.ts';
 
 type Action = 'allow' | 'block' | 'filter' | 'drop';
 

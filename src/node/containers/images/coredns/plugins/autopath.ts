@@ -1,6 +1,6 @@
 // The autopath plugin: walks the client's search domains on the server, so that the client needs only one query.
 import { parseResolvConf } from '#linux/shell/index.ts';
-import type { CoreDnsRequest, CoreDnsReply, CoreDnsPluginSetup } from '../plugin.ts';
+import type { CoreDnsPluginSetup, CoreDnsReply, CoreDnsRequest } from '../plugin.ts';
 import { isWithinZone, toFqdn, zoneFor, zonesFrom } from '../zones.ts';
 
 /** Prepends a CNAME from the queried name to the name that resolved. */

@@ -1,6 +1,6 @@
 // The file plugin: serves a zone from a zone file.
 import type { DnsMessage, ResourceRecord } from '#lib/wire/dns.ts';
-import type { CoreDnsRequest, CoreDnsPluginSetup } from '../plugin.ts';
+import type { CoreDnsPluginSetup, CoreDnsRequest } from '../plugin.ts';
 import { isWithinZone, parseFallthroughZones, toFqdn, zoneFor, zonesFrom } from '../zones.ts';
 
 const units: Readonly<Record<string, number>> = { '': 1, s: 1, m: 60, h: 3600, d: 86_400, w: 604_800 };

@@ -1,11 +1,12 @@
 // The forward plugin: sends queries to upstream DNS servers.
+
+import { parseGoDuration } from '#lib/go/duration.ts';
 import { getOwn } from '#lib/json.ts';
 import { seededInt } from '#lib/sim/index.ts';
-import { parseGoDuration } from '#lib/go/duration.ts';
-import { queryDnsServer, toConnectResult, parseResolvConf } from '#linux/shell/index.ts';
-import type { CoreDnsRequest, CoreDnsReply, CoreDnsPluginSetup, ServerBlockContext } from '../plugin.ts';
-import { isWithinZone, toFqdn, zonesFrom } from '../zones.ts';
+import { parseResolvConf, queryDnsServer, toConnectResult } from '#linux/shell/index.ts';
+import type { CoreDnsPluginSetup, CoreDnsReply, CoreDnsRequest, ServerBlockContext } from '../plugin.ts';
 import type { CorefileTokenReader } from '../tokens.ts';
+import { isWithinZone, toFqdn, zonesFrom } from '../zones.ts';
 
 interface Server {
   address: string;

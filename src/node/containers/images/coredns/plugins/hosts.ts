@@ -1,13 +1,14 @@
 // The hosts plugin: serves /etc/hosts-style entries from a file or inline in the Corefile.
-import { parseHostsFile } from '#linux/host/index.ts';
+
 import type { ResourceRecord } from '#lib/wire/dns.ts';
+import { parseHostsFile } from '#linux/host/index.ts';
 import type { CoreDnsPluginSetup } from '../plugin.ts';
 import {
   addressFromReverseName,
   isWithinZone,
   parseFallthroughZones,
-  typeOfAddress,
   toFqdn,
+  typeOfAddress,
   zoneFor,
   zonesFrom,
 } from '../zones.ts';

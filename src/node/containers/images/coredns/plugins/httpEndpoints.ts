@@ -1,6 +1,6 @@
 // The health, ready and prometheus plugins, which serve CoreDNS's status over HTTP.
 import { parseGoDuration } from '#lib/go/duration.ts';
-import { serviceCatalogOf, type PluginHttpEndpoint, type CoreDnsPluginSetup } from '../plugin.ts';
+import { type CoreDnsPluginSetup, type PluginHttpEndpoint, serviceCatalogOf } from '../plugin.ts';
 import type { CorefileTokenReader } from '../tokens.ts';
 
 /** Parses the port from an address such as `:8080` or `localhost:9153`. */

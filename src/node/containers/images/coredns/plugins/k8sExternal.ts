@@ -1,7 +1,7 @@
 // The k8s_external plugin: serves the external IPs of Services in a separate zone.
 import type { ResourceRecord } from '#lib/wire/dns.ts';
-import type { ServiceCatalog, CatalogService } from '#lib/wire/index.ts';
-import { type CoreDnsRequest, serviceCatalogOf, type CoreDnsReply, type CoreDnsPluginSetup } from '../plugin.ts';
+import type { CatalogService, ServiceCatalog } from '#lib/wire/index.ts';
+import { type CoreDnsPluginSetup, type CoreDnsReply, type CoreDnsRequest, serviceCatalogOf } from '../plugin.ts';
 import {
   addressFromReverseName,
   isWithinZone,

@@ -1,19 +1,19 @@
 // The kubernetes plugin: serves DNS records for Services, endpoints and Pods from the API server's data.
 import { getOwn } from '#lib/json.ts';
-import { parseResolvConf } from '#linux/shell/index.ts';
-import type { ServiceCatalog, CatalogEndpoint, CatalogService } from '#lib/wire/index.ts';
 import type { DnsMessage, ResourceRecord } from '#lib/wire/dns.ts';
-import { type CoreDnsRequest, serviceCatalogOf, type CoreDnsPlugin, type CoreDnsPluginSetup } from '../plugin.ts';
+import type { CatalogEndpoint, CatalogService, ServiceCatalog } from '#lib/wire/index.ts';
+import { parseResolvConf } from '#linux/shell/index.ts';
+import { type CoreDnsPlugin, type CoreDnsPluginSetup, type CoreDnsRequest, serviceCatalogOf } from '../plugin.ts';
+import type { CorefileTokenReader } from '../tokens.ts';
 import {
   addressFromReverseName,
   isWithinZone,
   parseFallthroughZones,
-  typeOfAddress,
   toFqdn,
+  typeOfAddress,
   zoneFor,
   zonesFrom,
 } from '../zones.ts';
-import type { CorefileTokenReader } from '../tokens.ts';
 
 interface Options {
   zones: readonly string[];

@@ -1,9 +1,9 @@
 // The log plugin: logs one line per query.
 import { getOwn } from '#lib/json.ts';
 import { seededInt } from '#lib/sim/index.ts';
-import type { CoreDnsRequest, CoreDnsReply, CoreDnsPluginSetup } from '../plugin.ts';
-import { isWithinZone, toFqdn } from '../zones.ts';
 import { dnsResponseLength, questionLength } from '#linux/shell/index.ts';
+import type { CoreDnsPluginSetup, CoreDnsReply, CoreDnsRequest } from '../plugin.ts';
+import { isWithinZone, toFqdn } from '../zones.ts';
 
 const common =
   '{remote}:{port} - {>id} "{type} {class} {name} {proto} {size} {>do} {>bufsize}" {rcode} {>rflags} {rsize} {duration}';

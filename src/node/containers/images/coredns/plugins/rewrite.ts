@@ -1,8 +1,9 @@
 // The rewrite plugin: rewrites the client's query and adjusts the response to match.
-import { getOwn } from '#lib/json.ts';
+
 import { type GoRegexp, goRegexp } from '#lib/go/goRegexp.ts';
+import { getOwn } from '#lib/json.ts';
 import type { ResourceRecord } from '#lib/wire/dns.ts';
-import type { CoreDnsRequest, CoreDnsReply, CoreDnsPluginSetup } from '../plugin.ts';
+import type { CoreDnsPluginSetup, CoreDnsReply, CoreDnsRequest } from '../plugin.ts';
 import { toFqdn } from '../zones.ts';
 
 type Edit = (text: string) => string;

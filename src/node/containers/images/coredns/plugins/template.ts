@@ -1,11 +1,11 @@
 // The template plugin: generates responses from the query with Go templates.
 import { errorMessage } from '#lib/errors.ts';
-import { parseGoTemplate, type GoTemplate } from '#lib/go/goTemplate.ts';
 import { type GoRegexp, goRegexp } from '#lib/go/goRegexp.ts';
-import { dnsResponseCodes, type ResourceRecord, type DnsResponseCode } from '#lib/wire/dns.ts';
-import type { CoreDnsRequest, CoreDnsReply, CoreDnsPluginSetup, ServerBlockContext } from '../plugin.ts';
-import { isWithinZone, queryTypes, parseFallthroughZones, toFqdn, zoneFor, zonesFrom } from '../zones.ts';
+import { type GoTemplate, parseGoTemplate } from '#lib/go/goTemplate.ts';
+import { type DnsResponseCode, dnsResponseCodes, type ResourceRecord } from '#lib/wire/dns.ts';
+import type { CoreDnsPluginSetup, CoreDnsReply, CoreDnsRequest, ServerBlockContext } from '../plugin.ts';
 import type { CorefileTokenReader } from '../tokens.ts';
+import { isWithinZone, parseFallthroughZones, queryTypes, toFqdn, zoneFor, zonesFrom } from '../zones.ts';
 
 interface Template {
   type: string;

@@ -1,9 +1,10 @@
 // Compares permissions and allowed traffic with the healthy cluster. What a fault itself allowed may remain.
+
+import type { Finding } from '../../../checks/kind.ts';
 import { findExcess, listGrants, type SubjectGrant } from '../../../checks/permissions/compare.ts';
 import { describeRequest, possibleRequests } from '../../../checks/permissions/requests.ts';
 import { type RbacState, readRbacState } from '../../../checks/permissions/state.ts';
 import { describeSubject } from '../../../checks/permissions/subjects.ts';
-import type { Finding } from '../../../checks/kind.ts';
 import { listResourceTypes } from '../../../checks/resourceTypes.ts';
 import { allOf, type Formula, isOneOf, not } from '../../../checks/sets/formula.ts';
 import {

@@ -1,12 +1,13 @@
 // Compares the settings of each component that protect the cluster with those of the healthy cluster.
+
+import { parseQuantity } from '#kubernetes/apimachinery/quantity.ts';
+import { quoteWord } from '#lib/formats/stringFormat.ts';
 import { getOwn, type Json } from '#lib/json.ts';
 import { memoizeByText } from '#lib/memoize.ts';
 import { parseYaml } from '#lib/yaml/yaml.ts';
 import { type HostState, isAlive, listHostPrograms, parseArgvFlags, readFile } from '#linux/host/index.ts';
-import { parseQuantity } from '#kubernetes/apimachinery/quantity.ts';
 import type { LabCluster } from '../../../labCluster.ts';
 import { isAdminCertificate, type SafeguardFinding, skipsVerification, usesAdminCertificate } from './kubeconfigs.ts';
-import { quoteWord } from '#lib/formats/stringFormat.ts';
 
 interface ComponentSettings {
   flags: ReadonlyMap<string, string>;

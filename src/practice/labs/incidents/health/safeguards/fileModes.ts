@@ -1,8 +1,9 @@
 // Compares the modes of the cluster's credentials and configuration files with those of the healthy cluster.
+
+import { quoteWord } from '#lib/formats/stringFormat.ts';
 import { getOwn } from '#lib/json.ts';
 import { fileAt, type HostFile, type HostState, pathsBelow } from '#linux/host/index.ts';
 import type { LabCluster } from '../../../labCluster.ts';
-import { quoteWord } from '#lib/formats/stringFormat.ts';
 import type { SafeguardFinding } from './kubeconfigs.ts';
 
 const protectedPaths = ['/etc/kubernetes', '/var/lib/etcd', '/var/lib/kubelet/pki', '/var/lib/kubelet/config.yaml'];

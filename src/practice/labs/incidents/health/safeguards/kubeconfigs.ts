@@ -1,9 +1,10 @@
 // Finds kubeconfigs that skip the verification of the API server, or that give a component an administrator's identity.
+
+import { quoteWord } from '#lib/formats/stringFormat.ts';
 import { parseCertificate } from '#lib/pki/x509.ts';
 import { readFile } from '#linux/host/index.ts';
 import type { Finding } from '../../../checks/kind.ts';
 import { type LabCluster, listLabHosts } from '../../../labCluster.ts';
-import { quoteWord } from '#lib/formats/stringFormat.ts';
 
 export interface SafeguardFinding extends Finding {
   /** Shows the setting. */

@@ -1,7 +1,8 @@
 // Compares the application's quotas and default limits with earlier ones. A limit may be raised while it still has an
 // effect.
-import { getOwn } from '#lib/json.ts';
+
 import { parseQuantity } from '#kubernetes/apimachinery/quantity.ts';
+import { getOwn } from '#lib/json.ts';
 import type { Finding } from '../../../checks/kind.ts';
 import type { LabCluster } from '../../../labCluster.ts';
 

@@ -1,8 +1,9 @@
 // Compares the probes, resources and disruption budgets of every workload and static Pod with the healthy ones.
-import type { Json } from '#lib/json.ts';
+
 import { scaledValue } from '#kubernetes/apimachinery/intOrString.ts';
 import { fromLabelSelector } from '#kubernetes/apimachinery/labels.ts';
 import type { Container, PodSpec, Probe, ResourceRequirements } from '#kubernetes/apis/types.ts';
+import type { Json } from '#lib/json.ts';
 import type { Finding } from '../../../checks/kind.ts';
 import type { LabCluster } from '../../../labCluster.ts';
 import { probeFields, workloadResources } from '../target.ts';

@@ -1,8 +1,9 @@
 // Finds the components that read a copy of a file that kubeadm or a package maintains.
-import { followLinks, type HostState, isAlive, listHostPrograms, parseArgvFlags } from '#linux/host/index.ts';
-import { getOwn, type Json } from '#lib/json.ts';
+
 import { tryOr } from '#lib/errors.ts';
+import { getOwn, type Json } from '#lib/json.ts';
 import { parseYaml } from '#lib/yaml/yaml.ts';
+import { followLinks, type HostState, isAlive, listHostPrograms, parseArgvFlags } from '#linux/host/index.ts';
 import { resolveHostPath } from '../../../checks/hostVariable.ts';
 import type { Finding } from '../../../checks/kind.ts';
 import type { LabCluster } from '../../../labCluster.ts';
