@@ -6,8 +6,8 @@ import { parseAst } from 'vitest/node';
 import { layers, modules, practiceLayers } from './modules.ts';
 
 const root = resolve(import.meta.dirname, '..');
-const longestFile = 400;
-const longestFunction = 60;
+const maxFileStatements = 300;
+const maxFunctionStatements = 60;
 
 interface Node {
   type: string;
@@ -254,16 +254,22 @@ it('the kubelet changes sandboxes and containers only through the runtime', () =
   expect(wrong).toEqual([]);
 });
 
+/** Sizes are counted in statements, so that line breaks, blank lines, comments, braces and imports cost nothing. */
+const countStatements = (nodes: readonly Node[]): number =>
+  nodes.filter(({ type }) => /^(?!Block|Import|Export).*(Statement|Declaration)$/.test(type)).length;
+
 describe('sizes', () => {
-  it(`no file has more than ${longestFile} lines`, () => {
-    expect(sources.filter(({ text }) => text.split('\n').length - 1 > longestFile).map(({ path }) => path)).toEqual([]);
+  it(`no file has more than ${maxFileStatements} statements`, () => {
+    expect(sources.filter(({ nodes }) => countStatements(nodes) > maxFileStatements).map(({ path }) => path)).toEqual(
+      [],
+    );
   });
 
-  it(`no function has more than ${longestFunction} lines`, () => {
+  it(`no function has more than ${maxFunctionStatements} statements`, () => {
     const wrong = sources.flatMap((source) =>
       source.nodes
         .filter((node) => /Function/.test(node.type) && node.body?.type === 'BlockStatement')
-        .filter((node) => lineOf(source, node.end) - lineOf(source, node.start) + 1 > longestFunction)
+        .filter((node) => countStatements(collectNodes(node.body)) > maxFunctionStatements)
         .map((node) => `${source.path}:${lineOf(source, node.start)}`),
     );
     expect(wrong).toEqual([]);
