@@ -8,7 +8,8 @@ const podStartTime = 10_000;
 
 /** Alternates between five keystrokes and a command until `isDone` returns true. */
 async function sample(terminal, isDone) {
-  const [keys, commands] = [[], []];
+  const keys = [];
+  const commands = [];
   do {
     keys.push(...(await terminal.sampleKeystrokes(5)));
     commands.push(await terminal.runCommand('kubectl get deployment web', 'AVAILABLE'));

@@ -98,7 +98,9 @@ const labIds = [
 ];
 
 export function labs(build) {
-  const [starts, checks, resets] = [[], [], []];
+  const starts = [];
+  const checks = [];
+  const resets = [];
   for (const id of labIds) {
     starts.push(build.measure(`cka-lab start ${id}`));
     checks.push(build.measure('cka-lab check', { status: 1 }));
@@ -204,7 +206,8 @@ export function resume(build) {
 
 /** `why` should take about as long as a check of the same broken cluster. */
 export function why(build) {
-  const [whys, checks] = [[], []];
+  const whys = [];
+  const checks = [];
   for (const id of [
     'ts-three-tier-chain',
     'ts-kubelet-stopped',
@@ -237,7 +240,8 @@ const mistakes = {
 
 /** Measures the first check after a mistake as a whole: loading, grading, the diagnosis and the output. */
 export function diagnosis(build) {
-  const [failed, passing] = [[], []];
+  const failed = [];
+  const passing = [];
   for (const [id, [from, to]] of Object.entries(mistakes)) {
     build.run(`cka-lab start ${id}`);
     const script = build.run('cka-lab solution --script').stdout;

@@ -7,7 +7,8 @@ import { compareBuilds, withApp } from './terminal.mjs';
 
 const historySizes = [300, 3000];
 /** Measuring starts two minutes after the last key, and includes the first time that the app keeps the cluster awake. */
-const [settlingTime, measuringTime] = [120_000, 150_000];
+const settlingTime = 120_000;
+const measuringTime = 150_000;
 
 /** FNV-1a, the checksum of an export. */
 const fnv32 = (text) =>
@@ -54,7 +55,8 @@ export function progress(build) {
     try {
       importHistory(own, tasks);
       const measure = (command) => median([0, 1, 2, 3, 4].map(() => own.run(`cka-lab ${command}`).cpu));
-      const [readiness, cpu] = [measure('readiness'), measure('progress')];
+      const readiness = measure('readiness');
+      const cpu = measure('progress');
       return { label: `progress : readiness, with ${tasks} tasks`, value: cpu / readiness, unit: 'x', cpu, aim: 1.5 };
     } finally {
       own.remove();
@@ -87,7 +89,8 @@ async function measureIdleApp({ label, build, command, ready, aim }) {
   return withApp(build, command, async (terminal) => {
     await terminal.waitFor(ready);
     await pause(settlingTime);
-    const [since, before] = [Date.now(), readCpuTime(terminal.child.pid)];
+    const since = Date.now();
+    const before = readCpuTime(terminal.child.pid);
     await pause(measuringTime);
     const cpu = readCpuTime(terminal.child.pid) - before;
     const rows = [{ label, value: (100 * cpu) / (Date.now() - since), unit: '%', cpu, aim }];

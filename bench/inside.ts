@@ -137,7 +137,8 @@ function benchmarkComponentsView(): Row[] {
   const client = cluster.client('kubectl', admin);
   createDeployment(cluster, 200);
   cluster.advance(cluster.now + 120_000);
-  const [cache, translations] = [new TraceStepCache(), loadTranslations('en')];
+  const cache = new TraceStepCache();
+  const translations = loadTranslations('en');
   const taken = Array.from({ length: 15 }, () => {
     const [pod] = client.list('pods', { namespace: 'default' });
     client.delete('pods', pod?.metadata.name ?? '', 'default');

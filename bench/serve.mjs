@@ -40,7 +40,8 @@ export async function realKubectl(build) {
   return withServer(build, (kubeconfig) => {
     const runReal = (line) => build.spawn('kubectl', [`--kubeconfig=${kubeconfig}`, ...line.split(' ')]);
     const compare = (label, count, lineFor) => {
-      const [real, builtIn] = [[], []];
+      const real = [];
+      const builtIn = [];
       for (let i = 0; i < count; i++) {
         real.push(build.compareWithNode(() => runReal(lineFor(`real${i}`))));
         builtIn.push(build.measure(`kubectl ${lineFor(`built-in${i}`)}`));

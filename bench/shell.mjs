@@ -5,7 +5,8 @@ import { median } from './build.mjs';
 import { solveOpenLab } from './commands.mjs';
 import { withApp } from './terminal.mjs';
 
-const [labCount, memoryLabCount] = [5, 50];
+const labCount = 5;
+const memoryLabCount = 50;
 /** Much less than any task takes, in milliseconds. The shell prepares the next lab meanwhile. */
 const readingTime = 5000;
 const prompt = 'candidate@base:~$';
@@ -66,7 +67,8 @@ export function shellMemory(build) {
       await runLine(terminal, `cka-lab start ${id} < /dev/null; kubectl get pods -A; cka-lab check`);
       sizes.push(Number(execFileSync('ps', ['-o', 'rss=', '-p', String(terminal.child.pid)])) / 1024);
     }
-    const [early, late] = [median(sizes.slice(10, 20)), median(sizes.slice(-10))];
+    const early = median(sizes.slice(10, 20));
+    const late = median(sizes.slice(-10));
     return [
       { label: 'memory during labs 11 to 20', value: early, unit: 'MB' },
       {

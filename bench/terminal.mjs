@@ -7,7 +7,8 @@ export const timeout = 120_000;
 /** The pause between keystrokes of a fast typist, in milliseconds. */
 const typingPause = 60;
 const size = { cols: 160, rows: 45 };
-const [clearLine, clearScreen] = ['\x15', '\x0c'];
+const clearLine = '\x15';
+const clearScreen = '\x0c';
 
 export const millisecondRow = (label, value, aim) => ({ label, value, unit: 'ms', aim });
 

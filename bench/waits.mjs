@@ -9,7 +9,8 @@ const aim = 150;
 /** Much less than any task takes, in milliseconds. */
 const readingTime = 5000;
 const keys = { f2: '\x1bOQ', f4: '\x1bOS', f7: '\x1b[18~', down: '\x1b[B', menu: '\x07' };
-const [prompt, solved] = [':~$', '✓ Solved'];
+const prompt = ':~$';
+const solved = '✓ Solved';
 
 const startNotice = 'Enter  Start';
 
@@ -136,7 +137,9 @@ function measureExamTasks(build) {
     await pause(readingTime);
     await terminal.send('\r', 'Esc Cancel');
     const first = await terminal.send('\r', prompt);
-    const [times, cpuTimes, keystrokes] = [[], [], []];
+    const times = [];
+    const cpuTimes = [];
+    const keystrokes = [];
     for (let n = 2; n <= 8; n++) {
       // The preparation of a further task starts as soon as a task is open.
       keystrokes.push(...(await terminal.sampleKeystrokes(15)));

@@ -43,7 +43,8 @@ function sliceColumns(text: string, from: number, to: number): string {
 
 /** Returns the part of the piece between two columns, as a list of at most one. */
 function cropPiece(piece: Piece, from: number, to: number): Piece[] {
-  const [start, end] = [Math.max(piece.start, from), Math.min(piece.end, to)];
+  const start = Math.max(piece.start, from);
+  const end = Math.min(piece.end, to);
   if (start >= end) return [];
   if (start === piece.start && end === piece.end) return [piece];
   return [{ start, end, text: sliceColumns(piece.text, start - piece.start, end - piece.start) }];

@@ -26,9 +26,11 @@ const palette = [
   '#6fd3e0',
   '#ffffff',
 ];
-const [defaultForeground, defaultBackground] = ['#d7dae0', '#1e2127'];
+const defaultForeground = '#d7dae0';
+const defaultBackground = '#1e2127';
 /** Size of a character cell. */
-const [width, height] = [8.4, 18];
+const width = 8.4;
+const height = 18;
 
 interface CellStyle {
   color: string;
@@ -105,7 +107,8 @@ function groupLines(frames: readonly SvgFrame[]): { start: number; end: number; 
  * last frame.
  */
 export function renderAnimatedSvg(frames: readonly SvgFrame[], columns: number, rows: number): string {
-  const [right, bottom] = [Math.ceil((columns + 4) * width), (rows + 2) * height];
+  const right = Math.ceil((columns + 4) * width);
+  const bottom = (rows + 2) * height;
   const timeOf = (index: number): number => frames.slice(0, index).reduce((sum, { seconds }) => sum + seconds, 0);
   const total = timeOf(frames.length);
   const percent = (index: number): string => `${((100 * timeOf(index)) / total).toFixed(2)}%`;

@@ -16,7 +16,8 @@ const generated = ['pkg', 'staging/src/k8s.io/apiextensions-apiserver/pkg', 'sta
 function textsByType(checkout: string): Map<string, Map<string, string>> {
   const types = new Map();
   for (const folder of generated) {
-    let [fields, field] = [new Map<string, string>(), ''];
+    let fields = new Map<string, string>();
+    let field = '';
     for (const line of readFileSync(join(checkout, folder, 'generated/openapi/zz_generated.openapi.go'), 'utf8').split(
       '\n',
     )) {

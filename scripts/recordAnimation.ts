@@ -68,7 +68,7 @@ async function waitForScreen(screen: Terminal, expected: RegExp): Promise<void> 
       '\n',
     );
   const deadline = Date.now() + 300_000;
-  for (let [last, text] = ['', read()]; text !== last || !expected.test(text); [last, text] = [text, read()]) {
+  for (let last = '', text = read(); text !== last || !expected.test(text); [last, text] = [text, read()]) {
     if (Date.now() > deadline) throw new Error(`timed out waiting for ${expected}\n${text}`);
     await sleep(100);
   }

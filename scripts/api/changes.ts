@@ -12,7 +12,8 @@ import { deriveTypeFacts } from './typeFacts.ts';
 const [release, oldRoot, newRoot] = process.argv.slice(2);
 if (!oldRoot || !newRoot) throw new Error('Usage: npx tsx scripts/api/changes.ts RELEASE_DIRECTORY_NAME OLD NEW');
 const directory = new URL(`${release}/api/`, releasesDirectory);
-const [findOld, findNew] = [openGoPackages(oldRoot), openGoPackages(newRoot)];
+const findOld = openGoPackages(oldRoot);
+const findNew = openGoPackages(newRoot);
 const { schemas } = readApiData(release);
 const isDerived = (name: string): boolean => /^io\.k8s\.(api|apimachinery\.pkg\.apis)\./.test(name);
 

@@ -70,7 +70,8 @@ export function createCertificateReplacer(
   });
   if (pairs.length === 0) return undefined;
   return (text) => {
-    let [result, end] = ['', 0];
+    let result = '';
+    let end = 0;
     for (const { index } of text.matchAll(certificateStart)) {
       const [before, now] = pairs.find(([pem]) => text.startsWith(pem, index)) ?? [];
       if (before === undefined) continue;

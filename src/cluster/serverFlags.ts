@@ -58,14 +58,13 @@ function flagsFrom(running: RunningProgram | undefined, fallback: Release): ApiS
   const flags = getProgramCommandLine<'kube-apiserver'>(running);
   const run = running && findProgramByArgv(running.host, running.arguments)?.run;
   const defaults = run ? upstreamDefaults : kubeadmDefaults;
-  const [policy, logPath] = [flags.file('audit-policy-file'), flags.text('audit-log-path')];
+  const policy = flags.file('audit-policy-file');
+  const logPath = flags.text('audit-log-path');
   // A log outside the container's mounts never reaches the host.
   const path = logPath && run?.config ? toHostPath(run, logPath) : logPath;
   const authorizationModes = flags.list('authorization-mode', defaults.authorization);
-  const [encryption, reloadsEncryption] = [
-    flags.file('encryption-provider-config'),
-    flags.isOn('encryption-provider-config-automatic-reload', false),
-  ];
+  const encryption = flags.file('encryption-provider-config');
+  const reloadsEncryption = flags.isOn('encryption-provider-config-automatic-reload', false);
   return {
     version,
     release: releaseOf(version),

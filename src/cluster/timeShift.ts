@@ -74,7 +74,8 @@ function withResignedClusterInfo({ etcd, profile }: ClusterState, renewed: Certi
     text === undefined
       ? []
       : profiles[profile].tokens.map((token): [string, string] => {
-          const [id, secret] = [textBefore(token, '.'), textAfterLast(token, '.')];
+          const id = textBefore(token, '.');
+          const secret = textAfterLast(token, '.');
           return [detachedSignature(text, id, secret), detachedSignature(renewed(text), id, secret)];
         });
   return (line) => pairs.reduce((known, [before, now]) => known.replaceAll(before, now), renewed(line));

@@ -29,7 +29,9 @@ function change(path: string, text = String(counter++)): void {
 
 /** Returns the parts that were generated, as opposed to copied. */
 async function build(reuse: Reuse, hasAllClusters = true): Promise<string[]> {
-  const [dist, out, id] = [join(root, 'dist'), join(root, 'out'), String(counter++)];
+  const dist = join(root, 'dist');
+  const out = join(root, 'out');
+  const id = String(counter++);
   const generate = async (parts: string[]): Promise<void> => {
     for (const [part, file] of Object.entries(outputs))
       if (parts.includes(part) && !existsSync(join(out, file))) writeFileSync(join(out, file), id);

@@ -50,7 +50,8 @@ it('each of several small changes at the same instant completes at once', () => 
 });
 
 it('deferring, pausing, saving and loading during a large change produce the same state', () => {
-  const [direct, paused] = [createCluster(), createCluster()];
+  const direct = createCluster();
+  const paused = createCluster();
   paused.cluster.reconcilesPerWrite = 0;
   for (const { client } of [direct, paused])
     client.create('deployments.apps', { metadata, spec: { replicas: 35, selector, template: template({}) } });

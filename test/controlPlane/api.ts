@@ -65,7 +65,8 @@ export class RealApi implements ClusterApi {
   constructor(kubeconfig: string) {
     const view = ['--kubeconfig', kubeconfig, 'config', 'view', '--minify', '--flatten', '-o', 'json'];
     const { clusters, users } = JSON.parse(execFileSync('kubectl', view, { encoding: 'utf8', stdio: 'pipe' }));
-    const [{ cluster }, { user }] = [clusters[0], users[0]];
+    const { cluster } = clusters[0];
+    const { user } = users[0];
     const decode = (data?: string): string | undefined => data && atob(data);
     this.identity = `${cluster.server} ${cluster['certificate-authority-data']}`;
     this.server = cluster.server;

@@ -109,7 +109,8 @@ async function compareTask(
   const solvedCluster = new Cluster(copyClusterState(state), false);
   runScript(solvedCluster, lab.solution);
   createLabWorld(solvedCluster).settle(solvedCluster.now + 60_000);
-  const [start, solved] = [apiOf(new Cluster(state, false)), apiOf(solvedCluster)];
+  const start = apiOf(new Cluster(state, false));
+  const solved = apiOf(solvedCluster);
   const isOwn = ({ metadata }: { metadata: { name: string } }): boolean => !builtIn.has(metadata.name);
   const namespaces = (await start.list('namespaces')).filter(isOwn).map(({ metadata }) => metadata.name);
   const reviews = listReviews(

@@ -74,11 +74,7 @@ export async function runStandIns(api: RealApi, signal: AbortSignal): Promise<vo
 
 /** Waits until nothing has been written for a moment. */
 export async function awaitQuiet(milliseconds = 200): Promise<void> {
-  for (
-    let [before, after] = ['', await readRevision()];
-    before !== after;
-    [before, after] = [after, await readRevision()]
-  )
+  for (let before = '', after = await readRevision(); before !== after; [before, after] = [after, await readRevision()])
     await sleep(milliseconds);
 }
 

@@ -222,7 +222,9 @@ export class SimulatedUser {
   }
 
   private answer(socket: Socket, words: readonly string[], input: string): void {
-    const [program = '', cwd = '', count = 0] = [words[0], words[1], Number(words[2])];
+    const program = words[0] ?? '';
+    const cwd = words[1] ?? '';
+    const count = Number(words[2]);
     const pairs = words.slice(3 + count).filter((pair) => pair.includes('='));
     const send = (kind: string) => (text: string) =>
       void socket.write(`${kind} ${Buffer.from(text).toString('base64')}\n`);

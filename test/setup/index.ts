@@ -17,7 +17,8 @@ export async function setup(project: TestProject): Promise<() => void> {
   await bundleForTests(project.config.root);
   project.onTestsRerun(() => bundleForTests(project.config.root));
   const directory = mkdtempSync(join(tmpdir(), 'cka-lab-tests-'));
-  const [home, clusters] = [join(directory, 'home'), join(directory, 'clusters')];
+  const home = join(directory, 'home');
+  const clusters = join(directory, 'clusters');
   for (const path of [home, clusters]) mkdirSync(path);
   project.provide('shipped', directory);
   replaceEnvironment(home);

@@ -165,7 +165,8 @@ export class ShellUser {
   }
 
   private async editInVim(edit: (text: string) => string): Promise<void> {
-    const [opened, edited] = [join(this.root, 'tmp', 'opened'), join(this.root, 'tmp', 'edited')];
+    const opened = join(this.root, 'tmp', 'opened');
+    const edited = join(this.root, 'tmp', 'edited');
     await this.waitUntil(() => this.screen.buffer.active.type === 'alternate');
     this.child?.write(`:call writefile(getline(1, '$'), '${opened}') | echo toupper('written')\r`);
     // Vim's queries precede this output. A response that is sent after Vim has exited would go to the shell.

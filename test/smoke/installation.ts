@@ -123,7 +123,8 @@ export function installOnWine(
 ): Installation {
   const home = createHome(root);
   const toWine = (path: string): string => `Z:${path.replaceAll('/', '\\')}`;
-  const [node, prefix] = [join(nodeDirectory, 'node.exe'), join(home, 'npm')];
+  const node = join(nodeDirectory, 'node.exe');
+  const prefix = join(home, 'npm');
   const outputCopy = join(root, 'console');
   const env = createEnvironment({
     // Wine keeps its drives here.
@@ -135,9 +136,11 @@ export function installOnWine(
   });
   // Node.js for Windows cannot open a Unix pipe, so the streams are files.
   const runNode = (args: readonly string[], input: string): CommandResult => {
-    const [inputFile, outputFile] = [join(root, 'input'), join(root, 'output')];
+    const inputFile = join(root, 'input');
+    const outputFile = join(root, 'output');
     writeFileSync(inputFile, input);
-    const [stdin, stdout] = [openSync(inputFile, 'r'), openSync(outputFile, 'w')];
+    const stdin = openSync(inputFile, 'r');
+    const stdout = openSync(outputFile, 'w');
     const { status, error } = spawnSync('wine', [node, ...args], { env, cwd: home, stdio: [stdin, stdout, stdout] });
     for (const descriptor of [stdin, stdout]) closeSync(descriptor);
     return { status, output: error?.message ?? readFileSync(outputFile, 'utf8') };

@@ -24,7 +24,8 @@ const unnamed: readonly string[] = ['database-password', 'stale-secret'];
 
 /** Returns the answer of `why`. */
 export function proveFault({ id, load }: Task, seed: number): Chain {
-  const [fault, lab] = [getFault(id), load(seed) as Incident];
+  const fault = getFault(id);
+  const lab = load(seed) as Incident;
   const start = prepareIncident(lab);
   expect(findContradiction(start.state, fault.observed, drawValuesOf(fault, seedOfFault(id) + seed))).toBeUndefined();
   expectSecretKept(lab, start);

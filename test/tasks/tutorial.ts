@@ -37,7 +37,8 @@ function listScrolledOff(tutorial: Tutorial, results: ProofResults): string[] {
       sharedRows -
       (step.live ? pictureRows : 0) -
       renderRows({ tutorial, step, status: { kind: 'done' }, done: 'here' }, english).length;
-    const [above, visible] = [rows.slice(0, -height).join(''), rows.slice(-height).join('')];
+    const above = rows.slice(0, -height).join('');
+    const visible = rows.slice(-height).join('');
     return [...step.explanation.matchAll(/`([^`]+)`/g)].flatMap(([, code = '']) =>
       above.includes(code) && !visible.includes(code) ? `${step.id}: ${code}` : [],
     );

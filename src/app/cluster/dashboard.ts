@@ -10,7 +10,8 @@ import { withLease } from './lease.ts';
  * The interval between metrics reads, one node at a time; metrics-server itself scrapes kubelets every 15 seconds. The
  * second, shorter interval applies until every node has been read once.
  */
-const [metricsInterval, initialMetricsInterval] = [5000, 200];
+const metricsInterval = 5000;
+const initialMetricsInterval = 200;
 
 const administrator = { kind: 'component', user: 'kubernetes-admin', groups: ['system:masters'] } as const;
 

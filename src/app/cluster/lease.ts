@@ -287,7 +287,8 @@ export class ClusterLease<State extends TimedState, Instance extends LeasedClust
       const result = runTransaction(this.directory, (transaction) => {
         const value = action(transaction);
         if (!this.isIncluded) return value;
-        const [packed, note] = [this.pack(this.cluster), this.clock.noteOf(this.cluster.now)];
+        const packed = this.pack(this.cluster);
+        const note = this.clock.noteOf(this.cluster.now);
         transaction.writeSaveFile(this.file, [JSON.stringify(note), ...packed]);
         markSaved = () => {
           this.markWritten(packed, note);

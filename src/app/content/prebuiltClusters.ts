@@ -32,7 +32,8 @@ const packagedFileOf = (key: string): string => fileURLToPath(new URL(`./profile
 const userFileOf = (key: string): string => join(buildCacheDirectory(), `${key}.json.br`);
 
 /** Brotli's parameter IDs. The build loads node:zlib on first use, which leaves out its `constants`. */
-const [quality, windowBits] = [1, 2];
+const quality = 1;
+const windowBits = 2;
 
 function writeLines(file: string, lines: readonly string[]): void {
   mkdirSync(dirname(file), { recursive: true });

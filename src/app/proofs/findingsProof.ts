@@ -67,7 +67,8 @@ const listWords = (value: Json): string[] =>
     : (String(value ?? '').match(/\w+([.-]\w+)*/g) ?? []);
 
 const listExclusive = (a: readonly string[], b: readonly string[]): string[] => {
-  const [inA, inB] = [new Set(a), new Set(b)];
+  const inA = new Set(a);
+  const inB = new Set(b);
   return [...inA, ...inB].filter((item) => inA.has(item) !== inB.has(item));
 };
 
@@ -87,7 +88,9 @@ function listDifferingWords({ path, old, current }: FieldDifference): string[] {
 
 /** An object that was created, deleted or recreated in only one state counts with its kind and its name. */
 function listStateDifferences(start: ClusterState, solved: ClusterState, wrong: ClusterState): StateDifference[] {
-  const [initial, old, current] = [readObjects(start), readObjects(solved), readObjects(wrong)];
+  const initial = readObjects(start);
+  const old = readObjects(solved);
+  const current = readObjects(wrong);
   const ofObjects = Object.keys({ ...old, ...current }).flatMap((key) => {
     const lifeOf = (object: Json): string =>
       !object || object.metadata?.deletionTimestamp

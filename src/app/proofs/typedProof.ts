@@ -46,7 +46,8 @@ export function proveTypedScript(
   const step = tutorialStepAt(tutorial, page);
   const cluster = new Cluster(start.state, false);
   const terminal = createTerminal(cluster, structuredClone(start.terminal));
-  const [problems, transcript]: [string[], string[]] = [[], []];
+  const problems: string[] = [];
+  const transcript: string[] = [];
   const tracker = new StepTracker(tutorial, step);
   let isDone = tracker.check(cluster);
   const wait = (milliseconds: number): void => {

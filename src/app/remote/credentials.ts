@@ -53,7 +53,8 @@ export function credentialSource(
   if (!access.server.startsWith('https:')) return { get: () => ({}) };
   if (user['auth-provider'])
     throw new SessionError(`no Auth Provider found for name ${JSON.stringify(user['auth-provider'].name)}`);
-  const [cert, key] = [readField(files, user, 'client-certificate'), readField(files, user, 'client-key')];
+  const cert = readField(files, user, 'client-certificate');
+  const key = readField(files, user, 'client-key');
   const fixed = {
     ...(cert && key ? { cert, key } : {}),
     ...(user.username ? { basic: Buffer.from(`${user.username}:${user.password ?? ''}`).toString('base64') } : {}),

@@ -14,7 +14,8 @@ export function* recordLineAsSteps(
   let command: PipedCommand | undefined;
   function* runStep(showInStep: typeof show): DriverProgram<number> {
     show = showInStep;
-    const [{ clusterId }, current] = [lease, command];
+    const { clusterId } = lease;
+    const current = command;
     while (lease.clusterId === clusterId && command === current) {
       const step = resume();
       if (step.done) {

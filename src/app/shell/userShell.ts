@@ -132,7 +132,8 @@ function wrapNestedShells(shell: string, directory: string, config: LabShellConf
 
 /** From now on, every switch of tasks updates the file. */
 function publishWorkspace(home: string, store: SessionStore): { label: string; follow: FollowConfig } {
-  const [workspace, work] = [workspacePath(resolve(home)), join(resolve(home), 'work')];
+  const workspace = workspacePath(resolve(home));
+  const work = join(resolve(home), 'work');
   const { label, place } = store.transact(() => {
     const found = findWorkspace(store);
     overwriteFile(workspace, formatWorkspace(found));

@@ -49,7 +49,8 @@ export function writeWholeFile(path: string, parts: readonly Uint8Array[], optio
 
 /** Removes temporary files left by processes that died before renaming them. */
 function removeDrafts(path: string): void {
-  const [directory, start] = [dirname(path), `${basename(path)}.`];
+  const directory = dirname(path);
+  const start = `${basename(path)}.`;
   for (const name of readdirSync(directory)) {
     const pid = name.startsWith(start) ? /^(\d+)\.draft$/.exec(name.slice(start.length))?.[1] : undefined;
     if (pid !== undefined && !processExists(Number(pid))) removeFile(join(directory, name));

@@ -66,7 +66,8 @@ function withRecordLock(home: string, action: () => void): void {
 
 function applyOperations(home: string, operations: readonly StagedOperation[]): void {
   for (const [index, { type, path, isOptional }] of operations.entries()) {
-    const [staged, target] = [stagedPath(home, index), join(home, path)];
+    const staged = stagedPath(home, index);
+    const target = join(home, path);
     if (type === 'directory') replaceContents(staged, target, isOptional);
     else if (existsSync(staged))
       tryUpdate(target, isOptional, () => {
@@ -119,7 +120,8 @@ function isDirectory(path: string): boolean {
 /** Keeps only the directories that `staged` also has. The others are emptied first, since one may be in use. */
 function removeOldEntries(staged: string, target: string, isOptional: boolean): void {
   for (const name of readdirSync(target)) {
-    const [replacement, path] = [join(staged, name), join(target, name)];
+    const replacement = join(staged, name);
+    const path = join(target, name);
     tryUpdate(path, isOptional, () => {
       if (isDirectory(path)) removeOldEntries(replacement, path, isOptional);
       if (!isDirectory(path) || !isDirectory(replacement)) removeTree(path);
@@ -129,7 +131,8 @@ function removeOldEntries(staged: string, target: string, isOptional: boolean): 
 
 function moveNewEntries(staged: string, target: string, isOptional: boolean): void {
   for (const name of readdirSync(staged)) {
-    const [from, to] = [join(staged, name), join(target, name)];
+    const from = join(staged, name);
+    const to = join(target, name);
     tryUpdate(to, isOptional, () => {
       if (!isDirectory(from) || !isDirectory(to)) return move(from, to, isOptional);
       moveNewEntries(from, to, isOptional);

@@ -34,6 +34,7 @@ export function keepRulesOfTask(lab: Lab, by: SaveOrigin): Lab {
 export function readRecordedTask(home: string, attempt: number): { lab: Lab; by: SaveOrigin } | undefined {
   const read = <Value>(name: string): Value | undefined =>
     ignoreErrors(() => decodeLine<Value>(readFileSync(join(attemptDirectory(home, attempt), name), 'utf8')));
-  const [header, setup] = [read<{ by: SaveOrigin }>('header'), read<AttemptSetup>('setup')];
+  const header = read<{ by: SaveOrigin }>('header');
+  const setup = read<AttemptSetup>('setup');
   return header && setup && { lab: setup.template, by: header.by };
 }

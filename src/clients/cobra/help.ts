@@ -94,10 +94,8 @@ export function formatStandardUsage(
   const command = facts.commands[path] as CommandFact;
   const whole = `${program} ${path}`.trimEnd();
   const children = subcommandsOf(facts, path);
-  const [below, topics] = [
-    children.filter((each) => !isTopic(facts, each)),
-    children.filter((each) => isTopic(facts, each)),
-  ];
+  const below = children.filter((each) => !isTopic(facts, each));
+  const topics = children.filter((each) => isTopic(facts, each));
   const shortOf = (each: string): string => facts.commands[each]?.short ?? '';
   const lines = [
     ...(command.use === '' ? [] : [synopsis(program, path, command)]),

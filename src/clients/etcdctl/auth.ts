@@ -93,7 +93,8 @@ const permissionTypes = ['READ', 'WRITE', 'READWRITE'];
 
 /** Builds the key range from the arguments and --prefix or --from-key. */
 function rangeOf({ flags }: CobraContext, [key = '', end]: readonly string[]): { key: string; range_end?: string } {
-  const [prefix, fromKey] = [flags.bool('prefix'), flags.bool('from-key')];
+  const prefix = flags.bool('prefix');
+  const fromKey = flags.bool('from-key');
   if (prefix && fromKey) throw badArguments('--from-key and --prefix flags are mutually exclusive');
   if (end !== undefined && (prefix || fromKey))
     throw badArguments(`unexpected endkey argument with --${prefix ? 'prefix' : 'from-key'} flag`);

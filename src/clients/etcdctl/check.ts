@@ -25,7 +25,8 @@ const duration = 60;
 const value = '\0'.repeat(1024);
 
 function formatProgressBar(columns: number): string {
-  const [before, after] = [`${duration} / ${duration} [`, '] 100.00% 1 p/s'];
+  const before = `${duration} / ${duration} [`;
+  const after = '] 100.00% 1 p/s';
   return `${before}${'-'.repeat(Math.max(columns - before.length - after.length - 1, 1))}>${after}\n`;
 }
 
@@ -76,10 +77,8 @@ export const checkPerf: CobraAction = function* (context) {
   const isBusy = requested > maxWritesPerSecond;
   const jitter = (most: number, subject: string): number =>
     seededInt(most, call.shell.machine.now(), networkEnvironmentOf(call).address, subject) / 1_000_000;
-  const [slowest, deviation] = [
-    (isBusy ? 0.6 : 0.02) + jitter(80_000, 'slowest'),
-    (isBusy ? 0.05 : 0.001) + jitter(2_000, 'deviation'),
-  ];
+  const slowest = (isBusy ? 0.6 : 0.02) + jitter(80_000, 'slowest');
+  const deviation = (isBusy ? 0.05 : 0.001) + jitter(2_000, 'deviation');
   const rate =
     Math.min(requested, maxWritesPerSecond) + (isBusy ? seededInt(200, call.shell.machine.now(), 'rate') : 0);
   if (errors.size > 0) print('FAIL: too many errors');

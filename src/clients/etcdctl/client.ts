@@ -48,7 +48,8 @@ function loadKeyPair(context: CobraContext, certPath: string, keyPath: string): 
   if (certPath === '' && keyPath === '') return undefined;
   if (certPath === '' || keyPath === '')
     throw badArguments(`KeyFile and CertFile must both be present[key: ${keyPath}, cert: ${certPath}]`);
-  const [certificate, key] = [readFile(context, certPath), readFile(context, keyPath)];
+  const certificate = readFile(context, certPath);
+  const key = readFile(context, keyPath);
   const fault = validateKeyPair(certificate, key);
   if (fault) throw badArguments(fault);
   return certificate;
@@ -69,7 +70,8 @@ function loadTlsConfig(context: CobraContext, prefix: string): TlsConfig | undef
 const formats = ['fields', 'json', 'protobuf', 'simple', 'table'];
 
 function loginOf({ flags }: CobraContext, prefix: string): EtcdctlClient['login'] {
-  const [user, password] = [flags.string(`${prefix}user`), flags.string(`${prefix}password`)];
+  const user = flags.string(`${prefix}user`);
+  const password = flags.string(`${prefix}password`);
   if (user === '') return undefined;
   if (password !== '') return { name: user, password };
   const [, name = user, more] = /^([^:]*):(.*)$/s.exec(user) ?? [];

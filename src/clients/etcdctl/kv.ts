@@ -41,7 +41,8 @@ export function getPrefixRangeEnd(prefix: string): string {
 
 /** Returns the key range selected by the arguments and --prefix or --from-key. */
 function rangeOf({ flags, args }: CobraContext): { key: string; range_end?: string } {
-  const [prefix, fromKey] = [flags.bool('prefix'), flags.bool('from-key')];
+  const prefix = flags.bool('prefix');
+  const fromKey = flags.bool('from-key');
   if (prefix && fromKey) throw badArguments('`--prefix` and `--from-key` cannot be set at the same time, choose one');
   const [key = '', end] = args.map(toByteString);
   if (end !== undefined && (prefix || fromKey))
@@ -59,7 +60,8 @@ const orders = ['ASCEND', 'DESCEND'] as const;
 const targets = { CREATE: 'CREATE', KEY: 'KEY', MODIFY: 'MOD', VALUE: 'VALUE', VERSION: 'VERSION' } as const;
 
 function sortingOf({ flags }: CobraContext): Pick<RangeRequest, 'sort_order' | 'sort_target'> {
-  const [order, target] = [flags.string('order'), flags.string('sort-by')];
+  const order = flags.string('order');
+  const target = flags.string('sort-by');
   const found = orders.find((each) => each === order.toUpperCase());
   if (order !== '' && !found) throw new CobraError(`bad sort order ${order}`, 4);
   if (target !== '' && !Object.hasOwn(targets, target.toUpperCase()))
@@ -71,8 +73,10 @@ function sortingOf({ flags }: CobraContext): Pick<RangeRequest, 'sort_order' | '
 }
 
 function revisionsOf({ flags }: CobraContext): Partial<RangeRequest> {
-  const [minCreate, maxCreate] = [flags.int('min-create-rev'), flags.int('max-create-rev')];
-  const [minMod, maxMod] = [flags.int('min-mod-rev'), flags.int('max-mod-rev')];
+  const minCreate = flags.int('min-create-rev');
+  const maxCreate = flags.int('max-create-rev');
+  const minMod = flags.int('min-mod-rev');
+  const maxMod = flags.int('max-mod-rev');
   if (maxCreate > 0 && minCreate > maxCreate)
     throw new CobraError(`getMinCreateRev(=${minCreate}) > getMaxCreateRev(=${maxCreate})`, 4);
   if (maxMod > 0 && minMod > maxMod) throw new CobraError(`getMinModRev(=${minMod}) > getMaxModRev(=${maxMod})`, 4);

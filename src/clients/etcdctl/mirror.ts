@@ -38,7 +38,9 @@ export const makeMirror: CobraAction = function* (context) {
   const renamed = (key: string): string => key.replace(prefix, () => (isBare ? '' : given || prefix));
   const range = { key: prefix || '\0', range_end: prefix === '' ? '\0' : getPrefixRangeEnd(prefix) };
   const now = (): number => call.shell.machine.now();
-  let [written, reported, next] = [0, now(), flags.int('rev')];
+  let written = 0;
+  let reported = now();
+  let next = flags.int('rev');
 
   function* write(changes: readonly Change[]): ShellProgram<void> {
     if (changes.length === 0) return;

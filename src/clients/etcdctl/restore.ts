@@ -85,7 +85,9 @@ export const restore: CobraAction = (context) => {
   const plan = parseRestoreOptions(context);
   checkURLs(plan);
   const resolve = (path: string): string => resolveShellPath(call.shell.cwd, path);
-  const [dataDir, walDir, snapDir] = [resolve(plan.dataDir), resolve(plan.walDir), resolve(plan.snapDir)];
+  const dataDir = resolve(plan.dataDir);
+  const walDir = resolve(plan.walDir);
+  const snapDir = resolve(plan.snapDir);
   if (files.stat(dataDir) && (files.names(dataDir)?.length ?? 1) > 0)
     throw new CobraError(`data-dir ${JSON.stringify(plan.dataDir)} not empty or could not be read`);
   if (flags.string('wal-dir') !== '' && files.stat(walDir))

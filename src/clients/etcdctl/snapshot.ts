@@ -39,7 +39,8 @@ export const save: CobraAction = function* (context) {
       interruptedExitCode,
     );
   const { files, now } = call.shell.machine;
-  const [path, part] = [call.shell.resolve(name), `${call.shell.resolve(name)}.part`];
+  const path = call.shell.resolve(name);
+  const part = `${call.shell.resolve(name)}.part`;
   const since = now.call(call.shell.machine);
   const logSnapshot = (caller: string, msg: string, fields: object = {}): void =>
     log(call, 'info', { caller: `snapshot/v3_snapshot.go:${caller}`, msg, ...fields });

@@ -51,11 +51,14 @@ export const formatSemanticVersion = ({ major, minor, patch, pre, metadata }: Se
 function comparePrerelease(left: string, right: string): number {
   if (left === right) return 0;
   if (left === '' || right === '') return left === '' ? 1 : -1;
-  const [a, b] = [left.split('.'), right.split('.')];
+  const a = left.split('.');
+  const b = right.split('.');
   for (let i = 0; i < Math.max(a.length, b.length); i++) {
-    const [x, y] = [a[i], b[i]];
+    const x = a[i];
+    const y = b[i];
     if (x === undefined || y === undefined) return x === undefined ? -1 : 1;
-    const [isNumber, isOther] = [/^\d+$/.test(x), /^\d+$/.test(y)];
+    const isNumber = /^\d+$/.test(x);
+    const isOther = /^\d+$/.test(y);
     if (isNumber !== isOther) return isNumber ? -1 : 1;
     const difference = isNumber ? Number(x) - Number(y) : byCodePoint(x, y);
     if (difference !== 0) return Math.sign(difference);

@@ -59,7 +59,8 @@ export function noteInstalledStandIns(call: HelmCall, { metadata, dependencies }
 
 /** Explains a version outside a stand-in's range, unless it is too far ahead to be a real one. */
 export function explainMissingVersion(listed: readonly ChartMetadata[], requested: string): string | undefined {
-  const [newest, oldest] = [listed[0], listed.at(-1)];
+  const newest = listed[0];
+  const oldest = listed.at(-1);
   const majorOf = (version: string): number => Number(/^v?(\d+)\.\d+\.\d+$/.exec(version)?.[1]);
   if (!newest || !isStandIn(newest) || !(majorOf(requested) <= majorOf(newest.version) + 1)) return undefined;
   const hint = `Use a version from ${oldest?.version} to ${newest.version}.`;

@@ -65,7 +65,8 @@ function listSchedulerErrors(leader: Leader, key: string, message: string): stri
     findLeaderDenial(leader, { verb, group: '', resource: 'pods', subresource, name, namespace: namespace ?? '' });
   const format = (source: string, text: string, error: string): string =>
     formatError(source, `${quote(text)} err=${quote(error)} logger="UnhandledError" pod=${quote(key)}`);
-  const [binding, status] = [deny('create', 'binding'), deny('patch', 'status')];
+  const binding = deny('create', 'binding');
+  const status = deny('patch', 'status');
   const updateErrors = status ? [format('schedule_one.go:1128', 'Error updating pod', status)] : [];
   if (status && message.includes('"pods/status"')) return updateErrors;
   const error = binding ? `running Bind plugin "DefaultBinder": ${binding}` : message;

@@ -109,7 +109,8 @@ function listPolicyHop(
 
 /** The hops by which a packet leaves a host's Pod network, or stays on its bridge. */
 function listLinkHops({ host, crossings }: Leg, isOnlyLeg: boolean): Hop[] {
-  const [inner, outer] = [crossings.at(-2), crossings.at(-1)];
+  const inner = crossings.at(-2);
+  const outer = crossings.at(-1);
   if (inner && outer?.tunnel && outer.direction === 'Out') {
     const range = inner.target.ip.replace(/\d+$/, '0/24');
     return [

@@ -118,7 +118,8 @@ function agent(image: string, old: boolean): Json {
 function podSpec(version: string, plugin: string, policies: boolean): Json {
   const image = `ghcr.io/flannel-io/flannel:${version}`;
   const old = isOlder(version);
-  const [from, to] = ['/etc/kube-flannel/cni-conf.json', '/etc/cni/net.d/10-flannel.conflist'];
+  const from = '/etc/kube-flannel/cni-conf.json';
+  const to = '/etc/cni/net.d/10-flannel.conflist';
   return {
     affinity: linux,
     hostNetwork: true,

@@ -236,7 +236,9 @@ function serveProjectUrl(project: Project, url: string): WebResponse | undefined
   const { repository, elsewhere = [], files = {} } = project;
   const below = (root: string): string | undefined =>
     url.startsWith(`${root}/${repository}/`) ? url.slice(root.length + repository.length + 2) : undefined;
-  const [page, text, asset] = [below(github), below(raw), below(assets)];
+  const page = below(github);
+  const text = below(raw);
+  const asset = below(assets);
   if (page?.startsWith('releases/')) return serveReleaseAsset(project, page.split('/').slice(1), false);
   if (page?.startsWith('raw/'))
     return serveRepositoryFile(project, page.slice(4)) && redirectTo(`${raw}/${repository}/${page.slice(4)}`);

@@ -258,7 +258,9 @@ export function verticalPodAutoscalerDefinitions(tag: string): KubeObject[] {
 }
 
 const read = ['get', 'list', 'watch'];
-const [admission, recommender, updater] = ['vpa-admission-controller', 'vpa-recommender', 'vpa-updater'] as const;
+const admission = 'vpa-admission-controller';
+const recommender = 'vpa-recommender';
+const updater = 'vpa-updater';
 
 const bind = (name: string, role: string, ...accounts: string[]): KubeObject => ({
   ...roleBinding(`system:${name}`, `system:${role}`, ['', '']),

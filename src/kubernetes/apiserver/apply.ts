@@ -227,7 +227,8 @@ export function handleServerSideApply(context: ResourceContext): ApiHandlerResul
   const { resource, info, server, request } = context;
   // A value that is not a string counts as missing.
   const textOf = (value: unknown): string => (typeof value === 'string' ? value : '');
-  const [apiVersion, kind] = [textOf(request.body?.apiVersion), textOf(request.body?.kind)];
+  const apiVersion = textOf(request.body?.apiVersion);
+  const kind = textOf(request.body?.kind);
   if (!apiVersion || !kind)
     throw badRequest(`invalid object type: ${['', ...apiVersion.split('/')].slice(-2).join('/')}, Kind=${kind}`);
   checkType(context);

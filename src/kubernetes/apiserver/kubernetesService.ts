@@ -8,7 +8,8 @@ import bootstrap from '../apis/facts/bootstrap.json' with { type: 'json' };
 import { parseServiceRanges } from '../apis/networking/servicecidr/ranges.ts';
 import type { Client, Component, ComponentContext, ObjectChange } from '../client/index.ts';
 
-const [name, namespace] = ['kubernetes', 'default'];
+const name = 'kubernetes';
+const namespace = 'default';
 const slices = 'endpointslices.discovery.k8s.io';
 export const kubernetesServiceControllerName = 'kubernetes-service-controller';
 export const kubernetesServiceKey = `${namespace}/${name}`;

@@ -172,11 +172,9 @@ function authenticateLegacyToken(
 ): TokenUser {
   const audiences = intersectAudiences([server.options.pki().issuer], targetAudiences);
   const namespace: string = claims[claim('namespace')];
-  const [secretName, name, uid] = [
-    claims[claim('secret.name')],
-    claims[claim('service-account.name')],
-    claims[claim('service-account.uid')],
-  ];
+  const secretName = claims[claim('secret.name')];
+  const name = claims[claim('service-account.name')];
+  const uid = claims[claim('service-account.uid')];
   const secret = find(server, 'secrets', namespace, secretName);
   if (!secret || secret.metadata.deletionTimestamp !== undefined) throw new Error('Token has been invalidated');
   if (Buffer.from(secret.data?.token ?? '', 'base64').toString() !== token)

@@ -174,7 +174,8 @@ export class ApiClient implements Client {
   /** Looks up a custom resource through API discovery. */
   private customResource(resource: string): Pick<ResourceDefinition, 'group' | 'version' | 'resource' | 'namespaced'> {
     const dot = resource.indexOf('.');
-    const [name, group] = [resource.slice(0, dot), resource.slice(dot + 1)];
+    const name = resource.slice(0, dot);
+    const group = resource.slice(dot + 1);
     const { preferredVersion, versions } = this.send<Json>('GET', `/apis/${group}`);
     // A version of a group may serve only some of its kinds.
     for (const { version } of [preferredVersion, ...versions]) {

@@ -53,7 +53,8 @@ export function loadCABundle(purpose: string, path: string, read: FileReader): v
 
 /** `purpose` is upstream's name for a pair that is reloaded when it changes, such as `serving-cert`. */
 export function loadKeyPair(certificatePath: string, keyPath: string, read: FileReader, purpose?: string): void {
-  const [certificate, key] = [readRequired(read, certificatePath), readRequired(read, keyPath)];
+  const certificate = readRequired(read, certificatePath);
+  const key = readRequired(read, keyPath);
   if (purpose && (certificate === '' || key === ''))
     throw new ConfigFileError(
       `missing content for serving cert ${JSON.stringify(`${purpose}::${certificatePath}::${keyPath}`)}`,

@@ -27,7 +27,8 @@ function pluginsFor({ multiPoint, filter, score }: PluginsConfig = {}): Schedule
     .filter(({ name }) => !isDisabled(multiPoint, name))
     .map((plugin) => {
       const weight = (score?.enabled ?? []).find((each) => each.name === plugin.name)?.weight;
-      const [withoutFilter, withoutScore] = [isDisabled(filter, plugin.name), isDisabled(score, plugin.name)];
+      const withoutFilter = isDisabled(filter, plugin.name);
+      const withoutScore = isDisabled(score, plugin.name);
       if (!withoutFilter && !withoutScore && !weight) return plugin;
       return {
         ...plugin,

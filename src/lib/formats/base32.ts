@@ -3,7 +3,9 @@
 const letters = 'ABCDEFGHIJKLMNOPQRSTUVWXYZ234567';
 
 export function base32(bytes: Uint8Array): string {
-  let [out, value, bits] = ['', 0, 0];
+  let out = '';
+  let value = 0;
+  let bits = 0;
   for (const byte of bytes) {
     value = (value << 8) | byte;
     for (bits += 8; bits >= 5; bits -= 5) out += letters[(value >>> (bits - 5)) & 31];
@@ -16,7 +18,8 @@ export function base32(bytes: Uint8Array): string {
 /** Decodes complete bytes and ignores leftover bits. */
 export function fromBase32(text: string): Uint8Array {
   const out: number[] = [];
-  let [value, bits] = [0, 0];
+  let value = 0;
+  let bits = 0;
   for (const char of text.replace(/=+$/, '')) {
     value = ((value << 5) | letters.indexOf(char)) & 0xffff;
     bits += 5;

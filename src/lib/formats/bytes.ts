@@ -59,7 +59,8 @@ const isBinaryString = (text: string): boolean =>
 export function toBytes(text: string): Uint8Array {
   if (!stray.test(text)) return isBinaryString(text) ? Buffer.from(text, 'latin1') : encoder.encode(text);
   const bytes = Buffer.allocUnsafe(3 * text.length);
-  let [from, length] = [0, 0];
+  let from = 0;
+  let length = 0;
   for (const { index } of text.matchAll(strays)) {
     if (index > from) length += bytes.write(text.slice(from, index), length);
     bytes[length++] = text.charCodeAt(index) - surrogateBase;

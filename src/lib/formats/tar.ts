@@ -89,7 +89,9 @@ export function unpackTarFiles(bytes: string): TarFile[] {
     const size = Number.parseInt(textAt(head, 124, 12), 8) || 0;
     if (at + block + size > bytes.length || textAt(head, 257, 5) !== 'ustar')
       throw new TarError('archive/tar: invalid tar header');
-    const [prefix, name, kind] = [textAt(head, 345, 155), textAt(head, 0, 100), head[156]];
+    const prefix = textAt(head, 345, 155);
+    const name = textAt(head, 0, 100);
+    const kind = head[156];
     const whole = fromBytes(prefix ? `${prefix}/${name}` : name);
     if (kind === '0' || kind === '\0' || kind === '5') {
       const directory = kind === '5' || whole.endsWith('/');

@@ -21,7 +21,8 @@ export function parseTraefikFlags(argv: readonly string[]): TraefikFlags {
     if (name) flags.set(name.toLowerCase(), value);
   }
   const entryPoints = [...flags].flatMap(([flag, address]): TraefikEntryPoint[] => {
-    const [name, port] = [/^entrypoints\.([^.]+)\.address$/.exec(flag)?.[1], /:(\d+)(\/tcp)?$/.exec(address)?.[1]];
+    const name = /^entrypoints\.([^.]+)\.address$/.exec(flag)?.[1];
+    const port = /:(\d+)(\/tcp)?$/.exec(address)?.[1];
     return name && port
       ? [{ name, port: Number(port), tls: flags.get(`entrypoints.${name}.http.tls`) === 'true' }]
       : [];

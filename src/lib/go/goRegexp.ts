@@ -33,7 +33,8 @@ function* matchesIn(compiled: RE2JS, text: string): Generator<Match> {
   const matcher = compiled.matcher(text);
   let last = -1;
   while (matcher.find()) {
-    const [start, end] = [matcher.start(), matcher.end()];
+    const start = matcher.start();
+    const end = matcher.end();
     if (start === end && start === last) continue;
     last = end;
     yield { start, end, groups: Array.from({ length: compiled.groupCount() + 1 }, (_, i) => matcher.group(i) ?? '') };

@@ -42,7 +42,9 @@ class Sorter<T> {
   }
 
   sort(from: number, to: number, badPivotLimit: number): void {
-    let [start, end, left] = [from, to, badPivotLimit];
+    let start = from;
+    let end = to;
+    let left = badPivotLimit;
     let isBalanced = true;
     let wasInOrder = true;
     while (end - start > maxInsertionLength) {
@@ -67,7 +69,8 @@ class Sorter<T> {
       }
       const parted = this.partition(start, end, pivot);
       wasInOrder = parted.wasInOrder;
-      const [before, after] = [parted.at - start, end - parted.at];
+      const before = parted.at - start;
+      const after = end - parted.at;
       isBalanced = Math.min(before, after) >= Math.floor((end - start) / 8);
       // Recurse into the shorter side, and continue the loop with the longer one.
       if (before < after) {
@@ -84,7 +87,8 @@ class Sorter<T> {
   /** Partitions the range: items less than the pivot go before it, all others after it. */
   private partition(start: number, end: number, pivot: number): { at: number; wasInOrder: boolean } {
     this.swap(start, pivot);
-    let [i, j] = [start + 1, end - 1];
+    let i = start + 1;
+    let j = end - 1;
     for (let swapped = 0; ; swapped++) {
       while (i <= j && this.less(i, start)) i++;
       while (i <= j && !this.less(j, start)) j--;
@@ -102,7 +106,8 @@ class Sorter<T> {
    */
   private skipEqual(start: number, end: number, pivot: number): number {
     this.swap(start, pivot);
-    let [i, j] = [start + 1, end - 1];
+    let i = start + 1;
+    let j = end - 1;
     for (;;) {
       while (i <= j && !this.less(start, i)) i++;
       while (i <= j && this.less(start, j)) j--;

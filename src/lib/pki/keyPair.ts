@@ -10,7 +10,8 @@ const typesIn = (pem: string): string[] => [...pem.matchAll(block)].map(([, type
 export const validateKeyPair = memoizeByText(findKeyPairError);
 
 function findKeyPairError(certificate: string, key: string): string | undefined {
-  const [found, keys] = [typesIn(certificate), typesIn(key)];
+  const found = typesIn(certificate);
+  const keys = typesIn(key);
   if (found.length === 0) return 'tls: failed to find any PEM data in certificate input';
   if (!found.includes('CERTIFICATE'))
     return `tls: failed to find "CERTIFICATE" PEM block in certificate input after skipping PEM blocks of the following types: [${found.join(' ')}]`;

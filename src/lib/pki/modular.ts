@@ -2,7 +2,10 @@
 
 /** Computes the inverse with the extended Euclidean algorithm. */
 export function modularInverse(value: bigint, modulus: bigint): bigint {
-  let [r, next, x, nextX] = [modulus, value % modulus, 0n, 1n];
+  let r = modulus;
+  let next = value % modulus;
+  let x = 0n;
+  let nextX = 1n;
   while (next !== 0n) {
     const quotient = r / next;
     [r, next] = [next, r - quotient * next];

@@ -25,7 +25,8 @@ function encoded(value: bigint): string {
 export function rsaKeyPairAt(choice: number): KeyPair {
   const primeAt = (i: number): bigint => BigInt(`0x${Buffer.from(primes[i] as string, 'base64').toString('hex')}`);
   const [first, second] = pairOf(choice);
-  const [p, q] = [primeAt(first), primeAt(second)];
+  const p = primeAt(first);
+  const q = primeAt(second);
   const d = modularInverse(exponent, (p - 1n) * (q - 1n));
   const parts = { n: p * q, e: exponent, d, p, q, dp: d % (p - 1n), dq: d % (q - 1n), qi: modularInverse(q, p) };
   const jwk = {

@@ -272,7 +272,8 @@ const hasValidSignature = memoizeByText((certificate: string, publicKey: string)
 /** Whether the CA signed the certificate and is allowed to sign. The caller must check the validity period. */
 export function isSignedByCa(certificate: Certificate | string, ca: Certificate | string): boolean {
   const pemOf = (each: Certificate | string): string => (typeof each === 'string' ? each : each.pem).trim();
-  const [text, signer] = [pemOf(certificate), pemOf(ca)];
+  const text = pemOf(certificate);
+  const signer = pemOf(ca);
   if (signers.get(text) === signer) return true;
   const issued = typeof certificate === 'string' ? parseCertificate(certificate) : certificate;
   const issuer = typeof ca === 'string' ? parseCertificate(ca) : ca;

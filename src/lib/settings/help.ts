@@ -28,7 +28,8 @@ export function formatComponentHelp(
   descriptions: Readonly<Record<string, string>> = {},
 ): string {
   const rows = [...new Set(flags)].sort().map((name) => {
-    const [type, shorthand] = [typeOf(program, name), getOwn(shorthands, name)];
+    const type = typeOf(program, name);
+    const shorthand = getOwn(shorthands, name);
     const usage = `  ${shorthand ? `-${shorthand},` : '   '} --${name} ${type === 'bool' ? '' : type}`.trimEnd();
     const description = name === 'help' ? `help for ${program}` : getOwn(descriptions, name);
     const text = [description, formatDefault(getOwn(flagDefaultsOf(program), name), type)].filter(Boolean).join(' ');

@@ -60,7 +60,8 @@ class Mapping {
  * in one with millions of nodes.
  */
 function allowedAliasRatio(nodes: number): number {
-  const [few, many] = [400_000, 4_000_000];
+  const few = 400_000;
+  const many = 4_000_000;
   return 0.99 - 0.89 * Math.min(1, Math.max(0, (nodes - few) / (many - few)));
 }
 

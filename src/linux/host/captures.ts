@@ -46,7 +46,8 @@ function trafficOnHost(
   { there, back, ...way }: PacketPath,
 ): CapturedExchange[] {
   const isHere = ({ host }: { host: string }): boolean => host === name;
-  const [own, others] = [there.filter(isHere), back.filter(isHere)];
+  const own = there.filter(isHere);
+  const others = back.filter(isHere);
   return own.length > 0 ? [{ talk: exchange, ...way, there: own, back: others }] : [];
 }
 

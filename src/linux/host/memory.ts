@@ -23,7 +23,8 @@ export interface HostMemoryStats {
 export function getMemoryStats(host: Pick<HostState, 'facts' | 'kernel' | 'files'>): HostMemoryStats {
   const { facts, kernel } = host;
   const total = parseKibibytes(facts.memory);
-  const [taken, cached] = [Math.round(total * 0.19), Math.round(total * 0.36)];
+  const taken = Math.round(total * 0.19);
+  const cached = Math.round(total * 0.36);
   return {
     total,
     taken,

@@ -105,10 +105,8 @@ function chainPacketBetween(
   isReply: boolean,
 ): ChainPacket | undefined {
   const isHere = before && after;
-  const [incoming, outgoing] = [
-    before?.direction !== 'Out' ? before : undefined,
-    after?.direction === 'Out' ? after : undefined,
-  ];
+  const incoming = before?.direction !== 'Out' ? before : undefined;
+  const outgoing = after?.direction === 'Out' ? after : undefined;
   if (isHere && incoming && !outgoing)
     return tunnelPacketOf(incoming, { chain: 'INPUT', in: filterInterfaceOf(incoming) });
   if (isHere && !incoming && outgoing)
@@ -172,7 +170,8 @@ function traverseFilters(
   counts: boolean,
 ): { count: number; verdict: Verdict } {
   for (let count = 0; count <= crossings.length; count += 1) {
-    const [before, after] = [crossings[count - 1], crossings[count]];
+    const before = crossings[count - 1];
+    const after = crossings[count];
     const here = (after ?? before)?.host;
     const host = hosts.find(({ name }) => name === here);
     const seen = chainPacketBetween(before?.host === here ? before : undefined, after, protocol, isReply);

@@ -129,7 +129,8 @@ function legsOf(
   let packet: PacketAddresses = { source: client, target: asked };
   let isEncapsulated = false;
   for (const [i, host] of pathHosts.entries()) {
-    const [previous, next] = [pathHosts[i - 1], pathHosts[i + 1]];
+    const previous = pathHosts[i - 1];
+    const next = pathHosts[i + 1];
     const before = packet;
     const into = previous
       ? peerSide(host, previous, isEncapsulated)
@@ -203,7 +204,8 @@ function bridgedSteps(
   { host: { name: host }, in: from, out: to }: Leg,
   [first, last]: readonly [PacketAddresses, PacketAddresses],
 ): Step[] | undefined {
-  const [near, far] = [from?.links[0], to?.links[0]];
+  const near = from?.links[0];
+  const far = to?.links[0];
   if (!near?.name.startsWith('veth') || !far?.name.startsWith('veth')) return undefined;
   const hardware = [near.other, far.other] as const;
   return [

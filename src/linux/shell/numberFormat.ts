@@ -24,7 +24,8 @@ const isHalf = (value: number, digits: number): boolean => Number.isInteger(valu
 
 /** Decomposes the value into an integer and the exponent of the power of two that divides it. */
 function toBinaryFraction(value: number): [bigint, number] {
-  let [whole, shift] = [value, 0];
+  let whole = value;
+  let shift = 0;
   while (!Number.isInteger(whole)) {
     whole *= 2;
     shift += 1;

@@ -331,8 +331,10 @@ function findBraceExpression(text: string): { from: number; to: number; pieces: 
 export function expandBraces(text: string): string[] {
   const found = findBraceExpression(text);
   if (!found) return [text];
-  const [before, after] = [text.slice(0, found.from), text.slice(found.to + 1)];
-  const [pieces, rests] = [found.pieces.flatMap((piece) => expandBraces(piece)), expandBraces(after)];
+  const before = text.slice(0, found.from);
+  const after = text.slice(found.to + 1);
+  const pieces = found.pieces.flatMap((piece) => expandBraces(piece));
+  const rests = expandBraces(after);
   checkCount(pieces.length * rests.length);
   return pieces.flatMap((piece) => rests.map((rest) => before + piece + rest));
 }

@@ -61,7 +61,8 @@ const pauseImage = 'registry.k8s.io/pause:3.10.2';
 
 /** Lists the containers in a containerd namespace. All Kubernetes containers are in one dedicated namespace. */
 export function listContainerdContainers(machine: HostMachine, namespace: string): ContainerdContainer[] {
-  const [host, now] = [machine.host, machine.now()];
+  const host = machine.host;
+  const now = machine.now();
   if (namespace !== criNamespace) return [];
   const sandboxes = listRuntimeSandboxes(host, now).map(
     (sandbox): ContainerdContainer => ({

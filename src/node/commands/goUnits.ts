@@ -28,7 +28,8 @@ function formatScaledSize(
   precision: number,
   gap: string,
 ): string {
-  let [value, i] = [size, 0];
+  let value = size;
+  let i = 0;
   for (; value >= base && i < units.length - 1; i += 1) value /= base;
   return `${Number(value.toPrecision(precision))}${gap}${units[i]}`;
 }

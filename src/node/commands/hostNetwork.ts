@@ -228,7 +228,8 @@ const latestConnections = new WeakMap<HostMachine['host'], { at: number; sequenc
 
 /** Numbers a host's connections within one instant, because a loop of commands on a host takes no simulated time. */
 function nextConnectionSequence({ host, environment }: HostMachine): number {
-  const [at, latest] = [environment.now(), latestConnections.get(host)];
+  const at = environment.now();
+  const latest = latestConnections.get(host);
   const sequence = latest?.at === at ? latest.sequence + 1 : 0;
   latestConnections.set(host, { at, sequence });
   return sequence;

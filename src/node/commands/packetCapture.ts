@@ -15,7 +15,8 @@ export function startPacketCapture(machine: HostMachine): CaptureHandle {
     take() {
       const { host, environment } = machine;
       environment.gather();
-      const [from, now] = [seen, environment.now()];
+      const from = seen;
+      const now = environment.now();
       seen = now;
       const { heard, missed } = drainCapture(host, id, now);
       return {

@@ -56,7 +56,8 @@ const units = ' KMGT';
 
 /** Scales a byte count as OpenSSH's progress meter does. */
 function scaleBytes(bytes: number, limit: number): [number, string] {
-  let [value, unit] = [bytes, 0];
+  let value = bytes;
+  let unit = 0;
   for (; value >= limit && unit < 4; unit += 1) value = Math.floor((value + 512) / 1024);
   return [value, unit === 0 ? '  ' : `${units[unit]}B`];
 }

@@ -76,7 +76,8 @@ export const w: ShellCommand = defineSyncTool(
 /** Formats an end time and duration, such as `- 10:12 (01:29)` or `- 10:12 (2+01:29)`. */
 function formatEndAndDuration(from: number, until: number): string {
   const minutes = Math.floor((until - from) / 60_000);
-  const [days, hours] = [Math.floor(minutes / 1440), Math.floor(minutes / 60) % 24];
+  const days = Math.floor(minutes / 1440);
+  const hours = Math.floor(minutes / 60) % 24;
   return `- ${dateText('%H:%M', until)} ${days > 0 ? `(${days}+` : ' ('}${padTwoDigits(hours)}:${padTwoDigits(minutes % 60)})`;
 }
 

@@ -81,9 +81,12 @@ const formatPublicKey = (key: Buffer, comment: string): string =>
 
 /** Draws the path of OpenSSH's "drunken bishop", who takes one diagonal step for every two bits of the fingerprint. */
 function drawRandomArt(key: Buffer): string {
-  const [width, height, symbols] = [17, 9, ' .o+=*BOX@%&#/^'];
+  const width = 17;
+  const height = 9;
+  const symbols = ' .o+=*BOX@%&#/^';
   const visits: number[] = Array(width * height).fill(0);
-  let [x, y] = [8, 4];
+  let x = 8;
+  let y = 4;
   for (const step of [...digestOf(key)].flatMap((byte) => [byte, byte >> 2, byte >> 4, byte >> 6])) {
     x = Math.max(0, Math.min(width - 1, x + (step & 1 ? 1 : -1)));
     y = Math.max(0, Math.min(height - 1, y + (step & 2 ? 1 : -1)));

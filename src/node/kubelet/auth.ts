@@ -33,7 +33,8 @@ function denialMessage(
   verb: 'create' | 'get',
   now: Instant,
 ): string | undefined {
-  const [flags, config] = [kubeletFlagsOf(host), kubeletConfigOf(host)];
+  const flags = kubeletFlagsOf(host);
+  const config = kubeletConfigOf(host);
   // A kubelet without any configuration belongs to a cluster saved by an old version, or has no simulated host.
   if (Object.keys(config).length === 0) return undefined;
   const { authentication, authorization } = config;

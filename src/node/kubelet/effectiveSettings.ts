@@ -77,7 +77,8 @@ function parseTaint(text: string): Json {
 export function mergeKubeletSettings(flags: ReadonlyMap<string, string>, config: Json): Json {
   const merged = { ...config };
   for (const [field, [flag, fallback]] of Object.entries(settings)) {
-    const [text, value] = [flags.get(flag), config[field]];
+    const text = flags.get(flag);
+    const value = config[field];
     const isUnset =
       value === undefined ||
       value === '' ||

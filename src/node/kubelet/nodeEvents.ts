@@ -58,7 +58,8 @@ export function recordNodeStatusEvents(
       recordStatusEvent(host, context, state);
     recordNodeEvent(host, context, 'NodeAllocatableEnforced', 'Updated Node Allocatable limit across pods');
   }
-  const [known, bootID] = [before?.nodeInfo?.bootID, after.nodeInfo!.bootID];
+  const known = before?.nodeInfo?.bootID;
+  const bootID = after.nodeInfo!.bootID;
   if (known && known !== bootID)
     recordNodeEvent(
       host,
@@ -71,7 +72,8 @@ export function recordNodeStatusEvents(
   if (isLowOnMemory !== (statusIn(before, 'MemoryPressure') === 'True'))
     recordStatusEvent(host, context, isLowOnMemory ? 'NodeHasInsufficientMemory' : 'NodeHasSufficientMemory');
   for (const [condition, trueReason, falseReason] of conditionEventReasons) {
-    const [was, is] = [statusIn(before, condition), statusIn(after, condition)];
+    const was = statusIn(before, condition);
+    const is = statusIn(after, condition);
     if (was !== undefined && was !== is) recordStatusEvent(host, context, is === 'True' ? trueReason : falseReason);
   }
 }

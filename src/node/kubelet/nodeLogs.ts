@@ -38,7 +38,8 @@ function formatJournalLine(host: HostState, { at, from, pid, text }: JournalEntr
 function queryJournal(host: HostState, unit: string, query: QueryLookup): string | undefined {
   const entries = readJournal(host).filter((entry) => entry.unit === unit.replace(/\.service$/, ''));
   if (entries.length === 0) return undefined;
-  const [since, until] = [Date.parse(query('sinceTime') ?? ''), Date.parse(query('untilTime') ?? '')];
+  const since = Date.parse(query('sinceTime') ?? '');
+  const until = Date.parse(query('untilTime') ?? '');
   const source = query('pattern') ?? '';
   let pattern: GoRegexp;
   try {

@@ -51,7 +51,8 @@ const isSmaller = (a: Pod, b: Pod): boolean =>
 function pickVictimsByDistance(pods: readonly Pod[], needs: readonly AdmissionRequirement[]): Pod[] {
   if (needs.length === 0) return [];
   const best = pods.reduce((a, b) => {
-    const [first, second] = [distance(needs, a), distance(needs, b)];
+    const first = distance(needs, a);
+    const second = distance(needs, b);
     return second < first || (second === first && isSmaller(b, a)) ? b : a;
   });
   return [
@@ -119,7 +120,9 @@ export function preemptForCriticalPod(
     };
   }
   const of = (quality: string): Pod[] => preemptable.filter(({ spec }) => qosClass(spec) === quality);
-  const [bestEffort, burstable, guaranteed] = [of('BestEffort'), of('Burstable'), of('Guaranteed')];
+  const bestEffort = of('BestEffort');
+  const burstable = of('Burstable');
+  const guaranteed = of('Guaranteed');
   const last = pickVictimsByDistance(guaranteed, subtractPods(needs, [...bestEffort, ...burstable]));
   const middle = pickVictimsByDistance(burstable, subtractPods(needs, [...bestEffort, ...last]));
   const first = pickVictimsByDistance(bestEffort, subtractPods(needs, [...middle, ...last]));

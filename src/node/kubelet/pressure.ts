@@ -149,10 +149,8 @@ const compareForEviction = (a: Candidate, b: Candidate): number =>
 
 function reasonFor({ sync, use }: Candidate, { wanted, available }: Shortage, resource: string): string {
   const containers = sync.spec.containers.flatMap((container) => {
-    const [used, request] = [
-      Quantity.of(use.get(container.name) ?? 0, 'BinarySI'),
-      parseQuantity(requestOf(container, resource)),
-    ];
+    const used = Quantity.of(use.get(container.name) ?? 0, 'BinarySI');
+    const request = parseQuantity(requestOf(container, resource));
     return used.asNumber() > request.asNumber()
       ? [
           `Container ${container.name} was using ${used}, request is ${request}, has larger consumption of ${resource}. `,

@@ -65,10 +65,8 @@ export function probeTrafficBetween(
       if (!sync || !slot?.run || !isRunning(slot, context.now)) return [];
       const { startedAt } = slot.run;
       return probesOf(container, slot).flatMap((probe) => {
-        const [first, period] = [
-          startedAt + (probe.initialDelaySeconds ?? 0) * 1000 + 1000,
-          (probe.periodSeconds ?? 10) * 1000,
-        ];
+        const first = startedAt + (probe.initialDelaySeconds ?? 0) * 1000 + 1000;
+        const period = (probe.periodSeconds ?? 10) * 1000;
         const connections: NetworkFlow[] = [];
         for (let at = first + Math.max(0, Math.floor((from - first) / period) + 1) * period; at <= until; at += period)
           connections.push(buildProbeConnection(sync, container, probe, at));

@@ -168,7 +168,8 @@ export function findStartupError(host: HostState, argv: readonly string[], now: 
   const ca = flags.get('client-ca-file') ?? config.authentication?.x509?.clientCAFile;
   const caError = ca && tryLoad(() => loadCABundle('client-ca-bundle', ca, (path) => readFile(host, path))).error;
   if (caError) return failed(`failed to run Kubelet: ${caError}`, { check: 'clientCA', path: ca });
-  const [kubeconfig, bootstrap] = [flags.get('kubeconfig'), flags.get('bootstrap-kubeconfig')];
+  const kubeconfig = flags.get('kubeconfig');
+  const bootstrap = flags.get('bootstrap-kubeconfig');
   if (kubeconfig && !isUsable(host, kubeconfig, now)) {
     const error = bootstrap
       ? decodeError(host, bootstrap)

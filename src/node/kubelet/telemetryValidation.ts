@@ -19,7 +19,8 @@ export function validateLogging({ format, verbosity, vmodule, options }: Json, a
     checkVerbosity('logging.verbosity', verbosity),
     modules.length > 0 && format !== 'text' && 'logging.vmodule: Forbidden: Only supported for text log format',
     ...modules.flatMap((item, i) => {
-      const [path, pattern] = [`logging.vmodule[${i}]`, item?.filePattern ?? ''];
+      const path = `logging.vmodule[${i}]`;
+      const pattern = item?.filePattern ?? '';
       return [
         pattern === '' && `${path}: Required value: File pattern must not be empty`,
         /[=,]/.test(pattern) && formatInvalid(path, pattern, 'File pattern must not contain equal sign or comma'),

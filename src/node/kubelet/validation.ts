@@ -64,7 +64,8 @@ const validateBasics: Validator = (config, isOn) => {
 
 const validateImageCollection: Validator = (config) => {
   const { imageGCHighThresholdPercent: high, imageGCLowThresholdPercent: low } = config;
-  const [min, max] = [parseGoDuration(config.imageMinimumGCAge), parseGoDuration(config.imageMaximumGCAge)];
+  const min = parseGoDuration(config.imageMinimumGCAge);
+  const max = parseGoDuration(config.imageMaximumGCAge);
   return [
     checkRange(config, 'imageGCHighThresholdPercent', 0, 100),
     checkRange(config, 'imageGCLowThresholdPercent', 0, 100),
@@ -136,10 +137,8 @@ const validateTopology: Validator = ({ topologyManagerPolicy: policy, topologyMa
 ];
 
 const validateShutdown: Validator = (config, isOn) => {
-  const [total, critical] = [
-    parseGoDuration(config.shutdownGracePeriod),
-    parseGoDuration(config.shutdownGracePeriodCriticalPods),
-  ];
+  const total = parseGoDuration(config.shutdownGracePeriod);
+  const critical = parseGoDuration(config.shutdownGracePeriodCriticalPods);
   const totalText = `shutdownGracePeriod {${formatGoDuration(total)}}`;
   const criticalText = `shutdownGracePeriodCriticalPods {${formatGoDuration(critical)}}`;
   const hasPeriod = total > 0 || critical > 0;

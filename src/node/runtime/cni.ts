@@ -60,7 +60,8 @@ function loadError(host: HostState, path: string): string | undefined {
 }
 
 function logLoadError(host: HostState, now: Instant, path: string, isStart: boolean): void {
-  const [error, pid] = [loadError(host, path), mainPid(host, 'containerd')];
+  const error = loadError(host, path);
+  const pid = mainPid(host, 'containerd');
   if (error === undefined || pid === undefined) return;
   const message = isStart
     ? 'failed to load cni during init, please check CRI plugin status before setting up network for pods'

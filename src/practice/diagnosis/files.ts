@@ -99,7 +99,8 @@ export function addUserFiles(
   state: ClusterState,
   directory: Readonly<Record<string, string | undefined>> = {},
 ): ClusterState {
-  const [base, names] = [workHostOf(state), taskHosts(lab)];
+  const base = workHostOf(state);
+  const names = taskHosts(lab);
   const hosts = state.hosts.filter(({ name }) => names.includes(name));
   const read = createAnswerFileReader(givenFilesOf(lab), (path) => directory[path.replace(/^\.\//, '')], base, hosts);
   for (const path of [...Object.keys(directory), ...lab.checks.filter(isOwnFileCheck).map((spec) => spec.path)]) {

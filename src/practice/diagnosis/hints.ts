@@ -61,10 +61,8 @@ const withTopics = (key: string, hints: readonly Hint[]): HintSeries => ({
 export function listDiagnosisHints(diagnosis: Diagnosis, words: Translations): HintSeries {
   const { key, where, what, concept, repair, evidence } = diagnosis;
   const asks = evidence !== undefined;
-  const [next, differs] = [
-    what.filter((each) => each.role === 'heading'),
-    what.filter((each) => each.role !== 'heading'),
-  ];
+  const next = what.filter((each) => each.role === 'heading');
+  const differs = what.filter((each) => each.role !== 'heading');
   const look = [...next, phrase('hint.look', { place: where }), ...(asks ? [phrase('hint.find')] : [])];
   const series = withTopics(key, [
     { text: escapeText(formatPhrases(look, words)), ...(asks && { evidence }) },
@@ -109,7 +107,8 @@ export function listChainHints(
       words.format(host === base ? 'why.hints.link' : 'why.hints.linkOnHost', { text, host }).trim(),
       fence(command),
     ]);
-  const [first, last] = [links[0], steps.at(-1)];
+  const first = links[0];
+  const last = steps.at(-1);
   const pattern = last?.evidence?.source ?? '';
   const place = escapeText(formatWhere(cause?.where ?? [], words));
   const answer = cause ? words.format('why.hints.cause', { text: say(cause), where: place }) : undefined;

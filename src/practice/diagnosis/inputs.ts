@@ -56,13 +56,15 @@ export function isRequired({ task: { lab }, results }: GradedState, value: unkno
 }
 
 export function isInGivenFile({ lab }: DiagnosedTask, id: string): boolean {
-  const [{ kind, name }, given] = [parseObjectId(id), Object.values(lab.files).flatMap(parseDocuments)];
+  const { kind, name } = parseObjectId(id);
+  const given = Object.values(lab.files).flatMap(parseDocuments);
   return given.some((each) => valueAt(each, ['kind']) === kind && valueAt(each, ['metadata', 'name']) === name);
 }
 
 /** Whether a missing object or drop-in file has a name that only the solution has chosen. */
 export function hasFreeName(view: GradedState, difference: Difference): boolean {
-  const [{ task, state, results }, { type, subject }] = [view, difference];
+  const { task, state, results } = view;
+  const { type, subject } = difference;
   if (!isMissing(difference) || readsSubject(view, difference)) return false;
   if (type === 'file') return /\.d\/[^/]+$/.test(subject) && !findFile(task.start, difference);
   if (type !== 'object' || objectsOf(task.start).has(subject)) return false;

@@ -79,7 +79,8 @@ export function recordLines(
   const steps = lines.map((line, i): ScriptStep => {
     const step = { kind: 'command', line, at: (i + 1) * scriptInterval } as const;
     if (!runs(line, i)) return { ...step, hasFailed: false, loadBefore: () => undefined, after: state };
-    const [before, result] = [state, run(line)];
+    const before = state;
+    const result = run(line);
     state = addUserFiles(lab, copyClusterState(cluster.state));
     return { ...step, ...result, loadBefore: () => before, after: state };
   });

@@ -113,7 +113,8 @@ export const isScalable = ({ kind }: KubeObject): boolean => kind === 'Deploymen
 function recreate(cluster: Cluster, stored: KubeObject, manifest: KubeObject): void {
   const world = createLabWorld(cluster);
   const all = listUsers(cluster.state, stored);
-  const [scaled, users] = [all.filter(isScalable), all.filter((each) => !isScalable(each))];
+  const scaled = all.filter(isScalable);
+  const users = all.filter((each) => !isScalable(each));
   for (const workload of scaled) runKubectl(world, 'scale --replicas=0', workload);
   for (const object of [...users, stored]) runKubectl(world, 'delete --grace-period=1 --wait=false', object);
   const uids = [...users, stored].map(({ metadata }) => metadata.uid);

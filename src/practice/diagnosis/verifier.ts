@@ -70,7 +70,8 @@ const maxIncidentProofWork = 300_000;
 const hurriedWaits: Readonly<Record<string, number>> = { probe: 0, dns: 5, converge: 15 };
 
 function hurry(spec: CheckSpec): CheckSpec {
-  const [within, given] = [hurriedWaits[spec.kind], 'within' in spec ? Number(spec.within) : Number.POSITIVE_INFINITY];
+  const within = hurriedWaits[spec.kind];
+  const given = 'within' in spec ? Number(spec.within) : Number.POSITIVE_INFINITY;
   return within !== undefined && within < given ? Object.assign({}, spec, { within }) : spec;
 }
 

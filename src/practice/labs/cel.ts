@@ -140,7 +140,8 @@ export const isCelTrue = (expression: string, variables: Readonly<Record<string,
  * their partners are inside it.
  */
 function balanceParentheses(part: string): string {
-  let [depth, lowest] = [0, 0];
+  let depth = 0;
+  let lowest = 0;
   for (const [bracket] of part.replace(/"[^"]*"|'[^']*'/g, '').matchAll(/[()]/g)) {
     depth += bracket === '(' ? 1 : -1;
     lowest = Math.min(lowest, depth);

@@ -16,7 +16,8 @@ const maxIdleTime = 10 * 60_000;
 export function listAbsences(events: readonly AttemptEvent[], start: Instant, end: Instant): Absence[] {
   const jobs = new Set(events.flatMap((one) => (one.type === 'start' && one.kind === 'background' ? one.step : [])));
   const absences: Absence[] = [];
-  let [last, hasQuit] = [start, false];
+  let last = start;
+  let hasQuit = false;
   const advance = (at: Instant, isOver: boolean): void => {
     if (at - last > (hasQuit ? 0 : maxIdleTime)) absences.push({ from: last, to: at, isOver });
     last = at;

@@ -106,7 +106,8 @@ export function findUnverifiedCommand(steps: readonly TimelineStep[]): number | 
 
 /** Skipping the verification is a slip only if it cost points. */
 function findUnverifiedChange(steps: readonly TimelineStep[], grades: GradeSeries): Slip[] {
-  const [command, points] = [findUnverifiedCommand(steps), grades.at(-1)?.points];
+  const command = findUnverifiedCommand(steps);
+  const points = grades.at(-1)?.points;
   if (command === undefined || points === undefined || points === 100) return [];
   const message = 'No command checked the result of this last change, and the task was not complete.';
   return [{ kind: 'unverified', command, message }];

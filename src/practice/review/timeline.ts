@@ -115,7 +115,8 @@ function compensateClock(events: readonly AttemptEvent[]): SteadyEvent[] {
     // The events that are dated back to an exam's deadline are already on the exam's clock.
     if (event.at === deadline) return { ...event, setBack: 0 };
     clock = nextReading(clock, event.at);
-    const [at, { setBack }] = [steadyTime(clock), clock];
+    const at = steadyTime(clock);
+    const { setBack } = clock;
     if (!('from' in event)) return { ...event, at, setBack };
     // A start that is later than its end was read before the clock was set back.
     return { ...event, at, setBack, from: Math.min(at, event.from + (event.from > event.at ? 0 : setBack)) };

@@ -119,7 +119,9 @@ function countIncidents({ labs }: UserProgress): ProgressView['incidents'] {
 
 export function computeStreak(days: readonly number[], today: number): Streak {
   const done = [...new Set(days)].sort((a, b) => a - b);
-  let [longest, run, last] = [0, 0, Number.NaN];
+  let longest = 0;
+  let run = 0;
+  let last = Number.NaN;
   for (const day of done) {
     run = day === last + 1 ? run + 1 : 1;
     longest = Math.max(longest, run);

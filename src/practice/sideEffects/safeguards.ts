@@ -37,7 +37,8 @@ function listBroadAccess(state: ClusterState): SideEffect[] {
 }
 
 export function findWeakenedSafeguards(start: Cluster, copy: Cluster): SideEffect[] {
-  const [before, world] = [createLabWorld(start), createLabWorld(copy)];
+  const before = createLabWorld(start);
+  const world = createLabWorld(copy);
   const findings = [
     ...compareComponents(world, readComponentBaseline(before)),
     ...(copy.transport ? checkKubeconfigs(world) : []),

@@ -16,7 +16,8 @@ const isUserPath = (path: string): boolean => /^\/(home|root|tmp)\//.test(path);
  */
 function hasRelevantChange(before: Files, now: Files): boolean {
   return [...Object.keys(before), ...Object.keys(now)].some((path) => {
-    const [was, is] = [before[path], now[path]];
+    const was = before[path];
+    const is = now[path];
     if (was === is) return false;
     return (!isUserPath(path) || was?.taken !== is?.taken) && !deepEqual(was, is);
   });

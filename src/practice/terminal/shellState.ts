@@ -51,7 +51,8 @@ function setVariable(
 /** Applies a saved diff to a new shell. */
 export function restoreShellState(shell: Shell, memory: ShellStateDiff): void {
   for (const [key, value] of Object.entries(memory)) {
-    const [what, name] = [key.slice(0, key.indexOf(' ')), key.slice(key.indexOf(' ') + 1)];
+    const what = key.slice(0, key.indexOf(' '));
+    const name = key.slice(key.indexOf(' ') + 1);
     if (what === 'variable') setVariable(shell, name, value as Parameters<typeof setVariable>[2]);
     else if (what === 'function' && value !== null) runInstantly(shell, `function ${name} ${value}`);
     else if (what === 'function') shell.functions.delete(name);

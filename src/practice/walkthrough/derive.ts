@@ -29,7 +29,8 @@ function convertScript(script: string, conversion: Omit<Conversion, 'part'>): vo
 function convertList(conversion: Conversion): boolean {
   const { node, script } = conversion.part;
   if (node.type === 'AndOr') {
-    const [first, last] = [node.commands[0], node.commands.at(-1)];
+    const first = node.commands[0];
+    const last = node.commands.at(-1);
     const ignoresFailure = node.commands.length === 2 && last?.type === 'Command' && wordsOf(last).join() === 'true';
     if (!first || (!ignoresFailure && node.operators.includes('||'))) return false;
     for (const each of ignoresFailure ? [first] : node.commands)

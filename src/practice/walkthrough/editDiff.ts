@@ -100,8 +100,10 @@ function groupChanges(changes: readonly Change[], context: number): Change[][] {
 /** Returns the header and the lines of a hunk, or undefined if they do not locate it. */
 function formatHunk(lines: readonly string[], group: readonly Change[], context: number): string[] | undefined {
   const isStable = (at: number): boolean => lines[at] !== undefined && !volatileLine.test(lines[at]);
-  const [first, last] = [group[0]?.start ?? 0, group.at(-1)?.end ?? 0];
-  let [start, end] = [first, last];
+  const first = group[0]?.start ?? 0;
+  const last = group.at(-1)?.end ?? 0;
+  let start = first;
+  let end = last;
   while (first - start < context && isStable(start - 1)) start--;
   while (end - last < context && isStable(end)) end++;
   // Next to volatile lines only, one of them is better than no context.
@@ -127,7 +129,8 @@ const maxContext = 8;
  * The first hunk has no header unless it names a field.
  */
 export function diffEdit(before: string, after: string): string[] {
-  const [lines, edited] = [splitLines(before), splitLines(after)];
+  const lines = splitLines(before);
+  const edited = splitLines(after);
   const changes = listChanges(lines, edited);
   for (let context = 1; context <= maxContext; context++) {
     const hunks = groupChanges(changes, context).map((group) => formatHunk(lines, group, context));

@@ -85,7 +85,8 @@ function nameFile(text: string, shell: ScriptShell): string {
 function convertFileChange(conversion: Conversion): boolean {
   const { part, shell, transcript } = conversion;
   const stages = stagesOf(part);
-  const [first, last] = [stages[0], stages.at(-1)];
+  const first = stages[0];
+  const last = stages.at(-1);
   if (!first || !last) return false;
   const [program = '', ...args] = wordsOf(first);
   const hasLines =

@@ -76,7 +76,8 @@ const separators = [/(?<=\S) {2,}|(?<=\.|\.go:\d+\]) /g, /(?<=[,:;]) /g, / /g];
 function findSurroundings(patterns: readonly RE2JS[], line: string): Range[] {
   const matcher = patterns.map((pattern) => pattern.matcher(line)).find((each) => each.find());
   if (!matcher || line.length <= maxLineLength) return [];
-  let [start, end] = [0, line.length];
+  let start = 0;
+  let end = line.length;
   for (const [level, separator] of separators.entries()) {
     const gaps = [...line.matchAll(separator)].filter(({ index }) => index > start && index < end);
     const starts = gaps.map((gap) => gap.index + gap[0].length).filter((at) => at <= matcher.start());

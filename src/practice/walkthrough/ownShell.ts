@@ -20,7 +20,8 @@ const isWorkFile = (path: string): boolean =>
 export function findBaseDependency({ programs, filesRead, filesWritten }: CommandEffects): TypedLine['needsBase'] {
   const pathsOf = (files: typeof filesRead): string[] =>
     files.flatMap(({ host, path }) => (host === 'base' ? path : []));
-  const [read, written] = [pathsOf(filesRead), pathsOf(filesWritten)];
+  const read = pathsOf(filesRead);
+  const written = pathsOf(filesWritten);
   const isClientFile = (path: string): boolean => /^\/home\/candidate\/\.(?:kube|cache|config|local|ssh)\b/.test(path);
   if (written.some((path) => !isWorkFile(path) && !isClientFile(path))) return 'files';
   const onBase = programs.flatMap(({ host, argv }) => (host === 'base' ? (argv[0] ?? []) : []));

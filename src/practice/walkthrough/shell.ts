@@ -76,7 +76,8 @@ export class ScriptShell {
         : (each.type === 'SimpleExpansion' || each.type === 'ParameterExpansion') &&
           isHidden(/\w+/.exec(each.text)?.[0] ?? ''),
     );
-    let [text, at] = ['', node.pos];
+    let text = '';
+    let at = node.pos;
     for (const { pos, end } of expansions.sort((a, b) => a.pos - b.pos || b.end - a.end)) {
       if (pos < at || end > node.end) continue;
       const source = script.slice(pos, end);

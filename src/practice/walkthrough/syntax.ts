@@ -61,7 +61,8 @@ export const withoutSudo = (words: readonly string[]): readonly string[] =>
 
 /** Removes flags that take a value, in the forms `--flag VALUE` and `--flag=VALUE`. Returns their values too. */
 export function takeFlags(words: readonly string[], ...flags: string[]): { rest: string[]; values: string[] } {
-  const [rest, values]: [string[], string[]] = [[], []];
+  const rest: string[] = [];
+  const values: string[] = [];
   for (let i = 0; i < words.length; i++) {
     const word = words[i] ?? '';
     if (flags.includes(word)) values.push(words[++i] ?? '');

@@ -179,7 +179,8 @@ function describeMismatch(
     locate(claim, claimField),
     locate(volume, volumeField),
   ];
-  const [ours, theirs] = [claim.spec, volume.spec];
+  const ours = claim.spec;
+  const theirs = volume.spec;
   if (mismatch === 'accessModes')
     return differ('offersOnly', ours.accessModes?.join(', '), theirs.accessModes?.join(', '));
   if (mismatch === 'capacity')
@@ -223,7 +224,8 @@ function explainVolume(claim: PersistentVolumeClaim, volume: PersistentVolume, c
     volume.metadata.name,
   );
   if (first) {
-    const [[text, ...where], [more, ...elsewhere] = []] = [first, second];
+    const [text, ...where] = first;
+    const [more, ...elsewhere] = second ?? [];
     return { steps: [closest], cause: { text: joinSentences(text, more), where: [...where, ...elsewhere] } };
   }
   // The scheduler has found no node for a volume that fits otherwise.

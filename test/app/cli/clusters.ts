@@ -75,7 +75,10 @@ function generateCertificates(folder: string): void {
 export async function startRealCluster(): Promise<ExternalTestCluster> {
   const folder = mkdtempSync(join(tmpdir(), 'real-'));
   generateCertificates(folder);
-  const [client, peer, port, healthz] = [await freePort(), await freePort(), await freePort(), await freePort()];
+  const client = await freePort();
+  const peer = await freePort();
+  const port = await freePort();
+  const healthz = await freePort();
   const kubeconfig = join(folder, 'config');
   writeFileSync(
     kubeconfig,

@@ -10,7 +10,8 @@ import { pty, start } from '../ui/ptyApp.ts';
 
 function startExam(exam = 'random --domain storage --tasks 2') {
   const home = mkdtempSync(join(tmpdir(), 'pty-'));
-  const [clock, offset] = [join(home, 'clock.cjs'), join(home, 'offset')];
+  const clock = join(home, 'clock.cjs');
+  const offset = join(home, 'offset');
   const skipTo = (minutes: number): void => {
     writeFileSync(`${offset}.new`, String(Math.round(minutes * 60_000)));
     renameSync(`${offset}.new`, offset);

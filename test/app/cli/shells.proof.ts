@@ -6,7 +6,8 @@ import { fileLimitMessage } from '#app/system/userFile.ts';
 import { node, programs } from '../../shipped/package.ts';
 import { findOnTestPath, ShellUser } from '../../shipped/shellUser.ts';
 
-const [first, second] = ['wl-daemonset-everywhere', 'ts-top-pod-to-file'];
+const first = 'wl-daemonset-everywhere';
+const second = 'ts-top-pod-to-file';
 
 function createUser(): ShellUser {
   const user = new ShellUser([node, programs['cka-lab']]);

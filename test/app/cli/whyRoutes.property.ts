@@ -63,7 +63,9 @@ export const whyRoutes: Property = {
   examples: [['manifest', 0]],
   run(name, seed) {
     const { lines, setup = 'true', files = [''] } = failures[name]!;
-    const [line, file, { home, type }] = [pick(lines, seed), pick(files, seed), openHome()];
+    const line = pick(lines, seed);
+    const file = pick(files, seed);
+    const { home, type } = openHome();
     writeFileSync(join(home, 'a.yaml'), file);
     type(`cka-lab ssh controlplane cat > a.yaml; ${setup}`, file);
     const explain = (command: string, input?: string): object => {

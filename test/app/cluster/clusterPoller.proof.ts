@@ -57,7 +57,8 @@ it("sees other processes' writes and their later effects without blocking them",
 
 it('is notified only of changes, whether by its process or another', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'cka-lab-onlooker-'));
-  const [own, other] = [openLab(folder, 'plain'), openLab(folder, 'plain')];
+  const own = openLab(folder, 'plain');
+  const other = openLab(folder, 'plain');
   const create = (lease: typeof own, name: string): unknown =>
     withLease(lease, () => createLabWorld(lease.cluster).kubectl(['create', 'configmap', name], {}));
   const poller = new ClusterPoller(own);

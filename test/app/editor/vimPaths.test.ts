@@ -15,7 +15,8 @@ const vim = findRealProgram(['vim'], /\+eval/);
 it.skipIf(!vim || process.platform === 'win32')(
   'edits in a mirror that is both C:/ and /c/, as in Git for Windows',
   () => {
-    const [directory, root] = [join(base, 'C:'), join(base, 'C:', 'root')];
+    const directory = join(base, 'C:');
+    const root = join(base, 'C:', 'root');
     mkdirSync(join(base, 'c/root/cka-lab-test'), { recursive: true });
     symlinkSync('c', directory);
     for (const list of ['locked', 'sealed']) writeFileSync(join(directory, list), '');

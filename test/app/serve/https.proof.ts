@@ -59,7 +59,8 @@ describe('authentication', () => {
 
   it('rejects a server certificate, and a certificate from another CA with the same name', async () => {
     const { files } = lab.cluster.state.pki;
-    const [cert, key] = [files['/etc/kubernetes/pki/apiserver.crt'], files['/etc/kubernetes/pki/apiserver.key']];
+    const cert = files['/etc/kubernetes/pki/apiserver.crt'];
+    const key = files['/etc/kubernetes/pki/apiserver.key'];
     expect((await lab.ask('GET', pods, { cert, key })).code).toBe(401);
     const { publicKey, privateKey } = generateKeyPairSync('rsa', {
       modulusLength: 2048,

@@ -117,7 +117,8 @@ it('exits a lab that has no progress record, and stays in one that has', () => {
 });
 
 it('reads progress once for all readers until it changes', () => {
-  const [one, other] = [opened(), opened()];
+  const one = opened();
+  const other = opened();
   one.changeProgress(() => {});
   const before = one.readProgress();
   expect(other.readProgress()).toBe(before);

@@ -54,10 +54,12 @@ const cases: Record<string, UpcomingCase> = {
 };
 
 it.each(Object.entries(cases))('prepares %s', (_, { arrange, item, open }) => {
-  const [ahead, plain] = [new CachingHome().withSandbox(), new CachingHome().withSandbox()];
+  const ahead = new CachingHome().withSandbox();
+  const plain = new CachingHome().withSandbox();
   for (const { session } of [ahead, plain]) arrange?.(session);
   const readSaved = () => [ahead.store.readProgress(), ahead.store.readExam()];
-  const [saved, setups] = [readSaved(), ahead.setups];
+  const saved = readSaved();
+  const setups = ahead.setups;
 
   prepareUpcomingItem(ahead.store, JSON.parse(JSON.stringify(item(ahead.session))));
   expect([readSaved(), ahead.setups]).toEqual([saved, setups + 1]);

@@ -195,7 +195,8 @@ describe.skipIf(process.platform === 'win32')('real files', () => {
   it.each(['base', 'localhost', 'candidate@127.0.0.1'])('scp resolves %s:PATH on the simulated host', async (host) => {
     const terminal = new TerminalFixture();
     vi.stubEnv('CKA_LAB_HOME', terminal.home);
-    const [own, source] = [join(terminal.folder, 'own'), join(terminal.folder, 'source')];
+    const own = join(terminal.folder, 'own');
+    const source = join(terminal.folder, 'source');
     writeFileSync(own, 'real\n');
     writeFileSync(source, 'copied\n');
     await terminal.type(`mkdir -p ${terminal.folder} 2>/dev/null || sudo install -d -o candidate ${terminal.folder}`);

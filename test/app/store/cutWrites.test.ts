@@ -65,7 +65,8 @@ it("a user's file stays whole wherever the disk fills up while it is overwritten
 });
 
 it.skipIf(process.platform === 'win32')('overwriting keeps links and permissions, and writes to a device', () => {
-  const [path, link] = [join(directory, 'file'), join(directory, 'link')];
+  const path = join(directory, 'file');
+  const link = join(directory, 'link');
   writeFileSync(path, 'old');
   chmodSync(path, 0o640);
   symlinkSync(path, link);

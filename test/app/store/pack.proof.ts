@@ -128,7 +128,8 @@ describe('parts that are loaded on first use', () => {
     ],
     ['a database is added', (state) => Object.assign(state, { data: { closed: { copy: { ...state.etcd } } } })],
   ])('the change is saved if %s', (_, change) => {
-    const [state, expected] = [unpackCluster(packed), asJson(running.state)];
+    const state = unpackCluster(packed);
+    const expected = asJson(running.state);
     for (const each of [state, expected]) change(each);
     expect(asJson(unpackCluster(packCluster(state)))).toEqual(expected);
   });

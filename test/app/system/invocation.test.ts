@@ -50,7 +50,8 @@ it.skipIf(process.platform === 'win32').each([
 it('suggests the name only if it stays on the PATH, unlike with pnpm dlx', () => {
   const home = mkdtempSync(join(tmpdir(), 'path-'));
   onTestFinished(() => rmSync(home, { recursive: true }));
-  const [global, temporary] = [join(home, 'bin'), join(home, 'dlx', 'node_modules', '.bin')];
+  const global = join(home, 'bin');
+  const temporary = join(home, 'dlx', 'node_modules', '.bin');
   for (const directory of [global, temporary]) {
     mkdirSync(directory, { recursive: true });
     writeFileSync(join(directory, 'cka-lab'), '');

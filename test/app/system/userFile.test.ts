@@ -10,7 +10,8 @@ import { readUserFile } from '#app/system/userFile.ts';
 it('reads 64 MiB, and refuses one byte more in kubectl and scp', () => {
   const directory = mkdtempSync(join(tmpdir(), 'cka-lab-file-'));
   onTestFinished(() => rmSync(directory, { recursive: true, force: true }));
-  const [path, size] = [join(directory, 'big'), 64 * 1024 * 1024];
+  const path = join(directory, 'big');
+  const size = 64 * 1024 * 1024;
   const limit = 'exceeds the cka-lab limit of 64 MiB per file';
   writeFileSync(path, '');
   truncateSync(path, size);

@@ -15,7 +15,8 @@ async function openLab() {
 
 it('shows the verdict first, and accepts keys until the diagnosis arrives', async () => {
   const { deps, frame, type } = await openLab();
-  let [isDone, finish] = [false, (_: ReviewJobResult): void => {}];
+  let isDone = false;
+  let finish = (_: ReviewJobResult): void => {};
   deps.background.runReviewJob = () =>
     new Promise((resolve) => {
       finish = resolve;

@@ -7,7 +7,10 @@ import { describe, expect, it } from 'vitest';
 import { node, programs } from '../../shipped/package.ts';
 import { pty, start } from './ptyApp.ts';
 
-const [f5, f7, f10, menu] = ['\x1b[15~', '\x1b[18~', '\x1b[21~', '\x07'];
+const f5 = '\x1b[15~';
+const f7 = '\x1b[18~';
+const f10 = '\x1b[21~';
+const menu = '\x07';
 
 async function openApp(home: string) {
   const app = start(120, 60, home, ['open']);

@@ -17,7 +17,8 @@ const require = createRequire(import.meta.url);
 const InkOutput: typeof PatchedOutput = require('../../../node_modules/ink/build/output.js').default;
 const Terminal: typeof Emulator = require('@xterm/headless').Terminal;
 
-const [columns, rows] = [40, 14];
+const columns = 40;
+const rows = 14;
 /** Ink drops all of a text that starts above the frame, so the window starts further down. */
 const offsetY = 60;
 

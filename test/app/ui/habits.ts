@@ -8,7 +8,10 @@ export interface Habit {
 }
 
 const ctrl = (letter: string): string => String.fromCharCode(letter.charCodeAt(0) & 31);
-const [esc, up, down, left] = ['\x1b', '\x1b[A', '\x1b[B', '\x1b[D'];
+const esc = '\x1b';
+const up = '\x1b[A';
+const down = '\x1b[B';
+const left = '\x1b[D';
 const paste = (text: string): string => `\x1b[200~${text}\x1b[201~`;
 /** Matches once the screen has this many prompts, of which the last is empty. */
 const prompts = (count: number): RegExp => new RegExp(`^(?:[^$#]*[$#]){${count}}$`);

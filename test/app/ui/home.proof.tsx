@@ -85,7 +85,8 @@ it.each([
   const report = (id: string): never => {
     throw new Error(`opens ${id}`);
   };
-  const [start, startTest] = [vi.spyOn(student.session, 'start'), vi.spyOn(student.session, 'startTest')];
+  const start = vi.spyOn(student.session, 'start');
+  const startTest = vi.spyOn(student.session, 'startTest');
   const startDrills = vi.spyOn(student.session.drills, 'start');
   for (const spy of [start, startTest, startDrills]) spy.mockImplementation(report);
   const stepOf = (skill: string) => student.progress.snapshot().describeSkill(skill).step;

@@ -236,7 +236,8 @@ describe.skipIf(!pty || process.platform === 'win32')('in the background', () =>
 
 describe.skipIf(!pty || process.platform === 'win32')('during a long action', () => {
   const endless = 'seq 1 300000 > /tmp/list; while true; do sort /tmp/list | sha256sum; done';
-  const [f7, f10] = ['\x1b[18~', '\x1b[21~'];
+  const f7 = '\x1b[18~';
+  const f10 = '\x1b[21~';
 
   /** Runs a command line on the app's lab home. */
   function run(home: string, program: keyof typeof programs, ...args: string[]): string {

@@ -8,7 +8,8 @@ import { Student } from '../../practice/progress/study/student.ts';
 import { openHome } from './study.ts';
 import { keys, openTestApp } from './window.tsx';
 
-const [shiftLeft, shiftRight] = ['\x1b[1;2D', '\x1b[1;2C'];
+const shiftLeft = '\x1b[1;2D';
+const shiftRight = '\x1b[1;2C';
 
 it('switches sections with digits, Shift-arrows and the mouse, but not in the middle of a search', async () => {
   const { app, frame, type } = openTestApp(80, 24);

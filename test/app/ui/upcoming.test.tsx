@@ -62,7 +62,8 @@ it('prepares the next drill of a round', async () => {
 
 it('prepares nothing after two minutes without a key, and lets the cluster rest unless it is shown', async () => {
   const { app, type, deps, background } = openApp();
-  const [prepare, setIdle] = [vi.spyOn(background, 'prepare'), vi.spyOn(deps, 'setIdle')];
+  const prepare = vi.spyOn(background, 'prepare');
+  const setIdle = vi.spyOn(deps, 'setIdle');
   const tickAfter = (seconds: number): unknown[] => {
     const clock = vi.spyOn(performance, 'now').mockReturnValue(performance.now() + seconds * 1000);
     prepare.mockClear();

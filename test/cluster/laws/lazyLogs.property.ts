@@ -75,7 +75,8 @@ export const lazyLogs: Property = {
   listSubjects: () => ['logs'],
   examples: [0, 1, 2, 3].map((seed) => ['logs', seed]),
   run(_, seed) {
-    const [lazy, eager] = [runSchedule(seed, reloadAfterChanges), runSchedule(seed, readEverySecond)];
+    const lazy = runSchedule(seed, reloadAfterChanges);
+    const eager = runSchedule(seed, readEverySecond);
     const logs = readLogs(lazy);
     expect(logs).not.toContain('');
     expect(logs).toEqual(readLogs(eager));

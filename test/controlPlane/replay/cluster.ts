@@ -94,7 +94,8 @@ export class DisposableCluster {
 
   /** An interrupted run can have left the cluster broken, even without an API server. */
   static async open({ kubeconfig, nodeCommand, tools }: ReplayOptions): Promise<DisposableCluster> {
-    const [api, nodes] = [new RealApi(kubeconfig), new Nodes(nodeCommand)];
+    const api = new RealApi(kubeconfig);
+    const nodes = new Nodes(nodeCommand);
     const stored = await nodes.require(controlPlaneNode, `[ ! -f ${initialStateFile} ] || cat ${initialStateFile}`);
     if (stored === '') return new DisposableCluster(api, nodes, await prepareCluster(api, nodes, tools));
     const cluster = new DisposableCluster(api, nodes, JSON.parse(stored));

@@ -51,7 +51,8 @@ function createIncidentTask(fault: Fault, options: TaskOptions): ReplayTask {
   const candidates = catalog.applications.filter((each) => supportsFault(each, fault));
   const application = candidates.find(({ profile }) => profile === 'standard') ?? candidates[0];
   const own = { ...catalog, applications: application ? [assignLane(application, options.lane)] : [], faults: [fault] };
-  const [draw, template] = [drawIncident(own, { level: 1, seed: 1 }), generateIncident(own, { level: 1, seed: 1 })];
+  const draw = drawIncident(own, { level: 1, seed: 1 });
+  const template = generateIncident(own, { level: 1, seed: 1 });
   if (!draw || !template) throw new Error(`No application supports the fault ${fault.id}.`);
   const [run, pattern] = getObservationCheck(fault.observed, draw.values);
   const task: ReplayTask = {

@@ -46,7 +46,8 @@ it('two runs share the items, and a later one resumes', async () => {
   const file = join(directory, 'results.txt');
   writeFileSync(file, 'b not run: needs metrics-server\n');
   const open = (): ReplayProgress => new ReplayProgress(directory, file);
-  const [first, second] = [open(), open()];
+  const first = open();
+  const second = open();
   expect([first.claim('fault/a'), second.claim('fault/a'), second.claim('c')]).toEqual([true, false, true]);
   await second.finish('c', { verdict: 'different', reason: '`ls` exits with 2: no file' }, '');
   await first.finish('fault/a', { verdict: 'same' }, '');

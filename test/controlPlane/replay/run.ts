@@ -7,7 +7,8 @@ import { readResults } from './results.ts';
 import { ReplayScheduler } from './scheduler.ts';
 
 function selectItems({ ids, results }: ReplayOptions): ReplayItem[] {
-  const [items, known] = [listReplayItems(), readResults(results)];
+  const items = listReplayItems();
+  const known = readResults(results);
   const isRunnable = ({ id }: ReplayItem): boolean => known.get(id)?.verdict !== 'not run';
   if (ids.length === 0) return items.filter(isRunnable);
   return ids.flatMap((name) => {

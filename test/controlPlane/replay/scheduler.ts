@@ -76,7 +76,8 @@ export class ReplayScheduler {
 
   /** Runs items until the remaining ones need something that only a reset frees. Returns whether any ran. */
   private async runSharedJobs(): Promise<boolean> {
-    const [held, running] = [new Set<string>(), new Set<Promise<void>>()];
+    const held = new Set<string>();
+    const running = new Set<Promise<void>>();
     const claimNext = (): Job | undefined =>
       this.candidates.find(
         ({ id, isExclusive, claims }) =>

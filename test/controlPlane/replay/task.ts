@@ -102,7 +102,8 @@ export class TaskReplay {
     const deadline = Date.now() + patience;
     const first = await run();
     this.log(`$ ${command}\n${first.output.slice(-6000)}`);
-    let [last, attempts] = [first, 1];
+    let last = first;
+    let attempts = 1;
     for (; expectation(last) && last.status !== notFoundStatus && Date.now() < deadline; attempts++) {
       await sleep(Math.min(2000 * attempts, 8000));
       last = await run();

@@ -46,7 +46,8 @@ const amount = fc
 test('arithmetic is exact, and the canonical form preserves the value', () => {
   fc.assert(
     fc.property(amount, amount, (x, y) => {
-      const [a, b] = [parseQuantity(x), parseQuantity(y)];
+      const a = parseQuantity(x);
+      const b = parseQuantity(y);
       expect(parseQuantity(canonicalizeQuantity(x)).equals(a)).toBe(true);
       expect(a.add(b).sub(b).equals(a)).toBe(true);
       expect(a.compare(b)).toBe(a.sub(b).sign);

@@ -14,7 +14,8 @@ test('a list equals the stored objects after every write, whichever lists were r
   const storage = new Storage(etcd, { isDerived: () => false, derive: (_, each) => each, encryption: () => undefined });
   const info = getBuiltIn('configmaps');
   for (let step = 0; step < 400; step++) {
-    const [namespace, name] = [`n${seededInt(2, 'namespace', step)}`, `c${seededInt(5, 'name', step)}`];
+    const namespace = `n${seededInt(2, 'namespace', step)}`;
+    const name = `c${seededInt(5, 'name', step)}`;
     const key = `${info.prefix}${namespace}/${name}`;
     if (seededInt(4, 'delete', step) === 0) etcd.delete(key);
     else etcd.put(key, configMap(name, { metadata: { namespace }, data: { step: String(step) } }));

@@ -123,10 +123,8 @@ describe('TokenReviews', () => {
 
   test('a token is invalidated when its ServiceAccount or bound object is deleted', () => {
     pod();
-    const [free, bound] = [
-      request().status.token,
-      request({ boundObjectRef: { apiVersion: 'v1', kind: 'Pod', name: 'p' } }).status.token,
-    ];
+    const free = request().status.token;
+    const bound = request({ boundObjectRef: { apiVersion: 'v1', kind: 'Pod', name: 'p' } }).status.token;
     sendRequest('DELETE', '/api/v1/namespaces/default/pods/p', { gracePeriodSeconds: 0 });
     expect(review(bound).error).toBe('[invalid bearer token, service account token has been invalidated]');
     sendRequest('DELETE', '/api/v1/namespaces/default/serviceaccounts/robot');

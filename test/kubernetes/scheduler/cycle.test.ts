@@ -215,7 +215,8 @@ test('a ReadWriteOncePod claim that is in use blocks every node', () => {
 });
 
 test('a failure in one cluster does not keep the same Pod from being scheduled in another', () => {
-  const [blocked, other] = [createKubectlTerminal(), createKubectlTerminal()];
+  const blocked = createKubectlTerminal();
+  const other = createKubectlTerminal();
   blocked.type('taint nodes --all blocked:NoSchedule');
   for (const { type, pass } of [blocked, other]) {
     type('create deployment web --image=nginx');

@@ -19,9 +19,12 @@ const withoutFlags = (files: RegExp, flags: string): HarmlessMutants => ({
 });
 
 const manifests = /\/manifests\//;
-const [etcd, apiServer] = [/etcd\.yaml/, /apiserver\.yaml/];
-const [controllerManager, leaderElected] = [/controller-manager\.yaml/, /(controller-manager|scheduler)\.yaml/];
-const [kubeletConfig, dropIn] = [/config\.yaml/, /10-kubeadm/];
+const etcd = /etcd\.yaml/;
+const apiServer = /apiserver\.yaml/;
+const controllerManager = /controller-manager\.yaml/;
+const leaderElected = /(controller-manager|scheduler)\.yaml/;
+const kubeletConfig = /config\.yaml/;
+const dropIn = /10-kubeadm/;
 
 export const harmlessMutants: readonly HarmlessMutants[] = [
   // Labels, annotations and the names of the Pod and its container matter only to kubeadm.

@@ -12,10 +12,8 @@ const check = (id: string, weight: number, resource: string, that: string) => ({
   conditions: [{ that, expect: id }],
 });
 
-const [scale, expose] = [
-  'kubectl scale deployment web --replicas=3',
-  'kubectl expose deployment web --port=80 --type=NodePort',
-];
+const scale = 'kubectl scale deployment web --replicas=3';
+const expose = 'kubectl expose deployment web --port=80 --type=NodePort';
 
 const scripted = new ScriptedTask({
   ...(reviewLabs[0] as Lab),

@@ -87,7 +87,8 @@ it('counts the points for a repaired symptom whose check still fails', () => {
     { ...catalog, faults, applications: catalog.applications.slice(0, 1) },
   );
   const { state, before } = prepareIncident(lab);
-  const [task, cluster] = [{ lab, before, start: state }, forkCluster(state)];
+  const task = { lab, before, start: state };
+  const cluster = forkCluster(state);
   runScript(cluster, lab.incident.faults.find(({ id }) => id === 'job-deadline')!.repair);
   const failures = listFailures(task, cluster);
   const { points } = grade(lab, cluster);

@@ -24,7 +24,8 @@ function listTerms(difference: Difference): string[] {
   // Every symptom is about a Deployment, a Service or a node, but a file or a unit is a place to look.
   const place = host !== undefined || type === 'object' ? [subject, baseNameOf(subject)] : [];
   if (!isPart(difference)) return type === 'restart' && host === undefined ? [] : place;
-  const [broken, repaired] = [splitTerms(difference.mine), splitTerms(difference.reference)];
+  const broken = splitTerms(difference.mine);
+  const repaired = splitTerms(difference.reference);
   return [...place, keyOf(difference), ...subtract(broken, repaired), ...subtract(repaired, broken)];
 }
 

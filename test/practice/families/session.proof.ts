@@ -77,7 +77,8 @@ it.each(listTaskFamilies())('gives every goal of $id before it repeats one', ({ 
 it('keeps the skills and the time of a saved result whose seed now draws another task', () => {
   const store = createStore();
   const session = new Session(store);
-  const [then, today] = ['gen-storage-1-1', 'gen-rbac-3-1'];
+  const then = 'gen-storage-1-1';
+  const today = 'gen-rbac-3-1';
   session.start(then);
   store.withCluster((cluster) => runScript(cluster, session.solution().script));
   session.check();

@@ -44,7 +44,8 @@ const deriveNumbers = (stated: readonly number[]): number[] =>
   ]);
 
 export function listContradictions({ task, checks, solution, files, prepare, hostFiles }: Lab): string[] {
-  const [graded, start] = [flatten(checks), flatten([Object.values(files), prepare, hostFiles])];
+  const graded = flatten(checks);
+  const start = flatten([Object.values(files), prepare, hostFiles]);
   const spelledOut = task.includes('both') ? [0, 1, 2] : [0, 1];
   const known = new Set([...spelledOut, ...deriveNumbers(listNumbers(task)), ...listNumbers(start)]);
   const written = new Set(listNumbers(solution));

@@ -45,7 +45,8 @@ describe.each([
   ['answers', 'reachable', false, (fields: object) => probe({ from: { pod: 'web' }, ...fields })],
   ['machine', 'host', 'node01', (from: object) => probe({ from })],
 ])('%s and %s', (alias, key, value, checkWith) => {
-  const [deprecated, current] = [checkWith({ [alias]: value }), checkWith({ [key]: value })];
+  const deprecated = checkWith({ [alias]: value });
+  const current = checkWith({ [key]: value });
 
   it('load as the same lab', () => {
     expect(loadWith(current).checks).toEqual([current]);

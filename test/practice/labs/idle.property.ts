@@ -14,7 +14,8 @@ export const idleTime: Property = {
   run(id, seed) {
     const choices = new Choices(seed);
     // The user investigates for up to 40 minutes, and may then be away, so that the cluster sleeps.
-    const [awake, asleep] = [choices.below(40 * 60), choices.oneIn(3) ? choices.below(3 * 3600) : 0];
+    const awake = choices.below(40 * 60);
+    const asleep = choices.oneIn(3) ? choices.below(3 * 3600) : 0;
     const runs = createRunsOf(id, seed);
     const { cluster: idle } = runs.fork();
     idle.advance(idle.now + awake * 1000);

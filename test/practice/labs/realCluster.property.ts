@@ -51,7 +51,9 @@ function serve(cluster: Cluster): RealServer {
 function startLab({ values: _, ...lab }: Lab): { setupMs: number; grade(script: string): LabScore } {
   const start = new Cluster(initialClusterState(lab.profile, declaredReleaseOf(lab)), false);
   const store = createRealClusterStore(createMemorySessionStore([lab], initialClusterState, () => start.now));
-  const [labs, server, startedAt] = [new RealLabs(store), serve(start), start.now];
+  const labs = new RealLabs(store);
+  const server = serve(start);
+  const startedAt = start.now;
   labs.prepare(labs.plan(lab.id, server), server, () => {});
   writeFilesToBase(start.state.base, givenFilesOf(lab));
   const { before = { objects: {}, files: {} } } = store.readProgress().opened ?? {};

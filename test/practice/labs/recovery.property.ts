@@ -157,7 +157,8 @@ export const tutorialRecovery: Property = {
     const [id, stepId] = subject.split('/');
     const lab = readTutorials().find((each) => each.id === id)!;
     const index = lab.steps.findIndex((each) => each.id === stepId);
-    const [step, next] = [lab.steps[index]!, lab.steps[index + 1]];
+    const step = lab.steps[index]!;
+    const next = lab.steps[index + 1];
 
     const restoring = createUserAt(lab, index);
     damage(restoring, lab, step);

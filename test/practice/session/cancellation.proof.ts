@@ -35,7 +35,8 @@ describe('canceling', () => {
     const createStore = () => createMemorySessionStore([], initialClusterState, () => 0);
     // The first start may also have to create the cluster that later ones copy.
     new Session(createStore()).play(lab);
-    const [paused, canceled] = [createStore(), createStore()];
+    const paused = createStore();
+    const canceled = createStore();
     const pauses = countPauses(() => new Session(paused).play(lab));
     const progress = structuredClone(canceled.readProgress());
     expectCanceledThroughout(() => new Session(canceled).play(lab), pauses);
@@ -52,7 +53,8 @@ describe('canceling', () => {
       drills.ran('true');
       return { store, drills };
     };
-    const [paused, { store, drills }] = [startDrill(), startDrill()];
+    const paused = startDrill();
+    const { store, drills } = startDrill();
     const describeDrill = () =>
       structuredClone([drills.view(), store.readProgress(), store.drillSlot.withCluster(({ state }) => state)]);
     const before = describeDrill();
@@ -112,7 +114,8 @@ describe('canceling leaves the lab home unchanged', () => {
       ({ session }) => session.exam.open(2),
     ],
   ])('%s', (_, arrange, act) => {
-    const [paused, canceled] = [createHome(), createHome()];
+    const paused = createHome();
+    const canceled = createHome();
     for (const home of [paused, canceled]) arrange(home);
     const pauses = countPauses(() => act(paused));
     const before = canceled.describe();
@@ -122,7 +125,8 @@ describe('canceling leaves the lab home unchanged', () => {
   });
 
   it.each(['first', 'last'])('a review at its %s pause, and the next review gives the usual result', (position) => {
-    const [paused, canceled] = [createHome(), createHome()];
+    const paused = createHome();
+    const canceled = createHome();
     for (const home of [paused, canceled]) {
       home.session.start('wl-first');
       home.changeCluster('lab');

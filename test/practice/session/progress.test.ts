@@ -284,10 +284,8 @@ describe('export and import', () => {
 
   it('a drill abandoned on one computer and completed on another counts as done', () => {
     const run = (done: boolean, time: number) => ({ drill: 'dr-x', at: today, done, time, keys: 9 });
-    const [left, over]: [UserProgress, UserProgress] = [
-      { ...createEmptyProgress(), drills: [run(false, 3000)] },
-      { ...createEmptyProgress(), drills: [run(true, 2000)] },
-    ];
+    const left: UserProgress = { ...createEmptyProgress(), drills: [run(false, 3000)] };
+    const over: UserProgress = { ...createEmptyProgress(), drills: [run(true, 2000)] };
     expect(mergeProgress(left, over).drills).toEqual([run(true, 2000)]);
     expect(mergeProgress(over, left).drills).toEqual([run(true, 2000)]);
   });

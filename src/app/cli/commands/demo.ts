@@ -90,7 +90,8 @@ function runDemo(): void {
   typeLine('cka-lab check', style);
   // The demo records no attempt, so the diagnosis gets the mistake as a script.
   const task = { lab: open.lab, start, before: store.readProgress().opened?.before ?? { objects: {}, files: {} } };
-  const [work, { results, points }] = [recordScript(task, `${write}\n${apply}`), session.check()];
+  const work = recordScript(task, `${write}\n${apply}`);
+  const { results, points } = session.check();
   const { diagnosis } = diagnose(task, work, results, { maxWork: maxDiagnosisWork.patient });
   writeOut(
     `${[style.translations.format('check.total', { points }), ...renderDiagnosis(diagnosis, style)].join('\n')}\n\n`,

@@ -132,7 +132,8 @@ function addStart(command: Command): void {
     .addOption(createYesOption())
     .action((id: string, { yes: _, ...options }: ExamOptions & { yes?: boolean }) => {
       const session = openSession();
-      const [{ exam }, before] = [session, session.current()];
+      const { exam } = session;
+      const before = session.current();
       if (before && !before.solved && shouldAsk() && !confirmDiscard(before)) return decline();
       exam.start(id, options);
       writeOut(describeReplacedLab(session, before));

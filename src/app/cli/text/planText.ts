@@ -30,7 +30,8 @@ const kinds: Readonly<Record<PlanItem['kind'], { label: string; command: string 
 };
 
 export function planItemCommand(item: PlanItem): string {
-  const [{ kind, id }, minutes] = [item, findExamMinutes(item)];
+  const { kind, id } = item;
+  const minutes = findExamMinutes(item);
   return `cka-lab ${id === finalCheckItem.id ? 'start' : kinds[kind].command} ${id}${minutes ? ` --minutes ${minutes}` : ''}`;
 }
 

@@ -69,10 +69,8 @@ const commandOf = ({ kind, id }: PracticeSuggestion): string => `cka-lab ${comma
 function renderSuggestions({ next }: ExamReport, { translations, width }: TextStyle): string[] {
   const widest = maxTextLength(next.map(commandOf));
   return next.map((practice) => {
-    const [command, why] = [
-      `  ${commandOf(practice).padEnd(widest)}  `,
-      ` (${describeSuggestion(practice, translations)})`,
-    ];
+    const command = `  ${commandOf(practice).padEnd(widest)}  `;
+    const why = ` (${describeSuggestion(practice, translations)})`;
     return `${command}${truncateToWidth(plainText(formatSuggestionTitle(practice, translations)), Math.max(20, width - widthOf(command + why)))}${why}`;
   });
 }

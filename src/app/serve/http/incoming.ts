@@ -52,7 +52,8 @@ export function parseImpersonationHeaders(
   const groups: string[] = [];
   const extra: Record<string, string[]> = {};
   for (let i = 0; i < rawHeaders.length; i += 2) {
-    const [name, value] = [(rawHeaders[i] as string).toLowerCase(), rawHeaders[i + 1] as string];
+    const name = (rawHeaders[i] as string).toLowerCase();
+    const value = rawHeaders[i + 1] as string;
     if (name === 'impersonate-group') groups.push(value);
     if (!name.startsWith('impersonate-extra-')) continue;
     const encodedKey = name.slice('impersonate-extra-'.length);

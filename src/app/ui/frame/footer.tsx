@@ -62,7 +62,8 @@ function listItems({ theme, deps }: App, { actions, acceptsText }: InputScope, w
     const text = format(formatFooterKey(action, acceptsText), actionLabel(action, deps.translations), theme);
     return { text, priority: action.priority, run: action.run };
   };
-  const [first, last] = [main ? [toItem(main)] : [], back && back !== main ? [toItem(back)] : []];
+  const first = main ? [toItem(main)] : [];
+  const last = back && back !== main ? [toItem(back)] : [];
   const others = actions.filter((one) => one !== main && one !== back && one.priority !== undefined).map(toItem);
   return [...first, ...fitItems(others, maxOtherItems - last.length, width - totalWidth([...first, ...last])), ...last];
 }

@@ -50,7 +50,8 @@ function SectionTabs({ current, note }: { current: SectionName; note: string }) 
   const gap = isWide(app.size) ? 4 : 2;
   const formatTabs = (isShort: boolean): string[] =>
     sections.map((section, index) => {
-      const [digit, name] = [String(index + 1), app.translate(`actions.sections.${section}.label`)];
+      const digit = String(index + 1);
+      const name = app.translate(`actions.sections.${section}.label`);
       if (section === current) return `${theme.quiet(digit)} ${theme.link(theme.strong(name))}`;
       return theme.quiet(isShort ? digit : `${digit} ${name}`);
     });

@@ -28,7 +28,8 @@ interface ListPanelsProps {
 /** Fills the body. The details are beside the list in a wide window, and otherwise below it. */
 export function ListPanels({ title, note, details, detailRows = 3, children }: ListPanelsProps) {
   const { size } = useApp();
-  const [width, height] = [useColumnWidth(), bodyHeight(size)];
+  const width = useColumnWidth();
+  const height = bodyHeight(size);
   const isBeside = isWide(size) && details !== undefined;
   const listWidth = isBeside ? Math.floor(width * 0.62) : width;
   // In a low window, the list needs all rows.

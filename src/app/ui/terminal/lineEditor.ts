@@ -19,7 +19,8 @@ export interface EditedLine extends LineSnapshot {
 
 export const emptyLine: EditedLine = { text: '', cursor: 0, mark: 0, kills: [], undo: [], last: undefined };
 
-const [longestUndo, longestRing] = [500, 10];
+const longestUndo = 500;
+const longestRing = 10;
 /** Maximum number of consecutively typed characters in one undo step. */
 const maxUndoGroupLength = 20;
 

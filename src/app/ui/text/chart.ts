@@ -31,7 +31,8 @@ export function renderChart(overview: ProgressOverview, height: number, style: T
   const { pass } = readiness;
   const width = style.width - labelWidth;
   const marks = listMarks(overview);
-  const [first, today] = [dayOf(history[0]?.date ?? plan.today), dayOf(plan.today)];
+  const first = dayOf(history[0]?.date ?? plan.today);
+  const today = dayOf(plan.today);
   const days =
     Math.max(plan.examDate === null ? minDays - 1 : 0, ...[today, ...marks.keys()].map((day) => day - first)) + 1;
   const columnOf = (day: number): number => Math.floor(((day - first) * width) / days);

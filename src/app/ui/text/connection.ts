@@ -85,7 +85,8 @@ function renderBoxes(hops: readonly DrawnHop[], rows: number, style: TextStyle):
       lines[y] += text;
   };
   for (const [i, hop] of hops.entries()) {
-    const [previous, next] = [hops[i - 1], hops[i + 1]];
+    const previous = hops[i - 1];
+    const next = hops[i + 1];
     const [opens, closes] = [previous, next].map((other) => hop.host && other?.host !== hop.host);
     const label = opens ? ` ${hop.host} ` : '';
     const width = Math.max(measureColumn(hop, rows), widthOf(label)) - (closes ? 1 : 0);

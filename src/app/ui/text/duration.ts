@@ -7,7 +7,8 @@ export { formatClockDuration };
 /** For a sentence. English reads `2:33` as a duration, but other languages need the units. */
 export function formatSpokenDuration(milliseconds: number, { language }: Translations): string {
   if (language === defaultLanguage) return formatClockDuration(milliseconds);
-  const [minutes, seconds] = [Math.floor(milliseconds / 60_000), Math.floor(milliseconds / 1000) % 60];
+  const minutes = Math.floor(milliseconds / 60_000);
+  const seconds = Math.floor(milliseconds / 1000) % 60;
   const format = (value: number, unit: string): string => value.toLocaleString(language, { style: 'unit', unit });
   if (minutes === 0) return format(seconds, 'second');
   return format(minutes, 'minute') + (seconds > 0 ? ` ${format(seconds, 'second')}` : '');

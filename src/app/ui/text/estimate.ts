@@ -143,10 +143,13 @@ export function renderTrend(history: readonly DailyEstimate[], height: number, s
   const points = history.flatMap(({ date, expected }) =>
     expected === null ? [] : [{ date, expected, day: parseDay(date) ?? 0 }],
   );
-  const [first, last] = [points[0], points.at(-1)];
+  const first = points[0];
+  const last = points.at(-1);
   if (!first || !last || first === last) return [];
   const scores = [passMark, ...points.map(({ expected }) => expected)];
-  const [lowest, highest, width] = [Math.min(...scores), Math.max(...scores), style.width - labelWidth];
+  const lowest = Math.min(...scores);
+  const highest = Math.max(...scores);
+  const width = style.width - labelWidth;
   const rowOf = (score: number): number =>
     Math.round(((score - lowest) / Math.max(1, highest - lowest)) * (height - 2));
   const columnOf = (day: number): number => Math.round(((day - first.day) / (last.day - first.day)) * (width - 3));

@@ -50,7 +50,8 @@ export function markItems(lines: readonly string[], { rows, isStale }: ItemMarks
   let next = 0;
   let current: ItemResult['item'];
   return lines.map((line) => {
-    const [row, text] = [rows[next], stripStyles(line)];
+    const row = rows[next];
+    const text = stripStyles(line);
     if (row?.item && (row.item.isWholeTask || text.startsWith(`${row.item.number}. `))) {
       [next, current] = [next + 1, row.item];
       return `${isStale ? fade(renderItemMark(row, theme)) : renderItemMark(row, theme)} ${line}`;

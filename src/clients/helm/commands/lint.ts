@@ -32,7 +32,8 @@ interface LintResult {
 
 function lintChart(call: HelmCall, path: string, values: HelmValues, kubeVersion: KubeVersion): LintResult {
   const { flags, environment } = call;
-  const [isStrict, isQuiet] = [flags.bool('strict'), flags.bool('quiet')];
+  const isStrict = flags.bool('strict');
+  const isQuiet = flags.bool('quiet');
   try {
     const findings = findingsIn(path, values, {
       files: environment.files,

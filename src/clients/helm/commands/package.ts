@@ -31,7 +31,8 @@ function packageDirectory(call: HelmCall, typed: string): string {
   files.stat(typed);
   if (flags.bool('dependency-update')) updateDependencies({ ...call, print() {} }, path);
   const chart = detectChart(files, path, createLogger(call), true);
-  const [version, appVersion] = [flags.string('version'), flags.string('app-version')];
+  const version = flags.string('version');
+  const appVersion = flags.string('app-version');
   if (version) chart.metadata.version = version;
   parseVersion(chart.metadata.version);
   if (appVersion) chart.metadata.appVersion = appVersion;

@@ -34,7 +34,8 @@ function* promptLine({ print }: HelmCall, prompt: string, silent: boolean): Prog
 
 function* readCredentials(call: HelmCall): Program<{ user: string; password: string }> {
   const { flags } = call;
-  const [user, password] = [flags.string('username'), flags.string('password')];
+  const user = flags.string('username');
+  const password = flags.string('password');
   if (flags.bool('password-stdin'))
     return { user, password: String((yield { for: 'input' }) ?? '').replace(/\r?\n$/, '') };
   if (password) {

@@ -92,7 +92,8 @@ function writeOutputDirectory(
 function checkName(call: HelmCall, name: string): void {
   const problem = validateReleaseName(name);
   if (!problem) return;
-  const [message, error] = ['release name check failed', `release name ${JSON.stringify(name)}: ${problem}`];
+  const message = 'release name check failed';
+  const error = `release name ${JSON.stringify(name)}: ${problem}`;
   log(call, 'ERROR', message, { error });
   throw new Error(`${message}: ${error}`);
 }

@@ -10,7 +10,8 @@ function createHookFilter({ flags }: HelmCall): (hook: ReleaseHook) => boolean {
   const filters = flags.list('filter');
   const namesAfter = (form: RegExp): string[] =>
     filters.filter((filter) => form.test(filter)).map((filter) => filter.replace(form, ''));
-  const [included, excluded] = [namesAfter(/^name=/), namesAfter(/^!\s?name=/)];
+  const included = namesAfter(/^name=/);
+  const excluded = namesAfter(/^!\s?name=/);
   return ({ name }) => !excluded.includes(name) && (included.length === 0 || included.includes(name));
 }
 

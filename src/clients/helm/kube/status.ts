@@ -192,7 +192,8 @@ const keyOf = ({ apiVersion, kind }: Json): string =>
 /** Runs the checks that apply to every kind. Returns undefined if they do not determine the status. */
 function checkGenericStatus({ kind, metadata, status }: Json): KstatusResult | undefined {
   if (metadata.deletionTimestamp) return { status: 'Terminating', message: 'Resource scheduled for deletion' };
-  const [generation, observed] = [metadata.generation, status?.observedGeneration];
+  const generation = metadata.generation;
+  const observed = status?.observedGeneration;
   if (generation !== undefined && observed !== undefined && generation !== observed)
     return inProgress(`${kind} generation is ${generation}, but latest observed generation is ${observed}`);
   const condition = conditionsOf({ status }).find(

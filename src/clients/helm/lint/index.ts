@@ -48,7 +48,8 @@ function lintDependencies(findings: LintFindings, source: LintChartSource): void
   const declared = chart.metadata.dependencies ?? [];
   const named = declared.map(({ name }) => name);
   const present = chart.dependencies.map(({ metadata }) => metadata.name);
-  const [unnamed, missing] = [joinMissingNames(present, named), joinMissingNames(named, present)];
+  const unnamed = joinMissingNames(present, named);
+  const missing = joinMissingNames(named, present);
   findings.add('ERROR', source.path, unnamed && `chart metadata is missing these dependencies: ${unnamed}`);
   findings.add('WARNING', source.path, missing && `chart directory is missing these dependencies: ${missing}`);
 }

@@ -70,7 +70,8 @@ function coalesceChartDefaults(
 }
 
 function coalesceGlobals(values: HelmValues, from: HelmValues, log: HelmLogger, path: string): void {
-  const [chartGlobals, given] = [values.global ?? {}, from.global ?? {}];
+  const chartGlobals = values.global ?? {};
+  const given = from.global ?? {};
   if (!isObject(chartGlobals) || !isObject(given)) {
     log(
       'INFO',

@@ -38,7 +38,8 @@ function validateEmail(text: string): string | undefined {
   if (text.length > 254) return 'more than 255 characters long';
   const at = text.lastIndexOf('@');
   if (at < 0) return 'missing @';
-  const [local, domain] = [text.slice(0, at), text.slice(at + 1)];
+  const local = text.slice(0, at);
+  const domain = text.slice(at + 1);
   if (local.length > 64) return 'local part more than 64 characters long';
   if (local.startsWith('.')) return 'starts with dot';
   if (local.endsWith('.')) return 'ends with dot';

@@ -230,7 +230,9 @@ class Validator {
     const wrongIn = (found: readonly (SchemaError | undefined)[]): SchemaError[] =>
       found.filter((fault) => fault !== undefined);
     if (schema.not !== undefined && !this.fault(schema.not, value, at)) add("'not' failed");
-    const [all, any, one] = [among(schema.allOf), among(schema.anyOf), among(schema.oneOf)];
+    const all = among(schema.allOf);
+    const any = among(schema.anyOf);
+    const one = among(schema.oneOf);
     if (wrongIn(all).length > 0) add("'allOf' failed", wrongIn(all));
     if (any.length > 0 && wrongIn(any).length === any.length) add("'anyOf' failed", wrongIn(any));
     const fitting = one.flatMap((fault, i) => (fault ? [] : [i]));
@@ -283,7 +285,8 @@ function validateNumber(schema: Schema, given: number | bigint): string[] {
     typeof expected === 'number' && isWrong(expected)
       ? [`${name}: got ${formatSchemaNumber(value)}, want ${formatSchemaNumber(expected)}`]
       : [];
-  const [above, below] = [schema.exclusiveMinimum, schema.exclusiveMaximum];
+  const above = schema.exclusiveMinimum;
+  const below = schema.exclusiveMaximum;
   return [
     ...(above === true ? [] : checkLimit('minimum', schema.minimum, (limit) => value < limit)),
     ...(below === true ? [] : checkLimit('maximum', schema.maximum, (limit) => value > limit)),

@@ -31,7 +31,8 @@ export function validateKubeconfigFile(raw: Json): void {
       );
     return value || fallback;
   };
-  const [apiVersion, kind] = [readTypeField('apiVersion', 'v1'), readTypeField('kind', 'Config')];
+  const apiVersion = readTypeField('apiVersion', 'v1');
+  const kind = readTypeField('kind', 'Config');
   if (kind !== 'Config' || apiVersion !== 'v1')
     throw new Error(
       `no kind ${goQuote(kind)} is registered for version ${goQuote(apiVersion)} in scheme ${goQuote(scheme)}`,

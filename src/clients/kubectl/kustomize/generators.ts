@@ -26,7 +26,8 @@ interface GeneratorDirectory {
 
 /** Strips the quotes from a literal, which may be quoted as in a shell. */
 function stripQuotes(value: string): string {
-  const [first, last] = [value[0], value.at(-1)];
+  const first = value[0];
+  const last = value.at(-1);
   return value.length >= 2 && first === last && (first === '"' || first === "'") ? value.slice(1, -1) : value;
 }
 

@@ -64,7 +64,8 @@ const nodeKindOf = (value: Json): string =>
   Array.isArray(value) ? 'SequenceNode' : isObject(value) ? 'MappingNode' : 'ScalarNode';
 
 function checkPatch(live: Json, patch: Json): void {
-  const [expected, found] = [nodeKindOf(live), nodeKindOf(patch)];
+  const expected = nodeKindOf(live);
+  const found = nodeKindOf(patch);
   if (live !== undefined && live !== null && expected !== found) {
     const contents = toStyledYaml(patch, {
       listIndent: 0,

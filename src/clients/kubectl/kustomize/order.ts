@@ -48,7 +48,8 @@ export function sortInLegacyOrder(
   lists: LegacySortOptions = {},
 ): KustomizeResource[] {
   return [...resources].sort((left, right) => {
-    const [a, b] = [idOf(left), idOf(right)];
+    const a = idOf(left);
+    const b = idOf(right);
     return (
       rankOf(a.kind, lists) - rankOf(b.kind, lists) ||
       compareText(kindKey(a), kindKey(b)) ||

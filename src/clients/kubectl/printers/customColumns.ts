@@ -42,7 +42,8 @@ function columnsOfFile(text: string): Column[] {
     throw new CommandError(`invalid template, missing header line. ${expectedFile}`);
   if (!specLine) throw new CommandError(`invalid template, missing spec line. ${expectedFile}`);
   const wordsOf = (line = ''): string[] => line.split(/\s+/).filter((word) => word);
-  const [headers, specs] = [wordsOf(headerLine), wordsOf(specLine)];
+  const headers = wordsOf(headerLine);
+  const specs = wordsOf(specLine);
   if (headers.length !== specs.length)
     throw new CommandError(
       `number of headers (${headers.length}) and field specifications (${specs.length}) don't match`,

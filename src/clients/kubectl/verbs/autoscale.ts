@@ -41,7 +41,8 @@ function parseMetricTarget(input: string, resource: Resource): Json {
 }
 
 function validateFlags({ flags }: KubectlCall): void {
-  const [max, min] = [flags.int('max'), flags.int('min')];
+  const max = flags.int('max');
+  const min = flags.int('min');
   if (max < 1) throw new CommandError(`--max=MAXPODS is required and must be at least 1, max: ${max}`);
   if (max < min)
     throw new CommandError(`--max=MAXPODS must be larger or equal to --min=MINPODS, max: ${max}, min: ${min}`);
@@ -65,7 +66,9 @@ function metricsOf({ flags }: KubectlCall): Json[] {
 function buildAutoscaler(call: KubectlCall, { mapping, name }: ResourceInfo, version: 'v1' | 'v2'): Json {
   const { flags, factory } = call;
   const { namespace, explicit } = factory.namespace();
-  const [min, percent, metrics] = [flags.int('min'), flags.int('cpu-percent'), metricsOf(call)];
+  const min = flags.int('min');
+  const percent = flags.int('cpu-percent');
+  const metrics = metricsOf(call);
   const spec = {
     scaleTargetRef: { kind: mapping.kind, name, apiVersion: formatGroupVersion(mapping) },
     ...(min > 0 ? { minReplicas: min } : {}),

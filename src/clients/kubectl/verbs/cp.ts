@@ -129,7 +129,8 @@ export const cp: KubectlVerb = {
   // biome-ignore lint/correctness/useYield: implements a generator interface, but never waits
   *run(call): Program<number> {
     if (!hasLength(call.args, 2)) throw new CommandError('source and destination are required');
-    const [source, target] = [parseSpec(call.args[0]), parseSpec(call.args[1])];
+    const source = parseSpec(call.args[0]);
+    const target = parseSpec(call.args[1]);
     if (source.pod && target.pod) throw new CommandError('one of src or dest must be a local file specification');
     if (!source.path || !target.path) throw new CommandError('filepath can not be empty');
     if (!source.pod && !target.pod) throw new CommandError('one of src or dest must be a remote file specification');

@@ -30,7 +30,8 @@ function readPatch(environment: KubectlCall['environment'], path: string): strin
 
 function validateFlags(call: KubectlCall): void {
   const { args, flags } = call;
-  const [patch, file] = [flags.string('patch'), flags.string('patch-file')];
+  const patch = flags.string('patch');
+  const file = flags.string('patch-file');
   if (patch && file) throw new CommandError('cannot specify --patch and --patch-file together');
   if (!patch && !file)
     throw new CommandError('must specify --patch or --patch-file containing the contents of the patch');

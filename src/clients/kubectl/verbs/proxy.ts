@@ -38,8 +38,10 @@ const hostOnly = (host: string): string =>
 
 /** Builds the request filter from --accept-hosts, --accept-paths, --reject-methods and --reject-paths. */
 function filterOf(call: KubectlCall): (request: { method: string; path: string; host: string }) => boolean {
-  const [paths, hosts] = [compileRegexps(call, 'accept-paths'), compileRegexps(call, 'accept-hosts')];
-  const [noPaths, noMethods] = [compileRegexps(call, 'reject-paths'), compileRegexps(call, 'reject-methods')];
+  const paths = compileRegexps(call, 'accept-paths');
+  const hosts = compileRegexps(call, 'accept-hosts');
+  const noPaths = compileRegexps(call, 'reject-paths');
+  const noMethods = compileRegexps(call, 'reject-methods');
   if (call.flags.bool('disable-filter')) {
     if (!call.flags.string('unix-socket'))
       call.environment.stderr(
@@ -109,11 +111,9 @@ function warnOfDirectory({ environment }: KubectlCall, directory: string): void 
 function serviceOf(call: KubectlCall, ports: readonly number[]): ProxyService {
   const { flags, factory, environment } = call;
   const { server } = factory.access();
-  const [api, www, directory] = [
-    withSlash(flags.string('api-prefix')),
-    withSlash(flags.string('www-prefix')),
-    flags.string('www'),
-  ];
+  const api = withSlash(flags.string('api-prefix'));
+  const www = withSlash(flags.string('www-prefix'));
+  const directory = flags.string('www');
   const accepts = filterOf(call);
   if (directory) warnOfDirectory(call, directory);
   return {
@@ -164,7 +164,8 @@ export const proxy: KubectlVerb = {
   *run(call): Program<number> {
     const { flags, factory } = call;
     factory.access();
-    const [port, socket] = [flags.int('port'), flags.string('unix-socket')];
+    const port = flags.int('port');
+    const socket = flags.string('unix-socket');
     if (port !== defaultPort && socket) throw new CommandError('cannot set --unix-socket and --port at the same time');
     const ports: number[] = [];
     const service = serviceOf(call, ports);

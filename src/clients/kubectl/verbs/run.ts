@@ -53,7 +53,10 @@ function parseRunOptions(call: KubectlCall): RunOptions {
   if (flags.duration('pod-running-timeout') <= 0)
     throw new CommandError('--pod-running-timeout must be higher than zero');
   const dryRun = getDryRunStrategy(call);
-  const [name, image, port, attached] = [call.args[0], flags.string('image'), flags.string('port'), isAttached(call)];
+  const name = call.args[0];
+  const image = flags.string('image');
+  const port = flags.string('port');
+  const attached = isAttached(call);
   if (name === undefined || call.argsLenAtDash === 0) throw new CommandError('NAME is required for run');
   const problems: [boolean, string][] = [
     [image === '', '--image is required'],

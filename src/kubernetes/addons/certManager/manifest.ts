@@ -59,7 +59,8 @@ function buildComponent({ component, port, args }: (typeof components)[number], 
 }
 
 function buildManifest(version: string): KubeObject[] {
-  const [role, labels] = ['cert-manager-controller', certManagerLabels('cert-manager', version)];
+  const role = 'cert-manager-controller';
+  const labels = certManagerLabels('cert-manager', version);
   return [
     namespaceObject(namespace),
     ...certManagerDefinitions(version),

@@ -274,7 +274,8 @@ class CelChecker implements CelCheckContext {
         fresh.set(type.name, own);
         return own;
       };
-      const [args, own] = [overload.args.map(renew), renew(overload.result)];
+      const args = overload.args.map(renew);
+      const own = renew(overload.result);
       if (!this.assigns(given, args)) continue;
       const found = this.resolved(own);
       if (!result) result = found;

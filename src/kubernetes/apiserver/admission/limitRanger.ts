@@ -83,7 +83,8 @@ const violations = (limit: LimitRangeItem, typedResources: TypedResources): { re
 
 function aboveMaximum(limit: LimitRangeItem, typedResources: TypedResources, name: string): string[] {
   const bound = parseQuantity(limit.max![name]!);
-  const [requested, limitValue] = [quantity(typedResources.requests, name), quantity(typedResources.limits, name)];
+  const requested = quantity(typedResources.requests, name);
+  const limitValue = quantity(typedResources.limits, name);
   const head = `maximum ${name} usage per ${limit.type} is ${canonicalizeQuantity(limit.max![name]!)}`;
   const hasLimits = limit.type !== 'PersistentVolumeClaim';
   if (hasLimits && !limitValue) return [`${head}. No limit is specified`];
@@ -97,7 +98,8 @@ function aboveMaximum(limit: LimitRangeItem, typedResources: TypedResources, nam
 function belowMinimum(limit: LimitRangeItem, typedResources: TypedResources, name: string): string[] {
   const bound = parseQuantity(limit.min![name]!);
   const head = `minimum ${name} usage per ${limit.type} is ${canonicalizeQuantity(limit.min![name]!)}`;
-  const [requested, limitValue] = [quantity(typedResources.requests, name), quantity(typedResources.limits, name)];
+  const requested = quantity(typedResources.requests, name);
+  const limitValue = quantity(typedResources.limits, name);
   if (!requested) return [`${head}. No request is specified`];
   if (requested.compare(bound) < 0)
     return [`${head}, but request is ${canonicalizeQuantity(typedResources.requests[name] as string)}`];
@@ -107,7 +109,8 @@ function belowMinimum(limit: LimitRangeItem, typedResources: TypedResources, nam
 }
 
 function aboveRatio(limit: LimitRangeItem, typedResources: TypedResources, name: string): string[] {
-  const [requested, limitValue] = [quantity(typedResources.requests, name), quantity(typedResources.limits, name)];
+  const requested = quantity(typedResources.requests, name);
+  const limitValue = quantity(typedResources.limits, name);
   const head = `${name} max limit to request ratio per ${limit.type} is ${canonicalizeQuantity(limit.maxLimitRequestRatio![name]!)}`;
   if (!requested || requested.isZero) return [`${head}, but no request is specified or request is 0`];
   if (!limitValue || limitValue.isZero) return [`${head}, but no limit is specified or limit is 0`];

@@ -6,12 +6,11 @@ import { parseCertificate } from '#lib/pki/x509.ts';
 import type { KubeObject } from '../../apimachinery/object.ts';
 import { type Component, type ComponentContext, commandLineOf } from '../../client/index.ts';
 
-const [name, namespace] = ['extension-apiserver-authentication', 'kube-system'];
-const [clientCa, proxyCa, allowedNames] = [
-  'client-ca-file',
-  'requestheader-client-ca-file',
-  'requestheader-allowed-names',
-] as const;
+const name = 'extension-apiserver-authentication';
+const namespace = 'kube-system';
+const clientCa = 'client-ca-file' as const;
+const proxyCa = 'requestheader-client-ca-file' as const;
+const allowedNames = 'requestheader-allowed-names' as const;
 const listFlags = [
   allowedNames,
   'requestheader-extra-headers-prefix',

@@ -154,7 +154,8 @@ export function compareKubeVersions(a: string, b: string): number {
       ? undefined
       : [stage === undefined ? 2 : stage === 'beta' ? 1 : 0, Number(major), Number(minor ?? 0)];
   };
-  const [x, y] = [parse(a), parse(b)];
+  const x = parse(a);
+  const y = parse(b);
   if (!x || !y) return x ? -1 : y ? 1 : a < b ? -1 : 1;
   return y[0] - x[0] || y[1] - x[1] || y[2] - x[2];
 }

@@ -14,7 +14,9 @@ export const preflightOkResponse = { code: 200, body: {} };
 /** Returns the container named in the query, or the Pod's only container. */
 export function resolveContainerName(context: ResourceContext, pod: KubeObject): string {
   const names = (field: string): string[] => (pod.spec[field] ?? []).map((c: Json) => c.name);
-  const [containers, init, ephemeral] = [names('containers'), names('initContainers'), names('ephemeralContainers')];
+  const containers = names('containers');
+  const init = names('initContainers');
+  const ephemeral = names('ephemeralContainers');
   const requested = getQueryParam(context, 'container');
   if (requested) {
     if (![...containers, ...init, ...ephemeral].includes(requested))

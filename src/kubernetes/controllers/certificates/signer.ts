@@ -42,7 +42,8 @@ function loadSigningCa(signerName: string, context: ComponentContext): SigningCa
   const own = getOwn(signerFlagNames, signerName);
   const fileOf = (which: 'cert' | 'key'): string | undefined =>
     (own && flags.file(`cluster-signing-${own}-${which}-file`)) ?? flags.file(`cluster-signing-${which}-file`);
-  const [certificate, key] = [fileOf('cert'), fileOf('key')];
+  const certificate = fileOf('cert');
+  const key = fileOf('key');
   return certificate && key
     ? { certificate, key, longest: flags.duration('cluster-signing-duration', year) }
     : undefined;

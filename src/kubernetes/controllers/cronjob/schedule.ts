@@ -43,7 +43,8 @@ function wallTimeToInstant(time: number, wallClock: WallClock): Instant {
 }
 
 function matchesDay({ days, weekdays }: CronFields, date: Date): boolean {
-  const [day, weekday] = [days.numbers.has(date.getUTCDate()), weekdays.numbers.has(date.getUTCDay())];
+  const day = days.numbers.has(date.getUTCDate());
+  const weekday = weekdays.numbers.has(date.getUTCDay());
   return days.isStar || weekdays.isStar ? day && weekday : day || weekday;
 }
 
@@ -55,7 +56,9 @@ function findNextTime(times: CronFields, from: Instant, wallClock: WallClock): I
   const lastYear = new Date(wallClock(from)).getUTCFullYear() + 5;
   for (let at = Math.floor(from / minute) * minute + minute; ; ) {
     const date = new Date(wallClock(at));
-    const [year, month, day] = [date.getUTCFullYear(), date.getUTCMonth(), date.getUTCDate()];
+    const year = date.getUTCFullYear();
+    const month = date.getUTCMonth();
+    const day = date.getUTCDate();
     if (year > lastYear) return undefined;
     if (!times.months.numbers.has(month + 1)) at = wallTimeToInstant(Date.UTC(year, month + 1), wallClock);
     else if (!matchesDay(times, date)) at = wallTimeToInstant(Date.UTC(year, month, day + 1), wallClock);

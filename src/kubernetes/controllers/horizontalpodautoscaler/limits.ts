@@ -90,7 +90,8 @@ function stabilize(
   };
   const since = (window: number): number[] =>
     history.recommendations.filter(({ at }) => at > now - window).map(({ replicas }) => replicas);
-  const [lowest, highest] = [Math.min(proposed, ...since(windows.up)), Math.max(proposed, ...since(windows.down))];
+  const lowest = Math.min(proposed, ...since(windows.up));
+  const highest = Math.max(proposed, ...since(windows.down));
   recordRecommendation(history, proposed, now, Math.max(windows.up, windows.down, downWindow * 1000));
   if (!behavior) return highest;
   return Math.min(Math.max(current, lowest), highest);

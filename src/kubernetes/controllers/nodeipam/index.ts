@@ -18,7 +18,8 @@ import { controllerCredential } from '../shared/identity.ts';
 function findFreeCidr(cluster: IpPrefix, length: number, allocated: readonly IpPrefix[]): string | undefined {
   if (length < cluster.length) return undefined;
   const { bits: first, family } = networkOf(cluster);
-  const [size, end] = [countAddresses({ family, length }), first + countAddresses(cluster)];
+  const size = countAddresses({ family, length });
+  const end = first + countAddresses(cluster);
   const used = new Set(allocated.filter((each) => prefixContains(cluster, each)).map(({ bits }) => bits));
   // biome-ignore lint/complexity/useMathMinMax: Math.max does not accept a BigInt.
   let bits = [...used].reduce((last, each) => (each > last ? each : last), first - size) + size;

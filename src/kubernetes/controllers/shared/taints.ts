@@ -10,7 +10,8 @@ export function tolerates(toleration: Toleration, taint: Taint): boolean {
   if (!toleration.key && toleration.operator !== 'Exists') return false;
   if (toleration.operator === 'Exists') return true;
   if (toleration.operator === 'Gt' || toleration.operator === 'Lt') {
-    const [have, bound] = [Number(taint.value), Number(toleration.value)];
+    const have = Number(taint.value);
+    const bound = Number(toleration.value);
     return Number.isInteger(have) && (toleration.operator === 'Gt' ? have > bound : have < bound);
   }
   return (toleration.value ?? '') === (taint.value ?? '');

@@ -118,7 +118,8 @@ const isPodAvailable = ({ set, context }: StatefulSetSyncContext, pod: Pod): boo
  */
 function managePods(view: StatefulSetSyncContext): void {
   const { set, pods } = view;
-  const [first, end] = [startOrdinalOf(set), startOrdinalOf(set) + replicasOf(set)];
+  const first = startOrdinalOf(set);
+  const end = startOrdinalOf(set) + replicasOf(set);
   const byOrdinal = new Map(pods.map((pod) => [ordinalOf(set, pod), pod]));
   for (let ordinal = first; ordinal < end; ordinal++) {
     if (view.context.shouldYield?.()) return;

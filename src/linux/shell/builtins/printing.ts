@@ -9,7 +9,9 @@ import { reportBuiltinError, reportBuiltinUsageError } from './helpers.ts';
 export const echo: ShellCommand = function* ({ name, args, out, shell }) {
   // The echo of dash always expands escapes, and its only option is a leading -n.
   const isDash = shell.options.has('dash') && name === 'echo';
-  let [newline, backslashes, i] = [true, isDash || shell.options.has('xpg_echo'), 0];
+  let newline = true;
+  let backslashes = isDash || shell.options.has('xpg_echo');
+  let i = 0;
   for (let arg = args[0]; arg && (isDash ? i === 0 && arg === '-n' : /^-[neE]+$/.test(arg)); arg = args[++i]) {
     for (const letter of arg.slice(1)) {
       if (letter === 'n') newline = false;

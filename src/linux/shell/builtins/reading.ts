@@ -16,7 +16,8 @@ function sourceOf({ shell, input }: CommandCall, number: string | undefined): In
 function splitLine(line: string, separator: string, count: number): string[] {
   const white = [...separator].filter((char) => /\s/.test(char)).join('');
   const strip = (text: string): string => {
-    let [from, to] = [0, text.length];
+    let from = 0;
+    let to = text.length;
     while (from < to && white.includes(text.charAt(from))) from += 1;
     while (to > from && white.includes(text.charAt(to - 1))) to -= 1;
     return text.slice(from, to);

@@ -252,7 +252,8 @@ export abstract class PythonEvaluator {
 
   private *unpack(targets: readonly PyExpression[], value: PyValue, scope: PyScope): ShellProgram<void> {
     const items = [...(yield* collect(value))];
-    const [expected, found] = [targets.length, items.length];
+    const expected = targets.length;
+    const found = items.length;
     const star = targets.findIndex(({ t }) => t === 'starred');
     if (star >= 0 && found >= expected - 1) items.splice(star, 0, items.splice(star, found - expected + 1));
     if (items.length > expected) raise('ValueError', `too many values to unpack (expected ${expected})`);

@@ -191,7 +191,8 @@ export class ExpressionParser {
   }
 
   private call(of: PyExpression): PyExpression {
-    const [args, named]: [PyExpression[], PyEntry<string>[]] = [[], []];
+    const args: PyExpression[] = [];
+    const named: PyEntry<string>[] = [];
     while (!this.is(')')) {
       const isUnpacked = this.take('**');
       const value = this.expression();

@@ -116,7 +116,8 @@ export function applyFormatSpec(value: PyValue, spec: string): string {
   if (!match) return raise('ValueError', `Invalid format specifier '${spec}' for object of type '${typeName(value)}'`);
   const [, fill = ' ', align, sign = '-', zero, width = '0', separator, digits, type = ''] = match;
   const precision = digits === undefined ? undefined : Number(digits);
-  let [prefix, text] = ['', ''];
+  let prefix = '';
+  let text = '';
   if (isNumeric(value)) {
     prefix = Number(value) < 0 ? '-' : sign.replace('-', '');
     text = formatMagnitude(value, type, precision);

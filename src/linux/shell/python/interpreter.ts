@@ -35,7 +35,8 @@ function bindArguments(
   call: { args: PyArguments; named: PyKeywords },
   scope: PyScope,
 ): void {
-  const [args, named] = [[...call.args], new PyDict(call.named)];
+  const args = [...call.args];
+  const named = new PyDict(call.named);
   for (const [i, { name: parameter, collects }] of parameters.entries()) {
     const positional = collects === '*' ? new PyTuple(args.splice(0)) : collects ? new PyDict(named) : args.shift();
     const value = [positional, named.get(parameter), defaults[i]].find((each) => each !== undefined);
@@ -46,7 +47,8 @@ function bindArguments(
   }
   const [unexpected] = named.keys();
   if (unexpected !== undefined) raise('TypeError', `${name}() got an unexpected keyword argument '${unexpected}'`);
-  const [taken, given] = [call.args.length - args.length, call.args.length];
+  const taken = call.args.length - args.length;
+  const given = call.args.length;
   if (given > taken)
     raise(
       'TypeError',
@@ -117,7 +119,8 @@ export class PythonInterpreter extends PythonEvaluator {
       const value = yield* this.evaluate(s.value, scope);
       for (const target of s.targets) yield* this.assign(target, value, scope);
     } else if (s.t === 'augmented') {
-      const [left, right] = [yield* this.evaluate(s.target, scope), yield* this.evaluate(s.value, scope)];
+      const left = yield* this.evaluate(s.target, scope);
+      const right = yield* this.evaluate(s.value, scope);
       if (s.operator === '+' && Array.isArray(left)) extendList(left, yield* collect(right));
       else yield* this.assign(s.target, yield* this.combine(s.operator, left, right), scope);
     } else if (s.t === 'assert') {

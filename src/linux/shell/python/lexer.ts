@@ -77,7 +77,9 @@ export function tokenizePython(source: string): PythonToken[] {
   const tokens: PythonToken[] = [];
   const depths = [0];
   let text = source.replaceAll('\r\n', '\n');
-  let [line, open, isLineStart] = [1, 0, true];
+  let line = 1;
+  let open = 0;
+  let isLineStart = true;
   const take = (length: number): void => {
     line += text.slice(0, length).split('\n').length - 1;
     text = text.slice(length);

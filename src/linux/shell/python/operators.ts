@@ -25,7 +25,8 @@ export function pyEquals(a: PyValue, b: PyValue | undefined): boolean {
   if (isNumeric(a) && isNumeric(b)) return a >= b && a <= b;
   if (a instanceof PyBytes && b instanceof PyBytes) return a.text === b.text;
   if (areSequences(a, b)) {
-    const [left, right] = [itemsOf(a), itemsOf(b)];
+    const left = itemsOf(a);
+    const right = itemsOf(b);
     return left.length === right.length && left.every((each, i) => pyEquals(each, right[i]));
   }
   if (a instanceof PySet && b instanceof PySet) return isSubset(a, b) && isSubset(b, a);
@@ -42,7 +43,8 @@ export function comparePyValues(a: PyValue, b: PyValue, operator = '<'): number 
     return isSubset(a, b) || isSubset(b, a) ? a.members.size - b.members.size : Number.NaN;
   if (!areSequences(a, b))
     raise('TypeError', `'${operator}' not supported between instances of '${typeName(a)}' and '${typeName(b)}'`);
-  const [left, right] = [itemsOf(a), itemsOf(b)];
+  const left = itemsOf(a);
+  const right = itemsOf(b);
   const at = left.findIndex((each, i) => i < right.length && !pyEquals(each, right[i]));
   return at < 0 ? left.length - right.length : comparePyValues(left[at] ?? null, right[at] ?? null, operator);
 }
@@ -156,7 +158,8 @@ export function applyBinaryOperator(operator: string, a: PyValue, b: PyValue): P
     comparisonOperators[operator]?.(a, b) ??
     (isNumeric(a) && isNumeric(b) ? combineNumbers(operator, a, b) : combineContainers(operator, a, b));
   if (result !== undefined) return result;
-  const [left, right] = [typeName(a), typeName(b)];
+  const left = typeName(a);
+  const right = typeName(b);
   if (operator === '+' && (left === 'str' || left === 'list'))
     return raise('TypeError', `can only concatenate ${left} (not "${right}") to ${left}`);
   return raise('TypeError', `unsupported operand type(s) for ${operator}: '${left}' and '${right}'`);
@@ -206,7 +209,8 @@ export function getSlice(of: PyValue, [from = null, to = null, stride = null]: r
   const [low, high] = step > 0 ? [0, items.length] : [-1, items.length - 1];
   const clamp = (bound: PyValue, fallback: number): number =>
     bound === null ? fallback : Math.max(low, Math.min(high, toNumber(bound) + (Number(bound) < 0 ? items.length : 0)));
-  const [start, end] = [clamp(from, step > 0 ? low : high), clamp(to, step > 0 ? high : low)];
+  const start = clamp(from, step > 0 ? low : high);
+  const end = clamp(to, step > 0 ? high : low);
   const length = Math.max(0, Math.ceil((end - start) / step));
   const slice = Array.from({ length }, (_, i) => items[start + i * step] ?? null);
   if (typeof of === 'string') return slice.join('');

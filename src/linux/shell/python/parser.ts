@@ -71,7 +71,8 @@ class Parser extends ExpressionParser {
   }
 
   private branch(line: number): PyStatement {
-    const [test, body] = [this.expression(), this.block()];
+    const test = this.expression();
+    const body = this.block();
     const next = this.token.line;
     return {
       t: 'if',

@@ -21,7 +21,8 @@ const createStrip =
   (sides: 'l' | 'r' | 'lr'): StringMethod =>
   (self, [chars = null]) => {
     const strips = (char = ''): boolean => (chars === null ? /\s/.test(char) : textOf(chars).includes(char));
-    let [start, end] = [0, self.length];
+    let start = 0;
+    let end = self.length;
     while (sides.includes('l') && start < end && strips(self[start])) start++;
     while (sides.includes('r') && start < end && strips(self[end - 1])) end--;
     return self.slice(start, end);

@@ -82,7 +82,8 @@ export class Backtracker {
 
   private isAt(edge: Extract<RegexNode, { type: 'edge' }>['of'], at: number): boolean {
     const { text } = this;
-    const [before, after] = [isWordCharacter(text[at - 1]), isWordCharacter(text[at])];
+    const before = isWordCharacter(text[at - 1]);
+    const after = isWordCharacter(text[at]);
     switch (edge) {
       case '^':
         return at === 0 || (this.multiline && text[at - 1] === '\n');

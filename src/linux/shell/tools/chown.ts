@@ -17,7 +17,8 @@ export const chown = defineSyncTool(['R|recursive', 'v|verbose', 'f|silent', 'h|
   if (user && !accountExists(files, '/etc/passwd', user)) return printToolError(call, `invalid user: ‘${ownerSpec}’`);
   if (groupName && !accountExists(files, '/etc/group', groupName))
     return printToolError(call, `invalid group: ‘${ownerSpec}’`);
-  const [owner, ownGroup] = [named('/etc/passwd', user), named('/etc/group', groupName)];
+  const owner = named('/etc/passwd', user);
+  const ownGroup = named('/etc/group', groupName);
   let status = 0;
   for (const word of words) {
     const path = call.shell.resolve(word);

@@ -35,7 +35,8 @@ function formatJsonTable(rows: readonly string[][], names: readonly string[], ti
 function formatTable(rows: readonly string[][], names: readonly string[], options: ToolOptions): string {
   const isNamed = (list: readonly string[], i: number): boolean =>
     list.includes(String(i + 1)) || (names[i] !== undefined && list.includes(names[i]));
-  const [right, hidden] = [splitList(options.value('R')), splitList(options.value('H'))];
+  const right = splitList(options.value('R'));
+  const hidden = splitList(options.value('H'));
   const count = Math.max(...rows.map(({ length }) => length));
   const visibleColumns = Array.from({ length: count }, (_, i) => i).filter((i) => !isNamed(hidden, i));
   const widths = visibleColumns.map((i) => Math.max(...rows.map((cells) => [...(cells[i] ?? '')].length)));

@@ -85,7 +85,8 @@ export const cut = defineTool(
 class SetError extends Error {}
 
 const characterRange = (from: string, to: string): string => {
-  const [first, last] = [from.codePointAt(0) as number, to.codePointAt(0) as number];
+  const first = from.codePointAt(0) as number;
+  const last = to.codePointAt(0) as number;
   return Array.from({ length: Math.max(0, last - first + 1) }, (_, i) => String.fromCodePoint(first + i)).join('');
 };
 

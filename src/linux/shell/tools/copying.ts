@@ -79,7 +79,8 @@ function* mayReplace(
 
 function copyTree(call: CommandCall, options: ToolOptions, from: string, to: string): void {
   const { files } = call.shell.machine;
-  const [source, target] = [call.shell.resolve(from), call.shell.resolve(to)];
+  const source = call.shell.resolve(from);
+  const target = call.shell.resolve(to);
   const keeps = options.has('a') || options.has('p');
   const found = files.stat(source, !(options.has('a') || options.has('d') || options.has('P')));
   if (!found) throw new FileError('ENOENT');
@@ -223,7 +224,8 @@ export const mv = defineTool(
     let status = all ? 0 : 1;
     for (const one of all ?? []) {
       const { from, to } = one;
-      const [source, target] = [call.shell.resolve(from), call.shell.resolve(to)];
+      const source = call.shell.resolve(from);
+      const target = call.shell.resolve(to);
       const problem = !files.stat(source, false)
         ? `cannot stat '${from}': No such file or directory`
         : source === target

@@ -83,7 +83,8 @@ export const dd: ShellCommand = function* (call) {
   const { shell } = call;
   const given = new Map<string, string>();
   for (const arg of call.args) {
-    const [name = '', value] = [arg.split('=', 1)[0], arg.includes('=') ? arg.slice(arg.indexOf('=') + 1) : undefined];
+    const name = arg.split('=', 1)[0] ?? '';
+    const value = arg.includes('=') ? arg.slice(arg.indexOf('=') + 1) : undefined;
     if (value === undefined || !names.has(name))
       return printToolError(call, `unrecognized operand ‘${arg}’\nTry 'dd --help' for more information.`);
     given.set(name, value);

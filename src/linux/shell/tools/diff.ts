@@ -37,7 +37,8 @@ const linesIn = (text: string): string[] => {
 /** Computes the changed ranges. Line indexes are zero-based. */
 function computeChanges(a: readonly string[], b: readonly string[], options: ToolOptions): DiffChange[] {
   const out: DiffChange[] = [];
-  let [left, right] = [0, 0];
+  let left = 0;
+  let right = 0;
   for (const { added, removed, value } of diffArrays(
     a.map((line) => normalizeLine(line, options)),
     b.map((line) => normalizeLine(line, options)),
@@ -163,7 +164,8 @@ function* compareDirectories(
   const { files } = call.shell.machine;
   const isDirectory = (path: string): boolean => files.stat(call.shell.resolve(path))?.directory === true;
   const namesIn = (path: string): Set<string> => new Set(files.names(call.shell.resolve(path)));
-  const [a, b] = [namesIn(left), namesIn(right)];
+  const a = namesIn(left);
+  const b = namesIn(right);
   let status = 0;
   for (const name of [...new Set([...a, ...b])].sort()) {
     const inner = [`${left.replace(/\/$/, '')}/${name}`, `${right.replace(/\/$/, '')}/${name}`] as const;

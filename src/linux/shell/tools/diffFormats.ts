@@ -51,7 +51,8 @@ interface Hunk {
 }
 
 function buildHunk(changes: readonly DiffChange[], a: Lines, b: Lines, contextLines: number): Hunk {
-  const [first, last] = [changes[0], changes.at(-1)] as [DiffChange, DiffChange];
+  const first = changes[0] as DiffChange;
+  const last = changes.at(-1) as DiffChange;
   const before = Math.min(contextLines, first.left, first.right);
   const end = last.left + last.gone;
   const after = Math.min(contextLines, a.length - end);
@@ -160,7 +161,8 @@ export function formatSideBySideDiff(
   const gutter = Math.floor((half + second - 1) / 2);
   const row = (left: string | undefined, sign: string, right: string | undefined): string => {
     const text = (left ?? '').slice(0, half);
-    let [out, column] = [text, text.length];
+    let out = text;
+    let column = text.length;
     if (sign !== ' ') {
       out += padBetweenColumns(column, gutter) + sign;
       column = gutter + 1;
@@ -168,7 +170,8 @@ export function formatSideBySideDiff(
     return `${out}${right ? padBetweenColumns(column, second) + right.slice(0, half) : ''}\n`;
   };
   let out = '';
-  let [left, right] = [0, 0];
+  let left = 0;
+  let right = 0;
   const common = (to: number): void => {
     for (; left < to; left += 1, right += 1)
       if (!onlyChanges) out += leftOnly ? row(a[left], '(', undefined) : row(a[left], ' ', b[right]);

@@ -58,7 +58,9 @@ const hexOf = (algorithm: string, text: string): string => createHash(algorithm)
 
 /** Implements `-c`: each input line gives a digest and a file name. */
 function* verifyChecksums(call: CommandCall, options: ToolOptions, algorithm: string): ShellProgram<number> {
-  let [wrong, malformed, unreadable] = [0, 0, 0];
+  let wrong = 0;
+  let malformed = 0;
+  let unreadable = 0;
   const lists = yield* readInputFiles(
     call,
     options.words,

@@ -127,7 +127,8 @@ export const du = defineSyncTool(optionSpecs, (call, options) => {
     isExcluded: (name: string) => patterns.some((pattern) => pattern.test(name)),
   };
   const end = options.has('0') ? '\0' : '\n';
-  let [status, total] = [0, 0];
+  let status = 0;
+  let total = 0;
   for (const word of options.words.length > 0 ? options.words : ['.']) {
     const path = call.shell.resolve(word);
     if (!call.shell.machine.files.stat(path)) {

@@ -49,7 +49,8 @@ class Expr {
     if (operator === ':') return this.match(a, b);
     if ('+-*/%'.includes(operator)) {
       if (!isInteger(a) || !isInteger(b)) throw new ExprError('non-integer argument');
-      const [x, y] = [BigInt(a), BigInt(b)];
+      const x = BigInt(a);
+      const y = BigInt(b);
       if (y === 0n && '/%'.includes(operator)) throw new ExprError('division by zero');
       return String(
         operator === '+'
@@ -101,11 +102,14 @@ class Expr {
     if (word === 'length') return String(characterCount(this.primary()));
     if (word === 'match') return this.match(this.primary(), this.primary());
     if (word === 'substr') {
-      const [text, from, count] = [this.primary(), Number(this.primary()), Number(this.primary())];
+      const text = this.primary();
+      const from = Number(this.primary());
+      const count = Number(this.primary());
       return from < 1 || count < 1 || Number.isNaN(from + count) ? '' : text.slice(from - 1, from - 1 + count);
     }
     if (word === 'index') {
-      const [text, chars] = [this.primary(), this.primary()];
+      const text = this.primary();
+      const chars = this.primary();
       return String([...text].findIndex((char) => chars.includes(char)) + 1);
     }
     return word === '+' ? this.next() : word;

@@ -128,9 +128,11 @@ export const join = defineTool(optionSpecs, function* (call, options) {
     b.at += 1;
   }
   while (a.row && b.row) {
-    const [left, right] = [a.key(), b.key()];
+    const left = a.key();
+    const right = b.key();
     if (left === right) {
-      const [own, other] = [a.run(), b.run()];
+      const own = a.run();
+      const other = b.run();
       if (!options.has('v')) for (const one of own) for (const partner of other) print(one, partner);
       advance(a, own.length);
       advance(b, other.length);

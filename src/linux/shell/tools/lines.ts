@@ -130,7 +130,9 @@ export const seq = defineTool(
         : words.length === 2
           ? [words[0], undefined, words[1]]
           : words;
-    const [first, by, last] = [Number(from), Number(step), Number(to)];
+    const first = Number(from);
+    const by = Number(step);
+    const last = Number(to);
     if (by === 0) return reportUsageError(call, `invalid Zero increment value: ‘${step}’`);
     const digits = Math.max(decimals(from), decimals(step));
     const width = options.has('w') ? Math.max(first.toFixed(digits).length, last.toFixed(digits).length) : 0;

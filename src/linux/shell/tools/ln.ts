@@ -7,7 +7,8 @@ import { defineSyncTool, reportUsageError, tryFileOperation } from './tool.ts';
 
 /** Returns the relative path from a directory to a path. */
 export function relativePathFrom(directory: string, path: string): string {
-  const [from, to] = [directory.split('/').filter(Boolean), path.split('/').filter(Boolean)];
+  const from = directory.split('/').filter(Boolean);
+  const to = path.split('/').filter(Boolean);
   let shared = 0;
   while (shared < from.length && from[shared] === to[shared]) shared += 1;
   return [...from.slice(shared).map(() => '..'), ...to.slice(shared)].join('/') || '.';

@@ -39,7 +39,8 @@ export type ToolOptionTable = ReadonlyMap<string, ToolOption>;
 export function compileOptionSpecs(specs: readonly string[]): ToolOptionTable {
   const known = new Map<string, ToolOption>();
   for (const one of specs) {
-    const [names = '', value = ''] = [one.replace(/^!|=\??$/g, ''), /=\??$/.exec(one)?.[0] ?? ''];
+    const names = one.replace(/^!|=\??$/g, '');
+    const value = /=\??$/.exec(one)?.[0] ?? '';
     const option = { name: textBefore(names, '|'), value, isSimulated: !one.startsWith('!') };
     for (const name of names.split('|')) known.set(name, option);
   }
@@ -58,10 +59,8 @@ export function parseToolOptions(args: readonly string[], known: ToolOptionTable
       break;
     }
     if (arg.startsWith('--')) {
-      const [long = '', value] = [
-        arg.slice(2).split('=', 1)[0],
-        arg.includes('=') ? arg.slice(arg.indexOf('=') + 1) : undefined,
-      ];
+      const long = arg.slice(2).split('=', 1)[0] ?? '';
+      const value = arg.includes('=') ? arg.slice(arg.indexOf('=') + 1) : undefined;
       const alike = known.has(long) ? [] : [...known].filter(([name]) => name.length > 1 && name.startsWith(long));
       if (new Set(alike.map(([, option]) => option)).size > 1)
         throw new OptionError(

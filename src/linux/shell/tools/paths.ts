@@ -93,7 +93,8 @@ export const realpath = defineSyncTool(
     let status = 0;
     for (const name of options.words) {
       const print = (): void => {
-        const [path, directory] = [whole(name), options.value('relative-to')];
+        const path = whole(name);
+        const directory = options.value('relative-to');
         call.out.push(
           `${directory === undefined ? path : relativePathFrom(whole(directory), path)}${options.has('z') ? '\0' : '\n'}`,
         );

@@ -33,7 +33,8 @@ const weight = (char: string | undefined): number =>
 
 /** Compares runs of digits numerically and other characters by their weight. */
 export const compareVersionStrings: Compare = (a, b) => {
-  let [i, j] = [0, 0];
+  let i = 0;
+  let j = 0;
   while (i < a.length || j < b.length) {
     while ((i < a.length && !/\d/.test(a.charAt(i))) || (j < b.length && !/\d/.test(b.charAt(j)))) {
       const order = weight(a[i]) - weight(b[j]);
@@ -41,7 +42,8 @@ export const compareVersionStrings: Compare = (a, b) => {
       i += 1;
       j += 1;
     }
-    const [left, right] = [/^\d*/.exec(a.slice(i))?.[0] ?? '', /^\d*/.exec(b.slice(j))?.[0] ?? ''];
+    const left = /^\d*/.exec(a.slice(i))?.[0] ?? '';
+    const right = /^\d*/.exec(b.slice(j))?.[0] ?? '';
     const order = Number(left) - Number(right);
     if (order !== 0) return order;
     i += left.length;

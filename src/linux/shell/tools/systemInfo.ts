@@ -156,7 +156,8 @@ export const date = defineSyncTool(
     const reference = options.value('r');
     const like = reference === undefined ? undefined : shell.machine.files.stat(shell.resolve(reference));
     if (reference !== undefined && !like) return printToolError(call, `${reference}: No such file or directory`);
-    const [newDate, file] = [options.value('s'), options.value('f')];
+    const newDate = options.value('s');
+    const file = options.value('f');
     if (newDate !== undefined) return setDate(call, newDate, now, zone);
     const lines = file !== undefined ? shell.readFile(file).replace(/\n$/, '').split('\n') : [given];
     const own = options.words.find((word) => word.startsWith('+'))?.slice(1);

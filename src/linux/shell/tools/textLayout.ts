@@ -82,13 +82,15 @@ export const comm = defineTool(
     const disordered = new Set<number>();
     const check = (lines: readonly string[], at: number, file: number): void => {
       if (options.has('nocheck-order') || disordered.has(file)) return;
-      const [previous, line] = [lines[at - 1], lines[at]];
+      const previous = lines[at - 1];
+      const line = lines[at];
       if (previous === undefined || line === undefined || previous <= line) return;
       disordered.add(file);
       printToolError(call, `file ${file} is not in sorted order`);
     };
-    for (let [i, j] = [0, 0]; i < a.length || j < b.length; ) {
-      const [left, right] = [a[i], b[j]];
+    for (let i = 0, j = 0; i < a.length || j < b.length; ) {
+      const left = a[i];
+      const right = b[j];
       const column =
         right === undefined || (left !== undefined && left < right) ? 1 : left === undefined || right < left ? 2 : 3;
       counts[column - 1] = (counts[column - 1] as number) + 1;

@@ -7,7 +7,8 @@ export const tree: ShellCommand = defineSyncTool(
   (call, options) => {
     const { files } = call.shell.machine;
     const deepest = Number(options.value('L') ?? Number.POSITIVE_INFINITY);
-    let [directories, others] = [0, 0];
+    let directories = 0;
+    let others = 0;
     const out: string[] = [];
     const below = (path: string, shown: string, prefix: string, depth: number): void => {
       if (depth >= deepest) return;

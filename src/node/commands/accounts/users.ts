@@ -29,7 +29,8 @@ function applyFieldOptions({ options, database }: AccountRequest, user: AccountE
     if (!pattern.test(value)) throw new AccountError(`invalid ${label} '${value}'`, exitStatus.badArgument);
     user[index] = value;
   }
-  const [uid, group] = [options.value('u'), options.value('g')];
+  const uid = options.value('u');
+  const group = options.value('g');
   if (group !== undefined) user[3] = database.requireGroup(group)[2] ?? '';
   if (uid === undefined) return;
   const id = parseAccountId(uid, 'user');

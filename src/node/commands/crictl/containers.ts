@@ -130,7 +130,8 @@ const columnHeaders = ['CONTAINER', 'IMAGE', 'CREATED', 'STATE', 'NAME', 'ATTEMP
 export const ps: UrfaveAction = (context) => {
   const { call, flags, args } = context;
   if (args.length > 0) return context.showHelp();
-  const [runtime, images] = [getRuntimeService(context), getImageService(context)];
+  const runtime = getRuntimeService(context);
+  const images = getImageService(context);
   const labels = parseLabelFlags(context);
   const containers = withErrorContext('listing containers', () => selectContainers(context, runtime, images, labels));
   if (withErrorContext('listing containers', () => printUnlessTable(context, { containers }))) return;
@@ -174,7 +175,8 @@ export function resolveTargetIds(context: UrfaveContext, choose: () => readonly 
 
 export const inspect: UrfaveAction = (context) => {
   const { call, flags } = context;
-  const [runtime, images] = [getRuntimeService(context), getImageService(context)];
+  const runtime = getRuntimeService(context);
+  const images = getImageService(context);
   const labels = parseLabelFlags(context);
   // This version of crictl ignores --name and --namespace here.
   const ids = resolveTargetIds(context, () =>

@@ -103,7 +103,9 @@ export const inspecti: UrfaveAction = (context) => {
 
 /** Reads registry credentials from the flags, and prompts for the password with --username. */
 export function* readRegistryCredentials({ call, flags }: UrfaveContext): ShellProgram<AuthConfig | undefined> {
-  const [creds, auth, username] = [flags.string('creds'), flags.string('auth'), flags.string('username')];
+  const creds = flags.string('creds');
+  const auth = flags.string('auth');
+  const username = flags.string('username');
   if (username) {
     call.out.push('Enter Password:');
     const password = call.input.terminal

@@ -160,7 +160,8 @@ function formatListedRule(
     ...(detail === undefined ? [] : [detail]),
   ];
   const head = `${textBefore(target, ' ').padEnd(9)} `;
-  const [from, to] = [place(source), place(destination)];
+  const from = place(source);
+  const to = place(destination);
   if (!options.has('v'))
     return `${head} ${shown.padEnd(4)} --  ${from.padEnd(19)}  ${to.padEnd(19)} ${more.map((text) => ` ${text}`).join('')}`;
   const counts = [counter.packets, counter.bytes].map((count) =>

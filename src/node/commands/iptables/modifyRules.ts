@@ -81,7 +81,8 @@ class FilterTableEditor {
   }
 
   private remove(matches: (rule: FilterRule) => boolean): void {
-    const [first, last] = [this.filter.first.findIndex(matches), this.filter.last.findIndex(matches)];
+    const first = this.filter.first.findIndex(matches);
+    const last = this.filter.last.findIndex(matches);
     if (first >= 0) this.filter.first.splice(first, 1);
     else if (last >= 0) this.filter.last.splice(last, 1);
     else throw noRule();
@@ -92,7 +93,8 @@ class FilterTableEditor {
     const count = this.table.rules.filter((rule) => rule.chain === chain).length;
     if (number < 1 || number > count) throw new IptablesError('iptables: Index of deletion too big.');
     const isHere = (rule: FilterRule): boolean => rule.chain === chain;
-    const [first, last] = [this.filter.first.filter(isHere), this.filter.last.filter(isHere)];
+    const first = this.filter.first.filter(isHere);
+    const last = this.filter.last.filter(isHere);
     return first[number - 1] ?? last[number - 1 - (count - last.length)];
   }
 

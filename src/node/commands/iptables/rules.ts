@@ -247,7 +247,8 @@ function noEndpointRules(portal: ServiceProxyRule, node: string): IptablesRule[]
     if (endpoints.length === 0) return { comment: `${name} has no endpoints`, ...refuse };
     return isLocal && !hasLocal ? { comment: `${name} has no local endpoints`, target: 'DROP' } : undefined;
   };
-  const [inner, outer] = [verdictFor(internalLocal), verdictFor(externalLocal)];
+  const inner = verdictFor(internalLocal);
+  const outer = verdictFor(externalLocal);
   const outside = outer
     ? [...externalIPs, ...ingressIPs].map(
         (ip): IptablesRule => ({ chain: 'KUBE-EXTERNAL-SERVICES', destination: `${ip}/32`, protocol, port, ...outer }),

@@ -55,7 +55,8 @@ export function parseFilterRule(chain: string, words: readonly string[]): Filter
   for (let i = 0; i < words.length; i += 1) {
     const isNegated = words[i] === '!';
     if (isNegated) i += 1;
-    const [word = '', value] = [words[i], words[i + 1]];
+    const word = words[i] ?? '';
+    const value = words[i + 1];
     i += 1;
     if (word === '-m' || word === '--match') {
       if (otherRealModules.test(value ?? '')) throw new UnsimulatedOptionError(`-m ${value}`);

@@ -98,7 +98,8 @@ const memory: PreflightCheck = {
 const kubernetesVersion = (wanted: string): PreflightCheck => ({
   name: 'KubernetesVersion',
   check(call) {
-    const [version, next] = [parseKubeadmVersion(wanted), offsetMinorVersion(getInstalledVersion(call), 1)];
+    const version = parseKubeadmVersion(wanted);
+    const next = offsetMinorVersion(getInstalledVersion(call), 1);
     if (!version || isOlder(version, next)) return {};
     const message = `Kubernetes version is greater than kubeadm version. Please consider to upgrade kubeadm. Kubernetes version: ${formatKubeadmVersion(version)}.`;
     return { warnings: [`${message} Kubeadm version: ${next.major}.${next.minor - 1}.x`] };
@@ -114,7 +115,8 @@ const kubeletVersion = (wanted: string): PreflightCheck => ({
           "couldn't get kubelet version: cannot execute 'kubelet --version': executable file not found in $PATH",
         ],
       };
-    const [own, cluster] = [parseKubeadmVersion(getInstalledVersion(call, 'kubelet')), parseKubeadmVersion(wanted)];
+    const own = parseKubeadmVersion(getInstalledVersion(call, 'kubelet'));
+    const cluster = parseKubeadmVersion(wanted);
     if (own && isOlder(own, offsetMinorVersion(getInstalledVersion(call), -3)))
       return {
         errors: [

@@ -50,7 +50,8 @@ export function* resolveKubernetesVersion(call: CommandCall, text: string): Shel
     logKlogWarning(call, 'version.go:109', `falling back to the local client version: ${own}`);
     return own;
   }
-  const [remoteVersion, localVersion] = [parseKubeadmVersion(answer.text), parseKubeadmVersion(own)];
+  const remoteVersion = parseKubeadmVersion(answer.text);
+  const localVersion = parseKubeadmVersion(own);
   if (
     !remoteVersion ||
     !localVersion ||

@@ -95,7 +95,8 @@ const create: CobraAction = function* (context) {
 /** Parses the token in a Secret, or returns an error message. */
 function parseTokenSecret({ metadata: { name }, data = {} }: KubeObject): Json | string {
   const get = (key: string): string => Buffer.from(data[key] ?? '', 'base64').toString();
-  const [id, secret] = [get('token-id'), get('token-secret')];
+  const id = get('token-id');
+  const secret = get('token-secret');
   if (!id) return `bootstrap Token Secret has no token-id data: ${name}`;
   if (name !== tokenSecretName(id))
     return `bootstrap token name is not of the form 'bootstrap-token-(token-id)'. Actual: ${goQuote(name)}. Expected: ${goQuote(tokenSecretName(id))}`;

@@ -60,7 +60,8 @@ function findSkewErrors(
 ): VersionSkewErrors {
   const own = parseKubeadmVersion(getInstalledVersion(call)) as KubeadmVersion;
   const start = `Specified version to upgrade to "${text}" is`;
-  const [fatal, others]: [string[], string[]] = [[], []];
+  const fatal: string[] = [];
+  const others: string[] = [];
   const least = offsetMinorVersion(getInstalledVersion(call), -1);
   if (isOlder(wanted, least))
     fatal.push(
@@ -185,7 +186,8 @@ function upgradeKubeconfigs(data: UpgradeData): void {
   const { call, config, isDry } = data;
   const path = `${kubernetesDir}/kubelet.conf`;
   const text = tryReadHostFile(call, path) ?? '';
-  const [clusterServerUrl, localServerUrl] = [controlPlaneUrlOf(config), localApiServerUrl(config.localAPIEndpoint)];
+  const clusterServerUrl = controlPlaneUrlOf(config);
+  const localServerUrl = localApiServerUrl(config.localAPIEndpoint);
   const isOld = text.includes(`server: ${clusterServerUrl}\n`) && clusterServerUrl !== localServerUrl;
   if (isOld && isDry)
     printLines(

@@ -180,10 +180,8 @@ const diff: CobraAction = (context) => {
   if (!parseKubeadmVersion(version)) throw new CobraError(`could not parse ${JSON.stringify(version)} as version`);
   const wanted = { ...config, cluster: { ...config.cluster, kubernetesVersion: version } };
   controlPlaneComponentNames.forEach((program, i) => {
-    const [path, fresh] = [
-      paths[i] as string,
-      toYaml(buildControlPlaneManifest(program, wanted, (directory) => pathExists(call, directory))),
-    ];
+    const path = paths[i] as string;
+    const fresh = toYaml(buildControlPlaneManifest(program, wanted, (directory) => pathExists(call, directory)));
     const old = tryReadHostFile(call, path) ?? '';
     if (old !== fresh)
       call.out.push(

@@ -157,11 +157,11 @@ function* applyChanges(
     wanted.filter(predicate).map(({ name }) => name);
   const isOlder = ({ name, offer }: PackageSelection): boolean =>
     packages[name] !== undefined && comparePackageVersions(offer.version, packages[name].version) < 0;
-  const [fresh, older, changedHeld] = [
-    names(({ name }) => !packages[name]),
-    names(isOlder),
-    names(({ name, offer }) => packages[name]?.held === true && packages[name].version !== offer.version),
-  ];
+  const fresh = names(({ name }) => !packages[name]);
+  const older = names(isOlder);
+  const changedHeld = names(
+    ({ name, offer }) => packages[name]?.held === true && packages[name].version !== offer.version,
+  );
   const again = names(({ name, offer }) => packages[name]?.version === offer.version);
   const newer = names((each) => packages[each.name] !== undefined && !isOlder(each) && !again.includes(each.name));
   const left = listUpgradablePackages(machine).filter((name) => !wanted.some((each) => each.name === name));

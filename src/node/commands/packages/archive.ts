@@ -10,6 +10,7 @@ export interface DebArchive {
 export function readDebArchive({ shell }: CommandCall, path: string): DebArchive | undefined {
   const text = shell.machine.files.read(shell.resolve(path));
   const field = (name: string): string | undefined => new RegExp(`^${name}: (\\S+)$`, 'm').exec(text)?.[1];
-  const [name, version] = [field('Package'), field('Version')];
+  const name = field('Package');
+  const version = field('Version');
   return text.startsWith('!<arch>\n') && name && version ? { name, version } : undefined;
 }

@@ -43,7 +43,8 @@ export function findInstallCandidate(machine: HostMachine, name: string): Availa
 }
 
 const isOutdated = (machine: HostMachine, name: string): boolean => {
-  const [own, candidate] = [getOwn(getPackageTable(machine), name), findInstallCandidate(machine, name)];
+  const own = getOwn(getPackageTable(machine), name);
+  const candidate = findInstallCandidate(machine, name);
   return own !== undefined && candidate !== undefined && comparePackageVersions(candidate.version, own.version) > 0;
 };
 

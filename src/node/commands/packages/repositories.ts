@@ -38,7 +38,8 @@ const listKnownReleases = ({ host }: HostMachine): Release[] =>
 const numbers = (version: string): number[] => version.split(/\D+/).filter(Boolean).map(Number);
 
 export function comparePackageVersions(a: string, b: string): number {
-  const [left, right] = [numbers(a), numbers(b)];
+  const left = numbers(a);
+  const right = numbers(b);
   for (let i = 0; i < Math.max(left.length, right.length); i += 1)
     if (left[i] !== right[i]) return (left[i] ?? 0) - (right[i] ?? 0);
   return 0;

@@ -31,7 +31,8 @@ export function generateSelfSignedCerts({
   key: string;
 } {
   const keyPairOf = (name: string): KeyPair => rsaKeyPairAt(seededInt(keyCount, name, ...key));
-  const [authority, leaf] = [keyPairOf('ca'), keyPairOf('own')];
+  const authority = keyPairOf('ca');
+  const leaf = keyPairOf('own');
   const common = { issuer, notBefore: addOnCertificateStart, notAfter: at + validityMs, signKey: authority.privateKey };
   const ca = issueCertificate({
     ...common,

@@ -99,7 +99,8 @@ function acquireLease(start: ContainerStartContext, flags: FlannelFlags): Subnet
     return `Error fetching backend: unknown backend type: ${backend.toLowerCase()}`;
   const podCIDR: string | undefined = node.spec.podCIDR;
   const refused = (reason: string): string => `Error registering network: failed to acquire lease: ${reason}`;
-  const [whole, own] = [parseIpPrefix(network), parseIpPrefix(podCIDR ?? '')];
+  const whole = parseIpPrefix(network);
+  const own = parseIpPrefix(podCIDR ?? '');
   if (!podCIDR || !own) return refused(`node ${JSON.stringify(node.metadata.name)} pod cidr not assigned`);
   if (whole && prefixContains(whole, own))
     return { network, subnet: formatIpPrefix({ ...networkOf(own), bits: networkOf(own).bits + 1n }) };

@@ -103,7 +103,8 @@ export const node = defineDebianImage(
 function digitsOfPi(count: number): string {
   const unit = 10n ** BigInt(count + 10);
   const arctangent = (x: bigint): bigint => {
-    let [sum, term] = [unit / x, unit / x];
+    let sum = unit / x;
+    let term = unit / x;
     for (let n = 3n, sign = -1n; term !== 0n; n += 2n, sign = -sign) {
       term /= x * x;
       sum += (sign * term) / n;
@@ -111,7 +112,8 @@ function digitsOfPi(count: number): string {
     return sum;
   };
   const pi = 4n * (4n * arctangent(5n) - arctangent(239n));
-  const [text, isUp] = [String(pi).slice(0, count), Number(String(pi)[count]) >= 5];
+  const text = String(pi).slice(0, count);
+  const isUp = Number(String(pi)[count]) >= 5;
   const rounded = isUp ? String(BigInt(text) + 1n) : text;
   return `${rounded[0]}.${rounded.slice(1)}`;
 }

@@ -49,7 +49,8 @@ function readVariables(start: ContainerStartContext): SqlServerConfig['variables
 function getDatabaseConfig(start: ContainerStartContext): SqlServerConfig {
   const { env, image } = start;
   const given = (name: string): string | undefined => env[`MYSQL_${name}`] ?? env[`MARIADB_${name}`];
-  const [user, database] = [given('USER'), given('DATABASE')];
+  const user = given('USER');
+  const database = given('DATABASE');
   const initial = {
     databases: {
       information_schema: {},

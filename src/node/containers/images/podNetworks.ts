@@ -133,7 +133,8 @@ const installCalicoCni: ShellCommand = syncCommand((call) => {
   const { env } = call;
   const world = worldOf(call);
   const { files } = world;
-  const [binaries, directory] = ['/host/opt/cni/bin', '/host/etc/cni/net.d'];
+  const binaries = '/host/opt/cni/bin';
+  const directory = '/host/etc/cni/net.d';
   const config = env.CNI_NETWORK_CONFIG;
   if (!config)
     return failWithMessage(
@@ -283,7 +284,8 @@ const weaveConfig = `{
 /** Installs Weave's CNI binaries and configuration on the node, creating any missing directories. */
 const weaveInit: ShellCommand = syncCommand(({ shell: { machine } }) => {
   const { files } = machine;
-  const [binaries, configurations] = ['/host/opt/cni/bin', '/host/etc/cni/net.d'];
+  const binaries = '/host/opt/cni/bin';
+  const configurations = '/host/etc/cni/net.d';
   for (const directory of ['/host/opt/cni', binaries, '/host/etc/cni', configurations])
     if (!files.stat(directory)) files.makeDirectory(directory);
   for (const name of ['weave-net', 'weave-ipam', 'weave-plugin-latest']) files.write(`${binaries}/${name}`, 'ELF\n');

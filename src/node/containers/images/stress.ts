@@ -44,12 +44,10 @@ function parseBytes(text: string): number {
 const runVishStress: ProgramFactory = ({ argv, at, memoryLimit }): ContainerProgram => {
   const value = (name: string, fallback: string): string =>
     argv[argv.findIndex((word) => word.replace(/^--?/, '') === name) + 1 || argv.length] ?? fallback;
-  const [cpus, total, chunk, sleep] = [
-    Number(value('cpus', '0')),
-    value('mem-total', '0'),
-    value('mem-alloc-size', '4Ki'),
-    value('mem-alloc-sleep', '1ms'),
-  ];
+  const cpus = Number(value('cpus', '0'));
+  const total = value('mem-total', '0');
+  const chunk = value('mem-alloc-size', '4Ki');
+  const sleep = value('mem-alloc-sleep', '1ms');
   const wanted = parseBytes(total);
   const pause = Number.parseFloat(sleep) * (sleep.endsWith('ms') ? 1 : 1000);
   const allocationTimeMs = (bytes: number): number => Math.round((bytes / Math.max(1, parseBytes(chunk))) * pause);

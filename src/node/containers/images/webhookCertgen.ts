@@ -55,7 +55,8 @@ const certgen: ShellCommand = syncCommand((call) => {
   const flags = parseArgvFlags(args);
   const client = createInClusterClient(world, env, 'kube-webhook-certgen');
   if (!client) return log('fatal', 'error building kubernetes config');
-  const [namespace, name] = [flags.get('namespace') ?? '', flags.get('secret-name') ?? ''];
+  const namespace = flags.get('namespace') ?? '';
+  const name = flags.get('secret-name') ?? '';
   try {
     const known = client.find('secrets', name, namespace);
     if (subcommand === 'patch') {

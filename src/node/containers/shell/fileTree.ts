@@ -118,7 +118,8 @@ export class ContainerFileTree {
   protected assertTraversable(path: string, follow = true): void {
     const other = this.inOtherContainer(path);
     if (!other || (other.path === '/' && !follow) || hasRootCapability(this.start, 'SYS_PTRACE')) return;
-    const [own, target] = [this.start.user, other.files.start.user];
+    const own = this.start.user;
+    const target = other.files.start.user;
     if ((own?.uid ?? 0) !== (target?.uid ?? 0) || (own?.gid ?? 0) !== (target?.gid ?? 0)) throw new FileError('EACCES');
   }
 

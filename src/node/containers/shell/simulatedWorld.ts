@@ -188,7 +188,8 @@ export class SimulatedContainerWorld implements ContainerWorld {
     const { last } = this;
     this.last = { state, at: this.clock, lines: this.chunks.length, done };
     if (last?.state !== state || last.done !== done || !replayLog.hadNoNewInputs()) return;
-    const [period, lines] = [this.clock - last.at, this.chunks.length - last.lines];
+    const period = this.clock - last.at;
+    const lines = this.chunks.length - last.lines;
     const times = Math.floor((this.until - this.clock) / period) - Math.ceil(maxLogLines / Math.max(lines, 1));
     if (times > 0) this.last.at = this.clock = afterAwakeTime(this.start, this.clock, times * period);
   }

@@ -40,7 +40,8 @@ export function findOnlyHost({ effects }: WorkStep): string | undefined {
 }
 
 function isOnOtherHost(a: WorkStep, b: WorkStep): boolean {
-  const [first, second] = [findOnlyHost(a), findOnlyHost(b)];
+  const first = findOnlyHost(a);
+  const second = findOnlyHost(b);
   return first !== undefined && second !== undefined && first !== second;
 }
 
@@ -86,11 +87,10 @@ function matchWord(word: string, others: readonly string[]): number {
 
 /** From 0 for commands without a common word to 1 for two spellings of the same command. */
 function measureResemblance(a: WorkStep, b: WorkStep): number {
-  const [first, second] = [listWords(a), listWords(b)];
-  const [verbs, otherVerbs] = [
-    listWrites(a).filter(({ verb }) => first.includes(verb.replace(/ .*/, ''))),
-    listWrites(b),
-  ];
+  const first = listWords(a);
+  const second = listWords(b);
+  const verbs = listWrites(a).filter(({ verb }) => first.includes(verb.replace(/ .*/, '')));
+  const otherVerbs = listWrites(b);
   const hasOtherVerb =
     otherVerbs.length > 0 &&
     verbs.length > 0 &&
@@ -160,7 +160,8 @@ export class Attempts {
 
   /** If the repetition fails too, its error is the one that still matters. */
   private isRepetition(step: WorkStep, later: WorkStep): boolean {
-    const [first, second] = [this.intents.get(step)?.command, this.intents.get(later)?.command];
+    const first = this.intents.get(step)?.command;
+    const second = this.intents.get(later)?.command;
     if (first && second) return first === second;
     const [name, laterName] = [step, later].map((each) => listWrites(each)[0]?.targets[0]?.name);
     return (

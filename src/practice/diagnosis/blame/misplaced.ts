@@ -29,7 +29,8 @@ function isSameCreation(needed: Difference, own: Difference): boolean {
     const hasSameContent = content !== '' && content === identifyContent(needed.reference?.text);
     return hasSameContent || isSimilarName(baseNameOf(own.subject), baseNameOf(needed.subject));
   }
-  const [wanted, found] = [parseObjectId(needed.subject), parseObjectId(own.subject)];
+  const wanted = parseObjectId(needed.subject);
+  const found = parseObjectId(own.subject);
   if (wanted.name === found.name) return wanted.kind.replace('Cluster', '') === found.kind.replace('Cluster', '');
   // With another name and in another namespace, it is rather a scratch object.
   const hasSameContent =

@@ -62,7 +62,9 @@ const findMostSimilar = (ids: readonly string[], read: (id: string) => unknown, 
 /** Permissions add up, so the reference's rules are divided among the user's roles, each with its own bindings. */
 export function divideRoles(task: DiagnosedTask, mine: ObjectIndex, solved: ClusterState): ObjectIndex {
   const reference = objectsOf(solved);
-  const [own, wanted, divided] = [listNewIds(task, mine), listNewIds(task, reference), new Map(reference)];
+  const own = listNewIds(task, mine);
+  const wanted = listNewIds(task, reference);
+  const divided = new Map(reference);
   const listPeers = (id: string): string[] => own.filter((each) => directoryOf(each) === directoryOf(id));
   const addCopy = (id: string, name: string, fields: object): void => {
     const object = reference.get(id);

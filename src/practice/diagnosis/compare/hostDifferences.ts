@@ -61,7 +61,8 @@ function compareUnits(start: HostState | undefined, mine: HostState, reference: 
   return Object.keys({ ...mine.units, ...reference.units }).flatMap((subject): Difference[] => {
     const [first, own, other] = [start, mine, reference].map((host) => host?.units[subject]);
     const wasRestarted = other?.since !== first?.since || own?.since !== first?.since;
-    const [isActive, shouldBeActive] = [own?.active === 'active', other?.active === 'active'];
+    const isActive = own?.active === 'active';
+    const shouldBeActive = other?.active === 'active';
     const place = { host: mine.name, subject };
     if (isActive !== shouldBeActive) return [{ type: 'unit', ...place, mine: isActive, reference: shouldBeActive }];
     return isActive && wasRestarted ? [{ type: 'restart', method: 'unit', ...place }] : [];

@@ -30,7 +30,8 @@ function listLeaves(value: unknown, path = ''): string[] {
 
 /** From 0 for values that have nothing in common to 1 for equal ones. */
 export function measureSimilarity(a: unknown, b: unknown): number {
-  const [first, second] = [new Set(listLeaves(a)), new Set(listLeaves(b))];
+  const first = new Set(listLeaves(a));
+  const second = new Set(listLeaves(b));
   const shared = [...first].filter((leaf) => second.has(leaf)).length;
   return shared / (first.size + second.size - shared);
 }
@@ -41,7 +42,8 @@ export const listScalars = (value: unknown): string[] =>
 
 /** Whether `mine` has at least half of the values of `reference`, under any keys. */
 function sharesValues(mine: unknown, reference: unknown): boolean {
-  const [own, wanted] = [listScalars(mine), listScalars(reference)];
+  const own = listScalars(mine);
+  const wanted = listScalars(reference);
   return wanted.length > 0 && wanted.filter((value) => own.includes(value)).length >= wanted.length / 2;
 }
 
@@ -95,7 +97,8 @@ export function compareValues(mine: unknown, reference: unknown, path: FieldPath
 /** Whether two lines set the same flag or key, or differ only by a typo. */
 function isSameSetting(a: string, b: string): boolean {
   const keyOf = (line: string): string | undefined => /^[\s#-]*([\w./-]+)\s*[=: ]/.exec(line)?.[1];
-  const [first, second] = [a.trim(), b.trim()];
+  const first = a.trim();
+  const second = b.trim();
   if (keyOf(a) !== undefined && keyOf(a) === keyOf(b)) return true;
   return (
     first.length > 8 &&
@@ -119,7 +122,8 @@ function listHunks(
   const parts = diffArrays([...mine], [...reference], { maxEditLength, ...(isPair && { comparator: isPair }) });
   if (!parts) return [{ line: offset, mine, reference }];
   const hunks: { line: number; mine: string[]; reference: string[] }[] = [];
-  let [i, j] = [0, 0];
+  let i = 0;
+  let j = 0;
   let open: (typeof hunks)[number] | undefined;
   for (const { added, removed, count } of parts) {
     if (added || removed) {
@@ -204,7 +208,8 @@ export function applyValues<Value>(value: Value, changes: readonly ValueChange[]
   for (const hunk of sortFromEnd(changes.filter((each) => each.type === 'lines')))
     openParent(copy, hunk.path)[hunk.path.at(-1) ?? ''] = applyLines(String(valueAt(copy, hunk.path)), [hunk]);
   for (const { path, mine, reference } of changes.filter((each) => each.type === 'field')) {
-    const [parent, key = ''] = [openParent(copy, path), path.at(-1)];
+    const parent = openParent(copy, path);
+    const key = path.at(-1) ?? '';
     const present = parent[key];
     if (Array.isArray(parent)) lists.add(parent);
     if (mine === undefined && Array.isArray(parent)) parent.push(deepCopy(reference));

@@ -127,7 +127,8 @@ export function observe(context: BlameContext, results: readonly [CheckResult, .
 /** `lost` is about the past, so no repair can restore it. */
 export function explainLoss(context: BlameContext, lost: CheckSpec, results: readonly CheckResult[]): Statement {
   const { task, work } = context;
-  const [step, title] = [findBreakingStep(task, work, lost), printable(lost.title)];
+  const step = findBreakingStep(task, work, lost);
+  const title = printable(lost.title);
   const earlier = observeFailures(context)
     .filter((each) => !step || work.steps.indexOf(each.step) < work.steps.indexOf(step))
     .slice(0, 1);

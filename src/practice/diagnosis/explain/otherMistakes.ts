@@ -16,13 +16,15 @@ interface Mistake {
 /** Returns the wrong value if the user has typed it, and has not only got it as a default. */
 function findTypedValue({ edit, origin }: Mistake): string | undefined {
   if (origin.kind !== 'wrote' || !isPart(edit)) return undefined;
-  const [value, { kind, line, input }] = [findOwnValue(edit), origin.step];
+  const value = findOwnValue(edit);
+  const { kind, line, input } = origin.step;
   return origin.via || kind === 'save' || hasValue(`${line} ${input}`, value ?? '') ? value : undefined;
 }
 
 /** One flag can set several fields, but each value in a command or a manifest is a decision of its own. */
 function areSeparateValues(a: Mistake, b: Mistake): boolean {
-  const [first, second] = [findTypedValue(a), findTypedValue(b)];
+  const first = findTypedValue(a);
+  const second = findTypedValue(b);
   if (first === undefined || second === undefined) return false;
   const isOneEntry = isSameSection(a.edit, b.edit) && a.edit.type === 'field' && typeof a.edit.path.at(-2) === 'number';
   return !first.includes(second) && !second.includes(first) && !isOneEntry;

@@ -202,7 +202,8 @@ function measureGain(
   repair: Repair,
   traced: readonly TracedEdit[],
 ): number | undefined {
-  const [{ proof, commands }, { attempts }] = [repair, context];
+  const { proof, commands } = repair;
+  const { attempts } = context;
   const [edits = []] = commands.length > 0 ? [proof.edits] : groupEdits(traced, proof.edits);
   const begun = commands.filter((each) => attempts.hasRun(each) || attempts.listVersionsOf([each]).length > 0);
   const lines = begun.length > 0 ? listLines(context, begun) : proof.lines;

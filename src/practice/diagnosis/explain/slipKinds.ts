@@ -31,13 +31,15 @@ interface NeededEdit {
 function classifyPlace(edit: Difference, actual: Difference): SlipKind | undefined {
   if (isSameSubject(edit, actual)) return undefined;
   if (edit.host !== undefined) return edit.host === actual.host ? 'file' : 'machine';
-  const [wanted, found] = [parseObjectId(edit.subject), parseObjectId(actual.subject)];
+  const wanted = parseObjectId(edit.subject);
+  const found = parseObjectId(actual.subject);
   if (wanted.kind !== found.kind) return undefined;
   return wanted.kind === 'Node' ? 'machine' : wanted.namespace === found.namespace ? 'name' : 'namespace';
 }
 
 function describeMisplacement(view: GradedState, edit: Difference, actual: Difference): SlipSentence {
-  const [wanted, found] = [parseObjectId(edit.subject), parseObjectId(actual.subject)];
+  const wanted = parseObjectId(edit.subject);
+  const found = parseObjectId(actual.subject);
   if (edit.host === undefined && !isPart(actual) && wanted.name === found.name)
     return slipSentence('namespace', {
       subject: `${actual.type === 'release' ? 'Helm release' : found.kind} ${found.name}`,
@@ -51,7 +53,8 @@ function describeMisplacement(view: GradedState, edit: Difference, actual: Diffe
 
 /** A user who has tried again has noticed the error. */
 function classifyFailure({ steps }: Work, step: WorkStep, edit: Difference | undefined): SlipFacts | undefined {
-  const [namespaces, error] = [findOtherNamespace(step, edit), step.effects?.error];
+  const namespaces = findOtherNamespace(step, edit);
+  const error = step.effects?.error;
   if (namespaces) return { kind: 'namespace', step, sentence: slipSentence('notFound', namespaces) };
   const programOf = ({ effects }: WorkStep): string | undefined => effects?.error?.program?.argv.slice(0, 2).join(' ');
   const later = steps.slice(steps.indexOf(step) + 1);
@@ -71,7 +74,8 @@ function classifyValue(
       step,
       sentence: slipSentence('empty', { subject: toSlipSentence(nameSubject(view, edit)) }),
     };
-  const [value, verdict] = [findOwnValue(edit), judgeEdit(view, necessary, edit, true)];
+  const value = findOwnValue(edit);
+  const verdict = judgeEdit(view, necessary, edit, true);
   const isTyped = value !== undefined && (via || step.kind === 'save' || hasValue(`${step.line} ${step.input}`, value));
   const differsFromTask = verdict.kind === 'stated' || verdict.kind === 'typo';
   return isTyped && differsFromTask

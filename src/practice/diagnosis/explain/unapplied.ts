@@ -66,7 +66,8 @@ function findApplyCommands({ task, state, results }: GradedState, file: Unapplie
     listReadObjects(results).find((each) => each.kind === kind && each.namespace)?.namespace ?? task.lab.namespace;
   const isPlaced = metadata.namespace || builtInResources.some((each) => each.kind === kind && !each.namespaced);
   const source = `-f ${quotePath(state, file)}${isPlaced ? '' : namespaceFlag(namespace)}`;
-  const [apply, refresh] = [`kubectl apply ${source}`, `sed -i /resourceVersion:/d ${quotePath(state, file)}`];
+  const apply = `kubectl apply ${source}`;
+  const refresh = `sed -i /resourceVersion:/d ${quotePath(state, file)}`;
   const ways = [[apply], [refresh, apply], [`kubectl replace --force ${source}`]].map((lines) =>
     lines.flatMap((line) => runOnHost(state, file, line).command ?? []),
   );
@@ -98,7 +99,8 @@ export function explainUnapplied(verifier: Verifier, work: Work, solution?: Scri
   }
   const [first] = files;
   if (!proof || !first) return undefined;
-  const [{ lines, remaining }, applied] = [proof, proof.trial.cluster.state];
+  const { lines, remaining } = proof;
+  const applied = proof.trial.cluster.state;
   const edits = listStateDifferences(task, state, applied).filter(
     (edit) =>
       !isRestart(edit) &&

@@ -90,7 +90,8 @@ export class RepairDraft {
     const writer = isPart(first) && findWriter(work, first);
     const file = writer && findSource(work, writer, first)?.file;
     const text = (file && findFile(work.state, file)?.text) || '';
-    const [corrected, documents] = [replaceValues(text, edits), parseDocuments(text).length];
+    const corrected = replaceValues(text, edits);
+    const documents = parseDocuments(text).length;
     if (!file || !corrected || documents === 0 || (recreated.includes(first.subject) && documents > 1))
       return undefined;
     return [openEditor(work.state, file, () => corrected), this.sendFile(file, first.subject)];
@@ -149,7 +150,8 @@ export class RepairDraft {
       return [openEditor(work.state, file, (text) => applyLines(text, [part]))];
     const { text: answer } = (part.type === 'file' && part.reference) || {};
     if (answer === undefined || !isEditable(edit.subject, answer + edit.mine.text)) return [];
-    const [own, wanted] = [normalizeLines(edit.mine.text), normalizeLines(answer)];
+    const own = normalizeLines(edit.mine.text);
+    const wanted = normalizeLines(answer);
     const removed = own.length - wanted.length;
     const isSmall = subtract(wanted, own).length === 0 && removed > 0 && removed <= maxRemovedLines;
     return this.style === 'editor' || (isSmall && this.style === 'natural')

@@ -36,7 +36,8 @@ export const openEditor = (state: ClusterState, file: Place, change: (text: stri
 export function replaceValues(text: string, edits: readonly PartDifference[]): string | undefined {
   let result = text;
   for (const edit of edits) {
-    const [own, wanted] = [[edit.mine].flat(), [edit.reference].flat()];
+    const own = [edit.mine].flat();
+    const wanted = [edit.reference].flat();
     const [from, to, ...others] = [...subtract(own, wanted), ...subtract(wanted, own)];
     const arePlain = [from, to].every((value) => value !== undefined && /^[\w./:-]+$/.test(String(value)));
     if (!arePlain || others.length > 0 || own.length !== wanted.length) return undefined;

@@ -64,7 +64,8 @@ const scale = (workload: KubeObject, replicas: number): DraftStep => ({
 function recreateStorage(state: ClusterState, stored: KubeObject, fixed: KubeObject): Draft {
   const all = listUsers(state, stored);
   const claims = all.filter(({ kind }) => kind === 'PersistentVolumeClaim');
-  const [scaled, users] = [all.filter(isScalable), all.filter((each) => !isScalable(each) && !claims.includes(each))];
+  const scaled = all.filter(isScalable);
+  const users = all.filter((each) => !isScalable(each) && !claims.includes(each));
   const names =
     users.map(({ kind, metadata }) => `${resourceArgument(kind)}/${quoteWord(metadata.name)}`).join(' ') +
     namespaceFlag(users[0]?.metadata.namespace);
@@ -91,7 +92,8 @@ export function recreateObject(
   edits: readonly PartDifference[],
   isRewritten: boolean,
 ): Draft {
-  const [reason, fixed] = [{ text: phrase('repair.immutable') }, applyValues(toWritten(stored), edits)];
+  const reason = { text: phrase('repair.immutable') };
+  const fixed = applyValues(toWritten(stored), edits);
   if (stored.status?.phase === 'Bound' || listUsers(state, stored).length > 0)
     return [reason, ...recreateStorage(state, stored, fixed)];
   if (isRewritten) return [reason, ...sendManifest(fixed, 'replace --force')];

@@ -12,7 +12,8 @@ const formatTaint = ({ key, value, effect }: Record<string, unknown>): string =>
 function formatContainerVerb(object: KubeObject, edit: PartDifference): string | undefined {
   const { path, reference } = edit;
   if (!path.join('.').startsWith('spec.template.spec.containers.') || typeof reference !== 'string') return undefined;
-  const [container, field] = [valueAt(object, [...path.slice(0, 5), 'name']), path.slice(5).join('.')];
+  const container = valueAt(object, [...path.slice(0, 5), 'name']);
+  const field = path.slice(5).join('.');
   const assign = (name: unknown): string => quoteWord(`${name}=${reference}`);
   if (field === 'image') return kubectlCommand('set image', object, assign(container));
   if (/^resources\.(requests|limits)\./.test(field))
@@ -24,7 +25,9 @@ function formatContainerVerb(object: KubeObject, edit: PartDifference): string |
 export function formatVerb(object: KubeObject, edit: PartDifference): string | undefined {
   if (edit.type !== 'field') return undefined;
   const { path, mine, reference } = edit;
-  const [field, parent, key] = [path.join('.'), path.slice(0, -1).join('.'), keyOf(edit)];
+  const field = path.join('.');
+  const parent = path.slice(0, -1).join('.');
+  const key = keyOf(edit);
   if (field === 'spec.unschedulable') return `kubectl ${reference ? 'cordon' : 'uncordon'} ${object.metadata.name}`;
   if (field === 'spec.replicas' && object.apiVersion === 'apps/v1')
     return kubectlCommand('scale', object, `--replicas=${reference}`);

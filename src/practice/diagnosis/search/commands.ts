@@ -166,10 +166,8 @@ export function listNecessaryChanges(
   const { differences, isPending } = comparison;
   const isSamePlace = (a: Difference, b: Difference): boolean =>
     a.type === b.type && isSameSubject(a, b) && pathOf(a).join() === pathOf(b).join();
-  const [changes, reversed] = [
-    listStateDifferences(task, verifier.state, state),
-    listStateDifferences(task, state, verifier.state),
-  ];
+  const changes = listStateDifferences(task, verifier.state, state);
+  const reversed = listStateDifferences(task, state, verifier.state);
   // A tool's own record comes first, then the user's changes, and then the work that is next in the solution.
   const rankOf = (edit: Difference): number => {
     if (edit.type === 'release') return -2;

@@ -37,7 +37,8 @@ const isCosmetic = (results: readonly CheckResult[], difference: Difference): bo
     : keyOf(difference) === 'name' && isExtra(difference);
 
 function mayRead(view: GradedState, difference: Difference): boolean {
-  const [{ task, state, results }, { type, host, subject }] = [view, difference];
+  const { task, state, results } = view;
+  const { type, host, subject } = difference;
   if (host !== undefined) {
     const isOnHost = (spec: CheckSpec): boolean =>
       'host' in spec && spec.host === host && spec.kind !== 'file' && results.some(({ id }) => id === spec.id);

@@ -168,7 +168,8 @@ export const listSwaps = (written: readonly Difference[], differences: readonly 
 
 /** Puts in the values of the task that the user's work has nowhere. These are guesses, so they come later. */
 export function listTaskCorrections(verifier: Verifier, written: readonly Difference[]): PartDifference[][] {
-  const [{ lab, start }, { state }] = [verifier.task, verifier];
+  const { lab, start } = verifier.task;
+  const { state } = verifier;
   const stated = [...new Set(lab.task.replace(/^\d\. /gm, '').match(/(?<=`)[\w./-]+(?=`)|\b\d+\b/g))];
   const known = new Set([...stated, ...splitWords(lab.solution)]);
   const corrections = listValues(state, written).flatMap((value) => {

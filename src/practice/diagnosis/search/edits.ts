@@ -27,7 +27,8 @@ function bisect<Item>(
   for (let count = items.length; count > 0 && !(kept.length > 0 && passes(kept)); ) {
     const passesWith = (length: number): boolean => passes([...items.slice(0, length), ...kept]);
     // The likely items are first, so the steps start small.
-    let [low, high] = [0, count];
+    let low = 0;
+    let high = count;
     for (let probe = 1; probe < high; probe *= 2)
       if (passesWith(probe)) high = probe;
       else low = probe;
@@ -89,7 +90,8 @@ function proposeAddition({ state }: Verifier, edits: readonly Difference[]): Dif
   const [rewrite] = rewrites;
   if (!rewrite || (rewrites.length < 2 && !isExtra(rewrite))) return undefined;
   const document = readDocument(state, rewrite);
-  const [list, reference] = [valueAt(document, entry.slice(0, -1)), valueAt(applyValues(document, rewrites), entry)];
+  const list = valueAt(document, entry.slice(0, -1));
+  const reference = valueAt(applyValues(document, rewrites), entry);
   if (!Array.isArray(list) || !isObject(reference) || reference.name) return undefined;
   return [{ ...rewrite, path: entry.with(-1, list.length), mine: undefined, reference }, ...subtract(edits, rewrites)];
 }

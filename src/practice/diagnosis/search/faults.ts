@@ -37,7 +37,8 @@ function findStatesAround({ steps }: ScriptRun, { repair }: PlannedFault): [Clus
   // Other parts of the solution can have some of the same lines, such as a wait.
   const start = steps.findIndex((_, i) => lines.every((line, j) => steps[i + j]?.line.trim() === line.trim()));
   const own = start < 0 ? [] : steps.slice(start, start + lines.length).filter(({ effects }) => effects);
-  const [before, after] = [own[0]?.loadBefore(), own.at(-1)?.after];
+  const before = own[0]?.loadBefore();
+  const after = own.at(-1)?.after;
   return before && after && [before, after];
 }
 

@@ -43,7 +43,8 @@ export function findBreakingStep(task: DiagnosedTask, work: Work, check: CheckSp
     return listFailures(task, cluster, [check]).length === 0;
   };
   if (!passesBefore(0)) return undefined;
-  let [low, high] = [0, changes.length];
+  let low = 0;
+  let high = changes.length;
   while (high - low > 1) {
     const middle = (low + high) >> 1;
     if (passesBefore(middle)) low = middle;

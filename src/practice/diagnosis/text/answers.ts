@@ -24,8 +24,10 @@ export const findOwnCredentialLine = (text: string, expected: string): string | 
     : undefined;
 
 export function describeAnswer(text: string, expected: string, subject: Phrase): Phrase {
-  const [mine, reference] = [normalizeLines(text), normalizeLines(expected)];
-  const [extra, missing] = [subtract(mine, reference), subtract(reference, mine)];
+  const mine = normalizeLines(text);
+  const reference = normalizeLines(expected);
+  const extra = subtract(mine, reference);
+  const missing = subtract(reference, mine);
   const params = { subject, line: asCode(extra[0] ?? '') };
   if (mine.length === 0) return phrase('answer.empty', params);
   if (findOwnCredentialLine(text, expected)) return phrase('state.credentials', params, 'value');

@@ -50,15 +50,14 @@ export function findConcept(
       ...(origin.kind === 'misplaced' ? [origin.actual] : []),
     ]),
   ];
-  const [typed, intended] = [listFlags(origin.step), listFlags(listScriptWriters(reference, edit).at(-1))];
+  const typed = listFlags(origin.step);
+  const intended = listFlags(listScriptWriters(reference, edit).at(-1));
   const wordsOf = (side: 'mine' | 'reference'): string[] =>
     traces.flatMap((each) =>
       'mine' in each && each[side] !== undefined ? splitWords([each.subject, pathOf(each), each[side]]) : [],
     );
-  const [mine, theirs] = [
-    [...wordsOf('mine'), ...typed],
-    [...wordsOf('reference'), ...intended],
-  ];
+  const mine = [...wordsOf('mine'), ...typed];
+  const theirs = [...wordsOf('reference'), ...intended];
   const makesSameMistake = (script: string): boolean => {
     const run = recordReference(task, script);
     const others = listStateDifferences(task, run.state, reference.state).filter((each) => !isRestart(each));

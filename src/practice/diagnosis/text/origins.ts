@@ -42,11 +42,13 @@ function shortenMiddle(line: string, maxLength: number): string {
 
 /** Returns the main program of a line with its subcommand, such as `kubectl create cronjob`. */
 function nameProgram(step: WorkStep, line: string, value: string): string | undefined {
-  const [kubectl, runs] = [step.effects?.kubectl ?? [], listRuns(step)];
+  const kubectl = step.effects?.kubectl ?? [];
+  const runs = listRuns(step);
   const [write, ...otherWrites] = kubectl.filter(({ isWrite, isDryRun }) => isWrite && !isDryRun);
   if (splitCommandList(line).length > 1 || otherWrites.length > 0) return undefined;
   const known = runs.findLast(({ argv }) => hasValue(argv.join(' '), value));
-  const [main, invocation] = [known ?? (write ? undefined : runs[0]), write ?? kubectl[0]];
+  const main = known ?? (write ? undefined : runs[0]);
+  const invocation = write ?? kubectl[0];
   if (invocation && (main?.argv[0] ?? 'kubectl') === 'kubectl') return `kubectl ${invocation.verb}`;
   // The record does not say which program of a pipeline matters.
   if (!known && runs.length > 1) return undefined;

@@ -45,8 +45,10 @@ function describeList(
   reference: unknown[],
   params: Phrase['params'],
 ): Phrase | undefined {
-  const [own, wanted] = [mine.map(formatValue), reference.map(formatValue)];
-  const [extra, missing] = [subtract(own, wanted), subtract(wanted, own)];
+  const own = mine.map(formatValue);
+  const wanted = reference.map(formatValue);
+  const extra = subtract(own, wanted);
+  const missing = subtract(wanted, own);
   if (extra.length + missing.length === 0 && mine.length === reference.length) return phrase('state.order', params);
   if (mine.every(isObject) && extra.length === 2 && missing.length === 1) return phrase('state.split', params);
   const quoted = extra.slice(0, 4).map((each) => asCode(each, maxValueLength));
@@ -74,7 +76,8 @@ function describeValue(
       { type: 'field', path: [...path, renamed], mine: valueAt(mine, [renamed]), reference: undefined },
       subject,
     );
-  const [key = '', parent] = [path.at(-1), path.slice(0, -1)];
+  const key = path.at(-1) ?? '';
+  const parent = path.slice(0, -1);
   const params = {
     subject,
     field: asCode(formatPath(document, typeof key === 'number' ? parent : path) || 'spec', 120),
@@ -97,7 +100,8 @@ function describeValue(
 function describeField(view: GradedState, difference: FieldDifference): Phrase {
   const { task, state } = view;
   const { path, reference } = difference;
-  const [subject, document] = [nameSubject(view, difference), readDocument(state, difference)];
+  const subject = nameSubject(view, difference);
+  const document = readDocument(state, difference);
   if (isCredentials(difference)) {
     const isOld = deepEqual(valueAt(readDocument(task.start, difference), path), difference.mine);
     return isOld ? phrase('state.oldContent', { subject }) : phrase('state.credentials', { subject }, 'value');
@@ -145,7 +149,8 @@ function describeLines(view: GradedState, difference: LinesDifference): Phrase {
 function describePresence(view: GradedState, difference: Difference, subject: Phrase): Phrase {
   const { start } = view.task;
   const { host, subject: id } = difference;
-  const [owned, present] = [findOwnedObject(start, id), objectsOf(view.state).get(id)];
+  const owned = findOwnedObject(start, id);
+  const present = objectsOf(view.state).get(id);
   if (owned && present)
     return phrase(deepEqual(owned.metadata.labels, present.metadata.labels) ? 'state.orphaned' : 'state.unselected', {
       subject,

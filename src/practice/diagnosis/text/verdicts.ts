@@ -24,7 +24,8 @@ function findNewValue(edit: Difference): unknown {
   if (edit.type !== 'kernel' && !isPart(edit)) return undefined;
   const { mine, reference } = edit;
   if (!Array.isArray(mine) || !Array.isArray(reference)) return reference;
-  const [own, wanted] = [splitSettings(mine), splitSettings(reference)];
+  const own = splitSettings(mine);
+  const wanted = splitSettings(reference);
   const [added, ...others] = subtract(wanted, own);
   return others.length === 0 && subtract(own, wanted).length === 1 && !isMissing(edit) ? added : undefined;
 }
@@ -44,7 +45,8 @@ function findStatedValue(view: GradedState, edit: Difference): string | undefine
 /** Returns the user's word, if the edit only corrects its letters. */
 function findTypo(edit: Difference): string | undefined {
   if (!isPart(edit)) return undefined;
-  const [own, wanted] = [splitWords(edit.mine), splitWords(edit.reference)];
+  const own = splitWords(edit.mine);
+  const wanted = splitWords(edit.reference);
   const [word = '', ...others] = subtract(own, wanted);
   const isOneWord = others.length === 0 && !/\d/.test(word) && subtract(wanted, own).length <= 1;
   return isOneWord && wanted.some((other) => isTypo(word, other)) ? word : undefined;
@@ -61,10 +63,8 @@ type Verdict = { state: Phrase } & (
 /** `shown` is the edit, or the part of it that matters. */
 export function judgeEdit(view: GradedState, { check }: Necessary, shown: Difference, isOwn: boolean): Verdict {
   const state = describeState(view, shown);
-  const [value, typo] = [
-    findStatedValue({ task: view.task, state: view.state, results: [check] }, shown),
-    isOwn && findTypo(shown),
-  ];
+  const value = findStatedValue({ task: view.task, state: view.state, results: [check] }, shown);
+  const typo = isOwn && findTypo(shown);
   if (value && state.role !== 'change') return { kind: 'stated', state, value };
   if (typo) return { kind: 'typo', state, word: asCode(typo) };
   if (isOwn) return { kind: 'fails', state, title: printable(check.title) };
@@ -100,7 +100,8 @@ export const describeUndoing = ({ check }: Necessary): Phrase =>
 
 /** Returns undefined unless `actual` is the needed object in another namespace. */
 export function describeWrongNamespace({ edit }: Necessary, actual: Difference): Phrase | undefined {
-  const [wanted, found] = [parseObjectId(edit.subject), parseObjectId(actual.subject)];
+  const wanted = parseObjectId(edit.subject);
+  const found = parseObjectId(actual.subject);
   if (isPart(edit) || edit.host || wanted.kind !== found.kind || wanted.name !== found.name) return undefined;
   const subject = phrase('subject.object', {
     kind: edit.type === 'release' ? 'Helm release' : found.kind,

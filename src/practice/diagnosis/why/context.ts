@@ -106,7 +106,8 @@ export function traceCommand(cluster: Cluster, command: UserCommand): CommandTra
   cluster.catchUp();
   delete state.overheard;
   observeTraffic(state, { isComplete: true });
-  const [serve, authorize] = [server.request.bind(server), server.authorize.bind(server)];
+  const serve = server.request.bind(server);
+  const authorize = server.authorize.bind(server);
   server.request = (request) => {
     // Components make requests too. Only the user and programs in Pods present a credential.
     if (request.credential.kind === 'component') return serve(request);

@@ -257,7 +257,8 @@ function createCluster(spec: CniSpec): OptionalItems<string> {
 function buildCniTask(spec: CniSpec): TaskContent {
   const { namespace, requirement, lacksModule } = spec;
   const [first, second] = hosts;
-  const [flannelFiles, calicoFiles] = [listFiles(spec, 'Flannel'), listFiles(spec, 'Calico')];
+  const flannelFiles = listFiles(spec, 'Flannel');
+  const calicoFiles = listFiles(spec, 'Calico');
   return composeTask([installPlugin(spec), lacksModule && loadModule], {
     hidesFault: lacksModule,
     profile: 'bare',

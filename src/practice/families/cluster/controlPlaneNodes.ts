@@ -99,11 +99,9 @@ const solveRemoval = (drain: string, reset: string, remove: string): string =>
 
 function removeControlPlaneNode(spec: ControlPlaneSpec): Subtask {
   const { node } = spec;
-  const [drain, reset, remove] = [
-    `kubectl drain ${node} --ignore-daemonsets`,
-    onHost(node, 'sudo kubeadm reset --force 2>&1'),
-    `kubectl delete node ${node}`,
-  ];
+  const drain = `kubectl drain ${node} --ignore-daemonsets`;
+  const reset = onHost(node, 'sudo kubeadm reset --force 2>&1');
+  const remove = `kubectl delete node ${node}`;
   return {
     id: 'remove',
     steps: [

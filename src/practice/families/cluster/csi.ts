@@ -75,7 +75,8 @@ const findObstacle = ({ plugin, obstacle, node, driver }: CsiSpec): string =>
 
 function installDriver(spec: CsiSpec): Subtask {
   const { plugin, driver, obstacle, node } = spec;
-  const [apply, target] = ['kubectl apply -f csi', `daemonset ${plugin} -n ${plugin}`];
+  const apply = 'kubectl apply -f csi';
+  const target = `daemonset ${plugin} -n ${plugin}`;
   const patchPods = (spec: Fields): string => patchCommand(target, { spec: { template: { spec } } });
   const [fix, alternative] =
     obstacle === 'taint'
@@ -333,7 +334,8 @@ function buildCsiTask(spec: CsiSpec): TaskContent {
 export const installCsiGoal = defineGoal<CsiSpec>({
   id: 'install-csi',
   draw(draw, level) {
-    const [className, vendor] = [drawClassName(draw), draw.name(neutralNames)];
+    const className = drawClassName(draw);
+    const vendor = draw.name(neutralNames);
     const hasObstacle = level === 3 || (level === 2 && draw.chance(0.6));
     return {
       ...drawStorageApp(draw, className),

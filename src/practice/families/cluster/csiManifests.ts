@@ -20,7 +20,9 @@ export const tiers = ['ssd', 'hdd', 'nvme'];
 const images = 'registry.k8s.io/sig-storage';
 
 function listPermissions({ plugin }: CsiSpec): Manifest[] {
-  const [apiVersion, metadata, read] = ['rbac.authorization.k8s.io/v1', { name: plugin }, ['get', 'list', 'watch']];
+  const apiVersion = 'rbac.authorization.k8s.io/v1';
+  const metadata = { name: plugin };
+  const read = ['get', 'list', 'watch'];
   const rules = [
     { apiGroups: [''], resources: ['persistentvolumes'], verbs: [...read, 'create', 'patch', 'update', 'delete'] },
     { apiGroups: [''], resources: ['persistentvolumeclaims'], verbs: [...read, 'update'] },
@@ -45,11 +47,9 @@ function listPermissions({ plugin }: CsiSpec): Manifest[] {
 
 function pluginManifest({ plugin, driver, obstacle }: CsiSpec): Manifest {
   const env = [{ name: 'NODE_NAME', valueFrom: { fieldRef: { fieldPath: 'spec.nodeName' } } }];
-  const [socket, address, sockets] = [
-    { name: 'socket', mountPath: '/csi' },
-    '--csi-address=/csi/csi.sock',
-    `/var/lib/kubelet/plugins/${plugin}`,
-  ];
+  const socket = { name: 'socket', mountPath: '/csi' };
+  const address = '--csi-address=/csi/csi.sock';
+  const sockets = `/var/lib/kubelet/plugins/${plugin}`;
   const paths = {
     socket: sockets,
     registration: '/var/lib/kubelet/plugins_registry',

@@ -117,7 +117,8 @@ function solveDrain(
   { node, otherNode, namespace, app, obstacles: own }: DrainSpec,
   drain: string,
 ): Pick<Subtask, 'inspect' | 'run' | 'verify'> {
-  const [hasBudget, isCordoned] = [own.includes('budget'), own.includes('cordoned')];
+  const hasBudget = own.includes('budget');
+  const isCordoned = own.includes('cordoned');
   const overview = script(
     withOutput('kubectl get nodes', tableColumns('STATUS')),
     withOutput(`kubectl get pods -n ${namespace} -o wide`, tableColumns('STATUS', 'NODE')),

@@ -91,7 +91,8 @@ function listRestoreChecks(spec: RestoreSpec): TaskCheck[] {
 
 function formatDataRestore({ dataDirectory }: RestoreSpec, snapshot: string, omitted?: 'switch' | 'keep'): string {
   const restore = `sudo etcdutl snapshot restore ${directory}/${snapshot}.db --data-dir ${dataDirectory ?? originalDirectory} 2>&1`;
-  const [docs, switches] = [etcdLink('Restoring an etcd cluster'), omitted !== 'switch'];
+  const docs = etcdLink('Restoring an etcd cluster');
+  const switches = omitted !== 'switch';
   return dataDirectory
     ? script(
         stepComment(

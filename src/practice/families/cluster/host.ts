@@ -272,10 +272,8 @@ function buildHostTask(spec: HostSpec): TaskContent {
     packages: installPackages,
   };
   const hasDocker = steps.includes('cri-dockerd');
-  const [repository, keyring] = [
-    'https://pkgs.k8s.io/core:/stable:/v__K8S_MINOR__/deb/',
-    '/etc/apt/keyrings/kubernetes-apt-keyring.gpg',
-  ];
+  const repository = 'https://pkgs.k8s.io/core:/stable:/v__K8S_MINOR__/deb/';
+  const keyring = '/etc/apt/keyrings/kubernetes-apt-keyring.gpg';
   return composeTask(
     steps.map((step) => create[step](spec)),
     {

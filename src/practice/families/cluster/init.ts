@@ -30,7 +30,9 @@ interface InitSpec {
   finish?: 'untaint' | 'join';
 }
 
-const [host, worker, hostAddress] = ['n1', 'n2', '172.30.3.11'];
+const host = 'n1';
+const worker = 'n2';
+const hostAddress = '172.30.3.11';
 const manifestPath = '/opt/network/kube-flannel.yml';
 const kubectl = 'sudo kubectl --kubeconfig /etc/kubernetes/admin.conf';
 
@@ -334,7 +336,8 @@ function buildInitTask(spec: InitSpec): TaskContent {
 export const initGoal = defineGoal<InitSpec>({
   id: 'init',
   draw(draw, level) {
-    const [podCidr, apiName] = [drawPodCidr(draw), `api.${draw.name(namespaceNames)}.lab`];
+    const podCidr = drawPodCidr(draw);
+    const apiName = `api.${draw.name(namespaceNames)}.lab`;
     const untaints = level === 2 && draw.chance();
     return {
       podCidr,

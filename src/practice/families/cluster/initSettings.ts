@@ -38,7 +38,8 @@ export const podCidrSetting = (value: string): InitSetting => ({
 /** The conditions read `configuration` and `ranges`, which the check of the goal `init` provides. */
 export function drawOptionalSettings(draw: TaskDraw, apiName: string): InitSetting[] {
   const serviceCidr = `10.${draw.int(112, 140)}.0.0/16`;
-  const [domain, alias] = [`${draw.name(namespaceNames)}.local`, `k8s.${draw.name(namespaceNames)}.example`];
+  const domain = `${draw.name(namespaceNames)}.local`;
+  const alias = `k8s.${draw.name(namespaceNames)}.example`;
   const names = 'host.files["/etc/kubernetes/pki/apiserver.crt"].certificates[0].sans';
   const endpoint = `(configuration.stdout.findAll("controlPlaneEndpoint: .*") + ["controlPlaneEndpoint is not set"])[0]`;
   return [

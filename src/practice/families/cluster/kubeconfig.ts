@@ -252,7 +252,8 @@ function expectNoOtherChange(spec: KubeconfigSpec): CheckCondition {
     ...initial.contexts.map(({ name, context }) => `context ${name} ${context.cluster} ${context.user}`),
     ...(has('switch') ? [] : [`current-context: ${initial['current-context']}`]),
   ];
-  const [now, before] = [`(${entries.join(' + ')})`, JSON.stringify(expected)];
+  const now = `(${entries.join(' + ')})`;
+  const before = JSON.stringify(expected);
   return {
     that: `${now}.sort() == ${before}.sort()`,
     expect: `no other change to ${file}`,

@@ -19,7 +19,9 @@ export interface KubeletSetting {
 }
 
 export function drawKubeletSettings(draw: TaskDraw, count: number): KubeletSetting[] {
-  const [pods, cpu, memory] = [draw.pick([40, 60, 80]), draw.pick([200, 250, 500]), draw.pick([256, 512])];
+  const pods = draw.pick([40, 60, 80]);
+  const cpu = draw.pick([200, 250, 500]);
+  const memory = draw.pick([256, 512]);
   const reserved = (resource: string): string =>
     `quantity(object.status.capacity.${resource}).sub(quantity(object.status.allocatable.${resource})).asApproximateFloat()`;
   return draw.sample<KubeletSetting>(

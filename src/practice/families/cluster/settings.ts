@@ -19,13 +19,11 @@ interface FlagSetting {
 }
 
 function drawFlagSetting(draw: TaskDraw): FlagSetting {
-  const [hours, seconds, count, port, days] = [
-    draw.int(2, 6),
-    draw.pick([60, 90, 120]),
-    draw.pick([50, 100, 500]),
-    draw.pick([33000, 34000, 35000]),
-    draw.pick([30, 60, 90]),
-  ];
+  const hours = draw.int(2, 6);
+  const seconds = draw.pick([60, 90, 120]);
+  const count = draw.pick([50, 100, 500]);
+  const port = draw.pick([33000, 34000, 35000]);
+  const days = draw.pick([30, 60, 90]);
   const plugin = draw.pick(['AlwaysPullImages', 'NamespaceAutoProvision']);
   const server = 'kube-apiserver';
   const manager = 'kube-controller-manager';

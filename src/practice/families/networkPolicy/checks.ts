@@ -124,7 +124,8 @@ export function createPolicyCheck(policy: Policy): TaskCheck {
   const { name, namespace, direction, rules } = policy;
   const types = policyTypesOf(policy);
   const count = (field: string): string => `size(object.spec.?${field}.orValue([]))`;
-  const [ruleCount, selector] = [`${count('ingress')} + ${count('egress')}`, 'object.spec.?podSelector.orValue({})'];
+  const ruleCount = `${count('ingress')} + ${count('egress')}`;
+  const selector = 'object.spec.?podSelector.orValue({})';
   return {
     id: `policy-${name}`,
     kind: 'object',

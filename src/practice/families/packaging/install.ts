@@ -74,7 +74,8 @@ function formatValuesFile(values: readonly ChartValue[]): string {
   const groups = new Map<string, unknown>();
   for (const { key, value } of values) {
     const [first = '', ...rest] = key.split('.');
-    const [known, own] = [groups.get(first), nest(rest, value)];
+    const known = groups.get(first);
+    const own = nest(rest, value);
     groups.set(first, known ? Object.assign({}, known, own) : own);
   }
   return toYaml(Object.fromEntries(groups));

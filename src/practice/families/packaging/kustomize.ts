@@ -261,7 +261,8 @@ function writeOverlay(spec: OverlaySpec): Subtask {
 
 function buildOverlayTask(spec: OverlaySpec): TaskContent {
   const { exists, app, namespace } = spec;
-  const [directory, base] = [overlayPath(spec), listBaseFiles(spec)];
+  const directory = overlayPath(spec);
+  const base = listBaseFiles(spec);
   const path = `${directory}/kustomization.yaml`;
   const files = { ...base, ...(exists && { [path]: formatOverlay(spec, []) }) };
   const subtask = writeOverlay(spec);

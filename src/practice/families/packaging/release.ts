@@ -43,12 +43,10 @@ const memoryKey = 'resources.limits.memory';
 
 /** Returns values that `kiosk` and `postcard` both have, in random order. None is a default. */
 export function drawChartValues(draw: TaskDraw): ChartValue[] {
-  const [replicas, port, memory, team] = [
-    draw.int(2, 3),
-    draw.pick([8080, 8081, 9090]),
-    draw.pick(['96Mi', '128Mi']),
-    draw.pick(teamNames),
-  ];
+  const replicas = draw.int(2, 3);
+  const port = draw.pick([8080, 8081, 9090]);
+  const memory = draw.pick(['96Mi', '128Mi']);
+  const team = draw.pick(teamNames);
   return draw.shuffle([
     { key: 'replicaCount', value: `${replicas}`, effect: `${replicas} replicas`, line: `replicas: ${replicas}` },
     { key: 'service.type', value: 'NodePort', effect: 'a Service of type `NodePort`', line: 'type: NodePort' },

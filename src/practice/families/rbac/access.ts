@@ -168,7 +168,8 @@ export const listPrerequisites = (
 export function explainAccesses(accesses: readonly Access[]): string[] {
   const sentences = accesses.map((access) => {
     const { apiGroups = [], resources = [] } = ruleOf(access);
-    const [group, resource] = [codeList(apiGroups), codeList(resources)];
+    const group = codeList(apiGroups);
+    const resource = codeList(resources);
     if (access.feature === 'subresource') return `A subresource is a separate resource in a rule: ${resource}.`;
     if (access.name) return `\`resourceNames\` limits a rule to the ${access.noun} ${code(access.name)}.`;
     return `A rule names ${resource} in the ${apiGroups[0] ? `API group ${group}` : 'core API group, `""`'}.`;

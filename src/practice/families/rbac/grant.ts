@@ -52,7 +52,8 @@ interface GrantSpec {
 }
 
 function drawGrant(draw: TaskDraw, level: TaskLevel): GrantSpec {
-  const [namespace, other] = [draw.name(namespaceNames), draw.name(namespaceNames)];
+  const namespace = draw.name(namespaceNames);
+  const other = draw.name(namespaceNames);
   const scope = draw.pick<GrantScope>([[namespace], [undefined], level > 1 ? [namespace, other] : [namespace]]);
   const subject = drawSubject(draw, level > 1 && draw.chance() ? draw.name(namespaceNames) : namespace);
   return {

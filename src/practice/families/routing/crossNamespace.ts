@@ -45,7 +45,8 @@ interface Obstacle {
 
 const gatewayNamespace = 'gateways';
 const secretNamespace = 'certificates';
-const [labelKey, labelValue] = ['gateway-access', 'granted'];
+const labelKey = 'gateway-access';
+const labelValue = 'granted';
 
 const listenerOf = ({ secret }: Site, namespaces: Fields): Listener => ({
   ...(secret ? httpsListener(secret, secretNamespace) : httpListener),

@@ -68,7 +68,8 @@ function drawRule(draw: TaskDraw, feature: RuleFeature, host: string, previous: 
 
 /** Draws one rule for each feature. */
 export function drawSite(draw: TaskDraw, kind: SiteKind, features: readonly RuleFeature[], hasTls = false): Site {
-  const [namespace, name] = [draw.name(namespaceNames), draw.name(clientNames)];
+  const namespace = draw.name(namespaceNames);
+  const name = draw.name(clientNames);
   const host = `${draw.pick(['www', 'app', 'shop', 'api'])}.${namespace}.example`;
   const rules: Rule[] = [];
   for (const feature of features) rules.push(drawRule(draw, feature, host, rules.at(-1)));

@@ -30,8 +30,12 @@ const nodeRule = (
 
 export function describeRule(form: RuleForm, label: NodeLabel, extra: NodeLabel): NodeRule {
   const { key, value, second, third } = label;
-  const [one, two, three, also] = [pairOf(label), `${key}=${second}`, `${key}=${third}`, pairOf(extra)];
-  const [own, further] = [isIn(key, value), isIn(extra.key, extra.value)];
+  const one = pairOf(label);
+  const two = `${key}=${second}`;
+  const three = `${key}=${third}`;
+  const also = pairOf(extra);
+  const own = isIn(key, value);
+  const further = isIn(extra.key, extra.value);
   const rules: Record<RuleForm, NodeRule> = {
     equals: nodeRule(
       `have the label ${code(one)}`,

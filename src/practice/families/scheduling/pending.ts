@@ -121,7 +121,8 @@ export const pendingGoal = defineGoal<PendingSpec>({
   }),
   build(spec) {
     const { namespace, target, label, cpu, causes } = spec;
-    const [broken, fixed] = [templateWith(spec, causes), templateWith(spec, [])];
+    const broken = templateWith(spec, causes);
+    const fixed = templateWith(spec, []);
     const edit = ({ pod, container }: typeof fixed, more = {}): string =>
       patchApp(spec, { ...pod, containers: [container], ...more });
     const reserved = 'podRequest(p, "cpu")';

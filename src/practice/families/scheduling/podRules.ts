@@ -118,7 +118,8 @@ function describeAffinity({ relation, anchor, namespace }: AffinitySpec): string
 
 function listAffinityMistakes(spec: AffinitySpec): TaskContent['wrong'] {
   const { namespace, relation, anchor, target } = spec;
-  const [hasAnchor, isForeign] = [relation !== 'one-per-node', anchor.namespace !== namespace];
+  const hasAnchor = relation !== 'one-per-node';
+  const isForeign = anchor.namespace !== namespace;
   return [
     taskScript(
       'preferred',
@@ -189,7 +190,8 @@ export const affinityGoal = defineGoal<AffinitySpec>({
   }),
   build(spec) {
     const { namespace, relation, anchor, target, other } = spec;
-    const [hasAnchor, isForeign] = [relation !== 'one-per-node', anchor.namespace !== namespace];
+    const hasAnchor = relation !== 'one-per-node';
+    const isForeign = anchor.namespace !== namespace;
     const notes = paragraph(
       `A required ${code(relation === 'near' ? 'podAffinity' : 'podAntiAffinity')} selects Pods by label, and the \`topologyKey\` ${code(hostname)} applies it to each node.`,
       isForeign &&

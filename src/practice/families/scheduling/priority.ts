@@ -199,7 +199,8 @@ const assignClass = (spec: PrioritySpec): Subtask => ({
 export const priorityGoal = defineGoal<PrioritySpec>({
   id: 'priority',
   draw(draw, level) {
-    const [low, high] = [draw.int(2, 9) * 100, draw.int(11, 90) * 10_000];
+    const low = draw.int(2, 9) * 100;
+    const high = draw.int(11, 90) * 10_000;
     const fixed = draw.int(2, 9) * 1000;
     const reference = level === 1 ? undefined : draw.pick(['highest', 'lowest']);
     const classes = [low, 95_000, high].map((each) => ({ name: draw.name(neutralNames), value: each }));

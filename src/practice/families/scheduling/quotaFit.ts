@@ -140,7 +140,8 @@ function fitQuota(spec: QuotaFitSpec): Subtask {
 export const quotaFitGoal = defineGoal<QuotaFitSpec>({
   id: 'fit-quota',
   draw(draw, level) {
-    const [cpu, memory] = [draw.pick([50, 100, 150]), draw.pick([64, 96, 128])];
+    const cpu = draw.pick([50, 100, 150]);
+    const memory = draw.pick([64, 96, 128]);
     const requests: QuotaFitSpec['shares'] = [
       { field: 'requests', name: 'cpu', amount: cpu },
       { field: 'requests', name: 'memory', amount: memory },

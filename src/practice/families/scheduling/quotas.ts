@@ -216,7 +216,8 @@ export const limitsGoal = defineGoal<LimitsSpec>({
       ...draw.sample(['pods', 'requests.cpu', 'requests.memory', 'limits.memory'], 2),
       ...draw.sample(['requests.storage', 'services.nodeports', 'count/deployments.apps'], level - 1),
     ];
-    const [cpu, memory] = [draw.pick([50, 100]), draw.pick([64, 128])];
+    const cpu = draw.pick([50, 100]);
+    const memory = draw.pick([64, 128]);
     const times = (factor: number): Amounts => ({ cpu: `${cpu * factor}m`, memory: `${memory * factor}Mi` });
     return {
       namespace: draw.name(namespaceNames),

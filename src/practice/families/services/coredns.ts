@@ -41,7 +41,9 @@ const addToMainBlock = (...lines: string[]): string =>
 
 function describeChange(spec: CorednsSpec, feature: Feature): CorefileChange {
   const { name, namespace, zone, octet } = spec;
-  const [service, host, alias] = [`${name}.${namespace}.svc`, `registry.${namespace}.example`, `${name}.corp.example`];
+  const service = `${name}.${namespace}.svc`;
+  const host = `registry.${namespace}.example`;
+  const alias = `${name}.corp.example`;
   const changes: Record<Feature, CorefileChange> = {
     forward: {
       step: `Forward queries for the zone ${code(`${zone}.internal`)}, such as ${code(`db.${zone}.internal`)}, to the DNS server at ${code(upstreamOf(spec))}.`,

@@ -147,7 +147,8 @@ function requireNdots({ app, namespace, ndots }: PodDnsSpec): Requirement {
 }
 
 function requireHostAlias({ app, namespace, server, ndots }: PodDnsSpec): Requirement {
-  const [host, ip] = [aliasOf(server), `192.0.2.${ndots * 11}`];
+  const host = aliasOf(server);
+  const ip = `192.0.2.${ndots * 11}`;
   const actual = `${pod}.hostAliases.filter(a, "${host}" in a.hostnames).map(a, a.ip)`;
   return requireFields(deploymentTarget(app, namespace), {
     id: 'host-alias',

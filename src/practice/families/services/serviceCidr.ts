@@ -37,7 +37,8 @@ const ownService = ({ name, namespace, port, podPort }: ServiceCidrSpec, cluster
 
 function listServiceChecks(spec: ServiceCidrSpec): TaskCheck[] {
   const { name, namespace, port, use, network, lastOctet, range } = spec;
-  const [within, address] = [spec.setsFlags ? 90 : 15, `${network}.${lastOctet}`];
+  const within = spec.setsFlags ? 90 : 15;
+  const address = `${network}.${lastOctet}`;
   return [
     {
       id: 'address',
@@ -228,7 +229,8 @@ function listDocs({ use, setsFlags }: ServiceCidrSpec): TaskContent['docs'] {
 
 function buildServiceCidrTask(spec: ServiceCidrSpec): TaskContent {
   const { name, namespace, podPort, use, setsFlags } = spec;
-  const [isRetired, neighbor] = [use === 'retire', `${name}-admin`];
+  const isRetired = use === 'retire';
+  const neighbor = `${name}-admin`;
   return composeTask(
     [createRange(spec), assignAddress(spec), isRetired && retireRange(spec), setsFlags && setFlags(spec)],
     {

@@ -102,7 +102,8 @@ function requireMetric(spec: AutoscaleSpec): Requirement {
 
 function requireBehavior(spec: AutoscaleSpec, behavior: 'window' | 'policy'): Requirement {
   const { direction, seconds } = spec;
-  const [path, word] = [`spec.behavior.${direction}`, direction === 'scaleUp' ? 'up' : 'down'];
+  const path = `spec.behavior.${direction}`;
+  const word = direction === 'scaleUp' ? 'up' : 'down';
   if (behavior === 'window')
     return requireSetting(targetOf(spec), {
       path: `${path}.stabilizationWindowSeconds`,

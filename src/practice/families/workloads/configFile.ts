@@ -134,7 +134,8 @@ const replacePodsOtherwise = (spec: ConfigFileSpec, edit: string): ReturnType<ty
 function changeConfiguration(spec: ConfigFileSpec): Subtask {
   const { app, namespace, usesSubPath, immutable } = spec;
   const changes = listChanges(spec);
-  const [edit, restart] = [editConfigMap(spec, changes), script(replacePods(spec), awaitApp(spec))];
+  const edit = editConfigMap(spec, changes);
+  const restart = script(replacePods(spec), awaitApp(spec));
   const isRefreshed = !usesSubPath && immutable !== 'already';
   const reload = `for pod in $(kubectl get pods -n ${namespace} -l app=${app} -o name); do kubectl exec -n ${namespace} $pod -- nginx -s reload 2>&1; done`;
   return {
@@ -294,7 +295,8 @@ export const configFileGoal = defineGoal<ConfigFileSpec>({
   id: 'config-file',
   draw(draw, level) {
     const app = drawTaskApp(draw, level === 1 ? 1 : 2);
-    const [name, oldPort] = [draw.name(clientNames), draw.pick(containerPorts)];
+    const name = draw.name(clientNames);
+    const oldPort = draw.pick(containerPorts);
     const old = { name: `${name}-v1`, port: oldPort };
     const next = { name: `${name}-v2`, port: draw.pick(containerPorts.filter((port) => port !== oldPort)) };
     const others = draw.sample(['cache', 'backend'], 1);

@@ -77,7 +77,8 @@ interface UsageDetails extends Pick<Requirement, 'step' | 'fields'> {
 function describeVariables(spec: ConfigurationSpec): Record<'variable' | 'all-variables', UsageDetails> {
   const { app, kind, entries } = spec;
   const [[key, value], [otherKey, otherValue]] = entries;
-  const [source, main] = [objectName(spec), containerNamed(app)];
+  const source = objectName(spec);
+  const main = containerNamed(app);
   const field = kind === 'Secret' ? 'secret' : 'configMap';
   return {
     variable: {
@@ -119,7 +120,8 @@ const describeUsage = {
 function describeMounts(spec: ConfigurationSpec): Record<'directory' | 'single-file', UsageDetails> {
   const { app, kind, entries } = spec;
   const [[key, value], [otherKey, otherValue]] = entries;
-  const [source, main] = [objectName(spec), containerNamed(app)];
+  const source = objectName(spec);
+  const main = containerNamed(app);
   const field = kind === 'Secret' ? 'secret' : 'configMap';
   const nameField = kind === 'Secret' ? 'secretName' : 'name';
   const mount = (fields: Fields): Fields =>
@@ -129,7 +131,8 @@ function describeMounts(spec: ConfigurationSpec): Record<'directory' | 'single-f
     );
   const mounts = (condition: string): string =>
     `volumeMounts(${main}).exists(m, ${condition} && volumes(object).exists(v, v.name == m.name && v.${field}s == ["${source}"]))`;
-  const [directory, file] = [`/etc/${app}`, `/etc/nginx/${app}.txt`];
+  const directory = `/etc/${app}`;
+  const file = `/etc/nginx/${app}.txt`;
   return {
     directory: {
       step: `Mount all keys as files in ${code(directory)}, and mark the mount as read-only.`,

@@ -28,7 +28,8 @@ interface SidecarSpec extends TaskApp {
   hasVolume: boolean;
 }
 
-const [helperName, helperImage] = ['helper', 'busybox:1.36'];
+const helperName = 'helper';
+const helperImage = 'busybox:1.36';
 
 const roles = {
   sidecar: [
@@ -73,7 +74,9 @@ function createEffectCheck(spec: SidecarSpec): TaskCheck {
 
 function listSidecarChecks(spec: SidecarSpec): TaskCheck[] {
   const { app, namespace, role } = spec;
-  const [target, directory, pod] = [deploymentTarget(app, namespace), directoryOf(spec), 'object.spec.template.spec'];
+  const target = deploymentTarget(app, namespace);
+  const directory = directoryOf(spec);
+  const pod = 'object.spec.template.spec';
   const helpers = `${role === 'container' ? `${pod}.containers` : 'initContainers(object)'}.filter(c, c.name == "${helperName}")`;
   const mountsVolume = (container: string): string =>
     `volumeMounts(${container}).exists(m, m.name == v.name && m.mountPath == "${directory}")`;

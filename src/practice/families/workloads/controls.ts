@@ -14,7 +14,9 @@ const overriddenBy = (...paths: string[]): NonNullable<Setting['conflict']> => (
 });
 
 export function drawRolloutSettings(draw: TaskDraw): Setting[] {
-  const [seconds, revisions, deadline] = [draw.pick([3, 5]), draw.int(2, 5), draw.pick([120, 180, 300])];
+  const seconds = draw.pick([3, 5]);
+  const revisions = draw.int(2, 5);
+  const deadline = draw.pick([120, 180, 300]);
   return [
     {
       path: 'spec.minReadySeconds',
@@ -43,7 +45,9 @@ export function drawRolloutSettings(draw: TaskDraw): Setting[] {
 
 /** `spec` is the path of the JobSpec. */
 export function drawJobSettings(draw: TaskDraw, spec: string): Setting[] {
-  const [retries, deadline, hours] = [draw.int(2, 4), draw.pick([90, 120, 240]), draw.int(6, 12)];
+  const retries = draw.int(2, 4);
+  const deadline = draw.pick([90, 120, 240]);
+  const hours = draw.int(6, 12);
   return [
     {
       path: `${spec}.backoffLimit`,
@@ -109,7 +113,9 @@ export function drawParallelSettings(draw: TaskDraw): Setting[] {
 }
 
 export function drawCronSettings(draw: TaskDraw): Setting[] {
-  const [skips, count, zone] = [draw.chance(), draw.int(4, 7), draw.pick(['Europe/Berlin', 'Asia/Tokyo'])];
+  const skips = draw.chance();
+  const count = draw.int(4, 7);
+  const zone = draw.pick(['Europe/Berlin', 'Asia/Tokyo']);
   return [
     {
       path: 'spec.concurrencyPolicy',

@@ -33,7 +33,8 @@ const resize = (spec: TaskApp, changes: readonly Change[]): string =>
 function resizeContainer(spec: ResizeSpec, change: Change): Subtask {
   const { app, namespace, changes } = spec;
   const { field, resource, amount } = change;
-  const [id, name] = [`${resource}-${field}`, `${resource === 'cpu' ? 'CPU' : resource} ${field.slice(0, -1)}`];
+  const id = `${resource}-${field}`;
+  const name = `${resource === 'cpu' ? 'CPU' : resource} ${field.slice(0, -1)}`;
   const update = patchResources(spec, [change]);
   const that = `sameQuantity(containerStatuses(object)[0].resources.${field}.${resource}, "${amount}")`;
   const why = 'The container runs with the values in its status, which the kubelet sets after a resize.';

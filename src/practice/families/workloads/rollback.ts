@@ -116,7 +116,8 @@ export const rollbackGoal = defineGoal<RollbackSpec>({
   }),
   build(spec) {
     const { namespace, editions, revision, clue, isPaused } = spec;
-    const [subject, edition = ''] = [appArguments(spec), editions[revision - 1]];
+    const subject = appArguments(spec);
+    const edition = editions[revision - 1] ?? '';
     const files = Object.fromEntries(
       editions.map((each, i) => [`revision-${i + 1}.yaml`, revisionManifest(spec, each, i)]),
     );

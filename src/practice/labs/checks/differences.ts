@@ -93,7 +93,9 @@ function describeLineChange(number: number, old: string | undefined, current: st
 
 function listLineChanges(old: string, current: string): string[] {
   const changes: string[] = [];
-  let [number, removed, added]: [number, string[], string[]] = [1, [], []];
+  let number: number = 1;
+  let removed: string[] = [];
+  let added: string[] = [];
   const flush = (): void => {
     for (let i = 0; i < Math.max(removed.length, added.length); i++)
       if (removed[i] !== added[i]) changes.push(describeLineChange(number + i, removed[i], added[i]));

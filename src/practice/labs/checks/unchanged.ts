@@ -113,7 +113,8 @@ const compareFiles = (spec: UnchangedSpec, { before, readFile }: CheckContext): 
   protectedFiles(spec)
     .filter(({ key }) => Object.hasOwn(before.files, key))
     .flatMap(({ key, path }): Finding[] => {
-      const [old, current] = [before.files[key] ?? undefined, readFile(path, spec.host)];
+      const old = before.files[key] ?? undefined;
+      const current = readFile(path, spec.host);
       if (old === current) return [];
       return [{ expected: `${path} is unchanged`, found: describeFileChange(old, current), slip: 'changed' }];
     });

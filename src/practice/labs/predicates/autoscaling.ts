@@ -23,7 +23,8 @@ const maxPeriodSeconds = 1800;
 function listSteps({ policies = [], selectPolicy }: HPAScalingRules, from: number, to: number): [number, number][] {
   const sign = Math.sign(to - from);
   const steps: [second: number, replicas: number][] = [];
-  let [current, lastChange] = [from, 0];
+  let current = from;
+  let lastChange = 0;
   for (let now = 0; selectPolicy !== 'Disabled' && current !== to && now <= lastChange + maxPeriodSeconds; now++) {
     const changes = policies.map(({ type, value, periodSeconds }) => {
       const start = steps.findLast(([second]) => second <= now - periodSeconds)?.[1] ?? from;
@@ -53,7 +54,8 @@ export function scalesLike(
 ): boolean {
   const { minReplicas: min = 1, maxReplicas } = autoscaler.spec;
   const max = Math.min(maxReplicas, min + maxComparedReplicas);
-  const [rules, to] = [readRules(autoscaler, direction), direction === 'scaleUp' ? max : min];
+  const rules = readRules(autoscaler, direction);
+  const to = direction === 'scaleUp' ? max : min;
   return Array.from({ length: max - min + 1 }, (_, i) => min + i).every((from) =>
     deepEqual(listSteps(rules, from, to), listSteps({ policies }, from, to)),
   );

@@ -8,7 +8,10 @@ const maxCopies = 2_000;
 
 /** Matches `*` and `?` without a regular expression, which could take exponential time on an untrusted pattern. */
 function matchesSegment(pattern: string, name: string): boolean {
-  let [at, from, star, resume] = [0, 0, -1, 0];
+  let at = 0;
+  let from = 0;
+  let star = -1;
+  let resume = 0;
   while (from < name.length) {
     if (pattern[at] === '*') [star, resume] = [at++, from];
     else if (pattern[at] === '?' || pattern[at] === name[from]) [at, from] = [at + 1, from + 1];

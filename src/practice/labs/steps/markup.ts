@@ -73,7 +73,8 @@ class PageParser implements ParsedPage {
       if (opening?.[3]?.trim().startsWith('{{')) continue;
       if (!opening) {
         prose += `${line}\n`;
-        const [opened, closed] = [line.lastIndexOf('<!--'), line.lastIndexOf('-->')];
+        const opened = line.lastIndexOf('<!--');
+        const closed = line.lastIndexOf('-->');
         if (opened !== closed) isInComment = opened > closed && line[opened - 1] !== '`';
         continue;
       }

@@ -19,7 +19,8 @@ function findMissingComponents(pods: readonly Json[]): string[] {
 function findIncompleteWorkloads(apiGet: ApiGetter): string[] {
   return ['deployment', 'statefulset'].flatMap((kind) =>
     apiGet(`/apis/apps/v1/${kind}s`).items.flatMap(({ metadata, spec, status }: Json) => {
-      const [made, wanted] = [status?.replicas ?? 0, spec.replicas ?? 1];
+      const made = status?.replicas ?? 0;
+      const wanted = spec.replicas ?? 1;
       return made < wanted ? [`${kind} ${metadata.name} ${made}/${wanted}`] : [];
     }),
   );

@@ -48,7 +48,8 @@ export function selectActionSteps(recent: readonly TraceStep[]): TraceStep[] {
   const hasRequest = recent.some(isByUser);
   const deleted = new Set<string | undefined>();
   return recent.filter((step) => {
-    const [verb, { object }] = [verbOf(step), step.change];
+    const verb = verbOf(step);
+    const { object } = step.change;
     if (!verb || step.actor.component === 'kube-apiserver' || step.resource.kind === 'ControllerRevision') return false;
     const wasDeleted = deleted.has(object.metadata.uid);
     // A Pod that an earlier command deleted can stop after this one.

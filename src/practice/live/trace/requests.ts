@@ -107,7 +107,8 @@ function toTracedRequest(lookup: ClusterLookup, flow: NetworkFlow): TracedReques
   };
   const service = findServiceTarget(lookup, flow);
   const to = flow.server ?? (service ? undefined : flow.asked);
-  const [from, server] = [lookup.pods.get(flow.client), to && lookup.pods.get(to.ip)];
+  const from = lookup.pods.get(flow.client);
+  const server = to && lookup.pods.get(to.ip);
   const policies = [
     ...(from ? findSelectingPolicies(lookup.policies, 'Egress', from) : []),
     ...(server ? findSelectingPolicies(lookup.policies, 'Ingress', server) : []),

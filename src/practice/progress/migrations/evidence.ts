@@ -43,7 +43,9 @@ const scoreFixes = (submission: LegacyAttempt, points: number, help: TaskHelp): 
   (0.1 * Math.max(0, points - (submission.firstPoints ?? submission.points)) * shareAfterHelp(help)) / 100;
 
 function scoreEncounter(first: LegacyAttempt, repeats: readonly LegacyAttempt[]): LegacyEvidence {
-  let [submission, help, points] = [first, helpOf(first), first.points];
+  let submission = first;
+  let help = helpOf(first);
+  let points = first.points;
   let score = scoreFixes(first, points, help);
   for (const later of repeats) {
     if (points === 100 || later.startedAt - first.at >= encounterDuration) continue;

@@ -24,7 +24,9 @@ export function outlineLegacyTask(id: string, shape: string): SavedOutline | und
   const own = new Set(['', `level:${difficulty}`, ...parts]);
   const choose = <Value>(choices: Choices<Value>): Value | undefined =>
     Object.entries(choices).find(([key]) => key.split('/').every((part) => own.has(part)))?.[1];
-  const [title, skills, minutes] = [choose(frozen.title), choose(frozen.skills)?.split(' '), choose(frozen.minutes)];
+  const title = choose(frozen.title);
+  const skills = choose(frozen.skills)?.split(' ');
+  const minutes = choose(frozen.minutes);
   const [domain, competency] = curriculum.find(([, , ids]) => ids.some((skill) => skill === skills?.[0])) ?? [];
   if (!title || !skills || !minutes || !domain || !competency) return undefined;
   return { title, domain, competency, skills, difficulty, minutes, goal, shape };

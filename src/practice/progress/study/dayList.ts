@@ -38,7 +38,8 @@ const maxTestShare = { onPath: 1 / 3, afterward: 2 / 3 };
 const lastWeeksShare = { labs: 1 / 2, estimate: 3 / 2 };
 
 /** The search for a test that fits in the rest of a day ends below these minutes, and after this many longer tests. */
-const [shortestTest, maxLongTests] = [3, 4];
+const shortestTest = 3;
+const maxLongTests = 4;
 
 const isPractice = ({ kind }: PlanItem): boolean => kind === 'lab' || kind === 'incident';
 
@@ -145,7 +146,7 @@ export class DayList {
       this.items.flatMap((item) => (item.domain && isPending(item) && model.findOutline(item.id)) || []);
     const fitsIn = (target: number): boolean => model.minutesFor(target) <= this.minutesLeft + minutes - this.minutes;
     const tests = listFirstTests(model, listPlanned);
-    for (let [count, misses] = [0, 0]; count < maxCount && misses < maxLongTests && fitsIn(shortestTest); ) {
+    for (let count = 0, misses = 0; count < maxCount && misses < maxLongTests && fitsIn(shortestTest); ) {
       const { value: task, done } = tests.next();
       if (done) return false;
       // A test that is longer than the user's day would otherwise never be planned.

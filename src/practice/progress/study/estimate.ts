@@ -35,7 +35,8 @@ const tasksPerExam = 17;
 /** Lets later results outweigh earlier ones. `results` must be sorted by time. */
 function weighByRecency(results: readonly SkillEvidence[]): SkillEvidence[] {
   const latest = results.at(-1)?.at ?? 0;
-  let [next, laterWeight] = [0, sumOf(results, ({ weight }) => weight)];
+  let next = 0;
+  let laterWeight = sumOf(results, ({ weight }) => weight);
   return results.map((result) => {
     for (let one = results[next]; one && one.at <= result.at; one = results[++next]) laterWeight -= one.weight;
     const rate = 1 + (latest - result.at) / dayLength / learningDays;
@@ -139,7 +140,8 @@ export class Estimate {
 
   /** The range is one binomial standard deviation, from the few tasks in an exam and the results so far. */
   scoreOf(domain?: ExamDomain): ScoreRange {
-    const [points, weight] = [this.reached * this.pointsWithoutTimeLimit(domain), domain ? domainWeights[domain] : 100];
+    const points = this.reached * this.pointsWithoutTimeLimit(domain);
+    const weight = domain ? domainWeights[domain] : 100;
     const own = this.results.filter(({ isExamLevel, lab }) => isExamLevel && lab.domain === (domain ?? lab.domain));
     // The number of equally weighted results that would be as informative.
     const tasks = sumOf(own, (one) => one.weight) ** 2 / sumOf(own, (one) => one.weight ** 2) || 1;

@@ -59,7 +59,8 @@ export function chooseFinalCheckTask(model: StudyModel, seed: number, planned: r
   const earlier = model.progress.finalChecks ?? [];
   const listRecentSkills = (count: number): string[] =>
     earlier.slice(-count).flatMap(({ outline, lab }) => (outline ?? model.findOutline(lab))?.skills ?? []);
-  const [latestSkills, recentSkills] = [listRecentSkills(variedCount), listRecentSkills(recentCount)];
+  const latestSkills = listRecentSkills(variedCount);
+  const recentSkills = listRecentSkills(recentCount);
   const todaysTitles = model.tasks.filter((task) => model.wasDoneToday(task)).map(({ lab }) => lab.title);
   const rate = ({ id, title, shape, skills = [] }: TaskOutline): number => {
     const [main = ''] = skills;

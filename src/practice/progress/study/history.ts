@@ -150,7 +150,8 @@ export class TaskHistory {
 
   /** The report shows the solution of every task, so even one that was never opened is seen afterward. */
   private addExam(exam: ExamRecord): void {
-    const [decided, isLookOnly] = [listDecidedTasks(exam), isAbandoned(exam)];
+    const decided = listDecidedTasks(exam);
+    const isLookOnly = isAbandoned(exam);
     for (const task of exam.tasks) {
       const lab = this.outlineOf(task);
       const isNew = !task.seen && (!lab || this.lastMet(lab) === never);

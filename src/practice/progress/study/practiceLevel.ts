@@ -49,7 +49,8 @@ interface ScoreSum {
 }
 
 function accumulateScores(results: readonly PracticeResult[], maxWeight = Number.POSITIVE_INFINITY): ScoreSum {
-  let [total, weight] = [0, 0];
+  let total = 0;
+  let weight = 0;
   for (const result of results) {
     const decay = olderResultDecay ** result.weight;
     total = total * decay + result.score * result.weight;

@@ -100,7 +100,8 @@ function listDoubts(model: StudyModel): ReadinessGap[] {
 }
 
 function judgeEstimate(model: StudyModel): ScoreEstimate & Pick<Readiness, 'verdict' | 'missing'> {
-  const [evidence, exams] = [listMissingEvidence(model), listMissingExams(model)];
+  const evidence = listMissingEvidence(model);
+  const exams = listMissingExams(model);
   if (evidence.length > 0) return { ...noEstimate, verdict: 'unknown', missing: [...evidence, ...exams] };
   const total = model.estimate.scoreOf();
   const score: ReadinessGap[] = total.low < passMark ? [{ kind: 'score', low: total.low, needed: passMark }] : [];

@@ -84,10 +84,13 @@ export function listMissingExams(model: StudyModel): ReadinessGap[] {
   if (taken < requiredExams.minutes)
     return [{ kind: 'exam-minutes', minutes: taken, needed: requiredExams.minutes, days: requiredExams.days }];
   // A score weighs as much as its time limit, or ending a failed exam early would hide it behind an earlier one.
-  let [minutes, whole, unseen] = [0, 0, 0];
+  let minutes = 0;
+  let whole = 0;
+  let unseen = 0;
   for (const exam of exams) {
     if (minutes >= requiredExams.minutes) break;
-    const [length, tasks] = [exam.duration / 60_000, unseenIn(exam)];
+    const length = exam.duration / 60_000;
+    const tasks = unseenIn(exam);
     minutes += length;
     whole += length * exam.score;
     const pointsOf = ({ weight, legacy, points }: TaskRecord): number =>

@@ -73,7 +73,8 @@ export function listDrillResults(runs: readonly DrillRun[], drills: readonly Dri
     runs.flatMap((run): PracticeResult[] => {
       const par = pars.get(run.drill);
       if (par === undefined || run.repeat || (!run.done && online.includes(run.drill))) return [];
-      const [score, grade] = [isMiss(run, par) ? 0 : 1, gradeDrillRun(run, par)];
+      const score = isMiss(run, par) ? 0 : 1;
+      const grade = gradeDrillRun(run, par);
       const times = { at: run.at, minutes: run.time / 60_000, target: par / 60 };
       return [{ kind: 'drill', id: run.drill, score, grade, ...times, weight: weights.drill }];
     }),

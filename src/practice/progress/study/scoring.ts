@@ -23,7 +23,8 @@ const masteryAfter = { hints: 0.7, solution: 0.2 };
 
 export function scoreAttempt(attempt: LabAttempt, lab: TaskOutline): ScoredTask {
   const { startedAt, at, points, time, hints, mode } = attempt;
-  const [helped, target] = [attempt.helped === true, Math.max(1, lab.minutes)];
+  const helped = attempt.helped === true;
+  const target = Math.max(1, lab.minutes);
   // Only tests have always left out the time away.
   const isTimed = !attempt.untimed && (mode === 'test' || isPlausibleTime(time, target));
   const minutes = isTimed ? time / 60_000 : 0;

@@ -80,7 +80,10 @@ export function listAnswers(progress: UserProgress, day: StudySources['day']): A
 /** Goes back to the last time at which the user had done enough work without the kind. */
 function traceKind(answers: readonly Answer[], kind: SlipKind): RecurringSlip {
   const examples: SlipExample[] = [];
-  let [total, clean, seen, span] = [0, 0, 0, 0];
+  let total = 0;
+  let clean = 0;
+  let seen = 0;
+  let span = 0;
   for (const answer of answers.toReversed()) {
     if (clean >= work.clean || total >= work.recent) break;
     // Drills say nothing about a kind that they cannot show.

@@ -103,7 +103,8 @@ export function outlineDrawnTask(sources: StudySources, id: string): TaskOutline
 export function findEndOfDay(sources: StudySources, daysAgo: number): Instant {
   const now = sources.now();
   const day = sources.day(now) - daysAgo;
-  let [before, after] = [now - (daysAgo + 2) * dayLength, now];
+  let before = now - (daysAgo + 2) * dayLength;
+  let after = now;
   while (after - before > 1) {
     const middle = Math.floor((before + after) / 2);
     if (sources.day(middle) <= day) before = middle;

@@ -96,7 +96,8 @@ function hideKubectlChanges({ etcd }: ClusterState, revision: number, since: Ins
 /** Lets the cluster run for `spanMs`, or for a shorter time if it is very busy. */
 function runCluster(state: ClusterState, spanMs: number): void {
   const cluster = new Cluster(state, false);
-  const [until, lastQueued] = [cluster.now + spanMs, state.sim.seq + maxQueuedPerRun];
+  const until = cluster.now + spanMs;
+  const lastQueued = state.sim.seq + maxQueuedPerRun;
   while (cluster.now < until && state.sim.seq < lastQueued) cluster.advance(cluster.now + faultIntervalMs);
 }
 

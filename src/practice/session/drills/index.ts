@@ -367,7 +367,8 @@ export class DrillRunner {
     const { round, running } = this.requireDrill();
     running.result = buildDrillResult(running, done, time);
     round.results.push(running.result);
-    const [{ slips }, { correction }] = [running, running.result];
+    const { slips } = running;
+    const { correction } = running.result;
     if (slips && correction)
       running.slips = this.store.drillSlot.withCluster(({ state }) => addCorrection(slips, correction, state));
     this.saveRun(time);

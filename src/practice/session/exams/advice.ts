@@ -131,7 +131,8 @@ const pace: Advice = ({ tasks, duration, pass }) => {
   const used = tasks.reduce((sum, { time }) => sum + time, 0);
   const earned = tasks.reduce((sum, task) => sum + pointsEarned(task), 0);
   if (used === 0 || earned === 0) return undefined;
-  const [average, needed] = [formatMinutesSeconds(used / earned), formatMinutesSeconds(duration / pass)];
+  const average = formatMinutesSeconds(used / earned);
+  const needed = formatMinutesSeconds(duration / pass);
   return advise(
     { kind: 'pace', average, needed, pass, minutes: toMinutes(duration) },
     `You averaged ${average} per point. To earn ${pass} points in ${minutes(duration)}, you need to average ${needed} or less.`,

@@ -38,7 +38,8 @@ export const displayedTaskOf = ({ displays, current }: RunningExam): number | un
 
 /** Returns the times at which a task has been displayed, up to now. */
 export function listTaskSpans(exam: RunningExam, { n, spans = [] }: RunningTask, now: number): readonly TimeSpan[] {
-  const [{ since = 0 }, length] = [exam, displayedTaskOf(exam) === n ? sinceOpened(exam, now) : 0];
+  const { since = 0 } = exam;
+  const length = displayedTaskOf(exam) === n ? sinceOpened(exam, now) : 0;
   return length > 0 ? [...spans, [since, since + length]] : spans;
 }
 

@@ -61,7 +61,8 @@ function pickOnePerLab<Found extends { id: string }>(
 }
 
 export function suggestPractice(record: ExamRecord, { model, goalOf }: PracticeSources): PracticeSuggestion[] {
-  const [pages, drills] = [model.sources.pages(), listAvailableDrills(model.sources).filter(worksOffline)];
+  const pages = model.sources.pages();
+  const drills = listAvailableDrills(model.sources).filter(worksOffline);
   const chosen = rankLostTasks(model, record).slice(0, most.labs);
   if (chosen.length === 0) {
     const { next } = buildStudyPlan(model);

@@ -61,7 +61,9 @@ export function plantAnswer(task: DiagnosedTask, name: string): PlantedAnswer {
   const script = listAnswerScripts(task.lab).get(name);
   if (script === undefined) throw new Error(`${task.lab.id} has no script ${name}`);
   const cluster = forkCluster(task.start);
-  const [startedAt, run, lines] = [cluster.now, openShell(cluster), splitScript(script)];
+  const startedAt = cluster.now;
+  const run = openShell(cluster);
+  const lines = splitScript(script);
   const effective = selectEffectiveLines(lines);
   const commands = lines.filter((line) => effective.has(line)).map((line) => ({ line, ...run(line) }));
   const time = cluster.now - startedAt;

@@ -56,7 +56,8 @@ function compareLines(
     const known = new Set(['', ...b.map(normalize)]);
     return a.filter((line) => !known.has(normalize(line)));
   };
-  const [missing, extra] = [subtract(right, own), subtract(own, right)];
+  const missing = subtract(right, own);
+  const extra = subtract(own, right);
   if (missing.length > 0) return { kind: extra.length > 0 ? 'instead' : 'also', lines: missing };
   return extra.length > 0 ? { kind: 'without', lines: extra } : undefined;
 }

@@ -50,7 +50,8 @@ export class FinalChecks {
   start(chosenSeed?: number): void {
     const { store } = this;
     refuseInExam(store);
-    const [id, seed] = [pickFinalCheckTask(store, chosenSeed), chosenSeed ?? store.now()];
+    const id = pickFinalCheckTask(store, chosenSeed);
+    const seed = chosenSeed ?? store.now();
     const name = drawAnswer(id, seed);
     const prepared = prepareAttempt(store, requireLabById(store, id));
     const { before, values = {} } = prepared.opened;

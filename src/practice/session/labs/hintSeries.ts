@@ -107,7 +107,8 @@ export function chooseHints(
   // The lab's own hints describe its first fault, and its last one nearly names it.
   const isUnrepaired = results.some(({ symptom }) => symptom) && !hasPassed;
   const advice = isUnrepaired || !hidesFault(lab) ? lab.hints.at(-1) : undefined;
-  const [chain, requirement] = [findChain(), listRequirementHints(failed, advice, words)];
+  const chain = findChain();
+  const requirement = listRequirementHints(failed, advice, words);
   if (!diagnosis) return chain ?? requirement;
   const leads = chain ?? (isUnrepaired && own.hints.length > 2 ? own : requirement);
   const series = listHiddenHints(diagnosis, leads.hints, words);

@@ -18,7 +18,8 @@ export function findStepTypo(
   { solution = '', also = {}, challenge }: TutorialStep,
   line: string,
 ): StepTypo | undefined {
-  const [words, known] = [listWords(line), listWords([solution, ...Object.values(also)].join(' '))];
+  const words = listWords(line);
+  const known = listWords([solution, ...Object.values(also)].join(' '));
   // In a challenge, choosing between node01 and node02 can be the task.
   const missing = known.filter((word) => !words.includes(word) && !(challenge && /\d/.test(word)));
   return words

@@ -37,7 +37,8 @@ const createEditor =
 
 /** Runs a command line of a step as the user would. */
 export function typeCommand(cluster: Cluster, terminal: UserTerminal, step: TutorialStep, line: string): TypedCommand {
-  let [output, status] = ['', 1];
+  let output = '';
+  let status = 1;
   const write = (more: string): void => {
     output += more;
   };

@@ -84,7 +84,8 @@ const loadedWork = new WeakMap<RecordedAttempt, LoadedWork | undefined>();
 
 export function loadWork(store: SessionStore, attempt: RecordedAttempt): LoadedWork | undefined {
   if (!loadedWork.has(attempt)) {
-    const [start, state] = [loadStart(store, attempt), loadWithFiles(attempt, -1)];
+    const start = loadStart(store, attempt);
+    const state = loadWithFiles(attempt, -1);
     const task = start && { lab: attempt.lab, before: attempt.record.setup.before, start };
     loadedWork.set(attempt, task && state && { task, state });
   }

@@ -87,7 +87,8 @@ function listAttempts(
     for (const task of tasks) {
       const { lab, n, points, withdrawn = false } = task;
       const header = headers.find(({ exam }) => exam?.startedAt === startedAt && exam.task === n);
-      const [exam, at] = [{ id, seed, startedAt, task: n }, header?.startedAt ?? startedAt];
+      const exam = { id, seed, startedAt, task: n };
+      const at = header?.startedAt ?? startedAt;
       found.set(header?.id ?? task, {
         lab,
         record: header?.id,

@@ -221,7 +221,8 @@ export class RecordedAttempt {
     const cluster = new Cluster(state, false);
     const readFile = (path: string): string | undefined => getOwn(files, path.replace(/^\.\//, ''));
     const score = scoreLab(lab, cluster, this.record.setup.before, readFile);
-    const [{ points }, checks] = [score, listCheckGrades(score)];
+    const { points } = score;
+    const checks = listCheckGrades(score);
     if (!lab.incident) return { points, checks };
     const open = points === 100 ? undefined : findOpenFault(cluster, lab.incident, workHostOf(state).name);
     return { points, checks, openFault: open ? lab.incident.faults.indexOf(open) : -1 };

@@ -27,7 +27,8 @@ function findCausingCommand(attempt: RecordedAttempt, check: string, kind: SlipK
     if (grade) attempt.setGrade({ index }, grade);
     return grade?.checks.some(({ id, findings }) => id === check && findings.some(({ slip }) => slip === kind));
   };
-  let [before, after] = [0, attempt.checkpoints.length - 1];
+  let before = 0;
+  let after = attempt.checkpoints.length - 1;
   if (after === 0 || hasFinding(before) !== false) return undefined;
   while (after - before > 1) {
     const middle = (before + after) >> 1;

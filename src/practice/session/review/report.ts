@@ -18,7 +18,8 @@ import type { RecordedAttempt } from './grading.ts';
 const findCheck = (grade: StateGrade | undefined, id: string) => grade?.checks.find((check) => check.id === id);
 
 function reviewCommand(step: TimelineStep, index: number, grades: GradeSeries, clock: AttemptClock): ReviewedCommand {
-  const [before, after] = [grades[index], grades[index + 1]];
+  const before = grades[index];
+  const after = grades[index + 1];
   const listChanged = (holdsNow: boolean): string[] =>
     (after?.checks ?? [])
       .filter(({ id, holds }) => holds === holdsNow && findCheck(before, id)?.holds === !holdsNow)

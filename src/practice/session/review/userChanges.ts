@@ -56,7 +56,8 @@ function listDifferences<Value>(
   return Object.keys({ ...old, ...current })
     .sort()
     .flatMap((name) => {
-      const [before, after] = [getOwn(old, name), getOwn(current, name)];
+      const before = getOwn(old, name);
+      const after = getOwn(current, name);
       const action = before === undefined ? 'created' : after === undefined ? 'deleted' : 'changed';
       return deepEqual(before, after) ? [] : [{ name, action, before, after }];
     });
@@ -109,7 +110,8 @@ const listRemovedBaseFiles = (state: ClusterState): string[] =>
   allMachines(state).flatMap(({ name, gone = [] }) => gone.map((path) => `${name}:${path}`));
 
 function listChangedHostFiles(first: ClusterState, last: ClusterState): UserChange[] {
-  const [before, after] = [readHostFiles(first), readHostFiles(last)];
+  const before = readHostFiles(first);
+  const after = readHostFiles(last);
   const known = new Set([...listRemovedBaseFiles(first), ...Object.keys({ ...before, ...after })]);
   return [
     ...listDifferences(before, after).map(
@@ -153,8 +155,10 @@ export function createSecretMask(attempt: RecordedAttempt): SecretMask {
 
 /** Compares the start with the checkpoint at `index`. Returns undefined if either state was not saved. */
 export function listUserChanges(attempt: RecordedAttempt, index: number, mask: SecretMask): UserChanges | undefined {
-  const [start, end] = [attempt.checkpoints[0], attempt.checkpoints[index]];
-  const [first, last] = [start && attempt.loadState(start), end && attempt.loadState(end)];
+  const start = attempt.checkpoints[0];
+  const end = attempt.checkpoints[index];
+  const first = start && attempt.loadState(start);
+  const last = end && attempt.loadState(end);
   if (!start || !end || !first || !last) return undefined;
   const texts = attempt.loadFiles(end);
   const workFiles = listDifferences(start.files, end.files).map(({ name, action }) => ({

@@ -19,7 +19,8 @@ function findRemoteCommand(
   const { status, effects } = traceCommand(copyCluster(state), command);
   if (status === 255) return undefined;
   // The destination can be an address, or the host on which the lab's own terminal runs the command without ssh.
-  const [line, programs] = [rest.join(' '), effects?.programs ?? []];
+  const line = rest.join(' ');
+  const programs = effects?.programs ?? [];
   const shell = { host: programs.at(-2)?.host ?? name, user, cwd: getUserAccount(user).home };
   const remote =
     programs.at(-1)?.argv[0] === 'ssh'

@@ -166,7 +166,8 @@ function files(
   const value = quote === '' ? (/^[\w-]+=(?:[\w./~-]*:)?/.exec(whole)?.[0].length ?? 0) : 0;
   const word = whole.slice(value);
   const slash = word.lastIndexOf('/') + 1;
-  const [directory, stem] = [word.slice(0, slash), word.slice(slash)];
+  const directory = word.slice(0, slash);
+  const stem = word.slice(slash);
   const expanded = directory.replace(/^~(?=\/)/, shell.variables.get('HOME') ?? '~');
   const isDirectory = (name: string): boolean =>
     shell.machine.files.stat(shell.resolve(`${expanded}${name}`))?.directory === true;

@@ -184,11 +184,9 @@ export function explainConnection(question: ConnectionQuestion, context: WhyCont
   const view = createNetworkView(context);
   const isNode = (host: HostState | undefined): host is HostState =>
     host !== undefined && view.nodes().some(({ metadata }) => metadata.name === nodeNameOf(host));
-  const [source, target, addressed] = [
-    findHostAt(flow.client, context),
-    findHostAt(ip, context),
-    findServiceAt(ip, context),
-  ];
+  const source = findHostAt(flow.client, context);
+  const target = findHostAt(ip, context);
+  const addressed = findServiceAt(ip, context);
   if (source && !isNode(source) && flow.outcome === 'timeout' && (addressed?.spec.clusterIP === ip || view.podAt(ip)))
     return explainOutsideClient(source, ip);
   const destination = { ip, port, protocol: flow.protocol, isNode: isNode(target) };

@@ -211,7 +211,8 @@ function explainController(object: KubeObject, gateway: KubeObject, context: Why
 
 export function explainGatewayObject(object: KubeObject, graph: GatewayGraph, context: WhyContext): Answer {
   const isSame = (each: { object: KubeObject }): boolean => each.object.metadata.uid === object.metadata.uid;
-  const [gateway, route] = [graph.gateways.find(isSame), graph.routes.find(isSame)];
+  const gateway = graph.gateways.find(isSame);
+  const route = graph.routes.find(isSame);
   const answer = gateway
     ? explainGateway(gateway, context)
     : (explainAttachment(object, graph, context) ?? (route && explainRouteBackends(route, context)));

@@ -15,7 +15,8 @@ import { explainForUser } from '#practice/session/why/index.ts';
 import { AttemptFixture } from './fixture.ts';
 import { reviewLabs } from './reviewLab.ts';
 
-const [create, answer] = ['kubectl create configmap offers -n shop', 'echo done > answer.txt'];
+const create = 'kubectl create configmap offers -n shop';
+const answer = 'echo done > answer.txt';
 const misplace = ['kubectl create cm offers -n default', answer];
 const style = { theme: plainTheme, width: 100 };
 

@@ -13,7 +13,8 @@ import { Student } from '../../../practice/progress/study/student.ts';
 import { findFinalCheckSeed } from '../../../practice/session/finalChecks/seeds.ts';
 import { AttemptFixture } from './fixture.ts';
 
-const [roleTask, fileTask] = ['gen-rbac-1-507', 'gen-queries-1-29'];
+const roleTask = 'gen-rbac-1-507';
+const fileTask = 'gen-queries-1-29';
 const setVerbs = (verbs: string): string =>
   `kubectl create role omar-role -n fjord --verb=${verbs} --resource=sts --dry-run=client -o yaml | kubectl replace -f -`;
 const readPassword = "kubectl get secret db-spruce -n atlas -o jsonpath='{.data.password}' | base64 -d";

@@ -9,8 +9,10 @@ import { AttemptFixture } from './fixture.ts';
 
 const lab = 'wl-offers';
 const task = 'gen-rbac-1-1';
-const [create, answer] = ['kubectl create configmap offers -n shop', 'echo done > answer.txt'];
-const [minute, hour] = [60, 3600];
+const create = 'kubectl create configmap offers -n shop';
+const answer = 'echo done > answer.txt';
+const minute = 60;
+const hour = 3600;
 
 function startLab(): AttemptFixture {
   const fixture = new AttemptFixture();

@@ -14,7 +14,8 @@ import { AttemptFixture } from './fixture.ts';
 import { reviewLabs } from './reviewLab.ts';
 
 const offers = reviewLabs[0] as Lab;
-const [create, answer] = ['k create cm offers -n shop', 'echo done > answer.txt'];
+const create = 'k create cm offers -n shop';
+const answer = 'echo done > answer.txt';
 
 const withCheck = (task: string, solution: string, check: object): Lab => ({
   ...offers,

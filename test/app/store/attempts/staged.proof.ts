@@ -11,7 +11,8 @@ import { type ReviewJob, runReviewJob, type StagedResult } from '#practice/sessi
 import { AttemptFixture } from './fixture.ts';
 import { reviewLabs } from './reviewLab.ts';
 
-const [create, answer] = ['kubectl create configmap offers -n shop', 'echo done > answer.txt'];
+const create = 'kubectl create configmap offers -n shop';
+const answer = 'echo done > answer.txt';
 const lab: Lab = {
   ...(reviewLabs[0] as Lab),
   wrong: {

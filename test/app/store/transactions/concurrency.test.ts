@@ -62,7 +62,8 @@ it.each(['the sandbox', 'an exam task'])('two windows keep the terminal tabs of 
   }
   const openTabs = ({ session }: LabHome) =>
     new SavedTabs(session.terminal(), (change) => session.updateTerminal(change));
-  const [left, right] = [openTabs(one), openTabs(other)];
+  const left = openTabs(one);
+  const right = openTabs(other);
   const shells = [{ host: 'base', user: 'candidate', cwd: '/' }];
   left.open().save({ shells, screen: 'first' });
   left.open().save({ shells, screen: 'of the left window' });

@@ -34,7 +34,8 @@ function splitOperation(name: OperationName, [target, data, options]: unknown[])
   }
   if (typeof data !== 'string' && !(data instanceof Uint8Array)) return [];
   const bytes = Buffer.from(data).subarray(typeof options === 'number' ? options : 0);
-  const [head, tail] = [bytes.subarray(0, bytes.length >> 1), bytes.subarray(bytes.length >> 1)];
+  const head = bytes.subarray(0, bytes.length >> 1);
+  const tail = bytes.subarray(bytes.length >> 1);
   if (name === 'writeSync' && typeof target === 'number')
     return [() => fs.writeSync(target, head), () => head.length + fs.writeSync(target, tail)];
   if ((name === 'writeFileSync' || name === 'appendFileSync') && typeof target === 'string')
@@ -138,7 +139,8 @@ export function crashEverywhere(root: string, action: () => void, check: (image:
   let points = 0;
   const capture = (): void => {
     points += 1;
-    const [last = [], image] = [images.at(-1), captureDirectory(root)];
+    const last = images.at(-1) ?? [];
+    const image = captureDirectory(root);
     if (!isSameImage(last, image)) images.push(image);
   };
   interceptFileOperations(action, ({ runFirstHalf }) => {

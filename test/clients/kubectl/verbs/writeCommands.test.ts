@@ -179,7 +179,8 @@ test('set-last-applied is a no-op the second time', () => {
 test('diff shows pruned objects in full, sorted by name', () => {
   const screen = lab.type('diff -f one.yaml --prune --prune-allowlist=core/v1/ConfigMap');
   const shown = screen.split('\n').filter((line) => /^(diff|---|\+\+\+|[-+] {2}a:|=>)/.test(line));
-  const [live, merged] = [/\/tmp\/LIVE-\d+/.exec(screen)?.[0], /\/tmp\/MERGED-\d+/.exec(screen)?.[0]];
+  const live = /\/tmp\/LIVE-\d+/.exec(screen)?.[0];
+  const merged = /\/tmp\/MERGED-\d+/.exec(screen)?.[0];
   expect(shown).toEqual([
     `diff -u -N ${live}/v1.ConfigMap.default.one ${merged}/v1.ConfigMap.default.one`,
     `--- ${live}/v1.ConfigMap.default.one\t2026-11-21 01:00:00.000000000 +0000`,

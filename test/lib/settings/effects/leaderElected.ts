@@ -42,7 +42,8 @@ const clientCertificate = issueCertificate('kube-apiserver-client', '/CN=ann', '
 
 /** The rows for a signer's own CA. Each flag is tested with the other one already set. */
 function listSignerEffects(name: string, probe: string): [EffectRow, EffectRow] {
-  const [certificate, key] = [`${pki}/front-proxy-ca.crt`, `${pki}/front-proxy-ca.key`];
+  const certificate = `${pki}/front-proxy-ca.crt`;
+  const key = `${pki}/front-proxy-ca.key`;
   const shows = /issuer=CN ?= ?front-proxy-ca/;
   const issued = (value: string, flag: string, other: string): EffectRow => ({
     value,

@@ -29,7 +29,8 @@ function typeSteps({ lab }: DiagnosedTask, work: Work, repair: readonly RepairSt
   const steps = [...work.steps];
   let { state } = work;
   for (const step of [...repair, waitFor(pauses.beforeCheck)]) {
-    const [before, { outcome, effects }] = [state, terminal.type(step)];
+    const before = state;
+    const { outcome, effects } = terminal.type(step);
     if (outcome !== 'succeeded') return outcome;
     state = addUserFiles(lab, copyClusterState(terminal.cluster.state));
     const at = (steps.at(-1)?.at ?? 0) + scriptInterval;

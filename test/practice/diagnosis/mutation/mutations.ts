@@ -92,7 +92,8 @@ export function listMutations(lab: Lab, lines: readonly ScriptLine[]): Mutation[
     );
   return changes.flatMap((line, n): Mutation[] => {
     const script = withoutRetry(line);
-    const [index, description] = [script.indexOf(line), line.text];
+    const index = script.indexOf(line);
+    const description = line.text;
     return [
       ...listSubstitutions(lab, script, line, index),
       ...(changes.length > 1 ? [{ kind: 'missingCommand', lines: script.toSpliced(index, 1), description }] : []),

@@ -8,7 +8,8 @@ export interface ScriptLine {
 }
 
 /** Every stray object has this prefix, and every free name the other one. */
-export const [noisePrefix, freePrefix] = ['zz-', 'my-'];
+export const noisePrefix = 'zz-';
+export const freePrefix = 'my-';
 
 const spellings: readonly [RegExp, string][] = [
   [/^(kubectl [^|\n]*?) -n (\S+)/, '$1 --namespace=$2'],

@@ -6,10 +6,8 @@ import { describeDifferences, describeTextChange, listDifferences } from '#pract
 import { selectReason } from '#practice/labs/checks/reasons.ts';
 import { gradeScript } from './fixture.ts';
 
-const [web, log] = [
-  { name: 'web', image: 'nginx' },
-  { name: 'log', image: 'busybox' },
-];
+const web = { name: 'web', image: 'nginx' };
+const log = { name: 'log', image: 'busybox' };
 
 it.each([
   [{ a: { b: [{ c: 'Prefix' }] } }, { a: { b: [{ c: 'Exact' }] } }, 'a.b[0].c was Prefix, now Exact'],

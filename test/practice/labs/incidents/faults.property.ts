@@ -16,7 +16,8 @@ export const derivedRepairs: Property = {
     ['readiness-port', 0],
   ],
   run(id) {
-    const [fault, lab] = [getFault(id), createIncidentWith(id)];
+    const fault = getFault(id);
+    const lab = createIncidentWith(id);
     const states = { healthy: healthyState(lab), broken: brokenState(lab) };
     expect(proveCandidates({ fault, lab, values: drawValuesOf(fault), ...states })).toEqual([]);
   },

@@ -13,7 +13,8 @@ const percentOf = <Item>(items: readonly Item[], holds: (item: Item) => boolean)
 it('the estimate follows the truth, and `ready` is rarely wrong', () => {
   const all = kinds.map((kind, seed) => ({ kind, ...new Learner(kind, seed + 1).run() }));
   const followers = all.filter(({ kind }) => planFollowers.includes(kind));
-  const [weak, strong] = [all.filter(({ truth }) => truth < 60), followers.filter(({ truth }) => truth > 80)];
+  const weak = all.filter(({ truth }) => truth < 60);
+  const strong = followers.filter(({ truth }) => truth > 80);
   const isReady = ({ readiness }: (typeof all)[number]): boolean => readiness.verdict === 'ready';
   const figures = {
     weak: weak.length,

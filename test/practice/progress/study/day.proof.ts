@@ -27,7 +27,8 @@ describe.each(['new', 'some'] as const)('the round of drills of a user with the 
 
   it('is done when half of its drills are solved, and keeps its title and its position', () => {
     const student = studentWith({ experience });
-    const [before, id] = [listItems(student), findRound(student)?.id ?? ''];
+    const before = listItems(student);
+    const id = findRound(student)?.id ?? '';
     student.drill(id, 1);
     const cause = findRound(student)?.cause;
     expect(cause).toMatchObject({ kind: 'unfinished-drills', solved: 1 });

@@ -45,7 +45,8 @@ it('keeps a kind that drills cannot show, however many drills follow', () => {
 });
 
 it('merges the slips of an export, and refuses an unknown kind', () => {
-  const [from, to] = [studentWith([slip('name')], [slip('name')]), studentWith([], [])];
+  const from = studentWith([slip('name')], [slip('name')]);
+  const to = studentWith([], []);
   to.progress.imported(from.progress.exported(), 'p.json');
   expect(listShown(to)).toEqual(['name 2']);
   const other = studentWith([slip('luck' as SlipKind)]);

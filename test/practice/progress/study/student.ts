@@ -80,7 +80,8 @@ export class Student {
 
   private takeFinalCheck(): void {
     const { id: lab, ...outline } = this.outline(pickFinalCheckTask(this.store));
-    const [startedAt, time] = [this.now, finalCheckItem.minutes * minute];
+    const startedAt = this.now;
+    const time = finalCheckItem.minutes * minute;
     this.now += time;
     const result = { lab, outline, startedAt, at: this.now, time, points: 100, hints: 0 };
     this.store.changeProgress((draft) => {
@@ -158,7 +159,8 @@ export class Student {
   /** `points` overrides the scores of all tasks, or by lab. */
   takeExam(exam: string, points: number | Readonly<Record<string, number>> = {}): void {
     const plan = this.planExam(exam);
-    const [startedAt, duration] = [this.now, plan.minutes * minute];
+    const startedAt = this.now;
+    const duration = plan.minutes * minute;
     const tasks = plan.tasks.map(({ n, lab: id, weight, minutes }): TaskRecord => {
       const lab = this.outline(id);
       const opened = this.now < startedAt + duration;

@@ -29,9 +29,11 @@ const fillLab = (drill: Drill, changes: ReturnType<typeof drawValues> = {}): Lab
 function play(drill: Drill, lines: readonly string[]) {
   const lab = fillLab(drill);
   const { state: start, before } = prepareLabCached(lab, prepareDrill);
-  const [cluster, answers] = [forkCluster(start), new AnswerHistory({ lab, before, start })];
+  const cluster = forkCluster(start);
+  const answers = new AnswerHistory({ lab, before, start });
   const type = openPrompt(cluster);
-  let [isSolved, isRefused] = [false, false];
+  let isSolved = false;
+  let isRefused = false;
   for (const line of lines) {
     const effects = type(line);
     const score = scoreLab(lab, cluster, before, () => undefined);

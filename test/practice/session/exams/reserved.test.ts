@@ -90,7 +90,8 @@ it('the exam uses its own labs, which stay hidden while it runs and are ordinary
 });
 
 it('imported progress makes the labs available', () => {
-  const [first, second] = [new Student(), new Student()];
+  const first = new Student();
+  const second = new Student();
   finishExam(first, 'mock-e');
   second.progress.imported(first.progress.exported(), 'progress.json');
   expect(findRevealed(second.session.labs())).toHaveLength(16);

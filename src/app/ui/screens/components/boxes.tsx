@@ -46,7 +46,8 @@ interface DiagramBoxProps {
 export function DiagramBox({ box, width, rows, isJoined, stem }: DiagramBoxProps) {
   const { theme } = useApp();
   const style = box.isActive ? theme.accent : box.isOff ? theme.failure : theme.quiet;
-  const [top, left] = [style('─'), style('│')];
+  const top = style('─');
+  const left = style('│');
   const corners = { topLeft: style('╭'), topRight: style('╮'), bottomLeft: style('╰'), bottomRight: style('╯') };
   return (
     <Box flexShrink={0}>
@@ -156,7 +157,8 @@ export function renderBusLine(
   acting: number | undefined,
   width: number,
 ): string {
-  const [from, to] = [Math.min(stem, ...ends), Math.max(stem, ...ends)];
+  const from = Math.min(stem, ...ends);
+  const to = Math.max(stem, ...ends);
   const [first, last] = acting === undefined ? [1, 0] : [Math.min(stem, acting), Math.max(stem, acting)];
   const along = (a: number, b: number): number => (a < from || b > to ? 0 : a >= first && b <= last ? 2 : 1);
   const down = (x: number): number => (x === acting ? 2 : ends.includes(x) ? 1 : 0);

@@ -103,10 +103,8 @@ export function ComponentBoxes({ diagram, chosen, isShort }: ComponentBoxesProps
   const rows = isShort ? 1 : 2;
   const { theme } = useApp();
   const width = useColumnWidth();
-  const [left, right] = [
-    Math.max(width < minDetailWidth ? 11 : 13, Math.floor(width * (isShort ? 0.32 : 0.14))),
-    Math.max(16, Math.floor(width * (isShort ? 0.18 : 0.26))),
-  ];
+  const left = Math.max(width < minDetailWidth ? 11 : 13, Math.floor(width * (isShort ? 0.32 : 0.14)));
+  const right = Math.max(16, Math.floor(width * (isShort ? 0.18 : 0.26)));
   const upper = [left, width - left - right - 2 * arrowWidth, right];
   const [you = 0, server = 0, etcd = 0] = isShort
     ? fitWidths([diagram.client, diagram.server, diagram.etcd], upper)

@@ -52,7 +52,8 @@ export function Requests({ requests, index }: { requests: readonly TracedRequest
   const selected = requests[index];
   const columnWidth = (field: 'client' | 'asked'): number =>
     Math.min(Math.floor(width / 4), Math.max(0, ...requests.map((request) => widthOf(request[field]))));
-  const [clientWidth, askedWidth] = [columnWidth('client'), columnWidth('asked')];
+  const clientWidth = columnWidth('client');
+  const askedWidth = columnWidth('asked');
   const formatRow = ({ client, asked, said, answer }: TracedRequest): string => {
     const path = ` ${fitToWidth(client, clientWidth)} → ${fitToWidth(asked, askedWidth)}  `;
     return `${path}${fitToWidth(said, Math.max(8, Math.floor((width - 1 - widthOf(path)) * 0.6)))}  ${answer}`;

@@ -119,7 +119,8 @@ export class EditState {
 
   private insert(text: string): void {
     const pieces = text.split('\n');
-    const [before, after] = [this.line.slice(0, this.x), this.line.slice(this.x)];
+    const before = this.line.slice(0, this.x);
+    const after = this.line.slice(this.x);
     const last = pieces.at(-1) as string;
     pieces[0] = before + pieces[0];
     const x = pieces.length === 1 ? this.x + text.length : last.length;
@@ -136,7 +137,8 @@ export class EditState {
     const from = step < 0 ? this.x - 1 : this.x;
     const { lines, y, line } = this;
     const upper = step < 0 ? y - 1 : y;
-    const [above, below] = [lines[upper], lines[upper + 1]];
+    const above = lines[upper];
+    const below = lines[upper + 1];
     if (from >= 0 && from < line.length)
       this.change(lines.with(y, line.slice(0, from) + line.slice(from + 1)), y, from);
     else if (above !== undefined && below !== undefined)

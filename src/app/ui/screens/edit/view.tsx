@@ -31,7 +31,8 @@ export function EditorScreen({ edit, title, reference, ...scope }: EditorScreenP
   const { size, theme } = app;
   const taskWidth = isWide(size) && reference?.task.length ? Math.min(reference.taskWidth, size.columns - 46) : 0;
   const notice = edit.requested && app.translate('editor.standIn', { name: edit.requested });
-  const [width, height] = [size.columns - 1 - (taskWidth && taskWidth + 2), bodyHeight(size) - (notice ? 1 : 0)];
+  const width = size.columns - 1 - (taskWidth && taskWidth + 2);
+  const height = bodyHeight(size) - (notice ? 1 : 0);
   const { start = 0, end = 0 } = reference?.focus ?? {};
   // The title of the panel takes one row.
   const taskTop = Math.max(0, Math.min(start, end - (height - 1)));

@@ -91,7 +91,8 @@ export function HomeBody({ content, day, slips, map, detail }: BodyProps) {
   const app = useApp();
   const { size } = app;
   const { history = [], before } = usePastEstimates(content.snapshot, map.hasNames) ?? {};
-  const [body, style] = [bodyHeight(size) - 1, app.textStyle(size.columns - 4)];
+  const body = bodyHeight(size) - 1;
+  const style = app.textStyle(size.columns - 4);
   const list = measureDayList(app, day, size.columns - 2);
   const slipHeight = slips.slips.length > 0 && !detail ? panelRows + slips.slips.length : 0;
   const mapHeight = panelRows + measureMapRows(map.skills, map.hasNames);

@@ -62,7 +62,8 @@ function renderColumn(
   return [
     theme.strong(translations.format(`home.domains.${domain}`)),
     ...skills.map((skill) => {
-      const [cell, name] = [renderSkillCell(skill, theme), formatShortName(translations, skill)];
+      const cell = renderSkillCell(skill, theme);
+      const name = formatShortName(translations, skill);
       if (skill === selected) return `${fitToWidth(cell, 2)}${renderMark('selected', theme)}${theme.selected(name)}`;
       return fitToWidth(cell, 3) + (cellOf(skill) === 'new' ? theme.quiet(name) : name);
     }),

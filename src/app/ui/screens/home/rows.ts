@@ -61,7 +61,8 @@ export function toItemRow(app: App, item: PlanItem): HomeRow {
 
 /** The exam or the unsolved task that is in progress. A submitted test can be continued from its own row. */
 export function findOpenWork(app: App): HomeRow | undefined {
-  const [exam, open] = [app.session.exam.view(), app.session.current()];
+  const exam = app.session.exam.view();
+  const open = app.session.current();
   const row = (kind: string, title: string, right: string, run: () => void): HomeRow => ({
     ...{ kind: app.translate(`home.kinds.${kind}`), title, right, mark: 'current', isNext: true },
     about: app.translate('home.causes.in-progress'),

@@ -110,7 +110,8 @@ function Home({ content }: { content: HomeContent }) {
 export function homeScreen(app: App): AppScreen {
   const { progress } = app.session;
   if (progress.isNewUser) return firstStartScreen(app);
-  const [plan, snapshot] = [readToday(app), progress.snapshot()];
+  const plan = readToday(app);
+  const snapshot = progress.snapshot();
   const { readiness } = snapshot;
   const standing = { readiness, evidence: snapshot.listEvidence(), skills: snapshot.listTodaysChanges() };
   const content = {

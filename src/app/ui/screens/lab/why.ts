@@ -70,7 +70,8 @@ export function whyAction(app: App, panes: Panes, priority?: number, target?: Wh
     panes.showHelp({
       title: app.translate('actions.lab.hint.label'),
       render(style) {
-        const [diagnosis, chain] = [{ lines: renderDiagnosis(report.diagnosis, style) }, renderChain(report, style)];
+        const diagnosis = { lines: renderDiagnosis(report.diagnosis, style) };
+        const chain = renderChain(report, style);
         return report.origin === 'failure' ? [...chain, diagnosis] : [diagnosis, ...chain];
       },
     });

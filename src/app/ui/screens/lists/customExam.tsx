@@ -136,6 +136,7 @@ function CustomExam({ topics, seed }: { topics: readonly TopicItem[]; seed: numb
 }
 
 export function customExamScreen(app: App): AppScreen {
-  const [topics, seed] = [listTopics(app), app.deps.now() % 1_000_000];
+  const topics = listTopics(app);
+  const seed = app.deps.now() % 1_000_000;
   return { view: () => <CustomExam topics={topics} seed={seed} /> };
 }

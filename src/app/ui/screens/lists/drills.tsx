@@ -104,10 +104,8 @@ function Drills({ offers, lastRound, sprintRecord }: DrillsProps) {
 }
 
 export function drillsScreen({ session: { drills }, deps }: App): AppScreen {
-  const [lastRound, sprintRecord] = [
-    drills.lastRound === 'missed' ? 'mixed' : drills.lastRound,
-    drills.readSprintRecord(),
-  ];
+  const lastRound = drills.lastRound === 'missed' ? 'mixed' : drills.lastRound;
+  const sprintRecord = drills.readSprintRecord();
   const offers = drills.offers().map((offer) => ({ ...offer, title: formatDrillTitle(deps.translations, offer) }));
   return { view: () => <Drills offers={offers} lastRound={lastRound} sprintRecord={sprintRecord} /> };
 }

@@ -107,6 +107,7 @@ function Exams({ offers, records }: { offers: readonly ExamSummary[]; records: r
 }
 
 export function examsScreen({ session: { exam } }: App): AppScreen {
-  const [offers, records] = [listOffers(exam.offers()), exam.reports()];
+  const offers = listOffers(exam.offers());
+  const records = exam.reports();
   return { view: () => <Exams offers={offers} records={records} /> };
 }

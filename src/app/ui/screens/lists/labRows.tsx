@@ -18,13 +18,15 @@ const stateOf = (app: App, { state }: LabSummary): LabSummary['state'] =>
   state === 'open' && app.session.current()?.solved ? 'solved' : state;
 
 export function formatLabState(app: App, summary: LabSummary): string {
-  const [state, count] = [stateOf(app, summary), summary.record?.checks];
+  const state = stateOf(app, summary);
+  const count = summary.record?.checks;
   return state === 'tried' && count ? app.translate('labs.tries', { count }) : app.translate(`labs.states.${state}`);
 }
 
 function labRow(app: App, summary: LabSummary): ListRow<string> {
   const { theme } = app;
-  const [{ lab }, state] = [summary, stateOf(app, summary)];
+  const { lab } = summary;
+  const state = stateOf(app, summary);
   const marks = {
     new: undefined,
     open: renderMark('current', theme),

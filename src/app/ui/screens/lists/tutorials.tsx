@@ -22,7 +22,8 @@ function tutorialRow(app: App, { tutorial, state, step = 0 }: TutorialSummary, i
 }
 
 export function tutorialsScreen(app: App): AppScreen {
-  const [tutorials, suggested] = [app.session.tutorial.list(), app.session.tutorial.find().id];
+  const tutorials = app.session.tutorial.list();
+  const suggested = app.session.tutorial.find().id;
   const count = tutorials.filter(({ state }) => state === 'finished').length;
   const view = () => (
     <ListScreen

@@ -71,7 +71,8 @@ function listRows(app: App, review: AttemptReview, weight: number, style: TextSt
   const renderBar = (command: ReviewedCommand): string => {
     const { at, number } = command;
     const color = chooseBarColor(review, command, style);
-    const [from, to] = [columnOf(at), columnOf(commands[number]?.at ?? time.total)];
+    const from = columnOf(at);
+    const to = columnOf(commands[number]?.at ?? time.total);
     const cells = Array.from({ length: width }, (_, x) =>
       x === from || (x > from && x < to) ? color('━') : x === columnOf(time.target) ? theme.quiet('│') : ' ',
     );

@@ -207,7 +207,8 @@ function ExamResult({ initial, readMistakes, onShown, back, notice }: ExamResult
   const [n, setSelected] = useState(tasks[0]?.n ?? 1);
   const readTask = (): TaskReport =>
     addDiagnoses(report, readMistakes()).tasks.find((one) => one.n === n) as TaskReport;
-  const [subject, task] = [{ app, report, readTask }, readTask()];
+  const subject = { app, report, readTask };
+  const task = readTask();
   const { help, actions: hintActions } = useResultHint(listTaskHints(subject), n);
   const style = app.textStyle(app.size.columns - 2);
   const checks = task.opened

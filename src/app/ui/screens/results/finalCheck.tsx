@@ -37,7 +37,8 @@ function FinalCheckResult({ report, planned, actions }: FinalCheckResultProps) {
   const next = useNextPanel(planned, false);
   useUpcoming({ kind: 'round', name: finalCheckItem.id, drawnAt: app.upcoming.drawnAt });
   const { outcome, score, open, recent } = report;
-  const [narrow, style] = [app.textStyle(app.size.columns - 4), app.textStyle(app.size.columns - 2)];
+  const narrow = app.textStyle(app.size.columns - 4);
+  const style = app.textStyle(app.size.columns - 2);
   const mark = renderMark(score.passed ? 'passed' : 'failed', app.theme);
   const verdict = `${mark} ${app.theme.strong(formatOutcome(report, style))}`;
   const tally = recent.of > 1 ? app.translate('finalCheck.recent', recent) : '';

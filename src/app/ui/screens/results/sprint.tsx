@@ -24,7 +24,8 @@ function SprintResult({ round, sprint, planned }: { round: DrillRound; sprint: S
   const { score, drills } = renderSprint(round, sprint, app.textStyle(app.size.columns - 2));
   const height = bodyHeight(app.size) - score.length - 2 - (planned.length > 0 ? next.height : 0);
   const scroll = useScroll(drills.length, Math.max(1, height));
-  const [label, title] = [app.translate('work.labels.sprint'), renderSprintMarks(round, app.theme)];
+  const label = app.translate('work.labels.sprint');
+  const title = renderSprintMarks(round, app.theme);
   return (
     <Screen label={label} title={title} note={scroll.position} actions={actions}>
       <Lines lines={['', ...score, '']} />

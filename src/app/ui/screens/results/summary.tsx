@@ -45,7 +45,8 @@ export function describeTime(
   app: App,
   { time, best, target, isUnsolved }: { time: number; best?: number | undefined; target: number; isUnsolved?: boolean },
 ): string {
-  const [spare, saved] = [subtractDurations(target, time), subtractDurations(best ?? time, time)];
+  const spare = subtractDurations(target, time);
+  const saved = subtractDurations(best ?? time, time);
   if (isUnsolved && spare >= 0) return '';
   const format = (duration: number): string => formatSpokenDuration(Math.abs(duration), app.deps.translations);
   const toTarget = app.translate(spare >= 0 ? 'result.underTarget' : 'result.overTarget', { time: format(spare) });

@@ -8,7 +8,8 @@ import { startScenario } from './start.ts';
 
 export function courseScreen(app: App, course: Course): AppScreen {
   const { theme, session } = app;
-  const [completed, open] = [session.completedScenarios(), session.current()];
+  const completed = session.completedScenarios();
+  const open = session.current();
   const { entries } = course;
   const isCompleted = (entry: CourseEntry): boolean => completed.includes(directoryOfEntry(course, entry));
   const isOpen = (entry: CourseEntry): boolean =>

@@ -43,7 +43,8 @@ function useScene({ id, live }: ShownStep['step']): Scene | undefined {
   const opened = useRef<Scene & { revision: number; serial: number | undefined }>(undefined);
   useLayoutEffect(() => {
     if (!live) return;
-    const [poller, cache] = [deps.observeCluster(), new TraceStepCache()];
+    const poller = deps.observeCluster();
+    const cache = new TraceStepCache();
     const read = (): void => {
       const { cluster } = poller;
       const { etcd } = cluster.state;
@@ -86,7 +87,8 @@ function renderRanking({ ranking }: Scene, { theme, translations }: TextStyle): 
   const { chosen, scores, rejections } = ranking;
   const nodes = [...new Set([...rejections.keys(), chosen, ...scores.keys()])];
   return nodes.map((node) => {
-    const [score, reason] = [scores.get(node), rejections.get(node)?.reasons[0]?.replace('node(s) ', '')];
+    const score = scores.get(node);
+    const reason = rejections.get(node)?.reasons[0]?.replace('node(s) ', '');
     const mark = renderMark(reason ? 'failed' : node === chosen ? 'passed' : 'link', theme);
     const start = `${mark} ${theme.strong(fitToWidth(printable(node), Math.max(...nodes.map(widthOf))))}   `;
     if (reason) return start + translations.format('live.filtered', { reason: printable(reason) });

@@ -84,7 +84,9 @@ export function insertActions(
 }
 
 /** Minimum, maximum and step of the share of the window above the terminal, in percent. */
-const [minShare, maxShare, shareStep] = [15, 80, 5];
+const minShare = 15;
+const maxShare = 80;
+const shareStep = 5;
 
 export function paneActions({ size }: App, panes: Panes, layout: WorkLayout): Action[] {
   const { isZoomed, isTaskWhole, help, page, change } = panes;

@@ -31,7 +31,8 @@ export function fitTask(task: TaskLines, height: number): { lines: string[]; cut
   const whole = joinTask(task);
   if (whole.length <= height) return { lines: whole, hidden: 0 };
   const { lead } = task;
-  const [context, body] = [withoutBlanks(task.context), withoutBlanks(task.body)];
+  const context = withoutBlanks(task.context);
+  const body = withoutBlanks(task.body);
   const spare = height - lead.length - body.length;
   if (spare >= context.length)
     return { lines: [...lead, ...context, ...(spare > context.length ? [''] : []), ...body], hidden: 0 };

@@ -99,7 +99,8 @@ function scrollTask(
   { taskFirst, revealed }: Panes,
   failing?: FailingRequirement,
 ): WorkLayout['task'] {
-  const [all, fitted] = [joinTask(text), fitTask(text, rows)];
+  const all = joinTask(text);
+  const fitted = fitTask(text, rows);
   const target = revealed === undefined ? -1 : all.findLastIndex((line) => line.includes(revealed));
   const first = taskFirst ?? (target < 0 ? undefined : target - Math.floor(rows / 3));
   if (failing && fitted.hidden > 0 && first === undefined)

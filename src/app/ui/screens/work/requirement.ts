@@ -33,7 +33,8 @@ export function findRequirement(
 ): number {
   const marked = blocks.findIndex(([first = '']) => stripStyles(first).startsWith(`${item}. `, 2));
   if (marked >= 0) return marked;
-  const [wanted, all] = [[...listWords(help)], blocks.map(listWords)];
+  const wanted = [...listWords(help)];
+  const all = blocks.map(listWords);
   const weigh = (word: string): number => 1 / all.filter((words) => words.has(word)).length ** 2;
   const scores = all.map((words) => wanted.reduce((sum, word) => sum + (words.has(word) ? weigh(word) : 0), 0));
   return Math.max(0, scores.indexOf(Math.max(...scores)));
@@ -41,7 +42,8 @@ export function findRequirement(
 
 /** Returns that requirement, with as many whole ones before it and after it as fit. */
 export function fitAround(blocks: readonly (readonly string[])[], index: number, height: number): string[] {
-  let [first, end] = [index, index + 1];
+  let first = index;
+  let end = index + 1;
   const fits = (from: number, to: number): boolean => blocks.slice(from, to).flat().length <= height;
   while (first > 0 && fits(first - 1, end)) first--;
   while (end < blocks.length && fits(first, end + 1)) end++;

@@ -44,7 +44,8 @@ function publicKeyOf(privateKey: string): string {
 }
 
 function customPair(certificate: string, key: string): CertificateKeyPair {
-  const [cert, privateKey] = [decodeBase64(certificate, 'certificate'), decodeBase64(key, 'private key')];
+  const cert = decodeBase64(certificate, 'certificate');
+  const privateKey = decodeBase64(key, 'private key');
   if (!readPem(cert, 'CERTIFICATE')) throw new Error('unable to decode certificate');
   parseCertificate(cert);
   withErrorPrefix('error parsing private key: ', () => publicKeyOf(privateKey));

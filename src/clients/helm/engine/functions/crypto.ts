@@ -37,7 +37,8 @@ const passwordTemplates: Readonly<Record<string, readonly string[]>> = {
   basic: ['aaanaaan', 'aannaaan', 'aaannaaa'],
   pin: ['nnnn'],
 };
-const [vowels, consonants] = ['AEIOU', 'BCDFGHJKLMNPQRSTVWXYZ'];
+const vowels = 'AEIOU';
+const consonants = 'BCDFGHJKLMNPQRSTVWXYZ';
 const mixed = `${vowels}${vowels.toLowerCase()}${consonants}${consonants.toLowerCase()}`;
 const characterClasses: Readonly<Record<string, string>> = {
   V: vowels,

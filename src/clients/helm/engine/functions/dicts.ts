@@ -40,7 +40,8 @@ const createMergeFunction = (overwrites: boolean): GoFunction =>
 
 function dig(...parts: Json[]): Json {
   if (parts.length < 3) throw new Error('dig needs at least three arguments');
-  const [start, defaultValue] = [parts[parts.length - 1], parts[parts.length - 2]];
+  const start = parts[parts.length - 1];
+  const defaultValue = parts[parts.length - 2];
   let value = start;
   for (const key of parts.slice(0, -2)) {
     if (!isMap(value))

@@ -44,7 +44,10 @@ function zoneText({ at, zone }: GoTime, offset: string, part: string): string {
 
 export function formatGoTimeLayout(time: GoTime, layout: string): string {
   const { wall, offset } = clock(time);
-  const [year, month, day, hour] = [wall.getUTCFullYear(), wall.getUTCMonth(), wall.getUTCDate(), wall.getUTCHours()];
+  const year = wall.getUTCFullYear();
+  const month = wall.getUTCMonth();
+  const day = wall.getUTCDate();
+  const hour = wall.getUTCHours();
   const written: Readonly<Record<string, () => string>> = {
     January: () => monthNames[month] as string,
     Jan: () => (monthNames[month] as string).slice(0, 3),

@@ -25,7 +25,8 @@ function chunkList(size: number, value: Json): Json[][] {
 function sliceList(value: Json, ...bounds: Json[]): Json {
   const items = itemsOf(value, 'list should be type of slice or array but');
   if (items.length === 0) return null;
-  const [from, to] = [Number(toInt64(bounds[0])), bounds.length < 2 ? items.length : Number(toInt64(bounds[1]))];
+  const from = Number(toInt64(bounds[0]));
+  const to = bounds.length < 2 ? items.length : Number(toInt64(bounds[1]));
   if (from < 0 || from > to || to > items.length) throw new Error('reflect.Value.Slice: slice index out of bounds');
   const type = taggedGoTypeOf(value);
   return type ? withGoType(items.slice(from, to), type) : items.slice(from, to);

@@ -42,7 +42,8 @@ function roleChange(call: KubectlCall, desired: Json, current: Json | undefined)
 function bindingChange(call: KubectlCall, desired: Json, current: Json | undefined): Change {
   const without = (a: Json[], b: Json[]): Json[] =>
     a.filter((one) => !b.some((other) => subjectText(one) === subjectText(other)));
-  const [before, after]: [Json[], Json[]] = [current?.subjects ?? [], desired.subjects ?? []];
+  const before: Json[] = current?.subjects ?? [];
+  const after: Json[] = desired.subjects ?? [];
   const missing = without(after, before);
   const extra = call.flags.bool('remove-extra-subjects') ? without(before, after) : [];
   const object = deepCopy(current ?? desired);

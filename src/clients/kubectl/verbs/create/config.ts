@@ -99,11 +99,9 @@ export const secretDockerRegistry: KubectlVerb = defineCreateSubcommand({
     const data: KeyValueData = new Map();
     addFileSources(call, data, { kind: 'Secret', name }, '.dockerconfigjson');
     if (data.size > 0) return secretOf(call, name, type, data);
-    const [username, password, email] = [
-      flags.string('docker-username'),
-      flags.string('docker-password'),
-      flags.string('docker-email'),
-    ];
+    const username = flags.string('docker-username');
+    const password = flags.string('docker-password');
+    const email = flags.string('docker-email');
     const auth = Buffer.from(`${username}:${password}`).toString('base64');
     const config = {
       auths: { [flags.string('docker-server')]: { username, password, ...(email ? { email } : {}), auth } },

@@ -93,7 +93,8 @@ export const ingress: KubectlVerb = defineCreateSubcommand({
     const parsed = flags.list('rule').map(parseRule);
     const backend = fallback ? defaultBackend(fallback) : undefined;
     const className = flags.string('class');
-    const [rules, tls] = [rulesOf(parsed), tlsOf(parsed)];
+    const rules = rulesOf(parsed);
+    const tls = tlsOf(parsed);
     return {
       kind: 'Ingress',
       apiVersion: 'networking.k8s.io/v1',

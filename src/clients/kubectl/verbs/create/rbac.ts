@@ -193,7 +193,8 @@ export const rolebinding: KubectlVerb = defineCreateSubcommand({
   refusesEmptyName: true,
   failure: 'failed to create rolebinding: ',
   build(call, name) {
-    const [clusterRole, roleName] = [call.flags.string('clusterrole'), call.flags.string('role')];
+    const clusterRole = call.flags.string('clusterrole');
+    const roleName = call.flags.string('role');
     if ((clusterRole === '') === (roleName === ''))
       throw new CommandError('exactly one of clusterrole or role must be specified');
     return binding(

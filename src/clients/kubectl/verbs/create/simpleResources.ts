@@ -67,11 +67,9 @@ export const poddisruptionbudget: KubectlVerb = defineCreateSubcommand({
   failure: 'failed to create poddisruptionbudgets: ',
   build(call, name) {
     const { flags } = call;
-    const [min, max, selector] = [
-      flags.string('min-available'),
-      flags.string('max-unavailable'),
-      flags.string('selector'),
-    ];
+    const min = flags.string('min-available');
+    const max = flags.string('max-unavailable');
+    const selector = flags.string('selector');
     if (selector === '') throw new CommandError('a selector must be specified');
     if (max === '' && min === '') throw new CommandError('one of min-available or max-unavailable must be specified');
     if (max !== '' && min !== '') throw new CommandError('min-available and max-unavailable cannot be both specified');

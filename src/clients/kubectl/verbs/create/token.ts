@@ -8,11 +8,9 @@ import { requireNameArgument } from './shared.ts';
 const boundKinds: Readonly<Record<string, string>> = { Pod: 'v1', Secret: 'v1', Node: 'v1' };
 
 function boundObject({ flags }: KubectlCall): Json {
-  const [kind, name, uid] = [
-    flags.string('bound-object-kind'),
-    flags.string('bound-object-name'),
-    flags.string('bound-object-uid'),
-  ];
+  const kind = flags.string('bound-object-kind');
+  const name = flags.string('bound-object-name');
+  const uid = flags.string('bound-object-uid');
   if (kind === '') {
     if (name) throw new CommandError('--bound-object-name can only be set if --bound-object-kind is provided');
     if (uid) throw new CommandError('--bound-object-uid can only be set if --bound-object-kind is provided');

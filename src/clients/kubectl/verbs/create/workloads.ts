@@ -107,7 +107,8 @@ export const job: KubectlVerb = defineCreateSubcommand({
   command: 'create job',
   failure: 'failed to create job: ',
   build(call, name) {
-    const [image, from] = [call.flags.string('image'), call.flags.string('from')];
+    const image = call.flags.string('image');
+    const from = call.flags.string('from');
     if ((image === '') === (from === '')) throw new CommandError('either --image or --from must be specified');
     if (from && argsAfterDash(call).length > 0) throw new CommandError('cannot specify --from and command');
     if (from) return fromCronJob(call, name, from);

@@ -119,7 +119,8 @@ function copyOf({ flags }: KubectlCall, { metadata, spec }: KubeObject): KubeObj
 
 function setFields(call: KubectlCall, container: Json, { args, env }: DebugOptions): void {
   const { flags } = call;
-  const [image, policy] = [flags.string('image'), flags.string('image-pull-policy')];
+  const image = flags.string('image');
+  const policy = flags.string('image-pull-policy');
   if (args.length > 0 && !flags.bool('arguments-only')) delete container.args;
   Object.assign(
     container,

@@ -90,7 +90,9 @@ const fixedByKubectl = ['name', 'command', 'image', 'lifecycle', 'volumeDevices'
 
 export function validateDebugOptions(call: KubectlCall, options: DebugOptions): void {
   const { flags } = call;
-  const [image, policy, target] = [flags.string('image'), flags.string('image-pull-policy'), flags.string('target')];
+  const image = flags.string('image');
+  const policy = flags.string('image-pull-policy');
+  const target = flags.string('target');
   if (flags.bool('attach') && !image && !flags.string('container'))
     throw new CommandError('you must specify --container or create a new container using --image in order to attach.');
   checkCopy(call, options);

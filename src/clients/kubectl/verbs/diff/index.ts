@@ -89,7 +89,8 @@ function patchOf(call: KubectlCall, pair: DiffPair): string {
   if (live === merged) return '';
   const names = [`${directory(call, 'LIVE')}/${pair.name}`, `${directory(call, 'MERGED')}/${pair.name}`] as const;
   // A pruned object has no merged file, so its timestamp is the Unix epoch.
-  const [liveTime, mergedTime] = [fileTime(call), fileTime(call, pair.after === undefined ? 0 : undefined)];
+  const liveTime = fileTime(call);
+  const mergedTime = fileTime(call, pair.after === undefined ? 0 : undefined);
   const patch = createTwoFilesPatch(names[0], names[1], live, merged, liveTime, mergedTime, { context: 3 });
   return `diff -u -N ${names[0]} ${names[1]}\n${patch.slice(patch.indexOf('--- '))}`;
 }
@@ -161,7 +162,8 @@ export const diff: KubectlVerb = {
       flatten: true,
     });
     const pairs: DiffPair[] = [];
-    const [uids, namespaces] = [new Set<string>(), new Set<string>()];
+    const uids = new Set<string>();
+    const namespaces = new Set<string>();
     yield* result.visit((info) => {
       const pair = pairOf(call, info);
       pairs.push(pair);

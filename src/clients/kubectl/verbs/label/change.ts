@@ -146,7 +146,8 @@ function send(call: KubectlCall, info: ResourceInfo, before: Json, after: Json, 
 
 function printMap(call: KubectlCall, verb: MetadataMapCommand, object: Json, one: boolean): void {
   if (!one) {
-    const [group, kind] = [object.apiVersion?.includes('/') ? object.apiVersion.split('/')[0] : '', object.kind];
+    const group = object.apiVersion?.includes('/') ? object.apiVersion.split('/')[0] : '';
+    const kind = object.kind;
     call.print(`Listing ${verb.field} for ${kind}.${group}/${object.metadata?.name}:`);
   }
   for (const [key, value] of Object.entries(object.metadata?.[verb.field] ?? {}))

@@ -24,12 +24,10 @@ export type LogQuery = Record<string, string>;
 
 export function buildLogQuery(call: KubectlCall): LogQuery {
   const { flags } = call;
-  const [since, time, limit, tail] = [
-    flags.duration('since'),
-    flags.string('since-time'),
-    flags.int('limit-bytes'),
-    tailOf(call),
-  ];
+  const since = flags.duration('since');
+  const time = flags.string('since-time');
+  const limit = flags.int('limit-bytes');
+  const tail = tailOf(call);
   return {
     ...(flags.bool('follow') ? { follow: 'true' } : {}),
     ...(flags.bool('previous') ? { previous: 'true' } : {}),

@@ -31,7 +31,8 @@ function parseResourceFlags(call: KubectlCall): { limits: Amounts; requests: Amo
   const { flags } = call;
   if (isLocal(call) && getDryRunStrategy(call) === 'server') throw localWithServerDryRunError();
   if (flags.bool('all') && flags.string('selector')) throw allWithSelectorError();
-  const [limits, requests] = [flags.string('limits'), flags.string('requests')];
+  const limits = flags.string('limits');
+  const requests = flags.string('requests');
   if (!limits && !requests)
     throw new CommandError('you must specify an update to requests or limits (in the form of --requests/--limits)');
   return { limits: parseAmounts(limits), requests: parseAmounts(requests) };

@@ -159,7 +159,8 @@ export const topPod: KubectlVerb = {
   *run(call): Program<number> {
     const { flags, factory } = call;
     const name = oneName(call, 'pod [NAME | -l label]');
-    const [labelSelector, fieldSelector] = [flags.string('selector'), flags.string('field-selector')];
+    const labelSelector = flags.string('selector');
+    const fieldSelector = flags.string('field-selector');
     checkSort(call);
     if (name && (labelSelector || fieldSelector))
       throw new CommandError('only one of NAME or selector can be provided');

@@ -45,7 +45,8 @@ function resolveIpPools(client: Client, { spec }: KubeObject): Json[] {
   const podCidr = readKubeadmPodSubnet(client);
   const requested: Json[] = spec.calicoNetwork?.ipPools ?? [{ cidr: podCidr ?? '192.168.0.0/16' }];
   for (const { cidr } of requested) {
-    const [network, own] = [parseIpPrefix(podCidr ?? ''), parseIpPrefix(cidr)];
+    const network = parseIpPrefix(podCidr ?? '');
+    const own = parseIpPrefix(cidr);
     if (network && own && !(own.length >= network.length && prefixContains(network, own)))
       throw new DegradedError(
         `Could not resolve CalicoNetwork IPPool and kubeadm configuration: IPPool ${cidr} is not within the platform's configured pod network CIDR(s) [${podCidr}]`,

@@ -69,7 +69,8 @@ export function buildRequestSpec(spec: Json, keys: KeyPair): Json {
 }
 
 export function renewalTimeOf({ renewBefore, renewBeforePercentage }: Json, certificate: Certificate): number {
-  const [from, until] = [Date.parse(certificate.notBefore), Date.parse(certificate.notAfter)];
+  const from = Date.parse(certificate.notBefore);
+  const until = Date.parse(certificate.notAfter);
   const before = parseDuration(
     renewBefore,
     (until - from) * (renewBeforePercentage ? renewBeforePercentage / 100 : 1 / 3),

@@ -47,7 +47,8 @@ function findIssuingCause(
   secret: Secret | undefined,
 ): IssuingCause | undefined {
   if (!secret) return { reason: 'DoesNotExist', message: 'Issuing certificate as Secret does not exist' };
-  const [stored, keys] = [readCertificate(secret), readKeyPair(secret)];
+  const stored = readCertificate(secret);
+  const keys = readKeyPair(secret);
   if (!stored || !keys)
     return { reason: 'InvalidKeyPair', message: 'Issuing certificate as Secret contains an invalid key-pair' };
   const request = listRequests(context, certificate).find((each) => revisionOf(each) === certificate.status?.revision);

@@ -133,7 +133,8 @@ function buildRoute(
 const byAge = (a: StoredObject, b: StoredObject): number => {
   const sortKey = ({ metadata }: StoredObject): string =>
     `${metadata.creationTimestamp} ${metadata.namespace}/${metadata.name}`;
-  const [one, other] = [sortKey(a), sortKey(b)];
+  const one = sortKey(a);
+  const other = sortKey(b);
   return one < other ? -1 : Number(one > other);
 };
 

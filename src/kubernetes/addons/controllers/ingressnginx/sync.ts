@@ -140,7 +140,8 @@ export function sync(instance: ComponentInstance, cache: InformerCache, context:
     log(`${formatKlogHeader(severity, context.now, 7, source)} ${text}`);
   const before = instance.memory as IngressControllerState | undefined;
   const { own, seen } = selectOwnIngresses(instance, cache, context, writeLog);
-  const [services, slices] = [cache('services'), cache('endpointslices.discovery.k8s.io')];
+  const services = cache('services');
+  const slices = cache('endpointslices.discovery.k8s.io');
   const [namespace = '', name = ''] = (flags.text('default-backend-service') ?? '').split('/');
   const fallback = services.find((each) => keyOf(each) === `${namespace}/${name}`);
   const resources: IngressResources = {

@@ -41,7 +41,8 @@ interface Router {
 
 /** A path whose Service or port does not exist gets no router, and adds a line to `errors`. */
 function buildRouters(ingress: Ingress, cache: InformerCache, errors: string[]): Router[] {
-  const [services, slices] = [cache('services'), cache('endpointslices.discovery.k8s.io')];
+  const services = cache('services');
+  const slices = cache('endpointslices.discovery.k8s.io');
   const { namespace = '', name: ingressName } = ingress.metadata;
   const { defaultBackend } = ingress.spec;
   const fallback = defaultBackend ? [{ host: '_', path: '', pathType: 'Prefix', backend: defaultBackend }] : [];

@@ -23,7 +23,8 @@ const named = (list: readonly string[] | undefined, wild: string): string[] =>
 function kindsOf(spec: Json): ResourceDefinition[] {
   const found = new Map<string, ResourceDefinition>();
   for (const rule of spec.matchConstraints?.resourceRules ?? []) {
-    const [groups, versions] = [named(rule.apiGroups, '*'), named(rule.apiVersions, '*')];
+    const groups = named(rule.apiGroups, '*');
+    const versions = named(rule.apiVersions, '*');
     const resources: string[] = (rule.resources ?? []).filter((text: string) => !/[*/]/.test(text));
     for (const info of builtInResources) {
       if (groups.includes(info.group) && versions.includes(info.version) && resources.includes(info.resource))

@@ -30,7 +30,8 @@ const goRule: GoStruct = [
 const hasLineBreaks = (text: string): boolean => /[\n\r]/.test(text);
 
 function messageErrors(at: FieldPath, rule: string, message: string): FieldError[] {
-  const [plainRule, plain] = [rule.trim(), message.trim()];
+  const plainRule = rule.trim();
+  const plain = message.trim();
   if (plainRule === '') return [required(at.child('rule'), 'rule is not specified')];
   if (message !== '' && plain === '')
     return [invalidValue(at.child('message'), message, 'must be non-empty if specified')];

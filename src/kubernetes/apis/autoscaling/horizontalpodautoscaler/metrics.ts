@@ -50,7 +50,8 @@ function validateMetricName(at: FieldPath, metric: Json): FieldError[] {
 }
 
 function validateUtilization(at: FieldPath, target: Json): FieldError[] {
-  const [utilization, value] = [target.averageUtilization, target.averageValue];
+  const utilization = target.averageUtilization;
+  const value = target.averageValue;
   if (utilization === undefined && value === undefined)
     return [required(at.child('averageUtilization'), 'must set either a target raw value or a target utilization')];
   return utilization !== undefined && value !== undefined

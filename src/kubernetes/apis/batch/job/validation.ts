@@ -54,7 +54,8 @@ function validateManagedBy(at: FieldPath, name: string | undefined): FieldError[
   if (name === undefined) return [];
   if (name === '') return [required(at)];
   const slash = name.indexOf('/');
-  const [host, path] = [name.slice(0, Math.max(slash, 0)), name.slice(slash + 1)];
+  const host = name.slice(0, Math.max(slash, 0));
+  const path = name.slice(slash + 1);
   const long = name.length > limits.managedBy ? [tooLong(at, limits.managedBy)] : [];
   if (slash < 0 || !host || !path)
     return [invalidValue(at, name, 'must be a domain-prefixed path (such as "acme.io/foo")'), ...long];

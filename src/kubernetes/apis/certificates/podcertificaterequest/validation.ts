@@ -5,7 +5,8 @@ import { type FieldError, invalidValue, omittedValue, specPath, tooLong } from '
 import { validateDns1123Subdomain, validateImmutableField } from '../../support/checks.ts';
 import { validateSignerName } from '../../validation/signers.ts';
 
-const [hour, day] = [3600, 86_400];
+const hour = 3600;
+const day = 86_400;
 
 function validateIdentity(spec: Json, object: string): FieldError[] {
   const uidPath = specPath.child(`${object}UID`);

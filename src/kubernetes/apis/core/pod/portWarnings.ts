@@ -11,8 +11,10 @@ interface Port {
 
 /** Classifies the conflict between two definitions of the same port and protocol. */
 function overlap(port: Json, other: Json): string | undefined {
-  const [hostPort, otherPort] = [port.hostPort ?? 0, other.hostPort ?? 0];
-  const [ip, otherIp] = [port.hostIP ?? '', other.hostIP ?? ''];
+  const hostPort = port.hostPort ?? 0;
+  const otherPort = other.hostPort ?? 0;
+  const ip = port.hostIP ?? '';
+  const otherIp = other.hostIP ?? '';
   if (ip === otherIp && hostPort === otherPort) return 'duplicate';
   if (hostPort === 0 || otherPort === 0) return 'overlapping';
   return hostPort === otherPort && (ip === '') !== (otherIp === '') ? 'dangerously ambiguous' : undefined;

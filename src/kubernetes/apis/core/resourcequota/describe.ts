@@ -7,7 +7,8 @@ import type { ResourceQuota } from '../../types.ts';
 
 /** Formats the used quantity in the same format as the hard limit. */
 function usedText(used: string, hard: string): string {
-  const [amount, limit] = [parseQuantity(used), parseQuantity(hard)];
+  const amount = parseQuantity(used);
+  const limit = parseQuantity(hard);
   return (amount.format === limit.format ? amount : Quantity.of(BigInt(amount.value()), limit.format)).toString();
 }
 

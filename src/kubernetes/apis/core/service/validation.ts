@@ -179,7 +179,8 @@ const modeAnnotation = 'service.kubernetes.io/topology-mode';
 
 /** The topology-mode annotation and its older name, topology-aware-hints, must match if both are set. */
 function topologyAnnotations({ metadata: { annotations = {} } }: Json): FieldError[] {
-  const [mode, hints] = [annotations[modeAnnotation], annotations[hintsAnnotation]];
+  const mode = annotations[modeAnnotation];
+  const hints = annotations[hintsAnnotation];
   if (mode === undefined || hints === undefined || mode === hints) return [];
   return [
     invalidValue(

@@ -90,7 +90,8 @@ function attributeErrors(at: FieldPath, attribute: Json): FieldError[] {
 }
 
 function deviceErrors(at: FieldPath, device: Json): FieldError[] {
-  const [attributes, capacity] = [sortedEntries<Json>(device.attributes), sortedEntries<Json>(device.capacity)];
+  const attributes = sortedEntries<Json>(device.attributes);
+  const capacity = sortedEntries<Json>(device.capacity);
   const count = attributes.length + capacity.length;
   return [
     ...validateDns1123Label(at.child('name'), device.name ?? ''),

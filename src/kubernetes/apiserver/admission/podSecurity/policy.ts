@@ -43,7 +43,8 @@ export function parsePodSecurityLabels(labels: Record<string, string> | undefine
   const wrong = (label: string, value: string, detail: string): number =>
     errors.push(invalidValue(`metadata.labels[${label}]`, value, detail));
   const read = (mode: keyof PodSecurityPolicyLevels, fallback: LevelVersion): LevelVersion => {
-    const [levelLabel, versionLabel] = [`${prefix}${mode}`, `${prefix}${mode}-version`];
+    const levelLabel = `${prefix}${mode}`;
+    const versionLabel = `${prefix}${mode}-version`;
     let { level, version } = fallback;
     const levelValue = labels?.[levelLabel];
     if (levelValue !== undefined) {

@@ -13,7 +13,8 @@ import {
   textOf,
 } from '../values.ts';
 
-const [urlError, httpError] = ['urllib.error.URLError', 'urllib.error.HTTPError'];
+const urlError = 'urllib.error.URLError';
+const httpError = 'urllib.error.HTTPError';
 const unknownName = '[Errno -2] Name or service not known';
 
 export const createSocketModule = ({ call }: PythonProcess): PyModule =>

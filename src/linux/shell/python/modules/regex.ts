@@ -72,7 +72,8 @@ function* substitute(
   named: PyKeywords,
 ): ShellProgram<PyValue> {
   const text = textOf(given);
-  let [result, at] = ['', 0];
+  let result = '';
+  let at = 0;
   for (const match of firstMatches(regex, text, count ?? named.get('count'))) {
     const expand = (whole: string, name?: string, char = ''): string => {
       const key = name ?? (/\d/.test(char) ? char : undefined);

@@ -170,7 +170,8 @@ function* runChild({ call, environ }: PythonProcess, command: PyValue, named: Py
   const isText = ['text', 'universal_newlines', 'encoding'].some((name) => isTruthy(named.get(name)));
   const outputOf = (stream: keyof typeof captured): PyValue =>
     modeOf(stream) !== redirections.PIPE ? null : isText ? captured[stream] : new PyBytes(captured[stream]);
-  const [stdout, stderr] = [outputOf('stdout'), outputOf('stderr')];
+  const stdout = outputOf('stdout');
+  const stderr = outputOf('stderr');
   if (status !== 0 && isTruthy(named.get('check')))
     raise('subprocess.CalledProcessError', `Command '${str(command)}' returned non-zero exit status ${status}.`, {
       returncode: BigInt(status),

@@ -47,7 +47,8 @@ function convertNode(node: unknown, document: Document, seen: Map<unknown, PyVal
   const dict = new PyDict();
   seen.set(node, dict);
   for (const pair of node.items) {
-    const [key, value] = [convert(pair.key), convert(pair.value)];
+    const key = convert(pair.key);
+    const value = convert(pair.value);
     if (key !== '<<') dict.set(key, value);
     else
       for (const merged of Array.isArray(value) ? value : [value])

@@ -51,7 +51,9 @@ function replace(
   withGroups = false,
 ): { text: string; count: number } {
   let out = '';
-  let [from, count, number] = [0, 0, 0];
+  let from = 0;
+  let count = 0;
+  let number = 0;
   for (const { index, end, groups } of pattern.all(text)) {
     number += 1;
     if (which !== undefined && number < which) continue;

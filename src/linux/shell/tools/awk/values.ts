@@ -45,7 +45,8 @@ export const isTrue = (value: AwkValue): boolean =>
 
 export function compare(a: AwkValue, b: AwkValue, format: string): number {
   if (typeof a !== 'string' && typeof b !== 'string') return toAwkNumber(a) - toAwkNumber(b);
-  const [left, right] = [toAwkString(a, format), toAwkString(b, format)];
+  const left = toAwkString(a, format);
+  const right = toAwkString(b, format);
   return left < right ? -1 : left > right ? 1 : 0;
 }
 

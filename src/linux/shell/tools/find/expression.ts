@@ -80,7 +80,8 @@ class FindExpressionParser {
   private list(): FindEvaluator {
     let left = this.either();
     while (this.accept(',')) {
-      const [first, second] = [left, this.either()];
+      const first = left;
+      const second = this.either();
       left = function* (entry, actions) {
         yield* first(entry, actions);
         return yield* second(entry, actions);
@@ -92,7 +93,8 @@ class FindExpressionParser {
   private either(): FindEvaluator {
     let left = this.both();
     while (this.accept('-o', '-or')) {
-      const [first, second] = [left, this.both()];
+      const first = left;
+      const second = this.both();
       left = function* (entry, actions) {
         return (yield* first(entry, actions)) || (yield* second(entry, actions));
       };
@@ -106,7 +108,8 @@ class FindExpressionParser {
       const joined = this.accept('-a', '-and');
       const next = this.words[this.at];
       if (!joined && (next === undefined || ['-o', '-or', ')', ','].includes(next))) return left;
-      const [first, second] = [left, this.one()];
+      const first = left;
+      const second = this.one();
       left = function* (entry, actions) {
         return (yield* first(entry, actions)) && (yield* second(entry, actions));
       };

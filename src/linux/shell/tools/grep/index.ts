@@ -56,7 +56,8 @@ function* walkFiles(call: CommandCall, options: ToolOptions, word: string, depth
 function* searchAll(search: GrepSearch, words: readonly string[]): ShellProgram<number> {
   const { call, options } = search;
   const isRecursive = options.has('r') || options.has('R') || options.value('d') === 'recurse';
-  let [any, failed] = [false, false];
+  let any = false;
+  let failed = false;
   for (const word of words) {
     if (word === '-') {
       any = (yield* new GrepFileSearcher(search, options.value('label') ?? '(standard input)').run(call.input)) || any;

@@ -89,7 +89,7 @@ export class GrepFileSearcher {
     const { options, patterns, limit } = this.search;
     const lines = new LineReader(source, options.has('z') ? '\0' : '\n');
     const inverted = options.has('v');
-    for (let [number, at] = [1, 0]; this.count < limit || this.trailing > 0; number += 1) {
+    for (let number = 1, at = 0; this.count < limit || this.trailing > 0; number += 1) {
       let line = lines.take();
       if (line === undefined) {
         yield* this.printer.flush();

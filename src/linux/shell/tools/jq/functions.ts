@@ -104,12 +104,15 @@ const structure: Readonly<Record<string, JqNativeFunction>> = {
   }),
   *'range/3'(jq, item, start, stop, increment) {
     const outputsOf = ({ node, scope }: JqClosure): JqValue[] => [...jq.values(node, item, scope)];
-    const [froms, tos, steps] = [outputsOf(start), outputsOf(stop), outputsOf(increment)];
+    const froms = outputsOf(start);
+    const tos = outputsOf(stop);
+    const steps = outputsOf(increment);
     for (const from of froms)
       for (const to of tos)
         for (const by of steps) {
           if (!isNumber(from) || !isNumber(to) || !isNumber(by)) throw new JqError('Range bounds must be numeric');
-          const [end, step] = [numberOf(to), numberOf(by)];
+          const end = numberOf(to);
+          const step = numberOf(by);
           for (let at = numberOf(from); step > 0 ? at < end : step < 0 && at > end; at += step) {
             jq.step();
             yield { value: at, path: undefined };

@@ -103,7 +103,8 @@ export function compare(a: JqValue, b: JqValue): number {
     return a.length - b.length;
   }
   if (isObject(a) && isObject(b)) {
-    const [left, right] = [sortedKeys(a), sortedKeys(b)];
+    const left = sortedKeys(a);
+    const right = sortedKeys(b);
     const keys = compare(left, right);
     if (keys !== 0) return keys;
     for (const key of left) {

@@ -50,7 +50,8 @@ function parseDigArgs(args: readonly string[]): Question | undefined {
 
 /** Aligns cells at dig's columns with tabs, or with one space if the previous cell is too long. */
 function columns(cells: readonly (readonly [number, string])[]): string {
-  let [line, width] = ['', 0];
+  let line = '';
+  let width = 0;
   for (const [column, text] of cells) {
     if (line !== '') line += width >= column ? ' ' : '\t'.repeat(Math.ceil((column - width) / 8));
     if (line !== '' || column > 0) width = width >= column ? width + 1 : column;

@@ -6,7 +6,8 @@ import { isIPv4Literal, resolveHostname } from '../../resolver.ts';
 import type { ShellProgram } from '../../tasks.ts';
 
 /** The exit statuses for a missing key and an unknown database. */
-const [notFound, noDatabase] = [2, 1];
+const notFound = 2;
+const noDatabase = 1;
 const databases =
   /^(ahosts|ahostsv4|ahostsv6|aliases|ethers|group|gshadow|hosts|initgroups|netgroup|networks|passwd|protocols|rpc|services|shadow)$/;
 

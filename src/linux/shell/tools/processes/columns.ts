@@ -30,7 +30,8 @@ const formatMinutesAndSeconds = (span: number): string =>
 
 /** Formats a start time: the time of day if it is today, the date if it is this year, otherwise the year. */
 function formatStartTime(at: Instant, now: Instant): string {
-  const [then, today] = [new Date(at), new Date(now)];
+  const then = new Date(at);
+  const today = new Date(now);
   if (then.getUTCFullYear() !== today.getUTCFullYear()) return String(then.getUTCFullYear());
   if (then.toISOString().slice(0, 10) !== today.toISOString().slice(0, 10))
     return `${shortMonthNames[then.getUTCMonth()]}${padTwoDigits(then.getUTCDate())}`;

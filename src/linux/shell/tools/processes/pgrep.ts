@@ -52,7 +52,9 @@ function buildFilters(options: ToolOptions, files: ShellFileSystem): Rule[] {
     );
     rules.push((row) => wanted.test(options.has('f') ? row.argv.join(' ') : row.comm));
   }
-  const [users, parents, terminals] = [listed(options, 'u', 'U'), listed(options, 'P'), listed(options, 't')];
+  const users = listed(options, 'u', 'U');
+  const parents = listed(options, 'P');
+  const terminals = listed(options, 't');
   if (users.length > 0)
     rules.push(({ user }) => users.some((each) => each === user || each === String(uidOf(files, user))));
   if (parents.length > 0) rules.push(({ ppid }) => parents.includes(String(ppid)));

@@ -111,7 +111,8 @@ function sortProcesses(
   });
   return [...rows].sort((a, b) => {
     for (const { column, sign } of rules) {
-      const [one, other] = [column.value(a, table), column.value(b, table)];
+      const one = column.value(a, table);
+      const other = column.value(b, table);
       const order =
         column.isText || one.includes(':') ? Number(one > other) - Number(one < other) : Number(one) - Number(other);
       if (order !== 0) return sign * order;

@@ -27,7 +27,8 @@ function formatCpuTime(span: number): string {
 
 function formatSummary(call: CommandCall, table: ProcessTable): string[] {
   const { rows } = table;
-  const [used, system] = [cpuUtilizationPercent(table) * 0.66, cpuUtilizationPercent(table) * 0.34];
+  const used = cpuUtilizationPercent(table) * 0.66;
+  const system = cpuUtilizationPercent(table) * 0.34;
   const { total, free, taken, cached, available, swap } = table.system.kernel.memory;
   return [
     `top - ${formatUptimeLine(call)}`,
@@ -93,10 +94,8 @@ const gnu: ShellCommand = defineTool(
     if (!isBatch && !call.out.terminal) return printToolError(call, 'failed tty get');
     const order = getOwn(orders, (options.value('o') ?? '%CPU').replace(/^[+-]/, '').toUpperCase());
     if (!order) return printToolError(call, `unrecognized field name '${options.value('o')}'`);
-    const [pids, user] = [
-      options.values('p').flatMap((text) => text.split(',')),
-      options.value('u') ?? options.value('U'),
-    ];
+    const pids = options.values('p').flatMap((text) => text.split(','));
+    const user = options.value('u') ?? options.value('U');
     const most = Number(options.value('n') ?? Number.POSITIVE_INFINITY);
     for (let round = 1; ; round += 1) {
       const table = readProcessTable(call);

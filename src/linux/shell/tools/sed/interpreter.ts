@@ -265,7 +265,8 @@ export class SedInterpreter {
     if (!substitution) return;
     const { by, count, isGlobal, prints, file } = substitution;
     let out = '';
-    let [from, number] = [0, 0];
+    let from = 0;
+    let number = 0;
     for (const found of this.pattern(substitution.pattern).all(this.space)) {
       number += 1;
       if (number < count) continue;

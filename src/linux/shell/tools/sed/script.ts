@@ -275,7 +275,8 @@ class SedScriptParser {
       const text = this.until(delimiter, false) ?? this.fail("unterminated `y' command", this.text.length);
       return [...text.replace(/\\([\s\S])/g, (_, char: string) => ({ n: '\n', t: '\t', r: '\r' })[char] ?? char)];
     };
-    const [from, to] = [read(), read()];
+    const from = read();
+    const to = read();
     if (from.length !== to.length) this.fail("strings for `y' command are different lengths");
     return new Map(from.map((char, i) => [char, to[i] as string]));
   }

@@ -86,7 +86,10 @@ export const lsof: ShellCommand = defineSyncTool(
     }
     const rows = found.sort((a, b) => a.row.pid - b.row.pid).map((socket) => cellsOf(socket, options.has('P')));
     const width = (i: number, least: number): number => Math.max(least, ...rows.map((row) => row[i]?.length ?? 0));
-    const [command, pid, user, device] = [width(0, 7), width(1, 3), width(2, 4), width(5, 6)];
+    const command = width(0, 7);
+    const pid = width(1, 3);
+    const user = width(2, 4);
+    const device = width(5, 6);
     const line = (
       [
         name = '',

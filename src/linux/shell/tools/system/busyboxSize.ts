@@ -5,7 +5,8 @@ const units = ' mgt';
 /** Formats KiB with one decimal place, such as `5.5G`, `64.0M` or `12.0K`. Zero is `0`. */
 export function formatBusyboxSize(kib: number): string {
   if (kib === 0) return '0';
-  let [count, unit] = [kib, 0];
+  let count = kib;
+  let unit = 0;
   while (count >= 1024 && unit < 3) [count, unit] = [count / 1024, unit + 1];
   return `${count.toFixed(1)}${'KMGT'[unit]}`;
 }
@@ -14,7 +15,8 @@ export function formatBusyboxSize(kib: number): string {
 export function formatBusyboxShortSize(kib: number, letters: number): string {
   const limit = 10 ** letters;
   if (kib < limit) return String(kib);
-  let [tenths, unit] = [kib * 10, 0];
+  let tenths = kib * 10;
+  let unit = 0;
   do [tenths, unit] = [Math.floor(tenths / 1024), unit + 1];
   while (tenths >= limit);
   return `${tenths * 100 >= limit ? Math.floor(tenths / 10) : (tenths / 10).toFixed(1)}${units[unit]}`;

@@ -37,7 +37,8 @@ function selectMounts(
 ): { chosen: SizedMount[]; status: number } {
   const { files } = call.shell.machine;
   const all = systemOf(call).mounts();
-  const [types, without] = [options.values('t'), options.values('x')];
+  const types = options.values('t');
+  const without = options.values('x');
   const isWanted = (one: MountEntry): one is SizedMount =>
     one.size !== undefined && (types.length === 0 || types.includes(one.type)) && !without.includes(one.type);
   if (options.words.length === 0) return { chosen: all.filter(isWanted), status: 0 };

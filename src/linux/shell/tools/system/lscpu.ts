@@ -18,7 +18,8 @@ export const lscpu = defineSyncTool(['J|json', 'B|bytes'], (call, options) => {
     }),
   );
   const of = (name: string): string => known.get(name) ?? '';
-  const [count, cores] = [processors.length, Number(of('cpu cores') || 1)];
+  const count = processors.length;
+  const cores = Number(of('cpu cores') || 1);
   const isVirtual = of('flags').split(' ').includes('hypervisor');
   const rows: (readonly [name: string, value: string])[] = [
     ['Architecture', 'x86_64'],

@@ -179,7 +179,8 @@ const matchesMount = (
   options: ToolOptions,
   within: string | undefined,
 ): boolean => {
-  const [target, source] = [options.value('M') ?? within, options.value('S')];
+  const target = options.value('M') ?? within;
+  const source = options.value('S');
   return (
     hasType(one, options.value('t')) &&
     (target === undefined || one.path === target) &&

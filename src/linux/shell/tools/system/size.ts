@@ -7,7 +7,8 @@ export const formatUsagePercent = ({ used = 0, available = 0 }: Pick<MountEntry,
 
 /** Formats KiB, such as `18.3G` or `5M`. */
 export function formatUtilLinuxSize(kib: number): string {
-  let [count, unit] = [kib, 0];
+  let count = kib;
+  let unit = 0;
   while (count >= 1024 && unit < 3) [count, unit] = [count / 1024, unit + 1];
   return `${count.toFixed(1).replace(/\.0$/, '')}${'KMGT'[unit]}`;
 }

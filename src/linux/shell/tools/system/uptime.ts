@@ -11,7 +11,9 @@ const pluralize = (count: number, name: string): string => `${count} ${name}${co
 /** Formats milliseconds as `3 min`, ` 1:05` or `2 days, 3:12`. */
 function formatUptime(span: number): string {
   const minutes = Math.floor(span / minute);
-  const [days, hours, rest] = [Math.floor(minutes / 1440), Math.floor(minutes / 60) % 24, minutes % 60];
+  const days = Math.floor(minutes / 1440);
+  const hours = Math.floor(minutes / 60) % 24;
+  const rest = minutes % 60;
   return `${days > 0 ? `${pluralize(days, 'day')}, ` : ''}${hours > 0 ? `${String(hours).padStart(2)}:${padTwoDigits(rest)}` : `${rest} min`}`;
 }
 

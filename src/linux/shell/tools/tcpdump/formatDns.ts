@@ -83,7 +83,8 @@ class DnsReader {
     const end = this.at + length;
     const ednsOptions: string[] = [];
     while (this.at < end) {
-      const [kind, size] = [this.word(), this.word()];
+      const kind = this.word();
+      const size = this.word();
       ednsOptions.push(
         `${kind === cookie ? 'COOKIE' : `Opt${kind}`} ${this.data.toString('hex', this.at, this.at + size)}`,
       );
@@ -94,7 +95,8 @@ class DnsReader {
 
   private record(): void {
     const name = this.name();
-    const [type, size] = [this.word(), this.word()];
+    const type = this.word();
+    const size = this.word();
     const ttl = this.word() * 0x1_0000 + this.word();
     const length = this.word();
     const end = this.at + length;
@@ -126,7 +128,9 @@ class DnsReader {
         return ` ${this.name()} ${preference}`;
       }
       case 'SRV': {
-        const [priority, weight, port] = [this.word(), this.word(), this.word()];
+        const priority = this.word();
+        const weight = this.word();
+        const port = this.word();
         return ` ${this.name()}:${port} ${priority} ${weight}`;
       }
       case 'TXT': {

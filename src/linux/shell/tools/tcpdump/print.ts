@@ -68,7 +68,8 @@ function toRelativeSequence(
   flags: number,
 ): [sequence: number, acknowledged: number] {
   if (printOptions.isAbsolute || !(flags & tcpFlags.ack)) return [sequence, acknowledged];
-  const [from, to] = [`${ip.source}:${ip.ports?.[0]}`, `${ip.target}:${ip.ports?.[1]}`];
+  const from = `${ip.source}:${ip.ports?.[0]}`;
+  const to = `${ip.target}:${ip.ports?.[1]}`;
   const key = [from, to].sort().join(' ');
   const first = printOptions.initialSequences.get(key);
   if (!first || flags & tcpFlags.syn) {
@@ -151,7 +152,8 @@ function formatUdp(packet: IpPacket, printOptions: PacketPrintOptions): string {
 
 function formatIcmp({ bytes, ip }: IpPacket, printOptions: PacketPrintOptions): string {
   const at = ip.transport;
-  const [type, code] = [bytes[at], bytes[at + 1]];
+  const type = bytes[at];
+  const code = bytes[at + 1];
   const length = `length ${ip.end - at}`;
   if (type === 8 || type === 0)
     return `ICMP echo ${type === 8 ? 'request' : 'reply'}, id ${bytes.readUInt16BE(at + 4)}, seq ${bytes.readUInt16BE(at + 6)}, ${length}`;

@@ -103,7 +103,8 @@ function save(
   const { shell, out } = call;
   const size = Buffer.byteLength(body);
   const target = options.value('O') ?? (url.path.replace(/[?].*/, '').replace(/^.*\//, '') || 'index.html');
-  const [name, now] = [target === '-' ? 'STDOUT' : target, shell.machine.now()];
+  const name = target === '-' ? 'STDOUT' : target;
+  const now = shell.machine.now();
   log(`Length: ${size} [${guessContentType(body)}]\nSaving to: \u2018${name}\u2019\n\n`);
   if (target === '-') out.push(body);
   else {

@@ -172,7 +172,8 @@ function validatePodSubnet(list: string, args?: readonly KubeadmArg[]): FieldErr
 
 function validateCertSans(names: readonly string[] = [], at: string): FieldError[] {
   return names.flatMap((name) => {
-    const [plain, wildcard] = [isDNS1123Subdomain(name), isWildcardDNS1123Subdomain(name)];
+    const plain = isDNS1123Subdomain(name);
+    const wildcard = isWildcardDNS1123Subdomain(name);
     const isWrong = plain.length > 0 && wildcard.length > 0 && !parseIpAddress(name);
     return errorIf(isWrong, () =>
       invalidValue(

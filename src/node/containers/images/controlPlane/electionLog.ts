@@ -57,7 +57,7 @@ function reflectorErrorLines(
   key: ContainerStartContext['key'],
 ): ProgramLogLine[] {
   const lines: ProgramLogLine[] = [];
-  for (let [at, failures] = [status.at, 0]; at < until; at += reflectorWait(failures++, key)) {
+  for (let at = status.at, failures = 0; at < until; at += reflectorWait(failures++, key)) {
     for (const [i, watched] of watches.entries()) {
       const err = `failed to list *v1.${watched.kind}: ${formatListError(status, watched)}`;
       const message = `"Failed to watch" err=${quoted(err)} logger="UnhandledError" reflector="k8s.io/client-go/informers/factory.go:177" type="*v1.${watched.kind}"`;

@@ -67,7 +67,8 @@ export function validateEtcdUrls(flags: DeclaredFlags<'etcd'>): string | undefin
     return '--advertise-client-urls is required when --listen-client-urls is set explicitly';
   const findSecure = (flag: keyof typeof listenDefaults): EtcdListener | undefined =>
     listEtcdListeners(flags, flag).find(({ scheme }) => scheme === 'https');
-  const [peer, client] = [findSecure('listen-peer-urls'), findSecure('listen-client-urls')];
+  const peer = findSecure('listen-peer-urls');
+  const client = findSecure('listen-client-urls');
   if (peer && !flags.has('peer-cert-file') && !flags.has('peer-key-file') && !flags.has('peer-auto-tls'))
     return `cannot listen on TLS for ${peer.address}:${peer.port}: KeyFile and CertFile are not presented`;
   return client && !flags.has('cert-file') && !flags.has('key-file') && !flags.has('auto-tls')

@@ -31,7 +31,8 @@ export const caBundle = <Flag extends string>(flag: Flag, purpose: string, conte
 export const keyPair =
   <Flag extends string>(certificateFlag: Flag, keyFlag: Flag, purpose?: string): FileCheck<Flag> =>
   (flags, read) => {
-    const [certificate, key] = [flags.get(certificateFlag), flags.get(keyFlag)];
+    const certificate = flags.get(certificateFlag);
+    const key = flags.get(keyFlag);
     if (certificate && key) loadKeyPair(certificate, key, read, purpose);
     else if (certificate) readRequired(read, certificate);
     else if (key) readRequired(read, key);
@@ -41,7 +42,8 @@ export const keyPair =
 export const etcdKeyPair =
   <Flag extends string>(certificateFlag: Flag, keyFlag: Flag): FileCheck<Flag> =>
   (flags, read, release) => {
-    const [certificate = '', key = ''] = [flags.get(certificateFlag), flags.get(keyFlag)];
+    const certificate = flags.get(certificateFlag) ?? '';
+    const key = flags.get(keyFlag) ?? '';
     if (!certificate !== !key)
       throw new ConfigFileError(`KeyFile and CertFile must both be present[key: ${key}, cert: ${certificate}]`);
     keyPair(certificateFlag, keyFlag)(flags, read, release);

@@ -158,7 +158,8 @@ class Parser extends CorefileTokenReader {
       if (text === undefined) throw this.error(`File to import not found: ${name}`);
       return tokenizeCorefile(text, path);
     }
-    const [directory, pattern] = [path.slice(0, path.lastIndexOf('/') + 1), path.slice(path.lastIndexOf('/') + 1)];
+    const directory = path.slice(0, path.lastIndexOf('/') + 1);
+    const pattern = path.slice(path.lastIndexOf('/') + 1);
     const fits = compileGlob(pattern);
     const names = (this.outside.file(directory) ?? '').split('\n').filter((each) => fits.test(each));
     return names.flatMap((each) => tokenizeCorefile(this.outside.file(directory + each) ?? '', directory + each));

@@ -49,7 +49,8 @@ export class CorefileTokenReader {
 
   /** Whether the current token is the first on its line. */
   get isNewLine(): boolean {
-    const [before, word] = [this.words[this.at - 1], this.words[this.at]];
+    const before = this.words[this.at - 1];
+    const word = this.words[this.at];
     return (
       !before ||
       (word !== undefined && (before.file !== word.file || before.line + countLineBreaks(before) < word.line))

@@ -68,7 +68,8 @@ function renderTemplates(start: ContainerStartContext): EntrypointResult {
 
 export function runEntrypointScripts(start: ContainerStartContext, packaged: string): EntrypointResult {
   const script = (text: string): string => `/docker-entrypoint.sh: ${text}`;
-  const [first, second] = [enableIPv6(start, packaged), renderTemplates(start)];
+  const first = enableIPv6(start, packaged);
+  const second = renderTemplates(start);
   return {
     said: [
       script('/docker-entrypoint.d/ is not empty, will attempt to perform configuration'),

@@ -233,7 +233,8 @@ export function flaskModule(process: PythonProcess): PyModule {
       }),
     );
     const run = new PyFunction('run', (_, named) => {
-      const [host, port] = [str(named.get('host') ?? '127.0.0.1'), Number(named.get('port') ?? 5000)];
+      const host = str(named.get('host') ?? '127.0.0.1');
+      const port = Number(named.get('port') ?? 5000);
       process.print(' * Serving Flask app\n * Debug mode: off\n', 'stdout');
       process.print(
         `WARNING: This is a development server. Do not use it in a production deployment. Use a production WSGI server instead.\n * Running on http://${host}:${port}\nPress CTRL+C to quit\n`,

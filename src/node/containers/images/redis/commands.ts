@@ -92,7 +92,8 @@ const createIncrementCommand =
   (context, [key = '', by]) => {
     const text = getString(context, key);
     if (text === undefined) return wrongType;
-    const [now, amount] = [Number(text ?? 0), given ?? Number(by)];
+    const now = Number(text ?? 0);
+    const amount = given ?? Number(by);
     if (!Number.isInteger(now) || !Number.isInteger(amount)) return noInteger;
     putString(context, key, String(now + sign * amount));
     return now + sign * amount;

@@ -73,7 +73,8 @@ function tableOf(context: Context, name: string): SqlTable {
 function createTable(context: Context): SqlResult {
   const { reader } = context;
   const isConditional = reader.take('if', 'not', 'exists');
-  const [name, tables] = [readTableName(context), tablesOf(context)];
+  const name = readTableName(context);
+  const tables = tablesOf(context);
   if (getOwn(tables, name)) {
     if (isConditional) return { tag: 'CREATE TABLE', changed: false };
     throw new SqlError(`relation "${name}" already exists`, [1050, '42S01', `Table '${name}' already exists`]);

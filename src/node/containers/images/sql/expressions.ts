@@ -53,7 +53,8 @@ const aggregateFunctions: Readonly<Record<string, (values: readonly SqlValue[]) 
 };
 
 export const compareSqlValues = (a: SqlValue, b: SqlValue): number => {
-  const [x, y] = [Number(a), Number(b)];
+  const x = Number(a);
+  const y = Number(b);
   if (a !== null && b !== null && a !== '' && b !== '' && !Number.isNaN(x) && !Number.isNaN(y)) return x - y;
   return compareText(String(a), String(b));
 };

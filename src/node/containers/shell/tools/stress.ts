@@ -21,7 +21,8 @@ export const stress: ShellCommand = function* (call: CommandCall) {
       .find(Boolean);
   const count = (...names: string[]): number => Number(value(...names) ?? 0);
   const [, amount, unit] = /^(\d+)([bkmg]?)/i.exec(value('--vm-bytes') ?? '256M') ?? [];
-  const [cpu, vm] = [count('--cpu', '-c'), count('--vm', '-m')];
+  const cpu = count('--cpu', '-c');
+  const vm = count('--vm', '-m');
   printLines(call, [
     `stress: info: [1] dispatching hogs: ${cpu} cpu, ${count('--io', '-i')} io, ${vm} vm, ${count('--hdd', '-d')} hdd`,
   ]);
@@ -40,7 +41,9 @@ export const stress: ShellCommand = function* (call: CommandCall) {
 export const dd: ShellCommand = function* (call: CommandCall) {
   const option = (name: string): string | undefined =>
     call.args.find((arg) => arg.startsWith(`${name}=`))?.slice(name.length + 1);
-  const [target, count, size] = [option('of'), option('count'), parseDdSize(option('bs') ?? '512') ?? 512];
+  const target = option('of');
+  const count = option('count');
+  const size = parseDdSize(option('bs') ?? '512') ?? 512;
   if (option('if') === '/dev/zero' && target === '/dev/null' && count === undefined) return yield* burnCpu(call);
   const wanted = size * Number(count ?? 1);
   const written = target === undefined ? wanted : worldOf(call).files.fill(call.shell.resolve(target), wanted);

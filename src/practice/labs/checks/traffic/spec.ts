@@ -89,7 +89,8 @@ export function parsePortEntry(entry: string | number): NetworkPolicyPort | unde
   const [, name, first, last = first] =
     /^([A-Z]+)(?:\/(\d+)(?:-(\d+))?)?$/.exec(String(entry).replace(/^(?=\d)/, 'TCP/')) ?? [];
   const protocol = protocols.find((each) => each === name);
-  const [port, endPort] = [Number(first ?? 1), Number(last ?? highestPort)];
+  const port = Number(first ?? 1);
+  const endPort = Number(last ?? highestPort);
   return protocol && port >= 1 && port <= endPort && endPort <= highestPort ? { protocol, port, endPort } : undefined;
 }
 

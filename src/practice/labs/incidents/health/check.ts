@@ -75,7 +75,8 @@ export const health: CheckKind<HealthCheckSpec> = {
   baseline: ({ id, target }, world) =>
     id === 'safeguards' && target.kept ? readHealthyBaseline(world, target) : undefined,
   run(spec, context) {
-    const [{ id, goals }, examination] = [spec, getExamination(spec, context)];
+    const { id, goals } = spec;
+    const examination = getExamination(spec, context);
     // A repair that is only lost at the next reboot keeps its partial credit.
     return goals && id !== 'reboot' ? limitFailure(examination, id, goals) : examination.findings(id);
   },

@@ -52,7 +52,8 @@ const isMisnamed = (extra: PartDifference, lacking: PartDifference): boolean =>
   deepEqual([extra.path.slice(0, -1), extra.mine], [lacking.path.slice(0, -1), lacking.reference]);
 
 function compareWithRight(original: KubeObject | undefined, current: KubeObject, right: KubeObject): Comparison {
-  const [mine, reference] = [toWritten(current), toWritten(right)];
+  const mine = toWritten(current);
+  const reference = toWritten(right);
   const required = original ? compare(toWritten(original), reference) : [];
   const isOpen = (each: PartDifference): boolean => {
     if (!original) return each.mine === undefined || isShorterList(each) || isFilledIn(mine, each);
@@ -102,14 +103,16 @@ function addFields(client: Client, write: WriteRequest, current: KubeObject, ope
 function addRemainingWork(task: DrillTask, cluster: Cluster, client: Client, judged: WriteRequest): void {
   const right = loadRightAnswer(task);
   for (const write of right.writes.filter((each) => !isSameTarget(each, judged))) {
-    const [current, wanted] = [findObject(cluster.state, write), findObject(right.state, write)];
+    const current = findObject(cluster.state, write);
+    const wanted = findObject(right.state, write);
     const { resource, name = '', namespace } = write;
     if (current && wanted) addFields(client, write, current, compare(toWritten(current), toWritten(wanted)));
     else if (wanted) isAccepted(() => client.create(resource, toManifest(toWritten(wanted))));
     else if (current) isAccepted(() => client.delete(resource, name, namespace, { gracePeriodSeconds: 0 }));
   }
   for (const { host, path } of right.files) {
-    const [machine, file] = [findHost(cluster.state, host), findHost(right.state, host)?.files[path]];
+    const machine = findHost(cluster.state, host);
+    const file = findHost(right.state, host)?.files[path];
     if (machine && file && !file.directory) writeFile(machine, path, file.text, file);
   }
 }
@@ -143,7 +146,8 @@ export function findWrongValue(
 ): DrillMistake | undefined {
   const cluster = forkCluster(step.after);
   const { client } = createLabWorld(cluster);
-  const [original, current] = [findObject(task.start, write), findObject(cluster.state, write)];
+  const original = findObject(task.start, write);
+  const current = findObject(cluster.state, write);
   if (!current) return undefined;
   const comparison = compareWithRight(original, current, right);
   const isComplete = addFields(client, write, current, comparison.open);

@@ -47,8 +47,10 @@ const isEmptyAnswer = ({ effects: { error, programs } }: AnswerStep): boolean =>
   error === undefined && programs.some(({ argv }) => !['touch', 'ssh', 'sudo'].includes(argv[0] ?? ''));
 
 function judgeAnswerFile(task: DrillTask, step: AnswerStep, file: HostPath): DrillMistake | undefined {
-  const [original, text] = [readText(task.start, file), readText(step.after, file)];
-  const [right = '', subject] = [readText(loadRightAnswer(task).state, file), file.path];
+  const original = readText(task.start, file);
+  const text = readText(step.after, file);
+  const right = readText(loadRightAnswer(task).state, file) ?? '';
+  const subject = file.path;
   if (text === undefined) return original === undefined ? undefined : { kind: 'unwanted', subject };
   if (text === original || text === right) return undefined;
   if (text.trim() === '') return isEmptyAnswer(step) ? { kind: 'empty', subject } : undefined;
@@ -78,7 +80,8 @@ function findMisplacedAnswer(
   file: HostPath,
   answer: HostPath,
 ): DrillMistake | undefined {
-  const [text, subject] = [readText(step.after, file), file.path];
+  const text = readText(step.after, file);
+  const subject = file.path;
   if (!text?.trim() || text === readText(task.start, file)) return undefined;
   if (file.path === answer.path) return { kind: 'node', subject, found: file.host, expected: answer.host };
   if (!isUserFile(answer.path)) return undefined;

@@ -104,13 +104,15 @@ function judgeWrite(task: DrillTask, step: AnswerStep, write: WriteRequest): Dri
     if (original) return findUnrelatedChange(task, write, original, current);
     return current && findMisplacedObject(task, write, current);
   }
-  const [wanted, subject] = [findObject(right.state, write), describeWrite(write)];
+  const wanted = findObject(right.state, write);
+  const subject = describeWrite(write);
   if (!wanted || isUnchanged(original, current)) return undefined;
   if (!current) {
     const isKept = original?.metadata.uid === wanted.metadata.uid;
     return isKept && !hasManifest(step.after, write) ? { kind: 'unwanted', subject } : undefined;
   }
-  const [found, expected] = [readDecision(current), readDecision(wanted)];
+  const found = readDecision(current);
+  const expected = readDecision(wanted);
   if (found !== undefined) return found === expected ? undefined : { kind: 'value', subject, found, expected };
   return findWrongValue(task, step, write, wanted);
 }

@@ -43,7 +43,8 @@ export function findSurplusChange(task: DrillTask, { effects, before, after }: A
     const alike = targets.filter(({ resource }) => resource === write.resource);
     const [meant] = alike;
     if (!meant || alike.some(({ name }) => name === undefined || name === write.name)) continue;
-    const [original, current] = [findObject(task.start, write), findObject(after, write)];
+    const original = findObject(task.start, write);
+    const current = findObject(after, write);
     if (!original || isUnchanged(original, current) || isUnchanged(findObject(before, write), current)) continue;
     if (loadRightAnswer(task).writes.some((each) => isSameTarget(each, write))) continue;
     return describeMisplacement(write, { ...write, name: meant.name });

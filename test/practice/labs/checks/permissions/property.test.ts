@@ -88,7 +88,8 @@ it('finds an excess exactly if the authorizer allows some user a request that it
   fc.assert(
     fc.property(fc.array(binding, { minLength: 3, maxLength: 9 }), binding, (before, added) => {
       const after = [...before.slice(1), added];
-      const [old, current] = [toRuleSource(before), toRuleSource(after)];
+      const old = toRuleSource(before);
+      const current = toRuleSource(after);
       const hasGain = users.some((user) =>
         requests.some((request) => {
           const isAllowed = (source: RbacRuleSource) => rbacAuthorizer({ ...request, user }, source, () => [])?.allowed;

@@ -66,7 +66,8 @@ const createEnds = (): ConnectionPeer[] => [
   ...['10.2.0.1', '192.0.2.1', 'fd00::1'].map((ip) => ({ ip })),
   ...createPods(allNamespaces.keys()).flatMap((pod) => ['10.1.0.1', '10.1.1.1'].map((ip) => ({ ip, pod }))),
 ];
-const [sources, destinations] = [createEnds(), createEnds()];
+const sources = createEnds();
+const destinations = createEnds();
 const ports: [number, string][] = [
   [80, 'TCP'],
   [81, 'TCP'],
@@ -111,7 +112,8 @@ it('finds a newly allowed or denied connection exactly if there is one, and its 
   fc.assert(
     fc.property(fc.array(policy, { minLength: 1, maxLength: 4 }), policy, (before, added) => {
       const after = [...before, added];
-      const [old, current] = [createNetwork(before), createNetwork(after)];
+      const old = createNetwork(before);
+      const current = createNetwork(after);
       const environment = { policies: after, namespaces, pods: () => pods, podRanges: ['10.1.0.0/16'] };
       const [, ...violations] = listViolations({ keep: [{}] }, environment, { policies: before, namespaces: [] });
       for (const { kind, connections } of violations) {

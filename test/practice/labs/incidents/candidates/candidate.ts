@@ -25,7 +25,8 @@ export function findChangedWord(healthy: string, broken: string): [right: string
   const [before = [], after = []] = [listOwnLines(healthy, broken), listOwnLines(broken, healthy)].map((lines) =>
     lines.length === 1 ? lines[0]?.split(/[\s=:,]+/) : [],
   );
-  const [right, wrong] = [before.find((word) => !after.includes(word)), after.find((word) => !before.includes(word))];
+  const right = before.find((word) => !after.includes(word));
+  const wrong = after.find((word) => !before.includes(word));
   return right && wrong ? [right, wrong] : undefined;
 }
 

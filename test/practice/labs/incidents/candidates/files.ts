@@ -56,7 +56,8 @@ function changeOtherSide(host: HostState, path: string, healthy: string, broken:
 }
 
 function proposeForFile(before: HostState, host: HostState, path: string): [CandidateKind, string[]][] {
-  const [healthy = '', broken] = [readFile(before, path), readFile(host, path)];
+  const healthy = readFile(before, path) ?? '';
+  const broken = readFile(host, path);
   if (broken === undefined) {
     const stem = path.replace(/\.(crt|key)$/, '.');
     const deleteReferences = (text: string): string =>

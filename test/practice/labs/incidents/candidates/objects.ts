@@ -153,7 +153,8 @@ function proposeForChange(healthy: Json, broken: Json, all: readonly Json[]): Ca
 }
 
 export function proposeObjectRepairs(healthyState: ClusterState, brokenState: ClusterState): CandidateRepair[] {
-  const [healthy, broken] = [readObjects(healthyState), readObjects(brokenState)];
+  const healthy = readObjects(healthyState);
+  const broken = readObjects(brokenState);
   const all = [...broken.values()];
   return [...broken].flatMap(([reference, object]): CandidateRepair[] => {
     const original = healthy.get(reference);

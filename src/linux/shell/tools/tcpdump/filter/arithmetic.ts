@@ -47,9 +47,11 @@ export function parsePacketExpression(words: string[], level = 0): PacketExpress
     const operation = getOwn(known, words[0] ?? '');
     if (!operation) break;
     words.shift();
-    const [left, right] = [sum, parsePacketExpression(words, level + 1)];
+    const left = sum;
+    const right = parsePacketExpression(words, level + 1);
     sum = (...packet) => {
-      const [a, b] = [left(...packet), right(...packet)];
+      const a = left(...packet);
+      const b = right(...packet);
       return a === undefined || b === undefined ? undefined : operation(a, b);
     };
   }

@@ -79,7 +79,8 @@ class Parser {
     for (let word = this.words[0]; word !== undefined && word !== ')'; word = this.words[0]) {
       if (!['and', '&&', 'or', '||'].includes(word)) throw new FilterError('syntax error');
       this.words.shift();
-      const [left, right] = [filter, this.one()];
+      const left = filter;
+      const right = this.one();
       filter =
         word === 'and' || word === '&&'
           ? (...packet) => left(...packet) && right(...packet)
@@ -125,7 +126,8 @@ class Parser {
     if (!compare) throw new FilterError('syntax error');
     const right = parsePacketExpression(this.words);
     return (...packet) => {
-      const [a, b] = [left(...packet), right(...packet)];
+      const a = left(...packet);
+      const b = right(...packet);
       return a !== undefined && b !== undefined && compare(a, b);
     };
   }
@@ -196,7 +198,8 @@ class Parser {
   private ports(kind: string, text: string): (port: number) => boolean {
     const [first = '', last = first] = kind === 'port' ? [text] : text.split('-');
     const portOf = (name: string): number => (isNumberToken(name) ? Number(name) : this.names.port(name));
-    const [low, high] = [portOf(first), portOf(last)];
+    const low = portOf(first);
+    const high = portOf(last);
     if (Number.isNaN(low) || Number.isNaN(high)) throw new FilterError(`unknown port '${text}'`);
     if (high > 65_535) throw new FilterError(`illegal port number ${high} > 65535`);
     return (port) => port >= low && port <= high;

@@ -62,7 +62,8 @@ const mediaTypes: Readonly<Record<string, string>> = {
 
 /** One part of a multipart body: `name=value`, `name=@file` (an upload) or `name=<file` (a value from a file). */
 function* formPart(call: CommandCall, field: string, isLiteral: boolean): ShellProgram<string> {
-  const [name, given] = [field.slice(0, field.indexOf('=')), field.slice(field.indexOf('=') + 1)];
+  const name = field.slice(0, field.indexOf('='));
+  const given = field.slice(field.indexOf('=') + 1);
   const [value = '', ...parameters] = isLiteral ? [given] : given.split(/;(?=type=|filename=)/);
   const parameter = (key: string): string | undefined =>
     parameters.find((each) => each.startsWith(`${key}=`))?.slice(key.length + 1);

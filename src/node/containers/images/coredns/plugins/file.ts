@@ -24,7 +24,9 @@ const splitLogicalLines = (text: string): string[] =>
     .filter((line) => line.trim() !== '');
 
 function parseZoneFile(text: string, zone: string): ResourceRecord[] {
-  let [origin, ttl, owner] = [zone, 3600, zone];
+  let origin = zone;
+  let ttl = 3600;
+  let owner = zone;
   const absolute = (name: string): string =>
     name === '@' ? origin : name.endsWith('.') ? name.toLowerCase() : toFqdn(`${name}.${origin}`);
   return splitLogicalLines(text).flatMap((line): ResourceRecord[] => {

@@ -46,7 +46,9 @@ function compareObject(
   // Other checks report a missing workload.
   if (!healthy || !broken || !current) return [];
   const isAllowed = (name: string): boolean => {
-    const [before, left, value] = [healthy.get(name), broken.get(name), current.get(name)];
+    const before = healthy.get(name);
+    const left = broken.get(name);
+    const value = current.get(name);
     if (value === left || matchesRule(mayChange, title, name, value)) return true;
     if (matchesRule(mustKeep, title, name)) return false;
     if (value === before || tunableFields.some((pattern) => pattern.test(name))) return true;
@@ -54,7 +56,8 @@ function compareObject(
   };
   const name = [...new Set([...broken.keys(), ...current.keys(), ...healthy.keys()])].find((each) => !isAllowed(each));
   if (name === undefined) return [];
-  const [expected, found] = [healthy.get(name) ?? broken.get(name), current.get(name)];
+  const expected = healthy.get(name) ?? broken.get(name);
+  const found = current.get(name);
   return [
     {
       expected: toExcerpt(expected ? `in ${title}, the ${name} is ${expected}` : `${title} has no ${name}`),

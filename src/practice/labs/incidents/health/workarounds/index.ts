@@ -36,7 +36,8 @@ export function checkWorkarounds(
   baseline: IncidentBaseline | undefined,
   hasSymptoms: boolean,
 ): readonly Finding[] {
-  const [healthy, broken] = [baseline?.healthy.application, baseline?.broken.application];
+  const healthy = baseline?.healthy.application;
+  const broken = baseline?.broken.application;
   if (!baseline || !healthy || !broken) return [];
   return withApi(() => {
     const versions = { healthy, broken, current: readApplicationObjects(world, target.namespace) };
