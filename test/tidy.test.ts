@@ -275,6 +275,16 @@ describe('sizes', () => {
     expect(wrong).toEqual([]);
   });
 
+  it('no declaration packs its values into an array', () => {
+    const wrong = sources.flatMap((source) =>
+      source.nodes
+        .filter(({ id, init }) => id?.type === 'ArrayPattern' && init?.type === 'ArrayExpression')
+        .filter(({ init }) => init.elements.every((element: Node) => element.type !== 'SpreadElement'))
+        .map((node) => `${source.path}:${lineOf(source, node.start)}`),
+    );
+    expect(wrong).toEqual([]);
+  });
+
   it('every file starts with a comment that states its purpose', () => {
     expect(sources.filter(({ text }) => !text.startsWith('// ')).map(({ path }) => path)).toEqual([]);
   });
