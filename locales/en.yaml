@@ -341,7 +341,7 @@ result:
     taskCount:
       one: '{count} task'
       other: '{count} tasks'
-    skipped: You did not open this task, so it counts as 0.
+    skipped: You did not attempt this task, so it counts as 0.
     noSolution: The report has no solution for this task. Start it as a lab to see one.
     about: '{title} (task {n})'
   gains:
@@ -518,6 +518,7 @@ report:
     points: '{earned} of {weight} points'
     time: '{time} (target {minutes}:00)'
     neverOpened: never opened
+    notAttempted: not attempted
     hosts: on {hosts}
     seen: seen before
     withdrawn: withdrawn from the estimate
@@ -875,8 +876,8 @@ sentences:
   fewMinutes: 'You requested {minutes} minutes, but the matching labs fill only {filled}.'
   noGeneratedTasks: 'There are no generated tasks for {domains}.'
   noLabsForExam: 'No labs are available for this exam.'
-  examInProgress: 'An exam is already in progress. Run `cka-lab exam status` to view it, or `cka-lab exam finish` to finish it.'
-  notInExam: 'An exam is in progress, so this command is not available. Run `cka-lab exam status` to view the exam, or `cka-lab exam finish` to finish it.'
+  examInProgress: 'An exam is already in progress. Run `cka-lab exam status` to view it, `cka-lab exam finish` to finish it, or `cka-lab exam cancel` if you have not begun.'
+  notInExam: 'An exam is in progress, so this command is not available. Run `cka-lab exam status` to view the exam, `cka-lab exam finish` to finish it, or `cka-lab exam cancel` if you have not begun.'
   examChanged: 'The exam was paused or finished in another window.'
   examPaused: 'The exam is paused. Run `cka-lab exam resume` to continue.'
   timeIsUp: 'Time is up. Run `cka-lab exam finish` to see your results.'
@@ -1212,6 +1213,9 @@ actions:
     finish:
       label: Finish
       help: Finish the exam
+    cancel:
+      label: Cancel exam
+      help: Discard the exam if you have not attempted a task
     topic:
       label: Toggle
       help: Select or deselect a topic. With no selection, all topics are included
@@ -1696,6 +1700,7 @@ exam:
     practice: 'Start the {minutes}-minute exam?'
     discard: 'Discard "{title}" and start the {minutes}-minute exam?'
     finish: Finish the exam and view your results?
+    cancel: Discard the exam without a result? Unopened tasks stay new.
     flagged: 'Still flagged: {tasks}.'
     finishEarly:
       one: 'Finish the exam? {count} task is not marked as answered.'
@@ -1713,7 +1718,9 @@ exam:
   clock:
     left: '{time} left'
     paused: '{left}, paused'
-    warning: 'ONLY {minutes} MINUTES LEFT'
+    warning:
+      one: 'ONLY {count} MINUTE LEFT'
+      other: 'ONLY {count} MINUTES LEFT'
     over: TIME IS UP
   intro: Each task has its own cluster. Your work is graded when you finish, and the passing score is 66.
   list:
@@ -1756,6 +1763,8 @@ exam:
   pausing: Pausing...
   resuming: Resuming...
   isPaused: The exam is paused. Press = to resume.
+  canceled: The exam was canceled.
+  cannotCancel: You have attempted a task, so you can only finish the exam (Ctrl-G x).
   cannotPause: This exam does not allow pausing.
   finishedElsewhere: The exam was finished in another window.
   continuedElsewhere: The exam was continued in another window.

@@ -310,7 +310,7 @@ result:
       other: '역량 {count}개 추가 검증'
     taskCount:
       other: '{count}문제'
-    skipped: 열지 않은 문제이므로 0점입니다.
+    skipped: 시도하지 않은 문제이므로 0점입니다.
     noSolution: 이 문제의 풀이가 보고서에 없습니다. 랩으로 시작하면 볼 수 있습니다.
     about: '{title} (문제 {n})'
   gains:
@@ -476,6 +476,7 @@ report:
     title: '문제 {n}: {title}'
     points: '{weight}점 중 {earned}점'
     time: '{time}(목표 {minutes}:00)'
+    notAttempted: 시도하지 않음
     neverOpened: 열지 않음
     hosts: 호스트 {hosts}
     seen: 전에 본 문제
@@ -1148,6 +1149,9 @@ actions:
     finish:
       label: 제출
       help: 시험 제출
+    cancel:
+      label: 시험 취소
+      help: 시도한 문제가 없으면 시험 취소
     topic:
       label: 선택·해제
       help: 주제 선택 또는 해제. 선택하지 않으면 모든 주제가 포함됩니다
@@ -1613,6 +1617,7 @@ exam:
     practice: '{minutes}분 시험을 시작할까요?'
     discard: '"{title}" 랩을 중단하고 {minutes}분 시험을 시작할까요?'
     finish: 시험을 제출하고 결과를 볼까요?
+    cancel: 결과를 남기지 않고 시험을 취소할까요? 열지 않은 문제는 새 문제로 남습니다.
     flagged: '검토 표시가 남은 문제: {tasks}.'
     finishEarly: '시험을 제출할까요? 완료 표시가 없는 문제가 {count}개입니다.'
   stop:
@@ -1628,7 +1633,7 @@ exam:
   clock:
     left: '{time} 남음'
     paused: '{left}, 일시 정지됨'
-    warning: '{minutes}분 남았습니다'
+    warning: '{count}분 남았습니다'
     over: 시간 종료
   intro: 문제마다 클러스터가 따로 있습니다. 시험을 마치면 채점되며, 합격선은 66점입니다.
   list:
@@ -1661,6 +1666,8 @@ exam:
   pausing: 일시 정지하는 중...
   resuming: 재개하는 중...
   isPaused: 시험이 일시 정지되었습니다. = 키를 누르면 재개합니다.
+  canceled: 시험을 취소했습니다.
+  cannotCancel: 이미 시도한 문제가 있어 제출만 할 수 있습니다(Ctrl-G x).
   cannotPause: 이 시험은 일시 정지할 수 없습니다.
   finishedElsewhere: 다른 창에서 시험이 제출되었습니다.
   continuedElsewhere: 다른 창에서 시험이 진행되었습니다.

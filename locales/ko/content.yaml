@@ -82,6 +82,7 @@ suggestions:
   recommended: 추천
   lost-points: '{weight}점 중 {lost}점 감점'
   never-opened: '{weight}점, 열지 않음'
+  not-attempted: '{weight}점, 시도하지 않음'
   related: '{n}번 문제 관련'
 exams:
   mock-a: '모의고사 A: 마이그레이션, 패키징, 네트워킹'

@@ -1,12 +1,9 @@
 // The exam's timer in the simulated shell: the window's title, and a line when the time is running out.
 import { elapsedExamTime, minute, readExamClock } from '#practice/session/exams/clock.ts';
-import type { SessionStore } from '#practice/session/index.ts';
+import { examWarnings, type SessionStore } from '#practice/session/index.ts';
 import type { InlineStatus } from '../ui/inline/statusDisplay.ts';
 import { formatClockDuration } from '../ui/text/duration.ts';
 import { formatCount } from '../ui/text/inlineText.ts';
-
-/** In minutes before the end. */
-const thresholds = [0, 1, 10, 30];
 
 const formatWarning = (remaining: number): string =>
   remaining === 0
@@ -20,7 +17,7 @@ export function createExamTimer(store: SessionStore): () => InlineStatus | undef
     const remaining = Math.max(0, exam.minutes * minute - elapsedExamTime(exam, readExamClock(store, exam)));
     const left = `${formatClockDuration(remaining)} left${exam.pausedAt === undefined ? '' : ', paused'}`;
     // An exam that is no longer than a threshold never passes it.
-    const passed = thresholds.find((minutes) => remaining <= minutes * minute && minutes < exam.minutes);
+    const passed = [...examWarnings, 0].findLast((minutes) => remaining <= minutes * minute && minutes < exam.minutes);
     return {
       title: `${remaining === 0 ? 'Time is up' : left} - cka-lab exam`,
       ...(passed !== undefined && { notice: { id: `${exam.startedAt}/${passed}`, text: formatWarning(remaining) } }),

@@ -28,7 +28,7 @@ endfunction
 
 function! s:OpenWindow(kind, command)
   execute 'noautocmd silent keepalt ' . a:command
-  setlocal buftype=nofile bufhidden=wipe noswapfile nobuflisted nonumber norelativenumber nolist nocursorline wrap linebreak
+  setlocal buftype=nofile bufhidden=wipe noswapfile nobuflisted nonumber norelativenumber nolist nocursorline nocursorcolumn wrap linebreak
   let b:lab_reference = a:kind
 endfunction
 

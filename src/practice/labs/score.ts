@@ -29,6 +29,8 @@ export interface CheckResult {
   output?: string;
   /** What the check has read. Not saved with a result, and not recorded on a real cluster. */
   inputs?: CheckInputs;
+  /** In an exam's report: `points` and `weight` in the points of the exam. */
+  inExam?: { points: number; weight: number };
 }
 
 export type CheckStatus = 'passed' | 'failed' | 'not scored';

@@ -37,7 +37,10 @@ export interface TaskRecord extends SavedResult {
   hostnames?: Hostnames;
   /** The milliseconds spent on this task. */
   time: number;
+  /** The task was displayed. */
   opened: boolean;
+  /** Releases before 1.5 did not record it, so use `wasAttempted`. */
+  attempted?: boolean;
   /** The user changed the task's cluster or files. Older versions did not record it. */
   changed?: true;
   /** What the user did for this task on the hosts of other tasks. */
@@ -81,3 +84,14 @@ export interface ExamRecord {
   /** The contents of the user's notepad. */
   notepad?: string;
 }
+
+/** Whether the task has earned points, or was displayed for at least a quarter of its target time. */
+export const hasPointsOrTime = ({ opened, points, time, minutes }: TaskRecord): boolean =>
+  opened && (points > 0 || time >= minutes * 15_000);
+
+/** Whether the user has worked on the task. Investigating on its host is an attempt, but reading it is not. */
+export const wasAttempted = (task: TaskRecord): boolean =>
+  task.attempted ?? (task.changed === true || task.wrongHost !== undefined || hasPointsOrTime(task));
+
+/** The reports of earlier releases could display any task without recording that. */
+export const wasDisplayed = ({ opened, attempted }: TaskRecord): boolean => opened || attempted === undefined;

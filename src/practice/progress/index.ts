@@ -2,7 +2,7 @@
 
 export type { LabAttempt, SavedResult } from './attempt.ts';
 export { isPlausibleTime, repairDurations } from './durations.ts';
-export type { ExamRecord, TaskRecord } from './examRecord.ts';
+export { type ExamRecord, hasPointsOrTime, type TaskRecord, wasAttempted, wasDisplayed } from './examRecord.ts';
 export { failedLabs } from './failed.ts';
 export { upgradeLegacyProgress } from './migrations/index.ts';
 export { classifyMistakes, sumPointsLostTo } from './mistakes.ts';

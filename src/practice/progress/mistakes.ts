@@ -11,7 +11,7 @@ import {
   slipSentence,
 } from '../labs/slips.ts';
 import type { LabAttempt } from './attempt.ts';
-import type { TaskRecord } from './examRecord.ts';
+import { type TaskRecord, wasAttempted } from './examRecord.ts';
 
 /** A recognized kind of mistake or, for any other failure, the kind of the failed check, such as `check/probe`. */
 export type MistakeCategory = SlipKind | `check/${string}`;
@@ -57,8 +57,10 @@ export const listAttemptSlips = ({ slips, faults = [] }: LabAttempt): readonly S
   slips ?? listWrongActions(faults).map((kind) => ({ kind, points: 0 }));
 
 /** Like `listAttemptSlips`. Work on the host of another task counts only if it was not repeated on the right one. */
-export function listExamTaskSlips({ slips, results, points, wrongHost = [] }: TaskRecord): readonly SavedSlip[] {
-  if (points === 100) return [];
+export function listExamTaskSlips(record: TaskRecord): readonly SavedSlip[] {
+  const { slips, results, points, wrongHost = [] } = record;
+  if (points === 100 || !wasAttempted(record)) return [];
+
   const elsewhere = wrongHost.map(
     ({ target, host, task, command }): SavedSlip => ({
       kind: 'machine',

@@ -93,6 +93,7 @@ const task = shape(
     hostnames: { type: 'object', additionalProperties: text },
     seen: bool,
     pages: each(text),
+    attempted: bool,
     changed: bool,
     awaitsDiagnosis: bool,
     wrongHost: each(

@@ -3,7 +3,7 @@ import { deepEqual } from '#lib/json.ts';
 import { parseGeneratedId } from '../families/id.ts';
 import { generateTask, outlineGeneratedTask } from '../families/index.ts';
 import { generateIncident, type Lab, parseIncidentId, pinRelease, type SavedOutline } from '../labs/index.ts';
-import type { UserProgress } from '../progress/index.ts';
+import { type UserProgress, wasDisplayed } from '../progress/index.ts';
 import type { SessionStore } from './sessionStore.ts';
 
 /** Such a lab is saved when it is opened and then read from there, so a new version does not change it. */
@@ -51,7 +51,7 @@ export function describeSavedTask(
 
 /** The shapes of the generated tasks that the user has started, or has had in an exam. */
 export function listSeenShapes({ labs, attempts, exams, finalChecks = [] }: UserProgress): string[] {
-  const records = [...attempts, ...finalChecks, ...exams.flatMap(({ tasks }) => tasks)];
+  const records = [...attempts, ...finalChecks, ...exams.flatMap(({ tasks }) => tasks.filter(wasDisplayed))];
   const saved = new Map(records.map(({ lab, shape }) => [lab, shape]));
   return [...new Set([...Object.keys(labs), ...saved.keys()])].flatMap((id) => {
     const options = parseGeneratedId(id);

@@ -108,7 +108,7 @@ export class ProgressSnapshot {
     const { evidence, sources } = this.model;
     return evidence
       .filter(({ withdrawn }) => !withdrawn)
-      .map(({ at, examScore, isSkipped }) => ({ day: sources.day(at), score: isSkipped ? undefined : examScore }));
+      .map(({ at, examScore, isUntouched }) => ({ day: sources.day(at), score: isUntouched ? undefined : examScore }));
   }
 
   /** All skills, with their states before today. */

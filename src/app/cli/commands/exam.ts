@@ -6,15 +6,17 @@ import {
   type ExamReport,
   type ExamView,
   type Session,
+  SessionError,
   type WorkedSolution,
 } from '#practice/session/index.ts';
 import { completeStagedResult } from '#practice/session/review/index.ts';
-import { formatStopQuestion } from '../../cluster/runningCommands.ts';
+import { formatConnectQuestion, formatStopQuestion } from '../../cluster/runningCommands.ts';
+import { isServerRunning } from '../../cluster/runningServers.ts';
 import { readExams } from '../../content/labs.ts';
 import { openUserLab } from '../../run/kubectl.ts';
 import { openSession } from '../../session/diskSessionStore.ts';
 import { detectLabShell } from '../../system/callingShell.ts';
-import { confirm, confirmIfTyped, shouldAsk } from '../../system/confirm.ts';
+import { confirmIfTyped, shouldAsk } from '../../system/confirm.ts';
 import { formatUserMessage } from '../../system/invocation.ts';
 import { isStderrTerminal, writeError, writeOut } from '../../system/stdio.ts';
 import { formatClockDuration } from '../../ui/text/duration.ts';
@@ -64,14 +66,13 @@ function decline(): void {
   process.exitCode = 1;
 }
 
-/** Asks only if time is left, and the user has not seen a task or a command is running. */
+/** Asks whenever time is left. */
 function confirmFinish(view: ExamView | undefined): boolean {
   if (!view || view.state === 'over') return true;
   const count = view.tasks.filter(({ state }) => state === 'new').length;
   const unopened = count === 0 ? '' : `, and have not opened ${count} of ${formatCount(view.tasks.length, 'task')}`;
   const question = `You have ${formatClockDuration(view.remaining)} left${unopened}. Finish the exam?`;
-  const stopping = formatStopQuestion(openUserLab(), question);
-  return stopping ? confirmIfTyped(stopping) : count === 0 || !shouldAsk() || confirm(question);
+  return confirmIfTyped(formatStopQuestion(openUserLab(), question) ?? question);
 }
 
 /** Does not wait for the diagnoses. Repeats the score at the end, because the report is longer than a screen. */
@@ -83,9 +84,15 @@ function finishExam(style: TextStyle): void {
   }
   const report = exam.finish();
   writeOut(formatExamReport(report, style));
-  if (reviews.openExamDiagnoses(report).nextJob())
+  if (reviews.openExamDiagnoses({ ...report, tasks: report.tasks.filter(({ attempted }) => attempted) }).nextJob())
     writeOut(formatUserMessage(`\n${style.translations.format('report.findMistakes')}\n`));
   writeOut(`\n${style.theme.strong(describeVerdict(report, style.translations))}\n`);
+}
+
+function cancelExam(): void {
+  const count = openSession().exam.cancel();
+  const seen = count === 0 ? '' : `, except for the ${formatCount(count, 'task')} that you opened`;
+  writeOut(`The exam was canceled without a result. Its tasks stay new${seen}.\n`);
 }
 
 /** Collects the values of a repeatable option. */
@@ -101,7 +108,7 @@ const shellMessage =
   'Run `cka-lab shell --simulated` to open a shell for the exam, or `cka-lab shell` for your own shell.\n';
 const startMessage =
   'Run `cka-lab exam task N` to open a task, and connect to its host with `ssh HOST`.\n' +
-  'Run `cka-lab exam finish` when you are done.\n';
+  'Run `cka-lab exam finish` when you are done, or `cka-lab exam cancel` to leave before you attempt a task.\n';
 
 function addStart(command: Command): void {
   command
@@ -142,17 +149,43 @@ function addStart(command: Command): void {
     });
 }
 
+/** A client of `serve` cannot prompt before it connects, so the task is connected at once while a server is running. */
+function showTask({ exam }: Session, n: number): void {
+  const lease = openUserLab();
+  const { connected, tasks, state } = exam.running();
+  const canOpen = state === 'running' && tasks.some((task) => task.n === n);
+  const connects = canOpen && n !== connected && isServerRunning(lease.directory);
+  const question = connects && formatConnectQuestion(lease, n);
+  if (question && !confirmIfTyped(question)) {
+    decline();
+    return;
+  }
+
+  const task = exam.select(n);
+  if (connects) exam.connect(n);
+  writeOut(formatExamTask(task, exam.running(), detectOutputStyle()));
+  exam.warningSeen();
+}
+
 function addTask(command: Command): void {
   command
     .command('task')
     .description('show a task, and select its cluster for kubectl in your own shell')
     .argument('[n]', 'task number (default: the current task, or else the first)', parseNumber)
     .action((n: number | undefined) => {
-      const { exam } = openSession();
-      const { current, tasks } = exam.running();
-      const number = n ?? current ?? tasks[0]?.n ?? 1;
-      writeOut(formatExamTask(exam.select(number), exam.running(), detectOutputStyle()));
-      exam.warningSeen();
+      const session = openSession();
+      const { current, tasks } = session.exam.running();
+      showTask(session, n ?? current ?? tasks[0]?.n ?? 1);
+    });
+  command
+    .command('next')
+    .description('show the task after the current one')
+    .action(() => {
+      const session = openSession();
+      const { current = 0, tasks } = session.exam.running();
+      const next = tasks.find(({ n }) => n > current);
+      if (!next) throw new SessionError('This is the last task. Run `cka-lab exam status` to list the tasks.');
+      showTask(session, next.n);
     });
 }
 
@@ -160,9 +193,13 @@ function addMark(command: Command, name: 'flag' | 'answer', description: string,
   command
     .command(name)
     .description(description)
-    .argument('<n>', 'task number', parseNumber)
-    .action((n: number) => {
+    .argument('[n]', 'task number (default: the current task)', parseNumber)
+    .action((given: number | undefined) => {
       const { exam } = openSession();
+      const n = given ?? exam.running().current;
+      if (n === undefined)
+        throw new SessionError('No task is open. Specify a task number, or run `cka-lab exam next`.');
+
       const task = name === 'flag' ? exam.flag(n) : exam.markDone(n);
       const on = name === 'flag' ? task.flagged : task.answered;
       writeOut(`Task ${n} is ${on ? words[0] : words[1]}.\n`);
@@ -261,5 +298,6 @@ export const exam: AddCommand = (program) => {
     .description('finish the exam and show the report')
     .addOption(createYesOption())
     .action(() => finishExam(detectTextStyle(program.opts().lang)));
+  command.command('cancel').description('discard an exam in which you have not attempted a task').action(cancelExam);
   report(command);
 };

@@ -24,7 +24,12 @@ export const next: AddCommand = (program) => {
     .description('recommend a lab based on your skills, exams, and due reviews')
     .action(() => {
       const { theme } = detectOutputStyle();
-      const { progress } = openSession();
+      const { progress, exam } = openSession();
+      if (exam.isRunning) {
+        writeOut(formatUserMessage('An exam is in progress. Run `cka-lab exam next` to show its next task.\n'));
+        return;
+      }
+
       const { lab, why } = progress.next();
       const lines = [why, `Run \`cka-lab start ${lab.id}\` to start it.`, ...describeOtherSteps(progress.plan().items)];
       writeOut(`${theme.strong(lab.id)}  ${lab.title}\n${formatUserMessage(lines.join('\n'))}\n`);

@@ -6,6 +6,7 @@ import { errorMessage } from '#lib/errors.ts';
 import { decodeText } from '#lib/formats/encoding.ts';
 import { adminKubeconfig, type LabLease, servePortPath } from '../../cluster/index.ts';
 import { withLease } from '../../cluster/lease.ts';
+import { registerServer } from '../../cluster/runningServers.ts';
 import { openUserLab } from '../../run/kubectl.ts';
 import { connectSelectedTask } from '../../run/selectedTask.ts';
 import { buildLocalKubeconfig, type HttpsServerHandle, mergeIntoKubeconfig, serveHttps } from '../../serve/index.ts';
@@ -84,6 +85,7 @@ export const serve: AddCommand = (program) =>
       const labKubeconfig = withLease(lease, () =>
         buildLocalKubeconfig(adminKubeconfig(lease.cluster.state), served.port),
       );
+      const unregister = registerServer(lease.directory);
       writeKubeconfig(file, labKubeconfig, kubeconfig !== undefined);
       writeFileAtomically(servePortPath(lease.directory), String(served.port));
       writeOut(
@@ -91,6 +93,7 @@ export const serve: AddCommand = (program) =>
       );
       await terminated;
       await served.close();
+      unregister();
       removeFile(servePortPath(lease.directory));
       process.exit();
     });

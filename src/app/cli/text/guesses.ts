@@ -26,7 +26,8 @@ const synonyms: Readonly<Record<string, string>> = {
 const examSynonyms: Readonly<Record<string, string>> = {
   'exam list': 'ls',
   'exam start': 'begin new take',
-  'exam task': 'next show question',
+  'exam task': 'show question',
+  'exam cancel': 'discard abort',
   'exam finish': 'submit grade check end stop quit',
   'exam report': 'result results score review',
 };

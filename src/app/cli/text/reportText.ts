@@ -19,6 +19,7 @@ import {
   describeVerdict,
   formatReportTitle,
   formatSuggestionTitle,
+  listAttemptedFirst,
   listCaveats,
   listFindings,
   renderAnalysis,
@@ -40,13 +41,15 @@ import { renderWorkedSolution } from './solutionText.ts';
 /** The solutions that the user has asked for, by task number. */
 export type TaskSolutions = ReadonlyMap<number, WorkedSolution>;
 
-/** A task that was never opened has no results, so it usually takes one line. */
+/** A task that was not attempted takes one line, unless the user has asked for its solution. */
 function renderTask(task: TaskReport, solution: WorkedSolution | undefined, style: TextStyle): string[] {
   const { theme, translations, width } = style;
   const title = translations.format('report.task.title', { n: task.n, title: task.title });
   const inner = { ...style, width: width - 4 };
   const indent = (lines: string[]): string[] => lines.map((line) => (line === '' ? '' : `    ${line}`));
   const heading = `${theme.strong(title)}  ${describeTaskResult(task, translations)}`;
+  if (!task.attempted && !solution) return [heading];
+
   return [
     heading,
     ...indent(task.wrongHost ? [...wrapText(describeWrongHost(task, translations), inner.width), ''] : []),
@@ -77,7 +80,7 @@ function renderSuggestions({ next }: ExamReport, { translations, width }: TextSt
 
 export function formatExamReport(report: ExamReport, style: TextStyle, solutions?: TaskSolutions): string {
   const { theme, translations } = style;
-  const blocks = report.tasks.map((task) => renderTask(task, solutions?.get(task.n), style));
+  const blocks = listAttemptedFirst(report.tasks).map((task) => renderTask(task, solutions?.get(task.n), style));
   const lines = [
     theme.title(formatReportTitle(report, translations)),
     ...renderVerdict(report, style),
@@ -125,6 +128,9 @@ function formatTaskMarkdown(
   solution: WorkedSolution | undefined,
   translations: Translations,
 ): string[] {
+  const heading = `${translations.format('report.task.title', { n: task.n, title: task.title })} (${task.lab})`;
+  if (!task.attempted && !solution) return ['', `### ${heading}: ${describeTaskResult(task, translations)}`];
+
   const toCells = (result: CheckResult): string[] => {
     const { title, findings, why = '' } = result;
     const status = checkStatusOf(result);
@@ -149,7 +155,7 @@ function formatTaskMarkdown(
     ]) ?? task.results.map(toCells);
   return [
     '',
-    `### ${translations.format('report.task.title', { n: task.n, title: task.title })} (${task.lab})`,
+    `### ${heading}`,
     '',
     `${formatDomainTitle(translations, task.domain)}. ${describeTaskResult(task, translations)}.`,
     '',
@@ -168,7 +174,7 @@ export function reportMarkdown(report: ExamReport, translations: Translations, s
   const started = translations.format('report.started', { at: new Date(startedAt).toISOString(), seed });
   const domains = report.domains.map(({ domain, earned, weight, percent }) => [
     formatDomainTitle(translations, domain),
-    translations.format('report.pointsOf', { earned: Math.floor(earned), weight }),
+    translations.format('report.pointsOf', { earned, weight }),
     `${percent}%`,
   ]);
   const earlier = report.earlier.map(({ at, exam, practice, score, passed, time }) => [
@@ -190,7 +196,9 @@ export function reportMarkdown(report: ExamReport, translations: Translations, s
     ...formatTable(['domain', 'points', 'share'], domains, translations),
     ...section(
       translations.format('report.tasks'),
-      report.tasks.flatMap((task) => formatTaskMarkdown(task, solutions?.get(task.n), translations)).slice(1),
+      listAttemptedFirst(report.tasks)
+        .flatMap((task) => formatTaskMarkdown(task, solutions?.get(task.n), translations))
+        .slice(1),
     ),
     ...section(
       translations.format('report.previous'),

@@ -1,5 +1,6 @@
 // Renders the items of a task with their marks: as the rows of a result, and in the displayed task.
 import type { ItemResult } from '#practice/labs/items/results.ts';
+import { roundToTenth } from '#practice/progress/examPoints.ts';
 import { renderMark } from './glyphs.ts';
 import { renderMarkdown } from './markdown.ts';
 import { hangIndent, type TextStyle } from './textStyle.ts';
@@ -18,7 +19,9 @@ export const formatItemText = ({ item }: ItemResult, { translations }: Pick<Text
 /** `total` is what the whole task is worth. Empty if the item's checks are under a later item. */
 export function formatItemPoints({ results }: ItemResult, total: number): string {
   const sum = (field: 'points' | 'weight'): number =>
-    Math.round((results.reduce((points, result) => points + result[field], 0) * total) / 10) / 10;
+    roundToTenth(
+      results.reduce((points, result) => points + (result.inExam?.[field] ?? (result[field] * total) / 100), 0),
+    );
   return results.length > 0 ? `${sum('points')}/${sum('weight')}` : '';
 }
 

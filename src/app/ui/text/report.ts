@@ -97,7 +97,7 @@ export const renderDomainPoints = (
 ): string[] =>
   domains.map(({ domain, earned, weight, percent }) => {
     const bar = renderBar(percent / 100, width < 100 ? 10 : 30, theme, percent >= pass ? theme.success : theme.failure);
-    const points = alignRight(translations.format('report.pointsOf', { earned: Math.floor(earned), weight }), 12);
+    const points = alignRight(translations.format('report.pointsOf', { earned, weight }), 12);
     return alignLeftRight(
       formatDomainTitle(translations, domain),
       `${bar}${points}${alignRight(`${percent}%`, 5)}`,
@@ -105,16 +105,22 @@ export const renderDomainPoints = (
     );
   });
 
+export const listAttemptedFirst = (tasks: readonly TaskReport[]): TaskReport[] =>
+  tasks.toSorted((a, b) => Number(b.attempted) - Number(a.attempted));
+
 /** The points, the time, the hosts, and whether the task was seen before or its result is withdrawn. */
 export function describeTaskResult(task: TaskReport, translations: Translations): string {
-  const { earned, weight, opened, time, minutes, hosts = [], seen, withdrawn } = task;
+  const { earned, weight, attempted, opened, time, minutes, hosts = [], seen, withdrawn } = task;
   return [
-    translations.format('report.task.points', { earned: Math.floor(earned), weight }),
-    translations.format(opened ? 'report.task.time' : 'report.task.neverOpened', {
-      time: formatClockDuration(time),
-      minutes,
-    }),
-    ...(opened && hosts.length > 0 ? [translations.format('report.task.hosts', { hosts: hosts.join(', ') })] : []),
+    translations.format('report.task.points', { earned, weight }),
+    translations.format(
+      attempted ? 'report.task.time' : opened ? 'report.task.notAttempted' : 'report.task.neverOpened',
+      {
+        time: formatClockDuration(time),
+        minutes,
+      },
+    ),
+    ...(attempted && hosts.length > 0 ? [translations.format('report.task.hosts', { hosts: hosts.join(', ') })] : []),
     ...(seen ? [translations.format('report.task.seen')] : []),
     ...(withdrawn ? [translations.format('report.task.withdrawn')] : []),
   ].join(', ');

@@ -3,6 +3,7 @@ import type { Translations } from '#practice/i18n/index.ts';
 import type { DocsLink } from '#practice/labs/index.ts';
 import { plainText } from './inlineText.ts';
 import type { TextStyle } from './textStyle.ts';
+import { stripStyles } from './width.ts';
 
 /** One line of Markdown, or undefined for a task that is solved on the base host alone. */
 export function connectionNote(hosts: readonly string[], translations: Translations): string | undefined {
@@ -17,13 +18,22 @@ export const listLinkedPages = (links: readonly DocsLink[] = []): DocsLink[] =>
     .filter(({ url }, i) => links.findIndex((link) => link.url === url) === i)
     .map(({ title, url }) => ({ title, url }));
 
+export const breakLink = (text: string, width: number): string[] =>
+  text.match(new RegExp(`.{1,${Math.max(8, width)}}`, 'gu')) ?? [];
+
+/** Returns the URL that a rendered row ends with, or of which it is one row. */
+export function findLinkInRow(urls: readonly string[], row: string, width: number): string | undefined {
+  const text = stripStyles(row);
+  return urls.find((url) => text.endsWith(url) || breakLink(url, width).includes(text));
+}
+
 /** A URL is only broken where it is wider than the screen, so that terminals can recognize it as a link. */
 export function docsLinkLines(
   links: readonly DocsLink[] | undefined,
   { width, theme, translations }: TextStyle,
 ): string[] {
   if (!links) return [];
-  const rowsOf = (text: string): string[] => text.match(new RegExp(`.{1,${Math.max(8, width)}}`, 'gu')) ?? [];
+  const rowsOf = (text: string): string[] => breakLink(text, width);
   const lines = listLinkedPages(links).flatMap(({ title, url }) =>
     title.length + url.length + 2 <= width ? [`${title}: ${url}`] : [...rowsOf(`${title}:`), ...rowsOf(url)],
   );

@@ -107,6 +107,8 @@ export type ScoreRange = Record<'expected' | 'low' | 'high', number>;
 export class Estimate {
   /** The results in tasks that the user has opened, oldest first, with their weights. */
   readonly results: readonly SkillEvidence[];
+  /** Those that the user has also attempted, which are the evidence for single skills. */
+  readonly attempts: readonly SkillEvidence[];
   readonly pace: number;
   /** The share of the exam's tasks that fit in its time limit. */
   readonly reached: number;
@@ -120,9 +122,12 @@ export class Estimate {
     now: Instant,
   ) {
     this.results = weighByRecency(evidence.filter(({ isSkipped }) => !isSkipped));
-    this.strengths = estimateStrengths(skills, this.results, now);
+    this.attempts = this.results.filter(({ isUntouched }) => !isUntouched);
+    this.strengths = estimateStrengths(skills, this.attempts, now);
     this.expectedShares =
-      this.results.length < evidence.length ? estimateStrengths(skills, weighByRecency(evidence), now) : this.strengths;
+      this.attempts.length < evidence.length
+        ? estimateStrengths(skills, weighByRecency(evidence), now)
+        : this.strengths;
     this.pace = computePace(this.results);
     this.reached = Math.min(1, 1 / (targetTimeShare.aim * this.pace));
   }

@@ -1,9 +1,16 @@
 // Goes through the user's attempts and exams in order, and finds the results that are evidence for the estimate.
 import type { Instant } from '#lib/sim/index.ts';
-import type { ExamRecord, LabAttempt, SavedResult, TaskRecord, UserProgress } from '../index.ts';
+import {
+  type ExamRecord,
+  type LabAttempt,
+  type TaskRecord,
+  type UserProgress,
+  wasAttempted,
+  wasDisplayed,
+} from '../index.ts';
 import { dayLength } from './memory.ts';
 import { discountRepeats, treatFutureAsNow, undatedAge } from './results.ts';
-import { isAbandoned, listDecidedTasks, type ScoredTask, scoreAttempt, scoreExamTask } from './scoring.ts';
+import { listDecidedTasks, type ScoredTask, scoreAttempt, scoreExamTask } from './scoring.ts';
 import type { TaskOutline } from './sources.ts';
 
 /** A test, an unseen exam task, or a first attempt that an earlier release counted. */
@@ -14,6 +21,8 @@ export interface Evidence extends ScoredTask {
   isExamLevel: boolean;
   /** An exam task that was never opened. */
   isSkipped: boolean;
+  /** An exam task that was not attempted. It lowers the expected score, but says nothing about its skills. */
+  isUntouched: boolean;
 }
 
 /** A test is evidence if the user has not met its task for this many days. A proven skill is then due again. */
@@ -45,6 +54,16 @@ function listOpenings({ labs, attempts, opened }: UserProgress): Opening[] {
 /** A final check is no result, but it has shown an answer to its task. */
 const listFinalChecks = ({ finalChecks = [] }: UserProgress): Opening[] =>
   finalChecks.flatMap(({ lab: id, outline, startedAt: at }) => (outline ? { at, task: { id, ...outline } } : []));
+
+/** The exam tasks that were never displayed, but whose solutions the user has read. */
+const listRevealedTasks = ({ exams, labs }: UserProgress): Opening[] =>
+  exams
+    .flatMap(({ tasks }) => tasks)
+    .flatMap((task) => {
+      const { lab: id, outline } = task;
+      const at = labs[id]?.solutionAt;
+      return outline && at !== undefined && !wasDisplayed(task) ? { at, task: { id, ...outline } } : [];
+    });
 
 /** The first releases saved only a lab's best result. */
 const listUndatedAttempts = ({ labs }: UserProgress, at: Instant): LabAttempt[] =>
@@ -83,7 +102,7 @@ export class TaskHistory {
     undatedAt: Instant = now - undatedAge,
   ) {
     const { attempts, exams } = progress;
-    const openings = [...listOpenings(progress), ...listFinalChecks(progress)];
+    const openings = [...listOpenings(progress), ...listFinalChecks(progress), ...listRevealedTasks(progress)];
     const records = [...listUndatedAttempts(progress, undatedAt), ...attempts, ...exams, ...openings];
     for (const record of records.sort((a, b) => timeOf(a) - timeOf(b)))
       if ('tasks' in record) this.addExam(record);
@@ -125,9 +144,15 @@ export class TaskHistory {
     return current && shape !== undefined ? { ...current, shape } : current;
   }
 
-  private addEvidence(result: ScoredTask, { legacy }: SavedResult, isFullExam = false, isSkipped = false): void {
-    const isExamLevel = isFullExam || result.lab.difficulty > 1 || result.lab.faults !== undefined;
-    this.found.evidence.add({ ...result, examScore: legacy?.score ?? result.points / 100, isExamLevel, isSkipped });
+  private addEvidence(result: ScoredTask, saved: LabAttempt | TaskRecord, isFullExam = false): void {
+    const isExamTask = 'opened' in saved;
+    this.found.evidence.add({
+      ...result,
+      examScore: saved.legacy?.score ?? result.points / 100,
+      isExamLevel: isFullExam || result.lab.difficulty > 1 || result.lab.faults !== undefined,
+      isSkipped: isExamTask && !saved.opened,
+      isUntouched: isExamTask && !wasAttempted(saved),
+    });
   }
 
   private addAttempt(attempt: LabAttempt): void {
@@ -148,20 +173,18 @@ export class TaskHistory {
     else this.unchecked.delete(lab.id);
   }
 
-  /** The report shows the solution of every task, so even one that was never opened is seen afterward. */
   private addExam(exam: ExamRecord): void {
     const decided = listDecidedTasks(exam);
-    const isLookOnly = isAbandoned(exam);
     for (const task of exam.tasks) {
       const lab = this.outlineOf(task);
       const isNew = !task.seen && (!lab || this.lastMet(lab) === never);
       if (!isNew) this.seenInExams.add(task);
       if (!lab) continue;
-      this.meet(lab, exam.at);
+
       const result = scoreExamTask(exam, task, lab);
-      const isDecided = decided.includes(task);
-      if (task.opened && (isDecided || !isLookOnly)) this.found.results.add(result);
-      if (isNew && isDecided) this.addEvidence(result, task, !exam.part, !task.opened);
+      if (wasDisplayed(task)) this.meet(lab, exam.at);
+      if (wasAttempted(task)) this.found.results.add(result);
+      if (isNew && decided.includes(task)) this.addEvidence(result, task, !exam.part);
     }
   }
 }

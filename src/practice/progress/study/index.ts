@@ -35,7 +35,7 @@ export { computeReadiness, type DomainReadiness, estimateScoreAt, type Readiness
 export { minEstimateTasks, passMark, placementTest, type ReadinessGap } from './requirements.ts';
 export { isFailure, isMiss } from './results.ts';
 export { finalDays, formatDay, needsTimeWarning, parseDay } from './schedule.ts';
-export { listDecidedTasks, ranOutOfTime, wasAttempted } from './scoring.ts';
+export { listDecidedTasks, ranOutOfTime } from './scoring.ts';
 export { rankBySkills, rankLostTasks } from './setbacks.ts';
 export { isProven, levelOf, type SkillLevel, type SkillState, skillLevels } from './skillStates.ts';
 export { listSlipDrills, planSlipPractice, slipRound } from './slipPractice.ts';

@@ -10,6 +10,7 @@ import {
   type Tutorial,
 } from '../../labs/index.ts';
 import { examDomains } from '../../labs/lab.ts';
+import { wasAttempted } from '../index.ts';
 import { listCoreLabs } from './corePath.ts';
 import { isCarelessLoss } from './losses.ts';
 import { grades } from './memory.ts';
@@ -70,7 +71,7 @@ function weaknessOf(model: StudyModel, domain: ExamDomain): number {
 
 function explainSkill({ estimate }: StudyModel, skill: SkillStanding): PlanExplanation {
   const about = { domain: skill.domain, weight: domainWeights[skill.domain], ...nameSkill(skill) };
-  if (!estimate.results.some(({ skills }) => skills.includes(skill.id)))
+  if (!estimate.attempts.some(({ skills }) => skills.includes(skill.id)))
     return explain({ kind: 'untested-skill', ...about });
   return explain({ kind: 'weak-skill', ...about, strength: Math.round(estimate.strengthOf(skill.id) * 100) });
 }
@@ -163,7 +164,7 @@ export class LabPicker {
     const needsLab = (id = ''): boolean =>
       model.progressOf(id).hasLostPoints && !this.picked.some((lab) => model.skillsOf(lab)[0] === id);
     const lost = this.lostTasks.find(
-      ({ task, lab }) => task.opened && !this.isPicked(lab) && needsLab(model.skillsOf(lab)[0]),
+      ({ task, lab }) => wasAttempted(task) && !this.isPicked(lab) && needsLab(model.skillsOf(lab)[0]),
     );
     if (lost) return this.describeLostTask(lost);
     const failed = [...model.skills.values()]
@@ -298,7 +299,7 @@ export class LabPicker {
   }
 
   private describeLostTask({ task: { weight }, lab, lost }: LostTask): LabRecommendation {
-    return { lab, reason: 'exam', ...explain({ kind: 'lost-points', lost: Math.round(lost * 10) / 10, weight }) };
+    return { lab, reason: 'exam', ...explain({ kind: 'lost-points', lost, weight }) };
   }
 
   private describeLab(lab: LabOutline): LabRecommendation {

@@ -81,7 +81,7 @@ export function needsPlacementTest(model: StudyModel): boolean {
 /** The bundled exam for the user's first mock exam. Undefined once they have taken one. */
 function findFirstExam(model: StudyModel): ExamPlan | undefined {
   if (model.pastExams.some(({ part }) => !part)) return undefined;
-  const isUnseen = ({ lab }: { lab: string }): boolean => !model.history.hasMet(lab);
+  const isUnseen = ({ lab }: { lab: string }): boolean => !model.history.hasMet(lab) && !model.progress.labs[lab];
   return model.sources
     .exams()
     .find(({ reserved, tasks }) => !reserved && tasks.filter(isUnseen).length >= tasks.length * minUnseenShare);

@@ -144,7 +144,9 @@ export function computeReadiness(model: StudyModel): Readiness {
   const judged = judgeEstimate(model);
   const skills = [...model.skills.values()];
   const latest = new Map(
-    results.flatMap((one) => one.skills.map((id) => [id, countsAgainst(one, id) ? one.examScore : 1] as const)),
+    estimate.attempts.flatMap((one) =>
+      one.skills.map((id) => [id, countsAgainst(one, id) ? one.examScore : 1] as const),
+    ),
   );
   const hasLostPoints = ({ id }: SkillStanding): boolean => (latest.get(id) ?? 1) < 1;
   const [weakest] = skills.filter(hasLostPoints).sort((a, b) => estimate.strengthOf(a.id) - estimate.strengthOf(b.id));

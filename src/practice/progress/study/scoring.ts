@@ -1,6 +1,13 @@
 // Scores an attempt or an exam task for the plan, and decides which tasks of an exam show what the user can do.
 import type { Instant } from '#lib/sim/index.ts';
-import { type ExamRecord, isPlausibleTime, type LabAttempt, type TaskRecord } from '../index.ts';
+import {
+  type ExamRecord,
+  hasPointsOrTime,
+  isPlausibleTime,
+  type LabAttempt,
+  type TaskRecord,
+  wasAttempted,
+} from '../index.ts';
 import { listExamTaskSlips } from '../mistakes.ts';
 import { describeLoss } from './losses.ts';
 import { grades } from './memory.ts';
@@ -62,19 +69,15 @@ export const scoreExamTask = (
   weight: practice ? weights.practiceExam : weights.exam,
 });
 
-const wasOnlyRead = ({ points, time, minutes }: TaskRecord): boolean => points === 0 && time < minutes * 15_000;
-
 /** Whether the user ended the exam near its start, without points. The app opens the first task by itself. */
 export function isAbandoned({ tasks }: ExamRecord): boolean {
   const opened = tasks.filter((task) => task.opened);
-  return opened.every(wasOnlyRead) && (opened.length <= 1 || opened.length < tasks.length / 3);
+  const hasWork = tasks.some(wasAttempted) && tasks.some(hasPointsOrTime);
+  return !hasWork && (opened.length <= 1 || opened.length < tasks.length / 3);
 }
 
 export const ranOutOfTime = ({ tasks, duration }: ExamRecord): boolean =>
   sumOf(tasks, ({ time }) => time) >= 0.9 * duration;
-
-export const wasAttempted = (task: TaskRecord): boolean =>
-  task.changed === true || task.wrongHost !== undefined || (task.opened && !wasOnlyRead(task));
 
 /**
  * The tasks whose points show what the user can do. Those that time did not allow are left to the pace. A task that was
@@ -82,7 +85,9 @@ export const wasAttempted = (task: TaskRecord): boolean =>
  */
 export function listDecidedTasks(exam: ExamRecord): readonly TaskRecord[] {
   const { tasks } = exam;
-  if (isAbandoned(exam) || ranOutOfTime(exam)) return tasks.filter(wasAttempted);
+  if (isAbandoned(exam)) return tasks.filter(wasAttempted);
+  if (ranOutOfTime(exam)) return tasks.filter((task) => wasAttempted(task) || hasPointsOrTime(task));
+
   const opened = tasks.filter((task) => task.opened);
   return opened.length >= tasks.length / 3 ? tasks : opened;
 }

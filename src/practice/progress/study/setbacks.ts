@@ -1,7 +1,8 @@
 // What to practice after a setback: the tasks that lost points in an exam, and smaller steps after two failures.
 import type { Instant } from '#lib/sim/index.ts';
 import type { LabOutline } from '../../labs/index.ts';
-import type { ExamRecord, TaskRecord } from '../index.ts';
+import { addTaskPoints, roundToTenth } from '../examPoints.ts';
+import { type ExamRecord, type TaskRecord, wasAttempted } from '../index.ts';
 import { listExamTaskSlips } from '../mistakes.ts';
 import type { StudyModel } from './model.ts';
 import type { SkillStanding } from './practiceLevel.ts';
@@ -19,15 +20,15 @@ const rankByMistake = ({ task }: LostTask): number => (listExamTaskSlips(task).l
 
 /**
  * The tasks that lost points, those with a mistake first, and then the most useful. A loss counts half if the task was
- * never opened, and down to half if its skills are otherwise strong.
+ * not attempted, and down to half if its skills are otherwise strong.
  */
 export function rankLostTasks(model: StudyModel, { tasks }: ExamRecord): LostTask[] {
   const priorityOf = ({ task, lab, lost }: LostTask): number =>
-    lost * (task.opened ? 1 : 0.5) * (1 + model.needOf(model.skillsOf(lab)));
-  return tasks
+    lost * (wasAttempted(task) ? 1 : 0.5) * (1 + model.needOf(model.skillsOf(lab)));
+  return addTaskPoints(tasks)
     .flatMap((task) => {
       const lab = task.points < 100 && !task.withdrawn ? model.findSameTask(task.lab, task.outline) : undefined;
-      return lab ? [{ task, lab, lost: task.weight * (1 - task.points / 100) }] : [];
+      return lab ? [{ task, lab, lost: roundToTenth(task.weight - task.earned) }] : [];
     })
     .sort((a, b) => rankByMistake(a) - rankByMistake(b) || priorityOf(b) - priorityOf(a));
 }

@@ -1,14 +1,9 @@
 // Derives advice from an exam's statistics: where points and time were lost, and how much time went unused.
 import { joinWithAnd } from '#lib/formats/stringFormat.ts';
 import { domains } from '../../labs/index.ts';
-import type { ExamRecord, TaskRecord } from '../../progress/index.ts';
-import { ranOutOfTime, wasAttempted } from '../../progress/study/index.ts';
-
-export const roundToTenth = (number: number): number => Math.round(number * 10) / 10;
-
-/** The points that a task contributes to the exam total. */
-export const pointsEarned = ({ weight, points }: Pick<TaskRecord, 'weight' | 'points'>): number =>
-  (weight * points) / 100;
+import { addTaskPoints, roundToTenth, type TaskWithPoints } from '../../progress/examPoints.ts';
+import { type ExamRecord, type TaskRecord, wasAttempted } from '../../progress/index.ts';
+import { ranOutOfTime } from '../../progress/study/index.ts';
 
 const minutes = (milliseconds: number): string => {
   const count = Math.round(milliseconds / 60_000);
@@ -29,7 +24,11 @@ interface ExamAdvice {
   cause: ReportCause;
 }
 
-type Advice = (record: ExamRecord) => ExamAdvice | undefined;
+interface ExamWithPoints extends ExamRecord {
+  tasks: readonly TaskWithPoints[];
+}
+
+type Advice = (record: ExamWithPoints) => ExamAdvice | undefined;
 
 const advise = (cause: ReportCause, text: string): ExamAdvice => ({ cause, text });
 const toMinutes = (milliseconds: number): number => Math.round(milliseconds / 60_000);
@@ -46,8 +45,8 @@ const overtime = ({ time, minutes: target }: TaskRecord): number => time - targe
 
 /** Applies if the tasks that time did not allow were worth more than all mistakes together. */
 const outOfTime: Advice = (record) => {
-  const lostIn = (tasks: readonly TaskRecord[]): number =>
-    roundToTenth(tasks.reduce((sum, task) => sum + task.weight - pointsEarned(task), 0));
+  const lostIn = (tasks: readonly TaskWithPoints[]): number =>
+    roundToTenth(tasks.reduce((sum, task) => sum + task.weight - task.earned, 0));
   const unreached = lostIn(record.tasks.filter((task) => !wasAttempted(task)));
   const other = lostIn(record.tasks.filter(wasAttempted));
   if (!ranOutOfTime(record) || unreached <= other) return undefined;
@@ -61,7 +60,7 @@ const lostMost: Advice = ({ tasks }) => {
   const sums = [...new Set(tasks.map(({ domain }) => domain))].map((domain) => {
     const own = tasks.filter((task) => task.domain === domain);
     const weight = own.reduce((sum, task) => sum + task.weight, 0);
-    return { domain, weight, lost: weight - own.reduce((sum, task) => sum + pointsEarned(task), 0) };
+    return { domain, weight, lost: weight - own.reduce((sum, task) => sum + task.earned, 0) };
   });
   const [first, second] = sums.sort((a, b) => b.lost - a.lost);
   return first && second && first.lost > second.lost
@@ -86,13 +85,13 @@ const tookTooLong: Advice = ({ tasks, duration, score }) => {
   if (!worst) return undefined;
   const lost = over.reduce((sum, task) => sum + overtime(task), 0);
   if (score === 100 || lost < duration * 0.05) return undefined;
-  const it = `${minutes(worst.time)} (target: ${worst.minutes}) and earned ${roundToTenth(pointsEarned(worst))} of ${worst.weight} points`;
+  const it = `${minutes(worst.time)} (target: ${worst.minutes}) and earned ${worst.earned} of ${worst.weight} points`;
   const what =
     over.length === 1
       ? `Task ${worst.n} took ${it}`
       : `${numbersOf(over)} ran over their target times by ${minutes(lost)} in total. Task ${worst.n} took ${it}`;
   const figures = { n: worst.n, time: toMinutes(worst.time), target: worst.minutes, weight: worst.weight };
-  const earned = roundToTenth(pointsEarned(worst));
+  const earned = worst.earned;
   const cause = { kind: 'took-too-long', tasks: listNumbers(over), minutes: toMinutes(lost), earned, ...figures };
   return advise(cause, `${what}. When a task reaches its target time, flag it and move on.`);
 };
@@ -102,7 +101,7 @@ const tookTooLong: Advice = ({ tasks, duration, score }) => {
  * elsewhere.
  */
 const wastedTime: Advice = ({ tasks, duration }) => {
-  const unscored = tasks.filter(({ opened, points }) => opened && points === 0);
+  const unscored = tasks.filter((task) => wasAttempted(task) && task.points === 0);
   const time = unscored.reduce((sum, task) => sum + task.time, 0);
   return unscored.length < 2 || time < duration * 0.1
     ? undefined
@@ -129,7 +128,7 @@ const neverOpened: Advice = (record) => {
 
 const pace: Advice = ({ tasks, duration, pass }) => {
   const used = tasks.reduce((sum, { time }) => sum + time, 0);
-  const earned = tasks.reduce((sum, task) => sum + pointsEarned(task), 0);
+  const earned = tasks.reduce((sum, task) => sum + task.earned, 0);
   if (used === 0 || earned === 0) return undefined;
   const average = formatMinutesSeconds(used / earned);
   const needed = formatMinutesSeconds(duration / pass);
@@ -149,7 +148,7 @@ const endedEarly: Advice = (record) => {
 };
 
 const doneButIncorrect: Advice = ({ tasks }) => {
-  const wrong = tasks.filter(({ opened, answered, points }) => opened && answered && points < 100);
+  const wrong = tasks.filter((task) => wasAttempted(task) && task.answered && task.points < 100);
   return wrong.length === 0
     ? undefined
     : advise(
@@ -169,7 +168,8 @@ const barelyAttempted: Advice = ({ tasks, time, duration }) => {
 };
 
 /** Returns all advice that applies to a finished exam. */
-export function buildExamAdvice(record: ExamRecord): ExamAdvice[] {
+export function buildExamAdvice(saved: ExamRecord): ExamAdvice[] {
+  const record = { ...saved, tasks: addTaskPoints(saved.tasks) };
   const mainLoss: Advice = outOfTime(record) ? outOfTime : lostMost;
   const whole = [perfectScore, mainLoss, tookTooLong, wastedTime, neverOpened, pace, endedEarly, doneButIncorrect];
   return (barelyAttempted(record) ? [barelyAttempted] : whole).flatMap((advice) => advice(record) ?? []);

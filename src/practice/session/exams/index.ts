@@ -2,10 +2,10 @@
 // The clock keeps running while the program is closed.
 
 import type { WrongHostWrite } from '../../progress/examRecord.ts';
-import type { ExamRecord, RunningExam, RunningTask } from '../../progress/index.ts';
+import { type ExamRecord, ensureLabRecord, type RunningExam, type RunningTask } from '../../progress/index.ts';
 import { placementTest, StudyModel } from '../../progress/study/index.ts';
 import { DrillRunner } from '../drills/index.ts';
-import { generateLabs } from '../generatedLabs.ts';
+import { describeSavedTask, generateLabs, isGeneratedLabId } from '../generatedLabs.ts';
 import { endTest } from '../labs/grading.ts';
 import { SessionError, type SessionStore } from '../sessionStore.ts';
 import { displayedTaskOf, isOver, minute, readExamClock, setDisplayedTask } from './clock.ts';
@@ -74,7 +74,7 @@ export class ExamRunner {
   private refuseWhenRunning(): void {
     if (this.isRunning)
       throw new SessionError(
-        'An exam is already in progress. Run `cka-lab exam status` to view it, or `cka-lab exam finish` to finish it.',
+        'An exam is already in progress. Run `cka-lab exam status` to view it, `cka-lab exam finish` to finish it, or `cka-lab exam cancel` if you have not begun.',
       );
   }
 
@@ -233,6 +233,38 @@ export class ExamRunner {
     });
   }
 
+  /** The numbers of the tasks that the user has attempted so far. */
+  listAttempted(): number[] {
+    return this.tasks.findWork(this.saved()).attempted;
+  }
+
+  /** Discards an exam in which no task was attempted. Returns the number of displayed tasks, which are no longer new. */
+  cancel(): number {
+    const { store } = this;
+    this.completeEarlierSwitch();
+    const discarded = store.transact(() => {
+      const { attempted, records } = this.tasks.findWork(this.saved());
+      if (attempted.length > 0)
+        throw new SessionError(
+          'You have attempted a task, so the exam cannot be canceled. Run `cka-lab exam finish` to finish it.',
+        );
+
+      const displayed = this.running().tasks.filter(({ state }) => state !== 'new');
+      store.changeProgress((draft) => {
+        for (const { lab } of displayed) {
+          const record = ensureLabRecord(draft, lab.id);
+          record.lastOpenedAt = store.now();
+          if (isGeneratedLabId(lab.id)) record.outline = describeSavedTask(store, lab).outline;
+        }
+      });
+      this.close();
+      return { records, displayed };
+    });
+
+    for (const id of discarded.records) store.attempts?.remove(id);
+    return discarded.displayed.length;
+  }
+
   /** Ends the exam, grades each task in its final state, and restores the user's own cluster. */
   finish(): ExamReport {
     const grading = this.finishing();
@@ -260,12 +292,17 @@ export class ExamRunner {
           draft.exams.push(graded.record);
         });
       }
-      store.leave();
-      store.clearSuspended();
-      store.changeExam(() => undefined);
+      this.close();
       return true;
     });
     return isFinished ? this.report() : yield* this.finishing();
+  }
+
+  /** Restores the user's own cluster. Call in a transaction. */
+  private close(): void {
+    this.store.leave();
+    this.store.clearSuspended();
+    this.store.changeExam(() => undefined);
   }
 
   /** Returns the report for a finished exam by its 1-based number. Defaults to the latest. */

@@ -1,8 +1,8 @@
 // Finds recurring mistakes by comparing an exam with earlier exams and lab attempts.
 import type { CheckResult, LabScore } from '../../labs/index.ts';
 import { isSlipKind, type SavedSlip, slipDescriptions } from '../../labs/slips.ts';
-import { classifyMistakes, type ExamRecord } from '../../progress/index.ts';
-import { isFailure, type StudyModel, wasAttempted } from '../../progress/study/index.ts';
+import { classifyMistakes, type ExamRecord, wasAttempted } from '../../progress/index.ts';
+import { isFailure, type StudyModel } from '../../progress/study/index.ts';
 import { formatTaskNumbers } from './advice.ts';
 
 export interface MistakeReport {

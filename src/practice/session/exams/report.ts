@@ -2,23 +2,22 @@
 // earlier attempts, and time usage.
 
 import type { Diagnosis } from '../../diagnosis/types.ts';
-import { type CheckResult, domains, domainWeights, type ExamDomain, explainLab, type Lab } from '../../labs/index.ts';
-import type { ExamRecord, TaskRecord, UserProgress } from '../../progress/index.ts';
+import { domains, domainWeights, type ExamDomain, explainLab, type Lab } from '../../labs/index.ts';
+import { addCheckPoints, addTaskPoints, roundToTenth, type TaskWithPoints } from '../../progress/examPoints.ts';
+import { type ExamRecord, type TaskRecord, type UserProgress, wasAttempted } from '../../progress/index.ts';
 import { estimateScoreAt, type ScoreRange } from '../../progress/study/index.ts';
 import type { FaultChain, SavedDiagnosis } from '../../review/record.ts';
-import { buildExamAdvice, pointsEarned, type ReportCause, roundToTenth } from './advice.ts';
+import { buildExamAdvice, type ReportCause } from './advice.ts';
 import { labForTask } from './hosts.ts';
 import { findMistakes, type MistakeReport } from './mistakes.ts';
 import { type PracticeSources, type PracticeSuggestion, suggestPractice, tasksWithLostPoints } from './suggestions.ts';
 
-export interface TaskReport extends Omit<TaskRecord, 'results'> {
-  results: readonly CheckResult[];
+export interface TaskReport extends TaskWithPoints {
+  attempted: boolean;
   /** The user had seen the task, its shape or its faults before the exam. */
   seen: boolean;
   /** The built-in pages that were opened. */
   pages: readonly string[];
-  /** The points contributed to the exam total, from 0 to `weight`. */
-  earned: number;
   /** `explanation` is Markdown and `solution` is bash. They are undefined if this version does not include the lab. */
   explanation?: string;
   /** The task with its values, in Markdown. */
@@ -90,7 +89,7 @@ export interface ExamReport {
 }
 
 function scoreByGroup<Key extends string>(
-  tasks: readonly TaskRecord[],
+  tasks: readonly TaskWithPoints[],
   keyOf: (task: TaskRecord) => Key,
   nameOf: (key: Key) => string,
 ): (GroupScore & { domain: ExamDomain })[] {
@@ -99,7 +98,7 @@ function scoreByGroup<Key extends string>(
   return keys.map((key) => {
     const own = tasks.filter((task) => keyOf(task) === key);
     const weight = own.reduce((sum, task) => sum + task.weight, 0);
-    const earned = own.reduce((sum, task) => sum + pointsEarned(task), 0);
+    const earned = own.reduce((sum, task) => sum + task.earned, 0);
     return {
       name: nameOf(key),
       domain: (own[0] as TaskRecord).domain,
@@ -110,9 +109,9 @@ function scoreByGroup<Key extends string>(
   });
 }
 
-function scoreUnseenTasks(tasks: readonly TaskRecord[]): ExamReport['unseen'] {
+function scoreUnseenTasks(tasks: readonly TaskWithPoints[]): ExamReport['unseen'] {
   const weight = tasks.reduce((sum, task) => sum + task.weight, 0);
-  const earned = tasks.reduce((sum, task) => sum + pointsEarned(task), 0);
+  const earned = tasks.reduce((sum, task) => sum + task.earned, 0);
   return { tasks: tasks.length, score: weight === 0 ? null : roundToTenth((100 * earned) / weight) };
 }
 
@@ -131,7 +130,8 @@ export function buildExamReport(record: ExamRecord, progress: UserProgress, sour
       time,
     }),
   );
-  const { tasks, ...rest } = record;
+  const { tasks: saved, ...rest } = record;
+  const tasks = addTaskPoints(saved);
   const advice = buildExamAdvice(record);
   const before = record.part ? undefined : earlier.findLast(({ part }) => !part);
   // The model has its own copy of the progress.
@@ -148,7 +148,8 @@ export function buildExamReport(record: ExamRecord, progress: UserProgress, sour
       ...task,
       seen: seen.has(task.n),
       pages: task.pages ?? [],
-      earned: roundToTenth(pointsEarned(task)),
+      attempted: wasAttempted(task),
+      results: addCheckPoints(task),
       ...readLabTexts(task, labs),
     })),
     domains: scoreByGroup(

@@ -1,7 +1,7 @@
 // Suggests practice after an exam: the labs that lost the most points, with related documentation pages and drills.
 
 import { type Lab, type LabOutline, worksOffline } from '../../labs/index.ts';
-import type { ExamRecord, TaskRecord } from '../../progress/index.ts';
+import { type ExamRecord, type TaskRecord, wasAttempted } from '../../progress/index.ts';
 import {
   buildStudyPlan,
   listAvailableDrills,
@@ -9,7 +9,7 @@ import {
   rankLostTasks,
   type StudyModel,
 } from '../../progress/study/index.ts';
-import { pointsEarned, type ReportCause, roundToTenth } from './advice.ts';
+import type { ReportCause } from './advice.ts';
 
 export interface PracticeSuggestion {
   kind: 'lab' | 'page' | 'drill';
@@ -31,20 +31,21 @@ export interface PracticeSources {
 /** The maximum number of suggestions of each kind. */
 const most = { labs: 4, pages: 2, drills: 2 };
 
-const lostBy = (task: TaskRecord): number => task.weight - pointsEarned(task);
+const lostBy = (task: TaskRecord): number => task.weight * (100 - task.points);
 
 /** Returns the tasks that lost points, largest loss first. */
 export const tasksWithLostPoints = ({ tasks }: ExamRecord): TaskRecord[] =>
   tasks.filter(({ points }) => points < 100).sort((a, b) => lostBy(b) - lostBy(a));
 
-const whyLab = (task: TaskRecord): string =>
-  task.opened ? `${roundToTenth(lostBy(task))} of ${task.weight} points lost` : `${task.weight} points, never opened`;
+function explainLoss(task: TaskRecord, lost: number): Pick<PracticeSuggestion, 'why' | 'cause'> {
+  const { weight, opened } = task;
+  if (wasAttempted(task))
+    return { why: `${lost} of ${weight} points lost`, cause: { kind: 'lost-points', lost, weight } };
 
-const causeOf = (task: TaskRecord): ReportCause => ({
-  kind: task.opened ? 'lost-points' : 'never-opened',
-  lost: roundToTenth(lostBy(task)),
-  weight: task.weight,
-});
+  return opened
+    ? { why: `${weight} points, not attempted`, cause: { kind: 'not-attempted', lost, weight } }
+    : { why: `${weight} points, never opened`, cause: { kind: 'never-opened', lost, weight } };
+}
 
 /** For each lab, picks the first match that has not been picked yet. */
 function pickOnePerLab<Found extends { id: string }>(
@@ -70,16 +71,19 @@ export function suggestPractice(record: ExamRecord, { model, goalOf }: PracticeS
       ? [{ kind: 'lab', id: next.lab.id, title: next.lab.title, why: 'recommended', cause: { kind: 'recommended' } }]
       : [];
   }
-  const own = chosen.map(({ lab }) => lab);
+
+  // A page or a drill would reveal the cause of a fault that the user has not looked for.
+  const own = chosen
+    .filter(({ task }) => wasAttempted(task) || task.domain !== 'troubleshooting')
+    .map(({ lab }) => lab);
   const numberOf = (lab: LabOutline): number => chosen.find((one) => one.lab === lab)?.task.n ?? 0;
   return [
     ...chosen.map(
-      ({ task, lab }): PracticeSuggestion => ({
+      ({ task, lab, lost }): PracticeSuggestion => ({
         kind: 'lab',
         id: lab.id,
         title: lab.title,
-        why: whyLab(task),
-        cause: causeOf(task),
+        ...explainLoss(task, lost),
       }),
     ),
     ...pickOnePerLab(own, (lab) => rankBySkills(pages, model.skillsOf(lab)), most.pages).map(

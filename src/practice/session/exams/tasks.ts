@@ -19,6 +19,7 @@ import { startRecording } from '../review/start.ts';
 import { SessionError, type SessionStore } from '../sessionStore.ts';
 import { createTaskInput } from '../starts/index.ts';
 import { loadOrPrepareStart } from '../starts/setup.ts';
+import { listTasksOfStep } from './attempted.ts';
 import {
   accrueTaskTime,
   displayedTaskOf,
@@ -170,6 +171,33 @@ export class ExamTasks {
     });
   }
 
+  /** Returns the tasks for which the user has worked while `task` was connected. Without a record, connecting counts. */
+  private listWorkedTasks(exam: RunningExam, task: RunningTask, state: ClusterState): number[] {
+    const attempt = openAttempt(this.store, state);
+    if (!attempt) return [task.n];
+
+    const deadline = wallDeadline(this.store, exam);
+    const steps = attempt.timeline.steps.filter(({ startedAt }) => startedAt <= deadline);
+    return [
+      ...steps.flatMap((step) => listTasksOfStep(exam, task, attempt.lab, step)),
+      ...this.findWrongHostWrites(exam, task.n, state).keys(),
+    ];
+  }
+
+  /** Returns the numbers of the tasks that are attempted so far, and the IDs of all records. Grades nothing. */
+  findWork(exam: RunningExam): { attempted: number[]; records: number[] } {
+    const now = readExamClock(this.store);
+    const attempted: number[] = [];
+    const records: number[] = [];
+    for (const task of exam.tasks.filter(wasConnected)) {
+      const state = this.stateAtEnd(exam, task, now);
+      if (state) attempted.push(...this.listWorkedTasks(exam, task, state));
+      if (state?.attempt) records.push(state.attempt.id);
+    }
+
+    return { attempted: [...new Set(attempted)].sort((a, b) => a - b), records };
+  }
+
   /** Grades the tasks in order, yielding before each one. Saves nothing. */
   *graded(exam: RunningExam): Generator<{ n: number; of: number }, GradedExam> {
     const { store } = this;
@@ -178,6 +206,7 @@ export class ExamTasks {
     const available = exam.tasks.filter(({ lab }) => store.labInUse(lab));
     const tasks: TaskRecord[] = [];
     const finalStates: FinalState[] = [];
+    const attempted: number[] = [];
     const misplaced: Map<number, WrongHostWrite[]>[] = [];
     const deadline = isOver(exam, now) ? examDeadline(exam) : undefined;
     for (const task of available) {
@@ -189,8 +218,9 @@ export class ExamTasks {
         const displayed = task.spans || task.time === 0 ? listTaskSpans(exam, task, now) : undefined;
         finalStates.push({ state: copyClusterState(state), displayed });
         misplaced.push(this.findWrongHostWrites(exam, task.n, state));
+        attempted.push(...this.listWorkedTasks(exam, task, state));
       }
-      const changed = state !== undefined && hasChanges(store, state);
+      const changed = state !== undefined && openAttempt(store, state)?.hasChanges;
       const graded = this.gradedTask(exam, task, this.score(exam, task, state, deadline), now);
       tasks.push({
         ...graded,
@@ -201,6 +231,7 @@ export class ExamTasks {
     for (const task of tasks) {
       const writes = misplaced.flatMap((byTask) => byTask.get(task.n) ?? []);
       if (writes.length > 0) task.wrongHost = writes;
+      task.attempted = task.points > 0 || attempted.includes(task.n);
     }
     const all = tasks.reduce((sum, { weight }) => sum + weight, 0);
     const score = tasks.reduce((sum, { weight, points }) => sum + weight * points, 0) / Math.max(1, all);
@@ -302,13 +333,13 @@ const wasConnected = ({ before, ahead }: RunningTask): boolean => before !== und
 export const wasOpened = ({ displays = [] }: RunningExam, task: RunningTask): boolean =>
   wasConnected(task) || displays.some((display) => display.task === task.n);
 
-/** Whether the task's record shows a change to its cluster or a graded file. It runs before the commit, so it only reads. */
-function hasChanges(store: SessionStore, { attempt }: ClusterState): boolean {
-  if (!attempt || !store.attempts) return false;
+/** Undefined if the record is missing or damaged. It runs before the commit, so it only reads. */
+function openAttempt(store: SessionStore, { attempt }: ClusterState): RecordedAttempt | undefined {
+  if (!attempt || !store.attempts) return undefined;
   try {
-    return new RecordedAttempt(store, store.attempts, attempt.id).hasChanges;
+    return new RecordedAttempt(store, store.attempts, attempt.id);
   } catch (error) {
-    if (error instanceof SessionError) return false;
+    if (error instanceof SessionError) return undefined;
     throw error;
   }
 }

@@ -28,10 +28,16 @@ function isObjectOf(displayed: TaskTexts, own: TaskTexts, { kind, name, namespac
   return isNamedBy(displayed, namespace) && !(isUsedBy(own, name) && isUsedBy(own, namespace));
 }
 
-function isFileOf(displayed: TaskTexts, own: TaskTexts, path: string): boolean {
+function listSpellings(path: string): string[] {
   const relative = path.startsWith(`${candidateHome}/`) ? path.slice(candidateHome.length + 1) : undefined;
-  const spellings = relative ? [path, `~/${relative}`, relative] : [path];
-  return spellings.some((one) => isNamedBy(displayed, one)) && !spellings.some((one) => isUsedBy(own, one));
+  return relative ? [path, `~/${relative}`, relative] : [path];
+}
+
+export const namesFile = (task: TaskTexts, path: string): boolean =>
+  listSpellings(path).some((one) => isNamedBy(task, one));
+
+function isFileOf(displayed: TaskTexts, own: TaskTexts, path: string): boolean {
+  return namesFile(displayed, path) && !listSpellings(path).some((one) => isUsedBy(own, one));
 }
 
 function listWrites(

@@ -39,7 +39,7 @@ export interface PreparedAttempt {
 export function refuseInExam(store: SessionStore): void {
   if (store.readExam())
     throw new SessionError(
-      'An exam is in progress, so this command is not available. Run `cka-lab exam status` to view the exam, or `cka-lab exam finish` to finish it.',
+      'An exam is in progress, so this command is not available. Run `cka-lab exam status` to view the exam, `cka-lab exam finish` to finish it, or `cka-lab exam cancel` if you have not begun.',
     );
 }
 

@@ -68,7 +68,8 @@ export function labStateOf(lab: Lab, { opened, labs, attempts }: UserProgress, i
   if (opened?.lab === lab.id) return 'open';
   if (record?.best === 100) return isDue ? 'due' : 'solved';
   if (hasPassedOnRealCluster(lab, attempts)) return 'passed';
-  return record ? 'tried' : 'new';
+  // A task that was only displayed in a canceled exam also has a record.
+  return record && (record.attempts > 0 || record.checks > 0 || record.solutionSeen) ? 'tried' : 'new';
 }
 
 /** Explains why `labInUse` did not find a lab, as a predicate for its name. */

@@ -3,7 +3,7 @@ import type { ExamOptions } from '#practice/session/index.ts';
 import type { App } from '../../context.ts';
 import type { Action } from '../../frame/actions.ts';
 import { hasUnsavedWork } from '../lab/start.ts';
-import { confirmIfRunning } from './commands.ts';
+import { confirmIfRunning, confirmStop } from './commands.ts';
 
 export function startExam(app: App, id: string, minutes: number, chosen: ExamOptions): void {
   const options = { ...chosen, drawnAt: app.upcoming.drawnAt };
@@ -56,3 +56,22 @@ export const markActions = (app: App, n: number, flagName = 'exam.flag', doneNam
   { name: flagName, key: 'flag', priority: 7, run: () => changeExam(app, '', () => app.session.exam.flag(n)) },
   { name: doneName, key: 'answered', priority: 7, run: () => changeExam(app, '', () => app.session.exam.markDone(n)) },
 ];
+
+export function cancelAction(app: App, priority?: number): Action {
+  const { exam } = app.session;
+  const cancel = (): void =>
+    app.busy('', () => {
+      // Closing the terminal ends its commands, which completes their records.
+      app.closeWork();
+      app.navigate('exam');
+      exam.cancel();
+      app.exam.stop();
+      app.leaveExam('exams', app.translate('exam.canceled'));
+    });
+  const ask = (): void => {
+    if (exam.listAttempted().length > 0) app.showMessage(app.translate('exam.cannotCancel'));
+    else confirmStop(app, app.translate('exam.confirm.cancel'), cancel);
+  };
+
+  return { name: 'exam.cancel', key: 'skip', priority, run: () => app.busy('', ask) };
+}

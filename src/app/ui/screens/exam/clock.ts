@@ -20,7 +20,7 @@ export class ExamClock {
   private hasRun = false;
   /** The last warning threshold that was passed, in minutes. */
   private passed = Number.POSITIVE_INFINITY;
-  private lastWarning: { minutes: number; at: number } | undefined;
+  private warnedAt: number | undefined;
 
   constructor(private readonly app: App) {
     this.refresh();
@@ -45,7 +45,7 @@ export class ExamClock {
     this.view = undefined;
     this.hasRun = false;
     this.passed = Number.POSITIVE_INFINITY;
-    this.lastWarning = undefined;
+    this.warnedAt = undefined;
   }
 
   /** The current exam, for screens that exist only during an exam. */
@@ -113,9 +113,8 @@ export class ExamClock {
     if (passed === this.passed) return;
     this.passed = passed;
     this.refresh();
-    const minutes = this.view?.warning;
-    if (minutes === undefined) return;
-    this.lastWarning = { minutes, at: this.app.deps.now() };
+    if (this.view?.warning === undefined) return;
+    this.warnedAt = this.app.deps.now();
     this.app.session.exam.warningSeen();
   }
 
@@ -127,10 +126,10 @@ export class ExamClock {
   }
 
   private get notice(): string | undefined {
-    const { app, lastWarning } = this;
+    const { app, warnedAt } = this;
     if (this.remaining === 0) return app.translate('exam.clock.over');
-    if (!lastWarning || app.deps.now() - lastWarning.at >= warningDuration) return undefined;
-    return app.translate('exam.clock.warning', { minutes: lastWarning.minutes });
+    if (warnedAt === undefined || app.deps.now() - warnedAt >= warningDuration) return undefined;
+    return app.translate('exam.clock.warning', { count: Math.ceil(this.remaining / minute) });
   }
 
   /**
@@ -145,6 +144,7 @@ export class ExamClock {
     const marks = '!'.repeat(this.behind.length);
     const left = [marks, app.translate('exam.clock.left', { time })].filter(Boolean).join(' ');
     if (this.view.state === 'paused') return app.translate('exam.clock.paused', { left });
-    return this.notice ? `${theme.warning(this.notice)}  ${left}` : left;
+    // While an editor is open, the notice is drawn over it.
+    return this.notice && !app.isSuspended ? `${theme.warning(this.notice)}  ${left}` : left;
   }
 }

@@ -6,7 +6,7 @@ import { useApp, useKeys, useUpcoming } from '../../frame/hooks.ts';
 import { List, selectAction } from '../../frame/list.tsx';
 import { Panel } from '../../frame/panel.tsx';
 import { Screen } from '../../frame/screen.tsx';
-import { changeExam, markActions, openTask } from './actions.ts';
+import { cancelAction, changeExam, markActions, openTask } from './actions.ts';
 import { confirmIfRunning } from './commands.ts';
 import { finishAction } from './grading.tsx';
 import { formatTaskTable } from './taskText.ts';
@@ -58,6 +58,7 @@ function listActions(app: App, n: number): Action[] {
       run: () => togglePause(app),
     },
     finishAction(app, 8),
+    cancelAction(app, 3),
     ...leaveActions(app),
   ];
 }

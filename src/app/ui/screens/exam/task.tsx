@@ -8,27 +8,27 @@ import { listLinkedPages } from '../../text/task.ts';
 import { wrapText } from '../../text/textStyle.ts';
 import { describeWrongHost } from '../../text/wrongHost.ts';
 import type { TaskText } from '../work/fit.ts';
-import { renderProse, renderTaskLines } from '../work/help.ts';
+import { renderTaskLines } from '../work/help.ts';
 import { usePanes } from '../work/panes.ts';
 import { WorkScreen } from '../work/screen.tsx';
 import { openTerminals, type WorkTerminals } from '../work/terminals.ts';
-import { markActions, openTask } from './actions.ts';
+import { cancelAction, markActions, openTask } from './actions.ts';
 import { connectTask, stopCommands } from './commands.ts';
 import { finishAction } from './grading.tsx';
-import { formatHostInstructions, formatTaskHeading, formatTaskText } from './taskText.ts';
+import { formatHostInstructions, formatTaskHeading, formatTaskText, renderDocsLinks } from './taskText.ts';
 
 /** As in the real exam, the task names its host and its documentation pages. `host` is that of the terminal. */
 function describeTask(app: App, task: ExamTask, host = ''): TaskText {
   const { translations } = app.deps;
   const warning =
     task.hosts.length > 0 && !task.hosts.includes(host) ? ` · ${app.translate('exam.task.hostWarning')}` : '';
-  const titles = listLinkedPages(task.lab.docs).map(({ title }) => title);
-  const docs = titles.length > 0 ? `${app.translate('docs.title')}: ${titles.join('; ')}.` : '';
+  const links = listLinkedPages(task.lab.docs);
   return {
     markdown: formatTaskText(task, translations),
+    links: links.map(({ url }) => url),
     render(style) {
       const lines = renderTaskLines(formatHostInstructions(task, translations) + warning, task.lab.task, style);
-      return { ...lines, context: [...lines.context, ...renderProse(docs, style)] };
+      return { ...lines, context: [...lines.context, ...renderDocsLinks(links, style)] };
     },
   };
 }
@@ -46,6 +46,7 @@ function listActions(app: App, { n, flagged, answered }: ExamTask): Action[] {
     ...markActions(app, n, flagged ? 'exam.unflag' : 'exam.flag', answered ? 'exam.unmark' : 'exam.done'),
     { name: 'exam.notes', key: 'notes', priority: 2, run: () => app.navigate('notepad') },
     finishAction(app, 3),
+    cancelAction(app),
     { name: 'exam.tasks', key: 'back', isMain: isLast, priority: 8, run: () => app.navigate('exam') },
   ];
 }

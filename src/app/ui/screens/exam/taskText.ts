@@ -5,7 +5,7 @@ import { type DocsLink, taskHosts } from '#practice/labs/index.ts';
 import type { ExamTask } from '#practice/session/index.ts';
 import { formatClockDuration } from '../../text/duration.ts';
 import { renderMarkdown } from '../../text/markdown.ts';
-import { listLinkedPages, taskSummary } from '../../text/task.ts';
+import { breakLink, listLinkedPages, taskSummary } from '../../text/task.ts';
 import type { TextStyle } from '../../text/textStyle.ts';
 import { alignRight, fitToWidth, truncateToWidth, widthOf } from '../../text/width.ts';
 import { wrapSpans } from '../../text/wrap.ts';
@@ -32,34 +32,22 @@ export function formatHostInstructions({ hosts, lab }: ExamTask, translations: T
   return needsOtherNodes ? translations.format('exam.task.otherNodes', { commands }) : commands;
 }
 
-/** How much of the documentation links to show. */
-type LinkDetail = 'urls' | 'titles' | 'none';
-
 /** The links push the task down, so a title is omitted unless it fits on the same row as its URL. */
-function renderDocsLinks(
-  links: readonly DocsLink[],
-  { width, theme, translations }: TextStyle,
-  detail: LinkDetail,
-): string[] {
-  if (links.length === 0 || detail === 'none') return [];
-  if (detail === 'titles') {
-    const titles = { text: links.map(({ title }) => title).join('; '), style: theme.quiet };
-    return wrapSpans([{ text: `${translations.format('docs.title')}: `, style: theme.strong }, titles], width);
-  }
+export function renderDocsLinks(links: readonly DocsLink[], { width, theme }: TextStyle): string[] {
   const hasTitles = links.every(({ title, url }) => title.length + url.length + 2 <= width);
-  const row = new RegExp(`.{1,${Math.max(8, width)}}`, 'gu');
-  const rows = links.flatMap(({ title, url }) => (hasTitles ? `${title}: ${url}` : url).match(row) ?? []);
-  return [theme.strong(translations.format('docs.title')), ...rows.map((line) => theme.quiet(line))];
+  const rows = links.flatMap(({ title, url }) => breakLink(hasTitles ? `${title}: ${url}` : url, width));
+  return rows.map((line) => theme.quiet(line));
 }
 
 /** Renders a task in the order of the real exam: its host, its documentation links, and then its text. */
-export function renderExamTask(task: ExamTask, style: TextStyle, links: LinkDetail = 'urls'): string[] {
+export function renderExamTask(task: ExamTask, style: TextStyle): string[] {
   const { width, theme, translations } = style;
+  const links = renderDocsLinks(listLinkedPages(task.lab.docs), style);
   const warning = { text: translations.format('exam.task.hostWarning'), style: theme.warning };
   return [
     ...(task.hosts.length > 0 ? wrapSpans([warning], width) : []),
     ...renderMarkdown(formatHostInstructions(task, translations), width, theme),
-    ...renderDocsLinks(listLinkedPages(task.lab.docs), style, links),
+    ...(links.length > 0 ? [theme.strong(translations.format('docs.title')), ...links] : []),
     '',
     ...renderMarkdown(task.lab.task, width, theme),
   ];

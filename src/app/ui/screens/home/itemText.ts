@@ -35,7 +35,6 @@ function formatCause(app: App, group: 'causes' | 'reasons', { id, cause }: Pick<
       slip: formatSlipText(translations, cause.slip, 'title'),
       habit: formatSlipText(translations, cause.slip, 'habit'),
     }),
-    ...('lost' in cause && { lost: Math.ceil(cause.lost) }),
     ...('domain' in cause && { domain: app.translate(`home.domains.${cause.domain}`) }),
     ...('skill' in cause && { skill: formatSkill(translations, { id: cause.skill, title: cause.title }) }),
     when: app.translate(`home.when.${days < 1 ? 'today' : days === 1 ? 'yesterday' : 'earlier'}`, { days }),

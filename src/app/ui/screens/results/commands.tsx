@@ -42,7 +42,7 @@ export function listCommandActions(app: App, review: AttemptReview, command: Rev
 function computeGain({ commands }: AttemptReview, { number, points, changed }: ReviewedCommand, weight = 100): number {
   const before = number === 1 ? 0 : (commands[number - 2]?.points ?? null);
   return changed && points !== null && before !== null
-    ? Math.floor((points * weight) / 100) - Math.floor((before * weight) / 100)
+    ? (Math.round((points * weight) / 10) - Math.round((before * weight) / 10)) / 10
     : 0;
 }
 

@@ -15,7 +15,7 @@ import { renderCodeLines } from '../../text/code.ts';
 import { formatMonthDay } from '../../text/dates.ts';
 import { formatClockDuration } from '../../text/duration.ts';
 import { markOfPoints, renderMark } from '../../text/glyphs.ts';
-import { formatReportTitle, renderAnalysis, renderDomainPoints } from '../../text/report.ts';
+import { formatReportTitle, listAttemptedFirst, renderAnalysis, renderDomainPoints } from '../../text/report.ts';
 import { renderScoreScale, renderTargetBar, targetColumnOf } from '../../text/scales.ts';
 import { renderSlipNotes } from '../../text/slips.ts';
 import { wrapText } from '../../text/textStyle.ts';
@@ -70,15 +70,15 @@ const sortByLoss = (tasks: readonly TaskReport[]): TaskReport[] =>
 
 function toRow(app: App, task: TaskReport): ListRow<number> {
   const { theme } = app;
-  const { n, opened, points, earned, weight, time, minutes, withdrawn, seen } = task;
+  const { n, attempted, points, earned, weight, time, minutes, withdrawn, seen } = task;
   const note = withdrawn || seen ? ` ${app.translate(`report.marks.${withdrawn ? 'withdrawn' : 'seen'}`)}` : '';
   const cells = [
     String(n),
-    opened ? renderMark(markOfPoints(points), theme) : '-',
+    attempted ? renderMark(markOfPoints(points), theme) : '-',
     formatTitle(app, task) + note,
-    `${Math.floor(earned)}/${weight}`,
-    opened ? formatClockDuration(time) : app.translate('result.columns.skipped'),
-    isWide(app.size) ? renderTargetBar(time / 60_000 / minutes, barWidth, theme, theme.accent) : '',
+    `${earned}/${weight}`,
+    attempted ? formatClockDuration(time) : app.translate('result.columns.skipped'),
+    attempted && isWide(app.size) ? renderTargetBar(time / 60_000 / minutes, barWidth, theme, theme.accent) : '',
   ];
   return { item: n, cells, isFinished: points === 100 };
 }
@@ -151,7 +151,7 @@ function useReport(initial: ExamReport) {
 
 function listTaskActions(subject: ReportedTask, onDispute: () => void, onShown: () => void): Action[] {
   const { app, readTask } = subject;
-  const { lab, results } = readTask();
+  const { lab, results, opened } = readTask();
   const { run, ...rest } = disputeAction(app, lab, () => findAttempt(subject));
   const dispute: Action = {
     ...rest,
@@ -174,7 +174,7 @@ function listTaskActions(subject: ReportedTask, onDispute: () => void, onShown: 
       priority: 7,
       run: () => app.busy(app.translate('app.opening'), () => showTaskResult(subject, dispute, onShown)),
     },
-    allChecksAction(app, results),
+    ...(opened ? [allChecksAction(app, results)] : []),
     dispute,
     { ...docsAction(openDocs), priority: undefined },
   ];
@@ -203,7 +203,7 @@ function useSlipNotes(report: ExamReport, diagnosed: number): string[] {
 function ExamResult({ initial, readMistakes, onShown, back, notice }: ExamResultProps) {
   const app = useApp();
   const { report, changes, onDispute } = useReport(initial);
-  const tasks = sortByLoss(report.tasks);
+  const tasks = listAttemptedFirst(sortByLoss(report.tasks));
   const [n, setSelected] = useState(tasks[0]?.n ?? 1);
   const readTask = (): TaskReport =>
     addDiagnoses(report, readMistakes()).tasks.find((one) => one.n === n) as TaskReport;
@@ -211,7 +211,7 @@ function ExamResult({ initial, readMistakes, onShown, back, notice }: ExamResult
   const task = readTask();
   const { help, actions: hintActions } = useResultHint(listTaskHints(subject), n);
   const style = app.textStyle(app.size.columns - 2);
-  const checks = task.opened
+  const checks = task.attempted
     ? renderTaskGrading(task, help !== undefined, style)
     : [{ lines: [app.translate('result.exam.skipped')] }];
   const parts = help

@@ -49,14 +49,16 @@ export function listTaskHints({ app, readTask }: ReportedTask): HintSource | und
     if (diagnosis) return hintAt(listDiagnosisHints(diagnosis, translations), number);
     return chain && hintAt(listChainHints(chain, host, translations), number);
   };
-  return readTask().opened && readTask().points < 100 ? { readFirst: () => reveal(2), reveal } : undefined;
+
+  const { opened, attempted, points } = readTask();
+  return opened && points < 100 ? { readFirst: () => (attempted ? reveal(2) : undefined), reveal } : undefined;
 }
 
 /** Work that was begun continues where the exam ended. Otherwise, the lab starts anew. */
 export function finishAsLab(subject: ReportedTask): NextRow {
   const { app, readTask } = subject;
   const task = readTask();
-  const isUnfinished = task.opened && task.points < 100;
+  const isUnfinished = task.attempted && task.points < 100;
   const run = (): void => {
     const review = isUnfinished ? openReview(app, findAttempt(subject))?.read() : undefined;
     if (review?.canRetry) retryAttempt(app, review);
@@ -84,15 +86,12 @@ export function showTaskResult(subject: ReportedTask, dispute: Action, onShown: 
   const { app } = subject;
   const task = subject.readTask();
   const { screen } = app;
-  const { time, minutes, points, earned, weight, opened, withdrawn, seen } = task;
-  const verdict = app.translate(opened ? `result.verdicts.${markOfPoints(points)}` : 'result.verdicts.skipped', {
+  const { time, minutes, points, earned, weight, attempted, withdrawn, seen } = task;
+  const verdict = app.translate(attempted ? `result.verdicts.${markOfPoints(points)}` : 'result.verdicts.skipped', {
     time: formatSpokenDuration(time, app.deps.translations),
   });
   const note = withdrawn ? 'report.task.withdrawn' : seen ? 'result.notes.seen' : undefined;
-  const score = [
-    app.translate('report.task.points', { earned: Math.floor(earned), weight }),
-    note && app.translate(note),
-  ];
+  const score = [app.translate('report.task.points', { earned, weight }), note && app.translate(note)];
   app.show(
     taskResultScreen(app, {
       label: app.translate('work.labels.exam'),
@@ -108,13 +107,13 @@ export function showTaskResult(subject: ReportedTask, dispute: Action, onShown: 
         ],
       },
       task: task.text,
-      // The checks of a skipped task were not graded.
-      results: opened ? task.results : [],
+      // The findings would reveal the faults of a task that the user may still want to solve.
+      results: attempted ? task.results : [],
       renderPreface: () => renderWrongHost(app, task),
       hasPoints: false,
       weight,
       hints: listTaskHints(subject),
-      attempt: findAttempt(subject),
+      attempt: attempted ? findAttempt(subject) : undefined,
       next: [finishAsLab(subject)],
       actions: [examSolutionAction(subject), dispute, backAction(() => app.show(screen), 'back', ['left'])],
       onShown,

@@ -14,6 +14,8 @@ export interface TaskLines {
 export interface TaskText {
   /** Names in this Markdown can be inserted at the prompt. */
   markdown: string;
+  /** The URLs in the rendered text. A click copies the whole URL, even if it is wider than a row. */
+  links?: readonly string[];
   render(style: TextStyle): TaskLines;
 }
 

@@ -11,6 +11,7 @@ import { TerminalPane, useTerminalValue } from '../../frame/terminalPane.tsx';
 import { Lines, Paragraph } from '../../frame/text.tsx';
 import type { TerminalTabs } from '../../terminal/tabs.ts';
 import { extractTaskNames } from '../../text/markdown.ts';
+import { findLinkInRow } from '../../text/task.ts';
 import { alignLeftRight, stripStyles, truncateToWidth, widthOf } from '../../text/width.ts';
 import type { WorkContent, WorkLayout } from './measure.ts';
 
@@ -88,13 +89,18 @@ function cutAtWord(line: string, width: number): string {
 }
 
 /** A shortened task names the key that shows all of it, in the row at which it was cut. */
-function TaskRows({ layout: { task, textWidth }, panes, task: { markdown } }: WorkBodyProps) {
+function TaskRows({ layout: { task, textWidth }, panes, task: { markdown, links = [] } }: WorkBodyProps) {
   const app = useApp();
   const marker = panes.focus === 'task' ? formatKeyNote(app, '↑↓', 'scroll') : formatKeyNote(app, '^T', 'wholeTask');
   const markedRow = task.cutAt ?? (task.hidden > 0 ? task.lines.length - 1 : undefined);
   const lines = task.lines.map((line, y) =>
     y === markedRow ? alignLeftRight(cutAtWord(line, textWidth - widthOf(marker) - 2), marker, textWidth) : line,
   );
+  const copyLink = (url: string): void => {
+    app.copy(url);
+    app.showMessage(app.translate('app.copied'));
+  };
+
   return (
     <Region
       isPane
@@ -102,6 +108,21 @@ function TaskRows({ layout: { task, textWidth }, panes, task: { markdown } }: Wo
       onWheel={(step) => panes.change({ taskFirst: task.first + step })}
     >
       <Lines lines={lines} height={task.rows} />
+      {task.lines
+        .flatMap((line, y) => {
+          const url = findLinkInRow(links, line, textWidth);
+          return url === undefined ? [] : { url, y };
+        })
+        .map(({ url, y }) => (
+          <Region
+            key={y}
+            position="absolute"
+            marginTop={y}
+            width={textWidth}
+            height={1}
+            onClick={() => copyLink(url)}
+          />
+        ))}
     </Region>
   );
 }
