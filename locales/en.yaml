@@ -61,6 +61,7 @@ home:
   minutes: '{count} min'
   timeUsed: daily time done
   shortage: 'Not enough time before the exam: all skills would need {count} minutes a day.'
+  drillShortage: 'Tests come first, so the plan may not reach every group of drills.'
   incidentLevel: 'Repair a broken cluster (level {level})'
   notEnoughTime: 'The remaining work needs {count} minutes a day. With less, the plan keeps the mock exams and takes unpracticed and weak skills first, so some labs and tests of the other skills are left out.'
   kinds:
@@ -124,7 +125,8 @@ home:
     omitted-items:
       one: You left out {count} requirement. Practice comparing an answer with its task.
       other: You left out {count} requirements. Practice comparing an answer with its task.
-    omitted-skill: You left out a requirement on "{skill}" twice.
+    untaught-test: This lab teaches what a test of "{skill}" needs.
+    missed-drills: You missed these drills last time.
   domains:
     cluster-architecture: Cluster Architecture
     workloads-scheduling: Workloads & Scheduling
@@ -180,10 +182,11 @@ home:
     omitted-items:
       one: You left out {count} requirement
       other: You left out {count} requirements
-    omitted-skill: 'Left out twice: {skill}'
+    untaught-test: 'Before its test: {skill}'
+    missed-drills: Missed last time
   dayPartlyDone: 'Done today: {list}.'
   dayUnsolved: 'Not solved: {list}.'
-  examOn: '{weekday} exam'
+  examOn: '{weekday} mock'
   newDate: Set a new exam date
   examPassed: Your exam date has passed
 
@@ -2006,13 +2009,10 @@ estimate:
   range: '({low} to {high})'
   today: today
   thisWeek: this week
-  skills:
-    practiced:
-      one: 'skill practiced of {total}'
-      other: 'skills practiced of {total}'
-    proven:
-      one: 'skill proven of {total}'
-      other: 'skills proven of {total}'
+  practiced:
+    one: 'skill practiced of {total}'
+    other: 'skills practiced of {total}'
+  proven: '{count} proven'
   howToPractice: A finished tutorial or a solved lab makes a skill practiced. Full points in a test prove it.
   howToProve: Full points in a test prove a skill. Ten tests or exam tasks give you an estimate of your score.
   needsTasks: '{count} of {needed} tasks needed for an estimate'

@@ -52,6 +52,7 @@ home:
   minutes: '{count}분'
   timeUsed: 오늘 학습 시간 채움
   shortage: '시험까지 시간이 부족합니다. 모든 역량을 다루려면 하루 {count}분이 필요합니다.'
+  drillShortage: '테스트를 먼저 하므로 일부 드릴 그룹은 계획에서 빠질 수 있습니다.'
   incidentLevel: '고장 난 클러스터 복구 (레벨 {level})'
   notEnoughTime: '남은 분량을 모두 마치려면 하루 {count}분이 필요합니다. 시간이 모자라면 모의고사는 그대로 두고 연습하지 않았거나 부족한 역량부터 계획하므로, 나머지 역량의 랩과 테스트는 일부 빠집니다.'
   kinds:
@@ -113,7 +114,8 @@ home:
     warm-up: 오늘이 시험일입니다. 명령 몇 개로 손만 풀고, 새로운 것은 시작하지 마세요.
     omitted-items:
       other: 요구 사항 {count}개를 빠뜨렸습니다. 답안을 문제와 대조하는 연습을 하세요.
-    omitted-skill: '"{skill}" 역량의 요구 사항을 두 번 빠뜨렸습니다.'
+    untaught-test: '"{skill}" 테스트에 필요한 내용을 익히는 랩입니다.'
+    missed-drills: 지난번에 놓친 드릴입니다.
   domains:
     cluster-architecture: 클러스터 아키텍처
     workloads-scheduling: 워크로드와 스케줄링
@@ -164,10 +166,11 @@ home:
     warm-up: 시험 전 손 풀기
     omitted-items:
       other: 요구 사항 {count}개 누락
-    omitted-skill: '두 번 누락: {skill}'
+    untaught-test: '테스트 준비: {skill}'
+    missed-drills: 지난번에 놓침
   dayPartlyDone: '오늘 완료: {list}.'
   dayUnsolved: '미해결: {list}.'
-  examOn: '{weekday} 시험'
+  examOn: '{weekday} 모의'
   newDate: 새 시험 날짜 정하기
   examPassed: 시험 날짜가 지났습니다
 
@@ -814,8 +817,8 @@ sentences:
   fewMinutes: '{minutes}분을 요청했지만 조건에 맞는 랩은 {filled}분 분량뿐입니다.'
   noGeneratedTasks: '{domains} 영역에는 생성형 문제가 없습니다.'
   noLabsForExam: '이 시험에 사용할 수 있는 랩이 없습니다.'
-  examInProgress: '이미 진행 중인 시험이 있습니다. 먼저 그 시험을 끝내세요.'
-  notInExam: '시험 중에는 사용할 수 없습니다. 먼저 시험을 끝내세요.'
+  examInProgress: '이미 진행 중인 시험이 있습니다. 먼저 그 시험을 끝내세요. 아직 풀지 않았다면 `cka-lab exam cancel`로 취소할 수 있습니다.'
+  notInExam: '시험 중에는 사용할 수 없습니다. 먼저 시험을 끝내세요. 아직 풀지 않았다면 `cka-lab exam cancel`로 취소할 수 있습니다.'
   examChanged: '다른 창에서 시험을 일시 정지했거나 끝냈습니다.'
   examPaused: '시험이 일시 정지되었습니다. 계속하려면 시험을 재개하세요.'
   timeIsUp: '시간이 끝났습니다. 결과를 보려면 시험을 끝내세요.'
@@ -1886,11 +1889,9 @@ estimate:
   range: '({low}~{high})'
   today: 오늘
   thisWeek: 이번 주
-  skills:
-    practiced:
-      other: '연습한 역량 (전체 {total}개)'
-    proven:
-      other: '검증된 역량 (전체 {total}개)'
+  practiced:
+    other: '연습한 역량 (전체 {total}개)'
+  proven: '{count}개 검증'
   howToPractice: 튜토리얼을 마치거나 랩을 해결하면 해당 역량이 "연습함"으로 표시됩니다. 테스트에서 만점을 받으면 검증됩니다.
   howToProve: 테스트에서 만점을 받으면 역량이 검증됩니다. 테스트나 시험 문제 10개를 풀면 예상 점수가 나옵니다.
   needsTasks: '예상 점수에 필요한 {needed}문제 중 {count}문제'

@@ -197,13 +197,14 @@ drills:
         namespace: __SPACE__
         name: __NAME__
         conditions:
-          - {that: 'quantity(object.spec.hard.pods) == quantity("__PODS__")', expect: a quota of __PODS__ Pods, found: 'object.spec.?hard.?pods.orValue("none")'}
+          - {that: 'quantity(object.spec.hard[?"pods"].orValue(object.spec.hard[?"count/pods"].orValue("0"))) == quantity("__PODS__")', expect: a quota of __PODS__ Pods, found: 'object.spec.?hard.?pods.orValue(object.spec.?hard[?"count/pods"].orValue("none"))'}
           - {that: 'quantity(object.spec.hard[?"requests.cpu"].orValue(object.spec.hard[?"cpu"].orValue("0"))) == quantity("2")', expect: a quota of 2 CPUs for requests, found: 'object.spec.?hard[?"requests.cpu"].orValue(object.spec.?hard.?cpu.orValue("none"))'}
           - {that: 'quantity(object.spec.hard[?"requests.memory"].orValue(object.spec.hard[?"memory"].orValue("0"))) == quantity("4Gi")', expect: a quota of 4Gi memory for requests, found: 'object.spec.?hard[?"requests.memory"].orValue(object.spec.?hard.?memory.orValue("none"))'}
     solution:
       - kubectl create quota __NAME__ -n __SPACE__ --hard=pods=__PODS__,requests.cpu=2,requests.memory=4Gi
     also:
       - ['kubectl create quota __NAME__ -n __SPACE__ --hard=cpu=2,memory=4Gi,pods=__PODS__']
+      - ['kubectl create quota __NAME__ -n __SPACE__ --hard=cpu=2,memory=4Gi,count/pods=__PODS__']
     wrong:
       - ['kubectl create quota __NAME__ -n __SPACE__ --hard=pods=__PODS__,limits.cpu=2,limits.memory=4Gi']
   - id: dr-pdb

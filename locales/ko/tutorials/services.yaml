@@ -50,7 +50,7 @@ steps:
       endpoints`의 API는 사용 중단되었습니다.
   slices:
     title: 엔드포인트슬라이스 나열하기
-    text: 엔드포인트슬라이스를 나열하고 `menu` 서비스의 것을 찾으세요.
+    text: 엔드포인트슬라이스(EndpointSlice)를 나열하고 `menu` 서비스의 것을 찾으세요.
     hints: >-
       `kubectl get`에 `endpointslices` 타입을 지정하세요.
     explanation: >-

@@ -10,6 +10,8 @@ import {
   findSkillTest,
   formatDay,
   isProven,
+  isTakingCourse,
+  listAvailableTutorials,
   listRecurringSlips,
   listSkillChanges,
   type PlanItem,
@@ -71,6 +73,15 @@ export class ProgressSnapshot {
 
   get today(): number {
     return this.model.today;
+  }
+
+  /** The number of a beginner's next tutorial. Undefined after the last one, and for other users. */
+  get coursePosition(): { n: number; of: number } | undefined {
+    const { model } = this;
+    const tutorials = listAvailableTutorials(model.sources);
+    const finished = tutorials.filter(({ id }) => model.tutorialResults.some((result) => result.id === id));
+
+    return isTakingCourse(model) ? { n: finished.length + 1, of: tutorials.length } : undefined;
   }
 
   get isAfterExam(): boolean {

@@ -53,7 +53,7 @@ describe('an exam', () => {
     );
     for (const command of ['check', 'hint', 'solution', 'cluster new']) {
       expect(type(`cka-lab ${command}`)).toBe(
-        '2> cka-lab: An exam is in progress, so this command is not available. Run `cka-lab exam status` to view the exam, or `cka-lab exam finish` to finish it.\n=> 1\n',
+        '2> cka-lab: An exam is in progress, so this command is not available. Run `cka-lab exam status` to view the exam, `cka-lab exam finish` to finish it, or `cka-lab exam cancel` if you have not begun.\n=> 1\n',
       );
     }
     expect(type('cka-lab exam pause')).toBe(

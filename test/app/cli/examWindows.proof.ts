@@ -4,6 +4,7 @@ import { mkdtempSync, renameSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { DatabaseFile } from '#app/store/databaseFile.ts';
 import { findRealProgram } from '../../realPrograms.ts';
 import { node, programs } from '../../shipped/package.ts';
 import { pty, start } from '../ui/ptyApp.ts';
@@ -47,13 +48,47 @@ function startExam(exam = 'random --domain storage --tasks 2') {
     return window;
   };
   const [first = '', second = ''] = cli(`exam start ${exam} --seed 1`).match(/cka\d{4}(?= )/g) ?? [];
-  return { cli, open, logIn, skipTo, first, second };
+  return { home, cli, open, logIn, skipTo, first, second };
 }
 
 const question = (task: number, command: string): string =>
   `Only one task's cluster can run at a time. Connect to the cluster of task ${task}? This stops "${command}" in another window. Unsaved edits are lost. [y/N]`;
 
 describe.runIf(pty && process.platform !== 'win32')('an exam on the command line', () => {
+  it('asks before it finishes with time left, also after every task was read and during a pause', async () => {
+    const { cli, open } = startExam('random --domain storage --tasks 2 --practice');
+    expect(cli('exam next')).toMatch(/^Task 1 of 2/);
+    expect(cli('exam next')).toMatch(/^Task 2 of 2/);
+    expect(cli('exam next')).toContain('This is the last task.');
+    expect(cli('exam answer')).toBe('Task 2 is marked as answered.\n');
+
+    for (const line of ['exam status', 'exam pause']) {
+      cli(line);
+      const window = open('exam finish');
+      await window.shows(' left. Finish the exam? [y/N]');
+      window.child.write('n\r');
+      expect(await window.exit(), line).toBe(1);
+    }
+    expect(cli('exam cancel')).toBe(
+      'The exam was canceled without a result. Its tasks stay new, except for the 2 tasks that you opened.\n',
+    );
+  });
+
+  it('connects the displayed task at once while a server is running', async () => {
+    const { cli, open, home } = startExam();
+    const readConnected = () => new DatabaseFile(join(home, 'lab'), 'exam').read()?.current;
+    cli('exam task 1');
+    const server = open('serve --port 0');
+    await server.see('is listening');
+    cli('exam task 2');
+    expect(readConnected()).toBe(2);
+
+    server.child.kill('SIGKILL');
+    await server.exit();
+    cli('exam task 1');
+    expect(readConnected()).toBe(2);
+  });
+
   it('keeps logins, and asks before it stops the command of another window', async () => {
     const { cli, open, logIn, first, second } = startExam();
     const one = await logIn(first);

@@ -169,6 +169,7 @@ function reportOf(labs: readonly Lab[]): ExamReport {
       minutes,
       time: 65_000 * (index + 1),
       opened: index < 2,
+      attempted: index < 2,
       flagged: index === 1,
       answered: index === 0,
       seen: false,

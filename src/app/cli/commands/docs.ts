@@ -25,7 +25,7 @@ export const docs: AddCommand = (program) => {
     .argument('[words...]', 'a page ID or search terms')
     .option('--json', 'print the matching pages as JSON, best match first')
     .action((words: string[], { json }: { json?: boolean }) => {
-      const { pages, exam, progress } = openSession();
+      const { pages, exam, progress, reviews } = openSession();
       const query = words.join(' ');
       const found = pages.search(query);
       const style = detectOutputStyle();
@@ -33,6 +33,7 @@ export const docs: AddCommand = (program) => {
       const selected = named ?? pickUnambiguousPage(found);
       const shown = json ? (named ? [named] : found) : query !== '' && selected ? [selected] : [];
       exam.recordPages(shown.map(({ page }) => page.id));
+      reviews.recordDocsVisit();
       if (named && !exam.isRunning) progress.recordPageRead(named.page.id);
       if (json) writeOut(toJson(shown.map(pageFields)));
       else if (query === '') writeOut(formatPageList(pages.all(), style));

@@ -5,7 +5,7 @@ import type { TextStyle } from './textStyle.ts';
 import { widthOf } from './width.ts';
 
 /** From the best place to break a word that is longer than a row to the worst. */
-const breakPatterns = [/(?<=,)(?=\s*["{[])/, /(?<= )/, /(?<=[,:}\]])/, /(?<=[/=.])/, /(?<=-)/, /(?:)/u];
+const breakPatterns = [/(?<=,)(?=\s*["{[])/, /(?<= )(?!>)/, /(?<=[,:}\]])/, /(?<=[/=.])/, /(?<=-)/, /(?:)/u];
 
 /** Splits a word into pieces that fit. */
 function splitWord(word: string, width: number, level = 0): string[] {
@@ -14,13 +14,17 @@ function splitWord(word: string, width: number, level = 0): string[] {
   return word.split(pattern).flatMap((piece) => splitWord(piece, width, level + 1));
 }
 
-/** Keeps a flag with its value, and a pipe with its command, if they fit in one row. */
+/**
+ * Keeps a flag with its value, and a pipe with its command, if they fit in one row. A redirection stays with the word before it,
+ * because a row that starts with `>` looks like the shell's continuation prompt.
+ */
 function groupWords(words: readonly string[], width: number): string[] {
   const groups: string[] = [];
   for (const word of words) {
     const last = groups.at(-1) ?? '';
-    const isPair = /^(--?\w[\w-]*|[|>]+|&&)$/.test(last) && !word.startsWith('-');
-    if (isPair && widthOf(`${last} ${word}`) <= width) groups[groups.length - 1] = `${last} ${word}`;
+    const isPair = /^(--?\w[\w-]*|\|+|&&)$| >+$/.test(last) && !word.startsWith('-');
+    const isRedirection = last !== '' && word.startsWith('>');
+    if (isRedirection || (isPair && widthOf(`${last} ${word}`) <= width)) groups[groups.length - 1] = `${last} ${word}`;
     else groups.push(word);
   }
   return groups;

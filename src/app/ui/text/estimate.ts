@@ -1,6 +1,8 @@
 // Renders where the user stands: one large number, the remaining days, and the trend of the estimate.
 
 import {
+  isProven,
+  levelOf,
   minEstimateTasks,
   parseDay,
   passMark,
@@ -14,7 +16,7 @@ import { type DayStrip, renderDayStrip } from './dayStrip.ts';
 import { markOfPoints, renderMark } from './glyphs.ts';
 import { nameVerdict } from './readiness.ts';
 import { renderDifference, renderEstimateScale, renderFigure } from './scales.ts';
-import { countProgress, formatShortName, listGained } from './skillMap.ts';
+import { countProgress, formatShortName } from './skillMap.ts';
 import { type TextStyle, wrapText } from './textStyle.ts';
 import { alignLeftRight, widthOf } from './width.ts';
 
@@ -30,6 +32,7 @@ export interface Standing {
   evidence: ReturnType<ProgressSnapshot['listEvidence']>;
   /** With their states before today. */
   skills: readonly SkillChange[];
+  course?: ProgressSnapshot['coursePosition'];
   /** Set in the last two weeks. */
   strip?: DayStrip | undefined;
   /** The estimate of a week ago. */
@@ -48,13 +51,13 @@ const renderMarks = ({ evidence }: Standing, { theme, width }: TextStyle): strin
     .map(({ score }) => (score === undefined ? theme.quiet('-') : renderMark(markOfPoints(100 * score), theme)))
     .join(' ');
 
-const needsTasks = ({ evidence, readiness }: Standing, gained: readonly SkillChange[]): boolean =>
-  evidence.length > 0 && (readiness.low !== null || gained.length === 0);
+const needsTasks = ({ evidence, readiness, course }: Standing, gained: readonly SkillChange[]): boolean =>
+  !course && evidence.length > 0 && (readiness.low !== null || gained.length === 0);
 
-/** What the estimate still needs, or else the skills that the user has gained. */
+/** What the estimate still needs, or else the skills that the user has gained and a beginner's place in the course. */
 function describeStart(standing: Standing, gained: readonly SkillChange[], style: TextStyle): string[] {
   const { theme, translations, width } = style;
-  const { readiness, evidence, skills } = standing;
+  const { readiness, evidence, skills, course } = standing;
   const { low, high, missing } = readiness;
   if (needsTasks(standing, gained)) {
     const [domain] = missing.flatMap((gap) => (gap.kind === 'domains' ? gap.domains : []));
@@ -68,6 +71,11 @@ function describeStart(standing: Standing, gained: readonly SkillChange[], style
       `${renderMarks(standing, { ...style, width: width - widthOf(need) - 2 })}  ${theme.quiet(need)}`,
     ];
   }
+  const position =
+    course && countProgress(skills).count > 0
+      ? [theme.quiet(translations.format('result.tutorialPosition', course))]
+      : [];
+  if (gained.length === 0 && position.length > 0) return position;
   if (gained.length === 0)
     return wrapText(
       translations.format(`estimate.${countProgress(skills).count > 0 ? 'howToProve' : 'howToPractice'}`),
@@ -78,10 +86,10 @@ function describeStart(standing: Standing, gained: readonly SkillChange[], style
     const shown = names.slice(0, names.length - count).join(' · ');
     return wrapText(count === 0 ? shown : translations.format('result.andMore', { names: shown, count }), width);
   });
-  return forms.find(({ length }) => length <= 2) ?? [];
+  return [...(forms.find(({ length }) => length + position.length <= 2) ?? []), ...position];
 }
 
-/** Counts skills until the estimate has enough tasks. */
+/** Counts the practiced skills until the estimate has enough tasks. They include the proven ones, so a success never lowers them. */
 export function renderStanding(standing: Standing, style: TextStyle): string[] {
   const { theme, translations } = style;
   const { readiness, skills, before = null } = standing;
@@ -97,17 +105,20 @@ export function renderStanding(standing: Standing, style: TextStyle): string[] {
       ? ''
       : `   ${renderDifference(points, theme)} ${theme.quiet(translations.format(`estimate.${period}`))}`;
   if (verdict === 'early' || expected === null || low === null || high === null) {
-    const { level, count, total } = countProgress(skills);
-    const gained = listGained(skills, level);
+    const practiced = skills.filter(({ state }) => levelOf(state) !== 'new');
+    const count = practiced.length;
+    const gained = practiced.filter((skill) => levelOf(skill.before) === 'new');
+    const proven = skills.filter(isProven).length;
     const title =
-      theme.strong(translations.format(`estimate.skills.${level}`, { count, total })) +
-      formatGain(gained.length, 'today');
+      theme.strong(translations.format('estimate.practiced', { count, total: skills.length })) +
+      formatGain(gained.length, 'today') +
+      (proven > 0 ? theme.quiet(` · ${translations.format('estimate.proven', { count: proven })}`) : '');
     const start = describeStart(standing, gained, beside);
     const lines = [
       title,
       ...days,
       ...(days.length > 0 && start.length > 1
-        ? start.filter((_, i) => i === 1 && needsTasks(standing, gained))
+        ? start.filter((_, i) => i === 1 && (standing.course !== undefined || needsTasks(standing, gained)))
         : start),
     ];
     return renderFigure({ value: count, lines }, style);

@@ -19,8 +19,8 @@ export const shortestSolution = (script: string): string[] =>
 export const countKeystrokes = (lines: readonly string[]): number =>
   lines.reduce((sum, line) => sum + line.length + 1, 0);
 
-/** Splits at spaces, quotes and `=`, so that `--image nginx` and `--image="nginx"` have the same words. */
-const wordPattern = /[^\s='"]+/g;
+/** Splits at spaces, quotes and `=`, so that `--image nginx` and `--image="nginx"` have the same words, as do `-n a` and `-na`. */
+const wordPattern = /(?<=^|\s)-[no](?=[a-z])|[^\s='"]+/g;
 
 const isFieldPath = (word: string): boolean => /(^|[{:])\.\w/.test(word);
 

@@ -147,7 +147,7 @@ function listShownManifests(tutorial: Tutorial, { solution, edit }: TutorialStep
 }
 
 /** The study model is rebuilt for every screen. */
-const lessons = new WeakMap<Tutorial, string[]>();
+const lessons = new WeakMap<Tutorial | Lab, string[]>();
 
 function listTaught(tutorial: Tutorial): string[] {
   const known = lessons.get(tutorial);
@@ -167,13 +167,27 @@ function listTaught(tutorial: Tutorial): string[] {
   return taught;
 }
 
+/** A solved lab has taught what it needs. */
+function listPracticed(lab: Lab): string[] {
+  const known = lessons.get(lab);
+  if (known) return known;
+
+  const practiced = [
+    ...extractSyntax(withoutScripting(lab.solution)),
+    ...extractTerms(lab.task),
+    ...withFragments(extractFields(selectChanges(lab.solution)).map(({ name }) => name)),
+  ];
+  lessons.set(lab, practiced);
+  return practiced;
+}
+
 type Setup = Pick<Lab, 'files' | 'prepare'>;
 
 export class Syllabus {
   private readonly taught: ReadonlySet<string>;
 
-  constructor(tutorials: readonly Tutorial[]) {
-    this.taught = new Set(tutorials.flatMap(listTaught));
+  constructor(tutorials: readonly Tutorial[], solvedLabs: readonly Lab[] = []) {
+    this.taught = new Set([...tutorials.flatMap(listTaught), ...solvedLabs.flatMap(listPracticed)]);
   }
 
   private listNew(needed: readonly string[]): string[] {

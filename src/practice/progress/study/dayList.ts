@@ -2,33 +2,32 @@
 import { domainWeights, type LabOutline, parseIncidentId, type Tutorial } from '../../labs/index.ts';
 import { isSameItem } from './dayOrder.ts';
 import { checkPlannedRound, type DoneItem, listDoneItems } from './doneItems.ts';
-import { planFinalCheck } from './finalChecks.ts';
+import { listSkippedRounds, planMissedRound, planRotation, planTutorialRound, rankGroupRounds } from './drillRounds.ts';
+import { planFinalCheckAfterExam } from './finalChecks.ts';
 import { listFirstTests } from './firstTests.ts';
-import { findLabForSkill, isLabReason, LabPicker, type LabRecommendation } from './labPicker.ts';
+import { isLabReason, LabPicker, type LabRecommendation } from './labPicker.ts';
 import type { MockExam } from './mockExams.ts';
 import type { StudyModel } from './model.ts';
 import {
   findBeginnerSyllabus,
   isPending,
+  isTakingCourse,
   listNeededTutorials,
   type PlanItem,
-  planDrillRound,
   planExamTechnique,
   planIncident,
-  planLookupDrill,
   planSmallerSteps,
-  planSprint,
   planTutorial,
-  planTutorialDrills,
 } from './planItems.ts';
 import { sumOf } from './practiceLevel.ts';
 import { explain, nameSkill, type PlanExplanation } from './reasons.ts';
 import { listLackingDomains, minEstimateTasks, placementTest } from './requirements.ts';
 import { listCopiedLabs } from './setbacks.ts';
-import { listOmittedSkills, planCarelessLosses, planSlipPractice } from './slipPractice.ts';
+import { planCarelessLosses, planSlipPractice } from './slipPractice.ts';
 import { listRecurringSlips } from './slips.ts';
 import type { TaskOutline } from './sources.ts';
 import { sprintRound } from './sprints.ts';
+import { listUnmetGroups } from './standings.ts';
 import { explainDueTest, findTest, findTestInDomain, rankSkillsForTest } from './tests.ts';
 
 /** The share of a day that tests can take while the core path has new labs, and afterward. */
@@ -40,6 +39,9 @@ const lastWeeksShare = { labs: 1 / 2, estimate: 3 / 2 };
 /** The search for a test that fits in the rest of a day ends below these minutes, and after this many longer tests. */
 const shortestTest = 3;
 const maxLongTests = 4;
+
+/** The shares of a day up to which groups with new drills are added, and that one round can take. */
+const drillShare = { newGroups: 1 / 6, round: 1 / 2, review: 1 / 6 };
 
 const isPractice = ({ kind }: PlanItem): boolean => kind === 'lab' || kind === 'incident';
 
@@ -55,9 +57,9 @@ export class DayList {
     private readonly model: StudyModel,
     private readonly minutes: number,
     /** The drills that were planned earlier today. They stay on the list until enough of them are solved. */
-    private readonly earlierRound: PlanItem | undefined,
+    private readonly earlierRounds: readonly PlanItem[],
   ) {
-    this.done = listDoneItems(model, earlierRound);
+    this.done = listDoneItems(model, earlierRounds);
     this.items = this.done.map(({ item }) => item);
     this.picker = new LabPicker(model, minutes);
     const repeated = model.drillResults.filter(({ at, isRepeat }) => isRepeat && at >= model.dayStart);
@@ -121,7 +123,7 @@ export class DayList {
     const domains = listLackingDomains(model);
     if (domains.length === 0) return;
     const syllabus = findBeginnerSyllabus(model);
-    const isBeginner = syllabus !== undefined;
+    const isBeginner = isTakingCourse(model);
     const isLearned = (id: string): boolean =>
       model.tutorialResults.some(({ skills, at }) => skills.includes(id) && at < model.dayStart);
     const accepts = ({ skills = [] }: TaskOutline): boolean => !isBeginner || skills.every(isLearned);
@@ -131,7 +133,7 @@ export class DayList {
     let count = 0;
     for (const domain of domains) {
       if (isBeginner && count > 0) return;
-      const task = findTestInDomain(model, domain, { accepts, syllabus }, skills);
+      const task = findTestInDomain(model, domain, { accepts, syllabus, isAfterCourse: !isBeginner }, skills);
       if (!task || model.history.isRecent(task, model.dayStart) || (count > 0 && !this.fits(task))) continue;
       const skill = model.skills.get(task.skills?.[0] ?? '');
       this.addTask(task, 'test', explain({ kind: 'missing-domain', domain, ...(skill && nameSkill(skill)) }));
@@ -192,13 +194,18 @@ export class DayList {
     for (const item of items.filter(accepts)) this.addExercise(item);
   }
 
-  /** Adds the exercises for the slips that have cost points, and a lab for each skill that was left out twice. */
+  /** Adds the exercises for the slips that have cost points. */
   addCarelessLosses(): void {
-    const { model } = this;
-    for (const item of planCarelessLosses(model)) this.addExercise(item);
-    for (const skill of listOmittedSkills(model)) {
-      const lab = findLabForSkill(model, skill.id);
-      if (lab) this.addTask(lab, 'retry', explain({ kind: 'omitted-skill', ...nameSkill(skill) }));
+    for (const item of planCarelessLosses(this.model)) this.addExercise(item);
+  }
+
+  /** Adds the tasks with an undone item as labs, and the first of them even if it is longer than the time that is left. */
+  addUndoneTasks(): void {
+    const { picker } = this;
+    for (let choice = picker.pickUndoneTask(); choice; choice = picker.pickUndoneTask()) {
+      const count = this.items.length;
+      if (this.minutesLeft > 0) this.addTask(choice.lab, choice.reason, choice);
+      if (this.items.length === count) return;
     }
   }
 
@@ -207,10 +214,11 @@ export class DayList {
     this.addExercise({ kind: 'drill', id, title, minutes, reason: 'speed', ...explain({ kind: 'warm-up' }) });
   }
 
-  /** Call last: the page must not take the place of practice. */
-  addExamTechnique(daysLeft: number | null): void {
-    const item = planExamTechnique(this.model, daysLeft);
-    if (item) this.items.push(item);
+  /** Call last, so that the page takes no time from practice. It still precedes today's mock exam. */
+  addExamTechnique(daysLeft: number | null, isMockExamNear: boolean): void {
+    const item = planExamTechnique(this.model, daysLeft, isMockExamNear);
+    const exam = this.items.findIndex(({ cause }) => cause.kind === 'mock-exam');
+    if (item) this.items.splice(exam < 0 ? this.items.length : exam, 0, item);
   }
 
   addCopiedLabs(): void {
@@ -232,18 +240,20 @@ export class DayList {
     if (stuck) this.items.push(...planSmallerSteps(this.model, stuck).filter((item) => !this.has(item)));
   }
 
-  /** A beginner spends up to two thirds of the day on tutorials. Other users get at most one. */
+  /** A beginner spends up to two thirds of the day on tutorials. Other users get at most one. Each is followed by its round. */
   addTutorials(tutorials: readonly Tutorial[]): void {
     const { model } = this;
     const isBeginner = model.progress.goal?.experience === 'new';
     for (const tutorial of tutorials) {
       const used = this.minutesOf('tutorial');
+      const round = planTutorialRound(model, tutorial);
       const fits =
-        tutorial.minutes <= this.minutesLeft ||
-        this.items.every(({ cause }) => isBeginner && /^(copied-lab|missing-domain)$/.test(cause.kind));
+        tutorial.minutes + round.minutes <= this.minutesLeft ||
+        (isBeginner && this.items.every((item) => isPending(item) && item.kind !== 'tutorial' && item.kind !== 'exam'));
       const isInShare = used === 0 || (isBeginner && used + tutorial.minutes <= (this.minutes * 2) / 3);
       if (!fits || !isInShare) break;
       this.items.push(planTutorial(tutorial));
+      this.addRound(round);
     }
     this.keepToCourse();
   }
@@ -260,23 +270,51 @@ export class DayList {
     this.picker.keepTo(this.course.length > 0 ? this.course : tutorials.slice(0, 1));
   }
 
-  addDrillRound(): void {
-    const { model, earlierRound } = this;
-    const isReplaceable = !earlierRound || earlierRound.reason === 'smaller';
-    if (this.items.some(({ kind, id }) => kind === 'drill' && (isReplaceable || id === earlierRound.id))) return;
-    const chooseRound = (): PlanItem | undefined =>
-      this.course
-        ? planTutorialDrills(model, this.course)
-        : (planLookupDrill(model) ??
-          planSprint(model) ??
-          planDrillRound(model, Math.min(this.minutes / 3, this.minutesLeft)));
-    const kept = earlierRound && checkPlannedRound(model, earlierRound);
-    const isStarted = kept?.cause.kind === 'unfinished-drills';
-    const finalCheck = isStarted || this.course ? undefined : planFinalCheck(model);
-    const round = finalCheck && !this.has(finalCheck) ? finalCheck : (kept ?? chooseRound());
-    if (!round || (round.minutes > this.minutesLeft && !isStarted)) return;
-    this.items.push(round);
+  private addRound(round: PlanItem | undefined): void {
+    if (!round || this.has(round)) return;
+
+    this.items.push(checkPlannedRound(this.model, round));
     if (round.reason === 'due') this.picker.countMinutes(round.minutes, true);
+  }
+
+  private fitsRound(round: PlanItem): boolean {
+    const share = round.reason === 'due' ? drillShare.review : drillShare.round;
+    return !this.has(round) && round.minutes <= Math.min(this.minutesLeft, this.minutes * share);
+  }
+
+  /** A whole group would have drills that a beginner has not been taught, so their round has no limit. */
+  addMissedDrills(): void {
+    const maxMinutes = isTakingCourse(this.model) ? Number.POSITIVE_INFINITY : this.minutes * drillShare.round;
+    if (this.minutesLeft > 0) this.addRound(planMissedRound(this.model, maxMinutes));
+  }
+
+  /** Adds the round whose turn it is. During the course, it is that of an earlier tutorial which the user has passed over. */
+  addDrillRound(): void {
+    const { model, course } = this;
+    const fits = (round: PlanItem | undefined): boolean => round !== undefined && this.fitsRound(round);
+    for (const round of this.earlierRounds)
+      if (checkPlannedRound(model, round).cause.kind === 'unfinished-drills') this.addRound(round);
+    if (this.items.some((item) => item.kind === 'drill' && (item.reason === 'smaller' || !isPending(item)))) return;
+
+    if (course) this.addRound(listSkippedRounds(model, course).find(fits));
+    else
+      this.addRound([planFinalCheckAfterExam(model)].find(fits) ?? planRotation(model, rankGroupRounds(model), fits));
+  }
+
+  /** Adds groups with new drills up to their share of the day, and more if the unmet ones would not fit in the remaining days. */
+  addNewGroups(practiceDays = Number.POSITIVE_INFINITY): void {
+    const { model } = this;
+    if (this.course) return;
+
+    const unmet: ReadonlySet<string> = listUnmetGroups(model.sources, model.progress);
+    const isBehind = (): boolean =>
+      this.items.filter(({ kind, id }) => kind === 'drill' && unmet.has(id)).length <
+      Math.round(unmet.size / practiceDays);
+    for (const round of rankGroupRounds(model).filter(({ cause }) => cause.kind === 'new-drills')) {
+      const isWanted =
+        this.minutesOf('drill') < this.minutes * drillShare.newGroups || (unmet.has(round.id) && isBehind());
+      if (isWanted && this.fitsRound(round)) this.addRound(round);
+    }
   }
 
   addEasierLab(): void {
@@ -288,26 +326,35 @@ export class DayList {
   /** Adds what remains of the earlier list. */
   keep(earlier: readonly PlanItem[]): void {
     for (const item of earlier.filter((one) => isPending(one) && !this.has(one)))
-      this.items.push(item === this.earlierRound ? checkPlannedRound(this.model, item) : item);
+      this.items.push(this.earlierRounds.includes(item) ? checkPlannedRound(this.model, item) : item);
     this.keepToCourse();
   }
 
-  /** Adds the tests that are due. They precede the labs, which could give their answers away. */
+  /**
+   * Adds the tests that are due. They precede the labs, which could give their answers away. If a beginner's test
+   * needs something that has not been taught, its task is a lab instead.
+   */
   addDueTests(): void {
     const { model, picker } = this;
     if (this.course) return;
     const limit = this.minutes * (picker.isOnPath ? maxTestShare.onPath : maxTestShare.afterward);
+    const syllabus = findBeginnerSyllabus(model);
+    const minutesWithoutTests = this.minutesLeft + this.minutesOf('test');
+    const countUsed = (): number => minutesWithoutTests - this.minutesLeft;
     const tested = new Set<string>();
     const accepts = ({ skills = [] }: TaskOutline): boolean => !skills.some((id) => tested.has(id));
     for (const skill of rankSkillsForTest(model)) {
       const explanation = explainDueTest(model, skill);
-      if (!explanation || this.minutesOf('test') >= limit) return;
+      if (!explanation || countUsed() >= limit) return;
       if (tested.has(skill.id) || picker.stuck.some((stuck) => stuck.skill === skill)) continue;
-      const task = findTest(model, { skill: skill.id, accepts });
-      if (!task) continue;
-      if (!this.fits(task) || (tested.size > 0 && this.minutesOf('test') + model.minutesFor(task.minutes) / 2 > limit))
-        return;
-      this.addTask(task, 'test', explanation);
+
+      const test = findTest(model, { skill: skill.id, accepts, syllabus, isAfterCourse: true });
+      const task = test ?? (syllabus && findTest(model, { skill: skill.id, accepts }));
+      if (!task || (!test && model.history.isRecent(task, model.dayStart))) continue;
+      if (!this.fits(task) || (tested.size > 0 && countUsed() + model.minutesFor(task.minutes) / 2 > limit)) return;
+
+      if (test) this.addTask(task, 'test', explanation);
+      else this.addTask(task, 'new', explain({ kind: 'untaught-test', ...nameSkill(skill) }));
       for (const id of task.skills ?? []) tested.add(id);
     }
   }

@@ -4,6 +4,7 @@ import { formatGeneratedId, parseGeneratedId } from '../../families/id.ts';
 import { type Drill, drillGroups, parseIncidentId, worksOffline } from '../../labs/index.ts';
 import { parseSlipRound, slipDescriptions } from '../../labs/slips.ts';
 import type { DrillRun } from '../index.ts';
+import { listMissedDrills, missedRound } from './drillRounds.ts';
 import { finalCheckItem } from './finalChecks.ts';
 import type { StudyModel } from './model.ts';
 import { type PlanItem, pageMinutes } from './planItems.ts';
@@ -38,8 +39,11 @@ function classifyResult({ progress: { opened } }: StudyModel, task: ScoredTask):
   return { kind: opened?.lab === task.id && opened.solvedAt === undefined ? 'in-progress' : 'unsolved' };
 }
 
-/** `name` is a drill, a group, or `tutorial-ID`. */
-function listDrillsOfRound({ sources }: StudyModel, name: string): Drill[] {
+/** `name` is a drill, a group, `missed`, or `tutorial-ID`. */
+function listDrillsOfRound(model: StudyModel, name: string): Drill[] {
+  if (name === missedRound.id) return listMissedDrills(model).map(({ drill }) => drill);
+
+  const { sources } = model;
   const ids = sources.tutorials().find(({ id }) => name === `tutorial-${id}`)?.drills ?? [name];
   return sources.drills().filter(({ id, group }) => ids.includes(id) || group === name);
 }
@@ -62,14 +66,16 @@ function measureRound(model: StudyModel, name: string): { runs: DrillRun[]; solv
 /** Returns a planned round that is not done. If the user has started it, its reason says how much is left. */
 export function checkPlannedRound(model: StudyModel, round: PlanItem): PlanItem {
   const { runs, solved, needed } = measureRound(model, round.id);
-  return runs.length === 0 ? round : { ...round, ...explain({ kind: 'unfinished-drills', solved, needed }) };
+  // Two rounds of a day can share a drill.
+  const isStarted = runs.some((run) => (run.round?.name ?? round.id) === round.id);
+  return !isStarted ? round : { ...round, ...explain({ kind: 'unfinished-drills', solved, needed }) };
 }
 
 function findRoundTitle({ sources }: StudyModel, name: string): string {
   const slip = parseSlipRound(name);
   if (slip) return slipDescriptions[slip].title;
   const titles = new Map([
-    ...Object.entries({ ...drillGroups, mixed: 'Mixed round', missed: 'Missed drills', sprint: sprintRound.title }),
+    ...Object.entries({ ...drillGroups, mixed: 'Mixed round', missed: missedRound.title, sprint: sprintRound.title }),
     ...sources.drills().map(({ id, title }) => [id, title] as const),
     ...sources.tutorials().map(({ id, title }) => [`tutorial-${id}`, title] as const),
     ...sources.skills().map(({ id, title }) => [`skill-${id}`, title] as const),
@@ -77,15 +83,18 @@ function findRoundTitle({ sources }: StudyModel, name: string): string {
   return titles.get(name) ?? name;
 }
 
-/** The planned round if it is done, and each other round in which the user has solved a drill. */
-function listDoneRounds(model: StudyModel, planned: PlanItem | undefined): DoneItem[] {
-  const isRound = planned && planned.id !== finalCheckItem.id;
-  const { runs = [], solved = 0, needed = 1 } = isRound ? measureRound(model, planned.id) : {};
+/** The planned rounds that are done, and each other round in which the user has solved a drill. */
+function listDoneRounds(model: StudyModel, planned: readonly PlanItem[]): DoneItem[] {
+  const rounds = planned
+    .filter(({ id }) => id !== finalCheckItem.id)
+    .map((item) => ({ item, ...measureRound(model, item.id) }));
   const pars = new Map(model.sources.drills().map(({ id, par }) => [id, par]));
   const nameOf = ({ round, drill }: DrillRun): string => round?.name ?? drill;
-  const isPlanned = (run: DrillRun): boolean => runs.includes(run) && [planned?.id, 'missed'].includes(nameOf(run));
+  const findPlanned = (run: DrillRun) =>
+    rounds.find(({ item }) => item.id === nameOf(run)) ??
+    rounds.find(({ runs }) => nameOf(run) === missedRound.id && runs.includes(run));
   const others = model.progress.drills.filter(
-    (run) => run.done && pars.has(run.drill) && model.wasDoneToday(run) && !isPlanned(run),
+    (run) => run.done && pars.has(run.drill) && model.wasDoneToday(run) && !findPlanned(run),
   );
   const sumMinutes = (own: readonly DrillRun[]): number =>
     Math.ceil(sumOf(own, ({ drill, time }) => Math.min(time / 1000, 2 * (pars.get(drill) ?? 0))) / 60);
@@ -94,8 +103,14 @@ function listDoneRounds(model: StudyModel, planned: PlanItem | undefined): DoneI
     const minutes = sumMinutes(own);
     return toDoneItem({ kind: 'drill', id, title: findRoundTitle(model, id), minutes }, own[0]?.at ?? 0);
   });
-  if (!planned || solved < needed) return unplanned;
-  return [{ ...toDoneItem(planned, runs[0]?.at ?? 0), worked: sumMinutes(runs.filter(isPlanned)) }, ...unplanned];
+  const finished = rounds
+    .filter(({ solved, needed }) => solved >= needed)
+    .map(({ item, runs }) => ({
+      ...toDoneItem(item, runs[0]?.at ?? 0),
+      worked: sumMinutes(runs.filter((run) => findPlanned(run)?.item === item)),
+    }));
+
+  return [...finished, ...unplanned];
 }
 
 /** Today's final checks are one item, which is done whatever their results. */
@@ -154,7 +169,7 @@ function listDoneTasks(model: StudyModel): DoneItem[] {
  * Oldest first. Planned items other than exams count with their planned time, so that the rest of the list does not
  * change as the user works through it.
  */
-export function listDoneItems(model: StudyModel, plannedRound: PlanItem | undefined): DoneItem[] {
+export function listDoneItems(model: StudyModel, plannedRounds: readonly PlanItem[]): DoneItem[] {
   const { sources, progress } = model;
   const tutorials = sources.tutorials().flatMap(({ id, title, minutes }) => {
     const result = model.tutorialResults.find((one) => one.id === id && model.wasDoneToday(one));
@@ -173,7 +188,7 @@ export function listDoneItems(model: StudyModel, plannedRound: PlanItem | undefi
         kind: listDecidedTasks(record).length === 0 ? 'abandoned' : 'done',
       });
     });
-  const drills = [...listDoneRounds(model, plannedRound), ...listDoneFinalChecks(model)];
+  const drills = [...listDoneRounds(model, plannedRounds), ...listDoneFinalChecks(model)];
   const all = [...tutorials, ...pages, ...exams, ...drills, ...listDoneTasks(model)];
   return all.sort((a, b) => a.at - b.at);
 }

@@ -1,6 +1,6 @@
 // When the plan offers a final check, and which task suits the user.
 import { rankFinalCheckTasks } from '../../families/finalChecks/cases.ts';
-import type { TaskRecord, UserProgress } from '../index.ts';
+import { type TaskRecord, type UserProgress, wasAttempted } from '../index.ts';
 import { maxBy } from './labPicker.ts';
 import type { StudyModel } from './model.ts';
 import type { PlanItem } from './planItems.ts';
@@ -38,14 +38,16 @@ function listExamSlips(model: StudyModel): TaskRecord[] {
   const exam = model.pastExams.at(-1);
   if (!exam || model.daysSince(exam.at) > daysAfterExam) return [];
   if (model.progress.finalChecks?.some(({ startedAt }) => startedAt >= exam.at)) return [];
-  return exam.tasks.filter((task) => isFinished(task) && task.points < 100 && !task.withdrawn);
+  return exam.tasks.filter((task) => wasAttempted(task) && isFinished(task) && task.points < 100 && !task.withdrawn);
 }
 
-/** After an exam with such slips, and on every fourth day. The days in between are for lookups and sprints. */
+export const planFinalCheckAfterExam = (model: StudyModel): PlanItem | undefined =>
+  listExamSlips(model).length > 0
+    ? { ...finalCheckItem, reason: 'speed', ...explain({ kind: 'exam-slips' }) }
+    : undefined;
+
 export function planFinalCheck(model: StudyModel): PlanItem | undefined {
   const item = { ...finalCheckItem, reason: 'speed' } as const;
-  if (listExamSlips(model).length > 0) return { ...item, ...explain({ kind: 'exam-slips' }) };
-  if (model.today % 4 !== 3) return undefined;
   const practiced = listTasks(model).filter(({ skills = [] }) => skills.every((id) => isPracticed(model, id)));
   return practiced.length >= minPracticedTasks ? { ...item, ...explain({ kind: 'final-check' }) } : undefined;
 }

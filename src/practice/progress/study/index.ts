@@ -30,7 +30,7 @@ export {
   type StudyPlan,
   wasListDone,
 } from './plan.ts';
-export { findExamMinutes, isPending, type PlanItem, targetOf } from './planItems.ts';
+export { findExamMinutes, isPending, isTakingCourse, type PlanItem, targetOf } from './planItems.ts';
 export { computeReadiness, type DomainReadiness, estimateScoreAt, type Readiness } from './readiness.ts';
 export { minEstimateTasks, passMark, placementTest, type ReadinessGap } from './requirements.ts';
 export { isFailure, isMiss } from './results.ts';
@@ -54,11 +54,25 @@ export {
   computeSpeed,
   type DrillStatistics,
   findSprintRecord,
+  isInaccurateSprint,
   isSprintDrill,
   listSprints,
   type SprintResult,
   sprintRound,
 } from './sprints.ts';
-export { computeDrillStanding, type DrillStanding, dueLabs, groupRunsByDrill, isLabDue } from './standings.ts';
+export {
+  computeDrillStanding,
+  type DrillStanding,
+  dueLabs,
+  findOpenMiss,
+  groupRunsByDrill,
+  isLabDue,
+} from './standings.ts';
 export { findTestInDomain, findUnseenIncident, shuffleSkills } from './tests.ts';
-export { explainMissingVim, listAvailableDrills, listBlockedDrills, listBlockedTutorials } from './vimLessons.ts';
+export {
+  explainMissingVim,
+  listAvailableDrills,
+  listAvailableTutorials,
+  listBlockedDrills,
+  listBlockedTutorials,
+} from './vimLessons.ts';

@@ -12,7 +12,6 @@ import {
 import { examDomains } from '../../labs/lab.ts';
 import { wasAttempted } from '../index.ts';
 import { listCoreLabs } from './corePath.ts';
-import { isCarelessLoss } from './losses.ts';
 import { grades } from './memory.ts';
 import { listHeldLabs } from './mockExams.ts';
 import type { StudyModel } from './model.ts';
@@ -104,15 +103,13 @@ export class LabPicker {
       this.countMinutes(model.minutesFor(target), kind === 'lab' && isRepeat === true);
     this.stuck = findStuckSkills(model);
     this.failed = [...model.labStandings].flatMap(([id, { last }]) => {
-      const task =
-        isFailure(last) && !isCarelessLoss(last) && last.at < model.dayStart ? model.findSameTask(id) : undefined;
+      const task = isFailure(last) && last.at < model.dayStart ? model.findSameTask(id) : undefined;
       return task && this.isAssignable(task) ? [task] : [];
     });
     this.isAfterExam = sinceExam.length === 0;
-    const isCareless = ({ id }: LabOutline): boolean =>
-      model.tasks.some((one) => one.id === id && one.startedAt === exam?.startedAt && isCarelessLoss(one));
+
     this.lostTasks = (exam && model.daysSince(exam.at) <= examFollowUpDays ? rankLostTasks(model, exam) : []).filter(
-      ({ lab }) => !sinceExam.some(({ id }) => id === lab.id) && this.isAssignable(lab) && !isCareless(lab),
+      ({ lab }) => !sinceExam.some(({ id }) => id === lab.id) && this.isAssignable(lab),
     );
   }
 
@@ -172,6 +169,19 @@ export class LabPicker {
       .sort((a, b) => b.points - a.points);
     const lab = failed.map(({ id }) => findLabForSkill(model, id)).find((one) => one && !this.isPicked(one));
     return lab && this.describeLab(lab);
+  }
+
+  /**
+   * The oldest task that has an undone item from a test or an exam, and that the user has not continued. After the first one, they
+   * must fit in the time for repetition.
+   */
+  pickUndoneTask(): LabRecommendation | undefined {
+    const { model } = this;
+    const lab = this.failed.find((one) => model.labStandings.get(one.id)?.last.loss && !this.isPicked(one));
+    if (!lab || (this.minutes.repeated > 0 && !this.canLead(lab))) return undefined;
+
+    const lost = this.lostTasks.find((one) => one.lab.id === lab.id);
+    return lost ? this.describeLostTask(lost) : this.describeLab(lab);
   }
 
   /** Call for every task on the list, including tests. */
@@ -284,12 +294,9 @@ export class LabPicker {
   private pickAhead(): LabRecommendation | undefined {
     const { model } = this;
     const dueOf = ({ id }: Lab): number => model.labStandings.get(id)?.due ?? 0;
-    const isExcused = ({ id }: Lab): boolean => {
-      const last = model.labStandings.get(id)?.last;
-      return last !== undefined && isCarelessLoss(last);
-    };
+
     const lab = maxBy(
-      this.labs.filter((one) => !this.isPicked(one) && !isExcused(one)),
+      this.labs.filter((one) => !this.isPicked(one)),
       (one) => -dueOf(one),
     );
     if (!lab) return undefined;

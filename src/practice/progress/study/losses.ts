@@ -8,8 +8,8 @@ export function describeLoss(
   slips: readonly SavedSlip[] = [],
 ): Pick<PracticeResult, 'loss'> {
   if (!lostSkills) return {};
-  // A mistake that was only not verified may still be a gap in knowledge.
-  const careless = slips.filter(({ kind }) => kind !== 'unverified');
+  // A failed command, or a mistake that was only not verified, may still be a gap in knowledge.
+  const careless = slips.filter(({ kind }) => kind !== 'unverified' && kind !== 'error');
   const isExplained = careless.reduce((sum, slip) => sum + slip.points, points) >= 100;
   return { loss: { skills: lostSkills, slips: isExplained ? careless.map(({ kind }): SlipKind => kind) : [] } };
 }
@@ -20,7 +20,7 @@ export const isCarelessLoss = ({ loss }: PracticeResult): boolean => Boolean(los
 export const countsAgainst = (result: PracticeResult, skill: string): boolean =>
   !result.loss || (result.loss.skills.includes(skill) && !isCarelessLoss(result));
 
-export const isOmissionOf = ({ loss }: PracticeResult, skill: string): boolean =>
+const isOmissionOf = ({ loss }: PracticeResult, skill: string): boolean =>
   loss?.slips.includes('omitted') === true && loss.skills.includes(skill);
 
 /** A skill that is not at fault has been practiced, because only full points prove it. An omitted item shows nothing. */

@@ -3,7 +3,7 @@ import { domains, isDomain, type LabOutline, parseIncidentId, type Syllabus } fr
 import { findLabForSkill } from './labPicker.ts';
 import type { StudyModel } from './model.ts';
 import { buildStudyPlan } from './plan.ts';
-import { findBeginnerSyllabus, isPending, type PlanItem } from './planItems.ts';
+import { findBeginnerSyllabus, isPending, isTakingCourse, type PlanItem } from './planItems.ts';
 import { listLackingDomains } from './requirements.ts';
 import { generatedTasksOf, isDrawn, type TaskOutline } from './sources.ts';
 import { findTest, findTestAmong, findTestInDomain, rankSkillsForTest, shuffleSkills } from './tests.ts';
@@ -11,11 +11,14 @@ import { listAvailableTutorials } from './vimLessons.ts';
 
 export type SkillStep = Pick<PlanItem, 'kind' | 'id' | 'title' | 'minutes'>;
 
-/** A task whose main skill it is, if there is one. A beginner gets only what the tutorials have covered. */
+/** A task whose main skill it is, if there is one. During the course, a beginner gets only what the tutorials have covered. */
 export function findSkillTest(model: StudyModel, skill: string): TaskOutline | undefined {
-  const search = { skill, prefersGenerated: true, syllabus: findBeginnerSyllabus(model) };
+  const isAfterCourse = !isTakingCourse(model);
+  const search = { skill, prefersGenerated: true, syllabus: findBeginnerSyllabus(model), isAfterCourse };
   const accepts = (task: TaskOutline): boolean => task.skills?.[0] === skill && !parseIncidentId(task.id);
-  return findTest(model, { ...search, accepts }) ?? findTest(model, search);
+  const taught = findTest(model, { ...search, accepts }) ?? findTest(model, search);
+
+  return taught ?? (isAfterCourse && search.syllabus ? findTest(model, { skill, prefersGenerated: true }) : undefined);
 }
 
 /** The exercise that takes a skill to its next state. A user with experience starts with a lab, not with the tutorial. */
@@ -68,7 +71,7 @@ export function resolveTestSubject(model: StudyModel, subject: string): string {
 
 function findRequestedTest(model: StudyModel, request: TestRequest, syllabus?: Syllabus): TaskOutline | undefined {
   const { subject, seed } = request;
-  const search = { seed, syllabus };
+  const search = { seed, syllabus, isAfterCourse: !isTakingCourse(model) };
   if (subject === undefined) {
     const [lacking] = seed === undefined ? listLackingDomains(model) : [];
     const ranked = seed === undefined ? rankSkillsForTest(model) : shuffleSkills(model, seed);

@@ -11,6 +11,7 @@ import { sumOf } from './practiceLevel.ts';
 import { placementTest } from './requirements.ts';
 import { computeTimeBudget, coversNewSkills, finalDays, findExamDay, formatDay, type TimeBudget } from './schedule.ts';
 import { findEndOfDay, type StudySources } from './sources.ts';
+import { listUnmetGroups } from './standings.ts';
 
 const defaultDailyMinutes = 45;
 /** What drills and labs take of a day that begins with tests, as measured with simulated learners. */
@@ -67,7 +68,10 @@ export function buildStudyCalendar(model: StudyModel): StudyCalendar {
   const testTime =
     sumOf(mockExams, (exam) => exam.minutes) / 2 +
     (isShortOfTime(calendar) ? time.available * Math.max(0, 1 - otherDailyMinutes / minutes) : 0);
-  return coversNewSkills(model, testTime) ? { ...calendar, time: { ...time, reachesEverySkill: true } } : calendar;
+  if (!coversNewSkills(model, testTime)) return calendar;
+
+  const mayOmitDrills = listUnmetGroups(model.sources, model.progress).size > 0;
+  return { ...calendar, time: { ...time, reachesEverySkill: true, ...(mayOmitDrills && { mayOmitDrills }) } };
 }
 
 /** In the last two weeks, a user with experience who cannot finish the core path starts with tests. */
@@ -82,22 +86,26 @@ function planTestsFirst(list: DayList): void {
   list.addTestsForEstimate();
   list.addCopiedLabs();
   list.addLabsForFailedSkills();
+  list.addUndoneTasks();
   list.addSmallerSteps();
   list.addDrillRound();
   const hasUntested = list.addFirstTests();
   list.addLabsForFailedSkills(1);
   if (hasUntested) return;
+  list.addNewGroups();
   list.addDueTests();
   list.addLabs();
 }
 
-function planCorePath(model: StudyModel, list: DayList, hasExam: boolean): void {
+function planCorePath(model: StudyModel, list: DayList, { time, minutes }: StudyCalendar, hasExam: boolean): void {
   list.addCopiedLabs();
   if (!hasExam && startsWithLab(model)) list.addFirstLab();
+  list.addUndoneTasks();
   list.addSmallerSteps();
   list.addTutorials(listNeededTutorials(model));
   list.addDrillRound();
   list.addEasierLab();
+  list.addNewGroups(time?.enough ? time.available / minutes : undefined);
   list.addDueTests();
   list.addLabs();
 }
@@ -115,10 +123,14 @@ function planDay(model: StudyModel, list: DayList, calendar: StudyCalendar): voi
   const needsPlacement = needsPlacementTest(model);
   if (mockExam) list.addMockExam(mockExam);
   else if (needsPlacement) list.addPlacementTest();
-  else list.addLackingTests();
+  list.addMissedDrills();
+  if (!mockExam && !needsPlacement) list.addLackingTests();
   if (isShortOfTime(calendar)) planTestsFirst(list);
-  else planCorePath(model, list, mockExam !== undefined || needsPlacement);
-  list.addExamTechnique(daysLeft);
+  else planCorePath(model, list, calendar, mockExam !== undefined || needsPlacement);
+  list.addExamTechnique(
+    daysLeft,
+    mockExams.some(({ date }) => date <= formatDay(model.today + 1)),
+  );
 }
 
 /** The list is fixed for the day. New items follow only a planned exam, and a requirement that was left out again. */
@@ -126,13 +138,13 @@ export function buildStudyPlan(model: StudyModel): StudyPlan {
   const calendar = buildStudyCalendar(model);
   const earlierModel = buildEarlierModel(model);
   const { items: earlier = [], extraMinutes: earlierExtra = 0 } = earlierModel ? buildStudyPlan(earlierModel) : {};
-  const findPending = (kind: PlanItem['kind']): PlanItem | undefined =>
-    earlier.find(
-      (item) => item.kind === kind && isPending(item) && !['slip-habit', 'omitted-items'].includes(item.cause.kind),
-    );
-  const list = new DayList(model, calendar.minutes, findPending('drill'));
+  const pending = earlier.filter(isPending);
+  const rounds = pending.filter(
+    ({ kind, cause }) => kind === 'drill' && !['slip-habit', 'omitted-items'].includes(cause.kind),
+  );
+  const list = new DayList(model, calendar.minutes, rounds);
   const hasNewExam = earlierModel?.progress.exams.length !== model.progress.exams.length;
-  const isKept = earlierModel !== undefined && !(hasNewExam && findPending('exam'));
+  const isKept = earlierModel !== undefined && !(hasNewExam && pending.some(({ kind }) => kind === 'exam'));
   const hasOmittedToday = model.tasks.some((task) => task.loss?.slips.includes('omitted') && model.wasDoneToday(task));
   if (isKept && hasOmittedToday) list.addSlipHabits(({ cause }) => cause.kind === 'omitted-items');
   if (isKept) list.keep(earlier);

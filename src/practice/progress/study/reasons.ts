@@ -20,12 +20,12 @@ type PlanCause =
   | { kind: 'failed-lab' | 'copied-lab' | 'due-lab'; daysAgo: number }
   | ({ kind: 'practiced-skill' | 'failed-skill' | 'due-skill'; daysAgo: number } & SkillName)
   | { kind: 'lost-points'; lost: number; weight: number }
-  | ({ kind: 'easier-lab' | 'smaller-page' | 'smaller-drill' | 'omitted-skill' } & SkillName)
+  | ({ kind: 'easier-lab' | 'smaller-page' | 'smaller-drill' | 'untaught-test' } & SkillName)
   | { kind: 'sprint-record'; record: number }
   | { kind: 'slip-habit'; slip: SlipKind }
   | { kind: 'tutorial'; summary: string }
   | { kind: 'early-review' | 'new-drills' | 'due-drills' | 'lookup-drill' | 'incident' | 'mock-exam' | 'placement' }
-  | { kind: 'final-check' | 'exam-slips' | 'check-in' | 'exam-technique' | 'warm-up' }
+  | { kind: 'final-check' | 'exam-slips' | 'check-in' | 'exam-technique' | 'warm-up' | 'missed-drills' }
   | { kind: 'omitted-items'; count: number }
   /** Today's round of drills, of which too few are solved. */
   | { kind: 'unfinished-drills'; solved: number; needed: number }
@@ -47,6 +47,7 @@ const fixedTexts = {
   'final-check': 'Verify a finished answer, as in the last minutes of the exam.',
   'exam-slips': 'Finished answers lost points in your last exam. Practice finding such mistakes.',
   'due-drills': 'These drills are due for review.',
+  'missed-drills': 'You missed these drills last time.',
   incident: 'As in the exam, you have to find the cause without knowing the topic.',
   'mock-exam': 'Take it in one sitting. Exams count most toward your estimate.',
   'check-in': 'Your exam is near. Go through the checklist for the check-in.',
@@ -73,8 +74,8 @@ function describeCause(cause: PlanCause): string {
       return `${slipDescriptions[cause.slip].title} is one of your slips. ${slipDescriptions[cause.slip].habit}`;
     case 'omitted-items':
       return `You left out ${cause.count} ${cause.count === 1 ? 'requirement' : 'requirements'}. Practice comparing an answer with its task.`;
-    case 'omitted-skill':
-      return `You left out a requirement on "${cause.title}" twice.`;
+    case 'untaught-test':
+      return `This lab teaches what a test of "${cause.title}" needs.`;
     case 'untested-skill':
       return `${describeDomain(cause)} The skill "${cause.title}" is untested.`;
     case 'weak-skill':

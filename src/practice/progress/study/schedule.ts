@@ -28,6 +28,8 @@ export interface TimeBudget {
   enough: boolean;
   /** Set in the final days if there is no time for the core path, but the plan still reaches every skill. */
   reachesEverySkill?: true;
+  /** Set with `reachesEverySkill` if the user has not met every group of drills. */
+  mayOmitDrills?: true;
   /** The number of labs on the core path that are not solved yet. */
   labs: number;
   /** The minutes for those labs, repetition, the remaining tutorials and tests. Mock exams have days of their own. */

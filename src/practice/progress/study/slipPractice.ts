@@ -2,12 +2,10 @@
 import { type Drill, parseIncidentId, worksOffline } from '../../labs/index.ts';
 import { nameSlipRound, type SlipKind, slipDescriptions } from '../../labs/slips.ts';
 import { finalCheckItem } from './finalChecks.ts';
-import { isCarelessLoss, isOmissionOf } from './losses.ts';
+import { isCarelessLoss } from './losses.ts';
 import type { StudyModel } from './model.ts';
 import type { PlanItem } from './planItems.ts';
-import type { SkillResult, SkillStanding } from './practiceLevel.ts';
 import { explain } from './reasons.ts';
-import { isFailure } from './results.ts';
 import type { RecurringSlip } from './slips.ts';
 
 export const slipRound = { length: 6, minutes: 3 };
@@ -65,7 +63,7 @@ function planExercise(model: StudyModel, kind: SlipKind, tasks: readonly string[
 /** The exercise of a slip that has cost points stays in the plan for this many days. */
 const followUpDays = 7;
 
-/** The exercises that replace the labs of the tasks whose lost points were only slips, until the user has done them. */
+/** The exercises for the tasks whose lost points were only slips, until the user has done them. */
 export function planCarelessLosses(model: StudyModel): PlanItem[] {
   const { finalChecks = [], drills } = model.progress;
   const losses = model.tasks
@@ -83,17 +81,5 @@ export function planCarelessLosses(model: StudyModel): PlanItem[] {
         ? finalChecks
         : [...drills.filter(({ round }) => round?.name === item.id), ...model.tasks.filter(({ id }) => id === item.id)];
     return exercises.some(({ at }) => at > (own[0]?.at ?? 0)) ? [] : item;
-  });
-}
-
-/** The skills of which the user has left out items twice since another lab or a passed test, and so may be avoiding. */
-export function listOmittedSkills(model: StudyModel): SkillStanding[] {
-  const losses = model.tasks.filter(isCarelessLoss);
-  return [...model.skills.values()].filter(({ id, tasks }) => {
-    const omissions = losses.filter((task) => isOmissionOf(task, id));
-    const isPractice = (task: SkillResult): boolean =>
-      (task.kind === 'lab' || !isFailure(task)) && !omissions.some((one) => one.kind === 'test' && one.id === task.id);
-    const practicedAt = tasks.findLast(isPractice)?.at ?? 0;
-    return omissions.filter(({ at }) => at > practicedAt).length >= 2;
   });
 }

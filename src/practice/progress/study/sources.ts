@@ -8,6 +8,7 @@ import {
   type DocsPage,
   type Drill,
   type ExamPlan,
+  generateIncident,
   type IncidentCatalog,
   type Lab,
   type LabOutline,
@@ -97,6 +98,20 @@ export function outlineDrawnTask(sources: StudySources, id: string): TaskOutline
   incidentCache.set(catalog, outlines);
   if (!outlines.has(id)) outlines.set(id, outlineIncident(catalog, options));
   return outlines.get(id);
+}
+
+const builtIncidents = new WeakMap<TaskOutline, Lab | undefined>();
+
+/** The whole lab, incident or generated task. Undefined if the source has only its outline. */
+export function buildTask(sources: StudySources, id: string): Lab | undefined {
+  const outline = outlineDrawnTask(sources, id);
+  if (!outline) return sources.labs().find((lab) => lab.id === id);
+
+  const options = parseIncidentId(id);
+  if (!options) return generatedTasksOf(sources).build?.(id);
+
+  if (!builtIncidents.has(outline)) builtIncidents.set(outline, generateIncident(sources.incidents(), options));
+  return builtIncidents.get(outline);
 }
 
 /** The last instant of an earlier day in the user's calendar, in which days can differ in length. */

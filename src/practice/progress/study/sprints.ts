@@ -31,6 +31,12 @@ export function computeSpeed(runs: readonly Pick<DrillRun, 'time' | 'par'>[]): n
   return seconds === 0 ? undefined : Math.round((100 * sumOf(runs, ({ par = 0 }) => par)) / seconds);
 }
 
+/** Whether too few answers were right the first time for a record. A saved sprint has the `minRight` of its release. */
+export const isInaccurateSprint = (
+  runs: readonly Pick<DrillRun, 'firstTry'>[],
+  minRight: number = sprintRound.minRight,
+): boolean => runs.filter(({ firstTry }) => firstTry).length < minRight;
+
 /** The sprints that were played to the end, oldest first. */
 export function listSprints(runs: readonly DrillRun[]): SprintResult[] {
   const rounds = new Map<Instant, DrillRun[]>();
@@ -40,7 +46,7 @@ export function listSprints(runs: readonly DrillRun[]): SprintResult[] {
     const speed = computeSpeed(own);
     if (own.length < sprintRound.length || speed === undefined) return [];
     const isSeeded = own.some(({ round }) => round?.seed !== undefined);
-    const isInaccurate = own.filter(({ firstTry }) => firstTry).length < (own[0]?.round?.minRight ?? 0);
+    const isInaccurate = isInaccurateSprint(own, own[0]?.round?.minRight ?? 0);
     return {
       at,
       speed: own.every(({ done }) => done) ? speed : undefined,

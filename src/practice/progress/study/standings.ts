@@ -1,10 +1,12 @@
 // The user's standing on single labs and drills: the last result, and when a review is due.
 import type { Instant } from '#lib/sim/index.ts';
-import type { Lab } from '../../labs/index.ts';
+import { type Drill, type DrillGroup, type Lab, worksOffline } from '../../labs/index.ts';
 import type { DrillRun, UserProgress } from '../index.ts';
 import { TaskHistory } from './history.ts';
 import { dueTimeOf, type Memory, recallOf, reviewMemory } from './memory.ts';
 import { gradeDrillRun, isFailure, isMiss, type PracticeResult } from './results.ts';
+import type { StudySources } from './sources.ts';
+import { listAvailableDrills } from './vimLessons.ts';
 
 export interface LabStanding {
   last: PracticeResult;
@@ -52,6 +54,21 @@ export function groupRunsByDrill(runs: readonly DrillRun[]): Map<string, DrillRu
   const groups = new Map<string, DrillRun[]>(runs.map(({ drill }) => [drill, []]));
   for (const run of runs) groups.get(run.drill)?.push(run);
   return groups;
+}
+
+/** Returns the drill's last run without the solution, if that was a miss. Skipping a drill that needs the internet is none. */
+export function findOpenMiss(drill: Drill, runs: readonly DrillRun[]): DrillRun | undefined {
+  const last = runs.findLast(({ repeat }) => !repeat);
+  return last && isMiss(last, drill.par) && (last.done || worksOffline(drill)) ? last : undefined;
+}
+
+/** The groups that work offline, and of which the user has not played any drill. */
+export function listUnmetGroups(sources: StudySources, progress: UserProgress): Set<DrillGroup> {
+  const played = new Set(progress.drills.map(({ drill }) => drill));
+  const drills = listAvailableDrills(sources).filter(worksOffline);
+  const met = new Set(drills.filter(({ id }) => played.has(id)).map(({ group }) => group));
+
+  return new Set(drills.map(({ group }) => group).filter((group) => !met.has(group)));
 }
 
 const missedDrillDelay = 600_000;

@@ -14,7 +14,7 @@ import type { StudyModel } from './model.ts';
 import type { SkillStanding } from './practiceLevel.ts';
 import { explain, nameSkill, type PlanExplanation } from './reasons.ts';
 import { isFailure } from './results.ts';
-import { generatedTasksOf, type TaskOutline } from './sources.ts';
+import { buildTask, generatedTasksOf, type TaskOutline } from './sources.ts';
 
 interface TestSearch {
   skill?: string;
@@ -28,6 +28,8 @@ interface TestSearch {
   accepts?(task: TaskOutline): boolean;
   /** Limits the search to generated tasks that need nothing else. */
   syllabus?: Syllabus | undefined;
+  /** The syllabus also allows incidents, and applies only to the first test of a skill. */
+  isAfterCourse?: boolean;
 }
 
 /** The number of seeds that a search tries for a test and for any new incident, and of tasks that it builds. */
@@ -52,7 +54,7 @@ function* listCandidates(model: StudyModel, search: TestSearch): Generator<TaskO
     ({ id, skills }) => id === family || skills.some((own) => own === skill),
   );
   const hasIncidents =
-    !syllabus &&
+    (!syllabus || search.isAfterCourse) &&
     model.skills.get(skill ?? '')?.domain === 'troubleshooting' &&
     model.sources.incidents().faults.some(({ skills }) => skills.some((own) => own === skill));
   // The seeds follow the week, so that today's list stays the same and a shape returns with other names.
@@ -72,12 +74,22 @@ function* listCandidates(model: StudyModel, search: TestSearch): Generator<TaskO
 
 /** Building a task takes milliseconds, so only the first few shapes are compared with the syllabus. */
 function* listTaughtCandidates(model: StudyModel, search: TestSearch, syllabus: Syllabus): Generator<TaskOutline> {
+  const isTested = (id: string): boolean => model.skills.get(id)?.tasks.some(({ kind }) => kind === 'test') === true;
   const shapes = new Set<string | undefined>();
   for (const task of listCandidates(model, search)) {
-    if (shapes.has(task.shape) || task.skills?.some((id) => model.progressOf(id).state === 'not-started')) continue;
-    const lab = generatedTasksOf(model.sources).build?.(task.id);
+    const { id, skills = [], faults, shape = faults?.join() } = task;
+    if (search.isAfterCourse && skills.every(isTested)) {
+      yield task;
+      continue;
+    }
+    if (shapes.has(shape) || skills.some((skill) => model.progressOf(skill).state === 'not-started')) continue;
+
+    // A lab of the last days would teach exactly its own test.
+    if (search.isAfterCourse && model.history.isRecent(task, model.dayStart)) continue;
+
+    const lab = buildTask(model.sources, id);
     if (!lab || syllabus.findLabGaps(lab).length === 0) yield task;
-    if (shapes.add(task.shape).size === searchLength.built) return;
+    if (shapes.add(shape).size === searchLength.built) return;
   }
 }
 

@@ -1,14 +1,7 @@
 // Describes a drill as the user will get it next.
-import {
-  type Drill,
-  declaredReleaseOf,
-  drawValues,
-  fillPlaceholders,
-  withReleaseValues,
-  worksOffline,
-} from '../../labs/index.ts';
+import { type Drill, declaredReleaseOf, drawValues, fillPlaceholders, withReleaseValues } from '../../labs/index.ts';
 import type { DrillRun } from '../../progress/index.ts';
-import { computeDrillStanding, isMiss } from '../../progress/study/index.ts';
+import { computeDrillStanding, findOpenMiss } from '../../progress/study/index.ts';
 import type { DrillSummary } from './types.ts';
 
 /** Replaces the placeholders with the values of the drill's run with this 0-based number. */
@@ -19,7 +12,6 @@ export function summarizeDrill(drill: Drill, runs: readonly DrillRun[], now: num
   const { id, group, title, par, goal, solution } = drill;
   const own = runs.filter((run) => run.drill === id);
   const standing = computeDrillStanding(own, par, now);
-  const last = own.findLast(({ repeat }) => !repeat);
   return {
     id,
     group,
@@ -28,7 +20,7 @@ export function summarizeDrill(drill: Drill, runs: readonly DrillRun[], now: num
     solution,
     par,
     ...standing,
-    missed: last !== undefined && isMiss(last, par) && (last.done || worksOffline(drill)),
+    missed: findOpenMiss(drill, own) !== undefined,
     isDue: standing.due !== undefined && standing.due <= now,
   };
 }

@@ -2,7 +2,7 @@
 
 import { worksOffline } from '../../labs/index.ts';
 import type { DrillRun } from '../../progress/index.ts';
-import { computeSpeed, findSprintRecord, isMiss, sprintRound } from '../../progress/study/index.ts';
+import { computeSpeed, findSprintRecord, isInaccurateSprint, isMiss, sprintRound } from '../../progress/study/index.ts';
 import { computeRoundTotals } from './rounds.ts';
 import type { RunningDrill, RunningRound } from './running.ts';
 import { buildCorrection, compareWithSolution } from './solution.ts';
@@ -28,6 +28,8 @@ export function buildDrillResult(running: RunningDrill, done: boolean, time: num
   };
 }
 
+const describeFirstTry = ({ done, slips }: DrillResult): { firstTry: boolean } => ({ firstTry: done && !slips });
+
 /** A drill without a result is saved as not done. */
 export function buildDrillRun(round: RunningRound, running: RunningDrill, time: number): DrillRun {
   const { drill, result } = running;
@@ -38,7 +40,7 @@ export function buildDrillRun(round: RunningRound, running: RunningDrill, time: 
     done,
     time,
     keys: running.keys,
-    ...(result && (done || worksOffline(drill)) && { firstTry: done && !result.slips }),
+    ...(result && (done || worksOffline(drill)) && describeFirstTry(result)),
     ...(round.name === sprintRound.name && { par: drill.par }),
     round: {
       name: round.name,
@@ -55,7 +57,7 @@ function scoreSprint({ results, seed, sprints }: RunningRound): SprintScore {
   const speed = results.every(({ done }) => done) ? computeSpeed(results) : undefined;
   const finalSpeed = results.length === sprintRound.length ? speed : undefined;
   const record = findSprintRecord(sprints);
-  const isInaccurate = finalSpeed !== undefined && results.filter(({ slips }) => !slips).length < sprintRound.minRight;
+  const isInaccurate = finalSpeed !== undefined && isInaccurateSprint(results.map(describeFirstTry));
   const isRecord = finalSpeed !== undefined && !isInaccurate && seed === undefined && finalSpeed > (record ?? 0);
   const speeds = [...sprints.map((sprint) => sprint.speed), finalSpeed].filter((each) => each !== undefined);
   return { speed, record, isRecord, seed, speeds, ...(isInaccurate && { isInaccurate }) };

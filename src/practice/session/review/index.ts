@@ -284,7 +284,7 @@ export class AttemptReviews {
   }
 
   /** Records that the documentation was open from this time until now. */
-  recordDocsVisit(from: Instant): void {
+  recordDocsVisit(from: Instant = this.store.now()): void {
     const exam = this.store.readExam();
     const id = exam ? this.findExamTask(exam.startedAt, exam.current ?? 0) : this.findCurrent();
     if (id !== undefined) this.store.attempts?.append(id, { type: 'docs', from });

@@ -8,6 +8,7 @@ import { sumPointsLostTo } from '../../progress/index.ts';
 import type { SavedDiagnosis } from '../../review/record.ts';
 import { maskSentence, toSavedSlip } from '../../review/savedSlips.ts';
 import { findUnverifiedCommand, slipKindOf } from '../../review/slips.ts';
+import { mayBeGap } from '../../review/struggles.ts';
 import type { TimelineStep } from '../../review/timeline.ts';
 import type { RecordedAttempt } from './grading.ts';
 import { createMaskOfStates } from './userChanges.ts';
@@ -116,7 +117,9 @@ export function proveSlips(
     .filter((slip, i, all) => all.findIndex(({ command }) => command === slip.command) === i);
   // Any other slip shows that the user has tried to do the item.
   const isLeftOut = omitted && made.every(({ kind }) => kind === 'unverified');
-  const proved = isLeftOut ? [describeOmission(omitted, results)] : made;
+  const candidates = isLeftOut ? [describeOmission(omitted, results)] : made;
+  const proved = candidates.filter((slip) => !mayBeGap(attempt.timeline, slip));
+
   const mistake = diagnosis && describeMistake(diagnosis);
   if (proved.length === 0 && !mistake) return { slips: [] };
   const { checkpoints, timeline, lab } = attempt;

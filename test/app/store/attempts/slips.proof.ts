@@ -230,6 +230,13 @@ it('finds the slips of an exam after it has ended, and suggests those tasks firs
 it.each([
   ['a field of a new object', { lines: [create, remove] }, ['omitted']],
   ['a wrong value', { lines: [`${create} --from-literal=size=small`, remove] }, ['value']],
+  ['a failed attempt', { lines: [createSize, 'k remove cm prices -n shop'] }, []],
+  ['a failed attempt before the other items', { lines: ['k remove cm prices -n shop', createSize] }, []],
+  ['a failed command that is close to the answer', { lines: [createSize, `${remove} --hard`] }, []],
+  ['a dry run', { lines: [createSize, `${remove} --dry-run=client`] }, []],
+  ['reading the help', { lines: ['k delete -h | head', createSize] }, []],
+  ['kubectl explain', { lines: [createSize, 'k explain cm'] }, []],
+  ['the help for another item', { lines: ['k create cm --help', createSize, 'k get cm -n shop'] }, ['omitted']],
   ['a careful answer', { lines: [createSize, remove] }, []],
   ['two untouched items', { lines: [remove] }, []],
   ['a lab', { isTest: false }, []],
@@ -239,6 +246,17 @@ it.each([
   const learner = new Learner();
   await learner.answer({ ...work.omitted, ...changes });
   expect(learner.saved.map((line) => line.split(',')[0])).toEqual(kinds);
+});
+
+it('names no slip after a visit to the documentation', async () => {
+  const learner = new Learner();
+  for (const each of [work.omitted, work.error, work.unapplied]) {
+    await learner.begin(each);
+    learner.session.reviews.recordDocsVisit();
+    learner.grade();
+  }
+
+  expect(learner.saved).toEqual([]);
 });
 
 it('marks only the skills that have failed, and keeps those of a slip proven', async () => {
@@ -255,15 +273,12 @@ it('marks only the skills that have failed, and keeps those of a slip proven', a
       .filter((kind) => /^(omitted|failed)-/.test(kind));
   await learner.answer({ ...work.omitted, lines: [createSize, remove] });
   expect(await learner.answer(work.omitted)).toBe('Requirement left out.');
-  expect(listOmissionCauses()).toEqual(['omitted-items']);
-  await learner.answer(work.omitted);
-  expect(listOmissionCauses()).toEqual(['omitted-items', 'omitted-skill']);
+  expect(listOmissionCauses()).toEqual(['omitted-items', 'failed-lab']);
   expect(readStates()).toEqual(['proven', 'proven']);
   await learner.answer({ ...work.omitted, lines: [remove] });
   expect(readStates()).toEqual(['lost', 'proven']);
   expect(parseProgressExport(progress.exported(), 'p.json').attempts.map(({ lostSkills }) => lostSkills)).toEqual([
     undefined,
-    ['manifests'],
     ['manifests'],
     ['configmaps'],
   ]);

@@ -79,3 +79,11 @@ it('warns once for each task in an exam that allows pausing', async () => {
   await fixture.type('k create ns cafe');
   expect(exam.takeWrongHostWarning()).toBeUndefined();
 });
+
+it('also warns in the placement test', async () => {
+  const { fixture, exam } = await readAhead();
+  fixture.store.changeExam((running) => running && { ...running, exam: 'placement' });
+  await fixture.type('k create cm menu');
+
+  expect(exam.takeWrongHostWarning()).toMatchObject([{ target: 'ConfigMap menu' }]);
+});

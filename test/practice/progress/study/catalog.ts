@@ -11,7 +11,10 @@ import {
   readSkills,
   readTutorials,
 } from '#app/content/labs.ts';
-import type { GeneratedTaskSource } from '#practice/progress/study/index.ts';
+import type { Drill } from '#practice/labs/index.ts';
+import { findOpenMiss, type GeneratedTaskSource, groupRunsByDrill } from '#practice/progress/study/index.ts';
+import type { StudySources } from '#practice/progress/study/sources.ts';
+import { planSprintRound } from '#practice/session/drills/rounds.ts';
 
 export const readBuiltInCatalog = () => ({
   labs: readLabs(),
@@ -78,3 +81,16 @@ const selected = selectFixedCatalog(readBuiltInCatalog());
 
 /** Plans over this catalog stay the same when content or a task family is added, retitled or given another target time. */
 export const fixedCatalog = { ...selected, generatedTasks: createFakeFamilies(selected.skills) };
+
+export function listRoundDrills(sources: StudySources, name: string): Drill[] {
+  const drills = sources.drills();
+  if (name === 'missed') {
+    const runs = groupRunsByDrill(sources.readProgress().drills);
+    return drills.filter((drill) => findOpenMiss(drill, runs.get(drill.id) ?? []));
+  }
+
+  const ids =
+    sources.tutorials().find(({ id }) => name === `tutorial-${id}`)?.drills ??
+    (name === 'sprint' ? planSprintRound(drills, sources.now()).ids : [name]);
+  return drills.filter(({ id, group }) => ids.includes(id) || group === name);
+}

@@ -15,6 +15,7 @@ import {
 import {
   buildStudyPlan,
   computeReadiness,
+  finalCheckItem,
   formatDay,
   isPending,
   minEstimateTasks,
@@ -24,9 +25,8 @@ import {
 } from '#practice/progress/study/index.ts';
 import { outlineDrawnTask, type StudySources, type TaskOutline } from '#practice/progress/study/sources.ts';
 import { findTest } from '#practice/progress/study/tests.ts';
-import { planSprintRound } from '#practice/session/drills/rounds.ts';
 import { drawPlacementTest } from '#practice/session/exams/unseen.ts';
-import { readBuiltInCatalog } from './catalog.ts';
+import { listRoundDrills, readBuiltInCatalog } from './catalog.ts';
 
 const catalog = readBuiltInCatalog();
 
@@ -212,10 +212,7 @@ export class Learner {
 
   private drill(name: string): void {
     const round = { name, at: this.now };
-    const ids =
-      catalog.tutorials.find(({ id }) => name === `tutorial-${id}`)?.drills ??
-      (name === 'sprint' ? planSprintRound(catalog.drills, this.now).ids : [name]);
-    for (const drill of catalog.drills.filter(({ id, group }) => ids.includes(id) || group === name)) {
+    for (const drill of listRoundDrills(this.sources, name)) {
       const time = Math.round(drill.par * this.pace * 1000);
       this.progress.drills.push({
         drill: drill.id,
@@ -223,11 +220,17 @@ export class Learner {
         done: this.random() < 0.9,
         time,
         keys: 30,
-        ...(name === 'sprint' && { round }),
+        round,
       });
       this.now += time;
       this.learn(drill, 0.1);
     }
+  }
+
+  /** It teaches nothing, and only moves the rotation on. */
+  private takeFinalCheck(): void {
+    const result = { lab: finalCheckItem.id, startedAt: this.now, at: this.now, points: 100, time: 0, hints: 0 };
+    this.progress.finalChecks = [...(this.progress.finalChecks ?? []), result];
   }
 
   private drawSkill(domain: ExamDomain): string {
@@ -312,6 +315,7 @@ export class Learner {
         this.learn(tutorial);
       } else if (item.kind === 'exam') this.takeExam(item);
       else if (item.kind === 'test') this.takeTest(item.id);
+      else if (item.id === finalCheckItem.id) this.takeFinalCheck();
       else if (item.kind === 'drill') this.drill(item.id);
       else if (item.kind !== 'page') this.attempt(item.id);
     }

@@ -1,8 +1,8 @@
 // Tests which saved slips recur, and what the plan does in the last two weeks.
 import { expect, it } from 'vitest';
 import type { SavedSlip, SlipKind } from '#practice/labs/slips.ts';
+import { planSprint } from '#practice/progress/study/drillRounds.ts';
 import { isPending, StudyModel } from '#practice/progress/study/index.ts';
-import { planSprint } from '#practice/progress/study/planItems.ts';
 import { fixedCatalog } from './catalog.ts';
 import { Student } from './student.ts';
 

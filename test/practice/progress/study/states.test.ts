@@ -137,3 +137,20 @@ describe('the choice of a test', () => {
     expect(tasks.reduce((sum, { minutes }) => sum + minutes, 0)).toBeLessThanOrEqual(25);
   });
 });
+
+it('keeps the mark of a secondary skill whose own checks passed', () => {
+  const student = new Student();
+  const { id, skills: [main = '', secondary = ''] = [] } = student.store
+    .labs()
+    .find(({ skills = [] }) => skills.length > 1)!;
+  student.attempt(id, { mode: 'test', points: 60, lostSkills: [main] });
+
+  const { skills } = student.progress.readiness();
+  const marks = [main, secondary]
+    .map((skill) => skills.find((one) => one.id === skill))
+    .map((skill) => [skill?.state, skill?.hasLostPoints]);
+  expect(marks).toEqual([
+    ['tried', true],
+    ['practiced', undefined],
+  ]);
+});

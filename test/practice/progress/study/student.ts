@@ -12,12 +12,11 @@ import {
 import { finalCheckItem, isPending, type PlanItem, StudyModel } from '#practice/progress/study/index.ts';
 import { outlineDrawnTask } from '#practice/progress/study/sources.ts';
 import { findTest } from '#practice/progress/study/tests.ts';
-import { planSprintRound } from '#practice/session/drills/rounds.ts';
 import { drawPlacementTest } from '#practice/session/exams/unseen.ts';
 import { pickFinalCheckTask } from '#practice/session/finalChecks/index.ts';
 import { Session } from '#practice/session/index.ts';
 import { createMemorySessionStore, type MemorySessionStore } from '#practice/session/memoryStore.ts';
-import { fixedCatalog, type StudyCatalog } from './catalog.ts';
+import { fixedCatalog, listRoundDrills, type StudyCatalog } from './catalog.ts';
 
 export const minute = 60_000;
 const day = 24 * 60 * minute;
@@ -28,6 +27,8 @@ export interface Traits {
   /** The student fails four of five tasks in this domain. */
   weakDomain?: ExamDomain;
   seed?: number;
+  /** The student misses one of this many drills. */
+  missesOneIn?: number;
 }
 
 function refuseCluster(): never {
@@ -137,11 +138,9 @@ export class Student {
 
   /** Solves the first `solved` drills of the round, and skips the others. */
   drill(name: string, solved = Number.POSITIVE_INFINITY): void {
+    const { missesOneIn } = this.traits;
     const round = { name, at: this.now };
-    const ids =
-      this.catalog.tutorials.find(({ id }) => name === `tutorial-${id}`)?.drills ??
-      (name === 'sprint' ? planSprintRound(this.catalog.drills, this.now).ids : [name]);
-    const drills = this.catalog.drills.filter((drill) => ids.includes(drill.id) || drill.group === name);
+    const drills = listRoundDrills(this.store, name);
     for (const [i, { id, par }] of drills.entries()) {
       const run = {
         drill: id,
@@ -150,6 +149,7 @@ export class Student {
         round,
         time: Math.round(par * (this.traits.pace ?? 0.8) * 1000),
         keys: 30,
+        ...(missesOneIn && { firstTry: fnv32(`${id}/${this.now}`) % missesOneIn > 0 }),
       };
       this.store.changeProgress((draft) => void draft.drills.push(run));
       this.now += run.time;

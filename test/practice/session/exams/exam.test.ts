@@ -147,7 +147,7 @@ it('rejects lab commands during an exam', () => {
   );
   session.exam.start('mock-x');
   const line =
-    'An exam is in progress, so this command is not available. Run `cka-lab exam status` to view the exam, or `cka-lab exam finish` to finish it.';
+    'An exam is in progress, so this command is not available. Run `cka-lab exam status` to view the exam, `cka-lab exam finish` to finish it, or `cka-lab exam cancel` if you have not begun.';
   for (const command of [
     () => session.refuseWhenBusy(),
     () => session.check(),
@@ -160,7 +160,7 @@ it('rejects lab commands during an exam', () => {
     expect(command).toThrow(line);
   expect(session.current()).toBeUndefined();
   expect(() => session.exam.start('mock-x')).toThrow(
-    'An exam is already in progress. Run `cka-lab exam status` to view it, or `cka-lab exam finish` to finish it.',
+    'An exam is already in progress. Run `cka-lab exam status` to view it, `cka-lab exam finish` to finish it, or `cka-lab exam cancel` if you have not begun.',
   );
 });
 

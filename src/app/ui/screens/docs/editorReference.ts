@@ -31,6 +31,9 @@ export function createEditorReference(
       page: app.translate('editor.pageKeys'),
     },
     readClock: () => stripStyles(app.exam.text || readClock()),
-    onPagesOpened: (ids) => exam.recordPages(ids),
+    onPagesOpened(ids) {
+      exam.recordPages(ids);
+      if (app.screen.isOfLab || app.screen.isOfExam) app.session.reviews.recordDocsVisit();
+    },
   };
 }

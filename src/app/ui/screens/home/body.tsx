@@ -52,7 +52,10 @@ function usePastEstimates(snapshot: ProgressSnapshot, hasTrend: boolean) {
 }
 
 function renderShortage({ time, daysLeft }: StudyPlan, { theme, translations, width }: TextStyle): string[] {
-  if (!time || !needsTimeWarning(time) || daysLeft === null || daysLeft < 2) return [];
+  if (!time || daysLeft === null || daysLeft < 2) return [];
+  if (time.mayOmitDrills) return wrapText(translations.format('home.drillShortage'), width).map(theme.quiet);
+  if (!needsTimeWarning(time)) return [];
+
   return wrapText(translations.format('home.shortage', { count: time.minutesPerDay }), width).map(theme.warning);
 }
 

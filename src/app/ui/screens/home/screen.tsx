@@ -113,7 +113,12 @@ export function homeScreen(app: App): AppScreen {
   const plan = readToday(app);
   const snapshot = progress.snapshot();
   const { readiness } = snapshot;
-  const standing = { readiness, evidence: snapshot.listEvidence(), skills: snapshot.listTodaysChanges() };
+  const standing = {
+    readiness,
+    evidence: snapshot.listEvidence(),
+    skills: snapshot.listTodaysChanges(),
+    course: snapshot.coursePosition,
+  };
   const content = {
     plan,
     snapshot,

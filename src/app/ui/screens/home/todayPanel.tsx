@@ -99,7 +99,8 @@ export const padReason = (reason: string, width: number): string =>
   fitToWidth(reason, Math.max(widthOf(reason), Math.min(width - 78, Math.floor(width / 2))));
 
 const columns = ['kind', 'fill', 'left', 'right'] as const;
-const maxVisibleRows = 5;
+/** Further rows are shown only if nothing else needs the room. */
+const preferredRows = 5;
 /** The lines of the sentence below the list. */
 const aboutRows = 2;
 
@@ -116,10 +117,11 @@ const fitsReasons = (app: App, day: DayList, width: number): boolean =>
   measureList({ columns, rows: toListRows(app, day, width, true).filter(({ isFinished }) => !isFinished) }) + 2 <=
   width;
 
-/** The rows of the panel with only its list, with the sentence that the list needs, and with all margins. */
+/** The rows of the panel with only its list, with the sentence that the list needs, and with all items and margins. */
 export function measureDayList(app: App, day: DayList, width: number): Record<'list' | 'needed' | 'full', number> {
-  const list = panelRows + Math.max(1, Math.min(maxVisibleRows, day.rows.length));
-  return { list, needed: list + (fitsReasons(app, day, width) ? 0 : aboutRows), full: list + aboutRows + 2 };
+  const list = panelRows + Math.max(1, Math.min(preferredRows, day.rows.length));
+  const further = Math.max(0, day.rows.length - preferredRows);
+  return { list, needed: list + (fitsReasons(app, day, width) ? 0 : aboutRows), full: list + further + aboutRows + 2 };
 }
 
 /** Counts the rows below the visible ones, or at the end of the list those above. */
@@ -141,7 +143,7 @@ export function TodayPanel({ day, isFocused, width, height }: TodayProps) {
   const app = useApp();
   const { plan, tomorrow, rows, selected, select } = day;
   const hasReasons = fitsReasons(app, day, width);
-  const visible = Math.min(maxVisibleRows, rows.length);
+  const visible = Math.min(rows.length, Math.max(preferredRows, height - panelRows - aboutRows));
   const gap = isWide(app.size) && height > panelRows + visible + aboutRows ? 1 : 0;
   const room = height - panelRows - gap;
   const listHeight = Math.min(visible, room);

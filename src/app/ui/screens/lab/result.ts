@@ -67,9 +67,23 @@ function createSlipRenderer({ session }: App, { score, diagnosis }: LabOutcome):
   };
 }
 
+/** A slip changes the marks of a test's skills, so they are read again once the diagnosis has ended. */
+function createChangesReader(
+  { session }: App,
+  { score, open, changes, isTest, diagnosis }: LabOutcome,
+): () => ProgressChanges | undefined {
+  let diagnosed: ProgressChanges | undefined;
+  return () => {
+    if (isTest && !score.passed && !diagnosis.nextJob())
+      diagnosed ??= session.progress.changesOf({ kind: 'test', id: open.lab.id });
+    return diagnosed ?? changes;
+  };
+}
+
 /** `resume` returns to the terminal. */
 export function showLabResult(app: App, outcome: LabOutcome, resume: (withSolution: boolean) => void): void {
-  const { score, open, changes, isTest, diagnosis } = outcome;
+  const { score, open, isTest, diagnosis } = outcome;
+  const readChanges = createChangesReader(app, outcome);
   const { session, deps } = app;
   const { lab } = open;
   const attempt = session.reviews.findCurrent();
@@ -93,7 +107,10 @@ export function showLabResult(app: App, outcome: LabOutcome, resume: (withSoluti
         ...describeOutcome(app, outcome),
         value: isTest ? score.points : undefined,
         mark: markOfPoints(score.points),
-        side: changes ? describeSkillChanges(app, changes, lab.skills?.[0]) : [],
+        get side() {
+          const latest = readChanges();
+          return latest ? describeSkillChanges(app, latest, lab.skills?.[0]) : [];
+        },
       },
       task: lab.task,
       results: score.results,

@@ -51,6 +51,15 @@ const isMisnamed = (extra: PartDifference, lacking: PartDifference): boolean =>
   lacking.mine === undefined &&
   deepEqual([extra.path.slice(0, -1), extra.mine], [lacking.path.slice(0, -1), lacking.reference]);
 
+/** A list or a map vanishes with its last entry, which loses nothing if the right answer keeps none of the original entries. */
+function keepsNoEntry(original: unknown, reference: unknown): boolean {
+  if (typeof original !== 'object' || original === null || typeof reference !== 'object' || reference === null)
+    return false;
+
+  const listEntries = (value: object): unknown[] => (Array.isArray(value) ? value : Object.entries(value));
+  return !listEntries(original).some((entry) => listEntries(reference).some((kept) => deepEqual(entry, kept)));
+}
+
 function compareWithRight(original: KubeObject | undefined, current: KubeObject, right: KubeObject): Comparison {
   const mine = toWritten(current);
   const reference = toWritten(right);
@@ -61,11 +70,9 @@ function compareWithRight(original: KubeObject | undefined, current: KubeObject,
     const isRequired = required.some((one) => deepEqual([keyOf(one), one.mine], [keyOf(each), each.mine]));
     const entries = valueAt(toWritten(original), each.path.slice(0, -1));
     const isOriginalEntry = Array.isArray(entries) && entries.some((entry) => deepEqual(entry, each.mine));
-    return (
-      isRequired ||
-      isOriginalEntry ||
-      (each.mine === undefined && valueAt(toWritten(original), each.path) === undefined)
-    );
+    const atStart = valueAt(toWritten(original), each.path);
+    const isUnwritten = each.mine === undefined && (atStart === undefined || keepsNoEntry(atStart, each.reference));
+    return isRequired || isOriginalEntry || isUnwritten;
   };
   const differences = compare(mine, reference);
   const own = differences.filter((each) => !isOpen(each));

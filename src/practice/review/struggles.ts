@@ -1,0 +1,48 @@
+// Finds the signs that the user did not know how to do something, so that unfinished work is not called careless.
+import type { ProgramRun } from '#lib/effects.ts';
+import { type SlipKind, slipDescriptions } from '../labs/slips.ts';
+import type { Timeline, TimelineStep } from './timeline.ts';
+
+const isLookup = ({ argv, verb }: ProgramRun): boolean =>
+  verb === 'explain' || argv[0] === 'man' || argv[1] === 'help' || argv.includes('--help') || argv.at(-1) === '-h';
+
+const listPrograms = ({ effects }: TimelineStep): readonly ProgramRun[] => effects?.programs ?? [];
+
+/** The help of a kubectl command does not count if the user has then written an object with that command. */
+function hasLookup({ steps, events }: Timeline, first = 0): boolean {
+  const since = first === 0 ? 0 : (steps[first - 1]?.at ?? 0);
+  const programs = steps.slice(first).flatMap(listPrograms);
+  const wasUsed = ({ verb }: ProgramRun, index: number): boolean =>
+    verb !== undefined && programs.slice(index).some((later) => later.verb === verb && later.objectsWritten);
+
+  return (
+    events.some(({ type, at }) => type === 'docs' && at >= since) ||
+    programs.some((program, index) => isLookup(program) && !wasUsed(program, index))
+  );
+}
+
+/** An editor can be closed after the server has refused its text, without an error. */
+const hasFailed = ({ effects }: TimelineStep): boolean =>
+  effects !== undefined && (effects.error !== undefined || effects.writes.some(({ outcome }) => outcome === 'refused'));
+
+/** Whether the last change is followed by a dry run, or by a write that had no effect. */
+const endsWithTrial = (steps: readonly TimelineStep[]): boolean =>
+  steps
+    .slice(steps.findLastIndex(({ change }) => change) + 1)
+    .some(({ effects }) => effects?.kubectl.some(({ isWrite }) => isWrite));
+
+/**
+ * Whether something that was left undone can be a gap in knowledge instead of a slip. `command` is numbered from 1. Items can be
+ * done in any order, and a command does not name its item, so a failure or a lookup at any time leaves a doubt.
+ */
+export function mayBeGap(timeline: Timeline, { kind, command }: { kind: SlipKind; command: number }): boolean {
+  const { steps } = timeline;
+  if (kind === 'omitted') return steps.some(hasFailed) || hasLookup(timeline) || endsWithTrial(steps);
+
+  const later = steps.slice(command);
+  // A user who stops after an error has probably read it.
+  const hasMovedOn = later.some((step) => step.change !== undefined || step.kind === 'files');
+  if (kind === 'error') return !hasMovedOn || steps.filter(hasFailed).length > 1 || hasLookup(timeline);
+
+  return slipDescriptions[kind].isOmission === true && hasLookup(timeline, command);
+}

@@ -1,0 +1,141 @@
+// Proves the promises of the plan, as docs/readiness.md states them, for whole courses with the built-in content.
+import { expect, it } from 'vitest';
+import { drillGroups, type Lab, Syllabus, type Tutorial } from '#practice/labs/index.ts';
+import type { StudyGoal } from '#practice/progress/index.ts';
+import {
+  formatDay,
+  isPending,
+  levelOf,
+  needsTimeWarning,
+  type PlanItem,
+  StudyModel,
+} from '#practice/progress/study/index.ts';
+import { buildTask, outlineDrawnTask } from '#practice/progress/study/sources.ts';
+import { readBuiltInCatalog } from './catalog.ts';
+import { Student } from './student.ts';
+
+const catalog = readBuiltInCatalog();
+
+const attendance = {
+  'every day': () => true,
+  'on weekdays': (day: number) => day % 7 < 5,
+  'with a week off': (day: number) => day < 10 || day >= 17,
+};
+
+type Course = [
+  experience: NonNullable<StudyGoal['experience']>,
+  minutes: number,
+  days: number,
+  pattern: keyof typeof attendance,
+];
+
+function followCourse(...[experience, minutes, length, pattern]: Course) {
+  const student = new Student({ missesOneIn: 7, pace: 1 }, catalog);
+  const { store, progress } = student;
+  progress.setGoal({ experience, minutes, examDate: formatDay(store.day(student.now) + length) });
+
+  const days = Array.from({ length }, (_, number) => {
+    const plan = attendance[pattern](number) ? progress.plan() : undefined;
+    const items = plan?.items.filter(isPending) ?? [];
+    for (const item of items) student.complete(item);
+
+    const model = new StudyModel(store);
+    const practiced = catalog.skills.filter(({ id }) => levelOf(model.progressOf(id).state) !== 'new').length;
+    student.sleep();
+    return { day: model.today, time: plan?.time, items, practiced };
+  });
+  return { store, days, items: days.flatMap(({ items }) => items) };
+}
+
+type CourseLog = ReturnType<typeof followCourse>;
+
+/** Home must have warned on the first day. Missed days cannot be foreseen, so a later warning is then enough. */
+function listUnmet({ store, days }: CourseLog): string[] {
+  const budgets = (days.every(({ time }) => time) ? days.slice(0, 1) : days.slice(0, -2)).flatMap(
+    ({ time }) => time ?? [],
+  );
+  if (budgets.some(needsTimeWarning)) return [];
+
+  const { skills, progress } = new StudyModel(store);
+  const played = catalog.drills.filter(({ id }) => progress.drills.some(({ drill }) => drill === id));
+  const groups = Object.keys(drillGroups).filter((name) => !played.some(({ group }) => group === name));
+  const unmet = [...skills.values()].filter(({ results }) => results.every(({ kind }) => kind === 'drill'));
+  return [...(budgets.some(({ mayOmitDrills }) => mayOmitDrills) ? [] : groups), ...unmet.map(({ id }) => id)];
+}
+
+/** After a longer absence, the limit is the first day back that has no exam. */
+function listLateDrills({ store, days }: CourseLog): string[] {
+  const { drills } = store.readProgress();
+  const free = days
+    .filter(({ time, items }) => time && items.every(({ kind }) => kind !== 'exam'))
+    .map(({ day }) => day);
+
+  return drills.flatMap(({ drill, at, firstTry }) => {
+    const firstChance = free.find((day) => day >= store.day(at) + 3);
+    if (firstTry || firstChance === undefined) return [];
+
+    const limit = Math.max(firstChance, store.day(at) + 7);
+    return drills.some((run) => run.drill === drill && run.at > at && store.day(run.at) <= limit) ? [] : drill;
+  });
+}
+
+function listUntaught({ store, items }: CourseLog): string[] {
+  const tutorials: Tutorial[] = [];
+  const labs: Lab[] = [];
+  const tested = new Set<string>();
+
+  return items.flatMap(({ kind, id }) => {
+    if (kind === 'tutorial') tutorials.push(...catalog.tutorials.filter((one) => one.id === id));
+    if (kind === 'lab' || kind === 'incident') labs.push(buildTask(store, id)!);
+    if (kind !== 'test') return [];
+
+    const task = buildTask(store, id)!;
+    const untested = outlineDrawnTask(store, id)!.skills!.filter((skill) => !tested.has(skill));
+    for (const skill of untested) tested.add(skill);
+    return untested.length > 0 ? new Syllabus(tutorials, labs).findLabGaps(task).map((gap) => `${id}: ${gap}`) : [];
+  });
+}
+
+function printCourse({ store, days }: CourseLog): void {
+  const format = ({ kind, id, minutes }: PlanItem): string => `${kind} ${id} ${minutes}`;
+  const played = new Set(store.readProgress().drills.map(({ drill }) => drill));
+  const groups = Object.keys(drillGroups).map((name) => {
+    const own = catalog.drills.filter(({ group }) => group === name);
+    return `${name} ${own.filter(({ id }) => played.has(id)).length}/${own.length}`;
+  });
+
+  console.log(
+    [...days.map(({ items }, i) => `${i + 1}: ${items.map(format).join(', ')}`), groups.join(', ')].join('\n'),
+  );
+}
+
+it.each<Course>([
+  ['new', 45, 59, 'every day'],
+  ['new', 30, 90, 'on weekdays'],
+  ['new', 90, 30, 'every day'],
+  ['new', 120, 14, 'every day'],
+  ['new', 120, 42, 'with a week off'],
+  ['some', 30, 60, 'every day'],
+  ['some', 45, 35, 'every day'],
+  ['some', 60, 45, 'on weekdays'],
+  ['some', 120, 14, 'every day'],
+  ['exam-soon', 30, 14, 'every day'],
+  ['exam-soon', 60, 14, 'every day'],
+  ['exam-soon', 90, 28, 'with a week off'],
+])('keeps its promises: %s, %i minutes for %i days, %s', (...course) => {
+  const log = followCourse(...course);
+  const { items, days } = log;
+  if (process.env.CKA_LAB_PRINT_FIGURES) printCourse(log);
+
+  const firstMockExam = items.findIndex(({ cause }) => cause.kind === 'mock-exam');
+  expect({
+    unmet: listUnmet(log),
+    lateDrills: listLateDrills(log),
+    untaught: course[0] === 'new' ? listUntaught(log) : [],
+    withoutRound: items
+      .filter(({ kind, id }, i) => kind === 'tutorial' && items[i + 1]?.id !== `tutorial-${id}`)
+      .map(({ id }) => id),
+    falls: days.filter(({ practiced }, i) => practiced < (days[i - 1]?.practiced ?? 0)),
+    hasReadTechnique: items.slice(0, firstMockExam).some(({ id }) => id === 'exam-technique'),
+  }).toEqual({ unmet: [], lateDrills: [], untaught: [], withoutRound: [], falls: [], hasReadTechnique: true });
+});
