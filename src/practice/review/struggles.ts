@@ -25,10 +25,18 @@ function hasLookup({ steps, events }: Timeline, first = 0): boolean {
 const hasFailed = ({ effects }: TimelineStep): boolean =>
   effects !== undefined && (effects.error !== undefined || effects.writes.some(({ outcome }) => outcome === 'refused'));
 
+const hasWritten = ({ kind, effects }: TimelineStep): boolean =>
+  kind === 'files' ||
+  Boolean(
+    effects?.endsWithChange ||
+      effects?.filesWritten.length ||
+      effects?.writes.some(({ outcome }) => outcome === 'accepted'),
+  );
+
 /** Whether the last change is followed by a dry run, or by a write that had no effect. */
 const endsWithTrial = (steps: readonly TimelineStep[]): boolean =>
   steps
-    .slice(steps.findLastIndex(({ change }) => change) + 1)
+    .slice(steps.findLastIndex(hasWritten) + 1)
     .some(({ effects }) => effects?.kubectl.some(({ isWrite }) => isWrite));
 
 /**
@@ -41,7 +49,7 @@ export function mayBeGap(timeline: Timeline, { kind, command }: { kind: SlipKind
 
   const later = steps.slice(command);
   // A user who stops after an error has probably read it.
-  const hasMovedOn = later.some((step) => step.change !== undefined || step.kind === 'files');
+  const hasMovedOn = later.some(hasWritten);
   if (kind === 'error') return !hasMovedOn || steps.filter(hasFailed).length > 1 || hasLookup(timeline);
 
   return slipDescriptions[kind].isOmission === true && hasLookup(timeline, command);

@@ -146,11 +146,11 @@ describe.runIf(pty && process.platform !== 'win32')('an exam on the command line
       skipTo(skipped);
     };
     one.child.write('touch la');
-    for (const left of ['30 minutes', '10 minutes', '1 minute']) {
+    for (const left of ['30 minutes', '15 minutes', '5 minutes']) {
       skipUntil(Number.parseInt(left, 10));
       await one.shows(`\ncka-lab: ${left} left in the exam.\ncandidate@${first}:~$ touch la`);
     }
-    expect(titles.at(-1)).toMatch(/^[01]:\d\d left - cka-lab exam$/);
+    expect(titles.at(-1)).toMatch(/^[45]:\d\d left - cka-lab exam$/);
     skipUntil(0);
     await one.see('cka-lab: Time is up. Later work does not count. Run `cka-lab exam finish` to see your results.');
     await one.press('te\r', `touch late\ncandidate@${first}:~$`);

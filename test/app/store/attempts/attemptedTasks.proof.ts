@@ -46,7 +46,7 @@ it('counts a task that was only read as 0, in one line, and without marking its 
   expect(model.skills.get('configmaps')?.results.map(({ score }) => score)).toEqual([1]);
   expect(report.next[0]).toMatchObject({ id: 'wl-offers', why: '50 points, not attempted' });
   expect(formatExamReport(report, { theme: plainTheme, width: 100, translations: loadTranslations('en') })).toMatch(
-    /\nTask 2: [^]+\nTask 1: .* {2}0 of 50 points, not attempted\n\nAnalysis/,
+    /\nTask 2: [\s\S]+\nTask 1: .* {2}0 of 50 points, not attempted\n\nAnalysis/,
   );
 });
 

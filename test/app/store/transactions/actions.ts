@@ -114,6 +114,7 @@ export const actions: [name: string, arrange: Action, act: Action][] = [
   ],
   ['pausing an exam', atTask(1), ({ session }) => session.exam.pause()],
   ['resuming an exam', inPause, ({ session }) => session.exam.resume()],
+  ['canceling an exam', atTask(1, 2), ({ session }) => session.exam.cancel()],
   ['finishing an exam', atTask(1, 2), ({ session }) => session.exam.finish()],
 ];
 

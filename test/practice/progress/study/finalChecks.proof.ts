@@ -1,6 +1,7 @@
 // Tests when the plan offers a final check, and which task it gets.
 import { expect, it } from 'vitest';
 import { planItemCommand } from '#app/cli/text/planText.ts';
+import { drillGroups } from '#practice/labs/index.ts';
 import { isPending, type PlanItem, StudyModel } from '#practice/progress/study/index.ts';
 import { pickFinalCheckTask } from '#practice/session/finalChecks/index.ts';
 import { readBuiltInCatalog } from './catalog.ts';
@@ -14,20 +15,21 @@ const findOffer = ({ progress }: Student): PlanItem | undefined =>
 const listPickedSkills = ({ store }: Student): readonly string[] =>
   new StudyModel(store).findOutline(pickFinalCheckTask(store))?.skills ?? [];
 
-it('replaces the drills of every fourth day, once enough subjects have been practiced', () => {
+it('takes turns with a group, a lookup and a sprint, once enough subjects have been practiced', () => {
   const student = new Student({}, catalog);
   student.progress.setGoal({ experience: 'some', minutes: 90 });
-  const listOffers = (): (readonly PlanItem[])[] =>
-    [1, 1, 1, 1].flatMap((days) => {
+  const playRounds = (...pauses: number[]): string[] =>
+    pauses.map((days) => {
       student.sleep(days);
-      return findOffer(student) ? [student.progress.plan().items] : [];
+      const round = student.progress.plan().items.find(({ kind }) => kind === 'drill')!;
+      student.complete(round);
+      return round.id in drillGroups ? 'group' : planItemCommand(round).replace(/dr-lookup-.*/, 'LOOKUP');
     });
-  expect(listOffers()).toEqual([]);
+  expect(playRounds(1, 1, 1)).toEqual(['group', 'cka-lab drill LOOKUP', 'group']);
+
   for (const { id } of catalog.tutorials) student.complete({ kind: 'tutorial', id });
-  const [items = [], ...others] = listOffers();
-  expect(others).toEqual([]);
-  expect(items.filter(({ kind }) => kind === 'drill').map(planItemCommand)).toEqual(['cka-lab start final-check']);
-  expect(items.reduce((sum, { minutes }) => sum + minutes, 0)).toBeLessThanOrEqual(90);
+  const turns = ['cka-lab drill sprint', 'cka-lab start final-check', 'cka-lab drill LOOKUP', 'group'];
+  expect(playRounds(1, 1, 1, 1, 4, 2, 4, 3)).toEqual([...turns, ...turns]);
 });
 
 it('follows an exam in which a finished answer lost points, once, and keeps the list in place', () => {

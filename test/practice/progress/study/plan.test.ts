@@ -152,7 +152,7 @@ describe("today's list", () => {
     expect(listPending()).toEqual(planned);
   });
 
-  it('never suggests a lookup drill, which needs the internet', () => {
+  it('suggests no lookup drill after a setback, because it needs the internet', () => {
     const suggestDrills = (group: DrillGroup): string[] => {
       const student = new Student(
         {},
@@ -163,7 +163,9 @@ describe("today's list", () => {
       student.sleep();
       for (const points of [40, 30]) student.attempt('ca-rbac-subresources', { points });
       const advice = student.session.exam.report().next.map(({ kind, id }) => `${kind} ${id}`);
-      return [...listToday(student), ...advice].filter((item) => item.startsWith('drill'));
+      student.sleep();
+      const smallerSteps = listToday(student).filter((item) => item.endsWith(' smaller'));
+      return [...smallerSteps, ...advice].filter((item) => item.startsWith('drill'));
     };
     expect(suggestDrills('rbac')).not.toEqual([]);
     expect(suggestDrills('lookup')).toEqual([]);

@@ -111,9 +111,5 @@ it('gives the record as the reason for a sprint', () => {
   student.store.changeProgress(({ drills }) => {
     for (const run of drills) run.par = (2 * run.time) / 1000;
   });
-  const causes = [1, 2, 3, 4].flatMap(() => {
-    student.sleep();
-    return planSprint(new StudyModel(student.store))?.cause ?? [];
-  });
-  expect(causes).toEqual([{ kind: 'sprint-record', record: 200 }]);
+  expect(planSprint(new StudyModel(student.store))?.cause).toEqual({ kind: 'sprint-record', record: 200 });
 });

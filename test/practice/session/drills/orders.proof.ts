@@ -15,8 +15,8 @@ const listOrders = (steps: readonly string[]): string[][] =>
 const app = 'deploy __APP__ -n __SPACE__';
 const resources = `k set resources ${app} -c app`;
 const setStrategy = (field: string): string => `k patch ${app} -p '{"spec":{"strategy":{"rollingUpdate":{${field}}}}}'`;
-const setWeight = (index: number, weight: string): string =>
-  `k patch httproute __APP__ --type=json -p '[{"op":"add","path":"/spec/rules/0/backendRefs/${index}/weight","value":${weight}}]'`;
+const addToRoute = (path: string, value: string): string =>
+  `k patch httproute __APP__ --type=json -p '[{"op":"add","path":"/spec/rules/0/backendRefs/${path}","value":${value}}]'`;
 const setKey = (kind: string, data: string): string => `k patch ${kind} -n __SPACE__ -p '${data}'`;
 const onNode = (line: string): string => `ssh __NODE__ '${line}'`;
 const limit = 'net.netfilter.nf_conntrack_max=__LIMIT__';
@@ -34,11 +34,18 @@ it.each<[drill: string, steps: string[], first?: string]>([
   ['set-serviceaccount', ['k create sa __NAME__ -n __SPACE__', `k set sa ${app} __NAME__`]],
   ['rollout-cause', [`k set image ${app} app=nginx:1.29`, `k annotate ${app} kubernetes.io/change-cause="__CAUSE__"`]],
   ['rollout-strategy', [setStrategy('"maxSurge":__SURGE__'), setStrategy('"maxUnavailable":0')]],
+  ['set-env-from-cm', ['LEVEL', 'TONE'].map((key) => `k set env ${app} -c app --from=cm/__NAME__ --keys=${key}`)],
+  ['label-selector', [1, 2].map((n) => `k delete po __APP__-${n} -n __SPACE__ --now`)],
   ['patch-json', [`k label ${app} legacy-`, `k annotate ${app} owner=__TEAM__`]],
   ['approve-csr', ['k certificate approve __USER__', 'k certificate deny stranger']],
   ['apt-hold', ['sudo apt-mark hold kubelet', 'sudo apt-mark hold kubeadm'].map(onNode)],
   ['sysctl-persist', [`sudo sysctl -w ${limit}`, `echo ${limit} | sudo tee /etc/sysctl.d/limit.conf`].map(onNode)],
-  ['route-weights', [setWeight(0, '__STABLE__'), setWeight(1, '__CANARY__')]],
+  [
+    'route-weights',
+    [addToRoute('0/weight', '__STABLE__'), addToRoute('-', '{"name":"bread","port":80,"weight":__CANARY__}')],
+  ],
+  ['vim-strip-metadata', ['creation', 'resourceV', 'uid'].map((field) => `sed -i /${field}/d __APP__.yaml`)],
+  ['vim-substitute', ['1,6', '7,$'].map((range) => `sed -i '${range}s/sample/__APP__/g' deploy.yaml`)],
   ['cordon-drain', ['k drain __NODE__ --ignore-daemonsets --delete-emptydir-data'], 'k cordon __NODE__'],
   ['label-node', ['k label no __NODE__ disk=__DISK__'], 'k label no __NODE__ disk-'],
   [
@@ -87,6 +94,8 @@ it.each<[drill: string, steps: string[], first?: string]>([
         store.drillSlot.withCluster((cluster) => openPrompt(cluster)(line)),
       );
 
-    expect.soft(store.readProgress().drills, order.join('\n')).toMatchObject([{ done: true, firstTry: true }]);
+    expect
+      .soft(store.readProgress().drills, order.join('\n'))
+      .toEqual([expect.objectContaining({ done: true, firstTry: true })]);
   }
 });

@@ -218,14 +218,7 @@ it.each<[string, ExamRecord, string[], string[]]>([
       1,
     ),
     ['You finished the exam after 1 minute and opened no tasks, so there is not enough data to analyze.'],
-    [
-      '20 points, never opened',
-      '20 points, never opened',
-      '20 points, never opened',
-      '20 points, never opened',
-      'helps with task 2',
-      'related to task 1',
-    ],
+    ['20 points, never opened', '20 points, never opened', '20 points, never opened', '20 points, never opened'],
   ],
 ])('%s', (_, record, advice, next) => {
   const report = reportAfter(record);

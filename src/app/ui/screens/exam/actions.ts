@@ -73,5 +73,5 @@ export function cancelAction(app: App, priority?: number): Action {
     else confirmStop(app, app.translate('exam.confirm.cancel'), cancel);
   };
 
-  return { name: 'exam.cancel', key: 'skip', priority, run: () => app.busy('', ask) };
+  return { name: 'exam.cancel', key: 'restart', priority, run: () => app.busy('', ask) };
 }
