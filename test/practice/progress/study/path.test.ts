@@ -24,11 +24,8 @@ it('the plan follows the core path, and does not assign the labs of the first mo
     .days.flat()
     .filter(({ reason }) => reason === 'new')
     .map(({ id }) => id);
-  console.log(
-    labs.findIndex((id) => !core.has(id)),
-    [...listCoreLabs(new StudyModel(student.store))].filter((id) => !labs.includes(id) && !firstExamLabs.includes(id)),
-  );
-  expect(labs.slice(0, 40).filter((id) => !core.has(id))).toEqual([]);
+  // The path is shorter than at first, because tests prove some skills before their labs.
+  expect(labs.slice(0, 35).filter((id) => !core.has(id))).toEqual([]);
   expect(labs.filter((id) => firstExamLabs.includes(id))).toEqual([]);
   expect(student.progress.plan().mockExams.map(({ id }) => id)).toEqual(['mock-a', 'generated', 'generated', 'mock-e']);
   student.takeExam('mock-a');
