@@ -214,11 +214,9 @@ export class DayList {
     this.addExercise({ kind: 'drill', id, title, minutes, reason: 'speed', ...explain({ kind: 'warm-up' }) });
   }
 
-  /** Call last, so that the page takes no time from practice. It still precedes today's mock exam. */
-  addExamTechnique(daysLeft: number | null, isMockExamNear: boolean): void {
-    const item = planExamTechnique(this.model, daysLeft, isMockExamNear);
-    const exam = this.items.findIndex(({ cause }) => cause.kind === 'mock-exam');
-    if (item) this.items.splice(exam < 0 ? this.items.length : exam, 0, item);
+  addExamTechnique(daysLeft: number | null): void {
+    const item = planExamTechnique(this.model, daysLeft);
+    if (item && !this.has(item)) this.items.push(item);
   }
 
   addCopiedLabs(): void {

@@ -121,16 +121,18 @@ function planDay(model: StudyModel, list: DayList, calendar: StudyCalendar): voi
   list.addCarelessLosses();
   const mockExam = mockExams.find(({ date }) => date === today);
   const needsPlacement = needsPlacementTest(model);
+  const isInFinalDays = daysLeft !== null && daysLeft <= finalDays;
+  const isBeforeMockExam = mockExams.some(({ date }) => date === formatDay(model.today + 1));
+
+  if (mockExam || (isBeforeMockExam && !isInFinalDays)) list.addExamTechnique(daysLeft);
   if (mockExam) list.addMockExam(mockExam);
   else if (needsPlacement) list.addPlacementTest();
   list.addMissedDrills();
   if (!mockExam && !needsPlacement) list.addLackingTests();
   if (isShortOfTime(calendar)) planTestsFirst(list);
   else planCorePath(model, list, calendar, mockExam !== undefined || needsPlacement);
-  list.addExamTechnique(
-    daysLeft,
-    mockExams.some(({ date }) => date <= formatDay(model.today + 1)),
-  );
+  // In the final days, the page must not take the place of practice.
+  if (isInFinalDays) list.addExamTechnique(daysLeft);
 }
 
 /** The list is fixed for the day. New items follow only a planned exam, and a requirement that was left out again. */

@@ -135,19 +135,15 @@ export const pageMinutes = 3;
 /** Early enough to change a booking, which is impossible in the last 24 hours. */
 const checkInDays = 2;
 
-/** The page is planned before the first mock exam, when the last two weeks begin, and again for its checklist for the check-in. */
-export function planExamTechnique(
-  model: StudyModel,
-  daysLeft: number | null,
-  isMockExamNear: boolean,
-): PlanItem | undefined {
+/** The page is planned if it was never read, again when the last two weeks begin, and for its checklist for the check-in. */
+export function planExamTechnique(model: StudyModel, daysLeft: number | null): PlanItem | undefined {
   const id = 'exam-technique';
   const readAt = model.progress.readPages?.[id];
   const isCheckIn = daysLeft !== null && daysLeft <= checkInDays;
   const days = isCheckIn ? checkInDays : finalDays;
   const isDue =
-    daysLeft !== null && daysLeft <= days && (readAt === undefined || model.daysSince(readAt) + daysLeft > days);
-  if (!isDue && !(isMockExamNear && readAt === undefined)) return undefined;
+    readAt === undefined || (daysLeft !== null && daysLeft <= days && model.daysSince(readAt) + daysLeft > days);
+  if (!isDue) return undefined;
 
   const page = model.sources.pages().find((one) => one.id === id);
   const explanation = explain({ kind: isCheckIn ? 'check-in' : 'exam-technique' });

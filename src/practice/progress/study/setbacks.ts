@@ -16,15 +16,16 @@ export interface LostTask {
 }
 
 /** A proved slip comes before any other wrong answer, and that before a task without an answer. */
-const rankByMistake = ({ task }: LostTask): number => (listExamTaskSlips(task).length > 0 ? 0 : task.changed ? 1 : 2);
+const rankByMistake = ({ task }: LostTask): number =>
+  listExamTaskSlips(task).length > 0 ? 0 : task.changed && wasAttempted(task) ? 1 : 2;
 
 /**
  * The tasks that lost points, those with a mistake first, and then the most useful. A loss counts half if the task was
- * not attempted, and down to half if its skills are otherwise strong.
+ * never opened, and down to half if its skills are otherwise strong.
  */
 export function rankLostTasks(model: StudyModel, { tasks }: ExamRecord): LostTask[] {
   const priorityOf = ({ task, lab, lost }: LostTask): number =>
-    lost * (wasAttempted(task) ? 1 : 0.5) * (1 + model.needOf(model.skillsOf(lab)));
+    lost * (task.opened ? 1 : 0.5) * (1 + model.needOf(model.skillsOf(lab)));
   return addTaskPoints(tasks)
     .flatMap((task) => {
       const lab = task.points < 100 && !task.withdrawn ? model.findSameTask(task.lab, task.outline) : undefined;

@@ -233,7 +233,7 @@ it.each([
   ['a failed attempt', { lines: [createSize, 'k remove cm prices -n shop'] }, []],
   ['a failed attempt before the other items', { lines: ['k remove cm prices -n shop', createSize] }, []],
   ['a failed command that is close to the answer', { lines: [createSize, `${remove} --hard`] }, []],
-  ['a dry run', { lines: [createSize, `${remove} --dry-run=client`] }, []],
+  ['a command without an effect', { lines: [createSize, 'k delete cm -n shop -l name=prices'] }, []],
   ['reading the help', { lines: ['k delete -h | head', createSize] }, []],
   ['kubectl explain', { lines: [createSize, 'k explain cm'] }, []],
   ['the help for another item', { lines: ['k create cm --help', createSize, 'k get cm -n shop'] }, ['omitted']],

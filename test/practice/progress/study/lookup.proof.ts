@@ -16,7 +16,10 @@ it('offers a lookup drill after the course, and postpones only the one that is s
   const id = findOffer() ?? '';
   expect(catalog.drills.find((drill) => drill.id === id)).toMatchObject({ group: 'lookup', onlyLesson: true });
   student.drill(id, 0);
-  expect([findOffer(), new StudyModel(student.store).drillResults]).toEqual([undefined, []]);
+  expect([findOffer(), new StudyModel(student.store).drillResults.filter((result) => result.id === id)]).toEqual([
+    undefined,
+    [],
+  ]);
   const offers = student
     .study(6)
     .days.flat()

@@ -51,10 +51,10 @@ const isMisnamed = (extra: PartDifference, lacking: PartDifference): boolean =>
   lacking.mine === undefined &&
   deepEqual([extra.path.slice(0, -1), extra.mine], [lacking.path.slice(0, -1), lacking.reference]);
 
-/** A list or a map vanishes with its last entry, which loses nothing if the right answer keeps none of the original entries. */
-function keepsNoEntry(original: unknown, reference: unknown): boolean {
+/** Removing a value loses nothing if the right answer replaces all of it. A list or a map vanishes with its last entry. */
+function isReplaced(original: unknown, reference: unknown): boolean {
   if (typeof original !== 'object' || original === null || typeof reference !== 'object' || reference === null)
-    return false;
+    return original !== reference;
 
   const listEntries = (value: object): unknown[] => (Array.isArray(value) ? value : Object.entries(value));
   return !listEntries(original).some((entry) => listEntries(reference).some((kept) => deepEqual(entry, kept)));
@@ -71,7 +71,7 @@ function compareWithRight(original: KubeObject | undefined, current: KubeObject,
     const entries = valueAt(toWritten(original), each.path.slice(0, -1));
     const isOriginalEntry = Array.isArray(entries) && entries.some((entry) => deepEqual(entry, each.mine));
     const atStart = valueAt(toWritten(original), each.path);
-    const isUnwritten = each.mine === undefined && (atStart === undefined || keepsNoEntry(atStart, each.reference));
+    const isUnwritten = each.mine === undefined && isReplaced(atStart, each.reference);
     return isRequired || isOriginalEntry || isUnwritten;
   };
   const differences = compare(mine, reference);
@@ -99,8 +99,10 @@ function isAccepted(request: () => unknown): boolean {
 
 /** Returns false if the API server refuses some of the fields, as it does for most of those of a Pod. */
 function addFields(client: Client, write: WriteRequest, current: KubeObject, open: PartDifference[]): boolean {
+  // The update of a custom resource needs its resourceVersion, which is not part of the stored value.
+  const served = client.get(write.resource, current.metadata.name, write.namespace) ?? current;
   const add = (fields: readonly PartDifference[]): boolean =>
-    fields.length === 0 || isAccepted(() => client.replace(write.resource, editStored(current, fields)));
+    fields.length === 0 || isAccepted(() => client.replace(write.resource, editStored(served, fields)));
   if (add(open)) return true;
   add(open.filter(({ path }) => path[0] === 'metadata'));
   return false;
