@@ -1,4 +1,6 @@
 // Decides from the records of an exam which tasks the user has attempted.
+
+import type { ProgramRun } from '#lib/effects.ts';
 import type { Lab } from '../../labs/index.ts';
 import type { RunningExam, RunningTask } from '../../progress/index.ts';
 import type { TimelineStep } from '../../review/timeline.ts';
@@ -7,6 +9,12 @@ import { namesFile } from './wrongHost.ts';
 
 /** These only move the user between hosts and tasks. */
 const navigationPrograms = ['ssh', 'clear', 'cka-lab'];
+
+/** The user's own shell runs these kubectl commands for its prompt and its completion. */
+const incidentalVerbs = ['config view', 'config current-context', 'completion', '__complete'];
+
+const isWork = ({ argv: [name = ''], host, verb = '' }: ProgramRun): boolean =>
+  !navigationPrograms.includes(name) && (host !== undefined || !incidentalVerbs.includes(verb));
 
 /**
  * Returns the numbers of the tasks on which a step has worked. The step is in the record of `own`, which was connected when
@@ -19,12 +27,13 @@ export function listTasksOfStep(exam: RunningExam, own: RunningTask, lab: Lab, s
   const findTask = (name: string | undefined): number | undefined =>
     name === undefined || own.host === undefined ? own.n : findTaskOfHost(exam, name);
 
-  const work = programs.filter(({ argv: [name = ''] }) => !navigationPrograms.includes(name));
-  const hasUnknownChange = kind === 'client' || kind === 'files' || (change !== undefined && !effects);
+  // The effects of a command are unknown while it is running.
+  const isOtherWork =
+    kind === 'client' || kind === 'files' || (!effects && (host !== undefined || change !== undefined));
 
   return [
-    ...work.map((program) => findTask(program.host)),
+    ...programs.filter(isWork).map((program) => findTask(program.host)),
     ...filesWritten.map((file) => findTask(file.host) ?? (namesFile(lab, file.path) ? own.n : undefined)),
-    hasUnknownChange ? findTask(host) : undefined,
+    isOtherWork ? findTask(host) : undefined,
   ].filter((n) => n !== undefined);
 }

@@ -3,7 +3,7 @@ import type { ExamOptions } from '#practice/session/index.ts';
 import type { App } from '../../context.ts';
 import type { Action } from '../../frame/actions.ts';
 import { hasUnsavedWork } from '../lab/start.ts';
-import { confirmIfRunning, confirmStop } from './commands.ts';
+import { confirmIfRunning } from './commands.ts';
 
 export function startExam(app: App, id: string, minutes: number, chosen: ExamOptions): void {
   const options = { ...chosen, drawnAt: app.upcoming.drawnAt };
@@ -70,7 +70,7 @@ export function cancelAction(app: App, priority?: number): Action {
     });
   const ask = (): void => {
     if (exam.listAttempted().length > 0) app.showMessage(app.translate('exam.cannotCancel'));
-    else confirmStop(app, app.translate('exam.confirm.cancel'), cancel);
+    else app.confirm(app.translate('exam.confirm.cancel'), cancel, { no: app.translate('test.keepWorking') });
   };
 
   return { name: 'exam.cancel', key: 'restart', priority, run: () => app.busy('', ask) };
