@@ -132,13 +132,12 @@ it('opens from a task of an exam report, and returns to the report', async () =>
   const { app, frame, type } = openApp(80, 24);
   app.navigate('exams');
   await type('\r', 'y', keys.menu, 'x', 'y');
-  await type(keys.down);
   const report = frame();
   await type(keys.right);
   expect(frame()).toMatchSnapshot();
   await type(keys.left);
   expect(frame()).toBe(report);
-  await type(keys.up, keys.right);
+  await type(keys.down, keys.down, keys.right);
   expect(frame()).not.toContain('Your commands');
 });
 

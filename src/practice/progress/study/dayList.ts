@@ -245,6 +245,7 @@ export class DayList {
     for (const tutorial of tutorials) {
       const used = this.minutesOf('tutorial');
       const round = planTutorialRound(model, tutorial);
+      // A beginner's first tutorial of the day is planned even if other items have taken its time.
       const fits =
         tutorial.minutes + round.minutes <= this.minutesLeft ||
         (isBeginner && this.items.every((item) => isPending(item) && item.kind !== 'tutorial' && item.kind !== 'exam'));
@@ -287,9 +288,10 @@ export class DayList {
   }
 
   /** Adds the round whose turn it is. During the course, it is that of an earlier tutorial which the user has passed over. */
-  addDrillRound(): void {
+  addDrillRound(maxDrillMinutes = Number.POSITIVE_INFINITY): void {
     const { model, course } = this;
-    const fits = (round: PlanItem | undefined): boolean => round !== undefined && this.fitsRound(round);
+    const fits = (round: PlanItem | undefined): boolean =>
+      round !== undefined && this.fitsRound(round) && this.minutesOf('drill') + round.minutes <= maxDrillMinutes;
     for (const round of this.earlierRounds)
       if (checkPlannedRound(model, round).cause.kind === 'unfinished-drills') this.addRound(round);
     if (this.items.some((item) => item.kind === 'drill' && (item.reason === 'smaller' || !isPending(item)))) return;

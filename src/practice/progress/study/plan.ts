@@ -16,6 +16,7 @@ import { listUnmetGroups } from './standings.ts';
 const defaultDailyMinutes = 45;
 /** What drills and labs take of a day that begins with tests, as measured with simulated learners. */
 const otherDailyMinutes = 12;
+const drillMinutesBesideTests = 4;
 
 export interface StudyCalendar {
   today: string;
@@ -88,7 +89,7 @@ function planTestsFirst(list: DayList): void {
   list.addLabsForFailedSkills();
   list.addUndoneTasks();
   list.addSmallerSteps();
-  list.addDrillRound();
+  list.addDrillRound(drillMinutesBesideTests);
   const hasUntested = list.addFirstTests();
   list.addLabsForFailedSkills(1);
   if (hasUntested) return;

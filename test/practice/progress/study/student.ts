@@ -149,6 +149,7 @@ export class Student {
         round,
         time: Math.round(par * (this.traits.pace ?? 0.8) * 1000),
         keys: 30,
+        ...(name === 'sprint' && { par }),
         ...(missesOneIn && { firstTry: fnv32(`${id}/${this.now}`) % missesOneIn > 0 }),
       };
       this.store.changeProgress((draft) => void draft.drills.push(run));
