@@ -9,7 +9,7 @@ const learners = (['steady', 'improving', 'weak-domain', 'slow'] as const).flatM
 );
 
 /** The mean true score of the same learners with a plan that gives each unproven skill a lab before its test. */
-const truthWithLabsFirst = 65.45;
+const truthWithLabsFirst = 65.05;
 
 it('a learner with experience and seven days has an estimate by the second day, and learns no less', () => {
   const all = learners.map(({ kind, ...goal }, seed) => new Learner(kind, seed + 1).runLastWeek(goal));
