@@ -1,6 +1,6 @@
 // The public API for saved progress: attempts, results, positions, and their migrations.
 
-export type { LabAttempt, SavedResult } from './attempt.ts';
+export type { LabAttempt } from './attempt.ts';
 export { isPlausibleTime, repairDurations } from './durations.ts';
 export { type ExamRecord, hasPointsOrTime, type TaskRecord, wasAttempted, wasDisplayed } from './examRecord.ts';
 export { failedLabs } from './failed.ts';

@@ -107,7 +107,7 @@ describe('an exam', () => {
     expect(screen).toContain('Run `cka-lab exam report` to also find the mistakes in your unsolved tasks.');
     expect(screen).toMatch(/\n\n\d+ of 100 points: not passed \(66 to pass\)\n$/);
     const report = type('cka-lab exam report');
-    expect(report.split('\nTask 1:')[0]).toBe(screen.split('\nTask 1:')[0]);
+    expect(report.split('\nTask ')[0]).toBe(screen.split('\nTask ')[0]);
     expect(report).toContain('Not done yet: The next requirement is');
     expect(report).not.toContain('Repair:');
     expect(type('kubectl get namespace mine -o name')).toBe('namespace/mine\n');
