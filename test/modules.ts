@@ -189,7 +189,7 @@ export const modules: Readonly<Record<string, ModuleRule>> = {
   'practice/review': { imports: [...practiceBase, 'practice'] },
   'practice/session': { imports: [...practiceBase, 'practice', 'kubernetes/apiserver/route'], packages: ['diff'] },
 
-  'app/system': { imports: ['linux/shell'], packages: [...files, 'node:child_process', 'node:tty'] },
+  'app/system': { imports: ['linux/shell', 'practice/labs'], packages: [...files, 'node:child_process', 'node:tty'] },
   'app/store': {
     imports: [
       ...below('app/store'),

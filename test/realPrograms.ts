@@ -1,6 +1,7 @@
 // Finds the real programs that tests run. A test is skipped without its program, and .ci/run installs them all.
+
 import { spawnSync } from 'node:child_process';
-import { findOnPath } from '#app/editor/userEditor.ts';
+import { findOnPath } from '#app/system/programs.ts';
 
 /** Returns the path of the first of these programs whose version matches. A name alone may belong to another program. */
 export const findRealProgram = (names: readonly string[], version = /./, option = '--version'): string | undefined =>

@@ -1,10 +1,11 @@
 // Installs a tarball globally for a user whose name has a space and Hangul, and who has no editor at first.
+
 import { execFileSync, spawnSync } from 'node:child_process';
 import { closeSync, mkdirSync, openSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { delimiter, dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { findOnPath } from '#app/editor/userEditor.ts';
+import { findOnPath } from '#app/system/programs.ts';
 import { isInherited } from '../setup/environment.ts';
 
 interface CommandResult {

@@ -1,11 +1,12 @@
 // The smoke test of the installed package. Usage: npm run smoke -- [TARBALL] [--wine NODE_DIRECTORY] [--vim DIRECTORY]
+
 import assert from 'node:assert/strict';
 import { appendFileSync, mkdtempSync, readdirSync, readFileSync, realpathSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
-import { findOnPath } from '#app/editor/userEditor.ts';
 import { withEditorDirectories } from '#app/editor/windowsEditors.ts';
+import { findOnPath } from '#app/system/programs.ts';
 import { errorMessage } from '#lib/errors.ts';
 import { type Installation, installOnPosix, installOnWindows, installOnWine, runNpm } from './installation.ts';
 import { runInTerminal } from './terminal.ts';

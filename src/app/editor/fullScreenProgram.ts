@@ -1,8 +1,10 @@
 // Runs a real program that takes over the terminal until it exits or is suspended. Ctrl-Z returns to the lab's shell.
+
 import { type ChildProcess, spawnSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import { constants } from 'node:os';
 import spawn from 'cross-spawn';
+import { withAbsolutePath } from '../system/programs.ts';
 import { removeFile } from '../system/remove.ts';
 
 export interface FullScreenLaunch {
@@ -86,8 +88,7 @@ export class FullScreenProgram {
     }
     // Node's own spawn refuses batch files.
     const child = spawn(program, [...words], {
-      // Otherwise, cmd.exe looks for programs in the working directory, which has the files of a simulated host.
-      env: isBatchFile(program) ? { ...env, NoDefaultCurrentDirectoryInExePath: '1' } : env,
+      env: withAbsolutePath(env),
       cwd,
       detached: isApart,
       stdio: [input === undefined ? 'inherit' : 'pipe', 'inherit', 'inherit'],
@@ -137,7 +138,9 @@ export class FullScreenProgram {
     }
     if (pid === undefined) return false;
     if (existsSync('/proc/self/stat')) return /\) T /.test(readProcStat(pid));
-    return polls % pollsPerPs === 0 && /^T/.test(String(spawnSync('ps', ['-o', 'state=', '-p', String(pid)]).stdout));
+    return (
+      polls % pollsPerPs === 0 && /^T/.test(String(spawnSync('/bin/ps', ['-o', 'state=', '-p', String(pid)]).stdout))
+    );
   }
 
   /** Kills a program that will not be resumed. */

@@ -4,7 +4,7 @@ import { dirname, join, relative, sep } from 'node:path';
 import { joinLines } from '#lib/strings.ts';
 import { resolveShellPath, type ShellEditorWait, tryReadFile } from '#linux/shell/index.ts';
 import { buildWrapperVariables } from '../run/wrappers.ts';
-import { type EditorArguments, type EditorFamily, editorFamily } from './arguments.ts';
+import { type EditorArguments, editorFamily, findUnsafeArgument } from './arguments.ts';
 import type { FullScreenLaunch } from './fullScreenProgram.ts';
 import type { FileMirror } from './mirror.ts';
 import { withSlashes } from './names.ts';
@@ -19,6 +19,17 @@ export interface EditorRequest extends EditorArguments {
   command: string;
   /** The name that the user typed. */
   requested: string;
+  /** The host belongs to a lab from a path. */
+  isUntrusted: boolean;
+}
+
+/**
+ * Such settings can act on the files around the opened one, as a plugin for Git does. vim and nano get the lab's settings,
+ * unless the user's command has an option such as `-u FILE`.
+ */
+export function loadsUserSettings(command: string): boolean {
+  const family = editorFamily(programName(command));
+  return family === 'other' || findUnsafeArgument(family, splitCommand(command).slice(1)) !== undefined;
 }
 
 /** Options that make vim behave like the command that was typed. */
@@ -28,6 +39,7 @@ const impliedOptions: Readonly<Record<string, readonly string[]>> = { view: ['-R
 const completeVimrc = (text: string | undefined, isScriptedVim: boolean): string =>
   joinLines([
     text ?? 'silent! source $VIMRUNTIME/defaults.vim',
+    'set nomodeline noexrc',
     ...(isScriptedVim ? [] : [swapDirectory]),
     ...(process.platform === 'win32' ? [unixLineEndings] : []),
   ]);
@@ -37,12 +49,13 @@ const completeVimrc = (text: string | undefined, isScriptedVim: boolean): string
  * mirror.
  */
 function settingsEnvironment(
-  family: EditorFamily,
+  { command, isUntrusted }: EditorRequest,
   isScriptedVim: boolean,
   mirror: FileMirror,
   { env, machine }: ShellEditorWait,
   warn: (text: string) => void,
 ): ProcessEnvironment {
+  const family = editorFamily(programName(command));
   if (family === 'other') return {};
   // Vim expands HOME into 'runtimepath', where a comma or a `$` would add directories.
   const home = resolveShellPath(
@@ -71,7 +84,8 @@ function settingsEnvironment(
   if (family === 'nano') return { ...common, HOME: settings };
   // A vim without scripting cannot switch to the host's home after it has started (vim.ts), so it starts there if that
   // is safe.
-  const HOME = isScriptedVim || machine.files.stat(resolveShellPath(home, '.vim')) ? settings : mirror.path(home);
+  const HOME =
+    isScriptedVim || isUntrusted || machine.files.stat(resolveShellPath(home, '.vim')) ? settings : mirror.path(home);
   // Setting EXINIT stops vi implementations that ignore VIMINIT from reading ~/.exrc.
   return {
     ...common,
@@ -144,7 +158,7 @@ export function prepareLaunch(
     words: [...ownOptions, ...words],
     env: {
       ...env,
-      ...settingsEnvironment(family, isScriptedVim, mirror, wait, warn),
+      ...settingsEnvironment(request, isScriptedVim, mirror, wait, warn),
       ...buildWrapperVariables(),
       SHELL: writeShell(mirror.directory),
     },

@@ -37,11 +37,19 @@ interface Baseline {
   access: Access;
 }
 
+interface MirrorOptions {
+  rules?: NamingRules;
+  /** Leaves out all files except those that the editor starts with. */
+  hasOnlyOpened?: boolean;
+}
+
 interface MirrorState {
   rules: NamingRules;
   names: MirrorNames['entries'];
   /** Directories that are mirrored even if they match `skipped`. */
   near: readonly string[];
+  /** If set, only these paths and their parents are mirrored. */
+  only?: readonly string[];
   baselines: Record<string, Baseline>;
 }
 
@@ -66,7 +74,12 @@ export class FileMirror {
   private constructor(readonly directory: string) {}
 
   /** `opened` are the absolute paths of the files that the editor starts with. */
-  static create(files: ShellFileSystem, cwd: string, opened: readonly string[], rules?: NamingRules): FileMirror {
+  static create(
+    files: ShellFileSystem,
+    cwd: string,
+    opened: readonly string[],
+    { rules, hasOnlyOpened }: MirrorOptions = {},
+  ): FileMirror {
     // Editors resolve links in the paths that they report, and the temporary directory of macOS is behind one.
     const mirror = new FileMirror(mkdtempSync(join(realpathSync.native(tmpdir()), mirrorPrefix)));
     try {
@@ -78,6 +91,7 @@ export class FileMirror {
       mirror.state = {
         rules: rules ?? detected,
         near: [cwd, ...opened.map((path) => posix.dirname(path))],
+        ...(hasOnlyOpened && { only: [cwd, ...opened] }),
         baselines: {},
       };
       mirror.names = new MirrorNames(mirror.state.rules);
@@ -111,9 +125,9 @@ export class FileMirror {
   /** Copies changes on the host to the mirror. Files with edits that have not been synced are left alone. */
   refresh(files: ShellFileSystem): void {
     this.loadState();
-    const { baselines, near } = this.state;
+    const { baselines } = this.state;
     const pending = [...this.findChanges().keys()];
-    const current = readHost(files, near);
+    const current = readHost(files, this.state);
     for (const path of Object.keys(baselines).reverse()) {
       const isGone = !current[path] || (current[path].text === undefined) !== (baselines[path]?.text === undefined);
       if (!isGone || pending.some((each) => each === path || each.startsWith(`${path}/`))) continue;
@@ -253,10 +267,15 @@ export class FileMirror {
 }
 
 /** Reads the host's files as the user sees them, parents first. */
-function readHost(files: ShellFileSystem, near: readonly string[]): Record<string, Baseline> {
+function readHost(
+  files: ShellFileSystem,
+  { near, only }: Pick<MirrorState, 'near' | 'only'>,
+): Record<string, Baseline> {
   const found: Record<string, Baseline> = {};
   const isNear = (path: string): boolean =>
     near.some((each) => each === path || each.startsWith(`${path}/`) || posix.dirname(path) === each);
+  const isMirrored = (path: string): boolean =>
+    only ? only.some((each) => each === path || each.startsWith(`${path}/`)) : !skipped.test(path) || isNear(path);
   const visit = (path: string, isBehindLink: boolean): void => {
     const info = files.stat(path);
     if (!info) return;
@@ -273,7 +292,7 @@ function readHost(files: ShellFileSystem, near: readonly string[]): Record<strin
     if (isLink && isBehindLink && !isNear(path)) return;
     found[path] = { access };
     for (const inner of (files.names(path) ?? []).map((name) => joinPath(path, name))) {
-      if (!skipped.test(inner) || isNear(inner)) tryFileOperation(() => visit(inner, isBehindLink || isLink));
+      if (isMirrored(inner)) tryFileOperation(() => visit(inner, isBehindLink || isLink));
     }
   };
   visit('/', false);

@@ -1,14 +1,8 @@
 // Determines whether `vim` on a simulated host opens a real vim, and how the user can install one.
+import { findOnPath } from '../system/programs.ts';
 import { monotonicNow } from '../system/sleep.ts';
 import { editorFamily } from './arguments.ts';
-import {
-  chooseEditor,
-  findOnPath,
-  type ProcessEnvironment,
-  programName,
-  readVersion,
-  splitCommand,
-} from './userEditor.ts';
+import { chooseEditor, type ProcessEnvironment, programName, readVersion, splitCommand } from './userEditor.ts';
 import { withEditorDirectories } from './windowsEditors.ts';
 
 const linuxInstallCommands = {

@@ -1,9 +1,11 @@
 // Chooses the real editor to run for an editor requested on a simulated host.
-import { existsSync, unlinkSync } from 'node:fs';
-import { basename, delimiter, isAbsolute, join } from 'node:path';
+
+import { unlinkSync } from 'node:fs';
+import { basename } from 'node:path';
 import spawn from 'cross-spawn';
 import type { EditorResult, EditorWait } from '#lib/sim/index.ts';
 import { editInRealEditor } from '../run/editor.ts';
+import { findOnPath, withAbsolutePath } from '../system/programs.ts';
 import type { TerminalWindow } from '../system/terminalWindow.ts';
 import { editorFamily, findUnsafeArgument, isKnownEditor } from './arguments.ts';
 import { withEditorDirectories } from './windowsEditors.ts';
@@ -18,22 +20,7 @@ const substitutes: Readonly<Record<string, readonly string[]>> = {
   nano: ['pico'],
 };
 
-/** On Windows, a file without an extension is a shell script, such as the `vi` of Git for Windows. */
-const listExtensions = (name: string): string[] =>
-  process.platform === 'win32' && !/\.(?:exe|cmd|bat|com)$/i.test(name) ? ['.exe', '.cmd', '.bat'] : [''];
-
 export const splitCommand = (command: string): string[] => command.split(/\s+/).filter((word) => word !== '');
-
-/**
- * Relative PATH entries are skipped: an editor starts in the mirror, where they would find files of the simulated host.
- */
-export function findOnPath(name: string, { PATH = '' }: ProcessEnvironment): string | undefined {
-  if (/[/\\]/.test(name)) return existsSync(name) ? name : undefined;
-  const directories = PATH.split(delimiter).filter((directory) => isAbsolute(directory));
-  return directories
-    .flatMap((directory) => listExtensions(name).map((ending) => join(directory, name + ending)))
-    .find((path) => existsSync(path));
-}
 
 export function findProgram(command: string, env: ProcessEnvironment): string {
   const [name = 'vi'] = splitCommand(command);
@@ -42,7 +29,7 @@ export function findProgram(command: string, env: ProcessEnvironment): string {
 
 /** `vi` may be a small build of vim without scripting, and `nano` is Pico on macOS. */
 export const readVersion = (program: string, env: ProcessEnvironment): string =>
-  String(spawn.sync(program, ['--version'], { env }).stdout);
+  String(spawn.sync(program, ['--version'], { env: withAbsolutePath(env) }).stdout);
 
 export const programName = (command: string): string =>
   basename(splitCommand(command)[0] ?? 'vi').replace(/\.(?:exe|bat|cmd)$/i, '');
@@ -94,7 +81,8 @@ export async function editInUserEditor(
     return { text: (await window.edit(name, wait.text, choice.requested)) ?? wait.text, path };
   }
   const command = [choice.command, ...choice.args].join(' ');
-  const edited = await window.handOver(() => editInRealEditor({ ...wait, command }, { env, cwd: process.cwd() }));
+  const context = { env, cwd: process.cwd(), isForHost: true };
+  const edited = await window.handOver(() => editInRealEditor({ ...wait, command }, context));
   unlinkSync(edited.path);
   return { ...edited, path };
 }

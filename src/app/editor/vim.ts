@@ -23,6 +23,10 @@ if has('win32')
   set encoding=utf-8 shellslash
   ${unixLineEndings}
 endif
+" Lua would search the current directory for modules.
+if has('nvim')
+  lua for _, name in ipairs({'path', 'cpath'}) do package[name] = (';' .. package[name]):gsub(';%.[^;]*', '') end
+endif
 
 function! s:WithSlashes(name)
   return has('win32') ? tr(a:name, '\\', '/') : a:name

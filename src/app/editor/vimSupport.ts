@@ -1,5 +1,6 @@
 // Finds out what works in an installed vim, by letting it edit files without a screen. There are too many builds of vim
 // to decide that from a version.
+
 import { mkdirSync, mkdtempSync, readFileSync, realpathSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
@@ -8,10 +9,11 @@ import { fnv32 } from '#lib/sim/index.ts';
 import { ignoreErrors } from '../store/attempts/journal.ts';
 import { CacheDirectory } from '../store/cacheDirectory.ts';
 import { withTempDirectoryErrors } from '../system/disk.ts';
+import { findOnPath, withAbsolutePath } from '../system/programs.ts';
 import { removeTree } from '../system/remove.ts';
 import { editorFamily } from './arguments.ts';
 import { withSlashes } from './names.ts';
-import { findOnPath, findProgram, type ProcessEnvironment, programName } from './userEditor.ts';
+import { findProgram, type ProcessEnvironment, programName } from './userEditor.ts';
 import { prepareVimStartup, sourceCommand, unixLineEndings } from './vim.ts';
 
 /**
@@ -53,7 +55,11 @@ function canEdit(program: string, env: ProcessEnvironment, isScripted: boolean):
 }
 
 function testVim(program: string, name: string, env: ProcessEnvironment): VimSupport {
-  const { stdout, status } = spawn.sync(program, ['--version'], { ...spawnOptions, env, encoding: 'utf8' });
+  const { stdout, status } = spawn.sync(program, ['--version'], {
+    ...spawnOptions,
+    env: withAbsolutePath(env),
+    encoding: 'utf8',
+  });
   // Other implementations of vi reject this option, and those of the test.
   if (!/^N?VIM /m.test(stdout ?? '')) return status === 0 || ['vi', 'view'].includes(name) ? 'plain' : 'broken';
   const hasScripting = /\+eval|^NVIM/m.test(stdout);

@@ -1,8 +1,10 @@
 // Runs the credential plugin that the user's kubeconfig names (upstream: client-go's plugin/pkg/client/auth/exec).
+
 import spawn from 'cross-spawn';
 import type { Json } from '#lib/json.ts';
 import { SessionError } from '#practice/session/index.ts';
 import { errorCode } from '../system/errors.ts';
+import { findOnPath, withAbsolutePath } from '../system/programs.ts';
 import { isStdoutTerminal } from '../system/stdio.ts';
 import type { ClientCertificate } from './syncHttpClient.ts';
 
@@ -36,15 +38,17 @@ function runPlugin(
     spec: { interactive, ...(provideClusterInfo ? { cluster } : {}) },
   };
   const pluginEnv = Object.fromEntries((env ?? []).map(({ name, value }: Json) => [name, value]));
-  const done = spawn.sync(command, args ?? [], {
-    env: { ...process.env, ...pluginEnv, KUBERNETES_EXEC_INFO: JSON.stringify(info) },
-    stdio: [interactive ? 'inherit' : 'ignore', 'pipe', 'inherit'],
-  });
-  const code = errorCode(done.error);
-  if (code === 'ENOENT')
+  const program = findOnPath(String(command), process.env);
+  if (program === undefined)
     throw credentialsError(
       `exec: executable ${command} not found${installHint ? ` (${String(installHint).trim().split('\n')[0]})` : ''}`,
     );
+
+  const done = spawn.sync(program, args ?? [], {
+    env: { ...withAbsolutePath(process.env), ...pluginEnv, KUBERNETES_EXEC_INFO: JSON.stringify(info) },
+    stdio: [interactive ? 'inherit' : 'ignore', 'pipe', 'inherit'],
+  });
+  const code = errorCode(done.error);
   if (done.error || done.status !== 0)
     throw credentialsError(`exec: executable ${command} failed with exit code ${done.status ?? code}`);
   try {

@@ -1,12 +1,15 @@
 // Opens text in the user's editor, as kubectl does. Mirrors kubectl/pkg/cmd/util/editor.
+
 import { type SpawnSyncOptions, spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import spawn from 'cross-spawn';
 import type { EditorResult, EditorWait } from '#lib/sim/index.ts';
 import { withTempDirectoryErrors } from '../system/disk.ts';
 import { errorCode } from '../system/errors.ts';
+import { findOnPath, withAbsolutePath } from '../system/programs.ts';
+import { isUntrustedDirectory } from '../system/untrustedDirectory.ts';
 
 function writeTemporaryFile({ prefix, extension, text }: EditorWait): string {
   for (;;) {
@@ -23,6 +26,8 @@ function writeTemporaryFile({ prefix, extension, text }: EditorWait): string {
 export interface EditorContext {
   env: Readonly<Record<string, string | undefined>>;
   cwd: string;
+  /** The text comes from a simulated host, so the editor needs none of the files in `cwd`. */
+  isForHost?: boolean;
   /** Receives the editor's output when it does not go to the terminal. */
   print?: (text: string) => void;
 }
@@ -34,15 +39,26 @@ const needsShell = (command: string): boolean => command.includes(' ') && /["'\\
  * Runs the editor and returns an error message on failure. A command that needs no shell is split at spaces, so a
  * missing program can be detected.
  */
-function launchEditor(command: string, path: string, { env, cwd, print }: EditorContext): string | undefined {
+function launchEditor(
+  command: string,
+  path: string,
+  { env, cwd, isForHost, print }: EditorContext,
+): string | undefined {
   const shell = process.platform === 'win32' || (env.SHELL ?? '/bin/bash');
-  const options: SpawnSyncOptions = { env, cwd, stdio: print ? ['ignore', 'pipe', 'inherit'] : 'inherit' };
-  const words = command.split(' ').filter((word) => word !== '');
+  const [name = 'vi', ...words] = command.split(' ').filter((word) => word !== '');
+  const program = findOnPath(name, env, cwd);
+  const options: SpawnSyncOptions = {
+    env: withAbsolutePath(env),
+    cwd: isForHost || isUntrustedDirectory(cwd) ? dirname(path) : cwd,
+    stdio: print ? ['ignore', 'pipe', 'inherit'] : 'inherit',
+  };
+
   const done = needsShell(command)
     ? spawnSync(`${command} ${JSON.stringify(path)}`, { ...options, shell })
-    : spawn.sync(words[0] ?? 'vi', [...words.slice(1), path], options);
+    : program && spawn.sync(program, [...words, path], options);
+  if (!done || errorCode(done.error) === 'ENOENT') return `unable to launch the editor ${JSON.stringify(command)}`;
+
   print?.(String(done.stdout ?? ''));
-  if (errorCode(done.error) === 'ENOENT') return `unable to launch the editor ${JSON.stringify(command)}`;
   if (done.error || done.status !== 0)
     return `there was a problem with the editor ${JSON.stringify(needsShell(command) ? `${shell} -c ${command}` : command)}`;
   return undefined;

@@ -1,10 +1,13 @@
 // Runs an external program on behalf of a command, such as a plugin or the user's diff tool.
+
 import { mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
 import { constants, tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import spawn from 'cross-spawn';
 import type { ProgramWait, SubprocessResult } from '#lib/sim/index.ts';
+import { findOnPath, withAbsolutePath } from '../system/programs.ts';
 import { removeTree } from '../system/remove.ts';
+import { isUntrustedDirectory } from '../system/untrustedDirectory.ts';
 
 function createTempDirectory({ prefix, files }: NonNullable<ProgramWait['directories']>[number]): string {
   mkdirSync(tmpdir(), { recursive: true });
@@ -21,7 +24,7 @@ const reasons: Readonly<Record<string, string>> = {
   ENOENT: 'no such file or directory',
 };
 
-function formatExecError({ command }: ProgramWait, { code = '', message }: NodeJS.ErrnoException): string {
+function formatExecError({ command }: ProgramWait, { code = '', message }: Partial<NodeJS.ErrnoException>): string {
   if (code === 'ENOENT' && !command.includes('/'))
     return `exec: ${JSON.stringify(command)}: executable file not found in $PATH`;
   return `fork/exec ${command}: ${reasons[code] ?? message}`;
@@ -29,11 +32,17 @@ function formatExecError({ command }: ProgramWait, { code = '', message }: NodeJ
 
 /** The program inherits the terminal. Termination by a signal yields 128 plus the signal number, as in a shell. */
 export function runExternalProgram(wait: ProgramWait): SubprocessResult {
+  const program = findOnPath(wait.command, process.env);
+  if (program === undefined) return { status: 126, error: formatExecError(wait, { code: 'ENOENT' }) };
+  if (isUntrustedDirectory(dirname(program))) return { status: 126, error: formatExecError(wait, { code: 'EACCES' }) };
+
   const directories = (wait.directories ?? []).map(createTempDirectory);
   try {
-    const done = spawn.sync(wait.command, [...directories, ...wait.args], {
+    const done = spawn.sync(program, [...directories, ...wait.args], {
       stdio: 'inherit',
-      env: { ...process.env, ...wait.env },
+      env: { ...withAbsolutePath(process.env), ...wait.env },
+      // A diff program, such as Git, needs only the directories that it compares.
+      ...(wait.directories && isUntrustedDirectory('.') && { cwd: tmpdir() }),
     });
     if (done.error) return { status: 126, error: formatExecError(wait, done.error) };
     return { status: done.status ?? 128 + (done.signal ? constants.signals[done.signal] : 0) };

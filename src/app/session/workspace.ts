@@ -1,6 +1,8 @@
 // The label and the directory of the open lab or exam task, in a file that the user's own shell reads at each prompt.
+
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { playedLabPrefix } from '#practice/labs/playedLab.ts';
 import { taskStorageKey } from '#practice/session/exams/tasks.ts';
 import type { SessionStore } from '#practice/session/index.ts';
 import type { LabLease } from '../cluster/index.ts';
@@ -13,6 +15,8 @@ interface Workspace {
   label: string;
   /** The name of the working directory, for `directoryOf`. Empty if no task is open. */
   place: string;
+  /** Replaces `place` for a lab from a path. Only scripts work there, because a prompt can run programs such as Git. */
+  untrustedPlace?: string;
 }
 
 export const workspacePath = (home: string): string => join(home, 'shell', 'workspace');
@@ -26,10 +30,12 @@ export function findWorkspace(store: WorkspaceSource): Workspace {
       : { label: `exam task ${task}`, place: taskStorageKey(task) };
   const id = store.readProgress().opened?.lab;
   // A prompt interprets some characters.
-  return { label: id?.replace(/[^\w./-]/g, '-') ?? 'cka-lab', place: id ?? '' };
+  const label = id?.replace(/[^\w./-]/g, '-') ?? 'cka-lab';
+  return id?.startsWith(playedLabPrefix) ? { label, place: '', untrustedPlace: id } : { label, place: id ?? '' };
 }
 
-export const formatWorkspace = ({ label, place }: Workspace): string => `${label}\n${place}\n`;
+export const formatWorkspace = ({ label, place, untrustedPlace = '' }: Workspace): string =>
+  `${label}\n${place}\n${untrustedPlace}\n`;
 
 /** Runs a transaction that also updates the file, once the user has opened their own shell. */
 export function transactWithWorkspace<Result>(lease: LabLease, store: WorkspaceSource, action: () => Result): Result {

@@ -48,7 +48,8 @@ export class EditorManager {
       editorFamily(programName(command)) === family
         ? parsed.options
         : parsed.options.filter((option) => /^\+\d+$/.test(option));
-    const request: EditorRequest = { command, requested, options, files: parsed.files };
+    const { isUntrusted = false } = this.lease.cluster.state;
+    const request: EditorRequest = { command, requested, options, files: parsed.files, isUntrusted };
     return this.run(wait, new RunningEditor(request, wait, this.lease, env), line, showOutput);
   }
 

@@ -14,17 +14,32 @@ export interface FollowConfig {
   place: string;
   /** Where the shell returns when no task is open. */
   origin: string;
+  /** The name of the directory that an interactive shell has avoided at its start. */
+  untrustedPlace: string;
 }
 
 const staysMessage = 'cka-lab: this shell stays in its directory. The files of the task belong in';
 
+export const untrustedMessage =
+  'cka-lab: this shell stays out of the directory of a lab from a path, whose files could run programs. Use `cka-lab shell --simulated`.';
+
 /** For bash and zsh. `cka-lab` follows at once, because a script and the rest of a line get no prompt. */
-export const posixFollowLines = ({ workspace, work, realWork, place, origin }: FollowConfig): string[] => [
-  `_cka_lab_place=${singleQuoted(place)} _cka_lab_away=`,
+export const posixFollowLines = ({
+  workspace,
+  work,
+  realWork,
+  place,
+  origin,
+  untrustedPlace,
+}: FollowConfig): string[] => [
+  `_cka_lab_place=${singleQuoted(place)} _cka_lab_untrusted=${singleQuoted(untrustedPlace)} _cka_lab_away=`,
   '_cka_lab_follow() {',
-  '  local label= place= inside=',
-  `  { read -r label; read -r place; } 2>/dev/null < ${singleQuoted(workspace)} || return 0`,
+  '  local label= place= untrusted= inside=',
+  `  { read -r label; read -r place; read -r untrusted; } 2>/dev/null < ${singleQuoted(workspace)} || return 0`,
   '  CKA_LAB_SHELL=$label',
+  '  if [[ $- != *i* ]]; then place=${place:-$untrusted}',
+  `  elif [[ -n $untrusted && $untrusted != "\${_cka_lab_untrusted-}" ]]; then echo ${singleQuoted(untrustedMessage)} >&2; fi`,
+  '  _cka_lab_untrusted=$untrusted',
   '  [ "$place" != "${_cka_lab_place-$place}" ] || { _cka_lab_place=$place; return 0; }',
   `  case $PWD in ${singleQuoted(work)}/* | ${singleQuoted(realWork)}/*) inside=1 _cka_lab_away= ;; *) [ -z "$_cka_lab_place" ] || _cka_lab_away=1 ;; esac`,
   '  _cka_lab_place=$place',
@@ -39,11 +54,21 @@ export const posixFollowLines = ({ workspace, work, realWork, place, origin }: F
 
 export const quoteFish = (text: string): string => `'${text.replace(/[\\']/g, '\\$&')}'`;
 
-export const fishFollowLines = ({ workspace, work, realWork, place, origin }: FollowConfig): string[] => [
-  `set -g _cka_lab_place ${quoteFish(place)}; set -g _cka_lab_away ''`,
+export const fishFollowLines = ({
+  workspace,
+  work,
+  realWork,
+  place,
+  origin,
+  untrustedPlace,
+}: FollowConfig): string[] => [
+  `set -g _cka_lab_place ${quoteFish(place)}; set -g _cka_lab_untrusted ${quoteFish(untrustedPlace)}; set -g _cka_lab_away ''`,
   'function _cka_lab_follow --on-event fish_prompt',
-  `  test -r ${quoteFish(workspace)}; and read -l --line label place < ${quoteFish(workspace)}; or return 0`,
+  `  test -r ${quoteFish(workspace)}; and read -l --line label place untrusted < ${quoteFish(workspace)}; or return 0`,
   '  set -gx CKA_LAB_SHELL $label',
+  '  if not status is-interactive; set place "$place$untrusted"',
+  `  else if not contains -- "$untrusted" '' "$_cka_lab_untrusted"; echo ${quoteFish(untrustedMessage)} >&2; end`,
+  '  set _cka_lab_untrusted "$untrusted"',
   '  test "$place" != "$_cka_lab_place"; or return 0',
   "  set -l inside ''",
   `  for root in ${quoteFish(`${work}/`)} ${quoteFish(`${realWork}/`)}; test (string sub -l (string length -- $root) -- $PWD) = $root; and set inside 1; end`,
@@ -61,12 +86,21 @@ export const fishFollowLines = ({ workspace, work, realWork, place, origin }: Fo
 export const quotePowershell = (text: string): string => `'${text.replace(/['\u2018-\u201b]/g, '$&$&')}'`;
 
 /** A function named `cka-lab` would lose `--` from its arguments, so PowerShell follows only at the prompt. */
-export const powershellFollowLines = ({ workspace, work, realWork, place, origin }: FollowConfig): string[] => [
-  `$global:CkaLabPlace = ${quotePowershell(place)}; $global:CkaLabAway = $false`,
+export const powershellFollowLines = ({
+  workspace,
+  work,
+  realWork,
+  place,
+  origin,
+  untrustedPlace,
+}: FollowConfig): string[] => [
+  `$global:CkaLabPlace = ${quotePowershell(place)}; $global:CkaLabUntrusted = ${quotePowershell(untrustedPlace)}; $global:CkaLabAway = $false`,
   [
     'function global:Sync-CkaLab {',
-    `$label, $place = Get-Content -LiteralPath ${quotePowershell(workspace)} -ErrorAction Ignore;`,
+    `$label, $place, $untrusted = Get-Content -LiteralPath ${quotePowershell(workspace)} -ErrorAction Ignore;`,
     'if (!$label) { return }; $env:CKA_LAB_SHELL = $label; $place = [string]$place;',
+    `if ($untrusted -and $untrusted -ne $global:CkaLabUntrusted) { Write-Host ${quotePowershell(untrustedMessage)} };`,
+    '$global:CkaLabUntrusted = $untrusted;',
     'if ($place -eq $global:CkaLabPlace) { return };',
     `$inside = @(${quotePowershell(work)}, ${quotePowershell(realWork)}).Where({ $PWD.Path.StartsWith($_ + [IO.Path]::DirectorySeparatorChar, 'OrdinalIgnoreCase') }).Count;`,
     'if ($inside) { $global:CkaLabAway = $false } elseif ($global:CkaLabPlace) { $global:CkaLabAway = $true };',

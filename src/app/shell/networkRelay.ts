@@ -1,5 +1,6 @@
 // curl, wget and nc in the user's own shell. A request for an address of the lab must not reach the real network, so it
 // runs on the simulated base host. Any other one runs the user's program.
+
 import { delimiter, dirname, join, resolve } from 'node:path';
 import { resolveProfile } from '#cluster/profiles/names.ts';
 import { allMachines, type ClusterState, selectedReleaseOf } from '#cluster/state.ts';
@@ -7,7 +8,7 @@ import { inNetwork, parseIpAddress } from '#lib/formats/ip.ts';
 import { parseHostsFile, readFile } from '#linux/host/index.ts';
 import type { LabLease } from '../cluster/index.ts';
 import { withLease } from '../cluster/lease.ts';
-import { findOnPath } from '../editor/userEditor.ts';
+import { findOnPath } from '../system/programs.ts';
 
 /** Its value is the name of an output file, which can be that of a host. */
 const outputOption = /^(?:-[a-zA-Z]*o|--output(?:-document)?)$/;

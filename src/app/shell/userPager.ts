@@ -1,7 +1,9 @@
 // Pages text with the real `less` on the user's computer.
+
 import { spawnSync } from 'node:child_process';
 import type { PagerWait } from '#linux/shell/index.ts';
-import { findOnPath, type ProcessEnvironment } from '../editor/userEditor.ts';
+import type { ProcessEnvironment } from '../editor/userEditor.ts';
+import { findOnPath, withAbsolutePath } from '../system/programs.ts';
 import type { TerminalWindow } from '../system/terminalWindow.ts';
 
 const hasOption = ({ args }: PagerWait, option: string): boolean =>
@@ -33,7 +35,7 @@ export async function showInPager(wait: PagerWait, window: TerminalWindow, env: 
     spawnSync(less, args, {
       input: wait.text,
       stdio: ['pipe', 'inherit', 'inherit'],
-      env: { ...env, LESSSECURE: '1' },
+      env: { ...withAbsolutePath(env), LESSSECURE: '1' },
     }),
   );
   return error === undefined;

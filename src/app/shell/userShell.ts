@@ -1,4 +1,5 @@
 // Starts the user's real shell with the lab's programs first in PATH and the lab's name in the prompt.
+
 import { type SpawnOptions, spawn } from 'node:child_process';
 import { mkdirSync, realpathSync } from 'node:fs';
 import { constants } from 'node:os';
@@ -11,9 +12,12 @@ import { buildWrapperVariables, writeShellScript, writeWrapperScripts } from '..
 import { findWorkspace, formatWorkspace, workspacePath } from '../session/workspace.ts';
 import { overwriteFile } from '../store/atomicWrite.ts';
 import { describeClosedShell, shellKindVariable } from '../system/callingShell.ts';
+import { userHomeDirectory } from '../system/home.ts';
+import { findOnPath } from '../system/programs.ts';
 import { removeFile } from '../system/remove.ts';
 import { writeError } from '../system/stdio.ts';
-import type { FollowConfig } from './followHooks.ts';
+import { isUntrustedDirectory } from '../system/untrustedDirectory.ts';
+import { type FollowConfig, untrustedMessage } from './followHooks.ts';
 import { isClusterVariable } from './guardHooks.ts';
 import { findRealProgram } from './networkRelay.ts';
 import {
@@ -134,13 +138,21 @@ function wrapNestedShells(shell: string, directory: string, config: LabShellConf
 function publishWorkspace(home: string, store: SessionStore): { label: string; follow: FollowConfig } {
   const workspace = workspacePath(resolve(home));
   const work = join(resolve(home), 'work');
-  const { label, place } = store.transact(() => {
+  const {
+    label,
+    place,
+    untrustedPlace = '',
+  } = store.transact(() => {
     const found = findWorkspace(store);
     overwriteFile(workspace, formatWorkspace(found));
     return found;
   });
   const realWork = join(realpathSync(home), 'work');
-  return { label, follow: { workspace, work, realWork, place, origin: process.cwd() } };
+  const follow = { workspace, work, realWork, place, untrustedPlace, origin: process.cwd() };
+
+  if (!isatty(0)) follow.place ||= untrustedPlace;
+  else if (isUntrustedDirectory('.')) follow.origin = userHomeDirectory();
+  return { label, follow };
 }
 
 /** Resolves to the shell's exit status. `visit` is called periodically while the shell runs. */
@@ -149,9 +161,13 @@ export async function runUserShell(home: string, store: SessionStore, visit: () 
   const programs = join(directory, 'bin');
   writeWrapperScripts(programs);
   const { label, follow } = publishWorkspace(home, store);
-  const cwd = follow.place && store.directoryOf(follow.place);
+  const hasLeft = follow.origin !== process.cwd();
+  const cwd = follow.place ? store.directoryOf(follow.place) : hasLeft && follow.origin;
   const kubeconfig = join(resolve(home), 'kubeconfig');
   const program = process.env.SHELL || (process.platform === 'win32' ? (process.env.ComSpec ?? 'cmd.exe') : '/bin/sh');
+  const path = findOnPath(program, process.env);
+  if (path === undefined) throw new Error(`could not start the shell ${program} (ENOENT)`);
+
   const config = { programs, kubeconfig, ...follow };
   const { words, env } = prepareShellLaunch(program, directory, config);
   const outer = Object.fromEntries(Object.entries(process.env).filter(([name]) => !isClusterVariable(name)));
@@ -166,6 +182,10 @@ export async function runUserShell(home: string, store: SessionStore, visit: () 
       KUBECONFIG: kubeconfig,
       CKA_LAB_HOME: resolve(home),
       CKA_LAB_SHELL: label,
+      // A script in cmd.exe would otherwise prefer the lab's own kubectl.cmd.
+      ...(process.platform === 'win32' &&
+        cwd &&
+        isUntrustedDirectory(cwd) && { NoDefaultCurrentDirectoryInExePath: '1' }),
       // The startup code of a shell that follows changes this.
       [shellKindVariable]: 'fixed',
       ...(cwd && { PWD: cwd }),
@@ -175,10 +195,11 @@ export async function runUserShell(home: string, store: SessionStore, visit: () 
   const visits = setInterval(visit, keepAliveInterval);
   // Ignore Ctrl-C here; it is meant for the programs in the shell.
   process.on('SIGINT', () => {});
+  if (isatty(0) && (follow.untrustedPlace || hasLeft)) writeError(`${untrustedMessage}\n`);
   if (isatty(0)) writeError(openingMessage);
   try {
     const exitStatus = await new Promise<number>((left, failed) => {
-      const shell = spawn(program, words, options);
+      const shell = spawn(path, words, options);
       shell.once('error', ({ code }: NodeJS.ErrnoException) =>
         failed(new Error(`could not start the shell ${program} (${code})`)),
       );

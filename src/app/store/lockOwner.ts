@@ -1,8 +1,10 @@
 // Identifies the process that holds a lock and checks whether it is still alive.
+
 import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { hostname, uptime } from 'node:os';
 import { errorCode } from '../system/errors.ts';
+import { findOnPath } from '../system/programs.ts';
 
 export interface LockOwner {
   /** Unique to this claim. */
@@ -42,7 +44,10 @@ function readStartTimeFromProc(pid: number): string {
 
 /** Returns a process's start time in Unix seconds as reported by ps, or undefined if it is unavailable. */
 function readStartTimeFromPs(pid: number): number | undefined {
-  const { stdout } = spawnSync('ps', ['-o', 'lstart=', '-p', String(pid)], {
+  const ps = findOnPath('ps', process.env);
+  if (ps === undefined) return undefined;
+
+  const { stdout } = spawnSync(ps, ['-o', 'lstart=', '-p', String(pid)], {
     encoding: 'utf8',
     env: { ...process.env, LC_ALL: 'C', TZ: 'UTC' },
   });

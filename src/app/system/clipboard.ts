@@ -1,5 +1,7 @@
 // Copies text to the clipboard of the computer that displays the terminal.
+
 import { spawnSync } from 'node:child_process';
+import { withAbsolutePath } from './programs.ts';
 
 /** Sends OSC 52. Terminal.app ignores it, so on macOS the text also goes to pbcopy, unless the user is logged in by SSH. */
 export function copyToClipboard(
@@ -13,5 +15,5 @@ export function copyToClipboard(
   stdout.write(`\x1b]52;c;${Buffer.from(text).toString('base64')}\x07`);
   if (platform !== 'darwin' || env.SSH_CONNECTION || env.SSH_TTY) return;
   // pbcopy takes the encoding of its input from the locale.
-  spawnSync('pbcopy', { input: text, env: { ...env, LC_ALL: 'en_US.UTF-8' }, timeout: 5000 });
+  spawnSync('pbcopy', { input: text, env: { ...withAbsolutePath(env), LC_ALL: 'en_US.UTF-8' }, timeout: 5000 });
 }

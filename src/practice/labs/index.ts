@@ -65,6 +65,7 @@ export {
   splitPageParts,
 } from './pages/page.ts';
 export { bestMatchingLines, type FoundPage, searchPages } from './pages/search.ts';
+export { playedLabPrefix } from './playedLab.ts';
 export { LabError } from './positionedYaml.ts';
 export { maxSettleMs, PreparationError, prepareLab, runSetupStep, runSetupSteps } from './prepare.ts';
 export { selectRealClusterChecks } from './realClusterChecks.ts';
@@ -77,7 +78,7 @@ export type { LabSnapshot } from './snapshot.ts';
 export { applyEdit } from './steps/edit.ts';
 export { stepLabDefaults } from './steps/load.ts';
 export { formatBlockLabel, parsePage, type RunnableBlock, renderPage } from './steps/markup.ts';
-export { firstPageOf, labAtPage, labPageAt, playedLabPrefix } from './steps/pages.ts';
+export { firstPageOf, labAtPage, labPageAt } from './steps/pages.ts';
 export { fileModePattern } from './steps/schema.ts';
 export { Syllabus } from './steps/syllabus.ts';
 export {

@@ -1,5 +1,6 @@
 // Where the files of a task are for the shell in which a command was typed: in `~` in the simulated bash, and otherwise in
 // the working directory.
+
 import { realpathSync, statSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import { type CheckResult, type Lab, withLocalPaths } from '#practice/labs/index.ts';
@@ -9,6 +10,7 @@ import { createDiskSessionStore } from '../../session/diskSessionStore.ts';
 import { ignoreErrors } from '../../store/attempts/journal.ts';
 import { detectLabShell } from '../../system/callingShell.ts';
 import { quoteShellArgument } from '../../system/invocation.ts';
+import { isUntrustedDirectory } from '../../system/untrustedDirectory.ts';
 import { getSimulatedCaller } from '../inProcess.ts';
 import type { OutputStyle } from './outputStyle.ts';
 
@@ -24,15 +26,22 @@ export const withLocalFindings = (result: CheckResult, lab: Lab): CheckResult =>
 const isCurrentDirectory = (directory: string): boolean =>
   ignoreErrors(() => realpathSync(directory) === realpathSync('.')) === true;
 
+/** The line that must follow a working directory's path if the lab is from a path. */
+export const describeDirectoryOwner = (directory: string): string[] =>
+  isUntrustedDirectory(directory)
+    ? ["This directory holds files from the lab's author. Enter it only if you trust them."]
+    : [];
+
 /** The closing lines of a task. */
 export function renderWorkDirectory(directory: string, { theme }: Pick<OutputStyle, 'theme'>): string[] {
   const shell = detectLabShell();
   if (shell === 'simulated') return [];
   const quoted = quoteShellArgument(directory);
-  const isElsewhere = shell === 'fixed' && !isCurrentDirectory(directory);
+  const isElsewhere = shell === 'fixed' && !isCurrentDirectory(directory) && !isUntrustedDirectory(directory);
   return [
     '',
     theme.quiet(`Working directory: ${quoted}`),
+    ...describeDirectoryOwner(directory),
     ...(isElsewhere ? [`This shell cannot follow the task to its directory. Run \`cd ${quoted}\`.`] : []),
   ];
 }
@@ -43,7 +52,7 @@ export function describeWorkDirectory(results: readonly CheckResult[], lab: Lab,
     .flatMap(({ findings }) => findings)
     .some(({ slip, expected }) => slip === 'unwritten' && withShellPaths(expected, lab) !== expected);
   return lacksFile && !isCurrentDirectory(directory)
-    ? ["Answer files belong in the lab's directory:", `  ${directory}`]
+    ? ["Answer files belong in the lab's directory:", `  ${directory}`, ...describeDirectoryOwner(directory)]
     : [];
 }
 
@@ -64,6 +73,7 @@ export function describeStrayFiles({ lab, directory }: OpenLab): string[] {
   return listMissingFiles(createDiskSessionStore(), lab, hasName).map((file) => {
     const here = caller ? `${caller.shell.cwd} on ${caller.shell.host}` : process.cwd();
     const place = formatRequiredPlace(file, directory);
-    return printable(`${posix.basename(file.path)} is in ${here}, where it is not graded. It belongs at ${place}.`);
+    const sentence = `${posix.basename(file.path)} is in ${here}, where it is not graded. It belongs at ${place}.`;
+    return printable([sentence, ...(place.startsWith(directory) ? describeDirectoryOwner(directory) : [])].join(' '));
   });
 }

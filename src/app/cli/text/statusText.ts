@@ -46,7 +46,7 @@ function formatLabStatus(open: OpenLab, isReal: boolean, { theme }: OutputStyle)
       State: `${solved ? result : 'in progress'}${isReal ? ', on a real cluster' : ''}`,
       Time: `${formatClockDuration(open.timeUsed)} (target ${formatClockDuration(lab.minutes * 60_000)})`,
       Hints: `${open.hintsShown.length} of ${open.hintsShown.length + open.hintsLeft} shown`,
-      Directory: quoteShellArgument(open.directory),
+      Directory: quoteShellArgument(open.directory) + (lab.source ? " (holds files from the lab's author)" : ''),
     },
     solved
       ? `Run \`cka-lab ${isReal ? 'stop` to delete its resources' : 'start` to start the recommended lab'}.`

@@ -27,6 +27,3 @@ export function labAtPage(lab: Lab, page: number): Lab {
 }
 
 export const firstPageOf = ({ intro }: Lab): number => (intro ? 0 : 1);
-
-/** No bundled lab has an ID with this prefix. */
-export const playedLabPrefix = 'play-';
