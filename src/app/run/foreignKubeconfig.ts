@@ -7,7 +7,7 @@ import { printable } from '#lib/formats/printable.ts';
 import type { Json } from '#lib/json.ts';
 import { parseYaml } from '#lib/yaml/yaml.ts';
 import { adminKubeconfig, connectThroughLease, type LabLease } from '../cluster/index.ts';
-import { confirmIfTyped } from '../system/confirm.ts';
+import { confirm } from '../system/confirm.ts';
 import { substituteInvocation } from '../system/invocation.ts';
 import type { BlockingReadWrapper } from './files.ts';
 
@@ -58,7 +58,7 @@ export function guardForeignKubeconfigs(
   files.readFile = (path) => inspect(path, readFile(path));
   if (readBytes) files.readBytes = (path, limit) => inspect(path, readBytes(path, limit));
   files.writeFile = (path, ...rest) => {
-    if (foreign.has(resolve(path)) && !withoutLease(() => confirmIfTyped(`Change ${printable(path)}?`)))
+    if (foreign.has(resolve(path)) && !withoutLease(() => confirm(`Change ${printable(path)}?`, 'pipeline')))
       throw new Error(`${path} was not changed`);
     foreign.delete(resolve(path));
     writeFile(path, ...rest);

@@ -9,7 +9,7 @@ import type { LabLease } from '../cluster/index.ts';
 import { ClusterReplacedError } from '../cluster/lease.ts';
 import { abbreviateCommand, formatConnectQuestion } from '../cluster/runningCommands.ts';
 import { createDiskSessionStore } from '../session/diskSessionStore.ts';
-import { isYes } from '../system/confirm.ts';
+import { formatPrompt, isYes } from '../system/confirm.ts';
 import { monotonicNow } from '../system/sleep.ts';
 import { type CliProgramHost, type CliResult, type CommandLineInterface, createCliProgram } from './cliProgram.ts';
 import { Dotfiles } from './dotfiles.ts';
@@ -193,7 +193,7 @@ export class FollowingShell extends ExamShell implements CliProgramHost {
     const switches = task !== exam.terminal.connectedTask;
     const question = switches && hasPrompt && isTyped && formatConnectQuestion(this.options.lease, task);
     if (question) {
-      window.write(`${question} [y/N] `);
+      window.write(formatPrompt(question));
       if (!isYes(await input.next(control.signal))) {
         // The rest of the line and the lines that were pasted after it are meant for the other host.
         window.discardTypeahead?.();

@@ -135,10 +135,26 @@ export const fishGuardLines = ({ programs, kubeconfig }: GuardConfig): string[] 
   '_cka_lab_after',
 ];
 
+/**
+ * Runs before PowerShell looks up a command. PowerShell has no job control, so the hook also tells `wasTyped` where the
+ * command comes from. A function could do that too, but would lose `--` from its arguments.
+ */
+const powershellLookupHook = ({ programs, kubeconfig }: GuardConfig): string =>
+  [
+    '{ param($name, $lookup)',
+    `if (!$env:KUBECONFIG -or $env:KUBECONFIG -in $env:CKA_LAB_NOT, [IO.Path]::Combine($HOME, '.kube', 'config')) { $env:KUBECONFIG = ${quotePowershell(kubeconfig)} };`,
+    `$first = ${quotePowershell(programs)} + [IO.Path]::PathSeparator;`,
+    "if (!([string]$env:PATH).StartsWith($first, 'Ordinal')) { $env:PATH = $first + $env:PATH };",
+    `if ($name -in ${[...guardedNames, 'cka-lab'].map(quotePowershell).join(', ')})`,
+    "{ $env:CKA_LAB_TYPED = ('{0}:{1}' -f $PID, ($lookup.CommandOrigin -eq 'Runspace')).ToLower() }",
+    "elseif ($name -eq 'prompt') { $env:CKA_LAB_TYPED = $null } }",
+  ].join(' ');
+
 /** An alias takes precedence over both PATH and functions, and a profile cannot redefine a read-only one. */
 export const powershellGuardLines = ({ programs, kubeconfig }: GuardConfig): string[] => [
-  `$env:KUBECONFIG = ${quotePowershell(kubeconfig)}`,
-  `$env:PATH = ${quotePowershell(programs)} + [IO.Path]::PathSeparator + $env:PATH`,
+  `if ($env:KUBECONFIG -ne ${quotePowershell(kubeconfig)}) { $env:CKA_LAB_NOT = $env:KUBECONFIG }`,
+  `Get-ChildItem Env: | Where-Object { $_.Name -match ${quotePowershell(clusterVariablePattern)} -and $_.Name -notmatch ${quotePowershell(exemptVariablePattern)} } | Remove-Item`,
+  `$ExecutionContext.InvokeCommand.PreCommandLookupAction = ${powershellLookupHook({ programs, kubeconfig })}`,
   ...guardedNames.map((name) => {
     const path = process.platform === 'win32' ? `${programs}\\${name}.cmd` : `${programs}/${name}`;
     return `Set-Alias ${name} ${quotePowershell(path)} -Scope Global -Option ReadOnly,AllScope -Force`;

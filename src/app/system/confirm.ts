@@ -8,17 +8,6 @@ export function canAsk(): boolean {
   return redirect ? redirect.ask !== undefined : process.stdin.isTTY === true && isStdoutTerminal();
 }
 
-/**
- * Call only if `canAsk`, and before the command changes anything: the simulated shell stops the command at the question,
- * and runs it again once it has the answer.
- */
-export function confirm(question: string): boolean {
-  const prompt = `${question} [y/N] `;
-  const ask = currentRedirect()?.ask;
-  if (!ask) writeOut(prompt);
-  return /^\s*y/i.test((ask ? ask(prompt) : readStdinLine()) ?? '');
-}
-
 let assumesYes = false;
 
 /** Call with the value of `--yes` before each command. */
@@ -26,10 +15,11 @@ export function setAssumesYes(isSet: boolean): void {
   assumesYes = isSet;
 }
 
-/** Whether the user typed the command at a terminal without redirections or `--yes`. */
-export const shouldAsk = (): boolean => !assumesYes && canAsk() && (currentRedirect()?.isTyped ?? wasTyped() ?? true);
+export const isYesAssumed = (): boolean => assumesYes;
 
-/** Stricter than `confirm`, because a command that was typed ahead can be read as the answer. */
+export const formatPrompt = (question: string): string => `${question} [y/N] `;
+
+/** A command that was typed ahead, such as `yq`, can be read as the answer. */
 export const isYes = (answer = ''): boolean => /^\s*y(?:es)?\s*$/i.test(answer);
 
 function askAtTerminal(prompt: string): string {
@@ -43,9 +33,34 @@ function askAtTerminal(prompt: string): string {
   }
 }
 
-/** Returns true at once unless the user typed the command. Also asks in a pipeline, where kubectl and ssh often run. */
-export function confirmIfTyped(question: string): boolean {
-  const isTyped = currentRedirect() || assumesYes ? undefined : wasTyped();
-  if (isTyped === undefined) return !shouldAsk() || confirm(question);
-  return !isTyped || isYes(askAtTerminal(`${question} [y/N] `));
+function askOnStandardStreams(prompt: string): string | undefined {
+  const ask = currentRedirect()?.ask;
+  if (ask) return ask(prompt);
+
+  writeOut(prompt);
+  return readStdinLine();
+}
+
+/**
+ * Where a question is asked:
+ * - `terminal`: whenever input and output are a terminal, also in a script.
+ * - `typed`: the same, but only if the user typed the command.
+ * - `pipeline`: also in a typed pipeline, where kubectl and ssh often run.
+ */
+export type QuestionScope = 'terminal' | 'typed' | 'pipeline';
+
+/**
+ * Returns true at once with `--yes`, and outside the scope. Call it before the command changes anything: the simulated
+ * shell stops the command at the question, and runs it again once it has the answer.
+ */
+export function confirm(question: string, scope: QuestionScope = 'typed'): boolean {
+  if (assumesYes || (scope !== 'pipeline' && !canAsk())) return true;
+
+  const redirect = currentRedirect();
+  const isTyped = scope === 'terminal' || (redirect?.isTyped ?? wasTyped());
+  if (isTyped === false) return true;
+
+  const prompt = formatPrompt(question);
+  if (scope === 'pipeline' && isTyped && !redirect) return isYes(askAtTerminal(prompt));
+  return !canAsk() || isYes(askOnStandardStreams(prompt));
 }

@@ -14,7 +14,7 @@ import { readExams } from '../../content/labs.ts';
 import { openUserLab } from '../../run/kubectl.ts';
 import { openSession } from '../../session/diskSessionStore.ts';
 import { detectLabShell } from '../../system/callingShell.ts';
-import { confirm, confirmIfTyped, shouldAsk } from '../../system/confirm.ts';
+import { confirm } from '../../system/confirm.ts';
 import { formatUserMessage } from '../../system/invocation.ts';
 import { isStderrTerminal, writeError, writeOut } from '../../system/stdio.ts';
 import { formatClockDuration } from '../../ui/text/duration.ts';
@@ -71,7 +71,7 @@ function confirmFinish(view: ExamView | undefined): boolean {
   const unopened = count === 0 ? '' : `, and have not opened ${count} of ${formatCount(view.tasks.length, 'task')}`;
   const question = `You have ${formatClockDuration(view.remaining)} left${unopened}. Finish the exam?`;
   const stopping = formatStopQuestion(openUserLab(), question);
-  return stopping ? confirmIfTyped(stopping) : count === 0 || !shouldAsk() || confirm(question);
+  return stopping ? confirm(stopping, 'pipeline') : count === 0 || confirm(question);
 }
 
 /** Does not wait for the diagnoses. Repeats the score at the end, because the report is longer than a screen. */
@@ -134,7 +134,7 @@ function addStart(command: Command): void {
       const session = openSession();
       const { exam } = session;
       const before = session.current();
-      if (before && !before.solved && shouldAsk() && !confirmDiscard(before)) return decline();
+      if (before && !before.solved && !confirmDiscard(before, 'typed')) return decline();
       exam.start(id, options);
       writeOut(describeReplacedLab(session, before));
       writeOut(formatExamStatus(exam.running(), detectOutputStyle()));
@@ -177,7 +177,7 @@ function addPauseAndResume(command: Command): void {
     .action(() => {
       const session = openSession();
       const question = session.exam.running().practice && formatStopQuestion(openUserLab(), 'Pause the exam?');
-      if (question && !confirmIfTyped(question)) return decline();
+      if (question && !confirm(question, 'pipeline')) return decline();
       session.exam.pause();
       printExamClock(session);
     });

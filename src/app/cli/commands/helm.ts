@@ -2,6 +2,7 @@
 
 import { helm as run } from '../../run/helm.ts';
 import type { AddCommand } from './types.ts';
+import { createYesOption } from './yesOption.ts';
 
 export const helm: AddCommand = (program) =>
   program
@@ -11,6 +12,7 @@ export const helm: AddCommand = (program) =>
     .allowUnknownOption()
     .passThroughOptions()
     .helpOption(false)
+    .addOption(createYesOption())
     .action(async (args: string[]) => {
       process.exitCode = await run(args);
     });

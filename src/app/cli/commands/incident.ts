@@ -1,4 +1,5 @@
 // cka-lab incident: starts a generated troubleshooting lab. cka-lab incident list: lists the faults that it can have.
+
 import { Option } from 'commander';
 import { faultLayerNames } from '#practice/labs/index.ts';
 import { readIncidentCatalog } from '../../content/labs.ts';
@@ -7,6 +8,7 @@ import { faultsJson, formatFaultList } from '../text/faultList.ts';
 import { detectOutputStyle } from '../text/outputStyle.ts';
 import { parseSeed, startIncident } from './start.ts';
 import type { AddCommand } from './types.ts';
+import { createYesOption } from './yesOption.ts';
 
 export const incident: AddCommand = (program) => {
   const command = program
@@ -19,6 +21,7 @@ export const incident: AddCommand = (program) => {
     )
     .addOption(new Option('--layer <layer>', 'include a fault in this layer').choices(faultLayerNames))
     .option('--seed <number>', 'random seed, to repeat an incident', parseSeed)
+    .addOption(createYesOption())
     .action(startIncident);
   command
     .command('list')

@@ -2,6 +2,7 @@
 
 import { kubectl as run } from '../../run/kubectl.ts';
 import type { AddCommand } from './types.ts';
+import { createYesOption } from './yesOption.ts';
 
 export const kubectl: AddCommand = (program) =>
   program
@@ -11,6 +12,7 @@ export const kubectl: AddCommand = (program) =>
     .allowUnknownOption()
     .passThroughOptions()
     .helpOption(false)
+    .addOption(createYesOption())
     .action(async (args: string[]) => {
       process.exitCode = await run(args);
     });

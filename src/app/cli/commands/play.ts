@@ -1,4 +1,5 @@
 // cka-lab play PATH: opens a Killercoda scenario, a course of them, or a lab that is not bundled.
+
 import type { Command } from 'commander';
 import type { Course, CourseEntry } from '#practice/labs/scenarios/course.ts';
 import { printable, SessionError } from '#practice/session/index.ts';
@@ -12,6 +13,7 @@ import { formatCourse } from '../text/stepText.ts';
 import { openAppAt } from './open.ts';
 import { startWithoutApp } from './start.ts';
 import type { AddCommand } from './types.ts';
+import { createYesOption } from './yesOption.ts';
 
 interface PlayOptions {
   app: boolean;
@@ -69,5 +71,6 @@ export const play: AddCommand = (program) => {
     .option('--list', 'list the scenarios of a course without starting one')
     .option('--json', 'print the first step or the list as JSON (implies --no-app)')
     .option('--lang <language>', 'display language: en or ko')
+    .addOption(createYesOption())
     .action(run);
 };

@@ -8,7 +8,7 @@ import { completeStagedResult } from '#practice/session/review/index.ts';
 import { openSession } from '../../session/diskSessionStore.ts';
 import { overwriteFile } from '../../store/atomicWrite.ts';
 import { ignoreErrors } from '../../store/attempts/journal.ts';
-import { confirm, shouldAsk } from '../../system/confirm.ts';
+import { confirm } from '../../system/confirm.ts';
 import { errorCode } from '../../system/errors.ts';
 import { writeOut } from '../../system/stdio.ts';
 import { readUserFile, readUserInput } from '../../system/userFile.ts';
@@ -67,11 +67,7 @@ export const progress: AddCommand = (program) => {
     .action((file: string) => {
       const text = openSession().progress.exported();
       if (file === '-') return writeOut(text);
-      if (
-        isOtherFile(file) &&
-        shouldAsk() &&
-        !confirm(`${file} exists and is not an export of cka-lab. Overwrite it?`)
-      ) {
+      if (isOtherFile(file) && !confirm(`${file} exists and is not an export of cka-lab. Overwrite it?`)) {
         process.exitCode = 1;
         return;
       }

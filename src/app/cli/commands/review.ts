@@ -1,4 +1,5 @@
 // cka-lab review [ATTEMPT]: reviews or retries a recorded attempt. Its subcommands list and delete the records.
+
 import { InvalidArgumentError, Option } from 'commander';
 import { type Session, SessionError } from '#practice/session/index.ts';
 import type { AttemptReview } from '#practice/session/review/index.ts';
@@ -12,6 +13,7 @@ import { renderWorkedSolution } from '../text/solutionText.ts';
 import { formatLabTask } from '../text/taskText.ts';
 import { confirmDiscard } from './start.ts';
 import type { AddCommand } from './types.ts';
+import { createYesOption } from './yesOption.ts';
 
 function parseCommandNumber(text: string): number {
   if (!/^[1-9]\d*$/.test(text)) throw new InvalidArgumentError('Expected the number of a command.');
@@ -70,6 +72,7 @@ export const review: AddCommand = (program) => {
         .argParser(parseCommandNumber)
         .conflicts('json'),
     )
+    .addOption(createYesOption())
     .action((name: string | undefined, options: { json?: boolean; retry?: number; solution?: boolean }) => {
       const session = openSession();
       const id = session.reviews.resolve(name);

@@ -1,7 +1,9 @@
 // cka-lab scp: copies files between the user's computer and the simulated hosts.
+
 import { scp as run } from '../../shell/ssh.ts';
 import { showHelpIfRequested } from './help.ts';
 import type { AddCommand } from './types.ts';
+import { createYesOption } from './yesOption.ts';
 
 export const scp: AddCommand = (program) =>
   program
@@ -12,6 +14,7 @@ export const scp: AddCommand = (program) =>
     .allowUnknownOption()
     .passThroughOptions()
     .helpOption(false)
+    .addOption(createYesOption())
     .action(async (words: string[], _, command) => {
       showHelpIfRequested(command, words);
       process.exitCode = await run(words);

@@ -1,7 +1,9 @@
 // cka-lab ssh [USER@]HOST [LINE...]: connects to a simulated host from the user's shell.
+
 import { runSimulatedShell } from '../simulatedShell.ts';
 import { showHelpIfRequested } from './help.ts';
 import type { AddCommand } from './types.ts';
+import { createYesOption } from './yesOption.ts';
 
 export const ssh: AddCommand = (program) =>
   program
@@ -12,6 +14,7 @@ export const ssh: AddCommand = (program) =>
     .allowUnknownOption()
     .passThroughOptions()
     .helpOption(false)
+    .addOption(createYesOption())
     .action(async (words: string[], _, command) => {
       showHelpIfRequested(command, words);
       process.exitCode = await runSimulatedShell(words);

@@ -1,5 +1,6 @@
 // cka-lab start [LAB]: starts a lab, by default the recommended one, and prints its task. With --kubeconfig, it runs the lab on a real cluster after
 // confirmation.
+
 import { existsSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { InvalidArgumentError, Option } from 'commander';
@@ -28,7 +29,7 @@ import { readScenarioOrCourse } from '../../content/scenarios.ts';
 import { openRealLabs, openRealServer, withKubectlErrors } from '../../remote/labs.ts';
 import { openSession } from '../../session/diskSessionStore.ts';
 import { detectLabShell } from '../../system/callingShell.ts';
-import { canAsk, confirm } from '../../system/confirm.ts';
+import { canAsk, confirm, isYesAssumed, type QuestionScope } from '../../system/confirm.ts';
 import { formatUserMessage, quoteShellArgument, substituteInvocation } from '../../system/invocation.ts';
 import { writeError, writeOut } from '../../system/stdio.ts';
 import { formatPreflight } from '../../ui/text/setup.ts';
@@ -41,6 +42,7 @@ import { formatOpenedPage } from '../text/stepText.ts';
 import { formatLabTask } from '../text/taskText.ts';
 import { parseNumber } from './parseNumber.ts';
 import type { AddCommand } from './types.ts';
+import { createYesOption } from './yesOption.ts';
 
 /** Printed outside a lab shell, where kubectl and ssh are the user's real tools. */
 const shellMessage =
@@ -55,35 +57,34 @@ const describeTest = (open: OpenLab): string =>
 const isLabId = (id: string | undefined): id is string => id !== undefined && id !== 'next';
 
 /** Prompts only in an interactive terminal, and only if work would be lost. Scripts proceed without confirmation. */
-export function confirmDiscard(open: OpenLab): boolean {
+export function confirmDiscard(open: OpenLab, scope: QuestionScope = 'terminal'): boolean {
   const { lab, mode } = open;
   if (!canAsk() || openSession().isUntouched()) return true;
   return confirm(
     mode === 'test'
       ? `The current ${nameOpenLab(open)}, "${lab.title}", will be graded as it is. Continue?`
       : `Your work in the current lab, "${lab.title}", will be lost. Continue?`,
+    scope,
   );
 }
 
 interface StartOptions {
   kubeconfig?: string;
   context?: string;
-  yes?: boolean;
   level?: `${TaskLevel}`;
   layer?: IncidentOptions['layer'];
   seed?: number;
 }
 
 /** A real cluster may belong to a company, so creating resources there always requires explicit confirmation. */
-function confirmPlan(plan: RealLabPlan, server: RealServer, yes: boolean): boolean {
+function confirmPlan(plan: RealLabPlan, server: RealServer): boolean {
   writeOut(substituteInvocation(formatRealClusterPlan(plan, server, detectOutputStyle())));
-  if (yes) return true;
-  if (!canAsk())
+  if (!isYesAssumed() && !canAsk())
     throw new SessionError('No resources were created. Use --yes to confirm when not running interactively.');
-  return confirm('Prepare the lab on this cluster?');
+  return confirm('Prepare the lab on this cluster?', 'terminal');
 }
 
-function startOnRealCluster(id: string | undefined, kubeconfig: string, { context, yes = false }: StartOptions): void {
+function startOnRealCluster(id: string | undefined, kubeconfig: string, { context }: StartOptions): void {
   if (!isLabId(id))
     throw new SessionError(
       '--kubeconfig requires a lab ID. Run `cka-lab labs --anywhere` to list the labs that run on a real cluster.',
@@ -94,7 +95,7 @@ function startOnRealCluster(id: string | undefined, kubeconfig: string, { contex
     const server = openRealServer(kubeconfig, context);
     writeOut('Checking which resources the lab would create...\n\n');
     const plan = labs.plan(id, server);
-    if (!confirmPlan(plan, server, yes)) return writeOut('Canceled. No resources were created.\n');
+    if (!confirmPlan(plan, server)) return writeOut('Canceled. No resources were created.\n');
     writeOut('Preparing the lab...\n');
     labs.prepare(plan, server, (text) => writeOut(`${text}\n`));
     writeOut('\n');
@@ -140,7 +141,7 @@ export function startWithoutApp(session: Session, lab: Lab, json = false): void 
 function startOnSimulatedCluster(id: string | undefined): boolean {
   const session = openSession();
   const before = session.current();
-  if (before && !before.solved && id === undefined && !canAsk())
+  if (before && !before.solved && id === undefined && !canAsk() && !isYesAssumed())
     throw new SessionError(
       `The ${nameOpenLab(before)} ${before.lab.id} is in progress. Run \`cka-lab task\` to show its task, or \`cka-lab start next\` to ${before.mode === 'test' ? 'have it graded' : 'discard your work'} and start the recommended lab.`,
     );
@@ -238,8 +239,7 @@ function startLab(name: string | undefined, options: StartOptions): void {
   if (options.kubeconfig !== undefined) {
     if (family || isIncident) throw new SessionError('Generated tasks do not run on a real cluster.');
     startOnRealCluster(id, options.kubeconfig, options);
-  } else if (options.context !== undefined || options.yes)
-    throw new SessionError('--context and --yes require --kubeconfig.');
+  } else if (options.context !== undefined) throw new SessionError('--context requires --kubeconfig.');
   else if (isIncident) startIncident(options);
   else if (family) startGeneratedTask(family.id, options);
   else startOnSimulatedCluster(id);
@@ -266,8 +266,8 @@ export const start: AddCommand = (program) => {
       'run the lab in new namespaces on the real cluster in this kubeconfig (requires confirmation)',
     )
     .option('--context <name>', 'context to use from the kubeconfig (default: its current context)')
-    .option('--yes', 'create resources on the real cluster without confirmation')
-    .action((id: string | undefined, options: StartOptions) => {
+    .addOption(createYesOption())
+    .action((id: string | undefined, { yes: _, ...options }: StartOptions & { yes?: boolean }) => {
       if (id === finalCheckItem.id) startFinalCheck(options);
       else if (id && isLabFile(id)) startLabFile(id, options);
       else startLab(id, options);

@@ -2,7 +2,7 @@
 import { joinLines } from '#lib/strings.ts';
 import type { OpenLab } from '#practice/session/index.ts';
 import { openSession } from '../../session/diskSessionStore.ts';
-import { confirm, shouldAsk } from '../../system/confirm.ts';
+import { confirm } from '../../system/confirm.ts';
 import { formatUserMessage } from '../../system/invocation.ts';
 import { writeError, writeOut } from '../../system/stdio.ts';
 import { finalCheckJson, formatFinalCheck } from '../text/finalCheckText.ts';
@@ -43,6 +43,7 @@ export const test: AddCommand = (program) => {
     .description('test yourself on a new task, without help')
     .argument('[subject]', 'a skill, a family of generated tasks, or a domain (default: what your plan needs)')
     .option('--seed <number>', 'random seed, to draw the same task as another user', parseSeed)
+    .addOption(createYesOption())
     .action(startTest);
 };
 
@@ -50,7 +51,7 @@ export const test: AddCommand = (program) => {
 function confirmStrayFiles(open: OpenLab, json = false): boolean {
   const lines = describeStrayFiles(open);
   (json ? writeError : writeOut)(joinLines(lines));
-  return lines.length === 0 || !shouldAsk() || confirm('Submit anyway?');
+  return lines.length === 0 || confirm('Submit anyway?');
 }
 
 export const submit: AddCommand = (program) => {
