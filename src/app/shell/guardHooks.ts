@@ -83,7 +83,8 @@ export const bashGuardLines = (config: GuardConfig, before: string, after: strin
   'export -f _cka_lab_guard _cka_lab_before _cka_lab_after _cka_lab_renew',
   '_cka_lab_renew',
   `trap ${bashTrap('_cka_lab_renew')} RETURN`,
-  `[ -n "$(trap -p DEBUG)" ] || trap ${bashTrap('_cka_lab_renew')} DEBUG`,
+  // In bash 3.2, the trap would overwrite PIPESTATUS.
+  `(( BASH_VERSINFO < 4 )) || [ -n "$(trap -p DEBUG)" ] || trap ${bashTrap('_cka_lab_renew')} DEBUG`,
 ];
 
 const zshState = `"\${PATH-} \${KUBECONFIG-} ${guardedNames.map((name) => `\${+functions[${name}]}\${aliases[${name}]-}`).join('')}"`;

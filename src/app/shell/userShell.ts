@@ -19,6 +19,7 @@ import { writeError } from '../system/stdio.ts';
 import { isUntrustedDirectory } from '../system/untrustedDirectory.ts';
 import { type FollowConfig, untrustedMessage } from './followHooks.ts';
 import { isClusterVariable } from './guardHooks.ts';
+import { openingMessage, unguardedWarning, watchForHandover } from './handover.ts';
 import { findRealProgram } from './networkRelay.ts';
 import {
   bashLines,
@@ -33,11 +34,11 @@ import {
   zshScriptLines,
 } from './userShellRc.ts';
 
-const openingMessage = 'cka-lab: until you exit this shell, kubectl, k, helm, ssh, and scp use the lab.\n';
-
 interface ShellLaunch {
   words: string[];
   env?: Record<string, string>;
+  /** What to print for a shell that runs none of the lab's startup code. */
+  notice?: string;
 }
 
 type ShellLaunchers = Readonly<Record<string, (directory: string, config: LabShellConfig) => ShellLaunch>>;
@@ -66,7 +67,7 @@ const posixShellLaunch = (directory: string, config: LabShellConfig): ShellLaunc
   env: redirectExpandedStartup('ENV', writeRcFile(directory, 'shrc', shLines(config))),
 });
 
-/** How to configure each supported shell. Other shells get only PATH and a prompt through the environment. */
+/** How to configure each supported shell. Other shells get only the environment. */
 const launchers: ShellLaunchers = {
   bash: (directory, config) => ({ words: ['--rcfile', writeRcFile(directory, 'bashrc', bashLines(config)), '-i'] }),
   zsh: (directory, config) => {
@@ -78,6 +79,9 @@ const launchers: ShellLaunchers = {
   sh: posixShellLaunch,
   dash: posixShellLaunch,
   ksh: posixShellLaunch,
+  ash: posixShellLaunch,
+  // Without its AutoRun commands, cmd.exe needs no guard.
+  cmd: () => ({ words: ['/d'], env: { PROMPT: '(cka-lab) $P$G' }, notice: openingMessage }),
   powershell: (_folder, config) => ({ words: ['-NoExit', '-Command', powershellLines(config).join('; ')] }),
 };
 
@@ -98,13 +102,14 @@ const scriptLaunchers: ShellLaunchers = {
 
 function prepareShellLaunch(shell: string, directory: string, config: LabShellConfig): ShellLaunch {
   const kind = basename(shell.replaceAll('\\', '/'))
-    .replace(/\.exe$/i, '')
+    .toLowerCase()
+    .replace(/\.exe$/, '')
     .replace(/^pwsh$/, 'powershell');
   if (!isatty(0)) return scriptLaunchers[kind]?.(directory, config) ?? { words: [] };
   return (
     launchers[kind]?.(directory, config) ?? {
       words: process.platform === 'win32' ? [] : ['-i'],
-      env: { PS1: '(cka-lab) \\$ ', PROMPT: '(cka-lab) $P$G' },
+      notice: `cka-lab: the lab's programs are first in PATH, but the startup files of ${kind} can change that. ${unguardedWarning}`,
     }
   );
 }
@@ -169,7 +174,8 @@ export async function runUserShell(home: string, store: SessionStore, visit: () 
   if (path === undefined) throw new Error(`could not start the shell ${program} (ENOENT)`);
 
   const config = { programs, kubeconfig, ...follow };
-  const { words, env } = prepareShellLaunch(program, directory, config);
+  const { words, env, notice } = prepareShellLaunch(program, directory, config);
+  const pending = isatty(0) && !notice ? writeRcFile(directory, `pending-${process.pid}`, [program]) : undefined;
   const outer = Object.fromEntries(Object.entries(process.env).filter(([name]) => !isClusterVariable(name)));
   const options: SpawnOptions = {
     stdio: 'inherit',
@@ -182,6 +188,7 @@ export async function runUserShell(home: string, store: SessionStore, visit: () 
       KUBECONFIG: kubeconfig,
       CKA_LAB_HOME: resolve(home),
       CKA_LAB_SHELL: label,
+      CKA_LAB_PENDING: pending,
       // A script in cmd.exe would otherwise prefer the lab's own kubectl.cmd.
       ...(process.platform === 'win32' &&
         cwd &&
@@ -196,10 +203,11 @@ export async function runUserShell(home: string, store: SessionStore, visit: () 
   // Ignore Ctrl-C here; it is meant for the programs in the shell.
   process.on('SIGINT', () => {});
   if (isatty(0) && (follow.untrustedPlace || hasLeft)) writeError(`${untrustedMessage}\n`);
-  if (isatty(0)) writeError(openingMessage);
+  if (notice) writeError(`${notice}\n`);
   try {
     const exitStatus = await new Promise<number>((left, failed) => {
       const shell = spawn(path, words, options);
+      if (pending) watchForHandover(shell, pending);
       shell.once('error', ({ code }: NodeJS.ErrnoException) =>
         failed(new Error(`could not start the shell ${program} (${code})`)),
       );

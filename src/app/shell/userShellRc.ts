@@ -1,4 +1,5 @@
 // The startup code of each of the user's shells: their own configuration, and then the lab's guard, label and completion.
+
 import { completionScriptFor } from '#clients/kubectl/verbs/completion/scripts.ts';
 import { type FollowConfig, fishFollowLines, posixFollowLines, powershellFollowLines } from './followHooks.ts';
 import {
@@ -11,6 +12,7 @@ import {
   shGuardLines,
   zshGuardLines,
 } from './guardHooks.ts';
+import { announcements, sourceUserFileLines } from './handover.ts';
 
 export type LabShellConfig = FollowConfig & GuardConfig;
 
@@ -19,13 +21,14 @@ const completionScriptsFor = (shell: string): string[] =>
   ['kubectl', 'helm', 'cka-lab'].map((program) => completionScriptFor(program, shell));
 
 export const bashLines = (config: LabShellConfig): string[] => [
-  '[ -f ~/.bashrc ] && . ~/.bashrc',
+  ...sourceUserFileLines('bash', '~/.bashrc'),
   ...completionScriptsFor('bash'),
   'complete -o default -F __start_kubectl k',
   // A theme may replace the prompt each time.
   ...bashGuardLines(config, '_cka_lab_follow', `[[ $PS1 == *'($CKA_LAB_SHELL) '* ]] || PS1='($CKA_LAB_SHELL) '$PS1`),
   ...posixFollowLines(config),
   'export -f _cka_lab_follow',
+  announcements.posix('&2'),
 ];
 
 /** For a bash that reads a pipe. The scripts that it starts get the user's own BASH_ENV. */
@@ -36,7 +39,7 @@ export const bashScriptLines = (config: LabShellConfig): string[] => [
   'shopt -s expand_aliases',
 ];
 
-const userZshenvLines = ['ZDOTDIR=${CKA_LAB_ZDOTDIR:-$HOME}', '[ -f "$ZDOTDIR/.zshenv" ] && . "$ZDOTDIR/.zshenv"'];
+const userZshenvLines = ['ZDOTDIR=${CKA_LAB_ZDOTDIR:-$HOME}', ...sourceUserFileLines('zsh', '$ZDOTDIR/.zshenv')];
 
 /** The user's .zshenv may name another directory for .zshrc. Scripts that are started in the shell read this file too. */
 export const zshenvLines = (config: LabShellConfig): string[] => [
@@ -53,7 +56,7 @@ export const zshLines = (config: LabShellConfig): string[] => [
   'ZDOTDIR=$_cka_lab_zdotdir',
   // On macOS, /etc/zshrc has derived it from the lab's ZDOTDIR.
   '[[ ${HISTFILE-} != "$_cka_lab_directory"/* ]] || HISTFILE=$ZDOTDIR/${HISTFILE:t}',
-  '[ -f "$ZDOTDIR/.zshrc" ] && . "$ZDOTDIR/.zshrc"',
+  ...sourceUserFileLines('zsh', '$ZDOTDIR/.zshrc'),
   // zsh has no completion system unless the user's configuration loads it.
   '(( $+functions[compdef] )) || { autoload -Uz compinit && compinit -i -d "$_cka_lab_directory/.zcompdump"; }',
   ...completionScriptsFor('zsh'),
@@ -66,6 +69,7 @@ export const zshLines = (config: LabShellConfig): string[] => [
   'precmd_functions=(_cka_lab_follow $precmd_functions _cka_lab_label)',
   // A nested zsh uses these startup files too.
   'export ZDOTDIR=$_cka_lab_directory',
+  announcements.posix('$TTY'),
 ];
 
 /** For a zsh that reads a pipe. */
@@ -80,6 +84,7 @@ export const shLines = (config: LabShellConfig): string[] => [
   '[ -f "${CKA_LAB_ENV:-}" ] && . "$CKA_LAB_ENV"',
   ...shGuardLines(config),
   `PS1='(cka-lab) \\$ '`,
+  announcements.posix('&2'),
 ];
 
 export const fishScriptLines = (config: LabShellConfig): string[] => [
@@ -93,10 +98,12 @@ export const fishLines = (config: LabShellConfig): string[] => [
   "function fish_prompt; printf '(%s) ' $CKA_LAB_SHELL; _cka_lab_prompt; end",
   ...completionScriptsFor('fish'),
   "complete -c k -e; complete -c k -f -a '(__kubectl_complete)'",
+  announcements.fish,
 ];
 
 export const powershellLines = (config: LabShellConfig): string[] => [
   ...powershellGuardLines(config),
   ...powershellFollowLines(config),
   "function prompt { Sync-CkaLab; '(' + $env:CKA_LAB_SHELL + ') PS ' + (Get-Location) + '> ' }",
+  announcements.powershell,
 ];
