@@ -172,7 +172,10 @@ export const modules: Readonly<Record<string, ModuleRule>> = {
   },
   // The explainers of `why` call the functions that decide, in every layer. They never read a lab.
   'practice/why': { imports: ['linux', 'kubernetes', 'clients', 'node', 'cluster', 'practice/i18n'] },
-  'practice/labs': { imports: labBase, packages: ['yaml', '@marcbachmann/cel-js', 'node:crypto', 'node:zlib'] },
+  'practice/labs': {
+    imports: labBase,
+    packages: ['yaml', '@marcbachmann/cel-js', 'node:crypto', 'node:vm', 'node:zlib'],
+  },
   'practice/labs/scenarios': {
     imports: ['practice/labs', 'cluster', 'linux/shell', 'node/commands'],
     packages: ['unbash'],

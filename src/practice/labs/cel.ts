@@ -1,12 +1,14 @@
 // Evaluates lab conditions in CEL, the language that Kubernetes uses for such rules, with the Kubernetes function
 // libraries and the predicates of `predicates/`.
+
 import { Environment } from '@marcbachmann/cel-js';
-import { toCel } from '#kubernetes/apimachinery/cel/cel.ts';
+import { redirectMatchesCalls, toCel } from '#kubernetes/apimachinery/cel/cel.ts';
 import { registerLibraries } from '#kubernetes/apimachinery/cel/celLibraries.ts';
 import { Quantity } from '#kubernetes/apimachinery/quantity.ts';
 import { errorMessage, toError } from '#lib/errors.ts';
 import { getOwn, type Json, memoizeFrozen } from '#lib/json.ts';
 import { memoizeByText } from '#lib/memoize.ts';
+import { matchesLabPattern, SlowPatternError } from './patterns.ts';
 import { MissingSubjectError } from './predicates/containers.ts';
 import { predicateDescriptions, registerPredicates } from './predicates/index.ts';
 
@@ -42,13 +44,36 @@ const createEnvironment = (unlistedVariablesAreDyn: boolean): Environment =>
 let environment: Environment | undefined;
 let strictEnvironment: Environment | undefined;
 
+/** CEL ignores an error in `a || b` and in macros, so it is also kept here until the evaluation has ended. */
+let slowPattern: SlowPatternError | undefined;
+
+function matchWithLimit(text: string, pattern: string): boolean {
+  if (slowPattern) throw slowPattern;
+  try {
+    return matchesLabPattern(pattern, text);
+  } catch (error) {
+    if (error instanceof SlowPatternError) slowPattern = error;
+    throw error;
+  }
+}
+
+function throwSlowPattern(): void {
+  const error = slowPattern;
+  slowPattern = undefined;
+  if (error) throw error;
+}
+
 function cel(): Environment {
-  environment ??= createEnvironment(true);
+  environment ??= createEnvironment(true).registerFunction('string.matchesWithLimit(string): bool', matchWithLimit);
   return environment;
 }
 
 /** A check that waits evaluates the same conditions once per simulated second. */
-const parseCel = memoizeByText((expression: string) => cel().parse(expression));
+const parseCel = memoizeByText((expression: string) => {
+  const program = cel().parse(expression);
+  if (expression.includes('matches')) redirectMatchesCalls(program.ast, 'matchesWithLimit');
+  return program;
+});
 
 /** The words of an expression, which include the names of all variables that it reads. */
 export const listCelWords = memoizeByText(
@@ -104,7 +129,7 @@ export function checkCelType(expression: string, variables: readonly string[]): 
   return valid ? { type: String(type) } : { fault: errorMessage(error).replace(/\n.*/s, '') };
 }
 
-/** Parse errors and unknown variables are bugs in the lab and are thrown. */
+/** Parse errors, unknown variables and slow patterns are bugs in the lab and are thrown. */
 function tryEvaluate(
   expression: string,
   variables: Readonly<Record<string, unknown>>,
@@ -115,6 +140,8 @@ function tryEvaluate(
     const code = error instanceof Error && 'code' in error ? error.code : undefined;
     if (code === 'unknown_variable' || toError(error).name === 'ParseError') throw error;
     return { error };
+  } finally {
+    throwSlowPattern();
   }
 }
 

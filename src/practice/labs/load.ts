@@ -20,7 +20,7 @@ import {
 } from './labFiles.ts';
 import { defaultsForLab, findMissingKeys, validateNames } from './ownLab.ts';
 import { LabError, type PositionedYaml } from './positionedYaml.ts';
-import { invalidSetupStepMessage, isSetupStep, type PreparationError } from './prepare.ts';
+import { findSetupStepError, type PreparationError } from './prepare.ts';
 import { canGradeOnRealCluster, getSubstituteCheck } from './realClusterChecks.ts';
 import { declaredReleaseOf, describeUndefinedPlaceholder, releasePlaceholdersOf, releaseValuesOf } from './release.ts';
 import { checkKindNames, checkSchema, difficultiesByName, outerLabSchema, resolveCheckAliases } from './schema.ts';
@@ -329,7 +329,8 @@ const validatePageSize = (text: string | undefined, path: SchemaValuePath): Sche
 export const validateSetupSteps = (lines: readonly string[] = [], path: SchemaValuePath): SchemaViolation[] =>
   lines.flatMap((line, i): SchemaViolation[] => {
     try {
-      return isSetupStep(line) ? [] : [{ path: [...path, i], message: invalidSetupStepMessage }];
+      const message = findSetupStepError(line);
+      return message ? [{ path: [...path, i], message }] : [];
     } catch (error) {
       if (error instanceof QuoteError) return [{ path: [...path, i], message: error.message }];
       throw error;

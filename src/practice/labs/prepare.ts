@@ -1,16 +1,22 @@
 // Runs a lab's setup steps (kubectl commands, commands on hosts, and waits) on a new cluster, then lets the cluster
 // settle.
+
 import { printable } from '#lib/formats/printable.ts';
 import { splitCommandLine } from '#lib/formats/shellWords.ts';
+import { WorkBudget } from '#lib/sim/index.ts';
 import type { Lab } from './lab.ts';
 import { type LabCluster, resolveLabHostname } from './labCluster.ts';
 
 /** The maximum time for a cluster to settle, in milliseconds. */
 export const maxSettleMs = 5 * 60_000;
 
+const maxSleepDays = 400;
+const maxSleepWork = 2_000_000;
+const sleepStepMs = 2 * 3600_000;
+
 /** The commands that a setup step may start with. */
 const setupCommands = ['kubectl', 'ssh', 'sleep', 'settle'];
-export const invalidSetupStepMessage = `a setup step must start with one of: ${setupCommands.join(', ')}`;
+const invalidSetupStepMessage = `a setup step must start with one of: ${setupCommands.join(', ')}`;
 
 /** Splits a setup step into words. `rest` is the deprecated name of `settle`. */
 function splitSetupStep(line: string): [command: string, ...argv: string[]] {
@@ -18,8 +24,18 @@ function splitSetupStep(line: string): [command: string, ...argv: string[]] {
   return [command === 'rest' ? 'settle' : command, ...argv];
 }
 
-/** Whether the line starts with a known command. Throws a QuoteError if it cannot be parsed. */
-export const isSetupStep = (line: string): boolean => setupCommands.includes(splitSetupStep(line)[0]);
+/** Throws a QuoteError if the line cannot be parsed. */
+export function findSetupStepError(line: string): string | undefined {
+  const [command, argument] = splitSetupStep(line);
+  if (!setupCommands.includes(command)) return invalidSetupStepMessage;
+  if (command !== 'sleep') return undefined;
+
+  const maxSeconds = maxSleepDays * 24 * 3600;
+  const seconds = Number(argument);
+  return seconds >= 0 && seconds <= maxSeconds
+    ? undefined
+    : `sleep takes a number of seconds from 0 to ${maxSeconds} (${maxSleepDays} days)`;
+}
 
 /** A setup step failed. */
 export class PreparationError extends Error {
@@ -60,21 +76,34 @@ export function runSetupSteps(lines: readonly string[], world: LabCluster, files
 const trimErrorOutput = (stderr: string): string =>
   stderr.trim().replace(/(?<=.)\ncommand terminated with exit code \d+$/s, '');
 
+/** An idle cluster costs nothing to simulate, but one with a CronJob does. */
+function sleep(line: string, world: LabCluster, duration: number): void {
+  const end = world.now + duration;
+  const work = new WorkBudget(maxSleepWork);
+
+  do {
+    if (work.isSpent) throw new PreparationError(line, 'the cluster is too busy to be simulated for that long');
+    world.advance(Math.min(end, world.now + sleepStepMs));
+  } while (world.now < end);
+}
+
 /**
  * Runs one step: `sleep 30`, `settle`, `kubectl ...`, or `ssh node01 ...`, which runs as root on that host. Checks also
  * use it, on copies of the cluster.
  */
 export function runSetupStep(line: string, world: LabCluster, files: Readonly<Record<string, string>>): void {
+  const error = findSetupStepError(line);
+  if (error) throw new PreparationError(line, error);
+
   const [command, ...argv] = splitSetupStep(line);
   if (command === 'sleep') {
-    world.advance(world.now + Number(argv[0]) * 1000);
+    sleep(line, world, Number(argv[0]) * 1000);
     return;
   }
   if (command === 'settle') {
     world.settle(world.now + maxSettleMs);
     return;
   }
-  if (command !== 'kubectl' && command !== 'ssh') throw new PreparationError(line, invalidSetupStepMessage);
   const { status, stderr } =
     command === 'kubectl'
       ? world.kubectl(argv, files)

@@ -74,12 +74,12 @@ export function compileCel(expression: string, variables: Readonly<Record<string
   return { fault: texts.join('\n'), type: '!error!', references };
 }
 
-/** Redirects the `matches` calls in an AST to our Go-compatible implementation. */
-function redirectMatchesCalls(node: unknown): void {
+/** Redirects the `matches` calls in an AST to another function, by default our Go-compatible implementation. */
+export function redirectMatchesCalls(node: unknown, name = goMatchesName): void {
   if (node === null || typeof node !== 'object') return;
   const { op, args } = node as CelNode;
-  if ((op === 'rcall' || op === 'call') && Array.isArray(args) && args[0] === 'matches') args[0] = goMatchesName;
-  for (const child of Array.isArray(node) ? node : [args]) redirectMatchesCalls(child);
+  if ((op === 'rcall' || op === 'call') && Array.isArray(args) && args[0] === 'matches') args[0] = name;
+  for (const child of Array.isArray(node) ? node : [args]) redirectMatchesCalls(child, name);
 }
 
 /**

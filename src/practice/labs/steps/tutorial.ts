@@ -1,10 +1,12 @@
 // A tutorial is a lab with steps that complete without being checked by hand. Most tutorials run in the user's sandbox.
+
 import type { CheckSpec } from '../checks/kind.ts';
 import { isObjectCheck } from '../checks/object.ts';
 import { lookUpTarget } from '../checks/target.ts';
 import { gradeLab } from '../grade.ts';
 import type { Lab } from '../lab.ts';
 import type { LabCluster } from '../labCluster.ts';
+import { matchesLabPattern } from '../patterns.ts';
 import type { LabStep } from './types.ts';
 
 /** The right choice has `output`, and each of the others has `feedback`. */
@@ -101,4 +103,4 @@ export function findUnmetCondition(
 
 /** `text` is the output of one command line, without styles. */
 export const matchesStepOutput = ({ output = [] }: TutorialStep, text: string): boolean =>
-  output.every((pattern) => new RegExp(pattern, 'm').test(text));
+  output.every((pattern) => matchesLabPattern(pattern, text, 'm'));

@@ -1,6 +1,8 @@
 // The nginx image's entrypoint script, which renders templates and enables IPv6 on the default server before nginx
 // starts.
+
 import { tryOr } from '#lib/errors.ts';
+import { goRegexp } from '#lib/go/goRegexp.ts';
 import { parseResolvConf } from '#linux/shell/index.ts';
 import type { ContainerStartContext, FileChange } from '../../program.ts';
 import { getWriteError } from '../../requirements.ts';
@@ -22,7 +24,7 @@ const localResolversOf = (start: ContainerStartContext): Record<string, string> 
 /** Like `envsubst`, but substitutes only variables that are set and that match NGINX_ENVSUBST_FILTER. */
 function substituteEnv(start: ContainerStartContext, template: string): string {
   const env: Record<string, string> = { ...start.env, ...localResolversOf(start) };
-  const filter = tryOr(() => new RegExp(env.NGINX_ENVSUBST_FILTER ?? ''), undefined);
+  const filter = tryOr(() => goRegexp(env.NGINX_ENVSUBST_FILTER ?? ''), undefined);
   return template.replace(/\$(?:\{(\w+)\}|(\w+))/g, (whole, braced?: string, bare?: string) => {
     const name = braced ?? bare ?? '';
     return filter?.test(name) ? (env[name] ?? whole) : whole;
