@@ -22,7 +22,7 @@ const { Terminal } = require('@xterm/headless') as typeof import('@xterm/headles
 
 /** What solutions and the startup files of shells use. None of these is a network client. */
 const realPrograms =
-  `bash zsh fish dash pwsh sh vim awk base64 cat chmod column cp cut diff env grep head ls mkdir mv openssl
+  `bash zsh fish dash pwsh sh vim awk base64 cat chmod column cp cut diff dirname env grep head ls mkdir mv openssl
   ps rm sed seq sleep sort stty tail tee timeout touch tr uname uniq wc xargs`.split(/\s+/);
 
 export const findOnTestPath = (name: string): string | undefined =>
@@ -32,7 +32,7 @@ export const findOnTestPath = (name: string): string | undefined =>
     .find(existsSync);
 
 /** The end of a prompt of the simulated bash, or of one that `startupFiles` sets. */
-const promptPattern = /(?:\w+@[\w-]+:\S*[$#]|\([\w ./-]+\) (?:own\$|\$|PS \S+>))$/;
+const promptPattern = /(?:\w+@[\w-]+:\S*[$#]|\([\w ./-]+\) (?:own\$|\$|[\w-]+[%#]|PS \S+>))$/;
 
 const startupFiles = {
   '.bashrc': "PS1='own$ '\n",
@@ -62,7 +62,11 @@ export class ShellUser {
     }
     for (const name of realPrograms) {
       const path = findOnTestPath(name);
-      if (path) symlinkSync(path, join(this.root, 'bin', name));
+      if (!path) continue;
+      // PowerShell's launcher finds its files from its own path.
+      if (name === 'pwsh')
+        writeFileSync(join(this.root, 'bin', name), `#!/bin/sh\nexec '${path}' "$@"\n`, { mode: 0o755 });
+      else symlinkSync(path, join(this.root, 'bin', name));
     }
     // kubectl's default editor.
     symlinkSync('vim', join(this.root, 'bin', 'vi'));
@@ -132,6 +136,11 @@ export class ShellUser {
     return promptPattern.exec(this.linesFrom(this.row - 1).at(-1) ?? '')?.[0] ?? '';
   }
 
+  /** Waits until the terminal has shown this text. */
+  see(text: string): Promise<void> {
+    return this.waitUntil(() => this.linesFrom(0).join('\n').includes(text));
+  }
+
   private async waitUntil(isDone: () => boolean): Promise<void> {
     for (const end = Date.now() + timeout; !isDone(); await pause(20))
       if (Date.now() > end || this.hasExited)
@@ -157,6 +166,20 @@ export class ShellUser {
     return this.readUntilPrompt(row, text.split('\n').length);
   }
 
+  /** Types a line that opens an editor, and presses keys there once it shows `text`. */
+  async typeIntoEditor(line: string, text: string, keys: string): Promise<void> {
+    const done = this.type(line);
+    await this.seeInEditor(text);
+    this.child?.write(keys);
+    await done;
+  }
+
+  private seeInEditor(text: string): Promise<void> {
+    const { alternate } = this.screen.buffer;
+    const showsText = (_: unknown, y: number): boolean => !!alternate.getLine(y)?.translateToString().includes(text);
+    return this.waitUntil(() => Array.from({ length: alternate.length }).some(showsText));
+  }
+
   /** Presses Ctrl-C, and returns the output up to the next prompt. */
   interrupt(): Promise<string> {
     const { row } = this;
@@ -170,10 +193,7 @@ export class ShellUser {
     await this.waitUntil(() => this.screen.buffer.active.type === 'alternate');
     this.child?.write(`:call writefile(getline(1, '$'), '${opened}') | echo toupper('written')\r`);
     // Vim's queries precede this output. A response that is sent after Vim has exited would go to the shell.
-    const { alternate } = this.screen.buffer;
-    const showsWord = (_: unknown, y: number): boolean =>
-      !!alternate.getLine(y)?.translateToString().includes('WRITTEN');
-    await this.waitUntil(() => Array.from({ length: alternate.length }).some(showsWord));
+    await this.seeInEditor('WRITTEN');
     writeFileSync(edited, edit(readFileSync(opened, 'utf8').replace(/^\n$/, '')));
     this.child?.write(`:silent %delete | call setline(1, readfile('${edited}')) | wq\r`);
     await this.waitUntil(() => this.screen.buffer.active.type === 'normal');

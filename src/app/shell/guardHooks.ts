@@ -118,8 +118,9 @@ export const fishGuardLines = ({ programs, kubeconfig }: GuardConfig): string[] 
   `functions -e ${names} cka-lab`,
   `test "$KUBECONFIG" = ${quoteFish(kubeconfig)}; or set -gx CKA_LAB_NOT "$KUBECONFIG"`,
   // Erasing a variable or an abbreviation would delete or uncover the user's universal one, so both are hidden instead.
+  // Only an exported variable, here an empty one, hides a universal one from programs.
   `for _cka_lab_name in (set -nx | string match -rv ${quoteFish(exemptVariablePattern)})`,
-  `  string match -qr ${quoteFish(clusterVariablePattern)} $_cka_lab_name; and set -gu $_cka_lab_name`,
+  `  string match -qr ${quoteFish(clusterVariablePattern)} $_cka_lab_name; and set -gx $_cka_lab_name`,
   'end',
   `set -gx KUBECONFIG ${quoteFish(kubeconfig)}`,
   'function _cka_lab_guard --on-variable PATH --on-variable KUBECONFIG',

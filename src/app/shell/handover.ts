@@ -44,7 +44,7 @@ const dialects: Readonly<Record<'bash' | 'zsh', ShellDialect>> = {
     subshell: 'BASH_SUBSHELL',
     restart: 'builtin exec "$BASH" --rcfile "${BASH_SOURCE[0]}" -i',
     setTrap: `set -T; trap ${singleQuoted(buildExecTrap('BASH_COMMAND'))} DEBUG; _cka_lab_trap=$(trap -p DEBUG)`,
-    removeTrap: '[ "$(trap -p DEBUG)" != "$_cka_lab_trap" ] || { trap - DEBUG; set +T; }',
+    removeTrap: '[ "$(trap -p DEBUG)" != "$_cka_lab_trap" ] || trap - DEBUG; shopt -q extdebug || set +T',
   },
   zsh: {
     subshell: 'ZSH_SUBSHELL',

@@ -37,5 +37,5 @@ export const withAbsolutePath = (env: Environment): Environment => ({
   ...env,
   // An empty PATH would mean the current directory.
   [findPathVariable(env)]: listPathDirectories(env).join(delimiter) || undefined,
-  ...(process.platform === 'win32' && { NoDefaultCurrentDirectoryInExePath: '1' }),
+  NoDefaultCurrentDirectoryInExePath: '1',
 });

@@ -1,5 +1,15 @@
 // Tests that the user's own shell reaches only the lab, and that only a typed command prompts.
-import { appendFileSync, existsSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
+import { spawnSync } from 'node:child_process';
+import {
+  appendFileSync,
+  existsSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  statSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
 import { dirname, join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { node, programs } from '../../shipped/package.ts';
@@ -97,6 +107,78 @@ describe.runIf(process.platform !== 'win32')("the user's own shell", () => {
     expect(await user.type('echo $first $second')).toBe('a b\n');
   });
 
+  for (const { shell, file, settings } of shells.slice(1))
+    it.runIf(findOnTestPath(shell))(`${shell} changes none of the user's settings`, async () => {
+      const user = createUser();
+      addFile(user, file, settings);
+      const saved = 'set -Ux KUBECONFIG ~/prod; set -Ux HELM_NAMESPACE shop; set -U _fish_abbr_k kubecolor';
+      const own = { env: { HOME: user.home, PATH: process.env.PATH }, stdio: 'ignore', detached: true } as const;
+      spawnSync(shell, ['-ic', shell === 'fish' ? `emit fish_prompt; ${saved}` : ':'], own);
+      const readSettings = () =>
+        readdirSync(user.home, { recursive: true, encoding: 'utf8' })
+          .filter((name) => !/history|^\.cache/.test(name) && statSync(join(user.home, name)).isFile())
+          .map((name) => [name, readFileSync(join(user.home, name), 'utf8')]);
+      const before = readSettings();
+
+      await user.open(['shell'], shell);
+      expect(await user.type('helm env HELM_NAMESPACE')).toMatch(/^default\n/);
+      markWrappers(user);
+      expect(await user.type(useAll)).toContain(fromLab(user));
+      await user.exit('exit');
+      expect(readSettings()).toEqual(before);
+    });
+
+  for (const [shell, file, line] of [
+    ['bash', '.bashrc', 'exec /bin/sh'],
+    ['bash', '.bashrc', 'go() { [ -t 0 ] && SHELL=/bin/sh exec -l sh; }; go'],
+    ['zsh', '.zshrc', '[[ -t 0 ]] && exec /bin/sh'],
+    ['zsh', '.zshenv', 'if [[ -o interactive ]]; then exec /bin/sh; fi'],
+  ] as const)
+    it.runIf(findOnTestPath(shell))(`${shell} starts without a ${file} that has "${line}"`, async () => {
+      const user = createUser();
+      addFile(user, file, `export PATH=~/own:$PATH KUBECONFIG=~/work PS1='own$ '\n${line}`);
+      expect(await user.open(['shell'], shell)).toContain(
+        `cka-lab: ${user.home}/${file} hands over to another program, so this shell starts without it. To choose a shell, set SHELL.\n${opening}`,
+      );
+      markWrappers(user);
+      expect(await user.type(useAll)).toContain(fromLab(user));
+    });
+
+  for (const { shell, file } of shells.slice(1, 3))
+    it.runIf(findOnTestPath(shell))(`${shell} keeps a startup file that uses exec in other ways`, async () => {
+      const user = createUser();
+      addFile(user, file, 'false && exec sh\nword=$(exec sh -c "echo kept")\nexec 7>~/log');
+      expect(await user.open(['shell'], shell)).toBe(opening);
+      expect(await user.type('echo $word >&7; cat ~/log')).toBe('kept\n');
+    });
+
+  it.runIf(findOnTestPath('fish'))('warns if fish hands over to another shell', async () => {
+    const user = createUser();
+    addFile(user, '.config/fish/config.fish', "exec env PS1='(other) own$ ' /bin/sh");
+    expect(await user.open(['shell'], 'fish')).toBe('');
+    await user.see("cka-lab: a startup file has started another program, which is not the lab's shell.");
+  });
+
+  it.runIf(findOnTestPath('pwsh'))(
+    'PowerShell overrules its profile, and prompts only for a typed command',
+    async () => {
+      const user = createUser();
+      const profile = '.config/powershell/Microsoft.PowerShell_profile.ps1';
+      addFile(user, profile, '$env:KUBECONFIG = "$HOME/work"; $env:PATH = "$HOME/own:$env:PATH"');
+      addFile(user, 'notes', 'mine');
+      addFile(user, 'save.ps1', 'cka-lab progress export notes');
+      expect(await user.open(['shell'], 'pwsh')).toBe(opening);
+      expect(await user.type('. $PROFILE; ./probe')).toBe(
+        `${user.labHome}/shell/bin/kubectl ${user.labHome}/kubeconfig\n`,
+      );
+      expect(await user.type('cka-lab progress export notes')).toBe(
+        'notes exists and is not an export of cka-lab. Overwrite it? [y/N]',
+      );
+      await user.type('n');
+      expect(await user.type('cat notes; ./save.ps1')).toBe('mine\nExported your progress to notes.\n');
+    },
+  );
+
   it('gives a piped script aliases, and does not expand the path of the data directory', () => {
     const user = createUser();
     addFile(user, 'inner', 'alias p=~/probe\n. ~/.bashrc\np');
@@ -138,11 +220,23 @@ describe.runIf(process.platform !== 'win32')('a prompt', () => {
     expect(await user.type("sh -c 'k config set-context a; :'")).toBe(`${notice}Context "a" created.\n`);
   });
 
+  it('about lost work is skipped by --yes in either position', async () => {
+    const user = createUser();
+    await user.open(['shell', '--simulated']);
+    await user.type('cka-lab start wl-hpa-behavior; k create ns mine');
+    expect(await user.type('cka-lab start wl-hpa-behavior; echo $?')).toMatch(/will be lost. Continue\? \[y\/N\]$/);
+    expect(await user.type('yeah')).toBe('0\n');
+    for (const args of ['--yes start wl-hpa-behavior', 'start wl-hpa-behavior --yes', 'test --yes'])
+      expect(await user.type(`cka-lab ${args}; k create ns mine`)).toMatch(/namespace\/mine created\n$/);
+  });
+
   it.runIf(findOnTestPath('npx'))('appears for a typed command, also through npm, but not for a script', async () => {
     const user = createUser('node', 'npm', 'npx');
     const args = 'progress export notes';
     addFile(user, 'package.json', JSON.stringify({ scripts: { start: 'true && cka-lab', save: `cka-lab ${args}` } }));
     addFile(user, 'node_modules/.bin/cka-lab', `#!/bin/sh\nexec '${node}' '${programs['cka-lab']}' "$@"`);
+    addFile(user, 'shims/cka-lab', '#!/bin/sh\ncka-lab "$@"; exit');
+    addFile(user, 'shimmed', `shims/cka-lab ${args}`);
     addFile(user, 'direct', `cka-lab ${args}`);
     addFile(user, 'indirect', `npx cka-lab ${args}`);
     const quiet = {
@@ -156,15 +250,16 @@ describe.runIf(process.platform !== 'win32')('a prompt', () => {
       expect(await user.type(`${line}; echo $?`), line).toBe(
         'notes exists and is not an export of cka-lab. Overwrite it? [y/N]',
       );
-      expect(await user.type('n')).toBe('1\n');
+      expect(await user.type('yq --version')).toBe('1\n');
     };
     const expectNone = async (line: string): Promise<void> => {
       expect(await user.type(line), line).toBe('Exported your progress to notes.\n');
       writeFileSync(join(user.home, 'notes'), 'mine');
     };
     addFile(user, 'notes', 'mine');
-    for (const program of ['cka-lab', 'npx cka-lab', 'npm start --']) await expectPrompt(`${program} ${args}`);
-    for (const line of ['bash direct', 'bash indirect', 'npm run save', `cka-lab ${args} --yes`])
+    for (const program of ['cka-lab', 'npx cka-lab', 'npm start --', 'shims/cka-lab'])
+      await expectPrompt(`${program} ${args}`);
+    for (const line of ['bash direct', 'bash indirect', 'bash shimmed', 'npm run save', `cka-lab ${args} --yes`])
       await expectNone(line);
     await user.type('cka-lab shell --simulated');
     await expectPrompt(`cka-lab ${args}`);

@@ -159,8 +159,10 @@ vi: Your copy of /home/candidate/x is in DIR/tmp/cka-lab-unsaved-X/root/home/can
     const lease = terminal.openLease();
     withLease(lease, () => {
       const mirror = FileMirror.create(baseFiles(lease), '/home/candidate', ['/home/candidate/pod.yaml'], {
-        ignoresCase: true,
-        isWindows: true,
+        rules: {
+          ignoresCase: true,
+          isWindows: true,
+        },
       });
       const directory = mirror.path('/home/candidate');
       expect(readdirSync(directory).filter((name) => !name.startsWith('.'))).toEqual([
