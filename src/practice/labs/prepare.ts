@@ -11,7 +11,7 @@ import { type LabCluster, resolveLabHostname } from './labCluster.ts';
 export const maxSettleMs = 5 * 60_000;
 
 const maxSleepDays = 400;
-const maxSleepWork = 2_000_000;
+const maxSleepWork = 400_000;
 const sleepStepMs = 2 * 3600_000;
 
 /** The commands that a setup step may start with. */
