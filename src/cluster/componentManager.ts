@@ -1,4 +1,5 @@
 // Runs the cluster's components: starts and stops them, enqueues their reconciles and contains their errors.
+
 import { ApiError } from '#kubernetes/apimachinery/status.ts';
 import type { ResourceDefinition } from '#kubernetes/apis/resources.ts';
 import type { ApiServer } from '#kubernetes/apiserver/index.ts';
@@ -28,7 +29,6 @@ import {
   createComponentContext,
   isControllerDisconnected,
   keysForChange,
-  listStoredObjects,
   listWatchers,
   nodeCredential,
   type RegisteredComponent,
@@ -41,6 +41,7 @@ import { listComponentInstances } from './instances.ts';
 import { recordDefect } from './notices.ts';
 import { isRateLimited, type RequestLimiter, requestRateOf } from './requestLimiter.ts';
 import type { ClusterState } from './state.ts';
+import { listServedObjects } from './storedObjects.ts';
 
 const eventPathPattern = /\/namespaces\/[^/]+\/events(\/|$)/;
 
@@ -232,7 +233,7 @@ export class ComponentManager {
     for (const key of this.contain(name, () => [...(part.component.start?.(this.contextIn(part)) ?? [])]) ?? [])
       this.deps.simulation.enqueue(name, key);
     for (const [resource, watches] of part.watches) {
-      for (const object of this.contain(name, () => listStoredObjects(this.deps.server, resource)) ?? [])
+      for (const object of this.contain(name, () => listServedObjects(this.deps.server, resource)) ?? [])
         for (const watch of watches) this.enqueue(part, watch, { type: 'ADDED', object });
     }
   }

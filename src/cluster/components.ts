@@ -1,7 +1,7 @@
 // Builds the cluster's components and ties each one to the program that runs it on a host.
 
 import { installableComponents } from '#kubernetes/addons/controllers/index.ts';
-import { type KubeObject, keyOf } from '#kubernetes/apimachinery/object.ts';
+import { keyOf } from '#kubernetes/apimachinery/object.ts';
 import { ApiError } from '#kubernetes/apimachinery/status.ts';
 import { formatGroupResource, type ResourceDefinition } from '#kubernetes/apis/resources.ts';
 import {
@@ -237,13 +237,3 @@ export function isControllerDisconnected({ program }: RegisteredComponent, hosts
 /** Control plane components cannot start until an API server is serving. Hosts and kubelets can. */
 export const canComponentStart = ({ program }: RegisteredComponent, hosts: readonly HostState[]): boolean =>
   program === 'machine' || typeof program !== 'string' || isServing(hosts);
-
-/** Lists all objects of a resource directly from storage. `*` means all custom resources. */
-export function listStoredObjects(server: ApiServer, resource: string): readonly KubeObject[] {
-  if (resource === '*')
-    return server
-      .resources()
-      .flatMap((each) => (each.isCustom && !each.storedAs ? server.storage.list(each, undefined) : []));
-  const info = server.resourceNamed(resource);
-  return info ? server.storage.list(info, undefined) : [];
-}

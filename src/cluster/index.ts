@@ -1,4 +1,5 @@
 // The composition root. It turns the cluster state, a single JSON value, into a running cluster.
+
 import type { ResourceDefinition } from '#kubernetes/apis/resources.ts';
 import { ApiServer } from '#kubernetes/apiserver/index.ts';
 import {
@@ -23,7 +24,7 @@ import { createInitialObjects, seedEmptyEtcd } from './bootstrap.ts';
 import { type CertificateReplacer, servingCertAndKey } from './certificates.ts';
 import { compactEtcdIfDue } from './compaction.ts';
 import { ComponentManager } from './componentManager.ts';
-import { listStoredObjects, nodeCredential, type RegisteredComponent } from './components.ts';
+import { nodeCredential, type RegisteredComponent } from './components.ts';
 import { dispatchChanges } from './dispatch.ts';
 import { isComponentHealthy, leaseRenewInterval } from './health.ts';
 import { type EnqueueReconcile, hostProcessName, rebootDuration, reconcilesAfterHostChange } from './hostLifecycle.ts';
@@ -41,6 +42,7 @@ import { createHostRuntime } from './runtime.ts';
 import { readApiServerFlags } from './serverFlags.ts';
 import { suspendClusterUntil } from './sleep.ts';
 import { allMachines, type ClusterState } from './state.ts';
+import { listServedObjects } from './storedObjects.ts';
 import { readApiServerTrust } from './trust.ts';
 import { transportWithoutEtcd } from './withoutEtcd.ts';
 
@@ -312,7 +314,7 @@ export class Cluster {
   /** Starts recording every version of the selected objects. */
   record(watched: readonly ObjectSelection[]): void {
     this.settle();
-    this.state.recording = startRecording(watched, this.now, (resource) => listStoredObjects(this.server, resource));
+    this.state.recording = startRecording(watched, this.now, (resource) => listServedObjects(this.server, resource));
   }
 
   /**

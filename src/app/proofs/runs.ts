@@ -1,8 +1,8 @@
 // Keeps the clusters that a lab's proofs produced, with the verdicts of their checks, so that a later proof neither
 // runs a script nor grades a check again.
 
-import { copyClusterState } from '#cluster/copy.ts';
-import { Cluster, type ClusterState } from '#cluster/index.ts';
+import { openClusterCopy } from '#cluster/fork.ts';
+import type { Cluster, ClusterState } from '#cluster/index.ts';
 import { type Finding, givenFilesOf, type Lab, type LabScore } from '#practice/labs/index.ts';
 import { type PreparedLabCluster, scoreLab } from '#practice/session/index.ts';
 
@@ -55,6 +55,6 @@ export class ProofRuns {
 
   /** Creates a run on a copy of a state. */
   fork(state: ClusterState = this.start.state): ProofRun {
-    return new ProofRun(this.lab, new Cluster(copyClusterState(state), false), this.start.before);
+    return new ProofRun(this.lab, openClusterCopy(state), this.start.before);
   }
 }

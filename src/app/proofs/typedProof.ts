@@ -1,7 +1,7 @@
 // Proves one script of a tutorial's step by typing it line by line, because the step can depend on a command's output
 // and on the host to which an earlier step logged in.
 
-import { copyClusterState } from '#cluster/copy.ts';
+import { openClusterCopy } from '#cluster/fork.ts';
 import { Cluster, type ClusterState } from '#cluster/index.ts';
 import type { Tutorial } from '#practice/labs/index.ts';
 import { createLabWorld } from '#practice/runner/world.ts';
@@ -24,7 +24,7 @@ function checkPrediction(step: Step, lastOutput: string, state: ClusterState, te
   if (!right?.output) return [];
   let output = lastOutput;
   if (verify) {
-    const copy = new Cluster(copyClusterState(state), false);
+    const copy = openClusterCopy(state);
     ({ output } = typeCommand(copy, createTerminal(copy, structuredClone(terminal)), step, verify));
   }
   if (new RegExp(right.output, 'm').test(output)) return [];

@@ -1,7 +1,7 @@
 // Finds the fault of an incident that its hints follow: the lowest one whose evidence is still visible.
 
-import { copyClusterState } from '#cluster/copy.ts';
-import { Cluster } from '#cluster/index.ts';
+import { openClusterCopy } from '#cluster/fork.ts';
+import type { Cluster } from '#cluster/index.ts';
 import { isPodTerminal } from '#kubernetes/apis/core/pod/phase.ts';
 import { withApi } from '../labs/incidents/health/observe.ts';
 import { type IncidentPlan, matchesOutput, type PlannedFault } from '../labs/index.ts';
@@ -31,7 +31,7 @@ function deleteReplacedPods(copy: Cluster): void {
 
 /** Returns the first fault that is still present once repairs have taken effect. The cluster is not modified. */
 export function findOpenFault(cluster: Cluster, plan: IncidentPlan, host = 'base'): PlannedFault | undefined {
-  const copy = new Cluster(copyClusterState(cluster.state), false);
+  const copy = openClusterCopy(cluster.state);
   copy.advance(copy.now + apiRecoveryMs);
   if (copy.transport) {
     deleteReplacedPods(copy);

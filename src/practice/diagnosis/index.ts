@@ -1,11 +1,11 @@
 // Diagnoses failed checks. `search/` proposes repairs, the verifier tests them on copies, `blame/` finds the commands in
 // the record, and `explain/` states what has been proved. The repair that is displayed is typed on a copy first.
+import { listStoredObjects } from '#cluster/storedObjects.ts';
 import { fnv32, runCancelable, WorkBudget } from '#lib/sim/index.ts';
 import { type CheckResult, checkStatusOf } from '../labs/index.ts';
 import { Attempts, isAttempt } from './blame/attempts.ts';
 import type { BlameContext } from './blame/index.ts';
 import { listStateDifferences, listUserChanges } from './compare/index.ts';
-import { listStoredObjects } from './compare/objects.ts';
 import { describeFinding, explainLoss, observe, observeHarm } from './explain/observed.ts';
 import { explainOwnChanges } from './explain/ownChanges.ts';
 import { explainRepair, typeProvenRepair } from './explain/proven.ts';

@@ -1,7 +1,8 @@
 // Runs the scripts of a lab command by command, on copies of the cluster.
 
 import { copyClusterState } from '#cluster/copy.ts';
-import { Cluster, type ClusterState } from '#cluster/index.ts';
+import { openClusterCopy } from '#cluster/fork.ts';
+import type { Cluster, ClusterState } from '#cluster/index.ts';
 import { EffectLog } from '#lib/effects.ts';
 import { spendWork, WorkBudget } from '#lib/sim/index.ts';
 import { isIncompleteCommand } from '../terminal/index.ts';
@@ -30,7 +31,7 @@ const workOfCopy = 2_000;
 
 export function forkCluster(state: ClusterState): Cluster {
   spendWork(workOfCopy);
-  return new Cluster(copyClusterState(state), false);
+  return openClusterCopy(state);
 }
 
 /** Splits a script into complete commands, without its comments. */

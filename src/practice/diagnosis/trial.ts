@@ -1,5 +1,7 @@
 // Makes edits on a copy of the user's cluster, through the API and with restarts, and grades the copy.
+
 import type { Cluster, ClusterState } from '#cluster/index.ts';
+import { listStoredObjects } from '#cluster/storedObjects.ts';
 import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
 import { quoteWord } from '#lib/formats/stringFormat.ts';
 import { groupBy } from '#lib/groupBy.ts';
@@ -18,7 +20,6 @@ import {
   editStored,
   indexObjects,
   listReleaseRecords,
-  listStoredObjects,
   parseObjectId,
   toManifest,
   toWritten,

@@ -1,6 +1,10 @@
 // What works in a cluster. It is read from the state without any request, so reading it changes nothing.
+
 import type { Cluster, ClusterState } from '#cluster/index.ts';
+import { listStoredObjects } from '#cluster/storedObjects.ts';
+import { isReady } from '#kubernetes/apimachinery/conditions.ts';
 import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
+import { isDefaultStorageClass } from '#kubernetes/apis/storage/storageclass/defaultClass.ts';
 import type { Json } from '#lib/json.ts';
 import { type HostState, isAlive, listHostPrograms, unitFileState } from '#linux/host/index.ts';
 
@@ -34,14 +38,10 @@ export function parseHealthFact(fact: string): {
   return { kind: kind as HealthFactKind, scope, name, objectKind };
 }
 
-export const listStored = ({ etcd }: ClusterState, ...kinds: string[]): KubeObject[] =>
-  Object.values(etcd.keys).flatMap(({ value }: Json) => (kinds.includes(value?.kind) ? [value] : []));
-
 export const listWorkloads = (state: ClusterState): KubeObject[] =>
-  listStored(state, 'Deployment', 'StatefulSet', 'DaemonSet').filter(({ apiVersion }) => apiVersion === 'apps/v1');
-
-export const isReady = (object: KubeObject | undefined): boolean =>
-  object?.status?.conditions?.some(({ type, status }: Json) => type === 'Ready' && status === 'True') ?? false;
+  listStoredObjects(state, 'Deployment', 'StatefulSet', 'DaemonSet').filter(
+    ({ apiVersion }) => apiVersion === 'apps/v1',
+  );
 
 function* listHostFacts(host: HostState, now: number): Generator<string> {
   for (const unit of ['containerd', 'kubelet']) {
@@ -55,24 +55,20 @@ function* listHostFacts(host: HostState, now: number): Generator<string> {
 }
 
 function* listObjectFacts(state: ClusterState): Generator<string> {
-  for (const node of listStored(state, 'Node')) {
+  for (const node of listStoredObjects(state, 'Node')) {
     if (isReady(node)) yield formatHealthFact('ready', node.metadata.name);
     if (!node.spec?.unschedulable) yield formatHealthFact('schedulable', node.metadata.name);
   }
   for (const { kind, metadata, status } of listWorkloads(state))
     if (status?.readyReplicas ?? status?.numberReady)
       yield formatHealthFact('workload', metadata.namespace, metadata.name, kind);
-  for (const { metadata, endpoints } of listStored(state, 'EndpointSlice')) {
+  for (const { metadata, endpoints } of listStoredObjects(state, 'EndpointSlice')) {
     const service = metadata.labels?.['kubernetes.io/service-name'];
     if (service && endpoints?.some(({ conditions }: Json) => conditions?.ready !== false))
       yield formatHealthFact('service', metadata.namespace, service);
   }
-  const isDefault = ({ metadata }: KubeObject): boolean =>
-    ['', 'beta.'].some(
-      (version) => metadata.annotations?.[`storageclass.${version}kubernetes.io/is-default-class`] === 'true',
-    );
-  if (listStored(state, 'StorageClass').some(isDefault)) yield formatHealthFact('defaultClass');
-  for (const { metadata, spec } of listStored(state, 'Service'))
+  if (listStoredObjects(state, 'StorageClass').some(isDefaultStorageClass)) yield formatHealthFact('defaultClass');
+  for (const { metadata, spec } of listStoredObjects(state, 'Service'))
     if (spec?.type === 'ExternalName') yield formatHealthFact('service', metadata.namespace, metadata.name);
 }
 

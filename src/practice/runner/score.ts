@@ -1,14 +1,14 @@
 // Grades a lab against the current state of the cluster and the user's files.
 
 import { findRecoveryTime, setSlowApiServer } from '#cluster/apiServerOutage.ts';
-import { copyClusterState } from '#cluster/copy.ts';
+import { openClusterCopy } from '#cluster/fork.ts';
 import { hasConnectedKubelet } from '#cluster/health.ts';
-import { Cluster } from '#cluster/index.ts';
+import type { Cluster } from '#cluster/index.ts';
 import { workHostOf } from '#cluster/state.ts';
+import { isReady } from '#kubernetes/apimachinery/conditions.ts';
 import type { Json } from '#lib/json.ts';
 import { runCancelable } from '#lib/sim/index.ts';
 import { givenFilesOf, gradeLab, type Lab, type LabScore, type LabSnapshot, taskHosts } from '../labs/index.ts';
-import { isReady } from './healthFacts.ts';
 import { createAnswerFileReader } from './userFiles.ts';
 import { createLabWorld } from './world.ts';
 
@@ -44,7 +44,7 @@ export function scoreLab(
     hosts.filter(({ name }) => names.includes(name)),
   );
   return runCancelable(() => {
-    const copy = new Cluster(copyClusterState(cluster.state), false);
+    const copy = openClusterCopy(cluster.state);
     const world = createLabWorld(copy, { isGrader: true });
     // A correct edit counts even if the API server is still restarting. The checks' own restarts are quick.
     const recoveredAt = findRecoveryTime(world.hosts, world.now);

@@ -1,8 +1,8 @@
 // Adapts a simulated cluster for labs: administrator access, advancing time, and forking.
 
 import { type KubectlEnvironment, type KubectlFileSystem, run } from '#clients/kubectl/index.ts';
-import { copyClusterState } from '#cluster/copy.ts';
-import { Cluster } from '#cluster/index.ts';
+import { openClusterCopy } from '#cluster/fork.ts';
+import type { Cluster } from '#cluster/index.ts';
 import { adminConf, findLockedOutCertificate } from '#cluster/lockout.ts';
 import { bastionOf, selectedReleaseOf, workHostOf } from '#cluster/state.ts';
 import { download } from '#kubernetes/addons/published.ts';
@@ -56,7 +56,7 @@ function reportReads(cluster: Cluster, client: Client): Client {
 export function createLabWorld(cluster: Cluster, { around, isGrader = false }: LabWorldOptions = {}): LabCluster {
   const client = reportReads(cluster, cluster.client('cka-lab', credential));
   const bastion = bastionOf(cluster.state);
-  const copy = (): Cluster => new Cluster(copyClusterState(cluster.state), false);
+  const copy = (): Cluster => openClusterCopy(cluster.state);
   return {
     get now() {
       return cluster.now;

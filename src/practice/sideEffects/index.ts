@@ -1,7 +1,8 @@
 // Finds what a solved task has left broken. It runs after the verdict, on copies of the cluster.
 
-import { copyClusterState } from '#cluster/copy.ts';
-import { Cluster, type ClusterState } from '#cluster/index.ts';
+import { openClusterCopy } from '#cluster/fork.ts';
+import type { Cluster, ClusterState } from '#cluster/index.ts';
+import { listStoredObjects } from '#cluster/storedObjects.ts';
 import { runCancelable } from '#lib/sim/index.ts';
 import { forkCluster, recordScript } from '../diagnosis/scripts.ts';
 import { listFailures } from '../diagnosis/trial.ts';
@@ -11,7 +12,6 @@ import {
   type HealthFactKind,
   healthFactKinds,
   listHealthFacts,
-  listStored,
   parseHealthFact,
 } from '../runner/healthFacts.ts';
 import { findOutages } from './outages.ts';
@@ -32,10 +32,9 @@ interface Damage {
 
 function examine({ start }: DiagnosedTask, state: ClusterState, expected: readonly string[]): Damage {
   // `forkCluster` would load the code of the diagnosis.
-  const fork = (source: ClusterState): Cluster => new Cluster(copyClusterState(source), false);
-  const copy = fork(state);
+  const copy = openClusterCopy(state);
   const outages = findOutages(copy, expected);
-  const safeguards = findWeakenedSafeguards(fork(start), copy);
+  const safeguards = findWeakenedSafeguards(openClusterCopy(start), copy);
   const restarts = restartOutdatedWorkloads(start, copy);
   const latent =
     restarts.length > 0
@@ -68,7 +67,7 @@ function describeOutage(fact: string): SideEffect {
 function describeDeletion(fact: string, state: ClusterState): SideEffect | undefined {
   const { kind, scope, name, ...rest } = parseHealthFact(fact);
   const objectKind = kind === 'service' ? 'Service' : rest.objectKind;
-  const exists = listStored(state, objectKind).some(
+  const exists = listStoredObjects(state, objectKind).some(
     ({ metadata }) => metadata.namespace === scope && metadata.name === name,
   );
   if (objectKind === '' || exists) return undefined;

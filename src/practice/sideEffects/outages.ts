@@ -1,8 +1,10 @@
 // Finds the facts about a cluster's health that no longer hold, although it has had the time to recover.
+
 import type { Cluster } from '#cluster/index.ts';
+import { isReady } from '#kubernetes/apimachinery/conditions.ts';
 import { waitUntil, withApi } from '../labs/incidents/health/observe.ts';
 import type { LabCluster } from '../labs/index.ts';
-import { isReady, listHealthFacts } from '../runner/healthFacts.ts';
+import { listHealthFacts } from '../runner/healthFacts.ts';
 import { createLabWorld } from '../runner/world.ts';
 
 const name = 'side-effects';

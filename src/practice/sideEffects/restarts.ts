@@ -1,12 +1,15 @@
 // Replaces the Pods that work only because they are older than a change.
+
 import type { Cluster, ClusterState } from '#cluster/index.ts';
+import { listStoredObjects } from '#cluster/storedObjects.ts';
+import { fromLabelSelector } from '#kubernetes/apimachinery/labels.ts';
 import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
 import type { Json } from '#lib/json.ts';
-import { listStored, listWorkloads } from '../runner/healthFacts.ts';
+import { listWorkloads } from '../runner/healthFacts.ts';
 import { createLabWorld } from '../runner/world.ts';
 
-const hasLabels = ({ metadata }: Json, selector: Record<string, string> | undefined): boolean =>
-  selector !== undefined && Object.entries(selector).every(([key, value]) => metadata?.labels?.[key] === value);
+const isSelectedByService = ({ metadata }: Json, matchLabels: Record<string, string> | undefined): boolean =>
+  fromLabelSelector(matchLabels && { matchLabels }).matches(metadata?.labels);
 
 /** Returns the etcd keys of the ConfigMaps and Secrets that the Pods of a workload read. */
 function listConfigurationKeys({ metadata: { namespace }, spec }: KubeObject): string[] {
@@ -31,17 +34,20 @@ function listOutdatedPods(start: ClusterState, state: ClusterState, workload: Ku
   const { metadata, spec } = workload;
   const { keys } = state.etcd;
   const inNamespace = (kind: string): KubeObject[] =>
-    listStored(state, kind).filter((each) => each.metadata.namespace === metadata.namespace);
+    listStoredObjects(state, kind).filter((each) => each.metadata.namespace === metadata.namespace);
   const revisions = listConfigurationKeys(workload)
     .filter((key) => keys[key]?.modRevision !== start.etcd.keys[key]?.modRevision)
     .map((key) => keys[key]?.modRevision ?? Number.POSITIVE_INFINITY);
   const selectors = inNamespace('Service')
     .map((service) => service.spec?.selector)
-    .filter((selector) => !hasLabels(spec.template, selector));
+    .filter((selector) => !isSelectedByService(spec.template, selector));
   return inNamespace('Pod').filter((pod) => {
-    if (!hasLabels(pod, spec.selector.matchLabels) || !pod.metadata.ownerReferences) return false;
+    if (!fromLabelSelector(spec.selector).matches(pod.metadata.labels) || !pod.metadata.ownerReferences) return false;
     const created = keys[`/registry/pods/${metadata.namespace}/${pod.metadata.name}`]?.createRevision ?? 0;
-    return revisions.some((revision) => revision > created) || selectors.some((selector) => hasLabels(pod, selector));
+    return (
+      revisions.some((revision) => revision > created) ||
+      selectors.some((selector) => isSelectedByService(pod, selector))
+    );
   });
 }
 

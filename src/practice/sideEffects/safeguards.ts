@@ -1,12 +1,13 @@
 // Finds the safeguards that have been turned off since the start of a task, with the comparisons of incidents.
+
 import type { Cluster, ClusterState } from '#cluster/index.ts';
+import { listStoredObjects } from '#cluster/storedObjects.ts';
 import { quoteWord } from '#lib/formats/stringFormat.ts';
 import { deepEqual, type Json } from '#lib/json.ts';
 import { describeSubject, toSubjectKey } from '../labs/checks/permissions/subjects.ts';
 import { compareComponents, readComponentBaseline } from '../labs/incidents/health/safeguards/components.ts';
 import { compareFileModes, readFileModeBaseline } from '../labs/incidents/health/safeguards/fileModes.ts';
 import { checkKubeconfigs } from '../labs/incidents/health/safeguards/kubeconfigs.ts';
-import { listStored } from '../runner/healthFacts.ts';
 import { createLabWorld } from '../runner/world.ts';
 import type { SideEffect } from './types.ts';
 
@@ -20,8 +21,8 @@ const allowsEverything = ({ apiGroups, resources, verbs }: Json): boolean =>
  * answers to a lab can install other roles than its solution does.
  */
 function listBroadAccess(state: ClusterState): SideEffect[] {
-  const unlimited = listStored(state, 'ClusterRole').filter(({ rules }) => rules?.some(allowsEverything));
-  return listStored(state, 'ClusterRoleBinding').flatMap(({ metadata, roleRef, subjects }) => {
+  const unlimited = listStoredObjects(state, 'ClusterRole').filter(({ rules }) => rules?.some(allowsEverything));
+  return listStoredObjects(state, 'ClusterRoleBinding').flatMap(({ metadata, roleRef, subjects }) => {
     const isUnlimited = unlimited.some((role) => role.metadata.name === roleRef.name);
     const keys: string[] = (subjects ?? []).map((subject: Json) => toSubjectKey(subject));
     return keys

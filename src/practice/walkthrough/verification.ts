@@ -1,7 +1,7 @@
 // Runs the Verify step of a solution on any answer, and finds the commands whose output differs from a right answer's.
 
-import { copyClusterState } from '#cluster/copy.ts';
-import { Cluster, type ClusterState } from '#cluster/index.ts';
+import { openClusterCopy } from '#cluster/fork.ts';
+import type { ClusterState } from '#cluster/index.ts';
 import type { Lab } from '../labs/index.ts';
 import { EndlessWait } from '../terminal/scripts/driver.ts';
 import { convertCommand } from './derive.ts';
@@ -64,7 +64,7 @@ export function runVerification({ solution }: Lab, answer: ClusterState): Verify
   const earlier = steps.slice(0, first).flatMap((step) => step.commands);
   const commands = steps.slice(first).flatMap((step) => step.commands);
   if (commands.length === 0) return [];
-  const cluster = new Cluster(copyClusterState(answer), false);
+  const cluster = openClusterCopy(answer);
   cluster.advance(cluster.now + settleMs);
   const shell = new ScriptShell(cluster, startingTerminalOf(cluster.state));
   for (const part of selectPrerequisites(earlier, commands)) runCommand(part, shell);

@@ -1,8 +1,9 @@
 // Why a Pod is not scheduled. It runs each filter plugin on each node, and explains the nodes that come closest.
+
 import { commandLineFor } from '#cluster/profiles/programs.ts';
+import { conditionOf } from '#kubernetes/apimachinery/conditions.ts';
 import { claimNameOf } from '#kubernetes/apis/core/pod/claims.ts';
 import type { Pod } from '#kubernetes/apis/types.ts';
-import { conditionOf } from '#kubernetes/controllers/shared/pods.ts';
 import { createSchedulingCycle, runFiltersOnNode } from '#kubernetes/scheduler/cycle.ts';
 import { findProfileForPod } from '#kubernetes/scheduler/eventHandlers.ts';
 import type { SchedulerPlugin, SchedulingCycle } from '#kubernetes/scheduler/framework.ts';

@@ -1,5 +1,5 @@
 // Shows what an object reports about itself: its phase, its failing conditions and its warning Events.
-import { listStoredObjects } from '#cluster/components.ts';
+import { listServedObjects } from '#cluster/storedObjects.ts';
 import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
 import { explainObjectLimit } from './limits.ts';
 import { type Condition, nameOf, quoteMessage, subjectOf, yamlStep } from './objects.ts';
@@ -59,6 +59,6 @@ export const explainStatus: Explainer<'status'> = ({ object }, context) => {
 /** Lists the PersistentVolumes and custom resources that have failed or are not ready. */
 export const listStatusSymptoms = ({ cluster }: WhyContext): Symptom[] =>
   (cluster.transport ? ['persistentvolumes', '*'] : [])
-    .flatMap((resource) => listStoredObjects(cluster.server, resource))
+    .flatMap((resource) => listServedObjects(cluster.server, resource))
     .filter(reportsFailure)
     .map((object) => ({ subject: subjectOf(object), question: { about: 'status', object } }));

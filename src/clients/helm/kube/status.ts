@@ -1,4 +1,5 @@
 // Computes whether an object has reached its desired state and, if not, the reason. Mirrors kstatus.
+import { isReady } from '#kubernetes/apimachinery/conditions.ts';
 import { type Json, parseTime } from '#lib/json.ts';
 
 export interface KstatusResult {
@@ -116,7 +117,7 @@ function pendingPod(pod: Json, now: number): KstatusResult {
 }
 
 function runningPod(pod: Json): KstatusResult {
-  if (conditionOf(pod, 'Ready')?.status === 'True') return current('Pod is Ready');
+  if (isReady(pod)) return current('Pod is Ready');
   const crashing = (pod.status.containerStatuses ?? [])
     .filter(({ state }: Json) => state?.waiting?.reason === 'CrashLoopBackOff')
     .map(({ name }: Json) => name);

@@ -1,6 +1,7 @@
 // kubectl run with --attach, -i or --rm: streams the new Pod's output, returns its exit status, and optionally deletes
 // it.
 
+import { isReady } from '#kubernetes/apimachinery/conditions.ts';
 import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
 import { ApiError, isNotFound, notFound } from '#kubernetes/apimachinery/status.ts';
 import { isPodTerminal } from '#kubernetes/apis/core/pod/phase.ts';
@@ -13,8 +14,7 @@ import { watchNamed } from '../watch.ts';
 import { attachTo, resolveAttachTarget } from './exec/attach.ts';
 import { printContainerLog } from './logs/consume.ts';
 
-const isReady = ({ status }: Json): boolean =>
-  status?.phase === 'Running' && (status.conditions ?? []).some((c: Json) => c.type === 'Ready' && c.status === 'True');
+const isRunningAndReady = ({ status }: Json): boolean => status?.phase === 'Running' && isReady({ status });
 
 /** Waits until the predicate `holds` is true for the Pod, and returns the Pod. */
 function* waitForPod(call: KubectlCall, { metadata }: KubeObject, holds: (pod: Json) => boolean): Program<KubeObject> {
@@ -38,7 +38,7 @@ function* waitForPod(call: KubectlCall, { metadata }: KubeObject, holds: (pod: J
 }
 
 function* showOutput(call: KubectlCall, created: KubeObject): Program<void> {
-  const pod = yield* waitForPod(call, created, (each) => isPodTerminal(each) || isReady(each));
+  const pod = yield* waitForPod(call, created, (each) => isPodTerminal(each) || isRunningAndReady(each));
   const attachment = resolveAttachTarget(call, pod, '');
   const log = { pod, container: attachment.container.spec.name };
   printContainerLog(call, log, {});

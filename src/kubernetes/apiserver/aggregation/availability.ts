@@ -1,6 +1,8 @@
 // Maintains the Available condition of APIServices by checking whether their backends are reachable. Mirrors
 // kube-aggregator's remote available controller.
+
 import { deepEqual, type Json } from '#lib/json.ts';
+import { isReady } from '../../apimachinery/conditions.ts';
 import { formatTime, type KubeObject } from '../../apimachinery/object.ts';
 import type { Client, Component, ComponentContext, ObjectChange } from '../../client/index.ts';
 import { findMetricsServerFlags } from '../../client/metricsServerFlags.ts';
@@ -22,9 +24,6 @@ const readyEndpointsOf = (slice: KubeObject): Json[] =>
   (slice.endpoints ?? []).filter((endpoint: Json) => endpoint.conditions?.ready !== false);
 
 const runsMetricsServer = ({ spec }: KubeObject): boolean => findMetricsServerFlags(spec) !== undefined;
-
-const isReady = ({ status }: KubeObject): boolean =>
-  (status?.conditions ?? []).some((c: Json) => c.type === 'Ready' && c.status === 'True');
 
 /** Lists the ready endpoints of these EndpointSlices at whose port a metrics-server Pod listens. */
 const listMetricsServers = (slices: readonly KubeObject[], portName: string, client: Client): KubeObject[] =>

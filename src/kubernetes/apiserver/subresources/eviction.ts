@@ -1,7 +1,8 @@
 // POST pods/NAME/eviction: deletes a Pod if its PodDisruptionBudget allows it. Mirrors
 // pkg/registry/core/pod/storage/eviction.go.
 
-import { deepCopy, type Json } from '#lib/json.ts';
+import { deepCopy } from '#lib/json.ts';
+import { isReady } from '../../apimachinery/conditions.ts';
 import { fromLabelSelector } from '../../apimachinery/labels.ts';
 import { formatTime, type KubeObject } from '../../apimachinery/object.ts';
 import { createApiError, internalError, notFound } from '../../apimachinery/status.ts';
@@ -10,9 +11,6 @@ import { decodeKind } from '../decodeBody.ts';
 import { deleteObject } from '../handlers/delete.ts';
 import { validateDeleteOptions } from '../writeOptions.ts';
 import type { SubresourceHandlers } from './types.ts';
-
-const isReady = (pod: KubeObject): boolean =>
-  pod.status?.conditions?.some((c: Json) => c.type === 'Ready' && c.status === 'True') ?? false;
 
 /** Evicting a Pod that is finished, Pending or already terminating is not a disruption. */
 const canIgnoreBudget = (pod: KubeObject): boolean =>

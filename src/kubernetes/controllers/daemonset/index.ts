@@ -1,7 +1,9 @@
 // DaemonSet controller: runs one Pod on every eligible node. Mirrors pkg/controller/daemon/daemon_controller.go.
+
 import { groupBy } from '#lib/groupBy.ts';
 import { deepEqual, parseTime } from '#lib/json.ts';
 import type { Instant, RequeueAt } from '#lib/sim/index.ts';
+import { isReady } from '../../apimachinery/conditions.ts';
 import { fromLabelSelector } from '../../apimachinery/labels.ts';
 import { keyOf, splitKey } from '../../apimachinery/object.ts';
 import { ignoreNotFound } from '../../apimachinery/status.ts';
@@ -12,7 +14,7 @@ import { eventRecorderFor } from '../shared/events.ts';
 import { controllerCredential } from '../shared/identity.ts';
 import { claimObjects, keysOfOwners, type OwnerKind } from '../shared/owners.ts';
 import { createOwnedPod, recordPodDeletion } from '../shared/podControl.ts';
-import { isActive, isAvailable, isReady, nextAvailability } from '../shared/pods.ts';
+import { isActive, isAvailable, nextAvailability } from '../shared/pods.ts';
 import {
   claimRevisions,
   ensureCurrentRevision,

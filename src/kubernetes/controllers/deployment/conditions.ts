@@ -1,9 +1,10 @@
 // Deployment conditions, and the status computed from the Deployment's ReplicaSets.
+
 import { parseTime } from '#lib/json.ts';
 import { afterAwakeTime, type Instant, type SleepHistory } from '#lib/sim/index.ts';
+import { conditionOf } from '../../apimachinery/conditions.ts';
 import { formatTime } from '../../apimachinery/object.ts';
 import type { Deployment, DeploymentCondition, DeploymentStatus } from '../../apis/types.ts';
-import { conditionOf } from '../shared/pods.ts';
 import { withoutZeros } from '../shared/status.ts';
 import { maxUnavailable, replicasOf, sumReplicaSets, totalAvailable, totalReplicas } from './replicaCounts.ts';
 import type { DeploymentRollout } from './rollout.ts';

@@ -2,6 +2,7 @@
 // pkg/controller/deployment/deployment_controller.go.
 
 import type { RequeueAt } from '#lib/sim/index.ts';
+import { conditionOf } from '../../apimachinery/conditions.ts';
 import { fromLabelSelector } from '../../apimachinery/labels.ts';
 import { controllerOf, formatTime, splitKey } from '../../apimachinery/object.ts';
 import type { Deployment, Pod, ReplicaSet } from '../../apis/types.ts';
@@ -9,7 +10,6 @@ import { type Component, type ComponentContext, type ObjectChange, watchResource
 import { eventRecorderFor } from '../shared/events.ts';
 import { controllerCredential } from '../shared/identity.ts';
 import { keysOfOwners, type OwnerKind } from '../shared/owners.ts';
-import { conditionOf } from '../shared/pods.ts';
 import { hasProgressDeadline, setCondition } from './conditions.ts';
 import { computeProportionalSizes, desiredReplicasAnnotation, isRolling, replicasOf } from './replicaCounts.ts';
 import { syncRevision } from './revision.ts';

@@ -3,13 +3,13 @@
 
 import { toCanonicalJson } from '#lib/formats/canonicalJson.ts';
 import { deepCopy, deepEqual } from '#lib/json.ts';
+import { conditionOf } from '../../apimachinery/conditions.ts';
 import { hashText } from '../../apimachinery/hash.ts';
 import { controllerReference } from '../../apimachinery/object.ts';
 import { ApiError, isNamespaceTerminating, isReason } from '../../apimachinery/status.ts';
 import type { Deployment, NewObject, PodTemplateSpec, ReplicaSet } from '../../apis/types.ts';
 import { eventRecorderFor } from '../shared/events.ts';
 import { isControlledBy } from '../shared/owners.ts';
-import { conditionOf } from '../shared/pods.ts';
 import { type DeploymentConditionUpdate, hasProgressDeadline, setCondition } from './conditions.ts';
 import {
   byCreation,

@@ -1,9 +1,10 @@
 // Writes a Deployment's status: replica counts and the Progressing condition. Mirrors
 // pkg/controller/deployment/progress.go.
+
 import { deepEqual } from '#lib/json.ts';
 import type { RequeueAt } from '#lib/sim/index.ts';
+import { conditionOf } from '../../apimachinery/conditions.ts';
 import type { DeploymentCondition, DeploymentStatus } from '../../apis/types.ts';
-import { conditionOf } from '../shared/pods.ts';
 import {
   type CalculatedStatus,
   calculateStatus,

@@ -3,6 +3,7 @@
 
 import { deepEqual, parseTime } from '#lib/json.ts';
 import { afterAwakeTime, type Instant, type RequeueAt } from '#lib/sim/index.ts';
+import { conditionOf, isReady } from '../../apimachinery/conditions.ts';
 import { scaledValue } from '../../apimachinery/intOrString.ts';
 import { fromLabelSelector } from '../../apimachinery/labels.ts';
 import { controllerOf, formatTime, type KubeObject, keyOf, splitKey } from '../../apimachinery/object.ts';
@@ -26,7 +27,6 @@ import {
 import { eventRecorderFor } from '../shared/events.ts';
 import { formatGoLabelSelector } from '../shared/goLabelSelector.ts';
 import { controllerCredential } from '../shared/identity.ts';
-import { conditionOf, isReady } from '../shared/pods.ts';
 import { resourceOfKind } from '../shared/resources.ts';
 
 const source = 'controllermanager';

@@ -1,7 +1,9 @@
 // Endpoints controller: maintains the Endpoints object of every Service that has a selector.
+
 import { deepEqual } from '#lib/json.ts';
 import type { RequeueAt } from '#lib/sim/index.ts';
 import { compareText } from '#lib/strings.ts';
+import { isReady } from '../../apimachinery/conditions.ts';
 import { keyOf, splitKey } from '../../apimachinery/object.ts';
 import { ignoreNotFound } from '../../apimachinery/status.ts';
 import type { EndpointAddress, EndpointSubset, Pod, Service } from '../../apis/types.ts';
@@ -21,7 +23,6 @@ import {
   targetReference,
 } from '../shared/endpointPorts.ts';
 import { controllerCredential } from '../shared/identity.ts';
-import { isReady } from '../shared/pods.ts';
 
 const managedBy = 'endpoints.kubernetes.io/managed-by';
 const headless = 'service.kubernetes.io/headless';

@@ -1,6 +1,7 @@
 // EndpointSlice controller: maintains the EndpointSlices of every Service that has a selector.
 
 import type { RequeueAt } from '#lib/sim/index.ts';
+import { isReady } from '../../apimachinery/conditions.ts';
 import { keyOf, splitKey } from '../../apimachinery/object.ts';
 import type { Endpoint, EndpointHints, EndpointSlice, Node, Pod, Service } from '../../apis/types.ts';
 import {
@@ -24,7 +25,6 @@ import {
 } from '../shared/endpointPorts.ts';
 import { type EndpointPortGroup, managedByLabel, serviceNameLabel, syncSlices } from '../shared/endpointSlices.ts';
 import { controllerCredential } from '../shared/identity.ts';
-import { isReady } from '../shared/pods.ts';
 
 const manager = 'endpointslice-controller.k8s.io';
 const headlessLabel = 'service.kubernetes.io/headless';

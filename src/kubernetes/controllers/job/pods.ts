@@ -2,6 +2,7 @@
 
 import { parseTime } from '#lib/json.ts';
 import { afterAwakeTime, type Instant } from '#lib/sim/index.ts';
+import { isReady } from '../../apimachinery/conditions.ts';
 import { controllerReference } from '../../apimachinery/object.ts';
 import { ignoreNotFound } from '../../apimachinery/status.ts';
 import { isPodTerminal } from '../../apis/core/pod/phase.ts';
@@ -9,7 +10,7 @@ import type { Job, Pod } from '../../apis/types.ts';
 import { type ComponentContext, isBackoffCanceled } from '../../client/index.ts';
 import { hasFinalizer, removeFinalizerByPatch } from '../shared/finalizers.ts';
 import { createOwnedPod, recordPodDeletion } from '../shared/podControl.ts';
-import { isReady, type NewPod, podFromTemplate } from '../shared/pods.ts';
+import { type NewPod, podFromTemplate } from '../shared/pods.ts';
 import { completionIndexOf, indexAnnotation } from './indexes.ts';
 import { countIndexFailures, failureAnnotations, finishedAt, hasBackoffLimitPerIndex } from './perIndex.ts';
 

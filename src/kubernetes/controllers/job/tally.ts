@@ -1,8 +1,9 @@
 // Counts a Job's Pods. Each finished Pod is added to the status once, and its tracking finalizer is then removed.
+import { isReady } from '../../apimachinery/conditions.ts';
 import type { Job, JobStatus, Pod } from '../../apis/types.ts';
 import type { Client } from '../../client/index.ts';
 import { hasFinalizer, removeFinalizerByPatch } from '../shared/finalizers.ts';
-import { isActive, isPodTerminating, isReady } from '../shared/pods.ts';
+import { isActive, isPodTerminating } from '../shared/pods.ts';
 import type { JobPodCounts } from './conditions.ts';
 import { matchPodFailurePolicy, type PodFailurePolicyMatch } from './failurePolicy.ts';
 import { completionIndexOf, formatIndexes, isIndexed, parseIndexes } from './indexes.ts';

@@ -1,7 +1,9 @@
 // Node lifecycle controller: detects missed kubelet heartbeats and maps node conditions to taints. Mirrors
 // pkg/controller/nodelifecycle.
+
 import { deepEqual, parseTime } from '#lib/json.ts';
 import { afterAwakeTime, type Instant, type RequeueAt } from '#lib/sim/index.ts';
+import { conditionOf, isReady } from '../../apimachinery/conditions.ts';
 import { formatTime } from '../../apimachinery/object.ts';
 import { ignoreNotFound } from '../../apimachinery/status.ts';
 import type { Lease, Node, Taint } from '../../apis/types.ts';
@@ -14,7 +16,6 @@ import {
 } from '../../client/index.ts';
 import { eventRecorderFor } from '../shared/events.ts';
 import { controllerCredential } from '../shared/identity.ts';
-import { conditionOf, isReady } from '../shared/pods.ts';
 import { taintsOf } from '../shared/taints.ts';
 
 /** Default --node-monitor-grace-period, as taught in the course. Upstream raised its default to 50 seconds in v1.32. */
@@ -56,7 +57,7 @@ function reconcile(key: string, context: ComponentContext): RequeueAt {
   const silent = isUnresponsive(node, context);
   const updatedNode = silent ? markUnknown(node, context) : node;
   syncTaints(updatedNode, context);
-  if (conditionOf(updatedNode, 'Ready')?.status !== 'True') markPodsNotReady(updatedNode, context);
+  if (!isReady(updatedNode)) markPodsNotReady(updatedNode, context);
   // If the Lease is missing or expired, the heartbeats in the Node's status determine the next check.
   const renewed = parseTime(leaseOf(node, context)?.spec?.renewTime);
   const isHeld = context.now < afterAwakeTime(context, renewed, grace);
@@ -119,7 +120,7 @@ function markUnknown(node: Node, context: ComponentContext): Node {
       ...never,
     });
   }
-  const wasReady = conditionOf(node, 'Ready')?.status === 'True';
+  const wasReady = isReady(node);
   const marked = context.client.updateStatus('nodes', node, (draft) => {
     draft.status = { ...draft.status, conditions };
   });

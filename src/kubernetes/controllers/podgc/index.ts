@@ -3,6 +3,7 @@
 
 import { parseTime } from '#lib/json.ts';
 import { afterAwakeTime, type RequeueAt } from '#lib/sim/index.ts';
+import { isReady } from '../../apimachinery/conditions.ts';
 import { formatTime, keyOf, splitKey } from '../../apimachinery/object.ts';
 import { ignoreNotFound } from '../../apimachinery/status.ts';
 import { isPodTerminal } from '../../apis/core/pod/phase.ts';
@@ -15,7 +16,6 @@ import {
   watchResource,
 } from '../../client/index.ts';
 import { controllerCredential } from '../shared/identity.ts';
-import { conditionOf } from '../shared/pods.ts';
 import { taintsOf } from '../shared/taints.ts';
 
 /** Time allowed for a deleted node to reappear: upstream's quarantine time plus its check period. */
@@ -64,9 +64,7 @@ function reconcile(key: string, context: ComponentContext): RequeueAt {
   const node = context.client.find('nodes', nodeName);
   if (node) {
     const abandoned =
-      pod.metadata.deletionTimestamp &&
-      conditionOf(node, 'Ready')?.status !== 'True' &&
-      taintsOf(node).some((taint) => taint.key === outOfService);
+      pod.metadata.deletionTimestamp && !isReady(node) && taintsOf(node).some((taint) => taint.key === outOfService);
     if (abandoned) markFailedAndDelete(pod, undefined, context);
     return undefined;
   }

@@ -2,6 +2,7 @@
 
 import { deepCopy, parseTime } from '#lib/json.ts';
 import { afterAwakeTime, type Instant, type SleepHistory } from '#lib/sim/index.ts';
+import { conditionOf } from '../../apimachinery/conditions.ts';
 import type { KubeObject, OwnerReference } from '../../apimachinery/object.ts';
 import { isPodTerminal } from '../../apis/core/pod/phase.ts';
 import type { Pod, PodTemplateSpec } from '../../apis/types.ts';
@@ -10,8 +11,6 @@ export const isActive = (pod: Pod): boolean => !isPodTerminal(pod) && !pod.metad
 
 /** Whether a Pod is being deleted and has not reached a terminal phase. */
 export const isPodTerminating = (pod: Pod): boolean => Boolean(pod.metadata.deletionTimestamp) && !isPodTerminal(pod);
-
-export const isReady = (pod: Pod): boolean => conditionOf(pod, 'Ready')?.status === 'True';
 
 /** The current time and the calling controller's suspended periods. */
 type ClockContext = SleepHistory & { now: Instant };
@@ -68,8 +67,3 @@ export function podFromTemplate(
 
 /** A Pod that has not been created yet. It has no name if it uses `generateName`. */
 export type NewPod = Omit<Pod, 'metadata'> & Required<Pick<PodTemplateSpec, 'metadata'>>;
-
-export const conditionOf = <C extends { type: string }>(
-  object: { status?: { conditions?: C[] } },
-  type: string,
-): C | undefined => object.status?.conditions?.find((c) => c.type === type);

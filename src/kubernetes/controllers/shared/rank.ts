@@ -1,9 +1,10 @@
 // Ranks Pods for deletion on scale-down. Mirrors ActivePodsWithRanks in pkg/controller/controller_utils.go.
+
 import { parseTime } from '#lib/json.ts';
 import type { Instant } from '#lib/sim/index.ts';
+import { conditionOf, isReady } from '../../apimachinery/conditions.ts';
 import { controllerOf } from '../../apimachinery/object.ts';
 import type { Pod, ReplicaSet, ReplicationController } from '../../apis/types.ts';
-import { conditionOf, isReady } from './pods.ts';
 
 const deletionCost = 'controller.kubernetes.io/pod-deletion-cost';
 const phaseOrder: Record<string, number> = { Pending: 0, Unknown: 1, Running: 2 };

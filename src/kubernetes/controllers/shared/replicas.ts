@@ -1,7 +1,9 @@
 // Shared controller for ReplicaSets and ReplicationControllers. Mirrors pkg/controller/replicaset/replica_set.go.
+
 import { errorMessage } from '#lib/errors.ts';
 import { deepEqual } from '#lib/json.ts';
 import type { RequeueAt } from '#lib/sim/index.ts';
+import { conditionOf, isReady } from '../../apimachinery/conditions.ts';
 import { controllerOf, controllerReference, formatTime, splitKey } from '../../apimachinery/object.ts';
 import { ApiError } from '../../apimachinery/status.ts';
 import type {
@@ -17,15 +19,7 @@ import { tryRecordEvent } from './events.ts';
 import { controllerCredential } from './identity.ts';
 import { claimObjects, keysOfOwners } from './owners.ts';
 import { createOwnedPod, recordPodDeletion } from './podControl.ts';
-import {
-  conditionOf,
-  isActive,
-  isAvailable,
-  isPodTerminating,
-  isReady,
-  nextAvailability,
-  podFromTemplate,
-} from './pods.ts';
+import { isActive, isAvailable, isPodTerminating, nextAvailability, podFromTemplate } from './pods.ts';
 import { siblingUids, sortPodsForDeletion } from './rank.ts';
 import { withoutZeros } from './status.ts';
 import { untilThrottled } from './throttling.ts';

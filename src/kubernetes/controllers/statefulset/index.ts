@@ -2,6 +2,7 @@
 
 import { deepEqual } from '#lib/json.ts';
 import type { RequeueAt } from '#lib/sim/index.ts';
+import { isReady } from '../../apimachinery/conditions.ts';
 import { scaledValue } from '../../apimachinery/intOrString.ts';
 import { fromLabelSelector } from '../../apimachinery/labels.ts';
 import { splitKey } from '../../apimachinery/object.ts';
@@ -10,7 +11,7 @@ import type { ControllerRevision, Pod, StatefulSet, StatefulSetStatus } from '..
 import { type Client, type Component, type ComponentContext, featuresOf, watchResource } from '../../client/index.ts';
 import { controllerCredential } from '../shared/identity.ts';
 import { claimObjects, keysOfOwners, type OwnerKind } from '../shared/owners.ts';
-import { isAvailable, isReady, nextAvailability } from '../shared/pods.ts';
+import { isAvailable, nextAvailability } from '../shared/pods.ts';
 import { claimRevisions, ensureCurrentRevision, truncateHistory } from '../shared/revisions.ts';
 import { withoutZeros } from '../shared/status.ts';
 import { buildStatefulSetPod, ordinalOf, podName, replicasOf, revisionOfPod, startOrdinalOf } from './identity.ts';

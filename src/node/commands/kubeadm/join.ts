@@ -1,6 +1,7 @@
 // kubeadm join: adds a host to a cluster.
 
 import { type CobraAction, CobraError, type ParsedFlags } from '#clients/cobra/index.ts';
+import { isReady } from '#kubernetes/apimachinery/conditions.ts';
 import type { Client } from '#kubernetes/client/index.ts';
 import { formatKubeconfig } from '#kubernetes/client/kubeconfig.ts';
 import type { Json } from '#lib/json.ts';
@@ -55,7 +56,7 @@ function* preflight(data: JoinData): ShellProgram<void> {
 /** Fails if a Ready Node with the same name already exists. */
 function checkNode(client: Client, name: string): void {
   const node = wrapErrors(`cannot get Node "${name}"`, () => client.find('nodes', name));
-  if (!node?.status?.conditions?.some(({ type, status }: Json) => type === 'Ready' && status === 'True')) return;
+  if (!isReady(node)) return;
   throw new CobraError(
     `a Node with name "${name}" and status "Ready" already exists in the cluster. You must delete the existing Node or change the name of this new joining Node`,
   );

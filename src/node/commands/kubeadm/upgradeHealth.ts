@@ -1,5 +1,7 @@
 // The cluster health checks of `kubeadm upgrade plan` and `apply`. Mirrors cmd/kubeadm/app/phases/upgrade/health.go.
+
 import { CobraError } from '#clients/cobra/index.ts';
+import { isReady } from '#kubernetes/apimachinery/conditions.ts';
 import type { Client } from '#kubernetes/client/index.ts';
 import type { CommandCall, ShellProgram } from '#linux/shell/index.ts';
 import { getInstalledVersion, logKlogWarning, pathExists, printLines } from './host.ts';
@@ -81,7 +83,7 @@ const reportList = (message: string, items: readonly string[]): { errors: string
 const listNotReadyControlPlaneNodes = (client: Client): string[] =>
   client
     .list('nodes', { labelSelector: controlPlaneRole })
-    .filter((node) => !node.status?.conditions?.some(({ type, status }) => type === 'Ready' && status === 'True'))
+    .filter((node) => !isReady(node))
     .map(({ metadata }) => metadata.name);
 
 export function* checkClusterHealth(context: HealthCheckContext): ShellProgram<void> {

@@ -1,6 +1,8 @@
 // The objects of a cluster as a user writes them: without status, owned objects or allocated values.
+
 import { decodeRelease } from '#clients/helm/releases/release.ts';
 import type { ClusterState } from '#cluster/index.ts';
+import { listStoredObjects } from '#cluster/storedObjects.ts';
 import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
 import { deepCopy, type Json, mapValues } from '#lib/json.ts';
 import type { PartDifference, ReleaseSummary } from './difference.ts';
@@ -39,9 +41,6 @@ const isWrittenByUsers = ({ kind, metadata }: KubeObject): boolean =>
   !derivedNames.test(metadata.name) &&
   !metadata.ownerReferences?.length &&
   !metadata.deletionTimestamp;
-
-export const listStoredObjects = ({ etcd }: ClusterState): KubeObject[] =>
-  Object.values(etcd.keys).flatMap(({ value }: Json) => (value?.kind && value.metadata?.name ? [value] : []));
 
 /** Such an object is not compared, so it appears as a new one if it loses its owner. */
 export const findOwnedObject = (state: ClusterState, id: string): KubeObject | undefined =>

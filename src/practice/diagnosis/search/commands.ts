@@ -1,4 +1,5 @@
 // Proposes the fewest commands of the solution that make the failed checks pass, for work that no edit can do.
+import { listStoredObjects } from '#cluster/storedObjects.ts';
 import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
 import { WorkBudget } from '#lib/sim/index.ts';
 import type { BlameContext } from '../blame/index.ts';
@@ -9,7 +10,6 @@ import { listStateDifferences } from '../compare/index.ts';
 import {
   identifyObject,
   isReleaseRecord,
-  listStoredObjects,
   objectsOf,
   parseObjectId,
   summarizeRelease,

@@ -1,9 +1,11 @@
 // Proposes the restarts without which a correct value has no effect.
+
 import type { ClusterState } from '#cluster/index.ts';
+import { listStoredObjects } from '#cluster/storedObjects.ts';
 import { groupBy } from '#lib/groupBy.ts';
 import { type Difference, isPart, type Place, pathOf, type Restart, signatureOf } from '../compare/difference.ts';
 import { listStateDifferences } from '../compare/index.ts';
-import { listStoredObjects, objectsOf, parseObjectId } from '../compare/objects.ts';
+import { objectsOf, parseObjectId } from '../compare/objects.ts';
 import { listScalars, valueAt } from '../compare/values.ts';
 import { findHost } from '../files.ts';
 import type { DiagnosedTask } from '../types.ts';
@@ -14,7 +16,7 @@ const hasPods = (id: string): boolean => /^(Pod|Deployment|StatefulSet|DaemonSet
 
 /** Returns the UIDs of the Pods of each workload, and of each Pod without an owner. */
 function listPodsByOwner(state: ClusterState): Map<string, string> {
-  const pods = listStoredObjects(state).filter(({ kind }) => kind === 'Pod');
+  const pods = listStoredObjects(state, 'Pod');
   const groups = groupBy(pods, ({ metadata: { name, namespace, ownerReferences } }) => {
     const owner = ownerReferences?.[0];
     if (owner?.kind === 'ReplicaSet') return `Deployment/${namespace}/${owner.name.replace(/-\w+$/, '')}`;

@@ -1,7 +1,8 @@
 // Gives the explainers a copy of a cluster, and runs commands on further copies while it observes what they do.
+
 import { connectToApiServer } from '#cluster/connect.ts';
-import { copyClusterState } from '#cluster/copy.ts';
-import { Cluster, type ClusterState } from '#cluster/index.ts';
+import { openClusterCopy } from '#cluster/fork.ts';
+import type { Cluster, ClusterState } from '#cluster/index.ts';
 import { workHostOf } from '#cluster/state.ts';
 import { observeTraffic } from '#cluster/trafficLog.ts';
 import type { ApiRequest, ApiResponse } from '#kubernetes/client/index.ts';
@@ -40,8 +41,7 @@ export interface UserCommand {
 const commandTimeout = 300_000;
 const maxOutputLength = 256 * 1024;
 
-export const copyCluster = (state: ClusterState): Cluster =>
-  withHostPrograms(new Cluster(copyClusterState(state), false));
+export const copyCluster = (state: ClusterState): Cluster => withHostPrograms(openClusterCopy(state));
 
 /** A command line in a new login shell. */
 export const commandOnHost = (host: string, line: string, input?: string): UserCommand => ({

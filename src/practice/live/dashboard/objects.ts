@@ -1,4 +1,5 @@
 // Finds the objects that a task names, with what they own or select.
+import { isReady } from '#kubernetes/apimachinery/conditions.ts';
 import { fromLabelSelector } from '#kubernetes/apimachinery/labels.ts';
 import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
 import { podRow } from '#kubernetes/apis/core/pod/columns.ts';
@@ -69,9 +70,6 @@ const clusterResources = [
   'clusterrolebindings.rbac.authorization.k8s.io',
   'customresourcedefinitions.apiextensions.k8s.io',
 ];
-
-const isReady = ({ status }: Json): boolean =>
-  (status?.conditions ?? []).some((condition: Json) => condition.type === 'Ready' && condition.status === 'True');
 
 const countReady = (ready = 0, count = 0): Summary => ({
   status: { key: 'ready', params: { ready, count } },

@@ -1,5 +1,7 @@
 // Summarizes what each component has done because of the user's last command, for the small picture of a tutorial step.
+
 import type { Cluster } from '#cluster/index.ts';
+import { listServedObjects } from '#cluster/storedObjects.ts';
 import { isMirror } from '#kubernetes/apis/core/pod/drain.ts';
 import { groupBy } from '#lib/groupBy.ts';
 import { isActive } from '#linux/host/index.ts';
@@ -14,7 +16,6 @@ import {
   selectActionSteps,
   selectRecentSteps,
 } from './actions.ts';
-import { listStoredObjects } from './backlog.ts';
 import { findKubeletHost } from './components.ts';
 import { buildClusterDiagram, type ClusterDiagram, type ComponentBox } from './diagram.ts';
 import type { TraceStep } from './steps.ts';
@@ -58,7 +59,7 @@ function orderSteps(steps: readonly TraceStep[]): TraceStep[][] {
 function listRunningPods(cluster: Cluster, node: string): string[] {
   const host = findKubeletHost(cluster.state.hosts, `kubelet/${node}`);
   if (!host || !isActive(host, 'containerd')) return [];
-  return listStoredObjects(cluster, 'pods')
+  return listServedObjects(cluster.server, 'pods')
     .filter((pod) => pod.spec.nodeName === node && pod.status?.phase === 'Running' && !isSystemObject(pod))
     .map(formatShortName);
 }
@@ -74,7 +75,9 @@ function describeState(context: ActivityContext, { component, isOff, title, line
   }
   const hasActed = steps.some(({ actor }) => actor.component === component);
   if (hasActed || !steps.some(({ change }) => change.object.metadata.labels?.component === component)) return [];
-  const lease = listStoredObjects(cluster, 'leases.coordination.k8s.io').find((one) => one.metadata.name === component);
+  const lease = listServedObjects(cluster.server, 'leases.coordination.k8s.io').find(
+    (one) => one.metadata.name === component,
+  );
   const node = lease?.spec.holderIdentity?.split('_')[0];
   return node ? [translations.format('live.leader', { node })] : [];
 }
@@ -118,7 +121,9 @@ function fillBox(context: ActivityContext, box: ComponentBox, component: string,
 }
 
 const listCordonedNodes = (cluster: Cluster): string[] =>
-  listStoredObjects(cluster, 'nodes').flatMap(({ metadata, spec }) => (spec?.unschedulable ? [metadata.name] : []));
+  listServedObjects(cluster.server, 'nodes').flatMap(({ metadata, spec }) =>
+    spec?.unschedulable ? [metadata.name] : [],
+  );
 
 /** Until a component acts, the rows show the cordoned nodes, and where the user's Pods run. */
 function describeIdleNode({ cluster, steps, translations }: ActivityContext, node: string): string[] {

@@ -1,15 +1,11 @@
 // Counts the work that piles up while a component is stopped.
 
 import type { Cluster } from '#cluster/index.ts';
+import { listServedObjects } from '#cluster/storedObjects.ts';
 import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
 import { isPodTerminal } from '#kubernetes/apis/core/pod/phase.ts';
-import { findBuiltInByName, type ResourceDefinition } from '#kubernetes/apis/resources.ts';
 import { nodeNameOf } from '#linux/host/index.ts';
 import { type ClusterComponent, findKubeletHost } from './components.ts';
-
-/** Lists a resource's objects directly from storage, so it works without a running API server. */
-export const listStoredObjects = ({ server }: Cluster, resource: string): KubeObject[] =>
-  server.storage.list(findBuiltInByName(resource) as ResourceDefinition, undefined);
 
 /** Returns the Pods that are waiting to be scheduled. */
 export const filterUnscheduledPods = (pods: readonly KubeObject[]): KubeObject[] =>
@@ -20,16 +16,16 @@ export const filterUnscheduledPods = (pods: readonly KubeObject[]): KubeObject[]
  * Pods.
  */
 function findUnreconciledWorkloads(cluster: Cluster): KubeObject[] {
-  const pods = listStoredObjects(cluster, 'pods').filter(({ metadata }) => !metadata.deletionTimestamp);
+  const pods = listServedObjects(cluster.server, 'pods').filter(({ metadata }) => !metadata.deletionTimestamp);
   const ownedBy = (uid: string | undefined): number =>
     pods.filter(({ metadata }) => metadata.ownerReferences?.some((owner) => owner.uid === uid)).length;
   const kinds = ['deployments.apps', 'statefulsets.apps', 'daemonsets.apps'].flatMap((resource) =>
-    listStoredObjects(cluster, resource),
+    listServedObjects(cluster.server, resource),
   );
   const isNew = ({ metadata, status }: KubeObject): boolean => status?.observedGeneration !== metadata.generation;
   return [
     ...kinds.filter(isNew),
-    ...listStoredObjects(cluster, 'replicasets.apps').filter(
+    ...listServedObjects(cluster.server, 'replicasets.apps').filter(
       (set) => isNew(set) || set.spec.replicas !== ownedBy(set.metadata.uid),
     ),
   ];
@@ -44,8 +40,8 @@ const filterUnsyncedPods = (pods: readonly KubeObject[], node: string): KubeObje
 
 /** Returns the number of objects waiting for a stopped component, or undefined if that cannot be counted. */
 export function countBacklog(cluster: Cluster, component: ClusterComponent): number | undefined {
-  if (component === 'kube-scheduler') return filterUnscheduledPods(listStoredObjects(cluster, 'pods')).length;
+  if (component === 'kube-scheduler') return filterUnscheduledPods(listServedObjects(cluster.server, 'pods')).length;
   if (component === 'kube-controller-manager') return findUnreconciledWorkloads(cluster).length;
   const host = findKubeletHost(cluster.state.hosts, component);
-  return host && filterUnsyncedPods(listStoredObjects(cluster, 'pods'), nodeNameOf(host)).length;
+  return host && filterUnsyncedPods(listServedObjects(cluster.server, 'pods'), nodeNameOf(host)).length;
 }

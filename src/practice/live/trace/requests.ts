@@ -2,13 +2,13 @@
 // apply, and the response.
 
 import type { Cluster } from '#cluster/index.ts';
+import { listServedObjects } from '#cluster/storedObjects.ts';
 import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
 import { findSelectingPolicies } from '#kubernetes/network/index.ts';
 import type { DnsMessage, DnsQuery } from '#lib/wire/dns.ts';
 import type { FlowExchange, NetworkFlow } from '#lib/wire/flow.ts';
 import { serviceChainNamesOf } from '#node/commands/iptables/rules.ts';
 import type { MessageParams, Translations } from '../../i18n/index.ts';
-import { listStoredObjects } from './backlog.ts';
 import { abbreviateObjectName } from './steps.ts';
 
 export interface TracedRequest {
@@ -41,12 +41,12 @@ interface ClusterLookup {
 
 const buildLookup = (cluster: Cluster): ClusterLookup => ({
   pods: new Map(
-    listStoredObjects(cluster, 'pods').flatMap((pod) =>
+    listServedObjects(cluster.server, 'pods').flatMap((pod) =>
       pod.status?.podIP && !pod.spec.hostNetwork ? [[pod.status.podIP, pod]] : [],
     ),
   ),
-  services: listStoredObjects(cluster, 'services'),
-  policies: listStoredObjects(cluster, 'networkpolicies.networking.k8s.io'),
+  services: listServedObjects(cluster.server, 'services'),
+  policies: listServedObjects(cluster.server, 'networkpolicies.networking.k8s.io'),
   hostNames: new Map([cluster.state.base, ...cluster.state.hosts].map(({ name, facts }) => [facts.address, name])),
 });
 

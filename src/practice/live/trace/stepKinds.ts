@@ -1,6 +1,7 @@
 // Classifies a trace step by its actor and the change it made. The first matching kind selects the messages
 // `parts.what.NAME` and `parts.why.NAME`; several kinds may share an explanation.
 
+import { isReady } from '#kubernetes/apimachinery/conditions.ts';
 import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
 import { isPodTerminal } from '#kubernetes/apis/core/pod/phase.ts';
 import type { ObjectChange } from '#kubernetes/client/index.ts';
@@ -41,7 +42,6 @@ const containersOf = (pod: KubeObject | undefined): Json[] => [
 ];
 const countRestarts = (pod: KubeObject | undefined): number =>
   containersOf(pod).reduce((sum, { restartCount }) => sum + restartCount, 0);
-const isReady = (object: KubeObject | undefined): boolean => conditionOf(object, 'Ready')?.status === 'True';
 
 /** Returns the reason that a container is waiting, unless it is a normal startup stage. */
 const waitingReasonOf = (pod: KubeObject | undefined): string | undefined =>

@@ -1,6 +1,6 @@
 // The worked solutions of the open lab, of recorded attempts and of exam tasks. Getting one records nothing.
 
-import { copyClusterState } from '#cluster/copy.ts';
+import { openClusterCopy } from '#cluster/fork.ts';
 import { Cluster, type ClusterState } from '#cluster/index.ts';
 import { runCancelable } from '#lib/sim/index.ts';
 import { explainLab, givenFilesOf, type Lab, type LabSnapshot } from '../../labs/index.ts';
@@ -136,7 +136,7 @@ type TaskHostnames = { [Key in 'host' | 'hostnames']?: Parameters<typeof createT
 
 /** The proofs cover the built-in labs. The steps of any other lab are used only if they score 100 points. */
 function deriveSteps(lab: Lab, { state, before }: StartingState): WalkthroughStep[] | undefined {
-  const { steps } = deriveWalkthrough(lab, new Cluster(copyClusterState(state), false)) ?? {};
+  const { steps } = deriveWalkthrough(lab, openClusterCopy(state)) ?? {};
   if (!steps || !lab.source) return steps;
   const cluster = new Cluster(state, false);
   const files = givenFilesOf(lab);

@@ -3,11 +3,11 @@
 import { watchesOf } from '#cluster/apiClients/programs.ts';
 import { acceptsOwnTokens } from '#cluster/apiServerConnectivity.ts';
 import { servingHosts } from '#cluster/profiles/etcdConnection.ts';
+import { isReady } from '#kubernetes/apimachinery/conditions.ts';
 import { formatLabels, selectorFromSet } from '#kubernetes/apimachinery/labels.ts';
 import { ignoreApiError } from '#kubernetes/apimachinery/status.ts';
 import type { Pod } from '#kubernetes/apis/types.ts';
 import { serviceAccountUser } from '#kubernetes/apiserver/users.ts';
-import { isReady } from '#kubernetes/controllers/shared/pods.ts';
 import { type ApiConnectionError, commOf } from '#linux/host/index.ts';
 import { predictProgram } from '#node/kubelet/programs.ts';
 import { withSteps } from '../objects.ts';

@@ -1,5 +1,7 @@
 // Explains a static Pod that does not work, from the state of its host, because the API server may be down.
+
 import { readApiServerFlags } from '#cluster/serverFlags.ts';
+import { isReady } from '#kubernetes/apimachinery/conditions.ts';
 import { findHostOfNode, type HostState, nodeNameOf } from '#linux/host/index.ts';
 import { lookUpImage } from '#node/containers/registry.ts';
 import type { PodSyncContext } from '#node/kubelet/podSyncContext.ts';
@@ -249,6 +251,6 @@ export function explainMirrorPod({ pod }: Question<'mirrorPod'>, context: WhyCon
     { about: 'staticPod', host: host.name, name: pod.metadata.name.slice(0, -node.length - 1) },
     context,
   );
-  const isReady = pod.status?.conditions?.some(({ type, status }) => type === 'Ready' && status === 'True');
-  return answer.state === 'healthy' && !isReady ? { steps: [], next: { about: 'node', name: node } } : answer;
+  const isPodReady = isReady(pod);
+  return answer.state === 'healthy' && !isPodReady ? { steps: [], next: { about: 'node', name: node } } : answer;
 }

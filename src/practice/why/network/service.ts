@@ -1,13 +1,13 @@
 // Explains a Service without a working endpoint: its selector, its Pods, and its target ports.
 
 import { gatewayLabel } from '#kubernetes/addons/controllers/gateway/provisioning.ts';
+import { isReady } from '#kubernetes/apimachinery/conditions.ts';
 import { formatLabels } from '#kubernetes/apimachinery/labels.ts';
 import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
 import { isPodTerminal } from '#kubernetes/apis/core/pod/phase.ts';
 import type { Pod, Service } from '#kubernetes/apis/types.ts';
 import { endpointSlice } from '#kubernetes/controllers/endpointslice/index.ts';
 import { hasSelector, podsOfService, resolveEndpointPorts } from '#kubernetes/controllers/shared/endpointPorts.ts';
-import { isReady } from '#kubernetes/controllers/shared/pods.ts';
 import { isSimilarName } from '#lib/formats/editDistance.ts';
 import { deepEqual } from '#lib/json.ts';
 import { findHostOfNode } from '#linux/host/index.ts';

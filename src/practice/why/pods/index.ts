@@ -1,6 +1,6 @@
 // Why a Pod is not ready: finds the first stage of its lifecycle that it has not passed.
+import { conditionOf, isReady } from '#kubernetes/apimachinery/conditions.ts';
 import type { Container, Pod } from '#kubernetes/apis/types.ts';
-import { conditionOf, isReady } from '#kubernetes/controllers/shared/pods.ts';
 import { findHostOfNode } from '#linux/host/index.ts';
 import { createPodSyncContext, type PodSyncContext } from '#node/kubelet/podSyncContext.ts';
 import { findHostQuestion } from '../hosts/node.ts';
@@ -66,8 +66,7 @@ export const explainPod: Explainer<'pod'> = ({ pod }, context) => {
   if (onHost) return { steps: onHost.about === 'node' ? [placed] : [], next: onHost };
   if (pod.status?.phase === 'Failed' && pod.status.reason) return explainRejection(pod, nodeName, context);
   const sync = findSyncContext(pod, context);
-  if (!sync || deletionTimestamp || conditionOf(node, 'Ready')?.status !== 'True')
-    return { steps: [placed], next: { about: 'node', name: nodeName } };
+  if (!sync || deletionTimestamp || !isReady(node)) return { steps: [placed], next: { about: 'node', name: nodeName } };
   return explainOnNode(sync, context) ?? { steps: [placed], next: { about: 'node', name: nodeName, pod } };
 };
 

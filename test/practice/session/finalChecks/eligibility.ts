@@ -1,11 +1,12 @@
 // Decides which scripts of a task make a fair final check. The cheap conditions come first.
+
 import { lastAppliedAnnotation } from '#clients/kubectl/verbs/lastApplied.ts';
 import type { ClusterState } from '#cluster/index.ts';
 import { allMachines } from '#cluster/state.ts';
+import { listStoredObjects } from '#cluster/storedObjects.ts';
 import type { WriteRequest } from '#lib/effects.ts';
 import { type Difference, isMissing, isRestart } from '#practice/diagnosis/compare/difference.ts';
 import { listStateDifferences } from '#practice/diagnosis/compare/index.ts';
-import { listStoredObjects } from '#practice/diagnosis/compare/objects.ts';
 import { isWait } from '#practice/diagnosis/lines.ts';
 import { forkCluster, recordReference, type ScriptRun } from '#practice/diagnosis/scripts.ts';
 import { listFailures } from '#practice/diagnosis/trial.ts';

@@ -1,6 +1,8 @@
 // Computes the addresses that the controller publishes in the status of its Ingresses once a minute.
+
 import { deepEqual } from '#lib/json.ts';
-import type { Ingress, PodCondition, Service } from '../../../apis/types.ts';
+import { isReady } from '../../../apimachinery/conditions.ts';
+import type { Ingress, Service } from '../../../apis/types.ts';
 import type { ComponentInstance } from '../../../client/index.ts';
 import { internalIpOf } from '../nodeNetwork.ts';
 
@@ -29,9 +31,7 @@ export function resolvePublishedAddresses(
       type === 'LoadBalancer' ? (service?.status?.loadBalancer?.ingress ?? []).map(({ ip }) => ip) : [clusterIP];
     return [...own, ...externalIPs].flatMap((ip) => (ip ? [{ ip }] : []));
   }
-  const ready = all().filter(({ pod }) =>
-    pod.status?.conditions?.some((each: PodCondition) => each.type === 'Ready' && each.status === 'True'),
-  );
+  const ready = all().filter(({ pod }) => isReady(pod));
   const nodes = [...new Set(ready.map(({ pod }) => pod.spec.nodeName as string))].sort();
   return nodes.flatMap((name) => {
     const node = client.find('nodes', name);

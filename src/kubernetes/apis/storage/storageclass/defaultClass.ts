@@ -6,5 +6,5 @@ export const defaultClassAnnotations = [
   'storageclass.beta.kubernetes.io/is-default-class',
 ];
 
-export const isDefaultStorageClass = ({ metadata }: StorageClass): boolean =>
+export const isDefaultStorageClass = ({ metadata }: Pick<StorageClass, 'metadata'>): boolean =>
   defaultClassAnnotations.some((name) => metadata.annotations?.[name] === 'true');

@@ -1,5 +1,6 @@
 // Describes a failure as the user would see it: the error that a command prints, or the status in `kubectl get pods`.
 
+import { isReady } from '#kubernetes/apimachinery/conditions.ts';
 import { podRow } from '#kubernetes/apis/core/pod/columns.ts';
 import type { Pod } from '#kubernetes/apis/types.ts';
 import { printable } from '#lib/formats/printable.ts';
@@ -23,7 +24,7 @@ export function describeUnreadyPod(world: LabCluster, namespace: string, labelSe
   const pod = world.client
     .list('pods', { namespace, labelSelector })
     .filter(({ metadata, status }) => !metadata.deletionTimestamp && status?.phase !== 'Succeeded')
-    .find(({ status }) => !status?.conditions?.some((each) => each.type === 'Ready' && each.status === 'True'));
+    .find((pod) => !isReady(pod));
   return pod && describePodStatus(world, pod);
 }
 

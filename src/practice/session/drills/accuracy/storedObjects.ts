@@ -1,9 +1,11 @@
 // Finds the object of a write request in a state, and compares two versions of it.
+
 import type { ClusterState } from '#cluster/index.ts';
+import { listStoredObjects } from '#cluster/storedObjects.ts';
 import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
 import type { WriteRequest } from '#lib/effects.ts';
 import { deepEqual } from '#lib/json.ts';
-import { listStoredObjects, toWritten } from '../../../diagnosis/compare/objects.ts';
+import { toWritten } from '../../../diagnosis/compare/objects.ts';
 
 /** The request for a custom resource does not always name its kind. */
 const hasKind = (object: KubeObject, { kind, resource }: WriteRequest): boolean =>
