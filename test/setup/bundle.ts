@@ -1,12 +1,12 @@
 // Gives the tests src/ as one native module. Vite would take half a minute to transform its 2,600 files, each worker
 // would load them one by one, and every call between two of them would pass through a getter.
+
 import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { build, stop } from 'esbuild';
 import type { Plugin } from 'vitest/config';
 import { inkAtOnce } from '../../build/ink.mjs';
-
-const bundlePath = 'node_modules/.cache/source/all.mjs';
+import { bundlePath } from './bundlePath.ts';
 
 /** Returns an import as seen from the root, if the bundle serves it. That includes Ink, because it is patched. */
 function toBundledId(id: string): string | undefined {
@@ -65,7 +65,8 @@ export async function bundleForTests(root: string): Promise<void> {
     bundle: true,
     platform: 'node',
     format: 'esm',
-    sourcemap: true,
+    // Without a link to the map, only stacks.ts reads it.
+    sourcemap: 'external',
     sourcesContent: false,
     logLevel: 'error',
     external: sharedPackages,
