@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
-import { drawCases, formatRepeatCommand, listCasesOf } from './plan.ts';
+import { drawCases, formatRepeatCommand, listAllCases, listCasesOf } from './plan.ts';
 import type { Property } from './property.ts';
 
 const subjects = ['gen-a/one', 'gen-a/two', 'gen-ab/one', 'a file'];
 const quick: Property = { name: 'quick', seconds: 1, listSubjects: () => subjects, examples: [], run() {} };
-const slow: Property = { ...quick, name: 'slow', seconds: 10, listSeeds: () => [0, 1] };
+const slow: Property = { ...quick, name: 'slow', seconds: 10, listSeeds: () => [0, 1], hasEndlessSeeds: () => true };
 
 it('draws the same cases only for the same seed', () => {
   const draw = (seed: number) => drawCases([quick, slow], [], seed, 50);
@@ -29,4 +29,21 @@ it('lists every variant and property of an ID', () => {
     'npm run explore -- "a file" --property slow --seed 1',
   ]);
   expect(listCasesOf([quick], 'gen-a', 7).map(({ subject }) => subject)).toEqual(['gen-a/one', 'gen-a/two']);
+});
+
+it('repeats no case, and ends when none is left', () => {
+  const finite: Property[] = [
+    { ...quick, ignoresSeed: true },
+    { ...slow, hasEndlessSeeds: () => false },
+  ];
+  const found = [{ property: 'slow', subject: 'a file', seed: 1 }];
+  const drawn = drawCases(finite, found, 1, 6000).map(formatRepeatCommand);
+  expect(drawn.toSorted()).toEqual(listAllCases(finite, 2).map(formatRepeatCommand).toSorted());
+  expect([drawn.length, new Set(drawn).size]).toEqual([12, 12]);
+  expect(new Set(drawCases([quick], found, 1, 6000).map(formatRepeatCommand)).size).toBe(6000);
+});
+
+it('lists every subject of every property before any second seed', () => {
+  const names = listAllCases([quick, slow], 1).map(({ property, subject }) => `${property} ${subject}`);
+  expect([names.length, new Set(names.slice(0, 8)).size]).toEqual([12, 8]);
 });

@@ -5,10 +5,40 @@ import type { Property, PropertyCase } from './property.ts';
 
 const seedLimit = 1_000_000;
 
-/**
- * Draws cases that take about `seconds` together. A property gets more of the time for each fault that it has found,
- * and one case in five returns to a subject that has had a fault.
- */
+const listFiniteSeeds = ({ ignoresSeed, listSeeds }: Property, subject: string): readonly number[] | undefined =>
+  ignoresSeed ? [0] : listSeeds?.(subject);
+
+/** Yields each case at most once. One in five returns to a subject that has had a fault, and the others take turns. */
+function* drawCasesOf(
+  property: Property,
+  regressions: readonly PropertyCase[],
+  choices: Choices,
+): Generator<PropertyCase> {
+  const subjects = choices.shuffle(property.listSubjects());
+  const suspects = subjects.filter((subject) => regressions.some((each) => each.subject === subject));
+  const seeds = new Map<string, Iterator<number>>();
+
+  function* drawSeeds(subject: string): Generator<number> {
+    const isEndless = property.hasEndlessSeeds?.(subject);
+    const finite = isEndless ? undefined : listFiniteSeeds(property, subject);
+    if (finite) yield* choices.shuffle(finite);
+    // The step is prime, so no seed returns.
+    else for (let seed = choices.below(seedLimit); ; seed = (seed + 7919) % seedLimit) yield seed;
+  }
+
+  while (subjects.length > 0) {
+    const isSuspect = suspects.length > 0 && choices.oneIn(5);
+    const subject = isSuspect ? suspects[choices.below(suspects.length)]! : subjects.shift()!;
+    if (!seeds.has(subject)) seeds.set(subject, drawSeeds(subject));
+
+    const { done, value: seed } = seeds.get(subject)!.next();
+    if (done) continue;
+    if (!isSuspect) subjects.push(subject);
+    yield { property: property.name, subject, seed };
+  }
+}
+
+/** Draws cases that take about `seconds` together. A property gets more of the time for each fault that it has found. */
 export function drawCases(
   properties: readonly Property[],
   regressions: readonly PropertyCase[],
@@ -17,25 +47,44 @@ export function drawCases(
 ): PropertyCase[] {
   const choices = new Choices(seed);
   const queue = choices.shuffle(properties).map((property) => {
-    const subjects = property.listSubjects();
     const weight = Math.sqrt(1 + regressions.filter((each) => each.property === property.name).length);
     const interval = property.seconds / weight;
-    const suspects = subjects.filter((subject) => regressions.some((each) => each.subject === subject));
-    return { property, subjects, suspects, interval, due: (interval * choices.below(100)) / 100 };
+    const source = drawCasesOf(property, regressions, choices);
+    return { property, source, interval, due: (interval * choices.below(100)) / 100 };
   });
+
   const cases: PropertyCase[] = [];
-  for (let planned = 0; planned < seconds; ) {
+  for (let planned = 0; planned < seconds && queue.length > 0; ) {
     const next = queue.reduce((a, b) => (b.due < a.due ? b : a));
-    const pool = next.suspects.length > 0 && choices.oneIn(5) ? next.suspects : next.subjects;
-    cases.push({
-      property: next.property.name,
-      subject: pool[choices.below(pool.length)]!,
-      seed: choices.below(seedLimit),
-    });
+    const { done, value } = next.source.next();
+    if (done) {
+      queue.splice(queue.indexOf(next), 1);
+      continue;
+    }
+
+    cases.push(value);
     next.due += next.interval;
     planned += next.property.seconds;
   }
   return cases;
+}
+
+/**
+ * Lists one case for every subject, and then the further seeds that cover it. The properties share the time equally, so a
+ * run that is stopped has tried all of them. What the proofs already cover comes last.
+ */
+export function listAllCases(properties: readonly Property[], seed: number): PropertyCase[] {
+  const ranked = properties.flatMap((property) => {
+    const choices = new Choices(seed);
+    return choices.shuffle(property.listSubjects()).flatMap((subject, position) =>
+      choices.shuffle(listFiniteSeeds(property, subject) ?? [choices.below(seedLimit)]).map((each, round) => ({
+        round: property.examples === 'all' ? seedLimit : round,
+        due: position * property.seconds,
+        listed: { property: property.name, subject, seed: each },
+      })),
+    );
+  });
+  return ranked.sort((a, b) => a.round - b.round || a.due - b.due).map(({ listed }) => listed);
 }
 
 /** Lists every variant and property of a task. The ID can also be that of a family, or of one generated task. */

@@ -6,10 +6,14 @@ export interface Property {
   seconds: number;
   /** Returns the IDs of the tasks, or the names of other things, that have the property. */
   listSubjects(): readonly string[];
-  /** The cases that every commit runs. */
-  examples: readonly (readonly [subject: string, seed: number])[];
-  /** The seeds that cover a subject, when its ID is given. The default is one random seed. */
+  /** The cases that every commit runs. With `all`, a file in lists/ runs every subject. */
+  examples: 'all' | readonly (readonly [subject: string, seed: number])[];
+  /** Set if a subject has only one case. */
+  ignoresSeed?: true;
+  /** The seeds that cover a subject, for its ID and for `--all`. The default is one random seed. */
   listSeeds?(subject: string): readonly number[];
+  /** Whether seeds outside `listSeeds` are new cases too. */
+  hasEndlessSeeds?(subject: string): boolean;
   /** Set if this computer lacks a real program that the property needs. */
   isUnavailable?: boolean;
   /** Runs in a test, and throws if the property does not hold. Every random choice must come from the seed. */

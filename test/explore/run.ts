@@ -1,6 +1,8 @@
 // The test file behind `npm run explore`. Each worker loads it, and runs its part of the cases.
+
 import { inject, it } from 'vitest';
-import { drawCases, formatRepeatCommand, listCasesOf } from './plan.ts';
+import { recordPassedCase } from './journal.ts';
+import { drawCases, formatRepeatCommand, listAllCases, listCasesOf } from './plan.ts';
 import { getProperty, properties } from './properties.ts';
 import type { PropertyCase } from './property.ts';
 import { addRegression, readRegressions } from './regressions.ts';
@@ -11,18 +13,23 @@ export interface Exploration {
   seed: number;
   /** Whether the options name exactly one case. */
   isRepeat: boolean;
+  /** Set for `--all`: the cases that have passed before this run. */
+  passed: string[] | undefined;
   minutes: number;
   worker: number;
   workerCount: number;
 }
 
 declare module 'vitest' {
+  export interface TaskMeta {
+    property?: string;
+  }
   export interface ProvidedContext {
     exploration: Exploration;
   }
 }
 
-const { id, propertyNames, seed, isRepeat, minutes, worker, workerCount } = inject('exploration');
+const { id, propertyNames, seed, isRepeat, passed, minutes, worker, workerCount } = inject('exploration');
 const selected =
   propertyNames.length > 0 ? propertyNames.map(getProperty) : properties.filter((each) => !each.isUnavailable);
 
@@ -30,6 +37,10 @@ const selected =
 const reserve = 8;
 
 function listCases(): PropertyCase[] {
+  if (passed) {
+    const done = new Set(passed);
+    return listAllCases(selected, seed).filter((each) => !done.has(formatRepeatCommand(each)));
+  }
   if (id === undefined) return drawCases(selected, readRegressions(), seed, minutes * 60 * workerCount * reserve);
   const cases = listCasesOf(
     isRepeat ? selected.map((each) => ({ ...each, listSeeds: () => [seed] })) : selected,
@@ -44,8 +55,12 @@ const cases = listCases().filter((_, i) => i % workerCount === worker);
 const deadline = performance.now() + minutes * 60_000;
 
 for (const each of cases)
-  it(formatRepeatCommand(each), { timeout: 900_000 }, async ({ skip, onTestFailed }) => {
+  it(formatRepeatCommand(each), { timeout: 900_000, meta: { property: each.property } }, async ({
+    skip,
+    onTestFailed,
+  }) => {
     skip(performance.now() > deadline);
     onTestFailed(() => addRegression(each));
     await getProperty(each.property).run(each.subject, each.seed);
+    if (passed) recordPassedCase(formatRepeatCommand(each));
   });

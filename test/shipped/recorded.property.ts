@@ -23,6 +23,7 @@ export const builtRecordings: Property = {
   listSubjects: () => sessions,
   examples: [[sessions[0]!, 0]],
   isUnavailable: process.platform !== 'linux',
+  ignoresSeed: true,
   async run(session) {
     const template = new ShippedUser(recordingStartTime);
     onTestFinished(() => template.leave());

@@ -10,7 +10,7 @@ import { prepareDrill } from '#practice/session/starts/setup.ts';
 import { createTerminal, runInSimulatedTime } from '#practice/terminal/scripts/userScript.ts';
 import { createProofRuns } from '../practice/labs/learner.ts';
 import type { Task } from './catalog.ts';
-import { listFailedProofs } from './lab.ts';
+import { expectScriptsRan, listFailedProofs } from './lab.ts';
 
 /** Types the script's lines, with each here-document as one input, and returns the terminal output. */
 function typeScript({ cluster }: ProofStart, script: string): string {
@@ -39,6 +39,7 @@ export function proveDrill({ load }: Task, seed: number): void {
     if (kind === 'wrong') expect(missing.join('\n'), screen).not.toContain(conditionNotMet);
     else expect(listNotices(run.cluster.state), screen).toEqual([]);
   }
+  expectScriptsRan(runs);
   // The variants share their checks, which the generated proofs examine.
   if (seed === 0) expect(listFailedProofs(runs, generatedProofs, { run: typeScript })).toEqual([]);
 }

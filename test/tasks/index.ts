@@ -1,5 +1,5 @@
 // Proves a task with all of its scripts, from one setup. Every commit does so for one variant of each task.
-import { it } from 'vitest';
+import { expect, it } from 'vitest';
 import { expectSentences } from '../practice/why/sentences.ts';
 import { type Task, type TaskKind, tasks } from './catalog.ts';
 import { expectSavedDiagnosis } from './diagnoses.ts';
@@ -22,6 +22,7 @@ export const proveVariant = (task: Task, seed: number): void => void provers[tas
 export function proveGroup(group: string): void {
   for (const task of tasks.filter((each) => each.group === group))
     it(task.id, () => {
+      expect.hasAssertions();
       if (task.kind === 'fault') expectSentences(proveFault(task, 0));
       else proveVariant(task, 0);
       if (task.kind === 'lab' || task.kind === 'goal') expectSavedDiagnosis(task);

@@ -25,6 +25,14 @@ export const listFailedProofs = (runs: ProofRuns, proofs: readonly LabProof[], o
 export const listProofsOfKind = ({ lab }: ProofRuns, kind: LabProof['kind']): LabProof[] =>
   listProofs(lab, true).filter((proof) => proof.kind === kind);
 
+/** An empty list of failures proves nothing unless the scripts have run. */
+export function expectScriptsRan({ lab, byName }: ProofRuns): void {
+  const others = (['also', 'wrong'] as const).flatMap((kind) =>
+    Object.keys(lab[kind]).map((name) => `${kind}/${name}`),
+  );
+  expect([...byName.keys()]).toEqual(expect.arrayContaining(['solution.sh', ...others]));
+}
+
 export function proveLabOrGoal({ id, kind, load }: Task, seed: number): void {
   const lab = load(seed);
   const runs = createProofRuns(lab);
@@ -32,6 +40,7 @@ export function proveLabOrGoal({ id, kind, load }: Task, seed: number): void {
   const hasOwnChecks = kind === 'goal' || seed === 0;
   expect(listFailedProofs(runs, listProofs(lab, hasOwnChecks)), `${lab.id}\n${lab.task}\n`).toEqual([]);
   if (lab.steps) return;
+  expectScriptsRan(runs);
   if (kind === 'goal') expect(listContradictions(lab)).toEqual([]);
   else {
     const waited = runs.byName.get('solution.sh')!.cluster.now - runs.start.state.sim.now;

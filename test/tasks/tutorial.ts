@@ -54,5 +54,7 @@ export function listFailures(results: ProofResults): string[][] {
 export function proveTutorial({ id }: Task): void {
   const tutorial = readTutorials().find((each) => each.id === id)!;
   const results = prove(tutorial);
+  const solutions = tutorial.steps.map((_, i) => `step ${i + 1}, solution`);
+  expect(results.map(({ name }) => name)).toEqual(expect.arrayContaining(solutions));
   expect([listFailures(results), listScrolledOff(tutorial, results)]).toEqual([[], []]);
 }

@@ -13,5 +13,6 @@ export const variants: Property = {
     ['dr-run-pod', 1],
   ],
   listSeeds: (id) => getTask(id).listSeeds(),
+  hasEndlessSeeds: (id) => ['goal', 'fault'].includes(getTask(id).kind),
   run: (id, seed) => proveVariant(getTask(id), seed),
 };

@@ -10,6 +10,7 @@ export const settingMutants: Property = {
   seconds: 40,
   listSubjects: () => paths,
   examples: [[paths.find((path) => path.endsWith('10-kubeadm.conf'))!, 0]],
+  ignoresSeed: true,
   async run(subject) {
     const path = paths.find((each) => each === subject)!;
     expect(await isUnnoticed(path, await readLines(path))).toBe(true);

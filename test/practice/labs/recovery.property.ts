@@ -153,6 +153,7 @@ export const tutorialRecovery: Property = {
     ['node/static', 0],
     ['repair/exited', 0],
   ],
+  ignoresSeed: true,
   run(subject) {
     const [id, stepId] = subject.split('/');
     const lab = readTutorials().find((each) => each.id === id)!;

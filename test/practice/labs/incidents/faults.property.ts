@@ -15,6 +15,7 @@ export const derivedRepairs: Property = {
     ['kubelet-server-ca', 0],
     ['readiness-port', 0],
   ],
+  ignoresSeed: true,
   run(id) {
     const fault = getFault(id);
     const lab = createIncidentWith(id);
