@@ -69,3 +69,9 @@ it.each([
 ])('is silent if the solution %s', (_, solution) => {
   expect(solveWith('kubectl cordon node01', { ...lab, solution }).effects).toEqual([]);
 });
+
+it('names what the setup has broken, and only the solution repairs', () => {
+  const prepare = [...lab.prepare, 'kubectl cordon node02'];
+  const { effects } = solveWith('', { ...lab, prepare, solution: `${lab.solution}\nkubectl uncordon node02` });
+  expect(effects.map(({ command }) => command)).toEqual(['kubectl get node node02']);
+});
