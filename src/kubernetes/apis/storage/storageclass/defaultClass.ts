@@ -1,10 +1,10 @@
 // The annotations that mark a StorageClass as the default.
-import type { StorageClass } from '../../types.ts';
+import type { KubeObject } from '../../../apimachinery/object.ts';
 
 export const defaultClassAnnotations = [
   'storageclass.kubernetes.io/is-default-class',
   'storageclass.beta.kubernetes.io/is-default-class',
 ];
 
-export const isDefaultStorageClass = ({ metadata }: Pick<StorageClass, 'metadata'>): boolean =>
+export const isDefaultStorageClass = ({ metadata }: KubeObject): boolean =>
   defaultClassAnnotations.some((name) => metadata.annotations?.[name] === 'true');
