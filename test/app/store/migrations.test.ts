@@ -1,5 +1,4 @@
-// Tests loading a trimmed lab home saved in each format. Each fixture has an open lab that no longer exists and a
-// backed-up sandbox cluster.
+// Tests that every save format has a fixture, and loads the trimmed one of format 1. upgrades.proof.ts opens the others.
 import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -32,27 +31,29 @@ const found = (cluster: Cluster) => {
   };
 };
 
-it('every format has a fixture, and every format but the first has a migration', () => {
-  const formats = Array.from({ length: currentSaveFormat }, (_, i) => `format-${i + 1}`);
-  expect(readdirSync(saved)).toEqual(formats);
-  for (const [i, name] of formats.entries())
-    expect(readFileSync(join(saved, name, 'cluster.json'), 'utf8')).toMatch(`{"cka-lab":${i + 1},`);
+it('this release and every earlier format have a fixture, and every format but the first has a migration', () => {
+  const names = readdirSync(saved);
+  const { version } = JSON.parse(readFileSync(join(saved, '../../../../package.json'), 'utf8'));
+  expect(names.map((name) => name.split('-format')[0])).toContain(version);
+
+  const formats = names.map((name) => Number(/format-(\d+)/.exec(name)?.[1]));
+  for (let format = 1; format < currentSaveFormat; format++) expect(formats).toContain(format);
   expect(migrationSteps()).toHaveLength(currentSaveFormat - 1);
 });
 
-it.each(readdirSync(saved))('%s loads completely', (name) => {
+it('loads format 1, with a sandbox and an open lab that no longer exists', () => {
+  const name = 'format-1';
   const home = join(root, name);
   cpSync(join(saved, name), home, { recursive: true });
   const store = createDiskSessionStore(home, openLab(home, 'plain'));
   const session = new Session(store);
   expect(store.withCluster(found)).toEqual({ configMaps: [['inlab', undefined]], roles: true, kernels: true });
-  if (name === 'format-1' || name === 'format-2')
-    expect(() => session.opened()).toThrow(
-      'The current lab, wl-gone-by-now, is not included in this version of cka-lab. Run `cka-lab stop`',
-    );
-  else expect(session.opened().lab.task).toContain('leaflet');
+  expect(() => session.opened()).toThrow(
+    'The current lab, wl-gone-by-now, is not included in this version of cka-lab. Run `cka-lab stop`',
+  );
   expect(session.stop()).toEqual({ id: 'wl-gone-by-now' });
   expect(store.withCluster(found)).toEqual({ configMaps: [['kept', 'own work']], roles: true, kernels: true });
   expect(store.readProgress().labs['wl-gone-by-now']).toMatchObject({ attempts: 1, checks: 1 });
+  expect(store.readProgress()).toMatchObject({ drills: [], exams: [] });
   expect(readFileSync(join(home, 'cluster.json'), 'utf8')).toMatch(`{"cka-lab":${currentSaveFormat},`);
 });
