@@ -1,4 +1,5 @@
 // Starts the user's real shell with the lab's programs first in PATH and the lab's name in the prompt.
+
 import { type SpawnOptions, spawn } from 'node:child_process';
 import { mkdirSync, realpathSync } from 'node:fs';
 import { constants } from 'node:os';
@@ -11,10 +12,14 @@ import { buildWrapperVariables, writeShellScript, writeWrapperScripts } from '..
 import { findWorkspace, formatWorkspace, workspacePath } from '../session/workspace.ts';
 import { overwriteFile } from '../store/atomicWrite.ts';
 import { describeClosedShell, shellKindVariable } from '../system/callingShell.ts';
+import { userHomeDirectory } from '../system/home.ts';
+import { findOnPath } from '../system/programs.ts';
 import { removeFile } from '../system/remove.ts';
 import { writeError } from '../system/stdio.ts';
-import type { FollowConfig } from './followHooks.ts';
+import { isUntrustedDirectory } from '../system/untrustedDirectory.ts';
+import { type FollowConfig, untrustedMessage } from './followHooks.ts';
 import { isClusterVariable } from './guardHooks.ts';
+import { openingMessage, unguardedWarning, watchForHandover } from './handover.ts';
 import { findRealProgram } from './networkRelay.ts';
 import {
   bashLines,
@@ -29,11 +34,11 @@ import {
   zshScriptLines,
 } from './userShellRc.ts';
 
-const openingMessage = 'cka-lab: until you exit this shell, kubectl, k, helm, ssh, and scp use the lab.\n';
-
 interface ShellLaunch {
   words: string[];
   env?: Record<string, string>;
+  /** What to print for a shell that runs none of the lab's startup code. */
+  notice?: string;
 }
 
 type ShellLaunchers = Readonly<Record<string, (directory: string, config: LabShellConfig) => ShellLaunch>>;
@@ -62,7 +67,7 @@ const posixShellLaunch = (directory: string, config: LabShellConfig): ShellLaunc
   env: redirectExpandedStartup('ENV', writeRcFile(directory, 'shrc', shLines(config))),
 });
 
-/** How to configure each supported shell. Other shells get only PATH and a prompt through the environment. */
+/** How to configure each supported shell. Other shells get only the environment. */
 const launchers: ShellLaunchers = {
   bash: (directory, config) => ({ words: ['--rcfile', writeRcFile(directory, 'bashrc', bashLines(config)), '-i'] }),
   zsh: (directory, config) => {
@@ -74,6 +79,9 @@ const launchers: ShellLaunchers = {
   sh: posixShellLaunch,
   dash: posixShellLaunch,
   ksh: posixShellLaunch,
+  ash: posixShellLaunch,
+  // Without its AutoRun commands, cmd.exe needs no guard.
+  cmd: () => ({ words: ['/d'], env: { PROMPT: '(cka-lab) $P$G' }, notice: openingMessage }),
   powershell: (_folder, config) => ({ words: ['-NoExit', '-Command', powershellLines(config).join('; ')] }),
 };
 
@@ -94,13 +102,14 @@ const scriptLaunchers: ShellLaunchers = {
 
 function prepareShellLaunch(shell: string, directory: string, config: LabShellConfig): ShellLaunch {
   const kind = basename(shell.replaceAll('\\', '/'))
-    .replace(/\.exe$/i, '')
+    .toLowerCase()
+    .replace(/\.exe$/, '')
     .replace(/^pwsh$/, 'powershell');
   if (!isatty(0)) return scriptLaunchers[kind]?.(directory, config) ?? { words: [] };
   return (
     launchers[kind]?.(directory, config) ?? {
       words: process.platform === 'win32' ? [] : ['-i'],
-      env: { PS1: '(cka-lab) \\$ ', PROMPT: '(cka-lab) $P$G' },
+      notice: `cka-lab: the lab's programs are first in PATH, but the startup files of ${kind} can change that. ${unguardedWarning}`,
     }
   );
 }
@@ -134,13 +143,21 @@ function wrapNestedShells(shell: string, directory: string, config: LabShellConf
 function publishWorkspace(home: string, store: SessionStore): { label: string; follow: FollowConfig } {
   const workspace = workspacePath(resolve(home));
   const work = join(resolve(home), 'work');
-  const { label, place } = store.transact(() => {
+  const {
+    label,
+    place,
+    untrustedPlace = '',
+  } = store.transact(() => {
     const found = findWorkspace(store);
     overwriteFile(workspace, formatWorkspace(found));
     return found;
   });
   const realWork = join(realpathSync(home), 'work');
-  return { label, follow: { workspace, work, realWork, place, origin: process.cwd() } };
+  const follow = { workspace, work, realWork, place, untrustedPlace, origin: process.cwd() };
+
+  if (!isatty(0)) follow.place ||= untrustedPlace;
+  else if (isUntrustedDirectory('.')) follow.origin = userHomeDirectory();
+  return { label, follow };
 }
 
 /** Resolves to the shell's exit status. `visit` is called periodically while the shell runs. */
@@ -149,11 +166,16 @@ export async function runUserShell(home: string, store: SessionStore, visit: () 
   const programs = join(directory, 'bin');
   writeWrapperScripts(programs);
   const { label, follow } = publishWorkspace(home, store);
-  const cwd = follow.place && store.directoryOf(follow.place);
+  const hasLeft = follow.origin !== process.cwd();
+  const cwd = follow.place ? store.directoryOf(follow.place) : hasLeft && follow.origin;
   const kubeconfig = join(resolve(home), 'kubeconfig');
   const program = process.env.SHELL || (process.platform === 'win32' ? (process.env.ComSpec ?? 'cmd.exe') : '/bin/sh');
+  const path = findOnPath(program, process.env);
+  if (path === undefined) throw new Error(`could not start the shell ${program} (ENOENT)`);
+
   const config = { programs, kubeconfig, ...follow };
-  const { words, env } = prepareShellLaunch(program, directory, config);
+  const { words, env, notice } = prepareShellLaunch(program, directory, config);
+  const pending = isatty(0) && !notice ? writeRcFile(directory, `pending-${process.pid}`, [program]) : undefined;
   const outer = Object.fromEntries(Object.entries(process.env).filter(([name]) => !isClusterVariable(name)));
   const options: SpawnOptions = {
     stdio: 'inherit',
@@ -166,6 +188,11 @@ export async function runUserShell(home: string, store: SessionStore, visit: () 
       KUBECONFIG: kubeconfig,
       CKA_LAB_HOME: resolve(home),
       CKA_LAB_SHELL: label,
+      CKA_LAB_PENDING: pending,
+      // A script in cmd.exe would otherwise prefer the lab's own kubectl.cmd.
+      ...(process.platform === 'win32' &&
+        cwd &&
+        isUntrustedDirectory(cwd) && { NoDefaultCurrentDirectoryInExePath: '1' }),
       // The startup code of a shell that follows changes this.
       [shellKindVariable]: 'fixed',
       ...(cwd && { PWD: cwd }),
@@ -175,10 +202,12 @@ export async function runUserShell(home: string, store: SessionStore, visit: () 
   const visits = setInterval(visit, keepAliveInterval);
   // Ignore Ctrl-C here; it is meant for the programs in the shell.
   process.on('SIGINT', () => {});
-  if (isatty(0)) writeError(openingMessage);
+  if (isatty(0) && (follow.untrustedPlace || hasLeft)) writeError(`${untrustedMessage}\n`);
+  if (notice) writeError(`${notice}\n`);
   try {
     const exitStatus = await new Promise<number>((left, failed) => {
-      const shell = spawn(program, words, options);
+      const shell = spawn(path, words, options);
+      if (pending) watchForHandover(shell, pending);
       shell.once('error', ({ code }: NodeJS.ErrnoException) =>
         failed(new Error(`could not start the shell ${program} (${code})`)),
       );

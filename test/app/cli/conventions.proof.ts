@@ -216,7 +216,7 @@ Run \`cka-lab task\` to show the task, or \`cka-lab check\` to check your work.
   it('exam start a starts mock-a, during which the sandbox is unavailable', () => {
     run('start gen-rbac-1-1');
     expect(run('exam start a')).toMatch(
-      /^Your work in the previous lab, gen-rbac-1-1, was discarded\.\n.*\nRun `cka-lab exam finish` when you are done\.\n$/s,
+      /^Your work in the previous lab, gen-rbac-1-1, was discarded\.\n.*\nRun `cka-lab exam finish` when you are done, or `cka-lab exam cancel` to leave before you attempt a task\.\n$/s,
     );
     expect(JSON.parse(run('status --json'))).toMatchObject({
       mode: 'exam',

@@ -16,7 +16,7 @@ import { readExams } from '../../content/labs.ts';
 import { openUserLab } from '../../run/kubectl.ts';
 import { openSession } from '../../session/diskSessionStore.ts';
 import { detectLabShell } from '../../system/callingShell.ts';
-import { confirmIfTyped, shouldAsk } from '../../system/confirm.ts';
+import { confirm } from '../../system/confirm.ts';
 import { formatUserMessage } from '../../system/invocation.ts';
 import { isStderrTerminal, writeError, writeOut } from '../../system/stdio.ts';
 import { formatClockDuration } from '../../ui/text/duration.ts';
@@ -72,7 +72,7 @@ function confirmFinish(view: ExamView | undefined): boolean {
   const count = view.tasks.filter(({ state }) => state === 'new').length;
   const unopened = count === 0 ? '' : `, and have not opened ${count} of ${formatCount(view.tasks.length, 'task')}`;
   const question = `You have ${formatClockDuration(view.remaining)} left${unopened}. Finish the exam?`;
-  return confirmIfTyped(formatStopQuestion(openUserLab(), question) ?? question);
+  return confirm(formatStopQuestion(openUserLab(), question) ?? question, 'pipeline');
 }
 
 /** Does not wait for the diagnoses. Repeats the score at the end, because the report is longer than a screen. */
@@ -141,7 +141,7 @@ function addStart(command: Command): void {
       const session = openSession();
       const { exam } = session;
       const before = session.current();
-      if (before && !before.solved && shouldAsk() && !confirmDiscard(before)) return decline();
+      if (before && !before.solved && !confirmDiscard(before, 'typed')) return decline();
       exam.start(id, options);
       writeOut(describeReplacedLab(session, before));
       writeOut(formatExamStatus(exam.running(), detectOutputStyle()));
@@ -156,7 +156,7 @@ function showTask({ exam }: Session, n: number): void {
   const canOpen = state === 'running' && tasks.some((task) => task.n === n);
   const connects = canOpen && n !== connected && isServerRunning(lease.directory);
   const question = connects && formatConnectQuestion(lease, n);
-  if (question && !confirmIfTyped(question)) {
+  if (question && !confirm(question, 'pipeline')) {
     decline();
     return;
   }
@@ -214,7 +214,7 @@ function addPauseAndResume(command: Command): void {
     .action(() => {
       const session = openSession();
       const question = session.exam.running().practice && formatStopQuestion(openUserLab(), 'Pause the exam?');
-      if (question && !confirmIfTyped(question)) return decline();
+      if (question && !confirm(question, 'pipeline')) return decline();
       session.exam.pause();
       printExamClock(session);
     });
