@@ -25,7 +25,7 @@ import { currentOrigin, isSupportedFormat, type SaveOrigin } from '../format.ts'
 import { migrateLab } from '../migrations.ts';
 import { packCluster } from '../pack.ts';
 import { decodeSavedCluster } from '../savedCluster.ts';
-import { runTransaction } from '../transaction.ts';
+import { findTransaction, runTransaction } from '../transaction.ts';
 import {
   appendEvent,
   attemptDirectory,
@@ -291,6 +291,12 @@ export class DiskAttemptStore implements AttemptStore {
 
   remove(id: number): void {
     const directory = this.pathOf(id);
+    const transaction = findTransaction(this.home);
+    if (transaction) {
+      transaction.remove(directory);
+      return;
+    }
+
     // The record is renamed first, so that an interruption does not leave a part of it.
     const deleted = join(attemptsDirectory(this.home), 'deleted');
     withDiskErrors(directory, () => {

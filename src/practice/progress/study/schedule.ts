@@ -6,6 +6,7 @@ import type { StudyModel } from './model.ts';
 import { sumOf } from './practiceLevel.ts';
 import { isFailure } from './results.ts';
 import { isProven } from './skillStates.ts';
+import { listUnmetGroups } from './standings.ts';
 
 export const formatDay = (day: number): string => new Date(day * dayLength).toISOString().slice(0, 10);
 
@@ -56,7 +57,10 @@ export function computeTimeBudget(
   const labMinutes = model.minutesFor(sumOf(labs, (lab) => lab.minutes));
   const unproven = [...model.skills.keys()].filter((id) => !isProven(model.progressOf(id)));
   const tests = model.minutesFor(unproven.length * testMinutes);
-  const needed = Math.round(labMinutes * repetitionFactor + tests + sumOf(tutorials, (tutorial) => tutorial.minutes));
+  const unmet = listUnmetGroups(model.sources, model.progress);
+  const drillMinutes = sumOf(model.sources.drills(), ({ group, par }) => (unmet.has(group) ? par / 60 : 0));
+  const practice = Math.max(labMinutes * repetitionFactor, labMinutes + drillMinutes);
+  const needed = Math.round(practice + tests + sumOf(tutorials, (tutorial) => tutorial.minutes));
   const days = Math.max(1, practiceDays);
   const available = days * minutes;
   return { enough: needed <= available, labs: labs.length, needed, available, minutesPerDay: Math.ceil(needed / days) };

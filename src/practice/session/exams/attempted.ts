@@ -13,6 +13,14 @@ const navigationPrograms = ['ssh', 'clear', 'cka-lab'];
 /** The user's own shell runs these kubectl commands for its prompt and its completion. */
 const incidentalVerbs = ['config view', 'config current-context', 'completion', '__complete'];
 
+const textFilters = ['cat', 'grep', 'head', 'less', 'more', 'tail'];
+
+/** Leaves out the programs that page or filter the output of cka-lab, such as a task. */
+const omitTaskReaders = (programs: readonly ProgramRun[]): readonly ProgramRun[] =>
+  programs.some(({ argv }) => argv[0] === 'cka-lab')
+    ? programs.filter(({ argv: [name = ''] }) => !textFilters.includes(name))
+    : programs;
+
 const isWork = ({ argv: [name = ''], host, verb = '' }: ProgramRun): boolean =>
   !navigationPrograms.includes(name) && (host !== undefined || !incidentalVerbs.includes(verb));
 
@@ -28,11 +36,12 @@ export function listTasksOfStep(exam: RunningExam, own: RunningTask, lab: Lab, s
     name === undefined || own.host === undefined ? own.n : findTaskOfHost(exam, name);
 
   // The effects of a command are unknown while it is running.
-  const isOtherWork =
-    kind === 'client' || kind === 'files' || (!effects && (host !== undefined || change !== undefined));
+  const isOtherWork = kind === 'client' || kind === 'files' || (!effects && change !== undefined);
 
   return [
-    ...programs.filter(isWork).map((program) => findTask(program.host)),
+    ...omitTaskReaders(programs)
+      .filter(isWork)
+      .map((program) => findTask(program.host)),
     ...filesWritten.map((file) => findTask(file.host) ?? (namesFile(lab, file.path) ? own.n : undefined)),
     isOtherWork ? findTask(host) : undefined,
   ].filter((n) => n !== undefined);

@@ -242,7 +242,7 @@ export class ExamRunner {
   cancel(): number {
     const { store } = this;
     this.completeEarlierSwitch();
-    const discarded = store.transact(() => {
+    return store.transact(() => {
       const { attempted, records } = this.tasks.findWork(this.saved());
       if (attempted.length > 0)
         throw new SessionError(
@@ -258,11 +258,9 @@ export class ExamRunner {
         }
       });
       this.close();
-      return { records, displayed };
+      for (const id of records) store.attempts?.remove(id);
+      return displayed.length;
     });
-
-    for (const id of discarded.records) store.attempts?.remove(id);
-    return discarded.displayed.length;
   }
 
   /** Ends the exam, grades each task in its final state, and restores the user's own cluster. */
