@@ -720,6 +720,9 @@ check:
     one: '{count} other check is scored once one of these passes'
     other: '{count} other checks are scored once one of these passes'
   constraints: Constraints
+  afterItems:
+    one: after item {items}
+    other: after items {items}
 
 # The review of an attempt.
 # Each kind completes the sentences `first` and `further`.

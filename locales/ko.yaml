@@ -668,6 +668,8 @@ check:
   othersDeferred:
     other: '다른 검사 {count}개는 위 항목 중 하나를 통과하면 채점됩니다'
   constraints: 제약 조건
+  afterItems:
+    other: '{items}번 항목 완료 후'
 
 sideEffects:
   first: '해결했지만 {text}.'

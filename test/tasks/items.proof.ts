@@ -1,9 +1,23 @@
-// Proves that every check of a lab or a goal has its item and its skills, and that every item and skill has a check.
+// Proves that every check of a lab or a goal has one item and its skills, that every item and skill has a check, and that
+// a wrong answer breaks every graded item. The task's own proof compares each label with the marks.
+
 import { expect, it } from 'vitest';
 import { hasItems } from '#practice/labs/grade.ts';
 import type { Lab } from '#practice/labs/index.ts';
 import { findUnlinkedItems, skillsOfCheck, validateItems } from '#practice/labs/items/links.ts';
+import { listTaskItems } from '#practice/labs/items/text.ts';
 import { getTask, listScriptedTaskIds } from './catalog.ts';
+
+function listLabelGaps({ task, checks, wrong, breaks = {} }: Lab): string[] {
+  if (listTaskItems(task).length < 2) return [];
+
+  const broken = Object.values(breaks).flat();
+  const graded = [...new Set(checks.flatMap(({ items = [] }) => items))];
+  return [
+    ...Object.keys(wrong).flatMap((name) => (breaks[name]?.length ? [] : `wrong/${name} has no label`)),
+    ...graded.flatMap((item) => (broken.includes(item) ? [] : `no wrong answer breaks item ${item}`)),
+  ];
+}
 
 function listGaps(lab: Lab): string[] {
   const { id, checks, skills = [] } = lab;
@@ -12,6 +26,8 @@ function listGaps(lab: Lab): string[] {
   return [
     ...(hasItems(checks) ? [] : ['the checks have no items']),
     ...[...validateItems(lab), ...findUnlinkedItems(lab)].map(({ path, message }) => `${path.join('.')}: ${message}`),
+    ...checks.flatMap((check) => ((check.items ?? []).length > 1 ? `${check.id} grades several items` : [])),
+    ...listLabelGaps(lab),
     ...unnamed.map((check) => `${check.id} names no skill`),
     ...untested.map((skill) => `no check tests ${skill}`),
   ].map((gap) => `${id}: ${gap}`);

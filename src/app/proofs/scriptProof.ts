@@ -2,8 +2,10 @@
 
 import { listNotices } from '#cluster/notices.ts';
 import { checkStatusOf, isQuickCheck, type Lab, type LabScore } from '#practice/labs/index.ts';
+import type { BrokenItem } from '#practice/labs/lab.ts';
 import { EndlessWait } from '#practice/terminal/scripts/driver.ts';
 import { runScript } from '#practice/terminal/scripts/userScript.ts';
+import { listLabelMismatches } from './labelProof.ts';
 import type { ProofRun, ProofRuns } from './runs.ts';
 
 /** The result of running and grading one of a lab's scripts, or of a generated proof. */
@@ -46,6 +48,8 @@ export interface ProofScript {
   kind: keyof typeof expectations;
   name: string;
   text: string;
+  /** The label of a wrong answer. */
+  breaks?: readonly BrokenItem[] | undefined;
 }
 
 export const solutionOf = ({ steps, solution }: Lab): ProofScript => ({
@@ -57,15 +61,16 @@ export const solutionOf = ({ steps, solution }: Lab): ProofScript => ({
 export const scriptsOf = (lab: Lab): ProofScript[] => [
   { kind: 'untouched', name: 'untouched', text: '' },
   solutionOf(lab),
-  ...(['also', 'wrong'] as const).flatMap((kind) =>
-    Object.entries(lab[kind]).map(([name, text]) => ({ kind, name: `${kind}/${name}`, text })),
+  ...Object.entries(lab.also).map(([name, text]): ProofScript => ({ kind: 'also', name: `also/${name}`, text })),
+  ...Object.entries(lab.wrong).map(
+    ([name, text]): ProofScript => ({ kind: 'wrong', name: `wrong/${name}`, text, breaks: lab.breaks?.[name] }),
   ),
 ];
 
 export type ProofStart = Pick<ProofRun, 'cluster' | 'before'>;
 
 export interface ProofOptions {
-  /** Skips the slow checks of a wrong answer if a quick one already fails. */
+  /** Skips the slow checks of a wrong answer if they cannot change its result. */
   stopsEarly?: boolean;
   /** Runs the script in another way, such as in a recorded attempt. Returns its stderr. */
   run?(start: ProofStart, text: string): string;
@@ -97,12 +102,12 @@ export function ensureScriptRun(runs: ProofRuns, { name, text }: ProofScript, op
   return run;
 }
 
-/** Returns the result for a run that must lose points, if a quick check already shows that it does. */
+/** Returns the result for a run that must lose points, if a quick check or an earlier verdict shows that it does. */
 export function findQuickFailure(
   { checks }: Lab,
   run: ProofRun,
 ): Pick<LabProofResult, 'passed' | 'expected' | 'details' | 'failedChecks'> | undefined {
-  const failedChecks = run.listFailures(quickChecksOf(checks));
+  const failedChecks = run.listFailures(checks.filter((check) => isQuickCheck(check) || run.hasFailed(check.id)));
   if (!failedChecks.some(({ weight }) => weight > 0)) return undefined;
   return { passed: true, expected: expectations.wrong.expected, details: [], failedChecks };
 }
@@ -115,16 +120,29 @@ export const describeFindings = ({ results }: LabScore): string[] =>
 /** Runs the script on a copy of the starting state, and adds the result to `runs`. */
 export function proveScript(
   runs: ProofRuns,
-  { kind, name, text }: ProofScript,
+  { kind, name, text, breaks }: ProofScript,
   options: ProofOptions = {},
 ): LabProofResult {
   const run = runs.fork();
   const stderr = runForStderr(run, text, options);
   runs.byName.set(name, run);
-  const early = kind === 'wrong' && options.stopsEarly && findQuickFailure(runs.lab, run);
+
+  const graded = kind === 'wrong' && options.stopsEarly ? undefined : run.grade();
+  const details = breaks ? listLabelMismatches(runs.lab, run, breaks) : [];
+  if (details.length > 0)
+    return {
+      name,
+      ...(graded && { points: graded.points }),
+      passed: false,
+      expected: 'the crosses of its label',
+      details,
+    };
+
+  const early = !graded && findQuickFailure(runs.lab, run);
   if (early) return { name, ...early };
+
   const { expected, accepts } = expectations[kind];
-  const score = run.grade();
+  const score = graded ?? run.grade();
   const { points, results, failedChecks } = score;
   const isSolution = expectations[kind] === fullScore;
   if (accepts(points)) {

@@ -133,7 +133,7 @@ export function createDiskSessionStore(
     labs: () => readOfferedLabs(home),
     findLab: readLab,
     labInUse: (id) =>
-      (isGeneratedLabId(id) || id.startsWith(playedLabPrefix) ? undefined : readLab(id)) ?? kept.find(id),
+      kept.find(id) ?? (isGeneratedLabId(id) || id.startsWith(playedLabPrefix) ? undefined : readLab(id)),
     saveLabs: (labs) => kept.change(() => Object.fromEntries(labs.map((lab) => [lab.id, lab]))),
     exams: () => readExams(),
     drills: () => readDrills(),

@@ -30,7 +30,7 @@ export class ExamFile extends DatabaseFile<'exam'> {
   }
 }
 
-/** Copies of the labs in use, saved when they were opened, because a later version may no longer include them. */
+/** Copies of the labs in use, saved when they were opened, because a later version may change or remove them. */
 export class LabsFile extends DatabaseFile<'labs'> {
   constructor(home: string) {
     super(home, 'labs');

@@ -4,7 +4,7 @@ import { appendPath } from '../labs/checks/differences.ts';
 import type { CheckSpec } from '../labs/checks/kind.ts';
 import type { CheckTarget } from '../labs/checks/target.ts';
 import { hasItems, protects } from '../labs/grade.ts';
-import { type CheckResult, checkStatusOf, isQuickCheck, type Lab } from '../labs/index.ts';
+import { type CheckResult, isCrossed, isQuickCheck, type Lab } from '../labs/index.ts';
 import { listTaskItems, type TaskItem } from '../labs/items/text.ts';
 import { listUserChanges } from './compare/index.ts';
 import { toWritten } from './compare/objects.ts';
@@ -61,7 +61,7 @@ export function findOmittedItem(view: GradedState, diagnosis: Diagnosis | undefi
   const { lab } = task;
   if (hidesFault(lab) || !hasItems(lab.checks) || !results.some(({ points }) => points > 0)) return undefined;
   const failureOf = ({ id }: CheckSpec): CheckResult | undefined =>
-    results.find((result) => result.id === id && checkStatusOf(result) === 'failed');
+    results.find((result) => result.id === id && isCrossed(result));
   const [item, ...others] = listTaskItems(lab.task).filter((one) => {
     const own = listOwnChecks(lab, one);
     const hasAllFailures = lab.checks.filter(failureOf).every(({ items }) => items?.includes(one.number));

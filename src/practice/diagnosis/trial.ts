@@ -6,7 +6,7 @@ import { groupBy } from '#lib/groupBy.ts';
 import type { Json } from '#lib/json.ts';
 import { updateYamlText } from '#lib/yaml/yamlEdit.ts';
 import { fileAt, removeFile } from '#linux/host/index.ts';
-import { computePoints } from '../labs/grade.ts';
+import { scoreFindings } from '../labs/grade.ts';
 import { type CheckResult, givenFilesOf, type LabCluster } from '../labs/index.ts';
 import { scoreLab } from '../runner/score.ts';
 import { createLabWorld } from '../runner/world.ts';
@@ -235,7 +235,7 @@ export const countPoints = (
   state: ClusterState,
   failures: readonly CheckResult[],
 ): number =>
-  computePoints(lab, failures) ||
+  scoreFindings(lab, failures).points ||
   (lab.incident?.faults[1] ? scoreLab(lab, forkCluster(state), before, () => undefined).points : 0);
 
 /** A saved result does not say what its check has read, so that check is graded again. */

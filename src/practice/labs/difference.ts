@@ -1,11 +1,14 @@
 // Loads a wrong answer or another solution that is written as its difference from solution.sh.
+
 import type { JsonSchema } from './checks/kind.ts';
+import { formatLabel } from './items/labels.ts';
 import { PositionedYaml } from './positionedYaml.ts';
 import { stringField } from './schema.ts';
 import { validateAgainstSchema } from './validate.ts';
 
 interface Difference {
   description: string;
+  breaks?: (number | string)[];
   before?: string;
   replace?: { from: string; to: string; all?: boolean }[];
   after?: string;
@@ -26,6 +29,17 @@ const differenceSchema: JsonSchema = {
   type: 'object',
   properties: {
     description: stringField('The comment at the start of the script'),
+    breaks: {
+      type: 'array',
+      minItems: 1,
+      items: {
+        anyOf: [
+          { type: 'integer', minimum: 1 },
+          { type: 'string', enum: ['constraints'] },
+        ],
+      },
+      description: 'The items that a wrong answer breaks',
+    },
     before: stringField('Commands that run before the solution'),
     replace: { type: 'array', minItems: 1, items: replacementSchema },
     after: stringField('Commands that run after the solution'),
@@ -55,7 +69,7 @@ export function withoutComments(script: string): string {
 export function expandDifference(file: string, source: string, solution: string): string {
   const document = new PositionedYaml(file, source);
   document.throwIfInvalid(validateAgainstSchema(differenceSchema, document.value));
-  const { description, before, replace = [], after }: Difference = document.value;
+  const { description, breaks, before, replace = [], after }: Difference = document.value;
   if (!before && !after && replace.length === 0)
     document.throwIfInvalid([{ path: [], message: 'must have before, replace or after' }]);
   let commands = withoutComments(solution);
@@ -70,6 +84,6 @@ export function expandDifference(file: string, source: string, solution: string)
       ]);
     commands = parts.join(to);
   }
-  const parts = [description.trim().replace(/^/gm, '# '), before, commands, after];
+  const parts = [description.trim().replace(/^/gm, '# '), breaks && formatLabel(breaks), before, commands, after];
   return parts.flatMap((part) => (part ? [`${part.trimEnd()}\n`] : [])).join('');
 }

@@ -1,5 +1,6 @@
 // Grades a lab. All checks run on the same copy of the cluster, except that checks that advance time use
 // further copies, which those that only observe share.
+
 import { readFile } from '#linux/host/index.ts';
 import { catchApiErrors } from './checks/apiErrors.ts';
 import { shortenText } from './checks/differences.ts';
@@ -8,6 +9,7 @@ import { getInputLog, InputLog, recordInputs } from './checks/inputs.ts';
 import type { CheckContext, CheckSpec, Finding } from './checks/kind.ts';
 import { pollOnCopy, pollTogether } from './checks/polling.ts';
 import { selectReason } from './checks/reasons.ts';
+import { listAwaitedItems } from './items/dependencies.ts';
 import type { Lab } from './lab.ts';
 import { findLabHost, type LabCluster, resolveLabHostname } from './labCluster.ts';
 import { canGradeOnRealCluster, selectRealClusterChecks } from './realClusterChecks.ts';
@@ -120,20 +122,26 @@ function toCheckResults(
     goals.some(({ findings }) => findings.length === 0) ||
     goals.some(({ spec }) => context && getCheckKind(spec.kind).isPartlyMet?.(spec, context));
   const isLinked = hasItems(found.map(({ spec }) => spec));
-  return found.map(({ spec, findings, inputs }) => ({
-    ...resultOf(spec, findings, reached),
-    ...(isLinked && { items: spec.items ?? [] }),
-    ...(inputs && { inputs }),
-  }));
+  const failed = found.filter(({ findings }) => findings.length > 0).map(({ spec }) => spec);
+
+  return found.map(({ spec, findings, inputs }) => {
+    const after = isLinked && findings.length > 0 ? listAwaitedItems(spec, failed) : [];
+    return {
+      ...resultOf(spec, findings, reached),
+      ...(isLinked && { items: spec.items ?? [] }),
+      ...(inputs && { inputs }),
+      ...(after.length > 0 && { after }),
+    };
+  });
 }
 
-/** The points of a task in which only these checks fail. */
-export const computePoints = ({ checks }: Lab, failures: readonly CheckResult[]): number =>
+/** The score of a task in which only these checks fail. */
+export const scoreFindings = ({ checks }: Lab, failures: readonly Pick<CheckResult, 'id' | 'findings'>[]): LabScore =>
   computeScore(
     toCheckResults(
       checks.map((spec) => ({ spec, findings: failures.find(({ id }) => id === spec.id)?.findings ?? [] })),
     ),
-  ).points;
+  );
 
 /** The zero score of a task that was never opened. It has no findings. */
 export const unopenedScore = ({ checks }: Lab): LabScore => ({

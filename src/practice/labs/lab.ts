@@ -58,6 +58,9 @@ export interface DocsLink {
   section?: string;
 }
 
+/** The number of an item, or all constraints of a task. */
+export type BrokenItem = number | 'constraints';
+
 export interface Lab extends VersionedContent {
   id: string;
   title: string;
@@ -106,6 +109,8 @@ export interface Lab extends VersionedContent {
   solution: string;
   /** The contents of wrong/*.sh, by name. */
   wrong: Readonly<Record<string, string>>;
+  /** What each wrong answer with a label must cross, by its name in `wrong`. */
+  breaks?: Readonly<Record<string, readonly BrokenItem[]>>;
   /** The contents of also/*.sh, by name: other correct solutions. */
   also: Readonly<Record<string, string>>;
   exemptions?: readonly ProofExemption[];

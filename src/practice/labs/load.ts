@@ -1,4 +1,5 @@
 // Loads a lab from its directory or its single file. Every error is reported with its file, line and column.
+
 import { QuoteError } from '#lib/formats/shellWords.ts';
 import { isObject, type Json } from '#lib/json.ts';
 import { maxPageBytes } from '#lib/limits.ts';
@@ -8,6 +9,7 @@ import type { CheckSpec } from './checks/kind.ts';
 import { createTargetResolver } from './checkTargets.ts';
 import { expandDifference } from './difference.ts';
 import { resolveHomePaths } from './homePaths.ts';
+import { extractLabels } from './items/labels.ts';
 import { findUnlinkedItems, validateItems } from './items/links.ts';
 import type { Lab, PlaceholderValues } from './lab.ts';
 import {
@@ -92,8 +94,12 @@ function parseLab(directory: string, sources: LabFiles, { pages, skills, isBuilt
     ...(isBuiltIn ? editorial : []),
   ];
   if (errors.length > 0) throw new LabError(errors);
-  const lab = resolveHomePaths(buildLab(resolveCheckAliases(value), directory, texts));
-  return { lab, warnings: editorial.map(markAsWarning) };
+
+  const { lab, problems } = extractLabels(resolveHomePaths(buildLab(resolveCheckAliases(value), directory, texts)));
+  const invalidLabels = problems.map(({ script, message }) => `${directory}: ${script}: ${message}`);
+  if (isBuiltIn && invalidLabels.length > 0) throw new LabError(invalidLabels);
+
+  return { lab, warnings: [...editorial, ...invalidLabels].map(markAsWarning) };
 }
 
 function buildLab(value: Json, directory: string, texts: LabFiles): Lab {

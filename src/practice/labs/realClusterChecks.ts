@@ -12,13 +12,14 @@ export const canGradeOnRealCluster = (spec: CheckSpec): boolean => getCheckKind(
  * they work.
  */
 export function getSubstituteCheck(spec: CheckSpec): CheckSpec | undefined {
-  const { id, why, weight, items, onRealCluster } = spec;
+  const { id, why, weight, items, after, onRealCluster } = spec;
   if (!onRealCluster) return undefined;
   const kept = getCheckKind(spec.kind).protects?.(spec) ?? false;
   return {
     id,
     ...(why && { why }),
     ...(items && { items }),
+    ...(after && { after }),
     ...(kept && { kept }),
     ...onRealCluster,
     kind: onRealCluster.within === undefined ? 'object' : 'converge',

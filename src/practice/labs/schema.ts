@@ -63,6 +63,7 @@ const common: Readonly<Record<string, JsonSchema>> = {
     description: 'Points for this check; the weights of all checks add up to 100',
   },
   items: itemNumbersField("The numbers of the task's items that this check grades; empty for a constraint"),
+  after: itemNumbersField('The numbers of the items that must be done before this check can pass'),
   skills: stringListField("Those of the lab's skills that this check tests; defaults to all"),
 };
 

@@ -14,6 +14,8 @@ export interface CheckResult {
   cause?: { text: string; where: string };
   /** The numbers of the items that it grades, or none for a constraint. Undefined if the task does not link them. */
   items?: readonly number[];
+  /** Set on a failed check that cannot pass before these items, which fail too. */
+  after?: readonly number[];
   weight: number;
   points: number;
   passed: boolean;
@@ -40,6 +42,9 @@ export function checkStatusOf({ passed, notScored, findings }: CheckResult): Che
   if (passed) return 'passed';
   return notScored || findings[0]?.found === legacyNotScored ? 'not scored' : 'failed';
 }
+
+/** Whether a check has failed without waiting for another item. */
+export const isCrossed = (result: CheckResult): boolean => checkStatusOf(result) === 'failed' && !result.after;
 
 /** How much of a failed check may be displayed: its title and its symptom, only its title, or only that it exists. */
 export type Concealment = 'symptom' | 'title' | 'count';

@@ -38,6 +38,8 @@ checks:
     title: The replicas are available
     why: Only available replicas serve traffic, so a higher replica count alone adds no capacity.
     weight: 60
+    items: [1]
+    skills: [deployments]
     resource: deployments.apps
     namespace: orchard
     name: press
@@ -59,6 +61,8 @@ checks:
     title: gate.txt contains the cluster IP
     why: A Service keeps its cluster IP, whereas Pod IP addresses change with every rollout.
     weight: 30
+    items: [2]
+    skills: [output-formats]
     path: gate.txt
     as: word
     with:
@@ -126,11 +130,13 @@ cat gate.txt
 kubectl get service gate -n orchard --no-headers | awk '{print $3}' > gate.txt
 `,
   'wrong/recreated.sh': `# You recreated the Deployment instead of scaling it.
+#breaks constraints
 kubectl delete deployment press -n orchard
 kubectl create deployment press -n orchard --image=nginx:1.29 --replicas=__COUNT__
 kubectl get service gate -n orchard -o jsonpath='{.spec.clusterIP}' > gate.txt
 `,
   'wrong/pod-address.yaml': `description: You wrote the IP address of a Pod instead of the cluster IP.
+breaks: [2]
 replace:
   - from: get service gate -n orchard -o jsonpath='{.spec.clusterIP}'
     to: get pods -n orchard -l app=press -o jsonpath='{.items[0].status.podIP}'

@@ -28,6 +28,8 @@ export interface SavedResult {
   slips?: readonly SavedSlip[];
   /** In a test or an exam, the skills whose own checks failed. Without it, as before 1.4, a loss counts against all. */
   lostSkills?: readonly string[];
+  /** The other skills whose checks earned nothing, because they waited for another item. The result does not mark them. */
+  untestedSkills?: readonly string[];
 }
 
 /** One attempt at a lab that was checked or got help, or one test. Times are wall-clock times, not simulated ones. */

@@ -1,7 +1,7 @@
 // Classifies the mistakes in a lab or exam task into categories shared by all labs, so that recurring mistakes can be
 // identified.
 
-import { type CheckResult, checkStatusOf } from '../labs/score.ts';
+import { type CheckResult, isCrossed } from '../labs/score.ts';
 import {
   isSlipKind,
   mergeSlips,
@@ -23,12 +23,10 @@ const isWrongAction = (fault: string): boolean => !fault.startsWith('check/') &&
  */
 export function classifyMistakes(results: readonly CheckResult[]): MistakeCategory[] {
   const anyPassed = results.some(({ passed }) => passed);
-  const faults = results
-    .filter((result) => checkStatusOf(result) === 'failed')
-    .flatMap(({ kind, findings }): MistakeCategory[] => {
-      const slips = findings.flatMap(({ slip }) => (slip && (anyPassed || isWrongAction(slip)) ? [slip] : []));
-      return slips.length > 0 || findings.length === 0 ? slips : [`check/${kind}`];
-    });
+  const faults = results.filter(isCrossed).flatMap(({ kind, findings }): MistakeCategory[] => {
+    const slips = findings.flatMap(({ slip }) => (slip && (anyPassed || isWrongAction(slip)) ? [slip] : []));
+    return slips.length > 0 || findings.length === 0 ? slips : [`check/${kind}`];
+  });
   return [...new Set(faults)];
 }
 

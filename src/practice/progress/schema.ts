@@ -41,7 +41,7 @@ const result = shape(
     passed: bool,
     findings: each(finding),
   },
-  { items: each(count) },
+  { items: each(count), after: each(count) },
 );
 const about = {
   lab: text,
@@ -69,6 +69,7 @@ const slips = each(
 const resultFields = {
   slips,
   lostSkills: each(line),
+  untestedSkills: each(line),
   shape: text,
   outline,
   legacy: shape({ score: { ...nonNegativeNumber, maximum: 1 }, at: count, points, time: count }),

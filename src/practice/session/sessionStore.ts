@@ -30,10 +30,7 @@ export interface SessionStore {
   labs(): readonly Lab[];
   /** Returns the lab with this ID, even if it is reserved, without loading the others. */
   findLab(id: string): Lab | undefined;
-  /**
-   * Returns the lab with this ID. If this version no longer includes it, returns the copy saved when the lab was
-   * opened.
-   */
+  /** Returns the copy that was saved when the lab was opened, so that an update does not change its rules. */
   labInUse(id: string): Lab | undefined;
   /** Replaces the set of labs that are in use. */
   saveLabs(labs: readonly Lab[]): void;

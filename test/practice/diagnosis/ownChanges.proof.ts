@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { readIncidentCatalog } from '#app/content/labs.ts';
 import { forkCluster, splitScript } from '#practice/diagnosis/scripts.ts';
 import { countPoints, listFailures } from '#practice/diagnosis/trial.ts';
-import { computePoints } from '#practice/labs/grade.ts';
+import { scoreFindings } from '#practice/labs/grade.ts';
 import { runScript } from '#practice/terminal/scripts/userScript.ts';
 import { expectMasked } from '../../masks.ts';
 import { createIncident, createIncidentWith, getFault, grade, prepareIncident } from '../labs/incidents/proof.ts';
@@ -92,6 +92,6 @@ it('counts the points for a repaired symptom whose check still fails', () => {
   runScript(cluster, lab.incident.faults.find(({ id }) => id === 'job-deadline')!.repair);
   const failures = listFailures(task, cluster);
   const { points } = grade(lab, cluster);
-  expect(points).toBeGreaterThan(computePoints(lab, failures));
+  expect(points).toBeGreaterThan(scoreFindings(lab, failures).points);
   expect(countPoints(task, cluster.state, failures)).toBe(points);
 });

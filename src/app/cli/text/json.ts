@@ -46,6 +46,7 @@ export function scoreFields(score: ExplainedScore, open: OpenLab, after = open):
       id,
       title,
       items: result.items ?? [],
+      after: result.after ?? [],
       status: checkStatusOf(result),
       passed,
       points,

@@ -4,7 +4,7 @@ import { renderMark } from './glyphs.ts';
 import { renderMarkdown } from './markdown.ts';
 import { hangIndent, type TextStyle } from './textStyle.ts';
 import type { Theme } from './theme.ts';
-import { alignLeftRight, stripStyles, truncateToWidth } from './width.ts';
+import { alignLeftRight, stripStyles, truncateToWidth, widthOf } from './width.ts';
 
 const renderItemMark = ({ status }: ItemResult, theme: Theme): string =>
   renderMark(status === 'not scored' ? 'none' : status, theme);
@@ -22,6 +22,12 @@ export function formatItemPoints({ results }: ItemResult, total: number): string
   return results.length > 0 ? `${sum('points')}/${sum('weight')}` : '';
 }
 
+/** Such as "after item 2". Empty unless the item waits for others. */
+export const formatItemWait = (
+  { after }: Pick<ItemResult, 'after'>,
+  { translations }: Pick<TextStyle, 'translations'>,
+): string => (after ? translations.format('check.afterItems', { count: after.length, items: after.join(', ') }) : '');
+
 const pointsWidth = 10;
 
 /** A failed item is shown whole, and any other on one line. Without `total`, the row has no points. */
@@ -29,11 +35,12 @@ export function renderItemRow(row: ItemResult, style: TextStyle, total?: number)
   const { item, status } = row;
   const { theme, width } = style;
   const lead = `${renderItemMark(row, theme)} ${item && !item.isWholeTask ? `${item.number}. ` : ''}`;
-  const textWidth = width - stripStyles(lead).length - (total === undefined ? 0 : pointsWidth);
+  const wait = row.after ? ` (${formatItemWait(row, style)})` : '';
+  const textWidth = width - stripStyles(lead).length - widthOf(wait) - (total === undefined ? 0 : pointsWidth);
   const text = item?.text ?? formatItemText(row, style);
   const lines = renderMarkdown(text, textWidth, { ...theme, hasBoldNames: true }).filter((line) => line !== '');
   const shown = status === 'failed' || lines.length < 2 ? lines : [truncateToWidth(`${lines[0]}…`, textWidth + 1)];
-  const [first = '', ...rest] = hangIndent(lead, shown);
+  const [first = '', ...rest] = hangIndent(lead, wait ? [`${shown[0]}${theme.quiet(wait)}`] : shown);
   const points = total === undefined ? '' : formatItemPoints(row, total);
   return [points ? alignLeftRight(first, points, width) : first, ...rest];
 }

@@ -42,6 +42,8 @@ export interface CheckSpec {
   weight: number;
   /** The numbers of the task's items that the check grades. A constraint has none, which is the default if it protects. */
   items?: readonly number[];
+  /** The items that must be done before the check can pass. While one of them fails, its failure crosses nothing. */
+  after?: readonly number[];
   /** Those of the task's skills that the check tests. Read them with `skillsOfCheck`, which has the defaults. */
   skills?: readonly string[];
   /** The title and the fields of an `object` or `converge` check for real clusters. The simulator ignores it. */

@@ -2,7 +2,7 @@
 import type { CheckSpec } from '../checks/kind.ts';
 import { hasItems, protects } from '../grade.ts';
 import type { Lab } from '../lab.ts';
-import type { LabScore } from '../score.ts';
+import { type CheckResult, isCrossed, type LabScore } from '../score.ts';
 import type { SchemaValuePath, SchemaViolation } from '../validate.ts';
 import { listTaskItems } from './text.ts';
 
@@ -15,12 +15,19 @@ export const skillsOfCheck = ({ skills = [] }: Pick<Lab, 'skills'>, check: Check
 /** Reports the links to items and skills that the task does not have. */
 export function validateItems({ task, checks, skills = [], ungradedItems }: LinkedTask): SchemaViolation[] {
   const { length } = listTaskItems(task);
+  const graded = checks.flatMap(({ items = [] }) => items);
   const validateNumbers = (numbers: readonly number[] = [], path: SchemaValuePath): SchemaViolation[] =>
     numbers.flatMap((n, i) => (n > length ? { path: [...path, i], message: `the task has no item ${n}` } : []));
   return [
     ...validateNumbers(ungradedItems, ['ungradedItems']),
     ...checks.flatMap((check, i) => [
       ...validateNumbers(check.items, ['checks', i, 'items']),
+      ...validateNumbers(check.after, ['checks', i, 'after']),
+      ...(check.after ?? []).flatMap((n, at) =>
+        n > length || (graded.includes(n) && !check.items?.includes(n))
+          ? []
+          : { path: ['checks', i, 'after', at], message: 'must be another item that has a check' },
+      ),
       ...(check.skills ?? []).flatMap((id, at) =>
         skills.includes(id) ? [] : { path: ['checks', i, 'skills', at], message: `the lab has no skill "${id}"` },
       ),
@@ -42,11 +49,20 @@ export function findUnlinkedItems({ task, checks, ungradedItems = [] }: LinkedTa
   ];
 }
 
-/** The field of a saved result that says which skills have lost its points. Empty if that is unknown. */
-export function describeLostSkills(lab: Lab, { passed, results }: LabScore): { lostSkills?: string[] } {
-  if (passed || !lab.skills || !hasItems(lab.checks)) return {};
-  const failed = lab.checks.filter((check) => !results.some((result) => result.id === check.id && result.passed));
-  return {
-    lostSkills: lab.skills.filter((skill) => failed.some((check) => skillsOfCheck(lab, check).includes(skill))),
+/** The fields of a saved result that say which skills have lost its points. Empty if that is unknown. */
+export function describeLostSkills(
+  lab: Lab,
+  { passed, results }: LabScore,
+): { lostSkills?: string[]; untestedSkills?: string[] } {
+  const { skills, checks } = lab;
+  if (passed || !skills || !hasItems(checks)) return {};
+
+  const listSkillsWithout = (isCleared: (result: CheckResult) => boolean): string[] => {
+    const others = checks.filter(({ id }) => !results.some((result) => result.id === id && isCleared(result)));
+    return skills.filter((skill) => others.some((check) => skillsOfCheck(lab, check).includes(skill)));
   };
+  const lostSkills = listSkillsWithout((result) => !isCrossed(result));
+  const untestedSkills = listSkillsWithout((result) => result.passed).filter((skill) => !lostSkills.includes(skill));
+
+  return { lostSkills, ...(untestedSkills.length > 0 && { untestedSkills }) };
 }

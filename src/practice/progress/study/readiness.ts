@@ -4,7 +4,7 @@ import { domains, domainWeights, type ExamDomain } from '../../labs/index.ts';
 import { examDomains } from '../../labs/lab.ts';
 import { isTimed, type ScoreRange, type SkillEvidence } from './estimate.ts';
 import { findLabForSkill } from './labPicker.ts';
-import { countsAgainst } from './losses.ts';
+import { countsAgainst, isUntested } from './losses.ts';
 import type { StudyModel } from './model.ts';
 import { type SkillStanding, sumOf } from './practiceLevel.ts';
 import {
@@ -144,7 +144,11 @@ export function computeReadiness(model: StudyModel): Readiness {
   const judged = judgeEstimate(model);
   const skills = [...model.skills.values()];
   const latest = new Map(
-    results.flatMap((one) => one.skills.map((id) => [id, countsAgainst(one, id) ? one.examScore : 1] as const)),
+    results.flatMap((one) =>
+      one.skills
+        .filter((id) => !isUntested(one, id))
+        .map((id) => [id, countsAgainst(one, id) ? one.examScore : 1] as const),
+    ),
   );
   const hasLostPoints = ({ id }: SkillStanding): boolean => (latest.get(id) ?? 1) < 1;
   const [weakest] = skills.filter(hasLostPoints).sort((a, b) => estimate.strengthOf(a.id) - estimate.strengthOf(b.id));

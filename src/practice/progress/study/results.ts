@@ -27,7 +27,7 @@ export interface PracticeResult {
   /** The user had done this exercise before. */
   isRepeat?: boolean;
   /** The skills whose own checks failed, and the slips if they explain all lost points. Undefined if that is unknown. */
-  loss?: { skills: readonly string[]; slips: readonly SlipKind[] };
+  loss?: { skills: readonly string[]; untested?: readonly string[]; slips: readonly SlipKind[] };
 }
 
 export const weights = { exam: 2, practiceExam: 1.5, lab: 1, drill: 0.1, tutorial: 0.1 };
