@@ -180,6 +180,11 @@ export function retryUntilPassing(
   return findings;
 }
 
+export const ifExistsField: JsonSchema = {
+  type: 'boolean',
+  description: 'True if the check passes while its object or file does not exist, as for a constraint on a new one',
+};
+
 export const keptField: JsonSchema = {
   type: 'boolean',
   description: 'True if the check already passes at the start; it is then scored only once another check passes',

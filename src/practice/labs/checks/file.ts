@@ -8,7 +8,7 @@ import { type HostState, listDirectory, readFile as readOn } from '#linux/host/i
 import { toCel } from '../cel.ts';
 import { validateAnswerPath } from '../homePaths.ts';
 import { findLabHost, type LabCluster, listLabHosts, resolveLabHostname } from '../labCluster.ts';
-import { keptField } from './client.ts';
+import { ifExistsField, keptField } from './client.ts';
 import { type CheckCondition, conditionsField, evaluateConditions, expressionsOf } from './condition.ts';
 import { shortenText } from './differences.ts';
 import type { CheckKind, CheckSpec, Finding } from './kind.ts';
@@ -23,6 +23,7 @@ export interface FileSpec extends CheckSpec {
   with?: Record<string, CheckTarget>;
   conditions: CheckCondition[];
   kept?: boolean;
+  ifExists?: boolean;
 }
 
 export const normalizeLines = (text: string): string[] =>
@@ -161,6 +162,7 @@ export const file: CheckKind<FileSpec> = {
     with: withField,
     conditions: conditionsField,
     kept: keptField,
+    ifExists: ifExistsField,
   },
   required: ['path', 'conditions'],
   expressions: ({ conditions }) => expressionsOf(conditions),
@@ -170,9 +172,9 @@ export const file: CheckKind<FileSpec> = {
       : validateAnswerPath(spec.path),
   variables: ({ as }) => (as === 'kustomization' ? ['value', 'built'] : ['value']),
   anywhere: isInWorkingDirectory,
-  run({ path, host, as = 'text', nameKind, conditions, with: others }, { world, readFile }) {
+  run({ path, host, as = 'text', nameKind, conditions, with: others, ifExists }, { world, readFile }) {
     const text = readFile(path, host);
-    if (!text?.trim()) return [reportUnwrittenFile(text, path, world, host)];
+    if (!text?.trim()) return ifExists ? [] : [reportUnwrittenFile(text, path, world, host)];
     const expected = describeFile(path, host && resolveLabHostname(world, host));
     const extra = nameKind === undefined ? undefined : findLineWithExtras(text, nameKind);
     if (extra !== undefined) return [{ expected: `only names in ${expected}`, found: `the line "${extra}"` }];

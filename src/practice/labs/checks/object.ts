@@ -1,7 +1,7 @@
 // The `object` check: conditions on one object, or on a list of objects.
 import { toCelVariables } from '../cel.ts';
 import type { LabCluster } from '../labCluster.ts';
-import { keptField } from './client.ts';
+import { ifExistsField, keptField } from './client.ts';
 import { type CheckCondition, conditionsField, evaluateConditions, expressionsOf } from './condition.ts';
 import type { CheckKind, CheckSpec, Finding } from './kind.ts';
 import {
@@ -19,6 +19,7 @@ export interface ObjectCheckSpec extends CheckSpec, CheckTarget {
   with?: Record<string, CheckTarget>;
   conditions: CheckCondition[];
   kept?: boolean;
+  ifExists?: boolean;
 }
 
 export const isObjectCheck = (spec: CheckSpec): spec is ObjectCheckSpec => spec.kind === 'object';
@@ -32,7 +33,9 @@ export function readObjectVariables(spec: ObjectCheckSpec, world: LabCluster): R
 
 function evaluateObjectCheck(spec: ObjectCheckSpec, world: LabCluster): Finding[] {
   const variables = readObjectVariables(spec, world);
-  return variables ? evaluateConditions(spec.conditions, variables) : [missingObjectFinding(world.client, spec)];
+  if (variables) return evaluateConditions(spec.conditions, variables);
+
+  return spec.ifExists ? [] : [missingObjectFinding(world.client, spec)];
 }
 
 export const objectFields = {
@@ -47,7 +50,7 @@ export const object: CheckKind<ObjectCheckSpec> = {
   kind: 'object',
   description: 'One object (by name) or several (by selector) that must meet the conditions',
   protects: ({ kept }) => kept === true,
-  fields: objectFields,
+  fields: { ...objectFields, ifExists: ifExistsField },
   required: ['resource', 'conditions'],
   expressions: ({ conditions }) => expressionsOf(conditions),
   variables: (spec) => [targetVariableName(spec)],

@@ -25,6 +25,7 @@ export const predicates: Readonly<Record<string, (...args: never[]) => unknown>>
   'conditions(dyn): list': objects.listConditions,
   'hasCondition(dyn, string): bool': objects.hasCondition,
   'describeCondition(dyn, string): string': objects.describeCondition,
+  'describeKeys(dyn): string': objects.describeKeys,
   'ownedBy(dyn, string): bool': objects.isOwnedBy,
   'ownedBy(dyn, string, string): bool': objects.isOwnedBy,
 

@@ -25,5 +25,12 @@ export function describeCondition(holder: ConditionHolder, type: string): string
   return `${type}=${condition.status}${condition.reason ? ` (${condition.reason})` : ''}`;
 }
 
+/** The keys of a ConfigMap or a Secret, for a finding about one that it lacks. */
+export function describeKeys({ data = {} }: { data?: object }): string {
+  const keys = Object.keys(data);
+
+  return keys.length === 0 ? 'no keys' : `only the key${keys.length > 1 ? 's' : ''} ${keys.join(', ')}`;
+}
+
 export const isOwnedBy = ({ metadata }: KubeObject, kind: string, name?: string): boolean =>
   (metadata.ownerReferences ?? []).some((owner) => owner.kind === kind && owner.name === (name ?? owner.name));
