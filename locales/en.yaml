@@ -705,6 +705,10 @@ check:
     one: '{count} check has never passed. `cka-lab check` shows the symptoms.'
     other: '{count} checks have never passed. `cka-lab check` shows the symptoms.'
   sameAsAbove: 'It fails for the same reason as a check above.'
+  sameReason:
+    one: '{count} more fails for the same reason'
+    other: '{count} more fail for the same reason'
+  item: 'Item {number}'
   deferredTitle: '{title} (scored once another check passes)'
   total: '{points} of 100 points'
   step:
@@ -840,6 +844,7 @@ review:
     failed: 'Command {number}, exit status {status}: {line}'
     shorter: 'Command {command}: {line} (drill {drill})'
   section:
+    items: 'Task'
     checks: 'Checks'
     requests: 'Checks and help that you requested'
     faults: 'Faults'

@@ -655,6 +655,9 @@ check:
   concealedInReview:
     other: '검사 {count}개는 아직 통과한 적이 없습니다. 증상은 `cka-lab check`로 확인하세요.'
   sameAsAbove: '위의 검사와 같은 이유로 실패합니다.'
+  sameReason:
+    other: '같은 이유로 {count}개 더 실패'
+  item: '{number}번 항목'
   deferredTitle: '{title} (다른 항목을 통과하면 반영)'
   total: '100점 중 {points}점'
   step:
@@ -779,6 +782,7 @@ review:
     failed: '명령 {number}, 종료 상태 {status}: {line}'
     shorter: '명령 {command}: {line} (드릴 {drill})'
   section:
+    items: '문제'
     checks: '검사'
     requests: '요청한 채점과 도움'
     faults: '장애'

@@ -1,5 +1,7 @@
 // The review of an attempt. Times are milliseconds on the attempt's own clock, and commands are numbered from 1.
+
 import type { Diagnosis } from '../diagnosis/types.ts';
+import type { ItemResult } from '../labs/items/results.ts';
 import type { SlipKind } from '../labs/slips.ts';
 import type { SideEffect } from '../sideEffects/types.ts';
 import type { AttemptHeader, FaultChain } from './record.ts';
@@ -37,6 +39,8 @@ export interface ReviewedCheck {
   command: number | null;
   findings: readonly { expected: string; found: string }[];
 }
+
+export type ReviewedItem = ItemResult & Pick<ReviewedCheck, 'outcome' | 'command'>;
 
 export interface Slip {
   /** Reviews have always called the kind `machine` `host`. */
@@ -86,6 +90,8 @@ export interface AttemptReview extends AttemptHeader, LabAlternatives {
   points: number | null;
   commands: readonly ReviewedCommand[];
   checks: readonly ReviewedCheck[];
+  /** Undefined if the checks are not linked to items, or if the last state is not graded. */
+  items?: readonly ReviewedItem[] | undefined;
   /** Set while the checks that have never passed could reveal the fault of the open lab. */
   isSecret?: true;
   /** The checks and the help that the user requested, each after `command`, which is 0 before the first one. */

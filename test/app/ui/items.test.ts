@@ -2,6 +2,7 @@
 import { expect, it } from 'vitest';
 import { loadTranslations } from '#app/content/translations.ts';
 import { renderItems } from '#app/ui/screens/lab/help.ts';
+import { renderBriefScore } from '#app/ui/screens/pager/failures.ts';
 import { joinParts } from '#app/ui/screens/work/fit.ts';
 import { renderTaskLines } from '#app/ui/screens/work/help.ts';
 import { createTheme } from '#app/ui/text/theme.ts';
@@ -29,4 +30,28 @@ it.each([
   expect(
     stripStyles(joinParts(renderItems(rows, { ...options, isDiagnosed: false }, style)).join('\n')),
   ).toMatchSnapshot();
+});
+
+const stopped = { expected: 'a working API server', found: 'the API server is not reachable' };
+const failures = results.map((result) => ({ ...result, passed: false, findings: [stopped], why: 'It matters.' }));
+
+it('prints one line for each item, and the findings of the first crossed one', () => {
+  const waiting = failures.map((result, i) => (i === 0 ? { ...result, after: [2] } : result));
+
+  expect(renderBriefScore({ results: waiting }, task, style).map(stripStyles)).toEqual([
+    '· 1. Create a Gateway named web that has one… (after item 2)',
+    '× 2. Delete the Ingress.',
+    '     Expected  a working API server',
+    '     Found     the API server is not reachable',
+    '× Constraints',
+  ]);
+});
+
+it('prints one line for the checks that fail for the same reason', () => {
+  expect(renderBriefScore({ results: failures }, undefined, style).map(stripStyles)).toEqual([
+    '× The title',
+    '  Expected  a working API server',
+    '  Found     the API server is not reachable',
+    '× 2 more fail for the same reason',
+  ]);
 });

@@ -23,7 +23,12 @@ import type { AddCommand } from './types.ts';
 
 interface CheckOptions extends ClusterSelection {
   json?: boolean;
+  verbose?: boolean;
 }
+
+export const verboseDescription = 'print every check with its points, as when the output is redirected';
+
+export const isBriefOutput = ({ verbose }: CheckOptions): boolean => !verbose && isStdoutTerminal();
 
 /** Takes longer than the verdict, which is already saved. The user can therefore interrupt it. */
 function explainScore({ reviews }: Session, score: LabScore): ExplainedScore {
@@ -41,12 +46,15 @@ function explainScore({ reviews }: Session, score: LabScore): ExplainedScore {
 export function printScore(
   session: Session,
   verdict: LabScore,
-  { json }: CheckOptions,
+  options: CheckOptions,
   open = session.opened(),
   describe = describeCheckResult,
 ): void {
   const style = detectOutputStyle();
-  if (!json) writeOut(formatLabScore(verdict, open, style));
+  const { json } = options;
+  const isBrief = isBriefOutput(options);
+  if (!json) writeOut(formatLabScore(verdict, open, style, isBrief));
+
   const score = explainScore(session, verdict);
   process.exitCode = score.passed ? 0 : 1;
   if (json) {
@@ -54,9 +62,9 @@ export function printScore(
     return;
   }
   const note = describe(session, open, isSolvingScore(score));
-  const paragraphs = [formatRemarks(score, style), note && `${formatUserMessage(note, style.width)}\n`];
+  const paragraphs = [formatRemarks(score, style, isBrief), note && `${formatUserMessage(note, style.width)}\n`];
   writeOut(paragraphs.filter(Boolean).join('\n'));
-  if (!score.passed && !score.concealed) writeOut(formatRelatedPages(session.pages.for(open.lab), style));
+  if (!isBrief && !score.passed && !score.concealed) writeOut(formatRelatedPages(session.pages.for(open.lab), style));
 }
 
 function checkStep(session: Session, { json }: CheckOptions): void {
@@ -85,6 +93,7 @@ export const check: AddCommand = (program) => {
     .description('grade the current lab or step (exits with 0 only if all checks pass)')
     .option('--kubeconfig <file>', 'grade the lab on the real cluster in this kubeconfig')
     .option('--context <name>', 'context to use from the kubeconfig')
+    .option('--verbose', verboseDescription)
     .option('--json', 'print the result as JSON')
     .action((options: CheckOptions) => {
       if (options.kubeconfig !== undefined || isRealLabActive()) return checkOnRealCluster(options);

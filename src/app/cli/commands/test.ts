@@ -9,7 +9,7 @@ import { finalCheckJson, formatFinalCheck } from '../text/finalCheckText.ts';
 import { describeStrayFiles } from '../text/localPaths.ts';
 import { detectOutputStyle } from '../text/outputStyle.ts';
 import { describeTestResult } from '../text/resultText.ts';
-import { printScore } from './check.ts';
+import { isBriefOutput, printScore, verboseDescription } from './check.ts';
 import { confirmDiscard, parseSeed, printStartedLab } from './start.ts';
 import type { AddCommand } from './types.ts';
 import { createYesOption } from './yesOption.ts';
@@ -57,9 +57,10 @@ export const submit: AddCommand = (program) => {
   program
     .command('submit')
     .description('grade the current test (exits with 0 only if all checks pass)')
+    .option('--verbose', verboseDescription)
     .option('--json', 'print the result as JSON')
     .addOption(createYesOption())
-    .action((options: { json?: boolean }) => {
+    .action((options: { json?: boolean; verbose?: boolean }) => {
       const session = openSession();
       const current = session.current();
       if (current?.mode === 'test' && !confirmStrayFiles(current, options.json)) {
@@ -69,7 +70,9 @@ export const submit: AddCommand = (program) => {
       if (current?.isFinalCheck) {
         const report = session.finalChecks.submit();
         process.exitCode = report.score.passed ? 0 : 1;
-        return writeOut(options.json ? finalCheckJson(report) : formatFinalCheck(report, detectOutputStyle()));
+        return writeOut(
+          options.json ? finalCheckJson(report) : formatFinalCheck(report, detectOutputStyle(), isBriefOutput(options)),
+        );
       }
       const { open, ...score } = session.submit();
       printScore(session, score, options, open, describeTestResult);

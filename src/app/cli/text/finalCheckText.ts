@@ -12,7 +12,7 @@ import { scoreFields, toJson } from './json.ts';
 import { inEnglish, type OutputStyle } from './outputStyle.ts';
 import { formatLabScore } from './scoreText.ts';
 
-export function formatFinalCheck(report: FinalCheckReport, output: OutputStyle): string {
+export function formatFinalCheck(report: FinalCheckReport, output: OutputStyle, isBrief = false): string {
   const { score, open, recent } = report;
   const style = inEnglish(output);
   const { theme, translations, width } = style;
@@ -20,7 +20,7 @@ export function formatFinalCheck(report: FinalCheckReport, output: OutputStyle):
   const tally = recent.of > 1 ? ` (${translations.format('finalCheck.recent', recent)})` : '';
   const help = score.passed ? '' : 'The task continues as a lab, so you can now run `cka-lab hint`. ';
   return [
-    formatLabScore(score, open, output),
+    formatLabScore(score, open, output, isBrief),
     `${renderMark(score.passed ? 'passed' : 'failed', theme)} ${verdict}${tally}`,
     ...renderPlantedMistake(report, style),
     '',

@@ -15,11 +15,16 @@ import type { OutputStyle } from './outputStyle.ts';
 export const withShellPaths = (text: string, lab: Lab): string =>
   detectLabShell() === 'simulated' ? text : withLocalPaths(text, lab);
 
-export const withLocalFindings = (result: CheckResult, lab: Lab): CheckResult => ({
-  ...result,
-  title: withShellPaths(result.title, lab),
-  findings: result.findings.map((finding) => ({ ...finding, expected: withShellPaths(finding.expected, lab) })),
-});
+export function withLocalFindings(result: CheckResult, lab: Lab): CheckResult {
+  const { title, findings, symptom } = result;
+
+  return {
+    ...result,
+    title: withShellPaths(title, lab),
+    findings: findings.map((finding) => ({ ...finding, expected: withShellPaths(finding.expected, lab) })),
+    ...(symptom && { symptom: { ...symptom, expected: withShellPaths(symptom.expected, lab) } }),
+  };
+}
 
 const isCurrentDirectory = (directory: string): boolean =>
   ignoreErrors(() => realpathSync(directory) === realpathSync('.')) === true;

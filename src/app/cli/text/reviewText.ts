@@ -61,7 +61,17 @@ export const reportJson = (report: ExamReport): string =>
     })),
   });
 
-export const reviewJson = ({ id, lab, title, startedAt, exam, retryOf, diagnosis, ...rest }: AttemptReview): string =>
+export const reviewJson = ({
+  id,
+  lab,
+  title,
+  startedAt,
+  exam,
+  retryOf,
+  diagnosis,
+  items: _,
+  ...rest
+}: AttemptReview): string =>
   toPrintableJson({
     id,
     lab,

@@ -1,15 +1,16 @@
-// The output of `cka-lab check`: each check with its points and status, then the total.
+// The output of `cka-lab check`: the items or all checks, then the total.
 
 import { joinLines } from '#lib/strings.ts';
-import { isSolvingScore, type LabScore, maxPointsOf } from '#practice/labs/index.ts';
+import { isCrossed, isSolvingScore, type LabScore, maxPointsOf } from '#practice/labs/index.ts';
 import type { OpenLab } from '#practice/session/index.ts';
+import { listShownResults } from '../../ui/screens/pager/checks.ts';
+import { renderBriefScore, renderCompleteScore, renderKnownCause } from '../../ui/screens/pager/failures.ts';
 import { renderCheckDiagnosis } from '../../ui/text/diagnosis.ts';
 import { formatClockDuration } from '../../ui/text/duration.ts';
 import { renderSideEffects } from '../../ui/text/sideEffects.ts';
 import { wrapText } from '../../ui/text/textStyle.ts';
-import { renderCheckLines } from './checkLines.ts';
 import type { ExplainedScore } from './json.ts';
-import { describeWorkDirectory } from './localPaths.ts';
+import { describeWorkDirectory, withLocalFindings, withShellPaths } from './localPaths.ts';
 import { inEnglish, type OutputStyle } from './outputStyle.ts';
 import { formatUngradedChecks } from './realClusterText.ts';
 
@@ -17,9 +18,14 @@ export function formatLabScore(
   score: LabScore,
   { lab, timeUsed, directory }: OpenLab,
   { theme, width }: OutputStyle,
+  isBrief = false,
 ): string {
   const style = inEnglish({ theme, width });
-  const checks = renderCheckLines(score, lab, style);
+  const local = { ...score, results: score.results.map((result) => withLocalFindings(result, lab)) };
+  // A tick would claim too much if a real cluster has graded only some of the checks.
+  const task = score.left ? undefined : withShellPaths(lab.task, lab);
+  const checks = (isBrief ? renderBriefScore : renderCompleteScore)(local, task, style);
+
   const total = `${score.points} of ${maxPointsOf(score)} points${score.passed && score.left ? ': passed, but not fully graded' : ''}`;
   const verdict = isSolvingScore(score) ? theme.success(`${total}: solved`) : theme.warning(total);
   return [
@@ -34,8 +40,12 @@ export function formatLabScore(
 }
 
 /** The diagnosis or the side effects, which follow the score after an empty line. */
-export function formatRemarks(score: ExplainedScore, output: OutputStyle): string {
+export function formatRemarks(score: ExplainedScore, output: OutputStyle, isBrief = false): string {
   const style = inEnglish(output);
-  const lines = [...renderCheckDiagnosis(score, style), ...renderSideEffects(score.sideEffects, style)];
+  // The complete form has each cause under its check.
+  const unexplained = isBrief && !score.diagnosis ? score.results.filter(isCrossed) : [];
+  const cause = renderKnownCause(listShownResults({ ...score, results: unexplained }, style.translations), style);
+
+  const lines = [...cause, ...renderCheckDiagnosis(score, style), ...renderSideEffects(score.sideEffects, style)];
   return lines.length > 0 ? joinLines(['', ...lines]) : '';
 }

@@ -45,6 +45,26 @@ export function renderItemRow(row: ItemResult, style: TextStyle, total?: number)
   return [points ? alignLeftRight(first, points, width) : first, ...rest];
 }
 
+/** An item on one line, whatever its mark. `note` follows it in parentheses. */
+export function renderItemLine(row: ItemResult, style: TextStyle, note = formatItemWait(row, style)): string {
+  const { theme, width } = style;
+  const suffix = note && theme.quiet(` (${note})`);
+  const markdown = formatItemText(row, style);
+  const [text = ''] = renderMarkdown(markdown, 2 * markdown.length + width, { ...theme, hasBoldNames: true });
+
+  return `${renderItemMark(row, theme)} ${truncateToWidth(text, width - 2 - widthOf(suffix))}${suffix}`;
+}
+
+/** Only the mark and the number, for a place where the task is displayed too. */
+export function renderItemNumber(row: ItemResult, style: TextStyle): string {
+  const { item, after } = row;
+  const { theme, translations } = style;
+  const key = item ? (item.isWholeTask ? 'work.notes.task' : 'check.item') : 'check.constraints';
+  const wait = after ? theme.quiet(` (${formatItemWait(row, style)})`) : '';
+
+  return `${renderItemMark(row, theme)} ${translations.format(key, { number: item?.number ?? 0 })}${wait}`;
+}
+
 export interface ItemMarks {
   rows: readonly ItemResult[];
   /** The user has changed something since the check, so the marks may no longer be true. */

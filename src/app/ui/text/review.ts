@@ -9,9 +9,12 @@ import {
   type ReviewedCommand,
 } from '#practice/session/review/index.ts';
 import { formatSentence } from '#practice/why/format.ts';
+import { renderLabeled } from '../screens/pager/checks.ts';
+import { listItemFailures, renderFindings } from '../screens/pager/failures.ts';
 import { renderCodeLines } from './code.ts';
 import { renderDiagnosis, renderRepair } from './diagnosis.ts';
 import { formatClockDuration } from './duration.ts';
+import { renderItemLine } from './items.ts';
 import { renderMarkdown } from './markdown.ts';
 import { formatSlipText } from './slips.ts';
 import { hangIndent, renderSection, type TextStyle, wrapText } from './textStyle.ts';
@@ -195,26 +198,56 @@ export function renderCommandDetails(review: AttemptReview, command: ReviewedCom
   ];
 }
 
-function renderCheck({ title, outcome, command, findings }: ReviewedCheck, style: TextStyle): string[] {
-  const { width, theme, translations } = style;
+function describeOutcome(
+  { outcome, command }: Pick<ReviewedCheck, 'outcome' | 'command'>,
+  { translations }: TextStyle,
+): string {
   const name = outcome === 'never reached' ? 'neverReached' : outcome;
   const key = `review.outcome.${name === 'passed' && command !== null ? 'passedWith' : name}`;
+
+  return translations.format(key, { command: String(command) });
+}
+
+function renderCheck(check: ReviewedCheck, style: TextStyle): string[] {
+  const { title, outcome, findings } = check;
+  const { width, theme, translations } = style;
   const holds = outcome === 'passed' || outcome === 'intact';
   const mark = outcome === 'unknown' ? '?' : holds ? theme.success('✓') : theme.failure('×');
   return [
-    ...renderNote(mark, `${title}: ${translations.format(key, { command: String(command) })}`, width),
+    ...renderNote(mark, `${title}: ${describeOutcome(check, style)}`, width),
     ...findings
       .slice(0, 1)
       .flatMap((finding) => renderNote(' ', translations.format('review.finding', finding), width)),
   ];
 }
 
-function renderChecks({ checks, isSecret }: AttemptReview, style: TextStyle): string[] {
+/** Only the checks in `shown` have their findings displayed. */
+function renderItems(
+  items: NonNullable<AttemptReview['items']>,
+  shown: readonly ReviewedCheck[],
+  style: TextStyle,
+): string[] {
+  const rows = items.map((row) => ({
+    ...row,
+    results: row.results.filter(({ id }) => shown.some((check) => check.id === id)),
+  }));
+  const failures = listItemFailures(rows, {}, style);
+
+  return rows.flatMap((row) => [
+    renderItemLine(row, style, row.after ? undefined : describeOutcome(row, style)),
+    ...(failures.get(row) ?? []).flatMap((result) => [
+      ...(renderFindings(result, style, row)[0] ?? []),
+      ...(result.why ? renderLabeled('check.why', result.why, style) : []),
+    ]),
+  ]);
+}
+
+function renderChecks({ items, checks, isSecret }: AttemptReview, style: TextStyle): string[] {
   const shown = checks.filter(({ outcome }) => !isSecret || outcome !== 'never reached');
   const count = checks.length - shown.length;
   const note = style.translations.format('check.concealedInReview', { count });
   return [
-    ...shown.flatMap((check) => renderCheck(check, style)),
+    ...(items ? renderItems(items, shown, style) : shown.flatMap((check) => renderCheck(check, style))),
     ...(count > 0 ? renderNote(style.theme.failure('×'), note, style.width) : []),
   ];
 }
@@ -273,7 +306,7 @@ export function renderSummary(review: AttemptReview, style: TextStyle): string[]
   const list = (texts: readonly string[]): string[] => texts.flatMap((text) => renderNote('•', text, width));
   const failed = review.commands.filter(({ status }) => isFailureStatus(status));
   const sections = {
-    checks: review.grading ? [] : renderChecks(review, style),
+    [review.items ? 'items' : 'checks']: review.grading ? [] : renderChecks(review, style),
     requests: review.requests.flatMap((request) => [
       ...list([
         format(request.command > 0 ? 'request.after' : 'request.first', {

@@ -1,5 +1,7 @@
 // Builds the review of an attempt from its steps and their grades.
+import { scoreFindings } from '../../labs/grade.ts';
 import type { Lab } from '../../labs/index.ts';
+import { groupByItem } from '../../labs/items/results.ts';
 import { timeFaults } from '../../review/evidence.ts';
 import type { StateGrade } from '../../review/record.ts';
 import { findSlips, type GradeSeries } from '../../review/slips.ts';
@@ -42,16 +44,40 @@ function reviewCommand(step: TimelineStep, index: number, grades: GradeSeries, c
   };
 }
 
+/** When all of these checks came to hold, or stopped holding. */
+function findOutcome(
+  checks: readonly { id: string }[],
+  grades: GradeSeries,
+): Pick<ReviewedCheck, 'outcome' | 'command'> {
+  const history = grades.map((grade) => {
+    const verdicts = checks.map(({ id }) => findCheck(grade, id)?.holds);
+    return verdicts.includes(undefined) ? undefined : verdicts.every(Boolean);
+  });
+  const holds = history.at(-1);
+  if (holds === undefined || checks.length === 0) return { outcome: 'unknown', command: null };
+
+  const index = history.findLastIndex((earlier) => earlier !== holds);
+  if (index < 0) return { outcome: holds ? 'intact' : 'never reached', command: null };
+  if (history[index] === undefined) return { outcome: holds ? 'passed' : 'failed', command: null };
+  return { outcome: holds ? 'passed' : 'broken', command: index + 1 };
+}
+
 function reviewCheck({ id, title, weight }: Lab['checks'][number], grades: GradeSeries): ReviewedCheck {
-  const history = grades.map((grade) => findCheck(grade, id)?.holds);
-  const last = findCheck(grades.at(-1), id);
-  const findings = (last?.findings ?? []).map(({ expected, found }) => ({ expected, found }));
-  const about = { id, title, weight, findings };
-  if (!last) return { ...about, outcome: 'unknown', command: null };
-  const index = history.findLastIndex((holds) => holds !== last.holds);
-  if (index < 0) return { ...about, outcome: last.holds ? 'intact' : 'never reached', command: null };
-  if (history[index] === undefined) return { ...about, outcome: last.holds ? 'passed' : 'failed', command: null };
-  return { ...about, outcome: last.holds ? 'passed' : 'broken', command: index + 1 };
+  const findings = (findCheck(grades.at(-1), id)?.findings ?? []).map(({ expected, found }) => ({ expected, found }));
+
+  return { id, title, weight, findings, ...findOutcome([{ id }], grades) };
+}
+
+function reviewItems(lab: Lab, grades: GradeSeries): AttemptReview['items'] {
+  const last = grades.at(-1);
+  if (!last || !lab.checks.every(({ id }) => findCheck(last, id))) return undefined;
+
+  const { results } = scoreFindings(lab, last.checks);
+  return groupByItem(lab.task, results)?.map((row) => {
+    const { item } = row;
+    const shared = results.filter(({ items }) => item && items?.includes(item.number));
+    return { ...row, ...findOutcome(row.results.length > 0 ? row.results : shared, grades) };
+  });
 }
 
 function listNotices({ record }: RecordedAttempt, hasMissingGrades: boolean): string[] {
@@ -85,6 +111,7 @@ export function buildReview(
     points: grades.at(-1)?.points ?? null,
     commands: steps.map((step, i) => reviewCommand(step, i, grades, clock)),
     checks: lab.checks.map((check) => reviewCheck(check, grades)),
+    items: reviewItems(lab, grades),
     requests: events.flatMap((event) => {
       if (event.type !== 'check' && event.type !== 'hint' && event.type !== 'why' && event.type !== 'solution')
         return [];

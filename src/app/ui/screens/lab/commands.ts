@@ -27,7 +27,7 @@ const isCommandName = (name: string): name is CommandName => commandNames.some((
 export const createLabCommandHandler =
   (app: App, commands: LabCommands): LabCommandHandler =>
   (args, isTerminal, shell, columns) => {
-    const [name = 'help', extra] = args;
+    const [name = 'help', ...rest] = args;
     // In Cobra's protocol, directive 4 turns off the completion of files.
     if (name === '__complete')
       return { status: 0, stdout: [...(args.length === 2 ? [...commandNames, 'why'] : []), ':4\n'].join('\n') };
@@ -46,9 +46,12 @@ export const createLabCommandHandler =
     if (name === 'why') return attempt(() => whyCommand(app, args.slice(1), isTerminal, shell, columns));
     if (name === 'help' || args.includes('--help') || args.includes('-h')) return { status: 0, stdout: usage };
     if (!isCommandName(name)) return fail('lab.commands.unknown', usage);
-    if (extra !== undefined) return fail('lab.commands.noArguments');
+
+    // `--verbose` prints what a pipe would get.
+    const isVerbose = (name === 'check' || name === 'submit') && rest[0] === '--verbose';
+    if (rest.length > Number(isVerbose)) return fail('lab.commands.noArguments');
     const command = commands[name];
-    return command ? attempt(() => command(isTerminal)) : fail('test.none');
+    return command ? attempt(() => command(isTerminal && !isVerbose)) : fail('test.none');
   };
 
 /** The commands in the sandbox and the tutorial, where no lab is open. */

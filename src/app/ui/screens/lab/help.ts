@@ -1,34 +1,33 @@
 // The help panels of a lab: the last check, and the hints.
 import { findEvidenceLine } from '#practice/diagnosis/evidence.ts';
 import { type CheckResult, checkStatusOf, type LabScore } from '#practice/labs/index.ts';
-import type { ItemResult } from '#practice/labs/items/results.ts';
+import { groupByItem, type ItemResult } from '#practice/labs/items/results.ts';
 import { type CheckDiagnosis, type Diagnosis, printable, type RevealedHint } from '#practice/session/index.ts';
 import type { StagedResult } from '#practice/session/review/index.ts';
 import type { App } from '../../context.ts';
 import { describeDiagnosis, listCheckNotes, renderRepairStep } from '../../text/diagnosis.ts';
 import { type MarkName, renderMark, renderSegments } from '../../text/glyphs.ts';
 import { splitInlineCode } from '../../text/inlineCode.ts';
-import { renderItemRow } from '../../text/items.ts';
+import { renderItemNumber, renderItemRow } from '../../text/items.ts';
 import { hangIndent, type TextStyle, wrapText } from '../../text/textStyle.ts';
 import { alignLeftRight } from '../../text/width.ts';
 import { wrapSpans } from '../../text/wrap.ts';
-import { listReasons, listShownResults, mergeRepeatedFindings, renderLabeled } from '../pager/checks.ts';
+import { listShownResults, maxFindings, mergeRepeatedFindings } from '../pager/checks.ts';
+import {
+  isRepeatedFailure,
+  listItemFailures,
+  renderFindings,
+  renderKnownCause,
+  renderRepeatedFailures,
+} from '../pager/failures.ts';
 import { type HelpPart, optionalRank } from '../work/fit.ts';
 import { renderProse } from '../work/help.ts';
 import type { HelpContent } from '../work/panes.ts';
 
 const isFailed = (result: CheckResult): boolean => checkStatusOf(result) === 'failed';
 
-export const formatCheckCount = (app: App, results: readonly CheckResult[]): string =>
+export const formatCheckCount = (app: App, results: readonly { passed: boolean }[]): string =>
   app.translate('check.count', { passed: results.filter(({ passed }) => passed).length, count: results.length });
-
-function renderFinding({ findings: [finding], output }: CheckResult, style: TextStyle): string[] {
-  return [
-    ...(finding ? renderLabeled('check.expected', finding.expected, style) : []),
-    ...(finding ? renderLabeled('check.found', finding.found, style) : []),
-    ...(output ? renderLabeled('check.output', output.slice(output.lastIndexOf('\n') + 1), style) : []),
-  ];
-}
 
 interface CheckListOptions {
   /** A diagnosis says more than what a check has expected and found. */
@@ -58,20 +57,22 @@ export function renderChecks(
   const failed = mergeRepeatedFindings(results).filter(isFailed);
   if (failed.length === 0)
     return results.map((result, i) => ({ lines: renderRow('passed', result.title, [result]), rank: i }));
+
+  const listed = failed.filter((result, i) => i === 0 || !isRepeatedFailure(result));
   const others = results.filter((result) => !isFailed(result));
   const mark = others.some((result) => checkStatusOf(result) === 'passed') ? 'passed' : 'none';
   return [
-    ...failed.flatMap((result, i): HelpPart[] => {
-      const reasons = listReasons(result).flatMap(([key, text]) => renderLabeled(key, text, style));
+    ...listed.flatMap((result, i): HelpPart[] => {
       const details = [
-        { lines: renderFinding(result, style), rank: i === 0 ? 0 : optionalRank },
-        { lines: reasons, rank: i === 0 && result.cause ? 1 : optionalRank + 1 },
+        { lines: renderFindings(result, style)[0] ?? [], rank: i === 0 ? 0 : optionalRank },
+        { lines: renderKnownCause([result], style), rank: i === 0 ? 1 : optionalRank + 1 },
       ];
       return [
         { lines: renderRow('failed', result.title, [result]), rank: i === 0 ? 0 : 3 },
         ...(isDiagnosed ? [] : details),
       ];
     }),
+    { lines: renderRepeatedFailures(failed.length - listed.length, style), rank: 3 },
     {
       lines:
         others.length > 0
@@ -93,18 +94,14 @@ export function renderItems(
   style: TextStyle,
 ): HelpPart[] {
   const inner = { ...style, width: style.width - 3 };
-  const first = rows.find(({ results }) => results.some(isFailed));
+  const failures = listItemFailures(rows, { concealed }, style);
+  const [first] = failures.keys();
+
   return rows.flatMap((row): HelpPart[] => {
-    const shown = listShownResults({ results: row.results.filter(isFailed), concealed }, style.translations);
-    const details = mergeRepeatedFindings(shown).map((result, i) => {
-      // The row of the constraints does not say which one is broken.
-      const title = result.isConcealed || !row.item ? wrapText(printable(result.title), inner.width - 2) : [];
-      const lines = [...title.map((line) => `  ${line}`), ...renderFinding(result, inner)];
-      return {
-        lines: lines.map((line) => `   ${line}`),
-        rank: row === first && i === 0 && !isDiagnosed ? 1 : optionalRank,
-      };
-    });
+    const details = (failures.get(row) ?? []).map((result, i) => ({
+      lines: (renderFindings(result, inner, row)[0] ?? []).map((line) => `   ${line}`),
+      rank: row === first && i === 0 && !isDiagnosed ? 1 : optionalRank,
+    }));
     const rank = row === first ? 0 : row.status === 'failed' ? 2 : 3;
     return [{ lines: renderItemRow(row, style, total), rank }, ...details];
   });
@@ -123,24 +120,58 @@ function renderCause(diagnosis: Diagnosis, { theme, translations, width }: TextS
 export const renderPendingDiagnosis = (app: App, staged: StagedResult<unknown>): HelpPart[] =>
   staged.nextJob() ? [{ lines: [`${renderMark('link', app.theme)} ${app.translate('lab.findingCause')}`] }] : [];
 
-/** Leads with the diagnosis, once it is known. */
-export const checkHelp = (app: App, score: LabScore, staged: StagedResult<CheckDiagnosis>): HelpContent => ({
-  title: app.translate('actions.lab.check.label'),
-  note: `${renderMark(score.results.some(({ passed }) => passed) ? 'partial' : 'failed', app.theme)} ${formatCheckCount(app, score.results)}`,
-  namesFailure: true,
-  readVersion: () => staged.nextJob() === undefined,
-  render(style) {
-    const found = staged.read();
-    const lines = [
-      ...(found.diagnosis ? renderCause(found.diagnosis, style) : []),
-      ...listCheckNotes(found, style.translations).flatMap((note) => hangIndent('  ', wrapText(note, style.width - 2))),
+/** The findings of the first crossed item, and then those of the others. The task above has the text of the items. */
+function renderCrossedItems(
+  rows: readonly ItemResult[],
+  score: LabScore,
+  isDiagnosed: boolean,
+  style: TextStyle,
+): HelpPart[] {
+  const crossed = [...listItemFailures(rows, score, style)];
+  const listed = crossed.filter(([, results]) => results.length > 0);
+
+  const parts = listed.flatMap(([row, results], i): HelpPart[] => {
+    const [first = [], ...more] = results.flatMap((result) => renderFindings(result, style, row).slice(0, maxFindings));
+    return [
+      { lines: [renderItemNumber(row, style), ...first], rank: i === 0 ? 0 : optionalRank },
+      ...more.map((lines) => ({ lines, rank: optionalRank })),
+      { lines: isDiagnosed ? [] : renderKnownCause(results, style), rank: i === 0 ? 1 : optionalRank },
     ];
-    const cause =
-      lines.length > 0 ? [{ lines }, { lines: [''], rank: optionalRank }] : renderPendingDiagnosis(app, staged);
-    const results = listShownResults(score, style.translations);
-    return [...cause, ...renderChecks(results, { isDiagnosed: found.diagnosis !== undefined }, style)];
-  },
-});
+  });
+  const waiting = rows.filter(({ after }) => after).map((row) => renderItemNumber(row, style));
+  const repeated = renderRepeatedFailures(crossed.length - listed.length, style);
+
+  return [...parts, { lines: [...repeated, ...waiting], rank: optionalRank }];
+}
+
+/** Leads with the diagnosis, once it is known. */
+export function checkHelp(app: App, task: string, score: LabScore, staged: StagedResult<CheckDiagnosis>): HelpContent {
+  const rows = groupByItem(task, score.results);
+  const graded = rows?.filter(({ item }) => item && score.results.some(({ items }) => items?.includes(item.number)));
+  const count = formatCheckCount(app, graded?.map(({ status }) => ({ passed: status === 'passed' })) ?? score.results);
+
+  return {
+    title: app.translate('actions.lab.check.label'),
+    note: `${renderMark(score.results.some(({ passed }) => passed) ? 'partial' : 'failed', app.theme)} ${count}`,
+    namesFailure: true,
+    readVersion: () => staged.nextJob() === undefined,
+    render(style) {
+      const found = staged.read();
+      const lines = [
+        ...(found.diagnosis ? renderCause(found.diagnosis, style) : []),
+        ...listCheckNotes(found, style.translations).flatMap((note) =>
+          hangIndent('  ', wrapText(note, style.width - 2)),
+        ),
+      ];
+      const cause =
+        lines.length > 0 ? [{ lines }, { lines: [''], rank: optionalRank }] : renderPendingDiagnosis(app, staged);
+
+      const isDiagnosed = found.diagnosis !== undefined;
+      if (rows) return [...cause, ...renderCrossedItems(rows, score, isDiagnosed, style)];
+      return [...cause, ...renderChecks(listShownResults(score, style.translations), { isDiagnosed }, style)];
+    },
+  };
+}
 
 function renderFound(line: string, { width, theme, translations }: TextStyle): string[] {
   const found = `${translations.format('diagnosis.hint.found')} ${printable(line.trim())}`;

@@ -1,5 +1,6 @@
 // The open lab, with checks, hints and the solution, or a test, which is submitted once.
 import { useMemo, useRef } from 'react';
+import { joinLines } from '#lib/strings.ts';
 import { formatHint } from '#practice/diagnosis/hints.ts';
 import { type LabScore, taskHosts } from '#practice/labs/index.ts';
 import { groupByItem } from '#practice/labs/items/results.ts';
@@ -13,7 +14,9 @@ import { formatClockDuration } from '../../text/duration.ts';
 import { renderMark } from '../../text/glyphs.ts';
 import type { ItemMarks } from '../../text/items.ts';
 import { connectionNote, formatHintTitle } from '../../text/task.ts';
+import { stripStyles } from '../../text/width.ts';
 import { ConnectionPicture, hidesConnection } from '../components/connection.tsx';
+import { renderCompleteScore } from '../pager/failures.ts';
 import { completeInBackground } from '../results/background.ts';
 import { submitFinalCheck } from '../results/finalCheck.tsx';
 import { type NextRow, nextPlanRow } from '../results/next.tsx';
@@ -74,7 +77,7 @@ function showResult({ app, panes }: LabContext, outcome: LabOutcome): void {
     app.busy(withSolution ? app.translate('lab.preparingSolution') : '', () => {
       if (app.session.current()?.lab.id !== open.lab.id) throw new Error(app.translate('work.replaced'));
       app.work('lab', open.lab.id);
-      panes.showHelp(score.passed ? undefined : checkHelp(app, score, diagnosis));
+      panes.showHelp(score.passed ? undefined : checkHelp(app, open.lab.task, score, diagnosis));
       if (withSolution) revealSolutionStep(app, panes);
       completeInBackground(app, diagnosis);
     }),
@@ -100,7 +103,7 @@ function check(context: LabContext): LabScore {
     edits: session.reviews.countChanges(),
   };
   context.outcome.current = outcome;
-  panes.showHelp(score.passed ? undefined : checkHelp(app, score, outcome.diagnosis));
+  panes.showHelp(score.passed ? undefined : checkHelp(app, open.lab.task, score, outcome.diagnosis));
   if (score.passed) showResult(context, outcome);
   else completeInBackground(app, outcome.diagnosis);
   return score;
@@ -174,9 +177,11 @@ function listLabActions(context: LabContext): Action[] {
 /** At a terminal, the commands show their results in the help panel. Redirected output gets the full text. */
 function listCommands(context: LabContext, task: TaskText): LabCommands {
   const { app, open, panes, next } = context;
-  const report = ({ points, passed }: LabScore): LabCommandResult => {
+  const report = (score: LabScore, isBrief: boolean): LabCommandResult => {
+    const { points, passed } = score;
+    const checks = isBrief ? [] : renderCompleteScore(score, open.lab.task, app.textStyle(app.size.columns - 2));
     const text = app.translate(passed ? 'lab.commands.solved' : 'check.total', { points });
-    return { status: passed ? 0 : 1, stdout: `${text}\n` };
+    return { status: passed ? 0 : 1, stdout: joinLines([...checks.map(stripStyles), text]) };
   };
   const inMode =
     (mode: OpenLab['mode'], command: LabCommands['check']): LabCommands['check'] =>
@@ -185,8 +190,8 @@ function listCommands(context: LabContext, task: TaskText): LabCommands {
       throw new Error(app.translate(open.mode === 'test' ? 'test.noHelpCommand' : 'test.none'));
     };
   return {
-    check: inMode('practice', () => report(check(context))),
-    submit: inMode('test', () => report(submit(context))),
+    check: inMode('practice', (isBrief) => report(check(context), isBrief)),
+    submit: inMode('test', (isBrief) => report(submit(context), isBrief)),
     hint: inMode('practice', (isTerminal) => {
       const revealed = hint(context);
       const title = formatHintTitle(revealed.number, revealed.of, app.deps.translations, revealed.topic);

@@ -19,9 +19,8 @@ import {
 import { renderMark } from '../../text/glyphs.ts';
 import { alignLeftRight } from '../../text/width.ts';
 import { disputeAction } from '../lab/dispute.ts';
-import { renderChecks } from '../lab/help.ts';
 import { openFinalCheck } from '../lab/start.ts';
-import { joinParts } from '../work/fit.ts';
+import { renderBriefScore } from '../pager/failures.ts';
 import { allChecksAction } from './hints.tsx';
 import { listPlanRows, type NextRow, useNextPanel } from './next.tsx';
 
@@ -45,7 +44,7 @@ function FinalCheckResult({ report, planned, actions }: FinalCheckResultProps) {
   const summary = ['', alignLeftRight(verdict, tally, narrow.width), ...renderPlantedMistake(report, narrow)];
   // The checks explain lost points that the verification does not show.
   const needsChecks = !score.passed && ((outcome === 'broken' && !report.wasRight) || !report.difference);
-  const checks = needsChecks ? [...joinParts(renderChecks(score.results, { isDiagnosed: false }, style)), ''] : [];
+  const checks = needsChecks ? [...renderBriefScore(score, open.lab.task, style), ''] : [];
   const lines = [...checks, ...renderVerification(report, style)];
   const height = bodyHeight(app.size) - summary.length - panelRows - (planned.length > 0 ? next.height : 0);
   const scroll = useScroll(lines.length, Math.max(1, height));
