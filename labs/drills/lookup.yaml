@@ -26,7 +26,7 @@ drills:
           - {that: 'quantity(object.spec.capacity.storage) == quantity("__SIZE__Gi")', expect: a capacity of __SIZE__Gi, found: 'object.spec.capacity.storage'}
           - {that: 'object.spec.accessModes == ["ReadWriteOnce"]', expect: the access mode ReadWriteOnce}
           - {that: 'object.spec.storageClassName == "__CLASS__"', expect: StorageClass __CLASS__}
-          - {that: 'object.spec.?hostPath.?path.orValue("none").matches("^/mnt/__NAME__/?$")', expect: the host path /mnt/__NAME__, found: 'object.spec.?hostPath.?path.orValue("none")'}
+          - {that: 'cleanPath(object.spec.?hostPath.?path.orValue("none")) == "/mnt/__NAME__"', expect: the host path /mnt/__NAME__, found: 'object.spec.?hostPath.?path.orValue("none")'}
     solution:
       - vim pv.yaml
       - kubectl apply -f pv.yaml
@@ -667,7 +667,7 @@ drills:
         conditions:
           - {that: 'object.spec.template.spec.containers.map(c, shortImage(c.image)) == ["nginx:1.29"]', expect: 'one container with the image nginx:1.29'}
           - {that: 'object.spec.?volumeClaimTemplates.orValue([]).exists(t, quantity(t.spec.resources.requests.storage) == quantity("__SIZE__Gi"))', expect: a volume claim template that requests __SIZE__Gi, found: 'object.spec.?volumeClaimTemplates.orValue([]).map(t, t.metadata.name + " with " + t.spec.resources.requests.storage)'}
-          - {that: 'object.spec.template.spec.containers[0].?volumeMounts.orValue([]).exists(m, m.mountPath.matches("^/data/?$") && object.spec.?volumeClaimTemplates.orValue([]).exists(t, t.metadata.name == m.name))', expect: its volume mounted at /data, found: 'object.spec.template.spec.containers[0].?volumeMounts.orValue([]).map(m, m.name + " at " + m.mountPath)'}
+          - {that: 'object.spec.template.spec.containers[0].?volumeMounts.orValue([]).exists(m, cleanPath(m.mountPath) == "/data" && object.spec.?volumeClaimTemplates.orValue([]).exists(t, t.metadata.name == m.name))', expect: its volume mounted at /data, found: 'object.spec.template.spec.containers[0].?volumeMounts.orValue([]).map(m, m.name + " at " + m.mountPath)'}
     solution:
       - vim sts.yaml
       - kubectl apply -f sts.yaml

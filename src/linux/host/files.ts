@@ -1,8 +1,13 @@
 // A host's filesystem: the host's files overlaid on the shared base image. Paths are absolute and normalized, and
 // parent directories exist implicitly.
+import { posix } from 'node:path';
 import { textBefore } from '#lib/strings.ts';
 import { baseFileAt, listBaseDirectory, listBasePathsBelow, removeBaseFile } from './disk/index.ts';
 import type { HostFile, HostState } from './state.ts';
+
+/** The one spelling of a path: absolute, and without `.`, `..`, or repeated or trailing slashes. */
+export const cleanPath = (path: string): string =>
+  /^(?!\/)|\/\.{0,2}(\/|$)/.test(path) ? posix.resolve('/', path) : path;
 
 /** Returns the file at a path without following symlinks. */
 export const fileAt = (host: HostState, path: string): HostFile | undefined =>
@@ -19,8 +24,9 @@ export function linkTarget(path: string, target: string): string {
   return parts.join('/');
 }
 
-/** Returns a file's contents, following one level of symlink. */
-export const readFile = (host: HostState, path: string): string | undefined => {
+/** Returns a file's contents, following one level of symlink. The path can come from a setting, in any spelling. */
+export const readFile = (host: HostState, given: string): string | undefined => {
+  const path = given.startsWith('/') && !given.endsWith('/') ? cleanPath(given) : given;
   const named = fileAt(host, path);
   const file = named?.link === undefined ? named : fileAt(host, linkTarget(path, named.link));
   return file && !file.directory ? file.text : undefined;

@@ -38,6 +38,7 @@ export {
 export { programFilesByPackage } from './disk/packageFiles.ts';
 export { initialUnitFiles, unitFilesByPackage } from './disk/units.ts';
 export {
+  cleanPath,
   exists,
   fileAt,
   isDirectory,

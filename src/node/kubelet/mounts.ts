@@ -32,7 +32,7 @@ import {
   isScratch,
   mountsIn,
   resolveVolumeLocation,
-  trimTrailingSlash,
+  toPathPrefix,
 } from './volumePaths.ts';
 
 const pathOn = (directory: string, inside: string): string =>
@@ -67,10 +67,7 @@ export function snapshotSubPathFiles(sync: PodSyncContext, container: Container)
       listConfigVolumePaths(sync, volume).flatMap((inside) => {
         if (inside !== root && !inside.startsWith(`${root}/`)) return [];
         return [
-          [
-            trimTrailingSlash(mount.mountPath) + inside.slice(root.length),
-            readConfigVolumeFile(sync, volume, inside) ?? '',
-          ],
+          [toPathPrefix(mount.mountPath) + inside.slice(root.length), readConfigVolumeFile(sync, volume, inside) ?? ''],
         ];
       }),
     ),
@@ -167,7 +164,7 @@ function ownership(
 export const mountPoints = (sync: PodSyncContext, container: Container, run: ContainerRun): ContainerProgramMount[] => [
   { path: container.terminationMessagePath ?? '/dev/termination-log', readOnly: false, isFile: true },
   ...mountsIn(sync, container).map(({ mount, volume, root }) => ({
-    path: trimTrailingSlash(mount.mountPath) || '/',
+    path: toPathPrefix(mount.mountPath) || '/',
     readOnly: isReadOnlyMount(mount, volume) || isConfigVolume(volume),
     ...ownership(sync, container, volume),
     ...(isConfigVolume(volume) && !volume.image && root === ''
@@ -177,7 +174,8 @@ export const mountPoints = (sync: PodSyncContext, container: Container, run: Con
     ...(volume.emptyDir?.medium === 'Memory' && volume.emptyDir.sizeLimit
       ? { limit: parseQuantity(volume.emptyDir.sizeLimit).value() }
       : {}),
-    ...((root !== '' || volume.hostPath) && readMountedFile(sync, container, run, mount.mountPath) !== undefined
+    ...((root !== '' || volume.hostPath) &&
+    readMountedFile(sync, container, run, toPathPrefix(mount.mountPath)) !== undefined
       ? { isFile: true }
       : {}),
   })),

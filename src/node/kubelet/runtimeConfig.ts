@@ -14,7 +14,7 @@ import {
 } from '#linux/host/index.ts';
 import { backfillConfig } from '../runtime/migrations.ts';
 import { allContainers, isSystemCritical, type PodSyncContext } from './podSyncContext.ts';
-import { hostDirectory, isReadOnlyMount, trimTrailingSlash } from './volumePaths.ts';
+import { hostDirectory, isReadOnlyMount, toPathPrefix } from './volumePaths.ts';
 
 /** The systemd slice that contains all of the Pod's processes. */
 function cgroupParent({ spec, record }: PodSyncContext): string {
@@ -83,7 +83,7 @@ function mountsOf(sync: PodSyncContext, container: Container): ContainerConfig['
     const hostPath = isPart ? `${directory}/volume-subpaths/${volume.name}/${container.name}/${index}` : whole || '/';
     return [
       {
-        containerPath: trimTrailingSlash(mount.mountPath) || '/',
+        containerPath: toPathPrefix(mount.mountPath) || '/',
         hostPath,
         ...(isReadOnlyMount(mount, volume) ? { readonly: true as const } : {}),
       },

@@ -2,14 +2,19 @@
 
 import type { Container, PodSpec, Volume, VolumeMount } from '#kubernetes/apis/types.ts';
 import { getOwn } from '#lib/json.ts';
+import { cleanPath, followLinks, type HostState } from '#linux/host/index.ts';
 import type { PodSyncContext } from './podSyncContext.ts';
 
 /** A volume that is declared read-only overrides the setting of its mounts. */
 export const isReadOnlyMount = (mount: VolumeMount, volume: Volume): boolean =>
   Boolean(mount.readOnly || volume.persistentVolumeClaim?.readOnly || volume.nfs?.readOnly);
 
-export const trimTrailingSlash = (path: string): string => (path.endsWith('/') ? path.slice(0, -1) : path);
+/** A clean path to which `/NAME` can be appended, so the root is empty. */
+export const toPathPrefix = (path: string): string => cleanPath(path).replace(/^\/$/, '');
 
+/** The file or directory that the path of a volume names on its host. */
+export const resolveSourcePath = (host: HostState, path: string): string =>
+  followLinks(host, cleanPath(path)) ?? cleanPath(path);
 export interface VolumeLocation {
   mount: VolumeMount;
   volume: Volume;
@@ -42,7 +47,7 @@ export function mountsIn(sync: PodSyncContext, container: Container): readonly M
   if (known?.spec === spec) return known.mounts;
   const mounts = (container.volumeMounts ?? []).flatMap((mount) => {
     const volume = spec.volumes?.find((v) => v.name === mount.name);
-    return volume ? [{ mount, volume, root: trimTrailingSlash(subPathOf(runOf(sync, container), mount)) }] : [];
+    return volume ? [{ mount, volume, root: cleanPath(subPathOf(runOf(sync, container), mount)).slice(1) }] : [];
   });
   // A subPathExpr depends on the environment of the current run.
   if (Object.isFrozen(spec) && Object.isFrozen(container) && !mounts.some(({ mount }) => mount.subPathExpr))
@@ -56,16 +61,18 @@ export function resolveVolumeLocation(
   path: string,
 ): VolumeLocation | undefined {
   const [found] = mountsIn(sync, container)
-    .filter(({ mount }) => `${path}/`.startsWith(`${trimTrailingSlash(mount.mountPath)}/`))
-    .sort((a, b) => b.mount.mountPath.length - a.mount.mountPath.length);
+    .filter(({ mount }) => `${path}/`.startsWith(`${toPathPrefix(mount.mountPath)}/`))
+    .sort((a, b) => cleanPath(b.mount.mountPath).length - cleanPath(a.mount.mountPath).length);
   if (!found) return undefined;
-  const below = path.slice(trimTrailingSlash(found.mount.mountPath).length).replace(/^\//, '');
+  const below = path.slice(toPathPrefix(found.mount.mountPath).length).replace(/^\//, '');
   return { mount: found.mount, volume: found.volume, inside: [found.root, below].filter(Boolean).join('/') };
 }
 
 /** The host directory that backs the volume, or undefined for volumes that belong to the Pod. */
-export function hostDirectory({ record }: PodSyncContext, volume: Volume): string | undefined {
-  return volume.hostPath ? trimTrailingSlash(volume.hostPath.path) : getOwn(record.claims, volume.name);
+export function hostDirectory({ host, record }: PodSyncContext, volume: Volume): string | undefined {
+  return volume.hostPath
+    ? toPathPrefix(resolveSourcePath(host, volume.hostPath.path))
+    : getOwn(record.claims, volume.name);
 }
 
 /** Whether the volume stores writes only for the lifetime of the Pod. */
@@ -86,6 +93,6 @@ export function containerPathsOf(sync: PodSyncContext, container: Container, vol
           : inside.startsWith(`${root}/`)
             ? inside.slice(root.length + 1)
             : undefined;
-    return below === undefined ? [] : [[trimTrailingSlash(mount.mountPath), below].filter(Boolean).join('/')];
+    return below === undefined ? [] : [[toPathPrefix(mount.mountPath), below].filter(Boolean).join('/')];
   });
 }

@@ -17,6 +17,7 @@ import { exists, fileAt, type HostState, isDirectory, makeDirectory, writeFile }
 import { driversOn } from './csiDrivers.ts';
 import { ifReachable, type PodSyncContext } from './podSyncContext.ts';
 
+import { resolveSourcePath } from './volumePaths.ts';
 /** A volume as its plugin sees it. For a PVC, the name is that of the PersistentVolume. */
 export interface VolumeSpec<Source = unknown> {
   name: string;
@@ -50,9 +51,14 @@ const hostPath: Plugin<HostPathVolumeSource> = (spec, { host }) => {
   const { path, type } = spec.source;
   const wanted = hostPathTypes[(type ?? '').replace('OrCreate', '')];
   if (!wanted) return undefined;
-  if (type === 'DirectoryOrCreate') makeDirectory(host, path);
-  if (type === 'FileOrCreate' && !exists(host, path)) writeFile(host, path, '');
-  return wanted.is(host, path)
+
+  const target = resolveSourcePath(host, path);
+  // A trailing slash names only a directory.
+  const canMatch = wanted.is === isDirectory || !path.endsWith('/');
+  if (type === 'DirectoryOrCreate') makeDirectory(host, target);
+  if (type === 'FileOrCreate' && canMatch && !exists(host, target)) writeFile(host, target, '');
+
+  return canMatch && wanted.is(host, target)
     ? undefined
     : failed('SetUp', spec, `hostPath type check failed: ${path} is not a ${wanted.named}`);
 };
@@ -60,11 +66,12 @@ const hostPath: Plugin<HostPathVolumeSource> = (spec, { host }) => {
 /** The path of a local volume must already exist; it is never created. */
 const local: Plugin<LocalVolumeSource> = (spec, { host }) => {
   const { path } = spec.source;
-  if (isDirectory(host, path) || fileAt(host, path)?.special === 'block') return undefined;
+  const target = resolveSourcePath(host, path);
+  if (isDirectory(host, target) || fileAt(host, target)?.special === 'block') return undefined;
   return failed(
     'NewMounter initialization',
     spec,
-    exists(host, path)
+    exists(host, target)
       ? 'only directory and block device are supported'
       : `path ${JSON.stringify(path)} does not exist`,
   );

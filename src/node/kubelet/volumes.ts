@@ -16,6 +16,7 @@ import { csiVolumeDirectory } from './csiDrivers.ts';
 import { getNodeAnyWay } from './node.ts';
 import { allContainers, ifReachable, type PodSyncContext, recordPodEvent, tryApiRequest } from './podSyncContext.ts';
 import { findCertificateSourceError } from './trustBundles.ts';
+import { resolveSourcePath, toPathPrefix } from './volumePaths.ts';
 import { findPluginMountBlocker, type MountBlocker, unprocessedVolumeError, volumeSourceOf } from './volumePlugins.ts';
 
 /** Mount retry back-off, in milliseconds: starts at half a second and doubles up to about two minutes. */
@@ -85,8 +86,10 @@ function recordClaimDirectories(sync: PodSyncContext): void {
     const { hostPath, local, csi } = found.persistent.spec;
     const path = hostPath?.path ?? local?.path ?? (csi && csiVolumeDirectory(csi.volumeHandle));
     if (path === undefined) continue;
-    sync.record.claims = { ...sync.record.claims, [volume.name]: path.replace(/\/$/, '') };
-    makeDirectory(sync.host, path);
+
+    const directory = resolveSourcePath(sync.host, path);
+    sync.record.claims = { ...sync.record.claims, [volume.name]: toPathPrefix(directory) };
+    makeDirectory(sync.host, directory);
   }
 }
 

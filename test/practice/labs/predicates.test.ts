@@ -316,6 +316,8 @@ const cases: [expression: string, result: string][] = [
     `nginxDirectives('set $a \${host}x; return 200 "a # b"; listen 80')`,
     `set $a \${host}x, return 200 a # b, listen 80`,
   ],
+  ['cleanPath("/mnt//fast/./")', '/mnt/fast'],
+  ['describeKeys({"data": {"a": "", "b": ""}})', 'only the keys a, b'],
   ['nginxDirectives(nginx.text)', 'server, listen 80, location /a#b, return 200 x; #y'],
 ];
 

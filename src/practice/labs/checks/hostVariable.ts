@@ -1,11 +1,13 @@
 // The `host` variable of CEL conditions: units, files, processes, kernel and packages. Each part is computed on first
 // access.
+
 import { getOwn, type Json } from '#lib/json.ts';
 import { splitPemCertificates } from '#lib/pki/certificateVerification.ts';
 import { type Certificate, parseCertificate } from '#lib/pki/x509.ts';
 import type { Instant } from '#lib/sim/index.ts';
 import { parseYaml } from '#lib/yaml/yaml.ts';
 import {
+  cleanPath,
   type HostFile,
   type HostState,
   isAlive,
@@ -153,17 +155,15 @@ function processes(host: HostState, now: Instant): Record<string, ProcessInfo> {
   return Object.fromEntries(running.toReversed().map((each) => [each.argv[0]?.split('/').at(-1) ?? '', each]));
 }
 
-const joinSegments = (path: string): string => `/${path.split('/').filter(Boolean).join('/')}`;
-
 /** The host path behind a path that a process sees, or undefined if it exists only in the container. */
 export function resolveHostPath(path: string, mounts: ProcessInfo['mounts']): string | undefined {
-  if (!mounts) return joinSegments(path);
-  const inside = `${joinSegments(path)}/`;
+  if (!mounts) return cleanPath(path);
+  const inside = `${cleanPath(path)}/`;
   const [innermost] = mounts
-    .map(({ containerPath, hostPath }) => ({ prefix: joinSegments(containerPath).replace(/\/?$/, '/'), hostPath }))
+    .map(({ containerPath, hostPath }) => ({ prefix: cleanPath(containerPath).replace(/\/?$/, '/'), hostPath }))
     .filter(({ prefix }) => inside.startsWith(prefix))
     .sort((a, b) => b.prefix.length - a.prefix.length);
-  return innermost && joinSegments(`${innermost.hostPath}/${inside.slice(innermost.prefix.length)}`);
+  return innermost && cleanPath(`${innermost.hostPath}/${inside.slice(innermost.prefix.length)}`);
 }
 
 function process({ mounts, ...running }: ProcessInfo): Json {

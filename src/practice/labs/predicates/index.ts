@@ -7,6 +7,7 @@ import { matchesLabelSelector } from '#kubernetes/scheduler/selectors.ts';
 import { parseImageReference, toFamiliarName } from '#lib/formats/imageReference.ts';
 import { inNetwork } from '#lib/formats/ip.ts';
 import type { Json } from '#lib/json.ts';
+import { cleanPath } from '#linux/host/index.ts';
 import * as autoscaling from './autoscaling.ts';
 import * as containers from './containers.ts';
 import * as extensions from './extensions.ts';
@@ -58,6 +59,7 @@ export const predicates: Readonly<Record<string, (...args: never[]) => unknown>>
   'describeResources(dyn): string': containers.describeResources,
   'sameQuantity(dyn, dyn): bool': (a: string | number, b: string | number) => parseQuantity(a).equals(parseQuantity(b)),
 
+  'cleanPath(string): string': cleanPath,
   'volumes(dyn): list': mounts.listVolumes,
   'volumeMounts(dyn): list': mounts.listVolumeMounts,
   'mounts(dyn): list': mounts.listMounts,

@@ -1,5 +1,6 @@
 // Predicates on the volumes of a Pod or a Pod template, and on where its containers mount them.
 import type { Container, Volume, VolumeMount } from '#kubernetes/apis/types.ts';
+import { cleanPath } from '#linux/host/index.ts';
 import { findPodSpec, listAllContainers, type PodSource } from './containers.ts';
 
 /** The names include the sources of a projected volume. */
@@ -23,18 +24,12 @@ function summarizeVolume(volume: Volume): VolumeSummary {
 export const listVolumes = (source: PodSource): VolumeSummary[] =>
   (findPodSpec(source).volumes ?? []).map(summarizeVolume);
 
-const cleanPath = (path: string): string =>
-  path
-    .split('/')
-    .filter((part) => part !== '' && part !== '.')
-    .join('/');
-
 /** Paths have one spelling, without `.` or a trailing slash. `subPath` includes `subPathExpr`. */
 export const listVolumeMounts = ({ volumeMounts = [] }: Container): NormalMount[] =>
   volumeMounts.map((mount) => ({
     ...mount,
-    mountPath: `/${cleanPath(mount.mountPath)}`,
-    subPath: cleanPath(mount.subPath || mount.subPathExpr || ''),
+    mountPath: cleanPath(mount.mountPath),
+    subPath: cleanPath(mount.subPath || mount.subPathExpr || '').slice(1),
     readOnly: mount.readOnly ?? false,
   }));
 
