@@ -12,6 +12,7 @@ import { harmlessWrites, scratchFiles } from '../practice/diagnosis/harmless.pro
 import { mutants } from '../practice/diagnosis/mutation/mutants.property.ts';
 import { solutionPrefixes } from '../practice/diagnosis/prefixes.property.ts';
 import { examHosts } from '../practice/families/examHosts.property.ts';
+import { clientPods, immediateCheck } from '../practice/labs/afterSolution.property.ts';
 import { apiServerOutage } from '../practice/labs/apiServerOutage.property.ts';
 import { exams } from '../practice/labs/exams.property.ts';
 import { idleTime } from '../practice/labs/idle.property.ts';
@@ -36,6 +37,7 @@ export const properties: readonly Property[] = [
   builtLabTest,
   builtRecordings,
   cachedStarts,
+  clientPods,
   damagedFiles,
   derivedRepairs,
   drillAccuracy,
@@ -49,6 +51,7 @@ export const properties: readonly Property[] = [
   harmlessWrites,
   hostFileShapes,
   idleTime,
+  immediateCheck,
   killedCommands,
   kustomizationShapes,
   lazyLogs,

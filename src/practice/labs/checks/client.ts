@@ -130,9 +130,12 @@ export class CheckClients {
   }
 
   private selected({ namespace, selector = '' }: InPod): string | undefined {
-    const pods = this.world.client.list('pods', { namespace, labelSelector: selector });
-    return pods.find(({ metadata, status }) => status?.phase === 'Running' && !metadata.deletionTimestamp)?.metadata
-      .name;
+    const running = this.world.client
+      .list('pods', { namespace, labelSelector: selector })
+      .filter(({ metadata, status }) => status?.phase === 'Running' && !metadata.deletionTimestamp);
+
+    // The user's test Pod can have the labels of a workload, but lacks its other settings.
+    return (running.find(({ metadata }) => metadata.ownerReferences) ?? running[0])?.metadata.name;
   }
 
   private createClientPod({ namespace, labels = {} }: InPod): string {

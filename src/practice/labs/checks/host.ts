@@ -12,6 +12,7 @@ import {
   waitForHost,
 } from '../labCluster.ts';
 import type { LabSnapshot } from '../snapshot.ts';
+import { catchApiErrors } from './apiErrors.ts';
 import { unpackBaseline } from './baseline.ts';
 import { keptField, retryIntervalMs, withinField } from './client.ts';
 import { type CheckCondition, conditionsField, evaluateConditions, expressionsOf } from './condition.ts';
@@ -160,6 +161,16 @@ function listFailures(spec: HostSpec, inspection: HostInspection): HostFinding[]
   );
 }
 
+/** Stops at the first condition that fails. An API server that is still starting counts as a failure. */
+function meetsConditions(spec: HostSpec, inspection: HostInspection): boolean {
+  const apiErrors = catchApiErrors(spec, () => {
+    inspection.variables();
+    return [];
+  });
+
+  return apiErrors.length === 0 && spec.conditions.every((condition) => inspection.meets(condition));
+}
+
 /** Inspects the host until the conditions hold or `within` has passed, and returns the last failures. */
 function awaitConditions(spec: HostSpec, world: LabCluster, start: HostFiles | undefined): HostFinding[] {
   const machine = findLabHost(world, spec.host);
@@ -168,9 +179,8 @@ function awaitConditions(spec: HostSpec, world: LabCluster, start: HostFiles | u
   for (; ; world.advance(Math.min(world.now + retryIntervalMs, last))) {
     const inspection = new HostInspection(machine, spec, world, start);
     const isLast = world.now >= last;
-    // One failed condition decides an earlier attempt. A check that reads objects is always evaluated in full, because
-    // an API error ends it.
-    if (!isLast && !spec.with && !spec.conditions.every((condition) => inspection.meets(condition))) continue;
+    if (!isLast && !meetsConditions(spec, inspection)) continue;
+
     const failures = listFailures(spec, inspection);
     if (isLast || failures.length === 0) return failures;
   }

@@ -1,7 +1,8 @@
 // The `probe` check: tests network connectivity from client Pods on a copy of the cluster, and compares everything that
 // the NetworkPolicies allow with what the task allows.
 
-import type { Client } from '#kubernetes/client/index.ts';
+import { ApiError } from '#kubernetes/apimachinery/status.ts';
+import { type Client, ConnectionRefusedError } from '#kubernetes/client/index.ts';
 import { splitPemCertificates } from '#lib/pki/certificateVerification.ts';
 import { fieldWithAlias } from '../aliases.ts';
 import type { LabCluster } from '../labCluster.ts';
@@ -116,10 +117,31 @@ interface ResolvedDestination extends ProbeDestination {
 const known = (host: string | undefined, words: string): { host: string; words: string }[] =>
   host === undefined ? [] : [{ host, words }];
 
+const listSelectedPods = (client: Client, { namespace, selector }: ProbeDestination) =>
+  client.list('pods', { ...(namespace ? { namespace } : {}), ...(selector ? { labelSelector: selector } : {}) });
+
+/**
+ * Omits the Pods that the user has started for a test: they have no owner, and are not among the `original` Pods, which
+ * matched at the start. If there are no others, creating them is the task.
+ */
+function listServerPods(client: Client, destination: ProbeDestination, original?: readonly string[]) {
+  const pods = listSelectedPods(client, destination).filter(
+    ({ metadata, status }) =>
+      !metadata.deletionTimestamp && status?.phase !== 'Succeeded' && status?.phase !== 'Failed',
+  );
+  const servers = pods.filter(
+    ({ metadata }) => metadata.ownerReferences || (original?.includes(metadata.name) ?? true),
+  );
+
+  return servers.length > 0 ? servers : pods;
+}
+
 const addressesOf = (
   client: Client,
-  { host, namespace, selector, nodes, gateway, service }: ProbeDestination,
+  destination: ProbeDestination,
+  originalPods?: readonly string[],
 ): { host: string; words: string }[] => {
+  const { host, namespace, nodes, gateway, service } = destination;
   if (gateway !== undefined)
     return known(
       client.find('gateways.gateway.networking.k8s.io', gateway, namespace)?.status?.addresses?.[0]?.value,
@@ -136,11 +158,9 @@ const addressesOf = (
       const ip = status?.addresses?.find((address: { type: string }) => address.type === 'InternalIP')?.address;
       return ip ? [{ host: ip, words: `node ${metadata.name}` }] : [];
     });
-  return client
-    .list('pods', { ...(namespace ? { namespace } : {}), ...(selector ? { labelSelector: selector } : {}) })
-    .flatMap(({ metadata, status }) =>
-      status?.podIP && !metadata.deletionTimestamp ? [{ host: status.podIP, words: `Pod ${metadata.name}` }] : [],
-    );
+  return listServerPods(client, destination, originalPods).flatMap(({ metadata, status }) =>
+    known(status?.podIP, `Pod ${metadata.name}`),
+  );
 };
 
 /** Describes a destination, such as `Gateway gate port 80 at corn.lab/flour`. */
@@ -206,8 +226,13 @@ function certificateIn(client: Client, { secret, namespace }: ProbeDestination):
   return text === undefined ? undefined : splitPemCertificates(Buffer.from(text, 'base64').toString())[0];
 }
 
-function runConnectionTest(spec: ConnectionTest, world: LabCluster, clients: CheckClients): readonly Finding[] {
-  const addresses = addressesOf(world.client, spec.to);
+function runConnectionTest(
+  spec: ConnectionTest,
+  world: LabCluster,
+  clients: CheckClients,
+  originalPods?: readonly string[],
+): readonly Finding[] {
+  const addresses = addressesOf(world.client, spec.to, originalPods);
   const { gateway, service, selector, namespace } = spec.to;
   if (addresses.length === 0) {
     const expected = gateway
@@ -248,13 +273,34 @@ export const listRequiredConnections = ({ tries = [] }: ProbeSpec, world: LabClu
 function runConnectionTests(
   { tries, within = defaultWithinSeconds }: ProbeSpec,
   world: LabCluster,
+  originalPods?: readonly string[],
 ): readonly Finding[] {
   if (!tries) return [];
   const copy = world.fork();
   const clients = new CheckClients(copy);
   return retryUntilPassing(copy, within, () =>
-    tries.flatMap((each) => runConnectionTest({ ...each, from: resolveClientHost(each.from, copy) }, copy, clients)),
+    tries.flatMap((each) =>
+      runConnectionTest({ ...each, from: resolveClientHost(each.from, copy) }, copy, clients, originalPods),
+    ),
   );
+}
+
+/** Has the fields of the traffic baseline only if the check has `traffic.keep`. */
+type ProbeBaseline = ReturnType<typeof readTrafficBaseline> & { originalPods?: string[] };
+
+function readBaseline({ traffic, tries = [] }: ProbeSpec, world: LabCluster): Partial<ProbeBaseline> | undefined {
+  const selections = tries.filter(({ to }) => to.selector);
+  if (!traffic?.keep && selections.length === 0) return undefined;
+
+  let originalPods: string[] | undefined;
+  try {
+    originalPods = selections.flatMap(({ to }) => listSelectedPods(world.client, to).map((pod) => pod.metadata.name));
+  } catch (error) {
+    // A lab can start without its API server.
+    if (!(error instanceof ConnectionRefusedError || error instanceof ApiError)) throw error;
+  }
+
+  return { ...(traffic?.keep && readTrafficBaseline(world)), ...(originalPods && { originalPods }) };
 }
 
 export const probe: CheckKind<ProbeSpec> = {
@@ -290,12 +336,13 @@ export const probe: CheckKind<ProbeSpec> = {
   required: [],
   validate: ({ tries, traffic }) => (traffic ? validateTrafficSpec(traffic) : tries ? [] : ['tries is missing']),
   anywhere: ({ tries, traffic }) => traffic !== undefined && tries === undefined,
-  baseline: ({ traffic }, world) => (traffic?.keep ? readTrafficBaseline(world) : undefined),
+  baseline: readBaseline,
   run(spec, { world, before }) {
-    const findings = runConnectionTests(spec, world);
+    const start = unpackBaseline<ProbeBaseline>(before, spec.id);
+    const findings = runConnectionTests(spec, world, start?.originalPods);
     if (!spec.traffic) return findings;
     // A connection that was tried is more specific, but only the comparison can name the responsible policy.
-    const compared = compareTraffic(spec.traffic, readTrafficEnvironment(world), unpackBaseline(before, spec.id));
+    const compared = compareTraffic(spec.traffic, readTrafficEnvironment(world), spec.traffic.keep && start);
     for (const { from, to, ports } of spec.traffic.allow ?? [])
       for (const value of [from, to, ports].flatMap((part) => Object.values(part ?? {})))
         getInputLog()?.add('values', String(value));

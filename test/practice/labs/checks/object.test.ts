@@ -58,3 +58,10 @@ it.each([
     'ConfigMap settings in namespace kube-public | ConfigMap settings is in namespace default',
   ],
 ])('reports the missing object %j', (fields, finding) => expect(check(fields)).toEqual([finding]));
+
+it('grades an object with ifExists only once it exists', () => {
+  const conditions = [{ that: 'has(object.data.size)', expect: 'a size', found: 'describeKeys(object)' }];
+
+  expect(check({ name: 'other', ifExists: true, conditions })).toEqual([]);
+  expect(check({ ifExists: true, conditions })).toEqual(['a size | only the key mode']);
+});

@@ -51,7 +51,7 @@ const trials: Record<SymptomName, string> = {
     kubectl patch deployment trial -p 'spec: {replicas: 1, template: {spec: {volumes: [{name: a, ephemeral: {volumeClaimTemplate: {spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Mi}}}}}}], containers: [{name: nginx, imagePullPolicy: Always}]}}}'
     kubectl wait deployment trial --for=condition=Available --timeout=90s`,
   logs: 'kubectl logs -n kube-system -l k8s-app=kube-proxy --tail=1',
-  metrics: 'test $(kubectl top nodes | grep -c "[0-9]%") = 3',
+  metrics: 'test $(kubectl top nodes | grep -c "[0-9]%") -ge $(kubectl get nodes | grep -cw Ready)',
   drain: `kubectl wait deployment __FRONT__ -n __NS__ --for=condition=Available --timeout=1s
     ${onEachWorker('kubectl drain $node --ignore-daemonsets --delete-emptydir-data --force --dry-run=server --timeout=5s')}`,
 };

@@ -60,9 +60,9 @@ export function checkNewJobs(world: LabCluster, target: HealthTarget): readonly 
   return checkJobs(world, target);
 }
 
-export function checkMetrics(world: LabCluster): Finding[] {
+export function checkMetrics(world: LabCluster, ignoredNodes: readonly string[] = []): Finding[] {
   const result = world.kubectl(['top', 'nodes'], {});
-  const unknown = /^(\S+) +<unknown>/m.exec(result.stdout)?.[1];
+  const unknown = result.stdout.match(/^\S+(?= +<unknown>)/gm)?.find((name) => !ignoredNodes.includes(name));
   if (result.status === 0 && !unknown) return [];
   const found = unknown ? `the usage of ${unknown} is <unknown>` : describeCommandError(result);
   return [{ expected: 'kubectl top shows every node', found }];

@@ -2,6 +2,7 @@
 // fault to others.
 import type { Finding } from '../../checks/kind.ts';
 import type { LabCluster } from '../../labCluster.ts';
+import { hasCondition } from '../../predicates/objects.ts';
 import type { SymptomName } from '../symptoms.ts';
 import { checkLogsAndExec, checkNewPods, checkNewVolume } from './canaries.ts';
 import { checkEvictions, checkMetrics, checkNewJobs } from './exercise.ts';
@@ -20,6 +21,13 @@ const checkBudgets: SymptomTest = ({ client }, { namespace }) =>
       found: 'it allows none',
     }));
 
+/** A node that another fault has stopped has no metrics. */
+const checkReadyNodeMetrics: SymptomTest = (world) =>
+  checkMetrics(
+    world,
+    world.client.list('nodes').flatMap((node) => (hasCondition(node, 'Ready') ? [] : node.metadata.name)),
+  );
+
 /** Each of the other symptoms has an aspect that tests nothing else. */
 const symptomTests: Partial<Record<SymptomName, SymptomTest>> = {
   api: ({ client }) => (client.list('nodes').length > 0 ? [] : [{ expected: 'the nodes', found: 'none' }]),
@@ -29,7 +37,7 @@ const symptomTests: Partial<Record<SymptomName, SymptomTest>> = {
   job: checkNewJobs,
   volumes: checkNewVolume,
   logs: checkLogsAndExec,
-  metrics: checkMetrics,
+  metrics: checkReadyNodeMetrics,
   drain: (world, target) => [...checkEvictions(world, target), ...checkBudgets(world, target)],
 };
 
