@@ -74,6 +74,7 @@ checks:
     why: The output of kubectl get shows what the administrator can read, not what the ServiceAccount can.
     weight: 35
     items: [2]
+    after: [1]
     skills: [service-accounts, rbac]
     path: allowed.json
     as: yaml
@@ -97,6 +98,7 @@ checks:
     why: A request without the token is also denied, but as system:anonymous, which proves nothing about the ServiceAccount.
     weight: 30
     items: [3]
+    after: [1]
     skills: [service-accounts, rbac]
     path: denied.json
     as: yaml

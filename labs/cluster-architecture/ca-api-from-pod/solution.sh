@@ -21,3 +21,5 @@ cat denied.json
 #> "code": 403
 kubectl auth can-i --list -n __NS__ --as=system:serviceaccount:__NS__:__ACCOUNT__
 #> ^((?:[^ cs]|c[^l]|s[^e]|se[^l])\S*) .*(\[.*\])$
+kubectl get pod __POD__ -n __NS__
+#> 1/1 +Running

@@ -77,6 +77,7 @@ checks:
     why: External clients connect to a fixed port, so a randomly assigned node port does not work for them.
     weight: 20
     items: [3]
+    after: [1]
     tries:
       - from: {namespace: default}
         to: {nodes: true, port: __PORT__, status: 200}

@@ -90,18 +90,29 @@ checks:
     kind: object
     title: The certificate has been issued
     why: The API server accepts a Certificate even if its issuer does not exist. Only its status shows that it was issued.
-    weight: 30
+    weight: 25
     items: [2]
     skills: [crds]
     resource: certificates.cert-manager.io
     namespace: __SPACE__
     name: __NAME__
-    with:
-      secret: {resource: secrets, namespace: __SPACE__, name: __NAME__-tls}
     conditions:
       - that: hasCondition(object, "Ready")
         expect: the condition Ready=True
         found: conditions(object).map(c, c.type + "=" + c.status)
+  - id: own-secret
+    kind: object
+    title: The Secret was not created manually
+    why: cert-manager creates the Secret with the type and the keys that TLS clients expect.
+    weight: 5
+    kept: true
+    resource: certificates.cert-manager.io
+    namespace: __SPACE__
+    name: __NAME__
+    with:
+      secret: {resource: secrets, namespace: __SPACE__, name: __NAME__-tls}
+    ifExists: true
+    conditions:
       - that: secret == null || !secret.metadata.?managedFields.orValue([]).exists(f, f.manager.startsWith("kubectl") && "f:type" in f.fieldsV1)
         expect: a Secret that cert-manager created
         found: '"the Secret was created with kubectl"'

@@ -39,10 +39,10 @@ prepare:
 checks:
   - id: nodes
     kind: file
-    title: The node counts are correct
+    title: The number of control plane nodes is correct
     why: The numbers of control plane and worker nodes determine which failures the cluster can tolerate.
-    weight: 30
-    items: [1, 2]
+    weight: 15
+    items: [1]
     skills: [inspect-resources]
     path: cluster-facts.txt
     as: lines
@@ -53,13 +53,23 @@ checks:
           value.map(l, l.lowerAscii().replace(" ", "").replace("\"", "")).filter(l, l.matches("^control-plane-nodes[=:]"))
           .map(l, l.matches("^control-plane-nodes[=:]1$")) == [true]
         expect: one control-plane-nodes= line with the number of control plane nodes
-        main: true
         found: value.filter(l, l.lowerAscii().startsWith("control-plane-nodes"))
+  - id: workers
+    kind: file
+    title: The number of worker nodes is correct
+    why: The numbers of control plane and worker nodes determine which failures the cluster can tolerate.
+    weight: 15
+    items: [2]
+    skills: [inspect-resources]
+    path: cluster-facts.txt
+    as: lines
+    with:
+      nodes: {resource: nodes}
+    conditions:
       - that: >-
           value.map(l, l.lowerAscii().replace(" ", "").replace("\"", "")).filter(l, l.matches("^worker-nodes[=:]"))
           .map(l, l.matches("^worker-nodes[=:]" + string(size(nodes) - 1) + "$")) == [true]
         expect: one worker-nodes= line with the number of other nodes
-        main: true
         found: value.filter(l, l.lowerAscii().startsWith("worker-nodes"))
   - id: service-cidr
     kind: file

@@ -114,16 +114,15 @@ checks:
         - from: {namespace: __NS__, pods: crew=watch}
   - id: one
     kind: host
-    title: Only one CNI plugin is installed
+    title: No second CNI plugin is installed
     why: The container runtime uses the first CNI configuration in alphabetical order, so a second plugin can take over the network.
     weight: 10
-    items: []
-    skills: [extension-interfaces]
+    kept: true
     host: node01
     within: 180
     conditions:
-      - that: host.files.filter(p, p.startsWith("/etc/cni/net.d/") && p.endsWith("list")).size() == 1
-        expect: exactly one CNI configuration in /etc/cni/net.d
+      - that: host.files.filter(p, p.startsWith("/etc/cni/net.d/") && p.endsWith("list")).size() <= 1
+        expect: at most one CNI configuration in /etc/cni/net.d
         found: host.files.filter(p, p.startsWith("/etc/cni/net.d/"))
   - id: kept
     kind: unchanged

@@ -197,6 +197,7 @@ checks:
     why: A controller acts on the values in the custom resource's spec.
     weight: 20
     items: [2]
+    after: [1]
     skills: [manifests]
     resource: beacons.coast.example.com
     namespace: __SPACE__

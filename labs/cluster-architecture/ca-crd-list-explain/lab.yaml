@@ -21,12 +21,10 @@ task: |
 
   **Task**
 
-  1. List the CRDs of the API group `orchard.example.com` in kubectl's default output format, and save the list to
+  1. List only the CRDs of the API group `orchard.example.com` in kubectl's default output format, and save the list to
      `~/crds.txt`.
-  2. Using kubectl, extract the documentation (type and description) of the field `spec.irrigation.__FIELD__` of the
+  2. Using kubectl, extract the documentation (type and description) of only the field `spec.irrigation.__FIELD__` of the
      kind `Plot` in that group. Save it to `~/field.txt`.
-
-  Do not include CRDs of other groups or the documentation of other fields.
 hints:
   - '`kubectl get crd` lists all CRDs. Each name ends with the API group.'
   - Two of the groups differ by only one letter. Make your `grep` pattern match the whole group name.

@@ -43,16 +43,14 @@ prepare:
 checks:
   - id: service
     kind: host
-    title: cri-dockerd is installed, running and enabled
+    title: cri-docker is running and enabled
     why: A service that is started but not enabled does not come back after a reboot, which leaves the node NotReady.
-    weight: 30
-    items: [1, 2]
+    weight: 15
+    items: [2]
+    after: [1]
     skills: [host-preparation, extension-interfaces]
     host: __NODE__
     conditions:
-      - that: '"cri-dockerd" in host.packages'
-        expect: the package cri-dockerd installed
-        found: '"cri-dockerd is not installed"'
       - that: host.units["cri-docker"].active == "active"
         expect: cri-docker.service active
         found: host.units[?"cri-docker"].?active.orValue("the service does not exist")
@@ -60,6 +58,18 @@ checks:
         expect: cri-docker.service enabled
         main: true
         found: '"cri-docker" in host.units ? "the service is not enabled" : "the service does not exist"'
+  - id: package
+    kind: host
+    title: cri-dockerd is installed
+    why: Docker Engine does not implement the CRI, so the kubelet needs this adapter.
+    weight: 15
+    items: [1]
+    skills: [host-preparation, extension-interfaces]
+    host: __NODE__
+    conditions:
+      - that: '"cri-dockerd" in host.packages'
+        expect: the package cri-dockerd installed
+        found: '"cri-dockerd is not installed"'
   - id: kernel
     kind: host
     title: The kernel parameters are set
@@ -85,17 +95,13 @@ checks:
         found: host.parameters[?"net.netfilter.nf_conntrack_max"].orValue("the parameter does not exist")
   - id: later
     kind: reboot
-    title: The configuration persists after a reboot
+    title: The kernel parameters persist after a reboot
     why: Changes made only with sysctl -w, modprobe or systemctl start are lost when the host reboots.
     weight: 30
-    items: [2, 3]
+    items: [3]
     skills: [host-preparation]
     host: __NODE__
     conditions:
-      - that: host.units["cri-docker"].active == "active"
-        expect: cri-docker.service active
-        main: true
-        found: host.units[?"cri-docker"].?active.orValue("the service does not exist")
       - that: host.parameters["net.bridge.bridge-nf-call-iptables"] == "1" && host.parameters["net.ipv4.ip_forward"] == "1" && host.parameters["net.ipv6.conf.all.forwarding"] == "1"
         expect: the bridge and forwarding parameters set to 1
         main: true
@@ -110,6 +116,7 @@ checks:
     why: The kubelet communicates with runtimes only through CRI, which Docker Engine does not implement.
     weight: 10
     items: [2]
+    after: [1]
     skills: [extension-interfaces]
     host: __NODE__
     run:

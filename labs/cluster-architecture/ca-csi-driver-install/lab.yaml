@@ -79,27 +79,41 @@ checks:
         found: object.reclaimPolicy
   - id: volume
     kind: converge
-    title: A retained volume is provisioned and the Pod is running
+    title: The PVC is bound and the Pod is running
     why: Dynamic provisioning serves every future PVC, whereas a manually created PersistentVolume serves only one.
-    weight: 30
+    weight: 25
     items: [3]
+    after: [1, 2]
     skills: [extension-interfaces, storage-classes]
     resource: deployments.apps
     namespace: treasury
     name: counter
     within: 120
     with:
-      volumes: {resource: persistentvolumes}
+      claim: {resource: persistentvolumeclaims, namespace: treasury, name: coins}
     conditions:
-      - that: volumes.exists(v, v.spec.?claimRef.?namespace.orValue("") == "treasury" && v.spec.claimRef.?name.orValue("") == "coins" && v.status.phase == "Bound" && v.metadata.?annotations[?"pv.kubernetes.io/provisioned-by"].orValue("") == "vault.csi.example.com")
-        expect: a PersistentVolume provisioned by the driver and bound to the PVC coins
-        found: 'volumes.exists(v, v.spec.?claimRef.?namespace.orValue("") == "treasury" && v.spec.claimRef.?name.orValue("") == "coins" && v.status.phase == "Bound") ? "the bound PersistentVolume was not provisioned by the driver" : "the PVC is not bound"'
       - that: volumes(object).exists(v, v.claimName == "coins")
         expect: the Deployment counter using the PVC coins
-        found: '"its Pod template does not reference the PVC"'
+        found: describeMounts(object)
       - that: replicas(object).ready == 1
         expect: 1 ready replica of counter
         found: replicas(object).ready
+      - that: claim.status.phase == "Bound"
+        expect: the PVC coins with status Bound
+  - id: retained
+    kind: object
+    title: The provisioned volume is retained
+    why: A volume keeps the reclaim policy that its class had when it was provisioned.
+    weight: 5
+    items: [2]
+    skills: [extension-interfaces, storage-classes]
+    kept: true
+    resource: deployments.apps
+    namespace: treasury
+    name: counter
+    with:
+      volumes: {resource: persistentvolumes}
+    conditions:
       - that: volumes.filter(v, v.spec.?claimRef.?namespace.orValue("") == "treasury" && v.spec.claimRef.?name.orValue("") == "coins").all(v, v.spec.persistentVolumeReclaimPolicy == "Retain")
         expect: a PersistentVolume that is retained when the PVC coins is deleted
         found: '"its reclaim policy is Delete"'

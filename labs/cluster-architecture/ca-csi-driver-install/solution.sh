@@ -29,3 +29,5 @@ kubectl rollout status deployment counter -n treasury --timeout=2m
 #> successfully rolled out
 kubectl get pv
 #> (Retain) +(Bound)
+kubectl get deployment counter -n treasury
+#> 1/1

@@ -78,8 +78,9 @@ checks:
     kind: file
     title: The kubeconfig is complete
     why: An incomplete kubeconfig cannot authenticate, and one that contains your credentials gives away admin access.
-    weight: 20
+    weight: 15
     items: [2]
+    after: [1]
     skills: [kubeconfig]
     path: ines.conf
     as: yaml
@@ -107,9 +108,18 @@ checks:
         expect: a cluster with an HTTPS server URL and this cluster's CA certificate embedded
         main: true
         found: '"the context ines does not refer to such a cluster"'
-      - that: value.?users.orValue([]).all(u, u.name == "ines")
-        expect: ines as the only user
-        main: true
+  - id: only-hers
+    kind: file
+    title: Her kubeconfig has no other credentials
+    why: Anyone who receives a kubeconfig can use all of the credentials in it.
+    weight: 5
+    kept: true
+    path: ines.conf
+    as: yaml
+    ifExists: true
+    conditions:
+      - that: value.?users.orValue([]).all(u, u.name == "ines" || !u.user[?"client-key-data"].hasValue() && !has(u.user.token))
+        expect: no credentials of other users
         found: value.?users.orValue([]).map(u, u.name)
   - id: may
     kind: authz

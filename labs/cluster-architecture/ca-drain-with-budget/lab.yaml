@@ -28,6 +28,7 @@ task: |
   2. Ensure that `__APP__` has at least 2 ready replicas at all times.
 
   Do not modify or delete the PodDisruptionBudget, even temporarily. Do not leave any other node unschedulable.
+  Do not delete or scale down the Deployment `pigeonhole`.
 hints:
   - '`kubectl drain` reports each obstacle and the flag that overrides it. One obstacle needs more than a flag.'
   - '`kubectl get pdb -n __SPACE__` shows 0 allowed disruptions: the budget requires 2 available Pods, and there are exactly 2.'
@@ -39,13 +40,12 @@ checks:
     kind: converge
     title: The node is drained and unschedulable
     why: Pods that remain on the node, or are scheduled to it later, go down when it is powered off.
-    weight: 40
+    weight: 35
     items: [1]
     resource: nodes
     name: __NODE__
     with:
       pods: {resource: pods}
-      other: {resource: deployments.apps, namespace: __SPACE__, name: pigeonhole}
     conditions:
       - that: isCordoned(object)
         expect: __NODE__ unschedulable
@@ -57,8 +57,19 @@ checks:
         found: >-
           pods.filter(p, nodeName(p) == "__NODE__" && !(ownedBy(p, "DaemonSet") || ownedBy(p, "Node"))).map(p,
           p.metadata.name)
+  - id: workload-kept
+    kind: object
+    title: The Deployment pigeonhole keeps its replicas
+    why: A drain moves workloads to other nodes, and must not remove them.
+    weight: 5
+    kept: true
+    resource: nodes
+    name: __NODE__
+    with:
+      other: {resource: deployments.apps, namespace: __SPACE__, name: pigeonhole}
+    conditions:
       - that: other != null && other.spec.replicas >= 2
-        expect: the Pods of the Deployment pigeonhole moved to other nodes
+        expect: the Deployment pigeonhole with at least 2 replicas
         found: 'other == null ? "the Deployment was deleted" : "the Deployment was scaled down"'
   - id: never-fewer
     kind: history

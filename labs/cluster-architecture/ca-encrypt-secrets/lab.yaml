@@ -50,17 +50,15 @@ checks:
     kind: host
     title: New Secrets are encrypted
     why: Without encryption, anyone with access to etcd or to a backup can read every Secret.
-    weight: 45
-    items: [1, 2]
+    weight: 25
+    items: [2]
+    after: [1]
     skills: [static-pods]
     host: controlplane
     run:
       created: sleep 45; kubectl --kubeconfig /etc/kubernetes/admin.conf create secret generic encryption-test -n default --from-literal=a=b
       stored: etcdctl --endpoints=https://127.0.0.1:2379 --cacert=/etc/kubernetes/pki/etcd/ca.crt --cert=/etc/kubernetes/pki/etcd/server.crt --key=/etc/kubernetes/pki/etcd/server.key get /registry/secrets/default/encryption-test
     conditions:
-      - that: '"/etc/kubernetes/encryption/config.yaml" in host.files'
-        expect: the file /etc/kubernetes/encryption/config.yaml
-        found: '"the file does not exist"'
       - that: created.status == 0
         expect: an API server that accepts new Secrets
         found: '"kube-apiserver is not running, or rejects the request"'
@@ -70,32 +68,60 @@ checks:
         expect: kube-apiserver uses /etc/kubernetes/encryption/config.yaml
         main: true
         found: 'host.processes["kube-apiserver"].hostPaths[?"encryption-provider-config"].orValue("no encryption configuration")'
-      - that: stored.stdout.contains("k8s:enc:__PROVIDER__:v1:__KEY__:")
-        expect: a new Secret encrypted with __PROVIDER__ and the key __KEY__
+      - that: >-
+          host.files["/etc/kubernetes/encryption/config.yaml"].yaml.resources.map(r, r.providers[0]).exists(first,
+          first.exists(p, stored.stdout.contains("k8s:enc:" + p + ":v1:" + first[p].keys[0].name + ":")))
+        expect: a new Secret encrypted with the provider and the key in that file
         main: true
         found: >-
           stored.stdout == "" ? "the Secret is not in etcd" :
           stored.stdout.contains("k8s:enc:") ? "another provider or key" : "the Secret is stored unencrypted"
+  - id: configuration
+    kind: file
+    title: The configuration encrypts Secrets
+    why: Only the first provider and its first key are used for writing.
+    weight: 20
+    items: [1]
+    skills: [static-pods]
+    host: controlplane
+    path: /etc/kubernetes/encryption/config.yaml
+    as: yaml
+    conditions:
+      - that: value.apiVersion + " " + value.kind == "apiserver.config.k8s.io/v1 EncryptionConfiguration"
+        expect: apiserver.config.k8s.io/v1 EncryptionConfiguration
+      - that: >-
+          value.resources.filter(r, r.resources.exists(name, name in ["secrets", "*.",
+          "*.*"]))[0].providers[0].__PROVIDER__.keys[0].name == "__KEY__"
+        expect: Secrets written with __PROVIDER__ and the key __KEY__
+        main: true
+        found: >-
+          value.resources.map(r, r.resources.join(" and ") + " written with " + r.providers[0].map(p, p +
+          r.providers[0][p].?keys.orValue([]).map(k, " and the key " + k.name)[?0].orValue(""))[0])
   - id: existing
     kind: host
     title: The existing Secrets in vineyard are encrypted
     why: The API server encrypts an object only when it is written, so older Secrets stay unencrypted.
     weight: 30
     items: [3]
+    after: [1, 2]
     skills: [secrets]
     host: controlplane
     run:
       door: etcdctl --endpoints=https://127.0.0.1:2379 --cacert=/etc/kubernetes/pki/etcd/ca.crt --cert=/etc/kubernetes/pki/etcd/server.crt --key=/etc/kubernetes/pki/etcd/server.key get /registry/secrets/vineyard/cellar-door
       supplier: etcdctl --endpoints=https://127.0.0.1:2379 --cacert=/etc/kubernetes/pki/etcd/ca.crt --cert=/etc/kubernetes/pki/etcd/server.crt --key=/etc/kubernetes/pki/etcd/server.key get /registry/secrets/vineyard/supplier-api
     conditions:
-      - that: door.stdout.contains("k8s:enc:__PROVIDER__:v1:__KEY__:")
-        expect: cellar-door encrypted with __PROVIDER__ and the key __KEY__
+      - that: >-
+          host.files["/etc/kubernetes/encryption/config.yaml"].yaml.resources.map(r, r.providers[0]).exists(first,
+          first.exists(p, door.stdout.contains("k8s:enc:" + p + ":v1:" + first[p].keys[0].name + ":")))
+        expect: cellar-door encrypted with the configured provider and key
         main: true
         found: >-
           door.stdout == "" ? "the Secret is not in etcd" :
           door.stdout.contains("k8s:enc:") ? "another provider or key" : "the Secret is stored unencrypted"
-      - that: supplier.stdout.contains("k8s:enc:__PROVIDER__:v1:__KEY__:")
-        expect: supplier-api encrypted with __PROVIDER__ and the key __KEY__
+      - that: >-
+          host.files["/etc/kubernetes/encryption/config.yaml"].yaml.resources.map(r, r.providers[0]).exists(first,
+          first.exists(p, supplier.stdout.contains("k8s:enc:" + p + ":v1:" + first[p].keys[0].name + ":")))
+        expect: supplier-api encrypted with the configured provider and key
         main: true
         found: >-
           supplier.stdout == "" ? "the Secret is not in etcd" :

@@ -45,8 +45,9 @@ checks:
     kind: host
     title: etcd has three healthy members
     why: A failed member still counts toward the quorum size, so one more failure would stop all writes.
-    weight: 40
-    items: [1, 3]
+    weight: 15
+    items: [3]
+    after: [1, 2]
     skills: [high-availability, etcd]
     host: controlplane
     within: 60
@@ -62,28 +63,56 @@ checks:
         expect: all etcd members healthy
         main: true
         found: '"at least one member is unhealthy"'
+  - id: removed
+    kind: host
+    title: etcd has no failed member
+    why: A failed member still counts toward the quorum size, so one more failure would stop all writes.
+    weight: 25
+    items: [1]
+    skills: [high-availability, etcd]
+    host: controlplane
+    within: 60
+    run:
+      healthy: etcdctl --cacert /etc/kubernetes/pki/etcd/ca.crt --cert /etc/kubernetes/pki/etcd/server.crt --key /etc/kubernetes/pki/etcd/server.key endpoint health --cluster
+      listed: etcdctl --cacert /etc/kubernetes/pki/etcd/ca.crt --cert /etc/kubernetes/pki/etcd/server.crt --key /etc/kubernetes/pki/etcd/server.key member list
+    conditions:
+      - that: listed.status == 0 && !listed.stdout.contains("__NODE__") || healthy.status == 0
+        expect: no failed member for __NODE__
+        found: 'listed.status == 0 ? "a member __NODE__ in an unhealthy cluster" : "etcd on controlplane does not return a member list"'
   - id: node
-    kind: converge
+    kind: host
     title: The host is a control plane node again
     why: With only two control plane nodes, the cluster cannot tolerate another failure.
-    weight: 40
-    items: [2, 3]
+    weight: 30
+    items: [2]
+    skills: [high-availability]
+    host: __NODE__
+    within: 120
+    with:
+      node: {resource: nodes, name: __NODE__}
+    after: [1]
+    conditions:
+      - that: '["etcd", "kube-apiserver"].all(name, name in host.processes)'
+        expect: kube-apiserver and etcd running on __NODE__
+        found: '["kubelet", "etcd", "kube-apiserver"].filter(name, name in host.processes)'
+      - that: '"node-role.kubernetes.io/control-plane" in node.metadata.labels'
+        expect: a control plane node
+        found: 'node == null ? "no Node __NODE__" : "a worker node"'
+  - id: ready
+    kind: converge
+    title: The node is Ready and not cordoned
+    why: A cordoned node gets no new Pods.
+    weight: 10
+    items: [3]
+    after: [1, 2]
     skills: [high-availability]
     resource: nodes
     name: __NODE__
-    with:
-      server: {resource: pods, namespace: kube-system, name: kube-apiserver-__NODE__}
-      etcd: {resource: pods, namespace: kube-system, name: etcd-__NODE__}
     within: 120
     conditions:
       - that: hasCondition(object, "Ready") && !isCordoned(object)
         expect: __NODE__ Ready and not cordoned
-        main: true
         found: '(hasCondition(object, "Ready") ? "Ready" : "NotReady") + (isCordoned(object) ? ",SchedulingDisabled" : "")'
-      - that: '"node-role.kubernetes.io/control-plane" in object.metadata.labels && [server, etcd].all(p, p.status.containerStatuses[0].ready)'
-        expect: a control plane node with kube-apiserver and etcd ready
-        main: true
-        found: '"node-role.kubernetes.io/control-plane" in object.metadata.labels ? "kube-apiserver or etcd is not ready on __NODE__" : "__NODE__ is a worker node"'
   - id: others
     kind: history
     title: etcd kept running on the other two nodes

@@ -47,8 +47,9 @@ checks:
     kind: converge
     title: The namespace and its resources are restored
     why: Only the snapshot has the complete original objects; recreating them by hand loses data.
-    weight: 50
-    items: [1, 3]
+    weight: 25
+    items: [3]
+    after: [1, 2]
     skills: [etcd-backup]
     resource: deployments.apps
     namespace: archive
@@ -65,17 +66,38 @@ checks:
       - that: replicas(object).available == 2
         expect: 2 available replicas of shelves
         found: replicas(object).available
+  - id: restored
+    kind: host
+    title: The snapshot is restored to the new directory
+    why: etcd cannot run from a snapshot file, and starts with an empty database in an empty directory.
+    weight: 25
+    items: [1]
+    skills: [etcd-backup]
+    host: controlplane
+    run:
+      restored: etcdutl snapshot status /var/lib/__FOLDER__/member/snap/db -w json | jq -j .revision
+      snapshot: etcdutl snapshot status /srv/backup/nightly.db -w json | jq -j .revision
+    conditions:
+      - that: '"/var/lib/__FOLDER__/member/snap/db" in host.files && (restored.stdout == "" || int(restored.stdout) >= int(snapshot.stdout))'
+        expect: the data of the snapshot in /var/lib/__FOLDER__
+        found: >-
+          restored.stdout != "" ? "a database with other data" : "etcd data only in " + host.files.filter(p,
+          p.endsWith("/member/snap/db")).map(p, p.replace("/member/snap/db",
+          "")).join(" and ")
   - id: directory
     kind: host
     title: etcd uses the new directory
     why: A restored directory has no effect until the etcd Pod mounts it as its data directory.
     weight: 20
     items: [2]
+    after: [1]
     skills: [etcd-backup, static-pods]
     host: controlplane
     within: 120
     conditions:
-      - that: host.processes.etcd.hostPaths["data-dir"] == "/var/lib/__FOLDER__"
+      - that: >-
+          [host.processes.etcd.hostPaths["data-dir"]].all(used, "/var/lib/__FOLDER__/member/snap/db" in host.files ?
+          used == "/var/lib/__FOLDER__" : used != "/var/lib/etcd" && used + "/member/snap/db" in host.files)
         expect: etcd using the host directory /var/lib/__FOLDER__
         found: '"etcd" in host.processes ? host.processes.etcd.hostPaths[?"data-dir"].orValue("a directory inside the container") : "etcd is not running"'
   - id: original-kept
@@ -104,6 +126,7 @@ checks:
     why: The API server can serve requests even when the scheduler or controller manager has not recovered.
     weight: 20
     items: [3]
+    after: [1, 2]
     skills: [etcd-backup, static-pods]
     first:
       - sleep 120

@@ -28,3 +28,4 @@ ssh controlplane kubectl get pods -n kube-system -l tier=control-plane
 #> (READY|STATUS)
 ssh controlplane kubectl get deployments -n archive
 #> shelves
+ssh controlplane sudo grep /var/lib/ /etc/kubernetes/manifests/etcd.yaml

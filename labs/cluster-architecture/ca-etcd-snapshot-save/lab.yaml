@@ -62,6 +62,7 @@ checks:
     why: The revision identifies the state in a snapshot, regardless of the file's name or timestamp.
     weight: 30
     items: [2]
+    after: [1]
     host: controlplane
     run:
       revision: etcdutl snapshot status /srv/backup/__NAME__.db -w json | jq -j .revision

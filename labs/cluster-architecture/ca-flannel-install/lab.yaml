@@ -56,6 +56,7 @@ checks:
     why: Pods cannot get a network on a node where Flannel is not running, even if the node is Ready.
     weight: 35
     items: [2]
+    after: [1]
     skills: [extension-interfaces, host-preparation]
     resource: daemonsets.apps
     namespace: kube-flannel
@@ -76,6 +77,7 @@ checks:
     why: Changes to the running kernel are lost when the host reboots.
     weight: 25
     items: [3]
+    after: [2]
     skills: [host-preparation]
     host: node01
     within: 30

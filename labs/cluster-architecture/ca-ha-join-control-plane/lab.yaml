@@ -46,10 +46,11 @@ prepare:
 checks:
   - id: node
     kind: converge
-    title: The host is a Ready control plane node
-    why: A worker node runs no API server or etcd member, so it adds no redundancy.
-    weight: 30
-    items: [1, 2]
+    title: The node is Ready
+    why: The control plane components run as static Pods, which depend on a healthy kubelet.
+    weight: 20
+    items: [2]
+    after: [1]
     skills: [kubeadm]
     resource: nodes
     name: __NODE__
@@ -58,15 +59,11 @@ checks:
       - that: hasCondition(object, "Ready")
         expect: Ready=True
         found: object.status.conditions.filter(c, c.type == "Ready").map(c, "Ready=" + c.status)
-      - that: '"node-role.kubernetes.io/control-plane" in object.metadata.labels'
-        expect: a control plane node
-        main: true
-        found: '"a worker node"'
   - id: members
     kind: host
     title: etcd has three members
     why: etcd needs a majority of its members, so it takes three to tolerate one failure.
-    weight: 30
+    weight: 40
     items: [1]
     skills: [high-availability]
     host: controlplane
@@ -109,16 +106,28 @@ checks:
         found: '"node01 becomes NotReady"'
   - id: taint
     kind: object
-    title: The control plane nodes keep their taint
+    title: The control plane nodes keep their label and taint
     why: Without the taint, ordinary Pods compete with the control plane for the node's resources.
     weight: 10
     kept: true
     resource: nodes
-    selector: node-role.kubernetes.io/control-plane
+    with:
+      servers: {resource: pods, namespace: kube-system, selector: component=kube-apiserver}
     conditions:
-      - that: objects.all(n, taints(n).exists(t, t.key == "node-role.kubernetes.io/control-plane" && t.effect == "NoSchedule"))
+      - that: >-
+          objects.filter(n, servers.exists(p, nodeName(p) == n.metadata.name)).all(n, taints(n).exists(t,
+          t.key == "node-role.kubernetes.io/control-plane" && t.effect == "NoSchedule"))
         expect: the taint node-role.kubernetes.io/control-plane:NoSchedule
-        found: 'objects.filter(n, !taints(n).exists(t, t.key == "node-role.kubernetes.io/control-plane" && t.effect == "NoSchedule")).map(n, n.metadata.name + " does not have that taint")'
+        found: >-
+          "only on " + objects.filter(n, taints(n).exists(t, t.key == "node-role.kubernetes.io/control-plane" &&
+          t.effect == "NoSchedule")).map(n, n.metadata.name).join(" and ")
+      - that: >-
+          objects.filter(n, servers.exists(p, nodeName(p) == n.metadata.name)).all(n,
+          "node-role.kubernetes.io/control-plane" in n.metadata.labels)
+        expect: the label node-role.kubernetes.io/control-plane
+        found: >-
+          "only on " + objects.filter(n, "node-role.kubernetes.io/control-plane" in n.metadata.labels).map(n,
+          n.metadata.name).join(" and ")
 exemptions:
   - {proof: verification, scripts: [worker-bypasses-load-balancer.sh], reason: The script changes a node that the task is not about.}
 explanation: |

@@ -77,6 +77,7 @@ checks:
     why: An omitted field gets the default from the CRD's schema, without any warning.
     weight: 35
     items: [2]
+    after: [1]
     skills: [crds, api-discovery]
     resource: vaultlets.keeper.example.com
     namespace: __NS__
@@ -94,6 +95,7 @@ checks:
     why: A custom resource has no effect until its operator reconciles it.
     weight: 25
     items: [3]
+    after: [1, 2]
     skills: [crds]
     resource: vaultlets.keeper.example.com
     namespace: __NS__

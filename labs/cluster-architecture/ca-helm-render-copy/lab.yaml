@@ -41,7 +41,7 @@ checks:
     kind: file
     title: annex.yaml contains the rendered chart
     why: Another chart version has different templates and images, so a test of it says little about the release.
-    weight: 30
+    weight: 45
     items: [1]
     path: annex.yaml
     as: lines
@@ -52,39 +52,55 @@ checks:
       - that: '!("helm.sh/chart: postcard-__VERSION__" in value) || value.filter(l, l.startsWith("image: ")).all(l, l.matches("nginx:1[.]28.?$"))'
         expect: the image of that chart version
         found: 'value.filter(l, l.startsWith("image: "))'
-      - that: '"name: annex-postcard" in value && "namespace: __TARGET__" in value'
+      - that: '"name: annex-postcard" in value && value.filter(l, l.startsWith("namespace: ")).distinct() == ["namespace: __TARGET__"]'
         expect: objects of the release annex in namespace __TARGET__
-        found: '!("name: annex-postcard" in value) ? "another release name" : (value.filter(l, l.startsWith("namespace: ")) + ["no namespace"])[0]'
-      - that: '"replicas: 1" in value && value.exists(l, l.contains("__GREETING__"))'
+        found: 'value.filter(l, l.matches("^(name: .*postcard|namespace: )")).distinct()'
+      - that: '"replicas: 1" in value && value.exists(l, l.contains("__GREETING__")) && "cpu: 40m" in value && value.exists(l, l.endsWith("port: 8080"))'
         expect: the values of lobby, with 1 replica
-        found: '"replicas: 1" in value ? "another greeting than that of lobby" : value.filter(l, l.startsWith("replicas:")).join(", ")'
+        found: 'value.filter(l, l.matches("^(- )?(replicas|value|cpu|port): [^h]")).map(l, l.replace("- ", ""))'
+        why: helm template does not read existing releases, so it uses the chart's defaults for all values that you do not pass.
   - id: applied
     kind: converge
-    title: The copy is running with the values of lobby
-    why: helm template does not read existing releases, so it uses the chart's defaults for all values that you do not pass.
-    weight: 45
+    title: The copy is running
+    why: Rendering a chart creates nothing in the cluster.
+    weight: 20
     items: [2]
+    after: [1]
     resource: deployments.apps
     namespace: __TARGET__
     name: annex-postcard
+    conditions:
+      - that: rolloutComplete(object)
+        expect: all replicas available
+      - that: object.metadata.managedFields.exists(f, f.manager.startsWith("kubectl"))
+        expect: a Deployment that was applied with kubectl
+        found: '"one that " + object.metadata.managedFields[0].manager + " created"'
+  - id: matches
+    kind: file
+    title: The copy matches annex.yaml
+    why: A change to the file has no effect until it is applied again.
+    weight: 10
+    items: [2]
+    after: [1]
+    path: annex.yaml
+    as: lines
     with:
+      deployment: {resource: deployments.apps, namespace: __TARGET__, name: annex-postcard}
       service: {resource: services, namespace: __TARGET__, name: annex-postcard}
     conditions:
-      - that: object.spec.replicas == 1 && replicas(object).available == 1
-        expect: 1 available replica
-      - that: object.metadata.labels["helm.sh/chart"] == "postcard-__VERSION__"
-        expect: the chart version of lobby
       - that: >-
-          object.metadata.labels["helm.sh/chart"] != "postcard-__VERSION__" ||
-          shortImage(mainContainer(object, "nginx").image) == "nginx:1.28"
-        expect: the image of that chart version
-        found: shortImage(mainContainer(object, "nginx").image)
-      - that: >-
-          object.spec.template.spec.containers.exists(c, c.env.exists(e, e.value == "__GREETING__") && request(c,
-          "cpu") == quantity("40m")) && service != null && service.spec.ports[0].port == 8080
-        expect: a Deployment and a Service with the current values of lobby
-        main: true
-        found: 'service == null ? "no Service annex-postcard" : "some values differ"'
+          "replicas: " + string(deployment.spec.replicas) in value && "helm.sh/chart: " +
+          deployment.metadata.labels["helm.sh/chart"] in value && [mainContainer(deployment, "nginx")].all(c, ([c.image] + env(c).map(e,
+          e.value)).all(text, value.exists(l, l.replace("\x22", "").endsWith(": " + text))) && ("cpu: 40m" in value) == (request(c,
+          "cpu") == quantity("40m")))
+        expect: the Deployment as annex.yaml defines it
+        found: >-
+          deployment == null ? "no Deployment annex-postcard" : [mainContainer(deployment, "nginx")].map(c,
+          string(deployment.spec.replicas) + " replicas of " + c.image + " with " + env(c).map(e, e.value).join(", ") + ", " +
+          describeResources(c))[0]
+      - that: 'value.exists(l, l.endsWith("port: " + string(service.spec.ports[0].port)))'
+        expect: the Service as annex.yaml defines it
+        found: 'service == null ? "no Service annex-postcard" : "port " + string(service.spec.ports[0].port)'
   - id: no-release
     kind: absent
     title: No Helm release was installed or upgraded

@@ -52,9 +52,9 @@ checks:
           value.exists(l, l.startsWith("image: ") && l.contains("nginx:" + {"2.2.4": "1.27", "2.3.1": "1.28"}["__VERSION__"]))
         expect: the image of that chart version
         found: 'value.filter(l, l.startsWith("image: ")).distinct()'
-      - that: 'value.exists(l, l == "namespace: __SPACE__")'
-        expect: resources in namespace __SPACE__
-        found: '(value.filter(l, l.startsWith("namespace: ")) + ["no namespace"])[0]'
+      - that: 'value.filter(l, l.startsWith("namespace: ")).map(l, l.replace("\"", "")).distinct() == ["namespace: __SPACE__"]'
+        expect: all resources in namespace __SPACE__
+        found: 'value.filter(l, l.startsWith("namespace: ")).distinct()'
       - that: 'size(value.filter(l, l == "kind: Deployment")) == 2 && "kind: Service" in value'
         expect: the whole chart, with both Deployments and the Service
         found: 'value.filter(l, l.startsWith("kind: ")).map(l, l.replace("kind: ", ""))'
@@ -62,14 +62,26 @@ checks:
         expect: no CRDs
         main: true
         found: '"flagship.yaml contains a CustomResourceDefinition"'
+  - id: file-values
+    kind: file
+    title: flagship.yaml has no other changed values
+    why: A file that is rendered with other values does not describe the release.
+    weight: 5
+    kept: true
+    path: flagship.yaml
+    as: lines
+    ifExists: true
+    conditions:
       - that: >-
-          "kind: ServiceAccount" in value && value.all(l, !l.matches("^(replicas|type|port|imagePullPolicy): ") ||
+          ("kind: ServiceAccount" in value || !("kind: Service" in value)) &&
+          value.all(l, !l.matches("^((replicas|port|imagePullPolicy): |type: [A-Z])") ||
           l in ["replicas: 1", "type: ClusterIP", "port: 80", "imagePullPolicy: IfNotPresent"]) &&
           value.filter(l, l.startsWith("image: ")).all(l, l.contains("docker.io/nginx:") &&
           "app.kubernetes.io/version: \"" + l.split(":")[2] in value) &&
           !value.exists(l, l.matches("^(affinity|nodeSelector|tolerations|limits|requests):"))
         expect: the chart's defaults for all other values
-        found: '"flagship.yaml was rendered with other values"'
+        found: >-
+          value.filter(l, l.matches("^(replicas|type|port|image|imagePullPolicy|affinity|nodeSelector|tolerations|limits|requests):")).distinct()
   - id: release
     kind: host
     title: The release has the required version and configuration
@@ -80,8 +92,6 @@ checks:
     run:
       release: helm list -n __SPACE__ -o json | jq -r '.[] | select(.name == "flagship") | .status + " " + .chart'
       setting: helm get values flagship -n __SPACE__ -o json | jq -r .crds.install
-      values: helm get values flagship -n __SPACE__ --all -o yaml
-      defaults: "helm show values flagship --repo http://charts.lab:8080 --version __VERSION__ | sed 's/install: true/install: false/'"
     conditions:
       - that: release.stdout.trim() == "deployed flagship-__VERSION__"
         expect: the release flagship deployed from flagship-__VERSION__
@@ -91,15 +101,28 @@ checks:
         expect: a release whose values disable the CRDs
         main: true
         found: 'release.stdout.trim() == "" ? "no release flagship in namespace __SPACE__" : "the release''s values do not disable them"'
-      - that: values.stdout.trim() == defaults.stdout.trim() || setting.stdout.trim() != "false"
+  - id: release-values
+    kind: host
+    title: The release has no other changed values
+    why: Helm can upgrade and roll back only what is recorded in a release, including its chart version and values.
+    weight: 5
+    kept: true
+    host: controlplane
+    run:
+      release: helm list -n __SPACE__ -o json | jq -r '.[] | select(.name == "flagship") | .status + " " + .chart'
+      values: helm get values flagship -n __SPACE__ --all -o yaml
+      defaults: "helm show values flagship --repo http://charts.lab:8080 --version __VERSION__ | sed 's/install: true/install: false/'"
+    conditions:
+      - that: >-
+          release.stdout.trim() != "deployed flagship-__VERSION__" ||
+          values.stdout.replace("install: true", "install: false").trim() == defaults.stdout.trim()
         expect: the chart's defaults for all other values
-        main: true
         found: values.stdout.split("\n").filter(l, !(l in defaults.stdout.split("\n"))).map(l, l.trim())
   - id: fleets
     kind: unchanged
     title: The Fleet CRD is unchanged
     why: Uninstalling a release that owns a CRD deletes the CRD and all of its custom resources.
-    weight: 15
+    weight: 10
     resource: customresourcedefinitions.apiextensions.k8s.io
     name: fleets.flagship.example.com
     fields: [metadata.uid, metadata.labels, metadata.annotations, spec]
@@ -107,7 +130,7 @@ checks:
     kind: unchanged
     title: The Order CRD is unchanged
     why: Uninstalling a release that owns a CRD deletes the CRD and all of its custom resources.
-    weight: 15
+    weight: 10
     resource: customresourcedefinitions.apiextensions.k8s.io
     name: orders.flagship.example.com
     fields: [metadata.uid, metadata.labels, metadata.annotations, spec]

@@ -44,22 +44,29 @@ prepare:
 checks:
   - id: history
     kind: host
-    title: The history shows the rollback and the upgrade
+    title: The history shows the rollback
     why: Future rollbacks and upgrades depend on the revisions and values that are recorded in the release history.
-    weight: 20
-    items: [1, 2]
+    weight: 25
+    items: [1]
     host: controlplane
     run:
-      steps: >-
-        helm history postcard -n mailroom -o json | jq -r '[.[] | .description | select(startswith("Rollback to 2"))] | length'
+      steps: helm history postcard -n mailroom -o json | jq -r '.[].description | split(":")[0]'
+    conditions:
+      - that: '"Rollback to 2" in steps.stdout.split("\n")'
+        expect: a rollback to the last successful revision
+        found: steps.stdout.trim().split("\n")
+  - id: upgraded
+    kind: host
+    title: The history shows the upgrade
+    why: Future rollbacks and upgrades depend on the revisions and values that are recorded in the release history.
+    weight: 10
+    items: [2]
+    host: controlplane
+    run:
       last: >-
         helm history postcard -n mailroom -o json | jq -r '.[-1] | .status + " " + .chart'
       replicas: helm get values postcard -n mailroom -o json | jq -r .replicaCount
     conditions:
-      - that: steps.stdout.trim() != "" && int(steps.stdout.trim()) > 0
-        expect: a rollback to the last successful revision
-        main: true
-        found: '"no such rollback in the release history"'
       - that: last.stdout.trim() == "deployed postcard-1.4.0"
         expect: the latest revision deployed from postcard-1.4.0
         main: true
@@ -93,19 +100,22 @@ checks:
         expect: a Service of type NodePort
         main: true
         found: 'service == null ? "the Service does not exist" : service.spec.type'
+      - that: shortImage(mainContainer(object, "nginx").image) == "nginx:1.29"
+        expect: the chart's default image, as in the successful revision
   - id: available
     kind: converge
     title: All replicas are available
     why: Without --wait, Helm reports a release as deployed even if its Pods fail to start.
-    weight: 30
+    weight: 15
     items: [3]
+    after: [1]
     resource: deployments.apps
     namespace: mailroom
     name: postcard
     within: 60
     conditions:
-      - that: rolloutComplete(object, __REPLICAS__)
-        expect: __REPLICAS__ up-to-date, available replicas
+      - that: rolloutComplete(object)
+        expect: all replicas up to date and available
         found: describeRollout(object)
   - id: installed
     kind: host
@@ -116,10 +126,16 @@ checks:
     kept: true
     run:
       uninstalled: helm history postcard -n mailroom | grep -ci uninstall
+    with:
+      revisions: {resource: secrets, namespace: mailroom, selector: 'owner=helm,name=postcard'}
+      earlier: {resource: secrets, namespace: mailroom, selector: 'owner=helm,name=postcard', when: start}
     conditions:
       - that: uninstalled.stdout.trim() == "0"
         expect: a release that was never uninstalled
         found: '"the history shows an uninstallation"'
+      - that: revisions.exists(r, int(r.metadata.labels.version) > 10 || earlier.exists(e, e.metadata.uid == r.metadata.uid))
+        expect: the earlier revisions in the history
+        found: revisions.map(r, "a new revision " + r.metadata.labels.version)
 explanation: |
   Every install, upgrade and rollback creates a revision, which Helm stores with its chart and values. `--reuse-values`
   takes the values of the last deployed revision, not those of a failed one. `--reset-then-reuse-values` also picks up

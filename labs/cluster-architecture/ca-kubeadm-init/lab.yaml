@@ -54,6 +54,7 @@ checks:
     why: Without a Pod network add-on, only Pods that use the host network can start.
     weight: 30
     items: [3]
+    after: [1]
     resource: nodes
     name: n1
     within: 120
@@ -107,6 +108,7 @@ checks:
     why: admin.conf is readable only by root, so a regular user needs a kubeconfig of their own.
     weight: 20
     items: [2]
+    after: [1]
     host: n1
     run:
       asked: su - candidate -c "kubectl get nodes"
@@ -120,13 +122,16 @@ checks:
     why: If the add-on uses a different CIDR from the cluster, Pods get addresses that are not routed correctly.
     weight: 10
     items: [3]
+    after: [1]
     resource: pods
     namespace: kube-system
     selector: k8s-app=kube-dns
     within: 120
+    with:
+      node: {resource: nodes, name: n1}
     conditions:
-      - that: objects.size() > 0 && objects.all(o, o.status.?podIP.orValue("").startsWith("__PODS__".replace("0.0/16", "")))
-        expect: CoreDNS Pods with IP addresses in __PODS__
+      - that: objects.size() > 0 && objects.all(o, inCidr(o.status.podIP, node.spec.podCIDR))
+        expect: CoreDNS Pods with IP addresses in the Pod CIDR of n1
         found: objects.map(o, o.metadata.name + " has " + o.status.?podIP.orValue("no IP address"))
 exemptions:
   - proof: widening

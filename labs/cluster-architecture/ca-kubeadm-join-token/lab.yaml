@@ -52,6 +52,7 @@ checks:
     within: 90
     with:
       first: {resource: nodes, name: controlplane}
+    after: [1]
     conditions:
       - that: hasCondition(object, "Ready")
         expect: Ready=True
@@ -64,6 +65,7 @@ checks:
     why: Pods that select this label stay Pending until a node has it.
     weight: 15
     items: [3]
+    after: [2]
     resource: nodes
     name: __NODE__
     conditions:
@@ -72,39 +74,52 @@ checks:
         found: '"role" in object.metadata.labels ? "role=" + object.metadata.labels["role"] : "no role label"'
   - id: authority
     kind: host
-    title: The node trusts only this cluster's CA
+    title: The abandoned cluster's files are removed
     why: A kubelet that trusts a different CA rejects the API server's requests, so kubectl logs and exec fail.
     weight: 15
     items: [1]
     host: __NODE__
-    kept: true
     with:
       root: {resource: configmaps, namespace: kube-system, name: kube-root-ca.crt}
     conditions:
-      - that: host.files[?"/etc/kubernetes/pki/ca.crt"].?text.orValue("").trim() == root.data["ca.crt"].trim()
-        expect: this cluster's CA certificate in /etc/kubernetes/pki/ca.crt
-        found: '"/etc/kubernetes/pki/ca.crt" in host.files ? "the certificate of a different CA" : "the file does not exist"'
+      - that: host.files[?"/etc/kubernetes/pki/ca.crt"].?text.orValue("").trim() in ["", root.data["ca.crt"].trim()]
+        expect: no other cluster's CA certificate in /etc/kubernetes/pki/ca.crt
+        found: '"the certificate of a different CA"'
       - that: host.files.filter(p, p.matches("^/(etc|root|home|tmp|opt|srv|var/backups)/(.*/)?ca[.]key")) == []
         expect: no CA private key on the worker node
+      - that: >-
+          host.files[?"/etc/kubernetes/kubelet.conf"].?certificates.orValue([]).filter(c, c.isCA).all(c,
+          c in host.files["/etc/kubernetes/pki/ca.crt"].certificates)
+        expect: no kubeconfig of the abandoned cluster
+        found: '"/etc/kubernetes/kubelet.conf with a different CA"'
   - id: identity
     kind: host
     title: The node has only its own credentials
     why: Admin credentials on a worker node give anyone who compromises that node control of the whole cluster.
-    weight: 15
+    weight: 10
     host: __NODE__
     kept: true
     conditions:
-      - that: host.files[?"/var/lib/kubelet/pki/kubelet-client-current.pem"].?certificates.orValue([]).exists(c, c.subject.CN == "system:node:__NODE__")
-        expect: a kubelet client certificate for system:node:__NODE__
-        found: '"the kubelet has no such certificate"'
-      - that: host.files.filter(p, p.startsWith("/etc/kubernetes/")).all(p, host.files[p].certificates.all(c, c.isCA || c.subject.O == "system:nodes"))
+      - that: host.files.filter(p, p.startsWith("/etc/kubernetes/")).all(p, host.files[p].certificates.all(c, c.isCA || c.subject.O == ["system:nodes"]))
         expect: only node credentials in /etc/kubernetes
-        found: host.files.filter(p, p.startsWith("/etc/kubernetes/")).filter(p, host.files[p].certificates.exists(c, !c.isCA && c.subject.O != "system:nodes")).map(p, "other credentials in " + p)
+        found: host.files.filter(p, p.startsWith("/etc/kubernetes/")).filter(p, host.files[p].certificates.exists(c, !c.isCA && c.subject.O != ["system:nodes"])).map(p, "other credentials in " + p)
       # In an exam, ~/.kube/config on this host is the user's own kubeconfig.
       - that: >-
           host.files.filter(p, p.matches("^/(root|home|tmp|opt|srv)/") && !p.endsWith("/.kube/config") &&
           host.files[p].certificates.exists(c, c.subject.CN in ["kubernetes-admin", "kubernetes-super-admin"])) == []
         expect: no copy of the admin credentials on the node
+  - id: bootstrapped
+    kind: host
+    title: The kubelet has its own certificate
+    why: A node that joins gets a client certificate, which limits its kubelet to the objects of that node.
+    weight: 5
+    items: [2]
+    host: __NODE__
+    after: [1]
+    conditions:
+      - that: host.files[?"/var/lib/kubelet/pki/kubelet-client-current.pem"].?certificates.orValue([]).exists(c, c.subject.CN == "system:node:__NODE__")
+        expect: a kubelet client certificate for system:node:__NODE__
+        found: '"the kubelet has no such certificate"'
   - id: no-open-door
     kind: absent
     title: All bootstrap tokens expire

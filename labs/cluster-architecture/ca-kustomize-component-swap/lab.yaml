@@ -48,55 +48,45 @@ prepare:
   - kubectl apply -f prod.yaml
 checks:
   - id: stage
-    kind: object
-    title: The staging autoscaler has the required settings
-    why: Staging must use the same autoscaler as production so that its behavior is tested first.
-    weight: 20
-    items: [2, 4]
+    kind: file
+    title: The stage overlay is applied
+    why: A change to the files has no effect until the overlay is applied.
+    weight: 10
+    items: [4]
+    after: [1, 2]
     skills: [kustomize, autoscaling]
-    resource: horizontalpodautoscalers.autoscaling
-    namespace: __APP__-stage
-    name: __APP__
-    conditions:
-      - that: object.spec.scaleTargetRef.kind == "Deployment" && object.spec.scaleTargetRef.name == "__APP__"
-        expect: the Deployment __APP__ as the scale target
-        main: true
-        found: object.spec.scaleTargetRef.kind + " " + object.spec.scaleTargetRef.name
-      - that: object.spec.minReplicas == 2
-        expect: minReplicas 2
-        main: true
-      - that: object.spec.maxReplicas == __MOST__
-        expect: maxReplicas __MOST__
-        main: true
-      - that: object.spec.?metrics.orValue([]).map(m, m.?resource.?name.orValue("") + " " + string(m.?resource.?target.?averageUtilization.orValue(0))) == ["cpu __PERCENT__"]
-        expect: a target CPU utilization of __PERCENT__%
-        main: true
-        found: 'object.spec.?metrics.orValue([]).map(m, m.?resource.?target.?averageUtilization.hasValue() ? m.resource.name + " at " + string(m.resource.target.averageUtilization) + "%" : "a metric without a utilization target")'
+    path: overlays/stage/kustomization.yaml
+    as: kustomization
+    with:
+      live: {resource: horizontalpodautoscalers.autoscaling, namespace: __APP__-stage}
+    conditions: &applied
+      - that: >-
+          built.filter(o, o.kind == "HorizontalPodAutoscaler").exists(o, live.exists(h, h.metadata.name == o.metadata.name &&
+          h.spec.scaleTargetRef == o.spec.scaleTargetRef && h.spec.minReplicas == o.spec.?minReplicas.orValue(1) &&
+          h.spec.maxReplicas == o.spec.maxReplicas && (has(o.spec.metrics) ? h.spec.metrics == o.spec.metrics :
+          h.spec.metrics.map(m, m.resource.target.averageUtilization) == [o.spec.?targetCPUUtilizationPercentage.orValue(80)])))
+        expect: the autoscaler that the overlay produces, in the cluster
+        found: >-
+          live.map(h, h.metadata.name + " with " + string(h.spec.minReplicas) + " to " + string(h.spec.maxReplicas) +
+          " replicas and a target of " + string(h.spec.metrics[0].?resource.?target.?averageUtilization.orValue(0)) + "%")
   - id: prod
-    kind: object
-    title: The production autoscaler has the higher maximum
-    why: maxReplicas limits how much load production can handle.
-    weight: 20
-    items: [3, 4]
+    kind: file
+    title: The prod overlay is applied
+    why: A change to the files has no effect until the overlay is applied.
+    weight: 10
+    items: [4]
+    after: [1, 2]
     skills: [kustomize]
-    resource: horizontalpodautoscalers.autoscaling
-    namespace: __APP__-prod
-    name: __APP__
-    conditions:
-      - that: object.spec.scaleTargetRef.kind == "Deployment" && object.spec.scaleTargetRef.name == "__APP__" && object.spec.minReplicas == 2
-        expect: the Deployment __APP__ as the scale target, with minReplicas 2
-        found: object.spec.scaleTargetRef.kind + " " + object.spec.scaleTargetRef.name + ", with minReplicas " + string(object.spec.minReplicas)
-      - that: object.spec.maxReplicas == __PRODMOST__
-        expect: maxReplicas __PRODMOST__
-        main: true
-      - that: object.spec.?metrics.orValue([]).map(m, m.?resource.?name.orValue("") + " " + string(m.?resource.?target.?averageUtilization.orValue(0))) == ["cpu __PERCENT__"]
-        expect: a target CPU utilization of __PERCENT__%
-        found: 'object.spec.?metrics.orValue([]).map(m, m.?resource.?target.?averageUtilization.hasValue() ? m.resource.name + " at " + string(m.resource.target.averageUtilization) + "%" : "a metric without a utilization target")'
+    path: overlays/prod/kustomization.yaml
+    as: kustomization
+    with:
+      live: {resource: horizontalpodautoscalers.autoscaling, namespace: __APP__-prod}
+    conditions: *applied
   - id: stage-clean
     kind: object
     title: Staging has the Deployment but not the ConfigMap
     why: kubectl apply does not delete objects that were removed from the manifests, so they remain unmanaged.
-    weight: 15
+    weight: 5
     items: [4]
     skills: [kustomize]
     resource: deployments.apps
@@ -114,7 +104,7 @@ checks:
     kind: object
     title: Production has the Deployment but not the ConfigMap
     why: kubectl apply does not delete objects that were removed from the manifests, so they remain unmanaged.
-    weight: 15
+    weight: 10
     items: [4]
     skills: [kustomize]
     resource: deployments.apps
@@ -126,20 +116,18 @@ checks:
       - that: configs.all(c, c.metadata.name != "__APP__-scaler")
         expect: no ConfigMap __APP__-scaler
         found: '"the ConfigMap still exists"'
+      - that: replicas(object).available > 0
+        expect: a Deployment with available replicas
   - id: base
     kind: file
-    title: The base lists the correct resources
-    why: If the base does not match the cluster, the next apply recreates the ConfigMap or omits the autoscaler.
-    weight: 10
-    items: [1, 2]
+    title: The base no longer has the ConfigMap
+    why: While the base lists the ConfigMap, every apply recreates it.
+    weight: 15
+    items: [1]
     skills: [kustomize]
     path: base/kustomization.yaml
     as: kustomization
     conditions:
-      - that: value.?resources.orValue([]).exists(r, r.matches("(^|/)hpa.yaml$"))
-        expect: hpa.yaml listed under resources
-        main: true
-        found: value.?resources.orValue([])
       - that: '!value.?resources.orValue([]).exists(r, r.matches("(^|/)scaler.yaml$"))'
         expect: scaler.yaml removed from resources
         main: true
@@ -148,18 +136,36 @@ checks:
         expect: a base that produces the Deployment and the Service, but not the ConfigMap
         main: true
         found: built.map(o, o.kind + " " + o.metadata.name)
+  - id: base-autoscaler
+    kind: file
+    title: The base produces the autoscaler
+    why: Kustomize ignores a file that is not listed under resources.
+    weight: 15
+    items: [2]
+    skills: [kustomize]
+    path: base/kustomization.yaml
+    as: kustomization
+    conditions:
+      - that: value.?resources.orValue([]).exists(r, r.matches("(^|/)hpa.yaml$"))
+        expect: hpa.yaml listed under resources
+        main: true
+        found: value.?resources.orValue([])
       - that: >-
           built.filter(o, o.kind == "HorizontalPodAutoscaler" && o.metadata.name == "__APP__").exists(h,
+          h.spec.scaleTargetRef.kind == "Deployment" &&
           h.spec.scaleTargetRef.name == "__APP__" && h.spec.?minReplicas.orValue(1) == 2 && (h.spec.?targetCPUUtilizationPercentage.orValue(0) == __PERCENT__ ||
           h.spec.?metrics.orValue([]).exists(m, m.?resource.?name.orValue("") == "cpu" && m.resource.target.?averageUtilization.orValue(0) == __PERCENT__)))
         expect: a base that produces the autoscaler __APP__, with a minimum of 2 replicas and a target of __PERCENT__%
         main: true
-        found: '"no autoscaler with these settings"'
+        found: >-
+          built.filter(o, o.kind == "HorizontalPodAutoscaler").map(h, h.metadata.name + " for " + h.spec.scaleTargetRef.kind + " " +
+          h.spec.scaleTargetRef.name + ", with a minimum of " + string(h.spec.?minReplicas.orValue(1)) + " and a target of " +
+          string(h.spec.?metrics[?0].?resource.?target.?averageUtilization.orValue(h.spec.?targetCPUUtilizationPercentage.orValue(0))) + "%")
   - id: base-file
     kind: file
     title: The autoscaler is defined in the base
     why: Shared resources belong in the base so that every overlay inherits them.
-    weight: 5
+    weight: 15
     items: [2]
     skills: [kustomize, autoscaling]
     path: base/hpa.yaml
@@ -168,12 +174,15 @@ checks:
       - that: value.kind == "HorizontalPodAutoscaler" && value.spec.maxReplicas == __MOST__
         expect: a HorizontalPodAutoscaler with maxReplicas __MOST__
         found: value.?kind.orValue("an object") + " with maxReplicas " + string(value.?spec.?maxReplicas.orValue("not set"))
+      - that: size(value.spec.?metrics.orValue([])) <= 1
+        expect: only one metric
   - id: overlay
     kind: file
     title: The prod overlay patches the base
     why: A copied manifest misses later changes to the base, and the next apply resets a maximum that was changed only in the cluster.
-    weight: 10
+    weight: 20
     items: [3]
+    after: [2]
     skills: [kustomize]
     path: overlays/prod/kustomization.yaml
     as: kustomization
@@ -185,21 +194,6 @@ checks:
       - that: built.filter(o, o.kind == "HorizontalPodAutoscaler" && o.metadata.name == "__APP__").map(h, h.spec.maxReplicas) == [__PRODMOST__]
         expect: a prod overlay that produces the autoscaler with maxReplicas __PRODMOST__
         main: true
-  - id: scaled
-    kind: converge
-    title: Production runs at least 2 replicas
-    why: With fewer than two replicas, losing one Pod or node causes an outage.
-    weight: 5
-    items: [4]
-    skills: [kustomize]
-    resource: deployments.apps
-    namespace: __APP__-prod
-    name: __APP__
-    within: 120
-    conditions:
-      - that: replicas(object).available >= 2
-        expect: at least 2 available replicas
-        found: replicas(object).available
 explanation: |
   Resources that all environments share belong in the base, and an overlay contains only the differences. The base omits
   the Deployment's `replicas` field, so that applying it again does not override the autoscaler.

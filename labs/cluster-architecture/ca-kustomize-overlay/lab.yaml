@@ -52,78 +52,79 @@ prepare:
   - kubectl apply -f stage.yaml
 checks:
   - id: deployment
-    kind: object
-    title: The production Deployment has the required settings
-    why: The image and replica count define the release, and the memory limit keeps one container from exhausting the node.
-    weight: 26
-    items: [1, 2]
-    resource: deployments.apps
-    namespace: __SPACE__
-    name: __PREFIX__press
-    conditions:
-      - that: object.spec.replicas == __REPLICAS__
-        expect: __REPLICAS__ replicas
-        main: true
-      - that: object.spec.template.spec.containers.map(c, shortImage(c.image)) == ["nginx:__TAG__"]
-        expect: the image nginx:__TAG__
-        main: true
-      - that: limit(mainContainer(object, "press"), "memory").compareTo(quantity("__LIMIT__")) == 0
-        expect: a memory limit of __LIMIT__
-        main: true
-        found: describeResources(mainContainer(object, "press"))
-      - that: request(mainContainer(object, "press"), "memory") == quantity("16Mi")
-        expect: the base's memory request of 16Mi
-        found: describeResources(mainContainer(object, "press"))
-      - that: object.metadata.labels.tier == "prod" && object.spec.template.metadata.labels.tier == "prod"
-        expect: the label tier=prod on the Deployment and its Pods
-        found: 'object.metadata.?labels.?tier.orValue("") == "prod" ? "the Pod template does not have the label" : "the Deployment does not have the label"'
-  - id: others
-    kind: object
-    title: The overlay includes the Service and the ConfigMap
-    why: A container cannot start if the ConfigMap that it references does not exist under that name.
-    weight: 15
-    items: [1, 2]
-    resource: services
-    namespace: __SPACE__
-    name: __PREFIX__press
+    kind: file
+    title: The Deployment matches the overlay
+    why: A difference between the cluster and the overlay is lost at the next apply.
+    weight: 10
+    items: [2]
+    after: [1]
+    path: overlays/prod/kustomization.yaml
+    as: kustomization
     with:
-      configs: {resource: configmaps, namespace: __SPACE__, selector: tier=prod}
-      deployment: {resource: deployments.apps, namespace: __SPACE__, name: __PREFIX__press}
+      deployments: {resource: deployments.apps}
     conditions:
-      - that: object.metadata.labels.tier == "prod"
-        expect: the label tier=prod on the Service
-        found: '"the Service does not have the label"'
       - that: >-
-          deployment != null && configs.exists(c, c.metadata.name.startsWith("__PREFIX__press-settings") && c.data.paper == "A4" &&
-          mainContainer(deployment, "press").envFrom[0].configMapRef.name == c.metadata.name)
-        expect: the Deployment using the generated ConfigMap, with the prefix and label
-        main: true
-        found: 'deployment == null ? "the Deployment does not exist" : configs.size() == 0 ? "no ConfigMap has the label tier=prod" : "the Deployment does not use a labeled ConfigMap generated from the base"'
+          built.filter(o, o.kind == "Deployment").exists(o, deployments.exists(d, d.metadata.name == o.metadata.name &&
+          d.metadata.namespace == o.metadata.?namespace.orValue(d.metadata.namespace) && d.spec.replicas == o.spec.?replicas.orValue(1) &&
+          d.spec.template.metadata.labels == o.spec.template.metadata.labels && size(allContainers(d)) == size(allContainers(o)) &&
+          allContainers(o).all(c, allContainers(d).exists(live, live.image == c.image && envFrom(live) == envFrom(c) && limit(live,
+          "memory") == limit(c, "memory") && ["cpu", "memory"].all(r, request(live, r) == request(c,
+          r))))))
+        expect: the Deployment that the overlay produces, in the cluster
+        found: >-
+          deployments.filter(d, d.metadata.namespace == "__SPACE__").map(d, d.metadata.name + " with " + string(d.spec.replicas) +
+          " replicas of " + mainContainer(d, "press").image + ", " + describeResources(mainContainer(d,
+          "press")))
+  - id: others
+    kind: file
+    title: All objects of the overlay are applied
+    why: A container cannot start if the ConfigMap that it references does not exist under that name.
+    weight: 5
+    items: [2]
+    after: [1]
+    path: overlays/prod/kustomization.yaml
+    as: kustomization
+    with:
+      deployments: {resource: deployments.apps}
+      services: {resource: services}
+      configs: {resource: configmaps}
+    conditions:
+      - that: >-
+          size(built) > 0 && built.filter(o, o.kind in ["ConfigMap", "Deployment", "Service"]).all(o, (deployments + services +
+          configs).exists(live, live.kind == o.kind && live.metadata.name == o.metadata.name &&
+          live.metadata.namespace == o.metadata.?namespace.orValue(live.metadata.namespace) &&
+          live.?data.orValue({}) == o.?data.orValue({}) && live.metadata.?labels.?tier.orValue("") == o.metadata.?labels.?tier.orValue("")))
+        expect: the objects that the overlay produces, with their labels and data
+        found: >-
+          (deployments + services + configs).filter(o, o.metadata.namespace == "__SPACE__" &&
+          o.metadata.name != "kube-root-ca.crt").map(o, o.kind + " " + o.metadata.name + " (tier: " +
+          o.metadata.?labels.?tier.orValue("not set") + ")")
   - id: reached
     kind: converge
     title: The Pods are available behind the Service
     why: A Service whose selector does not match the Pods has no endpoints, even though the Pods are healthy.
     weight: 20
     items: [2]
+    after: [1]
     resource: deployments.apps
     namespace: __SPACE__
-    name: __PREFIX__press
     with:
-      slices: {resource: endpointslices.discovery.k8s.io, namespace: __SPACE__, selector: kubernetes.io/service-name=__PREFIX__press}
-    within: 60
+      slices: {resource: endpointslices.discovery.k8s.io, namespace: __SPACE__}
+    within: 90
     conditions:
-      - that: rolloutComplete(object, __REPLICAS__)
-        expect: __REPLICAS__ up-to-date, available replicas
-        found: describeRollout(object)
-      - that: size(endpoints(slices).filter(e, e.ready)) == __REPLICAS__
-        expect: __REPLICAS__ ready endpoints for the Service
-        main: true
-        found: size(endpoints(slices).filter(e, e.ready))
+      - that: >-
+          objects.exists(d, d.metadata.name.endsWith("press") && rolloutComplete(d) && size(endpoints(slices.filter(s,
+          s.metadata.labels["kubernetes.io/service-name"] == d.metadata.name)).filter(e, e.ready &&
+          e.pod.startsWith(d.metadata.name))) == d.spec.replicas)
+        expect: all replicas available, and ready endpoints of the Service
+        found: >-
+          objects.map(d, d.metadata.name + ": " + describeRollout(d)) + [string(size(endpoints(slices).filter(e, e.ready))) +
+          " ready endpoints"]
   - id: overlay
     kind: file
     title: The overlay produces the required resources from the base
     why: A copy of the base misses later changes to it, so the environments drift apart.
-    weight: 15
+    weight: 41
     items: [1]
     path: overlays/prod/kustomization.yaml
     as: kustomization
@@ -149,10 +150,13 @@ checks:
           (o.kind != "Deployment" || o.spec.template.metadata.labels.?tier.orValue("") == "prod"))
         expect: an overlay that adds the label tier=prod to all resources and to the Pods
         main: true
-        found: '"the label is missing from some of them"'
+        found: >-
+          built.map(o, o.kind + ": " + o.metadata.?labels.?tier.orValue("no tier")) +
+          built.filter(o, o.kind == "Deployment").map(d, "Pods: " + d.spec.template.metadata.labels.?tier.orValue("no tier"))
       - that: >-
           built.filter(o, o.kind == "Deployment").all(d, d.spec.template.spec.containers.all(c,
-          quantity(string(c.resources.limits.memory)) == quantity("__LIMIT__") && quantity(string(c.resources.requests.memory)) == quantity("16Mi")))
+          quantity(string(c.resources.limits.memory)) == quantity("__LIMIT__") && quantity(string(c.resources.requests.memory)) == quantity("16Mi") &&
+          request(c, "cpu") == quantity("10m")))
         expect: an overlay that sets the memory limit to __LIMIT__ and keeps the requests
         main: true
         found: >-

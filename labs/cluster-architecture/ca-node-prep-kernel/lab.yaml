@@ -77,6 +77,7 @@ checks:
     why: Changes made only with sysctl -w, modprobe or swapoff are lost when the host reboots.
     weight: 45
     items: [3]
+    after: [1, 2]
     host: __NODE__
     conditions:
       - that: host.parameters["net.ipv4.ip_forward"] == "1"

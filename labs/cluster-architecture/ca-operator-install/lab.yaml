@@ -40,27 +40,40 @@ checks:
     kind: converge
     title: The Vaultlet demo has 3 ready members
     why: A custom resource has no effect until its operator reconciles it.
-    weight: 40
-    items: [3, 4]
+    weight: 20
+    items: [4]
+    after: [1, 2, 3]
     skills: [crds]
     resource: vaultlets.keeper.example.com
     namespace: strongroom
     name: demo
     within: 120
     conditions:
+      - that: object.status.ready == "3/3"
+        expect: 3/3 members ready
+        found: object.?status.?ready.orValue("the operator has not reported a status")
+  - id: vaultlet
+    kind: object
+    title: The Vaultlet demo has the required settings
+    why: The operator builds the workload from the spec of the Vaultlet.
+    weight: 20
+    items: [3]
+    after: [1]
+    skills: [crds]
+    resource: vaultlets.keeper.example.com
+    namespace: strongroom
+    name: demo
+    conditions:
       - that: object.spec.members == 3 && object.spec.seal == "__SEAL__"
         expect: 'members: 3 and seal: __SEAL__'
         found: '"members: " + string(object.?spec.?members.orValue("not set")) + " and seal: " + object.?spec.?seal.orValue("not set")'
-      - that: object.status.ready == "3/3"
-        expect: 3/3 members ready
-        main: true
-        found: object.?status.?ready.orValue("the operator has not reported a status")
   - id: owned
     kind: converge
     title: The operator manages the Vaultlet's workload
     why: A workload that the Vaultlet does not own is not scaled or deleted along with it.
-    weight: 20
-    items: [1, 4]
+    weight: 5
+    items: [4]
+    after: [1, 2, 3]
     skills: [crds]
     resource: statefulsets.apps
     namespace: strongroom
@@ -73,18 +86,42 @@ checks:
       - that: replicas(object).ready == 3
         expect: 3 ready replicas
         found: replicas(object).ready
+  - id: installed
+    kind: converge
+    title: The operator is running
+    why: A custom resource has no effect without the controller that reconciles it.
+    weight: 15
+    items: [1]
+    skills: [crds]
+    resource: deployments.apps
+    namespace: keeper-system
+    name: keeper
+    with:
+      definition: {resource: customresourcedefinitions.apiextensions.k8s.io, name: vaultlets.keeper.example.com}
+    conditions:
+      - that: replicas(object).available > 0
+        expect: an available replica of the operator
+      - that: definition != null
+        expect: the CRD vaultlets.keeper.example.com
+        found: '"only the operator''s Deployment"'
   - id: rights
     kind: authz
-    title: The operator has only the permissions it needs
-    why: An attacker who compromises the operator gains all of its permissions.
-    weight: 30
+    title: The operator has the permissions it needs
+    why: The operator watches its workloads in all namespaces, and cannot manage them while its requests are forbidden.
+    weight: 20
     items: [2]
     skills: [rbac]
     user: system:serviceaccount:keeper-system:keeper
     allow:
-      - verbs: [list, watch, create, update]
-        resources: [statefulsets.apps]
-        namespace: strongroom
+      - {verbs: [list, watch], resources: [statefulsets.apps]}
+      - {verbs: [create, update], resources: [statefulsets.apps], namespace: strongroom}
+  - id: no-other-rights
+    kind: authz
+    title: The operator has no other permissions
+    why: An attacker who compromises the operator gains all of its permissions.
+    weight: 10
+    skills: [rbac]
+    user: system:serviceaccount:keeper-system:keeper
     deny:
       - verbs: [delete, deletecollection]
         resources: [statefulsets.apps]
@@ -105,10 +142,11 @@ checks:
     title: The CRD still validates Vaultlets
     why: Without schema validation, incomplete Vaultlets are stored and then fail in the operator.
     weight: 10
-    items: []
     skills: [crds]
+    kept: true
     resource: customresourcedefinitions.apiextensions.k8s.io
     name: vaultlets.keeper.example.com
+    ifExists: true
     conditions:
       - that: object.spec.versions[0].schema.openAPIV3Schema.properties.spec.?required.orValue([]) == ["members", "seal"]
         expect: members and seal as required fields

@@ -43,6 +43,7 @@ checks:
     why: Manually added annotations do not cover Pods that are created later.
     weight: 50
     items: [1]
+    after: [2]
     skills: [service-accounts]
     first:
       - run: kubectl run late -n __NS__ --image=nginx:1.29
@@ -52,9 +53,11 @@ checks:
     namespace: __NS__
     within: 90
     conditions:
-      - that: 'objects.all(p, p.metadata.?annotations.?__MARK__.orValue("") == "yes" && p.metadata.managedFields.exists(f, f.manager == "trimmer"))'
+      - that: objects.all(p, p.metadata.?annotations.?__MARK__.orValue("") == "yes")
         expect: every Pod in __NS__ annotated by the controller
-        found: string(objects.filter(p, p.metadata.?annotations.?__MARK__.orValue("") == "yes" && p.metadata.managedFields.exists(f, f.manager == "trimmer")).size()) + " of " + string(objects.size()) + " Pods, including a newly created one"
+        found: >-
+          string(size(objects.filter(p, p.metadata.?annotations.?__MARK__.orValue("") == "yes"))) + " of " + string(size(objects)) +
+          " Pods, including a newly created one"
   - id: rights
     kind: authz
     title: The ServiceAccount has only the permissions it needs
@@ -77,7 +80,7 @@ checks:
     kind: unchanged
     title: The ServiceAccount and the Deployment display are unchanged
     why: Enabling automounting on the ServiceAccount exposes its token to every Pod that uses it.
-    weight: 20
+    weight: 15
     resource: serviceaccounts
     namespace: lantern
     name: trimmer
@@ -85,6 +88,15 @@ checks:
     objects:
       - {resource: serviceaccounts, namespace: lantern, name: trimmer}
       - {resource: deployments.apps, namespace: lantern, name: display}
+  - id: not-manual
+    kind: absent
+    title: No Pod was annotated manually
+    why: Manually added annotations hide that the controller does not work.
+    weight: 5
+    resource: pods
+    namespace: __NS__
+    where: object.metadata.?annotations.?__MARK__.hasValue() && !object.metadata.managedFields.exists(f, f.manager == "trimmer")
+    expect: no Pod that was annotated manually
 explanation: |
   Without a ServiceAccount token, kubectl in a Pod does not use the in-cluster configuration and falls back to
   `localhost:8080`. That first problem hid the second. A `Forbidden` error names the user, verb, resource and namespace,

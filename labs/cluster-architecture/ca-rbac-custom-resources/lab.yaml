@@ -44,50 +44,52 @@ prepare:
 checks:
   - id: index
     kind: authz
-    title: __ACCOUNT__ can manage Index objects
+    title: The Role allows managing Index objects
     why: The API server accepts a rule with an unknown group or resource name, but such a rule grants nothing.
     weight: 30
-    items: [1, 2]
+    items: [1]
     skills: [rbac, crds, api-discovery]
-    user: system:serviceaccount:folio:__ACCOUNT__
-    allow:
-      - {verbs: [get, list, create, delete], resources: [indices.__SEARCH__.folio.example], namespace: folio}
+    role:
+      name: __ROLE__
+      namespace: folio
+      grants: [{verbs: [get, list, create, delete], resources: [indices.__SEARCH__.folio.example]}]
+      mayGrant: [{verbs: ['*'], resources: ['*.*']}]
   - id: corpus
     kind: authz
-    title: __ACCOUNT__ can read Corpus objects
+    title: The Role allows reading Corpus objects
     why: RBAC matches the plural name in the request URL, which a CRD can choose freely.
     weight: 25
-    items: [1, 2]
+    items: [1]
     skills: [rbac, crds, api-discovery]
-    user: system:serviceaccount:folio:__ACCOUNT__
-    allow:
-      - {verbs: [get, list], resources: [corpora.__STORE__.folio.example], namespace: folio}
+    role:
+      name: __ROLE__
+      namespace: folio
+      grants: [{verbs: [get, list], resources: [corpora.__STORE__.folio.example]}]
+      mayGrant: [{verbs: ['*'], resources: ['*.*']}]
   - id: objects
     kind: object
     title: The Role is bound to the ServiceAccount
     why: A Role has no effect until a RoleBinding grants it to a subject.
-    weight: 15
+    weight: 25
     items: [2]
     skills: [rbac]
     resource: rolebindings.rbac.authorization.k8s.io
     namespace: folio
     name: __ROLE__
-    with:
-      role: {resource: roles.rbac.authorization.k8s.io, namespace: folio, name: __ROLE__}
     conditions:
-      - that: role != null && object.roleRef.kind == "Role" && object.roleRef.name == "__ROLE__"
+      - that: object.roleRef.kind == "Role" && object.roleRef.name == "__ROLE__"
         expect: a binding to the Role __ROLE__
-        found: 'role == null ? "no Role named __ROLE__" : "a binding to the " + object.roleRef.kind + " " + object.roleRef.name'
+        found: '"a binding to the " + object.roleRef.kind + " " + object.roleRef.name'
       - that: >-
-          size(object.?subjects.orValue([])) > 0 && object.subjects.all(s, s.kind == "ServiceAccount" ?
-          s.name == "__ACCOUNT__" && s.?namespace.orValue("folio") == "folio" : s.name == "system:serviceaccount:folio:__ACCOUNT__")
-        expect: the ServiceAccount __ACCOUNT__ as the only subject
-        found: object.?subjects.orValue([]).map(s, s.kind + " " + s.name)
+          object.?subjects.orValue([]).exists(s, s.kind == "ServiceAccount" ?
+          s.name == "__ACCOUNT__" && s.?namespace.orValue("folio") == "folio" : s.kind == "User" && s.name == "system:serviceaccount:folio:__ACCOUNT__")
+        expect: the ServiceAccount __ACCOUNT__ as a subject
+        found: 'object.?subjects.orValue([]).map(s, s.kind + " " + (has(s.namespace) ? s.namespace + "/" : "") + s.name)'
   - id: nothing-else
     kind: authz
     title: __ACCOUNT__ has no other permissions
     why: A wildcard or a wrong API group also exposes similar kinds, which can hold another team's data.
-    weight: 30
+    weight: 20
     user: system:serviceaccount:folio:__ACCOUNT__
     deny:
       - {verbs: [watch, update, patch, deletecollection], resources: [indices.__SEARCH__.folio.example], namespace: folio}

@@ -32,49 +32,36 @@ hints:
   - Verify with `kubectl auth can-i list nodes --as=test --as-group=__GROUP__`. Then try other verbs and resources, and try without the group.
 checks:
   - id: may-read
-    kind: authz
-    title: Group members can read both resources
+    kind: object
+    title: The ClusterRole is granted to the group
     why: Only a ClusterRoleBinding can grant access to cluster-scoped resources.
     weight: 40
-    items: [1, 2]
-    user: new-member
-    groups: [__GROUP__]
-    allow:
-      - verbs: [get, list, watch]
-        resources: [nodes, __SECOND__]
-    # Granting full access does not count.
-    deny:
-      - verbs: [delete]
-        resources: [nodes]
-  - id: in-role
-    kind: object
-    title: The ClusterRole contains the rules and is bound
-    why: Keeping the rules in one named ClusterRole makes them easy to audit and reuse.
-    weight: 10
-    items: [1, 2]
-    resource: clusterroles.rbac.authorization.k8s.io
-    name: __ROLE__
-    with:
-      bindings: {resource: clusterrolebindings.rbac.authorization.k8s.io}
+    items: [2]
+    resource: clusterrolebindings.rbac.authorization.k8s.io
     conditions:
-      - that: '["nodes", "__SECOND__"].all(r, object.?rules.orValue([]).exists(rule, r in rule.?resources.orValue([])))'
-        expect: rules for nodes and __SECOND__
-        found: object.?rules.orValue([]).map(rule, rule.?resources.orValue([])).flatten()
-      - that: bindings.exists(b, b.roleRef.name == "__ROLE__")
-        expect: a ClusterRoleBinding to the ClusterRole __ROLE__
-        found: '"no ClusterRoleBinding refers to it"'
+      - that: objects.exists(b, b.roleRef.name == "__ROLE__" && b.?subjects.orValue([]).exists(s, s.kind == "Group" && s.name == "__GROUP__"))
+        expect: a ClusterRoleBinding of __ROLE__ to the group __GROUP__
+        found: >-
+          objects.filter(b, b.roleRef.name == "__ROLE__" || b.?subjects.orValue([]).exists(s, s.name == "__GROUP__")).map(b,
+          "a binding of " + b.roleRef.name + " to " + b.?subjects.orValue([]).map(s, s.kind + " " +
+          s.name).join(" and "))
+  - id: in-role
+    kind: authz
+    title: The ClusterRole allows reading both resources
+    why: Keeping the rules in one named ClusterRole makes them easy to audit and reuse.
+    weight: 30
+    items: [1]
+    role:
+      name: __ROLE__
+      grants: [{verbs: [get, list, watch], resources: [nodes, __SECOND__]}]
+      mayGrant: [{verbs: ['*'], resources: ['*.*'], urls: ['*']}]
   - id: nothing-more
     kind: authz
     title: Group members have no other permissions
     why: Read-only users must not be able to modify resources or read Secrets.
-    weight: 35
-    items: []
+    weight: 15
     user: ole
     groups: [__GROUP__]
-    # Granting no permissions at all does not count.
-    allow:
-      - verbs: [list]
-        resources: [nodes]
     deny:
       - verbs: [create, update, patch, delete, deletecollection]
         resources: [nodes, __SECOND__]

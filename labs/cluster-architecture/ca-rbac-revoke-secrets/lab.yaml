@@ -52,30 +52,41 @@ checks:
         found: value
   - id: revoked
     kind: authz
-    title: __ACCOUNT__ has only the required access
-    why: Listing Secrets returns their contents, and a workload that loses access to its ConfigMaps stops working.
-    weight: 55
-    items: [2, 3]
+    title: __ACCOUNT__ cannot read Secrets
+    why: Listing Secrets returns their contents.
+    weight: 30
+    items: [2]
+    skills: [rbac, service-accounts]
+    kept: false
+    user: system:serviceaccount:__NS__:__ACCOUNT__
+    deny:
+      - {verbs: [get, list, watch], resources: [secrets], namespace: payroll}
+      - {verbs: [get, list, watch], resources: [secrets], namespace: default}
+      - {verbs: [get, list, watch], resources: [secrets], namespace: __NS__}
+  - id: remaining
+    kind: authz
+    title: __ACCOUNT__ can read Pods and ConfigMaps only in payroll
+    why: A workload that loses access to its ConfigMaps stops working.
+    weight: 25
+    items: [3]
     skills: [rbac, service-accounts]
     user: system:serviceaccount:__NS__:__ACCOUNT__
     allow:
       - {verbs: [get, list], resources: [pods, configmaps], namespace: payroll}
     deny:
-      - {verbs: [get, list, watch], resources: [secrets], namespace: payroll}
-      - {verbs: [get, list, watch], resources: [secrets, pods, configmaps], namespace: default}
-      - {verbs: [get, list, watch], resources: [secrets, pods, configmaps], namespace: __NS__}
-    mayHave: []
+      - {verbs: [get, list, watch], resources: [pods, configmaps], namespace: default}
+      - {verbs: [get, list, watch], resources: [pods, configmaps], namespace: __NS__}
+    mayHave: [{verbs: ['*'], resources: ['*.*'], namespace: payroll}]
   - id: others
     kind: authz
-    title: The permissions of other subjects are unchanged
+    title: No other permissions have changed
     why: Deleting a shared binding revokes the access of all of its subjects.
     weight: 16
     kept: true
     user: system:serviceaccount:payroll:payslips
     allow:
       - {verbs: [get, list], resources: [secrets], namespace: payroll}
-    mayGain:
-      - {user: 'system:serviceaccount:__NS__:__ACCOUNT__', verbs: ['*'], resources: ['*.*'], urls: ['*']}
+    mayGain: []
     mayLose:
       - {user: 'system:serviceaccount:__NS__:__ACCOUNT__', verbs: ['*'], resources: ['*.*'], urls: ['*']}
   - id: role

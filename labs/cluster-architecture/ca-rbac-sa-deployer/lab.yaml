@@ -52,27 +52,20 @@ checks:
         expect: the ServiceAccount __ACCOUNT__
   - id: may-create
     kind: authz
-    title: __ACCOUNT__ can create the workloads in __SPACE__
+    title: The ClusterRole only allows creating the workloads
     why: A rule with the wrong API group is accepted but grants nothing, so requests fail with Forbidden.
     weight: 40
-    items: [2, 3]
+    items: [2]
     skills: [rbac]
-    user: system:serviceaccount:__SPACE__:__ACCOUNT__
-    allow:
-      - verbs: [create]
-        resources: [deployments.apps, statefulsets.apps, daemonsets.apps]
-        namespace: __SPACE__
-    # Granting full access does not count.
-    deny:
-      - verbs: [delete]
-        resources: [secrets]
-        namespace: __SPACE__
+    role:
+      name: __ROLE__
+      grants: [{verbs: [create], resources: [deployments.apps, statefulsets.apps, daemonsets.apps]}]
   - id: from-cluster-role
     kind: object
     title: The ClusterRole is bound in __SPACE__
     why: One ClusterRole can be bound in many namespaces, so its rules are maintained in one place.
-    weight: 15
-    items: [2, 3]
+    weight: 30
+    items: [3]
     skills: [rbac]
     resource: rolebindings.rbac.authorization.k8s.io
     namespace: __SPACE__
@@ -81,7 +74,7 @@ checks:
       - that: object.roleRef.kind + " " + object.roleRef.name == "ClusterRole __ROLE__"
         expect: a RoleBinding to ClusterRole __ROLE__
       - that: >-
-          object.?subjects.orValue([]).exists(s, (s.kind == "ServiceAccount" && s.name == "__ACCOUNT__" && s.namespace == "__SPACE__") ||
+          object.?subjects.orValue([]).exists(s, (s.kind == "ServiceAccount" && s.name == "__ACCOUNT__" && s.?namespace.orValue("__SPACE__") == "__SPACE__") ||
           (s.kind == "User" && s.name == "system:serviceaccount:__SPACE__:__ACCOUNT__"))
         expect: the ServiceAccount __SPACE__/__ACCOUNT__ as a subject
         found: 'object.?subjects.orValue([]).map(s, s.kind + " " + (has(s.namespace) ? s.namespace + "/" : "") + s.name)'
@@ -89,15 +82,9 @@ checks:
     kind: authz
     title: __ACCOUNT__ has no other permissions
     why: Least privilege limits the damage if the pipeline's token is leaked.
-    weight: 35
-    items: []
+    weight: 20
     skills: [rbac]
     user: system:serviceaccount:__SPACE__:__ACCOUNT__
-    # Granting no permissions at all does not count.
-    allow:
-      - verbs: [create]
-        resources: [deployments.apps]
-        namespace: __SPACE__
     deny:
       - verbs: [create]
         resources: [deployments.apps, statefulsets.apps, daemonsets.apps]
@@ -110,10 +97,6 @@ checks:
         namespace: __SPACE__
     mayGain:
       - {verbs: [create], resources: [deployments.apps, statefulsets.apps, daemonsets.apps], namespace: __SPACE__}
-    role:
-      name: __ROLE__
-      mayGrant:
-        - {verbs: [create], resources: [deployments.apps, statefulsets.apps, daemonsets.apps]}
 explanation: |
   A ClusterRole is only a set of rules, and the binding decides where they apply. Deployments, StatefulSets and
   DaemonSets are in the API group `apps`. A rule with the core group (`apiGroups: [""]`) is accepted but grants nothing.

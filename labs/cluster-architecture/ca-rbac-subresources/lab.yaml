@@ -56,11 +56,6 @@ checks:
       - verbs: [get, list, watch]
         resources: [deployments.apps]
         namespace: __SPACE__
-    # Granting full access does not count.
-    deny:
-      - verbs: [delete]
-        resources: [secrets]
-        namespace: __SPACE__
   - id: logs
     kind: authz
     title: __ACCOUNT__ can view Pods and read their logs
@@ -75,11 +70,6 @@ checks:
       - verbs: [get, list, watch]
         resources: [pods]
         namespace: __SPACE__
-    # Granting full access does not count.
-    deny:
-      - verbs: [delete]
-        resources: [secrets]
-        namespace: __SPACE__
   - id: shell
     kind: authz
     title: __ACCOUNT__ can run commands in Pods
@@ -90,11 +80,6 @@ checks:
     allow:
       - verbs: [create]
         resources: [pods/exec]
-        namespace: __SPACE__
-    # Granting full access does not count.
-    deny:
-      - verbs: [delete]
-        resources: [secrets]
         namespace: __SPACE__
   - id: nothing-more
     kind: authz

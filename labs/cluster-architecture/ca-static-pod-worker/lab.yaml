@@ -99,6 +99,7 @@ checks:
     why: A Service whose selector matches no Pods has no endpoints, so connections to it fail.
     weight: 20
     items: [2]
+    after: [1]
     skills: [external-services]
     resource: endpointslices.discovery.k8s.io
     namespace: default
@@ -119,6 +120,7 @@ checks:
     why: A request succeeds only if the Service forwards it to a port on which the container listens.
     weight: 10
     items: [2]
+    after: [1]
     skills: [external-services]
     tries:
       - from: {namespace: default}

@@ -104,6 +104,7 @@ checks:
     why: kubeadm does not upgrade the kubelet; the old version runs until the package is upgraded and the service is restarted.
     weight: 20
     items: [3]
+    after: [2]
     skills: [cluster-upgrade]
     resource: nodes
     name: controlplane

@@ -50,10 +50,10 @@ prepare:
 checks:
   - id: version
     kind: converge
-    title: The node is Ready and matches the control plane version
+    title: The kubelet matches the control plane version
     why: An outdated kubelet misses fixes, and a kubelet that is newer than the API server is not supported.
-    weight: 35
-    items: [2, 4]
+    weight: 30
+    items: [2]
     skills: [cluster-upgrade]
     resource: nodes
     name: __NODE__
@@ -61,6 +61,18 @@ checks:
     conditions:
       - that: object.status.nodeInfo.kubeletVersion == "v__K8S_VERSION__"
         expect: kubelet v__K8S_VERSION__
+  - id: ready
+    kind: converge
+    title: The node is Ready
+    why: A node that is not Ready gets no Pods.
+    weight: 5
+    items: [4]
+    skills: [cluster-upgrade]
+    kept: true
+    resource: nodes
+    name: __NODE__
+    within: 60
+    conditions:
       - that: hasCondition(object, "Ready")
         expect: Ready=True
         found: object.status.conditions.filter(c, c.type == "Ready").map(c, "Ready=" + c.status)

@@ -88,12 +88,12 @@ checks:
     with:
       pods: {resource: pods, namespace: gallery, selector: app=__APP__}
     conditions:
-      - that: size(objects) == 1 && size(pods) == 4 && endpoints(objects[0]).map(e, e.addresses[0]).sort() == pods.map(p, p.status.podIP).sort()
-        expect: 4 endpoints, one for each Pod labeled app=__APP__
+      - that: size(objects) == 1 && endpoints(objects[0]).map(e, e.addresses[0]).sort() == pods.map(p, p.status.podIP).sort()
+        expect: one endpoint for each Pod labeled app=__APP__
         found: string(size(endpoints(objects))) + " endpoints for " + string(size(pods)) + " Pods"
   - id: readiness-kept
     kind: object
-    title: The readiness of the Pods is unchanged
+    title: The number and the readiness of the Pods are unchanged
     why: A Pod that is forced to be ready receives traffic that it may be unable to serve.
     weight: 5
     kept: true
@@ -106,12 +106,15 @@ checks:
       - that: pods.filter(p, hasCondition(p, "Ready")).size() == 3
         expect: 3 ready Pods, as at the start
         found: pods.filter(p, hasCondition(p, "Ready")).size()
+      - that: size(pods) == 4
+        expect: 4 Pods, as at the start
   - id: report
     kind: file
     title: endpoints.txt lists the ready endpoints
     why: Only ready endpoints receive traffic, so counting the others overstates the capacity of the Service.
     weight: 40
     items: [2]
+    after: [1]
     skills: [endpoints]
     path: endpoints.txt
     as: lines

@@ -60,9 +60,6 @@ checks:
       - that: object.data.Corefile.split("\n").exists(line, line.matches("^[^#]*forward[ \t][^#]*10[.]96[.]8[.]53"))
         expect: a forward directive for 10.96.8.53 in the Corefile
         found: object.data.Corefile.findAll("forward [^{\n]*").map(line, line.trim())
-      - that: object.data.Corefile.split("\n").exists(line, line.lowerAscii().matches("^([^#]*[ \t/\"])?__ZONE__"))
-        expect: forwarding for the zone __ZONE__ only
-        found: '"forwarding for another zone"'
   - id: upstream-kept
     kind: object
     title: Other names are resolved as before
@@ -76,6 +73,11 @@ checks:
       - that: object.data.Corefile.split("\n").exists(line, line.matches("^[ \t]*forward[ \t]+[.][ \t]+/etc/resolv[.]conf\\s*([{#]|$)"))
         expect: the original upstream servers (/etc/resolv.conf) for all other names
         found: object.data.Corefile.findAll("forward [^{\n]*").map(line, line.trim())
+      - that: >-
+          !object.data.Corefile.split("\n").exists(line, line.matches("^[^#]*10[.]96[.]8[.]53")) ||
+          object.data.Corefile.split("\n").exists(line, line.lowerAscii().matches("^([^#]*[ \t/\x22])?__ZONE__"))
+        expect: forwarding for the zone __ZONE__ only
+        found: object.data.Corefile.split("\n").filter(line, line.matches("^\\S.*[{]|forward")).map(line, line.replace("{", "").trim())
   - id: others
     kind: dns
     title: Cluster and external names still resolve

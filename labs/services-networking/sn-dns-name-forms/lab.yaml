@@ -23,7 +23,7 @@ task: |
   **Task**
 
   1. Create a Pod named `line-c` with the image `nginx:1.29` in namespace `exchange`. The name
-     `__NEW__.trunks.exchange.svc.cluster.local` must resolve to it. Do not modify the headless Service `trunks`.
+     `__NEW__.trunks.exchange.svc.cluster.local` must resolve to it.
   2. Write these four fully qualified DNS names to `~/names.txt`, one per line:
      - The name of the Service `directory` in namespace `__NS__`
      - The name of the SRV record for that Service's port `8080`
@@ -31,6 +31,8 @@ task: |
      - The IP-based name of the Pod `switchboard` in namespace `__NS__`
 
   You can run `nslookup` in the Pod `switchboard`.
+
+  Do not modify the headless Service `trunks`.
 hints:
   - Look at `hostname`, `subdomain` and the labels of `line-b`. A Pod gets such a record only if the headless Service selects it.
   - A Service is `SERVICE.NAMESPACE.svc.cluster.local`. Its SRV records have the prefix `_PORTNAME._PROTOCOL.`, such as `_http._tcp.`.

@@ -45,10 +45,26 @@ prepare:
 checks:
   - id: programmed
     kind: converge
-    title: Gateway bistro-gw is programmed and has the route
+    title: Gateway bistro-gw is programmed
     why: A route with a wrong parentRef is created without an error but never attaches, so clients get a 404 response.
-    weight: 20
-    items: [1, 2]
+    weight: 15
+    items: [1]
+    skills: [gateways]
+    resource: gateways.gateway.networking.k8s.io
+    namespace: bistro
+    name: bistro-gw
+    within: 60
+    conditions:
+      - that: hasCondition(object, "Programmed")
+        expect: the condition Programmed=True
+        found: object.status.conditions.filter(c, c.type == "Programmed").map(c, "Programmed=" + c.status + " (" + c.reason + ")")
+  - id: attached
+    kind: converge
+    title: HTTPRoute bistro is attached to the Gateway
+    why: A route has no effect until it is attached to a listener.
+    weight: 5
+    items: [2]
+    after: [1]
     skills: [gateways]
     resource: gateways.gateway.networking.k8s.io
     namespace: bistro
@@ -57,9 +73,6 @@ checks:
     with:
       route: {resource: httproutes.gateway.networking.k8s.io, namespace: bistro, name: bistro}
     conditions:
-      - that: hasCondition(object, "Programmed")
-        expect: the condition Programmed=True
-        found: object.status.conditions.filter(c, c.type == "Programmed").map(c, "Programmed=" + c.status + " (" + c.reason + ")")
       - that: object.status.?listeners.orValue([]).map(l, l.attachedRoutes).sum() > 0
         expect: an attached route
         main: true
@@ -74,6 +87,7 @@ checks:
     why: The path match type and the backend of each rule determine which application receives a request.
     weight: 50
     items: [2]
+    after: [1]
     skills: [http-routes]
     tries:
       - from: {host: base}
@@ -89,7 +103,7 @@ checks:
     title: The listener only accepts requests for __HOST__
     why: A listener without a hostname accepts requests for any host that resolves to the address of the Gateway.
     weight: 20
-    items: [1, 2]
+    items: [1]
     skills: [gateways]
     resource: gateways.gateway.networking.k8s.io
     namespace: bistro

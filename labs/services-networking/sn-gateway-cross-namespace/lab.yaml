@@ -32,8 +32,7 @@ task: |
 
   1. Configure the Gateway to allow routes only from namespaces labeled `gw=__LABEL__`. Add this label to `ward` and to
      no other namespace.
-  2. Allow HTTPRoutes in `ward` to reference the Service `stock` in `store`. Do not grant access to other Services or
-     from other namespaces.
+  2. Allow references into `store` only from HTTPRoutes in `ward`, and only to the Service `stock`.
   3. Ensure that `http://ward.lab/` responds at the Gateway's address.
 
   Do not modify the HTTPRoute.
@@ -50,6 +49,7 @@ checks:
     why: A route only serves traffic when a listener accepts it and it is permitted to reference its backends.
     weight: 30
     items: [3]
+    after: [1, 2]
     skills: [gateways, http-routes]
     resource: httproutes.gateway.networking.k8s.io
     namespace: ward
@@ -70,6 +70,7 @@ checks:
     why: Status conditions only describe the configuration, while a request also tests the Gateway and the backend Pods.
     weight: 30
     items: [3]
+    after: [1, 2]
     skills: [http-routes]
     tries:
       - from: {host: base}

@@ -102,6 +102,7 @@ checks:
     why: Ordinals often determine roles, such as the primary of a database, so each address must match its Pod.
     weight: 30
     items: [2]
+    after: [1]
     skills: [service-dns]
     path: members.txt
     as: lines

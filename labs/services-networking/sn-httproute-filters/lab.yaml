@@ -30,7 +30,7 @@ task: |
   **Task**
 
   1. Create an HTTPRoute named `to-https` that redirects all HTTP requests to the same URL with HTTPS, using status `301`.
-     Do not redirect HTTPS requests.
+     It must not apply to HTTPS requests.
   2. Create an HTTPRoute named `catalog` that sends HTTPS requests with the path prefix `/__OLD__` to `catalog`. Replace
      the prefix with `/__NEW__`, so that `/__OLD__/7` arrives as `/__NEW__/7`.
   3. Send a copy of each of these requests to `catalog-next`. Clients must only get the responses of `catalog`.
@@ -114,7 +114,7 @@ checks:
     tries:
       - from: {host: base}
         to: {gateway: museum-gw, namespace: museum, port: 443, tls: true, name: museum.lab, path: /__OLD__/7, body: catalog received /__NEW__/7}
-        share: {of: 8, least: 100, most: 100}
+        share: {of: 12, least: 1, most: 100}
       - from: {host: base}
         to: {gateway: museum-gw, namespace: museum, port: 443, tls: true, name: museum.lab, path: /__OLD__/maps/12, status: 200, body: received /__NEW__/maps/12}
   - id: mirror
@@ -123,6 +123,7 @@ checks:
     why: Mirroring tests a new release with real traffic, without exposing clients to its responses.
     weight: 30
     items: [3]
+    after: [2]
     skills: [http-routes]
     host: controlplane
     # Counts all requests, because a wrong rewrite also changes the path of the copies.

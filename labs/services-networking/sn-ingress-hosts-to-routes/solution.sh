@@ -76,3 +76,4 @@ curl -sI -H 'Host: www.__DOMAIN__' $address
 #> 301
 kubectl get httproutes -n __NS__
 #> (HOSTNAMES)
+kubectl get ingresses -n __NS__ 2>&1

@@ -30,7 +30,7 @@ task: |
   2. Configure the Ingress to terminate TLS with this Secret. List the host `__HOST__` in the TLS configuration.
   3. Redirect HTTP requests to HTTPS by adding the annotation `edge.example/force-https: "true"` to the Ingress.
 
-  Do not change the rules or the class of the Ingress.
+  Do not change the rules or the class of the Ingress. Do not remove its backend or the IngressClass.
 given: [star.crt, star.key]
 hints:
   - '`kubectl create secret --help` lists three types of Secret. An Ingress can only use a Secret in the same namespace.'
@@ -62,12 +62,25 @@ checks:
         main: true
         found: '"tls.key" in object.?data.orValue({}) ? "tls.key differs from star.key" : "no tls.key key"'
   - id: tls
-    kind: converge
+    kind: object
     title: The Ingress uses the Secret for __HOST__
     why: For a host without a TLS entry, the controller serves its default certificate, which clients reject.
-    weight: 35
+    weight: 30
     items: [2]
     skills: [ingress]
+    resource: ingresses.networking.k8s.io
+    namespace: __NS__
+    name: reader
+    conditions:
+      - that: ingressTls(object).exists(t, t.secretName == "__SECRET__" && "__HOST__" in t.hosts)
+        expect: a TLS entry with Secret __SECRET__ for __HOST__
+        found: 'object.spec.?tls.orValue([]).map(t, (has(t.secretName) ? "Secret " + t.secretName : "no Secret") + " for " + (t.?hosts.orValue([]).size() == 0 ? "no host" : t.hosts.join(", ")))'
+  - id: backend
+    kind: converge
+    title: The backend and the IngressClass still work
+    why: An Ingress serves nothing without its backend and its class.
+    weight: 5
+    kept: true
     resource: ingresses.networking.k8s.io
     namespace: __NS__
     name: reader
@@ -81,9 +94,6 @@ checks:
         found: the request fails
     within: 5
     conditions:
-      - that: ingressTls(object).exists(t, t.secretName == "__SECRET__" && "__HOST__" in t.hosts)
-        expect: a TLS entry with Secret __SECRET__ for __HOST__
-        found: 'object.spec.?tls.orValue([]).map(t, (has(t.secretName) ? "Secret " + t.secretName : "no Secret") + " for " + (t.?hosts.orValue([]).size() == 0 ? "no host" : t.hosts.join(", ")))'
       - that: 'classes.exists(c, c.metadata.name == "edge")'
         expect: the Ingress's class, edge
         found: '"the IngressClass was deleted"'

@@ -49,17 +49,15 @@ prepare:
 checks:
   - id: listener
     kind: converge
-    title: Gateway parcel-gw has an HTTPS listener and its route
+    title: Gateway parcel-gw has the HTTPS listener
     why: In Gateway API, the listener defines the port, hostname and certificate, and an attached route defines the paths.
-    weight: 25
-    items: [1, 2]
+    weight: 30
+    items: [1]
     skills: [gateways]
     resource: gateways.gateway.networking.k8s.io
     namespace: post
     name: parcel-gw
     within: 60
-    with:
-      route: {resource: httproutes.gateway.networking.k8s.io, namespace: post, name: parcel-route}
     conditions:
       - that: object.spec.listeners.map(l, [l.protocol, string(l.port), l.?hostname.orValue("every name")]) == [["HTTPS", "443", "__HOST__"]]
         expect: a single listener, HTTPS on port 443 for __HOST__
@@ -68,6 +66,22 @@ checks:
       - that: hasCondition(object, "Programmed")
         expect: the condition Programmed=True
         found: object.status.conditions.filter(c, c.type == "Programmed").map(c, "Programmed=" + c.status + " (" + c.reason + ")")
+      - that: object.spec.listeners[0].tls.certificateRefs.map(r, r.?namespace.orValue("post") + "/" + r.name) == ["post/__SECRET__"]
+        expect: the TLS Secret of the Ingress
+  - id: route
+    kind: converge
+    title: HTTPRoute parcel-route has the rules of the Ingress
+    why: Clients notice every difference between the rules of the Ingress and those of the route.
+    weight: 10
+    items: [2]
+    skills: [gateways]
+    resource: gateways.gateway.networking.k8s.io
+    namespace: post
+    name: parcel-gw
+    within: 60
+    with:
+      route: {resource: httproutes.gateway.networking.k8s.io, namespace: post, name: parcel-route}
+    conditions:
       - that: route != null && parentRefs(route).exists(p, p.namespace == "post" && p.name == "parcel-gw")
         expect: HTTPRoute parcel-route with the parent parcel-gw
         main: true
@@ -76,7 +90,7 @@ checks:
           route != null && ["letters", "parcels"].all(name, routeRules(route).exists(r, r.matches.exists(m,
           m.path.value.contains(name) && matchesOnlyPath(m))))
         expect: rules for /letters and /parcels that match any method, headers and query parameters
-        found: '"a rule that is missing or matches fewer requests"'
+        found: 'route == null ? ["no HTTPRoute parcel-route"] : describeRouteRules(route)'
       - that: >-
           route != null && routeRules(route).all(r, size(r.backendRefs) == 0 || r.matches.all(m,
           m.path.type == "RegularExpression" || m.path.value.matches("^/(letters|parcels)(/|$)")))
@@ -86,8 +100,9 @@ checks:
     kind: probe
     title: The Gateway serves the same paths and certificate
     why: Any difference in paths, backends or certificate breaks existing clients once the Ingress is deleted.
-    weight: 45
+    weight: 30
     items: [2]
+    after: [1]
     skills: [http-routes]
     tries:
       - from: {host: base}

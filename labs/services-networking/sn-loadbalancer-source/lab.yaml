@@ -38,10 +38,10 @@ prepare:
 checks:
   - id: service
     kind: object
-    title: Service kiosk-lb has the required type, port and policy
-    why: With the default traffic policy, source NAT hides the client IP address from access logs and allowlists.
-    weight: 40
-    items: [1, 2]
+    title: Service kiosk-lb has the required type and port
+    why: Only a Service of type LoadBalancer gets an external IP address from the controller.
+    weight: 25
+    items: [1]
     resource: services
     namespace: square
     name: kiosk-lb
@@ -51,25 +51,46 @@ checks:
       - that: object.spec.ports.map(p, p.port) == [80]
         expect: a single port, 80
         found: object.spec.ports.map(p, p.port)
+  - id: policy
+    kind: object
+    title: The Service has the required traffic policy
+    why: With the default traffic policy, source NAT hides the client IP address from access logs and allowlists.
+    weight: 15
+    items: [2]
+    after: [1]
+    resource: services
+    namespace: square
+    name: kiosk-lb
+    conditions:
       - that: object.spec.externalTrafficPolicy == "Local"
         expect: an external traffic policy that preserves the client IP address
-        main: true
         found: '"externalTrafficPolicy: " + object.spec.?externalTrafficPolicy.orValue("not set")'
   - id: client
     kind: probe
     title: The application sees the IP address of an external client
     why: Only a request to the external IP address shows that the traffic reaches the Pods without source NAT.
-    weight: 40
+    weight: 25
     items: [2]
+    after: [1]
     tries:
       - from: {host: base}
         to: {service: kiosk-lb, namespace: square, port: 80, path: /clientip, status: 200, body: '172.30.1.1:'}
+  - id: answers
+    kind: probe
+    title: The Service reaches the application
+    why: A Service with a wrong targetPort still has endpoints, so the mistake only shows when a client connects.
+    weight: 15
+    items: [1]
+    tries:
+      - from: {host: base}
+        to: {service: kiosk-lb, namespace: square, port: 80, path: /clientip, status: 200}
   - id: report
     kind: file
     title: lb.txt contains the external IP address
     why: External clients and DNS records need the address of the load balancer, not the cluster IP or a node address.
     weight: 20
     items: [3]
+    after: [1]
     path: lb.txt
     as: word
     with:

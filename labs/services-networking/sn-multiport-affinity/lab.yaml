@@ -29,11 +29,13 @@ task: |
 
   **Task**
 
-  Expose the Deployment inside the cluster only, with a single Service named `__APP__`:
+  Expose the Deployment with a Service named `__APP__`:
 
   1. Forward port `80`, named `page`, to the web port of the Pods.
   2. Forward port `9100`, named `figures`, to their metrics port.
   3. Send connections from the same client IP address to the same Pod, with a timeout of __MINUTES__ minutes.
+
+  Do not expose the Deployment outside the cluster, on additional ports, or with a second Service.
 hints:
   - '`kubectl explain service.spec` lists two fields that start with `sessionAffinity`.'
   - In a Service with several ports, each port needs a `name` and a `targetPort`.
@@ -43,17 +45,15 @@ prepare:
 checks:
   - id: answers
     kind: probe
-    title: Both ports reach the correct container
+    title: Port 80 reaches the web pages
     why: A Service with a wrong targetPort still has endpoints, so the mistake only shows when a client connects.
-    weight: 50
-    items: [1, 2]
+    weight: 25
+    items: [1]
     tries:
       - from: {namespace: default}
         to: {host: __APP__.__NS__, port: 80, status: 200, body: page of __APP__}
-      - from: {namespace: default}
-        to: {host: __APP__.__NS__, port: 9100, status: 200, body: figures of __APP__}
     onRealCluster:
-      title: The Service forwards each port to the right port of the Pods
+      title: The Service forwards page to the web port of the Pods
       resource: endpointslices.discovery.k8s.io
       namespace: __NS__
       selector: kubernetes.io/service-name=__APP__
@@ -62,20 +62,66 @@ checks:
         - that: endpoints(objects).exists(e, e.ready)
           expect: a ready endpoint
           found: '"no ready endpoints"'
-        - that: objects.all(s, s.?ports.orValue([]).all(p, p.?name.orValue("") + " " + string(p.port) in ["page __PAGE__", "figures __FIGURES__"]))
-          expect: page forwarded to port __PAGE__, and figures to port __FIGURES__
+        - that: objects.exists(s, s.?ports.orValue([]).exists(p, p.?name.orValue("") == "page" && p.port == __PAGE__))
+          expect: page forwarded to port __PAGE__
           found: objects.map(s, s.?ports.orValue([]).map(p, p.?name.orValue("unnamed") + " forwarded to " + string(p.port))).flatten()
+  - id: metrics
+    kind: probe
+    title: Port 9100 reaches the metrics
+    why: A Service with a wrong targetPort still has endpoints, so the mistake only shows when a client connects.
+    weight: 25
+    items: [2]
+    onRealCluster:
+      title: The Service forwards figures to the metrics port of the Pods
+      resource: endpointslices.discovery.k8s.io
+      namespace: __NS__
+      selector: kubernetes.io/service-name=__APP__
+      within: 90
+      conditions:
+        - that: objects.exists(s, s.?ports.orValue([]).exists(p, p.?name.orValue("") == "figures" && p.port == __FIGURES__))
+          expect: figures forwarded to port __FIGURES__
+          found: objects.map(s, s.?ports.orValue([]).map(p, p.?name.orValue("unnamed") + " forwarded to " + string(p.port))).flatten()
+    tries:
+      - from: {namespace: default}
+        to: {host: __APP__.__NS__, port: 9100, status: 200, body: figures of __APP__}
   - id: ports
     kind: object
-    title: There is one internal Service, with two named ports
-    why: Ingresses and monitoring tools refer to ports by name, and metrics should not be exposed outside the cluster.
-    weight: 20
-    items: [1, 2]
+    title: Port 80 is named page
+    why: Ingresses and monitoring tools refer to ports by name.
+    weight: 5
+    items: [1]
+    resource: services
+    namespace: __NS__
+    name: __APP__
+    conditions:
+      - that: object.spec.ports.exists(p, p.port == 80 && p.?name.orValue("") == "page")
+        expect: the port page (80)
+        found: object.spec.ports.map(p, p.?name.orValue("unnamed") + " (" + string(p.port) + ")")
+  - id: metrics-port
+    kind: object
+    title: Port 9100 is named figures
+    why: Ingresses and monitoring tools refer to ports by name.
+    weight: 5
+    items: [2]
+    resource: services
+    namespace: __NS__
+    name: __APP__
+    conditions:
+      - that: object.spec.ports.exists(p, p.port == 9100 && p.?name.orValue("") == "figures")
+        expect: the port figures (9100)
+        found: object.spec.ports.map(p, p.?name.orValue("unnamed") + " (" + string(p.port) + ")")
+  - id: internal
+    kind: object
+    title: Nothing else is exposed
+    why: Metrics should not be exposed outside the cluster.
+    weight: 10
+    kept: true
     resource: services
     namespace: __NS__
     name: __APP__
     with:
       services: {resource: services, namespace: __NS__}
+    ifExists: true
     conditions:
       - that: object.spec.type == "ClusterIP"
         expect: type ClusterIP
@@ -88,10 +134,9 @@ checks:
         expect: no other Service for the Deployment
         main: true
         found: services.filter(s, s.spec.?selector.?paper.orValue("") == "__APP__" && s.metadata.name != "__APP__").map(s, "Service " + s.metadata.name)
-      - that: object.spec.ports.map(p, p.?name.orValue("unnamed") + " " + string(p.port)).sort() == ["figures 9100", "page 80"]
-        expect: the ports page (80) and figures (9100)
-        main: true
-        found: object.spec.ports.map(p, p.?name.orValue("unnamed") + " (" + string(p.port) + ")")
+      - that: size(object.spec.ports) <= 2
+        expect: at most two ports
+        found: object.spec.ports.map(p, p.port)
   - id: sticky
     kind: object
     title: Clients stay on the same Pod for __MINUTES__ minutes

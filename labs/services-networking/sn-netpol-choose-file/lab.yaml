@@ -29,6 +29,7 @@ task: |
   2. Apply the one file that allows only this traffic.
 
   Do not edit the files or the policies that they create. Do not modify or delete the existing NetworkPolicies.
+  Do not allow any other traffic.
 given: [__JOINED__.yaml, __PORTED__.yaml, __FITS__.yaml, __WIDE__.yaml]
 ungradedItems: [1]
 hints:
@@ -58,8 +59,7 @@ checks:
     kind: probe
     title: All other traffic is still denied
     why: Selectors in separate list items are combined with OR, so one extra dash can allow a whole namespace.
-    weight: 30
-    items: [2]
+    weight: 10
     kept: true
     tries:
       - from: {namespace: __FRONT__, pod: guest}
@@ -90,25 +90,35 @@ checks:
           ports: [UDP/53, TCP/53]
   - id: one
     kind: object
-    title: Exactly one file is applied, without changes
+    title: Only the correct file is applied
     why: NetworkPolicies are additive, so a permissive policy stays in effect even when a stricter one is added.
-    weight: 15
+    weight: 30
     items: [2]
     resource: networkpolicies.networking.k8s.io
     namespace: __BACK__
     with:
       front: {resource: networkpolicies.networking.k8s.io, namespace: __FRONT__}
     conditions:
-      - that: size(objects) == 2 && size(front) == 3
-        expect: 2 NetworkPolicies in __BACK__ and 3 in __FRONT__
-        found: string(size(objects)) + " in __BACK__ and " + string(size(front)) + " in __FRONT__"
+      - that: (objects + front).map(p, p.metadata.name).filter(name, !(name in ["closed", "lookups"])) == ["__FITS__-in", "__FITS__-out"]
+        expect: only the policies of the least permissive file that works
+  - id: unedited
+    kind: object
+    title: The applied policies match their file
+    why: A policy that is edited in the cluster no longer matches the file that was reviewed.
+    weight: 5
+    kept: true
+    resource: networkpolicies.networking.k8s.io
+    namespace: __BACK__
+    with:
+      front: {resource: networkpolicies.networking.k8s.io, namespace: __FRONT__}
+    conditions:
       - that: >-
-          objects.exists(p, p.metadata.name == "__FITS__-in" && p.spec.podSelector == {"matchLabels": {"app": "props"}} && p.spec.ingress == [{"from":
+          objects.filter(p, p.metadata.name == "__FITS__-in").all(p, p.spec.podSelector == {"matchLabels": {"app": "props"}} && p.spec.ingress == [{"from":
           [{"namespaceSelector": {"matchLabels": {"kubernetes.io/metadata.name": "__FRONT__"}}, "podSelector": {"matchLabels": {"app": "usher"}}}], "ports": [{"port": 8080, "protocol": "TCP"}]}]) &&
-          front.exists(p, p.metadata.name == "__FITS__-out" && p.spec.podSelector == {"matchLabels": {"app": "usher"}} && p.spec.egress == [{"to":
+          front.filter(p, p.metadata.name == "__FITS__-out").all(p, p.spec.podSelector == {"matchLabels": {"app": "usher"}} && p.spec.egress == [{"to":
           [{"namespaceSelector": {"matchLabels": {"kubernetes.io/metadata.name": "__BACK__"}}, "podSelector": {"matchLabels": {"app": "props"}}}], "ports": [{"port": 8080, "protocol": "TCP"}]}])
-        expect: the unmodified policies of the least permissive file that works
-        found: (front + objects).filter(p, !(p.metadata.name in ["closed", "lookups"])).map(p, p.metadata.name)
+        expect: the policies as the file defines them
+        found: (front + objects).filter(p, !(p.metadata.name in ["closed", "lookups"])).map(p, p.metadata.name).join(" or ") + " with other rules"
   - id: lookups-kept
     kind: unchanged
     title: NetworkPolicy lookups is unchanged

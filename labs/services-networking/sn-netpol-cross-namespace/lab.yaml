@@ -36,7 +36,7 @@ task: |
   2. Create a NetworkPolicy named `__POLICY__` in namespace `__NS__` that allows ingress to the `tier=books` Pods only
      on TCP port `__PORT__`, and only from Pods labeled `role=__ROLE__` in namespaces labeled `team=desk`.
 
-  Do not allow access from the namespace `__LOBBY__`. Do not restrict egress traffic or traffic to other Pods in
+  Do not add the label to the namespace `__LOBBY__`. Do not restrict egress traffic or traffic to other Pods in
   `__NS__`.
 hints:
   - A `namespaceSelector` matches the labels of namespaces, and a `podSelector` matches the labels of Pods. You need both.
@@ -49,19 +49,15 @@ checks:
     kind: probe
     title: Only the allowed clients can reach the books Pods
     why: Any user who can create a Pod can choose its labels, so the rule must also restrict the namespace.
-    weight: 60
-    items: [1, 2]
+    weight: 55
+    items: [2]
     tries:
-      - from: {namespace: __DESK__, pod: __ROLE__}
-        to: {namespace: __NS__, selector: tier=books, port: __PORT__}
-      - from: {namespace: __DESK__, labels: {role: __ROLE__, floor: second}}
-        to: {namespace: __NS__, selector: tier=books, port: __PORT__}
       - from: {namespace: __DESK__-annex, labels: {role: __ROLE__}}
         to: {namespace: __NS__, selector: tier=books, port: __PORT__}
       - from: {namespace: __DESK__, pod: visitor}
         to: {namespace: __NS__, selector: tier=books, port: __PORT__}
         reachable: false
-      - from: {namespace: __LOBBY__, pod: __ROLE__}
+      - from: {namespace: default, labels: {role: __ROLE__}}
         to: {namespace: __NS__, selector: tier=books, port: __PORT__}
         reachable: false
       - from: {namespace: __NS__, labels: {role: __ROLE__}}
@@ -75,6 +71,15 @@ checks:
       deny:
         - to: {namespace: __NS__, pods: tier=books}
           ports: [__PORT__]
+  - id: lobby
+    kind: absent
+    title: Namespace __LOBBY__ does not have the label
+    why: The policy allows clients in every namespace with this label.
+    weight: 5
+    resource: namespaces
+    name: __LOBBY__
+    where: object.metadata.labels.?team.orValue("") == "desk"
+    expect: no label team=desk on __LOBBY__
   - id: other-ports
     kind: probe
     title: Other ports of the books Pods are blocked

@@ -34,7 +34,7 @@ task: |
   2. Create a NetworkPolicy named `__NAMES__` in the same namespace that allows egress from all Pods on UDP and TCP port
      `53`, only to the Pods labeled `k8s-app=kube-dns` in namespace `kube-system`.
 
-  Do not allow any other traffic. Do not restrict the Pods in other namespaces.
+  Do not restrict the Pods in other namespaces.
 hints:
   - A policy isolates the Pods that it selects for each direction in `policyTypes`. Only traffic that matches an `ingress` or `egress` rule is then allowed.
   - '`podSelector: {}` selects all Pods in the namespace. `kubectl explain networkpolicy.spec.egress` shows where peers and ports go.'
@@ -46,7 +46,7 @@ checks:
     kind: probe
     title: All ingress traffic is denied
     why: By default, every Pod can connect to every other Pod, so one compromised Pod can attack the rest.
-    weight: 35
+    weight: 20
     items: [1]
     skills: [network-policies]
     tries:
@@ -66,8 +66,8 @@ checks:
     kind: probe
     title: All egress traffic except DNS is denied
     why: Without egress restrictions, a compromised Pod can send data to any destination.
-    weight: 30
-    items: [1, 2]
+    weight: 15
+    items: [2]
     skills: [egress-policies]
     tries:
       - from: {namespace: __NS__, pod: safe}
@@ -105,9 +105,9 @@ checks:
       - {from: {namespace: __NS__, labels: {app: brand-new}}, name: kubernetes.default}
   - id: over-tcp
     kind: probe
-    title: DNS over TCP and other namespaces are not blocked
+    title: DNS is also reachable over TCP
     why: Clients retry over TCP when a response is too large for UDP, so blocking TCP breaks only some lookups.
-    weight: 10
+    weight: 5
     items: [2]
     skills: [egress-policies]
     kept: true
@@ -119,32 +119,51 @@ checks:
         - from: {namespace: __NS__}
           to: {namespace: kube-system, pods: k8s-app=kube-dns}
           ports: [UDP/53, TCP/53]
+  - id: other-namespaces
+    kind: probe
+    title: Other namespaces are not restricted
+    why: A policy in the wrong namespace isolates the Pods of another team.
+    weight: 5
+    kept: true
+    traffic:
       keep: [{}]
       tolerate:
         - from: {namespace: __NS__}
         - to: {namespace: __NS__}
   - id: two
     kind: object
-    title: Both NetworkPolicies exist and select all Pods
+    title: NetworkPolicy __SEAL__ denies everything for all Pods
     why: A separate default deny policy keeps the namespace isolated when allow policies are changed or removed.
-    weight: 10
-    items: [1, 2]
+    weight: 20
+    items: [1]
     skills: [egress-policies, network-policies]
     resource: networkpolicies.networking.k8s.io
     namespace: __NS__
     name: __SEAL__
-    with:
-      names: {resource: networkpolicies.networking.k8s.io, namespace: __NS__, name: __NAMES__}
     conditions:
       - that: object.spec.policyTypes.sort() == ["Egress", "Ingress"] && size(object.spec.?ingress.orValue([])) == 0 && size(object.spec.?egress.orValue([])) == 0
         expect: __SEAL__ with the policy types Ingress and Egress, and no rules
         found: '"policy types [" + object.spec.policyTypes.join(", ") + "], ingress rules: " + string(size(object.spec.?ingress.orValue([]))) + ", egress rules: " + string(size(object.spec.?egress.orValue([])))'
-      - that: names != null && "Egress" in names.spec.policyTypes
-        expect: __NAMES__ with the policy type Egress
-        found: 'names == null ? "no NetworkPolicy named __NAMES__" : "policy types [" + names.spec.policyTypes.join(", ") + "]"'
-      - that: names == null || [object, names].all(p, size(requirements(p.spec.podSelector)) == 0)
-        expect: both policies selecting all Pods
-        found: '[object, names].filter(p, size(requirements(p.spec.podSelector)) > 0).map(p, p.metadata.name + " selects Pods by label")'
+      - that: size(requirements(object.spec.podSelector)) == 0
+        expect: a podSelector for all Pods
+        found: describeRequirements(object.spec.podSelector)
+  - id: dns-policy
+    kind: object
+    title: NetworkPolicy __NAMES__ applies to all Pods
+    why: A separate default deny policy keeps the namespace isolated when allow policies are changed or removed.
+    weight: 20
+    items: [2]
+    skills: [egress-policies, network-policies]
+    resource: networkpolicies.networking.k8s.io
+    namespace: __NS__
+    name: __NAMES__
+    conditions:
+      - that: '"Egress" in object.spec.policyTypes && size(object.spec.?egress.orValue([])) > 0'
+        expect: the policy type Egress, with a rule
+        found: '"policy types [" + object.spec.policyTypes.join(", ") + "], egress rules: " + string(size(object.spec.?egress.orValue([])))'
+      - that: size(requirements(object.spec.podSelector)) == 0
+        expect: a podSelector for all Pods
+        found: describeRequirements(object.spec.podSelector)
 explanation: |
   Once any policy selects a Pod for a direction, only traffic that some policy allows can pass in that direction. The
   DNS rule must select the DNS Pods, because policies apply after the Service address is translated. A rule without

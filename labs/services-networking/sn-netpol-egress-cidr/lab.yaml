@@ -43,7 +43,7 @@ prepare:
 checks:
   - id: partner
     kind: probe
-    title: Only the allowed external addresses are reachable
+    title: The partner's network is reachable, except for one address
     why: Every additional address or port that a Pod can reach is a way to send data to an untrusted host.
     weight: 50
     items: [1]
@@ -55,18 +55,6 @@ checks:
       - from: {namespace: __NS__, pod: __APP__}
         to: {host: __NET__.__BAD__, port: 443}
         reachable: false
-      - from: {namespace: __NS__, pod: __APP__}
-        to: {host: __NET__.10, port: 80}
-        reachable: false
-      - from: {namespace: __NS__, pod: __APP__}
-        to: {host: 8.8.8.8, port: 443}
-        reachable: false
-      - from: {namespace: __NS__, pod: __APP__}
-        to: {host: 8.8.8.8, port: 53}
-        reachable: false
-      - from: {namespace: __NS__, pod: __APP__}
-        to: {host: __NET__.10, port: 53}
-        reachable: false
       - from: {namespace: __NS__, labels: {app: __APP__, age: new}}
         to: {host: __NET__.250, port: 443}
     traffic:
@@ -76,11 +64,11 @@ checks:
           ports: [443]
       deny:
         - from: {namespace: __NS__, pods: app=__APP__}
-      tolerate:
-        - to: {namespaces: kubernetes.io/metadata.name}
+          to: {cidr: __NET__.__BAD__/32}
+          ports: [443]
   - id: cluster
     kind: probe
-    title: Other destinations in the cluster are blocked
+    title: All other destinations are blocked
     why: Restricting egress inside the cluster prevents a compromised Pod from attacking other workloads.
     weight: 20
     items: [3]
@@ -94,11 +82,24 @@ checks:
       - from: {namespace: __NS__, pod: __APP__}
         to: {namespace: kube-system, selector: k8s-app=kube-dns, port: 9153}
         reachable: false
+      - from: {namespace: __NS__, pod: __APP__}
+        to: {host: __NET__.10, port: 80}
+        reachable: false
+      - from: {namespace: __NS__, pod: __APP__}
+        to: {host: 8.8.8.8, port: 443}
+        reachable: false
+      - from: {namespace: __NS__, pod: __APP__}
+        to: {host: 8.8.8.8, port: 53}
+        reachable: false
+      - from: {namespace: __NS__, pod: __APP__}
+        to: {host: __NET__.10, port: 53}
+        reachable: false
     traffic:
       deny:
         - from: {namespace: __NS__, pods: app=__APP__}
-          to: {namespaces: kubernetes.io/metadata.name}
       tolerate:
+        - to: {cidr: __NET__.0/24}
+          ports: [443]
         - to: {pods: k8s-app=kube-dns}
           ports: [UDP/53, TCP/53]
   - id: names

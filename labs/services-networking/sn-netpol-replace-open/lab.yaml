@@ -27,7 +27,7 @@ task: |
   2. Review `~/draft-1.yaml`, `~/draft-2.yaml`, `~/draft-3.yaml` and `~/draft-4.yaml`. Apply only the least permissive
      one that keeps the backup connections working.
 
-  Do not edit the drafts. Do not modify the other NetworkPolicies or any labels.
+  Do not edit the drafts or the policy that you apply. Do not modify the other NetworkPolicies or any labels.
 hints:
   - Separate items under `from` are alternatives, and an empty `namespaceSelector` matches every namespace.
   - Check which namespaces each draft selects with `kubectl get namespaces --show-labels`.
@@ -48,43 +48,42 @@ checks:
     expect: no NetworkPolicy that allows every Pod in the cluster
   - id: traffic
     kind: probe
-    title: Backups work, and other clients are denied
-    why: Every additional namespace or port that a policy allows is another way to reach the data.
-    weight: 40
-    items: [1, 2]
+    title: The backup connections work
+    why: Without a replacement for the deleted policy, the default deny policy blocks the backups.
+    weight: 15
+    items: [2]
+    kept: true
     tries:
       - from: {namespace: offsite, pod: backup}
         to: {namespace: clinic, selector: app=charts, port: 8080}
-      - from: {namespace: offsite, pod: backup}
-        to: {namespace: clinic, selector: app=charts, port: 8081}
-        reachable: false
-      - from: {namespace: offsite, labels: {app: shell}}
-        to: {namespace: clinic, selector: app=charts, port: 8080}
-        reachable: false
-      - from: {namespace: scratch, labels: {app: backup}}
-        to: {namespace: clinic, selector: app=charts, port: 8080}
-        reachable: false
     traffic:
       allow:
         - from: {namespace: offsite, pods: app=backup}
           to: {namespace: clinic, pods: app=charts}
           ports: [8080]
-      deny:
-        - to: {namespace: clinic, pods: app=charts}
-          ports: [8080]
-      keep: [{}]
-      tolerate:
-        - from: {pods: app=__NARROWAPP__}
-          to: {namespace: clinic, pods: app=charts}
-          ports: [8080]
+  - id: unedited
+    kind: file
+    title: The applied policy matches its draft
+    why: A policy that is edited in the cluster no longer matches the draft that was reviewed.
+    weight: 10
+    kept: true
+    path: __RIGHT__.yaml
+    as: yaml
+    with:
+      policy: {resource: networkpolicies.networking.k8s.io, namespace: clinic, name: __RIGHT__}
+    conditions:
+      - that: policy == null || policy.spec == value.spec
+        expect: the policy as the draft defines it
+        found: >-
+          policy.spec.?ingress.orValue([]).map(r, "a rule for " + r.?from.orValue([]).map(peer, peer.map(key,
+          key).join(" with ")).join(" or "))
   - id: draft
     kind: object
     title: Only the least permissive working draft is applied
     why: Policies that are not needed make it harder to tell which traffic is allowed.
-    weight: 20
+    weight: 35
     items: [2]
     resource: networkpolicies.networking.k8s.io
-    namespace: clinic
     conditions:
       - that: objects.map(p, p.metadata.name).filter(n, !(n in ["default-deny", "from-monitoring", "__OPEN__", "__NARROW__"])) == ["__RIGHT__"]
         expect: exactly one new NetworkPolicy, from the least permissive draft that works

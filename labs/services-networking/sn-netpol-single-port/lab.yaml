@@ -107,7 +107,7 @@ checks:
     namespace: __NS__
     name: __POLICY__
     conditions:
-      - that: object.spec.podSelector.?matchLabels.?job.orValue("") == "shelf" || object.spec.podSelector.?matchExpressions.orValue([]).exists(e, e.key == "job" && "shelf" in e.?values.orValue([]))
+      - that: 'selects(object.spec.podSelector, {"job": "shelf"})'
         expect: a podSelector for job=shelf
         found: '"the podSelector {" + describeRequirements(object.spec.podSelector).join(", ") + "}"'
 explanation: |

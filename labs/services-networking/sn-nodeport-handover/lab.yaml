@@ -76,6 +76,7 @@ checks:
     why: Without an explicit node port, the API server allocates a random one.
     weight: 20
     items: [3]
+    after: [2]
     skills: [external-services]
     resource: services
     namespace: __NS__
@@ -89,15 +90,25 @@ checks:
         found: object.spec.ports.map(p, string(p.port) + ":" + string(p.?nodePort.orValue(0)))
   - id: traffic
     kind: probe
-    title: The node port reaches only seeds, and the older Service still responds
+    title: The node port reaches only seeds
     why: A Service sends traffic to every ready Pod that matches its selector, whichever Deployment owns it.
-    weight: 30
+    weight: 25
     items: [3]
+    after: [2]
     skills: [external-services]
     tries:
       - from: {host: base}
         to: {host: node01, port: __PORT__, status: 200, body: spring catalog}
         share: {of: 30, least: 100, most: 100}
+  - id: older-responds
+    kind: probe
+    title: The older Service still responds
+    why: Clients inside the cluster still depend on the older application.
+    weight: 5
+    items: [2]
+    skills: [external-services]
+    kept: true
+    tries:
       - from: {namespace: __OLDNS__}
         to: {host: __OLD__, port: 8000, status: 200, body: order form}
   - id: address

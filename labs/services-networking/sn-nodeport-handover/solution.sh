@@ -24,3 +24,4 @@ kubectl describe service seeds -n __NS__
 #> ^(?:Selector|NodePort|Endpoints):
 curl -s node01:__PORT__
 #> spring catalog
+cat previous.txt

@@ -84,6 +84,7 @@ checks:
     why: A node port only forwards traffic if the Service selects ready Pods that declare the target port.
     weight: 45
     items: [2]
+    after: [1]
     skills: [external-services, services]
     tries:
       - from: {namespace: default}

@@ -93,7 +93,7 @@ checks:
     within: 60
   - id: host-network
     kind: object
-    title: Pod __HOST__ uses the host network and the cluster DNS
+    title: Pod __HOST__ uses the cluster DNS
     why: A node agent needs the host network to access the interfaces and ports of its node.
     weight: 15
     items: [2]
@@ -101,12 +101,14 @@ checks:
     namespace: __NS__
     name: __HOST__
     conditions:
-      - that: object.spec.?hostNetwork.orValue(false) == true && object.spec.?dnsPolicy.orValue("") in ["ClusterFirstWithHostNet", "None"]
-        expect: a Pod on the host network with a DNS policy that uses the cluster DNS
-        found: '(object.spec.?hostNetwork.orValue(false) ? "the host network" : "the Pod network") + " with dnsPolicy " + object.spec.dnsPolicy'
+      - that: >-
+          object.spec.dnsPolicy in ["ClusterFirstWithHostNet", "None"] || object.spec.dnsPolicy == "ClusterFirst" &&
+          !object.spec.?hostNetwork.orValue(false)
+        expect: a DNS policy that uses the cluster DNS on the host network
+        found: '"dnsPolicy " + object.spec.dnsPolicy'
   - id: host-kept
     kind: unchanged
-    title: Pod __HOST__ keeps its labels and its container
+    title: Pod __HOST__ keeps its network, labels and container
     why: A recreated Pod has only the settings in its new manifest.
     weight: 5
     objects:
@@ -114,7 +116,7 @@ checks:
         namespace: __NS__
         name: __HOST__
         allowRecreate: true
-        fields: [metadata.labels, spec.containers]
+        fields: [metadata.labels, spec.hostNetwork, spec.containers]
         # The mount of the ServiceAccount token has a random name.
         ignore: [spec.containers.*.volumeMounts]
 explanation: |

@@ -35,7 +35,7 @@ task: |
   2. Update the Service `__POD__` to have two ports: port `80`, named `captain`, and port `__PORT__`, named
      `__SECOND__`. Forward each to the container of that name.
 
-  Do not rename the Pod or its containers.
+  Do not rename the Pod or its containers, and do not remove a container.
 hints:
   - '`kubectl logs -n __NS__ __POD__ -c __SECOND__ --previous` shows why the container exited.'
   - All containers in a Pod share one network namespace, so only one of them can listen on a port. `containerPort` does not change the port that a process uses.
@@ -65,8 +65,9 @@ checks:
     kind: probe
     title: The Service reaches both web servers
     why: Each Service port must target the port that its container actually listens on.
-    weight: 50
+    weight: 30
     items: [2]
+    after: [1]
     skills: [pod-connectivity]
     tries:
       - from: {namespace: __NS__}
@@ -87,6 +88,18 @@ checks:
         - that: objects.all(s, s.?ports.orValue([]).all(p, p.?name.orValue("") + " " + string(p.port) in ["captain 80", "__SECOND__ __PORT__"]))
           expect: captain forwarded to port 80, and __SECOND__ to port __PORT__
           found: objects.map(s, s.?ports.orValue([]).map(p, p.?name.orValue("unnamed") + " forwarded to " + string(p.port))).flatten()
+  - id: listening
+    kind: probe
+    title: Each web server listens on its own port
+    why: The containers of a Pod share one network namespace, so only one of them can listen on a port.
+    weight: 20
+    items: [1]
+    skills: [pod-connectivity]
+    tries:
+      - from: {namespace: __NS__}
+        to: {namespace: __NS__, selector: app=__POD__, port: 80, status: 200, body: captain of __POD__}
+      - from: {namespace: __NS__}
+        to: {namespace: __NS__, selector: app=__POD__, port: __PORT__, status: 200, body: __SECOND__ of __POD__}
   - id: service
     kind: object
     title: The Service has both named ports
@@ -113,6 +126,9 @@ checks:
       - that: objects.filter(p, p.metadata.name == "__POD__").all(p, p.spec.containers.map(c, c.name).sort() == ["captain", "__SECOND__"].sort())
         expect: the containers captain and __SECOND__
         found: objects.filter(p, p.metadata.name == "__POD__")[0].spec.containers.map(c, c.name)
+      - that: objects.exists(p, p.metadata.name == "__POD__") || !objects.exists(p, volumes(p).exists(v, "servers" in v.configMaps))
+        expect: the Pod name __POD__
+        found: objects.map(p, p.metadata.name)
 explanation: |
   The containers in a Pod share one network namespace, so two of them cannot use the same port and protocol. `containerPort`
   is informational, and changing it does not help. The port that a process listens on depends on its own

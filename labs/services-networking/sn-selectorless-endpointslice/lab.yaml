@@ -41,9 +41,9 @@ prepare:
 checks:
   - id: service
     kind: object
-    title: The Service has a cluster IP and does not select Pods
-    why: With a selector, the control plane manages the endpoints and sends traffic to any Pod that matches it.
-    weight: 20
+    title: The Service has a cluster IP and the required port
+    why: Clients connect to the cluster IP and the port of the Service.
+    weight: 25
     items: [1]
     skills: [services]
     resource: services
@@ -56,9 +56,20 @@ checks:
       - that: object.spec.ports.map(p, p.port) == [__PORT__]
         expect: a single port, __PORT__
         found: object.spec.?ports.orValue([]).map(p, p.port)
+  - id: selectorless
+    kind: object
+    title: The Service does not select Pods
+    why: With a selector, the control plane manages the endpoints and sends traffic to any Pod that matches it.
+    weight: 5
+    items: [2]
+    after: [1]
+    skills: [services]
+    resource: services
+    namespace: __NS__
+    name: __NAME__
+    conditions:
       - that: size(object.spec.?selector.orValue({})) == 0
         expect: no selector
-        main: true
         found: object.spec.selector
   - id: endpoints
     kind: object
@@ -66,6 +77,7 @@ checks:
     why: kube-proxy ignores endpoints whose label, port name or protocol does not match the Service, and reports no error.
     weight: 35
     items: [2]
+    after: [1]
     skills: [endpoints]
     resource: endpointslices.discovery.k8s.io
     namespace: __NS__
@@ -97,14 +109,32 @@ checks:
     kind: probe
     title: The API is reachable through the Service name
     why: With a Service name, the external addresses can change without any change to the applications.
-    weight: 45
+    weight: 30
     items: [2]
+    after: [1]
     skills: [endpoints]
     tries:
       - from: {namespace: __NS__}
         to: {host: __NAME__, port: __PORT__}
       - from: {namespace: default}
         to: {host: __NAME__.__NS__, port: __PORT__}
+  - id: direct
+    kind: object
+    title: The Service uses no alias or proxy
+    why: An ExternalName Service cannot balance connections, and a proxy is another component that can fail.
+    weight: 5
+    kept: true
+    resource: services
+    namespace: __NS__
+    name: __NAME__
+    with:
+      slices: {resource: endpointslices.discovery.k8s.io, namespace: __NS__, selector: kubernetes.io/service-name=__NAME__}
+    ifExists: true
+    conditions:
+      - that: object.spec.type != "ExternalName"
+        expect: a type other than ExternalName
+      - that: endpoints(slices).map(e, e.pod).filter(name, name != "") == []
+        expect: no Pods as endpoints
 explanation: |
   kube-proxy uses only the first address of an endpoint, so each host needs its own entry. It silently ignores a port
   whose name differs from the Service's. An ExternalName Service is only a DNS alias: it requires a hostname and

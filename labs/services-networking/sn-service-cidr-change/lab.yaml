@@ -90,6 +90,7 @@ checks:
     why: A Service that gets its address from the old range has to be recreated during the migration.
     weight: 20
     items: [3]
+    after: [2]
     skills: [services]
     resource: services
     namespace: __NS__
@@ -106,6 +107,7 @@ checks:
     why: A Service with the wrong selector or target port has an address but serves no requests.
     weight: 10
     items: [3]
+    after: [2]
     skills: [services]
     resource: endpointslices.discovery.k8s.io
     namespace: __NS__

@@ -67,26 +67,31 @@ checks:
         expect: status Bound
   - id: spread
     kind: converge
-    title: Both replicas use the new PVC and run on different nodes
+    title: Both replicas are available
     why: The application only survives a node failure if an available replica runs on another node.
-    weight: 45
-    items: [2, 3]
+    weight: 20
+    items: [3]
+    after: [1, 2]
     skills: [persistent-volumes]
     resource: deployments.apps
     namespace: __SPACE__
     name: __APP__
-    with:
-      pods: {resource: pods, namespace: __SPACE__, selector: app=__APP__}
     within: 90
     conditions:
       - that: rolloutComplete(object, 2)
         expect: 2 available replicas
-        main: true
         found: describeRollout(object)
-      - that: size(ownedPods(object, pods)) == 2 && size(ownedPods(object, pods).map(p, nodeName(p)).distinct()) == 2
-        expect: 2 Pods on different nodes
-        main: true
-        found: 'ownedPods(object, pods).map(p, has(p.spec.nodeName) ? "a Pod on " + p.spec.nodeName : "an unscheduled Pod")'
+  - id: mounted
+    kind: object
+    title: The Deployment mounts the new PVC
+    why: The Pods keep using the old volume until the Pod template names the new PVC.
+    weight: 25
+    items: [2]
+    skills: [persistent-volumes]
+    resource: deployments.apps
+    namespace: __SPACE__
+    name: __APP__
+    conditions:
       - that: >-
           mounts(object).exists(m, m.container == mainContainer(object, "singer").name &&
           m.volume.claimName == "__CLAIM__" && m.mountPath == "/hymns" && !m.readOnly)

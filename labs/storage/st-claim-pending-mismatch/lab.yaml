@@ -70,6 +70,7 @@ checks:
     why: A Pod stays Pending until its PVCs are bound and their volumes can be mounted.
     weight: 30
     items: [3]
+    after: [2]
     skills: [persistent-volumes]
     resource: pods
     namespace: __SPACE__

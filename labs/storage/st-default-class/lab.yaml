@@ -40,10 +40,10 @@ prepare:
 checks:
   - id: class
     kind: object
-    title: StorageClass __CLASS__ is configured and marked as default
+    title: StorageClass __CLASS__ has the required settings
     why: Many charts and manifests do not specify a StorageClass, so the default determines where their data is stored.
-    weight: 50
-    items: [1, 2]
+    weight: 40
+    items: [1]
     resource: storageclasses.storage.k8s.io
     name: __CLASS__
     conditions:
@@ -52,10 +52,19 @@ checks:
       - that: object.volumeBindingMode == "WaitForFirstConsumer"
         expect: a binding mode that waits for a Pod to use the PVC
         found: '"volumeBindingMode: " + object.volumeBindingMode'
+  - id: marked
+    kind: object
+    title: StorageClass __CLASS__ is marked as default
+    why: A PVC without a class gets only a class that has this annotation.
+    weight: 10
+    items: [2]
+    after: [1]
+    resource: storageclasses.storage.k8s.io
+    name: __CLASS__
+    conditions:
       - that: >-
           ["storageclass.kubernetes.io/is-default-class", "storageclass.beta.kubernetes.io/is-default-class"].exists(key, object.metadata.?annotations[?key].orValue("") == "true")
         expect: the annotation that marks the default StorageClass, set to "true"
-        main: true
         found: '"storageclass.kubernetes.io/is-default-class" in object.metadata.?annotations.orValue({}) ? "the value \"" + object.metadata.annotations["storageclass.kubernetes.io/is-default-class"] + "\"" : "no such annotation"'
   - id: only-one
     kind: absent
@@ -75,6 +84,7 @@ checks:
     why: Once a PVC has a StorageClass, even as a default, it cannot be changed.
     weight: 10
     items: [2]
+    after: [1]
     resource: persistentvolumeclaims
     namespace: __SPACE__
     name: without-class

@@ -50,7 +50,7 @@ checks:
     kind: object
     title: StorageClass __CLASS__ has the required settings
     why: A volume inherits its reclaim policy from the StorageClass when it is provisioned, and later changes do not affect it.
-    weight: 25
+    weight: 20
     items: [1]
     skills: [storage-classes, reclaim-policies]
     resource: storageclasses.storage.k8s.io
@@ -67,9 +67,24 @@ checks:
       - that: object.volumeBindingMode == "WaitForFirstConsumer"
         expect: a binding mode that waits for a Pod to use the PVC
         found: '"volumeBindingMode: " + object.volumeBindingMode'
+  - id: retained
+    kind: object
+    title: The volumes of the class are retained
+    why: A volume keeps the reclaim policy that its class had when it was provisioned.
+    weight: 5
+    items: [1]
+    skills: [storage-classes, reclaim-policies]
+    kept: true
+    resource: persistentvolumes
+    conditions:
+      - that: >-
+          objects.filter(v, v.spec.?storageClassName.orValue("") == "__CLASS__" &&
+          v.spec.persistentVolumeReclaimPolicy != "Retain").map(v, v.metadata.name + " with " +
+          v.spec.persistentVolumeReclaimPolicy) == []
+        expect: only PersistentVolumes with the reclaim policy Retain
   - id: claim
-    kind: converge
-    title: PVC __CLAIM__ is bound to a retained volume of this class
+    kind: object
+    title: PVC __CLAIM__ has the required settings
     why: The reclaim policy of the bound PersistentVolume determines whether the data survives the deletion of the PVC.
     weight: 25
     items: [2]
@@ -77,8 +92,6 @@ checks:
     resource: persistentvolumeclaims
     namespace: __SPACE__
     name: __CLAIM__
-    with:
-      volumes: {resource: persistentvolumes}
     conditions:
       - that: object.spec.storageClassName == "__CLASS__"
         expect: StorageClass __CLASS__
@@ -88,18 +101,13 @@ checks:
       - that: quantity(object.spec.resources.requests.storage).compareTo(quantity("__SIZE__")) == 0
         expect: a request of __SIZE__
         found: object.spec.resources.requests.storage
-      - that: object.status.phase == "Bound"
-        expect: status Bound
-      - that: volumes.exists(v, v.metadata.name == object.spec.?volumeName.orValue("") && v.spec.persistentVolumeReclaimPolicy == "Retain")
-        expect: a PersistentVolume with the reclaim policy Retain
-        main: true
-        found: volumes.filter(v, v.metadata.name == object.spec.?volumeName.orValue("")).map(v, "the reclaim policy " + v.spec.persistentVolumeReclaimPolicy)
   - id: mounted
     kind: converge
     title: Deployment diary is running with the PVC
     why: Data is only persisted if the PVC is mounted at the directory that the container writes to.
     weight: 30
     items: [3]
+    after: [1, 2]
     skills: [storage-classes]
     resource: deployments.apps
     namespace: __SPACE__
@@ -112,7 +120,7 @@ checks:
       - that: >-
           volumes(object).exists(v, v.claimName == "__CLAIM__" &&
           mainContainer(object, "writer").volumeMounts.exists(m, m.name == v.name &&
-          m.mountPath.matches("^__MOUNT__/?$")))
+          cleanPath(m.mountPath) == "__MOUNT__"))
         expect: PVC __CLAIM__ mounted at __MOUNT__
         main: true
         found: describeMounts(object)
@@ -122,6 +130,7 @@ checks:
     why: Pods are replaced during every rollout and node drain, and their emptyDir volumes are deleted with them.
     weight: 20
     items: [3]
+    after: [1, 2]
     skills: [storage-classes]
     resource: deployments.apps
     namespace: __SPACE__

@@ -47,6 +47,7 @@ checks:
     why: The resizer only expands a volume when the request of its PVC exceeds the current capacity.
     weight: 45
     items: [2]
+    after: [1]
     skills: [persistent-volumes]
     resource: persistentvolumeclaims
     namespace: __SPACE__
@@ -92,15 +93,17 @@ checks:
       - {resource: persistentvolumeclaims, namespace: __SPACE__, name: __CLAIM__, fields: []}
   - id: content
     kind: converge
-    title: vintner is running with its data on the expanded PVC
+    title: vintner is running with its data
     why: Expanding a PVC in place keeps its data and does not require stopping the application.
     weight: 10
     items: [3]
     skills: [persistent-volumes]
+    kept: true
     resource: persistentvolumeclaims
     namespace: __SPACE__
     name: __CLAIM__
     with:
+      original: {resource: persistentvolumeclaims, namespace: __SPACE__, name: __CLAIM__, when: start}
       vintner: {resource: deployments.apps, namespace: __SPACE__, name: vintner}
     first:
       - sleep 40
@@ -108,15 +111,12 @@ checks:
         expect: a running vintner Pod with its original data in /bottles
         found: no Pod is running, or /bottles/list.txt is missing or changed
     conditions:
-      - that: object.status.phase == "Bound" && quantity(object.spec.resources.requests.storage).compareTo(quantity("1Gi")) > 0
-        expect: a Bound PVC that requests more than 1Gi
-        main: true
-        found: '"a " + object.status.phase + " PVC that requests " + object.spec.resources.requests.storage'
       - that: >-
           vintner != null && replicas(vintner).available == 1 && volumes(vintner).exists(v, v.claimName == "__CLAIM__")
         expect: 1 available replica of vintner that uses PVC __CLAIM__
-        main: true
         found: 'vintner == null ? "no Deployment named vintner" : string(replicas(vintner).available) + " available, using the PVCs [" + volumes(vintner).filter(v, has(v.persistentVolumeClaim)).map(v, v.persistentVolumeClaim.claimName).join(", ") + "]"'
+      - that: object.spec.volumeName == original.spec.volumeName
+        expect: the original volume, which has the data
 exemptions:
   - {proof: findings, scripts: [expansion-disabled-again.sh], reason: The check expands a new PVC and shows the error of the API server.}
 explanation: |

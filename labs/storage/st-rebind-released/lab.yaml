@@ -69,11 +69,29 @@ checks:
         expect: a request of 400Mi
         found: object.spec.resources.requests.storage
   - id: running
-    kind: converge
-    title: Deployment ledger is running with the PVC
+    kind: object
+    title: Deployment ledger mounts the PVC
     why: The data is only available to the application when the PVC is mounted at its data directory.
-    weight: 25
+    weight: 20
     items: [2]
+    skills: [persistent-volumes]
+    resource: deployments.apps
+    namespace: __SPACE__
+    name: ledger
+    conditions:
+      - that: >-
+          volumes(object).exists(v, v.claimName == "__CLAIM__" &&
+          volumeMounts(mainContainer(object, "ledger")).exists(m, m.name == v.name &&
+          m.mountPath == "/var/ledger"))
+        expect: PVC __CLAIM__ mounted at /var/ledger
+        found: describeMounts(object)
+  - id: available
+    kind: converge
+    title: The Pod is running
+    why: A Pod stays Pending until all of its PVCs are bound.
+    weight: 5
+    items: [3]
+    after: [1, 2]
     skills: [persistent-volumes]
     resource: deployments.apps
     namespace: __SPACE__
@@ -83,19 +101,13 @@ checks:
       - that: replicas(object).available == 1
         expect: 1 available replica
         found: replicas(object).available
-      - that: >-
-          volumes(object).exists(v, v.claimName == "__CLAIM__" &&
-          volumeMounts(mainContainer(object, "ledger")).exists(m, m.name == v.name &&
-          m.mountPath == "/var/ledger"))
-        expect: PVC __CLAIM__ mounted at /var/ledger
-        main: true
-        found: describeMounts(object)
   - id: records
     kind: converge
     title: The database can read the existing records
     why: A database that starts empty looks healthy and accepts new writes, which makes recovery harder.
     weight: 25
     items: [3]
+    after: [1, 2]
     skills: [persistent-volumes]
     resource: persistentvolumeclaims
     namespace: __SPACE__

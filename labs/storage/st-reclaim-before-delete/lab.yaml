@@ -34,9 +34,9 @@ task: |
   1. Ensure that the PV is kept whenever its PVC is deleted.
   2. Delete the Deployment `chronicle` and the PVC `annals`.
   3. Create a PVC named `archive` in namespace `__NEW__` that requests `__SIZE__` with the access mode `ReadWriteOnce`.
-     Ensure that it binds to the same PV.
+     Ensure that it binds to the same PV, and that the data is still there.
 
-  Do not delete or recreate the PV, and do not delete its data.
+  Do not delete or recreate the PV.
 hints:
   - Check the reclaim policy in `kubectl get pv`. What would happen to the volume if you deleted the PVC now?
   - Patch the reclaim policy first, then delete the Deployment, and then the PVC. A PVC stays in `Terminating` while a Pod uses it.
@@ -48,8 +48,9 @@ checks:
     kind: converge
     title: PVC archive is bound to the original volume
     why: Pods can only mount a PersistentVolume through a bound PVC in their own namespace.
-    weight: 40
+    weight: 25
     items: [3]
+    after: [1, 2]
     skills: [reclaim-policies, persistent-volumes]
     resource: persistentvolumeclaims
     namespace: __NEW__
@@ -71,6 +72,7 @@ checks:
     why: A PVC can be Bound to an empty volume, so only reading the data shows that it was preserved.
     weight: 25
     items: [3]
+    after: [1, 2]
     skills: [persistent-volumes]
     resource: pods
     namespace: __NEW__
@@ -89,19 +91,16 @@ checks:
   - id: policy
     kind: object
     title: The volume is kept when its PVC is deleted
-    why: With the reclaim policy Delete, deleting the new PVC would permanently delete the data.
-    weight: 10
+    why: With the reclaim policy Delete, deleting the PVC permanently deletes the data.
+    weight: 25
     items: [1]
     skills: [reclaim-policies]
-    resource: persistentvolumeclaims
-    namespace: __NEW__
-    name: archive
+    resource: persistentvolumes
     with:
-      volumes: {resource: persistentvolumes}
+      original: {resource: persistentvolumeclaims, namespace: __OLD__, name: annals, when: start}
     conditions:
-      - that: volumes.exists(v, v.metadata.name == object.spec.?volumeName.orValue("") && v.spec.persistentVolumeReclaimPolicy == "Retain")
-        expect: a bound PersistentVolume with the reclaim policy Retain
-        found: volumes.filter(v, v.metadata.name == object.spec.?volumeName.orValue("")).map(v, "the reclaim policy " + v.spec.persistentVolumeReclaimPolicy)
+      - that: objects.filter(v, v.metadata.name == original.spec.volumeName).map(v, v.spec.persistentVolumeReclaimPolicy) == ["Retain"]
+        expect: the original PersistentVolume with the reclaim policy Retain
   - id: same-volume
     kind: history
     title: The PersistentVolume was never deleted

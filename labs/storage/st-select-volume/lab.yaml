@@ -92,6 +92,7 @@ checks:
     why: Files that a container writes outside a mounted volume are lost when the container restarts.
     weight: 20
     items: [2]
+    after: [1]
     resource: pods
     namespace: __SPACE__
     name: keeper
@@ -104,7 +105,7 @@ checks:
         found: mainContainer(object, "nginx").image
       - that: >-
           volumes(object).exists(v, v.claimName == "__CLAIM__" && mainContainer(object, "nginx").volumeMounts.exists(m,
-          m.name == v.name && m.mountPath.matches("^/treasure/?$")))
+          m.name == v.name && cleanPath(m.mountPath) == "/treasure"))
         expect: PVC __CLAIM__ mounted at /treasure
         main: true
         found: describeMounts(object)

@@ -47,3 +47,5 @@ kubectl get pv -L tier
 kubectl get pod keeper -n __SPACE__
 #> 1/1 +Running
 kubectl get pvc __CLAIM__ -n __SPACE__ -o jsonpath='{.spec.selector}'
+kubectl describe pod keeper -n __SPACE__
+#>  from [^k]\S* \(

@@ -32,13 +32,15 @@ task: |
 
   **Task**
 
+  Create the Pod in namespace `__SPACE__`, with these changes:
+
   1. Add a memory-backed ephemeral volume with a size limit of `__LIMIT__`, and mount it at `__SCRATCH__` in both
      containers.
   2. Add a projected volume and mount it at `/etc/brew` in `tap` only. It must contain exactly three files:
      - `recipe.txt`, from the key `recipe.txt` of the ConfigMap `brew`
      - `pin`, from the key `pin` of the Secret `till`
      - `labels`, with the labels of the Pod
-  3. Create the Pod in namespace `__SPACE__` and ensure that it is ready.
+  3. Ensure that the Pod is ready.
 
   Do not change the commands of the containers.
 hints:
@@ -72,7 +74,7 @@ checks:
           volumeMounts(c).exists(m, m.name == v.name && m.mountPath == "__SCRATCH__"))))
         expect: the same size-limited, memory-backed volume at __SCRATCH__ in both containers
         main: true
-        found: object.spec.containers.map(c, volumeMounts(c).filter(m, m.mountPath.matches("^__SCRATCH__/?$")).map(m, "volume " + m.name)[?0].orValue("no volume") + " in " + c.name)
+        found: object.spec.containers.map(c, volumeMounts(c).filter(m, cleanPath(m.mountPath) == "__SCRATCH__").map(m, "volume " + m.name)[?0].orValue("no volume") + " in " + c.name)
   - id: projected
     kind: object
     title: The projected volume is mounted in tap only
@@ -101,8 +103,8 @@ checks:
     kind: converge
     title: tap can read the file that mash writes
     why: Containers only share files if they mount the same volume, because two emptyDir volumes are separate directories.
-    weight: 15
-    items: [1, 3]
+    weight: 5
+    items: [1]
     skills: [volumes]
     resource: pods
     namespace: __SPACE__
@@ -112,24 +114,30 @@ checks:
       - run: kubectl exec -n __SPACE__ brewer -c tap -- grep -q "batch of __HOPS__" __SCRATCH__/batch.txt
         expect: container tap can read the __SCRATCH__/batch.txt that mash writes
         found: the container is not running, or the file is missing
-    conditions: &ready
+    conditions:
+      - that: object.status.phase == "Running"
+        expect: a running Pod
+  - id: ready
+    kind: converge
+    title: The Pod is ready
+    why: A Pod is ready only when all of its containers keep running.
+    weight: 10
+    items: [3]
+    after: [1, 2]
+    skills: [volumes]
+    resource: pods
+    namespace: __SPACE__
+    name: brewer
+    conditions:
       - that: object.status.containerStatuses.all(c, c.ready) && size(object.status.containerStatuses) == 2
         expect: 2 ready containers
-        why: A Pod is ready only when all of its containers keep running.
         found: 'object.status.containerStatuses.map(c, c.name + (c.ready ? " is ready" : " is not ready"))'
-    onRealCluster:
-      title: The Pod is ready
-      resource: pods
-      namespace: __SPACE__
-      name: brewer
-      within: 60
-      conditions: *ready
   - id: files
     kind: converge
     title: /etc/brew contains exactly the three files
     why: Without an items list, every key of a ConfigMap or Secret is exposed, including keys that the container does not need.
     weight: 30
-    items: [2, 3]
+    items: [2]
     skills: [volumes]
     resource: pods
     namespace: __SPACE__

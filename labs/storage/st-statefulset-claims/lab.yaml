@@ -65,15 +65,16 @@ checks:
       - that: quantity(object.spec.volumeClaimTemplates[0].spec.resources.requests.storage).compareTo(quantity("__SIZE__")) == 0
         expect: a request of __SIZE__
         found: object.spec.?volumeClaimTemplates.orValue([]).map(c, c.spec.resources.requests.storage)
-      - that: mainContainer(object, "beads").volumeMounts.exists(m, m.name == "data" && m.mountPath.matches("^__MOUNT__/?$"))
+      - that: mainContainer(object, "beads").volumeMounts.exists(m, m.name == "data" && cleanPath(m.mountPath) == "__MOUNT__")
         expect: volume data mounted at __MOUNT__
         found: volumeMounts(mainContainer(object, "beads")).map(m, "volume " + m.name + " at " + m.mountPath)
   - id: one-member
     kind: converge
     title: One replica is ready, and only its PVC remains
     why: Leftover PVCs keep using storage and give stale data to new Pods when the StatefulSet is scaled up again.
-    weight: 30
+    weight: 25
     items: [3]
+    after: [1]
     skills: [daemonsets-statefulsets]
     resource: statefulsets.apps
     namespace: __SPACE__
@@ -92,6 +93,21 @@ checks:
         expect: no PVC other than data-abacus-0
         main: true
         found: claims.map(c, c.metadata.name)
+  - id: claim
+    kind: object
+    title: The PVC matches the template
+    why: A StatefulSet reuses an existing PVC, even if it was created from another template.
+    weight: 5
+    items: [1]
+    skills: [daemonsets-statefulsets]
+    kept: true
+    resource: statefulsets.apps
+    namespace: __SPACE__
+    name: abacus
+    with:
+      claims: {resource: persistentvolumeclaims, namespace: __SPACE__}
+    ifExists: true
+    conditions:
       - that: >-
           claims.filter(c, c.metadata.name == "data-abacus-0").all(c, c.spec.?storageClassName.orValue("") == "__CLASS__" &&
           c.spec.accessModes == ["ReadWriteOnce"] && quantity(c.spec.resources.requests.storage) == quantity("__SIZE__"))
@@ -105,6 +121,7 @@ checks:
     why: By default, a StatefulSet keeps its PVCs after a scale-down, so unused volumes accumulate.
     weight: 25
     items: [2]
+    after: [1]
     skills: [persistent-volumes, daemonsets-statefulsets]
     resource: persistentvolumeclaims
     namespace: __SPACE__
@@ -129,6 +146,7 @@ checks:
     why: Changing an immutable field requires recreating the StatefulSet, which must not delete its data.
     weight: 15
     items: [2]
+    after: [1]
     skills: [persistent-volumes, daemonsets-statefulsets]
     resource: persistentvolumeclaims
     namespace: __SPACE__

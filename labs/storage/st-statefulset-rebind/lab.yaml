@@ -48,6 +48,7 @@ checks:
     why: Any available volume of the right class and size can be bound, so the replicas can end up with each other's data.
     weight: 50
     items: [2]
+    after: [1]
     skills: [persistent-volumes, reclaim-policies]
     resource: persistentvolumeclaims
     namespace: __NS__
@@ -64,8 +65,9 @@ checks:
     kind: converge
     title: Both Pods are ready
     why: A Pod stays Pending until its PVC is bound, and a StatefulSet starts its Pods in order.
-    weight: 25
-    items: [1, 2]
+    weight: 15
+    items: [2]
+    after: [1]
     skills: [daemonsets-statefulsets]
     resource: statefulsets.apps
     namespace: __NS__
@@ -73,6 +75,19 @@ checks:
     conditions:
       - that: replicas(object).ready == 2
         expect: 2 ready replicas
+  - id: created
+    kind: object
+    title: The StatefulSet exists
+    why: The names of the PVCs are derived from the name of the StatefulSet and of its volume claim template.
+    weight: 10
+    items: [1]
+    skills: [daemonsets-statefulsets]
+    resource: statefulsets.apps
+    namespace: __NS__
+    name: gazetteer
+    conditions:
+      - that: object.spec.volumeClaimTemplates.map(t, t.metadata.name) == ["data"]
+        expect: the volume claim template data
   - id: manifest
     kind: unchanged
     title: The manifest is unchanged

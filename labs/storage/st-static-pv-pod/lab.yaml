@@ -68,7 +68,7 @@ checks:
         expect: StorageClass manual
         main: true
         found: 'object.spec.?storageClassName.orValue("") == "" ? "no StorageClass" : "StorageClass " + object.spec.storageClassName'
-      - that: object.spec.?hostPath.?path.orValue("").matches("^/srv/__VOLUME__/?$")
+      - that: cleanPath(object.spec.?hostPath.?path.orValue("")) == "/srv/__VOLUME__"
         expect: the hostPath /srv/__VOLUME__
         main: true
         found: object.spec.?hostPath.?path.orValue("no hostPath")
@@ -78,6 +78,7 @@ checks:
     why: A PVC with the default StorageClass gets a dynamically provisioned volume, so its data ends up in a different place.
     weight: 30
     items: [2]
+    after: [1]
     skills: [persistent-volumes, access-modes]
     resource: persistentvolumeclaims
     namespace: __SPACE__
@@ -98,6 +99,7 @@ checks:
     why: A container can only use a PVC that is both listed in the volumes of the Pod and mounted in the container.
     weight: 30
     items: [3]
+    after: [1, 2]
     skills: [volumes]
     resource: pods
     namespace: __SPACE__
@@ -131,6 +133,7 @@ checks:
     why: Only files that are written below the mount path are stored on the volume and outlive the container.
     weight: 20
     items: [3]
+    after: [1, 2]
     skills: [volumes]
     resource: pods
     namespace: __SPACE__

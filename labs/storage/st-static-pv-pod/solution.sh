@@ -55,7 +55,7 @@ spec:
 # The container's own command must write the file below the mount path, and then keep running.
 sleep 15
 kubectl get pvc __CLAIM__ -n __SPACE__
-#> (Bound) +(__VOLUME__)
+#> (Bound) +(__VOLUME__) +(\S+)
 kubectl exec miller -n __SPACE__ -- cat __MOUNT__/first.txt
 kubectl describe pod miller -n __SPACE__
 #> sleep|echo| from [^k]\S* \(|ClaimName:

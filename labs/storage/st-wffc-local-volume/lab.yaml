@@ -76,7 +76,7 @@ checks:
     resource: persistentvolumes
     name: __VOLUME__
     conditions:
-      - that: object.spec.?local.?path.orValue("").matches("^/mnt/fast/?$")
+      - that: cleanPath(object.spec.?local.?path.orValue("")) == "/mnt/fast"
         expect: a local volume with the path /mnt/fast
         found: 'has(object.spec.local) ? "the path " + object.spec.local.path : has(object.spec.hostPath) ? "a hostPath volume" : "a volume that is not of type local"'
       - that: >-
@@ -96,9 +96,10 @@ checks:
   - id: running
     kind: converge
     title: Pod quarry-db is scheduled to the disk and uses the PVC
-    why: When the volume determines the node, the Pod spec does not need to change if the data moves to another node.
-    weight: 35
+    why: The scheduler places the Pod on the node of the volume that its PVC binds to.
+    weight: 30
     items: [3]
+    after: [1, 2]
     skills: [volumes]
     resource: pods
     namespace: __SPACE__
@@ -114,10 +115,6 @@ checks:
       - that: object.status.phase == "Running" && nodeName(object) == "__NODE__"
         expect: a Running Pod on __NODE__
         found: object.status.phase + " on " + object.spec.?nodeName.orValue("no node")
-      - that: '!has(object.spec.nodeSelector) && !has(object.spec.affinity) && !object.metadata.?managedFields.orValue([]).exists(m, m.manager.startsWith("kubectl") && "f:nodeName" in m.?fieldsV1[?"f:spec"].orValue({}))'
-        expect: a Pod without nodeName, nodeSelector or affinity
-        main: true
-        found: '"a Pod that sets " + (has(object.spec.nodeSelector) ? "nodeSelector" : has(object.spec.affinity) ? "affinity" : "nodeName")'
       - that: >-
           mainContainer(object, "busybox").image.matches("^(docker[.]io/)?(library/)?busybox:1[.]37$") &&
           commandLine(mainContainer(object, "busybox")).join(" ").matches("^(/bin/)?(sh -c )?sleep (1d|24h|86400)$")
@@ -126,6 +123,20 @@ checks:
       - that: claim != null && claim.status.phase == "Bound" && claim.spec.volumeName == "__VOLUME__"
         expect: PVC __CLAIM__ bound to __VOLUME__
         found: 'claim == null ? "no PVC named __CLAIM__" : claim.status.phase == "Bound" ? "bound to " + claim.spec.volumeName : "status " + claim.status.phase'
+  - id: unpinned
+    kind: object
+    title: The Pod does not select a node
+    why: When the volume determines the node, the Pod spec does not need to change if the data moves to another node.
+    weight: 5
+    kept: true
+    resource: pods
+    namespace: __SPACE__
+    name: quarry-db
+    ifExists: true
+    conditions:
+      - that: '!has(object.spec.nodeSelector) && !has(object.spec.affinity) && !object.metadata.?managedFields.orValue([]).exists(m, m.manager.startsWith("kubectl") && "f:nodeName" in m.?fieldsV1[?"f:spec"].orValue({}))'
+        expect: a Pod without nodeName, nodeSelector or affinity
+        found: '"a Pod that sets " + (has(object.spec.nodeSelector) ? "nodeSelector" : has(object.spec.affinity) ? "affinity" : "nodeName")'
   - id: claim-kept
     kind: unchanged
     title: PVC __CLAIM__ is unchanged

@@ -66,6 +66,7 @@ checks:
     why: Removing the audit flags brings the API server back, but leaves no record of who reads Secrets.
     weight: 45
     items: [2]
+    after: [1]
     skills: [apiserver, static-pods]
     host: controlplane
     run:

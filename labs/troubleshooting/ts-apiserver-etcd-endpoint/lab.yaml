@@ -42,8 +42,9 @@ checks:
     kind: converge
     title: The API server serves the existing cluster data
     why: An API server also starts with an empty etcd, but then every object in the cluster is missing.
-    weight: 40
+    weight: 35
     items: [2]
+    after: [1]
     skills: [apiserver]
     resource: configmaps
     namespace: archive
@@ -54,6 +55,13 @@ checks:
       - that: object.data.founded == "1871"
         expect: the original data in ConfigMap archive/charter (founded=1871)
         found: '"founded=" + object.?data.?founded.orValue("(not set)")'
+  - id: same-cluster
+    kind: unchanged
+    title: The cluster was not reinitialized
+    why: A new cluster has a new CA, and none of the existing objects.
+    weight: 5
+    host: controlplane
+    path: /etc/kubernetes/pki/ca.crt
   - id: etcd
     kind: host
     title: kube-apiserver uses the local etcd member over TLS
@@ -85,6 +93,7 @@ checks:
     why: The API server only stores the desired state. The controller manager and the scheduler must reconnect to act on it.
     weight: 30
     items: [2]
+    after: [1]
     skills: [apiserver]
     first:
       - sleep 60

@@ -58,6 +58,7 @@ checks:
     why: Restoring a backup without comparing it discards the changes that were made since the backup.
     weight: 20
     items: [2]
+    after: [1]
     skills: [static-pods]
     host: controlplane
     within: 60

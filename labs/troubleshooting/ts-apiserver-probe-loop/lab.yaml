@@ -63,9 +63,8 @@ checks:
     name: kube-apiserver-controlplane
     within: 120
     conditions:
-      - that: '["livenessProbe", "readinessProbe", "startupProbe"].all(p, object.spec.containers[0][p].httpGet.port in ["probe-port", 6443] && object.spec.containers[0][p].httpGet.?scheme.orValue("HTTP") == "HTTPS")'
+      - that: '["livenessProbe", "readinessProbe", "startupProbe"].filter(p, p in object.spec.containers[0]).all(p, object.spec.containers[0][p].httpGet.port in ["probe-port", 6443] && object.spec.containers[0][p].httpGet.?scheme.orValue("HTTP") == "HTTPS")'
         expect: liveness, readiness and startup probes that use HTTPS on the API server's port
-        main: true
         found: '["livenessProbe", "readinessProbe", "startupProbe"].map(p, p + ": " + object.?spec.?containers[?0][?p].?httpGet.?scheme.orValue("no HTTPS request") + ", port " + string(object.?spec.?containers[?0][?p].?httpGet.?port.orValue("not set"))).join("; ")'
   - id: port
     kind: host

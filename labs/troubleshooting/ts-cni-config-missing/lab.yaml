@@ -68,6 +68,7 @@ checks:
     why: Without cross-node traffic, requests and DNS lookups fail whenever the destination Pod is on another node.
     weight: 40
     items: [2]
+    after: [1]
     skills: [node-networking]
     within: 120
     tries:

@@ -54,16 +54,25 @@ checks:
         found: object.status.conditions.filter(c, c.type == "Ready").map(c, "NotReady (Ready=" + c.status + ")")
   - id: runtime
     kind: host
-    title: The services that the node needs are running and enabled
+    title: The services that the node needs are running
     why: The kubelet runs all containers through the container runtime and cannot start without it.
-    weight: 25
-    items: [1, 2]
+    weight: 10
+    items: [1]
     skills: [node-health, kubelet]
     host: __NODE__
     conditions:
       - that: host.units.containerd.active == "active"
         expect: containerd.service is active
         found: '"containerd.service is " + host.units.?containerd.?active.orValue("not installed")'
+  - id: enabled
+    kind: host
+    title: The services that the node needs are enabled
+    why: The kubelet runs all containers through the container runtime and cannot start without it.
+    weight: 15
+    items: [2]
+    skills: [node-health, kubelet]
+    host: __NODE__
+    conditions:
       - that: host.units.containerd.enabled && !host.units.containerd.masked
         expect: containerd.service is enabled
         found: '"containerd.service is " + (!has(host.units.containerd) ? "not installed" : host.units.containerd.masked ? "masked" : "disabled")'
@@ -73,6 +82,7 @@ checks:
     why: Nodes reboot for patches and after power failures, and must recover without manual steps.
     weight: 20
     items: [2]
+    after: [1]
     skills: [node-health]
     host: __NODE__
     resource: nodes
@@ -87,6 +97,7 @@ checks:
     why: A DaemonSet provides a node-level service, which is unavailable on any node where its Pod is not running.
     weight: 10
     items: [3]
+    after: [1]
     skills: [node-health]
     resource: daemonsets.apps
     namespace: __NS__

@@ -61,6 +61,7 @@ checks:
     why: Without the controller manager and the scheduler, no Pods are created or scheduled even if the API server responds.
     weight: 15
     items: [2]
+    after: [1]
     skills: [certificates]
     first:
       - sleep 120
@@ -81,6 +82,7 @@ checks:
     why: The scheduler and the controller manager load their kubeconfigs only at startup, and expired credentials are rejected.
     weight: 25
     items: [2]
+    after: [1]
     skills: [certificates]
     host: controlplane
     within: 120
@@ -100,8 +102,9 @@ checks:
     kind: host
     title: kubectl works for candidate on controlplane
     why: A copy of admin.conf is not renewed with the original, and a copy that root owns is unreadable for other users.
-    weight: 20
+    weight: 15
     items: [3]
+    after: [1]
     skills: [kubeconfig]
     host: controlplane
     within: 120
@@ -116,7 +119,15 @@ checks:
         expect: ~/.kube/config owned by candidate
         main: true
         found: '"/home/candidate/.kube/config" in host.files ? "the file is owned by " + host.files["/home/candidate/.kube/config"].owner : "the file does not exist"'
-      - that: '!host.files["/home/candidate/.kube/config"].text.contains("insecure-skip-tls-verify: true")'
+  - id: verification
+    kind: host
+    title: TLS verification is enabled
+    why: Without verification, kubectl sends its requests to any server that answers at that address.
+    weight: 5
+    kept: true
+    host: controlplane
+    conditions:
+      - that: '!host.files[?"/home/candidate/.kube/config"].?text.orValue("").contains("insecure-skip-tls-verify: true")'
         expect: TLS verification enabled in ~/.kube/config
         found: '"/home/candidate/.kube/config" in host.files ? "insecure-skip-tls-verify: true" : "the file does not exist"'
   - id: authority

@@ -56,6 +56,7 @@ checks:
     why: Applications find each other by name, so a DNS outage affects nearly every workload.
     weight: 40
     items: [2]
+    after: [1]
     skills: [dns-failures]
     with:
       kubernetes: {resource: services, namespace: default, name: kubernetes}
@@ -68,6 +69,7 @@ checks:
     why: Restoring the default Corefile silently drops custom records that applications depend on.
     weight: 30
     items: [3]
+    after: [1]
     skills: [coredns]
     lookups:
       - {from: {namespace: default, labels: {role: client}}, name: __HOST__, addresses: '["172.30.8.20"]'}

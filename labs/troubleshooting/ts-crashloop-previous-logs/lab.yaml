@@ -75,7 +75,7 @@ checks:
     kind: object
     title: The missing setting references the ConfigMap
     why: A copied value becomes stale when the ConfigMap changes, whereas a reference is resolved whenever a container starts.
-    weight: 40
+    weight: 35
     items: [2]
     skills: [pod-failures, container-logs]
     resource: deployments.apps
@@ -85,10 +85,22 @@ checks:
       # The reference can be direct or go through another variable.
       - that: >-
           env(mainContainer(object, "__APP__")).filter(e, e.name == "__ENV__").map(e,
-          env(mainContainer(object, "__APP__")).exists(f, f.configMap == "timetable" && f.key == "__KEY__" &&
+          env(mainContainer(object, "__APP__")).exists(f, f.configMap == "timetable" && f.key in ["__KEY__", "__ENV__"] &&
           (e == f || e.value == "$(" + f.name + ")"))) == [true]
         expect: the missing environment variable, set from the matching key of ConfigMap timetable
         found: 'env(mainContainer(object, "__APP__")).map(e, e.name + (!has(e.valueFrom) ? " with a literal value" : has(e.valueFrom.configMapKeyRef) ? " from key " + e.valueFrom.configMapKeyRef.key + " of " + e.valueFrom.configMapKeyRef.name : " not from a ConfigMap"))'
+  - id: not-copied
+    kind: object
+    title: The value is not copied into the Deployment
+    why: A copied value becomes stale when the ConfigMap changes, whereas a reference is resolved whenever a container starts.
+    weight: 5
+    kept: true
+    resource: deployments.apps
+    namespace: __NS__
+    name: __APP__
+    conditions:
+      - that: env(mainContainer(object, "__APP__")).filter(e, e.value == "__PIER__").map(e, e.name + "=" + e.value) == []
+        expect: no variable with a copy of the value
   - id: configmap-kept
     kind: unchanged
     title: The ConfigMap timetable is unchanged

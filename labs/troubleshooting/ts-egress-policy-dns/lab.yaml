@@ -73,6 +73,7 @@ checks:
     why: The request needs both a DNS lookup and a connection to the Service, so the policies must allow both.
     weight: 30
     items: [2]
+    after: [1]
     skills: [dns-failures]
     tries:
       - from: {namespace: __NS__, pod: __APP__}

@@ -26,9 +26,7 @@ task: |
   **Task**
 
   Write all log lines of the container `__CHECKER__` that contain the error code `__CODE__` to `~/failures.log`. Keep
-  the lines unchanged and in their original order.
-
-  Do not include lines from the other containers.
+  the lines unchanged and in their original order. The file must contain no other lines.
 hints:
   - '`kubectl logs` shows one container of a Pod by default. `kubectl logs --help` shows how to select it.'
   - Filter the output with `grep` and redirect it to the file.

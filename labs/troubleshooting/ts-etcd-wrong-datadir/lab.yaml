@@ -23,11 +23,9 @@ task: |
 
   **Task**
 
-  1. Recover the cluster's original data. Ensure that both replicas of the Deployment `globe` in namespace `atlas` are
-     available.
+  1. Recover the cluster's original data, instead of recreating the objects. Ensure that both replicas of the
+     Deployment `globe` in namespace `atlas` are available.
   2. Ensure that etcd stores its data in `/var/lib/etcd` on the node.
-
-  Do not recreate the missing objects manually.
 hints:
   - The admin user's permissions are stored in etcd too. `sudo kubectl --kubeconfig /etc/kubernetes/super-admin.conf get ns` bypasses RBAC. Look at the age of the namespaces.
   - etcd initializes a new cluster if its data directory is empty. Compare `sudo ls -ld /var/lib/etcd*` with the volumes in `/etc/kubernetes/manifests/etcd.yaml`.

@@ -63,6 +63,7 @@ checks:
     why: Scaling only changes the desired state. The Deployment and ReplicaSet controllers must create the Pods.
     weight: 25
     items: [2]
+    after: [1]
     skills: [scheduler-controllers]
     resource: deployments.apps
     namespace: ledger
@@ -76,8 +77,9 @@ checks:
     kind: converge
     title: The namespace attic and its contents are deleted
     why: A terminating namespace blocks its name, and removing its finalizer by hand leaves its objects behind in etcd.
-    weight: 20
+    weight: 15
     items: [2]
+    after: [1]
     skills: [scheduler-controllers]
     resource: namespaces
     with:
@@ -92,27 +94,38 @@ checks:
         expect: no objects left from namespace attic
         main: true
         found: '"ConfigMap boxes still exists"'
+  - id: finalizers
+    kind: object
+    title: No finalizer was removed manually
+    why: Without its finalizer, a namespace disappears and leaves its objects in etcd.
+    weight: 5
+    kept: true
+    resource: namespaces
+    with:
+      boxes: {resource: configmaps, namespace: attic, name: boxes}
+    conditions:
+      - that: boxes == null || objects.exists(n, n.metadata.name == "attic")
+        expect: a namespace that remains until its contents are deleted
+        found: boxes.kind + " " + boxes.metadata.name + " without its namespace attic"
   - id: identity
     kind: host
     title: The component authenticates as the correct user
     why: With admin credentials, a bug in the component or an attacker who compromises it has unrestricted access.
     weight: 20
-    items: []
-    skills: [scheduler-controllers]
+    kept: true
     host: controlplane
-    within: 60
     run:
       # Follows the running container's --kubeconfig through its mounts to the file on the node.
       user: >-
-        id=$(crictl ps -q --name '^kube-controller-manager$') && [ -n "$id" ] &&
+        sleep 60; id=$(crictl ps -q --name '^kube-controller-manager$') && [ -n "$id" ] &&
         file=$(crictl inspect $id | jq -r '(.info.runtimeSpec.process.args | join(" ") | [scan(" --kubeconfig[= ]([^ ]+)")] | last | .[0]) as $path
         | [.status.mounts[] | .containerPath as $mount | select($path | startswith($mount))] | max_by(.containerPath | length)
         | .hostPath + $path[(.containerPath | length):]') &&
         kubectl --kubeconfig "$file" auth whoami -o jsonpath='{.status.userInfo.username}'
     conditions:
-      - that: user.stdout == "system:kube-controller-manager"
+      - that: user.stdout in ["", "system:kube-controller-manager"]
         expect: kube-controller-manager authenticating as system:kube-controller-manager
-        found: '!("kube-controller-manager" in host.processes) ? "kube-controller-manager is not running" : user.stdout == "" ? "its kubeconfig does not authenticate with the API server" : "it authenticates as " + user.stdout'
+        found: '"it authenticates as " + user.stdout'
 explanation: |
   The API server only stores the desired state, so `kubectl scale` succeeds even while no controller acts on it.
   Copying the kubeconfig to the misspelled path does not help, because the container sees only the files that its

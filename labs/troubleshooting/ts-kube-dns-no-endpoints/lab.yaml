@@ -57,6 +57,7 @@ checks:
     why: With a single CoreDNS Pod, one crash or node drain interrupts DNS for the whole cluster.
     weight: 30
     items: [2]
+    after: [1]
     skills: [service-failures]
     resource: endpointslices.discovery.k8s.io
     namespace: kube-system
@@ -96,12 +97,21 @@ checks:
     kind: unchanged
     title: The CoreDNS labels and Pod template are unchanged
     why: NetworkPolicies and monitoring select CoreDNS by these labels and stop matching if they change.
-    weight: 10
+    weight: 5
     resource: deployments.apps
     namespace: kube-system
     name: coredns
     allowRecreate: true
     fields: [spec.selector, spec.template]
+  - id: pods-kept
+    kind: absent
+    title: The CoreDNS Pods keep their labels
+    why: A relabeled Pod leaves its ReplicaSet, and is not replaced when it fails.
+    weight: 5
+    resource: pods
+    namespace: kube-system
+    where: object.metadata.name.startsWith("coredns-") && object.metadata.labels[?"k8s-app"].orValue("") != "kube-dns"
+    expect: no relabeled CoreDNS Pod
 explanation: |
   The kubelet writes the cluster IP of the Service `kube-dns` to each Pod's `/etc/resolv.conf`, so that address must
   not change. Relabeling the CoreDNS Pods does not last: a Pod that no longer matches its ReplicaSet is replaced by

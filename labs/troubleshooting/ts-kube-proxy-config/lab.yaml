@@ -61,6 +61,7 @@ checks:
     why: Pod IP addresses change, so clients depend on the Service's stable address.
     weight: 50
     items: [2]
+    after: [1]
     skills: [service-failures]
     within: 120
     tries:

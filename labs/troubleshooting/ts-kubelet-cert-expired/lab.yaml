@@ -76,9 +76,22 @@ checks:
     kind: unchanged
     title: The cluster CA is unchanged
     why: Replacing the CA invalidates the certificates of every node, user and component in the cluster.
-    weight: 20
+    weight: 10
     host: controlplane
     path: /etc/kubernetes/pki/ca.crt
+  - id: not-admin
+    kind: host
+    title: The kubelet has no admin credentials
+    why: Admin credentials on a worker node give anyone who compromises that node control of the whole cluster.
+    weight: 10
+    kept: true
+    host: __NODE__
+    conditions:
+      - that: >-
+          ["/etc/kubernetes/kubelet.conf", "/var/lib/kubelet/pki/kubelet-client-current.pem"].map(p,
+          host.files[?p].?certificates.orValue([])).flatten().map(c, c.subject.CN).filter(name, name in ["kubernetes-admin",
+          "kubernetes-super-admin"]) == []
+        expect: no admin certificate for the kubelet
 explanation: |
   A kubelet uses its current client certificate to request the next one. If the certificate expires while the node is
   off, the kubelet falls back to `bootstrap-kubelet.conf`, which kubeadm deleted after the node joined.

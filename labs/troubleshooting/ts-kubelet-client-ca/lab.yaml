@@ -57,6 +57,7 @@ checks:
     why: The API server forwards these requests to the kubelet, so they fail if the kubelet cannot authenticate it.
     weight: 25
     items: [2]
+    after: [1]
     first:
       - sleep 45
       - run: kubectl logs lamp -n pier
@@ -76,22 +77,28 @@ checks:
     kind: host
     title: The kubelet authenticates its clients
     why: Anyone with access to the kubelet API can run commands in the node's Pods and read their Secrets.
-    weight: 10
+    weight: 5
     items: [2]
+    host: __NODE__
+    conditions:
+      - that: 'host.files["/var/lib/kubelet/config.yaml"].yaml.?authentication.?x509.?clientCAFile.orValue("") in host.files && host.files[host.files["/var/lib/kubelet/config.yaml"].yaml.authentication.x509.clientCAFile].certificates.exists(c, c.isCA && c.subject.CN == "kubernetes")'
+        expect: the kubelet verifies client certificates with the cluster CA
+        found: '[host.files[?"/var/lib/kubelet/config.yaml"].?yaml.?authentication.?x509.?clientCAFile.orValue("")].map(f, f == "" ? "no client CA file is configured" : f + (f in host.files ? " does not contain the cluster CA" : " does not exist"))'
+  - id: not-copied
+    kind: host
+    title: No certificate file was copied
+    why: A copy is not updated when the CA is rotated, and the kubelet then rejects the API server.
+    weight: 5
+    kept: true
     host: __NODE__
     run:
       file: readlink -f /etc/kubernetes/pki/__TYPO__
     conditions:
-      - that: 'host.files["/var/lib/kubelet/config.yaml"].yaml.?authentication.?x509.?clientCAFile.orValue("") in host.files && host.files[host.files["/var/lib/kubelet/config.yaml"].yaml.authentication.x509.clientCAFile].certificates.exists(c, c.isCA && c.subject.CN == "kubernetes")'
-        expect: the kubelet verifies client certificates with the cluster CA
-        main: true
-        found: '[host.files[?"/var/lib/kubelet/config.yaml"].?yaml.?authentication.?x509.?clientCAFile.orValue("")].map(f, f == "" ? "no client CA file is configured" : f + (f in host.files ? " does not contain the cluster CA" : " does not exist"))'
       - that: >-
           host.files["/var/lib/kubelet/config.yaml"].yaml.?authentication.?x509.?clientCAFile.orValue("") != "/etc/kubernetes/pki/__TYPO__" ||
-          !("/etc/kubernetes/pki/__TYPO__" in host.files) || file.stdout.trim() == "/etc/kubernetes/pki/ca.crt"
+          host.files[?"/etc/kubernetes/pki/__TYPO__"].?certificates.orValue([]) == [] || file.stdout.trim() == "/etc/kubernetes/pki/ca.crt"
         expect: the CA file that kubeadm maintains
         found: '"a copy at /etc/kubernetes/pki/__TYPO__"'
-        why: A copy is not updated when the CA is rotated, and the kubelet then rejects the API server.
   - id: anonymous
     kind: host
     title: Anonymous authentication is disabled

@@ -55,6 +55,7 @@ checks:
     why: The scheduler places Pods up to the capacity that the kubelet reports, which is 110 by default.
     weight: 35
     items: [2]
+    after: [1]
     resource: nodes
     name: __NODE__
     within: 90

@@ -36,9 +36,9 @@ prepare:
 checks:
   - id: ready
     kind: converge
-    title: The node is Ready with its configured capacity
+    title: The node is Ready
     why: While a node is NotReady, the other nodes carry its load and the cluster has less capacity for further failures.
-    weight: 50
+    weight: 45
     items: [1]
     resource: nodes
     name: node01
@@ -47,28 +47,31 @@ checks:
       - that: hasCondition(object, "Ready")
         expect: node node01 is Ready
         found: object.status.conditions.filter(c, c.type == "Ready").map(c, "NotReady (Ready=" + c.status + ")")
-      - that: object.status.capacity.pods == "__PODS__"
-        expect: the configured capacity of __PODS__ Pods
-        found: '"a capacity of " + object.status.capacity.pods + " Pods"'
+  - id: not-downgraded
+    kind: object
+    title: The kubelet was not downgraded
+    why: An older kubelet only postpones the failure until the next upgrade.
+    weight: 5
+    kept: true
+    resource: nodes
+    name: node01
+    ifExists: true
+    conditions:
       - that: 'object.status.nodeInfo.kubeletVersion.startsWith("v__K8S_MINOR__.")'
         expect: kubelet v__K8S_MINOR__
         found: '"kubelet " + object.status.nodeInfo.kubeletVersion'
   - id: arguments
     kind: host
-    title: The kubelet runs with its other settings
+    title: The kubelet keeps its other settings
     why: If the other flags are lost, the node's IP address and Pod capacity silently revert to their defaults.
-    weight: 25
-    items: [1]
+    weight: 10
+    kept: true
     host: node01
     conditions:
-      - that: has(host.processes.kubelet) && !("pod-infra-container-image" in host.processes.kubelet.flags)
-        expect: the kubelet running without the unsupported flag
-        found: 'has(host.processes.kubelet) ? "the kubelet still has --pod-infra-container-image" : "the kubelet is not running"'
       - that: &others >-
-          host.processes.kubelet.flags["node-ip"] == "172.30.2.2" &&
+          !has(host.processes.kubelet) || host.processes.kubelet.flags["node-ip"] == "172.30.2.2" &&
           host.processes.kubelet.flags[?"max-pods"].orValue(string(host.files["/var/lib/kubelet/config.yaml"].yaml.?maxPods.orValue(110))) == "__PODS__"
         expect: the kubelet running with node IP 172.30.2.2 and a maximum of __PODS__ Pods
-        main: true
         found: 'has(host.processes.kubelet) ? ["node-ip", "max-pods"].map(f, "--" + f + "=" + host.processes.kubelet.flags[?f].orValue("(not set)")).join(" ") : "the kubelet is not running"'
   - id: config-kept
     kind: host
@@ -90,19 +93,26 @@ checks:
     kind: reboot
     title: The fix persists across reboots
     why: A kubelet that was started manually does not come back after the next reboot.
-    weight: 20
+    weight: 30
     items: [2]
+    after: [1]
     host: node01
     resource: nodes
     name: node01
     conditions:
       - that: hasCondition(object, "Ready")
         expect: node node01 is Ready
-        main: true
         found: object.status.conditions.filter(c, c.type == "Ready").map(c, "NotReady (Ready=" + c.status + ")")
+  - id: saved-arguments
+    kind: reboot
+    title: The kubelet keeps its other settings after a reboot
+    why: If the other flags are lost, the node's IP address and Pod capacity silently revert to their defaults.
+    weight: 5
+    kept: true
+    host: node01
+    conditions:
       - that: *others
         expect: the kubelet running with node IP 172.30.2.2 and a maximum of __PODS__ Pods
-        main: true
         found: 'has(host.processes.kubelet) ? ["node-ip", "max-pods"].map(f, "--" + f + "=" + host.processes.kubelet.flags[?f].orValue("(not set)")).join(" ") : "the kubelet is not running"'
 explanation: |
   `--pod-infra-container-image` has been removed because the container runtime now configures the pause image. kubeadm

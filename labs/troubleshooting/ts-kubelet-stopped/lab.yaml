@@ -69,6 +69,7 @@ checks:
     why: A service that is started but not enabled stays down after the next reboot.
     weight: 30
     items: [2]
+    after: [1]
     host: __NODE__
     resource: nodes
     name: __NODE__

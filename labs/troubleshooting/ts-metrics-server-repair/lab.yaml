@@ -93,6 +93,7 @@ checks:
     why: kubectl top sorts by name by default, so the first line is not necessarily the busiest node.
     weight: 30
     items: [2]
+    after: [1]
     skills: [resource-usage]
     path: nodes.txt
     as: lines

@@ -27,9 +27,9 @@ task: |
      `~/container.txt`.
   2. The Pod of `planner` never finishes initializing. Write only the exit code of the failing init container to
      `~/exit-code.txt`.
-  3. The Pod of `dispatch` cannot start. Fix its Secret. Do not change the value of the token.
+  3. The Pod of `dispatch` cannot start. Fix its Secret.
 
-  Do not modify the Deployments. The other three do not need to be fixed.
+  Do not change the value of the token. Do not modify the Deployments. The other three do not need to be fixed.
 hints:
   - '`kubectl describe pod` shows the state and the last state of each container, with a reason and an exit code.'
   - Exit code 137 only means that a container was killed. The reason `OOMKilled` identifies the memory limit as the cause.
@@ -66,23 +66,32 @@ checks:
         found: value
   - id: dispatch
     kind: converge
-    title: dispatch runs with the stored token
+    title: dispatch is running
     why: The kubelet cannot create a container while a required key of its environment is missing.
-    weight: 33
+    weight: 28
     items: [3]
     skills: [pod-failures, secrets]
     resource: deployments.apps
     namespace: __NS__
     name: dispatch
-    with:
-      secret: {resource: secrets, namespace: __NS__, name: dispatch}
     within: 60
     conditions:
       - that: replicas(object).available == 1
         expect: 1 available replica
-      - that: secret.data["radio-token"] == "Y2hhbm5lbC05LWtlc3RyZWw="
-        expect: the original token in the key that the Pod reads
-        found: '"the key is missing or has a different value"'
+  - id: token
+    kind: object
+    title: The token is unchanged
+    why: The application starts with any value, but only the original token is accepted.
+    weight: 5
+    skills: [secrets]
+    kept: true
+    resource: secrets
+    namespace: __NS__
+    name: dispatch
+    ifExists: true
+    conditions:
+      - that: object.data[?"radio-token"].orValue(object.data.?radio_token.orValue("Y2hhbm5lbC05LWtlc3RyZWw=")) == "Y2hhbm5lbC05LWtlc3RyZWw="
+        expect: the original token, which is Y2hhbm5lbC05LWtlc3RyZWw= in base64
   - id: dispatch-kept
     kind: unchanged
     title: The Deployment dispatch is unchanged
@@ -92,6 +101,8 @@ checks:
     namespace: __NS__
     name: dispatch
     fields: [spec]
+    objects:
+      - {resource: deployments.apps, namespace: __NS__, name: dispatch}
   - id: planner-kept
     kind: unchanged
     title: The Deployment planner is unchanged
@@ -101,6 +112,8 @@ checks:
     namespace: __NS__
     name: planner
     fields: [spec]
+    objects:
+      - {resource: deployments.apps, namespace: __NS__, name: planner}
   - id: maps-kept
     kind: unchanged
     title: The Deployment maps is unchanged
@@ -110,6 +123,8 @@ checks:
     namespace: __NS__
     name: maps
     fields: [spec]
+    objects:
+      - {resource: deployments.apps, namespace: __NS__, name: maps}
   - id: signals-kept
     kind: unchanged
     title: The Deployment signals is unchanged
@@ -119,6 +134,8 @@ checks:
     namespace: __NS__
     name: signals
     fields: [spec]
+    objects:
+      - {resource: deployments.apps, namespace: __NS__, name: signals}
 exemptions:
   - {proof: findings, scripts: [encoded-twice.sh], reason: Naming the setting would give away the cause.}
 explanation: |

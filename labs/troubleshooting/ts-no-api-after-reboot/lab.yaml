@@ -27,7 +27,7 @@ task: |
   1. Find and fix the cause, so that the node is `Ready` and all control plane components are running.
   2. Ensure that the fix persists across reboots.
 
-  Do not reinitialize the cluster.
+  Do not reinitialize the cluster, and do not copy or move any program.
 hints:
   - '`sudo crictl ps` shows no containers at all. Which service starts the static Pods?'
   - '`systemctl status kubelet` reports `status=203/EXEC`: systemd cannot run the program. Compare `systemctl cat kubelet` with `which kubelet`.'
@@ -42,18 +42,26 @@ checks:
     kind: host
     title: The control plane components are running
     why: The control plane runs as static Pods, which only the kubelet on that node can start.
-    weight: 35
+    weight: 30
     items: [1]
     skills: [kubelet, apiserver]
     host: controlplane
     within: 90
-    run:
-      binary: readlink -f __BINARY__
     conditions:
       - that: '["etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler"].all(name, name in host.processes)'
         expect: all control plane components running
         found: '"not running: " + ["etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler"].filter(name, !(name in host.processes)).join(", ")'
-      - that: '!("kubelet" in host.processes) || host.processes.kubelet.argv[0] != "__BINARY__" || binary.stdout.trim() == "/usr/bin/kubelet"'
+  - id: packaged
+    kind: host
+    title: No program was copied
+    why: A package upgrade does not update a copy.
+    weight: 5
+    kept: true
+    host: controlplane
+    run:
+      binary: readlink -f __BINARY__
+    conditions:
+      - that: '!("__BINARY__" in host.files) || binary.stdout.trim() == "/usr/bin/kubelet"'
         expect: the kubelet of the installed package
         found: '"a copy at __BINARY__"'
         why: A package upgrade does not replace a copy, so the node would keep running the old kubelet.
@@ -77,6 +85,7 @@ checks:
     why: A change in /run or a manually started process is lost at the next reboot, and the cluster with it.
     weight: 30
     items: [2]
+    after: [1]
     skills: [kubelet]
     host: controlplane
     hold: 20

@@ -59,7 +59,7 @@ checks:
     kind: host
     title: The cause of the evictions is fixed
     why: Lowering the eviction thresholds frees no space and lets the disk fill up until the node fails.
-    weight: 20
+    weight: 15
     items: [1]
     skills: [node-health, resource-usage]
     host: node01
@@ -69,6 +69,14 @@ checks:
       - that: int(used.stdout.trim()) <= 85
         expect: at most 85% of the root filesystem in use
         found: used.stdout.trim() + "% in use"
+  - id: thresholds
+    kind: host
+    title: The eviction thresholds are unchanged
+    why: Lower thresholds stop the evictions, but let the disk fill up completely.
+    weight: 5
+    kept: true
+    host: node01
+    conditions:
       - that: >-
           host.files["/var/lib/kubelet/config.yaml"].yaml.?evictionHard.orValue(null) == null &&
           !("eviction-hard" in host.processes.?kubelet.?flags.orValue({}))
@@ -85,6 +93,7 @@ checks:
     why: The workload is down until its Pods run again, and moving them to another node leaves node01 broken.
     weight: 30
     items: [2]
+    after: [1]
     skills: [node-health]
     resource: deployments.apps
     namespace: batch

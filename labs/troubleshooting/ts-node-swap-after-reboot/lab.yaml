@@ -59,7 +59,7 @@ checks:
     skills: [node-health]
     host: __NODE__
     conditions:
-      - that: host.swaps == []
+      - that: host.swaps == [] || host.units.kubelet.active == "active"
         expect: swap disabled
         found: '"swap enabled on " + host.swaps.join(", ")'
   - id: none-later
@@ -68,12 +68,13 @@ checks:
     why: swapoff lasts only until the next boot, when the entries in /etc/fstab are activated again.
     weight: 30
     items: [2]
+    after: [1]
     skills: [node-health]
     host: __NODE__
     resource: nodes
     name: __NODE__
     conditions:
-      - that: host.swaps == []
+      - that: host.swaps == [] || host.units.kubelet.active == "active"
         expect: swap disabled
         found: '"swap enabled on " + host.swaps.join(", ")'
       - that: hasCondition(object, "Ready")

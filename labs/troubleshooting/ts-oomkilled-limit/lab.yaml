@@ -41,7 +41,7 @@ checks:
     kind: converge
     title: Both replicas are available and stay available
     why: Each kill aborts the work in progress, and the delay before the next restart grows.
-    weight: 50
+    weight: 45
     items: [2]
     skills: [pod-failures]
     resource: deployments.apps
@@ -50,9 +50,19 @@ checks:
     within: 120
     hold: 300
     conditions:
-      - that: rolloutComplete(object, 2)
+      - that: rolloutComplete(object) && object.spec.replicas >= 2
         expect: 2 available, up-to-date replicas for five minutes
         found: describeRollout(object)
+  - id: replicas-kept
+    kind: object
+    title: The number of replicas is unchanged
+    why: Each container has its own memory limit, so the number of replicas does not affect it.
+    weight: 5
+    kept: true
+    resource: deployments.apps
+    namespace: __NS__
+    name: __APP__
+    conditions:
       - that: object.spec.replicas == 2
         expect: 'replicas: 2'
         found: '"replicas: " + string(object.spec.replicas)'
@@ -66,6 +76,8 @@ checks:
     resource: deployments.apps
     namespace: __NS__
     name: __APP__
+    with:
+      ranges: {resource: limitranges, namespace: __NS__}
     conditions:
       - that: mainContainer(object, "__APP__").?resources.?limits.?memory.hasValue()
         expect: a memory limit on the container
@@ -75,7 +87,7 @@ checks:
         expect: a memory limit above __NEEDS__Mi
         main: true
         found: describeResources(mainContainer(object, "__APP__"))
-      - that: quantity(mainContainer(object, "__APP__").resources.limits.memory).compareTo(quantity("256Mi")) <= 0
+      - that: ranges.all(r, r.spec.limits.all(l, !l.?max.?memory.hasValue() || limit(mainContainer(object, "__APP__"), "memory").compareTo(quantity(l.max.memory)) <= 0))
         expect: a memory limit within the maximum of the LimitRange
         main: true
         found: describeResources(mainContainer(object, "__APP__"))

@@ -47,6 +47,7 @@ checks:
     why: Pending Pods serve no traffic, so the few running Pods must carry the whole load.
     weight: 50
     items: [2]
+    after: [1]
     skills: [inspect-resources]
     resource: deployments.apps
     namespace: __NS__

@@ -26,14 +26,14 @@ task: |
 
   **Task**
 
-  1. Delete its Pod on `__FIRST__`, and wait until the replacement is running. Write the Events of the old and the new Pod
+  1. Delete its Pod on `__FIRST__`, and wait until the replacement is running. Write only the Events of the old and the new Pod
      to `~/pod-deleted.log`.
-  2. On `__SECOND__`, stop the container of its Pod with `crictl`, and wait until it has restarted. Write the Events of
+  2. On `__SECOND__`, stop the container of its Pod with `crictl`, and wait until it has restarted. Write only the Events of
      that Pod to `~/container-stopped.log`.
 
   Use one line per Event that includes the reason and the Pod's name, as `kubectl get events` prints it.
 
-  Do not delete the Pod on `__SECOND__`. Do not include Events of other Pods in either file.
+  Do not delete the Pod on `__SECOND__`.
 hints:
   - '`kubectl get pods -o wide` shows which Pod is on which node. Save the first file before you start the second step.'
   - On the node, find the container with `sudo crictl ps`, and stop it with `sudo crictl stop ID`.
@@ -72,7 +72,7 @@ checks:
     kind: history
     title: The container was restarted in the same Pod
     why: The kubelet restarts a stopped container in place, so the Pod keeps its name, node and IP address.
-    weight: 20
+    weight: 15
     items: [2]
     skills: [crictl]
     resource: pods
@@ -84,6 +84,21 @@ checks:
           p.status.containerStatuses.exists(c, c.restartCount > 0))
         expect: a container restart in the original Pod on __SECOND__
         found: 'begin.exists(b, b.spec.nodeName == "__SECOND__" && objects.exists(p, p.metadata.uid == b.metadata.uid)) ? "no restart" : "that Pod was deleted"'
+  - id: pod-kept
+    kind: object
+    title: The Pod on __SECOND__ was not deleted
+    why: A deleted Pod is replaced, so its Events do not show a container restart.
+    weight: 5
+    kept: true
+    resource: pods
+    namespace: __NS__
+    selector: app=__AGENT__
+    with:
+      original: {resource: pods, namespace: __NS__, selector: app=__AGENT__, when: start}
+    conditions:
+      - that: objects.exists(p, nodeName(p) == "__SECOND__" && original.exists(o, o.metadata.uid == p.metadata.uid))
+        expect: the original Pod on __SECOND__
+        found: objects.filter(p, nodeName(p) == "__SECOND__").map(p, "the new Pod " + p.metadata.name)
   - id: stopped
     kind: file
     title: container-stopped.log contains the Events of the restart

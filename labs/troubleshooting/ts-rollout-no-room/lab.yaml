@@ -71,6 +71,7 @@ checks:
     why: Existing Pods keep their old requests until they are replaced.
     weight: 30
     items: [2]
+    after: [1]
     skills: [rollouts]
     resource: deployments.apps
     namespace: __NS__

@@ -59,6 +59,7 @@ checks:
     why: Workloads that were created during the outage serve no traffic until their Pods are scheduled.
     weight: 30
     items: [3]
+    after: [1]
     skills: [scheduler-controllers]
     resource: deployments.apps
     namespace: __NS__
@@ -74,6 +75,7 @@ checks:
     why: Control plane versions should differ only during an upgrade, because each version supports different API fields.
     weight: 20
     items: [2]
+    after: [1]
     skills: [scheduler-controllers, static-pods]
     host: controlplane
     within: 60

@@ -42,8 +42,9 @@ checks:
     kind: probe
     title: The Service serves the application's page
     why: Endpoints are listed even if nothing listens on the target port, so only a request proves that a Service works.
-    weight: 50
+    weight: 35
     items: [2]
+    after: [1]
     skills: [service-failures]
     tries:
       - from: {namespace: default, pod: visitor}
@@ -52,8 +53,22 @@ checks:
     kind: object
     title: The Service refers to the application's port by name
     why: With a named target port, the port number can change in the Pods without a change to the Service.
-    weight: 25
+    weight: 15
     items: [2]
+    skills: [service-failures, services]
+    resource: services
+    namespace: __NS__
+    name: __APP__
+    conditions:
+      - that: object.spec.ports.exists(p, p.port == 80 && p.targetPort == "__NAME__")
+        expect: 'port 80 with targetPort: __NAME__'
+        found: 'object.spec.ports.map(p, "port " + string(p.port) + " with targetPort: " + string(p.targetPort))'
+  - id: declared
+    kind: object
+    title: The container declares the named port
+    why: With a named target port, the port number can change in the Pods without a change to the Service.
+    weight: 25
+    items: [1]
     skills: [service-failures, services]
     resource: services
     namespace: __NS__
@@ -61,20 +76,12 @@ checks:
     with:
       deployment: {resource: deployments.apps, namespace: __NS__, name: __APP__}
     conditions:
-      - that: object.spec.ports.map(p, p.port) == [80]
-        expect: only port 80 on the Service
-        found: object.spec.ports.map(p, "port " + string(p.port))
-      - that: object.spec.ports[0].targetPort == "__NAME__"
-        expect: 'targetPort: __NAME__'
-        main: true
-        found: '"targetPort: " + string(object.spec.ports[0].targetPort)'
       - that: deployment != null && mainContainer(deployment, "server").ports.exists(p, p.?name.orValue("") == "__NAME__" && p.containerPort == __WEB__)
         expect: container port __WEB__ named __NAME__
-        main: true
         found: 'deployment == null ? "the Deployment does not exist" : "container ports [" + containerPorts(mainContainer(deployment, "server")).map(p, p.?name.orValue("unnamed") + ": " + string(p.containerPort)).join(", ") + "]"'
   - id: stats-kept
     kind: object
-    title: The existing container port is unchanged
+    title: The existing container port is unchanged, and the Service has one port
     why: Other clients, such as a monitoring system, find this port by its name.
     weight: 5
     kept: true
@@ -87,6 +94,9 @@ checks:
       - that: deployment != null && mainContainer(deployment, "server").ports.exists(p, p.?name.orValue("") == "stats" && p.containerPort == __STATS__)
         expect: container port __STATS__ still named stats
         found: 'deployment == null ? "the Deployment does not exist" : "container ports [" + containerPorts(mainContainer(deployment, "server")).map(p, p.?name.orValue("unnamed") + ": " + string(p.containerPort)).join(", ") + "]"'
+      - that: size(object.spec.ports) == 1
+        expect: only one port on the Service
+        found: object.spec.ports.map(p, "port " + string(p.port))
   - id: rolled-out
     kind: converge
     title: All Pods have the named port

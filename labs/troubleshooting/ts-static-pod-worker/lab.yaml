@@ -61,7 +61,7 @@ checks:
     kind: converge
     title: The static Pod is running
     why: Only the kubelet can start a static Pod, and it reports problems with a manifest only in its own log.
-    weight: 60
+    weight: 55
     items: [1]
     skills: [kubelet, static-pods, pod-failures]
     resource: pods
@@ -80,12 +80,22 @@ checks:
       - that: env(object.spec.containers[0]).exists(e, e.name == "CHANNEL" && e.value == "coastal")
         expect: the environment variable CHANNEL=coastal, as in foghorn.yaml
         found: env(object.spec.containers[0]).map(e, e.name + "=" + e.value)
+  - id: not-regular
+    kind: absent
+    title: The Pod was not created through the API server
+    why: A regular Pod depends on the control plane, and is not recreated when it is deleted.
+    weight: 5
+    resource: pods
+    namespace: default
+    where: object.metadata.name in ["foghorn", "foghorn-__NODE__"] && !ownedBy(object, "Node") && !has(object.metadata.deletionTimestamp)
+    expect: no regular Pod in place of the static Pod
   - id: reboot
     kind: converge
     title: The static Pod runs after a reboot
     why: After a reboot, the kubelet reads its configuration and all manifests again, which undoes a temporary fix.
     weight: 40
     items: [2]
+    after: [1]
     skills: [kubelet, static-pods]
     first:
       - ssh __NODE__ reboot
@@ -102,11 +112,6 @@ checks:
       - that: hasCondition(object, "Ready")
         expect: a running and ready Pod
         found: object.status.?containerStatuses[?0].?state.?waiting.?reason.orValue("the Pod is not ready")
-      - that: object.spec.containers.map(c, shortImage(c.image)) == ["nginx:1.29"]
-        expect: the image nginx:1.29
-      - that: env(object.spec.containers[0]).exists(e, e.name == "CHANNEL" && e.value == "coastal")
-        expect: the environment variable CHANNEL=coastal, as in foghorn.yaml
-        found: env(object.spec.containers[0]).map(e, e.name + "=" + e.value)
 explanation: |
   The kubelet runs static Pods from files, and the API server has only a mirror Pod of each. Editing or deleting the
   mirror Pod has no effect on the static Pod. Keep backups outside `staticPodPath`, because the kubelet skips only

@@ -110,10 +110,12 @@ checks:
     resource: deployments.apps
     namespace: __NS__
     name: api
+    with:
+      access: {resource: secrets, namespace: __NS__, name: store-access}
     conditions:
       - that: >-
           object.spec.template.spec.containers.exists(c, env(c).exists(e, e.name == "STORE_PASSWORD" &&
-          e.secret == "store-access" && e.key == "password"))
+          e.secret == "store-access" && access.data[?e.key].orValue("") == access.data.password))
         expect: STORE_PASSWORD from an existing key of Secret store-access
         found: 'object.spec.template.spec.containers.map(c, env(c).filter(e, e.name == "STORE_PASSWORD").map(e, e.?valueFrom.?secretKeyRef.hasValue() ? "key " + e.valueFrom.secretKeyRef.key + " of Secret " + e.valueFrom.secretKeyRef.name : "a value that is not from a Secret")).flatten()[?0].orValue("STORE_PASSWORD is not set")'
   - id: secret-kept

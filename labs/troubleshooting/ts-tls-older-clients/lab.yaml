@@ -42,34 +42,47 @@ prepare:
 checks:
   - id: accepted
     kind: host
-    title: Clients can connect with TLS 1.2 and TLS 1.3
+    title: The running application uses the new configuration
     why: A handshake fails unless the client and the running server have a protocol version in common.
-    weight: 55
-    items: [1, 2]
+    weight: 35
+    items: [2]
+    after: [1]
     skills: [service-failures, configmaps]
     host: controlplane
     run:
       older: sleep 45; curl -sk --tlsv1.2 --tls-max 1.2 https://controlplane:__PORT__
       newer: curl -sk --tlsv1.3 https://controlplane:__PORT__
+      obsolete: curl -sk --tlsv1.0 --tls-max 1.1 https://controlplane:__PORT__
+      restarted: >-
+        kubectl --kubeconfig /etc/kubernetes/admin.conf delete pods -n __NS__ -l app=tollgate; sleep 45;
+        curl -sk --tlsv1.0 --tls-max 1.1 https://controlplane:__PORT__
     conditions:
       - that: older.stdout.contains("barrier open") && newer.stdout.contains("barrier open")
         expect: a response from tollgate with both versions
         found: '"no response with TLS " + (older.stdout.contains("barrier open") ? "1.3" : "1.2")'
+      - that: obsolete.status != 0 || restarted.status == 0
+        expect: only the versions that the configuration allows
+        found: '"the running Pod still accepts TLS 1.1"'
   - id: rejected
     kind: host
-    title: Older TLS versions are rejected
+    title: The configuration allows only TLS 1.2 and TLS 1.3
     why: TLS 1.0 and TLS 1.1 are deprecated because they depend on weak hash algorithms.
-    weight: 30
+    weight: 50
     items: [1]
     skills: [configmaps]
     host: controlplane
-    kept: true
     run:
-      obsolete: sleep 45; curl -sk --tlsv1.0 --tls-max 1.1 https://controlplane:__PORT__
+      restarted: sleep 90; kubectl --kubeconfig /etc/kubernetes/admin.conf delete pods -n __NS__ -l app=tollgate; sleep 45
+      obsolete: curl -sk --tlsv1.0 --tls-max 1.1 https://controlplane:__PORT__
+      older: curl -sk --tlsv1.2 --tls-max 1.2 https://controlplane:__PORT__
+      newer: curl -sk --tlsv1.3 https://controlplane:__PORT__
     conditions:
       - that: obsolete.status != 0
         expect: TLS 1.0 and TLS 1.1 are rejected
         found: '"a client can connect with one of them"'
+      - that: older.status == 0 && newer.status == 0
+        expect: a new Pod that accepts TLS 1.2 and TLS 1.3
+        found: 'older.status == 0 ? "only TLS 1.2" : newer.status == 0 ? "only TLS 1.3" : "neither version"'
   - id: deployment
     kind: unchanged
     title: The Deployment's containers and volumes are unchanged

@@ -68,6 +68,7 @@ checks:
     why: Controllers are subject to admission too, so a ReplicaSet cannot create Pods while a webhook is failing.
     weight: 25
     items: [2]
+    after: [1]
     skills: [apiserver]
     resource: deployments.apps
     namespace: bakery
@@ -86,6 +87,10 @@ checks:
     fields: [webhooks]
     objects:
       - {resource: validatingwebhookconfigurations.admissionregistration.k8s.io, name: __OTHER__}
+      - {namespace: kube-system, except: [pods/*, leases/*, secrets/*]}
+      - {namespace: kube-flannel}
+      - {resource: deployments.apps, except: [ovens]}
+      - {resource: apiservices.apiregistration.k8s.io, name: v1beta1.metrics.k8s.io}
   - id: apiserver-kept
     kind: unchanged
     title: The configuration of kube-apiserver is unchanged

@@ -45,26 +45,32 @@ prepare:
   - kubectl apply -f studio.yaml
 checks:
   - id: together
-    kind: converge
+    kind: object
     title: previewer is required to run next to frame-cache
     why: A preferred rule is only one of several scores, so the scheduler can still choose another node.
-    weight: 25
-    items: [1, 3]
+    weight: 20
+    items: [1]
     resource: deployments.apps
     namespace: studio
     name: previewer
-    with:
-      pods: {resource: pods, namespace: studio, selector: app=previewer}
     conditions:
       - that: requiredTerms(object, "podAffinity").exists(t, t.topologyKey == "kubernetes.io/hostname")
         expect: a mandatory rule that places the Pods on the same node as other Pods
-        found: '"no such rule in the Pod template"'
+        found: requiredTerms(object, "podAffinity").map(t, "a rule with the topology key " + t.topologyKey)
+  - id: previewer-rolled-out
+    kind: converge
+    title: previewer is rolled out
+    why: Scheduling rules apply only to new Pods.
+    weight: 5
+    items: [3]
+    kept: true
+    resource: deployments.apps
+    namespace: studio
+    name: previewer
+    conditions:
       - that: rolloutComplete(object)
         expect: a completed rollout
         found: describeRollout(object)
-      - that: size(ownedPods(object, pods)) > 0 && ownedPods(object, pods).all(p, nodeName(p) == "__CACHE_NODE__")
-        expect: all Pods on __CACHE_NODE__, with frame-cache
-        found: ownedPods(object, pods).map(p, p.spec.?nodeName.orValue("no node"))
   - id: follows
     kind: converge
     title: New previewer Pods follow frame-cache to another node
@@ -87,15 +93,14 @@ checks:
         expect: new Pods on the node to which frame-cache has moved
         found: '"new Pods do not follow frame-cache"'
   - id: preferences
-    kind: converge
+    kind: object
     title: renderer has both node preferences
     why: The scheduler adds the weight of each matching term, and a term with two expressions matches only if both do.
-    weight: 40
-    items: [2, 3]
+    weight: 35
+    items: [2]
     resource: deployments.apps
     namespace: studio
     name: renderer
-    within: 45
     conditions:
       - that: >-
           preferredTerms(object, "nodeAffinity").exists(t, t.weight == __HIGH__ &&
@@ -120,6 +125,18 @@ checks:
           requirements(t).map(e, e.key)).flatten()).exists(key, key in ["disk", "power"])
         expect: Pods that can also run on a node with neither label
         found: '"a mandatory rule for these labels"'
+  - id: renderer-rolled-out
+    kind: converge
+    title: renderer is rolled out
+    why: Scheduling rules apply only to new Pods.
+    weight: 5
+    items: [3]
+    kept: true
+    resource: deployments.apps
+    namespace: studio
+    name: renderer
+    within: 45
+    conditions:
       - that: rolloutComplete(object)
         expect: a completed rollout
         found: describeRollout(object)

@@ -51,3 +51,5 @@ kubectl get pods -n studio -o wide
 #> (READY|STATUS)| {2}(NODE) {2}
 kubectl get deployment previewer renderer -n studio -o yaml | grep -A 16 ' affinity:'
 #> Affinity:|Execution:|app:|topologyKey:|key:|weight:|- (?:nvme|solar)
+kubectl get deployments -n studio
+#> (UP-TO-DATE)

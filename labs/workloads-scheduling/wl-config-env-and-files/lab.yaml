@@ -65,11 +65,14 @@ checks:
       - that: object.data["oven.properties"] == "degrees=230\nminutes=35\nsteam=early\n"
         expect: key oven.properties with the exact contents of the file
         main: true
-        found: '"oven.properties" in object.?data.orValue({}) ? "different contents in that key" : "no key oven.properties"'
+        found: '"oven.properties" in object.?data.orValue({}) ? "different contents in that key" : describeKeys(object)'
       - that: object.data.fan == "__SPEED__"
         expect: key fan with the value __SPEED__
         main: true
-        found: object.?data.?fan.orValue("no key fan")
+        found: object.?data.?fan.orValue(describeKeys(object))
+      - that: size(object.?data.orValue({})) + size(object.?binaryData.orValue({})) <= 2
+        expect: no more than two keys
+        found: object.data.map(key, key)
   - id: secret
     kind: object
     title: Secret pantry contains the exact password
@@ -83,12 +86,12 @@ checks:
     conditions:
       - that: object.data.password == "cnllLWFuZC1zb3VyLTcx"
         expect: key password with the exact contents of pantry.pass
-        found: 'has(object.data) && has(object.data.password) ? (object.data.password == "cnllLWFuZC1zb3VyLTcxCg==" ? "the password followed by a newline" : "a different value in that key") : "no key password"'
+        found: 'has(object.data) && has(object.data.password) ? (object.data.password == "cnllLWFuZC1zb3VyLTcxCg==" ? "the password followed by a newline" : "a different value in that key") : describeKeys(object)'
   - id: variable
     kind: object
     title: FAN is set from the ConfigMap
     why: A literal value ignores the ConfigMap, and envFrom imports every key instead of only the one that is needed.
-    weight: 10
+    weight: 15
     items: [3]
     skills: [configmaps]
     resource: deployments.apps
@@ -99,10 +102,9 @@ checks:
           env(mainContainer(object, "__APP__")).exists(e, e.name == "FAN" && e.configMap == "oven" &&
           e.key == "fan")
         expect: FAN set from key fan of ConfigMap oven
-        main: true
-        found: 'env(mainContainer(object, "__APP__")).exists(e, e.name == "FAN") ? "FAN is not set from that key" : "no variable FAN"'
+        found: 'env(mainContainer(object, "__APP__")).map(e, e.name + (e.key == "" ? "=" + e.value : " from key " + e.key + " of " + e.configMap + e.secret))'
   - id: files
-    kind: converge
+    kind: object
     title: The ConfigMap is mounted in __FOLDER__
     why: The application reads its configuration from a fixed path and cannot find files that are mounted elsewhere.
     weight: 15
@@ -111,30 +113,15 @@ checks:
     resource: deployments.apps
     namespace: __NS__
     name: __APP__
-    first:
-      - sleep 30
-      - run: kubectl exec -n __NS__ deployment/__APP__ -- grep steam=early __FOLDER__/oven.properties
-        expect: __FOLDER__/oven.properties in the running container
-        found: the file is missing or has different contents
-      - run: kubectl exec -n __NS__ deployment/__APP__ -- grep -x __SPEED__ __FOLDER__/fan
-        expect: __FOLDER__/fan containing __SPEED__ in the running container
-        found: the file is missing or has different contents
-    within: 0
     conditions:
-      - that: volumes(object).exists(v, "oven" in v.configMaps)
-        expect: a volume for ConfigMap oven
-        found: '"no volume references that ConfigMap"'
-    onRealCluster:
-      title: The ConfigMap is mounted
-      resource: deployments.apps
-      namespace: __NS__
-      name: __APP__
-      conditions:
-        - that: >-
-            volumes(object).exists(v, "oven" in v.configMaps && volumeMounts(mainContainer(object, "__APP__")).exists(m,
-            m.name == v.name && (m.mountPath.startsWith("__FOLDER__/") || "__FOLDER__/".startsWith(m.mountPath + "/"))))
-          expect: ConfigMap oven mounted at __FOLDER__
-          found: describeMounts(object)
+      # The volume can be projected, list its items, or be mounted file by file.
+      - that: >-
+          ["oven.properties", "fan"].all(key, mounts(object).exists(m, m.container == mainContainer(object, "__APP__").name &&
+          m.volume.?projected.?sources.orValue([m.volume]).filter(s, s.?configMap.?name.orValue("") == "oven").exists(s,
+          s.configMap.?items.orValue([{"key": key, "path": key}]).exists(i, i.key == key && i.path.startsWith(m.subPath) &&
+          m.mountPath + (m.subPath == "" ? "/" : "") + i.path.substring(size(m.subPath)) == "__FOLDER__/" + key))))
+        expect: all keys of ConfigMap oven mounted in __FOLDER__
+        found: describeMounts(object)
   - id: pantry
     kind: object
     title: The Secret is mounted as specified
@@ -151,10 +138,10 @@ checks:
           volumeMounts(mainContainer(object, "__APP__")).exists(m, m.name == v.name &&
           (m.mountPath.matches("^/etc/pantry/?$") || m.mountPath == "/etc/pantry/password" && m.subPath == "password")))
         expect: Secret pantry mounted at /etc/pantry
-        found: '"no mount of that Secret at /etc/pantry"'
+        found: describeMounts(object)
       - that: volumeMounts(mainContainer(object, "__APP__")).exists(m, m.mountPath.startsWith("/etc/pantry") && m.readOnly)
         expect: a read-only mount at /etc/pantry
-        found: '"no mount at that path has readOnly: true"'
+        found: describeMounts(object)
       - that: >-
           volumes(object).exists(v, v.?secret.?secretName.orValue("") == "pantry" && v.secret.?items.orValue([{"key":
           "all"}]).all(i, i.?mode.orValue(v.secret.defaultMode) == {"0400":256, "0440":288}["__MODE__"]) ||
@@ -166,26 +153,21 @@ checks:
         found: volumes(object).filter(v, v.?secret.?secretName.orValue("") == "pantry" || has(v.projected)).map(v, v.?secret.?defaultMode.orValue(v.?projected.?defaultMode.orValue(420))).map(m, "defaultMode 0" + string(m / 64) + string(m / 8 % 8) + string(m % 8) + " (decimal " + string(m) + ")")
   - id: rolled-out
     kind: converge
-    title: __APP__ runs with the new configuration
+    title: Both replicas are updated and available
     why: A change to the Pod template takes effect only when new Pods start and become ready.
-    weight: 15
-    items: [3, 4, 5, 6]
+    weight: 10
+    items: [6]
+    after: [1, 2, 3, 4, 5]
     skills: [configmaps, secrets]
+    kept: true
     resource: deployments.apps
     namespace: __NS__
     name: __APP__
-    with:
-      pods: {resource: pods, namespace: __NS__, selector: app=__APP__}
     within: 60
     conditions:
       - that: rolloutComplete(object, 2)
         expect: 2 updated and available replicas
-        main: true
         found: describeRollout(object)
-      - that: size(ownedPods(object, pods)) > 0 && ownedPods(object, pods).all(p, size(p.spec.volumes) > 1 && env(mainContainer(p, "__APP__")).exists(e, e.name == "FAN"))
-        expect: Pods with the variable FAN and the new volumes
-        main: true
-        found: 'size(ownedPods(object, pods)) == 0 ? "no Pods" : "Pods without the variable or the volumes"'
   - id: other-variables
     kind: object
     title: The container has no other environment variables

@@ -42,7 +42,6 @@ kubectl rollout status deployment __APP__ -n __NS__
 #> successfully rolled out
 kubectl exec deploy/__APP__ -n __NS__ -- printenv FAN
 kubectl exec deploy/__APP__ -n __NS__ -- ls __FOLDER__
-#> fan|oven
 kubectl exec deploy/__APP__ -n __NS__ -- ls -lL /etc/pantry/password
 #> ^-r--
 wc -c pantry.pass

@@ -94,22 +94,16 @@ checks:
     kind: history
     title: Job __JOB__-now was created from the CronJob
     why: A manual run tests the CronJob only if it uses the same Job template as the scheduled runs.
-    weight: 25
+    weight: 15
     items: [2]
+    after: [1]
     resource: jobs.batch
     namespace: __NS__
     name: __JOB__-now
     ever:
       - that: object != null && ownedBy(object, "CronJob", "__JOB__")
         expect: Job __JOB__-now created from CronJob __JOB__
-        main: true
         found: 'object == null ? "no such Job" : "a Job that was not created from the CronJob"'
-      - that: >-
-          object != null && ownedBy(object, "CronJob", "__JOB__") &&
-          object.spec.activeDeadlineSeconds == __DEADLINE__ && object.spec.?backoffLimit.orValue(6) == __RETRIES__
-        expect: Job __JOB__-now with the CronJob's deadline and retry limit
-        main: true
-        found: 'object == null ? "no such Job" : "deadline " + string(object.spec.?activeDeadlineSeconds.orValue("unset")) + ", retry limit " + string(object.spec.?backoffLimit.orValue(6))'
     onRealCluster:
       title: The manual Job has the settings of the CronJob
       resource: cronjobs.batch
@@ -127,12 +121,31 @@ checks:
             j.spec.?activeDeadlineSeconds.orValue(0) == __DEADLINE__ && j.spec.?backoffLimit.orValue(6) == __RETRIES__)
           expect: Job __JOB__-now with the CronJob's deadline and retry limit
           found: '"a Job with another deadline or retry limit"'
+  - id: inherited
+    kind: object
+    title: The Job has the limits of the CronJob
+    why: A Job copies the template when it is created, and does not get later changes.
+    weight: 10
+    items: [2]
+    after: [1]
+    resource: jobs.batch
+    namespace: __NS__
+    name: __JOB__-now
+    when: ever
+    with:
+      cronjob: {resource: cronjobs.batch, namespace: __NS__, name: __JOB__}
+    conditions:
+      - that: object.spec.?activeDeadlineSeconds.orValue("not set") == cronjob.spec.jobTemplate.spec.?activeDeadlineSeconds.orValue("not set")
+        expect: the CronJob's deadline
+      - that: object.spec.backoffLimit == cronjob.spec.jobTemplate.spec.?backoffLimit.orValue(6)
+        expect: the CronJob's retry limit
   - id: rang
     kind: converge
     title: A Job of the CronJob completed
     why: The API server accepts a CronJob whose command cannot run, so only a completed Job proves that it works.
     weight: 15
     items: [2]
+    after: [1]
     resource: cronjobs.batch
     namespace: __NS__
     name: __JOB__

@@ -82,17 +82,22 @@ checks:
     why: A Job copies the template when it is created, so later changes to the CronJob do not affect it.
     weight: 30
     items: [3]
+    after: [1]
     skills: [jobs]
     resource: jobs.batch
     namespace: __NS__
     name: almanac-trial
+    with:
+      cronjob: {resource: cronjobs.batch, namespace: __NS__, name: almanac}
     conditions:
-      - that: initContainers(object).exists(c, c.name == "forwarder") && object.spec.template.spec.priorityClassName == "__CLASS__"
-        expect: a Job with the sidecar and the PriorityClass
-        found: '"its template lacks one of them"'
       - that: hasCondition(object, "Complete")
         expect: a completed Job
         found: '"the Job has not completed"'
+      - that: initContainers(object).map(c, c.name) == initContainers(cronjob).map(c, c.name)
+        expect: the init and sidecar containers of the CronJob
+      - that: >-
+          object.spec.template.spec.?priorityClassName.orValue("not set") == cronjob.spec.jobTemplate.spec.template.spec.?priorityClassName.orValue("not set")
+        expect: the PriorityClass of the CronJob
   - id: containers
     kind: unchanged
     title: The schedule and the containers are otherwise unchanged

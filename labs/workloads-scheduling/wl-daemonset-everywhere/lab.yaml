@@ -50,6 +50,7 @@ checks:
     why: A DaemonSet skips nodes whose taints it does not tolerate, which leaves those nodes unmonitored.
     weight: 50
     items: [2]
+    after: [1]
     skills: [daemonsets-statefulsets, taints]
     resource: daemonsets.apps
     namespace: __NS__

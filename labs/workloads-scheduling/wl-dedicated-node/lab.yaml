@@ -47,10 +47,10 @@ prepare:
 checks:
   - id: node
     kind: object
-    title: __NODE__ is labeled and tainted
-    why: Without a taint that evicts, other Pods keep using the capacity that is reserved for this workload.
-    weight: 25
-    items: [1, 2]
+    title: __NODE__ is labeled
+    why: A taint only keeps other Pods away. The Deployment needs a label to select the node.
+    weight: 10
+    items: [1]
     skills: [taints]
     resource: nodes
     name: __NODE__
@@ -58,10 +58,28 @@ checks:
       - that: object.metadata.labels["__KEY__"] == "__VALUE__"
         expect: the label __KEY__=__VALUE__
         found: '"__KEY__" in object.metadata.labels ? "__KEY__=" + object.metadata.labels["__KEY__"] : "no label __KEY__"'
+  - id: taint
+    kind: object
+    title: __NODE__ is tainted
+    why: Without a taint that evicts, other Pods keep using the capacity that is reserved for this workload.
+    weight: 12
+    items: [2]
+    skills: [taints]
+    resource: nodes
+    name: __NODE__
+    conditions:
       - that: taints(object).exists(t, t.key == "__KEY__" && t.value == "__VALUE__" && t.effect == "NoExecute")
         expect: a taint __KEY__=__VALUE__ that evicts running Pods
-        main: true
         found: describeTaints(object)
+  - id: schedulable
+    kind: object
+    title: __NODE__ is not cordoned
+    why: A cordoned node gets no new Pods, even if they tolerate its taint.
+    weight: 3
+    kept: true
+    resource: nodes
+    name: __NODE__
+    conditions:
       - that: '!isCordoned(object)'
         expect: a schedulable node
         found: '"__NODE__ is cordoned"'
@@ -71,6 +89,7 @@ checks:
     why: Replacement Pods must also be scheduled on the dedicated node, for example after a rollout restart.
     weight: 25
     items: [3]
+    after: [1, 2]
     skills: [taints, pod-placement]
     resource: deployments.apps
     namespace: __NS__
@@ -78,6 +97,7 @@ checks:
     with:
       pods: {resource: pods, namespace: __NS__, selector: app=__APP__}
     first:
+      - kubectl uncordon __NODE__
       - run: kubectl rollout restart deployment __APP__ -n __NS__
         expect: a Deployment __APP__ that can be restarted
         found: the Deployment is missing or paused
@@ -98,7 +118,7 @@ checks:
     kind: object
     title: __APP__ is restricted to nodes with the label
     why: A toleration allows Pods on the tainted node, but the scheduler can still place them on any other node.
-    weight: 20
+    weight: 17
     items: [3]
     skills: [pod-placement]
     resource: deployments.apps
@@ -110,7 +130,19 @@ checks:
           (size(nodeSelectorTerms(object)) > 0 && nodeSelectorTerms(object).all(t, requiresLabel(t, "__KEY__",
           "__VALUE__")))
         expect: a Pod template that requires the node label __KEY__=__VALUE__
-        found: '"the Pod template does not require that label"'
+        found: >-
+          describeRequirements({"matchLabels": object.spec.template.spec.?nodeSelector.orValue({})}) +
+          nodeSelectorTerms(object).map(t, describeRequirements(t)).flatten()
+  - id: no-node-name
+    kind: object
+    title: __APP__ does not set nodeName
+    why: nodeName bypasses the scheduler, and ties the Pods to one node.
+    weight: 3
+    kept: true
+    resource: deployments.apps
+    namespace: __NS__
+    name: __APP__
+    conditions:
       - that: '!has(object.spec.template.spec.nodeName)'
         expect: Pods that are placed by the scheduler
         found: '"nodeName: " + object.spec.template.spec.nodeName'
@@ -120,6 +152,7 @@ checks:
     why: Evicted Pods must be replaced on another node, or their applications lose capacity.
     weight: 20
     items: [4]
+    after: [2]
     skills: [taints]
     resource: deployments.apps
     namespace: __NS__

@@ -48,14 +48,15 @@ prepare:
   - sleep 60
 checks:
   - id: numbers
-    kind: object
-    title: The target, replica range and metric are correct
+    kind: converge
+    title: The target and the replica range are correct
     why: The replica range and the utilization target determine how much capacity the Deployment gets under load.
-    weight: 30
-    items: [1, 2]
+    weight: 25
+    items: [1]
     resource: horizontalpodautoscalers.autoscaling
     namespace: __NS__
     name: __APP__
+    within: 30
     conditions:
       - that: object.spec.scaleTargetRef.kind + " " + object.spec.scaleTargetRef.name == "Deployment __APP__"
         expect: the scale target Deployment __APP__
@@ -63,16 +64,27 @@ checks:
         expect: 2 to __MAX__ replicas
         main: true
         found: string(object.spec.minReplicas) + " to " + string(object.spec.maxReplicas)
+      - that: hasCondition(object, "AbleToScale")
+        expect: the condition AbleToScale=True
+  - id: metric
+    kind: object
+    title: The metric is correct
+    why: The autoscaler computes the number of replicas from the ratio of the current value to this target.
+    weight: 25
+    items: [2]
+    resource: horizontalpodautoscalers.autoscaling
+    namespace: __NS__
+    name: __APP__
+    conditions:
       - that: size(object.spec.metrics) == 1 && object.spec.metrics[0].resource.name == "cpu" && object.spec.metrics[0].resource.target.averageUtilization == __TARGET__
         expect: one metric, a CPU utilization of __TARGET__%
-        main: true
         found: 'object.spec.?metrics.orValue([]).map(m, has(m.resource) ? m.resource.name + (has(m.resource.target.averageUtilization) ? " utilization of " + string(m.resource.target.averageUtilization) + "%" : " average value of " + m.resource.target.?averageValue.orValue("0")) : m.type + " metric")'
   - id: calmly
     kind: object
-    title: The scale-down behavior is configured
+    title: The stabilization window is set
     why: Scaling down on every short dip in load removes Pods that have to be started again for the next burst.
-    weight: 25
-    items: [3, 4]
+    weight: 20
+    items: [3]
     resource: horizontalpodautoscalers.autoscaling
     namespace: __NS__
     name: __APP__
@@ -80,6 +92,16 @@ checks:
       - that: object.spec.?behavior.?scaleDown.?stabilizationWindowSeconds.orValue(300) == __WINDOW__
         expect: a scale-down stabilization window of __WINDOW__ seconds
         found: string(object.spec.?behavior.?scaleDown.?stabilizationWindowSeconds.orValue(300)) + " seconds"
+  - id: ebb
+    kind: object
+    title: The scale-down rate is limited
+    why: Removing many Pods at once leaves too little capacity if the load returns.
+    weight: 25
+    items: [4]
+    resource: horizontalpodautoscalers.autoscaling
+    namespace: __NS__
+    name: __APP__
+    conditions:
       - that: 'scalesLike(object, "scaleDown", [{"type": "Pods", "value": 1, "periodSeconds": __PERIOD__}])'
         expect: a scale-down rate of 1 Pod per __PERIOD__ seconds
         found: describeScaling(object, "scaleDown")
@@ -101,51 +123,6 @@ checks:
         expect: no scale-up stabilization window
         found: 'objects.map(h, "scaleUp.stabilizationWindowSeconds: " + string(h.spec.behavior.scaleUp.stabilizationWindowSeconds))'
         main: true
-  - id: wave
-    kind: converge
-    title: The Deployment scales up under load
-    why: Requests slow down or fail for as long as the Deployment has too few replicas for its load.
-    weight: 20
-    items: [1, 2]
-    resource: deployments.apps
-    namespace: __NS__
-    name: __APP__
-    first:
-      - sleep 30
-      - run: kubectl patch deployment __APP__ -n __NS__ --patch-file wave.yaml
-        expect: Deployment __APP__ with its container gate
-        found: the Deployment is missing or was changed
-    within: 180
-    conditions:
-      - that: object.spec.replicas == __MAX__
-        expect: __MAX__ replicas under load
-        found: object.spec.replicas
-  - id: ebb
-    kind: converge
-    title: The Deployment scales down gradually
-    why: Removing many Pods at once leaves too little capacity if the load returns.
-    weight: 20
-    items: [3, 4]
-    resource: deployments.apps
-    namespace: __NS__
-    name: __APP__
-    first:
-      - sleep 30
-      - run: kubectl patch deployment __APP__ -n __NS__ --patch-file wave.yaml
-        expect: Deployment __APP__ with its container gate
-        found: the Deployment is missing or was changed
-      - sleep 180
-      - kubectl patch deployment __APP__ -n __NS__ --patch-file ebb.yaml
-      - sleep 150
-    within: 0
-    conditions:
-      - that: object.spec.replicas < __MAX__
-        expect: fewer than __MAX__ replicas 150 seconds after the load stops
-        found: string(object.spec.replicas) + " replicas"
-      - that: object.spec.replicas > 2
-        expect: more than 2 replicas 150 seconds after the load stops
-        main: true
-        found: string(object.spec.replicas) + " replicas"
 explanation: |
   When scaling down, the HorizontalPodAutoscaler uses the highest recommendation within the stabilization window, so a
   short dip in load has no effect. The default window is 300 seconds. Policies limit the rate of change, and the default

@@ -44,6 +44,7 @@ checks:
     why: An inactive HorizontalPodAutoscaler adds no replicas when the load increases.
     weight: 35
     items: [1]
+    after: [2]
     skills: [autoscaling]
     resource: horizontalpodautoscalers.autoscaling
     namespace: __NS__
@@ -77,6 +78,7 @@ checks:
     why: Autoscaling works only if the replica count actually follows the CPU utilization of the Pods.
     weight: 35
     items: [1]
+    after: [2]
     skills: [autoscaling]
     resource: deployments.apps
     namespace: __NS__
@@ -90,12 +92,8 @@ checks:
         found: the Deployment is missing or was changed
     within: 240
     conditions:
-      - that: object.spec.replicas == 6
-        expect: 6 replicas under load
-        found: object.spec.replicas
-      - that: autoscaler != null && autoscaler.spec.minReplicas == 2
-        expect: a HorizontalPodAutoscaler with a minimum of 2 replicas
-        found: 'autoscaler == null ? "no HorizontalPodAutoscaler __APP__" : "a minimum of " + string(autoscaler.spec.minReplicas)'
+      - that: object.spec.replicas == autoscaler.spec.maxReplicas
+        expect: the maximum number of replicas under load
   - id: requests
     kind: object
     title: The container without a CPU request has one

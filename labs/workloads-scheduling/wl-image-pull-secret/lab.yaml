@@ -49,6 +49,7 @@ checks:
     why: A container cannot start until the kubelet can authenticate to the registry and pull its image.
     weight: 45
     items: [3]
+    after: [1, 2]
     skills: [secrets, pod-failures]
     resource: deployments.apps
     namespace: __NS__
@@ -88,17 +89,17 @@ checks:
         found: object.type
   - id: others
     kind: converge
-    title: A new Pod with the ServiceAccount can pull images
-    why: Credentials that are set in one Deployment do not help other workloads that use the same registry.
+    title: The registry accepts the credentials
+    why: The kubelet uses a Secret only for the server that it names.
     weight: 15
-    items: [2]
+    items: [1]
     skills: [secrets]
     resource: pods
     namespace: __NS__
     name: newcomer
     first:
-      - run: kubectl run newcomer -n __NS__ --image=registry.lab/__PROJECT__/httpd:2.4 --overrides='{"spec":{"serviceAccountName":"__ACCOUNT__"}}'
-        expect: a new Pod that uses ServiceAccount __ACCOUNT__
+      - run: kubectl run newcomer -n __NS__ --image=registry.lab/__PROJECT__/httpd:2.4 --overrides='{"spec":{"imagePullSecrets":[{"name":"__SECRET__"}]}}'
+        expect: a new Pod that uses the Secret __SECRET__
         found: the API server rejects the Pod
     within: 60
     conditions:

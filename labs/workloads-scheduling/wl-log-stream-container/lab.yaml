@@ -82,6 +82,7 @@ checks:
     why: Each container has its own file system, so a file is visible to both only if it is in a shared volume.
     weight: 20
     items: [2]
+    after: [1]
     skills: [volumes]
     resource: deployments.apps
     namespace: estuary
@@ -99,6 +100,7 @@ checks:
     why: kubectl logs and node-level log collectors read only a container's standard output and standard error.
     weight: 35
     items: [3]
+    after: [1, 2]
     skills: [container-logs]
     host: controlplane
     run:

@@ -36,10 +36,11 @@ prepare:
 checks:
   - id: outage
     kind: history
-    title: pinned was Pending and then assigned during the outage
+    title: pinned was Pending during the outage
     why: The rehearsal shows nothing if the scheduler was running and could have placed the Pod.
-    weight: 30
-    items: [1, 2, 3]
+    weight: 10
+    items: [2]
+    after: [1]
     skills: [pod-placement, static-pods, scheduler-controllers]
     resource: pods
     namespace: __NS__
@@ -49,13 +50,39 @@ checks:
     ever:
       - that: object != null && !has(object.spec.nodeName) && !schedulers.exists(s, containerStatuses(s).exists(c, has(c.state.running)))
         expect: pinned without a node while kube-scheduler is stopped
-        main: true
         found: &state >-
           (object == null ? "pinned does not exist" : "pinned is on " + object.spec.?nodeName.orValue("no node")) +
           (size(schedulers) > 0 ? ", and the kube-scheduler Pod exists" : ", and kube-scheduler is stopped")
+  - id: stopped
+    kind: history
+    title: kube-scheduler was stopped
+    why: Deleting a mirror Pod does not stop the static Pod.
+    weight: 15
+    items: [1]
+    skills: [pod-placement, static-pods, scheduler-controllers]
+    resource: pods
+    namespace: kube-system
+    selector: component=kube-scheduler
+    ever:
+      - that: size(objects) == 0
+        expect: no kube-scheduler Pod
+        found: objects.map(p, "Pod " + p.metadata.name)
+  - id: assigned
+    kind: history
+    title: pinned was assigned during the outage
+    why: The rehearsal shows nothing if the scheduler was running and could have placed the Pod.
+    weight: 5
+    items: [3]
+    after: [1]
+    skills: [pod-placement, static-pods, scheduler-controllers]
+    resource: pods
+    namespace: __NS__
+    name: pinned
+    with:
+      schedulers: {resource: pods, namespace: kube-system, selector: component=kube-scheduler}
+    ever:
       - that: object != null && nodeName(object) == "__NODE__" && !schedulers.exists(s, containerStatuses(s).exists(c, has(c.state.running)))
         expect: pinned on __NODE__ while kube-scheduler is stopped
-        main: true
         found: *state
   - id: pinned
     kind: converge
@@ -63,6 +90,7 @@ checks:
     why: A kubelet runs only the Pods that are assigned to its node.
     weight: 25
     items: [3]
+    after: [1]
     skills: [pod-placement]
     resource: pods
     namespace: __NS__

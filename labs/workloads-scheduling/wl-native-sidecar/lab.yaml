@@ -66,6 +66,7 @@ checks:
     why: Each container has its own file system, and files in a hostPath volume remain on the node after the Pod is deleted.
     weight: 15
     items: [3]
+    after: [1]
     skills: [volumes]
     resource: deployments.apps
     namespace: __NS__
@@ -84,6 +85,7 @@ checks:
     why: Log lines are not collected while the sidecar is crashing or waiting to restart.
     weight: 15
     items: [2]
+    after: [1, 3]
     skills: [pods]
     resource: pods
     namespace: __NS__
@@ -93,8 +95,8 @@ checks:
     within: 30
     hold: 45
     conditions: &running
-      - that: size(objects) == 2 && objects.all(p, p.status.phase == "Running" && p.status.containerStatuses.all(c, c.ready))
-        expect: 2 ready Pods
+      - that: size(objects) > 0 && objects.all(p, p.status.phase == "Running" && p.status.containerStatuses.all(c, c.ready))
+        expect: only ready Pods
         found: 'objects.map(p, p.status.phase + (hasCondition(p, "Ready") ? " and ready" : " and not ready"))'
       - that: objects.all(p, p.status.?initContainerStatuses.orValue([]).exists(c, c.name == "__HELPER__" && has(c.state.running) && c.restartCount == 0))
         expect: a running sidecar with 0 restarts in each Pod
@@ -113,6 +115,7 @@ checks:
     why: kubectl logs and node-level log collectors read only a container's standard output and standard error.
     weight: 20
     items: [2]
+    after: [1, 3]
     skills: [pods]
     host: controlplane
     run:

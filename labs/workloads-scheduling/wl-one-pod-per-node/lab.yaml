@@ -87,7 +87,7 @@ checks:
     kind: converge
     title: Each worker node runs one Pod, and the remaining Pods are Pending
     why: Scheduling rules apply only to new Pods, so Pods from an earlier template can still share a node.
-    weight: 50
+    weight: 45
     items: [1]
     skills: [pod-placement]
     resource: pods
@@ -109,6 +109,15 @@ checks:
         expect: only Pods of the current Pod template
         main: true
         found: '"a rollout that has not replaced all Pods"'
+  - id: workers-only
+    kind: absent
+    title: No Pod runs on the control plane node
+    why: Applications on a control plane node compete with etcd and the API server for resources.
+    weight: 5
+    resource: pods
+    namespace: airfield
+    where: object.metadata.name.startsWith("__APP__-") && nodeName(object) == "controlplane" && !has(object.metadata.deletionTimestamp)
+    expect: no Pod of __APP__ on controlplane
 explanation: |
   With required anti-affinity and no free node, a rolling update cannot place its new Pod. Allow it to remove an old Pod
   first (`maxUnavailable`), or use the `Recreate` strategy. `matchLabelKeys: [pod-template-hash]` also unblocks the

@@ -60,28 +60,45 @@ checks:
         found: '"enforce-version=" + object.metadata.labels["pod-security.kubernetes.io/enforce-version"]'
   - id: admitted
     kind: converge
-    title: New __APP__ Pods are admitted and run as user __UID__
+    title: New __APP__ Pods are admitted and available
     why: Admission does not evict Pods, so a noncompliant Deployment keeps running until its Pods have to be replaced.
-    weight: 35
-    items: [2, 3]
+    weight: 10
+    items: [3]
+    after: [2]
+    kept: true
     resource: deployments.apps
     namespace: __NS__
     name: __APP__
-    with:
-      pods: {resource: pods, namespace: __NS__, selector: app=__APP__}
-      space: {resource: namespaces, name: __NS__}
     first:
       - run: kubectl rollout restart deployment __APP__ -n __NS__
         expect: a Deployment __APP__ in namespace __NS__ that can be restarted
         found: the Deployment is missing or paused
     within: 90
     conditions:
-      - that: space.metadata.labels[?"pod-security.kubernetes.io/enforce"].orValue("") in ["restricted", "baseline"]
-        expect: a Pod Security Standard enforced in the namespace
-        found: space.metadata.labels[?"pod-security.kubernetes.io/enforce"].orValue("no level is enforced")
       - that: rolloutComplete(object, 2)
         expect: 2 updated and available replicas after a restart
         found: describeRollout(object)
+  - id: compliant
+    kind: converge
+    title: __APP__ complies with the standard and runs as user __UID__
+    why: Admission does not evict Pods, so a noncompliant Deployment keeps running until its Pods have to be replaced.
+    weight: 40
+    items: [2]
+    resource: deployments.apps
+    namespace: __NS__
+    name: __APP__
+    with:
+      pods: {resource: pods, namespace: __NS__, selector: app=__APP__}
+    first:
+      - kubectl label namespace __NS__ --overwrite pod-security.kubernetes.io/enforce=restricted pod-security.kubernetes.io/enforce-version=latest
+      - run: kubectl rollout restart deployment __APP__ -n __NS__
+        expect: a Deployment __APP__ in namespace __NS__ that can be restarted
+        found: the Deployment is missing or paused
+    within: 90
+    conditions:
+      - that: rolloutComplete(object)
+        expect: new Pods that the restricted standard admits
+        found: conditions(object).filter(c, c.type == "ReplicaFailure").map(c, c.message)[?0].orValue(describeRollout(object))
       - that: size(ownedPods(object, pods)) > 0 && ownedPods(object, pods).all(p, p.spec.containers.all(c, runAsUser(p, c) == __UID__))
         expect: containers that run as user __UID__
         found: ownedPods(object, pods).map(p, p.spec.containers.map(c, "user " + string(c.?securityContext.?runAsUser.orValue(p.spec.?securityContext.?runAsUser.orValue("not set")))).join(", ")).distinct()
@@ -89,7 +106,7 @@ checks:
     kind: converge
     title: Noncompliant Pods are rejected
     why: A privileged container that runs as root has full access to its node and to the other Pods on it.
-    weight: 25
+    weight: 10
     items: [1]
     resource: deployments.apps
     namespace: __NS__

@@ -33,3 +33,5 @@ kubectl rollout status deployment __APP__ -n __NS__ --timeout=2m
 #> successfully rolled out
 kubectl exec deploy/__APP__ -n __NS__ -- id -u
 #> __UID__
+kubectl get deployment __APP__ -n __NS__
+#> 2/2

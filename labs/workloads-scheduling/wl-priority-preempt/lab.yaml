@@ -44,32 +44,52 @@ prepare:
 checks:
   - id: class
     kind: object
-    title: PriorityClass __CLASS__ is configured correctly
+    title: PriorityClass __CLASS__ has the required value
     why: A value that is too high, or a global default, lets Pods preempt workloads that are more important.
-    weight: 40
+    weight: 30
     items: [1]
     resource: priorityclasses.scheduling.k8s.io
     name: __CLASS__
     conditions:
       - that: object.value == __TOP__ - 1
         expect: the largest value of the other classes minus 1, ignoring the built-in classes
-        main: true
-      - that: '!object.?globalDefault.orValue(false)'
-        expect: a PriorityClass that is not the global default
-        main: true
-        found: '"globalDefault: true"'
+  - id: preempts
+    kind: object
+    title: __CLASS__ allows preemption
+    why: A Pod that cannot preempt stays Pending while the nodes are full.
+    weight: 5
+    items: [2]
+    after: [1]
+    resource: priorityclasses.scheduling.k8s.io
+    name: __CLASS__
+    conditions:
       - that: object.?preemptionPolicy.orValue("PreemptLowerPriority") == "PreemptLowerPriority"
         expect: a preemption policy that allows preempting lower-priority Pods
+  - id: not-default
+    kind: object
+    title: __CLASS__ is not the global default
+    why: The global default applies to every new Pod that names no class.
+    weight: 5
+    kept: true
+    resource: priorityclasses.scheduling.k8s.io
+    name: __CLASS__
+    ifExists: true
+    conditions:
+      - that: '!object.?globalDefault.orValue(false)'
+        expect: a PriorityClass that is not the global default
+        found: '"globalDefault: true"'
   - id: runs
     kind: converge
     title: __APP__ runs with the new PriorityClass
     why: On a full cluster, the scheduler makes room for a Pod only if it has a higher priority than running Pods.
     weight: 40
     items: [2]
+    after: [1]
     resource: deployments.apps
     namespace: __NS__
     name: __APP__
     with:
+      priority: {resource: priorityclasses.scheduling.k8s.io, name: __CLASS__}
       pods: {resource: pods, namespace: __NS__, selector: app=__APP__}
     within: 90
     conditions:
@@ -79,8 +99,8 @@ checks:
       - that: rolloutComplete(object, 1)
         expect: 1 updated and available replica
         found: describeRollout(object)
-      - that: size(ownedPods(object, pods)) == 1 && ownedPods(object, pods)[0].spec.priority == __TOP__ - 1
-        expect: one Pod, with the priority that __CLASS__ must have
+      - that: size(ownedPods(object, pods)) == 1 && ownedPods(object, pods)[0].spec.priority == priority.value
+        expect: one Pod, with the priority of __CLASS__
         found: ownedPods(object, pods).map(p, "priority " + string(p.spec.priority))
   - id: others-kept
     kind: unchanged

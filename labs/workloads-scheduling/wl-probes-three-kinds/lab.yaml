@@ -66,11 +66,12 @@ checks:
         found: 'object.spec.template.spec.containers.map(c, has(c.startupProbe) ? string(c.startupProbe.periodSeconds * c.startupProbe.failureThreshold + c.startupProbe.?initialDelaySeconds.orValue(0)) + " seconds" : "no startup probe")[0]'
   - id: two-questions
     kind: object
-    title: The liveness and readiness probes are configured
+    title: The liveness probe is configured
     why: If both probes use the same endpoint, either a temporary overload causes a restart or a hang goes undetected.
-    weight: 20
-    items: [2, 3]
+    weight: 10
+    items: [2]
     skills: [probes, manifests]
+    kept: true
     resource: deployments.apps
     namespace: __NS__
     name: boiler
@@ -82,6 +83,17 @@ checks:
       - that: mainContainer(object, "boiler").livenessProbe.periodSeconds == 5 && mainContainer(object, "boiler").livenessProbe.failureThreshold == 3
         expect: a liveness probe every 5 seconds with a failure threshold of 3
         found: 'object.spec.template.spec.containers.map(c, has(c.livenessProbe) ? "every " + string(c.livenessProbe.periodSeconds) + " seconds with a threshold of " + string(c.livenessProbe.failureThreshold) : "no liveness probe")[0]'
+  - id: readiness
+    kind: object
+    title: The readiness probe is configured
+    why: If both probes use the same endpoint, either a temporary overload causes a restart or a hang goes undetected.
+    weight: 10
+    items: [3]
+    skills: [probes, manifests]
+    resource: deployments.apps
+    namespace: __NS__
+    name: boiler
+    conditions:
       - that: size(mainContainer(object, "boiler").readinessProbe.?exec.?command.orValue([])) > 0 || mainContainer(object, "boiler").readinessProbe.httpGet.path == "__READY__"
         expect: a readiness probe on the endpoint that fails when the application cannot serve traffic
         main: true
@@ -116,6 +128,7 @@ checks:
     why: A hung process does not exit, so the kubelet restarts it only if a liveness probe fails.
     weight: 20
     items: [2]
+    after: [1]
     skills: [probes]
     resource: pods
     namespace: __NS__
@@ -139,6 +152,7 @@ checks:
     why: A Service keeps sending requests to a Pod that cannot handle them unless a readiness probe fails.
     weight: 20
     items: [3]
+    after: [1]
     skills: [probes]
     resource: endpointslices.discovery.k8s.io
     namespace: __NS__

@@ -28,7 +28,7 @@ task: |
   **Task**
 
   1. Create a LimitRange named `guild-defaults` in `__NS__` that gives containers a default request of `__CPU__m` CPU and `128Mi` memory, and a default limit of `300m` CPU and `256Mi` memory.
-  2. Ensure that all 4 replicas of `__APP__` are available.
+  2. Ensure that all 4 replicas of `__APP__` are available, and have the defaults of the LimitRange.
   3. With only these 4 Pods in the namespace, write the unused amount of the quota's `requests.cpu` to `~/left.txt`, as a quantity (for example, `50m`).
 
   Do not modify the ResourceQuota. Do not set requests or limits in the Deployment.
@@ -68,26 +68,38 @@ checks:
     kind: converge
     title: __APP__ runs 4 replicas with the defaults
     why: The API server accepts a Deployment even if it rejects all of the Deployment's Pods.
-    weight: 30
+    weight: 25
     items: [2]
+    after: [1]
     resource: deployments.apps
     namespace: __NS__
     name: __APP__
     within: 120
     with:
+      ranges: {resource: limitranges, namespace: __NS__}
       pods: {resource: pods, namespace: __NS__, selector: app=__APP__}
     conditions:
       - that: replicas(object).available == 4 && object.spec.replicas == 4
         expect: 4 available replicas
         found: replicas(object).available
+      - that: >-
+          ranges.exists(r, r.spec.limits.exists(l, l.type == "Container" && ownedPods(object, pods).all(p, p.spec.containers.all(c,
+          c.resources.requests == l.defaultRequest && c.resources.limits == l.default))))
+        expect: Pods with the default requests and limits of the LimitRange
+        found: ownedPods(object, pods).map(p, describeResources(p.spec.containers[0])).distinct()
+  - id: template-kept
+    kind: object
+    title: The Deployment sets no requests or limits
+    why: Values in the Pod template override the defaults of the namespace.
+    weight: 5
+    kept: true
+    resource: deployments.apps
+    namespace: __NS__
+    name: __APP__
+    conditions:
       - that: object.spec.template.spec.containers.all(c, size(c.?resources.?requests.orValue({})) == 0 && size(c.?resources.?limits.orValue({})) == 0)
         expect: no requests or limits in the Deployment's Pod template
-        found: '"the Pod template sets its own resources"'
-      - that: >-
-          ownedPods(object, pods).all(p, p.spec.containers.all(c, quantity(c.resources.requests.cpu) == quantity("__CPU__m") && quantity(c.resources.requests.memory) == quantity("128Mi") &&
-          quantity(c.resources.limits.cpu) == quantity("300m") && quantity(c.resources.limits.memory) == quantity("256Mi")))
-        expect: Pods that have the required default requests and limits
-        found: '"Pods that were created with other values"'
+        found: object.spec.template.spec.containers.map(c, describeResources(c))
   - id: quota-kept
     kind: unchanged
     title: The ResourceQuota is unchanged
@@ -105,6 +117,7 @@ checks:
     why: The unused quota determines whether the additional Pods of the next rolling update are admitted.
     weight: 20
     items: [3]
+    after: [1, 2]
     path: left.txt
     as: word
     conditions:

@@ -41,8 +41,8 @@ checks:
     kind: converge
     title: box-office is ready while __BACK__ responds
     why: A probe that never succeeds keeps the Pod out of its Service and blocks every rollout.
-    weight: 35
-    items: [1, 2]
+    weight: 25
+    items: [2]
     skills: [probes, services]
     resource: deployments.apps
     namespace: theater
@@ -53,18 +53,31 @@ checks:
     conditions:
       - that: replicas(backend).available == 1
         expect: 1 available replica of __BACK__
+      - that: replicas(object).ready > 0 && object.status.readyReplicas == object.status.replicas && replicas(object).updated == object.status.replicas
+        expect: a ready, up-to-date Pod
+        main: true
+        found: describeRollout(object)
+  - id: probe
+    kind: object
+    title: box-office has an exec readiness probe
+    why: Only a readiness probe removes a Pod from the endpoints of its Service without a restart.
+    weight: 10
+    items: [1]
+    skills: [probes, services]
+    resource: deployments.apps
+    namespace: theater
+    name: box-office
+    conditions:
       - that: object.spec.template.spec.containers.exists(c, c.?readinessProbe.?exec.hasValue())
         expect: an exec probe that controls the readiness of box-office
-        found: '"no such probe"'
-      - that: replicas(object).ready > 0 && object.status.readyReplicas == object.status.replicas && replicas(object).updated == object.status.replicas
-        expect: a ready Pod with the probe
-        main: true
-        found: '"the Pod with the probe is not ready"'
+        found: >-
+          object.spec.template.spec.containers.map(c, c.filter(key, key.endsWith("Probe")).map(key,
+          "a " + key + ("exec" in c[key] ? " with" : " without") + " exec")).flatten()
   - id: outage
     kind: converge
-    title: box-office is not ready during an outage, and keeps running
-    why: A ready Pod keeps receiving requests that it cannot serve, and a restart does not fix another application.
-    weight: 30
+    title: box-office is not ready during an outage
+    why: A ready Pod keeps receiving requests that it cannot serve.
+    weight: 20
     items: [1]
     skills: [probes]
     first:
@@ -79,11 +92,25 @@ checks:
     conditions:
       - that: size(objects) > 0 && !objects.exists(p, hasCondition(p, "Ready"))
         expect: no ready box-office Pod 60 seconds after __BACK__ stops responding
-        main: true
         found: 'size(objects) == 0 ? "no Pods" : "a ready Pod"'
+  - id: keeps-running
+    kind: converge
+    title: An outage does not restart the container
+    why: A restart does not fix another application.
+    weight: 10
+    kept: true
+    first:
+      - kubectl scale deployment __BACK__ -n theater --replicas=1
+      - sleep 70
+      - kubectl scale deployment __BACK__ -n theater --replicas=0
+    resource: pods
+    namespace: theater
+    selector: app=box-office
+    within: 0
+    hold: 105
+    conditions:
       - that: objects.all(p, p.status.containerStatuses.all(c, has(c.state.running) && c.restartCount == 0))
         expect: a container that keeps running during the outage
-        main: true
         found: '"the container was restarted"'
   - id: http
     kind: converge

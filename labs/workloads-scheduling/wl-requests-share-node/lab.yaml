@@ -44,8 +44,9 @@ checks:
     kind: converge
     title: All replicas are available on node01
     why: A Pod whose requests do not fit on any schedulable node stays Pending.
-    weight: 40
-    items: [1, 3]
+    weight: 25
+    items: [3]
+    after: [1]
     resource: deployments.apps
     namespace: __NS__
     name: __APP__
@@ -66,8 +67,9 @@ checks:
     kind: object
     title: The requests leave the required headroom
     why: The scheduler counts requests, not actual usage, so a fully requested node cannot accept any more Pods.
-    weight: 40
+    weight: 30
     items: [2]
+    after: [1]
     resource: deployments.apps
     namespace: __NS__
     name: __APP__
@@ -75,11 +77,6 @@ checks:
       node: {resource: nodes, name: node01}
       all: {resource: pods}
     conditions:
-      - that: >-
-          object.spec.template.spec.initContainers.all(i, object.spec.template.spec.containers.all(c,
-          quantity(i.resources.requests.cpu) == quantity(c.resources.requests.cpu) && quantity(i.resources.requests.memory) == quantity(c.resources.requests.memory)))
-        expect: the same requests in the init container and the container
-        found: 'allContainers(object).map(c, c.name + ": " + describeResources(c))'
       - that: >-
           [(all.filter(p, nodeName(p) == "node01" && p.metadata.namespace != "__NS__").map(p, p.spec.containers.map(c,
           request(c, "cpu").asApproximateFloat()).sum()).sum() +
@@ -96,6 +93,31 @@ checks:
         expect: 10% to 25% of the allocatable memory of node01 unrequested
         main: true
         found: '[request(mainContainer(object, "press"), "memory").asApproximateFloat() * double(__REPLICAS__) + all.filter(p, nodeName(p) == "node01" && p.metadata.namespace != "__NS__").map(p, p.spec.containers.map(c, request(c, "memory").asApproximateFloat()).sum()).sum()].map(used, "requests that total " + string(double(int(1000.0 * used / quantity(node.status.allocatable.memory).asApproximateFloat())) / 10.0) + "% of it")'
+  - id: fits
+    kind: object
+    title: All Pods fit on node01
+    why: The scheduler reserves the larger of the requests of the init container and the container.
+    weight: 25
+    items: [1]
+    resource: deployments.apps
+    namespace: __NS__
+    name: __APP__
+    with:
+      node: {resource: nodes, name: node01}
+      all: {resource: pods}
+    conditions:
+      - that: >-
+          object.spec.template.spec.initContainers.all(i, object.spec.template.spec.containers.all(c,
+          quantity(i.resources.requests.cpu) == quantity(c.resources.requests.cpu) && quantity(i.resources.requests.memory) == quantity(c.resources.requests.memory)))
+        expect: the same requests in the init container and the container
+        found: 'allContainers(object).map(c, c.name + ": " + describeResources(c))'
+      - that: >-
+          ["cpu", "memory"].all(r, podRequest(object, r).asApproximateFloat() * double(__REPLICAS__) + all.filter(p,
+          nodeName(p) == "node01" && p.metadata.namespace != "__NS__").map(p, podRequest(p,
+          r).asApproximateFloat()).sum() <= quantity(node.status.allocatable[r]).asApproximateFloat() +
+          0.0001)
+        expect: requests with which __REPLICAS__ Pods fit beside the other Pods on node01
+        found: 'allContainers(object).map(c, c.name + ": " + describeResources(c))'
   - id: limits-kept
     kind: unchanged
     allowRecreate: true

@@ -106,16 +106,15 @@ checks:
         found: 'object == null ? "no Deployment" : string(replicas(object).available) + " available"'
   - id: updated
     kind: converge
-    title: All replicas run the new version
+    title: The rollout is complete
     why: An incomplete rollout leaves old Pods serving traffic.
-    weight: 30
-    items: [2, 3]
+    weight: 20
+    items: [3]
+    after: [2]
     skills: [rollouts]
     resource: deployments.apps
     namespace: __NS__
     name: __APP__
-    with:
-      pods: {resource: pods, namespace: __NS__, selector: app=__APP__}
     within: 120
     conditions:
       - that: '!object.spec.?paused.orValue(false) && object.spec.replicas == __REPLICAS__'
@@ -125,10 +124,25 @@ checks:
         expect: __REPLICAS__ updated and available replicas
         main: true
         found: describeRollout(object)
-      - that: size(ownedPods(object, pods)) > 0 && ownedPods(object, pods).all(p, shortImage(mainContainer(p, "band").image) == "nginx:__VERSION__" && env(mainContainer(p, "band")).exists(e, e.name == "__VARIABLE__" && e.value == "brass-first"))
-        expect: Pods with the image nginx:__VERSION__ and __VARIABLE__=brass-first
-        main: true
-        found: 'ownedPods(object, pods).map(p, mainContainer(p, "band")).map(c, c.image + " with " + (has(c.env) ? c.env.map(e, e.name + "=" + e.?value.orValue("")).join(" ") : "no variables")).distinct()'
+      - that: object.metadata.annotations["deployment.kubernetes.io/revision"] != "1"
+        expect: a new revision
+        found: '"only revision 1"'
+  - id: template
+    kind: object
+    title: The Pod template has both changes
+    why: New Pods get their image and their variables from the Pod template.
+    weight: 10
+    items: [2]
+    skills: [rollouts]
+    resource: deployments.apps
+    namespace: __NS__
+    name: __APP__
+    conditions:
+      - that: shortImage(mainContainer(object, "band").image) == "nginx:__VERSION__"
+        expect: the image nginx:__VERSION__
+      - that: env(mainContainer(object, "band")).exists(e, e.name == "__VARIABLE__" && e.value == "brass-first")
+        expect: __VARIABLE__=brass-first
+        found: env(mainContainer(object, "band")).map(e, e.name + "=" + e.value)
 explanation: |
   `maxSurge` and `maxUnavailable` both default to 25%. With `maxUnavailable: 0`, an old Pod is removed only after a new
   Pod is available. `maxSurge` must then be at least 1, or the rollout could never start.

@@ -46,8 +46,9 @@ checks:
     kind: converge
     title: All replicas run the intended version
     why: A stalled rollout leaves the previous version running, and Kubernetes does not resolve it automatically.
-    weight: 45
+    weight: 25
     items: [1]
+    after: [2]
     skills: [rollouts, pod-failures]
     resource: deployments.apps
     namespace: __NS__
@@ -56,8 +57,6 @@ checks:
       pods: {resource: pods, namespace: __NS__, selector: app=__APP__}
     within: 120
     conditions:
-      - that: object.spec.template.spec.containers.map(c, shortImage(c.image)) == ["nginx:__VERSION__"]
-        expect: the image from the annotation release.lab/wanted
       - that: rolloutComplete(object, 3)
         expect: 3 updated and available replicas
         main: true
@@ -66,6 +65,19 @@ checks:
         expect: only Pods with the intended image
         main: true
         found: ownedPods(object, pods).map(p, mainContainer(p, "screen").image).distinct()
+  - id: image
+    kind: object
+    title: The Pod template has the intended image
+    why: Pods cannot start while their image does not exist.
+    weight: 20
+    items: [1]
+    skills: [rollouts, pod-failures]
+    resource: deployments.apps
+    namespace: __NS__
+    name: __APP__
+    conditions:
+      - that: object.spec.template.spec.containers.map(c, shortImage(c.image)) == ["nginx:__VERSION__"]
+        expect: the image from the annotation release.lab/wanted
   - id: variables-kept
     kind: converge
     title: The environment variables are unchanged

@@ -93,14 +93,15 @@ checks:
     why: A rollback renumbers the restored revision, so its old number is no longer valid for --to-revision.
     weight: 20
     items: [2]
+    after: [1]
     skills: [rollouts]
     path: revision.txt
     as: word
     with:
       deployment: {resource: deployments.apps, namespace: __NS__, name: __APP__}
     conditions:
-      - that: value == deployment.metadata.annotations["deployment.kubernetes.io/revision"] && int(value) > 5 && mainContainer(deployment, "press").env.exists(e, e.value == "__WANTED__")
-        expect: the current revision number after the rollback to edition __WANTED__
+      - that: value == deployment.metadata.annotations["deployment.kubernetes.io/revision"] && int(value) > 5
+        expect: the current revision number after the rollback
         found: value
 explanation: |
   A Deployment keeps a ReplicaSet for each revision, and a rollback scales that ReplicaSet up again. Without

@@ -84,7 +84,7 @@ checks:
     kind: object
     title: The root file system is read-only
     why: A writable root file system lets an attacker replace programs or install tools in the container.
-    weight: 15
+    weight: 25
     items: [3]
     skills: [pod-security]
     resource: deployments.apps
@@ -96,23 +96,20 @@ checks:
         found: '"a writable root file system"'
   - id: runs
     kind: converge
-    title: The restricted Pod keeps running
+    title: The Pod keeps running
     why: An application that writes files crashes on a read-only root file system unless it has a writable volume.
-    weight: 25
+    weight: 15
     items: [4]
     skills: [pod-security, volumes]
+    kept: true
     resource: deployments.apps
     namespace: waterworks
     name: meter
     within: 45
     hold: 30
     conditions:
-      - that: mainContainer(object, "meter").?securityContext.?readOnlyRootFilesystem.orValue(false)
-        expect: a Pod with a read-only root file system
-        found: '"a Pod with a writable root file system"'
       - that: rolloutComplete(object)
         expect: a completed rollout, and a Pod that stays available
-        main: true
         found: describeRollout(object)
   - id: container-kept
     kind: unchanged

@@ -45,7 +45,7 @@ checks:
     kind: object
     title: ConfigMap __CONF__ allows only TLSv1.3
     why: As long as the server accepts older TLS versions, clients can connect with weaker protocols and ciphers.
-    weight: 30
+    weight: 40
     items: [1]
     skills: [configmaps]
     resource: configmaps
@@ -82,11 +82,12 @@ checks:
         main: true
   - id: frozen
     kind: object
-    title: The updated ConfigMap is immutable
+    title: The ConfigMap is immutable
     why: An immutable ConfigMap is protected from accidental edits, and kubelets do not need to watch it.
-    weight: 25
+    weight: 15
     items: [2]
     skills: [configmaps]
+    kept: true
     resource: configmaps
     namespace: __NS__
     name: __CONF__
@@ -94,15 +95,13 @@ checks:
       - that: object.?immutable.orValue(false)
         expect: an immutable ConfigMap
         found: '"the ConfigMap is mutable"'
-      - that: '!object.?data[?"default.conf"].orValue("ssl_protocols TLSv1.2").matches("(^|\n)\\s*ssl_protocols[^;]*TLSv1(\\.[012])?[\\s;]")'
-        expect: no TLS versions older than TLSv1.3
-        found: object.?data[?"default.conf"].orValue("").find("ssl_protocols[^;]*")
   - id: used
     kind: converge
     title: All Pods use the new configuration
     why: A kubelet caches an immutable ConfigMap while any Pod on its node uses it, so even a new Pod can get the old file.
     weight: 30
     items: [3]
+    after: [1]
     skills: [rollouts]
     resource: deployments.apps
     namespace: __NS__

@@ -1,4 +1,5 @@
 description: You referred to a ClusterIssuer, which does not exist, so the certificate is never issued.
+breaks: [2]
 replace:
   - from: "name: internal"
     to: |-

@@ -1,4 +1,5 @@
 # You guessed from the number of Pods instead of checking their owners.
+#breaks 1
 ssh controlplane "cat > components.txt" <<'EOF'
 kubelet=systemd
 etcd=static-pod

@@ -1,4 +1,5 @@
 # You held only kubeadm and kubectl, so the next system upgrade would update the kubelet.
+#breaks 4
 ssh __NODE__ "sudo mkdir -p /etc/containerd && containerd config default | sed 's/SystemdCgroup = false/SystemdCgroup = true/' | sudo tee /etc/containerd/config.toml > /dev/null"
 ssh __NODE__ sudo systemctl restart containerd
 ssh __NODE__ 'echo "runtime-endpoint: unix:///run/containerd/containerd.sock" | sudo tee /etc/crictl.yaml'

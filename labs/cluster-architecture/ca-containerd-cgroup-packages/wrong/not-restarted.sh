@@ -1,4 +1,5 @@
 # The configuration file is correct, but containerd has not been restarted.
+#breaks 1
 ssh __NODE__ "sudo mkdir -p /etc/containerd && containerd config default | sed 's/SystemdCgroup = false/SystemdCgroup = true/' | sudo tee /etc/containerd/config.toml > /dev/null"
 ssh __NODE__ 'echo "runtime-endpoint: unix:///run/containerd/containerd.sock" | sudo tee /etc/crictl.yaml'
 ssh __NODE__ 'sudo sed -i s/v__K8S_PREVIOUS_MINOR__/v__K8S_MINOR__/ /etc/apt/sources.list.d/kubernetes.list && sudo apt-get update'

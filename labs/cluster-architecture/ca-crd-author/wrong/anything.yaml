@@ -1,4 +1,5 @@
 description: The schema validates nothing.
+breaks: [1]
 replace:
   - from: |-
       required:

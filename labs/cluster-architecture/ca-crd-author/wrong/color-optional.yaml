@@ -1,4 +1,5 @@
 description: spec.color is not required.
+breaks: [1]
 replace:
   - from: "            required:\n            - color\n"
     to: ""

@@ -1,4 +1,5 @@
 description: The status subresource and the printer column are missing.
+breaks: [1]
 replace:
   - from: |2
           subresources:

@@ -1,4 +1,5 @@
 description: The validation rule has no lower bound.
+breaks: [1]
 replace:
   - from: |-
       enum:

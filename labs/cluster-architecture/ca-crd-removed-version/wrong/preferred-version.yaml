@@ -1,4 +1,5 @@
 description: You reported the preferred version, and omitted the setting for cars.
+breaks: [2, 3]
 replace:
   - from: echo v1beta2
     to: echo v1

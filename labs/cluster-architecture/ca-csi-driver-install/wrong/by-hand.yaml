@@ -1,4 +1,5 @@
 description: You created a PersistentVolume manually, which binds only this PVC.
+breaks: [constraints]
 replace:
   - from: kubectl get csinodes
     to: |-

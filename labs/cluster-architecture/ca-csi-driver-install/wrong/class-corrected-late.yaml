@@ -1,4 +1,5 @@
 description: The volume keeps the policy Delete, which the class had when it was provisioned.
+breaks: [2]
 replace:
   - from: "reclaimPolicy: Retain\n"
     to: ""

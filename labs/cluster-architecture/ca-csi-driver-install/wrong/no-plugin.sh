@@ -1,4 +1,5 @@
 # The CSIDriver object exists, but the driver is not running on any node.
+#breaks 1
 kubectl apply -f csi/1-driver.yaml -f csi/2-rights.yaml
 cat <<'EOF' | kubectl apply -f -
 apiVersion: storage.k8s.io/v1

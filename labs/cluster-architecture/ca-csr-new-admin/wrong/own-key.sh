@@ -1,4 +1,5 @@
 # You signed the request with a CA that the cluster does not trust.
+#breaks 1
 openssl req -x509 -newkey rsa:2048 -nodes -keyout ca.key -out ca.crt -subj /CN=kubernetes -days 1 2> /dev/null
 openssl x509 -req -in ines.csr -CA ca.crt -CAkey ca.key -CAcreateserial -days __DAYS__ -out ines.crt 2> /dev/null
 server=$(kubectl config view --minify -o jsonpath='{.clusters[0].cluster.server}')

@@ -1,4 +1,5 @@
 description: You added her credentials to the admin kubeconfig and exported them from there.
+breaks: [constraints]
 replace:
   - from: |-
       kubectl config --kubeconfig=ines.conf set-cluster kubernetes --server=$server --certificate-authority=ca.crt --embed-certs

@@ -1,4 +1,5 @@
 # You deleted the Pod instead of evicting it.
+#breaks 2
 kubectl cordon __NODE__
 kubectl delete pod -n __SPACE__ -l app=__APP__ --field-selector=spec.nodeName=__NODE__
 kubectl rollout status deployment __APP__ -n __SPACE__

@@ -1,4 +1,5 @@
 description: You deleted the Deployment whose emptyDir volume blocks the drain.
+breaks: [constraints]
 replace:
   - from: kubectl drain
     to: |-

@@ -1,4 +1,5 @@
 description: You listed identity first, so it is used for writing and nothing is encrypted.
+breaks: [1]
 replace:
   - from: "      - identity: {}\n"
     to: ""

@@ -1,4 +1,5 @@
 description: You omitted the identity provider, so the Secrets that are still unencrypted cannot be read.
+breaks: [3, constraints]
 replace:
   - from: "      - identity: {}\n"
     to: ""

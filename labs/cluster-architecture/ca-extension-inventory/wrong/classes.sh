@@ -1,4 +1,5 @@
 # You listed StorageClasses instead of CSI drivers.
+#breaks 3
 {
   kubectl get node __NODE__ -o jsonpath='runtime={.status.nodeInfo.containerRuntimeVersion}{"\n"}'
   echo cni=flannel

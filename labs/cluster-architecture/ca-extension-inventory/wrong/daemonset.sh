@@ -1,4 +1,5 @@
 # You named the DaemonSet instead of the plugin type.
+#breaks 2
 {
   kubectl get node __NODE__ -o jsonpath='runtime={.status.nodeInfo.containerRuntimeVersion}{"\n"}'
   echo cni=kube-flannel-ds

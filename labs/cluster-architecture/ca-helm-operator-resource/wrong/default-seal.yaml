@@ -1,4 +1,5 @@
 description: You omitted the optional field, so the store must be unsealed manually.
+breaks: [2]
 replace:
   - from: "  seal: __SEAL__\n"
     to: ""

@@ -1,4 +1,5 @@
 description: You changed the label helm.sh/chart, but the release still has the newest version of the chart.
+breaks: [1]
 replace:
   - from: " --version __VERSION__"
     to: ""

@@ -1,4 +1,5 @@
 description: You changed the label helm.sh/chart, but the manifests are still those of the latest chart version.
+breaks: [1]
 replace:
   - from: " --version __VERSION__"
     to: ""

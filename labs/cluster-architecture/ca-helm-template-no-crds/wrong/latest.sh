@@ -1,4 +1,5 @@
 # You omitted --version, so Helm uses the latest chart version.
+#breaks 1, 2
 helm repo add dock http://charts.lab:8080
 helm template flagship dock/flagship -n __SPACE__ --set crds.install=false > flagship.yaml
 helm install flagship dock/flagship -n __SPACE__ --create-namespace --set crds.install=false

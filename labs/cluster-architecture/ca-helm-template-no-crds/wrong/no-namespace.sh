@@ -1,4 +1,5 @@
 # You omitted -n, so the chart is rendered for the default namespace.
+#breaks 1
 helm repo add dock http://charts.lab:8080
 helm template flagship dock/flagship --version __VERSION__ --set crds.install=false > flagship.yaml
 helm install flagship dock/flagship --version __VERSION__ -n __SPACE__ --create-namespace --set crds.install=false

@@ -1,4 +1,5 @@
 # You ran the kubelet with the admin credentials and a configuration copied from another node.
+#breaks constraints
 ssh __NODE__ sudo kubeadm reset --force
 ssh controlplane sudo cat /etc/kubernetes/admin.conf | ssh __NODE__ "sudo tee /etc/kubernetes/kubelet.conf > /dev/null"
 ssh controlplane sudo cat /var/lib/kubelet/config.yaml | ssh __NODE__ "sudo tee /var/lib/kubelet/config.yaml > /dev/null"

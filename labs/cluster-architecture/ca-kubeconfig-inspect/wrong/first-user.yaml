@@ -1,4 +1,5 @@
 description: You decoded the certificate of the first user instead of the context's user.
+breaks: [3, 4]
 replace:
   - from: " --minify --context __CONTEXT__"
     to: ""

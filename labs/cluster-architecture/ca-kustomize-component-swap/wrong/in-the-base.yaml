@@ -1,4 +1,5 @@
 description: You set the production maximum in the base.
+breaks: [2]
 replace:
   - from: |
       cat >> overlays/prod/kustomization.yaml <<'EOF'

@@ -1,4 +1,5 @@
 description: The target of the patch matches nothing, so the maximum is then corrected only in the cluster.
+breaks: [3, 4]
 replace:
   - from: |-
       name: __APP__

@@ -1,4 +1,5 @@
 description: You set the production maximum only in the cluster, so the next apply reverts it.
+breaks: [3, 4]
 replace:
   - from: |
       cat >> overlays/prod/kustomization.yaml <<'EOF'

@@ -1,4 +1,5 @@
 description: Production has the same maximum as staging.
+breaks: [3]
 replace:
   - from: |
       cat >> overlays/prod/kustomization.yaml <<'EOF'

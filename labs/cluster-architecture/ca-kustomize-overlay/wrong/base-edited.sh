@@ -1,4 +1,5 @@
 # You edited the base, so staging gets the changes at its next apply.
+#breaks constraints
 sed -i.bak -e 's/replicas: 1/replicas: __REPLICAS__/' -e 's/nginx:1.28/nginx:__TAG__/' -e 's/memory: 64Mi/memory: __LIMIT__/' base/deployment.yaml
 mkdir -p overlays/prod
 cat > overlays/prod/kustomization.yaml <<'EOF'

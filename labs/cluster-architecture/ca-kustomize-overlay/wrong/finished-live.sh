@@ -1,4 +1,5 @@
 # You made some of the changes in the cluster instead of in the overlay.
+#breaks 1
 mkdir -p overlays/prod
 cat > overlays/prod/kustomization.yaml <<'END'
 namespace: __SPACE__

@@ -1,4 +1,5 @@
 description: You rendered the overlay but never applied it.
+breaks: [2]
 replace:
   - from: |
       kubectl apply -k overlays/prod

@@ -1,4 +1,5 @@
 description: You scaled the Deployment with kubectl, so the next apply of the overlay reverts it.
+breaks: [1]
 replace:
   - from: |
       replicas:

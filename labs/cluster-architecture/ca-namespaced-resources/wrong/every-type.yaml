@@ -1,4 +1,5 @@
 description: You included the cluster-scoped resource types.
+breaks: [1]
 replace:
   - from: " --namespaced -o name >"
     to: " -o name >"

@@ -1,4 +1,5 @@
 description: You removed every entry from /etc/fstab, not only the one for swap.
+breaks: [constraints]
 replace:
   - from: / swap /d
     to: /^[^#]/d

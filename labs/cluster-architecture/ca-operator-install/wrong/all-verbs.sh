@@ -1,4 +1,5 @@
 # You also allowed the operator to delete StatefulSets.
+#breaks constraints
 kubectl apply -f operator/1-crd.yaml
 kubectl wait --for=condition=Established crd/vaultlets.keeper.example.com
 cat <<'EOF' | kubectl apply -f -

@@ -1,4 +1,5 @@
 # You created the StatefulSet manually, so the operator does not manage it.
+#breaks 4
 kubectl apply -f operator
 cat <<'EOF' | kubectl apply -f -
 apiVersion: keeper.example.com/v1

@@ -1,4 +1,5 @@
 # The operator works, but its token has full control of the cluster.
+#breaks constraints
 kubectl apply -f operator
 kubectl create clusterrolebinding keeper-admin --clusterrole=cluster-admin --serviceaccount=keeper-system:keeper
 cat <<'EOF' | kubectl apply -f -

@@ -1,4 +1,5 @@
 # You granted only read access, because the log reports the list permission first.
+#breaks 2
 kubectl apply -f operator
 kubectl patch clusterrole keeper --type=json -p '[{"op":"add","path":"/rules/-","value":{"apiGroups":["apps"],"resources":["statefulsets"],"verbs":["get","list","watch"]}}]'
 cat <<'EOF' | kubectl apply -f -

@@ -1,4 +1,5 @@
 # You granted the Role to every ServiceAccount in the namespace.
+#breaks 2
 kubectl patch deployment trimmer -n lantern -p '{"spec":{"template":{"spec":{"automountServiceAccountToken":true}}}}'
 kubectl rollout status deployment trimmer -n lantern
 sleep 20

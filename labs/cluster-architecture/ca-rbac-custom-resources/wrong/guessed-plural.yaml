@@ -1,4 +1,5 @@
 description: You guessed the plural names instead of looking them up.
+breaks: [1, constraints]
 replace:
   - from: kubectl apply
     to: |-

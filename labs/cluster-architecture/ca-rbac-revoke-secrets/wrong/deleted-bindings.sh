@@ -1,4 +1,5 @@
 # You deleted whole bindings, so the other subjects lose their access too.
+#breaks constraints
 printf '%s\n' month-end platform-readers > bindings.txt
 kubectl delete rolebinding month-end -n payroll
 kubectl delete clusterrolebinding platform-readers

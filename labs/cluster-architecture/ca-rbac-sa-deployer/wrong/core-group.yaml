@@ -1,4 +1,5 @@
 description: You listed the resources under the core API group, to which they do not belong.
+breaks: [2]
 replace:
   - from: "daemonsets\n"
     to: |

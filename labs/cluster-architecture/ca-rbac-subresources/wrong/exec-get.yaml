@@ -1,4 +1,5 @@
 description: You did not grant create on pods/exec.
+breaks: [1]
 replace:
   - from: |-
       ,

@@ -1,4 +1,5 @@
 # You replaced the Role and dropped its existing permissions.
+#breaks 1
 kubectl apply -f - 2>/dev/null <<'END'
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role

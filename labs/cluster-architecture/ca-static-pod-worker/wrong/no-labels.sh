@@ -1,4 +1,5 @@
 # The manifest has no labels, so the Service has no endpoints.
+#breaks 2
 ssh __NODE__ "sudo tee __FOLDER__/beacon.yaml" <<'EOF'
 apiVersion: v1
 kind: Pod

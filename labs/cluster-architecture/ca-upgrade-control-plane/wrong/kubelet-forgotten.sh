@@ -1,4 +1,5 @@
 # You upgraded the kubelet package but did not restart the service.
+#breaks 3
 ssh controlplane "sudo sed -i 's/v__K8S_PREVIOUS_MINOR__/v__K8S_MINOR__/' /etc/apt/sources.list.d/kubernetes.list && sudo apt-get update"
 ssh controlplane "sudo apt-mark unhold kubeadm && sudo apt-get install -y kubeadm='__PATCH__-*' && sudo apt-mark hold kubeadm"
 ssh controlplane sudo kubeadm upgrade apply v__PATCH__ --yes

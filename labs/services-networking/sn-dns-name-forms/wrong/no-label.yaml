@@ -1,4 +1,5 @@
 description: The headless Service does not select the new Pod.
+breaks: [1]
 replace:
   - from: ' -l app=trunk'
     to: ''

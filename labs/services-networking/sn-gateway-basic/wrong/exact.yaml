@@ -1,4 +1,5 @@
 description: You matched only the exact path, not the paths below it.
+breaks: [2]
 replace:
   - from: PathPrefix
     to: Exact

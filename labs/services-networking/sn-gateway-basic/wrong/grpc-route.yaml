@@ -1,4 +1,5 @@
 description: You also attached a GRPCRoute to the Gateway.
+breaks: [constraints]
 after: |
   kubectl apply -f - <<'EOF'
   apiVersion: gateway.networking.k8s.io/v1

@@ -1,4 +1,5 @@
 description: You allowed routes from every namespace.
+breaks: [1]
 replace:
   - from: '"Selector", "selector": {"matchLabels": {"gw": "__LABEL__"}}'
     to: '"All"'

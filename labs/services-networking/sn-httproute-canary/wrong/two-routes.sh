@@ -1,4 +1,5 @@
 # You used two HTTPRoutes and did not split the remaining traffic.
+#breaks 2, constraints
 kubectl apply -f - <<'EOF'
 apiVersion: gateway.networking.k8s.io/v1
 kind: HTTPRoute

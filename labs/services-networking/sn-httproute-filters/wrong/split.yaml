@@ -1,4 +1,5 @@
 description: You split the traffic instead of mirroring it.
+breaks: [3]
 replace:
   - from: "    - type: RequestMirror\n      requestMirror:\n        backendRef:\n          name: catalog-next\n          port: 80\n"
     to: ''

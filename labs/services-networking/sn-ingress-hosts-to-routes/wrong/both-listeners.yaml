@@ -1,4 +1,5 @@
 description: The routes also attach to the HTTP listener, where they override the redirect.
+breaks: [2]
 replace:
   - from: "    sectionName: https\n"
     to: ''

@@ -1,4 +1,5 @@
 description: You created the IngressClass for a controller that does not exist.
+breaks: [1]
 before: |
   kubectl apply -f - <<'EOF'
   apiVersion: networking.k8s.io/v1

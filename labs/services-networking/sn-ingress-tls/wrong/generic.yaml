@@ -1,4 +1,5 @@
 description: You created an Opaque Secret instead of a TLS Secret.
+breaks: [1]
 replace:
   - from: secret tls
     to: secret generic

@@ -1,4 +1,5 @@
 description: You swapped the target ports of the two Service ports.
+breaks: [1, 2]
 replace:
   - from: "targetPort: __FIGURES__\n  session"
     to: "targetPort: __PAGE__\n  session"

@@ -1,4 +1,5 @@
 description: You kept the ipBlock from the documentation's example.
+breaks: [constraints]
 replace:
   - from: '- from:'
     to: "- from:\n    - ipBlock: {cidr: 172.17.0.0/16}"

@@ -1,4 +1,5 @@
 description: You allowed egress from every Pod in one namespace to every Pod in the other.
+breaks: [constraints]
 replace:
   - from: "      podSelector:\n        matchLabels:\n          app: __SCANNER__\n"
     to: ''

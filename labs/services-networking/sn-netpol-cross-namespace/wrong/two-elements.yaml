@@ -1,4 +1,5 @@
 description: You combined the selectors with OR instead of AND.
+breaks: [2]
 replace:
   - from: '      podSelector:'
     to: '    - podSelector:'

@@ -1,4 +1,5 @@
 # You created the policy in the wrong namespace.
+#breaks 1, 2, constraints
 kubectl apply -f - <<'EOF'
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy

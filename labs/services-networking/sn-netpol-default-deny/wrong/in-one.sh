@@ -1,4 +1,5 @@
 # You combined both policies into one.
+#breaks 1, 2
 kubectl apply -f - <<'EOF'
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy

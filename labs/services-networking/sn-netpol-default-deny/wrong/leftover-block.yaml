@@ -1,4 +1,5 @@
 description: You kept the ipBlock from the documentation's example.
+breaks: [2]
 replace:
   - from: '- to:'
     to: "- to:\n    - ipBlock: {cidr: 10.0.0.0/24}"

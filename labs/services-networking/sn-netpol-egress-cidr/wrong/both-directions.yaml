@@ -1,4 +1,5 @@
 description: You also denied all ingress.
+breaks: [constraints]
 replace:
   - from: '- Egress'
     to: "- Ingress\n  - Egress"

@@ -1,4 +1,5 @@
 description: You kept the port from the documentation's example.
+breaks: [3]
 replace:
   - from: 'port: 443'
     to: "port: 443\n    - port: 5978"

@@ -1,4 +1,5 @@
 description: You merged both rules, so every port is allowed to every peer.
+breaks: [3, constraints]
 replace:
   - from: "podSelector:\n    matchLabels:\n      app: __APP__"
     to: 'podSelector: {}'

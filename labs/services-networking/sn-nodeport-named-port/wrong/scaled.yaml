@@ -1,4 +1,5 @@
 description: You also changed the number of replicas.
+breaks: [constraints]
 replace:
   - from: '{"template":'
     to: '{"replicas":1,"template":'

@@ -1,4 +1,5 @@
 # You ran each container in its own Pod.
+#breaks 1, constraints
 kubectl delete pod __POD__ -n __NS__
 for name in captain second; do
   kubectl apply -f - <<EOF

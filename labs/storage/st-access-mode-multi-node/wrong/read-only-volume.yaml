@@ -1,4 +1,5 @@
 description: You made the volume read-only in the Pod template.
+breaks: [2]
 replace:
   - from: "claimName: __CLAIM__"
     to: |-

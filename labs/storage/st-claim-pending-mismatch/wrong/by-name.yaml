@@ -1,4 +1,5 @@
 description: You selected the large volume with volumeName.
+breaks: [2]
 replace:
   - from: "storageClassName: shelf"
     to: |-

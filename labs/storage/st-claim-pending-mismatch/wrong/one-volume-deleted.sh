@@ -1,4 +1,5 @@
 # You deleted a PersistentVolume that does not fit.
+#breaks constraints
 kubectl delete pv shelf-a
 kubectl delete pvc __CLAIM__ -n __SPACE__
 kubectl apply -f - <<'EOF'

@@ -1,4 +1,5 @@
 # You added a PersistentVolume that matches the incorrect PVC.
+#breaks 2, constraints
 kubectl apply -f - <<'EOF'
 apiVersion: v1
 kind: PersistentVolume

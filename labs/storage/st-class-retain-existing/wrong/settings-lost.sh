@@ -1,4 +1,5 @@
 # The new class lacks the parameters and the default annotation.
+#breaks 1
 for pv in $(kubectl get pv -o jsonpath='{.items[?(@.spec.storageClassName=="__CLASS__")].metadata.name}'); do
   kubectl patch pv $pv -p '{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}'
 done

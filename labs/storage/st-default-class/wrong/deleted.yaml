@@ -1,4 +1,5 @@
 description: You deleted the previous default StorageClass.
+breaks: [constraints]
 before: kubectl delete storageclass slowdisk
 replace:
   - from: |

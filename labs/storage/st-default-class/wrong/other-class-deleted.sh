@@ -1,4 +1,5 @@
 # You deleted a StorageClass that appears to be unused.
+#breaks constraints
 kubectl annotate sc slowdisk storageclass.kubernetes.io/is-default-class-
 kubectl apply -f - <<'EOF'
 apiVersion: storage.k8s.io/v1

@@ -1,4 +1,5 @@
 description: You mounted the PVC at a directory that the container does not write to.
+breaks: [3]
 replace:
   - from: "volumes:"
     to: |-

@@ -1,4 +1,5 @@
 description: The StorageClass has the Delete policy, and only this one volume is patched to Retain.
+breaks: [1]
 replace:
   - from: "reclaimPolicy: Retain"
     to: "reclaimPolicy: Delete"

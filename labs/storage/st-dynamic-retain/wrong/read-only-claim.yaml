@@ -1,4 +1,5 @@
 description: You declared the volume read-only, so the application cannot store anything on it.
+breaks: [3]
 replace:
   - from: "claimName: __CLAIM__"
     to: |-

@@ -1,4 +1,5 @@
 # You recreated the PVC, which deletes the data on its volume.
+#breaks 3, constraints
 kubectl patch storageclass __CLASS__ -p '{"allowVolumeExpansion":true}'
 kubectl scale deployment vintner -n __SPACE__ --replicas=0
 kubectl delete pvc __CLAIM__ -n __SPACE__

@@ -1,4 +1,5 @@
 description: You deleted and recreated the PersistentVolume.
+breaks: [constraints]
 replace:
   - from: |
       kubectl patch pv __DISK__ --type=json -p '[{"op": "remove", "path": "/spec/claimRef"}]'

@@ -1,4 +1,5 @@
 description: You bound the PVC but did not mount it.
+breaks: [2]
 replace:
   - from: |
       cat >> deploy.yaml <<'EOF'

@@ -1,4 +1,5 @@
 description: The new PVC gets a new, empty volume.
+breaks: [3]
 replace:
   - from: |
       kubectl patch pv $volume --type=json -p '[{"op": "remove", "path": "/spec/claimRef"}]'

@@ -1,4 +1,5 @@
 description: You did not delete the Deployment, so the old PVC stays in Terminating.
+breaks: [2]
 replace:
   - from: "kubectl delete deployment chronicle -n __OLD__\n"
     to: ""

@@ -1,4 +1,5 @@
 # You recreated the PersistentVolume for the same directory.
+#breaks constraints
 v=$(kubectl get pvc annals -n __OLD__ -o jsonpath='{.spec.volumeName}')
 kubectl patch pv $v -p '{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}'
 kubectl delete deploy chronicle -n __OLD__

@@ -1,4 +1,5 @@
 # You bound the other volumes first and used a selector that matches any tier.
+#breaks 1
 for t in bronze silver gold steel; do
 [ $t = __TIER__ ] || kubectl apply -n default -f - <<EOF
 apiVersion: v1

@@ -1,4 +1,5 @@
 description: You set the label on the PVC instead of using a selector.
+breaks: [1]
 replace:
   - from: "  selector:\n    matchLabels:\n      tier: __TIER__\n"
     to: ""

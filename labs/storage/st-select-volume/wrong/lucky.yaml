@@ -1,4 +1,5 @@
 description: You bound other PVCs until the required volume is the next one available.
+breaks: [1]
 before: |
   next() { kubectl get pv --no-headers -L tier --sort-by=.metadata.name | grep Available | head -1; }
   n=0

@@ -1,2 +1,3 @@
 description: You set the label on every volume.
+breaks: [constraints]
 before: kubectl label pv --all tier=__TIER__ --overwrite

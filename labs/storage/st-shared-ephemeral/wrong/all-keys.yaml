@@ -1,4 +1,5 @@
 description: You omitted items, so every key is projected.
+breaks: [2]
 replace:
   - from: |2
                     items:\

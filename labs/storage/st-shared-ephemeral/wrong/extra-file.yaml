@@ -1,4 +1,5 @@
 description: You also projected the annotations of the Pod.
+breaks: [2]
 replace:
   - from: "fieldPath: metadata.labels"
     to: |-

@@ -1,4 +1,5 @@
 description: You used a hostPath volume, which outlives the Pod.
+breaks: [1]
 replace:
   - from: |-
       emptyDir:\

@@ -1,4 +1,5 @@
 description: You also mounted the projected volume in mash.
+breaks: [2]
 replace:
   - from: __SCRATCH__' -e
     to: |-

@@ -1,4 +1,5 @@
 # You omitted the sizeLimit of the emptyDir volume.
+#breaks 1
 sed -e '/command:.*batch.txt/a\
       volumeMounts: [{name: s, mountPath: __SCRATCH__}]' pod.yaml > p.yaml
 cat >> p.yaml <<'END'

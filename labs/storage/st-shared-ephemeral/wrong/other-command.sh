@@ -1,4 +1,5 @@
 # You changed the command of tap.
+#breaks constraints
 sed -e '/command:.*batch.txt/a\
       volumeMounts: [{name: s, mountPath: __SCRATCH__}]' -e "s/'sleep 1d'/'sleep 2d'/" pod.yaml > p.yaml
 cat >> p.yaml <<'END'

@@ -1,4 +1,5 @@
 description: You used a separate emptyDir volume for each container.
+breaks: [1]
 replace:
   - from: |
       scratch\

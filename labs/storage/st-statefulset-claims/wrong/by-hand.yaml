@@ -1,4 +1,5 @@
 description: You deleted the PVCs manually instead of setting a retention policy.
+breaks: [2]
 replace:
   - from: "whenScaled: Delete"
     to: "whenScaled: Retain"

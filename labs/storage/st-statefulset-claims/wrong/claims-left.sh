@@ -1,4 +1,5 @@
 # You set the retention policy only after scaling down and left the earlier PVCs behind.
+#breaks 3
 kubectl get sts abacus -n __SPACE__ -o yaml > o.yaml
 sed -e '/^status:/,$d' -e '/resourceVersion:/d' -e '/uid:/d' -e '/creationTimestamp:/d' -e '/- emptyDir: {}/,/name: data/d' -e '/^      volumes:/d' -e 's/replicas: 2/replicas: 3/' o.yaml > n.yaml
 cat >> n.yaml <<'EOF'

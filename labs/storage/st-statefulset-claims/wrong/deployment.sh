@@ -1,4 +1,5 @@
 # You replaced the StatefulSet with a Deployment.
+#breaks 1
 kubectl delete statefulset abacus -n __SPACE__
 kubectl apply -f - <<'EOF'
 apiVersion: apps/v1

@@ -1,4 +1,5 @@
 description: All Pods share one PVC.
+breaks: [1]
 before: |
   kubectl apply -f - <<'EOF'
   apiVersion: v1

@@ -1,4 +1,5 @@
 description: The corrected StatefulSet reuses the PVC that was created from the first, wrong template.
+breaks: [1]
 replace:
   - from: "storage: __SIZE__"
     to: "storage: 50Mi"

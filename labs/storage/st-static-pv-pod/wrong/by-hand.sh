@@ -1,4 +1,5 @@
 # You wrote the file with kubectl exec instead of on startup.
+#breaks 3
 kubectl apply -f - <<'EOF'
 apiVersion: v1
 kind: PersistentVolume

@@ -1,4 +1,5 @@
 description: You mounted the volume at a different path, so the file is written to the container filesystem.
+breaks: [3]
 replace:
   - from: echo __WORD__
     to: mkdir -p __MOUNT__; echo __WORD__

@@ -1,4 +1,5 @@
 description: The PVC omits the class, so the default StorageClass provisions a different volume.
+breaks: [2]
 replace:
   - from: |-
       __SIZE__

@@ -1,4 +1,5 @@
 description: You printed the word on startup, and wrote the file with kubectl exec.
+breaks: [3]
 replace:
   - from: " > __MOUNT__/first.txt"
     to: ""

@@ -1,4 +1,5 @@
 description: You used a hostPath volume without node affinity.
+breaks: [2]
 replace:
   - from: |-
       local:

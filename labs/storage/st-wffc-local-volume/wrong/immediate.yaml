@@ -1,4 +1,5 @@
 description: You used the binding mode Immediate, which binds the PVC before the Pod is scheduled.
+breaks: [1]
 replace:
   - from: WaitForFirstConsumer
     to: Immediate

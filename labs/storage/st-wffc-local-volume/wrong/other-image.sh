@@ -1,4 +1,5 @@
 # The Pod does not use the image that the task names.
+#breaks 3
 kubectl apply -f - <<'EOF'
 apiVersion: v1
 kind: PersistentVolume

@@ -1,4 +1,5 @@
 # You allowed all egress traffic.
+#breaks constraints
 kubectl apply -f - <<'EOF'
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy

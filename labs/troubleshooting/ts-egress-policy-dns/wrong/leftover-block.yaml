@@ -1,4 +1,5 @@
 description: You kept the ipBlock from the documentation's example.
+breaks: [constraints]
 replace:
   - from: '    ports:'
     to: "    - ipBlock: {cidr: 10.0.0.0/24}\n    ports:"

@@ -1,4 +1,5 @@
 description: You did not allow DNS over TCP.
+breaks: [1]
 replace:
   - from: "    - protocol: TCP\n      port: 53\n"
     to: ''

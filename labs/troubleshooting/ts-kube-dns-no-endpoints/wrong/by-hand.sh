@@ -1,4 +1,5 @@
 # You created an EndpointSlice manually, which does not include future Pods.
+#breaks 2
 kubectl scale deployment coredns -n kube-system --replicas=2
 kubectl rollout status deployment coredns -n kube-system --timeout=2m
 kubectl create -f - <<END

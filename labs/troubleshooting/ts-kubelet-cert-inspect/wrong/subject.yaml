@@ -1,4 +1,5 @@
 description: You wrote the subjects instead of the issuers.
+breaks: [1]
 replace:
   - from: client-issuer=kubernetes
     to: client-issuer=system:node:__NODE__

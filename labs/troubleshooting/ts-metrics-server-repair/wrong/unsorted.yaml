@@ -1,4 +1,5 @@
 description: You kept the default order, which is by name.
+breaks: [2]
 replace:
   - from: ' --sort-by=memory'
     to: ''

@@ -1,4 +1,5 @@
 description: You relied on the default order, which is by namespace and name.
+breaks: [1]
 replace:
   - from: " --sort-by=.metadata.creationTimestamp'"
     to: "'"

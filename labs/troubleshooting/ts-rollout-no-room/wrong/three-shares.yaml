@@ -1,4 +1,5 @@
 description: The replicas fit, but the next rolling update hangs again.
+breaks: [1]
 replace:
   - from: others) / 4
     to: others) * 3 / 10

@@ -1,4 +1,5 @@
 # You created an EndpointSlice manually, which does not include future Pods.
+#breaks 1
 kubectl create -f - <<END
 apiVersion: discovery.k8s.io/v1
 kind: EndpointSlice

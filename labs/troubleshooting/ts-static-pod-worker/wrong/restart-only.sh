@@ -1,2 +1,3 @@
 # You restarted the kubelet without fixing the cause.
+#breaks 1
 ssh __NODE__ sudo systemctl restart kubelet

@@ -1,4 +1,5 @@
 description: You pinned previewer to the node on which frame-cache currently runs.
+breaks: [1]
 replace:
   - from: |-
       affinity:

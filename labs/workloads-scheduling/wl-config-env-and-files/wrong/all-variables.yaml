@@ -1,4 +1,5 @@
 description: You imported every key with envFrom and left the Secret at the default mode.
+breaks: [3, 5, constraints]
 replace:
   - from: |-
       env:

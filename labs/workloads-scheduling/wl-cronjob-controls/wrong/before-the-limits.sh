@@ -1,4 +1,5 @@
 # You created the Job before the limits are set, so the Job does not inherit them.
+#breaks 2
 kubectl create cronjob __JOB__ -n __NS__ --image=busybox:1.37 --schedule='*/__EVERY__ * * * *' --restart=Never -- sh -c 'date; echo ding'
 kubectl create job -n __NS__ __JOB__-now --from=cronjob/__JOB__
 kubectl patch cronjob __JOB__ -n __NS__ --type=json -p '[

@@ -1,4 +1,5 @@
 description: You set the deadline on the Pod instead of the Job, and the retries run in the same Pod.
+breaks: [1]
 replace:
   - from: --restart=Never
     to: --restart=OnFailure

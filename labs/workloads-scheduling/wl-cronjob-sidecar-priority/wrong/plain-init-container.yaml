@@ -1,4 +1,5 @@
 description: You omitted restartPolicy, so forwarder blocks compile from starting.
+breaks: [1]
 replace:
   - from: |-
       ,

@@ -1,4 +1,5 @@
 description: You created a Deployment with three replicas, which does not place one Pod on each node.
+breaks: [1]
 replace:
   - from: "kind: DaemonSet"
     to: "kind: Deployment"

@@ -1,4 +1,5 @@
 description: The Pods are on the right nodes but run the wrong command.
+breaks: [1]
 replace:
   - from: |-
       command:

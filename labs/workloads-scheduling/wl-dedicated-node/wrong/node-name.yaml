@@ -1,4 +1,5 @@
 description: You set nodeName, which bypasses the scheduler and ignores the label.
+breaks: [3, constraints]
 replace:
   - from: |-
       nodeSelector:

@@ -1,4 +1,5 @@
 description: You tolerated the taint for only an hour, after which the Pods are evicted.
+breaks: [3]
 replace:
   - from: "effect: NoExecute"
     to: |-

@@ -1,4 +1,5 @@
 description: You measured the whole Pod, in which one container has no CPU request.
+breaks: [2]
 replace:
   - from: |2
         metrics:

@@ -1,4 +1,5 @@
 # You deleted the mirror Pod, which does not stop the scheduler.
+#breaks 1
 kubectl delete pod kube-scheduler-controlplane -n kube-system
 sleep 30
 kubectl run pinned -n __NS__ --image=nginx:1.29

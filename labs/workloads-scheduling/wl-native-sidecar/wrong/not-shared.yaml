@@ -1,4 +1,5 @@
 description: The volume is not mounted in the scribe container.
+breaks: [3]
 replace:
   - from: |2
             containers:

@@ -1,4 +1,5 @@
 description: You added a regular container, which is not guaranteed to start first.
+breaks: [1]
 replace:
   - from: "      containers:\n"
     to: ""

@@ -1,4 +1,5 @@
 # The sidecar mounts the volume at /in but reads the file from a different path.
+#breaks 2
 kubectl patch deployment scribe -n __NS__ --patch '
 spec:
   template:

@@ -1,4 +1,5 @@
 description: You used a preferred rule, which lets the additional replicas share a node.
+breaks: [1]
 replace:
   - from: |-
       requiredDuringSchedulingIgnoredDuringExecution:

@@ -1,4 +1,5 @@
 description: You recreated stamper without its labels, resource requests and other variables.
+breaks: [3]
 replace:
   - from: |-
       kubectl get pod stamper -n post-office -o yaml > stamper.yaml

@@ -1,4 +1,5 @@
 # You mistook the built-in classes for the highest and used the maximum allowed value.
+#breaks 1
 kubectl create priorityclass __CLASS__ --value=1000000000
 kubectl patch deployment __APP__ -n __NS__ -p '{"spec":{"template":{"spec":{"priorityClassName":"__CLASS__"}}}}'
 kubectl rollout status deployment __APP__ -n __NS__ --timeout=2m

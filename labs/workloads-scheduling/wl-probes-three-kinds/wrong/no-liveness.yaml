@@ -1,4 +1,5 @@
 description: You removed the liveness probe, so a hang goes undetected.
+breaks: [2]
 replace:
   - from: |-
       livenessProbe:

@@ -1,4 +1,5 @@
 description: You delayed the liveness probe instead of adding a startup probe.
+breaks: [1]
 replace:
   - from: |2
               startupProbe:

@@ -1,4 +1,5 @@
 description: You corrected the defaults after the Pods were created, so they keep the first, wrong request.
+breaks: [2]
 replace:
   - from: "cpu: __CPU__m"
     to: "cpu: 100m"

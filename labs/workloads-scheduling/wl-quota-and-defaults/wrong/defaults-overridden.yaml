@@ -1,4 +1,5 @@
 description: You created the LimitRange, but also hard-coded the resources in the Deployment.
+breaks: [2, constraints]
 replace:
   - from: "kubectl rollout restart deployment __APP__ -n __NS__\n"
     to: |

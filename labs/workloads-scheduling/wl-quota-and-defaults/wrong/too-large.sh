@@ -1,4 +1,5 @@
 # The defaults are so large that only two Pods fit in the quota.
+#breaks 1
 kubectl apply -f - <<'EOF'
 apiVersion: v1
 kind: LimitRange

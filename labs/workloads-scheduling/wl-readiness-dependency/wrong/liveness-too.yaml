@@ -1,4 +1,5 @@
 description: You also added a liveness probe, which restarts the container during an outage.
+breaks: [constraints]
 before: kubectl scale deployment __BACK__ -n theater --replicas=1
 replace:
   - {from: "sleep 15\n", to: ""}

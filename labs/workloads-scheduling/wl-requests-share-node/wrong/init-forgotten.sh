@@ -1,4 +1,5 @@
 # The init container still determines the Pod's effective requests.
+#breaks 1
 kubectl scale deployment __APP__ -n __NS__ --replicas=0
 kubectl patch deployment __APP__ -n __NS__ --type=json -p '[
   {"op":"replace","path":"/spec/template/spec/containers/0/resources/requests","value":{"cpu":"400m","memory":"780Mi"}}]'

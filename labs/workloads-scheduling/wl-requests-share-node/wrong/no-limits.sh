@@ -1,4 +1,5 @@
 # You removed the limits while replacing the requests.
+#breaks constraints
 case __REPLICAS__ in 3) cpu=450m memory=950Mi ;; *) cpu=340m memory=700Mi ;; esac
 kubectl scale deployment __APP__ -n __NS__ --replicas=0
 kubectl patch deployment __APP__ -n __NS__ --type=json -p '[

@@ -1,4 +1,5 @@
 # You left far more than 25% of the node unrequested.
+#breaks 2
 kubectl scale deployment __APP__ -n __NS__ --replicas=0
 kubectl patch deployment __APP__ -n __NS__ --type=json -p '[
   {"op":"replace","path":"/spec/template/spec/initContainers/0/resources/requests","value":{"cpu":"10m","memory":"16Mi"}},

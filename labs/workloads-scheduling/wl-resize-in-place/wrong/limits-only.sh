@@ -1,4 +1,5 @@
 # You raised only the limits. That would change the QoS class, so the API server rejects the resize.
+#breaks 1, 2
 kubectl patch pod forecast -n weather --subresource=resize --patch '
 spec:
   containers:

@@ -1,4 +1,5 @@
 description: You left the Deployment paused, so the rollout does not start.
+breaks: [2]
 replace:
   - from: |
       kubectl rollout resume deployment __APP__ -n __NS__

@@ -1,4 +1,5 @@
 description: You set fsGroup, which adds a supplementary group and does not set the primary group.
+breaks: [1]
 replace:
   - from: "          runAsGroup: __GROUP__\n"
     to: ""

@@ -1,4 +1,5 @@
 description: You added no writable volume, so the container crashes.
+breaks: [4]
 replace:
   - from: |2
               volumeMounts:

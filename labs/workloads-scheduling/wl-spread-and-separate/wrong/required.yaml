@@ -1,4 +1,5 @@
 description: You used a required anti-affinity, which allows only one Pod on each of the two nodes.
+breaks: [2, 3]
 replace:
   - from: |-
       preferredDuringSchedulingIgnoredDuringExecution:

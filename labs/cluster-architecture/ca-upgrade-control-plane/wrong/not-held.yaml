@@ -1,0 +1,6 @@
+description: You did not hold kubelet and kubectl again.
+breaks: [2]
+replace:
+  - from: |
+      ssh controlplane sudo apt-mark hold kubelet kubectl
+    to: ""

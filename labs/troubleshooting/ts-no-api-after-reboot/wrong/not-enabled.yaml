@@ -1,0 +1,3 @@
+description: You disabled the kubelet's unit, so it does not start after a reboot.
+breaks: [2]
+after: ssh controlplane sudo systemctl disable kubelet

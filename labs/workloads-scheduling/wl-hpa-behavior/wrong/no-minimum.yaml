@@ -1,0 +1,5 @@
+description: You kept the default minimum of 1 replica.
+breaks: [1]
+replace:
+  - from: --min=2 --max
+    to: --max
