@@ -37,7 +37,10 @@ interface CheckSpecsByKind {
 /** Unlike in lab.yaml, the weights are relative: they are scaled to add up to 100. */
 export type TaskCheck = {
   [Kind in keyof CheckSpecsByKind]: CheckSpecsByKind[Kind] & { kind: Kind; why: string };
-}[keyof CheckSpecsByKind];
+}[keyof CheckSpecsByKind] & {
+  /** Becomes `after`: the IDs of the checks whose items must be done first. A final `*` matches any ending. */
+  needs?: readonly string[];
+};
 
 /** A condition that a CEL expression has a value, which may be a list or a map. */
 export const expectValue = (expression: string, value: unknown, expect: string): CheckCondition => ({
@@ -72,7 +75,47 @@ export const objectCheck = (
   title: string,
   why: string,
   ...conditions: OptionalItems<CheckCondition>
-): TaskCheck => ({ id, kind: 'object', title, why, weight: 20, ...target, conditions: presentItems(conditions) });
+): TaskCheck & { kind: 'object' } => ({
+  id,
+  kind: 'object',
+  title,
+  why,
+  weight: 20,
+  ...target,
+  conditions: presentItems(conditions),
+});
+
+/** Grades a constraint on an object that the user creates. It holds while that object does not exist. */
+export const constraintCheck = (
+  target: CheckTarget,
+  id: string,
+  title: string,
+  why: string,
+  ...conditions: OptionalItems<CheckCondition>
+): TaskCheck & { kind: 'object' } => ({
+  id,
+  kind: 'object',
+  title,
+  why,
+  weight: 8,
+  kept: true,
+  resource: target.resource,
+  ...(target.namespace && { namespace: target.namespace }),
+  with: { object: target },
+  conditions: presentItems(conditions).map((condition) => ({
+    ...condition,
+    that: `object == null || (${condition.that})`,
+  })),
+});
+
+/** Grades a constraint on an existing object that the user edits. Found lists the changes. */
+export const limitChanges = (
+  target: CheckTarget,
+  id: string,
+  title: string,
+  why: string,
+  condition: NonNullable<UnchangedSpec['condition']>,
+): TaskCheck => ({ id, kind: 'unchanged', title, why, weight: 8, ...target, allowRecreate: true, condition });
 
 /** Grades a constraint such as "Do not modify the Pods". A task can have one such check. */
 export const protectObjects = (

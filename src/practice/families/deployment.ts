@@ -1,4 +1,5 @@
 // What tasks about one Deployment have in common: its manifest, commands and checks.
+
 import type { Container, PodSpec } from '#kubernetes/apis/types.ts';
 import type { CheckCondition } from '../labs/checks/condition.ts';
 import { type NamedTarget, protectOtherSettings, type TaskCheck } from './checks.ts';
@@ -7,7 +8,7 @@ import type { TaskScript } from './family.ts';
 import { deploymentManifest, type Fields, fieldsAt, type Manifest } from './manifests.ts';
 import { namespaceNames, serverNames } from './names.ts';
 import { patchCommand, script, taskScript, withOutput } from './scripts.ts';
-import { code, type OptionalItems, presentItems } from './text.ts';
+import { code, gradedBy, type OptionalItems, presentItems } from './text.ts';
 
 /** A Deployment whose only container has the same name. */
 export interface TaskApp {
@@ -70,21 +71,25 @@ export const showApp = (spec: TaskApp, ...patterns: OptionalItems<string>): stri
 export const execInApp = ({ app, namespace }: TaskApp, command: string, container?: string): string =>
   `kubectl exec deploy/${app} -n ${namespace}${container ? ` -c ${container}` : ''} -- ${command}`;
 
-export const pausedScript = (spec: TaskApp, solution: string): TaskScript =>
-  taskScript(
+export const pausedScript = (spec: TaskApp, solution: string): TaskScript => ({
+  ...taskScript(
     'paused',
     'You changed the Deployment while it is paused, so its Pods are not replaced.',
     `kubectl rollout pause ${appArguments(spec)}`,
     solution,
-  );
+  ),
+  breaks: ['rolled-out', 'other-settings'],
+});
 
-export const scaledScript = (spec: TaskApp, solution: string): TaskScript =>
-  taskScript(
+export const scaledScript = (spec: TaskApp, solution: string): TaskScript => ({
+  ...taskScript(
     'scaled',
     'You also changed the number of replicas.',
     solution,
     `kubectl scale ${appArguments(spec)} --replicas=0`,
-  );
+  ),
+  breaks: ['rolled-out', 'constraints'],
+});
 
 /** CEL for the Pods of the Deployment, in a check of `createRolloutCheck`. */
 export const livePods = 'ownedPods(object, pods)';
@@ -136,7 +141,11 @@ export const createKeptRolloutCheck = ({ app, namespace }: TaskApp): TaskCheck =
   ),
   kept: true,
   within: 120,
+  needs: ['*'],
 });
+
+/** The item of `createKeptRolloutCheck`, and of the checks of what the new Pods do. */
+export const rolloutStep = gradedBy('Ensure that the updated Pods are available.', 'rolled-out', 'effect*');
 
 export const otherSettingsConstraint = 'Do not change any other settings of the Deployment.';
 

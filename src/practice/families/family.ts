@@ -30,7 +30,18 @@ export interface TaskScript {
   /** One sentence for learners on what the script does, such as "Omits the ports, which allows every port." */
   comment: string;
   run: string;
+  /** The label of a mistake, as in `ScriptLabels`. */
+  breaks?: OptionalItems<string>;
+  /** The mistake is used only if the task has several items, and no other mistake breaks the same ones. */
+  isSpare?: true;
 }
+
+/**
+ * What each mistake crosses, by its name, or `*` for the others. An item is named by the ID of one of its checks, which
+ * may end in `*`. `constraints` stands for the constraints, and `all` for every item that can fail without waiting.
+ * A mistake without a label breaks the first step.
+ */
+export type ScriptLabels = Readonly<Record<string, OptionalItems<string>>>;
 
 type OptionalLabFields = 'profile' | 'namespace' | 'host' | 'hosts' | 'login' | 'hostFiles' | 'pages' | 'exemptions';
 
@@ -46,6 +57,7 @@ export interface TaskContent extends Partial<Pick<Lab, OptionalLabFields | 'hide
   solution: string;
   also?: OptionalItems<TaskScript>;
   wrong: OptionalItems<TaskScript>;
+  breaks?: ScriptLabels;
   /** Paragraphs of Markdown about this task. */
   explanation: OptionalItems<string>;
 }

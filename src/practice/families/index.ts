@@ -8,7 +8,7 @@ import { listTaskFamilies } from './families.ts';
 import { type TaskContent, type TaskLevel, taskLevels } from './family.ts';
 import { findGoal } from './goalSeeds.ts';
 import { formatGeneratedId, type GeneratedOptions } from './id.ts';
-import { withItems, withSkills } from './items.ts';
+import { linkMistakes, withItems, withSkills } from './items.ts';
 import { toYaml } from './manifests.ts';
 import { script } from './scripts.ts';
 import { locateSkill } from './skills.ts';
@@ -57,12 +57,14 @@ const toScriptFiles = (scripts: TaskContent['also']): Record<string, string> =>
 export function generateTask(options: GeneratedOptions): Lab {
   const { outline, build } = drawTask(options);
   const { goal: _goal, shape: _shape, topic: _topic, ...labOutline } = outline;
-  const { setup, namespace, ...content } = build();
+  const built = build();
+  const { setup, namespace, breaks: _breaks, ...content } = built;
   const task = formatTaskText(content.task);
   const manifests = presentItems(setup);
   const { checksOfSkills } = listTaskFamilies().find(({ id }) => id === options.family) ?? {};
   const linked = withItems(presentItems(content.checks), content.task.steps);
   const checks = withSkills(linked, outline.skills ?? [], checksOfSkills);
+  const mistakes = linkMistakes(built, linked);
   const weights = toPercentages(checks.map(({ weight }) => weight));
   return {
     ...labOutline,
@@ -80,7 +82,8 @@ export function generateTask(options: GeneratedOptions): Lab {
     checks: checks.map((check, i) => ({ ...check, weight: weights[i] ?? 0 })),
     solution: script(content.solution),
     also: toScriptFiles(content.also),
-    wrong: toScriptFiles(content.wrong),
+    wrong: toScriptFiles(mistakes),
+    breaks: Object.fromEntries(mistakes.map(({ name, items }) => [`${name}.sh`, items])),
     explanation: `${presentItems(content.explanation).join('\n\n')}\n`,
   };
 }

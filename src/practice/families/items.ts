@@ -1,6 +1,10 @@
-// Links the checks of a generated task to its numbered items and to its skills.
+// Links the checks and the mistakes of a generated task to its numbered items, and the checks to its skills.
+
 import { protects } from '../labs/grade.ts';
+import { listItemsOfCheck, sortBrokenItems } from '../labs/items/labels.ts';
+import type { BrokenItem } from '../labs/lab.ts';
 import type { TaskCheck } from './checks.ts';
+import type { ScriptLabels, TaskContent, TaskScript } from './family.ts';
 import { type GradedStep, type OptionalItems, presentItems, type TaskStep } from './text.ts';
 
 const isNamed = ({ id }: TaskCheck, names: readonly string[]): boolean =>
@@ -17,15 +21,52 @@ export function linkSteps(steps: OptionalItems<TaskStep>, checks: OptionalItems<
   );
 }
 
-/** A check that belongs to no step is a constraint if it protects. Otherwise, it tests the result of all steps. */
+/** A protective check that belongs to no step is a constraint. */
 export function withItems(checks: readonly TaskCheck[], steps: OptionalItems<TaskStep>): TaskCheck[] {
   const linked = linkSteps(steps, checks);
-  return checks.map((check) => {
-    const items = linked.flatMap((step, i) => (isNamed(check, step.checks) ? i + 1 : []));
-    if (check.items) return check;
-    if (items.length > 0) return { ...check, items };
-    return protects(check) ? check : { ...check, items: linked.map((_, i) => i + 1) };
+  const itemsOf = (check: TaskCheck): readonly number[] =>
+    check.items ?? linked.flatMap((step, i) => (isNamed(check, step.checks) ? i + 1 : []));
+
+  return checks.map(({ needs = [], ...check }) => {
+    const items = itemsOf(check);
+    const needed = new Set(checks.filter((other) => isNamed(other, needs)).flatMap(itemsOf));
+    const after = [...needed].filter((item) => !items.includes(item)).sort((a, b) => a - b);
+    return { ...check, ...(items.length > 0 && { items }), ...(after.length > 0 && { after }) };
   });
+}
+
+/** Gives each mistake its entry in `labels`, or else its own label, or else `fallback`. */
+export const withLabels = (
+  scripts: OptionalItems<TaskScript>,
+  labels: ScriptLabels = {},
+  fallback: readonly string[] = [],
+): TaskScript[] =>
+  presentItems(scripts).map((each) => ({
+    ...each,
+    breaks: labels[each.name] ?? each.breaks ?? labels['*'] ?? fallback,
+  }));
+
+function resolveLabel(names: readonly string[], checks: readonly TaskCheck[]): BrokenItem[] {
+  const isIndependent = (check: TaskCheck): boolean => !check.after && !protects(check);
+  const failed = checks.filter((check) => isNamed(check, names) || (names.includes('all') && isIndependent(check)));
+  return sortBrokenItems([...failed.flatMap(listItemsOfCheck), ...names.filter((name) => name === 'constraints')]);
+}
+
+/** Returns the task's mistakes with the items that they break. `checks` must have their items. */
+export function linkMistakes(
+  { task, wrong, breaks }: TaskContent,
+  checks: readonly TaskCheck[],
+): (TaskScript & { items: BrokenItem[] })[] {
+  const steps = linkSteps(task.steps, checks);
+  const all = withLabels(wrong, breaks, steps[0]?.checks).map((each) => ({
+    ...each,
+    items: resolveLabel(presentItems(each.breaks), checks),
+  }));
+
+  const used = all.filter(({ isSpare }) => !isSpare);
+  const isUnproved = (item: BrokenItem): boolean => !used.some(({ items }) => items.includes(item));
+  for (const each of all) if (steps.length > 1 && each.items.some(isUnproved)) used.push(each);
+  return used;
 }
 
 /** A skill that has no check of its own in this task is tested by all of them. */

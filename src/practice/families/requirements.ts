@@ -1,10 +1,10 @@
 // Builds a subtask from requirements that each set some fields of the same manifest or patch.
+
 import type { CheckCondition } from '../labs/checks/condition.ts';
 import type { CheckTarget } from '../labs/checks/target.ts';
 import { expectValue, objectCheck, type TaskCheck } from './checks.ts';
-import { linkSteps } from './items.ts';
 import { type Fields, fieldsAt, mergeFields } from './manifests.ts';
-import { taskScript } from './scripts.ts';
+import { spareScript, taskScript } from './scripts.ts';
 import type { Subtask } from './subtasks.ts';
 import { code, type OptionalItems, paragraph, presentItems } from './text.ts';
 
@@ -29,13 +29,15 @@ export function combineRequirements(
   const fields = mergeFields(...requirements.map((each) => each.fields));
   return {
     fields,
-    steps: requirements.flatMap(({ step, checks }) => linkSteps([step], checks)),
+    steps: requirements.map(({ step, checks }) => ({ text: step, checks: presentItems(checks).map(({ id }) => id) })),
     checks: requirements.flatMap(({ checks }) => checks),
     run: render(fields),
-    wrong: requirements.map(({ id, mistake }, missed) => {
-      if (!mistake) return false;
-      const parts = requirements.map((each, i) => (i === missed ? mistake : each).fields);
-      return taskScript(id, mistake.comment, render(mergeFields(...parts)));
+    wrong: requirements.map(({ id, mistake, checks }, missed) => {
+      const run = render(
+        mergeFields(...requirements.map((each, i) => (i === missed ? (mistake?.fields ?? {}) : each.fields))),
+      );
+      const check = presentItems(checks)[0]?.id ?? id;
+      return mistake ? { ...taskScript(id, mistake.comment, run), breaks: [check] } : spareScript(check, run);
     }),
     hint: paragraph(...new Set(requirements.map(({ hint, explanation }) => hint ?? explanation))),
     explanation: paragraph(...new Set(requirements.map(({ explanation }) => explanation))),

@@ -17,6 +17,18 @@ export const taskScript = (name: string, comment: string, ...commands: OptionalI
   run: script(...commands),
 });
 
+/** A mistake that learners never see. It proves the mark of the item that has the check `broken`. */
+export const proofScript = (name: string, broken: string, ...commands: OptionalItems<string>): TaskScript => ({
+  ...taskScript(name, `Proof only: fails the check ${broken}.`, ...commands),
+  breaks: [broken],
+});
+
+/** A `proofScript` that is left out if another mistake breaks the item. */
+export const spareScript = (broken: string, ...commands: OptionalItems<string>): TaskScript => ({
+  ...proofScript(`broken-${broken}`, broken, ...commands),
+  isSpare: true,
+});
+
 /** Passes text to a command unexpanded, as in `heredoc('cat > values.yaml', text)`. */
 export const heredoc = (command: string, text: string): string => `${command} <<'EOF'\n${text.trimEnd()}\nEOF\n`;
 

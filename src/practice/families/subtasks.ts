@@ -1,8 +1,9 @@
 // Composes a task from subtasks, each of which has its own steps, checks, commands and typical mistakes.
+
 import type { TaskCheck } from './checks.ts';
-import type { TaskContent, TaskScript } from './family.ts';
-import { linkSteps } from './items.ts';
-import { script, stepComment } from './scripts.ts';
+import type { ScriptLabels, TaskContent, TaskScript } from './family.ts';
+import { linkSteps, withLabels } from './items.ts';
+import { script, spareScript, stepComment } from './scripts.ts';
 import { type OptionalItems, presentItems, type TaskText } from './text.ts';
 
 /** Its `also` and `wrong` scripts replace only its own commands. */
@@ -21,6 +22,7 @@ export interface Subtask {
   verify?: string;
   also?: OptionalItems<TaskScript>;
   wrong: OptionalItems<TaskScript>;
+  breaks?: ScriptLabels;
   /** The pages that this subtask needs. */
   docs?: TaskContent['docs'];
   hint: string;
@@ -49,6 +51,17 @@ const verifyResult = stepComment(
   'Compare each value with the task, and each answer file with its source.',
 );
 
+/** A subtask with one step can also be left out. */
+function listMistakes({ steps, checks, wrong, breaks }: Subtask): TaskScript[] {
+  const [first, ...others] = linkSteps(steps, checks);
+  const check = first?.checks[0];
+  return withLabels(
+    [...wrong, others.length === 0 && check !== undefined && spareScript(check)],
+    breaks,
+    first?.checks,
+  );
+}
+
 /** The shared hints and links precede those of the subtasks. */
 export function composeTask(items: OptionalItems<Subtask>, shared: SharedContent): TaskContent {
   const { context = [], lead, constraints = [], checks = [], mistakes = [], violations, ...rest } = shared;
@@ -57,9 +70,10 @@ export function composeTask(items: OptionalItems<Subtask>, shared: SharedContent
   const changes = script(...subtasks.map(({ run }) => run));
   const substitute = (list: 'also' | 'wrong'): TaskScript[] =>
     subtasks.flatMap((own) =>
-      presentItems(own[list]).map(({ name, comment, run }) => ({
+      (list === 'wrong' ? listMistakes(own) : presentItems(own.also)).map(({ name, run, ...described }) => ({
+        ...described,
         name: own.id ? `${own.id}-${name}` : name,
-        comment,
+
         run: script(...subtasks.map((subtask) => (subtask === own ? run : subtask.run))),
       })),
     );
@@ -84,7 +98,11 @@ export function composeTask(items: OptionalItems<Subtask>, shared: SharedContent
     wrong: [
       ...substitute('wrong'),
       ...mistakes,
-      ...presentItems(violations).map((violation) => ({ ...violation, run: script(changes, violation.run) })),
+      ...presentItems(violations).map((violation) => ({
+        breaks: ['constraints'],
+        ...violation,
+        run: script(changes, violation.run),
+      })),
     ],
     explanation: [...new Set(subtasks.flatMap(({ explanation }) => explanation))],
   };

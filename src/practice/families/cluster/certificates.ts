@@ -1,9 +1,10 @@
 // The goal `certificates`: inspect, renew or reissue the certificates that kubeadm manages.
+
 import { expectThat, type TaskCheck } from '../checks.ts';
 import { kubernetesDocs } from '../docs.ts';
 import { defineGoal, type TaskContent } from '../family.ts';
 import { namespaceNames } from '../names.ts';
-import { adminKubectl, onHost, script, stepComment, taskScript, withOutput } from '../scripts.ts';
+import { adminKubectl, onHost, script, spareScript, stepComment, taskScript, withOutput } from '../scripts.ts';
 import { composeTask, type Subtask } from '../subtasks.ts';
 import { code, gradedBy, paragraph } from '../text.ts';
 import { certificateFiles, describeFile, linesOf } from './common.ts';
@@ -55,6 +56,7 @@ function renewCertificate({ certificate: { name, file, role } }: CertificatesSpe
   const renewed = `${current}.notAfter`;
   return {
     id: 'renew',
+    breaks: { all: ['constraints'], other: ['renewed', 'constraints'] },
     steps: [`Using kubeadm, renew ${role}. It must be valid for one year. You do not need to restart any component.`],
     checks: [
       {
@@ -130,6 +132,7 @@ function listNameChecks(dnsName: string): TaskCheck[] {
     },
     {
       id: 'served',
+      needs: ['names'],
       kind: 'host',
       title: 'The API server presents the new certificate',
       why: 'Clients verify the certificate that the running API server presents against the cluster CA.',
@@ -188,6 +191,11 @@ function addName({ dnsName }: CertificatesSpec): Subtask {
         'dropped',
         'You dropped the extra names of the old certificate.',
         onHost(host, remove, issue(dnsName), restart),
+      ),
+      spareScript(
+        'served',
+        onHost(host, remove, issue(all), 'sudo mv /etc/kubernetes/manifests/kube-apiserver.yaml /root/'),
+        'sleep 30',
       ),
     ],
     hint: '`kubeadm init phase certs apiserver` creates the certificate if its files do not exist, and has a flag for extra names.',

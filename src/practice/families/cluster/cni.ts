@@ -1,17 +1,29 @@
 // The goal `install-cni`: choose a CNI plugin that meets a requirement, and install it with the cluster's Pod CIDR.
+
 import type { PodSpec } from '#kubernetes/apis/types.ts';
 import { protectObjects } from '../checks.ts';
 import { kubernetesDocs, memorize } from '../docs.ts';
 import { defineGoal, type TaskContent } from '../family.ts';
 import { deploymentManifest, echoContainer, type Manifest, namespaceManifest, toYaml } from '../manifests.ts';
 import { namespaceNames, serverNames } from '../names.ts';
-import { adminKubectl, onHost, script, stepComment, tableColumns, taskScript, withOutput } from '../scripts.ts';
+import {
+  adminKubectl,
+  onHost,
+  script,
+  spareScript,
+  stepComment,
+  tableColumns,
+  taskScript,
+  withOutput,
+} from '../scripts.ts';
 import { composeTask, type Subtask } from '../subtasks.ts';
-import { code, codeList, gradedBy, type OptionalItems } from '../text.ts';
+import { code, codeList, gradedBy, type OptionalItems, paragraph } from '../text.ts';
 import {
   type CniSpec,
   createNetworkCheck,
   createRequirementCheck,
+  installedCheck,
+  nodesCheck,
   type Plugin,
   port,
   requirements,
@@ -103,9 +115,12 @@ const verifyNetwork = ({ namespace }: CniSpec): string =>
 function listPluginChecks(spec: CniSpec): Subtask['checks'] {
   const { namespace, app, requirement } = spec;
   return [
+    spec.lacksModule && installedCheck,
     createNetworkCheck(spec),
+    nodesCheck,
     {
       id: 'traffic',
+      needs: ['*'],
       kind: 'probe',
       title: 'Pods on both nodes are reachable',
       why: 'The Kubernetes network model requires that Pods can communicate across nodes.',
@@ -118,18 +133,13 @@ function listPluginChecks(spec: CniSpec): Subtask['checks'] {
 }
 
 const listPluginSteps = ({ podCidr, plugin, requirement }: CniSpec) => [
-  gradedBy(
+  paragraph(
     requirement ? `Install one of the two plugins. It must ${requirements[requirement].text}.` : `Install ${plugin}.`,
-    'network',
-    'requirement',
-  ),
-  gradedBy(
     `Ensure that Pods get IP addresses from the cluster's Pod CIDR${requirement ? '' : `, ${code(podCidr)}`}.`,
-    'network',
   ),
   gradedBy(
     'Ensure that both nodes are `Ready`, that CoreDNS is available, and that Pods on different nodes can communicate.',
-    'network',
+    'nodes',
     'traffic',
   ),
 ];
@@ -171,6 +181,11 @@ function installPlugin(spec: CniSpec): Subtask {
         'other',
         requirement ? requirements[requirement].mistake : `You installed ${other} instead of ${plugin}.`,
         install(spec, other),
+      ),
+      spareScript(
+        'nodes',
+        install(spec, plugin),
+        onHost(hosts[0], 'kubectl scale deployment coredns -n kube-system --replicas=0'),
       ),
     ],
     hint: describeInstallation(spec),
@@ -306,6 +321,7 @@ function buildCniTask(spec: CniSpec): TaskContent {
         'sleep 30',
       ),
     ],
+    breaks: { both: ['constraints', requirement === 'no-crds' && 'requirement'] },
     exemptions: [{ proof: 'widening', reason: 'The roles come from the manifests of the plugins.' }],
   });
 }

@@ -42,13 +42,13 @@ export function createNetworkCheck({ podCidr, namespace, app, plugin, requiremen
   const agent = plugin === 'Flannel' ? 'kube-flannel-ds' : 'calico-node';
   return {
     id: 'network',
+    needs: ['persistent'],
     kind: 'converge',
     title: 'A CNI plugin provides the Pod network',
     why: 'Without a CNI plugin, nodes are not Ready, and only Pods that use the host network can start.',
     weight: 40,
     resource: 'nodes',
     with: {
-      dns: dnsTarget,
       config: flannelConfigTarget,
       agents: { resource: 'daemonsets.apps' },
       pods: { resource: 'pods', namespace, selector: `app=${app}` },
@@ -56,8 +56,6 @@ export function createNetworkCheck({ podCidr, namespace, app, plugin, requiremen
     within: 150,
     hold: 0,
     conditions: [
-      nodesAreReady,
-      dnsIsAvailable,
       {
         that: `${agents}.exists(d, rolloutComplete(d)${requirement ? '' : ` && d.metadata.name == "${agent}"`})`,
         expect: `the DaemonSet of ${requirement ? 'the plugin' : plugin}, ready on both nodes`,
@@ -74,6 +72,32 @@ export function createNetworkCheck({ podCidr, namespace, app, plugin, requiremen
   };
 }
 
+const ofNodes = { kind: 'converge', resource: 'nodes', within: 150, hold: 0 } as const;
+
+/** Needed if a problem on a node can keep an installed plugin from running. */
+export const installedCheck: TaskCheck = {
+  ...ofNodes,
+  id: 'plugin',
+  title: 'A CNI plugin is installed',
+  why: 'A node is not Ready until a CNI plugin has configured it.',
+  weight: 10,
+  with: { agents: { resource: 'daemonsets.apps' } },
+  conditions: [
+    { that: `size(${agents}) > 0`, expect: 'the DaemonSet of a plugin', found: 'agents.map(d, d.metadata.name)' },
+  ],
+};
+
+export const nodesCheck: TaskCheck = {
+  ...ofNodes,
+  id: 'nodes',
+  title: 'The nodes are Ready, and CoreDNS is available',
+  why: 'CoreDNS is the first workload that needs the Pod network.',
+  weight: 10,
+  needs: ['*'],
+  with: { dns: dnsTarget },
+  conditions: [nodesAreReady, dnsIsAvailable],
+};
+
 export const singlePluginCheck: TaskCheck = {
   id: 'one-plugin',
   kind: 'object',
@@ -89,7 +113,7 @@ export const singlePluginCheck: TaskCheck = {
 };
 
 export function createRequirementCheck({ namespace, app }: CniSpec, requirement: keyof typeof requirements): TaskCheck {
-  const common = { id: 'requirement', title: 'The plugin meets the requirement', weight: 35 };
+  const common = { id: 'requirement', title: 'The plugin meets the requirement', weight: 35, needs: ['persistent'] };
   if (requirement === 'policies')
     return {
       ...common,

@@ -1,12 +1,21 @@
 // The goal `control-plane-nodes`: add, replace or remove a node of a highly available control plane.
+
 import { expectThat, type TaskCheck } from '../checks.ts';
 import { kubernetesDocs } from '../docs.ts';
 import { defineGoal, type TaskContent } from '../family.ts';
-import { onHost, script, stepComment, tableColumns, taskScript, withOutput } from '../scripts.ts';
+import { onHost, script, spareScript, stepComment, tableColumns, taskScript, withOutput } from '../scripts.ts';
 import { composeTask, type Subtask } from '../subtasks.ts';
 import { code, gradedBy } from '../text.ts';
 import { etcdctl } from './common.ts';
-import { createNodeCheck, formatJoin, tokenCheck, tokenConstraint, tokenViolation, waitForNode } from './join.ts';
+import {
+  createNodeCheck,
+  createReadyCheck,
+  formatJoin,
+  tokenCheck,
+  tokenConstraint,
+  tokenViolation,
+  waitForNode,
+} from './join.ts';
 
 interface ControlPlaneSpec {
   node: string;
@@ -18,6 +27,7 @@ const caKey = '/etc/kubernetes/pki/ca.key';
 
 const createMembersCheck = ({ node, action }: ControlPlaneSpec): TaskCheck => ({
   id: 'members',
+  needs: ['old-member', 'joined'],
   kind: 'host',
   title: 'etcd has the required members, and all are healthy',
   why: 'etcd needs a majority of its registered members, so an unreachable member reduces its fault tolerance.',
@@ -32,6 +42,25 @@ const createMembersCheck = ({ node, action }: ControlPlaneSpec): TaskCheck => ({
       found: 'members.stdout.trim().split("\\n").map(name, name.trim())',
     },
     expectThat('health.status == 0', 'only healthy members', 'at least one member is unhealthy'),
+  ],
+});
+
+/** The new member has the same name, but is healthy. */
+const createOldMemberCheck = (node: string): TaskCheck => ({
+  id: 'old-member',
+  kind: 'host',
+  title: 'The failed member is removed',
+  why: 'A failed member still counts toward the quorum, and keeps its host from joining again.',
+  weight: 25,
+  host: 'controlplane',
+  within: 60,
+  run: { members: `${etcdctl} member list`, health: `${etcdctl} endpoint health --cluster` },
+  conditions: [
+    {
+      that: `members.status == 0 && (!members.stdout.contains("${node}") || health.status == 0)`,
+      expect: 'no failed member',
+      found: `members.status == 0 ? "the unhealthy member ${node}" : "etcd does not respond"`,
+    },
   ],
 });
 
@@ -63,15 +92,20 @@ function addControlPlaneNode(spec: ControlPlaneSpec): Subtask {
   return {
     id: 'join',
     steps: [
-      action === 'replace' && gradedBy('Remove the failed member from the etcd cluster.', 'members'),
+      action === 'replace' && gradedBy('Remove the failed member from the etcd cluster.', 'old-member'),
       gradedBy(`Join ${code(node)} to the cluster as a control plane node with its own etcd member.`, 'joined'),
       gradedBy(
         'Ensure that the node is `Ready` and not cordoned, and that etcd has three healthy members.',
-        'joined',
+        'ready',
         'members',
       ),
     ],
-    checks: [createNodeCheck(node, true), createMembersCheck(spec)],
+    checks: [
+      action === 'replace' && createOldMemberCheck(node),
+      { ...createNodeCheck(node, true), needs: ['old-member'] },
+      { ...createReadyCheck(node), needs: ['*'] },
+      createMembersCheck(spec),
+    ],
     run: script(removeMember, join, waitForNode(node)),
     wrong: [
       taskScript(
@@ -80,7 +114,10 @@ function addControlPlaneNode(spec: ControlPlaneSpec): Subtask {
         removeMember,
         formatJoin(node),
       ),
+      spareScript('old-member', `kubectl delete node ${node}`),
+      spareScript('ready', removeMember, join, waitForNode(node), `kubectl cordon ${node}`),
     ],
+    breaks: { worker: ['joined'] },
     hint: '`kubeadm init phase upload-certs --upload-certs` prints the key for `--certificate-key`.',
     explanation:
       'With stacked etcd, each control plane node runs an API server and an etcd member. etcd needs a majority of its registered members, so three members tolerate one failure, and two tolerate none.',
@@ -104,6 +141,7 @@ function removeControlPlaneNode(spec: ControlPlaneSpec): Subtask {
   const remove = `kubectl delete node ${node}`;
   return {
     id: 'remove',
+    breaks: { 'no-reset': ['all'] },
     steps: [
       `Remove the node ${code(node)} from the cluster, including its etcd member.`,
       gradedBy('Ensure that the host no longer has the static Pod manifests or the CA key of the cluster.', 'host'),

@@ -1,14 +1,26 @@
 // The goal `install-csi`: install a CSI driver on the worker nodes, and provision a volume with it.
+
 import { expectValue, protectObjects } from '../checks.ts';
 import { createRolloutCheck, deploymentTarget, showRollout } from '../deployment.ts';
 import { kubernetesDocs, seeExplain } from '../docs.ts';
 import { defineGoal, type TaskContent } from '../family.ts';
 import { type Fields, namespaceManifest } from '../manifests.ts';
 import { neutralNames } from '../names.ts';
-import { applyCommand, patchCommand, script, stepComment, tableColumns, taskScript, withOutput } from '../scripts.ts';
+import {
+  applyCommand,
+  patchCommand,
+  proofScript,
+  script,
+  spareScript,
+  stepComment,
+  tableColumns,
+  taskScript,
+  withOutput,
+} from '../scripts.ts';
 import {
   claimManifest,
   classManifest,
+  createVolumePolicyCheck,
   defaultClass,
   drawClassName,
   drawStorageApp,
@@ -132,7 +144,7 @@ function installDriver(spec: CsiSpec): Subtask {
 
 function listClassChecks(spec: CsiSpec, policy: string): Subtask['checks'] {
   const { app, namespace, claim, driver, className, tier, retains } = spec;
-  const volumes = `pvs.filter(v, v.metadata.name == claim.spec.?volumeName.orValue("")).map(v, v.spec.?csi.?driver.orValue("no CSI driver") + " with the policy " + v.spec.persistentVolumeReclaimPolicy)`;
+  const volumes = `pvs.filter(v, v.metadata.name == claim.spec.?volumeName.orValue("")).map(v, v.spec.?csi.?driver.orValue("no CSI driver"))`;
   const rollout = createRolloutCheck(
     spec,
     {
@@ -141,8 +153,8 @@ function listClassChecks(spec: CsiSpec, policy: string): Subtask['checks'] {
       weight: 30,
     },
     {
-      that: `${volumes} == ["${driver} with the policy ${policy}"]`,
-      expect: `a volume of the driver with the reclaim policy ${policy}`,
+      that: `${volumes} == ["${driver}"]`,
+      expect: 'a volume of the driver',
       found: `(${volumes} + ["the PVC is Pending"])[0]`,
     },
   );
@@ -166,8 +178,10 @@ function listClassChecks(spec: CsiSpec, policy: string): Subtask['checks'] {
         ),
       ].map((condition) => ({ ...condition, main: true })),
     },
+    createVolumePolicyCheck(className, policy),
     {
       ...rollout,
+      needs: ['driver', 'class'],
       with: {
         claim: { resource: 'persistentvolumeclaims', namespace, name: claim.name },
         pvs: { resource: 'persistentvolumes' },
@@ -189,7 +203,7 @@ function createClass(spec: CsiSpec): Subtask {
     steps: [
       gradedBy(
         `Create the StorageClass ${code(className)} for this driver, with the single parameter ${code(`kind: ${tier}`)}. Volumes must be provisioned only when a Pod needs them, and be ${retains ? 'kept' : 'deleted'} when they are released.`,
-        'class',
+        'class*',
       ),
       `Ensure that the Deployment ${code(app)}, which mounts the PVC, is available.`,
     ],
@@ -225,6 +239,13 @@ function createClass(spec: CsiSpec): Subtask {
         'You omitted `volumeBindingMode`, which defaults to `Immediate`.',
         apply({ volumeBindingMode: undefined }),
       ),
+      proofScript('policy', 'class', apply({ reclaimPolicy: retains ? 'Delete' : 'Retain' }), showRollout(spec)),
+      spareScript(
+        'rollout',
+        apply(),
+        `kubectl cordon ${workerNodes.join(' ')}`,
+        `kubectl delete pods --all -n ${spec.namespace}`,
+      ),
     ],
     hint: `Set \`provisioner\` to the name in \`kubectl get csidrivers\`, and add \`parameters\`, \`volumeBindingMode: WaitForFirstConsumer\` and ${code(`reclaimPolicy: ${policy}`)}.`,
     explanation:
@@ -242,6 +263,7 @@ function makeDefault({ className }: CsiSpec): Subtask {
       {
         id: 'default',
         kind: 'object',
+        needs: ['class'],
         title: `${className} is the only default StorageClass`,
         why: 'A PVC that names no class gets the default one. With several defaults, it gets the newest.',
         weight: 30,

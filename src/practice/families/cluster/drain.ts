@@ -52,11 +52,17 @@ function listDrainObjects({ node, namespace, app, barePod, obstacles: own }: Dra
   ];
 }
 
-const hasOriginalBudget = expectThat(
-  'budget != null && budget.metadata.generation == 1',
-  'the original PodDisruptionBudget',
-  'it was modified or deleted',
-);
+const createBudgetCheck = (name: string, namespace: string): TaskCheck => ({
+  id: 'budget',
+  kind: 'unchanged',
+  title: 'The PodDisruptionBudget was never modified',
+  why: 'A budget that is relaxed for the drain does not protect the application.',
+  weight: 5,
+  resource: 'poddisruptionbudgets.policy',
+  namespace,
+  name,
+  fields: ['metadata.generation'],
+});
 
 function listDrainChecks({ node, namespace, app, obstacles: own }: DrainSpec): (TaskCheck | false)[] {
   const remaining = `pods.filter(p, nodeName(p) == "${node}" && !ownedBy(p, "DaemonSet")).map(p, p.metadata.name)`;
@@ -83,15 +89,13 @@ function listDrainChecks({ node, namespace, app, obstacles: own }: DrainSpec): (
       ...deployment,
       id: 'moved',
       kind: 'converge',
-      title: 'The application runs on other nodes',
+      title: 'The application has enough ready replicas',
+      kept: true,
       why: 'Evicted Pods stay Pending if no other node accepts them.',
       weight: 30,
-      with: { pods: { resource: 'pods', namespace, selector: `app=${app}` } },
+
       within: 45,
-      conditions: [
-        { that: `${ready} >= 2`, expect: 'at least 2 ready replicas', found: ready },
-        { that: `${remaining} == []`, expect: `no replica on ${node}` },
-      ],
+      conditions: [{ that: `${ready} >= 2`, expect: 'at least 2 ready replicas', found: ready }],
     },
     hasBudget && {
       ...deployment,
@@ -100,9 +104,9 @@ function listDrainChecks({ node, namespace, app, obstacles: own }: DrainSpec): (
       title: 'The PodDisruptionBudget was respected at all times',
       why: 'Deleting Pods directly bypasses the PodDisruptionBudget.',
       weight: 20,
-      with: { budget: { resource: 'poddisruptionbudgets.policy', namespace, name: app } },
-      always: [{ that: `${ready} >= 2`, expect: 'at least 2 ready replicas', found: ready }, hasOriginalBudget],
+      always: [{ that: `${ready} >= 2`, expect: 'at least 2 ready replicas', found: ready }],
     },
+    hasBudget && createBudgetCheck(app, namespace),
     protectObjects(
       `The Pod template${hasBudget ? ' and the PodDisruptionBudget are' : ' is'} unchanged`,
       'Node maintenance must not change how an application is configured.',
@@ -172,6 +176,7 @@ function drainNode(spec: DrainSpec): Subtask {
 
   return {
     id: 'drain',
+    breaks: { '*': ['moved'], cordon: ['drained'] },
     steps: [
       gradedBy(`Drain ${code(node)}, so that it is unschedulable and runs only DaemonSet Pods.`, 'drained'),
       gradedBy(

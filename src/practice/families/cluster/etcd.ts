@@ -49,6 +49,7 @@ function reportStatus(path: string, report: keyof typeof statusFields): Subtask 
       {
         id: 'status',
         kind: 'host',
+        needs: ['snapshot'],
         title: `${report}.txt contains the ${subject} of the snapshot`,
         why: 'Reading the status of a snapshot verifies that the file can be used.',
         weight: 30,

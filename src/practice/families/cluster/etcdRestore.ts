@@ -184,11 +184,11 @@ function restoreSnapshot(spec: RestoreSpec): Subtask {
         ),
       gradedBy(
         `Restore ${mustChoose ? 'the snapshot with the higher revision' : 'the snapshot'} to ` +
-          `${dataDirectory ? `the new data directory ${code(dataDirectory)}, and configure etcd to use it` : code(originalDirectory)}.`,
+          `${dataDirectory ? `the new data directory ${code(dataDirectory)}, and configure etcd to use it` : code(originalDirectory)}. ` +
+          'Ensure that the API server is working, and that the ConfigMap is available again.',
         'restored',
         'directories',
       ),
-      gradedBy('Ensure that the API server is working, and that the ConfigMap is available again.', 'restored'),
     ],
     checks: listRestoreChecks(spec),
     ...(mustChoose && {
@@ -220,6 +220,7 @@ function restoreSnapshot(spec: RestoreSpec): Subtask {
         ),
     ],
     wrong: listRestoreMistakes(spec),
+    breaks: { '*': ['restored'], deleted: ['previous'] },
     hint: dataDirectory
       ? `Change the \`hostPath\` of the data volume in ${code(manifest)}.`
       : 'To stop etcd, move its manifest out of `/etc/kubernetes/manifests`. Move it back after the restore.',
@@ -249,9 +250,8 @@ function buildRestoreTask(spec: RestoreSpec): TaskContent {
       toolsSentence,
     ],
     constraints: [
-      dataDirectory
-        ? `Do not delete or overwrite the original data directory, ${code(originalDirectory)}.`
-        : 'Do not delete the previous data.',
+      dataDirectory !== undefined &&
+        `Do not delete or overwrite the original data directory, ${code(originalDirectory)}.`,
     ],
     docs: [etcdLink('Restoring an etcd cluster')],
     hints: [

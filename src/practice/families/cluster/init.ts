@@ -104,6 +104,7 @@ const configureKubectl: Subtask = {
     {
       id: 'kubeconfig',
       kind: 'host',
+      needs: ['settings'],
       title: 'The user candidate can run kubectl',
       why: 'Only root can read admin.conf, so a regular user needs a separate kubeconfig.',
       weight: 20,
@@ -151,6 +152,7 @@ function installNetwork({ podCidr }: InitSpec): Subtask {
       {
         id: 'network',
         kind: 'converge',
+        needs: ['settings'],
         title: 'The Pod network and CoreDNS are available',
         why: 'Without a Pod network add-on, only Pods that use the host network can start.',
         weight: 25,
@@ -197,6 +199,7 @@ const allowPods: Subtask = {
     {
       id: 'schedulable',
       kind: 'converge',
+      needs: ['settings'],
       title: 'The node accepts ordinary Pods',
       why: 'kubeadm taints a control plane node, so a cluster with one node cannot run ordinary Pods.',
       weight: 15,
@@ -238,7 +241,8 @@ const joinWorker: Subtask = {
     {
       id: 'worker',
       kind: 'converge',
-      title: 'The second host is a Ready worker node',
+      needs: ['settings'],
+      title: 'The second host is a worker node',
       why: 'A host becomes a node only when its kubelet has registered with the API server.',
       weight: 20,
       resource: 'nodes',
@@ -246,7 +250,6 @@ const joinWorker: Subtask = {
       within: 120,
       hold: 0,
       conditions: [
-        { that: 'hasCondition(object, "Ready")', expect: 'a Ready node' },
         {
           that: '!("node-role.kubernetes.io/control-plane" in object.metadata.labels)',
           expect: 'a worker node',

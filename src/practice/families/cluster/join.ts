@@ -1,9 +1,10 @@
 // The goal `join-worker`: join a host to the cluster, after fixing what its preflight checks report.
+
 import { expectThat, expectValue, type TaskCheck } from '../checks.ts';
 import { kubernetesDocs } from '../docs.ts';
 import { defineGoal, type TaskContent } from '../family.ts';
 import { teamNames } from '../names.ts';
-import { onHost, script, stepComment, taskScript, withOutput } from '../scripts.ts';
+import { onHost, script, spareScript, stepComment, taskScript, withOutput } from '../scripts.ts';
 import { composeTask, type Subtask } from '../subtasks.ts';
 import { code, gradedBy, paragraph } from '../text.ts';
 import { isReady, isSchedulable, workerNodes } from './common.ts';
@@ -55,18 +56,29 @@ export const tokenViolation = taskScript(
   onHost('controlplane', 'sudo kubeadm token create --ttl 0'),
 );
 
+export const createReadyCheck = (node: string): TaskCheck => ({
+  id: 'ready',
+  kind: 'converge',
+  title: 'The node is Ready and schedulable',
+  why: 'Pods are scheduled only on a node that is Ready and not cordoned.',
+  weight: 20,
+  needs: ['joined'],
+  resource: 'nodes',
+  name: node,
+  within: 90,
+  conditions: [isReady, isSchedulable],
+});
+
 export const createNodeCheck = (node: string, isControlPlane: boolean): TaskCheck => ({
   id: 'joined',
   kind: 'converge',
-  title: `The host is a Ready ${isControlPlane ? 'control plane' : 'worker'} node`,
+  title: `The host is a ${isControlPlane ? 'control plane' : 'worker'} node`,
   why: 'The scheduler places ordinary Pods only on Ready, uncordoned nodes.',
   weight: 50,
   resource: 'nodes',
   name: node,
   within: 90,
   conditions: [
-    isReady,
-    isSchedulable,
     {
       ...expectThat(
         `("node-role.kubernetes.io/control-plane" in object.metadata.labels) == ${isControlPlane}`,
@@ -102,6 +114,7 @@ function markNode({ node, mark, team }: JoinSpec): Subtask {
       {
         id: 'mark',
         kind: 'object',
+        needs: ['joined'],
         title: `The node has the ${mark}`,
         why: 'Labels and taints control which Pods are scheduled on a node.',
         weight: 15,
@@ -148,8 +161,8 @@ const listJoinSteps = (spec: JoinSpec, mustPersist: boolean) => [
     'joined',
   ),
   gradedBy(
-    `Ensure that the node is \`Ready\`${mustPersist ? ', and that your fixes persist across reboots' : ''}.`,
-    'joined',
+    `Ensure that the node is \`Ready\` and not cordoned${mustPersist ? ', and that your fixes persist across reboots' : ''}.`,
+    'ready',
     'persistent',
   ),
 ];
@@ -168,8 +181,10 @@ function joinWorker(spec: JoinSpec): Subtask {
     steps: listJoinSteps(spec, mustPersist),
     checks: [
       createNodeCheck(node, false),
+      createReadyCheck(node),
       mustPersist && {
         id: 'persistent',
+        needs: ['joined'],
         kind: 'reboot',
         title: 'The host still works after a reboot',
         why: 'A reboot discards runtime settings, and starts only the units that are enabled.',
@@ -200,7 +215,9 @@ function joinWorker(spec: JoinSpec): Subtask {
           onHost(node, ...temporary),
           formatJoin(node),
         ),
+      spareScript('ready', repairs, formatJoin(node), waitForNode(node), `kubectl cordon ${node}`),
     ],
+    breaks: { temporary: ['persistent'] },
     hint:
       present.length > 0
         ? 'The preflight errors of `kubeadm join` name what is wrong with the host.'

@@ -190,6 +190,7 @@ function listChanges(spec: KubeconfigSpec): Record<'namespace' | 'user' | 'switc
   return {
     namespace: {
       id: 'namespace',
+      breaks: { '*': ['namespace', 'constraints'] },
       steps: [`Set the default namespace of the context ${code(other)} to ${code(namespace)}.`],
       checks: [
         {

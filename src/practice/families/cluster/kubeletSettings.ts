@@ -1,5 +1,5 @@
 // The tasks of the goal `settings` that reconfigure a kubelet.
-import { expectThat, type TaskCheck } from '../checks.ts';
+import type { TaskCheck } from '../checks.ts';
 import { kubernetesDocs } from '../docs.ts';
 import type { TaskDraw } from '../draw.ts';
 import type { TaskContent } from '../family.ts';
@@ -67,22 +67,38 @@ const kubeletDocs = kubernetesDocs(
 
 const kubeletConfigPath = '/var/lib/kubelet/config.yaml';
 
+const fileCheckId = (index: number): string => (index === 0 ? 'file' : `file-${index + 1}`);
+
 function listKubeletChecks(node: string, settings: readonly KubeletSetting[]): TaskCheck[] {
-  const inFile = settings.map(({ field, value }) =>
-    expectThat(
-      `quantity(string(host.files["${kubeletConfigPath}"].yaml.?${field.replace('.', '.?')}.orValue("0"))).compareTo(quantity("${value}")) == 0`,
-      `the field for this setting with the value ${value}`,
-      'it is missing or has another value',
-    ),
-  );
+  const inFile = settings.map(({ field, value, effect }, i): TaskCheck => {
+    const actual = `host.files["${kubeletConfigPath}"].yaml.?${field.replace('.', '.?')}`;
+    return {
+      id: fileCheckId(i),
+      kind: 'host',
+      title: `The kubelet is configured to ${plainText(effect)}`,
+      why: "The kubelet's flags are deprecated in favor of its configuration file.",
+      weight: 30,
+      host: node,
+      conditions: [
+        {
+          that: `sameQuantity(${actual}.orValue("0"), "${value}")`,
+          expect: `the field for this setting with the value ${value}`,
+          found: `${actual}.orValue("it is missing")`,
+        },
+      ],
+    };
+  });
+
   return [
+    ...inFile,
     ...settings.map(
-      ({ value, effect, actual, expected }, i): TaskCheck => ({
+      ({ value, actual, expected }, i): TaskCheck => ({
         id: `active-${i + 1}`,
         kind: 'converge',
-        title: `The kubelet is configured to ${plainText(effect)}`,
+        needs: ['file*'],
+        title: `The node is Ready, and the value ${value} is active`,
         why: 'The kubelet reads its configuration only when it starts, and then reports the result in the status of its node.',
-        weight: 40,
+        weight: 25,
         resource: 'nodes',
         name: node,
         within: 45,
@@ -96,15 +112,6 @@ function listKubeletChecks(node: string, settings: readonly KubeletSetting[]): T
         ],
       }),
     ),
-    {
-      id: 'file',
-      kind: 'host',
-      title: "The change is in the kubelet's configuration file",
-      why: 'The kubelet flags for these settings are deprecated in favor of the configuration file.',
-      weight: 15,
-      host: node,
-      conditions: inFile,
-    },
   ];
 }
 
@@ -148,14 +155,12 @@ export function buildKubeletTask(node: string, settings: readonly KubeletSetting
   const restart = script(onHost(node, 'sudo systemctl restart kubelet'), 'sleep 15');
   const subtask = {
     id: 'kubelet',
+    breaks: { 'no-restart': ['active-*'], 'wrong-file': ['file*'] },
     steps: [
       ...settings.map(({ effect }, i) =>
-        gradedBy(`Configure the kubelet on ${code(node)} to ${effect}.`, `active-${i + 1}`),
+        gradedBy(`In its configuration file, configure the kubelet on ${code(node)} to ${effect}.`, fileCheckId(i)),
       ),
-      gradedBy(
-        "Use the kubelet's configuration file. Ensure that the change is active and that the node is `Ready`.",
-        'file',
-      ),
+      'Ensure that the change is active and that the node is `Ready`.',
     ],
     checks: listKubeletChecks(node, settings),
     ...solveKubelet(node, settings, restart),

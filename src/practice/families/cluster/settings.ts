@@ -135,7 +135,8 @@ function setFlag(setting: FlagSetting): Subtask {
     );
   return {
     id: 'flag',
-    steps: [`Configure ${code(component)} to ${effect}.`, 'Ensure that the component is running with the new setting.'],
+    steps: [`Configure ${code(component)} to ${effect}. Ensure that the component is running with the new setting.`],
+    breaks: { verbose: ['constraints'] },
     checks: listFlagChecks(setting, manifest),
     run: script(
       stepComment(
@@ -186,6 +187,7 @@ function persistFlag({ component, flag, value, accepts }: FlagSetting): Subtask 
     checks: [
       {
         id: 'upgrade',
+        needs: ['flag'],
         kind: 'converge',
         title: 'The setting survives an upgrade',
         why: 'kubeadm regenerates the static Pod manifests from the configuration that is stored in the cluster.',

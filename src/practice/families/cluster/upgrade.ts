@@ -1,10 +1,11 @@
 // The goal `upgrade`: upgrade the control plane node or a worker node to a patch or minor release.
+
 import { expectThat, expectValue, type TaskCheck } from '../checks.ts';
 import { kubernetesDocs } from '../docs.ts';
 import { defineGoal, type TaskContent } from '../family.ts';
 import { deploymentManifest, idleContainer, namespaceManifest } from '../manifests.ts';
 import { namespaceNames, serverNames } from '../names.ts';
-import { onHost, script, stepComment, tableColumns, taskScript, withOutput } from '../scripts.ts';
+import { onHost, script, spareScript, stepComment, tableColumns, taskScript, withOutput } from '../scripts.ts';
 import { composeTask, type Subtask } from '../subtasks.ts';
 import { code, gradedBy, paragraph } from '../text.ts';
 import {
@@ -109,10 +110,10 @@ function formatUpgrade(spec: UpgradeSpec, omitted?: 'kubeadm' | 'drain' | 'hold'
   );
 }
 
-function createComponentsCheck({ version, keeps }: UpgradeSpec): TaskCheck {
+function createComponentChecks({ version, keeps }: UpgradeSpec): TaskCheck[] {
   const components = 'objects.filter(o, o.metadata.labels.component != "etcd")';
   const etcd = 'objects.filter(o, o.metadata.labels.component == "etcd").map(o, o.spec.containers[0].image)';
-  return {
+  const upgraded: TaskCheck & { kind: 'converge' } = {
     id: 'components',
     kind: 'converge',
     title: 'kubeadm has upgraded the control plane',
@@ -134,34 +135,48 @@ function createComponentsCheck({ version, keeps }: UpgradeSpec): TaskCheck {
         expect: `kube-proxy v${version}`,
         found: 'proxy.spec.template.spec.containers[0].image',
       },
-      {
-        that: `${etcd}.exists(image, image.endsWith(":__K8S_ETCD__")) == ${keeps !== 'etcd'}`,
-        expect: keeps === 'etcd' ? 'etcd at its previous version' : 'etcd __K8S_ETCD__',
-        found: etcd,
-      },
     ],
   };
+  const ofEtcd = {
+    that: `${etcd}.exists(image, image.endsWith(":__K8S_ETCD__")) == ${keeps !== 'etcd'}`,
+    expect: keeps === 'etcd' ? 'etcd at its previous version' : 'etcd __K8S_ETCD__',
+    found: etcd,
+  };
+  if (keeps !== 'etcd') return [{ ...upgraded, conditions: [...upgraded.conditions, ofEtcd] }];
+
+  return [
+    upgraded,
+    {
+      ...upgraded,
+      id: 'etcd',
+      title: 'etcd was not upgraded',
+      why: 'kubeadm also upgrades etcd by default.',
+      weight: 15,
+      kept: true,
+      conditions: [ofEtcd],
+    },
+  ];
 }
 
 function listUpgradeChecks(spec: UpgradeSpec): TaskContent['checks'] {
   const { node, version, mustDrain, namespace, app, keeps } = spec;
   const target = { kind: 'converge', resource: 'nodes', name: node, within: 60 } as const;
   return [
-    isControlPlane(spec)
-      ? createComponentsCheck(spec)
-      : {
-          ...target,
-          id: 'configuration',
-          title: "The kubelet has the cluster's current configuration",
-          why: "`kubeadm upgrade node` writes the cluster's kubelet configuration to the node.",
-          weight: 25,
-          conditions: [
-            expectValue('string(object.status.capacity.pods)', '90', 'maxPods 90, as in the ConfigMap kubelet-config'),
-          ],
-        },
+    ...(isControlPlane(spec) ? createComponentChecks(spec) : []),
+    !isControlPlane(spec) && {
+      ...target,
+      id: 'configuration',
+      title: "The kubelet has the cluster's current configuration",
+      why: "`kubeadm upgrade node` writes the cluster's kubelet configuration to the node.",
+      weight: 25,
+      conditions: [
+        expectValue('string(object.status.capacity.pods)', '90', 'maxPods 90, as in the ConfigMap kubelet-config'),
+      ],
+    },
     {
       ...target,
       id: 'kubelet',
+      needs: ['packages'],
       title: 'The node is Ready and schedulable with the new kubelet',
       why: 'The old kubelet keeps running until it is restarted, and a drained node stays cordoned.',
       weight: 25,
@@ -249,6 +264,13 @@ function upgradeNode(spec: UpgradeSpec): Subtask {
     ],
     checks: listUpgradeChecks(spec),
     run: formatUpgrade(spec),
+    breaks: {
+      'no-kubeadm': ['components', 'configuration'],
+      'no-hold': ['packages'],
+      'no-drain': ['drained'],
+      'no-uncordon': ['kubelet'],
+      'no-flag': ['constraints'],
+    },
     verify: script(
       'sleep 15',
       withOutput(kubectlFor(spec, 'get nodes'), tableColumns('STATUS', 'VERSION')),
@@ -268,6 +290,7 @@ function upgradeNode(spec: UpgradeSpec): Subtask {
       ),
       mustDrain && omit('drain', 'You upgraded the kubelet without draining the node first.'),
       mustDrain && omit('uncordon', 'You did not uncordon the node, so no new Pods are scheduled on it.'),
+      spareScript('kubelet', formatUpgrade(spec), kubectlFor(spec, `cordon ${node}`)),
       keeps && omit('flag', `You omitted ${code(keepFlags[keeps])}.`),
     ],
     hint: paragraph(

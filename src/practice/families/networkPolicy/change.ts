@@ -1,4 +1,5 @@
 // The goals that start from existing policies: extend one, repair one, and revoke access.
+
 import type { TaskCheck } from '../checks.ts';
 import { defineGoal, type TaskContent } from '../family.ts';
 import { script, stepComment, taskScript } from '../scripts.ts';
@@ -13,13 +14,22 @@ import {
   explainIsolation,
   explainRules,
   expressionsScript,
+  labelMistakes,
   listBluntMistakes,
   mistakeScript,
   outlinePolicy,
   policyDocs,
 } from './content.ts';
 import { bothTypesMistake, listMistakes, type PolicyMistake } from './mistakes.ts';
-import { describePeer, describeRules, describeSelection, oppositeOf, type Peer, type Policy } from './policy.ts';
+import {
+  describePeer,
+  describeRules,
+  describeSelection,
+  flowsOf,
+  oppositeOf,
+  type Peer,
+  type Policy,
+} from './policy.ts';
 import { addRule, drawDnsRule, drawEmptyPolicy, drawPeer, drawPolicy, drawPort } from './rules.ts';
 import {
   editPolicy,
@@ -144,6 +154,12 @@ export const extendGoal = defineGoal<ExtensionSpec>({
         mayEdit && secondPolicyScript({ ...addition, name }),
         mistakeScript(bothTypesMistake(answer)),
       ],
+      breaks: {
+        '*': ['policy-*', 'constraints'],
+        ...labelMistakes(listMistakes(answer, answer.rules.length - 1), [extended]),
+        'all-pods': ['policy-*', 'constraints'],
+        'both-types': ['constraints'],
+      },
       explanation: [
         `A connection is allowed if any rule of any policy that selects the Pod matches it, so the new rule leaves the traffic that ${code(name)} allowed as it is.`,
       ],
@@ -209,9 +225,9 @@ export const repairGoal = defineGoal<RepairSpec>({
         steps: [
           ...allowSteps(policy),
           gradedBy(
-            `Deny all other ${direction} traffic, and do not restrict ${oppositeOf(direction)} traffic.`,
+            `Deny all other ${direction} traffic, and do not restrict ${oppositeOf(direction)} traffic or the traffic of other Pods.`,
             'denied',
-            'other-direction',
+            'other-*',
           ),
         ],
         constraints: ['Do not create other NetworkPolicies or modify the Pods.'],
@@ -241,6 +257,12 @@ export const repairGoal = defineGoal<RepairSpec>({
         mistakeScript(bothTypesMistake(policy)),
         ...listBluntMistakes(policy),
       ],
+      breaks: {
+        '*': ['denied'],
+        'second-policy': ['constraints', (hasSecondFault || fault.change !== 'narrower') && 'denied'],
+        'no-rules': ['rule-*'],
+        'default-namespace': ['all', 'other-traffic', 'constraints'],
+      },
       explanation: [explainIsolation(policy)],
     };
   },
@@ -356,7 +378,10 @@ export const revokeGoal = defineGoal<RevocationSpec>({
         'NetworkPolicies have no deny rules. Find every rule that allows the connection.',
         place,
       ],
-      checks: [...createTrafficChecks([policy], initial), createProtectionCheck(initial, [])],
+      checks: [
+        ...createTrafficChecks([policy], initial, flowsOf(policy, { peers: [revoked], ports: [] })),
+        createProtectionCheck(initial, []),
+      ],
       solution: solveRevocation({ policy, revoked, initial, hasOwnRule }),
       also: [
         others.length > 0 &&
@@ -367,6 +392,12 @@ export const revokeGoal = defineGoal<RevocationSpec>({
           ),
       ],
       wrong: listWrongRevocations({ policy, revoked, initial, hasOwnRule }),
+      breaks: {
+        '*': ['revoked', 'constraints'],
+        'deny-policy': ['revoked'],
+        'one-policy': ['revoked'],
+        'no-rules': [others.length > 0 && 'revoked', 'constraints'],
+      },
       explanation: [
         'NetworkPolicies have no deny rules, so the connection works as long as any rule of any policy matches it. Do not delete the last policy that selects the Pods, because all their traffic is then allowed.',
       ],

@@ -1,4 +1,5 @@
 // The checks of a task, which compare the traffic that the policies allow with the traffic that the task describes.
+import type { CheckCondition } from '../../labs/checks/condition.ts';
 import { compareTraffic, type TrafficEnvironment } from '../../labs/checks/traffic/compare.ts';
 import type { TrafficFlow, TrafficSpec } from '../../labs/checks/traffic/spec.ts';
 import type { TaskCheck } from '../checks.ts';
@@ -63,13 +64,17 @@ const dnsTolerance = (policy: Policy, rule: Rule): TrafficFlow[] =>
   flowsOf(policy, rule).map((flow) => (flow.to ? { ...flow, to: { pods: 'k8s-app=kube-dns' } } : flow));
 
 /** `intended` are the policies that describe the result. Each of their rules gets a check. */
-export function createTrafficChecks(intended: readonly Policy[], initial: readonly Policy[]): TaskCheck[] {
+export function createTrafficChecks(
+  intended: readonly Policy[],
+  initial: readonly Policy[],
+  revoked: TrafficFlow[] = [],
+): TaskCheck[] {
   const grants = intended.flatMap((policy) =>
     policy.rules.map((rule) => ({
       policy,
       rule,
       allow: listRequiredFlows(policy, rule, intended),
-      onAnyPort: rule.isDns ? dnsTolerance(policy, rule) : flowsOf(policy, { ...rule, ports: [] }),
+      tolerate: rule.isDns ? dnsTolerance(policy, rule) : flowsOf(policy, rule),
     })),
   );
   const isolated = intended.flatMap(isolatedFlowsOf);
@@ -80,31 +85,38 @@ export function createTrafficChecks(intended: readonly Policy[], initial: readon
   // A check that already passes at the start only protects, and earns no points by itself.
   const compare = (traffic: TrafficSpec) =>
     ({ kind: 'probe', traffic, kept: compareTraffic(traffic, start, undefined).length === 0 }) as const;
-  const ruleChecks = grants.map(({ policy, rule, allow, onAnyPort }, i): TaskCheck => {
-    const tolerate = grants.flatMap((grant) => grant.allow);
-    const comparison = compare(rule.isDns ? { allow } : { allow, deny: onAnyPort, tolerate });
+  const ruleChecks = grants.map(({ policy, rule, allow }, i): TaskCheck => {
+    const comparison = compare({ allow });
     return {
       id: `rule-${i + 1}`,
       title: `Allowed: ${plainText(describeRule(rule, policy.direction))}`,
       why: rule.isDns
         ? 'An egress policy also blocks DNS unless a rule allows it, so connections by hostname would fail.'
         : 'A rule that is too narrow breaks the application, and one with more ports exposes more than it needs.',
-      weight: comparison.kept ? 10 : 35,
+      weight: comparison.kept && initial.length > 0 ? 10 : 35,
       ...comparison,
     };
   });
-  const denial = compare({
-    deny: isolated,
-    ...(grants.length > 0 && { tolerate: grants.flatMap(({ onAnyPort }) => onAnyPort) }),
-  });
+  const tolerate = grants.flatMap((grant) => grant.tolerate);
+  const denial = compare({ deny: isolated, ...(grants.length > 0 && { tolerate: [...tolerate, ...revoked] }) });
+  const revocation: TaskCheck = {
+    id: 'revoked',
+    kind: 'probe',
+    title: 'The connection is denied',
+    why: 'Policies are additive, so a connection stays open while any rule allows it.',
+    weight: 45,
+    traffic: { deny: revoked, tolerate },
+  };
+
   return [
+    ...(revoked.length > 0 ? [revocation] : []),
     ...ruleChecks,
     ...reopened.map((reverse) => createReopeningCheck(reverse, intended)),
     {
       id: 'denied',
-      title: grants.length > 0 ? 'No other peer is allowed' : 'The traffic is denied',
+      title: grants.length > 0 ? 'No other peer or port is allowed' : 'The traffic is denied',
       why: 'NetworkPolicies are additive: a connection is allowed if no policy selects the Pod, or if any rule matches it.',
-      weight: denial.kept ? 15 : 30,
+      weight: denial.kept ? 30 : 45,
       ...denial,
     },
     {
@@ -120,12 +132,20 @@ export function createTrafficChecks(intended: readonly Policy[], initial: readon
 }
 
 /** The traffic checks accept any policies, so this one verifies that the named policy does its part. */
-export function createPolicyCheck(policy: Policy): TaskCheck {
+export const expectSelection = ({ app }: Policy): CheckCondition => {
+  const selector = 'object.spec.?podSelector.orValue({})';
+  return {
+    that: app ? `requiresLabel(${selector}, "app", "${app}")` : `size(requirements(${selector})) == 0`,
+    expect: `a podSelector for ${app ? `app=${app}` : 'all Pods'}`,
+    found: `describeRequirements(${selector})`,
+  };
+};
+
+export function createPolicyCheck(policy: Policy): TaskCheck & { kind: 'object' } {
   const { name, namespace, direction, rules } = policy;
   const types = policyTypesOf(policy);
   const count = (field: string): string => `size(object.spec.?${field}.orValue([]))`;
   const ruleCount = `${count('ingress')} + ${count('egress')}`;
-  const selector = 'object.spec.?podSelector.orValue({})';
   return {
     id: `policy-${name}`,
     kind: 'object',
@@ -141,16 +161,10 @@ export function createPolicyCheck(policy: Policy): TaskCheck {
         expect: `the policy type ${type}`,
         found: 'object.spec.policyTypes',
       })),
-      ...(rules.length > 0
-        ? [{ that: `${count(direction)} > 0`, expect: `at least one ${direction} rule` }]
-        : [
-            { that: `${ruleCount} == 0`, expect: 'no rules' },
-            {
-              that: `size(${selector}) == 0`,
-              expect: 'a selector for all Pods',
-              found: '"a podSelector that is not empty"',
-            },
-          ]),
+      rules.length > 0
+        ? { that: `${count(direction)} > 0`, expect: `at least one ${direction} rule` }
+        : { that: `${ruleCount} == 0`, expect: 'no rules' },
+      expectSelection(policy),
     ],
   };
 }

@@ -1,4 +1,5 @@
 // The goal that chooses the correct policy among drafts with typical mistakes.
+
 import { expectValue, type TaskCheck } from '../checks.ts';
 import { defineGoal } from '../family.ts';
 import { toYaml } from '../manifests.ts';
@@ -11,6 +12,7 @@ import {
   deletePolicy,
   describeEnvironment,
   explainRules,
+  labelMistakes,
   listBluntMistakes,
   outlinePolicy,
 } from './content.ts';
@@ -89,7 +91,7 @@ export const chooseGoal = defineGoal<ChoiceSpec>({
           `All ${direction} traffic is denied by default in namespace ${code(namespace)}.`,
           `${codeList(given.map((file) => `~/${file}`))} are drafts of a NetworkPolicy for its Pods labeled ${code(`app=${correct.app}`)}.`,
         ],
-        steps: [`Apply exactly one of the drafts. It must allow ${describeRules(correct)}.`],
+        steps: [`Apply exactly one of the drafts. It must allow only ${describeRules(correct)}.`],
         constraints: [
           'Do not allow or block any other traffic.',
           'Do not modify the files, the Pods or the existing NetworkPolicy.',
@@ -121,6 +123,7 @@ export const chooseGoal = defineGoal<ChoiceSpec>({
         ),
         ...listBluntMistakes(correct).slice(-1),
       ],
+      breaks: { '*': ['one-draft', 'constraints'], ...labelMistakes(rejected, [correct], 'one-draft') },
       explanation: [
         'Policies are additive, so the draft makes an exception to the default deny policy. A draft that allows too much stays in effect even if you apply a stricter one afterward.',
       ],

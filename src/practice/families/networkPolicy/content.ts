@@ -1,8 +1,9 @@
 // What the goals of the family have in common: the outline, scripts, hints and explanations that follow from the rules.
+
 import type { DocsLink } from '../../labs/lab.ts';
 import type { TaskCheck } from '../checks.ts';
 import { kubernetesDocs } from '../docs.ts';
-import type { TaskContent, TaskOutline, TaskScript } from '../family.ts';
+import type { ScriptLabels, TaskContent, TaskOutline, TaskScript } from '../family.ts';
 import { applyCommand, taskScript } from '../scripts.ts';
 import { code, gradedBy, type OptionalItems, paragraph, presentItems } from '../text.ts';
 import { policyResource } from './checks.ts';
@@ -136,4 +137,19 @@ export function createProtectionCheck(
       ...kept.map(({ name, namespace }) => ({ resource: policyResource, namespace, name })),
     ],
   };
+}
+
+/** `intended` are the policies of `createTrafficChecks`. Every mistake also fails the checks in `always`. */
+export function labelMistakes(
+  mistakes: readonly PolicyMistake[],
+  intended: readonly Policy[],
+  ...always: string[]
+): ScriptLabels {
+  const rules = intended.flatMap((policy) => policy.rules);
+  return Object.fromEntries(
+    mistakes.map(({ name, change, rule }) => [
+      name,
+      [...always, change && rule && `rule-${rules.indexOf(rule) + 1}`, change !== 'narrower' && 'denied'],
+    ]),
+  );
 }

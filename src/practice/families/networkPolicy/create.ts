@@ -1,9 +1,10 @@
 // The goals that create policies: restrict one application, isolate a namespace, and connect two isolated namespaces.
+import type { TaskCheck } from '../checks.ts';
 import { defineGoal, type TaskContent, type TaskGoal } from '../family.ts';
 import { clientNames, namespaceNames } from '../names.ts';
 import { script, taskScript } from '../scripts.ts';
 import { code, codeList, gradedBy, paragraph } from '../text.ts';
-import { createPolicyCheck, createTrafficChecks } from './checks.ts';
+import { createPolicyCheck, createTrafficChecks, expectSelection } from './checks.ts';
 import {
   allowSteps,
   applyPolicies,
@@ -13,6 +14,7 @@ import {
   explainIsolation,
   explainRules,
   expressionsScript,
+  labelMistakes,
   listBluntMistakes,
   mistakeScript,
   outlinePolicy,
@@ -32,6 +34,14 @@ import {
 import { addRule, defaultDenyOf, drawDnsRule, drawEmptyPolicy, drawPolicy } from './rules.ts';
 import { findTargetPorts, verifyDefaultDeny, verifyTraffic, writePolicy } from './steps.ts';
 
+/** Nothing is denied until the first policy exists. Next to other policies, denying the rest is a constraint. */
+const createIsolationChecks = (policies: readonly [Policy, ...Policy[]]): TaskCheck[] =>
+  createTrafficChecks(policies, []).map((check) =>
+    check.id === 'denied'
+      ? { ...check, needs: [`policy-${policies[0].name}`], ...(policies.length > 1 && { items: [], weight: 25 }) }
+      : check,
+  );
+
 export const restrictGoal = (direction: Direction): TaskGoal =>
   defineGoal<Policy>({
     id: `restrict-${direction}`,
@@ -49,10 +59,10 @@ export const restrictGoal = (direction: Direction): TaskGoal =>
       return {
         ...describeEnvironment([], [policy]),
         task: {
-          lead: `Create a NetworkPolicy named ${code(name)} for ${describeSelection(policy)}:`,
           steps: [
+            gradedBy(`Create a NetworkPolicy named ${code(name)} for ${describeSelection(policy)}.`, 'policy-*'),
             ...allowSteps(policy),
-            gradedBy(`Deny all other ${direction} traffic${blocksDns ? ', including DNS' : ''}.`, 'denied', 'policy-*'),
+            gradedBy(`Deny all other ${direction} traffic${blocksDns ? ', including DNS' : ''}.`, 'denied'),
           ],
           constraints: [
             `Do not restrict ${oppositeOf(direction)} traffic or the traffic of other Pods.`,
@@ -64,7 +74,11 @@ export const restrictGoal = (direction: Direction): TaskGoal =>
           `Create the policy in ${code(namespace)}, select ${code(`app=${app}`)}, and list only ${code(policyTypesOf(policy).join())} in \`policyTypes\`.`,
           paragraph(...explainRules(policy)),
         ],
-        checks: [...createTrafficChecks([policy], []), createPolicyCheck(policy), createProtectionCheck([policy], [])],
+        checks: [
+          { ...createPolicyCheck(policy), conditions: [expectSelection(policy)] },
+          ...createIsolationChecks([policy]),
+          createProtectionCheck([policy], []),
+        ],
         solution: script(
           findTargetPorts(policy),
           writePolicy('Write the NetworkPolicy', policy),
@@ -83,6 +97,13 @@ export const restrictGoal = (direction: Direction): TaskGoal =>
           ...[...listMistakes(policy), bothTypesMistake(policy)].map((mistake) => mistakeScript(mistake)),
           ...listBluntMistakes(policy),
         ],
+        breaks: {
+          ...labelMistakes(listMistakes(policy), [policy]),
+          'all-pods': ['policy-*', 'constraints'],
+          'both-types': ['constraints'],
+          'no-rules': ['rule-*'],
+          'default-namespace': ['policy-*', 'constraints'],
+        },
         explanation: [explainIsolation(policy)],
       };
     },
@@ -176,7 +197,7 @@ export const isolateGoal = defineGoal<IsolationSpec>({
         ],
         constraints: [
           last && 'Do not allow any other traffic.',
-          !deny.hasBothTypes && `Do not restrict ${oppositeOf(deny.direction)} traffic.`,
+          `Do not restrict ${deny.hasBothTypes ? '' : `${oppositeOf(deny.direction)} traffic or `}the Pods of other namespaces.`,
           'Do not modify the Pods.',
         ],
       },
@@ -185,7 +206,11 @@ export const isolateGoal = defineGoal<IsolationSpec>({
         `A policy that lists ${codeList(policyTypesOf(deny))} in \`policyTypes\` and has no rules allows nothing.`,
         last && paragraph(...new Set(exceptions.flatMap(explainRules))),
       ],
-      checks: [...createTrafficChecks(all, []), ...all.map(createPolicyCheck), createProtectionCheck(all, [])],
+      checks: [
+        ...createIsolationChecks(all).map((check) => ({ ...check, weight: check.weight / 2 })),
+        ...all.map((policy) => ({ ...createPolicyCheck(policy), weight: 25 })),
+        createProtectionCheck(all, []),
+      ],
       solution: script(
         writePolicy(
           'Write the default deny policy',
@@ -201,6 +226,14 @@ export const isolateGoal = defineGoal<IsolationSpec>({
       ),
       also: [last && expressionsScript(...all)],
       wrong: listWrongIsolations(deny, exceptions),
+      breaks: {
+        '*': [`policy-${deny.name}`],
+        ...labelMistakes(last ? listMistakes(last) : [], all),
+        'all-pods': [`policy-${last?.name}`, 'constraints'],
+        'both-types': ['constraints'],
+        'no-exceptions': ['rule-*'],
+        'default-namespace': ['policy-*', 'constraints'],
+      },
       explanation: [
         'An empty `podSelector` also selects the Pods that are created later. Take care not to write an empty rule (`{}`), which allows all traffic. Policies are additive, so each further policy makes an exception.',
       ],
@@ -262,7 +295,10 @@ export const connectGoal = defineGoal<ConnectionSpec>({
           `All ingress and egress traffic is denied by default in ${namespaces.length > 1 ? 'the namespaces' : 'namespace'} ${codeList(namespaces)}.`,
         ],
         steps: listConnectionSteps({ ingress, egress, dns }),
-        constraints: ['Do not allow any other traffic.', 'Do not modify the Pods or the existing NetworkPolicies.'],
+        constraints: [
+          'Do not allow or block any other traffic.',
+          'Do not modify the Pods or the existing NetworkPolicies.',
+        ],
       },
       hints: [
         'A connection must be allowed at both ends. Replies need no rule.',
@@ -299,6 +335,11 @@ export const connectGoal = defineGoal<ConnectionSpec>({
         ),
         ...listBluntMistakes(egress).slice(-1),
       ],
+      breaks: {
+        'ingress-only': ['rule-*'],
+        'no-default-deny': ['constraints'],
+        'default-namespace': ['rule-*', 'constraints'],
+      },
       explanation: [
         `Both ends are isolated, so the connection needs an egress rule for ${code(egress.app ?? '')} and an ingress rule for ${code(ingress.app ?? '')}. Replies are allowed automatically.`,
       ],

@@ -7,9 +7,14 @@ interface Mistake<Result> {
   /** Completes a sentence whose subject is the policy or the script. */
   effect: string;
   result: Result;
+  /** What the mistake does to the traffic of its rule. By default, it allows more. */
+  change?: 'narrower' | 'different';
 }
 
-export type PolicyMistake = Mistake<Policy>;
+export type PolicyMistake = Mistake<Policy> & {
+  /** The rule whose traffic is no longer allowed, if `change` is set. */
+  rule?: Rule | undefined;
+};
 
 function listPeerMistakes(peer: Peer, ownNamespace: string): OptionalItems<Mistake<Peer[]>> {
   if (peer.scope === 'cidr')
@@ -39,6 +44,7 @@ function listPeerMistakes(peer: Peer, ownNamespace: string): OptionalItems<Mista
       name: 'no-namespace-selector',
       effect: "has a peer without a `namespaceSelector`, which matches only Pods in the policy's own namespace",
       result: [local],
+      change: peer.scope === 'all' ? 'narrower' : 'different',
     },
     peer.labels && {
       name: 'any-pod',
@@ -51,13 +57,17 @@ function listPeerMistakes(peer: Peer, ownNamespace: string): OptionalItems<Mista
 function listRuleMistakes(rule: Rule, namespace: string): Mistake<Rule>[] {
   const { ports, service, isDns } = rule;
   const [peer, ...otherPeers] = rule.peers;
-  const changePorts = (name: string, effect: string, changed: Rule['ports']): Mistake<Rule> => ({
-    name,
-    effect,
-    result: { ...rule, ports: changed },
-  });
+  const changePorts = (
+    name: string,
+    effect: string,
+    changed: Rule['ports'],
+    change?: Mistake<Rule>['change'],
+  ): Mistake<Rule> => ({ name, effect, ...(change && { change }), result: { ...rule, ports: changed } });
   const tcpPorts = ports.filter(({ protocol }) => protocol === 'TCP');
-  if (isDns) return [changePorts('dns-over-tcp', 'allows DNS only over TCP, although lookups use UDP first', tcpPorts)];
+  if (isDns)
+    return [
+      changePorts('dns-over-tcp', 'allows DNS only over TCP, although lookups use UDP first', tcpPorts, 'narrower'),
+    ];
   return presentItems([
     ...presentItems(peer && listPeerMistakes(peer, namespace)).map((mistake) => ({
       ...mistake,
@@ -65,20 +75,25 @@ function listRuleMistakes(rule: Rule, namespace: string): Mistake<Rule>[] {
     })),
     ports.length > 0 && changePorts('no-ports', 'has a rule without `ports`, which allows every port', []),
     service !== undefined &&
-      changePorts('service-port', "allows the Service's port, although policies match the port of the Pod", [
-        { protocol: 'TCP', port: servicePort },
-      ]),
+      changePorts(
+        'service-port',
+        "allows the Service's port, although policies match the port of the Pod",
+        [{ protocol: 'TCP', port: servicePort }],
+        'different',
+      ),
     tcpPorts.length < ports.length &&
       changePorts(
         'default-protocol',
         'uses the default protocol, TCP, for the UDP port',
         ports.map((port) => ({ ...port, protocol: 'TCP' })),
+        'different',
       ),
     ports.some(({ endPort }) => endPort) &&
       changePorts(
         'no-end-port',
         'omits `endPort`, which allows only the first port of the range',
         ports.map(({ protocol, port }) => ({ protocol, port })),
+        'narrower',
       ),
   ]);
 }
@@ -87,15 +102,18 @@ function listRuleMistakes(rule: Rule, namespace: string): Mistake<Rule>[] {
 export function listMistakes(policy: Policy, firstRule = 0): PolicyMistake[] {
   const { rules, namespace, direction, app } = policy;
   const [first, second, ...rest] = rules.filter(({ isDns }) => !isDns);
+  const onAllPorts = rules.find(({ ports }) => ports.length === 0);
   const mistakes = presentItems<PolicyMistake>([
     ...rules.flatMap((rule, i) =>
       listRuleMistakes(rule, namespace).map(
-        (mistake) => i >= firstRule && { ...mistake, result: { ...policy, rules: rules.with(i, mistake.result) } },
+        (mistake) =>
+          i >= firstRule && { ...mistake, rule, result: { ...policy, rules: rules.with(i, mistake.result) } },
       ),
     ),
     first &&
       second && {
         name: 'one-rule',
+        ...(onAllPorts && { change: 'narrower', rule: onAllPorts }),
         effect: 'has both peers in one rule, so both get the same ports',
         result: {
           ...policy,
@@ -118,6 +136,8 @@ export function listMistakes(policy: Policy, firstRule = 0): PolicyMistake[] {
         ...unique,
         {
           name: 'no-dns',
+          change: 'narrower',
+          rule: rules.at(-1),
           effect: 'has no rule for DNS, so the Pods cannot resolve names',
           result: { ...policy, rules: rules.slice(0, -1) },
         },

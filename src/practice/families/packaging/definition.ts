@@ -1,14 +1,14 @@
 // The goal `definition`: write a CustomResourceDefinition.
+
 import { joinWithAnd } from '#lib/formats/stringFormat.ts';
 import type { CheckCondition } from '../../labs/checks/condition.ts';
 import type { CheckTarget } from '../../labs/checks/target.ts';
-import type { ProofExemption } from '../../labs/exemptions.ts';
-import { expectNone, expectThat, expectValue, objectCheck, type TaskCheck } from '../checks.ts';
+import { constraintCheck, expectNone, expectValue, objectCheck, type TaskCheck } from '../checks.ts';
 import { kubernetesDocs } from '../docs.ts';
 import { defineGoal, type TaskContent } from '../family.ts';
-import { adminKubectl, applyCommand, script, stepComment, taskScript, withOutput } from '../scripts.ts';
+import { applyCommand, script, stepComment, taskScript, withOutput } from '../scripts.ts';
 import { composeTask } from '../subtasks.ts';
-import { code, codeList, gradedBy, type OptionalItems, presentItems } from '../text.ts';
+import { code, codeList, gradedBy, type OptionalItems, paragraph, presentItems } from '../text.ts';
 import { apiGroupNames, type CustomKind, customKinds, definitionManifest } from './customKinds.ts';
 
 const features = ['short-name', 'enum', 'range', 'required', 'default', 'column'] as const;
@@ -67,9 +67,9 @@ function applyDefinition(
 function describeFeatures({
   custom: { choice, amount, shortName },
   maximum,
-}: DefinitionSpec): Record<Feature, { step: string; field: string; check?: string }> {
+}: DefinitionSpec): Record<Feature, { step: string; field: string }> {
   return {
-    'short-name': { step: `Add the short name ${code(shortName)}.`, field: '`names.shortNames`', check: 'names' },
+    'short-name': { step: `Add the short name ${code(shortName)}.`, field: '`names.shortNames`' },
     enum: {
       step: `Make ${code(choice.field)} an enumeration of ${codeList(Object.keys(choice.values))}.`,
       field: '`enum`',
@@ -82,63 +82,65 @@ function describeFeatures({
     default: { step: `Set ${code(amount.field)} to ${defaultAmount} if a \`spec\` omits it.`, field: '`default`' },
     column: {
       step: `Show ${code(choice.field)} in a column ${code(choice.field.toUpperCase())} of \`kubectl get\`.`,
-      check: 'column',
+
       field: '`additionalPrinterColumns`',
     },
   };
 }
 
-/** Sends objects to the API server as a dry run, and compares what it would store. */
-function createSchemaCheck({ custom, group, version, features: own, maximum }: DefinitionSpec): TaskCheck {
-  const { choice, amount, kind } = custom;
-  const [valid = ''] = Object.keys(choice.values);
-  const withAmount = (value: number | string): string => `${choice.field}: ${valid}, ${amount.field}: ${value}`;
-  const has = (feature: Feature): boolean => own.includes(feature);
-  const samples: [fields: string, stored: string][] = [
-    ...Object.keys(choice.values).map((value): [string, string] => [
-      `${choice.field}: ${value}, ${amount.field}: 1`,
-      `${value}/1`,
-    ]),
-    [withAmount(maximum), `${valid}/${maximum}`],
-    [withAmount(2.5), ''],
-    [`${choice.field}: 7, ${amount.field}: 1`, ''],
-    [`${choice.field}: ${valid}`, `${valid}/${has('default') ? defaultAmount : ''}`],
-    [`${amount.field}: 1`, has('required') ? '' : '/1'],
-    [`${choice.field}: ${valid}x, ${amount.field}: 1`, has('enum') ? '' : `${valid}x/1`],
-    ...[0, maximum + 1].map((value): [string, string] => [withAmount(value), has('range') ? '' : `${valid}/${value}`]),
-  ];
-  const create = (fields: string): string =>
-    `echo '{apiVersion: ${group}/${version}, kind: ${kind}, metadata: {name: schema-sample}, ` +
-    `spec: {${fields}}}' | sed '1i ---' | ${adminKubectl} create --dry-run=server -f - -o ` +
-    `jsonpath='{.spec.${choice.field}}/{.spec.${amount.field}}'`;
+// CEL for the parts of the schema. A missing part is empty.
+const servedVersions = 'object.spec.versions.filter(v, v.served)';
+const root = `(${servedVersions} + object.spec.versions)[0].schema.openAPIV3Schema`;
+const specSchema = `${root}.?properties.?spec.orValue({})`;
+const requiredFields = `${specSchema}.?required.orValue([])`;
+const schemaOf = (field: string): string => `${specSchema}.?properties[?"${field}"].orValue({})`;
+
+function expectFeature({ custom, maximum }: DefinitionSpec, feature: Feature): CheckCondition {
+  const { choice, amount, shortName } = custom;
+  const values = Object.keys(choice.values).sort();
+  const shortNames = 'object.spec.names.?shortNames.orValue([])';
+  const columns = `${servedVersions}[0].?additionalPrinterColumns.orValue([])`;
+  const isAccepted =
+    '(!has(s.enum) || n in s.enum) && (!has(s.minimum) || n > s.minimum || n == s.minimum && !s.?exclusiveMinimum.orValue(false)) && ' +
+    '(!has(s.maximum) || n < s.maximum || n == s.maximum && !s.?exclusiveMaximum.orValue(false))';
+
   return {
-    id: 'schema',
-    kind: 'host',
-    title: 'The schema accepts exactly the valid objects',
-    why: 'The API server validates custom resources with the schema, and drops the fields that it does not declare.',
-    weight: 50,
-    host: 'controlplane',
-    within: 5,
-    run: Object.fromEntries(samples.map(([fields], i) => [`sample${i}`, create(fields)])),
-    conditions: samples.map(([fields, stored], i) => ({
-      that: `sample${i}.stdout == "${stored}"${i > 0 ? ' || sample0.status != 0' : ''}`,
-      expect: `the spec {${fields}} ${stored === '' ? 'rejected' : `accepted${has('default') && !fields.includes(amount.field) ? ', with the default' : ''}`}`,
-      found: `sample${i}.status != 0 ? "it is rejected" : ${JSON.stringify(stored === '' ? 'it is accepted' : 'it is stored with other values')}`,
-    })),
-  };
+    'short-name': { that: `"${shortName}" in ${shortNames}`, expect: `the short name ${shortName}`, found: shortNames },
+    enum: expectValue(
+      `${schemaOf(choice.field)}.?enum.orValue([]).sort()`,
+      values,
+      `an enumeration of ${values.join(', ')}`,
+    ),
+    range: {
+      that: `[${schemaOf(amount.field)}].all(s, lists.range(${maximum + 2}).all(n, (${isAccepted}) == (n >= 1 && n <= ${maximum})))`,
+      expect: `a minimum of 1 and a maximum of ${maximum} for ${amount.field}`,
+      found: schemaOf(amount.field),
+    },
+    required: {
+      that: `"${choice.field}" in ${requiredFields}`,
+      expect: `${choice.field} as a required field`,
+      found: requiredFields,
+    },
+    default: expectValue(
+      `${schemaOf(amount.field)}.default`,
+      defaultAmount,
+      `the default ${defaultAmount} for ${amount.field}`,
+    ),
+    column: {
+      that: `${columns}.exists(c, c.name.lowerAscii() == "${choice.field}" && c.jsonPath == ".spec.${choice.field}" && c.type == "string" && c.?priority.orValue(0) == 0)`,
+      expect: `a string column that shows .spec.${choice.field} by default`,
+      found: columns,
+    },
+  }[feature];
 }
 
-/** Samples cannot find every additional rule, so these conditions read the keywords of the schema. */
+/** Lists the keywords that no item asks for. */
 function listKeywordConditions({
   custom: { choice, amount },
   features: own,
   maximum,
 }: DefinitionSpec): CheckCondition[] {
   const has = (feature: Feature): boolean => own.includes(feature);
-  const root = 'object.spec.versions.filter(v, v.served)[0].schema.openAPIV3Schema';
-  const spec = `${root}.properties.spec`;
-  const schemaOf = (field: string): string => `${spec}.properties["${field}"]`;
-  // `exception` is CEL for a further keyword, `key`, that is allowed with certain values.
   const listOthers = (schema: string, allowed: OptionalItems<string>, exception = 'false'): string => {
     const known = ['type', 'description', 'title', 'example', 'externalDocs', 'x-kubernetes-preserve-unknown-fields'];
     return `${schema}.filter(key, !(key in ${JSON.stringify([...known, ...presentItems(allowed)])} || ${schema}[key] == false || ${exception}))`;
@@ -146,19 +148,13 @@ function listKeywordConditions({
   const expectKeywords = (subject: string, ...others: Parameters<typeof listOthers>): CheckCondition =>
     expectNone(listOthers(...others), `no other restriction or default for ${subject}`);
   const bounds = has('range') ? ['minimum', 'maximum', 'exclusiveMinimum', 'exclusiveMaximum'] : [];
-  const values = Object.keys(choice.values).sort();
+  const mayBeRequired = presentItems([has('required') && choice.field, has('default') && amount.field]);
+
   return presentItems([
-    expectValue(
-      `${spec}.properties.map(name, name).sort()`,
-      [choice.field, amount.field].sort(),
-      'only the two fields',
+    expectNone(
+      `${requiredFields}.filter(name, !(name in dyn(${JSON.stringify(mayBeRequired)})))`,
+      'no other required field',
     ),
-    has('enum') &&
-      expectValue(
-        `${schemaOf(choice.field)}.?enum.orValue([]).sort()`,
-        values,
-        `an enumeration of ${values.join(', ')}`,
-      ),
     expectKeywords(choice.field, schemaOf(choice.field), [has('enum') && 'enum']),
     expectKeywords(
       amount.field,
@@ -168,9 +164,9 @@ function listKeywordConditions({
     ),
     expectKeywords(
       'spec',
-      spec,
+      specSchema,
       ['properties', 'required'],
-      `${has('default')} && key == "default" && size(${spec}[key]) == 0`,
+      `${has('default')} && key == "default" && size(${specSchema}[key]) == 0`,
     ),
     expectKeywords(
       'the whole object',
@@ -179,14 +175,14 @@ function listKeywordConditions({
       `${has('required')} && key == "required" && ${root}.required == ["spec"]`,
     ),
     expectNone(
-      `${root}.properties.filter(name, !(name in ["spec", "status"]) && size(${listOthers(`${root}.properties[name]`, [])}) > 0)`,
+      `${root}.?properties.orValue({}).filter(name, !(name in ["spec", "status"]) && size(${listOthers(`${root}.properties[name]`, [])}) > 0)`,
       'no restriction for fields outside spec',
     ),
   ]);
 }
 
 const createRulesCheck = (spec: DefinitionSpec, target: CheckTarget): TaskCheck =>
-  objectCheck(
+  constraintCheck(
     target,
     'rules',
     'The schema has only the required rules',
@@ -197,16 +193,18 @@ const createRulesCheck = (spec: DefinitionSpec, target: CheckTarget): TaskCheck 
 function listDefinitionChecks(spec: DefinitionSpec): TaskCheck[] {
   const { custom, group, version, isNamespaced } = spec;
   const target = {
-    kind: 'object',
     resource: 'customresourcedefinitions.apiextensions.k8s.io',
     name: `${custom.plural}.${group}`,
   } as const;
   const scope = isNamespaced ? 'Namespaced' : 'Cluster';
-  const column = `c.name.lowerAscii() == "${custom.choice.field}" && c.jsonPath == ".spec.${custom.choice.field}" && c.type == "string" && c.?priority.orValue(0) == 0`;
-  const checks: TaskCheck[] = [
+  const fields = [`${custom.choice.field}: string`, `${custom.amount.field}: integer`].sort();
+  const declared = `[${specSchema}.?properties.orValue({})].map(all, all.map(name, name + ": " + all[name].?type.orValue("no type")).sort())[0]`;
+
+  return [
     {
       ...target,
       id: 'names',
+      kind: 'object',
       title: 'The CRD has the required names, scope and version',
       why: 'The names, the scope and the version determine the URL of the new API.',
       weight: 35,
@@ -218,46 +216,31 @@ function listDefinitionChecks(spec: DefinitionSpec): TaskCheck[] {
           [version],
           `${version} as the only served version`,
         ),
-        ...(spec.features.includes('short-name')
-          ? [
-              expectThat(
-                `"${custom.shortName}" in object.spec.names.?shortNames.orValue([])`,
-                `the short name ${custom.shortName}`,
-                'it is missing',
-              ),
-            ]
-          : []),
       ],
     },
-    createSchemaCheck(spec),
+    objectCheck(
+      target,
+      'schema',
+      'The schema declares the two fields',
+      'The API server rejects a value of another type, and drops a field that is not declared.',
+      expectValue(declared, fields, `only ${fields.join(' and ')}`),
+    ),
+    ...spec.features.map((feature) => {
+      const condition = expectFeature(spec, feature);
+      return {
+        ...objectCheck(
+          target,
+          feature,
+          `The CRD has ${condition.expect}`,
+          'The API server applies the CRD to every object of the kind.',
+          condition,
+        ),
+        needs: ['names'],
+      };
+    }),
     createRulesCheck(spec, target),
   ];
-  const conditions = [
-    expectThat(
-      `object.spec.versions.exists(v, v.served && v.?additionalPrinterColumns.orValue([]).exists(c, ${column}))`,
-      `a string column that shows .spec.${custom.choice.field} by default`,
-      'no such column',
-    ),
-  ];
-  if (spec.features.includes('column'))
-    checks.push({
-      ...target,
-      id: 'column',
-      title: 'kubectl get shows the column',
-      why: 'Without printer columns, kubectl shows only the name and the age of a custom resource.',
-      weight: 15,
-      conditions,
-    });
-  return checks;
 }
-
-const exemptions: ProofExemption[] = [
-  {
-    proof: 'findings',
-    scripts: ['definition-no-required.sh'],
-    reason: 'Several schemas are correct, so the check shows an object that is accepted.',
-  },
-];
 
 const definitionDocs = kubernetesDocs(
   'Extend the Kubernetes API with CustomResourceDefinitions',
@@ -281,22 +264,28 @@ const verifyDefinition = ({ custom, group }: DefinitionSpec): string =>
     ),
   );
 
-const listDefinitionSteps = ({ custom }: DefinitionSpec, described: readonly { step: string; check?: string }[]) => [
-  gradedBy(
-    `Declare only the string ${code(custom.choice.field)} and the integer ${code(custom.amount.field)} under \`spec\`.`,
-    'names',
-    'schema',
-    'rules',
-  ),
-  ...described.map(({ step, check = 'schema' }) => gradedBy(step, check)),
-];
+function listDefinitionSteps(spec: DefinitionSpec) {
+  const { custom, group, version, isNamespaced } = spec;
+  return [
+    paragraph(
+      `Create a CustomResourceDefinition (CRD) for the ${isNamespaced ? 'namespaced' : 'cluster-scoped'} kind ${code(custom.kind)},`,
+      `with the plural name ${code(custom.plural)} and the API version ${code(`${group}/${version}`)}.`,
+      `Declare only the string ${code(custom.choice.field)} and the integer ${code(custom.amount.field)} under \`spec\`.`,
+    ),
+    ...spec.features.map((feature) => gradedBy(describeFeatures(spec)[feature].step, feature)),
+  ];
+}
 
 function buildDefinitionTask(spec: DefinitionSpec): TaskContent {
   const { custom, group, version, isNamespaced } = spec;
   const described = spec.features.map((feature) => describeFeatures(spec)[feature]);
   const subtask = {
     id: 'definition',
-    steps: listDefinitionSteps(spec, described),
+    steps: listDefinitionSteps(spec),
+    breaks: {
+      'extra-rule': ['constraints'],
+      ...Object.fromEntries(spec.features.map((each) => [`no-${each}`, [each]])),
+    },
     checks: listDefinitionChecks(spec),
     run: script(
       stepComment(
@@ -332,11 +321,6 @@ function buildDefinitionTask(spec: DefinitionSpec): TaskContent {
   };
   return composeTask([subtask], {
     profile: 'solo',
-    exemptions,
-    lead:
-      `Create a CustomResourceDefinition (CRD) for the ${isNamespaced ? 'namespaced' : 'cluster-scoped'} kind ` +
-      `${code(custom.kind)}, with the plural name ${code(custom.plural)} and the API version ` +
-      `${code(`${group}/${version}`)}:`,
     constraints: ['Do not use CEL validation rules, and do not add other restrictions or defaults.'],
     docs: [definitionDocs],
     verify: verifyDefinition(spec),

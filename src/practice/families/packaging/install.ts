@@ -14,6 +14,7 @@ import {
   appVersions,
   type ChartValue,
   chartVersions,
+  createOtherValuesCheck,
   createReleaseRolloutCheck,
   createValuesCheck,
   createVersionCheck,
@@ -24,10 +25,12 @@ import {
   helmCommand,
   helmLink,
   normalizeMemoryLimit,
+  otherValuesConstraint,
   repository,
   showRelease,
   showValueKeys,
   showVersions,
+  unavailableScript,
   verifyReleaseStep,
 } from './release.ts';
 
@@ -142,7 +145,7 @@ function describeInstall({ release, appVersion, fileValues, flagValues }: Instal
         },
       ],
     },
-    constraints: ['Do not change any other values.', hasFile && `Do not modify ${code(`~/${valuesFile}`)}.`],
+    constraints: [hasFile && `Do not modify ${code(`~/${valuesFile}`)}.`],
   };
 }
 
@@ -172,7 +175,13 @@ function buildInstallTask(spec: InstallSpec): TaskContent {
       gradedBy(values, 'values'),
       gradedBy('Ensure that the Pods of the release are available.', 'available'),
     ],
-    checks: [createVersionCheck(release), createValuesCheck(release), createReleaseRolloutCheck(release)],
+    checks: [
+      createVersionCheck(release),
+      { ...createValuesCheck(release), needs: ['version'] },
+      createReleaseRolloutCheck(release),
+      createOtherValuesCheck(release),
+    ],
+    breaks: { '*': ['values'], latest: ['version'], 'extra-value': ['constraints'] },
     run: script(
       inspectChart(spec),
       stepComment('Install the chart'),
@@ -202,6 +211,7 @@ function buildInstallTask(spec: InstallSpec): TaskContent {
             "You kept the chart's default values instead of setting the required ones.",
             command('install', flags, { values: [] }),
           ),
+      unavailableScript(release, command('install', flags)),
     ],
     hint: `\`helm install RELEASE REPOSITORY/CHART\` takes \`--version\`, \`-n\`${hasNamespace ? '' : ', `--create-namespace`'} and \`--set KEY=VALUE\`.`,
     explanation,
@@ -209,7 +219,7 @@ function buildInstallTask(spec: InstallSpec): TaskContent {
   return composeTask([subtask], {
     ...shared,
     verify: verifyReleaseStep,
-    constraints,
+    constraints: [otherValuesConstraint, ...constraints],
     docs: [helmLink('install')],
     setup: [hasNamespace && namespaceManifest(release.namespace)],
     prepare: ['settle'],
@@ -252,7 +262,7 @@ function listDefaultLines({ name, chart, version }: HelmRelease): string[] {
   ];
 }
 
-function listRenderConditions(release: HelmRelease): CheckCondition[] {
+function listRenderConditions(release: HelmRelease): Record<'chart' | 'values' | 'others', CheckCondition[]> {
   const { name, namespace, chart, version, values } = release;
   const unquoted = `value.map(l, (l.startsWith("- ") ? l.substring(2) : l).replace('"', ""))`;
   const lines = normalizeMemoryLimit(unquoted, 'memory: ', values);
@@ -261,30 +271,54 @@ function listRenderConditions(release: HelmRelease): CheckCondition[] {
     expect,
     found: `(${lines}.filter(l, l.startsWith("${line.replace(/ .*/, '')}")) + ["it is not set"])[0]`,
   });
-  const allowed = JSON.stringify([...listDefaultLines(release), ...values.map(({ line }) => line)]);
-  const others = `${lines}.filter(l, !l.matches("${fixedLine}") && !(l in ${allowed}))`;
+  const allowed = JSON.stringify(listDefaultLines(release));
+  const ownKeys = JSON.stringify(values.map(({ line }) => line.replace(/ .*/, '')));
+  const isDefaultImage = `l.replace("image: docker.io/nginx:", "app.kubernetes.io/version: ") in ${unquoted}`;
+  const others = `${lines}.filter(l, !l.matches("${fixedLine}") && !(l in ${allowed}) && !(l.split(" ")[0] in ${ownKeys}) && !(l.startsWith("image: docker.io/nginx:") && ${isDefaultImage}))`;
   const hasCrd = '"kind: CustomResourceDefinition" in value';
+  return {
+    chart: [
+      expectThat(
+        `["Service", "ServiceAccount"].all(kind, "kind: " + kind in value) && size(value.filter(l, l == "kind: Deployment")) >= ${chart === 'flagship' ? 2 : 1}`,
+        'all manifests of the chart',
+        'at least one is missing',
+      ),
+      expectThat('!value.exists(l, l.startsWith("STATUS: "))', 'only manifests', 'the summary of a release'),
+      expectLine(`helm.sh/chart: ${chart}-${version}`, `manifests from the required version of ${chart}`),
+      expectNone(
+        `${lines}.filter(l, l.matches("^(helm.sh/chart|app.kubernetes.io/instance|namespace): ") && !(l.split(" ")[1] in ${JSON.stringify([`${chart}-${version}`, name, namespace])})).distinct()`,
+        'no manifests of another version, release or namespace',
+      ),
+      expectLine(`app.kubernetes.io/instance: ${name}`, `the release name ${name}`),
+      expectLine(`namespace: ${namespace}`, `the namespace ${namespace}`),
+    ],
+    values: [
+      ...values.filter(({ line }) => line).map(({ line, effect }) => expectLine(line, plainText(effect))),
+      expectThat(`!(${hasCrd})`, 'no CustomResourceDefinitions', 'the file contains one'),
+    ],
+    others: [
+      {
+        that: `${hasCrd} || size(${others}) == 0`,
+        expect: "the chart's defaults for all other values",
+        found: `${others}.distinct()`,
+      },
+    ],
+  };
+}
+
+function listRenderedValueChecks(release: HelmRelease, path: string): TaskCheck[] {
+  const { values, others } = listRenderConditions(release);
+  const common = {
+    kind: 'file',
+    path,
+    as: 'lines',
+    needs: [release.name],
+    why: 'The manifests are applied as they are, so the values must be set when they are rendered.',
+  } as const;
+
   return [
-    expectThat(
-      `["Service", "ServiceAccount"].all(kind, "kind: " + kind in value) && size(value.filter(l, l == "kind: Deployment")) >= ${chart === 'flagship' ? 2 : 1}`,
-      'all manifests of the chart',
-      'at least one is missing',
-    ),
-    expectThat('!value.exists(l, l.startsWith("STATUS: "))', 'only manifests', 'the summary of a release'),
-    expectLine(`helm.sh/chart: ${chart}-${version}`, `manifests from the required version of ${chart}`),
-    expectNone(
-      `${lines}.filter(l, l.matches("^(helm.sh/chart|app.kubernetes.io/instance|namespace): ") && !(l.split(" ")[1] in ${JSON.stringify([`${chart}-${version}`, name, namespace])})).distinct()`,
-      'no manifests of another version, release or namespace',
-    ),
-    expectLine(`app.kubernetes.io/instance: ${name}`, `the release name ${name}`),
-    expectLine(`namespace: ${namespace}`, `the namespace ${namespace}`),
-    ...values.filter(({ line }) => line).map(({ line, effect }) => expectLine(line, plainText(effect))),
-    expectThat(`!(${hasCrd})`, 'no CustomResourceDefinitions', 'the file contains one'),
-    {
-      that: `${hasCrd} || size(${others}) == 0`,
-      expect: "the chart's defaults for all other values",
-      found: `${others}.distinct()`,
-    },
+    { ...common, id: 'values', title: 'The manifests have the required values', weight: 25, conditions: values },
+    { ...common, id: 'other-values', title: 'No other values are changed', weight: 5, kept: true, conditions: others },
   ];
 }
 
@@ -342,7 +376,7 @@ function buildTemplateTask(spec: InstallSpec): TaskContent {
     subject: 'the rendered manifests',
     why: 'The release name, the namespace, the version and the values all end up in the manifests that are applied later.',
     as: 'lines',
-    answer: listRenderConditions(release),
+    answer: listRenderConditions(release).chart,
     run: command('template', '').replace(`${addRepository}\n`, ''),
     note: '`helm template` takes the same arguments as `helm install`, but only prints the manifests.',
     verify: script(
@@ -358,11 +392,19 @@ function buildTemplateTask(spec: InstallSpec): TaskContent {
     ),
   });
   return composeTask(
-    [{ ...question, run: script(inspectChart(spec), question.run), steps: [...question.steps, values] }],
+    [
+      {
+        ...question,
+        run: script(inspectChart(spec), question.run),
+        steps: [...question.steps, gradedBy(values, 'values')],
+        checks: [...question.checks, ...listRenderedValueChecks(release, file)],
+        breaks: { 'extra-value': ['constraints'], 'skip-crds': ['values'], defaults: ['values'] },
+      },
+    ],
     {
       ...shared,
       verify: stepComment('Verify the file', 'Compare the kinds, the namespace, the version and the values.'),
-      constraints: ['Do not install the chart.', ...constraints],
+      constraints: ['Do not install the chart.', 'Do not change any other values.', ...constraints],
       docs: [helmLink('template')],
       prepare: ['settle'],
       checks: [...shared.checks, createNotInstalledCheck(release)],

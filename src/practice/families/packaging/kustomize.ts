@@ -1,4 +1,5 @@
 // The goals `create-overlay` and `extend-overlay`: customize a base without modifying it, and apply the result.
+
 import type { CheckCondition } from '../../labs/checks/condition.ts';
 import { expectThat, type TaskCheck } from '../checks.ts';
 import { showRollout } from '../deployment.ts';
@@ -6,7 +7,7 @@ import { kubernetesDocs } from '../docs.ts';
 import { defineGoal, type TaskContent, type TaskGoal } from '../family.ts';
 import { deploymentManifest, namespaceManifest, serviceManifest, toYaml } from '../manifests.ts';
 import { namespaceNames, serverNames, teamNames } from '../names.ts';
-import { heredoc, onHost, script, stepComment, taskScript, withOutput } from '../scripts.ts';
+import { heredoc, onHost, script, spareScript, stepComment, taskScript, withOutput } from '../scripts.ts';
 import { composeTask, type Subtask } from '../subtasks.ts';
 import { code, gradedBy, paragraph } from '../text.ts';
 import {
@@ -70,6 +71,7 @@ const compare = (bind: typeof overLive, { actual, expected, expect }: OverlayFea
 
 const createAppliedCheck = (namespace: string, name: string, features: readonly OverlayFeature[]): TaskCheck => ({
   id: 'applied',
+  needs: ['*'],
   kind: 'converge',
   title: 'The cluster has the required settings, and the Pods are available',
   why: 'The cluster has the required settings only after a correct overlay has been applied.',
@@ -120,6 +122,7 @@ function listOverlayChecks(spec: OverlaySpec): TaskCheck[] {
     ...features.map((feature) => ({
       ...file,
       id: feature.id,
+      needs: ['overlay'],
       title: `The overlay sets ${feature.expect}`,
       weight: 20,
       conditions: [...(spec.exists ? structure : []), compare(overBuilt, feature)],
@@ -164,6 +167,7 @@ function listOverlayMistakes(
         }),
         apply,
       ),
+    spareScript('overlay', write(features, { namespace: 'default' }), apply),
   ];
 }
 
@@ -215,7 +219,15 @@ function writeOverlay(spec: OverlaySpec): Subtask {
           'overlay',
         ),
       ...features.map((feature, i) => gradedBy(described[i]?.step, feature)),
+      'Apply the overlay, and ensure that its Pods are available.',
     ],
+    breaks: {
+      'not-applied': ['applied'],
+      incomplete: features.slice(-1),
+      reverted: features,
+      selectors: ['label'],
+      replace: ['config'],
+    },
     checks: listOverlayChecks(spec),
     inspect: inspectBase,
     run: script(
@@ -273,9 +285,7 @@ function buildOverlayTask(spec: OverlaySpec): TaskContent {
       `\`~/base\` is the Kustomize base of the application ${code(app)}.`,
       exists && `Its overlay ${code(`~/${directory}`)} is deployed in namespace ${code(namespace)}.`,
     ],
-    lead: exists
-      ? 'Change the overlay as follows, and then apply it:'
-      : `Create the overlay ${code(`~/${path}`)} as follows, and then apply it:`,
+    lead: exists ? 'Change the overlay as follows:' : `Create the overlay ${code(`~/${path}`)} as follows:`,
     constraints: ['Do not modify the base.'],
     docs: kustomizeDocs(spec),
     verify: verifyOverlay(spec),

@@ -1,15 +1,18 @@
 // The goals `upgrade` and `rollback`: change Helm releases that already exist.
+
 import { joinWithAnd } from '#lib/formats/stringFormat.ts';
 import type { TaskCheck } from '../checks.ts';
 import { defineGoal, type TaskContent } from '../family.ts';
-import { script, stepComment, tableColumns, taskScript, withOutput } from '../scripts.ts';
+import { proofScript, script, spareScript, stepComment, tableColumns, taskScript, withOutput } from '../scripts.ts';
 import { composeTask, type Subtask } from '../subtasks.ts';
 import { code, gradedBy } from '../text.ts';
 import {
   addRepository,
   type ChartValue,
   chartVersions,
+  createOtherValuesCheck,
   createReleaseRolloutCheck,
+  createRemovalCheck,
   createValuesCheck,
   createVersionCheck,
   directCommand,
@@ -19,11 +22,13 @@ import {
   helmCommand,
   helmLink,
   listReleases,
+  otherValuesConstraint,
   prepareRelease,
   repository,
   showRelease,
   showValueKeys,
   showVersions,
+  unavailableScript,
   verifyReleaseStep,
 } from './release.ts';
 
@@ -64,11 +69,14 @@ function listUpgradeSteps({ version, added, removed }: UpgradeSpec, target: Helm
       ),
     added.length > 0 && gradedBy(`Using Helm, configure ${joinWithAnd(added.map(({ effect }) => effect))}.`, 'values'),
     ...removed.map(({ key }) =>
-      gradedBy(`Remove the custom value ${code(key)} from the release, so that the chart's default applies.`, 'values'),
+      gradedBy(
+        `Remove the custom value ${code(key)} from the release, so that the chart's default applies.`,
+        'removed',
+      ),
     ),
     gradedBy(
       `Keep the release's ${added.length > 0 ? 'other ' : ''}custom values${version === 'keep' ? '' : ', and ensure that its Pods are available'}.`,
-      'values',
+      added.length > 0 ? 'kept-values' : 'values',
       'available',
     ),
   ];
@@ -95,6 +103,7 @@ function upgradeRelease(spec: UpgradeSpec): Subtask {
   };
   const upgrade = (changes: Partial<HelmRelease>, flags = ''): string =>
     script(addRepository, helmCommand('upgrade', { ...target, ...changes }, flags));
+  const keptId = added.length > 0 ? 'kept-values' : 'values';
   const reuse = (changes: Partial<HelmRelease> = {}): string =>
     upgrade({ values: added, ...changes }, '--reuse-values');
 
@@ -103,9 +112,19 @@ function upgradeRelease(spec: UpgradeSpec): Subtask {
     steps: listUpgradeSteps(spec, target),
     checks: [
       { ...createVersionCheck(target), ...(version === 'keep' && { kept: true, weight: 20 }) },
-      { ...createValuesCheck(target, removed), ...(added.length + removed.length === 0 && { kept: true }) },
-      version !== 'keep' && createReleaseRolloutCheck(target),
+      added.length > 0 && createValuesCheck({ ...target, values: added }),
+      ...removed.map((value) => createRemovalCheck(target, value)),
+      {
+        ...createValuesCheck({ ...target, values: kept }),
+        id: keptId,
+        title: 'The release keeps its custom values',
+        kept: true,
+        weight: 25,
+      },
+      version !== 'keep' && { ...createReleaseRolloutCheck(target), kept: true, weight: 5 },
+      createOtherValuesCheck({ ...target, values: [...initial.values, ...added] }),
     ],
+    breaks: { 'lost-values': [keptId], latest: ['version'], reused: ['removed'], reinstall: ['constraints'] },
     run: script(
       inspectUpgrade(spec, target),
       stepComment(
@@ -135,6 +154,10 @@ function upgradeRelease(spec: UpgradeSpec): Subtask {
       removed.length > 0 &&
         taskScript('reused', 'You reused all values, including the one that must be removed.', reuse()),
       reinstall(target),
+      spareScript('version', upgrade({ version: initial.version })),
+      spareScript('values', upgrade({ values: kept })),
+      proofScript('extra-value', 'other-values', upgrade({}, '--set image.pullPolicy=Always')),
+      version !== 'keep' && unavailableScript(target, upgrade({})),
     ],
     hint:
       removed.length > 0
@@ -153,7 +176,11 @@ function buildUpgradeTask(spec: UpgradeSpec): TaskContent {
     verify: verifyReleaseStep,
     namespace: initial.namespace,
     context: [describeRelease(initial), 'It was installed with custom values.'],
-    constraints: ['Do not uninstall the release.', version === 'keep' && 'Do not change its chart version.'],
+    constraints: [
+      'Do not uninstall the release.',
+      version === 'keep' && 'Do not change its chart version.',
+      otherValuesConstraint,
+    ],
     docs: [helmLink('upgrade')],
     hints: ['`helm list` shows the chart version of a release, and `helm get values` its custom values.'],
     prepare: [prepareRelease(initial)],
@@ -209,7 +236,7 @@ const createRollbackCheck = ({ name, namespace, chart, version }: HelmRelease): 
   kind: 'host',
   title: 'The latest revision is a rollback',
   why: 'A rollback restores the chart and the values of a revision together, and is recorded in the history.',
-  weight: 20,
+  weight: 40,
   host: 'controlplane',
   run: { last: `helm history ${name} -n ${namespace} -o json | jq -j '.[-1] | .description + " with " + .chart'` },
   conditions: [
@@ -252,18 +279,24 @@ function rollBackRelease(spec: RollbackSpec): Subtask {
     version: `the most recent revision that used chart version ${code(release.version)}`,
     value: `the most recent revision that had a custom value for ${code(pool[0]?.key ?? '')}`,
   }[clue];
-  const values = createValuesCheck(target, [], ', as in the required revision');
+  const values = createValuesCheck(target, ', as in the required revision');
   return {
     id: 'rollback',
     steps: [
-      `Using Helm, roll back the release to ${wanted}.`,
+      gradedBy(`Using Helm, roll back the release to ${wanted}.`, 'rollback', 'values', 'other-values'),
       clue !== 'value' && gradedBy('Ensure that the Pods of the release are available.', 'available'),
     ],
     checks: [
       createRollbackCheck(release),
-      { ...values, title: 'The release has the values of the required revision' },
-      clue !== 'value' && createReleaseRolloutCheck(target),
+      {
+        ...values,
+        title: 'The release has the values of the required revision',
+        ...(clue === 'previous' && { kept: true, weight: 10 }),
+      },
+      createOtherValuesCheck(target),
+      clue !== 'value' && { ...createReleaseRolloutCheck(target), kept: clue === 'version' },
     ],
+    breaks: { reinstall: ['rollback', 'constraints'] },
     inspect: findRevision(spec),
     run: script(stepComment('Roll back the release'), rollback(revision)),
     verify: showRelease(target),
@@ -288,6 +321,7 @@ function rollBackRelease(spec: RollbackSpec): Subtask {
             rollback(''),
           ),
       reinstall(target),
+      clue !== 'value' && unavailableScript(target, rollback(revision)),
     ],
     hint: '`helm rollback RELEASE REVISION` restores a revision.',
     explanation:

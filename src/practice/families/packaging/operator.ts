@@ -1,10 +1,20 @@
 // The goal `operator`: create a custom resource whose fields the user must look up, and first install its operator.
+
 import { expectThat, expectValue } from '../checks.ts';
 import { kubernetesDocs } from '../docs.ts';
 import { defineGoal, type TaskContent } from '../family.ts';
 import { type Manifest, namespaceManifest } from '../manifests.ts';
 import { namespaceNames, serverNames } from '../names.ts';
-import { applyCommand, patchCommand, script, stepComment, tableColumns, taskScript, withOutput } from '../scripts.ts';
+import {
+  applyCommand,
+  patchCommand,
+  script,
+  spareScript,
+  stepComment,
+  tableColumns,
+  taskScript,
+  withOutput,
+} from '../scripts.ts';
 import { composeTask, type Subtask } from '../subtasks.ts';
 import { code } from '../text.ts';
 import {
@@ -78,6 +88,7 @@ function configureStore(spec: OperatorSpec): Subtask {
         ...target,
         id: 'store',
         kind: 'object',
+        needs: ['version'],
         title: 'The custom resource has the required settings',
         why: 'An operator derives everything that it manages from the spec of the custom resource.',
         weight: 40,
@@ -136,7 +147,7 @@ const startOperator = ({ namespace, release }: OperatorSpec): string =>
   );
 
 function ensureReady(spec: OperatorSpec): Subtask {
-  const { name, namespace, members, operator } = spec;
+  const { name, namespace, operator, exists, release } = spec;
   const isDown = operator === 'scaled-down';
   return {
     id: 'ready',
@@ -145,6 +156,7 @@ function ensureReady(spec: OperatorSpec): Subtask {
       {
         id: 'ready',
         kind: 'converge',
+        ...(exists ? { kept: !isDown } : { needs: ['*'] }),
         title: 'The operator reports the store as Ready',
         why: 'The API server only stores a custom resource. Nothing happens unless its operator is running.',
         weight: 30,
@@ -160,11 +172,10 @@ function ensureReady(spec: OperatorSpec): Subtask {
             'the operator is not running',
           ),
           expectValue('object.?status.?phase.orValue("no status")', 'Ready', 'the phase Ready'),
-          expectValue(
-            'object.?status.?ready.orValue("no status")',
-            `${members}/${members}`,
-            `${members} ready members`,
-          ),
+          {
+            that: 'object.?status.?ready.orValue("no status") == string(object.spec.members) + "/" + string(object.spec.members)',
+            expect: 'all members ready',
+          },
         ],
       },
     ],
@@ -175,6 +186,7 @@ function ensureReady(spec: OperatorSpec): Subtask {
       `kubectl get vaultlet ${name} -n ${namespace} -o jsonpath='{.spec}'`,
     ),
     wrong: [
+      spareScript('ready', `kubectl scale deployments --all -n ${release.namespace} --replicas=0`),
       isDown &&
         taskScript(
           'no-operator',

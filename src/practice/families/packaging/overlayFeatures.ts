@@ -40,7 +40,7 @@ const createPatch = (name: string, kind: string, path: string, value: unknown) =
 });
 
 const readAll = (objects: string, field: string, key: string): string =>
-  `[${objects}].map(o, o.metadata.?${field}[?"${key}"].orValue("not set"))`;
+  `[${objects}].map(o, o.?kind.orValue("Pods") + ": " + o.metadata.?${field}[?"${key}"].orValue("not set"))`;
 
 const readMemory = (kind: 'limit' | 'request', required: string): string =>
   normalizeQuantity(`${container}.?resources.?${kind}s.?memory.orValue("no ${kind}")`, required);
@@ -78,7 +78,7 @@ export function describeFeatures({ app, replicas, tag, team, limit }: OverlaySpe
       step: `Add the annotation ${code(`owner=${team}`)} to the Deployment and the Service.`,
       fields: { commonAnnotations: { owner: team } },
       actual: readAll('d, s', 'annotations', 'owner'),
-      expected: [team, team],
+      expected: ['Deployment', 'Service'].map((kind) => `${kind}: ${team}`),
       expect: `the annotation owner=${team} on the Deployment and the Service`,
       note: '`commonAnnotations` annotates all resources.',
     },
@@ -86,7 +86,7 @@ export function describeFeatures({ app, replicas, tag, team, limit }: OverlaySpe
       step: `Add the label ${code(`team=${team}`)} to the Deployment, its Pods and the Service, but not to any selector.`,
       fields: { labels: [{ pairs: { team }, includeTemplates: true }] },
       actual: `${readAll('d, d.spec.template, s', 'labels', 'team')} + ("team" in s.spec.selector || requirements(d.spec.selector).exists(e, e.key == "team") ? ["also in a selector"] : [])`,
-      expected: [team, team, team],
+      expected: ['Deployment', 'Pods', 'Service'].map((kind) => `${kind}: ${team}`),
       expect: `the label team=${team} on the Deployment, its Pods and the Service, but in no selector`,
       note: '`labels` with `includeTemplates: true` also labels the Pods. Memorize it, because kubernetes.io does not mention it. `commonLabels` would change the selectors too.',
     },

@@ -1,10 +1,12 @@
 // What the Helm goals have in common: the practice charts, their values, and the checks of a release.
+
 import type { DocsLink } from '../../labs/lab.ts';
 import { expectNone, expectThat, normalizeQuantity, type TaskCheck } from '../checks.ts';
 import { showRollout } from '../deployment.ts';
 import type { TaskDraw } from '../draw.ts';
+import type { TaskScript } from '../family.ts';
 import { namespaceNames, serverNames, teamNames } from '../names.ts';
-import { adminKubectl, script, stepComment, tableColumns, withOutput, yamlPath } from '../scripts.ts';
+import { adminKubectl, proofScript, script, stepComment, tableColumns, withOutput, yamlPath } from '../scripts.ts';
 import { code, plainText } from '../text.ts';
 
 export const repository = 'http://charts.lab:8080';
@@ -155,40 +157,68 @@ export function createVersionCheck({ name, namespace, chart, version }: HelmRele
   };
 }
 
-/** Compares the computed values, so it does not matter whether they come from flags or from a file. */
-export function createValuesCheck(
-  { name, namespace, chart, version, values }: HelmRelease,
-  removed: readonly ChartValue[] = [],
-  origin = '',
-): TaskCheck {
-  const required = JSON.stringify(values.map(formatValue));
-  const actual = normalizeMemoryLimit('values.stdout.split("\\n")', `${memoryKey}=`, values);
-  const extra = `${actual}.filter(l, !(l in ${required}) && !(l in defaults.stdout.split("\\n")))`;
-  const unset = `defaults.stdout.split("\\n").map(l, l.split("=")[0]).filter(key, values.stdout != "" && key != "" && !${actual}.exists(l, l.startsWith(key + "="))).map(key, key + "=null")`;
+const printValues = ({ name, namespace }: HelmRelease, flags: string): string =>
+  `helm get values ${name} -n ${namespace}${flags} -o json | ${flattenValues}`;
+
+const valueLines = 'values.stdout.split("\\n")';
+const valuesCheck = {
+  kind: 'host',
+  host: 'controlplane',
+  why: 'The next upgrade starts from the values of the release, and reverts changes that were made without Helm.',
+} as const;
+
+/** Compares the effective values, so it accepts `--set` and files alike. */
+export function createValuesCheck(release: HelmRelease, origin = ''): TaskCheck & { kind: 'host' } {
+  const { values } = release;
+  const actual = normalizeMemoryLimit(valueLines, `${memoryKey}=`, values);
+
   return {
+    ...valuesCheck,
     id: 'values',
-    kind: 'host',
-    title: 'The release has the required values, and no others',
-    why: 'Helm renders each revision from the values of the release, and any custom value overrides the default of the chart.',
-    weight: 45,
-    host: 'controlplane',
+    title: 'The release has the required values',
+    weight: 40,
+    run: { values: printValues(release, ' --all') },
+    conditions: values.map((value) => ({
+      that: `"${formatValue(value)}" in ${actual}`,
+      expect: `a value that sets ${plainText(value.effect)}${origin}`,
+      main: true,
+      found: `values.stdout == "" ? "the release does not exist" : (${actual}.filter(l, l.startsWith("${value.key}=")) + ["it is not set"])[0]`,
+    })),
+  };
+}
+
+export const createRemovalCheck = (release: HelmRelease, { key }: ChartValue): TaskCheck => ({
+  ...valuesCheck,
+  id: 'removed',
+  title: `The release no longer sets ${key}`,
+  weight: 25,
+  run: { values: printValues(release, '') },
+  conditions: [expectNone(`${valueLines}.filter(l, l.startsWith("${key}="))`, `no custom value for ${key}`)],
+});
+
+export const otherValuesConstraint = 'Do not change any other values, or edit the objects without Helm.';
+
+/** Compares all keys that are not in `release.values` with the defaults of the installed chart version. */
+export function createOtherValuesCheck(release: HelmRelease): TaskCheck {
+  const { name, namespace, chart, values } = release;
+  const version = `$(helm list -n ${namespace} -o json | jq -j '.[] | select(.name == "${name}") | .chart | ltrimstr("${chart}-")')`;
+  const keys = JSON.stringify(['', ...values.map(({ key }) => key)]);
+  const defaults = 'defaults.stdout.split("\\n")';
+  const extra = `${valueLines}.filter(l, !(l.split("=")[0] in ${keys}) && !(l in ${defaults}))`;
+  const unset = `${defaults}.map(l, l.split("=")[0]).filter(key, values.stdout != "" && key != "" && !${valueLines}.exists(l, l.startsWith(key + "="))).map(key, key + "=null")`;
+
+  return {
+    ...valuesCheck,
+    id: 'other-values',
+    title: 'The release has no other changes',
+    weight: 10,
+    kept: true,
     run: {
-      values: `helm get values ${name} -n ${namespace} --all -o json | ${flattenValues}`,
-      ...(removed.length > 0 && { custom: `helm get values ${name} -n ${namespace} -o json | ${flattenValues}` }),
-      defaults: `helm show values ${chart} --repo ${repository} --version ${version} | yq -o json | ${flattenValues}`,
+      values: printValues(release, ' --all'),
+      defaults: `helm show values ${chart} --repo ${repository} --version "${version}" | yq -o json | ${flattenValues}`,
       drift: `helm get manifest ${name} -n ${namespace} | ${adminKubectl} diff -n ${namespace} -f -`,
     },
     conditions: [
-      ...values.map((value) => ({
-        that: `"${formatValue(value)}" in ${actual}`,
-        expect: `a value that sets ${plainText(value.effect)}${origin}`,
-        main: true,
-        found: `values.stdout == "" ? "the release does not exist" : (${actual}.filter(l, l.startsWith("${value.key}=")) + ["it is not set"])[0]`,
-      })),
-      ...removed.map(({ key }) => ({
-        that: `custom.stdout.split("\\n").filter(l, l.startsWith("${key}=")) == []`,
-        expect: `no custom value for ${key}`,
-      })),
       expectNone(`${extra} + ${unset}`, "the chart's defaults for all other values"),
       expectThat(
         'values.stdout == "" || drift.stdout == ""',
@@ -199,12 +229,22 @@ export function createValuesCheck(
   };
 }
 
-export function createReleaseRolloutCheck({ name, namespace, chart, version, values }: HelmRelease): TaskCheck {
-  const replicas = values.find(({ key }) => key === 'replicaCount')?.value ?? 1;
+/** Leaves the release as it is, but its Pods have no node. */
+export const unavailableScript = ({ namespace }: HelmRelease, solution: string): TaskScript =>
+  proofScript(
+    'unavailable',
+    'available',
+    solution,
+    'kubectl cordon controlplane',
+    `kubectl delete pods --all -n ${namespace}`,
+  );
+
+export function createReleaseRolloutCheck({ name, namespace }: HelmRelease): TaskCheck & { kind: 'converge' } {
   return {
     id: 'available',
+    needs: ['*'],
     kind: 'converge',
-    title: 'The Pods of the new revision are available',
+    title: 'The Pods of the release are available',
     why: 'By default, Helm reports a release as deployed when its objects are stored, even if its Pods do not start.',
     weight: 20,
     resource: 'deployments.apps',
@@ -213,10 +253,9 @@ export function createReleaseRolloutCheck({ name, namespace, chart, version, val
     within: 60,
     conditions: [
       {
-        that: `objects.exists(d, d.metadata.labels["helm.sh/chart"] == "${chart}-${version}" && rolloutComplete(d, ${replicas}))`,
-        expect: 'the chart version and the number of replicas of the required revision, all available',
-        found:
-          'size(objects) == 0 ? "no Deployment" : objects.map(d, d.metadata.labels["helm.sh/chart"] + " with " + describeRollout(d))[0]',
+        that: 'objects.exists(d, rolloutComplete(d))',
+        expect: 'only updated and available replicas',
+        found: 'size(objects) == 0 ? "no Deployment" : objects.map(d, describeRollout(d))[0]',
       },
     ],
   };

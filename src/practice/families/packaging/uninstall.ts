@@ -78,6 +78,7 @@ function uninstallRelease(spec: UninstallSpec): Subtask {
       ),
     ],
     checks: listUninstallChecks(spec),
+    breaks: { namesake: ['constraints'] },
     inspect: script(
       stepComment(
         'Find the release',

@@ -1,4 +1,5 @@
 // The goal that gives a workload its own ServiceAccount.
+
 import type { DocsLink } from '../../labs/lab.ts';
 import type { TaskCheck } from '../checks.ts';
 import {
@@ -15,8 +16,8 @@ import {
 } from '../deployment.ts';
 import { kubernetesDocs, seeExplain } from '../docs.ts';
 import { defineGoal, type TaskContent } from '../family.ts';
-import { script, stepComment, taskScript } from '../scripts.ts';
-import { code, gradedBy, paragraph, presentItems } from '../text.ts';
+import { script, spareScript, stepComment, taskScript } from '../scripts.ts';
+import { code, gradedBy, type OptionalItems, paragraph } from '../text.ts';
 import {
   type Access,
   describeAccesses,
@@ -34,6 +35,7 @@ import {
   createBinding,
   createExcessCheck,
   createRole,
+  createScopeCheck,
   rbacDocs,
 } from './roles.ts';
 import { createRoleSteps, listPermissions, testAccesses } from './steps.ts';
@@ -62,7 +64,7 @@ function templateOf({ app, subject, token, audience, hours }: AccountSpec): obje
   };
 }
 
-function createPodChecks(spec: AccountSpec): TaskCheck[] {
+function createPodChecks(spec: AccountSpec): OptionalItems<TaskCheck> {
   const { app, subject, token, audience, hours } = spec;
   const mounts = 'volumeMounts(p.spec.containers[0])';
   const paths = `${mounts}.map(m, m.mountPath).join(", ")`;
@@ -80,19 +82,17 @@ function createPodChecks(spec: AccountSpec): TaskCheck[] {
   // With `subPath`, the mount has only that file or directory of the volume.
   const file = `[("/" + m.subPath + "/").replace("//", "/")].map(sub, ("/" + ${path} + "/").startsWith(sub) ? (m.mountPath + ("/" + ${path}).substring(size(sub) - 1)).replace("//", "/") : "")[0]`;
   const projects = `s.?serviceAccountToken.?audience.orValue("") == "${audience}" && s.serviceAccountToken.expirationSeconds == ${hours * 3600} && ${file} == "${tokenDirectory}/token"`;
-  const conditions = presentItems([
+  const automount =
     token === 'default' || token === 'restored'
       ? expectOfPods(hasApiToken, 'a mounted API token', found)
-      : expectOfPods(`!${isMounted}`, 'no automatically mounted API token', found),
-    token === 'projected' &&
-      expectOfPods(
-        hasToken(projects),
-        `a token for ${audience} that is valid for ${hours} hours, at ${tokenDirectory}/token`,
-        found,
-      ),
-  ]);
+      : expectOfPods(`!${isMounted}`, 'no automatically mounted API token', found);
+  const projection = expectOfPods(
+    hasToken(projects),
+    `a token for ${audience} that is valid for ${hours} hours, at ${tokenDirectory}/token`,
+    found,
+  );
   const tokenCheck = {
-    title: 'The Pods have the required tokens, and no others',
+    title: `The API token is ${spec.accesses.length > 0 ? '' : 'not '}mounted`,
     why: 'A process can act as the ServiceAccount only with a token, and so can an attacker.',
     weight: 30,
   };
@@ -106,7 +106,19 @@ function createPodChecks(spec: AccountSpec): TaskCheck[] {
       },
       usesAccount,
     ),
-    createRolloutCheck(spec, { id: 'token', ...tokenCheck }, usesAccount, ...conditions),
+    {
+      ...createRolloutCheck(spec, { id: 'token', ...tokenCheck }, spec.accesses.length > 0 && usesAccount, automount),
+      needs: ['rollout'],
+    },
+    token === 'projected' && {
+      ...createRolloutCheck(
+        spec,
+        { ...tokenCheck, id: 'projected', title: `The Pods have a token for ${audience}` },
+        usesAccount,
+        projection,
+      ),
+      needs: ['rollout'],
+    },
   ];
 }
 
@@ -126,12 +138,19 @@ const listAccountSteps = (spec: AccountSpec) => [
     'rollout',
   ),
   spec.accesses.length > 0 &&
-    gradedBy(`Grant the ServiceAccount ${describeAccesses(spec.accesses)}, in that namespace only.`, 'allowed-*'),
+    gradedBy(
+      `Grant the ServiceAccount ${describeAccesses(spec.accesses)}, in that namespace only.`,
+      'allowed-*',
+      'scope',
+    ),
   spec.accesses.length > 0
     ? 'Ensure that its API token is mounted in the Pods.'
     : 'Ensure that no API token is mounted automatically in these Pods.',
   spec.token === 'projected' &&
-    `Mount a token of the ServiceAccount as the file ${code(`${tokenDirectory}/token`)}. It must have the audience ${code(spec.audience)} and be valid for ${spec.hours} hours.`,
+    gradedBy(
+      `Mount a token of the ServiceAccount as the file ${code(`${tokenDirectory}/token`)}. It must have the audience ${code(spec.audience)} and be valid for ${spec.hours} hours.`,
+      'projected',
+    ),
 ];
 
 function tokenDocs({ token }: AccountSpec): DocsLink {
@@ -187,6 +206,7 @@ function createAccountChecks(spec: AccountSpec): TaskContent['checks'] {
     createAccountCheck(subject),
     ...createPodChecks(spec),
     ...createAllowChecks(subject, accesses, [namespace]),
+    accesses.length > 0 && createScopeCheck(subject, accesses),
     createExcessCheck(subject, accesses, [namespace]),
   ];
 }
@@ -267,7 +287,9 @@ export const accountGoal = defineGoal<AccountSpec>({
             grant,
             setAccount,
           ),
+        spareScript('token', account, grant, disable, setAccount),
       ],
+      breaks: { 'cluster-admin': ['scope', 'constraints'], 'token-unchanged': ['token', 'projected'] },
       explanation: [
         'A process acts as its ServiceAccount only through a token, and gets the permissions of that account and its groups. The ServiceAccount of a Pod is immutable, so changing the template replaces the Pods.',
       ],

@@ -1,9 +1,9 @@
 // The goal that extends an aggregated ClusterRole.
-import { expectNone, objectCheck, type TaskCheck } from '../checks.ts';
+import { constraintCheck, expectNone, objectCheck, type TaskCheck } from '../checks.ts';
 import { defineGoal } from '../family.ts';
 import type { Manifest } from '../manifests.ts';
 import { namespaceNames } from '../names.ts';
-import { script, stepComment, taskScript, withOutput } from '../scripts.ts';
+import { proofScript, script, stepComment, taskScript, withOutput } from '../scripts.ts';
 import { code, gradedBy, paragraph } from '../text.ts';
 import {
   type Access,
@@ -19,7 +19,6 @@ import {
 import {
   applyRole,
   bindingManifest,
-  createAllowChecks,
   createBinding,
   createRbacProtection,
   createRole,
@@ -57,7 +56,7 @@ function listAggregationSetup({ namespace, subject, accesses, parent, labels }: 
 }
 
 const createAggregationCheck = (name: string): TaskCheck => ({
-  ...objectCheck(
+  ...constraintCheck(
     { resource: 'clusterroles.rbac.authorization.k8s.io', name },
     'aggregation',
     'The new ClusterRole extends no default role',
@@ -68,6 +67,23 @@ const createAggregationCheck = (name: string): TaskCheck => ({
     ),
   ),
   weight: 5,
+});
+
+/** The permissions of the subject would also depend on the rules, which are another item. */
+const createSelectionCheck = ({ parent, labels }: AggregationSpec, { name }: RbacName): TaskCheck => ({
+  ...objectCheck(
+    { resource: 'clusterroles.rbac.authorization.k8s.io', name },
+    'selected',
+    `${parent} selects the new ClusterRole`,
+    'An aggregated ClusterRole gets the rules of the ClusterRoles whose labels it selects.',
+    {
+      that: `selects(${JSON.stringify({ matchLabels: labels })}, object.metadata.?labels.orValue({}))`,
+      expect: `the labels that ${parent} selects`,
+      found: 'object.metadata.?labels.orValue({})',
+    },
+  ),
+  weight: 40,
+  needs: ['role'],
 });
 
 const solveAggregation = (
@@ -136,7 +152,10 @@ export const aggregateGoal = defineGoal<AggregationSpec>({
           ),
           `Ensure that ${code(parent)} includes the rules of the new ClusterRole.`,
         ],
-        constraints: ['Do not create any other role or binding, and do not modify the existing ones.'],
+        constraints: [
+          'Do not create any other role or binding, and do not modify the existing ones.',
+          'Do not extend the default roles.',
+        ],
       },
       hints: [
         `Read the \`aggregationRule\` in \`kubectl get clusterrole ${parent} -o yaml\`.`,
@@ -144,7 +163,7 @@ export const aggregateGoal = defineGoal<AggregationSpec>({
       ],
       checks: [
         createRoleCheck(role, accesses),
-        ...createAllowChecks(subject, accesses, [namespace]),
+        createSelectionCheck(spec, role),
         createAggregationCheck(role.name),
         createRbacProtection('The other roles and bindings are unchanged', rbacKinds, {
           forbidNew: true,
@@ -166,7 +185,9 @@ export const aggregateGoal = defineGoal<AggregationSpec>({
           applyRole(role, withAllVerbs(accesses)),
           label,
         ),
+        proofScript('default-role', 'aggregation', create, `${label} rbac.authorization.k8s.io/aggregate-to-view=true`),
       ],
+      breaks: { 'no-label': ['selected'], binding: ['selected', 'constraints'] },
       explanation: [
         'A controller fills an aggregated ClusterRole with the rules of every ClusterRole that its selector matches, and overwrites rules that you add to it directly.',
       ],

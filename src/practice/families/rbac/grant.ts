@@ -1,9 +1,10 @@
 // The goals that grant permissions, with a new role or with an existing one.
+
 import type { TaskDraw } from '../draw.ts';
-import { defineGoal, type TaskContent, type TaskLevel } from '../family.ts';
+import { defineGoal, type ScriptLabels, type TaskContent, type TaskLevel } from '../family.ts';
 import type { Manifest } from '../manifests.ts';
 import { namespaceNames, neutralNames } from '../names.ts';
-import { applyCommand, script, stepComment, taskScript } from '../scripts.ts';
+import { applyCommand, script, spareScript, stepComment, taskScript } from '../scripts.ts';
 import { code, codeList, gradedBy, paragraph } from '../text.ts';
 import {
   type Access,
@@ -31,6 +32,7 @@ import {
   createRbacProtection,
   createRole,
   createRoleCheck,
+  createScopeCheck,
   type GrantScope,
   hintCanI,
   type RbacName,
@@ -127,13 +129,15 @@ const listBindingMistakes = (spec: GrantSpec, prepare?: string): TaskContent['wr
         )),
 ];
 
+const bindingLabels: ScriptLabels = { '*': ['binding-*', 'constraints'], 'one-namespace': ['binding-*'] };
+
 const listGrantSteps = (spec: GrantSpec & { createsAccount: boolean }, place: string) => [
   spec.createsAccount && gradedBy(`Create ${describeSubject(spec.subject)}.`, 'account'),
   gradedBy(
     `Create a ${roleKindOf(spec.role)} named ${code(spec.role.name)}${place} that allows only ${describeAccesses(spec.accesses)}.`,
     'role',
   ),
-  describeBindingStep(spec, `the ${roleKindOf(spec.role)}`),
+  gradedBy(describeBindingStep(spec, `the ${roleKindOf(spec.role)}`), 'binding-*', 'scope'),
 ];
 
 export const grantGoal = defineGoal<GrantSpec & { createsAccount: boolean }>({
@@ -165,8 +169,8 @@ export const grantGoal = defineGoal<GrantSpec & { createsAccount: boolean }>({
       checks: [
         createsAccount && createAccountCheck(subject),
         createRoleCheck(role, accesses),
-        ...bindingsOf(spec).map(createBindingCheck),
-        ...createAllowChecks(subject, accesses, scope),
+        ...bindingsOf(spec).map((binding) => ({ ...createBindingCheck(binding), weight: 40 / scope.length })),
+        scope.length > 1 && createScopeCheck(subject, accesses),
         createExcessCheck(subject, accesses, scope),
       ],
       solution: script(
@@ -174,6 +178,7 @@ export const grantGoal = defineGoal<GrantSpec & { createsAccount: boolean }>({
         createRoleSteps(role, accesses),
         bindRoleStep(spec),
         verifyAccesses(subject, accesses, scope),
+        createsAccount && `kubectl get serviceaccounts -n ${subject.namespace}`,
       ),
       also: [
         taskScript(
@@ -196,7 +201,9 @@ export const grantGoal = defineGoal<GrantSpec & { createsAccount: boolean }>({
           bindAll(spec),
         ),
         ...listBindingMistakes(spec, prepare),
+        spareScript('account', createRole(role, accesses), bindAll(spec)),
       ],
+      breaks: { ...bindingLabels, 'all-verbs': ['role', 'constraints'] },
       explanation: [
         'The role says what is allowed, and the binding says for whom and where. A rule allows each of its verbs on each of its resources, so resources with different verbs need separate rules.',
       ],
@@ -263,11 +270,13 @@ export const bindGoal = defineGoal<GrantSpec & { rejected: { name: string; flaw:
         verifyAccesses(subject, accesses, scope),
       ),
       wrong: [
-        ...rejected.map(({ name, flaw }) =>
-          taskScript(name, `You bound the ClusterRole that ${flaw}.`, bindAll({ ...spec, role: { name } })),
-        ),
+        ...rejected.map(({ name, flaw }) => ({
+          ...taskScript(name, `You bound the ClusterRole that ${flaw}.`, bindAll({ ...spec, role: { name } })),
+          breaks: ['binding-*', flaw !== 'lacks a verb' && 'constraints'],
+        })),
         ...listBindingMistakes(spec),
       ],
+      breaks: bindingLabels,
       explanation: [
         'A ClusterRole is only a set of rules, which can be reused in any namespace. The kind of the binding decides where they apply.',
       ],

@@ -13,8 +13,8 @@ export const rbacFamily: TaskFamily = {
   domain: 'cluster-architecture',
   skills: ['rbac', 'service-accounts', 'kubeconfig'],
   checksOfSkills: {
-    rbac: ['role', 'binding-*', 'allowed-*'],
-    'service-accounts': ['account', 'rollout', 'token', 'identity', 'lifetime'],
+    rbac: ['role', 'binding-*', 'allowed-*', 'scope'],
+    'service-accounts': ['account', 'rollout', 'token', 'projected', 'identity', 'lifetime'],
   },
   goals: [
     grantGoal,

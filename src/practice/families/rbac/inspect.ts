@@ -1,11 +1,12 @@
 // The goals that analyze existing roles and bindings: to repair them, or to report which subjects have a permission.
+
 import type { PolicyRule } from '#kubernetes/apis/types.ts';
 import { defineGoal, type TaskContent } from '../family.ts';
 import { listAnswerConditions } from '../fileQuestions.ts';
 import type { Manifest } from '../manifests.ts';
 import { namespaceNames, neutralNames } from '../names.ts';
 import { applyCommand, heredoc, script, stepComment, taskScript, withOutput } from '../scripts.ts';
-import { code, paragraph, presentItems } from '../text.ts';
+import { code, gradedBy, paragraph, presentItems } from '../text.ts';
 import {
   type Access,
   describeAccesses,
@@ -92,7 +93,12 @@ const describeRepairTask = (
       `${nameSubject(subject)} these permissions: ${describeAccesses(accesses)}. Requests fail with \`Forbidden\`.`,
   ],
   steps: [
-    'Fix the Role, the RoleBinding or both, so that they grant exactly these permissions, and only to this subject.',
+    gradedBy(
+      'Fix the Role, the RoleBinding or both, so that they grant exactly these permissions, and only to this subject.',
+      'allowed-*',
+      'binding-*',
+      'no-excess',
+    ),
   ],
   constraints: ['Do not create or modify other roles or bindings.'],
 });
@@ -185,6 +191,7 @@ export const repairGoal = defineGoal<RepairSpec>({
         causes,
       ],
       checks: createRepairChecks(spec, binding, role),
+      breaks: { 'cluster-admin': ['no-excess', 'constraints'] },
       solution: script(
         investigateAccess(spec, role),
         fixRole && script(stepComment('Fix the rule', ruleFault && repairNotes[ruleFault]), fixRole),

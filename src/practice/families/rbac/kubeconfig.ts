@@ -1,10 +1,11 @@
 // The goal that creates a kubeconfig for a ServiceAccount or for a new user. Its checks connect with that file.
+
 import type { TaskCheck } from '../checks.ts';
 import { kubeconfigDocs, kubernetesDocs } from '../docs.ts';
 import { defineGoal } from '../family.ts';
 import { type Manifest, toYaml } from '../manifests.ts';
 import { namespaceNames, teamNames } from '../names.ts';
-import { heredoc, onHost, script, stepComment, taskScript, withOutput } from '../scripts.ts';
+import { heredoc, onHost, script, spareScript, stepComment, taskScript, withOutput } from '../scripts.ts';
 import { code, gradedBy } from '../text.ts';
 import { describeSubject, drawSubject, listPrerequisites, type Subject, usernameOf } from './access.ts';
 
@@ -119,6 +120,7 @@ const verifyKubeconfig = (spec: KubeconfigSpec): string =>
     onHost(
       host,
       `kubectl --kubeconfig=${pathOf(spec)} config get-contexts`,
+      `grep -c data: ${pathOf(spec)}`,
       spec.credential === 'certificate' && `openssl x509 -in ${spec.subject.name}.crt -noout -dates`,
     ),
   );
@@ -126,7 +128,7 @@ const verifyKubeconfig = (spec: KubeconfigSpec): string =>
 /** Prints how long the credential of the kubeconfig is valid: in hours from its issue, or "unlimited". */
 function printLifetime(spec: KubeconfigSpec): string {
   const field = (name: string): string =>
-    `kubectl --kubeconfig=${pathOf(spec)} config view --raw --minify -o jsonpath='{.users[0].user.${name}}'`;
+    `kubectl --kubeconfig=${pathOf(spec)} config view --flatten --minify -o jsonpath='{.users[0].user.${name}}'`;
   const hours = (from: string, to: string): string => `echo $(( (${to} - ${from} + 1800) / 3600 ))`;
   if (spec.credential === 'certificate') {
     const date = (flag: string): string =>
@@ -151,7 +153,7 @@ const createCommandCheck = (
   command: string,
   expected: [string, string][],
   found = 'output',
-): TaskCheck => ({
+): TaskCheck & { kind: 'host' } => ({
   id,
   kind: 'host',
   title,
@@ -168,25 +170,46 @@ const createCommandCheck = (
 
 const prints = (text: string | number): string => `result.stdout.trim() == "${text}"`;
 
-const createPortableCheck = ({ credential }: KubeconfigSpec, kubectl: string): TaskCheck =>
-  createCommandCheck(
+function createContentChecks(kubectl: string): TaskCheck[] {
+  const fields = '(client-certificate|client-key|token|password|exec|auth-provider|as)(-data|File)?';
+  const list = (flags: string, pattern: string): string =>
+    `${kubectl} config view${flags} | grep -oE '^ +${pattern}:' | tr -d ' :' | xargs`;
+  const found = '"a file with " + output.replace(" ", ", ")';
+
+  const portable = createCommandCheck(
     'portable',
-    'The kubeconfig is self-contained, and has one user',
-    'Referenced files are missing on other computers, and every credential in the file is handed over with it.',
+    'The kubeconfig is self-contained',
+    'Referenced files are missing on other computers.',
     20,
-    `{ ${kubectl} config view --minify | grep -oE '^ +certificate-authority(-data)?:'; ${kubectl} config view | ` +
-      `grep -oE '^ +(client-certificate|client-key|token|password|exec|auth-provider|as)(-data|File)?:'; } | ` +
-      `tr -d ' :' | xargs`,
+    list(' --minify', `(certificate-authority(-data)?|${fields})`),
     [
       [
-        prints(
-          `certificate-authority-data ${credential === 'certificate' ? 'client-certificate-data client-key-data' : 'token'}`,
-        ),
-        'an embedded CA certificate and one embedded credential',
+        'result.stdout.trim().matches("^certificate-authority-data( client-certificate-data client-key-data| token)+$")',
+        'an embedded CA certificate and an embedded credential',
       ],
     ],
-    '"a file with the fields " + output.replace(" ", ", ")',
+    found,
   );
+  const single = createCommandCheck(
+    'one-credential',
+    'The kubeconfig has no other credentials',
+    'Every credential in the file is handed over with it.',
+    8,
+    `echo $(${list('', fields)}) $(${kubectl} auth whoami | grep -o kubernetes-admin)`,
+    [
+      [
+        'result.stdout.trim().matches("^(token(File)?|(client-certificate(-data)?)? ?(client-key(-data)?)?)$")',
+        'only the new credential',
+      ],
+    ],
+    found,
+  );
+
+  return [
+    { ...portable, needs: ['context'] },
+    { ...single, kept: true },
+  ];
+}
 
 function createKubeconfigChecks(spec: KubeconfigSpec): TaskCheck[] {
   const { namespace, subject, credential, group, days } = spec;
@@ -200,7 +223,8 @@ function createKubeconfigChecks(spec: KubeconfigSpec): TaskCheck[] {
       `result.stdout.trim().endsWith(" ${group} system:authenticated") && size(result.stdout.trim().split(" ")) == 3`,
       `the group ${group}, and no other`,
     ]);
-  return [
+  // The credential can be examined only in a kubeconfig that works.
+  const ofCredential = [
     createCommandCheck(
       'identity',
       `The kubeconfig authenticates as ${subject.name}`,
@@ -223,7 +247,19 @@ function createKubeconfigChecks(spec: KubeconfigSpec): TaskCheck[] {
               `a lifetime of ${days} days for the ${credential === 'certificate' ? 'client certificate' : 'token'}`,
             ],
       ],
-      'output.matches("^[0-9]+$") ? (int(output) % 24 == 0 ? string(int(output) / 24) + " days" : output + " hours") : output',
+      'output.matches("^[0-9]+$") ? (int(output) % 24 == 0 ? string(int(output) / 24) + (output == "24" ? " day" : " days") : output + (output == "1" ? " hour" : " hours")) : output',
+    ),
+  ];
+
+  return [
+    ...ofCredential.map((check) => ({ ...check, weight: 20, needs: ['context'] })),
+    createCommandCheck(
+      'connection',
+      'The kubeconfig connects to the cluster',
+      'A context needs the address of the API server, its CA and a valid credential.',
+      20,
+      `${kubectl} auth whoami`,
+      [['result.status == 0', 'an authenticated request']],
     ),
     createCommandCheck(
       'context',
@@ -233,7 +269,7 @@ function createKubeconfigChecks(spec: KubeconfigSpec): TaskCheck[] {
       view('{.current-context}/{.contexts[0].context.namespace}'),
       [[`result.stdout.trim().endsWith("/${namespace}")`, `a current context with the namespace ${namespace}`]],
     ),
-    createPortableCheck(spec, kubectl),
+    ...createContentChecks(kubectl),
   ];
 }
 
@@ -296,7 +332,7 @@ export const kubeconfigGoal = defineGoal<KubeconfigSpec>({
       prepare: [`ssh ${host} mkdir -m 777 ${directory}`],
       task: {
         steps: [
-          gradedBy(describeCredential(spec), 'lifetime'),
+          gradedBy(describeCredential(spec), 'lifetime', 'identity'),
           `On ${code(host)}, create the kubeconfig ${code(pathOf(spec))}. Its current context must connect to this cluster with that credential, and use the namespace ${code(namespace)} by default.`,
           gradedBy('Embed the credential and the CA certificate in the file.', 'portable'),
         ],
@@ -327,7 +363,9 @@ export const kubeconfigGoal = defineGoal<KubeconfigSpec>({
           'You created a credential that expires after one day.',
           writeKubeconfig({ ...spec, days: 1, credential: credential === 'secret' ? 'token' : credential }),
         ),
+        spareScript('portable', writeKubeconfig(spec).replaceAll(' --embed-certs', '')),
       ],
+      breaks: { 'admin-copy': ['context', 'constraints'], 'default-namespace': ['context'] },
       explanation: [
         'A context combines a cluster, a user and a namespace. The identity comes from the credential, not from the name of the user entry, and it has no permissions until a binding grants some.',
       ],

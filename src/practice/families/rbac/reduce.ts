@@ -1,10 +1,11 @@
 // The goals that take permissions away from one subject, and keep those of all others.
+
 import type { TaskCheck } from '../checks.ts';
 import { defineGoal } from '../family.ts';
 import type { Manifest } from '../manifests.ts';
 import { namespaceNames, neutralNames } from '../names.ts';
 import { script, stepComment, taskScript } from '../scripts.ts';
-import { code, plainText, presentItems } from '../text.ts';
+import { code, gradedBy, plainText, presentItems } from '../text.ts';
 import {
   type Access,
   describeAccesses,
@@ -26,6 +27,7 @@ import {
   bindAdmin,
   bindingKindOf,
   bindingManifest,
+  createAllowChecks,
   createBinding,
   createRole,
   deleteBinding,
@@ -104,13 +106,14 @@ const narrowingReasons: Record<NarrowingSpec['source'], string> = {
 };
 
 function createNarrowingChecks({ namespace, subject, accesses, source }: NarrowingSpec): TaskCheck[] {
-  const common = { kind: 'authz', ...identityOf(subject), allow: requestsOf(accesses, namespace) } as const;
+  const common = { kind: 'authz', ...identityOf(subject) } as const;
   const first = accesses.slice(0, 1);
   return [
     {
       ...common,
       id: 'reduced',
-      title: plainText(`The ${nameSubject(subject)} has fewer permissions, including the required ones`),
+      kept: false,
+      title: plainText(`The ${nameSubject(subject)} has fewer permissions`),
       why: 'RBAC has no deny rules, so a permission stays until every binding that grants it is changed.',
       weight: 25,
       deny:
@@ -127,8 +130,10 @@ function createNarrowingChecks({ namespace, subject, accesses, source }: Narrowi
       title: `${subject.name} has exactly the required permissions`,
       why: 'Every extra verb, resource or namespace is access that can be abused.',
       weight: 40,
+      allow: requestsOf(accesses, namespace),
       mayHave: [],
     },
+    ...createAllowChecks(subject, accesses, [namespace]).map((check) => ({ ...check, kept: true })),
     createOthersCheck(subject, 'Other subjects are not affected', '*.*'),
   ];
 }
@@ -194,7 +199,12 @@ export const narrowGoal = defineGoal<NarrowingSpec>({
       task: {
         context: [`An audit found that ${describeSubject(subject)} has more permissions than necessary.`],
         steps: [
-          `Reduce these permissions to ${describeAccesses(accesses)}. They must apply in namespace ${code(namespace)} only.`,
+          gradedBy(
+            `Reduce these permissions to ${describeAccesses(accesses)}. They must apply in namespace ${code(namespace)} only.`,
+            'reduced',
+            'exact',
+            'allowed-*',
+          ),
         ],
         constraints: ['Do not change the permissions of any other subject.'],
       },
@@ -217,6 +227,7 @@ export const narrowGoal = defineGoal<NarrowingSpec>({
             )
           : taskScript('other-subject', 'You also granted permissions to another subject.', replace, bindAdmin(peer)),
       ],
+      breaks: { 'shared-role': ['constraints'], 'other-subject': ['constraints'] },
       exemptions: [
         {
           proof: 'verification',
@@ -367,6 +378,7 @@ export const revokeGoal = defineGoal<RevocationSpec>({
       },
       hints: [findBindings, `More than one binding can grant the same permission. ${hintCanI(subject, namespace)}`],
       checks: createRevocationChecks(spec),
+      breaks: { 'all-bindings': ['constraints'] },
       solution: solveRevocation(spec, plans, kept.subjects.includes(subject) && daily),
       wrong: [
         taskScript(

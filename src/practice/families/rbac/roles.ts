@@ -128,7 +128,7 @@ export const createRoleCheck = (role: RbacName, accesses: readonly Access[]): Ta
   kind: 'authz',
   title: `${roleKindOf(role)} ${role.name} has exactly the required rules`,
   why: 'Every subject that is bound to the role, now or later, gets all of its rules.',
-  weight: 15,
+  weight: 45,
   role: { ...metadataOf(role), grants: requestsOf(accesses) },
 });
 
@@ -192,4 +192,15 @@ export const createAccountCheck = ({ name, namespace = 'default' }: Subject): Ta
   namespace,
   name,
   conditions: [expectThat('!has(object.metadata.deletionTimestamp)', 'a ServiceAccount', 'it is being deleted')],
+});
+
+/** Grades "in that namespace only". */
+export const createScopeCheck = (subject: Subject, accesses: readonly Access[]): TaskCheck => ({
+  id: 'scope',
+  kind: 'authz',
+  title: 'The permissions do not apply in other namespaces',
+  why: 'A ClusterRoleBinding grants its role in every namespace.',
+  weight: 5,
+  ...identityOf(subject),
+  deny: requestsOf(accesses, 'default'),
 });

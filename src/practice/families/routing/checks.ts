@@ -1,8 +1,9 @@
 // The checks of a site: requests for each rule, and a comparison of all rules, which finds those that match too much.
+
 import type { CheckCondition } from '../../labs/checks/condition.ts';
 import type { ProbeSpec } from '../../labs/checks/probe.ts';
-import { expectValue, protectObjects, type TaskCheck } from '../checks.ts';
-import { plainText, presentItems } from '../text.ts';
+import { constraintCheck, expectNone, expectValue, objectCheck, protectObjects, type TaskCheck } from '../checks.ts';
+import { type OptionalItems, plainText, presentItems } from '../text.ts';
 import { gatewayGroup, portName } from './objects.ts';
 import { type Backend, describeRequests, hostsOf, type Rule, type Site } from './site.ts';
 
@@ -41,6 +42,7 @@ function createSplitCheck(site: Site, { backend }: Rule, canary: NonNullable<Rul
   const splits = `routeRules(object).filter(r, r.backendRefs.exists(b, b.name == "${canary.backend.name}" && b.weight > 0))`;
   return {
     id: 'split',
+    needs: ['definition'],
     kind: 'converge',
     title: `${canary.backend.name} receives ${percent}% of the requests`,
     why: 'Each backend of a rule receives its weight divided by the sum of the weights in that rule.',
@@ -55,8 +57,8 @@ function createSplitCheck(site: Site, { backend }: Rule, canary: NonNullable<Rul
         found: 'routeRules(object).map(r, r.backendRefs.map(b, b.name + " with weight " + string(b.weight)))',
       },
       {
-        that: 'parentStatuses(object).exists(p, hasCondition(p, "Accepted") && hasCondition(p, "ResolvedRefs"))',
-        expect: 'an accepted route whose references are resolved',
+        that: 'parentStatuses(object).exists(p, hasCondition(p, "Accepted"))',
+        expect: 'an accepted route',
         found: 'object.status.parents.map(p, p.conditions.map(c, c.type + "=" + c.status))',
       },
     ],
@@ -73,8 +75,9 @@ export function createRuleChecks(site: Site, worksAtStart: (rule: Rule) => boole
       kind: 'probe',
       title: `${rule.backend.name} receives ${plainText(describeRequests(rule))}`,
       why: 'A request reaches a backend only if its host and path match a rule that names an existing Service port.',
-      weight: kept ? 10 : 30,
+      weight: kept ? 5 : 15,
       kept,
+      needs: ['gateway', 'definition', 'tls'],
       within,
       tries: listRuleRequests(site, rule),
     };
@@ -98,48 +101,52 @@ function listRuleSpellings({ kind }: Site, rule: Rule): string[] {
   return paths.map((each) => `${isExact ? 'Exact' : 'PathPrefix'} ${each}${extra} ${action}`);
 }
 
-function listRouteConditions(site: Site, mayOmitHostname: boolean): CheckCondition[] {
+function expectParentRef(site: Site): CheckCondition {
   const { name, namespace = site.namespace, listener } = site.parent;
-  const hostnames = 'object.spec.?hostnames.orValue([])';
+
   const port = listener === 'https' ? 443 : 80;
   const selectsListener = listener ? ` && (p.sectionName == "${listener}" || p.port == ${port})` : '';
-  return [
-    {
-      that: `size(object.spec.parentRefs) > 0 && parentRefs(object).all(p, p.name == "${name}" && p.namespace == "${namespace}"${selectsListener})`,
-      expect: `${listener ? `only the listener ${listener} of ` : ''}the Gateway ${namespace}/${name} as the parent`,
-      found:
-        'parentRefs(object).map(p, p.namespace + "/" + p.name + " (listener: " + (p.sectionName == "" ? "all" : p.sectionName) + ")")',
-    },
-    {
-      that: `${hostnames} == ["${site.host}"]${mayOmitHostname ? ` || size(${hostnames}) == 0` : ''}`,
-      expect: `the hostname ${site.host}`,
-      found: hostnames,
-    },
-  ];
+  return {
+    that: `size(object.spec.parentRefs) > 0 && parentRefs(object).all(p, p.name == "${name}" && p.namespace == "${namespace}"${selectsListener})`,
+    expect: `${listener ? `only the listener ${listener} of ` : ''}the Gateway ${namespace}/${name} as the parent`,
+    found:
+      'parentRefs(object).map(p, p.namespace + "/" + p.name + " (listener: " + (p.sectionName == "" ? "all" : p.sectionName) + ")")',
+  };
+}
+
+function expectHostname(site: Site, mayOmitHostname: boolean): CheckCondition {
+  const hostnames = 'object.spec.?hostnames.orValue([])';
+  return {
+    that: `${hostnames} == ["${site.host}"]${mayOmitHostname ? ` || size(${hostnames}) == 0` : ''}`,
+    expect: `the hostname ${site.host}`,
+    found: hostnames,
+  };
 }
 
 /** The annotations of ingress-nginx that rewrite, redirect, widen or reject requests. */
 const routingAnnotations =
   'rewrite-target|app-root|upstream-vhost|(permanent|temporal|from-to-www)-redirect|use-regex|server-alias|default-backend|mirror-target|ssl-passthrough|auth-(type|url)|.*-source-range|.*-snippet';
 
-function listIngressConditions({ parent, defaultBackend }: Site): CheckCondition[] {
-  const found = 'has(object.spec.defaultBackend) ? describeIngressBackend(object.spec.defaultBackend) : "none"';
-  const allowed = defaultBackend ? listBackendSpellings(defaultBackend) : ['none'];
-  const annotations = 'object.metadata.?annotations.orValue({})';
-  const changes = `${annotations}.filter(key, key.matches("^nginx.*/(${routingAnnotations})$") && ${annotations}[key] != "false")`;
+const annotations = 'object.metadata.?annotations.orValue({})';
+
+export function expectParent(site: Site): CheckCondition {
+  if (site.kind === 'HTTPRoute') return expectParentRef(site);
+
   const className = `object.spec.?ingressClassName.orValue(${annotations}[?"kubernetes.io/ingress.class"].orValue("none"))`;
-  return [
-    { that: `size(${changes}) == 0`, expect: 'no annotation that changes how requests are routed', found: changes },
-    expectValue(className, parent.name, `the IngressClass ${parent.name}`),
-    {
-      that: `(${found}) in ${JSON.stringify(allowed)}`,
-      expect: defaultBackend ? `the default backend ${allowed[0]}` : 'no default backend',
-      found,
-    },
-  ];
+  return expectValue(className, site.parent.name, `the IngressClass ${site.parent.name}`);
 }
 
-function listTlsConditions(site: Site): CheckCondition[] {
+function expectDefaultBackend({ defaultBackend }: Site): CheckCondition {
+  const found = 'has(object.spec.defaultBackend) ? describeIngressBackend(object.spec.defaultBackend) : "none"';
+  const allowed = defaultBackend ? listBackendSpellings(defaultBackend) : ['none'];
+  return {
+    that: `(${found}) in ${JSON.stringify(allowed)}`,
+    expect: defaultBackend ? `the default backend ${allowed[0]}` : 'no default backend',
+    found,
+  };
+}
+
+export function listTlsConditions(site: Site): CheckCondition[] {
   const entries = 'ingressTls(object)';
   // An entry without hosts applies to all of them.
   const entriesFor = (host: string): string =>
@@ -164,36 +171,100 @@ function expectNoOtherRoutes({ name, namespace }: Site, kind: string, siblings: 
   return { that: `size(${others}) == 0`, expect: `no other ${kind}`, found: others };
 }
 
-/**
- * `mayOmitHostname` is for a route whose listener already has the hostname. `siblings` names the other routes that the
- * task requires.
- */
-export function createSiteCheck(site: Site, mayOmitHostname = false, siblings: readonly string[] = []): TaskCheck {
-  const isIngress = site.kind === 'Ingress';
-  const lines = isIngress ? 'describeIngressRules(object)' : 'describeRouteRules(object)';
-  const spellings = site.rules.map((rule) => listRuleSpellings(site, rule));
-  const excess = `${lines}.filter(line, !(line in ${JSON.stringify(spellings.flat())}))`;
+const listRuleLines = ({ kind }: Site): string =>
+  kind === 'Ingress' ? 'describeIngressRules(object)' : 'describeRouteRules(object)';
+
+/** A filter that is not required violates the constraint, but leaves the rule in place. */
+function expectRule(site: Site, rule: Rule): CheckCondition {
+  const spellings = listRuleSpellings(site, rule);
+  const line = rule.rewrite || site.kind === 'Ingress' ? 'line' : 'line.split(" with the filter")[0]';
   return {
-    id: 'definition',
-    kind: 'object',
-    title: `${site.kind} ${site.name} routes the required requests, and no others`,
-    why: 'Any difference in hosts, matches, backends or filters changes which requests arrive, and can expose internal endpoints.',
-    weight: 30,
-    ...targetOf(site),
-    with: Object.fromEntries(listCompetingKinds(site).map((kind) => [`every${kind}`, { resource: resourceOf(kind) }])),
-    conditions: [
-      ...(isIngress
-        ? [...listIngressConditions(site), ...listTlsConditions(site)]
-        : listRouteConditions(site, mayOmitHostname)),
-      ...spellings.map((each) => ({
-        that: `${lines}.exists(line, line in ${JSON.stringify(each)})`,
-        expect: `the rule ${each[0]}`,
-        found: lines,
-      })),
-      { that: `size(${excess}) == 0`, expect: 'no other rules', found: excess },
-      ...listCompetingKinds(site).map((kind) => expectNoOtherRoutes(site, kind, siblings)),
-    ],
+    that: `${listRuleLines(site)}.exists(line, ${line} in ${JSON.stringify(spellings)})`,
+    expect: `the rule ${spellings[0]}`,
+    found: listRuleLines(site),
   };
+}
+
+export const createParentCheck = (site: Site): TaskCheck & { kind: 'object' } =>
+  objectCheck(
+    targetOf(site),
+    'definition',
+    `${site.kind} ${site.name} has the required ${site.kind === 'Ingress' ? 'class' : 'parent'}`,
+    'A controller serves only the routes that refer to it.',
+    expectParent(site),
+  );
+
+/** The settings of an Ingress that are items of their own. */
+export const createIngressChecks = (site: Site): OptionalItems<TaskCheck> => [
+  site.secret !== undefined &&
+    objectCheck(
+      targetOf(site),
+      'tls',
+      'TLS uses the required Secret',
+      'Without it, the controller serves a default certificate that no client trusts.',
+      ...listTlsConditions(site),
+    ),
+  site.defaultBackend && {
+    ...objectCheck(
+      targetOf(site),
+      'default-backend-definition',
+      'The Ingress has the default backend',
+      'The default backend receives the requests that match no rule.',
+      expectDefaultBackend(site),
+    ),
+    weight: 10,
+  },
+];
+
+interface DefinitionOptions {
+  worksAtStart?(rule: Rule): boolean;
+  /** The route's listener already has the hostname. */
+  mayOmitHostname?: boolean;
+  /** What every rule depends on, if no item of its own states it. */
+  shared?: readonly CheckCondition[];
+}
+
+/** Requests are only samples, so each rule is also read from the object. */
+export const createDefinitionChecks = (
+  site: Site,
+  { worksAtStart, mayOmitHostname = false, shared = [] }: DefinitionOptions = {},
+): TaskCheck[] =>
+  site.rules.map((rule, i) => ({
+    ...objectCheck(
+      targetOf(site),
+      `rule-${i + 1}-definition`,
+      `${site.kind} ${site.name} has the rule for ${rule.backend.name}`,
+      'A rule that matches other requests exposes too much or too little of the application.',
+      expectRule(site, rule),
+      site.kind === 'HTTPRoute' && expectHostname(site, mayOmitHostname),
+      ...shared,
+    ),
+    ...(worksAtStart?.(rule) && { kept: true, weight: 5 }),
+  }));
+
+/**
+ * Grades `forbidOtherRules`. A rule in place of a missing one is a mistake in that item only. `siblings` names the other
+ * routes that the task requires.
+ */
+export function createOtherRulesCheck(site: Site, siblings: readonly string[] = []): TaskCheck {
+  const isIngress = site.kind === 'Ingress';
+  const spellings = site.rules.flatMap((rule) => listRuleSpellings(site, rule));
+  const excess = `${listRuleLines(site)}.filter(line, !(line in ${JSON.stringify(spellings)}))`;
+  const missing = site.rules.map((rule) => `(${expectRule(site, rule).that} ? 0 : 1)`).join(' + ');
+  const changes = `${annotations}.filter(key, key.matches("^nginx.*/(${routingAnnotations})$") && ${annotations}[key] != "false")`;
+
+  const check = constraintCheck(
+    targetOf(site),
+    'other-rules',
+    'No other requests are routed or changed',
+    'An additional rule exposes more of the application, or changes what it receives.',
+    { that: `size(${excess}) <= ${missing}`, expect: 'no other rules', found: excess },
+    isIngress && expectNone(changes, 'no annotation that changes how requests are routed'),
+    isIngress && !site.defaultBackend && expectDefaultBackend(site),
+    ...listCompetingKinds(site).map((kind) => expectNoOtherRoutes(site, kind, siblings)),
+  );
+  const lists = listCompetingKinds(site).map((kind) => [`every${kind}`, { resource: resourceOf(kind) }]);
+  return { ...check, weight: 12, with: { ...check.with, ...Object.fromEntries(lists) } };
 }
 
 /** Grades "Do not modify" for the Services, and for the Gateway or the Secret if they are protected. */

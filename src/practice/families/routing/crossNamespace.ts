@@ -1,10 +1,11 @@
 // The goal that permits references between namespaces: from a route to a Gateway or a Service, or from a Gateway to a
 // Secret.
+
 import { protectObjects, type TaskCheck } from '../checks.ts';
 import { defineGoal, type TaskScript } from '../family.ts';
 import { type Fields, namespaceManifest } from '../manifests.ts';
 import { namespaceNames } from '../names.ts';
-import { applyCommand, script, stepComment, taskScript, withOutput } from '../scripts.ts';
+import { applyCommand, script, spareScript, stepComment, taskScript, withOutput } from '../scripts.ts';
 import { code, gradedBy, paragraph, presentItems } from '../text.ts';
 import { createRuleChecks, resourceOf } from './checks.ts';
 import {
@@ -81,14 +82,20 @@ function describeAccess(site: Site, isLabeled: boolean): Obstacle {
       resource: resourceOf('Gateway'),
       namespace: gatewayNamespace,
       name: site.parent.name,
-      conditions: [
+      with: { routes: { resource: 'namespaces', name: site.namespace } },
+      conditions: presentItems([
         {
           that: `object.spec.listeners.map(l, l.allowedRoutes.namespaces).all(n, ${accepts})`,
           expect: `routes ${scope}`,
           found:
-            'object.spec.listeners.map(l, l.allowedRoutes.namespaces).map(n, n.from == "Selector" ? "a different selector" : "from: " + n.from)',
+            'object.spec.listeners.map(l, l.allowedRoutes.namespaces).map(n, n.from == "Selector" ? describeRequirements(n.selector).join(", ") : "from: " + n.from)',
         },
-      ],
+        isLabeled && {
+          that: `routes.metadata.labels[?"${labelKey}"].orValue("") == "${labelValue}"`,
+          expect: `the label ${label} on namespace ${site.namespace}`,
+          found: 'routes.metadata.labels',
+        },
+      ]),
     },
     fix: isLabeled ? script(allow({ from: 'Selector', selector }), addLabel) : allow({ from: 'All' }),
     mistake: isLabeled
@@ -128,7 +135,7 @@ function describeGrant({ from, to }: Reference): Obstacle {
           that:
             `size(objects) > 0 && objects.all(g, g.spec.from.all(f, f.group == "${gatewayGroup}" && ` +
             `f.kind == "${from.kind}" && f.namespace == "${from.namespace}") && ` +
-            `g.spec.to.all(t, t.kind == "${to.kind}" && t.?name.orValue("") == "${to.name}"))`,
+            `g.spec.to.all(t, t.group == "" && t.kind == "${to.kind}" && t.?name.orValue("") == "${to.name}"))`,
           expect: `access from ${from.kind} in ${from.namespace} to ${to.kind} ${to.name}`,
           found:
             'objects.map(g, "from " + g.spec.from.map(f, f.kind + " in " + f.namespace).join(", ") + " to " + g.spec.to.map(t, t.kind + " " + t.?name.orValue("(any name)")).join(", "))',
@@ -262,7 +269,10 @@ export const crossNamespaceGoal = defineGoal<SharingSpec>({
             `${code(`http${secret ? 's' : ''}://${host}${rules[0]?.path}`)} through the Gateway ${code(parent.name)} in ` +
             `namespace ${code(gatewayNamespace)}, but requests fail.`,
         ],
-        steps: obstacles.map(({ step, check }) => gradedBy(step, check.id)),
+        steps: [
+          ...obstacles.map(({ step, check }) => gradedBy(step, check.id)),
+          'Ensure that requests for that URL succeed.',
+        ],
         constraints: [
           'Do not create other routes.',
           `Do not modify the HTTPRoute or ${access ? 'any other setting of ' : ''}the Gateway.`,
@@ -274,17 +284,20 @@ export const crossNamespaceGoal = defineGoal<SharingSpec>({
       ],
       checks: [
         ...obstacles.map(({ check }) => check),
-        ...createRuleChecks(site, () => false, 30),
+        ...createRuleChecks(site, () => false, 30).map((check) => ({ ...check, needs: ['*'] })),
         createProtectionCheck(spec),
       ],
       solution: solveSharing(spec, obstacles),
       wrong: [
         ...obstacles.map((missed) => ({
           ...missed.mistake,
+          breaks: [missed.check.id],
           run: script(...obstacles.map((each) => (each === missed ? each.mistake.run : each.fix))),
         })),
         ...listViolations(site, solution),
+        spareScript('rule-1', solution, `kubectl delete services --all -n ${rules[0]?.backend.namespace ?? namespace}`),
       ],
+      breaks: { '*': ['constraints'] },
       explanation: [
         'Each reference across namespaces needs the consent of the side that is referenced: `allowedRoutes` for a Gateway, and a ReferenceGrant for a Service or a Secret.',
       ],

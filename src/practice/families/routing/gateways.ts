@@ -1,10 +1,20 @@
 // The goals that create a Gateway and its routes, from a description or from an Ingress.
+
 import { expectThat, expectValue, type TaskCheck } from '../checks.ts';
 import { defineGoal, type TaskContent } from '../family.ts';
 import type { Manifest } from '../manifests.ts';
-import { applyCommand, script, stepComment, taskScript, withOutput } from '../scripts.ts';
+import { applyCommand, script, spareScript, stepComment, taskScript, withOutput } from '../scripts.ts';
 import { code, gradedBy, paragraph, presentItems } from '../text.ts';
-import { createRuleChecks, createSiteCheck, forbidOtherRules, protectSite, requestTo, resourceOf } from './checks.ts';
+import {
+  createDefinitionChecks,
+  createOtherRulesCheck,
+  createParentCheck,
+  createRuleChecks,
+  forbidOtherRules,
+  protectSite,
+  requestTo,
+  resourceOf,
+} from './checks.ts';
 import { listAdditionScripts, listMistakeScripts } from './mistakes.ts';
 import {
   createSecretStep,
@@ -88,6 +98,7 @@ function listRedirectChecks(site: Site): TaskCheck[] {
   return [
     {
       id: 'redirect',
+      needs: ['gateway', 'definition'],
       kind: 'probe',
       title: 'HTTP requests get status 301',
       why,
@@ -206,7 +217,9 @@ function buildGatewayTask(spec: GatewaySpec, cleanup?: string): Omit<TaskContent
     checks: [
       createListenerCheck(spec),
       ...createRuleChecks(site, () => false, startupSeconds).map((check) => ({ ...check, weight: 15 })),
-      createSiteCheck(site, hostname === site.host, redirects ? [`${site.name}-redirect`] : []),
+      { ...createParentCheck(site), weight: 10 },
+      ...createDefinitionChecks(site, { mayOmitHostname: hostname === site.host }),
+      createOtherRulesCheck(site, redirects ? [`${site.name}-redirect`] : []),
       ...(redirects ? listRedirectChecks(site) : []),
       protectSite(site, false).check,
     ],
@@ -231,7 +244,9 @@ function buildGatewayTask(spec: GatewaySpec, cleanup?: string): Omit<TaskContent
         ),
       ...listMistakeScripts(site, (route) => render(gateway, route)).slice(-2),
       ...listAdditionScripts(site, render(gateway, site)),
+      cleanup !== undefined && spareScript('ingress', applyCommand(gateway, siteManifest(site))),
     ],
+    breaks: { temporary: ['redirect'] },
     explanation: [
       'A Gateway defines where traffic enters: the ports, the hostnames and the certificates. An HTTPRoute attaches to it through `parentRefs`, and defines where the requests go.',
     ],

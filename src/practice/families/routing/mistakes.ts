@@ -11,6 +11,8 @@ export interface SiteMistake {
   effect: string;
   /** The rules whose requests fail. Empty if the mistake only exposes too much. */
   broken: readonly Rule[];
+  /** Set if the mistake is in one rule: the check of that rule. */
+  check?: string;
   apply(site: Site): Site;
 }
 
@@ -20,6 +22,7 @@ function listRuleMistakes(rule: Rule, index: number): SiteMistake[] {
     name,
     effect,
     broken: isOutage ? [rule] : [],
+    check: `rule-${index + 1}-definition`,
     apply: (site) => ({ ...site, rules: site.rules.map((each, i) => (i === index ? { ...each, ...fields } : each)) }),
   });
   const service = code(backend.name);
@@ -104,7 +107,7 @@ export function listAdditionScripts(site: Site, solution: string): TaskScript[] 
         ? `kubectl annotate ingress ${name} -n ${namespace} nginx.ingress.kubernetes.io/rewrite-target=/`
         : `kubectl patch httproute ${name} -n ${namespace} --type=json -p '${JSON.stringify(patch)}'`,
     ),
-  ];
+  ].map((each) => ({ ...each, breaks: ['constraints'] }));
 }
 
 /** `render` is for a task that needs more than the site's manifest. */
@@ -114,4 +117,7 @@ export const listMistakeScripts = (
 ): TaskScript[] =>
   listMistakes(site)
     .filter(({ name }) => name !== 'service-name')
-    .map(({ name, effect, apply }) => taskScript(name, `The ${site.kind} ${effect}.`, render(apply(site))));
+    .map(({ name, effect, check, apply }) => ({
+      ...taskScript(name, `The ${site.kind} ${effect}.`, render(apply(site))),
+      ...(check && { breaks: [check] }),
+    }));

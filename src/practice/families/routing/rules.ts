@@ -1,10 +1,29 @@
 // The goals that create, extend or repair one Ingress or HTTPRoute.
+
 import type { TaskCheck } from '../checks.ts';
 import type { TaskDraw } from '../draw.ts';
-import { defineGoal, type TaskContent, type TaskGoal, type TaskLevel, type TaskOutline } from '../family.ts';
-import { applyCommand, script, stepComment, tableColumns, taskScript, withOutput } from '../scripts.ts';
+import {
+  defineGoal,
+  type ScriptLabels,
+  type TaskContent,
+  type TaskGoal,
+  type TaskLevel,
+  type TaskOutline,
+} from '../family.ts';
+import { applyCommand, script, spareScript, stepComment, tableColumns, taskScript, withOutput } from '../scripts.ts';
 import { code, codeList, gradedBy, type OptionalItems, paragraph, presentItems, type TaskText } from '../text.ts';
-import { createRuleChecks, createSiteCheck, forbidOtherRules, protectSite, requestTo } from './checks.ts';
+import {
+  createDefinitionChecks,
+  createIngressChecks,
+  createOtherRulesCheck,
+  createParentCheck,
+  createRuleChecks,
+  expectParent,
+  forbidOtherRules,
+  listTlsConditions,
+  protectSite,
+  requestTo,
+} from './checks.ts';
 import { listAdditionScripts, listMistakeScripts, listMistakes, type SiteMistake } from './mistakes.ts';
 import {
   createSecretStep,
@@ -21,6 +40,7 @@ import {
   drawSite,
   explainSite,
   hostsOf,
+  type Rule,
   type RuleFeature,
   type Site,
   type SiteKind,
@@ -67,7 +87,7 @@ const describeGateway = ({ parent: { name, namespace, listener } }: Site): strin
   `${listener ? `only the listener ${code(listener)} of ` : ''}the Gateway ${code(name)}${namespace ? ` in namespace ${code(namespace)}` : ''}`;
 
 const gradeRule = (step: string, { canary }: Site['rules'][number], index: number) =>
-  gradedBy(step, canary ? 'split' : `rule-${index + 1}`, 'definition');
+  gradedBy(step, canary ? 'split' : `rule-${index + 1}`, `rule-${index + 1}-definition`);
 
 const describeTls = (site: Site): string | undefined =>
   site.secret && `Terminate TLS for ${codeList(hostsOf(site))} with the existing Secret ${code(site.secret)}.`;
@@ -78,6 +98,7 @@ const describeDefault = ({ defaultBackend }: Site): string | undefined =>
 const createDefaultCheck = (site: Site): TaskCheck | undefined =>
   site.defaultBackend && {
     id: 'default-backend',
+    needs: ['definition', 'tls', 'rule-1'],
     kind: 'probe',
     title: `${site.defaultBackend.name} receives the requests that match no rule`,
     why: 'Without a default backend, the controller responds to these requests with status 404.',
@@ -91,13 +112,15 @@ interface SiteTask {
   initial?: Site;
   text: TaskText;
   hint: string;
-  ruleChecks: TaskCheck[];
+  ruleChecks: OptionalItems<TaskCheck>;
+  breaks: ScriptLabels;
   solution: string;
 }
 
-function buildSiteTask({ site, initial, text, hint, ruleChecks, solution }: SiteTask): TaskContent {
+function buildSiteTask({ site, initial, text, hint, ruleChecks, breaks, solution }: SiteTask): TaskContent {
   const { kind, namespace, host, secret } = site;
   const isIngress = kind === 'Ingress';
+  const { defaultBackend: _, ...withoutDefault } = site;
   const { constraint, check } = protectSite(site, !isIngress);
   const address = isIngress ? `kubectl get ingress -n ${namespace}` : 'kubectl get gateway -A';
   const [options, port, scheme] = secret ? ['-k ', 443, 'https'] : ['', 80, 'http'];
@@ -117,7 +140,7 @@ function buildSiteTask({ site, initial, text, hint, ruleChecks, solution }: Site
       paragraph(...explainSite(site)),
       `Get the address from ${code(address)}, and test with ${code(`curl ${options}--resolve ${host}:${port}:ADDRESS ${scheme}://${host}${site.rules[0]?.path}`)}.`,
     ],
-    checks: [...ruleChecks, createDefaultCheck(site), createSiteCheck(site), check],
+    checks: [...ruleChecks, createDefaultCheck(site), createOtherRulesCheck(site), check],
     solution,
     also: [
       isIngress &&
@@ -127,7 +150,12 @@ function buildSiteTask({ site, initial, text, hint, ruleChecks, solution }: Site
           applyCommand(siteManifest(site, true)),
         ),
     ],
-    wrong: [...listMistakeScripts(site), ...listAdditionScripts(site, applyCommand(siteManifest(site)))],
+    wrong: [
+      ...listMistakeScripts(site),
+      ...listAdditionScripts(site, applyCommand(siteManifest(site))),
+      spareScript('default-backend', applyCommand(siteManifest(withoutDefault))),
+    ],
+    breaks,
     explanation: [
       isIngress
         ? 'The controller of the IngressClass selects a rule by the host and the path of a request. It responds with 404 if none matches, and with 503 if the backend has no endpoints.'
@@ -159,14 +187,20 @@ export const createGoal = (kind: SiteKind): TaskGoal =>
           steps: [
             gradedBy(`${attachment}.`, 'definition'),
             ...rules.map((rule, i) => gradeRule(describeRule(rule, showsPorts), rule, i)),
-            gradedBy(describeTls(site), 'definition'),
-            gradedBy(describeDefault(site), 'default-backend', 'definition'),
+            gradedBy(describeTls(site), 'tls'),
+            gradedBy(describeDefault(site), 'default-backend*'),
           ],
         },
         hint:
           `${code(`kubectl get services -n ${namespace}`)} shows the ports. ` +
           `${isIngress ? '`kubectl create ingress --help` has examples.' : '`kubectl explain httproute.spec.rules` describes the fields.'}`,
-        ruleChecks: createRuleChecks(site),
+        ruleChecks: [
+          createParentCheck(site),
+          ...createRuleChecks(site),
+          ...createDefinitionChecks(site),
+          ...createIngressChecks(site),
+        ],
+        breaks: { host: ['rule-*', 'tls'], secret: ['tls'] },
         solution: script(!showsPorts && findServicePorts(site), createSite(site), verifySite(site)),
       });
     },
@@ -189,6 +223,7 @@ export const extendGoal = (kind: SiteKind): TaskGoal =>
     },
     build({ site, initial }) {
       const { name, namespace, host, rules, secret } = site;
+      const worksAtStart = (rule: Rule): boolean => rule === rules[0];
       const content = buildSiteTask({
         site,
         initial,
@@ -197,14 +232,26 @@ export const extendGoal = (kind: SiteKind): TaskGoal =>
           lead: `Extend the ${kind} as follows:`,
           steps: [
             ...rules.slice(1).map((rule, i) => gradeRule(describeRule(rule, false, true), rule, i + 1)),
-            gradedBy(describeTls(site), 'definition'),
-            gradedBy(describeDefault(site), 'default-backend', 'definition'),
+            gradedBy(describeTls(site), 'tls'),
+            gradedBy(describeDefault(site), 'default-backend*'),
           ],
           constraints: ['Do not remove the existing rule or change its effect.'],
         },
         hint: `Use ${code(`kubectl edit ${kind.toLowerCase()} ${name} -n ${namespace}`)}, and start from a copy of the existing rule.`,
         // The controller serves HTTPS with a default certificate, so the existing rule also works before TLS is added.
-        ruleChecks: createRuleChecks(site, (rule) => rule === rules[0]),
+        ruleChecks: [
+          ...createRuleChecks(site, worksAtStart),
+          ...createDefinitionChecks(site, { worksAtStart }),
+          ...createIngressChecks(site),
+          { ...createParentCheck(site), kept: true, weight: 5 },
+        ],
+        breaks: {
+          '*': ['rule-*', 'default-backend'],
+          host: ['rule-*', 'tls'],
+          secret: ['tls'],
+          replaced: ['constraints'],
+          'no-tls': ['tls', 'default-backend'],
+        },
         solution: script(
           findServicePorts(site),
           stepComment(
@@ -276,6 +323,7 @@ export const repairGoal = (kind: SiteKind): TaskGoal =>
       const { name, namespace, host, secret, rules } = site;
       const url = code(`http${secret ? 's' : ''}://${host}`);
       const entry = kind === 'Ingress' ? "the cluster's Ingress controller" : describeGateway(site);
+      const worksAtStart = (rule: Rule): boolean => !faults.some(({ broken }) => broken.includes(rule));
       const task = buildSiteTask({
         site,
         initial: faults.reduce((broken, fault) => fault.apply(broken), site),
@@ -287,7 +335,11 @@ export const repairGoal = (kind: SiteKind): TaskGoal =>
           steps: rules.map((rule, i) => gradeRule(describeRule(rule), rule, i)),
         },
         hint: `Compare ${code(`kubectl describe ${kind.toLowerCase()} ${name} -n ${namespace}`)} with the task, the Services and the ${kind === 'Ingress' ? 'IngressClasses' : 'Gateway'}.`,
-        ruleChecks: createRuleChecks(site, (rule) => !faults.some(({ broken }) => broken.includes(rule))),
+        ruleChecks: [
+          ...createRuleChecks(site, worksAtStart),
+          ...createDefinitionChecks(site, { worksAtStart, shared: [expectParent(site), ...listTlsConditions(site)] }),
+        ],
+        breaks: { '*': ['rule-*'] },
         solution: solveRepair(site, faults),
       });
       return { ...task, hidesFault: true };

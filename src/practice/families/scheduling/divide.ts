@@ -1,11 +1,12 @@
 // The goal that divides the allocatable resources of a node among the replicas of a Deployment.
+
 import type { CheckCondition } from '../../labs/checks/condition.ts';
 import type { TaskCheck } from '../checks.ts';
 import { appArguments, createRolloutCheck, describeApp, expectOfPods } from '../deployment.ts';
 import { kubernetesDocs } from '../docs.ts';
 import { defineGoal, type TaskScript } from '../family.ts';
 import { namespaceManifest } from '../manifests.ts';
-import { script, stepComment, taskScript, withOutput } from '../scripts.ts';
+import { script, spareScript, stepComment, taskScript, withOutput } from '../scripts.ts';
 import { code, gradedBy, paragraph } from '../text.ts';
 import {
   createPlacedCheck,
@@ -119,12 +120,14 @@ function createDivisionChecks(spec: DivisionSpec): TaskCheck[] {
       weight: 50,
     },
     ...resources.map((name) => expectSpare(spec, name)),
-    ...(hasInitContainer ? equalInit : []),
   );
+  const placed = createPlacedCheck(spec);
+
   return [
-    createPlacedCheck(spec),
+    { ...placed, conditions: [...placed.conditions, ...(hasInitContainer ? equalInit : [])] },
     {
       ...shares,
+      needs: ['rollout'],
       id: 'reserve',
       within: 45,
       with: { ...shares.with, all: { resource: 'pods' }, node: { resource: 'nodes', name: target } },
@@ -156,14 +159,13 @@ const listDivisionMistakes = (spec: DivisionSpec, percent: number): TaskScript[]
 
 const listDivisionSteps = (spec: DivisionSpec) => [
   gradedBy(
-    `Lower the ${describeResources(spec)} requests so that all Pods fit.${spec.hasInitContainer ? ' Use the same requests for the container and the init container.' : ''}`,
+    `Lower the ${describeResources(spec)} requests so that all Pods fit.${spec.hasInitContainer ? ' Use the same requests for the container and the init container.' : ''} ${ensureAvailable(spec)}`,
     'rollout',
   ),
   gradedBy(
     `Leave between ${spec.spare}% and ${spec.spare + range}% of the node's allocatable ${describeResources(spec)} unrequested, counting all Pods on the node.`,
     'reserve',
   ),
-  gradedBy(ensureAvailable(spec), 'rollout'),
 ];
 
 export const divideGoal = defineGoal<DivisionSpec>({
@@ -225,7 +227,8 @@ export const divideGoal = defineGoal<DivisionSpec>({
         showPlacement(spec),
         showRequests(spec),
       ),
-      wrong: listDivisionMistakes(spec, percent),
+      wrong: [...listDivisionMistakes(spec, percent), spareScript('rollout', divide(spec, 110))],
+      breaks: { '*': ['reserve'], limits: ['constraints'], 'init-container': ['rollout'] },
       explanation: [
         'The scheduler compares requests with the allocatable resources of the node, regardless of actual usage.',
         hasInitContainer && initNote,

@@ -1,10 +1,11 @@
 // The goals that select nodes by their labels, as a requirement or as a preference.
+
 import { objectCheck, type TaskCheck } from '../checks.ts';
 import { deploymentTarget, describeApp, patchApp } from '../deployment.ts';
 import { kubernetesDocs } from '../docs.ts';
 import type { TaskDraw } from '../draw.ts';
 import { defineGoal, type TaskScript } from '../family.ts';
-import { script, stepComment, tableColumns, taskScript, withOutput } from '../scripts.ts';
+import { proofScript, script, spareScript, stepComment, tableColumns, taskScript, withOutput } from '../scripts.ts';
 import { code, gradedBy } from '../text.ts';
 import {
   describeRule,
@@ -18,11 +19,13 @@ import {
   type RuleForm,
 } from './labelRules.ts';
 import {
+  createAvailableCheck,
   createPlacedCheck,
   drawNodeLabel,
   drawPlacement,
   ensureAvailable,
-  expectOnlyRules,
+  fewerReplicasScript,
+  forbidOtherScheduling,
   labelNode,
   nodeSelectorDocs,
   otherRulesConstraint,
@@ -84,7 +87,6 @@ const createEligibilityCheck = ({ app, namespace, rule: { terms } }: NodeRuleSpe
     expectOfNodes(terms, 'matching', isEligible, 'every matching node is eligible', 'is not eligible'),
     expectNoOtherNodes(terms),
     expectNoOtherLabels(terms),
-    expectOnlyRules('a nodeSelector', 'a required node affinity'),
   ),
   weight: 45,
 });
@@ -133,11 +135,7 @@ function describeStart(spec: NodeRuleSpec) {
     label: labelsNode && label,
     labelStep: labelsNode && `Add the label ${code(pair)} to node ${code(target)}.`,
     constraints: [otherRulesConstraint, `Do not ${labelsNode ? 'make other changes to' : 'modify'} the nodes.`],
-    checks: [
-      labelsNode && labelCheck,
-      createPlacedCheck(spec),
-      protectNodes(spec, [labelsNode && `metadata.labels.${key}`]),
-    ],
+    checks: [labelsNode && labelCheck, protectNodes(spec, [labelsNode && `metadata.labels.${key}`])],
   };
 }
 
@@ -209,7 +207,12 @@ export const requireGoal = defineGoal<NodeRuleSpec>({
         '`kubectl get nodes --show-labels` lists the labels. Put the rule in the Pod template, `spec.template.spec`.',
         rule.note,
       ],
-      checks: [createEligibilityCheck(spec), ...checks],
+      checks: [
+        createEligibilityCheck(spec),
+        createAvailableCheck(spec),
+        forbidOtherScheduling(spec, 'a nodeSelector', 'a required node affinity'),
+        ...checks,
+      ],
       solution: solveNodeRule(
         spec,
         stepComment(
@@ -237,7 +240,10 @@ export const requireGoal = defineGoal<NodeRuleSpec>({
         !isSelector &&
           taskScript('one-label', 'You selected only the label that the node has today.', edit(selectorOf(spec))),
         ...listWideningScripts(spec, edit),
+        spareScript('label', patchApp(spec, requireNodes(rule.terms))),
+        fewerReplicasScript(spec, edit(requireNodes(rule.terms))),
       ],
+      breaks: { '*': ['rule'], toleration: ['constraints'] },
       explanation: ['The scheduler checks the rule when it places a Pod, and does not evict Pods when labels change.'],
     };
   },
@@ -254,7 +260,7 @@ function createPreferenceChecks({ app, namespace, rule: { terms }, weight }: Nod
     expectOfNodes(terms, 'matching', isPreferred, 'every matching node is preferred', 'is not preferred'),
     expectOfNodes(terms, 'other', `!(${isPreferred})`, 'no other node is preferred', 'can be preferred'),
     expectNoOtherLabels(terms),
-    expectOnlyRules('a preferred node affinity'),
+    expectOfNodes(terms, 'other', isEligible, 'the other nodes remain eligible', 'is not eligible'),
   );
   const weights = objectCheck(
     target,
@@ -292,6 +298,7 @@ export const preferGoal = defineGoal<NodeRuleSpec>({
     const { rule, weight, form, target } = spec;
     const { environment, label, labelStep, constraints, checks } = describeStart(spec);
     const edit = (pod: object): string => script(label, patchApp(spec, pod));
+    const preference = preferNodes(rule.terms, weight);
     const note =
       'Each item of `preferredDuringSchedulingIgnoredDuringExecution` has a `weight` and a `preference` with `matchExpressions`.';
     return {
@@ -310,7 +317,12 @@ export const preferGoal = defineGoal<NodeRuleSpec>({
         note,
         form !== 'equals' && rule.note,
       ],
-      checks: [...createPreferenceChecks(spec), ...checks],
+      checks: [
+        ...createPreferenceChecks(spec),
+        { ...createPlacedCheck(spec), needs: ['*'] },
+        forbidOtherScheduling(spec, 'a preferred node affinity'),
+        ...checks,
+      ],
       solution: solveNodeRule(
         spec,
         stepComment(
@@ -337,7 +349,15 @@ export const preferGoal = defineGoal<NodeRuleSpec>({
             'You preferred every node that has the label, with any value.',
             edit(preferNodes([rule.terms.flat().map(({ key }) => ({ key, operator: 'Exists' }))], weight)),
           ),
+        spareScript('label', patchApp(spec, preference)),
+        fewerReplicasScript(spec, edit(preference)),
+        proofScript(
+          'toleration',
+          'other-rules',
+          edit({ ...preference, tolerations: [{ key: 'spare', operator: 'Exists' }] }),
+        ),
       ],
+      breaks: { '*': ['rule'] },
       explanation: [
         'The weight is added to the score of each matching node. The other nodes remain eligible, and one of them can still get the highest score.',
       ],

@@ -20,7 +20,15 @@ import {
   recreatedApp,
   verifyPlacement,
 } from './placement.ts';
-import { createConfinementCheck, flipEffect, type Taint, taintDocs, taintNode, tolerate } from './taints.ts';
+import {
+  createConfinementCheck,
+  flipEffect,
+  forbidNodeName,
+  type Taint,
+  taintDocs,
+  taintNode,
+  tolerate,
+} from './taints.ts';
 
 const pendingCauses = {
   selector: 'The `nodeSelector` has a value that no node has.',
@@ -150,7 +158,14 @@ export const pendingGoal = defineGoal<PendingSpec>({
         'Read the events in `kubectl describe pod`. They show only the first reason for each node, so read them again after each change.',
         reasons,
       ],
-      checks: [createPlacedCheck(spec), createConfinementCheck(spec, label), requestCheck, protectNodes(spec)],
+      checks: [
+        createPlacedCheck(spec),
+        createConfinementCheck(spec, label),
+        requestCheck,
+        forbidNodeName(spec),
+        protectNodes(spec),
+      ],
+      breaks: { 'node-name': ['constraints'] },
       solution: script(
         investigatePending(spec),
         stepComment('Fix the Pod template'),

@@ -1,12 +1,14 @@
 // What the goals of the family have in common: the starting state, and the checks of where Pods run and why.
+
 import type { Container, PodSpec } from '#kubernetes/apis/types.ts';
 import type { CheckCondition } from '../../labs/checks/condition.ts';
 import type { ProtectedSelection } from '../../labs/checks/protection/spec.ts';
-import { expectNone, protectObjects, type TaskCheck } from '../checks.ts';
+import { constraintCheck, protectObjects, type TaskCheck } from '../checks.ts';
 import {
   appArguments,
   appManifest,
   createRolloutCheck,
+  deploymentTarget,
   drawTaskApp,
   expectOfPods,
   showApp,
@@ -15,9 +17,9 @@ import {
 } from '../deployment.ts';
 import { kubernetesDocs } from '../docs.ts';
 import type { TaskDraw } from '../draw.ts';
-import type { TaskContent } from '../family.ts';
+import type { TaskContent, TaskScript } from '../family.ts';
 import { type Manifest, namespaceManifest, toYaml } from '../manifests.ts';
-import { script, stepComment, tableColumns, withOutput } from '../scripts.ts';
+import { script, spareScript, stepComment, tableColumns, withOutput } from '../scripts.ts';
 import { type OptionalItems, paragraph, presentItems } from '../text.ts';
 
 export interface PlacementSpec extends TaskApp {
@@ -145,12 +147,44 @@ export const schedulingRules = {
 
 export const otherRulesConstraint = 'Do not add tolerations or other scheduling rules.';
 
-/** Grades `otherRulesConstraint`. */
-export function expectOnlyRules(...allowed: (keyof typeof schedulingRules)[]): CheckCondition {
-  const others = Object.entries(schedulingRules).filter(([name]) => !allowed.some((each) => each === name));
-  const present = others.map(([name, rules]) => `size(${rules}) > 0 ? "${name}" : ""`);
-  return expectNone(`[${present.join(', ')}].filter(name, name != "")`, 'no other scheduling rules');
+/** Grades `otherRulesConstraint`. A rule of the wrong kind in place of the `required` ones is a mistake in its item only. */
+export function forbidOtherScheduling(
+  { app, namespace }: TaskApp,
+  ...required: (keyof typeof schedulingRules)[]
+): TaskCheck {
+  const names = Object.entries(schedulingRules).map(([name, rules]) => `size(${rules}) > 0 ? "${name}" : ""`);
+  const present = `[${names.join(', ')}].filter(name, name != "")`;
+
+  return constraintCheck(
+    deploymentTarget(app, namespace),
+    'other-rules',
+    'The Pod template has no other scheduling rules',
+    'Each additional rule changes where the Pods can run.',
+    {
+      that: `[${present}].all(names, names.all(name, name in ${JSON.stringify(required)}) || size(names) == 1 && names != ["a toleration"])`,
+      expect: 'no other scheduling rules',
+      found: present,
+    },
+  );
 }
+
+/** Grades `ensureAvailable` for a Deployment that is available at the start. */
+export const createAvailableCheck = (spec: TaskApp, ...conditions: CheckCondition[]): TaskCheck => ({
+  ...createRolloutCheck(
+    spec,
+    {
+      title: `All replicas of ${spec.app} are available`,
+      why: 'A rule that no node satisfies leaves the new Pods Pending.',
+      weight: 12,
+    },
+    ...conditions,
+  ),
+  kept: true,
+  needs: ['*'],
+});
+
+export const fewerReplicasScript = (spec: TaskApp, solution: string): TaskScript =>
+  spareScript('rollout', solution, scaleApp(spec, spec.replicas - 1));
 
 export const createPlacedCheck = (spec: PlacementSpec): ReturnType<typeof createRolloutCheck> =>
   createRolloutCheck(

@@ -1,24 +1,18 @@
 // The goal that places Pods relative to other Pods, with inter-Pod affinity or anti-affinity.
+
 import { expectThat, type TaskCheck } from '../checks.ts';
-import {
-  appManifest,
-  createRolloutCheck,
-  deploymentTarget,
-  describeApp,
-  livePods,
-  patchApp,
-  type TaskApp,
-} from '../deployment.ts';
+import { appManifest, deploymentTarget, describeApp, livePods, patchApp, type TaskApp } from '../deployment.ts';
 import { defineGoal, type TaskContent } from '../family.ts';
 import { namespaceManifest } from '../manifests.ts';
 import { clientNames, namespaceNames } from '../names.ts';
-import { script, stepComment, taskScript } from '../scripts.ts';
+import { proofScript, script, stepComment, taskScript } from '../scripts.ts';
 import { code, gradedBy, paragraph } from '../text.ts';
 import {
-  createPlacedCheck,
+  createAvailableCheck,
   drawPlacement,
   ensureAvailable,
-  expectOnlyRules,
+  fewerReplicasScript,
+  forbidOtherScheduling,
   otherRulesConstraint,
   type PlacementSpec,
   pinTo,
@@ -93,21 +87,9 @@ function createAffinityCheck({ app, namespace, relation, anchor }: AffinitySpec)
         found: `(${faults} + ["the Pod template has no required rule of the right kind"])[0]`,
       },
       expectThat(`size(${schedulingRules[kind]}) <= 1`, 'one rule', 'several rules'),
-      expectOnlyRules(kind),
     ],
   };
 }
-
-const createSeparationCheck = (spec: AffinitySpec): TaskCheck =>
-  createRolloutCheck(
-    spec,
-    {
-      title: 'The replicas run on different nodes',
-      why: 'Replicas that share a node fail together with it.',
-      weight: 30,
-    },
-    { that: `size(${distinctNodes}.distinct()) == 2`, expect: 'one Pod on each worker node', found: distinctNodes },
-  );
 
 function describeAffinity({ relation, anchor, namespace }: AffinitySpec): string {
   if (relation === 'one-per-node')
@@ -145,6 +127,12 @@ function listAffinityMistakes(spec: AffinitySpec): TaskContent['wrong'] {
         'You omitted `namespaces`, so the term matches no Pods.',
         patchApp(spec, affinityOf({ ...spec, anchor: { ...anchor, namespace } })),
       ),
+    fewerReplicasScript(spec, patchApp(spec, affinityOf(spec))),
+    proofScript(
+      'toleration',
+      'other-rules',
+      patchApp(spec, { ...affinityOf(spec), tolerations: [{ key: 'spare', operator: 'Exists' }] }),
+    ),
   ];
 }
 
@@ -216,7 +204,8 @@ export const affinityGoal = defineGoal<AffinitySpec>({
       hints: ['A rule about other Pods is an inter-Pod rule. See `kubectl explain pod.spec.affinity`.', notes],
       checks: [
         createAffinityCheck(spec),
-        hasAnchor ? createPlacedCheck(spec) : createSeparationCheck(spec),
+        createAvailableCheck(spec),
+        forbidOtherScheduling(spec, relation === 'near' ? 'a required Pod affinity' : 'a required Pod anti-affinity'),
         hasAnchor
           ? protectNodes(spec, [], { resource: 'deployments.apps', namespace: anchor.namespace, name: anchor.app })
           : protectNodes(spec),

@@ -1,7 +1,8 @@
 // The goal that enforces a Pod Security Standard, and makes a Deployment comply with it.
+
 import type { Container, PodSpec } from '#kubernetes/apis/types.ts';
 import type { CheckCondition } from '../../labs/checks/condition.ts';
-import { protectObjects, type TaskCheck } from '../checks.ts';
+import { objectCheck, protectObjects, type TaskCheck } from '../checks.ts';
 import {
   appArguments,
   createRolloutCheck,
@@ -15,7 +16,7 @@ import { kubernetesDocs, seeExplain } from '../docs.ts';
 import { defineGoal } from '../family.ts';
 import { namespaceManifest } from '../manifests.ts';
 import { script, stepComment, taskScript, withOutput } from '../scripts.ts';
-import { code, gradedBy, paragraph, presentItems } from '../text.ts';
+import { code, gradedBy, type OptionalItems, paragraph, presentItems } from '../text.ts';
 import { ensureAvailable, recreatedApp, scaleApp, stopApp } from './placement.ts';
 
 interface Violation {
@@ -80,7 +81,7 @@ function complyWith(spec: SecuritySpec): string {
   return patchApp(spec, Object.assign({ containers }, ...fixes.map((fix) => fix.pod)));
 }
 
-function createSecurityChecks(spec: SecuritySpec): TaskCheck[] {
+function createSecurityChecks(spec: SecuritySpec): OptionalItems<TaskCheck> {
   const { app, namespace, standard, replicas, isPinned, reporting } = spec;
   const latest = ['latest', 'v__K8S_MINOR__'];
   const expectLabel = (name: string, values: string[], expect: string): CheckCondition => ({
@@ -102,14 +103,20 @@ function createSecurityChecks(spec: SecuritySpec): TaskCheck[] {
       weight: 40,
       resource: 'namespaces',
       name: namespace,
-      conditions: presentItems([
+      conditions: [
         expectLabel('enforce', [standard], `the ${standard} standard in enforce mode`),
         expectLabel('enforce-version', isPinned ? pinned : latest, `the version ${pinned[0] ?? 'latest'}`),
-        reporting && expectLabel(reporting, ['restricted'], `the restricted standard in ${reporting} mode`),
-        reporting &&
-          expectLabel(`${reporting}-version`, [...latest, ...pinned], `a current version in ${reporting} mode`),
-      ]),
+      ],
     },
+    reporting &&
+      objectCheck(
+        { resource: 'namespaces', name: namespace },
+        'reporting',
+        'The namespace reports violations of the restricted standard',
+        'Reports show what would break before a stricter standard is enforced.',
+        expectLabel(reporting, ['restricted'], `the restricted standard in ${reporting} mode`),
+        expectLabel(`${reporting}-version`, [...latest, ...pinned], `a current version in ${reporting} mode`),
+      ),
     {
       ...admitted,
       within: 30,
@@ -211,7 +218,10 @@ export const securityGoal = defineGoal<SecuritySpec>({
         steps: [
           `Enforce ${isPinned ? 'version `v__K8S_PREVIOUS_MINOR__`' : 'the latest version'} of the ${code(standard)} Pod Security Standard in that namespace.`,
           reporting &&
-            `Configure the namespace so that violations of the \`restricted\` standard ${reporting === 'warn' ? 'return a warning to the user' : 'are recorded in the audit log'}.`,
+            gradedBy(
+              `Configure the namespace so that violations of the \`restricted\` standard ${reporting === 'warn' ? 'return a warning to the user' : 'are recorded in the audit log'}.`,
+              'reporting',
+            ),
           gradedBy(
             `Update the Deployment so that its Pods comply with the ${code(standard)} standard. ${ensureAvailable(spec)}`,
             'rollout',
@@ -225,6 +235,7 @@ export const securityGoal = defineGoal<SecuritySpec>({
       ],
       checks: createSecurityChecks(spec),
       solution: solveSecurity(spec, notes),
+      breaks: { 'label-only': ['rollout'], 'warn-only': ['labels', 'reporting'] },
       wrong: [
         taskScript('label-only', 'You only labeled the namespace, so the running Pods cannot be replaced.', label),
         taskScript(

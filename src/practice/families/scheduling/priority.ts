@@ -1,5 +1,7 @@
 // The goal that creates a PriorityClass and assigns it to a Deployment.
-import { objectCheck, protectObjects } from '../checks.ts';
+
+import type { CheckCondition } from '../../labs/checks/condition.ts';
+import { constraintCheck, expectValue, objectCheck, protectObjects } from '../checks.ts';
 import {
   appArguments,
   appManifest,
@@ -15,7 +17,7 @@ import { kubernetesDocs, seeExplain } from '../docs.ts';
 import { defineGoal } from '../family.ts';
 import { type Manifest, namespaceManifest } from '../manifests.ts';
 import { neutralNames } from '../names.ts';
-import { script, stepComment, tableColumns, taskScript, withOutput } from '../scripts.ts';
+import { proofScript, script, stepComment, tableColumns, taskScript, withOutput } from '../scripts.ts';
 import { composeTask, type Subtask } from '../subtasks.ts';
 import { code, paragraph, plainText, presentItems } from '../text.ts';
 import { ensureAvailable } from './placement.ts';
@@ -98,7 +100,15 @@ const listClassMistakes = (spec: PrioritySpec): Subtask['wrong'] => [
     'The value of the PriorityClass is off by one.',
     createClass({ ...spec, reference: undefined, value: spec.value + 1 }),
   ),
+  !spec.isDefault && proofScript('global-default', 'not-default', createClass({ ...spec, isDefault: true })),
 ];
+
+const expectGlobalDefault = (isDefault: boolean): CheckCondition =>
+  expectValue(
+    '"globalDefault: " + string(object.?globalDefault.orValue(false))',
+    `globalDefault: ${isDefault}`,
+    `a class that is ${isDefault ? '' : 'not '}the global default`,
+  );
 
 function defineClass(spec: PrioritySpec): Subtask {
   const { name, value, reference, neverPreempts, isDefault } = spec;
@@ -113,10 +123,7 @@ function defineClass(spec: PrioritySpec): Subtask {
       that: `object.preemptionPolicy == "${neverPreempts ? 'Never' : 'PreemptLowerPriority'}"`,
       expect: `Pods that ${neverPreempts ? 'never preempt' : 'can preempt'} other Pods`,
     },
-    {
-      that: `object.?globalDefault.orValue(false) == ${isDefault}`,
-      expect: `a class that is ${isDefault ? '' : 'not '}the global default`,
-    },
+    isDefault && expectGlobalDefault(true),
   );
   return {
     steps: [
@@ -127,7 +134,17 @@ function defineClass(spec: PrioritySpec): Subtask {
         isDefault && 'It must apply to all new Pods that name no PriorityClass.',
       ),
     ],
-    checks: [{ ...check, weight: 45 }],
+    checks: [
+      { ...check, weight: 45 },
+      !isDefault &&
+        constraintCheck(
+          { resource: priorityResource, name },
+          'not-default',
+          'The class is not the global default',
+          'The global default applies to every new Pod that names no class.',
+          expectGlobalDefault(false),
+        ),
+    ],
     ...(reference && {
       inspect: script(
         stepComment('List the existing classes by value', 'The classes whose names start with `system-` are built in.'),
@@ -155,24 +172,31 @@ function defineClass(spec: PrioritySpec): Subtask {
 const assignClass = (spec: PrioritySpec): Subtask => ({
   steps: [`Run the Pods of the ${describeApp(spec)} with this PriorityClass. ${ensureAvailable(spec)}`],
   checks: [
-    createRolloutCheck(
-      spec,
-      {
-        title: `The Pods of ${spec.app} run with this PriorityClass`,
-        why: 'A Pod gets its priority when it is created, and keeps it if the class changes later.',
-        weight: 40,
+    {
+      ...createRolloutCheck(
+        spec,
+        {
+          title: `The Pods of ${spec.app} run with this PriorityClass`,
+          why: 'A Pod gets its priority when it is created, and keeps it if the class changes later.',
+          weight: 40,
+        },
+        expectOfPods(
+          `p.spec.?priorityClassName.orValue("") == "${spec.name}" && p.spec.priority == priorityClass.value`,
+          `the PriorityClass ${spec.name}, with its current value`,
+          'p.spec.?priorityClassName.orValue("no class") + " with the value " + string(p.spec.priority)',
+        ),
+        expectOfPods(
+          'p.spec.?preemptionPolicy.orValue("PreemptLowerPriority") == priorityClass.preemptionPolicy',
+          'Pods with the preemption policy of the class',
+          'p.spec.?preemptionPolicy.orValue("PreemptLowerPriority")',
+        ),
+      ),
+      needs: ['class'],
+      with: {
+        pods: { resource: 'pods', namespace: spec.namespace },
+        priorityClass: { resource: priorityResource, name: spec.name },
       },
-      expectOfPods(
-        `p.spec.?priorityClassName.orValue("") == "${spec.name}" && p.spec.priority == ${spec.value}`,
-        `the PriorityClass ${spec.name}, with the required value`,
-        'p.spec.?priorityClassName.orValue("no class") + " with the value " + string(p.spec.priority)',
-      ),
-      expectOfPods(
-        `(p.spec.?preemptionPolicy.orValue("") == "Never") == ${spec.neverPreempts}`,
-        'Pods with the required preemption policy',
-        'p.spec.?preemptionPolicy.orValue("PreemptLowerPriority")',
-      ),
-    ),
+    },
   ],
   run: script(
     stepComment('Name the class in the Pod template', seeExplain('pod.spec.priorityClassName')),

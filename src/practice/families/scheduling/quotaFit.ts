@@ -1,4 +1,5 @@
 // The goal that fits a Deployment into the quota of its namespace.
+
 import { protectObjects, type TaskCheck } from '../checks.ts';
 import {
   appArguments,
@@ -16,7 +17,7 @@ import { clientNames } from '../names.ts';
 import { script, stepComment, taskScript, withOutput } from '../scripts.ts';
 import { composeTask, type Subtask } from '../subtasks.ts';
 import { code, gradedBy, paragraph, presentItems } from '../text.ts';
-import { ensureAvailable, recreatedApp } from './placement.ts';
+import { ensureAvailable, fewerReplicasScript, recreatedApp } from './placement.ts';
 import { type Amounts, hasAmount, quotaDocs, quotaManifest } from './quotas.ts';
 
 interface QuotaFitSpec extends TaskApp {
@@ -61,21 +62,23 @@ function createFitChecks(spec: QuotaFitSpec): TaskCheck[] {
     );
   });
   return [
-    createRolloutCheck(spec, {
-      title: `All replicas of ${app} are available`,
-      why: 'A quota rejects Pods that exceed it, and Pods that lack a CPU or memory value that it covers.',
-      weight: 35,
-    }),
-    createRolloutCheck(
-      spec,
-      {
-        id: 'shares',
-        title: 'The Pods use the available quota in equal shares',
-        why: 'Lower values leave quota unused, and higher values keep the last Pod from being created.',
-        weight: 45,
-      },
-      ...conditions,
-    ),
+    {
+      ...createRolloutCheck(spec, {
+        title: `All replicas of ${app} are available`,
+        why: 'A quota rejects Pods that exceed it, and Pods that lack a CPU or memory value that it covers.',
+        weight: 35,
+      }),
+      needs: ['shares'],
+    },
+    {
+      kind: 'object',
+      ...deploymentTarget(app, namespace),
+      id: 'shares',
+      title: 'The Pods use the available quota in equal shares',
+      why: 'Lower values leave quota unused, and higher values keep the last Pod from being created.',
+      weight: 45,
+      conditions,
+    },
     protectObjects(
       `The quota${neighbor ? ' and the other Deployment are' : ' is'} unchanged`,
       'A quota is a budget that the workloads of a namespace share.',
@@ -128,6 +131,10 @@ function fitQuota(spec: QuotaFitSpec): Subtask {
         'too-low',
         'You gave each Pod half of its share.',
         setResources(spec, ({ amount }) => amount / 2),
+      ),
+      fewerReplicasScript(
+        spec,
+        setResources(spec, ({ amount }) => amount),
       ),
     ],
     docs: [quotaDocs],

@@ -1,12 +1,13 @@
 // The goal that sets a quota and defaults for a namespace.
+
 import { joinWithAnd } from '#lib/formats/stringFormat.ts';
 import type { CheckCondition } from '../../labs/checks/condition.ts';
-import { expectNone, expectThat, protectObjects, type TaskCheck } from '../checks.ts';
+import { constraintCheck, expectNone, expectThat, protectObjects, type TaskCheck } from '../checks.ts';
 import { kubernetesDocs } from '../docs.ts';
 import { defineGoal } from '../family.ts';
 import { coreManifest, type Manifest, namespaceManifest } from '../manifests.ts';
 import { namespaceNames } from '../names.ts';
-import { applyCommand, script, stepComment, taskScript, withOutput } from '../scripts.ts';
+import { applyCommand, proofScript, script, stepComment, taskScript, withOutput } from '../scripts.ts';
 import { composeTask, type Subtask } from '../subtasks.ts';
 import { code, codeList, paragraph } from '../text.ts';
 
@@ -67,9 +68,11 @@ const forbidOthers = ({ namespace, quota, range }: LimitsSpec): TaskCheck =>
     { resource: 'limitranges', namespace, forbidNew: true, ...(range && { except: ['containers'] }) },
   );
 
-function createQuotaCheck({ namespace, quota }: LimitsSpec): TaskCheck {
+const otherLimitsEffect = 'An additional limit rejects objects that the namespace is meant to accept.';
+
+function createQuotaChecks({ namespace, quota }: LimitsSpec): TaskCheck[] {
   const hard = 'object.spec.?hard.orValue({})';
-  return {
+  const required: TaskCheck = {
     id: 'quota',
     kind: 'object',
     title: 'The ResourceQuota has the required limits',
@@ -86,7 +89,6 @@ function createQuotaCheck({ namespace, quota }: LimitsSpec): TaskCheck {
           `a limit of ${amount} on ${quotaItems[key][2]}`,
         ),
       ),
-      { that: `size(${hard}) <= ${quota.length}`, expect: 'no other limits', found: `${hard}.map(key, key)` },
       expectThat(
         '!has(object.spec.scopes) && !has(object.spec.scopeSelector)',
         'a quota for the whole namespace',
@@ -94,15 +96,26 @@ function createQuotaCheck({ namespace, quota }: LimitsSpec): TaskCheck {
       ),
     ],
   };
+
+  return [
+    required,
+    constraintCheck(
+      { resource: 'resourcequotas', namespace, name: 'budget' },
+      'other-quotas',
+      'The ResourceQuota has no other limits',
+      otherLimitsEffect,
+      { that: `size(${hard}) <= ${quota.length}`, expect: 'no other limits', found: `${hard}.map(key, key)` },
+    ),
+  ];
 }
 
-function createRangeCheck(namespace: string, range: NonNullable<LimitsSpec['range']>): TaskCheck {
+function createRangeChecks(namespace: string, range: NonNullable<LimitsSpec['range']>): TaskCheck[] {
   const item = 'object.spec.limits.filter(item, item.type == "Container")';
   const settings =
     'object.spec.limits.map(item, item.filter(field, field != "type").map(field, item[field].map(name, item.type + " " + field + "." + name)).flatten()).flatten()';
   const wanted = Object.keys(range).flatMap((field) => ['cpu', 'memory'].map((name) => `Container ${field}.${name}`));
   const names = { defaultRequest: 'a default request', default: 'a default limit', max: 'a maximum' };
-  return {
+  const required: TaskCheck = {
     id: 'range',
     kind: 'object',
     title: 'The LimitRange has the required values',
@@ -121,9 +134,19 @@ function createRangeCheck(namespace: string, range: NonNullable<LimitsSpec['rang
           ),
         ),
       ),
-      expectNone(`${settings}.filter(each, !(each in ${JSON.stringify(wanted)}))`, 'no other limits or defaults'),
     ],
   };
+
+  return [
+    required,
+    constraintCheck(
+      { resource: 'limitranges', namespace, name: 'containers' },
+      'other-ranges',
+      'The LimitRange has no other limits or defaults',
+      otherLimitsEffect,
+      expectNone(`${settings}.filter(each, !(each in ${JSON.stringify(wanted)}))`, 'no other limits or defaults'),
+    ),
+  ];
 }
 
 function setQuota(spec: LimitsSpec): Subtask {
@@ -135,7 +158,7 @@ function setQuota(spec: LimitsSpec): Subtask {
   return {
     id: 'quota',
     steps: [`Create a ResourceQuota named \`budget\` in namespace ${code(namespace)}. Limit ${joinWithAnd(limits)}.`],
-    checks: [createQuotaCheck(spec)],
+    checks: createQuotaChecks(spec),
     run: script(
       stepComment(
         'Create the ResourceQuota',
@@ -163,6 +186,7 @@ function setQuota(spec: LimitsSpec): Subtask {
     wrong: [
       taskScript('namespace', 'You created the ResourceQuota in the `default` namespace.', create(quota, 'default')),
       taskScript('missing-key', 'The ResourceQuota lacks one of the required keys.', create(quota.slice(1))),
+      proofScript('extra-key', 'other-quotas', `${create(quota)},secrets=5`),
     ],
     docs: [quotaDocs, quotaKeysDocs],
     hint: `Use \`kubectl create quota\`, and pass ${codeList(quota.map(({ key }) => key))} to \`--hard\`.`,
@@ -171,7 +195,7 @@ function setQuota(spec: LimitsSpec): Subtask {
 }
 
 function setRange(namespace: string, range: NonNullable<LimitsSpec['range']>): Subtask {
-  const create = (item: typeof range, target = namespace): string =>
+  const create = (item: typeof range & { min?: Amounts }, target = namespace): string =>
     applyCommand(
       coreManifest('LimitRange', 'containers', target, { spec: { limits: [{ type: 'Container', ...item }] } }),
     );
@@ -184,7 +208,7 @@ function setRange(namespace: string, range: NonNullable<LimitsSpec['range']>): S
         range.max && `No container may have limits above ${describeAmounts(range.max)}.`,
       ),
     ],
-    checks: [createRangeCheck(namespace, range)],
+    checks: createRangeChecks(namespace, range),
     run: script(
       stepComment(
         'Write the LimitRange',
@@ -201,6 +225,7 @@ function setRange(namespace: string, range: NonNullable<LimitsSpec['range']>): S
         'You set only `default`, so the requests default to the limits.',
         create({ ...range, defaultRequest: {} }),
       ),
+      proofScript('minimum', 'other-ranges', create({ ...range, min: { cpu: '10m' } })),
     ],
     docs: [rangeDocs],
     hint: `Write a LimitRange with one item of the type \`Container\`, and set ${codeList(Object.keys(range))}.`,

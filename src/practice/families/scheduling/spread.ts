@@ -1,16 +1,20 @@
 // The goal that spreads the Pods of a Deployment with a topology spread constraint.
+
 import type { TopologySpreadConstraint } from '#kubernetes/apis/types.ts';
-import { expectThat, type TaskCheck } from '../checks.ts';
-import { createRolloutCheck, describeApp, expectOfPods, patchApp } from '../deployment.ts';
+import { expectThat, limitChanges, type TaskCheck } from '../checks.ts';
+import { createRolloutCheck, deploymentTarget, describeApp, expectOfPods, patchApp } from '../deployment.ts';
 import { kubernetesDocs, seeExplain } from '../docs.ts';
 import { defineGoal, type TaskContent } from '../family.ts';
 import { script, stepComment, tableColumns, taskScript, withOutput } from '../scripts.ts';
 import { code, gradedBy, paragraph } from '../text.ts';
 import {
+  createAvailableCheck,
   drawPlacement,
   ensureAvailable,
+  fewerReplicasScript,
   labelNode,
   type PlacementSpec,
+  podTemplate,
   protectNodes,
   schedulingRules,
   startOnOtherNode,
@@ -52,8 +56,8 @@ function createSpreadChecks(spec: SpreadSpec): TaskCheck[] {
       name: app,
       conditions: [
         {
-          that: `size(${own}) == 1 && size(${all}) == 1`,
-          expect: `one constraint, for ${topologyKey}`,
+          that: `size(${own}) > 0`,
+          expect: `a constraint for ${topologyKey}`,
           found: `${all}.map(c, c.topologyKey)`,
         },
         {
@@ -73,19 +77,31 @@ function createSpreadChecks(spec: SpreadSpec): TaskCheck[] {
         ),
       ],
     },
-    createRolloutCheck(
-      spec,
-      {
-        title: 'All replicas run, on both worker nodes',
+    {
+      ...createRolloutCheck(spec, {
+        id: 'spread',
+        title: 'The Pods run on both worker nodes',
         why: 'A domain with only tainted nodes still counts as empty, and can keep further Pods Pending.',
-        weight: 35,
-      },
+        weight: 20,
+      }),
+      conditions: [
+        { that: `size(${distinctNodes}.distinct()) >= 2`, expect: 'Pods on both worker nodes', found: distinctNodes },
+      ],
+    },
+    createAvailableCheck(
+      spec,
       expectOfPods(
         `nodeName(p) in ["${target}", "${other}"]`,
         'Pods on worker nodes only',
         'p.spec.?nodeName.orValue("not scheduled")',
       ),
-      { that: `size(${distinctNodes}.distinct()) == 2`, expect: 'Pods on both worker nodes', found: distinctNodes },
+    ),
+    limitChanges(
+      deploymentTarget(app, namespace),
+      'one-constraint',
+      'There is no second spread constraint',
+      'A Pod must satisfy all of its constraints at once.',
+      { that: `size(${podTemplate}.?topologySpreadConstraints.orValue([])) <= 1`, expect: 'at most one constraint' },
     ),
     protectNodes(spec),
   ];
@@ -189,7 +205,9 @@ export const spreadGoal = defineGoal<SpreadSpec>({
             'You counted the control plane node, so some Pods stay Pending.',
             edit({ nodeTaintsPolicy: undefined }),
           ),
+        fewerReplicasScript(spec, edit()),
       ],
+      breaks: { 'tainted-node': ['rollout'] },
       explanation: [
         'Each value of the `topologyKey` is a domain. The scheduler compares the numbers of matching Pods in the domains when it places a Pod, and never moves running Pods.',
         'The old Pods also count during a rollout, so the final difference can exceed `maxSkew`. `matchLabelKeys: [pod-template-hash]` counts each revision separately.',

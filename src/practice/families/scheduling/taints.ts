@@ -1,7 +1,9 @@
 // The goal about tainted nodes: reserve one, or run Pods on one.
+
 import type { Toleration } from '#kubernetes/apis/types.ts';
-import { expectThat, type TaskCheck } from '../checks.ts';
-import { createRolloutCheck, describeApp, expectOfPods, patchApp } from '../deployment.ts';
+import type { CheckCondition } from '../../labs/checks/condition.ts';
+import { limitChanges, type TaskCheck } from '../checks.ts';
+import { createRolloutCheck, deploymentTarget, describeApp, expectOfPods, livePods, patchApp } from '../deployment.ts';
 import { kubernetesDocs, seeExplain } from '../docs.ts';
 import { defineGoal } from '../family.ts';
 import { teamNames } from '../names.ts';
@@ -10,10 +12,11 @@ import { code, gradedBy, paragraph } from '../text.ts';
 import { expectNoOtherNodes, isIn } from './labelRules.ts';
 import {
   controlPlaneRole,
-  createPlacedCheck,
+  createAvailableCheck,
   drawNodeLabel,
   drawPlacement,
   ensureAvailable,
+  fewerReplicasScript,
   labelNode,
   type PlacementSpec,
   pairOf,
@@ -53,17 +56,37 @@ interface TaintSpec extends PlacementSpec {
   taints: [Taint, ...Taint[]];
 }
 
-export const createConfinementCheck = (spec: PlacementSpec, { key, value }: TaintSpec['label']): TaskCheck =>
-  createRolloutCheck(
-    spec,
-    {
-      id: 'rule',
-      title: 'The Pods run, and only the right nodes are eligible',
-      why: 'A node selector or a required node affinity keeps Pods off the other nodes. A toleration does not.',
-      weight: 45,
-    },
+export const createConfinementCheck = (
+  spec: PlacementSpec,
+  { key, value }: TaintSpec['label'],
+  ...conditions: CheckCondition[]
+): TaskCheck => ({
+  ...createRolloutCheck(spec, {
+    id: 'rule',
+    title: 'The Pods run, and only the right nodes are eligible',
+    why: 'A node selector or a required node affinity keeps Pods off the other nodes. A toleration does not.',
+    weight: 45,
+  }),
+  needs: ['taint'],
+  conditions: [
     expectNoOtherNodes([[value === '' ? { key, operator: 'Exists' } : isIn(key, value)]]),
-    expectThat(`!has(${podTemplate}.nodeName)`, 'Pods that the scheduler places', 'the Pod template sets nodeName'),
+
+    {
+      that: `${livePods}.map(p, nodeName(p)).distinct() == ["${spec.target}"]`,
+      expect: `all Pods on ${spec.target}`,
+      found: `${livePods}.map(p, p.spec.?nodeName.orValue("not scheduled")).distinct()`,
+    },
+    ...conditions,
+  ],
+});
+
+export const forbidNodeName = ({ app, namespace }: PlacementSpec): TaskCheck =>
+  limitChanges(
+    deploymentTarget(app, namespace),
+    'scheduled',
+    'The scheduler places the Pods',
+    'A Pod with a nodeName cannot move to another node.',
+    { that: `!has(${podTemplate}.nodeName)`, expect: 'a Pod template without nodeName' },
   );
 
 function createTaintChecks(spec: TaintSpec): TaskCheck[] {
@@ -75,12 +98,13 @@ function createTaintChecks(spec: TaintSpec): TaskCheck[] {
     'Pods that can stay on the node',
     '"a toleration with tolerationSeconds"',
   );
-  const hasKeys = expectOfPods(
-    'tolerations(p).all(t, t.key != "")',
-    'tolerations that name a key',
-    '"a toleration without a key"',
+  const hasKeys = limitChanges(
+    deploymentTarget(spec.app, spec.namespace),
+    'toleration-keys',
+    'No toleration matches every taint',
+    'A toleration without a key also keeps Pods on nodes that have failed.',
+    { that: 'tolerations(object).all(t, t.key != "")', expect: 'tolerations that name a key' },
   );
-  const placed = createPlacedCheck(spec);
   const taintCheck: TaskCheck = {
     id: 'taint',
     kind: 'object',
@@ -98,8 +122,10 @@ function createTaintChecks(spec: TaintSpec): TaskCheck[] {
   };
   return [
     ...(mode === 'reserve' ? [taintCheck] : []),
-    createConfinementCheck(spec, label),
-    { ...placed, conditions: [...placed.conditions, stays, hasKeys] },
+    createConfinementCheck(spec, label, stays),
+    createAvailableCheck(spec),
+    forbidNodeName(spec),
+    hasKeys,
     protectNodes(spec, [mode === 'reserve' && 'spec.taints']),
   ];
 }
@@ -246,7 +272,13 @@ export const taintGoal = defineGoal<TaintSpec>({
           mode !== 'reserve' && `kubectl taint node ${target} ${taints.map(({ key }) => `${key}-`).join(' ')}`,
           patchApp(spec, { nodeSelector }),
         ),
+        fewerReplicasScript(spec, edit({ nodeSelector, tolerations })),
       ],
+      breaks: {
+        'toleration-only': ['rule'],
+        'all-taints': ['constraints'],
+        'no-taint': [mode === 'reserve' ? 'taint' : 'constraints'],
+      },
       explanation: [
         'A taint repels Pods, and a toleration does not attract them. A dedicated node therefore needs both a taint and a label that its Pods select.',
         taints.some(({ effect }) => effect === 'NoExecute') &&

@@ -205,7 +205,7 @@ export const addressesGoal = defineGoal<AddressSpec>({
         ),
       ],
       solution: solveAddresses(spec),
-      wrong: answers.map(({ id, wrong }) => taskScript(id, wrong[0], render(id))),
+      wrong: answers.map(({ id, wrong }) => ({ ...taskScript(id, wrong[0], render(id)), breaks: [id] })),
       explanation: [
         'The address of a Pod changes when the Pod is replaced, and so does a DNS name that is based on it. Only the name of the Service is stable.',
       ],

@@ -1,4 +1,5 @@
 // The goal that adds a zone, a record or an alias to the configuration of CoreDNS.
+
 import type { DnsSpec } from '../../labs/checks/dns.ts';
 import { expectThat, objectCheck, type TaskCheck } from '../checks.ts';
 import { showRollout } from '../deployment.ts';
@@ -6,7 +7,7 @@ import { kubernetesDocs, memorize } from '../docs.ts';
 import { defineGoal, type TaskContent } from '../family.ts';
 import { coreManifest, type Manifest, namespaceManifest, podManifest, serviceManifest } from '../manifests.ts';
 import { neutralNames } from '../names.ts';
-import { runInTestPod, script, stepComment, taskScript } from '../scripts.ts';
+import { runInTestPod, script, spareScript, stepComment, taskScript } from '../scripts.ts';
 import { code, gradedBy, paragraph, presentItems } from '../text.ts';
 import { drawServer, type Server, serverPod, serviceTarget } from './server.ts';
 
@@ -286,6 +287,7 @@ function solveCoredns({ name, namespace, needsBackup }: CorednsSpec, changes: re
     showRollout({ app: 'coredns', namespace: 'kube-system', replicas: 2 }),
     stepComment('Verify the lookups from a Pod', 'The last one shows that the usual names of Services still resolve.'),
     'sleep 10',
+    needsBackup && 'ls coredns-backup.yaml',
     ...hosts.map((host) => runInTestPod('default', `nslookup ${host}`, '^Name:|^Address: [\\d.]+$')),
   );
 }
@@ -344,7 +346,11 @@ export const corednsGoal = defineGoal<CorednsSpec>({
           editCorefile(spec, edits, false),
         ),
       ],
-      wrong: listMistakes(spec, edits),
+      wrong: [
+        ...listMistakes(spec, edits),
+        spareScript('backup', editCorefile({ ...spec, needsBackup: false }, edits)),
+      ],
+      breaks: { '*': ['constraints'], 'cluster-domain': ['alias', 'constraints'], 'not-applied': features },
       explanation: [
         'CoreDNS selects the server block with the longest matching zone, and runs its plugins in a fixed order. It also reloads a changed Corefile by itself, within about two minutes.',
       ],

@@ -1,6 +1,7 @@
 // The goal that gives the Pods of a StatefulSet endpoints and DNS names through a headless Service.
+
 import type { CheckCondition } from '../../labs/checks/condition.ts';
-import { expectThat, expectValue, objectCheck, type TaskCheck } from '../checks.ts';
+import { expectValue, objectCheck, type TaskCheck } from '../checks.ts';
 import { kubernetesDocs } from '../docs.ts';
 import { defineGoal } from '../family.ts';
 import { echoContainer, type Fields, type Manifest, namespaceManifest, serviceManifest } from '../manifests.ts';
@@ -15,7 +16,7 @@ import {
   taskScript,
   withOutput,
 } from '../scripts.ts';
-import { code, gradedBy, paragraph } from '../text.ts';
+import { code, gradedBy, type OptionalItems, paragraph } from '../text.ts';
 import { drawServer, protectObject, type Server, serviceTarget } from './server.ts';
 
 interface HeadlessSpec extends Server {
@@ -51,7 +52,7 @@ function statefulSetManifest({ name, namespace, podPort, service, isUnready }: H
 export const expectOnlyPort = (port: number): CheckCondition =>
   expectValue('object.spec.ports.map(p, string(p.port) + "/" + p.protocol)', [`${port}/TCP`], `the port ${port}/TCP`);
 
-function listHeadlessChecks({ name, namespace, podPort, service, isUnready }: HeadlessSpec): TaskCheck[] {
+function listHeadlessChecks({ name, namespace, podPort, service, isUnready }: HeadlessSpec): OptionalItems<TaskCheck> {
   const domain = `${service}.${namespace}.svc.cluster.local`;
   return [
     objectCheck(
@@ -63,10 +64,24 @@ function listHeadlessChecks({ name, namespace, podPort, service, isUnready }: He
       expectOnlyPort(podPort),
       expectValue('object.spec.ports[0].targetPort', podPort, `the target port ${podPort}`),
       expectValue('object.spec.selector', { app: name }, 'the selector of the StatefulSet'),
-      isUnready && expectThat('object.spec.publishNotReadyAddresses', 'records for all Pods', 'only for ready Pods'),
     ),
+    isUnready && {
+      ...objectCheck(
+        serviceTarget(service, namespace),
+        'unready',
+        'Pods that are not ready get DNS records',
+        'Peers often have to find each other before they can become ready.',
+        {
+          that: 'object.spec.?publishNotReadyAddresses.orValue(false)',
+          expect: 'records for all Pods',
+          found: '"publishNotReadyAddresses: false"',
+        },
+      ),
+      needs: ['service'],
+    },
     {
       id: 'records',
+      needs: ['service'],
       kind: 'dns',
       title: 'The Service name resolves to the Pods, and each has its own name',
       why: 'A Pod gets a record only under the Service that its StatefulSet names, and by default only while it is ready.',
@@ -140,6 +155,19 @@ function solveHeadless({ name, namespace, podPort, service, exists, isUnready }:
 }
 
 /** The Service page has no manifest of a headless Service. */
+/** Ready Pods get their DNS names from the Service alone, so that is not a separate item. */
+function listHeadlessSteps({ podPort, service, exists, isUnready, namesService }: HeadlessSpec) {
+  const subject = namesService
+    ? `a headless Service named ${code(service)}`
+    : 'the headless Service that the StatefulSet refers to';
+  const create = exists
+    ? 'Replace the Service with a headless Service that has the same name, selector and port.'
+    : `Create ${subject}, with the selector of the StatefulSet and the TCP port ${code(podPort)}.`;
+  const ensure = 'Ensure that each Pod has its own DNS name under this Service';
+
+  return isUnready ? [gradedBy(create, 'service'), `${ensure}, even while it is not ready.`] : [`${create} ${ensure}.`];
+}
+
 const headlessDocs = kubernetesDocs(
   'StatefulSets',
   'concepts/workloads/controllers/statefulset',
@@ -163,7 +191,7 @@ export const headlessGoal = defineGoal<HeadlessSpec>({
     shape: [exists && 'replace', isUnready && 'unready'],
   }),
   build(spec) {
-    const { name, namespace, podPort, service, exists, isUnready, namesService } = spec;
+    const { name, namespace, service, exists, isUnready } = spec;
     const render = (changes?: Fields): string => applyHeadlessService(spec, changes);
     const notes = paragraph(
       'A headless Service has `clusterIP: None`, and must have the name in the `serviceName` of the StatefulSet.',
@@ -181,16 +209,7 @@ export const headlessGoal = defineGoal<HeadlessSpec>({
           exists && `Their Service ${code(service)} was created with a cluster IP by mistake.`,
           isUnready && 'The Pods are not ready, and are not expected to become ready during this task.',
         ],
-        steps: [
-          gradedBy(
-            exists
-              ? `Replace the Service with a headless Service that has the same name, selector and port.`
-              : `Create ${namesService ? `a headless Service named ${code(service)}` : 'the headless Service that the StatefulSet refers to'}, ` +
-                  `with the selector of the StatefulSet and the TCP port ${code(podPort)}.`,
-            'service',
-          ),
-          `Ensure that each Pod has its own DNS name under this Service${isUnready ? ', even while it is not ready' : ''}.`,
-        ],
+        steps: listHeadlessSteps(spec),
         constraints: ['Do not modify the StatefulSet.'],
       },
       hints: [
@@ -199,6 +218,7 @@ export const headlessGoal = defineGoal<HeadlessSpec>({
       ],
       checks: listHeadlessChecks(spec),
       solution: solveHeadless(spec),
+      breaks: { 'ready-only': ['unready'] },
       wrong: [
         taskScript('service-name', 'You named the Service after the StatefulSet.', render({ metadata: { name } })),
         taskScript(

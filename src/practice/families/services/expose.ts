@@ -1,14 +1,22 @@
 // The goals that expose a Deployment with a new Service, or change an existing Service.
+
 import type { ServicePort } from '#kubernetes/apis/types.ts';
-import { expectValue, objectCheck, protectObjects, selectExistingPods, type TaskCheck } from '../checks.ts';
+import {
+  constraintCheck,
+  expectValue,
+  objectCheck,
+  protectObjects,
+  selectExistingPods,
+  type TaskCheck,
+} from '../checks.ts';
 import { deploymentTarget } from '../deployment.ts';
 import type { TaskDraw } from '../draw.ts';
 import { defineGoal, type TaskContent, type TaskGoal, type TaskOutline, type TaskScript } from '../family.ts';
 import { type Fields, mergeFields } from '../manifests.ts';
 import { combineRequirements, type Requirement, requireFields, requireSetting } from '../requirements.ts';
-import { applyFields, taskScript } from '../scripts.ts';
+import { applyFields, proofScript, taskScript } from '../scripts.ts';
 import { composeTask } from '../subtasks.ts';
-import { code, paragraph } from '../text.ts';
+import { code, paragraph, presentItems } from '../text.ts';
 import { listObjects, manifestOf } from './exposeSetup.ts';
 import {
   type ExposureSpec,
@@ -25,6 +33,27 @@ import { drawServer, protectObject, type Server, serviceDocs, serviceTarget } fr
 const targetOf = ({ name, namespace }: Server) => serviceTarget(name, namespace);
 const portFields = (port: Partial<ServicePort>): Fields => ({ spec: { ports: [{ name: 'http', ...port }] } });
 const mainPort = 'object.spec.ports.filter(p, p.port == 80)[0]';
+const allPorts = 'object.spec.ports.map(p, string(p.port) + "/" + p.protocol)';
+
+const forbidOtherPorts = (spec: ExposureSpec): TaskCheck =>
+  constraintCheck(
+    targetOf(spec),
+    'other-ports',
+    'The Service has no other ports',
+    'Every port of a Service is exposed to its clients.',
+    {
+      that: `size(${allPorts}) <= ${spec.features.includes('metrics') ? 2 : 1}`,
+      expect: 'only the required ports',
+      found: allPorts,
+    },
+  );
+
+const extraPortScript = (spec: ExposureSpec, fields: Fields): TaskScript =>
+  proofScript(
+    'extra-port',
+    'other-ports',
+    applyFields(manifestOf(spec), fields, portFields({ name: 'extra', port: 81 })),
+  );
 
 const createRequestCheck = (
   { name, namespace }: Server,
@@ -53,7 +82,7 @@ function requireMetricsPort(spec: ExposureSpec): Requirement {
     step: 'Add the port `9100`, named `metrics`, and forward it to the port of the container `metrics`.',
     explanation: why,
     checks: [
-      createRequestCheck(spec, 9100, 'metrics'),
+      { ...createRequestCheck(spec, 9100, 'metrics'), needs: ['endpoints'] },
       { ...objectCheck(targetOf(spec), 'metrics', 'The second port is named', why, named), weight: 8 },
     ],
     fields: fields(metricsPort),
@@ -145,9 +174,16 @@ function requireFeature(spec: ExposureSpec, feature: Feature): Requirement {
   });
 }
 
+/** Only an external type allows a node port or an external traffic policy. */
+const requireFeatures = (spec: ExposureSpec): Requirement[] =>
+  spec.features.map((feature) => {
+    const requirement = requireFeature(spec, feature);
+    const needs = feature === 'node-port' || feature === 'source-ip' ? ['type'] : [];
+    return { ...requirement, checks: presentItems(requirement.checks).map((check) => ({ needs, ...check })) };
+  });
+
 function requireType(spec: ExposureSpec, step: string): Requirement {
-  const { type, features } = spec;
-  const ports = features.includes('metrics') ? ['80/TCP', '9100/TCP'] : ['80/TCP'];
+  const { type } = spec;
   const why = {
     ClusterIP: 'A ClusterIP Service is reachable only inside the cluster.',
     NodePort: 'A NodePort Service opens the same port on every node, in addition to its cluster IP.',
@@ -156,11 +192,11 @@ function requireType(spec: ExposureSpec, step: string): Requirement {
   const check = objectCheck(
     targetOf(spec),
     'type',
-    'The Service has the required type and ports',
+    'The Service has the required type and port',
     why,
     expectValue('object.spec.type', type, `the type ${type}`),
     { that: 'object.spec.clusterIP != "None"', expect: 'a cluster IP' },
-    expectValue('object.spec.ports.map(p, string(p.port) + "/" + p.protocol).sort()', ports, ports.join(', ')),
+    { that: `"80/TCP" in ${allPorts}`, expect: 'the port 80/TCP', found: allPorts },
   );
   return { id: 'type', step, explanation: why, checks: [check], fields: { spec: { type } } };
 }
@@ -248,14 +284,14 @@ export const exposeGoal = (type: ServiceType): TaskGoal =>
     draw: (draw, level) => drawExposure(draw, type, level === 1 ? 0 : level),
     outline: (spec) => outlineExposure(`Expose a Deployment with a ${type} Service`, spec),
     build(spec) {
-      const { name, namespace, features, hasLookalike } = spec;
+      const { name, namespace, hasLookalike } = spec;
       const task = combineRequirements(
         [
           requireType(
             spec,
-            `Use the type ${code(type)}, and forward port \`80\` to the port of the container ${code(name)}.`,
+            `Select the current and future Pods of the Deployment ${code(name)}, and no others. Use the type ${code(type)}, and forward port \`80\` to the port of the container ${code(name)}.`,
           ),
-          ...features.map((feature) => requireFeature(spec, feature)),
+          ...requireFeatures(spec),
         ],
         (fields) => applyFields(manifestOf(spec), fields),
       );
@@ -275,14 +311,15 @@ export const exposeGoal = (type: ServiceType): TaskGoal =>
         ...describeEnvironment(spec),
         verify: verifyService(spec),
         setup: listObjects(spec),
-        lead: `In namespace ${code(namespace)}, create a Service named ${code(name)} that selects the current and future Pods of the Deployment ${code(name)}, and no others.`,
-        constraints: ['Do not modify the Deployment or any existing Pod.'],
+        lead: `In namespace ${code(namespace)}, create a Service named ${code(name)}:`,
+        constraints: ['Do not add other ports.', 'Do not modify the Deployment or any existing Pod.'],
         hints: [
           `${code(`kubectl describe deployment ${name} -n ${namespace}`)} shows the selector and the ports. \`kubectl expose\` copies the selector.`,
         ],
         checks: [
           { ...createRequestCheck(spec, 80, name), items: [1] },
           { ...createEndpointCheck(spec), items: [1] },
+          forbidOtherPorts(spec),
           protectObjects(
             'The Deployment and the existing Pods are unchanged',
             'Other objects rely on the labels and ports of these Pods.',
@@ -291,7 +328,8 @@ export const exposeGoal = (type: ServiceType): TaskGoal =>
             ...selectExistingPods(namespace),
           ),
         ],
-        mistakes: listExposureMistakes(spec, task.fields),
+        mistakes: [...listExposureMistakes(spec, task.fields), extraPortScript(spec, task.fields)],
+        breaks: { 'target-port': ['port-80', 'port-name'] },
         violations: [
           taskScript(
             'labeled-pods',
@@ -313,10 +351,7 @@ export const changeGoal = defineGoal<ExposureSpec>({
   build(spec) {
     const { name, namespace, type, features } = spec;
     const task = combineRequirements(
-      [
-        requireType(spec, `Change its type to ${code(type)}.`),
-        ...features.map((feature) => requireFeature(spec, feature)),
-      ],
+      [requireType(spec, `Change its type to ${code(type)}.`), ...requireFeatures(spec)],
       (fields) => applyFields(manifestOf(spec), fields),
     );
     const subtask = {
@@ -334,11 +369,15 @@ export const changeGoal = defineGoal<ExposureSpec>({
       context: [
         `The Service ${code(name)} in namespace ${code(namespace)} exposes the Deployment ${code(name)} on port \`80\`, but only inside the cluster.`,
       ],
-      lead: 'Update the Service, and keep port `80` working:',
-      constraints: ['Do not recreate the Service, and do not modify the Deployment.'],
+      lead: 'Update the Service:',
+      constraints: [
+        'Do not break port `80`, or add other ports.',
+        'Do not recreate the Service, and do not modify the Deployment.',
+      ],
       hints: [`${code(`kubectl edit service ${name} -n ${namespace}`)} changes the Service and keeps its cluster IP.`],
       checks: [
         { ...createRequestCheck(spec, 80, name), kept: true, weight: 10 },
+        forbidOtherPorts(spec),
         {
           id: 'same-service',
           kind: 'unchanged',
@@ -362,7 +401,16 @@ export const changeGoal = defineGoal<ExposureSpec>({
           'You also changed the target port to 80, on which no container listens.',
           applyFields(manifestOf(spec), task.fields, portFields({ targetPort: 80 })),
         ),
+        extraPortScript(spec, task.fields),
+        proofScript(
+          'other-type',
+          'type',
+          applyFields(manifestOf(spec), task.fields, {
+            spec: { type: type === 'NodePort' ? 'LoadBalancer' : 'NodePort' },
+          }),
+        ),
       ],
+      breaks: { recreated: ['constraints'], 'target-port': ['constraints', 'port-name'] },
     });
   },
 });

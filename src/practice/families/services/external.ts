@@ -1,8 +1,9 @@
 // The goal that gives hosts outside the cluster a Service name.
+
 import { expectThat, expectValue, objectCheck, type TaskCheck } from '../checks.ts';
 import { defineGoal, type TaskContent } from '../family.ts';
 import { coreManifest, type Fields, type Manifest, namespaceManifest } from '../manifests.ts';
-import { applyCommand, script, stepComment, tableColumns, taskScript, withOutput } from '../scripts.ts';
+import { applyCommand, script, spareScript, stepComment, tableColumns, taskScript, withOutput } from '../scripts.ts';
 import { code, codeList, gradedBy, presentItems } from '../text.ts';
 import { expectOnlyPort } from './endpoints.ts';
 import { drawServer, protectObject, type Server, serviceDocs, serviceTarget } from './server.ts';
@@ -108,6 +109,7 @@ function listSliceChecks({ name, namespace, addresses, hasService, podPort }: Ex
     },
     {
       id: 'ports',
+      needs: ['service'],
       title: 'The Service port leads to port 443 of the hosts',
       why: 'kube-proxy matches the ports of a Service and of its EndpointSlices by name.',
       ...waiting,
@@ -218,7 +220,9 @@ function buildSliceTask(spec: ExternalSpec): TaskContent {
           'You listed both addresses in one endpoint, of which only the first is used.',
           render({ endpoints: [{ addresses }] }),
         ),
+      spareScript('service', applyCommand(sliceManifest(spec))),
     ],
+    breaks: { '*': ['addresses'] },
     explanation: [
       'No controller creates endpoints for a Service without a selector, and none checks their health. You must update the EndpointSlice when a host changes.',
     ],

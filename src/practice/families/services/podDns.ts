@@ -1,17 +1,19 @@
 // The goal that changes how the Pods of a Deployment resolve names.
+
 import type { ProofExemption } from '../../labs/exemptions.ts';
 import type { DocsLink } from '../../labs/lab.ts';
-import { expectValue, objectCheck, type TaskCheck } from '../checks.ts';
+import { expectValue, objectCheck, protectOtherSettings, type TaskCheck } from '../checks.ts';
 import {
   appArguments,
   awaitNewPods,
+  createKeptRolloutCheck,
   deploymentTarget,
   describeApp,
   execInApp,
-  listUpdateChecks,
   otherSettingsConstraint,
   pausedScript,
   podFields,
+  rolloutStep,
   type TaskApp,
 } from '../deployment.ts';
 import { kubernetesDocs } from '../docs.ts';
@@ -119,7 +121,7 @@ function requireSearchDomain(spec: PodDnsSpec): Requirement {
     step: `Add a search domain, so that the Pods resolve every Service in namespace ${code(server.namespace)} by its short name, such as ${code(server.name)}.`,
     explanation: why,
     checks: [
-      createLookupCheck(spec, 'search', server.name, why),
+      { ...createLookupCheck(spec, 'search', server.name, why), needs: ['host-network'] },
       objectCheck(deploymentTarget(app, namespace), 'search-domain', 'The Pod template has the search domain', why, {
         that: `${pod}.dnsConfig.searches.exists(s, s in ["${domain}", "${domain}."])`,
         expect: `the domain of the Services in ${server.namespace}`,
@@ -243,7 +245,7 @@ export const podDnsGoal = defineGoal<PodDnsSpec>({
       'The kubelet writes `/etc/resolv.conf` and `/etc/hosts` from the spec of a Pod when it starts the Pod, so these settings affect only new Pods.';
     const changed = new Set(features.flatMap((feature) => changedFields[feature]));
     const hostNetwork = features.includes('host-network');
-    return composeTask([{ ...task, run, explanation }], {
+    return composeTask([{ ...task, run, explanation, steps: [...task.steps, rolloutStep] }], {
       profile: 'solo',
       exemptions,
       namespace,
@@ -256,8 +258,10 @@ export const podDnsGoal = defineGoal<PodDnsSpec>({
         `The settings are in the Pod template. Check the result with ${code(`kubectl exec -n ${namespace} deploy/${app} -- cat /etc/resolv.conf /etc/hosts`)}.`,
       ],
       checks: [
-        ...listUpdateChecks(
-          spec,
+        { ...createKeptRolloutCheck(spec), needs: [] },
+        protectOtherSettings(
+          deploymentTarget(app, namespace),
+          'Deployment',
           [...changed].map((field) => `spec.template.spec.${field}`),
         ),
         protectOtherEntries(spec),
@@ -272,6 +276,10 @@ export const podDnsGoal = defineGoal<PodDnsSpec>({
           ),
         ),
       ],
+      breaks: {
+        paused: ['rolled-out', 'constraints', hostNetwork ? 'host-network' : 'search'],
+        'other-setting': ['constraints', !hostNetwork && 'search'],
+      },
       mistakes: [
         pausedScript(spec, task.run),
         taskScript(

@@ -1,4 +1,5 @@
 // The goal `service-cidr`: add a range of Service IP addresses, and give Services addresses from it.
+
 import { expectValue, protectObjects, type TaskCheck } from '../checks.ts';
 import { showApp } from '../deployment.ts';
 import { kubernetesDocs } from '../docs.ts';
@@ -15,7 +16,7 @@ import {
   withOutput,
 } from '../scripts.ts';
 import { composeTask, type Subtask } from '../subtasks.ts';
-import { code, paragraph } from '../text.ts';
+import { code, gradedBy, paragraph } from '../text.ts';
 import { drawServer, serviceTarget } from './server.ts';
 import {
   cidrOf,
@@ -43,6 +44,7 @@ function listServiceChecks(spec: ServiceCidrSpec): TaskCheck[] {
     {
       id: 'address',
       kind: 'converge',
+      needs: ['range'],
       title: `The Service ${name} has the required type and ${use === 'fixed' ? 'cluster IP' : 'an IP address from the new range'}`,
       why: 'Unless a Service requests a cluster IP, it can get one from any ServiceCIDR.',
       weight: 30,
@@ -64,6 +66,7 @@ function listServiceChecks(spec: ServiceCidrSpec): TaskCheck[] {
     },
     {
       id: 'traffic',
+      needs: ['range'],
       kind: 'probe',
       title: `The Service ${name} forwards port ${port} to the Deployment`,
       why: 'A Service with the wrong selector or target port has an address but serves no requests.',
@@ -74,6 +77,16 @@ function listServiceChecks(spec: ServiceCidrSpec): TaskCheck[] {
     },
   ];
 }
+
+const protectPorts = ({ name, namespace }: ServiceCidrSpec): TaskCheck => ({
+  ...protectObjects('The Service keeps its ports and its selector', 'Its clients still connect to the same ports.', 5, {
+    ...serviceTarget(name, namespace),
+    allowRecreate: true,
+    fields: ['spec.ports', 'spec.selector'],
+  }),
+  id: 'same-ports',
+  needs: ['range'],
+});
 
 function inspectService(spec: ServiceCidrSpec): string {
   const { name, namespace, use, oldRange } = spec;
@@ -117,8 +130,8 @@ function assignAddress(spec: ServiceCidrSpec): Subtask {
   const patch = `kubectl patch service ${name} -n ${namespace} -p '{"spec":{"clusterIP":"${address}"}}'`;
   return {
     id: 'address',
-    steps: [steps[use]],
-    checks: listServiceChecks(spec),
+    steps: [gradedBy(steps[use], 'address', 'traffic', 'same-ports')],
+    checks: [...listServiceChecks(spec), isRecreated(spec) && protectPorts(spec)],
     inspect: inspectService(spec),
     run: script(
       stepComment(
@@ -264,11 +277,6 @@ function buildServiceCidrTask(spec: ServiceCidrSpec): TaskContent {
           10,
           { resource, name: 'kubernetes' },
           { resource: 'services', except: [name] },
-          isRecreated(spec) && {
-            ...serviceTarget(name, namespace),
-            allowRecreate: true,
-            fields: ['spec.ports', 'spec.selector'],
-          },
         ),
       ],
       violations: [

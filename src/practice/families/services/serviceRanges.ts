@@ -107,6 +107,7 @@ export const retireRange = ({ oldRange }: ServiceCidrSpec): Subtask => ({
   checks: [
     {
       id: 'retired',
+      needs: ['address'],
       kind: 'converge',
       title: `The ServiceCIDR ${oldRange} is deleted`,
       why: 'A ServiceCIDR provides addresses until it is deleted, and remains until none of them is in use.',

@@ -1,17 +1,19 @@
 // The goals that bind a PVC to an available volume: a particular one, or one that a faulty PVC misses.
+
 import type { CheckCondition } from '../../labs/checks/condition.ts';
 import { expectNone, expectValue, type TaskCheck } from '../checks.ts';
-import { deploymentTarget, describeApp, showRollout } from '../deployment.ts';
+import { appArguments, deploymentTarget, describeApp, showRollout } from '../deployment.ts';
 import { defineGoal, type TaskContent, type TaskScript } from '../family.ts';
 import { namespaceManifest } from '../manifests.ts';
 import { neutralNames, teamNames } from '../names.ts';
-import { applyCommand, script, stepComment, tableColumns, taskScript, withOutput } from '../scripts.ts';
+import { applyCommand, script, spareScript, stepComment, tableColumns, taskScript, withOutput } from '../scripts.ts';
 import { code, formatLabels, gradedBy, paragraph } from '../text.ts';
 import {
   applyClaim,
   type Claim,
   claimManifest,
   createBoundCheck,
+  createClaimCheck,
   createMountCheck,
   deleteClaim,
   describeNewClaim,
@@ -121,7 +123,7 @@ function expectSelector(labels: Record<string, string>): CheckCondition {
   return {
     that: `has(object.spec.selector) && ${selects(labels)} && !${selects({ ...labels, stage: 'test' })}`,
     expect: 'a selector that matches only this volume',
-    found: 'has(object.spec.selector) ? "another selector" : "no selector"',
+    found: 'has(object.spec.selector) ? describeRequirements(object.spec.selector).join(", ") : "no selector"',
   };
 }
 
@@ -153,7 +155,7 @@ const solveSelection = (spec: SelectionSpec, own: Claim): string =>
       'A PVC can get the right volume by chance, so also read how it selects one.',
     ),
     'sleep 5',
-    `kubectl get pvc ${own.name} -n ${own.namespace} -o jsonpath='{.spec.selector} {.spec.volumeName}'`,
+    `kubectl get pvc ${own.name} -n ${own.namespace} -o jsonpath='{.spec.resources} {.spec.selector} {.spec.volumeName}'`,
     showClaim(own),
   );
 
@@ -201,19 +203,18 @@ export const selectGoal = defineGoal<SelectionSpec>({
         notes,
       ],
       checks: [
-        createBoundCheck(own, expectVolume(name), expectVolumeMode(own)),
-        unreservedCheck,
         {
           ...createBoundCheck(
-            claim,
+            own,
             expectVolume(name),
-            { ...expectRequest(claim), why: 'A PVC gets the whole volume, even if it requests less.' },
+            expectVolumeMode(own),
             criterion === 'labels' && expectSelector(labels),
           ),
-          id: 'request',
-          title: 'It has the required settings',
-          weight: 25,
+          weight: 60,
+          needs: ['request'],
         },
+        unreservedCheck,
+        createClaimCheck(claim, 'request', expectRequest(claim)),
         protectVolumes(),
       ],
       solution: solveSelection(spec, own),
@@ -229,7 +230,9 @@ export const selectGoal = defineGoal<SelectionSpec>({
           applyClaim({ ...own, className: undefined }),
         ),
         reserveVolume(own, name),
+        spareScript('request', applyClaim({ ...own, size: own.size + 1 })),
       ],
+      breaks: { '*': ['bound'], 'claim-ref': ['constraints'] },
       explanation: [
         `The class and the access mode must always match. A less specific PVC binds to ${code(rival)} instead of ${code(name)}, because that is the smallest volume that matches it.`,
       ],
@@ -367,7 +370,12 @@ export const repairGoal = defineGoal<ClaimRepairSpec>({
             'You fixed only some of the differences between the PVC and the volume.',
             replace(breakClaim(claim, faults.slice(-1))),
           ),
+        {
+          ...spareScript('rollout', replace(claim), `kubectl scale ${appArguments(spec)} --replicas=0`),
+          breaks: ['rollout', 'constraints'],
+        },
       ],
+      breaks: { 'changed-volume': ['constraints'], 'claim-ref': ['constraints'] },
       explanation: [
         'A PVC stays Pending if a single one of its requirements does not fit, so compare all of them. The Pod needs no change: it is scheduled as soon as the PVC is bound.',
       ],

@@ -1,17 +1,19 @@
 // The goal that creates a StorageClass for dynamic provisioning.
+
 import type { TaskCheck } from '../checks.ts';
 import { appManifest } from '../deployment.ts';
 import { kubernetesDocs } from '../docs.ts';
 import { defineGoal } from '../family.ts';
 import { namespaceManifest } from '../manifests.ts';
-import { applyCommand, script, stepComment, tableColumns, taskScript, withOutput } from '../scripts.ts';
+import { applyCommand, script, spareScript, stepComment, tableColumns, taskScript, withOutput } from '../scripts.ts';
 import { code, gradedBy, paragraph, presentItems } from '../text.ts';
 import {
   applyClaim,
   claimDocs,
   classManifest,
-  createBoundCheck,
+  createClaimCheck,
   createMountCheck,
+  createVolumePolicyCheck,
   defaultClass,
   describeMountStep,
   describeNewClaim,
@@ -58,12 +60,6 @@ function createClassChecks(spec: ClassSpec): TaskCheck[] {
   const defaults = 'objects.filter(c, isDefaultClass(c)).map(c, c.metadata.name)';
   const expected = isDefault ? name : defaultClass;
   const policy = retains ? 'Retain' : 'Delete';
-  const policies =
-    'volumes.filter(v, v.metadata.name == object.spec.?volumeName.orValue("")).map(v, v.spec.persistentVolumeReclaimPolicy)';
-  const bound = createBoundCheck(claim, expectClass(name), expectRequest(claim), expectMode(claim.mode), {
-    that: `${policies} == ["${policy}"]`,
-    expect: `a volume with the reclaim policy ${policy}`,
-  });
   return presentItems<TaskCheck>([
     {
       kind: 'object',
@@ -93,10 +89,14 @@ function createClassChecks(spec: ClassSpec): TaskCheck[] {
       title: `${expected} is the only default StorageClass`,
       why: 'A PVC that names no class gets the default one. With several defaults, it gets the newest.',
       weight: 30,
-      ...(!isDefault && { kept: true }),
+      ...(isDefault ? { needs: ['class'] } : { kept: true }),
       conditions: [{ that: `${defaults} == ["${expected}"]`, expect: `${expected} as the only default class` }],
     },
-    isUsed && { ...bound, with: { volumes: { resource: 'persistentvolumes' } } },
+    isUsed && createVolumePolicyCheck(name, policy),
+    isUsed && {
+      ...createClaimCheck(claim, 'bound', expectClass(name), expectRequest(claim), expectMode(claim.mode)),
+      weight: 35,
+    },
     isUsed && createMountCheck(spec),
     protectStorage(`StorageClass ${defaultClass} keeps its settings`, {
       resource,
@@ -161,7 +161,7 @@ const listClassSteps = (spec: ClassSpec) => [
     `Create a StorageClass named ${code(spec.name)} with the provisioner ${code(provisioner)}. ` +
       `Its volumes must be provisioned only when a Pod needs them, ` +
       `${spec.expands ? 'be expandable, ' : ''}and be ${spec.retains ? 'kept' : 'deleted'} when they are released.`,
-    'class',
+    'class*',
   ),
   spec.isDefault && gradedBy('Make it the only default StorageClass.', 'default'),
   spec.isUsed &&
@@ -227,6 +227,7 @@ export const classGoal = defineGoal<ClassSpec>({
           applyClass({ ...spec, retains: !retains }),
           switchDefault,
           use,
+          isUsed && 'sleep 20',
         ),
         taskScript(
           'two-defaults',
@@ -235,7 +236,10 @@ export const classGoal = defineGoal<ClassSpec>({
           markDefault(name, true),
           use,
         ),
+        spareScript('bound', applyClass(spec), switchDefault, mountClaim(spec)),
+        spareScript('rollout', applyClass(spec), switchDefault, applyClaim(claim)),
       ],
+      breaks: { 'two-defaults': ['default'] },
       explanation: [
         'A volume gets the settings of its class when it is provisioned. The provisioner, the reclaim policy and the binding mode of a class are immutable. If several classes are marked as the default, a PVC that names none gets the newest.',
       ],

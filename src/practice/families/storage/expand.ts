@@ -46,11 +46,6 @@ function createExpansionChecks({
     why: 'A volume is expanded by raising the request of its PVC, not by editing the PersistentVolume.',
     within: 0,
   };
-  const expanded = {
-    ...grown,
-    that: `quantity(object.spec.resources.requests.storage).isGreaterThan(quantity("${claim.size}Gi"))`,
-    expect: `a PVC that was first expanded beyond ${claim.size}Gi`,
-  };
   const setting = {
     that: 'storageClass != null && !storageClass.?allowVolumeExpansion.orValue(false)',
     expect: 'a class that no longer allows expansion',
@@ -66,7 +61,8 @@ function createExpansionChecks({
       weight: 20,
       with: { storageClass: { resource, name: className } },
       // The class refuses expansion from the start, so this counts only after an expansion, even one to a wrong size.
-      conditions: [expanded, setting],
+      conditions: [setting],
+      kept: true,
     },
     protectStorage(
       'The PVC is not recreated, and the other storage objects are unchanged',
@@ -125,6 +121,7 @@ function expandClaim(spec: ExpansionSpec): Subtask {
       `kubectl get pvc ${claim.name} -n ${claim.namespace} -o jsonpath='{.spec.resources.requests.storage}'`,
       isTemporary && withOutput(`kubectl get storageclass ${className}`, tableColumns('ALLOWVOLUMEEXPANSION')),
     ),
+    breaks: { 'both-claims': ['constraints'], 'volume-capacity': ['bound', 'constraints'], 'left-open': ['class'] },
     wrong: [
       taskScript(
         'both-claims',

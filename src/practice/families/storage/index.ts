@@ -14,8 +14,8 @@ export const storageFamily: TaskFamily = {
   domain: 'storage',
   skills: ['storage-classes', 'volumes', 'access-modes', 'reclaim-policies', 'persistent-volumes'],
   checksOfSkills: {
-    'storage-classes': ['class', 'default'],
-    'reclaim-policies': ['class', 'retained', 'available'],
+    'storage-classes': ['class*', 'default'],
+    'reclaim-policies': ['class*', 'retained', 'available'],
     'persistent-volumes': ['volume', 'bound', 'request', 'no-app', 'no-claim'],
     'access-modes': ['volume', 'bound'],
     volumes: ['rollout'],

@@ -198,6 +198,7 @@ const freeVolume = ({ claim }: ReclaimSpec): Subtask => ({
   checks: [
     {
       id: 'available',
+      needs: ['retained', 'no-claim'],
       title: 'The volume is available',
       why: releasedNote,
       weight: 25,
@@ -234,7 +235,14 @@ function moveVolume({ claim, destination }: ReclaimSpec): Subtask {
   });
   return {
     steps: [`Create a PVC with the same name in namespace ${code(destination)}, and bind it to that volume.`],
-    checks: [{ ...check, title: `The volume is bound in namespace ${destination}`, with: { own: atStart(claim) } }],
+    checks: [
+      {
+        ...check,
+        needs: ['retained', 'no-claim'],
+        title: `The volume is bound in namespace ${destination}`,
+        with: { own: atStart(claim) },
+      },
+    ],
     run: script(
       stepComment(
         'Remove the reference to the deleted PVC',
@@ -309,6 +317,7 @@ export const reclaimGoal = defineGoal<ReclaimSpec>({
       mistakes: [
         taskScript('data-lost', 'You deleted the PVC while the reclaim policy is still `Delete`.', removeApp(spec)),
       ],
+      breaks: { 'both-volumes': ['constraints'], 'data-lost': ['retained', sequel === 'nothing' && 'constraints'] },
     });
   },
 });

@@ -1,22 +1,24 @@
 // The goal that adds volumes of several types to a Deployment with two containers.
+
 import type { PersistentVolumeClaimSpec, Volume as PodVolume, VolumeMount } from '#kubernetes/apis/types.ts';
 import type { DocsLink } from '../../labs/lab.ts';
-import { expectNone, type TaskCheck } from '../checks.ts';
+import { limitChanges, type TaskCheck } from '../checks.ts';
 import {
   appImage,
   appManifest,
   awaitNewPods,
-  createRolloutCheck,
+  createKeptRolloutCheck,
   deploymentTarget,
   describeApp,
   execInApp,
   patchApp,
+  pausedScript,
   showApp,
 } from '../deployment.ts';
 import { kubernetesDocs, seeExplain } from '../docs.ts';
 import { defineGoal, type TaskContent } from '../family.ts';
 import { idleContainer, namespaceManifest } from '../manifests.ts';
-import { script, stepComment, taskScript, withOutput } from '../scripts.ts';
+import { script, spareScript, stepComment, taskScript, withOutput } from '../scripts.ts';
 import { code, gradedBy, paragraph } from '../text.ts';
 import { claimManifest, defaultClass, drawStorageApp, expectMount, type StorageApp, usesClaim } from './volumes.ts';
 
@@ -120,38 +122,48 @@ const identifySource = (volume: string): string =>
 function createMountChecks(spec: MountSpec): TaskCheck[] {
   const { app, namespace, types, isShared } = spec;
   const plans = types.map((type) => planMount(spec, type));
-  const wanted = [...plans.map(({ mount }) => `${app}:${mount.mountPath}`), `${reader}:${readerPath}`];
-  const otherMounts = `mounts(object).map(m, m.container + ":" + m.mountPath).filter(each, !(each in ${JSON.stringify(wanted)}))`;
-  const checks = plans.map(({ mount: { mountPath, subPath = '' }, that }, i) =>
-    createRolloutCheck(
-      spec,
-      {
-        id: `mount-${i + 1}`,
-        title: `The required volume is mounted at ${mountPath}`,
-        why: 'The volume decides where the data is stored and how long it lasts, and the mount decides what a container sees.',
-        weight: 40,
-      },
-      expectMount(
-        app,
-        mountPath,
-        `${that} && m.subPath == "${subPath}" && !m.readOnly`,
-        `${subPath && `the directory ${subPath} of `}the volume that the task describes, writable,`,
-      ),
-      i === 0 && expectNone(otherMounts, 'no other mounts'),
-    ),
+  const target = deploymentTarget(app, namespace);
+  const otherMounts = limitChanges(
+    target,
+    'other-mounts',
+    'There are no other mounts',
+    'A mount hides the files that the image has at its path.',
+    {
+      that: `size(allContainers(object).map(c, volumeMounts(c)).flatten()) <= ${plans.length + Number(isShared)}`,
+      expect: 'only the required mounts',
+    },
   );
-  const sharing = plans.slice(0, isShared ? 1 : 0).map(({ mount: { mountPath } }) => {
+  const checks = plans.map(
+    ({ mount: { mountPath, subPath = '' }, that }, i): TaskCheck => ({
+      kind: 'object',
+      ...target,
+      id: `mount-${i + 1}`,
+      title: `The required volume is mounted at ${mountPath}`,
+      why: 'The volume decides where the data is stored and how long it lasts, and the mount decides what a container sees.',
+      weight: 40,
+      conditions: [
+        expectMount(
+          app,
+          mountPath,
+          `${that} && m.subPath == "${subPath}" && !m.readOnly`,
+          `${subPath && `the directory ${subPath} of `}the volume that the task describes, writable,`,
+        ),
+      ],
+    }),
+  );
+  const sharing = plans.slice(0, isShared ? 1 : 0).map(({ mount: { mountPath } }): TaskCheck => {
     const isOwn = `own.container == "${app}" && own.mountPath == "${mountPath}" && own.subPath == m.subPath`;
-    const isSame = `mounts(p).exists(own, ${isOwn} && ${identifySource('own.volume')} == ${identifySource('m.volume')})`;
-    return createRolloutCheck(
-      spec,
-      {
-        title: `${reader} can read the same files, but not change them`,
-        why: 'Containers share files only through mounts of the same volume, and each mount has its own permissions.',
-        weight: 25,
-      },
-      expectMount(reader, readerPath, `${isSame} && m.readOnly`, 'the same files, read-only,'),
-    );
+    const isSame = `mounts(object).exists(own, ${isOwn} && ${identifySource('own.volume')} == ${identifySource('m.volume')})`;
+    return {
+      id: 'rollout',
+      kind: 'object',
+      ...target,
+      needs: ['mount-1'],
+      title: `${reader} can read the same files, but not change them`,
+      why: 'Containers share files only through mounts of the same volume, and each mount has its own permissions.',
+      weight: 25,
+      conditions: [expectMount(reader, readerPath, `${isSame} && m.readOnly`, 'the same files, read-only,')],
+    };
   });
   // A patch can reorder the containers, so they are compared by name.
   const describe = (name: string): string =>
@@ -169,10 +181,10 @@ function createMountChecks(spec: MountSpec): TaskCheck[] {
       expect: 'the original image, command and arguments in each container',
     },
   };
-  return [...checks, ...sharing, commands];
+  return [...checks, ...sharing, createKeptRolloutCheck(spec), otherMounts, commands];
 }
 
-const listMountScripts = (spec: MountSpec): Pick<TaskContent, 'also' | 'wrong'> => ({
+const listMountScripts = (spec: MountSpec): Pick<TaskContent, 'also' | 'wrong' | 'breaks'> => ({
   also: [
     spec.types.includes('sub-path') &&
       taskScript(
@@ -204,7 +216,9 @@ const listMountScripts = (spec: MountSpec): Pick<TaskContent, 'also' | 'wrong'> 
       addVolumes(spec),
       patchApp(spec, { containers: [{ name: spec.app, args: ['sleep', 'infinity'] }] }),
     ),
+    spareScript('rolled-out', pausedScript(spec, addVolumes(spec)).run),
   ],
+  breaks: { '*': ['mount-*'], writable: ['rollout'], arguments: ['constraints'] },
 });
 
 const solveMounts = (spec: MountSpec, plans: readonly MountPlan[], docs: readonly DocsLink[], notes: string): string =>
@@ -292,7 +306,7 @@ export const mountGoal = defineGoal<MountSpec>({
               `Make the files in ${code(plans[0]?.mount.mountPath ?? '')} available at ${code(readerPath)} in the container ${code(reader)}, read-only.`,
               'rollout',
             ),
-          gradedBy('Ensure that the updated Pod is running.', isShared ? 'rollout' : `mount-${plans.length}`),
+          gradedBy('Ensure that the updated Pod is running.', 'rolled-out'),
         ],
         constraints: ['Do not add other mounts, or change any image, command or arguments.'],
       },

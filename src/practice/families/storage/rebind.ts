@@ -1,9 +1,10 @@
 // The goal that binds a new PVC to a released volume.
+
 import { appManifest } from '../deployment.ts';
 import { defineGoal, type TaskContent } from '../family.ts';
 import { namespaceManifest } from '../manifests.ts';
 import { neutralNames } from '../names.ts';
-import { script, stepComment, tableColumns, taskScript, withOutput } from '../scripts.ts';
+import { script, spareScript, stepComment, tableColumns, taskScript, withOutput } from '../scripts.ts';
 import { code, gradedBy, paragraph, presentItems } from '../text.ts';
 import { volumeFor } from './bind.ts';
 import {
@@ -158,7 +159,9 @@ export const rebindGoal = defineGoal<RebindSpec>({
             clearClaimRef(rival),
             use(rival),
           ),
+        spareScript('rollout', clearClaimRef(volume), applyClaim({ ...claim, volumeName: volume })),
       ],
+      breaks: { 'other-volume': ['bound', 'constraints'] },
       explanation: [
         'With the reclaim policy `Retain`, a volume keeps its data and becomes Released. Kubernetes never reuses it by itself, because the data may belong to another application.',
       ],

@@ -1,12 +1,13 @@
 // The goal that creates a static PersistentVolume and binds a PVC to it.
+
 import type { CheckCondition } from '../../labs/checks/condition.ts';
-import { expectThat, type TaskCheck } from '../checks.ts';
+import { constraintCheck, expectThat, type TaskCheck } from '../checks.ts';
 import { appManifest } from '../deployment.ts';
 import { kubernetesDocs } from '../docs.ts';
 import { defineGoal, type TaskContent } from '../family.ts';
 import { namespaceManifest } from '../manifests.ts';
 import { neutralNames } from '../names.ts';
-import { applyCommand, script, stepComment, tableColumns, taskScript, withOutput } from '../scripts.ts';
+import { applyCommand, script, spareScript, stepComment, tableColumns, taskScript, withOutput } from '../scripts.ts';
 import { code, gradedBy, paragraph, presentItems } from '../text.ts';
 import {
   type AccessMode,
@@ -153,16 +154,22 @@ function createStaticChecks(spec: StaticSpec): TaskContent['checks'] {
   return [
     createVolumeCheck(spec),
     {
-      ...createBoundCheck(
-        claim,
-        expectVolume(volume.name),
-        expectRequest(claim),
-        rival !== undefined &&
-          expectThat('rival == null || !has(rival.spec.claimRef)', `${rival} unused`, 'it has a claimRef'),
-      ),
-      ...(rival && { with: { rival: { resource: 'persistentvolumes', name: rival } } }),
+      ...createBoundCheck(claim, expectVolume(volume.name), expectRequest(claim)),
+      needs: ['volume'],
     },
     isMounted && createMountCheck(spec),
+    rival !== undefined &&
+      constraintCheck(
+        { resource: 'persistentvolumes', name: rival },
+        'unused',
+        'The existing PersistentVolume is not used',
+        'A volume that was bound once is not available to other PVCs.',
+        {
+          that: '!has(object.spec.claimRef)',
+          expect: `${rival} unused`,
+          found: '"a claimRef to " + object.spec.claimRef.name',
+        },
+      ),
     rival !== undefined &&
       protectStorage('The existing PersistentVolume is unchanged', { resource: 'persistentvolumes', name: rival }),
   ];
@@ -277,7 +284,9 @@ export const staticGoal = defineGoal<StaticSpec>({
             'You did not name the volume, so the PVC binds to a smaller one.',
             create(volume, { ...claim, volumeName: undefined }),
           ),
+        spareScript('rollout', applyCommand(volumeManifest(volume)), applyClaim(own)),
       ],
+      breaks: { 'default-class': ['bound'], 'other-volume': ['bound', 'constraints'] },
       explanation: [
         'Of the matching volumes that have the same access modes, a PVC binds to the smallest. For a static volume, the class is only a name that must match: no StorageClass object is needed.',
       ],

@@ -1,13 +1,13 @@
 // PersistentVolumes, PVCs and their mounts: manifests, commands and the checks that the goals have in common.
+
 import type { Labels } from '#kubernetes/apimachinery/labels.ts';
 import type { CheckCondition } from '../../labs/checks/condition.ts';
 import type { ProtectedSelection } from '../../labs/checks/protection/spec.ts';
-import { protectObjects, type TaskCheck } from '../checks.ts';
+import { objectCheck, protectObjects, type TaskCheck } from '../checks.ts';
 import {
   appManifest,
   createRolloutCheck,
   drawTaskApp,
-  expectOfPods,
   patchApp,
   showApp,
   showRollout,
@@ -223,18 +223,18 @@ export const createBoundCheck = (
 
 /** A condition on the mount `m` at a path of a container. */
 export const expectMount = (container: string, path: string, that: string, expect: string): CheckCondition => {
-  const here = `mounts(p).filter(m, m.container == "${container}" && m.mountPath == "${path}")`;
-  return expectOfPods(
-    `size(${here}) > 0 && ${here}.all(m, ${that})`,
-    `${expect} at ${path} in the container ${container}`,
-    `size(${here}) > 0 ? describeMount(${here}[0]) : (["nothing is mounted there"] + describeMounts(p)).join("; ")`,
-  );
+  const here = `mounts(object).filter(m, m.container == "${container}" && m.mountPath == "${path}")`;
+  return {
+    that: `size(${here}) > 0 && ${here}.all(m, ${that})`,
+    expect: `${expect} at ${path} in the container ${container}`,
+    found: `size(${here}) > 0 ? describeMount(${here}[0]) : (["nothing is mounted there"] + describeMounts(object)).join("; ")`,
+  };
 };
 
 export const usesClaim = (name: string): string => `m.volume.claimName == "${name}"`;
 
-export const createMountCheck = (spec: StorageApp, ...conditions: OptionalItems<CheckCondition>): TaskCheck =>
-  createRolloutCheck(
+export const createMountCheck = (spec: StorageApp): TaskCheck => ({
+  ...createRolloutCheck(
     spec,
     {
       title: `${spec.app} runs with the PVC`,
@@ -247,8 +247,9 @@ export const createMountCheck = (spec: StorageApp, ...conditions: OptionalItems<
       `${usesClaim(spec.claim.name)} && !m.readOnly && m.subPath == ""`,
       `the whole PVC ${spec.claim.name}, writable,`,
     ),
-    ...conditions,
-  );
+  ),
+  needs: ['class', 'volume', 'bound'],
+});
 
 export const protectStorage = (title: string, ...objects: OptionalItems<ProtectedSelection>): TaskCheck =>
   protectObjects(
@@ -257,3 +258,30 @@ export const protectStorage = (title: string, ...objects: OptionalItems<Protecte
     15,
     ...objects,
   );
+
+/** Grades the spec of a PVC, whether it is bound or not. */
+export const createClaimCheck = ({ name, namespace }: Claim, id: string, ...conditions: CheckCondition[]): TaskCheck =>
+  objectCheck(
+    { resource: 'persistentvolumeclaims', namespace, name },
+    id,
+    `PVC ${name} has the required settings`,
+    'The settings of a PVC decide which volume it can get.',
+    ...conditions,
+  );
+
+/** Detects a volume that was provisioned before its class was corrected. */
+export function createVolumePolicyCheck(className: string, policy: string): TaskCheck {
+  const policies = `objects.filter(v, v.spec.?storageClassName.orValue("") == "${className}" && v.status.phase == "Bound").map(v, v.spec.persistentVolumeReclaimPolicy)`;
+  const check = objectCheck(
+    { resource: 'persistentvolumes' },
+    'class-volumes',
+    'Its volumes have the required reclaim policy',
+    'A volume keeps the policy that its class had when it was provisioned.',
+    {
+      that: `${policies}.all(policy, policy == "${policy}")`,
+      expect: `a volume with the reclaim policy ${policy}`,
+      found: policies,
+    },
+  );
+  return { ...check, weight: 5, kept: true };
+}

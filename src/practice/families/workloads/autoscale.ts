@@ -1,4 +1,5 @@
 // The goal that creates a HorizontalPodAutoscaler.
+
 import { expectThat, expectValue, type NamedTarget, objectCheck, type TaskCheck } from '../checks.ts';
 import {
   appArguments,
@@ -14,7 +15,16 @@ import { kubernetesDocs } from '../docs.ts';
 import { defineGoal, type TaskScript } from '../family.ts';
 import { type Fields, fieldsAt, mergeFields, namespaceManifest } from '../manifests.ts';
 import { combineRequirements, type Requirement, requireFields, requireSetting } from '../requirements.ts';
-import { applyFields, patchCommand, script, stepComment, tableColumns, taskScript, withOutput } from '../scripts.ts';
+import {
+  applyFields,
+  patchCommand,
+  script,
+  spareScript,
+  stepComment,
+  tableColumns,
+  taskScript,
+  withOutput,
+} from '../scripts.ts';
 import { composeTask, type Subtask } from '../subtasks.ts';
 import { code, gradedBy } from '../text.ts';
 import { webContainer } from './application.ts';
@@ -167,13 +177,13 @@ function listSelectPolicyScripts(spec: AutoscaleSpec, solution: string): Pick<Su
 function createRequestCheck({ app, namespace, metric }: AutoscaleSpec, why: string): TaskCheck {
   const actual = `${containerNamed(app)}.resources.?requests.orValue({})`;
   return objectCheck(deploymentTarget(app, namespace), 'request', 'The container has the request', why, {
-    that: `size(${actual}) == 1 && quantity(${actual}.${metric}) == quantity("${requests[metric]}")`,
-    expect: `only the request ${metric}=${requests[metric]}`,
+    that: `quantity(${actual}.${metric}) == quantity("${requests[metric]}")`,
+    expect: `the request ${metric}=${requests[metric]}`,
     found: actual,
   });
 }
 
-const protectTemplate = ({ app, namespace, lacksRequest }: AutoscaleSpec): TaskCheck => ({
+const protectTemplate = ({ app, namespace, metric, lacksRequest }: AutoscaleSpec): TaskCheck => ({
   id: 'template',
   kind: 'unchanged',
   title: `The Pod template is ${lacksRequest ? 'otherwise ' : ''}unchanged`,
@@ -184,7 +194,7 @@ const protectTemplate = ({ app, namespace, lacksRequest }: AutoscaleSpec): TaskC
       ...deploymentTarget(app, namespace),
       allowRecreate: true,
       fields: ['spec.template'],
-      ...(lacksRequest && { ignore: ['spec.template.spec.containers.*.resources.requests'] }),
+      ...(lacksRequest && { ignore: [`spec.template.spec.containers.*.resources.requests.${metric}`] }),
     },
   ],
 });
@@ -297,7 +307,8 @@ export const autoscaleGoal = defineGoal<AutoscaleSpec>({
       ...task,
       ...solveAutoscale(spec, request),
       also,
-      wrong: [...task.wrong, ...wrong],
+      wrong: [...task.wrong, ...wrong, spareScript('request', applyFields(task.fields))],
+      breaks: { 'select-max': ['policy'] },
       steps: [
         ...task.steps,
         lacksRequest &&
@@ -321,11 +332,12 @@ export const autoscaleGoal = defineGoal<AutoscaleSpec>({
       lead: `Create a HorizontalPodAutoscaler named ${code(app)} for the ${describeApp(spec)}:`,
       constraints: [
         lacksRequest ? 'Do not make any other changes to the Pod template.' : 'Do not change the Pod template.',
+        'Do not stop the Pods, or create a second autoscaler.',
       ],
       hints: ['`kubectl autoscale` creates the object, and `kubectl explain hpa.spec` lists the other fields.'],
       checks: [
         lacksRequest && createRequestCheck(spec, why),
-        { ...createKeptRolloutCheck(spec), weight: 8 },
+        { ...createKeptRolloutCheck(spec), weight: 8, needs: ['request'] },
         forbidSecondAutoscaler(spec),
         protectTemplate(spec),
       ],

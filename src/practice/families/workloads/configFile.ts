@@ -17,7 +17,7 @@ import {
 } from '../scripts.ts';
 import { composeTask, type Subtask } from '../subtasks.ts';
 import { code, gradedBy, paragraph } from '../text.ts';
-import { createBehaviorCheck, listProtectiveChecks, listScaleCommands } from './configFileChecks.ts';
+import { checkIdOf, createBehaviorCheck, listProtectiveChecks, listScaleCommands } from './configFileChecks.ts';
 import {
   type ConfigFileSpec,
   createBackendChange,
@@ -140,13 +140,14 @@ function changeConfiguration(spec: ConfigFileSpec): Subtask {
   const reload = `for pod in $(kubectl get pods -n ${namespace} -l app=${app} -o name); do kubectl exec -n ${namespace} $pod -- nginx -s reload 2>&1; done`;
   return {
     steps: [
-      ...changes.map(({ step }) => step),
+      ...changes.map((change) => gradedBy(change.step, checkIdOf(spec, change))),
       gradedBy(
         `Ensure that all running Pods use the new configuration. One way to test it is ${code(formatCurl(spec, changes[0]?.verify ?? ['', '']))}${changes[0]?.value === 'TLSv1.3' ? ', which must fail' : ''}.`,
         'running',
       ),
     ],
-    checks: [createBehaviorCheck(spec, true), createBehaviorCheck(spec, false)],
+    checks: [...changes.map((change) => createBehaviorCheck(spec, change)), createBehaviorCheck(spec)],
+    breaks: { '*': ['running'], 'other-directive': ['constraints'] },
     ...solveConfigFile(spec, edit),
     also: [
       replacePodsOtherwise(spec, edit),
@@ -179,7 +180,10 @@ function changeConfiguration(spec: ConfigFileSpec): Subtask {
         ),
       ...changes.map((own) => {
         const mistaken = changes.map((each) => (each === own ? { ...each, value: own.mistake[0] } : each));
-        return taskScript(own.id, own.mistake[1], editConfigMap(spec, mistaken), restart);
+        return {
+          ...taskScript(own.id, own.mistake[1], editConfigMap(spec, mistaken), restart),
+          breaks: [checkIdOf(spec, own)],
+        };
       }),
       taskScript(
         'other-directive',

@@ -1,9 +1,10 @@
 // The checks of the goal `config-file`.
+
 import type { CheckCondition } from '../../labs/checks/condition.ts';
 import { expectNone, protectObjects, type TaskCheck } from '../checks.ts';
 import { appArguments, deploymentTarget, type TaskApp } from '../deployment.ts';
 import { adminKubectl } from '../scripts.ts';
-import { type ConfigFileSpec, fileName, httpsPort, listChanges } from './nginxSite.ts';
+import { type ConfigFileSpec, type DirectiveChange, fileName, httpsPort, listChanges } from './nginxSite.ts';
 
 /** A kubelet drops its copy of an immutable ConfigMap only when no Pod on its node uses it. */
 export const listScaleCommands = (spec: TaskApp, kubectl = 'kubectl'): string[] => [
@@ -12,13 +13,21 @@ export const listScaleCommands = (spec: TaskApp, kubectl = 'kubectl'): string[] 
   `${kubectl} scale ${appArguments(spec)} --replicas=${spec.replicas}`,
 ];
 
-/** Tests each Pod behind the Service. With `restarts`, it first replaces the Pods, which then read the ConfigMap. */
-export function createBehaviorCheck(spec: ConfigFileSpec, restarts: boolean): TaskCheck {
+export const checkIdOf = ({ changed }: ConfigFileSpec, { id }: DirectiveChange): string =>
+  id === changed[0] ? 'configured' : `configured-${id}`;
+
+/** If NGINX does not start, only the text shows which change is right. */
+const hasDirective = ({ directive, value }: DirectiveChange): string =>
+  `nginxDirectives(config.data["${fileName}"]).filter(d, d.startsWith("${directive} ")) == ["${directive} ${value}"]`;
+
+/** Tests one change on new Pods or, without `change`, all of them on the running Pods. */
+export function createBehaviorCheck(spec: ConfigFileSpec, change?: DirectiveChange): TaskCheck {
+  const restarts = change !== undefined;
   const { app, namespace } = spec;
   const kubectl = `${adminKubectl} -n ${namespace}`;
   const slices = `${kubectl} get endpointslices -l kubernetes.io/service-name=${app} -o json`;
   const addresses = `${slices} | jq -r ".items[].endpoints[]? | select(.conditions.ready) | .addresses[0]"`;
-  const changes = listChanges(spec);
+  const changes = change ? [change] : listChanges(spec);
   const conditions = changes.map(({ id, result }): CheckCondition => {
     const lines = `${id}.stdout.split("\\n").filter(line, line != "").distinct()`;
     return {
@@ -29,13 +38,16 @@ export function createBehaviorCheck(spec: ConfigFileSpec, restarts: boolean): Ta
     };
   });
   return {
-    id: restarts ? 'configured' : 'running',
+    id: change ? checkIdOf(spec, change) : 'running',
     kind: 'host',
     title: restarts ? 'New Pods get the required configuration' : 'The running Pods use the required configuration',
     why: restarts
       ? 'Every new Pod reads the ConfigMap, so only a change to the ConfigMap lasts.'
       : 'Each running NGINX keeps the configuration that it read when it last started or reloaded.',
-    weight: restarts ? 40 : 35,
+    weight: restarts ? 40 / spec.changed.length : 35,
+    ...(restarts
+      ? { with: { config: { resource: 'configmaps', namespace, name: spec.configMap } } }
+      : { needs: ['configured*'] }),
     host: 'controlplane',
     run: {
       rollout: `${restarts ? `${listScaleCommands(spec, adminKubectl).join('; ')}; ` : ''}sleep 5; ${kubectl} rollout status deployment ${app} --timeout=40s; sleep 5`,
@@ -49,7 +61,7 @@ export function createBehaviorCheck(spec: ConfigFileSpec, restarts: boolean): Ta
     },
     conditions: [
       {
-        that: 'error.stdout == ""',
+        that: `error.stdout == ""${change && spec.changed.length > 1 ? ` || ${hasDirective(change)}` : ''}`,
         expect: 'a configuration with which NGINX starts',
         found: 'error.stdout.trim()',
         why: 'NGINX exits if its configuration is invalid.',

@@ -1,6 +1,7 @@
 // The goals that create a ConfigMap or a Secret, and pass it to a Deployment as variables or files.
+
 import type { DocsLink } from '../../labs/lab.ts';
-import { expectThat, expectValue, objectCheck, type TaskCheck } from '../checks.ts';
+import { expectValue, limitChanges, objectCheck, type TaskCheck } from '../checks.ts';
 import {
   appArguments,
   awaitNewPods,
@@ -14,6 +15,7 @@ import {
   otherSettingsConstraint,
   pausedScript,
   podFields,
+  rolloutStep,
   scaledScript,
   showApp,
   type TaskApp,
@@ -23,9 +25,9 @@ import { defineGoal, type TaskGoal } from '../family.ts';
 import { type Fields, mergeFields } from '../manifests.ts';
 import { neutralNames } from '../names.ts';
 import { combineRequirements, type Requirement } from '../requirements.ts';
-import { adminKubectl, patchCommand, script, stepComment, taskScript } from '../scripts.ts';
+import { adminKubectl, patchCommand, script, spareScript, stepComment, taskScript } from '../scripts.ts';
 import { composeTask, type Subtask } from '../subtasks.ts';
-import { code, codeList, paragraph } from '../text.ts';
+import { code, codeList, gradedBy, paragraph } from '../text.ts';
 import { listApplicationObjects } from './application.ts';
 
 type Kind = 'ConfigMap' | 'Secret';
@@ -82,7 +84,7 @@ function describeVariables(spec: ConfigurationSpec): Record<'variable' | 'all-va
   const field = kind === 'Secret' ? 'secret' : 'configMap';
   return {
     variable: {
-      step: `Set the environment variable ${code(`APP_${key}`)} from the key ${code(key)}.`,
+      step: `Set the container's environment variable ${code(`APP_${key}`)} from the key ${code(key)}.`,
       why: `\`valueFrom.${field}KeyRef\` sets one variable from one key, and keeps the value out of the Pod template.`,
       fields: containerFields(app, {
         env: [{ name: `APP_${key}`, valueFrom: { [`${field}KeyRef`]: { name: source, key } } }],
@@ -91,7 +93,7 @@ function describeVariables(spec: ConfigurationSpec): Record<'variable' | 'all-va
         'You copied the value into the Pod template instead of referring to its key.',
         containerFields(app, { env: [{ name: `APP_${key}`, value }] }),
       ],
-      that: `env(${main}).exists(e, e.name == "APP_${key}" && e.${field} == "${source}")`,
+      that: `env(${main}).exists(e, e.name == "APP_${key}" && e.key == "${key}" && e.${field} == "${source}")`,
       test: [`printenv APP_${key}`, value, `the value of ${key} in APP_${key}`],
     },
     'all-variables': {
@@ -102,7 +104,7 @@ function describeVariables(spec: ConfigurationSpec): Record<'variable' | 'all-va
         'You added a prefix to the names of the variables.',
         containerFields(app, { envFrom: [{ prefix: 'X_', [`${field}Ref`]: { name: source } }] }),
       ],
-      that: `envFrom(${main}).exists(e, e.${field} == "${source}")`,
+      that: `envFrom(${main}).exists(e, e.prefix == "" && e.${field} == "${source}")`,
       test: [`printenv ${otherKey}`, otherValue, `the variable ${otherKey}`],
     },
   };
@@ -133,13 +135,14 @@ function describeMounts(spec: ConfigurationSpec): Record<'directory' | 'single-f
     `volumeMounts(${main}).exists(m, ${condition} && volumes(object).exists(v, v.name == m.name && v.${field}s == ["${source}"]))`;
   const directory = `/etc/${app}`;
   const file = `/etc/nginx/${app}.txt`;
+  const renamesKeys = `volumes(object).exists(v, has(v.projected) || v.?${field}.?items.hasValue())`;
   return {
     directory: {
       step: `Mount all keys as files in ${code(directory)}, and mark the mount as read-only.`,
       why: `A \`${field}\` volume has one file for each key, and \`readOnly\` is a field of the mount.`,
       fields: mount({ mountPath: directory, readOnly: true }),
       wrong: ['You did not mark the mount as read-only.', mount({ mountPath: directory })],
-      that: mounts(`m.mountPath == "${directory}" && m.readOnly`),
+      that: mounts(`m.mountPath == "${directory}" && m.readOnly && m.subPath == ""`),
       test: [
         `cat ${directory}/${key} ${directory}/${otherKey}`,
         value + otherValue,
@@ -151,59 +154,79 @@ function describeMounts(spec: ConfigurationSpec): Record<'directory' | 'single-f
       why: 'A mount with `subPath` adds a single file. Without it, the mount path becomes a directory.',
       fields: mount({ mountPath: file, subPath: key }),
       wrong: ['You omitted `subPath`, so the path becomes a directory.', mount({ mountPath: file })],
-      that: mounts(`m.mountPath == "${file}"`),
+      that: mounts(`m.mountPath == "${file}" && (m.subPath == "${key}" || m.subPath != "" && ${renamesKeys})`),
       test: [`cat ${file}`, value, `the value of ${key} in ${file}`],
     },
   };
 }
 
 /** The list of the container to which each usage adds one entry, and CEL that describes an entry `e`. */
-const changedLists: Record<Usage, [field: keyof typeof describeUsage, entry: string]> = {
-  variable: ['env', 'e.name'],
-  'all-variables': ['envFrom', 'e.secret + e.configMap'],
-  directory: ['volumeMounts', 'e.mountPath'],
-  'single-file': ['volumeMounts', 'e.mountPath'],
+const changedLists: Record<Usage, keyof typeof describeUsage> = {
+  variable: 'env',
+  'all-variables': 'envFrom',
+  directory: 'volumeMounts',
+  'single-file': 'volumeMounts',
 };
+
+const usageNouns: Record<Usage, string> = {
+  variable: 'the required variable, from its key of',
+  'all-variables': 'variables without a prefix for all keys of',
+  directory: 'the required directory as a read-only mount of',
+  'single-file': 'the required file as a mount of one key (subPath) of',
+};
+
+const detailUsage = (spec: ConfigurationSpec, usage: Usage): UsageDetails =>
+  ({ ...describeVariables(spec), ...describeMounts(spec) })[usage];
+
+function createEffectCheck(spec: ConfigurationSpec, usage: Usage): TaskCheck {
+  const { app, namespace } = spec;
+  const { why, test } = detailUsage(spec, usage);
+  const [command, output, expect] = test;
+
+  return {
+    id: `effect-${usage}`,
+    kind: 'host',
+    title: `The container has ${expect}`,
+    why,
+    weight: 5,
+    needs: ['*'],
+    host: 'controlplane',
+    run: { result: `sleep 20; ${adminKubectl} exec -n ${namespace} deployment/${app} -c ${app} -- ${command}` },
+    conditions: [
+      { that: `result.stdout.trim() == "${output}"`, expect, found: '(result.stdout + result.stderr).trim()' },
+    ],
+  };
+}
+
+function forbidOtherEntries({ app, namespace, usages }: ConfigurationSpec): TaskCheck {
+  const lists = [...usages.map((usage) => `${changedLists[usage]}(${containerNamed(app)})`), 'volumes(object)'];
+  return limitChanges(
+    deploymentTarget(app, namespace),
+    'other-entries',
+    'The container has no other variables or mounts',
+    'An additional variable or mount can change how the application behaves.',
+    {
+      that: lists.map((list) => `size(${list}) <= 1`).join(' && '),
+      expect: 'only the required variables, mounts and volumes',
+    },
+  );
+}
 
 function requireUsage(spec: ConfigurationSpec, usage: Usage): Requirement {
   const { app, kind, namespace } = spec;
   const source = objectName(spec);
-  const { step, why, fields, wrong, that, test } = { ...describeVariables(spec), ...describeMounts(spec) }[usage];
-  const [command, output, expect] = test;
-  const [list, entry] = changedLists[usage];
-  const entries = `${list}(${containerNamed(app)}).map(e, ${entry})`;
-  const volumes = 'volumes(object).map(v, v.name)';
-  const check: TaskCheck = {
-    id: usage,
-    kind: 'host',
-    title: `The container has ${expect}`,
+  const { step, why, fields, wrong, that } = detailUsage(spec, usage);
+  const check = objectCheck(
+    deploymentTarget(app, namespace),
+    usage,
+    `The container uses ${kind} ${source} as required`,
     why,
-    weight: 30,
-    host: 'controlplane',
-    with: { object: deploymentTarget(app, namespace) },
-    run: { result: `sleep 20; ${adminKubectl} exec -n ${namespace} deployment/${app} -c ${app} -- ${command}` },
-    conditions: [
-      {
-        that,
-        expect: `a ${usage === 'directory' ? 'read-only mount' : 'use'} of ${kind} ${source}`,
-        found: describeUsage[list](containerNamed(app)),
-        main: true,
-      },
-      { that: `size(${entries}) <= 1`, expect: `no other entry in ${list}`, found: entries },
-      ...(list === 'volumeMounts'
-        ? [{ that: `size(${volumes}) <= 1`, expect: 'no other volume', found: volumes }]
-        : []),
-      {
-        that: `result.stdout.trim() == "${output}"`,
-        expect,
-        found:
-          usage === 'all-variables'
-            ? `"it is missing or differs; envFrom has " + ${describeUsage.envFrom(containerNamed(app))}.join(", ")`
-            : '(result.stdout + result.stderr).trim()',
-        main: true,
-      },
-    ],
-  };
+    {
+      that,
+      expect: `${usageNouns[usage]} ${kind} ${source}`,
+      found: describeUsage[changedLists[usage]](containerNamed(app)),
+    },
+  );
   return {
     id: usage,
     step,
@@ -228,15 +251,17 @@ function createDataCheck(spec: ConfigurationSpec): TaskCheck {
       keys,
       `the keys ${keys.join(', ')}`,
     ),
-    ...entries.map(([key, value]) =>
-      expectThat(`object.data["${key}"] == "${encode(value)}"`, `the given value for ${key}`, 'a different value'),
-    ),
+    ...entries.map(([key, value]) => ({
+      that: `object.data["${key}"] == "${encode(value)}"`,
+      expect: `the given value for ${key}`,
+      found: `"${key}" in object.data ? ${kind === 'Secret' ? '"a different value"' : `object.data["${key}"]`} : "only the keys " + object.data.map(key, key).sort().join(", ")`,
+    })),
     isImmutable && expectValue('object.?immutable.orValue(false)', true, `an immutable ${kind}`),
   );
 }
 
 function docsOf(kind: Kind, usage: Usage): DocsLink {
-  const isMount = changedLists[usage][0] === 'volumeMounts';
+  const isMount = changedLists[usage] === 'volumeMounts';
   if (kind === 'ConfigMap')
     return kubernetesDocs(
       'ConfigMaps',
@@ -334,12 +359,20 @@ export const configureGoal = (kind: Kind): TaskGoal =>
         usages.map((usage) => requireUsage(spec, usage)),
         (fields) => script(`${create} ${subject} ${flags}`, freeze, patchCommand(appArguments(spec), fields)),
       );
-      const lists = usages.map((usage) => changedLists[usage][0]);
+      const lists = usages.map((usage) => changedLists[usage]);
       const paths = lists.map((field) => `spec.template.spec.containers.*.${field}`);
       if (lists.includes('volumeMounts')) paths.push('spec.template.spec.volumes');
       const subtask = {
         ...task,
-        checks: [createDataCheck(spec), ...task.checks],
+        steps: [
+          gradedBy(
+            `Create ${isImmutable ? 'an immutable' : 'a'} ${kind} named ${code(objectName(spec))} in that namespace, ${text}.`,
+            'data',
+          ),
+          ...task.steps,
+          rolloutStep,
+        ],
+        checks: [createDataCheck(spec), ...task.checks, ...usages.map((usage) => createEffectCheck(spec, usage))],
         ...solveConfiguration(spec, `${create} ${subject} ${flags}`, freeze, task),
         explanation: `A container reads its variables only when it starts. The kubelet updates the files of a mounted ${kind} when its data changes, unless the mount has a \`subPath\`.`,
       };
@@ -354,13 +387,12 @@ export const configureGoal = (kind: Kind): TaskGoal =>
         files,
         given: Object.keys(files),
         setup: listApplicationObjects(spec),
-        context: [`The ${describeApp(spec)} needs new settings.`],
-        lead: `Create ${isImmutable ? 'an immutable' : 'a'} ${kind} named ${code(objectName(spec))} in that namespace, ${text}. Then use it in the Deployment's container:`,
+        context: [`The container of the ${describeApp(spec)} needs new settings.`],
         constraints: [otherSettingsConstraint],
         hints: [
           `${code(`${create} --help`)} lists the sources of keys. Then use ${code(`kubectl edit ${appArguments(spec)}`)}.`,
         ],
-        checks: listUpdateChecks(spec, paths),
+        checks: [...listUpdateChecks(spec, paths), forbidOtherEntries(spec)],
         violations: [
           taskScript(
             'other-variable',
@@ -368,7 +400,11 @@ export const configureGoal = (kind: Kind): TaskGoal =>
             `kubectl set env ${appArguments(spec)} DEBUG=true`,
           ),
         ],
-        mistakes: [pausedScript(spec, task.run), scaledScript(spec, task.run)],
+        mistakes: [
+          pausedScript(spec, task.run),
+          scaledScript(spec, task.run),
+          spareScript('data', patchCommand(appArguments(spec), task.fields)),
+        ],
       });
     },
   });

@@ -1,6 +1,7 @@
 // The goal that adds a sidecar or an init container to a Deployment.
+
 import type { PodSpec } from '#kubernetes/apis/types.ts';
-import { expectThat, expectValue, objectCheck, type TaskCheck } from '../checks.ts';
+import { expectValue, objectCheck, type TaskCheck } from '../checks.ts';
 import {
   appArguments,
   awaitNewPods,
@@ -12,6 +13,7 @@ import {
   execInApp,
   pausedScript,
   podFields,
+  rolloutStep,
   showApp,
   type TaskApp,
 } from '../deployment.ts';
@@ -56,6 +58,7 @@ function createEffectCheck(spec: SidecarSpec): TaskCheck {
     role === 'init' ? `"prepared" in ${directory}/status` : `the lines of app.log in the log of ${helperName}`;
   return {
     id: 'effect',
+    needs: ['*'],
     kind: 'host',
     title: role === 'init' ? 'The main container sees the file' : `${helperName} prints the application log`,
     why: 'A container can be defined correctly and still run the wrong command or use the wrong path.',
@@ -80,13 +83,14 @@ function listSidecarChecks(spec: SidecarSpec): TaskCheck[] {
   const helpers = `${role === 'container' ? `${pod}.containers` : 'initContainers(object)'}.filter(c, c.name == "${helperName}")`;
   const mountsVolume = (container: string): string =>
     `volumeMounts(${container}).exists(m, m.name == v.name && m.mountPath == "${directory}")`;
-  const shared = expectThat(
-    `${pod}.volumes.exists(v, has(v.emptyDir)${spec.hasVolume ? ' && v.name == "shared"' : ''} && ` +
-      `${mountsVolume(containerNamed(app))} && allContainers(object).exists(c, c.name == "${helperName}" && ` +
+  const shared = {
+    that:
+      `${pod}.volumes.exists(v, has(v.emptyDir)${spec.hasVolume ? ' && v.name == "shared"' : ''} && ` +
+      `${mountsVolume(containerNamed(app))} && allContainers(object).exists(c, c.name != "${app}" && ` +
       `${mountsVolume('c')}))`,
-    `${spec.hasVolume ? 'the existing' : 'one emptyDir'} volume at ${directory} in both containers`,
-    'no such volume',
-  );
+    expect: `${spec.hasVolume ? 'the existing' : 'one emptyDir'} volume at ${directory} in both containers`,
+    found: 'describeMounts(object)',
+  };
   return [
     objectCheck(
       target,
@@ -261,6 +265,7 @@ export const sidecarGoal = defineGoal<SidecarSpec>({
           hasVolume
             ? `Mount the existing volume at ${code(directory)} in the new container.`
             : `Mount one \`emptyDir\` volume at ${code(directory)} in both containers.`,
+          rolloutStep,
         ],
         constraints: ['Do not change the image or the command of the existing container.'],
       },
@@ -271,6 +276,7 @@ export const sidecarGoal = defineGoal<SidecarSpec>({
       checks: listSidecarChecks(spec),
       solution: solveSidecar(spec),
       wrong: listSidecarMistakes(spec),
+      breaks: { 'no-mount': ['volume'] },
       explanation: [
         'Each container has its own file system. Containers share files only through a volume that both mount, and an `emptyDir` lasts as long as the Pod.',
       ],

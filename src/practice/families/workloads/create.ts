@@ -1,14 +1,15 @@
 // The goals that create a Pod or a controller from a list of requirements.
+
 import type { CheckCondition } from '../../labs/checks/condition.ts';
 import type { DocsLink } from '../../labs/lab.ts';
-import { expectValue, type NamedTarget, protectObjects, type TaskCheck } from '../checks.ts';
+import { constraintCheck, expectValue, type NamedTarget, protectObjects, type TaskCheck } from '../checks.ts';
 import { drawTaskApp, type TaskApp } from '../deployment.ts';
 import { kubernetesDocs } from '../docs.ts';
 import type { TaskDraw } from '../draw.ts';
 import { defineGoal, type TaskContent, type TaskGoal, type TaskLevel } from '../family.ts';
 import { type Fields, fieldsAt, namespaceManifest, serviceManifest } from '../manifests.ts';
 import { combineRequirements, type Requirement, requireFields, requireSetting, type Setting } from '../requirements.ts';
-import { applyFields, taskScript } from '../scripts.ts';
+import { applyFields, proofScript, taskScript } from '../scripts.ts';
 import type { SkillId } from '../skills.ts';
 import { composeTask } from '../subtasks.ts';
 import { code } from '../text.ts';
@@ -91,7 +92,7 @@ function requireAllNodes(spec: CreationSpec): Requirement {
   const key = 'node-role.kubernetes.io/control-plane';
   return requireFields(targetOf(spec), {
     id: 'control-plane',
-    step: 'Run a Pod on every node, including the control plane node. Do not change the taints of any node.',
+    step: 'Run a Pod on every node, including the control plane node.',
     title: 'The DaemonSet covers all nodes',
     why: `A DaemonSet needs a toleration for the taint ${code(key)} to run on that node.`,
     conditions: [
@@ -107,9 +108,12 @@ function requireExtra(spec: CreationSpec, extra: Extra): Requirement {
   const { app, kind } = spec;
   const { pod } = kinds[kind];
   const named = (container: string): string => `object.${pod}.containers.filter(c, c.name == "${container}")[0]`;
+  // A wrong name of the container is a mistake in the first item only.
+  const main = `mainContainer(object, "${app}")`;
   const inMain = (fields: Fields): Fields => fieldsAt(pod, { containers: [{ name: app, ...fields }] });
   // The last entry of a name takes effect.
-  const variable = (key: string): string => `${named(app)}.env.filter(e, e.name == "${key}").reverse()[0]`;
+  const variable = (key: string): string => `${main}.env.filter(e, e.name == "${key}").reverse()[0]`;
+  const ports = `${main}.ports.map(p, p.?name.orValue("") + " " + string(p.containerPort) + "/" + p.protocol)`;
   const describe = (step: string, title: string, why: string, fields: Fields, ...conditions: CheckCondition[]) =>
     requireFields(targetOf(spec), { id: extra, step, title, why, conditions, fields });
   switch (extra) {
@@ -139,11 +143,7 @@ function requireExtra(spec: CreationSpec, extra: Extra): Requirement {
         'The container declares its port',
         'Services and probes can refer to an entry of `ports` by its `name`.',
         inMain({ ports: [{ name: 'http', containerPort: 80 }] }),
-        expectValue(
-          `${named(app)}.ports.map(p, p.?name.orValue("") + " " + string(p.containerPort) + "/" + p.protocol)`,
-          ['http 80/TCP'],
-          'http 80/TCP',
-        ),
+        { that: `"http 80/TCP" in ${ports}`, expect: 'http 80/TCP', found: ports },
       );
     case 'second-container':
       return describe(
@@ -160,16 +160,16 @@ function requireExtra(spec: CreationSpec, extra: Extra): Requirement {
 }
 
 function requireBasics(spec: CreationSpec): Requirement {
-  const { kind, app, namespace, image, replicas, extras } = spec;
+  const { kind, app, namespace, image, replicas } = spec;
   const { pod, group } = kinds[kind];
   const main = `object.${pod}.containers.filter(c, c.name == "${app}")`;
-  const count = extras.includes('second-container') ? 2 : 1;
+
   const hasReplicas = kind === 'Deployment' || kind === 'StatefulSet';
   const labels = { app };
   const container = { name: app, image, ...(isBatch(kind) && { command: ['sleep', '2'] }) };
   const conditions = [
     expectValue(`${main}.map(c, shortImage(c.image))`, [image], `a container ${app} with the image ${image}`),
-    expectValue('size(allContainers(object))', count, count === 1 ? 'one container' : 'two containers'),
+
     ...(hasReplicas ? [expectValue('object.spec.replicas', replicas, `${replicas} replicas`)] : []),
     isBatch(kind)
       ? expectCommand(`commandLine(${main}[0])`, 'sleep 2')
@@ -250,6 +250,21 @@ const protectService = ({ app, namespace }: TaskApp): TaskCheck =>
     name: `${app}-peers`,
   });
 
+function forbidAdditions(spec: CreationSpec): TaskCheck {
+  const count = spec.extras.includes('second-container') ? 2 : 1;
+  const names = 'allContainers(object).map(c, c.name)';
+  const ports = 'allContainers(object).map(c, containerPorts(c).map(p, p.containerPort)).flatten()';
+
+  return constraintCheck(
+    targetOf(spec),
+    'no-additions',
+    'Nothing else is added to the Pod',
+    'Whatever is left over from an example runs in every Pod.',
+    { that: `size(${names}) <= ${count}`, expect: count === 1 ? 'one container' : 'two containers', found: names },
+    spec.extras.includes('port') && { that: `size(${ports}) <= 1`, expect: 'one port', found: ports },
+  );
+}
+
 const taintCheck: TaskCheck = {
   id: 'taints',
   kind: 'unchanged',
@@ -279,6 +294,14 @@ const listMistakes = (
     'default-namespace',
     `You created the ${kind} in the \`default\` namespace.`,
     applyFields(fields, { metadata: { namespace: 'default' } }),
+  ),
+  proofScript(
+    'init-container',
+    'no-additions',
+    applyFields(
+      fields,
+      fieldsAt(kinds[kind].pod, { initContainers: [{ name: 'extra', image: 'busybox:1.36', command: ['true'] }] }),
+    ),
   ),
 ];
 
@@ -337,14 +360,17 @@ export const createGoal = (kind: Kind): TaskGoal =>
         ],
         constraints: [
           `Do not add other containers${extras.includes('port') ? ' or ports' : ''}.`,
+          extras.includes('control-plane') && 'Do not change the taints of any node.',
           kind === 'StatefulSet' && 'Do not modify the Service.',
         ],
         checks: [
           createRunningCheck(kind, targetOf(spec), spec.replicas),
+          forbidAdditions(spec),
           extras.includes('control-plane') && taintCheck,
           kind === 'StatefulSet' && protectService(spec),
         ],
         mistakes: listMistakes(spec, task.run, task.fields),
+        breaks: { 'repeated-variable': ['variable'], 'default-namespace': ['all'] },
       });
     },
   });

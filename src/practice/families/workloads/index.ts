@@ -33,7 +33,7 @@ export const workloadsFamily: TaskFamily = {
     rollouts: ['image', 'cause', 'strategy', 'type', 'revision', 'running', 'progress-deadline-seconds'],
     deployments: ['basics', 'replicas', 'revision-history-limit', 'min-ready-seconds'],
     resources: ['bounds', 'resource', 'limits'],
-    configmaps: ['data', 'configured', 'immutable', 'variable', 'all-variables', 'directory', 'single-file'],
+    configmaps: ['data', 'configured*', 'immutable', 'variable', 'all-variables', 'directory', 'single-file'],
   },
   goals: [
     ...(['Pod', 'Deployment', 'DaemonSet', 'StatefulSet', 'Job', 'CronJob'] as const).map(createGoal),

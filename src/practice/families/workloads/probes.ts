@@ -1,4 +1,5 @@
 // The goal that adds probes to a Deployment.
+
 import { expectValue } from '../checks.ts';
 import {
   appArguments,
@@ -11,6 +12,7 @@ import {
   listUpdateChecks,
   otherSettingsConstraint,
   pausedScript,
+  rolloutStep,
   scaledScript,
   showApp,
   type TaskApp,
@@ -143,7 +145,7 @@ export const probesGoal = defineGoal<TaskApp & { probes: ProbeChoice[] }>({
       stepComment(`Add the ${probes.length > 1 ? 'probes' : 'probe'} to the container`, note, ...docs),
       task.run,
     );
-    return composeTask([{ ...task, run }], {
+    return composeTask([{ ...task, run, steps: [...task.steps, rolloutStep] }], {
       profile: 'solo',
       namespace,
       docs,

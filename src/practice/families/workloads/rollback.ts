@@ -1,4 +1,5 @@
 // The goal that rolls a Deployment back.
+
 import { objectCheck, protectObjects, type TaskCheck } from '../checks.ts';
 import {
   appArguments,
@@ -15,7 +16,7 @@ import { defineGoal } from '../family.ts';
 import { deploymentManifest, namespaceManifest, toYaml } from '../manifests.ts';
 import { neutralNames } from '../names.ts';
 import { script, stepComment, taskScript, withOutput } from '../scripts.ts';
-import { code, paragraph, plainText } from '../text.ts';
+import { code, gradedBy, paragraph, plainText } from '../text.ts';
 import { webContainer } from './application.ts';
 import { causeKey, docsOf } from './rollouts.ts';
 
@@ -145,7 +146,13 @@ export const rollbackGoal = defineGoal<RollbackSpec>({
       ],
       task: {
         context: [`The current version of the ${describeApp(spec)} returns incorrect results.`],
-        steps: [`Roll the Deployment back to ${wanted}, and ensure that the rollout completes.`],
+        steps: [
+          gradedBy(
+            `Roll the Deployment back to ${wanted}, and ensure that the rollout completes.`,
+            'revision',
+            'rolled-out',
+          ),
+        ],
         constraints: ['Do not recreate or scale the Deployment, or change any other settings of its Pods.'],
       },
       hints: [

@@ -1,13 +1,14 @@
 // The goal that rolls out a new version of a Deployment.
-import { expectValue } from '../checks.ts';
+
+import { expectValue, protectOtherSettings } from '../checks.ts';
 import {
   appArguments,
   containerFields,
   containerNamed,
+  createKeptRolloutCheck,
   deploymentTarget,
   describeApp,
   drawTaskApp,
-  listUpdateChecks,
   otherSettingsConstraint,
   pausedScript,
   showRollout,
@@ -73,26 +74,29 @@ function requireStrategy({ app, namespace }: TaskApp, strategy: NonNullable<Upda
   });
 }
 
-function requireImage({ app, namespace, recordsCause }: UpdateSpec): Requirement[] {
+function requireImage(spec: UpdateSpec): Requirement[] {
+  const { app, namespace, recordsCause } = spec;
   const target = deploymentTarget(app, namespace);
   const causeWhy = `\`kubectl rollout history\` shows the annotation ${code(causeKey)} of each revision.`;
   const cause = 'security update';
   const revision = 'metadata.annotations["deployment.kubernetes.io/revision"]';
   const current = `revisions.filter(r, r.${revision} == object.${revision})[0]`;
+  const image = requireFields(target, {
+    id: 'image',
+    step: 'Roll out the image `nginx:1.29`.',
+    hint: '`kubectl set image` changes the image of a container.',
+    title: 'The Deployment uses the new image',
+    why: 'Only a change to the Pod template starts a rollout and creates a revision.',
+    conditions: [expectValue(`shortImage(${containerNamed(app)}.image)`, 'nginx:1.29', 'nginx:1.29')],
+    fields: containerFields(app, { image: 'nginx:1.29' }),
+    mistake: {
+      comment: 'You omitted the tag, which selects `latest`.',
+      fields: containerFields(app, { image: 'nginx' }),
+    },
+  });
+
   return presentItems<Requirement>([
-    requireFields(target, {
-      id: 'image',
-      step: 'Roll out the image `nginx:1.29`.',
-      hint: '`kubectl set image` changes the image of a container.',
-      title: 'The Deployment uses the new image',
-      why: 'Only a change to the Pod template starts a rollout and creates a revision.',
-      conditions: [expectValue(`shortImage(${containerNamed(app)}.image)`, 'nginx:1.29', 'nginx:1.29')],
-      fields: containerFields(app, { image: 'nginx:1.29' }),
-      mistake: {
-        comment: 'You omitted the tag, which selects `latest`.',
-        fields: containerFields(app, { image: 'nginx' }),
-      },
-    }),
+    { ...image, checks: [...image.checks, { ...createKeptRolloutCheck(spec), needs: ['min-ready-seconds'] }] },
     recordsCause && {
       id: 'cause',
       step: `Record ${code(cause)} as the change cause of the new revision.`,
@@ -101,6 +105,7 @@ function requireImage({ app, namespace, recordsCause }: UpdateSpec): Requirement
         {
           id: 'cause',
           kind: 'converge',
+          needs: ['image'],
           hold: 0,
           title: 'The change cause is recorded',
           why: causeWhy,
@@ -255,7 +260,7 @@ export const updateGoal = defineGoal<UpdateSpec>({
         hints: [
           '`kubectl explain deployment.spec` lists the settings, and `kubectl rollout status` follows the update.',
         ],
-        checks: listUpdateChecks(spec, changed),
+        checks: [protectOtherSettings(target, 'Deployment', changed)],
         mistakes: [pausedScript(spec, task.run)],
       },
     );

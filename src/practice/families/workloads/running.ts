@@ -24,6 +24,8 @@ export function createRunningCheck(kind: WorkloadKind, target: NamedTarget, repl
   const run = `kubectl create job ${job} -n ${namespace} --from=cronjob/${name}`;
   return {
     id: 'running',
+    items: [1],
+    needs: ['second-container', 'active-deadline-seconds', 'completions', 'parallelism', 'min-ready-seconds'],
     kind: 'converge',
     title: kind === 'CronJob' ? 'Its Jobs complete' : `The ${kind} ${kind === 'Job' ? 'completes' : 'is ready'}`,
     why: 'The API server accepts a manifest even if its containers cannot start, and old Pods keep their old settings.',
