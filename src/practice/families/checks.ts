@@ -93,19 +93,10 @@ export const constraintCheck = (
   why: string,
   ...conditions: OptionalItems<CheckCondition>
 ): TaskCheck & { kind: 'object' } => ({
-  id,
-  kind: 'object',
-  title,
-  why,
+  ...objectCheck(target, id, title, why, ...conditions),
   weight: 8,
   kept: true,
-  resource: target.resource,
-  ...(target.namespace && { namespace: target.namespace }),
-  with: { object: target },
-  conditions: presentItems(conditions).map((condition) => ({
-    ...condition,
-    that: `object == null || (${condition.that})`,
-  })),
+  ifExists: true,
 });
 
 /** Grades a constraint on an existing object that the user edits. Found lists the changes. */

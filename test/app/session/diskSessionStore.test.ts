@@ -33,6 +33,14 @@ const made = (): string[] =>
       .flatMap(({ metadata: { name } }) => (/^(default|kube-.*)$/.test(name) ? [] : [name])),
   );
 
+it('grades an open built-in lab with the checks that it was opened with', () => {
+  const lab = opened().findLab('wl-rollout-strategy')!;
+  const earlier = { ...lab, checks: lab.checks.slice(1) };
+  opened().saveLabs([earlier]);
+
+  expect(opened().labInUse(lab.id)).toEqual(earlier);
+});
+
 it('ignores a file written after the deadline', () => {
   const store = opened();
   store.writeWorkDirectory('exam/01', { 'out/names.txt': 'web\n' });

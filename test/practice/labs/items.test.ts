@@ -1,9 +1,17 @@
 // Tests how the items of a task are found, validated and marked.
+
 import { expect, it } from 'vitest';
+import { listProofs } from '#app/proofs/lab.ts';
+import { scoreFindings } from '#practice/labs/grade.ts';
 import type { CheckResult } from '#practice/labs/index.ts';
-import { findUnlinkedItems, validateItems } from '#practice/labs/items/links.ts';
+import { loadOwnLab } from '#practice/labs/index.ts';
+import { describeLostSkills, findUnlinkedItems, validateItems } from '#practice/labs/items/links.ts';
 import { groupByItem } from '#practice/labs/items/results.ts';
 import { listTaskItems } from '#practice/labs/items/text.ts';
+import { toSingleFileLab } from '#practice/labs/labFiles.ts';
+import { attributeResult, describeLoss } from '#practice/progress/study/losses.ts';
+import type { PracticeResult } from '#practice/progress/study/results.ts';
+import { createProofRuns } from './learner.ts';
 
 const task = '1. A fact.\n\n**Task**\n\n```\n1. code\n```\n\n1. One\n   - detail\n2. Two\n3. Three\n\nDo not stop.\n';
 
@@ -40,4 +48,98 @@ it('reports wrong and missing links', () => {
     'items is missing; a constraint has []',
     'item 3 has no check, and is not in ungradedItems',
   ]);
+});
+
+/** Check `cN` passes if the ConfigMap `cN` exists. */
+const writeLab = (...links: string[]): string =>
+  [
+    `task: ${JSON.stringify(task)}\nprofile: solo\nnamespace: default\nskills: [pods, helm, jobs]\nchecks:`,
+    ...links.map(
+      (link, i) =>
+        `  - {id: c${i + 1}, kind: object, resource: cm, name: c${i + 1}, conditions: [{that: 'true', expect: it}], ${link}}`,
+    ),
+    '',
+  ].join('\n');
+
+const load = (text: string) => loadOwnLab('own.yaml', toSingleFileLab(text));
+const fail = (ids: string) => ids.split(' ').map((id) => ({ id, findings: [{ expected: 'it', found: 'none' }] }));
+
+const chain = writeLab(
+  'items: [1], skills: [pods]',
+  'items: [2], after: [1], skills: [helm]',
+  'items: [3], after: [2], skills: [jobs]',
+);
+const cycle = writeLab('items: [1], after: [2]', 'items: [2], after: [1]', 'items: [3], kept: true', 'items: [2]');
+
+it.each([
+  ['a chain', 'c1 c2 c3', 'failed, after 1, after 2', chain],
+  ['a chain', 'c1', 'failed, passed, passed', chain],
+  ['a chain', 'c1 c3', 'failed, passed, failed', chain],
+  ['a cycle', 'c1 c2', 'failed, failed, passed', cycle],
+  ['a cycle', 'c1 c2 c4', 'after 2, failed, not scored', cycle],
+])('marks %s in which %s fail as %s', (_, failed, marks, text) => {
+  const rows = groupByItem(task, scoreFindings(load(text).lab, fail(failed)).results);
+  expect(rows?.map(({ status, after }) => (after ? `after ${after}` : status)).join(', ')).toBe(marks);
+});
+
+it('gives a waiting item no points, and does not mark its skill', () => {
+  const { lab } = load(chain);
+  const score = scoreFindings(lab, fail('c1 c2'));
+  const result = {
+    score: 0.34,
+    ...describeLoss({ points: score.points, ...describeLostSkills(lab, score) }),
+  } as PracticeResult;
+
+  expect(score.points).toBe(34);
+  expect(lab.skills?.map((skill) => attributeResult(result, skill)?.score)).toEqual([0.34, undefined, 1]);
+});
+
+it.each([
+  [1, 'must be another item that has a check'],
+  [2, 'must be another item that has a check'],
+  [9, 'the task has no item 9'],
+])('refuses to wait for item %i', (item, message) => {
+  expect(() => load(writeLab(`items: [1], after: [${item}]`))).toThrow(message);
+});
+
+it('moves the labels out of the scripts, and warns about invalid ones', () => {
+  const { lab, warnings } = loadOwnLab('own', {
+    'lab.yaml': `${chain}wrong: {inline: "# One.\\n#breaks 3, 1\\nls"}`,
+    'solution.sh': 'ls',
+    'wrong/difference.yaml': '{description: Two., breaks: [2], after: id}',
+    'wrong/invalid.sh': '#breaks constraints\nls',
+    'wrong/plain.sh': 'ls\n#breaks 1',
+  });
+
+  expect(lab.breaks).toEqual({ 'inline.sh': [1, 3], 'difference.sh': [2] });
+  expect(lab.wrong).toEqual({
+    'inline.sh': '# One.\nls',
+    'difference.sh': '# Two.\nls\nid\n',
+    'invalid.sh': 'ls',
+    'plain.sh': 'ls\n#breaks 1',
+  });
+  expect(warnings.at(-1)).toBe('own: warning: wrong/invalid.sh: "constraints" in breaks must be one of 1, 2, 3');
+});
+
+it('requires exactly the crosses of a label', () => {
+  const { lab } = load(
+    `${chain}wrong: {exact: "#breaks 2\\nkubectl create cm c1", other: "#breaks 1 3\\nkubectl create cm c1"}`,
+  );
+  const runs = createProofRuns(lab);
+  const results = listProofs(lab, false).flatMap((proof) => (proof.kind === 'wrong' ? [...proof.run(runs, {})] : []));
+
+  expect(results.map(({ passed, details }) => [passed, ...details])).toMatchInlineSnapshot(`
+    [
+      [
+        true,
+      ],
+      [
+        false,
+        "item 1: in breaks, but not crossed",
+        "item 2: crossed, but not in breaks",
+        "c2: Expected: ConfigMap c2 in namespace default. Found: it does not exist",
+        "item 3: in breaks, but waiting for item 2",
+      ],
+    ]
+  `);
 });

@@ -3,7 +3,7 @@ import type { ClusterState } from '#cluster/index.ts';
 import { Cluster } from '#cluster/index.ts';
 import { workHostOf } from '#cluster/state.ts';
 import { runCancelable } from '#lib/sim/index.ts';
-import { type CheckResult, checkStatusOf, type Lab } from '../../labs/index.ts';
+import { type CheckResult, isCrossed, type Lab } from '../../labs/index.ts';
 import { namespaceFlag, sentence, step } from '../../why/steps.ts';
 import type { Chain } from '../../why/types.ts';
 import { findOpenFault } from '../incidentHints.ts';
@@ -37,7 +37,7 @@ function explainFailure(state: ClusterState, lab: Lab, results: readonly CheckRe
     if (chain.cause) return { ...chain, steps: verifySteps(state, chain.steps) };
     return fault || results.length === 0 ? undefined : explainTrialRestart(state, lab);
   }
-  const result = results.find((each) => checkStatusOf(each) === 'failed');
+  const result = results.find(isCrossed);
   const spec = lab.checks.find(({ id }) => id === result?.id);
   return result && spec && mayHaveCause(spec, result)
     ? explainCheck(spec, result, lab, createCheckContext(state))

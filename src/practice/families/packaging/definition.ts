@@ -277,7 +277,7 @@ function listDefinitionSteps(spec: DefinitionSpec) {
 }
 
 function buildDefinitionTask(spec: DefinitionSpec): TaskContent {
-  const { custom, group, version, isNamespaced } = spec;
+  const { isNamespaced } = spec;
   const described = spec.features.map((feature) => describeFeatures(spec)[feature]);
   const subtask = {
     id: 'definition',

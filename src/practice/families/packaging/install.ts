@@ -312,13 +312,27 @@ function listRenderedValueChecks(release: HelmRelease, path: string): TaskCheck[
     kind: 'file',
     path,
     as: 'lines',
-    needs: [release.name],
     why: 'The manifests are applied as they are, so the values must be set when they are rendered.',
   } as const;
 
   return [
-    { ...common, id: 'values', title: 'The manifests have the required values', weight: 25, conditions: values },
-    { ...common, id: 'other-values', title: 'No other values are changed', weight: 5, kept: true, conditions: others },
+    {
+      ...common,
+      id: 'values',
+      title: 'The manifests have the required values',
+      needs: [release.name],
+      weight: 25,
+      conditions: values,
+    },
+    {
+      ...common,
+      id: 'other-values',
+      title: 'No other values are changed',
+      weight: 5,
+      ifExists: true,
+      kept: true,
+      conditions: others,
+    },
   ];
 }
 

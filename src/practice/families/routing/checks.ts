@@ -264,7 +264,7 @@ export function createOtherRulesCheck(site: Site, siblings: readonly string[] = 
     ...listCompetingKinds(site).map((kind) => expectNoOtherRoutes(site, kind, siblings)),
   );
   const lists = listCompetingKinds(site).map((kind) => [`every${kind}`, { resource: resourceOf(kind) }]);
-  return { ...check, weight: 12, with: { ...check.with, ...Object.fromEntries(lists) } };
+  return { ...check, weight: 12, with: Object.fromEntries(lists) };
 }
 
 /** Grades "Do not modify" for the Services, and for the Gateway or the Secret if they are protected. */

@@ -180,9 +180,16 @@ export const addDiagnoses = (report: ExamReport, diagnoses: ReadonlyMap<number, 
   }),
 });
 
-function readLabTexts(task: TaskRecord, labs: readonly Lab[]): Pick<TaskReport, 'text' | 'explanation' | 'solution'> {
+const findLastItem = (checks: readonly Pick<CheckResult, 'items'>[]): number =>
+  Math.max(0, ...checks.flatMap(({ items = [] }) => items));
+
+function readLabTexts(task: TaskRecord, labs: readonly Lab[]): Partial<TaskReport> {
   const template = labs.find(({ id }) => id === task.lab);
   if (!template) return {};
   const lab = labForTask(template, task);
-  return { text: lab.task, explanation: explainLab(lab), solution: lab.solution };
+  const texts = { text: lab.task, explanation: explainLab(lab), solution: lab.solution };
+  if (findLastItem(task.results) === findLastItem(lab.checks)) return texts;
+
+  // An update has merged or added items, so the saved numbers would put marks on other sentences.
+  return { ...texts, results: task.results.map(({ items: _, after: __, ...result }) => result) };
 }

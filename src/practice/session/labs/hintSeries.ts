@@ -14,7 +14,7 @@ import { findOpenFault } from '../../diagnosis/incidentHints.ts';
 import type { Diagnosis } from '../../diagnosis/types.ts';
 import { findFailureChain } from '../../diagnosis/why/failure.ts';
 import type { Translations } from '../../i18n/index.ts';
-import { type CheckResult, checkStatusOf, type IncidentPlan, type Lab } from '../../labs/index.ts';
+import { type CheckResult, type IncidentPlan, isCrossed, type Lab } from '../../labs/index.ts';
 import type { Opened } from '../../progress/index.ts';
 import type { AttemptReviews } from '../review/index.ts';
 import type { SessionStore } from '../sessionStore.ts';
@@ -81,7 +81,7 @@ export function chooseHints(
 ): HintSeries | undefined {
   const isDiagnosed = words && !opened.real && (lab.steps || reviews.mayHaveStarted());
   const results = isDiagnosed ? gradeOpenLab(store, lab, opened).results : [];
-  const failed = results.find((result) => checkStatusOf(result) === 'failed');
+  const failed = results.find(isCrossed);
   const { diagnosis, hasStarted } = (failed && reviews.diagnoseOpenLab(results)) ?? {};
   const findChain = (): HintSeries | undefined => words && findChainHints(store, words, lab, results);
   if (words && diagnosis && !diagnosis.isHidden) {

@@ -14,7 +14,7 @@ import { forkCluster } from '../../diagnosis/scripts.ts';
 import { listFailures } from '../../diagnosis/trial.ts';
 import type { DiagnosedTask, DiagnosisResult, WorkStep } from '../../diagnosis/types.ts';
 import { findFailureChain } from '../../diagnosis/why/failure.ts';
-import { type CheckResult, checkStatusOf, givenFilesOf } from '../../labs/index.ts';
+import { type CheckResult, checkStatusOf, givenFilesOf, isCrossed } from '../../labs/index.ts';
 import type { FaultChain, SavedDiagnosis } from '../../review/record.ts';
 import { isFailureStatus } from '../../review/slips.ts';
 import { createAttemptClock } from '../../review/time.ts';
@@ -201,7 +201,7 @@ function traceFailure(attempt: RecordedAttempt, results: readonly CheckResult[])
   const { lab, record } = attempt;
   const state = loadWithFiles(attempt, -1);
   if (!state) return null;
-  const first = results.find((result) => checkStatusOf(result) === 'failed');
+  const first = results.find(isCrossed);
   const checks = lab.checks.filter(({ id }) => id === first?.id);
   // Saved results do not say what their checks have waited for.
   const graded = lab.incident ? [] : listFailures({ lab, before: record.setup.before }, forkCluster(state), checks);

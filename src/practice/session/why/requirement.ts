@@ -13,7 +13,7 @@ import type { CheckSpec, Finding } from '../../labs/checks/kind.ts';
 import { type CheckTarget, kindOfResource } from '../../labs/checks/target.ts';
 import {
   type CheckResult,
-  checkStatusOf,
+  isCrossed,
   type Lab,
   labAtPage,
   type Tutorial,
@@ -153,7 +153,7 @@ function explainLab(store: SessionStore, cluster: Cluster, lab: Lab, opened: Ope
   const { state } = cluster;
   const readLocalFile = (path: string): string | undefined => store.readFile(lab.id, path);
   const { results } = scoreLab(lab, cluster, opened.before, readLocalFile);
-  const result = results.find((each) => checkStatusOf(each) === 'failed');
+  const result = results.find(isCrossed);
   const spec = lab.checks.find(({ id }) => id === result?.id);
   if (!result || !spec) return conclude('healthy', sentence('checks.allPass'));
   const { title, findings } = result;

@@ -281,3 +281,11 @@ describe('mistakes', () => {
     expect(progress.attempts).toEqual([{ ...attempt, at: 3, points: 100, firstPoints: 0, faults: ['namespace'] }]);
   });
 });
+
+it('keeps the points but not the item numbers of a result whose lab has other items today', () => {
+  const saved = result('object', 'The Pod runs', 100);
+  const { tasks } = reportAfter(exam(began, [{ lab: 'web', results: [{ ...saved, items: [2] }] }]));
+
+  expect(tasks).toMatchObject([{ points: 100 }]);
+  expect(tasks[0]?.results).toEqual([saved]);
+});
