@@ -1,13 +1,21 @@
 // A host's filesystem: the host's files overlaid on the shared base image. Paths are absolute and normalized, and
 // parent directories exist implicitly.
-import { posix } from 'node:path';
 import { textBefore } from '#lib/strings.ts';
 import { baseFileAt, listBaseDirectory, listBasePathsBelow, removeBaseFile } from './disk/index.ts';
 import type { HostFile, HostState } from './state.ts';
 
 /** The one spelling of a path: absolute, and without `.`, `..`, or repeated or trailing slashes. */
-export const cleanPath = (path: string): string =>
-  /^(?!\/)|\/\.{0,2}(\/|$)/.test(path) ? posix.resolve('/', path) : path;
+export function cleanPath(path: string): string {
+  // Most paths are clean already.
+  if (path.startsWith('/') && !/\/\.{0,2}(\/|$)/.test(path)) return path;
+
+  const segments: string[] = [];
+  for (const segment of path.split('/')) {
+    if (segment === '..') segments.pop();
+    else if (segment !== '' && segment !== '.') segments.push(segment);
+  }
+  return `/${segments.join('/')}`;
+}
 
 /** Returns the file at a path without following symlinks. */
 export const fileAt = (host: HostState, path: string): HostFile | undefined =>
