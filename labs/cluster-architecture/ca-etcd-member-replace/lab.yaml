@@ -112,7 +112,7 @@ checks:
     conditions:
       - that: hasCondition(object, "Ready") && !isCordoned(object)
         expect: __NODE__ Ready and not cordoned
-        found: '(hasCondition(object, "Ready") ? "Ready" : "NotReady") + (isCordoned(object) ? ",SchedulingDisabled" : "")'
+        found: '(hasCondition(object, "Ready") ? "Ready" : "NotReady") + (isCordoned(object) ? ", but unschedulable" : "")'
   - id: others
     kind: history
     title: etcd kept running on the other two nodes

@@ -138,11 +138,14 @@ checks:
     name: trial
     within: 120
     with:
+      components: {resource: pods, namespace: kube-system, selector: tier=control-plane}
       charter: {resource: configmaps, namespace: archive, name: charter}
     conditions:
       - that: replicas(object).available == 1 && charter.data.founded == "1871"
         expect: a new Deployment becoming available in the restored namespace
         found: 'charter == null ? "the namespace archive was not restored" : "a new Deployment does not become available"'
+      - that: components.map(p, p.metadata.labels.component).sort() == ["etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler"]
+        expect: etcd, kube-apiserver, kube-controller-manager and kube-scheduler
 explanation: |
   A restore rolls back the whole cluster, not just one namespace. Objects created after the snapshot disappear, so keep
   the original directory until you have verified the result. Always stop or restart the API server and the other

@@ -57,7 +57,7 @@ checks:
     within: 120
     conditions:
       - that: hasCondition(object, "Ready")
-        expect: Ready=True
+        expect: a kubelet that reports Ready=True
         found: object.status.conditions.filter(c, c.type == "Ready").map(c, "Ready=" + c.status)
   - id: members
     kind: host

@@ -15,6 +15,8 @@ ssh __NODE__ "sudo $command"
 kubectl label node __NODE__ role=__ROLE__
 
 # Verify that the node is Ready and has the label
+# `find` must print nothing, because a worker node has no CA key.
 sleep 30
 kubectl get node __NODE__ -L role
 #> (Ready) .* (__ROLE__)
+ssh __NODE__ sudo find /etc -name ca.key

@@ -47,4 +47,5 @@ kubectl rollout status deployment __PREFIX__press -n __SPACE__
 kubectl get pods -n __SPACE__ -l tier=prod -o wide
 #> (READY|IP)\b
 kubectl describe service __PREFIX__press -n __SPACE__ | grep Endpoints
+kubectl get deployment __PREFIX__press -n __SPACE__ -o jsonpath='{..resources}'
 kubectl diff -k overlays/prod

@@ -163,8 +163,6 @@ checks:
       - that: size(object.spec.versions) == 1 && object.spec.scope == "Namespaced" && object.spec.versions[0].?subresources.?status.hasValue()
         expect: the original version, scope and status subresource
         found: '"the CRD was modified"'
-exemptions:
-  - {proof: verification, scripts: [limit-raised.sh, no-validation.sh], reason: The scripts break the constraint on the CRD.}
 explanation: |
   An operator is a controller that watches a custom resource and acts on it, using its Pod's ServiceAccount. Binding
   `cluster-admin` would also work, but would give the operator's token full control of the cluster. A StatefulSet that

@@ -125,7 +125,6 @@ checks:
         expect: the IP addresses of the ready endpoints, one per line
         found: value
 exemptions:
-  - {proof: verification, scripts: [unready-removed.sh], reason: The script breaks the constraint on the Pods.}
   - {proof: findings, scripts: [headless.sh], reason: The check sends a request and shows its error.}
 explanation: |
   The EndpointSlice controller lists every selected Pod, and sets `conditions.ready` to show whether it may receive

@@ -104,10 +104,14 @@ checks:
     namespace: default
     name: lab-probe
     within: 120
+    with:
+      components: {resource: pods, namespace: kube-system, selector: tier=control-plane}
     conditions:
       - that: replicas(object).available == 2
         expect: 2 available replicas of a new test Deployment
         found: string(replicas(object).available) + " of " + string(object.spec.replicas) + " replicas available"
+      - that: components.map(p, p.metadata.labels.component).sort() == ["etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler"]
+        expect: etcd, kube-apiserver, kube-controller-manager and kube-scheduler
 explanation: |
   kube-apiserver loads its etcd certificates before it connects, so a wrong address appears in the log only after the
   paths are fixed. etcd listens on port 2379 for clients and on port 2380 for other members. It has its own CA, so the

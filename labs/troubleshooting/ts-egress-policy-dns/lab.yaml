@@ -48,10 +48,10 @@ checks:
     items: [1]
     skills: [dns-failures, egress-policies]
     with:
-      service: {resource: services, namespace: __MINE__, name: __SERVICE__}
+      service: {resource: services, namespace: default, name: kubernetes}
     lookups:
-      - {from: {namespace: __NS__, pod: __APP__}, name: __SERVICE__.__MINE__, addresses: '[service.spec.clusterIP]'}
-      - {from: {namespace: __NS__, labels: {app: new-pod}}, name: __SERVICE__.__MINE__}
+      - {from: {namespace: __NS__, pod: __APP__}, name: kubernetes.default, addresses: '[service.spec.clusterIP]'}
+      - {from: {namespace: __NS__, labels: {app: new-pod}}, name: kubernetes.default}
   - id: over-tcp
     kind: probe
     title: DNS is reachable over UDP and TCP

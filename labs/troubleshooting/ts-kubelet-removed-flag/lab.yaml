@@ -103,6 +103,9 @@ checks:
       - that: hasCondition(object, "Ready")
         expect: node node01 is Ready
         found: object.status.conditions.filter(c, c.type == "Ready").map(c, "NotReady (Ready=" + c.status + ")")
+      - that: host.units.kubelet.active == "active"
+        expect: kubelet.service is active
+        found: 'host.units.kubelet.active + (host.units.kubelet.enabled ? " and enabled" : " and disabled")'
   - id: saved-arguments
     kind: reboot
     title: The kubelet keeps its other settings after a reboot

@@ -63,6 +63,9 @@ checks:
     namespace: kube-system
     name: metrics-server
     within: 120
+    first:
+      - sleep 120
+      - {run: kubectl top nodes, expect: metrics for the nodes}
     conditions:
       - that: replicas(object).available >= 1 && replicas(object).updated == object.spec.replicas && object.status.?unavailableReplicas.orValue(0) == 0
         expect: all metrics-server replicas available and up to date

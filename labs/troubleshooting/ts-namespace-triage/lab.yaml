@@ -136,8 +136,6 @@ checks:
     fields: [spec]
     objects:
       - {resource: deployments.apps, namespace: __NS__, name: signals}
-exemptions:
-  - {proof: findings, scripts: [encoded-twice.sh], reason: Naming the setting would give away the cause.}
 explanation: |
   Exit code 137 means only that a process received SIGKILL, so read the reason too. The container of `signals` is
   killed because it fails its liveness probe and ignores SIGTERM. Init containers run in order, and

@@ -92,7 +92,7 @@ checks:
     conditions:
       - that: host.units.kubelet.active == "active" && "kube-apiserver" in host.processes
         expect: the API server running
-        found: '"it is not running"'
+        found: '"it is not running" + (host.units.kubelet.enabled ? "" : ", and kubelet.service is disabled")'
   - id: data
     kind: unchanged
     title: The cluster was not reinitialized

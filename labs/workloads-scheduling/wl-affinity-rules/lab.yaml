@@ -88,6 +88,7 @@ checks:
     selector: app=previewer
     within: 10
     hold: 0
+    after: [3]
     conditions:
       - that: size(objects.filter(p, nodeName(p) == "__OTHER_NODE__" && p.spec.?affinity.?podAffinity.hasValue())) >= 3
         expect: new Pods on the node to which frame-cache has moved

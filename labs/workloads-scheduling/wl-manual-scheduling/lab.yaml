@@ -54,7 +54,7 @@ checks:
           (object == null ? "pinned does not exist" : "pinned is on " + object.spec.?nodeName.orValue("no node")) +
           (size(schedulers) > 0 ? ", and the kube-scheduler Pod exists" : ", and kube-scheduler is stopped")
   - id: stopped
-    kind: history
+    kind: converge
     title: kube-scheduler was stopped
     why: Deleting a mirror Pod does not stop the static Pod.
     weight: 15
@@ -63,10 +63,13 @@ checks:
     resource: pods
     namespace: kube-system
     selector: component=kube-scheduler
-    ever:
-      - that: size(objects) == 0
-        expect: no kube-scheduler Pod
-        found: objects.map(p, "Pod " + p.metadata.name)
+    with:
+      original: {resource: pods, namespace: kube-system, name: kube-scheduler-controlplane, when: start}
+    within: 30
+    conditions:
+      - that: objects.all(p, containerStatuses(p).all(c, c.?containerID.orValue("") != containerStatuses(original)[0].containerID))
+        expect: a kube-scheduler that is stopped, or was started again
+        found: '"its original container, which is still running"'
   - id: assigned
     kind: history
     title: pinned was assigned during the outage
@@ -141,6 +144,8 @@ checks:
       - that: object != null && !has(object.spec.nodeName)
         expect: the Pod scheduled created without a node
         found: 'object == null ? "it does not exist" : "it was created with a node name"'
+exemptions:
+  - {proof: verification, scripts: [never-stopped.sh], reason: The first step shows whether the scheduler has stopped.}
 explanation: |
   The scheduler only selects a node and sets `spec.nodeName` through a Binding. The kubelet on that node then starts the
   Pod. Setting the field yourself bypasses the scheduler's filters, so a `NoSchedule` taint does not keep the Pod off a

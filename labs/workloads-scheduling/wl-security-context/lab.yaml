@@ -93,7 +93,7 @@ checks:
     conditions:
       - that: mainContainer(object, "meter").?securityContext.?readOnlyRootFilesystem.orValue(false)
         expect: a read-only root file system
-        found: '"a writable root file system"'
+        found: '"readOnlyRootFilesystem: " + string(mainContainer(object, "meter").?securityContext.?readOnlyRootFilesystem.orValue("not set"))'
   - id: runs
     kind: converge
     title: The Pod keeps running

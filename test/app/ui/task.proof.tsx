@@ -117,7 +117,7 @@ it('leaves eight rows to the terminal at 80x24, and lists all failed checks', as
   const results = [1, 2, 3, 4].map(
     (n): CheckResult => ({
       ...{ id: `c${n}`, kind: 'object', title: `Check ${n}`, weight: 25, points: 0, passed: false, why: sentence },
-      findings: [{ expected: 'two replicas', found: 'one' }],
+      findings: [{ expected: `${n + 1} replicas`, found: 'one' }],
     }),
   );
   session.check = () => ({ points: 0, passed: false, results });

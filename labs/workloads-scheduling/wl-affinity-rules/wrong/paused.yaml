@@ -1,3 +1,3 @@
-description: You left renderer paused, so its Pods do not get the new rules.
+description: You left the Deployments paused, so their Pods do not get the new rules.
 breaks: [3]
-before: kubectl rollout pause deployment renderer -n studio
+before: kubectl rollout pause deployment previewer renderer -n studio

@@ -1,5 +1,5 @@
 # You ignored the requests of the other Pods on the node.
-#breaks 2
+#breaks 1
 kubectl scale deployment __APP__ -n __NS__ --replicas=0
 kubectl patch deployment __APP__ -n __NS__ --type=json -p '[
   {"op":"replace","path":"/spec/template/spec/initContainers/0/resources/requests","value":{"cpu":"'$((1800 / __REPLICAS__))'m","memory":"'$((3448 / __REPLICAS__))'Mi"}},
