@@ -80,6 +80,11 @@ export const createNodeCheck = (node: string, isControlPlane: boolean): TaskChec
   within: 90,
   conditions: [
     {
+      that: 'conditions(object).exists(c, c.type == "Ready" && c.status != "Unknown")',
+      expect: 'a node whose kubelet reports its status',
+      found: 'describeCondition(object, "Ready")',
+    },
+    {
       ...expectThat(
         `("node-role.kubernetes.io/control-plane" in object.metadata.labels) == ${isControlPlane}`,
         `a ${isControlPlane ? 'control plane' : 'worker'} node`,

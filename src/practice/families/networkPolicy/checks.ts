@@ -39,9 +39,11 @@ function describeStart(intended: readonly Policy[], initial: readonly Policy[]):
   };
 }
 
-/** A rule for any peer cannot allow what the peer's own policies deny. */
+/** A rule for any peer cannot allow what the peer's own policies deny. DNS does not depend on the task's namespaces. */
 function listRequiredFlows(policy: Policy, rule: Rule, intended: readonly Policy[]): TrafficFlow[] {
-  const closed = intended.filter(({ direction, hasBothTypes }) => hasBothTypes || direction !== policy.direction);
+  const closed = rule.isDns
+    ? intended
+    : intended.filter(({ direction, hasBothTypes }) => hasBothTypes || direction !== policy.direction);
   const flows = flowsOf(policy, rule);
   if (rule.peers.length > 0 || closed.length === 0) return flows;
   const names = new Set(closed.map(({ namespace }) => namespace));

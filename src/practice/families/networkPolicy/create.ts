@@ -1,6 +1,7 @@
 // The goals that create policies: restrict one application, isolate a namespace, and connect two isolated namespaces.
+
 import type { TaskCheck } from '../checks.ts';
-import { defineGoal, type TaskContent, type TaskGoal } from '../family.ts';
+import { defineGoal, type ScriptLabels, type TaskContent, type TaskGoal } from '../family.ts';
 import { clientNames, namespaceNames } from '../names.ts';
 import { script, taskScript } from '../scripts.ts';
 import { code, codeList, gradedBy, paragraph } from '../text.ts';
@@ -144,6 +145,22 @@ function listWrongIsolations(deny: Policy, exceptions: readonly Policy[]): TaskC
   ];
 }
 
+function labelWrongIsolations({ deny, exceptions }: IsolationSpec): ScriptLabels {
+  const last = exceptions.at(-1);
+  const hasLocalPeer = last?.rules.some(({ peers }) => peers.some(({ scope }) => scope === 'own' || scope === 'all'));
+
+  return {
+    '*': [`policy-${deny.name}`],
+    ...labelMistakes(last ? listMistakes(last) : [], exceptions),
+    // Without egress, the Pods of the namespace cannot use an ingress rule.
+    ...(deny.hasBothTypes && { 'no-namespace-selector': [`policy-${last?.name}`] }),
+    'both-types': ['constraints', hasLocalPeer && 'rule-*'],
+    'all-pods': [`policy-${last?.name}`, 'constraints'],
+    'no-exceptions': ['rule-*'],
+    'default-namespace': ['policy-*', 'constraints'],
+  };
+}
+
 export const isolateGoal = defineGoal<IsolationSpec>({
   id: 'isolate-namespace',
   draw(draw, level) {
@@ -226,14 +243,7 @@ export const isolateGoal = defineGoal<IsolationSpec>({
       ),
       also: [last && expressionsScript(...all)],
       wrong: listWrongIsolations(deny, exceptions),
-      breaks: {
-        '*': [`policy-${deny.name}`],
-        ...labelMistakes(last ? listMistakes(last) : [], all),
-        'all-pods': [`policy-${last?.name}`, 'constraints'],
-        'both-types': ['constraints'],
-        'no-exceptions': ['rule-*'],
-        'default-namespace': ['policy-*', 'constraints'],
-      },
+      breaks: labelWrongIsolations({ deny, exceptions }),
       explanation: [
         'An empty `podSelector` also selects the Pods that are created later. Take care not to write an empty rule (`{}`), which allows all traffic. Policies are additive, so each further policy makes an exception.',
       ],

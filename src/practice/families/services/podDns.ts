@@ -70,15 +70,15 @@ const domainOf = ({ namespace }: Server): string => `${namespace}.svc.cluster.lo
 const aliasOf = ({ name }: Server): string => `${name}.corp.example`;
 
 /** Grades the rest of the fields in `changedFields`. They may repeat what the cluster DNS policy provides. */
-function protectOtherEntries({ app, namespace, server, features }: PodDnsSpec): TaskCheck {
+function protectOtherEntries({ app, namespace, features }: PodDnsSpec): TaskCheck {
   const domains = [`${namespace}.svc.cluster.local`, 'svc.cluster.local', 'cluster.local'];
-  if (features.includes('search')) domains.push(domainOf(server));
+
   const listEntries = (field: string): string => `${pod}.?dnsConfig.?${field}.orValue([])`;
   const conditions = [
-    `${listEntries('searches')}.all(s, s in ${JSON.stringify(domains.flatMap((domain) => [domain, `${domain}.`]))})`,
+    `size(${listEntries('searches')}.filter(s, !(s in ${JSON.stringify(domains.flatMap((domain) => [domain, `${domain}.`]))}))) <= ${Number(features.includes('search'))}`,
     `${listEntries('nameservers')}.all(address, address == "10.96.0.10")`,
     `${listEntries('options')}.all(o, o.name == "ndots"${features.includes('ndots') ? '' : ' && o.value == "5"'})`,
-    `${pod}.?hostAliases.orValue([]).all(a, a.hostnames == ["${aliasOf(server)}"])`,
+    `size(${pod}.?hostAliases.orValue([]).map(a, a.?hostnames.orValue([])).flatten()) <= 1`,
   ];
   return {
     id: 'other-entries',

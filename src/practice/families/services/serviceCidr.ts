@@ -130,6 +130,8 @@ function assignAddress(spec: ServiceCidrSpec): Subtask {
   const patch = `kubectl patch service ${name} -n ${namespace} -p '{"spec":{"clusterIP":"${address}"}}'`;
   return {
     id: 'address',
+    // The deletion of a range that is still in use never returns, so the script does not reach the flags.
+    breaks: { patched: ['address', use === 'retire' && 'flags'] },
     steps: [gradedBy(steps[use], 'address', 'traffic', 'same-ports')],
     checks: [...listServiceChecks(spec), isRecreated(spec) && protectPorts(spec)],
     inspect: inspectService(spec),

@@ -1,6 +1,6 @@
 // The goal that creates a HorizontalPodAutoscaler.
 
-import { expectThat, expectValue, type NamedTarget, objectCheck, type TaskCheck } from '../checks.ts';
+import { expectThat, expectValue, limitChanges, type NamedTarget, objectCheck, type TaskCheck } from '../checks.ts';
 import {
   appArguments,
   appManifest,
@@ -183,7 +183,7 @@ function createRequestCheck({ app, namespace, metric }: AutoscaleSpec, why: stri
   });
 }
 
-const protectTemplate = ({ app, namespace, metric, lacksRequest }: AutoscaleSpec): TaskCheck => ({
+const protectTemplate = ({ app, namespace, lacksRequest }: AutoscaleSpec): TaskCheck => ({
   id: 'template',
   kind: 'unchanged',
   title: `The Pod template is ${lacksRequest ? 'otherwise ' : ''}unchanged`,
@@ -194,10 +194,19 @@ const protectTemplate = ({ app, namespace, metric, lacksRequest }: AutoscaleSpec
       ...deploymentTarget(app, namespace),
       allowRecreate: true,
       fields: ['spec.template'],
-      ...(lacksRequest && { ignore: [`spec.template.spec.containers.*.resources.requests.${metric}`] }),
+      ...(lacksRequest && { ignore: ['spec.template.spec.containers.*.resources.requests'] }),
     },
   ],
 });
+
+const forbidOtherRequests = ({ app, namespace }: TaskApp): TaskCheck =>
+  limitChanges(
+    deploymentTarget(app, namespace),
+    'other-requests',
+    'The container has no other requests',
+    'Every request reserves capacity on a node.',
+    { that: `size(${containerNamed(app)}.resources.?requests.orValue({})) <= 1`, expect: 'only the required request' },
+  );
 
 const forbidSecondAutoscaler = ({ app, namespace }: TaskApp): TaskCheck => ({
   id: 'one-autoscaler',
@@ -340,6 +349,7 @@ export const autoscaleGoal = defineGoal<AutoscaleSpec>({
         { ...createKeptRolloutCheck(spec), weight: 8, needs: ['request'] },
         forbidSecondAutoscaler(spec),
         protectTemplate(spec),
+        lacksRequest && forbidOtherRequests(spec),
       ],
       violations: listViolations(spec),
     });

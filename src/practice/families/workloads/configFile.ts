@@ -188,7 +188,7 @@ function changeConfiguration(spec: ConfigFileSpec): Subtask {
       taskScript(
         'other-directive',
         'You also changed a directive that the task does not mention.',
-        editConfigMap(spec, changes, 's,return 200,return 202,'),
+        editConfigMap(spec, changes, 's,return 200,return 201,'),
         restart,
       ),
     ],
