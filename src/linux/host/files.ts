@@ -4,6 +4,19 @@ import { textBefore } from '#lib/strings.ts';
 import { baseFileAt, listBaseDirectory, listBasePathsBelow, removeBaseFile } from './disk/index.ts';
 import type { HostFile, HostState } from './state.ts';
 
+/** The one spelling of a path: absolute, and without `.`, `..`, or repeated or trailing slashes. */
+export function cleanPath(path: string): string {
+  // Most paths are clean already.
+  if (path.startsWith('/') && !/\/\.{0,2}(\/|$)/.test(path)) return path;
+
+  const segments: string[] = [];
+  for (const segment of path.split('/')) {
+    if (segment === '..') segments.pop();
+    else if (segment !== '' && segment !== '.') segments.push(segment);
+  }
+  return `/${segments.join('/')}`;
+}
+
 /** Returns the file at a path without following symlinks. */
 export const fileAt = (host: HostState, path: string): HostFile | undefined =>
   host.files[path] ?? baseFileAt(host, path);
@@ -19,8 +32,9 @@ export function linkTarget(path: string, target: string): string {
   return parts.join('/');
 }
 
-/** Returns a file's contents, following one level of symlink. */
-export const readFile = (host: HostState, path: string): string | undefined => {
+/** Returns a file's contents, following one level of symlink. The path can come from a setting, in any spelling. */
+export const readFile = (host: HostState, given: string): string | undefined => {
+  const path = given.startsWith('/') && !given.endsWith('/') ? cleanPath(given) : given;
   const named = fileAt(host, path);
   const file = named?.link === undefined ? named : fileAt(host, linkTarget(path, named.link));
   return file && !file.directory ? file.text : undefined;

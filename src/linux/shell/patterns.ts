@@ -1,6 +1,8 @@
 // Shell glob patterns (`*`, `?`, `[a-z]`, `@(a|b)`) and brace expansion (`{a,b}`, `{1..3}`).
+
 import { getOwn } from '#lib/json.ts';
 import { escapeRegExp } from '#lib/strings.ts';
+import { cleanPath } from '../host/index.ts';
 import type { ShellFileSystem } from './machine.ts';
 import {
   type CompiledRegex,
@@ -236,14 +238,7 @@ export function expandPaths(
 
 /** Resolves a path against `cwd` to an absolute path without `.` and `..`. */
 export function resolveShellPath(cwd: string, path: string): string {
-  // Most paths are absolute and have no empty, `.` or `..` segment.
-  if (path.startsWith('/') && !/\/\.{0,2}(\/|$)/.test(path)) return path;
-  const out: string[] = [];
-  for (const step of (path.startsWith('/') ? path : `${cwd}/${path}`).split('/')) {
-    if (step === '..') out.pop();
-    else if (step !== '' && step !== '.') out.push(step);
-  }
-  return `/${out.join('/')}`;
+  return cleanPath(path.startsWith('/') ? path : `${cwd}/${path}`);
 }
 
 /** The maximum number of words that a brace expansion may produce. */
