@@ -56,6 +56,8 @@ export const migrationSteps = (): readonly MigrationStep[] => [
   { labs: (labs, by) => mapValues(labs, (lab) => keepRulesOfTask(lab, by)) },
   // Results can have the slip `omitted`, which earlier releases cannot display. Older results and open tasks stay as they are.
   {},
+  // Checks and results have new optional fields, such as `after`, which earlier releases would grade or display wrongly.
+  {},
 ];
 
 export const migrateSaved = <Kind extends keyof SavedKinds>(
