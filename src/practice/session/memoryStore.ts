@@ -75,7 +75,7 @@ export function createMemorySessionStore(
     files: {},
     labs: () => listOfferedLabs(labs, exams, progress),
     findLab: (id) => labs.find((lab) => lab.id === id),
-    labInUse: (id) => [...labs, ...inUse].find((lab) => lab.id === id),
+    labInUse: (id) => [...inUse, ...labs].find((lab) => lab.id === id),
     saveLabs: (saved) => {
       inUse = saved;
     },

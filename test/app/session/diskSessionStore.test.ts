@@ -1,4 +1,5 @@
 // Tests the session store: working directories, and preserving the sandbox cluster during a lab, even across failures.
+
 import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync, utimesSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -6,6 +7,7 @@ import { afterEach, beforeEach, expect, it } from 'vitest';
 import { openLab } from '#app/cluster/index.ts';
 import { closeOrphanedCluster, createDiskSessionStore } from '#app/session/diskSessionStore.ts';
 import type { Cluster } from '#cluster/index.ts';
+import { Session } from '#practice/session/index.ts';
 import { hideWarningsOfPassingTests } from '../../warnings.ts';
 
 hideWarningsOfPassingTests();
@@ -33,12 +35,20 @@ const made = (): string[] =>
       .flatMap(({ metadata: { name } }) => (/^(default|kube-.*)$/.test(name) ? [] : [name])),
   );
 
-it('grades an open built-in lab with the checks that it was opened with', () => {
-  const lab = opened().findLab('wl-rollout-strategy')!;
+it.each([
+  ['lab', (session: Session, id: string) => session.start(id)],
+  ['exam', (session: Session) => session.exam.start('mock-a')],
+])('keeps the saved checks of a built-in lab until a new %s starts', (_, start) => {
+  const store = opened();
+  const { tasks } = store.exams().find(({ id }) => id === 'mock-a')!;
+  const lab = store.findLab(tasks[0]!.lab)!;
   const earlier = { ...lab, checks: lab.checks.slice(1) };
-  opened().saveLabs([earlier]);
 
+  store.saveLabs([earlier]);
   expect(opened().labInUse(lab.id)).toEqual(earlier);
+
+  start(new Session(store), lab.id);
+  expect(opened().labInUse(lab.id)).toEqual(lab);
 });
 
 it('ignores a file written after the deadline', () => {
