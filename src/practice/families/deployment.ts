@@ -149,7 +149,7 @@ export const rolloutStep = gradedBy('Ensure that the updated Pods are available.
 
 export const otherSettingsConstraint = 'Do not change any other settings of the Deployment.';
 
-/** Grades `otherSettingsConstraint`, and that the changes to the paths in `changed` are rolled out. */
+/** Grades `rolloutStep` and `otherSettingsConstraint`. The paths in `changed` may change. */
 export const listUpdateChecks = (spec: TaskApp, changed: readonly string[]): TaskCheck[] => [
   createKeptRolloutCheck(spec),
   protectOtherSettings(deploymentTarget(spec.app, spec.namespace), 'Deployment', changed),

@@ -65,7 +65,7 @@ const createReopeningCheck = (reverse: Policy, intended: readonly Policy[]): Tas
 const dnsTolerance = (policy: Policy, rule: Rule): TrafficFlow[] =>
   flowsOf(policy, rule).map((flow) => (flow.to ? { ...flow, to: { pods: 'k8s-app=kube-dns' } } : flow));
 
-/** `intended` are the policies that describe the result. Each of their rules gets a check. */
+/** `intended` are the policies that describe the result. Each of their rules gets a check, and so does `revoked`. */
 export function createTrafficChecks(
   intended: readonly Policy[],
   initial: readonly Policy[],
@@ -133,7 +133,6 @@ export function createTrafficChecks(
   ];
 }
 
-/** The traffic checks accept any policies, so this one verifies that the named policy does its part. */
 export const expectSelection = ({ app }: Policy): CheckCondition => {
   const selector = 'object.spec.?podSelector.orValue({})';
   return {
@@ -143,6 +142,7 @@ export const expectSelection = ({ app }: Policy): CheckCondition => {
   };
 };
 
+/** The traffic checks accept any policies, so this one verifies that the named policy does its part. */
 export function createPolicyCheck(policy: Policy): TaskCheck & { kind: 'object' } {
   const { name, namespace, direction, rules } = policy;
   const types = policyTypesOf(policy);

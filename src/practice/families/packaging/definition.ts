@@ -141,6 +141,7 @@ function listKeywordConditions({
   maximum,
 }: DefinitionSpec): CheckCondition[] {
   const has = (feature: Feature): boolean => own.includes(feature);
+  // `exception` is CEL for a further keyword, `key`, that is allowed with certain values.
   const listOthers = (schema: string, allowed: OptionalItems<string>, exception = 'false'): string => {
     const known = ['type', 'description', 'title', 'example', 'externalDocs', 'x-kubernetes-preserve-unknown-fields'];
     return `${schema}.filter(key, !(key in ${JSON.stringify([...known, ...presentItems(allowed)])} || ${schema}[key] == false || ${exception}))`;

@@ -154,7 +154,6 @@ function solveHeadless({ name, namespace, podPort, service, exists, isUnready }:
   );
 }
 
-/** The Service page has no manifest of a headless Service. */
 /** Ready Pods get their DNS names from the Service alone, so that is not a separate item. */
 function listHeadlessSteps({ podPort, service, exists, isUnready, namesService }: HeadlessSpec) {
   const subject = namesService
@@ -168,6 +167,7 @@ function listHeadlessSteps({ podPort, service, exists, isUnready, namesService }
   return isUnready ? [gradedBy(create, 'service'), `${ensure}, even while it is not ready.`] : [`${create} ${ensure}.`];
 }
 
+/** The Service page has no manifest of a headless Service. */
 const headlessDocs = kubernetesDocs(
   'StatefulSets',
   'concepts/workloads/controllers/statefulset',

@@ -60,7 +60,7 @@ function createExpansionChecks({
       why: 'While a class allows expansion, any user who can edit a PVC can make it larger.',
       weight: 20,
       with: { storageClass: { resource, name: className } },
-      // The class refuses expansion from the start, so this counts only after an expansion, even one to a wrong size.
+      // The class refuses expansion from the start.
       conditions: [setting],
       kept: true,
     },
