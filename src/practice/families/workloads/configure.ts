@@ -160,7 +160,7 @@ function describeMounts(spec: ConfigurationSpec): Record<'directory' | 'single-f
   };
 }
 
-/** The list of the container to which each usage adds one entry, and CEL that describes an entry `e`. */
+/** The list of the container to which each usage adds one entry. */
 const changedLists: Record<Usage, keyof typeof describeUsage> = {
   variable: 'env',
   'all-variables': 'envFrom',
