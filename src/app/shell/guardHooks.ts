@@ -83,7 +83,8 @@ export const bashGuardLines = (config: GuardConfig, before: string, after: strin
   'export -f _cka_lab_guard _cka_lab_before _cka_lab_after _cka_lab_renew',
   '_cka_lab_renew',
   `trap ${bashTrap('_cka_lab_renew')} RETURN`,
-  `[ -n "$(trap -p DEBUG)" ] || trap ${bashTrap('_cka_lab_renew')} DEBUG`,
+  // In bash 3.2, the trap would overwrite PIPESTATUS.
+  `(( BASH_VERSINFO < 4 )) || [ -n "$(trap -p DEBUG)" ] || trap ${bashTrap('_cka_lab_renew')} DEBUG`,
 ];
 
 const zshState = `"\${PATH-} \${KUBECONFIG-} ${guardedNames.map((name) => `\${+functions[${name}]}\${aliases[${name}]-}`).join('')}"`;
@@ -116,13 +117,18 @@ export const shGuardLines = (config: GuardConfig): string[] => [
 export const fishGuardLines = ({ programs, kubeconfig }: GuardConfig): string[] => [
   `functions -e ${names} cka-lab`,
   `test "$KUBECONFIG" = ${quoteFish(kubeconfig)}; or set -gx CKA_LAB_NOT "$KUBECONFIG"`,
-  `for name in (set -nx | string match -r ${quoteFish(`${clusterVariablePattern}.*`)} | string match -rv ${quoteFish(exemptVariablePattern)}); set -e $name; end`,
+  // Erasing a variable or an abbreviation would delete or uncover the user's universal one, so both are hidden instead.
+  // Only an exported variable, here an empty one, hides a universal one from programs.
+  `for _cka_lab_name in (set -nx | string match -rv ${quoteFish(exemptVariablePattern)})`,
+  `  string match -qr ${quoteFish(clusterVariablePattern)} $_cka_lab_name; and set -gx $_cka_lab_name`,
+  'end',
+  `set -gx KUBECONFIG ${quoteFish(kubeconfig)}`,
   'function _cka_lab_guard --on-variable PATH --on-variable KUBECONFIG',
   `  contains -- "$KUBECONFIG" '' ~/.kube/config "$CKA_LAB_NOT"; and set -gx KUBECONFIG ${quoteFish(kubeconfig)}`,
   `  test "$PATH[1]" = ${quoteFish(programs)}; or set -gx PATH ${quoteFish(programs)} $PATH`,
   `  for name in ${names}`,
   `    functions -q $name; and not functions $name | string match -qr ${quoteFish(`description 'alias \\w+[= ](${guardedNames.join('|')}) `)}; and functions -e $name`,
-  '    abbr -q $name; and abbr -e $name',
+  '    abbr -q $name; and abbr -ag $name $name',
   '  end',
   '  return 0',
   'end',
@@ -131,10 +137,26 @@ export const fishGuardLines = ({ programs, kubeconfig }: GuardConfig): string[] 
   '_cka_lab_after',
 ];
 
+/**
+ * Runs before PowerShell looks up a command. PowerShell has no job control, so the hook also tells `wasTyped` where the
+ * command comes from. A function could do that too, but would lose `--` from its arguments.
+ */
+const powershellLookupHook = ({ programs, kubeconfig }: GuardConfig): string =>
+  [
+    '{ param($name, $lookup)',
+    `if (!$env:KUBECONFIG -or $env:KUBECONFIG -in $env:CKA_LAB_NOT, [IO.Path]::Combine($HOME, '.kube', 'config')) { $env:KUBECONFIG = ${quotePowershell(kubeconfig)} };`,
+    `$first = ${quotePowershell(programs)} + [IO.Path]::PathSeparator;`,
+    "if (!([string]$env:PATH).StartsWith($first, 'Ordinal')) { $env:PATH = $first + $env:PATH };",
+    `if ($name -in ${[...guardedNames, 'cka-lab'].map(quotePowershell).join(', ')})`,
+    "{ $env:CKA_LAB_TYPED = ('{0}:{1}' -f $PID, ($lookup.CommandOrigin -eq 'Runspace')).ToLower() }",
+    "elseif ($name -eq 'prompt') { $env:CKA_LAB_TYPED = $null } }",
+  ].join(' ');
+
 /** An alias takes precedence over both PATH and functions, and a profile cannot redefine a read-only one. */
 export const powershellGuardLines = ({ programs, kubeconfig }: GuardConfig): string[] => [
-  `$env:KUBECONFIG = ${quotePowershell(kubeconfig)}`,
-  `$env:PATH = ${quotePowershell(programs)} + [IO.Path]::PathSeparator + $env:PATH`,
+  `if ($env:KUBECONFIG -ne ${quotePowershell(kubeconfig)}) { $env:CKA_LAB_NOT = $env:KUBECONFIG }`,
+  `Get-ChildItem Env: | Where-Object { $_.Name -match ${quotePowershell(clusterVariablePattern)} -and $_.Name -notmatch ${quotePowershell(exemptVariablePattern)} } | Remove-Item`,
+  `$ExecutionContext.InvokeCommand.PreCommandLookupAction = ${powershellLookupHook({ programs, kubeconfig })}`,
   ...guardedNames.map((name) => {
     const path = process.platform === 'win32' ? `${programs}\\${name}.cmd` : `${programs}/${name}`;
     return `Set-Alias ${name} ${quotePowershell(path)} -Scope Global -Option ReadOnly,AllScope -Force`;
