@@ -150,7 +150,7 @@ const listDivisionMistakes = (spec: DivisionSpec, percent: number): TaskScript[]
     'limits',
     'You also added limits, which the task does not ask for.',
     divide(spec, percent),
-    `kubectl set resources deployment ${spec.app} -n ${spec.namespace} --limits=cpu=1,memory=2Gi`,
+    `kubectl set resources deployment ${spec.app} -n ${spec.namespace} --limits=${spec.resources.map((name) => `${name}=${oversized[name]}`).join()}`,
   ),
   spec.hasInitContainer
     ? taskScript('init-container', 'You left the high requests of the init container.', divide(spec, percent, false))

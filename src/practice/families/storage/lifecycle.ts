@@ -186,6 +186,7 @@ const deleteApp = (spec: ReclaimSpec): Subtask => ({
     stepComment('Delete the Deployment, and then the PVC', 'A PVC stays Terminating as long as a Pod uses it.'),
     removeApp(spec),
   ),
+  verify: `kubectl get deployments -n ${spec.namespace}`,
   wrong: [],
   hint: 'Delete the Deployment first.',
   explanation: 'After its PVC is deleted, a retained volume has the status Released.',
