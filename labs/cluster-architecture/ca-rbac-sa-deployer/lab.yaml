@@ -77,6 +77,7 @@ checks:
           object.?subjects.orValue([]).exists(s, (s.kind == "ServiceAccount" && s.name == "__ACCOUNT__" && s.?namespace.orValue("__SPACE__") == "__SPACE__") ||
           (s.kind == "User" && s.name == "system:serviceaccount:__SPACE__:__ACCOUNT__"))
         expect: the ServiceAccount __SPACE__/__ACCOUNT__ as a subject
+        why: A binding applies only to the subjects that it names, and a ServiceAccount is named with its namespace.
         found: 'object.?subjects.orValue([]).map(s, s.kind + " " + (has(s.namespace) ? s.namespace + "/" : "") + s.name)'
   - id: nothing-more
     kind: authz

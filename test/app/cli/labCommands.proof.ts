@@ -79,29 +79,21 @@ Run \`cka-lab check\` to check your work, or \`cka-lab hint\` for a hint.
     type('kubectl create serviceaccount crane-bot -n shipyard');
     type('kubectl create clusterrole workload-creator --verb=create --resource=deployments,statefulsets,daemonsets');
     const [account, permissions, binding, nothingElse] = lab.checks;
-    const forbidden = (resource: string): string =>
-      `Expected: ServiceAccount crane-bot can create ${resource}.apps in namespace shipyard Found: the request is forbidden`;
-    const unbound = 'no RoleBinding or ClusterRoleBinding names the subject';
-    const noBinding =
-      'Cause: ClusterRole workload-creator would allow the request, but no binding grants it to ServiceAccount shipyard/crane-bot. Where: a new RoleBinding';
     expect(collapseWhitespace(type('cka-lab check'))).toBe(
       collapseWhitespace(`${lab.title}
       ✓ 1. Create a ServiceAccount named crane-bot in namespace shipyard.
       10/10 ✓ passed ${account?.title}
-      × 2. Create a ClusterRole named workload-creator that only allows creating Deployments, StatefulSets and DaemonSets.
+      ✓ 2. Create a ClusterRole named workload-creator that only allows creating Deployments, StatefulSets and…
+      40/40 ✓ passed ${permissions?.title}
       × 3. Bind the ClusterRole to the ServiceAccount, limited to namespace shipyard. Name the binding crane-bot.
-      0/40 × failed ${permissions?.title}
-        ${forbidden('deployments')}; ${unbound}
-        ${forbidden('statefulsets').replace(' Found', '; ServiceAccount crane-bot can create daemonsets.apps in namespace shipyard Found')}
-        ${noBinding}
-      0/15 × failed ${binding?.title}
+      0/30 × failed ${binding?.title}
         Expected: RoleBinding crane-bot in namespace shipyard Found: it does not exist
-        Why it matters: ${binding?.why}
-      × Constraints
-      0/35 × failed ${nothingElse?.title}
-        It fails for the same reason as a check above.
-      10 of 100 points (time 0:00, target 4:00)
-      Not done yet: The next requirement is "${permissions?.title}". RoleBinding crane-bot does not exist.
+        Cause: ClusterRole workload-creator would allow the request, but no binding grants it to ServiceAccount shipyard/crane-bot.
+        Where: a new RoleBinding
+      ✓ Constraints
+      20/20 ✓ passed ${nothingElse?.title}
+      70 of 100 points (time 0:00, target 4:00)
+      Not done yet: The next requirement is "${binding?.title}". RoleBinding crane-bot does not exist.
       Related documentation:
         cka-lab docs rbac ${pageTitle('rbac')}
       => 1`),

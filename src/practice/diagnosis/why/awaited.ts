@@ -13,6 +13,13 @@ export const isAuthz = (spec: CheckSpec): spec is AuthzSpec => spec.kind === 'au
 export const isProbe = (spec: CheckSpec): spec is ProbeSpec => spec.kind === 'probe';
 export const isDns = (spec: CheckSpec): spec is DnsSpec => spec.kind === 'dns';
 
+export const gradesRole = (spec: CheckSpec): boolean => isAuthz(spec) && spec.role?.grants !== undefined && !spec.allow;
+
+const gradesBinding = (spec: CheckSpec): boolean =>
+  isOnObjects(spec) && /^(cluster)?rolebindings\./.test(spec.resource);
+
+export const gradesGrant = (spec: CheckSpec): boolean => gradesRole(spec) || gradesBinding(spec);
+
 export const listAwaited = <Kind extends AwaitedState['kind']>({ awaited = [] }: CheckResult, kind: Kind) =>
   awaited.filter((each): each is Extract<AwaitedState, { kind: Kind }> => each.kind === kind);
 
@@ -30,7 +37,7 @@ export function listAwaitedTargets(spec: ConvergeSpec, result: CheckResult): Che
 /** Whether the check is of a kind, or has failed in a way, that can have a cause. It does not read the cluster. */
 export function mayHaveCause(spec: CheckSpec, result: CheckResult): boolean {
   if (checkStatusOf(result) !== 'failed') return false;
-  if (listAwaited(result, 'apiServer').length > 0) return true;
+  if (listAwaited(result, 'apiServer').length > 0 || gradesGrant(spec)) return true;
   if (isOnObjects(spec)) return listAwaitedTargets(spec, result).length > 0;
   if (isAuthz(spec) || isProbe(spec)) return result.awaited !== undefined;
   return isDns(spec) || spec.kind === 'health';

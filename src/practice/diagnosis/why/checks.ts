@@ -22,9 +22,10 @@ import { sentence } from '../../why/steps.ts';
 import { askAbout } from '../../why/subjects.ts';
 import type { Cause, Chain, Location, Question, WhyContext } from '../../why/types.ts';
 import { workloadResources } from '../../why/workloads/index.ts';
-import { isAuthz, isDns, isOnObjects, isProbe, listAwaited, listAwaitedTargets } from './awaited.ts';
+import { gradesGrant, isAuthz, isDns, isOnObjects, isProbe, listAwaited, listAwaitedTargets } from './awaited.ts';
 import { copyCluster, createWhyContext, traceCommand } from './context.ts';
 import { verifySteps } from './evidence.ts';
+import { askAboutGrant } from './grants.ts';
 
 /** How long a change may take to have its effect, in milliseconds. Most checks wait at least as long. */
 const settleTime = 45_000;
@@ -93,8 +94,9 @@ function* askAboutClients(
   }
 }
 
-function* askAboutCheck(spec: CheckSpec, result: CheckResult, context: WhyContext): Generator<Chain> {
+function* askAboutCheck(spec: CheckSpec, result: CheckResult, lab: Lab, context: WhyContext): Generator<Chain> {
   if (!context.cluster.transport) yield followChain({ about: 'apiServer', host: 'base' }, context);
+  else if (gradesGrant(spec)) yield* askAboutGrant(spec, lab, context);
   else if (isOnObjects(spec)) yield* askAboutObjects(listAwaitedTargets(spec, result), context);
   else if (isAuthz(spec)) {
     const questions = listRequiredAccess(spec).map((attributes): Question => ({ about: 'access', attributes }));
@@ -115,8 +117,8 @@ function* askAboutCheck(spec: CheckSpec, result: CheckResult, context: WhyContex
 const isInRequest = (location: Location): boolean =>
   'text' in location ? location.part === 'client' : 'name' in location && location.name.startsWith(checkClientName);
 
-function findChain(spec: CheckSpec, result: CheckResult, context: WhyContext): Chain | undefined {
-  for (const { steps, cause, state } of askAboutCheck(spec, result, context)) {
+function findChain(spec: CheckSpec, result: CheckResult, lab: Lab, context: WhyContext): Chain | undefined {
+  for (const { steps, cause, state } of askAboutCheck(spec, result, lab, context)) {
     const [first] = cause?.where ?? [];
     if (!cause || !first || isInRequest(first)) continue;
     return {
@@ -137,9 +139,9 @@ function findChainAfterTest(
   context: WhyContext,
 ): Chain | undefined {
   const prepared = prepareContext(spec, lab, context);
-  const cause = prepared && findChain(spec, result, prepared)?.cause;
+  const cause = prepared && findChain(spec, result, lab, prepared)?.cause;
   if (!cause) return undefined;
-  const present = findChain(spec, result, context);
+  const present = findChain(spec, result, lab, context);
   if (deepEqual(present?.cause?.where, cause.where)) return present;
   const commands = (spec.first ?? []).map((entry) => (typeof entry === 'string' ? entry : entry.run));
   const restarts = commands.some((command) => /\b(restart|reboot|delete pods?)\b/.test(command));
@@ -151,7 +153,7 @@ function followCheck(spec: CheckSpec, result: CheckResult, lab: Lab, context: Wh
   try {
     return context.cluster.transport && (isOnObjects(spec) || isDns(spec)) && spec.first && result.awaited
       ? findChainAfterTest(spec, result, lab, context)
-      : findChain(spec, result, context);
+      : findChain(spec, result, lab, context);
   } catch (error) {
     if (error instanceof CanceledError) throw error;
     // The cause is optional, so a defect in an explainer must not cost the user the verdict. Tests still fail on it.
