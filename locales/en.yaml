@@ -709,6 +709,10 @@ check:
     one: '{count} check has never passed. `cka-lab check` shows the symptoms.'
     other: '{count} checks have never passed. `cka-lab check` shows the symptoms.'
   sameAsAbove: 'It fails for the same reason as a check above.'
+  sameReason:
+    one: '{count} more fails for the same reason'
+    other: '{count} more fail for the same reason'
+  item: 'Item {number}'
   deferredTitle: '{title} (scored once another check passes)'
   total: '{points} of 100 points'
   step:
@@ -724,6 +728,9 @@ check:
     one: '{count} other check is scored once one of these passes'
     other: '{count} other checks are scored once one of these passes'
   constraints: Constraints
+  afterItems:
+    one: after item {items}
+    other: after items {items}
 
 # The review of an attempt.
 # Each kind completes the sentences `first` and `further`.
@@ -841,6 +848,7 @@ review:
     failed: 'Command {number}, exit status {status}: {line}'
     shorter: 'Command {command}: {line} (drill {drill})'
   section:
+    items: 'Task'
     checks: 'Checks'
     requests: 'Checks and help that you requested'
     faults: 'Faults'

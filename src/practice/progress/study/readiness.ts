@@ -4,7 +4,7 @@ import { domains, domainWeights, type ExamDomain } from '../../labs/index.ts';
 import { examDomains } from '../../labs/lab.ts';
 import { isTimed, type ScoreRange, type SkillEvidence } from './estimate.ts';
 import { findLabForSkill } from './labPicker.ts';
-import { countsAgainst } from './losses.ts';
+import { countsAgainst, isUntested } from './losses.ts';
 import type { StudyModel } from './model.ts';
 import { type SkillStanding, sumOf } from './practiceLevel.ts';
 import {
@@ -145,7 +145,9 @@ export function computeReadiness(model: StudyModel): Readiness {
   const skills = [...model.skills.values()];
   const latest = new Map(
     estimate.attempts.flatMap((one) =>
-      one.skills.map((id) => [id, countsAgainst(one, id) ? one.examScore : 1] as const),
+      one.skills
+        .filter((id) => !isUntested(one, id))
+        .map((id) => [id, countsAgainst(one, id) ? one.examScore : 1] as const),
     ),
   );
   const hasLostPoints = ({ id }: SkillStanding): boolean => (latest.get(id) ?? 1) < 1;
