@@ -172,6 +172,7 @@ function addTask(command: Command): void {
     .command('task')
     .description('show a task, and select its cluster for kubectl in your own shell')
     .argument('[n]', 'task number (default: the current task, or else the first)', parseNumber)
+    .addOption(createYesOption())
     .action((n: number | undefined) => {
       const session = openSession();
       const { current, tasks } = session.exam.running();
@@ -180,6 +181,7 @@ function addTask(command: Command): void {
   command
     .command('next')
     .description('show the task after the current one')
+    .addOption(createYesOption())
     .action(() => {
       const session = openSession();
       const { current = 0, tasks } = session.exam.running();
