@@ -27,6 +27,7 @@ import {
   describeRule,
   describeRules,
   describeSelection,
+  flowsOf,
   oppositeOf,
   type Policy,
   policyTypesOf,
@@ -258,6 +259,20 @@ interface ConnectionSpec {
   dns: Rule | undefined;
 }
 
+/** DNS to any destination includes the server, whose own policy must still deny that port. */
+const createServerPortsCheck = (ingress: Policy): TaskCheck => ({
+  id: 'server-ports',
+  kind: 'probe',
+  title: 'The server accepts no other port',
+  why: 'A rule without a port number allows every port.',
+  weight: 5,
+  kept: true,
+  traffic: {
+    deny: ingress.rules.flatMap((rule) => flowsOf(ingress, { ...rule, ports: [] })),
+    tolerate: ingress.rules.flatMap((rule) => flowsOf(ingress, rule)),
+  },
+});
+
 const listConnectionSteps = ({ ingress, egress, dns }: ConnectionSpec) => [
   gradedBy(
     `Create NetworkPolicies that allow ${ingress.rules.map(describePorts).join()} from ${describeSelection(egress)} to ${describeSelection(ingress)}.`,
@@ -315,7 +330,11 @@ export const connectGoal = defineGoal<ConnectionSpec>({
         `Create an egress policy for ${code(`app=${egress.app}`)} and an ingress policy for ${code(`app=${ingress.app}`)}, each in the namespace of its Pods.`,
         paragraph(...explainRules(egress)),
       ],
-      checks: [...createTrafficChecks(intended, initial), createProtectionCheck([ingress, egress], initial)],
+      checks: [
+        ...createTrafficChecks(intended, initial),
+        dns?.peers.length === 0 && createServerPortsCheck(ingress),
+        createProtectionCheck([ingress, egress], initial),
+      ],
       solution: script(
         findTargetPorts(ingress),
         writePolicy('Allow the egress traffic of the client', egress),
