@@ -72,8 +72,8 @@ checks:
     skills: [node-networking]
     within: 120
     tries:
-      - {from: {namespace: strait, selector: shore=north}, to: {host: south.strait, port: 80, path: /, status: 200}}
-      - {from: {namespace: strait, selector: shore=south}, to: {host: north.strait, port: 80, path: /, status: 200}}
+      - {from: {namespace: strait, selector: shore=north}, to: {namespace: strait, selector: shore=south, port: 80, path: /, status: 200}}
+      - {from: {namespace: strait, selector: shore=south}, to: {namespace: strait, selector: shore=north, port: 80, path: /, status: 200}}
   - id: north
     kind: unchanged
     title: The Pod north is unchanged

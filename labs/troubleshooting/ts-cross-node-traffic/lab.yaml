@@ -48,8 +48,10 @@ checks:
     skills: [node-networking, pod-connectivity]
     within: 30
     tries:
-      - {from: {namespace: tidewatch, selector: pier=north}, to: {host: south.tidewatch, port: 80, path: /, status: 200}}
-      - {from: {namespace: tidewatch, selector: pier=south}, to: {host: north.tidewatch, port: 80, path: /, status: 200}}
+      - {from: {namespace: tidewatch, selector: pier=north}, to: {namespace: tidewatch, selector: pier=south, port: 80, path: /, status: 200}}
+      - {from: {namespace: tidewatch, selector: pier=south}, to: {namespace: tidewatch, selector: pier=north, port: 80, path: /, status: 200}}
+      # This crosses nodes even if both Pods were moved to node01.
+      - {from: {host: node02}, to: {namespace: tidewatch, selector: pier=north, port: 80, path: /, status: 200}}
   - id: closed
     kind: host
     title: TCP port __CLOSED__ is still blocked
