@@ -61,6 +61,7 @@ home:
   minutes: '{count} min'
   timeUsed: daily time done
   shortage: 'Not enough time before the exam: all skills would need {count} minutes a day.'
+  drillShortage: 'Tests come first, so the plan may not reach every group of drills.'
   incidentLevel: 'Repair a broken cluster (level {level})'
   notEnoughTime: 'The remaining work needs {count} minutes a day. With less, the plan keeps the mock exams and takes unpracticed and weak skills first, so some labs and tests of the other skills are left out.'
   kinds:
@@ -124,7 +125,8 @@ home:
     omitted-items:
       one: You left out {count} requirement. Practice comparing an answer with its task.
       other: You left out {count} requirements. Practice comparing an answer with its task.
-    omitted-skill: You left out a requirement on "{skill}" twice.
+    untaught-test: This lab teaches what a test of "{skill}" needs.
+    missed-drills: You missed these drills last time.
   domains:
     cluster-architecture: Cluster Architecture
     workloads-scheduling: Workloads & Scheduling
@@ -180,10 +182,11 @@ home:
     omitted-items:
       one: You left out {count} requirement
       other: You left out {count} requirements
-    omitted-skill: 'Left out twice: {skill}'
+    untaught-test: 'Before its test: {skill}'
+    missed-drills: Missed last time
   dayPartlyDone: 'Done today: {list}.'
   dayUnsolved: 'Not solved: {list}.'
-  examOn: '{weekday} exam'
+  examOn: '{weekday} mock'
   newDate: Set a new exam date
   examPassed: Your exam date has passed
 
@@ -341,7 +344,7 @@ result:
     taskCount:
       one: '{count} task'
       other: '{count} tasks'
-    skipped: You did not open this task, so it counts as 0.
+    skipped: You did not attempt this task, so it counts as 0.
     noSolution: The report has no solution for this task. Start it as a lab to see one.
     about: '{title} (task {n})'
   gains:
@@ -518,6 +521,7 @@ report:
     points: '{earned} of {weight} points'
     time: '{time} (target {minutes}:00)'
     neverOpened: never opened
+    notAttempted: not attempted
     hosts: on {hosts}
     seen: seen before
     withdrawn: withdrawn from the estimate
@@ -883,8 +887,8 @@ sentences:
   fewMinutes: 'You requested {minutes} minutes, but the matching labs fill only {filled}.'
   noGeneratedTasks: 'There are no generated tasks for {domains}.'
   noLabsForExam: 'No labs are available for this exam.'
-  examInProgress: 'An exam is already in progress. Run `cka-lab exam status` to view it, or `cka-lab exam finish` to finish it.'
-  notInExam: 'An exam is in progress, so this command is not available. Run `cka-lab exam status` to view the exam, or `cka-lab exam finish` to finish it.'
+  examInProgress: 'An exam is already in progress. Run `cka-lab exam status` to view it, `cka-lab exam finish` to finish it, or `cka-lab exam cancel` if you have not begun.'
+  notInExam: 'An exam is in progress, so this command is not available. Run `cka-lab exam status` to view the exam, `cka-lab exam finish` to finish it, or `cka-lab exam cancel` if you have not begun.'
   examChanged: 'The exam was paused or finished in another window.'
   examPaused: 'The exam is paused. Run `cka-lab exam resume` to continue.'
   timeIsUp: 'Time is up. Run `cka-lab exam finish` to see your results.'
@@ -1220,6 +1224,9 @@ actions:
     finish:
       label: Finish
       help: Finish the exam
+    cancel:
+      label: Cancel exam
+      help: Discard the exam if you have not attempted a task
     topic:
       label: Toggle
       help: Select or deselect a topic. With no selection, all topics are included
@@ -1704,6 +1711,7 @@ exam:
     practice: 'Start the {minutes}-minute exam?'
     discard: 'Discard "{title}" and start the {minutes}-minute exam?'
     finish: Finish the exam and view your results?
+    cancel: Discard the exam without a result? Unopened tasks stay new.
     flagged: 'Still flagged: {tasks}.'
     finishEarly:
       one: 'Finish the exam? {count} task is not marked as answered.'
@@ -1721,7 +1729,9 @@ exam:
   clock:
     left: '{time} left'
     paused: '{left}, paused'
-    warning: 'ONLY {minutes} MINUTES LEFT'
+    warning:
+      one: 'ONLY {count} MINUTE LEFT'
+      other: 'ONLY {count} MINUTES LEFT'
     over: TIME IS UP
   intro: Each task has its own cluster. Your work is graded when you finish, and the passing score is 66.
   list:
@@ -1764,6 +1774,8 @@ exam:
   pausing: Pausing...
   resuming: Resuming...
   isPaused: The exam is paused. Press = to resume.
+  canceled: The exam was canceled.
+  cannotCancel: You have attempted a task, so you can only finish the exam (Ctrl-G x).
   cannotPause: This exam does not allow pausing.
   finishedElsewhere: The exam was finished in another window.
   continuedElsewhere: The exam was continued in another window.
@@ -2005,13 +2017,10 @@ estimate:
   range: '({low} to {high})'
   today: today
   thisWeek: this week
-  skills:
-    practiced:
-      one: 'skill practiced of {total}'
-      other: 'skills practiced of {total}'
-    proven:
-      one: 'skill proven of {total}'
-      other: 'skills proven of {total}'
+  practiced:
+    one: 'skill practiced of {total}'
+    other: 'skills practiced of {total}'
+  proven: '{count} proven'
   howToPractice: A finished tutorial or a solved lab makes a skill practiced. Full points in a test prove it.
   howToProve: Full points in a test prove a skill. Ten tests or exam tasks give you an estimate of your score.
   needsTasks: '{count} of {needed} tasks needed for an estimate'

@@ -144,7 +144,7 @@ export function computeReadiness(model: StudyModel): Readiness {
   const judged = judgeEstimate(model);
   const skills = [...model.skills.values()];
   const latest = new Map(
-    results.flatMap((one) =>
+    estimate.attempts.flatMap((one) =>
       one.skills
         .filter((id) => !isUntested(one, id))
         .map((id) => [id, countsAgainst(one, id) ? one.examScore : 1] as const),

@@ -6,6 +6,7 @@ import type { StudyModel } from './model.ts';
 import { sumOf } from './practiceLevel.ts';
 import { isFailure } from './results.ts';
 import { isProven } from './skillStates.ts';
+import { listUnmetGroups } from './standings.ts';
 
 export const formatDay = (day: number): string => new Date(day * dayLength).toISOString().slice(0, 10);
 
@@ -28,6 +29,8 @@ export interface TimeBudget {
   enough: boolean;
   /** Set in the final days if there is no time for the core path, but the plan still reaches every skill. */
   reachesEverySkill?: true;
+  /** Set with `reachesEverySkill` if the user has not met every group of drills. */
+  mayOmitDrills?: true;
   /** The number of labs on the core path that are not solved yet. */
   labs: number;
   /** The minutes for those labs, repetition, the remaining tutorials and tests. Mock exams have days of their own. */
@@ -54,7 +57,10 @@ export function computeTimeBudget(
   const labMinutes = model.minutesFor(sumOf(labs, (lab) => lab.minutes));
   const unproven = [...model.skills.keys()].filter((id) => !isProven(model.progressOf(id)));
   const tests = model.minutesFor(unproven.length * testMinutes);
-  const needed = Math.round(labMinutes * repetitionFactor + tests + sumOf(tutorials, (tutorial) => tutorial.minutes));
+  const unmet = listUnmetGroups(model.sources, model.progress);
+  const drillMinutes = sumOf(model.sources.drills(), ({ group, par }) => (unmet.has(group) ? par / 60 : 0));
+  const practice = Math.max(labMinutes * repetitionFactor, labMinutes + drillMinutes);
+  const needed = Math.round(practice + tests + sumOf(tutorials, (tutorial) => tutorial.minutes));
   const days = Math.max(1, practiceDays);
   const available = days * minutes;
   return { enough: needed <= available, labs: labs.length, needed, available, minutesPerDay: Math.ceil(needed / days) };

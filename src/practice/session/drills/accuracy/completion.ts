@@ -51,6 +51,15 @@ const isMisnamed = (extra: PartDifference, lacking: PartDifference): boolean =>
   lacking.mine === undefined &&
   deepEqual([extra.path.slice(0, -1), extra.mine], [lacking.path.slice(0, -1), lacking.reference]);
 
+/** Removing a value loses nothing if the right answer replaces all of it. A list or a map vanishes with its last entry. */
+function isReplaced(original: unknown, reference: unknown): boolean {
+  if (typeof original !== 'object' || original === null || typeof reference !== 'object' || reference === null)
+    return original !== reference;
+
+  const listEntries = (value: object): unknown[] => (Array.isArray(value) ? value : Object.entries(value));
+  return !listEntries(original).some((entry) => listEntries(reference).some((kept) => deepEqual(entry, kept)));
+}
+
 function compareWithRight(original: KubeObject | undefined, current: KubeObject, right: KubeObject): Comparison {
   const mine = toWritten(current);
   const reference = toWritten(right);
@@ -61,11 +70,9 @@ function compareWithRight(original: KubeObject | undefined, current: KubeObject,
     const isRequired = required.some((one) => deepEqual([keyOf(one), one.mine], [keyOf(each), each.mine]));
     const entries = valueAt(toWritten(original), each.path.slice(0, -1));
     const isOriginalEntry = Array.isArray(entries) && entries.some((entry) => deepEqual(entry, each.mine));
-    return (
-      isRequired ||
-      isOriginalEntry ||
-      (each.mine === undefined && valueAt(toWritten(original), each.path) === undefined)
-    );
+    const atStart = valueAt(toWritten(original), each.path);
+    const isUnwritten = each.mine === undefined && isReplaced(atStart, each.reference);
+    return isRequired || isOriginalEntry || isUnwritten;
   };
   const differences = compare(mine, reference);
   const own = differences.filter((each) => !isOpen(each));
@@ -92,8 +99,10 @@ function isAccepted(request: () => unknown): boolean {
 
 /** Returns false if the API server refuses some of the fields, as it does for most of those of a Pod. */
 function addFields(client: Client, write: WriteRequest, current: KubeObject, open: PartDifference[]): boolean {
+  // The update of a custom resource needs its resourceVersion, which is not part of the stored value.
+  const served = client.get(write.resource, current.metadata.name, write.namespace) ?? current;
   const add = (fields: readonly PartDifference[]): boolean =>
-    fields.length === 0 || isAccepted(() => client.replace(write.resource, editStored(current, fields)));
+    fields.length === 0 || isAccepted(() => client.replace(write.resource, editStored(served, fields)));
   if (add(open)) return true;
   add(open.filter(({ path }) => path[0] === 'metadata'));
   return false;
