@@ -81,10 +81,13 @@ function sleep(line: string, world: LabCluster, duration: number): void {
   const end = world.now + duration;
   const work = new WorkBudget(maxSleepWork);
 
+  // A real cluster stops waiting early, so the steps do not depend on its clock.
+  let until = world.now;
   do {
     if (work.isSpent) throw new PreparationError(line, 'the cluster is too busy to be simulated for that long');
-    world.advance(Math.min(end, world.now + sleepStepMs));
-  } while (world.now < end);
+    until = Math.min(end, until + sleepStepMs);
+    world.advance(until);
+  } while (until < end);
 }
 
 /**
