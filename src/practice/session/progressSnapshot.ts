@@ -10,6 +10,8 @@ import {
   findSkillTest,
   formatDay,
   isProven,
+  isTakingCourse,
+  listAvailableTutorials,
   listRecurringSlips,
   listSkillChanges,
   type PlanItem,
@@ -73,6 +75,15 @@ export class ProgressSnapshot {
     return this.model.today;
   }
 
+  /** The number of a beginner's next tutorial. Undefined after the last one, and for other users. */
+  get coursePosition(): { n: number; of: number } | undefined {
+    const { model } = this;
+    const tutorials = listAvailableTutorials(model.sources);
+    const finished = tutorials.filter(({ id }) => model.tutorialResults.some((result) => result.id === id));
+
+    return isTakingCourse(model) ? { n: finished.length + 1, of: tutorials.length } : undefined;
+  }
+
   get isAfterExam(): boolean {
     return (parseDay(this.model.progress.goal?.examDate ?? '') ?? this.today) < this.today;
   }
@@ -108,7 +119,7 @@ export class ProgressSnapshot {
     const { evidence, sources } = this.model;
     return evidence
       .filter(({ withdrawn }) => !withdrawn)
-      .map(({ at, examScore, isSkipped }) => ({ day: sources.day(at), score: isSkipped ? undefined : examScore }));
+      .map(({ at, examScore, isUntouched }) => ({ day: sources.day(at), score: isUntouched ? undefined : examScore }));
   }
 
   /** All skills, with their states before today. */

@@ -10,8 +10,8 @@ import {
   type Tutorial,
 } from '../../labs/index.ts';
 import { examDomains } from '../../labs/lab.ts';
+import { wasAttempted } from '../index.ts';
 import { listCoreLabs } from './corePath.ts';
-import { isCarelessLoss } from './losses.ts';
 import { grades } from './memory.ts';
 import { listHeldLabs } from './mockExams.ts';
 import type { StudyModel } from './model.ts';
@@ -70,7 +70,7 @@ function weaknessOf(model: StudyModel, domain: ExamDomain): number {
 
 function explainSkill({ estimate }: StudyModel, skill: SkillStanding): PlanExplanation {
   const about = { domain: skill.domain, weight: domainWeights[skill.domain], ...nameSkill(skill) };
-  if (!estimate.results.some(({ skills }) => skills.includes(skill.id)))
+  if (!estimate.attempts.some(({ skills }) => skills.includes(skill.id)))
     return explain({ kind: 'untested-skill', ...about });
   return explain({ kind: 'weak-skill', ...about, strength: Math.round(estimate.strengthOf(skill.id) * 100) });
 }
@@ -103,15 +103,13 @@ export class LabPicker {
       this.countMinutes(model.minutesFor(target), kind === 'lab' && isRepeat === true);
     this.stuck = findStuckSkills(model);
     this.failed = [...model.labStandings].flatMap(([id, { last }]) => {
-      const task =
-        isFailure(last) && !isCarelessLoss(last) && last.at < model.dayStart ? model.findSameTask(id) : undefined;
+      const task = isFailure(last) && last.at < model.dayStart ? model.findSameTask(id) : undefined;
       return task && this.isAssignable(task) ? [task] : [];
     });
     this.isAfterExam = sinceExam.length === 0;
-    const isCareless = ({ id }: LabOutline): boolean =>
-      model.tasks.some((one) => one.id === id && one.startedAt === exam?.startedAt && isCarelessLoss(one));
+
     this.lostTasks = (exam && model.daysSince(exam.at) <= examFollowUpDays ? rankLostTasks(model, exam) : []).filter(
-      ({ lab }) => !sinceExam.some(({ id }) => id === lab.id) && this.isAssignable(lab) && !isCareless(lab),
+      ({ lab }) => !sinceExam.some(({ id }) => id === lab.id) && this.isAssignable(lab),
     );
   }
 
@@ -163,7 +161,7 @@ export class LabPicker {
     const needsLab = (id = ''): boolean =>
       model.progressOf(id).hasLostPoints && !this.picked.some((lab) => model.skillsOf(lab)[0] === id);
     const lost = this.lostTasks.find(
-      ({ task, lab }) => task.opened && !this.isPicked(lab) && needsLab(model.skillsOf(lab)[0]),
+      ({ task, lab }) => wasAttempted(task) && !this.isPicked(lab) && needsLab(model.skillsOf(lab)[0]),
     );
     if (lost) return this.describeLostTask(lost);
     const failed = [...model.skills.values()]
@@ -171,6 +169,19 @@ export class LabPicker {
       .sort((a, b) => b.points - a.points);
     const lab = failed.map(({ id }) => findLabForSkill(model, id)).find((one) => one && !this.isPicked(one));
     return lab && this.describeLab(lab);
+  }
+
+  /**
+   * The oldest task that has an undone item from a test or an exam, and that the user has not continued. After the first one, they
+   * must fit in the time for repetition.
+   */
+  pickUndoneTask(): LabRecommendation | undefined {
+    const { model } = this;
+    const lab = this.failed.find((one) => model.labStandings.get(one.id)?.last.loss && !this.isPicked(one));
+    if (!lab || (this.minutes.repeated > 0 && !this.canLead(lab))) return undefined;
+
+    const lost = this.lostTasks.find((one) => one.lab.id === lab.id);
+    return lost ? this.describeLostTask(lost) : this.describeLab(lab);
   }
 
   /** Call for every task on the list, including tests. */
@@ -283,12 +294,9 @@ export class LabPicker {
   private pickAhead(): LabRecommendation | undefined {
     const { model } = this;
     const dueOf = ({ id }: Lab): number => model.labStandings.get(id)?.due ?? 0;
-    const isExcused = ({ id }: Lab): boolean => {
-      const last = model.labStandings.get(id)?.last;
-      return last !== undefined && isCarelessLoss(last);
-    };
+
     const lab = maxBy(
-      this.labs.filter((one) => !this.isPicked(one) && !isExcused(one)),
+      this.labs.filter((one) => !this.isPicked(one)),
       (one) => -dueOf(one),
     );
     if (!lab) return undefined;
@@ -298,7 +306,7 @@ export class LabPicker {
   }
 
   private describeLostTask({ task: { weight }, lab, lost }: LostTask): LabRecommendation {
-    return { lab, reason: 'exam', ...explain({ kind: 'lost-points', lost: Math.round(lost * 10) / 10, weight }) };
+    return { lab, reason: 'exam', ...explain({ kind: 'lost-points', lost, weight }) };
   }
 
   private describeLab(lab: LabOutline): LabRecommendation {
