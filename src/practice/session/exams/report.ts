@@ -2,7 +2,7 @@
 // earlier attempts, and time usage.
 
 import type { Diagnosis } from '../../diagnosis/types.ts';
-import { domains, domainWeights, type ExamDomain, explainLab, type Lab } from '../../labs/index.ts';
+import { type CheckResult, domains, domainWeights, type ExamDomain, explainLab, type Lab } from '../../labs/index.ts';
 import { addCheckPoints, addTaskPoints, roundToTenth, type TaskWithPoints } from '../../progress/examPoints.ts';
 import { type ExamRecord, type TaskRecord, type UserProgress, wasAttempted } from '../../progress/index.ts';
 import { estimateScoreAt, type ScoreRange } from '../../progress/study/index.ts';
