@@ -40,7 +40,7 @@ export interface ReviewedCheck {
   findings: readonly { expected: string; found: string }[];
 }
 
-export type ReviewedItem = ItemResult & Pick<ReviewedCheck, 'outcome' | 'command'>;
+type ReviewedItem = ItemResult & Pick<ReviewedCheck, 'outcome' | 'command'>;
 
 export interface Slip {
   /** Reviews have always called the kind `machine` `host`. */

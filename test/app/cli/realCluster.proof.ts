@@ -220,15 +220,15 @@ it('does not call a lab solved if a check was not graded', async () => {
     "
   `);
   expect(JSON.parse(type('check --json').replace(/Waiting.*\n$/, ''))).toMatchObject({
-    points: 75,
-    maxPoints: 75,
+    points: 74,
+    maxPoints: 74,
     passed: true,
-    notGraded: [{ weight: 25 }],
+    notGraded: [{ weight: 13 }, { weight: 13 }],
     verify: [{ title: 'Verify the affinity and both ports' }],
   });
   expect(type('status')).toContain('passed, but not fully graded, on a real cluster\n');
   expect(JSON.parse(type('status --json')).lab.solved).toBe(false);
-  expect(type('labs --state passed')).toMatch(/\n {2}sn-multiport-affinity .* passed +75\n/);
+  expect(type('labs --state passed')).toMatch(/\n {2}sn-multiport-affinity .* passed +74\n/);
   expect(type('reset')).toBe(
     'cka-lab: A lab on a real cluster cannot be reset. Run `cka-lab stop` to delete its resources, and then start it again.\n=> 1\n',
   );

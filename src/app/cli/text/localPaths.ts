@@ -32,7 +32,7 @@ const isCurrentDirectory = (directory: string): boolean =>
   ignoreErrors(() => realpathSync(directory) === realpathSync('.')) === true;
 
 /** The line that must follow a working directory's path if the lab is from a path. */
-export const describeDirectoryOwner = (directory: string): string[] =>
+const describeDirectoryOwner = (directory: string): string[] =>
   isUntrustedDirectory(directory)
     ? ["This directory holds files from the lab's author. Enter it only if you trust them."]
     : [];

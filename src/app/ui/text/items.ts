@@ -26,7 +26,7 @@ export function formatItemPoints({ results }: ItemResult, total: number): string
 }
 
 /** Such as "after item 2". Empty unless the item waits for others. */
-export const formatItemWait = (
+const formatItemWait = (
   { after }: Pick<ItemResult, 'after'>,
   { translations }: Pick<TextStyle, 'translations'>,
 ): string => (after ? translations.format('check.afterItems', { count: after.length, items: after.join(', ') }) : '');
