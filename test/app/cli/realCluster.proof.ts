@@ -171,18 +171,26 @@ it('does not call a lab solved if a check was not graded', async () => {
 
   expose(9200, 8200);
   expect(type('check')).toMatchInlineSnapshot(`
-    "Waiting for these checks: The Service forwards each port to the right port of the Pods.
+    "Waiting for these checks: The Service forwards page to the web port of the Pods; The Service forwards figures to the metrics port of the Pods.
     Multi-port Service with session affinity
-       0/25 × failed     The Service forwards each port to the right port of the Pods
-              Expected: page forwarded to port 8200, and figures to port 9200
+       0/12 × failed     The Service forwards page to the web port of the Pods
+              Expected: page forwarded to port 8200
               Found:    figures forwarded to 8200, page forwarded to 9200
-      20/20 ✓ passed     There is one internal Service, with two named ports
+       0/12 × failed     The Service forwards figures to the metrics port of the Pods
+              Expected: figures forwarded to port 9200
+              Found:    figures forwarded to 8200, page forwarded to 9200
+              Why it matters: A Service with a wrong targetPort still has endpoints, so the mistake only shows
+                              when a client connects.
+        5/5 ✓ passed     Port 80 is named page
+        5/5 ✓ passed     Port 9100 is named figures
+      10/10 ✓ passed     Nothing else is exposed
       30/30 ✓ passed     Clients stay on the same Pod for 15 minutes
 
-    50 of 75 points (time 0:00, target 6:00)
+    50 of 74 points (time 0:00, target 6:00)
 
     Not graded, because these checks need the simulated cluster:
-      Both ports reach the correct container (25 points)
+      Port 80 reaches the web pages (13 points)
+      Port 9100 reaches the metrics (13 points)
     Test them yourself with the last step of the solution.
 
     Verify the affinity and both ports. There must be one Service, of type \`ClusterIP\` and without an external IP.
@@ -199,16 +207,20 @@ it('does not call a lab solved if a check was not graded', async () => {
   `);
   expose(8200, 9200);
   expect(type('check')).toMatchInlineSnapshot(`
-    "Waiting for these checks: The Service forwards each port to the right port of the Pods.
+    "Waiting for these checks: The Service forwards page to the web port of the Pods; The Service forwards figures to the metrics port of the Pods.
     Multi-port Service with session affinity
-      25/25 ✓ passed     The Service forwards each port to the right port of the Pods
-      20/20 ✓ passed     There is one internal Service, with two named ports
+      12/12 ✓ passed     The Service forwards page to the web port of the Pods
+      12/12 ✓ passed     The Service forwards figures to the metrics port of the Pods
+        5/5 ✓ passed     Port 80 is named page
+        5/5 ✓ passed     Port 9100 is named figures
+      10/10 ✓ passed     Nothing else is exposed
       30/30 ✓ passed     Clients stay on the same Pod for 15 minutes
 
-    75 of 75 points: passed, but not fully graded (time 0:00, target 6:00)
+    74 of 74 points: passed, but not fully graded (time 0:00, target 6:00)
 
     Not graded, because these checks need the simulated cluster:
-      Both ports reach the correct container (25 points)
+      Port 80 reaches the web pages (13 points)
+      Port 9100 reaches the metrics (13 points)
     Test them yourself with the last step of the solution.
 
     Verify the affinity and both ports. There must be one Service, of type \`ClusterIP\` and without an external IP.
