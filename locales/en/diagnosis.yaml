@@ -63,6 +63,7 @@ state:
   staleUnit: '{subject} needs a restart'
   staleUnitFile: '{subject} needs `systemctl daemon-reload`, and then a restart'
   stalePods: The Pods of {subject} need a restart
+  overlappingPods: A rolling restart of {subject} is not enough, because all its Pods must stop before new ones start
   staleObject: '{subject} needs to be recreated'
   worker: '{host} joined as a worker node, without `--control-plane`'
   separateCluster: '{host} has a cluster of its own instead of joining this one'
@@ -118,7 +119,6 @@ origin:
   namespace: It looked in namespace {found}, and not in {wanted}.
   warning: '{step} warned: {warning}'
   dryRun: '{step} was only a dry run.'
-  ineffective: '{step} ran without an error, but left this undone.'
   otherHost: '{step} ran on {found}, and not on {wanted}.'
   onlyDefined: Your file {file} defines it, but you have not applied the file.
   unapplied: You have changed this in {file}, but you have not applied that version.
@@ -163,6 +163,7 @@ repair:
     other: After this, {count} checks still fail.
 # What a check adds to its diagnosis.
 check:
+  cause: '{step} failed. {cause}'
   others:
     one: There is another mistake, which the next check names once you have corrected this one.
     other: There are {count} more mistakes. Correct this one, and check again to see the next.
@@ -178,10 +179,9 @@ hint:
   repair: the repair
   look: Look at {place}.
   find: Find what is wrong there, with a command of your own.
-  programs: You can do this with {programs}.
   failing: Something still fails.
   findCause: Follow the failure from there, with a command of your own.
   found: 'You found it:'
   compare: Compare this line with the task.
-  sideEffects: The evidence of the original causes is gone, so look for a side effect of your own changes. `cka-lab review` lists your commands, and can retry from any of them.
-  noRepair: No small repair was found. Run `cka-lab reset` to start again, or compare your work with the solution.
+  sideEffects: '`cka-lab review` lists your commands, and can retry from any of them.'
+  noRepair: No small repair was found. Compare your work with the solution.

@@ -62,6 +62,7 @@ state:
   staleUnit: '{subject} 서비스를 재시작해야 합니다'
   staleUnitFile: '{subject} 서비스는 `systemctl daemon-reload`를 실행한 뒤 재시작해야 합니다'
   stalePods: '{subject}의 파드를 재시작해야 합니다'
+  overlappingPods: '{subject}의 파드가 모두 중지된 뒤에 새 파드가 시작되어야 하므로 롤링 재시작으로는 부족합니다'
   staleObject: '{subject}을(를) 다시 생성해야 합니다'
   worker: '{host} 노드가 `--control-plane` 없이 워커 노드로 조인되었습니다'
   separateCluster: '{host} 노드가 이 클러스터에 조인하지 않고 별도의 클러스터를 이루고 있습니다'
@@ -116,7 +117,6 @@ origin:
   namespace: 이 명령은 {wanted} 네임스페이스가 아닌 {found} 네임스페이스에서 찾았습니다.
   warning: '{step}이 경고를 출력했습니다: {warning}'
   dryRun: '{step}은 dry run이어서 아무것도 변경하지 않았습니다.'
-  ineffective: '{step}은 오류 없이 끝났지만, 이 부분은 처리하지 않았습니다.'
   otherHost: '{step}은 {wanted}이(가) 아니라 {found}에서 실행되었습니다.'
   onlyDefined: '{file} 파일에 정의되어 있지만, 이 파일을 아직 적용하지 않았습니다.'
   unapplied: '{file} 파일에는 이 변경이 있지만, 그 내용을 아직 적용하지 않았습니다.'
@@ -157,6 +157,7 @@ repair:
   reset: 이 상태를 수정할 방법을 찾지 못했으므로 문제를 다시 시작하세요.
   remaining: 이렇게 한 뒤에도 검사 {count}개는 실패합니다.
 check:
+  cause: '{step}이 실패했습니다. {cause}'
   others: 다른 실수가 {count}개 더 있습니다. 채점할 때마다 하나씩 알려 줍니다.
   unexplained: 이것만 고쳐서는 부족합니다. 고친 뒤에도 검사 {count}개는 실패합니다.
   stopped: 변경 사항에서 실수를 찾는 작업이 도중에 멈췄습니다.
@@ -168,10 +169,9 @@ hint:
   repair: 수정 방법
   look: '{place} 부분을 살펴보세요.'
   find: 직접 명령을 실행하여 무엇이 잘못되었는지 찾아보세요.
-  programs: '{programs} 명령으로 할 수 있습니다.'
   failing: 아직 실패하는 부분이 있습니다.
   findCause: 여기서부터 직접 명령을 실행하여 장애를 추적해 보세요.
   found: '찾았습니다:'
   compare: 이 줄을 문제와 비교해 보세요.
-  sideEffects: 원래 원인의 증거는 사라졌으므로, 직접 변경한 내용의 부작용을 찾아보세요. `cka-lab review`에서 실행한 명령을 보고 원하는 명령부터 다시 시도할 수 있습니다.
-  noRepair: 간단한 수정 방법을 찾지 못했습니다. `cka-lab reset`으로 다시 시작하거나 풀이와 비교해 보세요.
+  sideEffects: '`cka-lab review`에서 실행한 명령을 보고 원하는 명령부터 다시 시도할 수 있습니다.'
+  noRepair: 간단한 수정 방법을 찾지 못했습니다. 풀이와 비교해 보세요.

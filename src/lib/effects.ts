@@ -57,6 +57,14 @@ export interface ProgramMessage {
   text: string;
 }
 
+/** Why etcdctl could not connect. It retries until its deadline, and may never print this. */
+export interface EtcdDialError {
+  endpoint: string;
+  /** With the last three, the server has closed the connection. They say what the client had offered. */
+  reason: 'unreachable' | 'handshake' | 'plaintext' | 'noCertificate' | 'certificate';
+  text: string;
+}
+
 /** A list has no duplicates, and at most 50 entries. */
 export interface CommandEffects {
   /** Without builtins, in the order in which they ended: `sudo` and `ssh` follow the program that they ran. */
@@ -72,6 +80,7 @@ export interface CommandEffects {
   /** The first error of a program that failed. The line as a whole may still have succeeded. */
   error?: ProgramMessage | undefined;
   warning?: ProgramMessage | undefined;
+  dialError?: EtcdDialError;
   /** The line succeeded and changed something, and nothing in it can have shown the result. */
   endsWithChange: boolean;
 }
@@ -132,6 +141,7 @@ export class EffectLog {
   };
   private error: ProgramMessage | undefined;
   private warning: ProgramMessage | undefined;
+  private dialError: EtcdDialError | undefined;
   /** The files that were read since a program last started or ended, and whether they were then written. */
   private readonly openedFiles = new Map<string, boolean>();
   /** The objects that were written since an API client last ended. */
@@ -183,6 +193,10 @@ export class EffectLog {
     this.isChangeLast = true;
   }
 
+  noteDialError(error: EtcdDialError): void {
+    this.dialError = { ...error, endpoint: shorten(error.endpoint), text: shorten(error.text) };
+  }
+
   noteContainerOutput(): void {
     this.hasContainerOutput = true;
   }
@@ -215,7 +229,7 @@ export class EffectLog {
   /** `status` is that of the line, if it has ended. */
   summarize(status = 0): CommandEffects {
     const { lists } = this;
-    const shellError = status === 0 ? undefined : this.errorOutput.error;
+    const shellError = status === 0 ? undefined : (this.dialError?.text ?? this.errorOutput.error);
     return {
       programs: [...lists.programs.values()],
       kubectl: [...lists.kubectl.values()],
@@ -225,6 +239,7 @@ export class EffectLog {
       filesRefused: [...lists.filesRefused.values()],
       error: this.error ?? (shellError === undefined ? undefined : { text: shorten(shellError) }),
       warning: this.warning,
+      ...(this.dialError && { dialError: this.dialError }),
       endsWithChange: status === 0 && this.isChangeLast && !this.hasContainerOutput,
     };
   }

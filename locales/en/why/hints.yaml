@@ -1,6 +1,8 @@
 # Hints that start from the present state, in Markdown.
 link: '{text} See for yourself:'
 linkOnHost: '{text} See for yourself on `{host}`:'
+command: 'Read the output of this command:'
+commandOnHost: 'Read the output of this command on `{host}`:'
 cause: '{text} Look at {where}.'
 requirement: 'The first requirement that is not met is "{title}". Expected: {expected}. Found: {found}.'
 onlyNewPods: The running Pods work, but the Pods that would replace them do not.

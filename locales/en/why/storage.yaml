@@ -28,3 +28,4 @@ missingFile: 'The server looks for {path} in the volume {volume}, which has no s
 fileOnHost: 'The file {file} exists on {other}.'
 otherNode: 'The volume {volume} is a directory of the node {node}, where Pod {pod} runs, but {file} is on {other}. Hosts do not share their files.'
 noIndex: 'The volume {volume} lacks the index file {path}, and nginx returns 403 for a directory without one. A volume hides the files of the image at its mount path.'
+bypassesScheduler: Pod {pod} sets nodeName, which bypasses the scheduler. With WaitForFirstConsumer, only the scheduler starts the binding of PVC {name}. Use a nodeSelector instead.

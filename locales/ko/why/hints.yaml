@@ -1,5 +1,7 @@
 link: '{text} 직접 확인해 보세요:'
 linkOnHost: '{text} `{host}`에서 직접 확인해 보세요:'
+command: '다음 명령의 출력을 읽어 보세요:'
+commandOnHost: '`{host}`에서 다음 명령의 출력을 읽어 보세요:'
 cause: '{text} 확인할 곳: {where}.'
 requirement: '아직 충족하지 못한 첫 요구 사항은 "{title}"입니다. 기댓값: {expected}. 실제 값: {found}.'
 onlyNewPods: 실행 중인 파드는 동작하지만, 이를 대체할 새 파드는 동작하지 않습니다.

@@ -27,3 +27,4 @@ missingFile: '서버가 {volume} 볼륨에서 {path} 파일을 찾지만 그런 
 fileOnHost: '{file} 파일은 {other}에 있습니다.'
 otherNode: '{volume} 볼륨은 {pod} 파드가 실행되는 {node} 노드의 디렉터리이지만 {file} 파일은 {other}에 있습니다. 호스트끼리는 파일을 공유하지 않습니다.'
 noIndex: '{volume} 볼륨에 인덱스 파일 {path}이(가) 없으며, nginx는 인덱스 파일이 없는 디렉터리에 403을 반환합니다. 볼륨은 마운트 경로에 있던 이미지의 파일을 가립니다.'
+bypassesScheduler: 파드 {pod}에 nodeName이 설정되어 스케줄러를 거치지 않습니다. WaitForFirstConsumer에서는 스케줄러만 PVC {name}의 바인딩을 시작합니다. 대신 nodeSelector를 사용하세요.

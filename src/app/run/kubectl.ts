@@ -20,7 +20,7 @@ import {
 import { createCommandPublisher } from '../cluster/runningCommands.ts';
 import { endLocalCommand, formatLocalCommand, recordEnvironment, recordWaits } from '../store/attempts/localCommand.ts';
 import { recordStep } from '../store/attempts/stepRecorder.ts';
-import { maxFailureOutput, recordOutcome } from '../store/lastFailure.ts';
+import { maxFailureOutput, recordOutcome, recordWaiting } from '../store/lastFailure.ts';
 import { currentAccount, labHome, userHomeDirectory } from '../system/home.ts';
 import { createAdvanceReporter, reportInternalErrors } from '../system/report.ts';
 import { brokenPipeExitStatus, isStderrTerminal, isStdoutTerminal } from '../system/stdio.ts';
@@ -72,16 +72,20 @@ function* recordFailure(
     output = (output + text).slice(-maxFailureOutput);
     stderr(text);
   };
+  const describe = () => ({ command: { argv, cwd: process.cwd(), kubeconfig: process.env.KUBECONFIG, input }, output });
+  let endWaiting: (() => void) | undefined;
+
   const program = start();
   try {
     let step = program.next();
     while (!step.done) {
+      if (step.value.for !== 'input' && step.value.for !== 'editor') endWaiting ??= recordWaiting(lease, describe());
       const result = yield step.value;
       if (step.value.for === 'input' && typeof result === 'string') input = result;
       step = program.next(result);
     }
-    const command = { argv, cwd: process.cwd(), kubeconfig: process.env.KUBECONFIG, input };
-    recordOutcome(lease, argv.join(' '), step.value, () => ({ command, output }));
+    endWaiting?.();
+    recordOutcome(lease, argv.join(' '), step.value, describe);
     const note = step.value === 0 ? '' : explainPowerShellChanges(argv, output);
     if (note) stderr(note);
     return step.value;

@@ -1,9 +1,11 @@
 // A terminal during an exam, in the app or on the command line. Only one task's cluster runs at a time, but the shells
 // outlive every switch: ssh connects to the cluster of its destination, and a command to that of its own host.
+
 import type { Cluster } from '#cluster/index.ts';
 import { formatLimitNotice } from '#lib/unsimulated/notice.ts';
 import { type DriverWait, ShellInterrupted } from '#linux/shell/index.ts';
 import type { ShellWait } from '#linux/shell/program.ts';
+import { findSimpleCommands, type SimpleCommand } from '#linux/shell/syntaxTree.ts';
 import type { ExamTerminal } from '#practice/session/exams/terminal.ts';
 import type { LineCompletions, TerminalState } from '#practice/session/index.ts';
 import { connectThroughLease, connectToApiServer, type LabLease } from '../cluster/index.ts';
@@ -29,11 +31,20 @@ interface ExamShellOptions extends AppTerminalOptions {
 /** These need no running cluster, so leaving an earlier task's host never disturbs another tab. */
 const offlineCommands = ['exit', 'logout', 'clear'];
 
-/** Matches a command that uses nothing of its host, such as each part of `clear; cka-lab exam task 2 | less`. */
-const hostlessCommand =
-  /^(?:clear|cka-lab(?! +(?:kubectl|helm|ssh|scp)\b)[\w =-]*|(?:less|more|cat|head|tail|grep(?: +[-\d]\w*)* +\w+)(?: +[-\d]\w*)*)$/;
+const textFilters = ['less', 'more', 'cat', 'head', 'tail', 'grep'];
+const clusterClients = ['kubectl', 'helm', 'ssh', 'scp'];
 
-const needsHost = (text: string): boolean => text.split(/;|&&|\|/).some((part) => !hostlessCommand.test(part.trim()));
+/** Whether a command uses nothing of its host, such as each part of `clear; cka-lab exam task 2 | less`. */
+function isHostless({ values: [name = '', subcommand = ''], redirects, isPiped }: SimpleCommand): boolean {
+  if (redirects.some((redirect) => redirect !== '2>&1')) return false;
+  if (name === 'cka-lab') return !clusterClients.includes(subcommand);
+  return name === 'clear' || (isPiped && textFilters.includes(name));
+}
+
+function needsHost(text: string): boolean {
+  const commands = findSimpleCommands(text);
+  return commands.length === 0 || !commands.every(isHostless);
+}
 
 const findTaskOfTab = (exam: ExamTerminal, { shells }: TerminalState): number | undefined =>
   exam.findTaskOf(shells.map(({ host }) => host));

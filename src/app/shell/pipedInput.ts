@@ -1,6 +1,15 @@
 // Passes this process's standard input to a command on a simulated host when it does not run in the app's terminal.
-import { type DriverWait, type ReadingShell, type ShellProgram, TextSource } from '#linux/shell/index.ts';
+
+import {
+  type DriverWait,
+  type ReadingShell,
+  type Shell,
+  ShellInterpreter,
+  type ShellProgram,
+  TextSource,
+} from '#linux/shell/index.ts';
 import type { SavedShell } from '#practice/terminal/index.ts';
+import { diffShellState, snapshotShell } from '#practice/terminal/shellState.ts';
 import { readStdinChunk } from '../system/stdio.ts';
 
 /** A command that a shell has read from the pipe. */
@@ -20,6 +29,19 @@ export const findAnnouncedCommand = (wait: DriverWait & { piped?: PipedCommand }
 
 export class PipedInput extends TextSource {
   private commandCount = 0;
+  /** The state of each shell before its first command. */
+  private readonly initialStates = new WeakMap<Shell, ReturnType<typeof snapshotShell>>();
+
+  /** Options such as `set -e` are left out, because a retry restores this shell as an interactive one. */
+  private saveShell(shell: ReadingShell): SavedShell {
+    const saved = { host: shell.machine.hostname, user: shell.machine.user, cwd: shell.cwd };
+    if (!(shell instanceof ShellInterpreter)) return saved;
+
+    const initial = this.initialStates.get(shell) ?? snapshotShell(shell);
+    this.initialStates.set(shell, initial);
+    const changes = Object.entries(diffShellState(shell, initial) ?? {}).filter(([key]) => !key.startsWith('option '));
+    return changes.length > 0 ? { ...saved, memory: Object.fromEntries(changes) } : saved;
+  }
 
   /** The driver resumes the wait with the next chunk from `stdinChunks`. */
   override *read(): ShellProgram<string | undefined> {
@@ -28,9 +50,9 @@ export class PipedInput extends TextSource {
 
   *runCommand(text: string, shell: ReadingShell, program: ShellProgram<number>): ShellProgram<number> {
     if (++this.commandCount > maxSeparateCommands) return yield* program;
-    const { machine, cwd, status: previousStatus } = shell;
+    const previousStatus = shell.status;
     const line = this.commandCount === maxSeparateCommands ? 'bash -s' : text.replace(/^([ \t]*(#.*)?\n)+/, '').trim();
-    const piped = { line, shell: { host: machine.hostname, user: machine.user, cwd }, status: 0 };
+    const piped = { line, shell: this.saveShell(shell), status: 0 };
     const announcement = { for: 'callback', run: () => undefined, piped } as const;
     yield announcement;
     const status = yield* program;

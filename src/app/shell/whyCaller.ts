@@ -14,7 +14,7 @@ import { connectToCopy, type LabLease } from '../cluster/index.ts';
 import { createLabPathRedirect, createRealFileSystem } from '../run/files.ts';
 import { describeUserComputer } from '../run/kubectl.ts';
 import { ignoreErrors } from '../store/attempts/journal.ts';
-import { readLastFailure } from '../store/lastFailure.ts';
+import { type LoadedFailure, listLastFailures } from '../store/lastFailure.ts';
 import { userHomeDirectory } from '../system/home.ts';
 
 /** A single argument is a whole command line, as for `sh -c`. */
@@ -109,16 +109,18 @@ const replayOutput = (line: string, output: string): UserCommand => ({
   },
 });
 
-function readFailure(lease: LabLease): RecordedFailure | undefined {
-  const failure = readLastFailure(lease);
-  if (!failure) return undefined;
-  const { command: saved, output, isLatest } = failure;
+function restoreFailure(lease: LabLease, { command: saved, output, isLatest }: LoadedFailure): RecordedFailure {
   if (!('shell' in saved || 'argv' in saved)) return { command: replayOutput(saved.shown, output), isLatest };
   const command =
     'shell' in saved
       ? { ...commandInShell(saved.shell, saved.line, saved.input), line: saved.shown }
       : { ...localCommand(lease, saved.argv, saved.cwd, saved.kubeconfig), input: saved.input };
   return { command: { ...command, recordedOutput: output }, isLatest };
+}
+
+function readFailure(lease: LabLease): RecordedFailure | undefined {
+  const [last, ...earlier] = listLastFailures(lease).map((failure) => restoreFailure(lease, failure));
+  return last && { ...last, earlier };
 }
 
 /** kubectl and helm run as they do in the user's own shell, and anything else on the base host. */

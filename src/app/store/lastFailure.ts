@@ -18,7 +18,13 @@ interface SavedFailure {
   at: number;
   command: FailedCommand;
   output: string;
+  /** For an interrupted command, which may only have been watching: the failures before it, the latest first. */
+  earlier?: LoadedFailure[];
 }
+
+export type LoadedFailure = Omit<SavedFailure, 'earlier'> & { isLatest: boolean };
+
+type FailureDetails = Pick<SavedFailure, 'command' | 'output'>;
 
 interface FailureOwner {
   readonly directory: string;
@@ -32,18 +38,41 @@ export const maxFailureOutput = 16 * 1024;
 /** After this many milliseconds, the user has moved on. */
 const maxAge = 15 * 60_000;
 
+const maxEarlierFailures = 3;
+
+/** Returns the saved text. */
+function saveFailure(owner: FailureOwner, details: FailureDetails, isInterrupted: boolean): string {
+  // Only the oldest one has certainly failed, so it is always kept.
+  const earlier = (isInterrupted ? listLastFailures(owner) : []).filter(
+    (_, i, all) => i < maxEarlierFailures - 1 || i === all.length - 1,
+  );
+  const text = JSON.stringify({
+    clusterId: owner.clusterId,
+    at: Date.now(),
+    ...details,
+    earlier,
+  } satisfies SavedFailure);
+  writeFileSync(latestPath(owner), text, { mode: 0o600 });
+  return text;
+}
+
+/** Ctrl-C kills a process without notice, so a waiting one counts as interrupted until it calls the returned function. */
+export function recordWaiting(owner: FailureOwner, details: FailureDetails): () => void {
+  const path = latestPath(owner);
+  const read = (): string | undefined => ignoreErrors(() => readFileSync(path, 'utf8'));
+  const previous = read();
+  const saved = ignoreErrors(() => saveFailure(owner, details, true));
+
+  return () => {
+    if (read() === saved) ignoreErrors(() => (previous ? writeFileSync(path, previous) : rmSync(path)));
+  };
+}
+
 /** Never fails the command. curl exits with 0 after an HTTP error, so `why` has to run it again to find out. */
-export function recordOutcome(
-  owner: FailureOwner,
-  line: string,
-  status: number,
-  describe: () => Pick<SavedFailure, 'command' | 'output'>,
-): void {
+export function recordOutcome(owner: FailureOwner, line: string, status: number, describe: () => FailureDetails): void {
   ignoreErrors(() => {
-    if ((status === 0 || status === interruptedStatus) && !mayFailSilently(line))
-      return renameSync(latestPath(owner), earlierPath(owner));
-    const failure: SavedFailure = { clusterId: owner.clusterId, at: Date.now(), ...describe() };
-    writeFileSync(latestPath(owner), JSON.stringify(failure), { mode: 0o600 });
+    if (status === 0 && !mayFailSilently(line)) renameSync(latestPath(owner), earlierPath(owner));
+    else saveFailure(owner, describe(), status === interruptedStatus);
   });
 }
 
@@ -51,11 +80,16 @@ export function forgetLastFailure(owner: FailureOwner): void {
   for (const path of [latestPath(owner), earlierPath(owner)]) ignoreErrors(() => rmSync(path));
 }
 
-/** Returns undefined if there is none for this cluster, or if its file is damaged. */
-export function readLastFailure(owner: FailureOwner): (SavedFailure & { isLatest: boolean }) | undefined {
+/** The latest comes first. Returns none of another cluster, or from a damaged file. */
+export function listLastFailures(owner: FailureOwner): LoadedFailure[] {
   const read = (path: string): SavedFailure | undefined => ignoreErrors(() => JSON.parse(readFileSync(path, 'utf8')));
   const latest = read(latestPath(owner));
   const failure = latest ?? read(earlierPath(owner));
-  if (failure?.clusterId !== owner.clusterId || !failure.command) return undefined;
-  return { ...failure, isLatest: failure === latest && Date.now() - failure.at < maxAge };
+  if (failure?.clusterId !== owner.clusterId || !failure.command) return [];
+
+  const { earlier, ...last } = failure;
+  return [{ ...last, isLatest: true }, ...(Array.isArray(earlier) ? earlier : [])].map((each) => ({
+    ...each,
+    isLatest: each.isLatest && failure === latest && Date.now() - each.at < maxAge,
+  }));
 }

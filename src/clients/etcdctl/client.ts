@@ -1,4 +1,5 @@
 // The etcd client used by etcdctl: connects to endpoints, verifies TLS, and reports failures and timeouts.
+import type { EtcdDialError } from '#lib/effects.ts';
 import { formatGoDuration } from '#lib/go/duration.ts';
 import { findServerCertificateError } from '#lib/pki/certificateVerification.ts';
 import { validateKeyPair } from '#lib/pki/keyPair.ts';
@@ -119,8 +120,9 @@ function parseEndpoint(endpoint: string): {
   return { scheme, authority, host, port: Number(port ?? 2379) };
 }
 
-type SendRpc = (path: string, request: object) => { reply: EtcdReply<object> } | { dialError: string };
-type DialResult = { send: SendRpc } | { dialError: string; after?: number };
+type DialFailure = { dialError: string; reason: EtcdDialError['reason'] };
+type SendRpc = (path: string, request: object) => { reply: EtcdReply<object> } | DialFailure;
+type DialResult = { send: SendRpc } | DialFailure;
 
 /** Verifies the server's certificate and returns the TLS handshake error, if any. */
 function tlsHandshakeError(
@@ -143,11 +145,15 @@ function* dial(client: EtcdctlClient, endpoint: string): ShellProgram<DialResult
   const network = networkEnvironmentOf(call);
   const address = yield* network.lookUp(call, host);
   if (address === undefined)
-    return { dialError: `transport: Error while dialing: dial tcp: lookup ${host}: no such host` };
+    return {
+      dialError: `transport: Error while dialing: dial tcp: lookup ${host}: no such host`,
+      reason: 'unreachable',
+    };
   const reached = network.connect(call, { host, address, port });
   if (reached.outcome !== 'open')
     return {
       dialError: `transport: Error while dialing: dial tcp ${address}:${port}: ${dialErrorMessages[reached.outcome]}`,
+      reason: 'unreachable',
     };
   const secrets =
     scheme === 'https'
@@ -165,11 +171,15 @@ function* dial(client: EtcdctlClient, endpoint: string): ShellProgram<DialResult
   const error =
     secrets &&
     tlsHandshakeError(client, secrets, host, reached.converse?.({ ...commonFields, method: 'tls', path: '' }));
-  if (error !== undefined) return { dialError: error };
+  if (error !== undefined) return { dialError: error, reason: 'handshake' };
+
+  const offered = secrets?.certificate === undefined ? 'noCertificate' : 'certificate';
+  const reason = secrets ? offered : 'plaintext';
   return {
     send(path, request) {
       const response = reached.converse?.({ ...commonFields, method: 'grpc', path, body: JSON.stringify(request) });
-      if (response?.status !== 200) return { dialError: `error reading server preface: ${response?.body || 'EOF'}` };
+      if (response?.status !== 200)
+        return { dialError: `error reading server preface: ${response?.body || 'EOF'}`, reason };
       return { reply: JSON.parse(response.body) as EtcdReply<object> };
     },
   };
@@ -222,18 +232,18 @@ export function* attemptEtcdRpc<Message>(
   deadline: number,
 ): ShellProgram<EtcdRpcResult<Message>> {
   if (client.login && client.login.token === undefined) yield* authenticate(client, client.login, deadline);
-  let balancer: string | undefined;
+  let failed: EtcdDialError | undefined;
   for (const endpoint of client.endpoints) {
     const dialResult = yield* dial(client, endpoint);
     const response = 'send' in dialResult ? dialResult.send(path, request) : dialResult;
     if ('dialError' in response) {
-      balancer = `latest balancer error: connection error: desc = ${JSON.stringify(response.dialError)}`;
+      failed = { endpoint, reason: response.reason, text: response.dialError };
       continue;
     }
     const { reply } = response;
     if ('message' in reply) return { message: reply.message as Message };
     if (reply.code === 'never') {
-      balancer = undefined;
+      failed = undefined;
       break;
     }
     const { code, desc } = reply as { code: string; desc: string };
@@ -241,7 +251,11 @@ export function* attemptEtcdRpc<Message>(
     if (desc.endsWith('not supported for learner') && endpoint !== client.endpoints.at(-1)) continue;
     return { failure: { code, logged: desc, desc } };
   }
+
+  if (failed) client.context.call.shell.machine.effects?.noteDialError(failed);
   yield { for: 'instant', at: deadline };
+
+  const balancer = failed && `latest balancer error: connection error: desc = ${JSON.stringify(failed.text)}`;
   return {
     failure: { code: 'DeadlineExceeded', logged: balancer ?? deadlineExceededMessage, desc: deadlineExceededMessage },
   };

@@ -12,14 +12,6 @@ const wholeWord = new RegExp(`(?:${wordPart.source})+`, 'g');
 /** A word keeps its quotes. */
 export const splitShellWords = (line: string): string[] => line.match(wholeWord) ?? [];
 
-/** Splits a line at `&&`, `||` and `;`. The text of a here-document stays with the last command. */
-export function splitCommandList(line: string): string[] {
-  const commands = [''];
-  for (const [part] of line.matchAll(/'[^']*'|"(?:\\.|[^"\\])*"|\\.|&&|\|\||\n.*|./gs))
-    commands.push(['&&', '||', ';'].includes(part) ? '' : commands.pop() + part);
-  return commands.map((command) => command.trim()).filter(Boolean);
-}
-
 function unquotePart(part: string): string {
   if (part.length === 1) return part;
   if (part.startsWith('\\')) return part.slice(1);

@@ -1,4 +1,5 @@
 // Recognizes a repair that works by damage. Such a repair can gain a check, but nobody should learn it.
+
 import type { ClusterState } from '#cluster/index.ts';
 import { builtInResources } from '#kubernetes/apis/resources.ts';
 import type { CommandEffects, WriteRequest } from '#lib/effects.ts';
@@ -7,8 +8,9 @@ import type { CheckResult } from '../labs/index.ts';
 import { type Difference, isPart } from './compare/difference.ts';
 import { formatObjectId, objectsOf, summarizeRelease } from './compare/objects.ts';
 import { valueAt } from './compare/values.ts';
-import { findFile, parseDocuments } from './files.ts';
+import { findBackup, findFile, isEditable, parseDocuments } from './files.ts';
 import { editText } from './trial.ts';
+import type { DiagnosedTask } from './types.ts';
 
 /** A check that gets further, such as to an object that now exists, has only new findings. That is no damage. */
 export function addsFinding(before: CheckResult | undefined, { findings }: CheckResult): boolean {
@@ -31,6 +33,15 @@ export function corruptsFile(state: ClusterState, edits: readonly Difference[]):
     const edited = editText(text, parts);
     return parseDocuments(edited).length === 0 || (countManifests(text) > 0 && countManifests(edited) === 0);
   });
+}
+
+/** Whether an edit restores what cannot be typed: the history of a release, or a file such as a key without a backup. */
+export function needsLostData(task: DiagnosedTask, state: ClusterState, edit: Difference): boolean {
+  if (edit.type !== 'file') return edit.type === 'release';
+
+  const text = findFile(task.start, edit)?.text ?? '';
+  const isRestored = text === edit.reference?.text && text !== edit.mine?.text;
+  return isRestored && !isEditable(edit.subject, text) && !findBackup(task, state, edit.host ?? '', text);
 }
 
 export function isOwnedByHelm(state: ClusterState, id: string): boolean {

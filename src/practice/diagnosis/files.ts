@@ -52,6 +52,12 @@ const isOwnFileCheck = (spec: CheckSpec): spec is FileSpec =>
 export const hadFile = (task: DiagnosedTask, host: string, path: string): boolean =>
   findFile(task.start, { host, subject: path }) !== undefined;
 
+/** Returns the path of a new file of the user's that has this text. */
+export function findBackup(task: DiagnosedTask, state: ClusterState, host: string, text: string): string | undefined {
+  const files = Object.entries(findHost(state, host)?.files ?? {});
+  return files.find(([path, file]) => file.text === text && !hadFile(task, host, path))?.[0];
+}
+
 /** Returns the mappings of a YAML file, or none if it is invalid. */
 export function parseDocuments(text: string): object[] {
   try {

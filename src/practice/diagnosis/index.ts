@@ -2,7 +2,7 @@
 // the record, and `explain/` states what has been proved. The repair that is displayed is typed on a copy first.
 import { listStoredObjects } from '#cluster/storedObjects.ts';
 import { fnv32, runCancelable, WorkBudget } from '#lib/sim/index.ts';
-import { type CheckResult, checkStatusOf } from '../labs/index.ts';
+import { type CheckResult, checkStatusOf, sortFailures } from '../labs/index.ts';
 import { Attempts, isAttempt } from './blame/attempts.ts';
 import type { BlameContext } from './blame/index.ts';
 import { listStateDifferences, listUserChanges } from './compare/index.ts';
@@ -38,7 +38,8 @@ export interface DiagnosisOptions {
 type Failures = readonly [CheckResult, ...CheckResult[]];
 
 function typeCommands(verifier: Verifier, context: BlameContext, results: Failures): TypedRepair | undefined {
-  const repair = tryWithinBudget(() => new RepairSearch(verifier, context, results).withCommands());
+  const searcher = verifier.hasStoppedEarly ? createTypist(verifier) : verifier;
+  const repair = tryWithinBudget(() => new RepairSearch(searcher, context, results).withCommands());
   return repair && typeProvenRepair(verifier, context, repair);
 }
 
@@ -51,7 +52,7 @@ function explainFailures(
   const lost = findLostCheck(verifier.task, verifier.state, results);
   if (lost) return explainLoss(context, lost, results);
   const unapplied = tryWithinBudget(() =>
-    explainUnapplied(verifier, context.work, isQuick ? undefined : context.comparison.reference),
+    explainUnapplied(verifier, context.work, context.comparison.reference, isQuick),
   );
   if (unapplied) return unapplied;
   const search = new RepairSearch(verifier, context, results);
@@ -59,7 +60,7 @@ function explainFailures(
   if (isQuick && !repair?.proof.necessary.length && !verifier.mayContinue()) return observeHarm(context, results);
   // Narrowing down a large manifest can spend the budget before the solution's commands are tried.
   if (!repair && verifier.hasStoppedEarly)
-    return { ...observe(context, results), typeRepair: () => typeCommands(createTypist(verifier), context, results) };
+    return { ...observe(context, results), typeRepair: () => typeCommands(verifier, context, results) };
   if (!repair) return observe(context, results);
   if (repair.proof.edits.length + repair.commands.length === 0) {
     const where = nameRequirement(results[0].title);
@@ -92,12 +93,10 @@ function explainWithSolution(
   const comparison = compareWith(task, work.state, results, solution);
   const context = { task, work, comparison, attempts: new Attempts(task, work, solution) };
   const statement = explainFailures(verifier, context, results, options.isQuick);
-  return (
-    statement && {
-      ...statement,
-      typeRepair: () => statement.typeRepair?.() ?? adviseRetry(task, work, statement.step, solution),
-    }
-  );
+  if (!statement?.isPermanent) return statement;
+
+  const typeRepair = () => statement.typeRepair?.() ?? adviseRetry(task, work, statement.step, solution);
+  return { ...statement, typeRepair };
 }
 
 function hasChanges(task: DiagnosedTask, { state }: Work): boolean {
@@ -125,17 +124,14 @@ export function diagnose(
   options: DiagnosisOptions,
 ): DiagnosisResult {
   const { lab } = task;
-  const [first, ...rest] = withInputs(
-    task,
-    work.state,
-    results.filter((result) => checkStatusOf(result) === 'failed'),
-  );
+  const failed = results.filter((result) => checkStatusOf(result) === 'failed');
+  const [first, ...rest] = withInputs(task, work.state, sortFailures(failed));
   if (!first) return { diagnosis: undefined, hasStarted: true, isComplete: true };
   const isChanged = options.includesStart || hasChanges(task, work);
   if (!isChanged && !work.steps.some(isAttempt) && !mayHaveDraft(task, work, [first, ...rest]))
     return { diagnosis: undefined, hasStarted: false, isComplete: true };
   const failures: Failures = [first, ...rest];
-  const checks = failures.map(({ id }) => id);
+  const checks = failed.map(({ id }) => id);
   const verifier = Verifier.of(task, work.state, new WorkBudget(options.maxWork), failures);
   return runCancelable(() => {
     const statement =
@@ -151,6 +147,7 @@ export function diagnose(
       ...{ kind, checks, where, what, isHidden, subjects, others, concept, evidence },
       ...(statement.unexplained && { unexplained: statement.unexplained }),
       key: String(fnv32(key)),
+      ...(statement.second && { second: statement.second }),
       ...(statement.slip && { slip: statement.slip }),
       ...(statement.gain && { gain: statement.gain }),
       command: step && work.steps.indexOf(step) + 1,

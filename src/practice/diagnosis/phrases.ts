@@ -1,9 +1,11 @@
 // Builds and translates the phrases of a diagnosis.
+
 import { revealInvisible } from '#lib/formats/printable.ts';
 import { mapValues } from '#lib/json.ts';
 import type { Translations } from '../i18n/index.ts';
 import { shortenText } from '../labs/checks/differences.ts';
 import type { SlipSentence } from '../labs/slips.ts';
+import { formatCause } from '../why/format.ts';
 import type { Diagnosis, Phrase } from './types.ts';
 
 export const phrase = (key: string, params: Phrase['params'] = {}, role?: Phrase['role']): Phrase => ({
@@ -23,11 +25,12 @@ export const asCode = (text: string, maxLength = 70): string =>
     ) || '""'
   }\``;
 
-export const formatPhrase = ({ key, params }: Phrase, words: Translations): string =>
-  words.format(
-    `diagnosis.${key}`,
-    mapValues(params, (value) => (typeof value === 'object' ? formatPhrase(value, words) : value)),
-  );
+export function formatPhrase({ key, params, cause }: Phrase, words: Translations): string {
+  const values = mapValues(params, (value) => (typeof value === 'object' ? formatPhrase(value, words) : value));
+  return cause
+    ? words.format('diagnosis.check.cause', { ...values, cause: formatCause(cause, words) })
+    : words.format(`diagnosis.${key}`, values);
+}
 
 export const toSlipSentence = ({ key, params }: Phrase): SlipSentence => ({
   key: `diagnosis.${key}`,
@@ -40,6 +43,10 @@ export const formatPhrases = (phrases: readonly Phrase[], words: Translations): 
     .map((each) => formatPhrase(each, words).replace(/^(t(?=he )|y(?=our ))/, (letter) => letter.toUpperCase()))
     .map((text, i) => (i < phrases.length - 1 && !/[.?!]$/.test(text) ? `${text}.` : text))
     .join(' ');
+
+/** Returns the paragraphs: the first mistake, the author's sentence for it, and the second mistake. */
+export const formatDiagnosis = ({ what, concept = '', second = [] }: Diagnosis, words: Translations): string[] =>
+  [formatPhrases(what, words), concept, formatPhrases(second, words)].filter(Boolean);
 
 /** What may be shown while the user still works on the task: nothing of a hidden fault, and no repair. */
 export const withoutAnswer = (diagnosis: Diagnosis | undefined): Diagnosis | undefined =>

@@ -1,8 +1,10 @@
 // The inputs and the result of a diagnosis. A result is plain JSON, and is translated when it is shown.
+
 import type { ClusterState } from '#cluster/index.ts';
 import type { CommandEffects } from '#lib/effects.ts';
 import type { Lab, LabScore, LabSnapshot } from '../labs/index.ts';
 import type { SlipKind, SlipSentence } from '../labs/slips.ts';
+import type { Cause } from '../why/types.ts';
 
 export interface DiagnosedTask {
   /** With its values and hostnames. */
@@ -25,6 +27,8 @@ export interface WorkStep {
   effects?: CommandEffects | undefined;
   /** Returns undefined if the step changed nothing, or if the state was not saved. */
   loadBefore(): ClusterState | undefined;
+  /** Asks `why` about its error. */
+  findCause?(): Cause | undefined;
 }
 
 /** The work of the user, or of a script. Its states have the user's files in the home directory, and are not modified. */
@@ -38,7 +42,9 @@ export interface Phrase {
   key: string;
   params: Readonly<Record<string, string | number | Phrase>>;
   /** A `value` clause does not show that anything is wrong. A `change` names the original value, and `surplus` an addition. */
-  role?: 'value' | 'change' | 'surplus' | 'heading';
+  role?: 'value' | 'change' | 'surplus' | 'heading' | 'failure';
+  /** Replaces the quoted error of a `failure`. */
+  cause?: Cause | undefined;
 }
 
 export interface RepairStep {
@@ -87,7 +93,9 @@ export interface Diagnosis {
   what: readonly Phrase[];
   /** The first command that `what` names, numbered from 1. */
   command: number | undefined;
-  /** The number of further proved mistakes. */
+  /** Like `what`, for a second mistake. */
+  second?: readonly Phrase[] | undefined;
+  /** The number of further proved mistakes, including the second. */
   others: number;
   /** The number of checks that still fail after the repair, for a reason that has not been searched for. */
   unexplained?: number;

@@ -6,7 +6,7 @@ import { deepEqual } from '#lib/json.ts';
 import { WorkBudget } from '#lib/sim/index.ts';
 import type { CheckSpec } from '../labs/checks/kind.ts';
 import { type CheckResult, isQuickCheck } from '../labs/index.ts';
-import { type Difference, isExtra, isRestart, isSameSubject, type Restart } from './compare/difference.ts';
+import { type Difference, isExtra, isRestart, isSameSubject, isSwap, type Restart } from './compare/difference.ts';
 import { subtract } from './compare/values.ts';
 import { addsFinding, corruptsFile } from './damage.ts';
 import { forkCluster, openShell } from './scripts.ts';
@@ -86,6 +86,8 @@ export const isSameChange = (a: Difference, b: Difference): boolean =>
     a.mine !== undefined &&
     deepEqual([a.mine, a.reference], [b.mine, b.reference]));
 
+export const isOneChange = (a: Difference, b: Difference): boolean => isSameChange(a, b) || isSwap(a, b);
+
 /** What the verifiers of one state share. */
 interface Experiments {
   /** Those of the user's state. */
@@ -108,7 +110,7 @@ export class Verifier {
     results: readonly CheckResult[] = [],
   ): Verifier {
     const { checks } = task.lab;
-    const failed = checks.filter(({ id }) => results.length === 0 || results.some((result) => result.id === id));
+    const failed = results.length === 0 ? checks : results.flatMap(({ id }) => checks.filter((spec) => spec.id === id));
     const shared = { results, passing: subtract(checks, failed), trials: new Map(), exhausted: new Set<WorkBudget>() };
     return new Verifier(task, state, budget, failed, shared);
   }
@@ -193,11 +195,8 @@ export class Verifier {
     verdicts.set(cluster, known);
     const open = checks.filter((spec) => !known.has(spec));
     const failures = open.length > 0 ? listFailures(this.task, cluster, open) : [];
-    for (const spec of open)
-      known.set(
-        spec,
-        failures.find(({ id }) => id === spec.id),
-      );
+    const byId = new Map(failures.map((result) => [result.id, result]));
+    for (const spec of open) known.set(spec, byId.get(spec.id));
     return checks.flatMap((spec) => known.get(spec) ?? []);
   }
 
@@ -270,6 +269,17 @@ export class Verifier {
       }
     });
     return { [proof]: true, edits, lines, necessary, trial: this.run(edits, lines), remaining: 0 };
+  }
+
+  /** A necessary edit may only suit the rest of its repair. Tests whether it removes a finding by itself, and adds none. */
+  helpsAlone({ edits }: ProvenRepair, { edit, check }: Necessary): boolean {
+    const before = this.results.find(({ id }) => id === check.id)?.findings.map(({ expected }) => expected);
+    if (!before) return false;
+
+    const alone = [...new Set([edit, ...edits.filter((other) => isOneChange(edit, other) || isRestart(other))])];
+    const specs = this.hurried.failed.filter(({ id }) => id === check.id);
+    const after = this.listFailed(this.run(alone).cluster, specs)[0]?.findings ?? [];
+    return after.length < before.length && after.every(({ expected }) => before.includes(expected));
   }
 
   /** Returns the points that a part of a proven repair gains by itself. */

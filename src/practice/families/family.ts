@@ -46,7 +46,8 @@ export type ScriptLabels = Readonly<Record<string, OptionalItems<string>>>;
 type OptionalLabFields = 'profile' | 'namespace' | 'host' | 'hosts' | 'login' | 'hostFiles' | 'pages' | 'exemptions';
 
 /** The fields mean the same as in lab.yaml. Any text can use the placeholders for versions, such as `__K8S_MINOR__`. */
-export interface TaskContent extends Partial<Pick<Lab, OptionalLabFields | 'hidesFault' | 'files' | 'given'>> {
+export interface TaskContent
+  extends Partial<Pick<Lab, OptionalLabFields | 'hidesFault' | 'hintChecks' | 'files' | 'given'>> {
   task: TaskText;
   docs: OptionalItems<DocsLink>;
   hints: OptionalItems<string>;

@@ -77,6 +77,10 @@ export function composeTask(items: OptionalItems<Subtask>, shared: SharedContent
         run: script(...subtasks.map((subtask) => (subtask === own ? run : subtask.run))),
       })),
     );
+  const hints = [...new Set([...presentItems(shared.hints), ...subtasks.map(({ hint }) => hint)])];
+  const listHintChecks = (hint: string): string[] =>
+    subtasks.flatMap((subtask) => (subtask.hint === hint ? presentItems(subtask.checks).map(({ id }) => id) : []));
+
   return {
     ...fields,
     task: {
@@ -86,7 +90,8 @@ export function composeTask(items: OptionalItems<Subtask>, shared: SharedContent
       constraints,
     },
     docs: [...(shared.docs ?? []), ...subtasks.flatMap(({ docs = [] }) => docs)],
-    hints: [...new Set([...(shared.hints ?? []), ...subtasks.map(({ hint }) => hint)])],
+    hints,
+    hintChecks: hints.map(listHintChecks),
     checks: [...subtasks.flatMap((subtask) => subtask.checks), ...checks],
     solution: script(
       inspect,

@@ -71,7 +71,15 @@ export { maxSettleMs, PreparationError, prepareLab, runSetupStep, runSetupSteps 
 export { selectRealClusterChecks } from './realClusterChecks.ts';
 export { declaredReleaseOf, pinRelease } from './release.ts';
 export { labSchema, resolveCheckAliases } from './schema.ts';
-export { type CheckResult, checkStatusOf, isCrossed, isSolvingScore, type LabScore, maxPointsOf } from './score.ts';
+export {
+  type CheckResult,
+  checkStatusOf,
+  isCrossed,
+  isSolvingScore,
+  type LabScore,
+  maxPointsOf,
+  sortFailures,
+} from './score.ts';
 export { createLabMatcher } from './search.ts';
 export { loadSkills, type Skill } from './skills.ts';
 export type { LabSnapshot } from './snapshot.ts';

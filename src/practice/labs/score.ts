@@ -48,6 +48,12 @@ export function checkStatusOf({ passed, notScored, findings }: CheckResult): Che
 /** Whether a check has failed without waiting for another item. */
 export const isCrossed = (result: CheckResult): boolean => checkStatusOf(result) === 'failed' && !result.after;
 
+/** Sorts failed checks as the user works on them: the crossed items in order, the constraints, and those that wait. */
+export function sortFailures(failed: readonly CheckResult[]): CheckResult[] {
+  const positionOf = ({ items }: CheckResult): number => items?.[0] ?? Number.MAX_SAFE_INTEGER;
+  return failed.toSorted((a, b) => Number(isCrossed(b)) - Number(isCrossed(a)) || positionOf(a) - positionOf(b));
+}
+
 /** How much of a failed check may be displayed: its title and its symptom, only its title, or only that it exists. */
 export type Concealment = 'symptom' | 'title' | 'count';
 

@@ -1,7 +1,9 @@
 // Decides from its text whether a command line only reads. Once a line has run, prefer its recorded effects.
+
 import { parse, type SyntaxNode } from 'unbash';
 import { getOwn } from '#lib/json.ts';
-import { isInPlaceSed, listNodes, takeFlags, valuesOf, withoutSudo } from './syntax.ts';
+import { listNodes } from '#linux/shell/syntaxTree.ts';
+import { isInPlaceSed, takeFlags, valuesOf, withoutSudo } from './syntax.ts';
 
 export interface ReadOnlyOptions {
   /**

@@ -1,11 +1,13 @@
 // The shell in which the script itself would run. It has the script's variables, which the walkthrough does not show.
+
 import type { Cluster } from '#cluster/index.ts';
 import { quoteWord, singleQuoted } from '#lib/formats/stringFormat.ts';
 import { resolveShellPath, tryReadFile } from '#linux/shell/index.ts';
+import { listNodes } from '#linux/shell/syntaxTree.ts';
 import type { HostMachine } from '#node/commands/index.ts';
 import type { TerminalState, UserTerminal } from '../terminal/index.ts';
 import { createTerminal, runInSimulatedTime } from '../terminal/scripts/userScript.ts';
-import { listNodes, type ScriptPart } from './syntax.ts';
+import type { ScriptPart } from './syntax.ts';
 
 /** The limit for one command of a solution. */
 export const commandLimits = { total: 10 * 60_000 };

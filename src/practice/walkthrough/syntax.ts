@@ -1,24 +1,11 @@
 // Reads the parts of a parsed shell script that the walkthrough needs.
 import type { Command, HereDoc, Statement, SyntaxNode } from 'unbash';
-import type { Json } from '#lib/json.ts';
+import { listNodes } from '#linux/shell/syntaxTree.ts';
 
 /** A command, a pipeline, a list or a compound command, with the script whose text its positions refer to. */
 export interface ScriptPart {
   node: Statement['command'];
   script: string;
-}
-
-/** Lists a node and all nodes in it, including those in substitutions. */
-export function listNodes(root: SyntaxNode): SyntaxNode[] {
-  const found = new Set<Json>();
-  const visit = (node: Json): void => {
-    if (node === null || typeof node !== 'object' || found.has(node)) return;
-    found.add(node);
-    // The parser computes some fields on first access, so they are not enumerable.
-    for (const child of [...Object.values(node), node.value, node.parts, node.script]) visit(child);
-  };
-  visit(root);
-  return [...found].filter(({ type }) => type !== undefined);
 }
 
 export const listCommands = (node: SyntaxNode): Command[] => listNodes(node).filter((each) => each.type === 'Command');

@@ -1,9 +1,11 @@
 // The registries of `why`: an explainer for each kind of question, and the ways to find the first question.
+
 import { explainAccess } from './access.ts';
 import { explainDeletion, listDeletionSymptoms } from './deletion.ts';
 import { explainApiServer, findApiFailure } from './hosts/apiServer.ts';
 import { explainComponent } from './hosts/components.ts';
 import { explainEtcdAlarm, findAlarmFailure, listAlarmSymptoms } from './hosts/etcdAlarm.ts';
+import { explainEtcdDialError, findEtcdDialError } from './hosts/etcdClient.ts';
 import { explainApiService, explainKubeletApi, findProxyFailure } from './hosts/kubeletApi.ts';
 import { explainNode } from './hosts/node.ts';
 import { explainAgent, explainProgram } from './hosts/program.ts';
@@ -37,7 +39,12 @@ export const explainers: { readonly [Kind in QuestionKind]?: Explainer<Kind> } =
         findManifestError(trace, context) ??
         findStaleVersion(trace, context));
     if (rejected) return rejected;
+
     const next = findCommandFailure(trace, context);
+    const dialError = findEtcdDialError(trace);
+    // The network's explainers know more about a packet that was dropped.
+    const isDropped = next?.about === 'connection' && !['open', 'refused'].includes(next.flow.outcome);
+    if (dialError && !isDropped) return explainEtcdDialError(dialError, context);
     return next ? { steps: [], next } : explainOutput(trace, context);
   },
   request: explainRequest,

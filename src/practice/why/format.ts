@@ -1,8 +1,9 @@
 // Translates the sentences and locations of a chain.
+import { printable } from '#lib/formats/printable.ts';
 import { groupBy } from '#lib/groupBy.ts';
 import type { Translations } from '../i18n/index.ts';
 import { namespaceFlag, resourceArgument } from './steps.ts';
-import type { Location, Sentence } from './types.ts';
+import type { Cause, Location, Sentence } from './types.ts';
 
 /** If a parameter such as `ports` is `<none>`, the message `KEYWithoutPorts` replaces `KEY` where it exists. */
 export function formatSentence({ key, params }: Sentence, words: Translations): string {
@@ -33,4 +34,14 @@ export function formatWhere(where: readonly Location[], words: Translations): st
     return fields.size > 0 ? `${subject}, ${[...fields].join(` ${or} `)}` : subject;
   });
   return parts.join(`; ${or} `);
+}
+
+/** A sentence can end with a quoted message, which needs a period if another sentence follows. */
+export const formatFullSentence = (text: Sentence, words: Translations): string =>
+  formatSentence(text, words).replace(/(?<![.?!]["']?)$/, '.');
+
+/** Returns a cause and its place as prose. The place of a corrected command is obvious. */
+export function formatCause({ text, where, fix }: Cause, words: Translations): string {
+  const params = { text: formatFullSentence(text, words), where: formatWhere(where, words) };
+  return printable(fix ? params.text : words.format('why.hints.cause', params));
 }

@@ -49,6 +49,13 @@ export const explainClaim: Explainer<'claim'> = ({ claim, pod }, context) => {
     };
   }
   if (claim.status?.phase === 'Bound') return { steps: [], state: 'healthy' };
+  if (waitsForConsumer(claim, context) && consumer?.spec.nodeName) {
+    const params = { name, pod: consumer.metadata.name };
+    return {
+      steps: [describeStep(sentence('storage.waitsForPod', params), claim, /WaitFor/)],
+      cause: { text: sentence('storage.bypassesScheduler', params), where: [locate(consumer, 'spec.nodeName')] },
+    };
+  }
   if (waitsForConsumer(claim, context) && !pod) {
     if (!consumer)
       return {

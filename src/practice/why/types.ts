@@ -73,7 +73,7 @@ export interface CommandTrace {
   /** What the authorizers have denied during these requests. */
   denials: readonly AuthorizationAttributes[];
   /** The programs that it ran, and the first that failed. */
-  effects?: Pick<CommandEffects, 'programs' | 'kubectl' | 'error' | 'writes'>;
+  effects?: Pick<CommandEffects, 'programs' | 'kubectl' | 'error' | 'writes' | 'dialError'>;
   /** Set if the command ran in the user's own shell, with this file instead of the kubeconfig of `host`. */
   kubeconfig?: { path: string; text: string | undefined } | undefined;
   /** Set for a command that the user has typed. */

@@ -1,6 +1,6 @@
 // Tests the diagnosis on the work screen: it follows the verdict, and a hint marks the evidence that the user finds.
 import { expect, it, vi } from 'vitest';
-import { listDiagnosisHints } from '#practice/diagnosis/hints.ts';
+import { listDiagnosisHints } from '#practice/session/hints/text.ts';
 import type { ReviewJob, ReviewJobResult } from '#practice/session/review/index.ts';
 import { sampleDiagnosis } from '../../practice/diagnosis/sample.ts';
 import { keys, openTestApp, waitForStableFrame } from './window.tsx';

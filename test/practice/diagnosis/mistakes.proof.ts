@@ -1,9 +1,9 @@
 // Natural mistakes with their whole diagnosis. The solution is a worked example, with scratch files and a test Pod.
 import { expect, it } from 'vitest';
 import { loadTranslations } from '#app/content/translations.ts';
-import { formatRepairMarkdown } from '#practice/diagnosis/hints.ts';
 import { recordScript } from '#practice/diagnosis/scripts.ts';
 import type { Lab } from '#practice/labs/index.ts';
+import { formatRepairMarkdown } from '#practice/session/hints/text.ts';
 import { reviewLabs } from '../../app/store/attempts/reviewLab.ts';
 import { ScriptedTask } from './scripts.ts';
 

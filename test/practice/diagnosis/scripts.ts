@@ -1,7 +1,6 @@
 // Diagnoses the work of a script, as if a user had typed its commands.
 import { loadTranslations } from '#app/content/translations.ts';
 import { listCheckNotes } from '#app/ui/text/diagnosis.ts';
-import { formatRepairMarkdown } from '#practice/diagnosis/hints.ts';
 import { diagnose } from '#practice/diagnosis/index.ts';
 import { formatPhrase, formatPhrases } from '#practice/diagnosis/phrases.ts';
 import {
@@ -15,6 +14,7 @@ import {
 import { listFailures } from '#practice/diagnosis/trial.ts';
 import type { DiagnosedTask, Diagnosis, Phrase, RepairStep, Work } from '#practice/diagnosis/types.ts';
 import type { Lab } from '#practice/labs/index.ts';
+import { formatRepairMarkdown } from '#practice/session/hints/text.ts';
 import { maxDiagnosisWork } from '#practice/session/review/diagnosis.ts';
 import { prepareLabCached } from '../labs/learner.ts';
 
@@ -29,6 +29,8 @@ const listKeys = ({ key, params }: Phrase): string[] => [
   ...Object.values(params).flatMap((value) => (typeof value === 'object' ? listKeys(value) : [])),
 ];
 
+const listPhrases = ({ what = [], second = [] }: Partial<Diagnosis> = {}): Phrase[] => [...what, ...second];
+
 /** Keys are random. */
 const maskEncoded = (text: string): string =>
   text.replace(/[\w+/]{43,}=*/g, (word) => (/[A-Z]/.test(word) && /\d/.test(word) ? '<encoded>' : word));
@@ -36,7 +38,8 @@ const maskEncoded = (text: string): string =>
 /** The kind, the sentences, the repair, and the keys of their messages. */
 export function formatDiagnosis(diagnosis: Diagnosis | undefined): string {
   if (!diagnosis) return 'none';
-  const { isHidden, kind, command = '-', what, repair } = diagnosis;
+  const { isHidden, kind, command = '-', repair } = diagnosis;
+  const what = listPhrases(diagnosis);
   const words = loadTranslations('en');
   const steps = maskEncoded(formatRepairMarkdown(repair, words))
     .replace(/^```\w*$/gm, '')
@@ -78,7 +81,7 @@ export class ScriptedTask {
       solution,
       isQuick: !hasRepair,
     });
-    return { diagnosis, text: formatPhrases(diagnosis?.what ?? [], loadTranslations('en')) };
+    return { diagnosis, text: formatPhrases(listPhrases(diagnosis), loadTranslations('en')) };
   }
 }
 

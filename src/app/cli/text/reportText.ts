@@ -1,13 +1,14 @@
 // Formats an exam report for the terminal or as Markdown, from the same parts as the app's results screen.
 
-import { formatRepairMarkdown } from '#practice/diagnosis/hints.ts';
+import { formatDiagnosis } from '#practice/diagnosis/phrases.ts';
 import type { Translations } from '#practice/i18n/index.ts';
 import { type CheckResult, checkStatusOf } from '#practice/labs/index.ts';
 import { groupByItem } from '#practice/labs/items/results.ts';
+import { formatRepairMarkdown } from '#practice/session/hints/text.ts';
 import type { ExamReport, PracticeSuggestion, TaskReport, WorkedSolution } from '#practice/session/index.ts';
 import { formatUserMessage } from '../../system/invocation.ts';
 import { formatLocalDate } from '../../system/localTime.ts';
-import { describeDiagnosis, labelDiagnosis } from '../../ui/text/diagnosis.ts';
+import { labelDiagnosis } from '../../ui/text/diagnosis.ts';
 import { formatClockDuration } from '../../ui/text/duration.ts';
 import { plainText } from '../../ui/text/inlineText.ts';
 import { formatItemPoints, formatItemText } from '../../ui/text/items.ts';
@@ -113,7 +114,7 @@ function formatTable(
 
 function formatDiagnosisMarkdown({ diagnosis }: TaskReport, translations: Translations): string[] {
   if (!diagnosis) return [];
-  const text = [describeDiagnosis(diagnosis, translations), diagnosis.concept].filter(Boolean).join(' ');
+  const text = formatDiagnosis(diagnosis, translations).join(' ');
   const repair = formatRepairMarkdown(diagnosis.repair, translations);
   return [`**${labelDiagnosis(diagnosis, translations)}** ${escapeTags(text)}`, '', ...(repair ? [repair, ''] : [])];
 }

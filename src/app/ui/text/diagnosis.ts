@@ -1,6 +1,6 @@
 // Renders a diagnosis: what differs, for a check or `why`, and with its repair, for the last hint and for reports.
 
-import { formatPhrase, formatPhrases } from '#practice/diagnosis/phrases.ts';
+import { formatDiagnosis, formatPhrase, formatPhrases } from '#practice/diagnosis/phrases.ts';
 import type { CheckDiagnosis, Diagnosis, RepairStep } from '#practice/diagnosis/types.ts';
 import type { Translations } from '#practice/i18n/index.ts';
 import { printable } from '#practice/session/index.ts';
@@ -10,8 +10,8 @@ import { splitInlineCode } from './inlineCode.ts';
 import type { TextStyle } from './textStyle.ts';
 import { wrapSpans } from './wrap.ts';
 
-export const describeDiagnosis = ({ what }: Diagnosis, translations: Translations): string =>
-  formatPhrases(what, translations);
+export const describeDiagnosis = ({ what, second = [] }: Diagnosis, translations: Translations): string =>
+  formatPhrases([...what, ...second], translations);
 
 export const labelDiagnosis = ({ kind, isHidden }: Diagnosis, translations: Translations): string =>
   translations.format(`diagnosis.label.${isHidden && kind === 'unfinished' ? 'hidden' : kind}`);
@@ -19,17 +19,11 @@ export const labelDiagnosis = ({ kind, isHidden }: Diagnosis, translations: Tran
 const renderText = (text: string, { width, theme }: TextStyle, label = ''): string[] =>
   wrapSpans([...(label ? [{ text: `${label} `, style: theme.strong }] : []), ...splitInlineCode(text, theme)], width);
 
-/** The author's sentence follows what differs. */
 export const renderDiagnosis = (diagnosis: Diagnosis | undefined, style: TextStyle): string[] =>
   diagnosis
-    ? [
-        ...renderText(
-          describeDiagnosis(diagnosis, style.translations),
-          style,
-          labelDiagnosis(diagnosis, style.translations),
-        ),
-        ...(diagnosis.concept === undefined ? [] : renderText(diagnosis.concept, style)),
-      ]
+    ? formatDiagnosis(diagnosis, style.translations).flatMap((text, i) =>
+        renderText(text, style, i === 0 ? labelDiagnosis(diagnosis, style.translations) : ''),
+      )
     : [];
 
 /** What a check adds to the first mistake. In the app, a hint searches no further than a check. */
@@ -38,8 +32,9 @@ export function listCheckNotes(
   translations: Translations,
   canSearchFurther = false,
 ): string[] {
-  const { others = 0, unexplained = 0 } = diagnosis ?? {};
-  if (others > 0) return [translations.format('diagnosis.check.others', { count: others })];
+  const { others = 0, unexplained = 0, second } = diagnosis ?? {};
+  const unnamed = second ? others - 1 : others;
+  if (unnamed > 0) return [translations.format('diagnosis.check.others', { count: unnamed })];
   if (unexplained > 0) return [translations.format('diagnosis.check.unexplained', { count: unexplained })];
   if (!hasStoppedEarly) return [];
   if (diagnosis) return [translations.format('diagnosis.check.stoppedAfterOne')];
@@ -71,8 +66,8 @@ export function diagnosisFields(
   translations: Translations,
 ): { diagnosis: object | null; likelyMistake?: string } {
   if (!diagnosis) return { diagnosis: null };
-  const { kind, checks, where, what, command = null, others, concept = null, repair } = diagnosis;
-  const text = formatPhrases(what, translations);
+  const { kind, checks, where, command = null, others, concept = null, repair } = diagnosis;
+  const text = describeDiagnosis(diagnosis, translations);
   const steps = repair.map((step) => ({
     text: step.text ? formatPhrase(step.text, translations) : null,
     command: step.command ?? null,

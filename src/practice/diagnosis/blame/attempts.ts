@@ -3,8 +3,8 @@
 
 import type { CommandEffects, KubectlInvocation, ObjectTarget } from '#lib/effects.ts';
 import { isTypo } from '#lib/formats/editDistance.ts';
-import { splitCommandList } from '#lib/formats/shellWords.ts';
 import { quoteWord } from '#lib/formats/stringFormat.ts';
+import { listPipelines } from '#linux/shell/syntaxTree.ts';
 import { isReadOnly } from '../../walkthrough/readOnly.ts';
 import { type Difference, isExtra, isSameSubject, keyOf, pathOf } from '../compare/difference.ts';
 import { parseObjectId } from '../compare/objects.ts';
@@ -29,7 +29,7 @@ function hasRecovered({ error, kubectl }: CommandEffects): boolean {
 export const hasError = ({ hasFailed, effects }: WorkStep): boolean =>
   effects ? effects.error !== undefined && !hasRecovered(effects) : hasFailed;
 
-const listWrites = ({ effects }: WorkStep): KubectlInvocation[] =>
+export const listWrites = ({ effects }: WorkStep): KubectlInvocation[] =>
   effects?.kubectl.filter(({ isWrite }) => isWrite) ?? [];
 
 /** Returns the host of a line whose programs all ran there, and could not act on another one. */
@@ -131,7 +131,8 @@ export class Attempts {
           .map((command) => ({ command, resemblance: measureResemblance({ ...step, line }, command) }))
           .filter(({ resemblance }) => resemblance >= minResemblance.intent)
           .sort((a, b) => b.resemblance - a.resemblance)[0];
-      const best = [...new Set([step.line, ...splitCommandList(step.line)])].map(findIntent).find(Boolean);
+      const pipelines = listPipelines(step.line);
+      const best = [step.line, ...(pipelines.length > 1 ? pipelines : [])].map(findIntent).find(Boolean);
       if (best && !this.isBackup(step, best.command)) this.intents.set(step, best);
     }
     const isIneffective = (step: WorkStep): boolean => hasError(step) || isPlainDryRun(step);

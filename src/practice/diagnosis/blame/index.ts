@@ -19,21 +19,30 @@ import type { Comparison } from '../search/comparison.ts';
 import { addPreparation } from '../search/preparation.ts';
 import { listReaders } from '../search/restarts.ts';
 import type { DiagnosedTask, Work, WorkStep } from '../types.ts';
-import { hasValue } from '../words.ts';
-import { type Attempts, hasError, isPlainDryRun } from './attempts.ts';
+import { type Attempts, hasError, isPlainDryRun, listWrites } from './attempts.ts';
 import { isMisplaced } from './misplaced.ts';
-import { findLastChange, findOwnValue, findSource, findWriter, listScriptWriters, listSources } from './writers.ts';
+import {
+  findLastChange,
+  findOwnValue,
+  findSource,
+  findWriter,
+  hasTyped,
+  isTarget,
+  listScriptWriters,
+  listSources,
+  passesOnContent,
+} from './writers.ts';
 
-/** `step` is the first command to name. */
+/** `step` is the first command to name, unless it `isIndirect`: the mistake may then be in an earlier one. */
 type OriginFacts =
   /** The place changed during the step, and has stayed. With `via`, the step wrote the value to a file first. */
-  | { kind: 'wrote'; step: WorkStep; via?: { file: Place; reader: WorkStep } }
+  | { kind: 'wrote'; step: WorkStep; via?: { file: Place; reader: WorkStep }; isIndirect?: boolean }
   /** The step made the change, but in the place `actual`, which `writer` explains. */
   | { kind: 'misplaced'; step: WorkStep; actual: Difference; writer: Origin }
   /** An `ineffective` step succeeded, and left the place as it was. */
   | { kind: 'failed' | 'dryRun' | 'ineffective'; step: WorkStep }
-  /** The step changed `configuration`, which a process reads only when it starts. */
-  | { kind: 'reconfigured'; step: WorkStep; configuration: Difference }
+  /** The step changed `configuration`, which a process reads only when it starts. A later `restart` was not enough. */
+  | { kind: 'reconfigured'; step: WorkStep; configuration: Difference; restart: WorkStep | undefined }
   | { kind: 'untouched'; step?: undefined };
 
 const recorded = Symbol('recorded');
@@ -76,7 +85,19 @@ export function traceWriter(work: Work, edit: Difference, isOutput = edit.type =
   // A redirection creates its file even if the command fails.
   const producers = [...listSources(work, writer).map(({ step }) => step), writer];
   const failed = isOutput && producers.find(({ effects }) => effects?.error);
-  return toOrigin(failed ? { kind: 'failed', step: failed } : { kind: 'wrote', step: writer });
+  if (failed) return toOrigin({ kind: 'failed', step: failed });
+  return toOrigin({ kind: 'wrote', step: writer, isIndirect: passesOnContent(work, writer, edit) });
+}
+
+function findRestartSince(work: Work, change: WorkStep, restart: Restart): WorkStep | undefined {
+  const later = work.steps.slice(work.steps.indexOf(change)).filter((step) => !hasError(step));
+  if (restart.host) return later.slice(1).find((step) => step === findWriter(work, restart));
+
+  return later.findLast((step) => {
+    const { verb, targets = [] } = listWrites(step).at(-1) ?? {};
+    if (verb === 'delete') return restart.method === 'rescale' && targets.some(({ kind }) => kind === 'Pod');
+    return verb === 'rollout restart' && targets.some((target) => isTarget(target, restart));
+  });
 }
 
 function traceRestart({ task, work }: BlameContext, restart: Restart): Origin | undefined {
@@ -90,7 +111,8 @@ function traceRestart({ task, work }: BlameContext, restart: Restart): Origin | 
       configuration.type === 'object' &&
       findLastChange(work, (state) => objectsOf(state).get(configuration.subject)?.data);
     const step = changer || findWriter(work, configuration);
-    if (step) return toOrigin({ kind: 'reconfigured', step, configuration });
+    if (!step) continue;
+    return toOrigin({ kind: 'reconfigured', step, configuration, restart: findRestartSince(work, step, restart) });
   }
   return undefined;
 }
@@ -139,7 +161,7 @@ export function traceOrigin(context: BlameContext, edit: Difference, hasFreeName
     ? undefined
     : traceWriter(work, edit, edit.type === 'file' || isAnswerFile(task, edit));
   // A default value is not the user's mistake if the command that was to replace it has failed.
-  const isTyped = written?.kind === 'wrote' && (written.via || hasValue(written.step.line, findOwnValue(edit) ?? ''));
+  const isTyped = written?.kind === 'wrote' && hasTyped(written.step, findOwnValue(edit));
   const isOutdated =
     written?.step && failure?.step && failure.step.at < written.step.at && attempts.isSuperseded(failure.step);
   return (

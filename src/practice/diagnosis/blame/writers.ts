@@ -148,7 +148,9 @@ export function listSources({ steps }: Work, reader: WorkStep, value?: string): 
   const state = reader.loadBefore();
   if (!state) return [];
   const earlier = { steps: steps.slice(0, steps.indexOf(reader)), state };
-  return (reader.effects?.filesRead ?? []).flatMap((access) => {
+  const { filesRead = [], filesWritten = [], programs = [] } = reader.effects ?? {};
+  const moved = programs.some(({ argv }) => argv[0] === 'mv') ? filesWritten : [];
+  return [...filesRead, ...moved].flatMap((access) => {
     const file = toPlace(state, access);
     const read = (each: ClusterState): unknown => {
       const text = findFile(each, file)?.text;
@@ -169,5 +171,20 @@ export function findSource(work: Work, writer: WorkStep, difference: Difference)
   const setting = new RegExp(`${asWholeValue(keyOf(difference))}"? *[:=] *["']?${asWholeValue(value)}`);
   const hasKey = ({ file }: Source): boolean =>
     !isScalar || setting.test(findFile(writer.loadBefore() ?? work.state, file)?.text ?? '');
-  return listSources(work, writer, value).find((source) => !isSameSubject(source.file, difference) && hasKey(source));
+  const sources = listSources(work, writer, value).filter((one) => !isSameSubject(one.file, difference) && hasKey(one));
+  return sources.length === 1 && hasTyped(sources[0]?.step, value) ? sources[0] : undefined;
+}
+
+export const hasTyped = (step: WorkStep | undefined, value: string | undefined): boolean =>
+  value !== undefined && (step?.kind === 'save' || hasValue(`${step?.line} ${step?.input}`, value));
+
+/** Whether a command has only copied a file that the user had written, or was the last of several to build it. */
+export function passesOnContent(work: Work, writer: WorkStep, edit: Difference): boolean {
+  const text = findFile(work.state, edit)?.text;
+  const before = writer.loadBefore();
+  if (!text || !before || (edit.type === 'file' && (edit.reference?.text ?? text) === text)) return false;
+
+  return listSources(work, writer).some(({ file }) =>
+    isSameSubject(file, edit) ? edit.type === 'file' : findFile(before, file)?.text === text,
+  );
 }

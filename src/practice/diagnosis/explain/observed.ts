@@ -92,28 +92,26 @@ export function observeHarm(context: BlameContext, results: readonly CheckResult
   if (!violation) return undefined;
   const { result, step } = violation;
   const what = [describeViolation(violation), describeFinding(result)];
-  return { kind: 'probable', key: `observed ${result.id}`, step, where: nameRequirement(result.title), what };
-}
-
-function observeViolation(context: BlameContext, results: readonly CheckResult[]): Observation[] {
-  const violation = findViolation(context, results);
-  const key = violation?.result === results[0] ? 'observed.sameSince' : 'observed.since';
-  return violation ? [{ step: violation.step, what: [describeViolation(violation, key)] }] : [];
+  const where = nameRequirement(result.title);
+  return { kind: 'probable', key: `observed ${result.id}`, step, where, what, isPermanent: true };
 }
 
 export function observe(context: BlameContext, results: readonly [CheckResult, ...CheckResult[]]): Statement {
   const harm = hidesFault(context.task.lab) && observeHarm(context, results);
   if (harm) return harm;
   const [first] = results;
+  const violation = findViolation(context, results);
+  const since = violation?.result === first ? 'observed.sameSince' : 'observed.since';
   const observations = sortObservations(context.work, [
     ...observeFailures(context),
-    ...observeViolation(context, results),
+    ...(violation ? [{ step: violation.step, what: [describeViolation(violation, since)] }] : []),
     ...observeChanges(context, results),
   ]);
   return {
     kind: 'probable',
     key: `observed ${first.id}`,
     isHidden: hidesFault(context.task.lab),
+    isPermanent: violation !== undefined || first.kind === 'history',
     step: observations[0]?.step,
     where: nameRequirement(first.title),
     what: [
@@ -134,6 +132,7 @@ export function explainLoss(context: BlameContext, lost: CheckSpec, results: rea
     .slice(0, 1);
   return {
     kind: 'irreversible',
+    isPermanent: true,
     key: `lost ${lost.id}`,
     step: earlier[0]?.step ?? step,
     where: nameRequirement(lost.title),

@@ -1,7 +1,8 @@
 // States the first mistake that a proven repair corrects, or else the next piece of work.
+
 import { printable } from '#lib/formats/printable.ts';
 import { groupBy } from '#lib/groupBy.ts';
-import { findOnlyHost } from '../blame/attempts.ts';
+import { isCrossed } from '../../labs/index.ts';
 import {
   type BlameContext,
   isMistake,
@@ -11,6 +12,7 @@ import {
   traceWriter,
   untouched,
 } from '../blame/index.ts';
+import { findOwnValue, hasTyped } from '../blame/writers.ts';
 import {
   type Difference,
   isExtra,
@@ -24,6 +26,7 @@ import {
   signatureOf,
 } from '../compare/difference.ts';
 import { subtract } from '../compare/values.ts';
+import { needsLostData } from '../damage.ts';
 import { isAnswerFile } from '../files.ts';
 import { hidesFault } from '../hidden.ts';
 import { type GradedState, hasFreeName } from '../inputs.ts';
@@ -47,8 +50,7 @@ import {
 } from '../text/verdicts.ts';
 import { creationOrderOf } from '../trial.ts';
 import type { Phrase, WorkStep } from '../types.ts';
-import { type Necessary, type TypedRepair, tryWithinBudget, type Verifier } from '../verifier.ts';
-import { countOtherMistakes } from './otherMistakes.ts';
+import { isOneChange, type Necessary, type TypedRepair, tryWithinBudget, type Verifier } from '../verifier.ts';
 import { findSlip } from './slipKinds.ts';
 import { nameRequirement, type Statement } from './statement.ts';
 
@@ -63,18 +65,14 @@ interface TracedEdit {
 
 /** The oldest mistake comes first, because later ones may follow from it. Remaining work is in the order of the checks. */
 function rankOf({ task, work }: BlameContext, { necessary, edit, origin, isRecreation }: TracedEdit): number[] {
-  // What a command has changed on its own host matters more than what it has left undone on another one.
-  const isElsewhere =
-    origin.kind === 'ineffective' && edit.host && (findOnlyHost(origin.step) ?? edit.host) !== edit.host;
   const signs = [
-    isElsewhere === true,
     origin.kind !== 'misplaced',
     isRecreation || isRestart(edit),
     isAnswerFile(task, edit),
     !isMistake(origin),
   ];
   return [
-    origin.step && origin.kind !== 'reconfigured' ? work.steps.indexOf(origin.step) : work.steps.length,
+    origin.step && isMistake(origin) ? work.steps.indexOf(origin.step) : work.steps.length,
     ...signs.map(Number),
     task.lab.checks.findIndex(({ id }) => id === necessary.check.id),
     creationOrderOf(edit),
@@ -91,7 +89,7 @@ function traceQuotedLine({ work }: BlameContext, edit: Difference, last: Origin)
   const mine = credential ? [credential] : subtract(own, wanted).slice(0, 1);
   const writer =
     mine.length > 0 && traceWriter(work, { ...edit, type: 'lines', path: [], line: 0, mine, reference: [] });
-  return writer && writer.step !== last.step ? writer : last;
+  return writer && writer.kind === 'wrote' && !writer.via ? writer : last;
 }
 
 function traceEdits(verifier: Verifier, context: BlameContext, repair: Repair): TracedEdit[] {
@@ -107,12 +105,7 @@ function traceEdits(verifier: Verifier, context: BlameContext, repair: Repair): 
     const partner = proof.edits.find((other) => isSwap(edit, other));
     const swapper = partner && (traceWriter(context.work, edit) ?? traceWriter(context.work, partner));
     const origin = swapper ?? (isRecreation ? untouched() : traceOrigin(context, place, hasFreeName(verifier, edit)));
-    return {
-      necessary,
-      edit,
-      isRecreation,
-      origin: traceQuotedLine(context, edit, origin),
-    };
+    return { necessary, edit, isRecreation, origin: traceQuotedLine(context, edit, origin) };
   });
   return traced.sort((a, b) => {
     const other = rankOf(context, b);
@@ -148,8 +141,7 @@ function describeEdit(view: GradedState, [first, ...others]: readonly TracedEdit
   const verdict = isRecreation
     ? describeRecreation(view, necessary)
     : describeVerdict(judgeEdit(view, necessary, edit, origin.kind === 'wrote'));
-  // The command that created an object has not left its recreation undone.
-  return isRecreation && origin.kind === 'ineffective' ? [verdict] : [verdict, ...describeOrigin(view, origin, edit)];
+  return [verdict, ...describeOrigin(view, origin, edit)];
 }
 
 /** One group has the edits for one command or one object. A restart joins the first group that may need it. */
@@ -219,19 +211,38 @@ function traceEarlierFailure({ work, attempts }: BlameContext, origin: Origin, e
   return traceAttempts(work, failures) ?? origin;
 }
 
+const maxOtherMistakes = 3;
+
+/** A further value of the user's is a mistake of its own if correcting only that value removes a finding. */
+function listOtherMistakes(verifier: Verifier, { proof }: Repair, traced: readonly TracedEdit[]): TracedEdit[] {
+  const isSeparate = ({ edit, origin }: TracedEdit, earlier: TracedEdit): boolean =>
+    !isOneChange(edit, earlier.edit) &&
+    // An answer reports a state, and one argument can set several fields.
+    (!isAnswerFile(verifier.task, edit) || isAnswerFile(verifier.task, earlier.edit)) &&
+    (origin.step !== earlier.origin.step || (isPart(edit) && hasTyped(origin.step, findOwnValue(edit))));
+
+  return traced
+    .filter((each, i) => i > 0 && traced.slice(0, i).every((earlier) => isSeparate(each, earlier)))
+    .filter(({ edit, origin }) => isMistake(origin) && isOwnPlace(edit, origin))
+    .slice(0, maxOtherMistakes)
+    .filter(({ necessary }) => tryWithinBudget(() => verifier.helpsAlone(proof, necessary)));
+}
+
 export function explainRepair(verifier: Verifier, context: BlameContext, repair: Repair): Statement {
   const traced = traceEdits(verifier, context, repair);
   const [first] = traced;
   const nearest = traceCommands(context, repair, first?.origin) ?? first?.origin ?? untouched();
-  const linked = traceEarlierFailure(context, nearest, first?.edit);
+  const isSilent = nearest.kind === 'ineffective' && describeOrigin(verifier, nearest, first?.edit).length === 0;
+  const linked = isSilent ? untouched() : traceEarlierFailure(context, nearest, first?.edit);
   const isWrong = isMistake(linked);
   // A failure that is not linked to the repair is worth knowing, but it is not called the mistake.
   const failures = context.attempts.listRelevantFailures().filter(({ at }) => at > (linked.step?.at ?? -1));
   const origin =
     (['untouched', 'ineffective'].includes(linked.kind) && traceAttempts(context.work, failures)) || linked;
   const isHidden = hidesFault(context.task.lab) && !(first && isOwnPlace(first.edit, origin));
-  // The check that an edit protects may still pass.
-  const { title = '' } = verifier.failed.find(({ id }) => id === first?.necessary.check.id) ?? verifier.failed[0] ?? {};
+  // The check that an edit protects may still pass, or only wait for another item.
+  const crossed = verifier.results.filter(isCrossed);
+  const { title = '' } = crossed.find(({ id }) => id === first?.necessary.check.id) ?? crossed[0] ?? {};
   const next = phrase('next', { title: printable(title) }, 'heading');
   const slip = findSlip(verifier, context.work, linked, first);
   const statement: Statement = {
@@ -239,9 +250,9 @@ export function explainRepair(verifier: Verifier, context: BlameContext, repair:
     key: `${first ? signatureOf(first.edit) : repair.proof.lines.join()} ${isWrong}`,
     isHidden,
     slip,
-    step: origin.step,
+    step: origin.kind === 'wrote' && origin.isIndirect ? undefined : origin.step,
     subjects: traced.map(({ edit }) => edit.subject),
-    others: countOtherMistakes(context, traced, origin),
+    isPermanent: repair.proof.edits.some((edit) => needsLostData(context.task, verifier.state, edit)),
     unexplained: isWrong ? repair.proof.remaining : 0,
     where: nameRequirement(title),
     what: [next, ...describeOrigin(verifier, origin, undefined)],
@@ -254,6 +265,7 @@ export function explainRepair(verifier: Verifier, context: BlameContext, repair:
     ? undefined
     : findConcept(context, first.necessary.edit, origin, repair.proof.edits);
   const lesson = concept === undefined && isOwnPlace(edit, origin) && findLesson(edit, origin);
+  const others = isWrong ? listOtherMistakes(verifier, repair, traced) : [];
   const isEvident = origin.kind === 'wrote' || origin.kind === 'misplaced';
   return {
     ...statement,
@@ -264,6 +276,8 @@ export function explainRepair(verifier: Verifier, context: BlameContext, repair:
       ...(lesson ? [lesson] : []),
     ],
     concept,
+    second: others[0] && describeEdit(verifier, others, others[0].origin),
+    others: others.length,
     gain: measure(),
     evidence: isEvident ? findEvidence(verifier.state, origin.kind === 'misplaced' ? origin.actual : edit) : undefined,
   };

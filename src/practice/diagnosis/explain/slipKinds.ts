@@ -2,7 +2,7 @@
 import { type SlipKind, type SlipSentence, slipSentence } from '../../labs/slips.ts';
 import { hasError } from '../blame/attempts.ts';
 import type { Origin } from '../blame/index.ts';
-import { findOwnValue } from '../blame/writers.ts';
+import { findOwnValue, hasTyped } from '../blame/writers.ts';
 import { type Difference, isPart, isSameSubject } from '../compare/difference.ts';
 import { parseObjectId } from '../compare/objects.ts';
 import { isAnswerFile, isEnablement } from '../files.ts';
@@ -13,7 +13,6 @@ import { nameSubject } from '../text/places.ts';
 import { describeVerdict, judgeEdit } from '../text/verdicts.ts';
 import type { DiagnosedSlip, Work, WorkStep } from '../types.ts';
 import type { Necessary } from '../verifier.ts';
-import { hasValue } from '../words.ts';
 
 interface SlipFacts {
   kind: SlipKind;
@@ -65,7 +64,7 @@ function classifyFailure({ steps }: Work, step: WorkStep, edit: Difference | und
 /** A value that the user has not typed may only be work that remains. */
 function classifyValue(
   view: GradedState,
-  { step, via }: Extract<Origin, { kind: 'wrote' }>,
+  { step }: Extract<Origin, { kind: 'wrote' }>,
   { necessary, edit }: NeededEdit,
 ): SlipFacts | undefined {
   if (edit.type === 'file' && edit.reference && edit.mine?.text.trim() === '' && isAnswerFile(view.task, edit))
@@ -74,11 +73,9 @@ function classifyValue(
       step,
       sentence: slipSentence('empty', { subject: toSlipSentence(nameSubject(view, edit)) }),
     };
-  const value = findOwnValue(edit);
   const verdict = judgeEdit(view, necessary, edit, true);
-  const isTyped = value !== undefined && (via || step.kind === 'save' || hasValue(`${step.line} ${step.input}`, value));
   const differsFromTask = verdict.kind === 'stated' || verdict.kind === 'typo';
-  return isTyped && differsFromTask
+  return hasTyped(step, findOwnValue(edit)) && differsFromTask
     ? { kind: 'value', step, sentence: toSlipSentence(describeVerdict(verdict)) }
     : undefined;
 }
@@ -98,7 +95,7 @@ function classify(view: GradedState, work: Work, origin: Origin, needed?: Needed
     case 'dryRun':
       return { kind: 'unapplied', step: origin.step, sentence: slipSentence('dryRun') };
     case 'reconfigured': {
-      if (isEnablement(origin.configuration)) return undefined;
+      if (origin.restart || isEnablement(origin.configuration)) return undefined;
       const subject = toSlipSentence(nameSubject(view, origin.configuration));
       return { kind: 'unapplied', step: origin.step, sentence: slipSentence('notRestarted', { subject }) };
     }

@@ -10,6 +10,9 @@ export interface Statement
     Partial<Pick<Diagnosis, 'isHidden' | 'subjects' | 'others' | 'unexplained' | 'concept' | 'evidence'>> {
   /** The first command that `what` names. */
   step?: WorkStep | undefined;
+  /** The mistake cannot be undone, unless `typeRepair` finds a way. */
+  isPermanent?: boolean;
+  second?: Diagnosis['second'];
   slip?: Diagnosis['slip'];
   gain?: Diagnosis['gain'];
   /** Slow. Returns undefined if no steps pass their trial. */

@@ -1,4 +1,5 @@
 // Finds the manifests that the user has saved but not applied, by applying them to a copy and grading the result.
+
 import { allMachines } from '#cluster/state.ts';
 import { builtInResources } from '#kubernetes/apis/resources.ts';
 import type { FileAccess } from '#lib/effects.ts';
@@ -10,6 +11,7 @@ import { isRestart, isSameSubject, type Place } from '../compare/difference.ts';
 import { listStateDifferences } from '../compare/index.ts';
 import { objectsOf } from '../compare/objects.ts';
 import { subtract } from '../compare/values.ts';
+import { isOwnedByHelm } from '../damage.ts';
 import { findFile, parseDocuments, shortenPath } from '../files.ts';
 import { type GradedState, listReadObjects, readsField } from '../inputs.ts';
 import { asCode, phrase } from '../phrases.ts';
@@ -74,7 +76,19 @@ function findApplyCommands({ task, state, results }: GradedState, file: Unapplie
   return ways.find((lines) => !openShell(forkCluster(state))(lines.join(' && ')).hasFailed) ?? [];
 }
 
-export function explainUnapplied(verifier: Verifier, work: Work, solution?: ScriptRun): Statement | undefined {
+const defines = ({ objects }: UnappliedFile, id: string): boolean =>
+  objects.some(({ kind, metadata }) => id.startsWith(`${kind}/`) && id.endsWith(`/${metadata.name}`));
+
+/** Helm refuses to install a release whose objects kubectl has created. */
+const isHelmPreview = (file: UnappliedFile, { state }: ScriptRun): boolean =>
+  [...objectsOf(state).keys()].some((id) => defines(file, id) && isOwnedByHelm(state, id));
+
+export function explainUnapplied(
+  verifier: Verifier,
+  work: Work,
+  solution?: ScriptRun,
+  isQuick = false,
+): Statement | undefined {
   const { task, state, results } = verifier;
   // Without a record, a file cannot be told from a backup.
   if (task.lab.steps) return undefined;
@@ -86,6 +100,7 @@ export function explainUnapplied(verifier: Verifier, work: Work, solution?: Scri
       (file) => /^\/(home|root|tmp|opt|srv)\//.test(file.subject) && file.text !== findFile(task.start, file)?.text,
     )
     .flatMap((file) => readUnappliedFile(task, work, file, file.text) ?? [])
+    .filter((file) => !solution || !isHelmPreview(file, solution))
     .sort((a, b) => a.command - b.command)
     .slice(-maxFiles)
     .map((file) => ({ ...file, lines: findApplyCommands(verifier, file) }))
@@ -102,15 +117,11 @@ export function explainUnapplied(verifier: Verifier, work: Work, solution?: Scri
   const { lines, remaining } = proof;
   const applied = proof.trial.cluster.state;
   const edits = listStateDifferences(task, state, applied).filter(
-    (edit) =>
-      !isRestart(edit) &&
-      first.objects.some(
-        ({ kind, metadata }) => edit.subject.startsWith(`${kind}/`) && edit.subject.endsWith(`/${metadata.name}`),
-      ),
+    (edit) => !isRestart(edit) && defines(first, edit.subject),
   );
   const edit = edits.find((each) => readsField(results, each)) ?? edits[0];
   // A draft can gain a check, and yet create something that cannot be corrected.
-  if (!edit || (remaining > 0 && solution && !leadsToSolution(task, { ...work, state: applied }, solution)))
+  if (!edit || (remaining > 0 && !isQuick && solution && !leadsToSolution(task, { ...work, state: applied }, solution)))
     return undefined;
   const file = asCode(shortenPath(state, first));
   return {

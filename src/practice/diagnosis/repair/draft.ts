@@ -1,8 +1,10 @@
 // Drafts what a user would type to make some edits, and to run some commands of the solution.
+
 import { groupBy } from '#lib/groupBy.ts';
 import { normalizeLines } from '../../labs/checks/file.ts';
+import { correctManifest } from '../../why/input/manifest.ts';
 import { kubectlCommand, namespaceFlag } from '../../why/steps.ts';
-import { findSource, findWriter, listScriptWriters } from '../blame/writers.ts';
+import { listScriptWriters } from '../blame/writers.ts';
 import { needsEncodedCredentials } from '../compare/credentials.ts';
 import {
   type Difference,
@@ -11,15 +13,13 @@ import {
   isPart,
   isRestart,
   type PartDifference,
-  type Place,
 } from '../compare/difference.ts';
 import { objectsOf, parseObjectId } from '../compare/objects.ts';
 import { applyLines, subtract } from '../compare/values.ts';
 import {
+  findBackup,
   findFile,
-  findHost,
   findOriginalFile,
-  hadFile,
   isAnswerFile,
   isEditable,
   isKubeconfig,
@@ -30,10 +30,12 @@ import { phrase } from '../phrases.ts';
 import type { ScriptRun, ScriptStep } from '../scripts.ts';
 import { creationOrderOf, formatUninstall } from '../trial.ts';
 import type { DiagnosedTask, Work } from '../types.ts';
-import { type Draft, type DraftStep, waitFor } from '../typing.ts';
+import { type Draft, waitFor } from '../typing.ts';
 import { waits } from '../verifier.ts';
-import { changeHost, openEditor, quotePath, replaceValues, runOnHost } from './hostSteps.ts';
+import { createWhyContext } from '../why/context.ts';
+import { changeHost, openEditor, quotePath, runOnHost } from './hostSteps.ts';
 import { editObject, recreateObject, restartPods, sendManifest } from './objectSteps.ts';
+import { editManifest, findOwnManifest } from './ownManifest.ts';
 import { draftCommands } from './solutionSteps.ts';
 import { formatVerb } from './verbs.ts';
 
@@ -59,6 +61,8 @@ export interface DraftContext {
 export class RepairDraft {
   /** The commands of the solution that the draft already has. */
   private readonly borrowed = new Set<ScriptStep>();
+  /** The paths of the user's manifests that it already applies. */
+  private readonly sent = new Set<string>();
 
   constructor(
     private readonly context: DraftContext,
@@ -72,34 +76,32 @@ export class RepairDraft {
     return script && added.length > 0 ? draftCommands(task, script, added, isVerbatim) : [];
   }
 
-  private sendFile(file: Place, id: string): DraftStep {
-    const {
-      work: { state },
-      recreated,
-    } = this.context;
-    const { namespace } = parseObjectId(id);
-    const flag = findFile(state, file)?.text.includes(`namespace: ${namespace}`) ? '' : namespaceFlag(namespace);
-    const send = (verb: string): DraftStep =>
-      runOnHost(state, file, `kubectl ${verb} -f ${quotePath(state, file)}${flag}`);
-    return recreated.includes(id) ? { text: phrase('repair.immutable'), ...send('replace --force') } : send('apply');
-  }
-
-  /** Corrects the manifest from which a value came, so that applying it again does not bring the mistake back. */
+  /** Corrects the user's manifest, so that applying it again does not bring the mistake back. */
   private correctSource(first: Difference, edits: readonly PartDifference[]): Draft | undefined {
     const { work, recreated } = this.context;
-    const writer = isPart(first) && findWriter(work, first);
-    const file = writer && findSource(work, writer, first)?.file;
-    const text = (file && findFile(work.state, file)?.text) || '';
-    const corrected = replaceValues(text, edits);
-    const documents = parseDocuments(text).length;
-    if (!file || !corrected || documents === 0 || (recreated.includes(first.subject) && documents > 1))
-      return undefined;
-    return [openEditor(work.state, file, () => corrected), this.sendFile(file, first.subject)];
+    const file = findOwnManifest(work, first);
+    if (!file) return undefined;
+
+    const text = findFile(work.state, file)?.text ?? '';
+    const valid = this.style === 'natural' ? correctManifest(text, createWhyContext(work.state)) : undefined;
+    const change = (current: string): string => valid ?? editManifest(current, first, edits);
+    const isRecreated = recreated.includes(first.subject);
+    if (change(text) === text || (isRecreated && parseDocuments(text).length > 1)) return undefined;
+
+    const { namespace } = parseObjectId(first.subject);
+    const flag = change(text).includes(`namespace: ${namespace}`) ? '' : namespaceFlag(namespace);
+    const line = `kubectl ${isRecreated ? 'replace --force' : 'apply'} -f ${quotePath(work.state, file)}${flag}`;
+    const send = { ...(isRecreated && { text: phrase('repair.immutable') }), ...runOnHost(work.state, file, line) };
+    const isSent = valid !== undefined && this.sent.has(file.subject);
+    this.sent.add(file.subject);
+    return isSent ? [() => []] : [openEditor(work.state, file, change), send];
   }
 
   private changeObject(first: Difference, edits: readonly PartDifference[]): Draft {
     const { work, recreated } = this.context;
-    const source = this.style === 'natural' && !isRestart(first) && this.correctSource(first, edits);
+    const isNew = first.type === 'object' && !first.mine;
+    const usesSource = isNew ? this.style !== 'literal' : this.style === 'natural' && isPart(first);
+    const source = usesSource && this.correctSource(first, edits);
     if (source) return source;
     if (first.type === 'release') return first.reference ? [] : [{ command: formatUninstall(first.subject) }];
     if (first.type === 'object') {
@@ -121,16 +123,13 @@ export class RepairDraft {
 
   /** Uses the user's own copy of a file, if there is one. A whole answer is never dictated. */
   private restoreFile(edit: FileDifference): Draft {
-    const {
-      task,
-      work: { state },
-    } = this.context;
+    const { task, work } = this.context;
+    const { state } = work;
     const { host = '', subject, reference } = edit;
     if (!reference?.text) return [];
-    const [copy] =
-      Object.entries(findHost(state, host)?.files ?? {}).find(
-        ([path, { text }]) => text === reference.text && !hadFile(task, host, path),
-      ) ?? [];
+    const copy = findBackup(task, state, host, reference.text);
+    // A certificate, a key or a database must match other files, which no check may read.
+    if (copy && edit.mine && !isEditable(subject, reference.text)) return [() => undefined];
     if (copy)
       return [runOnHost(state, edit, `mv ${quotePath(state, { host, subject: copy })} ${quotePath(state, edit)}`)];
     return isEditable(subject, reference.text) && !isAnswerFile(task, edit)
@@ -161,9 +160,11 @@ export class RepairDraft {
 
   private change(first: Difference, edits: readonly Difference[]): Draft {
     const { work, script } = this.context;
-    const answer = this.editAnswer(first);
-    if (answer.length > 0) return answer;
     const writers = script ? edits.flatMap((edit) => listScriptWriters(script, edit)) : [];
+    // A check reads only some lines of a rendered chart, so an edit would leave the others wrong.
+    const isRendered = writers.some(({ effects }) => effects?.programs.some(({ argv }) => argv[1] === 'template'));
+    const answer = isRendered ? [] : this.editAnswer(first);
+    if (answer.length > 0) return answer;
     if (edits.some(needsEncodedCredentials)) return this.borrow(writers);
     const own = first.host ? changeHost(work.state, first, edits) : this.changeObject(first, edits.filter(isPart));
     if (own.length > 0) return own;

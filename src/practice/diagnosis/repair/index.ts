@@ -23,7 +23,8 @@ export function listRepairSteps(repair: TypedRepair | ProvenRetry | undefined): 
 /** The next `helm upgrade` would undo such a change. Only a task whose solution does the same asks for one. */
 function bypassesHelm({ work, script }: DraftContext, { effects }: TypedRepair): boolean {
   const allowed = script?.steps.flatMap((step) => listKubectlEdits(step.effects)) ?? [];
-  return effects.flatMap(listKubectlEdits).some((id) => isOwnedByHelm(work.state, id) && !allowed.includes(id));
+  const isOwned = (id: string): boolean => [work, script].some((run) => run && isOwnedByHelm(run.state, id));
+  return effects.flatMap(listKubectlEdits).some((id) => isOwned(id) && !allowed.includes(id));
 }
 
 export interface RepairPlan {

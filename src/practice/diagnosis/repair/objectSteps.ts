@@ -22,12 +22,17 @@ function nameFile(state: ClusterState, base: string): string {
   }
 }
 
-/** Writes a whole manifest, without the empty maps that the comparison adds, and sends it with `verb`. */
+/** Leaves out the empty maps that the comparison adds. */
+export const formatManifest = (object: KubeObject): string =>
+  toYaml(toManifest(object)).replace(/^ *(labels|annotations): \{\}\n/gm, '');
+
 export const sendManifest = (object: KubeObject, verb: string): Draft => [
   (state) => {
     const file = nameFile(state, resourceArgument(object.kind));
-    const text = toYaml(toManifest(object)).replace(/^ *(labels|annotations): \{\}\n/gm, '');
-    return [{ command: `vim ${file}`, change: () => text }, { command: `kubectl ${verb} -f ${file}` }];
+    return [
+      { command: `vim ${file}`, change: () => formatManifest(object) },
+      { command: `kubectl ${verb} -f ${file}` },
+    ];
   },
 ];
 

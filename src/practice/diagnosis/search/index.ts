@@ -1,15 +1,17 @@
 // The order in which repairs are proposed: waiting and restarting, the user's own route, the solution's values, and its commands.
+
 import { deepEqual } from '#lib/json.ts';
 import { WorkBudget } from '#lib/sim/index.ts';
-import type { CheckResult } from '../../labs/index.ts';
+import { type CheckResult, isCrossed } from '../../labs/index.ts';
 import type { BlameContext } from '../blame/index.ts';
 import { type Difference, isPart, isRestart, isSameSubject } from '../compare/difference.ts';
 import { recordReference } from '../scripts.ts';
 import { type ProvenRepair, tryWithinBudget, type Verifier } from '../verifier.ts';
-import { isWrittenByTool, listUndoings, type Repair, searchCommands } from './commands.ts';
+import { isWrittenByTool, listLines, listUndoings, type Repair, searchCommands } from './commands.ts';
 import { type Comparison, compareWith } from './comparison.ts';
 import { listSlipCorrections, listSwaps, listTaskCorrections, tryCorrections } from './corrections.ts';
 import { searchEdits } from './edits.ts';
+import { listActions } from './preparation.ts';
 import { listStaleReaders } from './restarts.ts';
 
 export interface FoundRepair extends Repair {
@@ -19,10 +21,13 @@ export interface FoundRepair extends Repair {
 
 const maxOtherRoutes = 3;
 const maxSwapWork = 400_000;
+const maxGainWork = 60_000;
 
 /** The fields of one entry of a list, such as the kind and the namespace of a subject, are corrected together. */
 const entryOf = (edit: Difference): unknown =>
   edit.type === 'field' && typeof edit.path.at(-2) === 'number' ? [edit.subject, edit.path.slice(0, -1)].join() : edit;
+
+const itemOf = (check: Pick<CheckResult, 'id' | 'items'> | undefined): unknown => check?.items?.[0] ?? check?.id;
 
 export class RepairSearch {
   /** The differences that the user has caused, and that a failed check may read. */
@@ -88,25 +93,43 @@ export class RepairSearch {
     return undefined;
   }
 
+  /** The solution's commands would overwrite a kustomization, so this edits it, and only applies it with them. */
+  private withOwnKustomization(edits: readonly Difference[]): FoundRepair | undefined {
+    const { verifier, context } = this;
+    const own = edits.filter((edit) => isPart(edit) && edit.subject.endsWith('/kustomization.yaml'));
+    const commands = listActions(context.task, context.comparison.reference).slice(-1);
+    const proof = own.length > 0 ? verifier.prove(own, listLines(context, commands)) : undefined;
+    return proof && { proof, commands, comparison: context.comparison };
+  }
+
   private withSolutionValues(): FoundRepair | undefined {
     const { verifier, context } = this;
     const found = this.withEdits(searchEdits(verifier, context.comparison));
     if (!found) return undefined;
     const { edits } = found.proof;
     if (edits.some((edit) => isWrittenByTool(context, edit)))
-      return tryWithinBudget(() => this.withCommands()) ?? found;
+      return tryWithinBudget(() => this.withOwnKustomization(edits) ?? this.withCommands()) ?? found;
     // Several edits may replace the user's approach, where one would correct it.
     const isSmall = new Set(edits.filter((edit) => !isRestart(edit)).map(entryOf)).size < 2;
     if (isSmall || !edits.some((edit) => this.written.includes(edit))) return found;
     return tryWithinBudget(() => this.correct(listTaskCorrections) ?? this.followOtherRoute(edits.length - 1)) ?? found;
   }
 
-  /** Without a repair for all checks, one for some of them still shows a mistake. */
-  private repairPartly(): FoundRepair | undefined {
-    const { verifier, context } = this;
-    if (verifier.failed.length < 2) return undefined;
-    const found = searchEdits(verifier.narrow(verifier.failed.slice(0, 1)), context.comparison);
-    return this.withEdits(found && verifier.proveGain(found.edits));
+  /** Returns the edits for the first crossed item, unless it has all failed checks. */
+  private searchFirstItem(): readonly Difference[] | undefined {
+    const { verifier, context, results } = this;
+    const checks = verifier.failed.filter((spec) => itemOf(spec) === itemOf(results[0]));
+    const found = checks.length < results.length ? searchEdits(verifier.narrow(checks), context.comparison) : undefined;
+    return found?.edits.some((edit) => isWrittenByTool(context, edit)) ? undefined : found?.edits;
+  }
+
+  private repairAll(): FoundRepair | undefined {
+    return (
+      this.withSolutionValues() ??
+      this.correct(listTaskCorrections) ??
+      this.withCommands() ??
+      this.followOtherRoute(Number.POSITIVE_INFINITY)
+    );
   }
 
   /** The repair has no edits and no commands if waiting is enough. */
@@ -121,14 +144,17 @@ export class RepairSearch {
     const isToolWork = differences.some(
       (each) => each.type === 'release' || each.type === 'bootstrap' || (each.type === 'package' && isPending(each)),
     );
-    return (
-      (isToolWork ? this.withCommands() : undefined) ??
-      this.correct(listSlipCorrections) ??
-      this.withSolutionValues() ??
-      this.correct(listTaskCorrections) ??
-      this.withCommands() ??
-      this.followOtherRoute(Number.POSITIVE_INFINITY) ??
-      this.repairPartly()
-    );
+    const direct = (isToolWork ? this.withCommands() : undefined) ?? this.correct(listSlipCorrections);
+    if (direct) return direct;
+
+    // The first crossed item gets the budget first, so that more failures cannot hide its mistake.
+    const hasSeveral = new Set(this.results.filter(isCrossed).map(itemOf)).size > 1;
+    const first = hasSeveral ? this.searchFirstItem() : undefined;
+    const whole = tryWithinBudget(() => this.repairAll());
+    if (whole && (!first || whole.proof.necessary.length + whole.commands.length > 0)) return whole;
+
+    const edits = hasSeveral ? first : this.searchFirstItem();
+    const prover = this.verifier.narrow(this.verifier.failed, new WorkBudget(maxGainWork));
+    return this.withEdits(edits && tryWithinBudget(() => prover.proveGain(edits))) ?? whole;
   }
 }

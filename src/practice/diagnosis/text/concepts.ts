@@ -1,5 +1,8 @@
 // Finds the author's sentence for a mistake: that of a `wrong` script which makes the same one, and no other.
+
 import { WorkBudget } from '#lib/sim/index.ts';
+import { isReadOnly } from '../../walkthrough/readOnly.ts';
+import { listWrites } from '../blame/attempts.ts';
 import type { BlameContext, Origin } from '../blame/index.ts';
 import { listScriptWriters } from '../blame/writers.ts';
 import { type Difference, isRestart, isSameSubject, pathOf, signatureOf } from '../compare/difference.ts';
@@ -7,10 +10,10 @@ import { listStateDifferences } from '../compare/index.ts';
 import { subtract } from '../compare/values.ts';
 import { isAnswerFile } from '../files.ts';
 import { describeScripts } from '../knownMistakes.ts';
-import { recordReference } from '../scripts.ts';
+import { recordReference, type ScriptRun, splitScript } from '../scripts.ts';
 import { applyEdits, listFailures } from '../trial.ts';
-import type { WorkStep } from '../types.ts';
-import { splitWords } from '../words.ts';
+import type { DiagnosedTask, WorkStep } from '../types.ts';
+import { hasValue, splitWords } from '../words.ts';
 
 /** Running a script is slow, so only the most similar ones are compared. */
 const maxScripts = 3;
@@ -29,6 +32,19 @@ function measureResemblance(script: string, mine: readonly string[], reference: 
   return new Set([...added, ...subtract(reference, [...mine, ...words])]).size;
 }
 
+/** An insufficient restart leaves no difference, so the script has to end with the same verb, and be right otherwise. */
+function findRestartConcept(task: DiagnosedTask, reference: ScriptRun, restart: WorkStep): string | undefined {
+  const verb = listWrites(restart).at(-1)?.verb ?? '';
+  const lastChangeOf = (script: string): string => splitScript(script).findLast((line) => !isReadOnly(line)) ?? '';
+
+  return describeScripts(task.lab.wrong)
+    .filter(({ script }) => hasValue(lastChangeOf(script), verb))
+    .slice(0, maxScripts)
+    .find(({ script }) =>
+      listStateDifferences(task, recordReference(task, script).state, reference.state).every(isRestart),
+    )?.description;
+}
+
 /** `edits` are those of the whole repair. */
 export function findConcept(
   { task, work, comparison }: BlameContext,
@@ -36,6 +52,8 @@ export function findConcept(
   origin: Origin,
   edits: readonly Difference[],
 ): string | undefined {
+  if (origin.kind === 'reconfigured' && origin.restart && edits.every(isRestart))
+    return findRestartConcept(task, comparison.reference, origin.restart);
   // An omission or a failed command leaves the same state as many other actions.
   if (origin.kind !== 'wrote' && origin.kind !== 'misplaced') return undefined;
   const { reference, differences, isPending } = comparison;

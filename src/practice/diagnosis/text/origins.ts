@@ -1,14 +1,16 @@
 // The sentences that name a command. Each one takes an origin, which is a fact from the record.
+
 import type { ProgramRun } from '#lib/effects.ts';
 import { formatClockDuration } from '#lib/formats/calendar.ts';
 import { printable } from '#lib/formats/printable.ts';
-import { splitCommandList, splitShellWords, unquoteWord } from '#lib/formats/shellWords.ts';
+import { splitShellWords, unquoteWord } from '#lib/formats/shellWords.ts';
 import { quoteWord } from '#lib/formats/stringFormat.ts';
 import { deepEqual } from '#lib/json.ts';
+import { listPipelines } from '#linux/shell/syntaxTree.ts';
 import { shortenText } from '../../labs/checks/differences.ts';
 import { canMake, findOnlyHost } from '../blame/attempts.ts';
 import type { Origin } from '../blame/index.ts';
-import { findOwnValue, isTarget } from '../blame/writers.ts';
+import { findOwnValue, hasTyped, isTarget } from '../blame/writers.ts';
 import { type Difference, isExtra, isMissing, isPart, isSameSubject, keyOf, pathOf } from '../compare/difference.ts';
 import { readDocument } from '../compare/index.ts';
 import { findOwnedObject, parseObjectId } from '../compare/objects.ts';
@@ -45,7 +47,7 @@ function nameProgram(step: WorkStep, line: string, value: string): string | unde
   const kubectl = step.effects?.kubectl ?? [];
   const runs = listRuns(step);
   const [write, ...otherWrites] = kubectl.filter(({ isWrite, isDryRun }) => isWrite && !isDryRun);
-  if (splitCommandList(line).length > 1 || otherWrites.length > 0) return undefined;
+  if (listPipelines(line).length > 1 || otherWrites.length > 0) return undefined;
   const known = runs.findLast(({ argv }) => hasValue(argv.join(' '), value));
   const main = known ?? (write ? undefined : runs[0]);
   const invocation = write ?? kubectl[0];
@@ -65,7 +67,8 @@ function quoteLine(step: WorkStep, value = '', maxLength = maxLengths.line): str
     return asCode(shortenMiddle(line.replace(/\s+/g, ' '), Math.max(maxLength, maxLengths.pipeline)), maxLengths.query);
   const words = splitShellWords(line.replace(/<<.*/s, ''));
   const index = words.findLastIndex((word) => hasValue(word, value) && word.length <= maxLengths.argument);
-  if (index < 0 || hasValue(program, value)) return asCode(program, maxLengths.query);
+  const isAmbiguous = words.filter((word) => hasValue(word, value)).length > 1;
+  if (index < 0 || isAmbiguous || hasValue(program, value)) return asCode(program, maxLengths.query);
   const hasFlag = /^(-[\w-]+|>>?)$/.test(words[index - 1] ?? '') && !words[index]?.startsWith('-');
   const argument = words
     .slice(index - Number(hasFlag), index + 1)
@@ -126,7 +129,8 @@ export function describeFailure(step: WorkStep): Phrase {
   const failed =
     error?.program && listRuns(step).length > 1 && listRuns(step).find((run) => deepEqual(run, error.program));
   const named = failed ? nameStep(narrowStep(step, failed), 0) : nameStep(step);
-  return phrase(error ? 'origin.error' : 'origin.failed', { step: named, error: quoteMessage(error?.text ?? '') });
+  const params = { step: named, error: quoteMessage(error?.text ?? '') };
+  return { ...phrase(error ? 'origin.error' : 'origin.failed', params, 'failure'), cause: step.findCause?.() };
 }
 
 /** Correct commands print these too. */
@@ -172,8 +176,7 @@ function describeWriter(
   if (['object', 'release', 'file'].includes(edit.type) && isExtra(edit))
     return phrase('origin.created', { action: nameAction(step, edit.host && baseNameOf(edit.subject)) });
   if (['object', 'release'].includes(edit.type) && isMissing(edit)) return phrase('origin.deleted', { action });
-  const isTyped = value !== undefined && (step.kind === 'save' || hasValue(`${origin.step.line} ${step.input}`, value));
-  if (isTyped) return phrase(isPair ? 'origin.setBoth' : 'origin.set', { action });
+  if (hasTyped(origin.step, value)) return phrase(isPair ? 'origin.setBoth' : 'origin.set', { action });
   // Any part of the command that wrote a file can be the reason for its content.
   return phrase('origin.result', { step: nameStep(step, edit.type === 'file' ? maxLengths.query : undefined) });
 }
@@ -210,11 +213,11 @@ export function findOtherNamespace(
 
 const hasDryRunFlag = ({ argv }: ProgramRun): boolean => argv.some((word) => word.startsWith('--dry-run'));
 
-function describeIneffective(step: WorkStep, edit: Difference | undefined): Phrase {
+function describeOtherHost(step: WorkStep, edit: Difference | undefined): Phrase[] {
   const found = findOnlyHost(step);
   return edit?.host && found && found !== edit.host
-    ? phrase('origin.otherHost', { step: nameStep(step), found, wanted: edit.host })
-    : phrase('origin.ineffective', { step: nameStep(edit ? narrowToEdit(step, edit) : step) });
+    ? [phrase('origin.otherHost', { step: nameStep(step), found, wanted: edit.host })]
+    : [];
 }
 
 /** `edit` is undefined if only a missing command is known, and no place. */
@@ -226,7 +229,7 @@ export function describeOrigin(
 ): Phrase[] {
   switch (origin.kind) {
     case 'wrote':
-      if (!edit) return [];
+      if (!edit || origin.isIndirect) return [];
       // A warning goes to the terminal, and not into an answer.
       return [
         describeWriter(view, origin, edit, isPair),
@@ -241,7 +244,7 @@ export function describeOrigin(
     case 'dryRun':
       return [phrase('origin.dryRun', { step: nameStep(narrowToWriter(origin.step, hasDryRunFlag)) })];
     case 'ineffective':
-      return [describeIneffective(origin.step, edit), ...describeWarning(origin.step)];
+      return [...describeOtherHost(origin.step, edit), ...describeWarning(origin.step)];
     case 'reconfigured':
       if (isEnablement(origin.configuration)) return [phrase('origin.enabled', { action: nameAction(origin.step) })];
       return [

@@ -200,9 +200,9 @@ function describeRestart({ state }: GradedState, { method, host, subject: id }: 
   if (method === 'unit' && machine?.units[id]?.active === 'inactive') return phrase('state.stopped', { subject });
   if (method === 'unit')
     return phrase(machine && needsReload(machine, id) ? 'state.staleUnitFile' : 'state.staleUnit', { subject });
-  return phrase(method === 'recreate' || /^(Pod|Job)\//.test(id) ? 'state.staleObject' : 'state.stalePods', {
-    subject,
-  });
+  if (method === 'rescale') return phrase('state.overlappingPods', { subject });
+  const isRecreated = method === 'recreate' || /^(Pod|Job)\//.test(id);
+  return phrase(isRecreated ? 'state.staleObject' : 'state.stalePods', { subject });
 }
 
 const ruleFlags = { chain: '-A', source: '-s', destination: '-d', protocol: '-p', port: '--dport', target: '-j' };

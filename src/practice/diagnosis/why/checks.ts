@@ -24,7 +24,7 @@ import type { Cause, Chain, Location, Question, WhyContext } from '../../why/typ
 import { workloadResources } from '../../why/workloads/index.ts';
 import { gradesGrant, isAuthz, isDns, isOnObjects, isProbe, listAwaited, listAwaitedTargets } from './awaited.ts';
 import { copyCluster, createWhyContext, traceCommand } from './context.ts';
-import { verifySteps } from './evidence.ts';
+import { verifyChain } from './evidence.ts';
 import { askAboutGrant } from './grants.ts';
 
 /** How long a change may take to have its effect, in milliseconds. Most checks wait at least as long. */
@@ -173,7 +173,11 @@ export const findCheckCause = (
 /** Returns the chain to the cause of a failed check, with the links whose evidence the user can see now. */
 export function explainCheck(spec: CheckSpec, result: CheckResult, lab: Lab, context: CheckContext): Chain | undefined {
   const chain = followCheck(spec, result, lab, context);
-  return chain && { ...chain, steps: verifySteps(context.present, chain.steps) };
+  if (!chain) return undefined;
+
+  // The evidence of the cause may need a moment to appear.
+  const shown = verifyChain(context.present, chain);
+  return chain.cause && !shown.cause ? { ...shown, cause: verifyChain(context.cluster.state, chain).cause } : shown;
 }
 
 /** In its cluster, the user's latest changes have had their effect. */

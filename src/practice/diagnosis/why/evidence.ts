@@ -87,8 +87,13 @@ export function verifySteps(
 }
 
 /** Call this before printing the links of a chain. The notice about `seconds` is printed only with a cause. */
-export const verifyChain = <Given extends Chain & { seconds?: number }>(
+export function verifyChain<Given extends Chain & { seconds?: number }>(
   state: ClusterState,
   chain: Given,
   source?: EvidenceSource,
-): Given => ({ ...chain, steps: verifySteps(state, chain.steps, source, chain.cause && chain.seconds) });
+): Given {
+  const steps = verifySteps(state, chain.steps, source, chain.cause && chain.seconds);
+  const showsCause = ({ text }: Step): boolean => text === chain.cause?.text;
+  const lacksEvidence = chain.steps.some(showsCause) && !steps.some(showsCause);
+  return { ...chain, steps, cause: lacksEvidence ? undefined : chain.cause };
+}

@@ -9,6 +9,7 @@ import { quoteWord } from '#lib/formats/stringFormat.ts';
 import { deepEqual } from '#lib/json.ts';
 import { findCommandFailure, listSymptoms } from '../../why/explainers.ts';
 import { listAlarmSymptoms } from '../../why/hosts/etcdAlarm.ts';
+import { findEtcdDialError } from '../../why/hosts/etcdClient.ts';
 import { explainMissingMirrorPod } from '../../why/hosts/missingMirror.ts';
 import { listRefusalSymptoms } from '../../why/hosts/refusals.ts';
 import { listHostSymptoms } from '../../why/hosts/symptoms.ts';
@@ -155,7 +156,7 @@ export function explainObject(state: ClusterState, name: ObjectName): Explanatio
   });
 }
 
-function askAboutCommand(state: ClusterState, command: UserCommand): Explanation {
+export function askAboutCommand(state: ClusterState, command: UserCommand): Explanation {
   const cluster = copyCluster(state);
   const trace = traceCommand(cluster, command);
   // The objects that the command has created may be what fails.
@@ -169,7 +170,7 @@ function askAboutCommand(state: ClusterState, command: UserCommand): Explanation
   if (cause) return { steps: [], cause, state: 'failing', subject };
   const question = findCommandFailure(trace, context);
   const isOver = trace.status !== undefined;
-  if (!question && !trace.status)
+  if (!question && !trace.status && !findEtcdDialError(trace))
     return {
       steps: [],
       cause: undefined,

@@ -1,9 +1,9 @@
 // Shows the hints and the solution of the open lab, and records them as help.
 
-import { formatHint, type Hint, type HintSeries } from '../../diagnosis/hints.ts';
 import type { Translations } from '../../i18n/index.ts';
 import { explainLab, type Lab } from '../../labs/index.ts';
 import type { Opened } from '../../progress/index.ts';
+import { formatHint, type Hint, type HintSeries } from '../hints/text.ts';
 import type { AttemptReviews } from '../review/index.ts';
 import { SessionError, type SessionStore } from '../sessionStore.ts';
 import { chooseHints } from './hintSeries.ts';

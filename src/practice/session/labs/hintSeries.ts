@@ -1,25 +1,27 @@
 // Chooses the hints for the present state of the open lab.
+import { openClusterCopy } from '#cluster/fork.ts';
 import { workHostOf } from '#cluster/state.ts';
 import { runCancelable } from '#lib/sim/index.ts';
 import { hidesFault } from '../../diagnosis/hidden.ts';
-import {
-  type HintSeries,
-  listChainHints,
-  listDiagnosisHints,
-  listHiddenHints,
-  listRequirementHints,
-  omitKnownHints,
-} from '../../diagnosis/hints.ts';
 import { findOpenFault } from '../../diagnosis/incidentHints.ts';
-import type { Diagnosis } from '../../diagnosis/types.ts';
 import { findFailureChain } from '../../diagnosis/why/failure.ts';
 import type { Translations } from '../../i18n/index.ts';
-import { type CheckResult, type IncidentPlan, isCrossed, type Lab } from '../../labs/index.ts';
+import { type CheckResult, type IncidentPlan, isCrossed, type Lab, sortFailures } from '../../labs/index.ts';
 import type { Opened } from '../../progress/index.ts';
+import { createLabWorld } from '../../runner/world.ts';
+import { listChainHints } from '../hints/chain.ts';
+import {
+  findCauseHint,
+  type HintContext,
+  listOwnHints,
+  orderDiagnosisHints,
+  orderHiddenHints,
+  orderHints,
+} from '../hints/order.ts';
+import { escapeText, type Hint, type HintSeries } from '../hints/text.ts';
 import type { AttemptReviews } from '../review/index.ts';
 import type { SessionStore } from '../sessionStore.ts';
 import { gradeOpenLab } from './grading.ts';
-import { commandNameOf } from './stepHint.ts';
 
 const noEvidenceHint = 'The evidence of the original causes is gone. Check your work.';
 
@@ -27,18 +29,6 @@ const toSeries = (key: string, texts: readonly string[]): HintSeries => ({
   key,
   hints: texts.map((text) => ({ text })),
 });
-
-function findChainHints(
-  store: SessionStore,
-  words: Translations,
-  lab: Lab,
-  results: readonly CheckResult[],
-): HintSeries | undefined {
-  return store.withCluster(({ state }) => {
-    const chain = findFailureChain(state, lab, results);
-    return chain && listChainHints(chain, workHostOf(state).name, words);
-  });
-}
 
 /** For an incident whose chain reaches no cause. */
 function listFaultHints(store: SessionStore, plan: IncidentPlan): HintSeries | undefined {
@@ -48,27 +38,28 @@ function listFaultHints(store: SessionStore, plan: IncidentPlan): HintSeries | u
   return fault && toSeries(`fault ${fault.id}`, fault.hints);
 }
 
-/** An observation has no cause of its own, and a mistake may have no typed repair. The chain of `why` adds to either. */
-function addChain(
-  series: HintSeries,
-  { kind, repair }: Diagnosis,
-  findChain: () => HintSeries | undefined,
-): HintSeries {
-  const chain = kind === 'probable' || repair.length === 0 ? findChain() : undefined;
-  if (!chain) return series;
-  const text = chain.hints
-    .slice(1)
-    .map((hint) => hint.text)
-    .join('\n\n');
-  return { ...series, hints: series.hints.map((hint) => (hint.topic === 'repair' ? { ...hint, text } : hint)) };
+/** A workaround can hide the evidence of a fault until the next reboot, so only the hint with its cause still applies. */
+function listRebootHints(
+  store: SessionStore,
+  plan: IncidentPlan,
+  results: readonly CheckResult[],
+): HintSeries | undefined {
+  if (!results.some(({ findings }) => findings.some(({ slip }) => slip === 'reboot'))) return undefined;
+
+  const fault = store.withCluster(({ state }) =>
+    runCancelable(() => {
+      const copy = openClusterCopy(state);
+      const world = createLabWorld(copy);
+      for (const { name } of state.hosts) world.reboot(name);
+      return findOpenFault(copy, plan, workHostOf(state).name);
+    }),
+  );
+  return fault && toSeries(`reboot ${fault.id}`, fault.hints.slice(-1));
 }
 
-/** Returns the commands of unfinished work without their arguments. */
-function listPrograms({ kind, repair }: Diagnosis): string[] {
-  const commands = repair.flatMap(
-    ({ command, retry }) => (retry === undefined && command?.replace(/^ssh -t /, 'ssh ')) || [],
-  );
-  return kind === 'unfinished' ? [...new Set(commands.map(commandNameOf))].filter((name) => name !== 'exit') : [];
+function describeRequirement({ title, findings: [finding] }: CheckResult, words: Translations): Hint {
+  const { expected = '', found = '' } = finding ?? {};
+  return { text: escapeText(words.format('why.hints.requirement', { title, expected, found })) };
 }
 
 /** They are the lab's own hints until the user has changed something. Returns undefined for those of a step. */
@@ -81,36 +72,45 @@ export function chooseHints(
 ): HintSeries | undefined {
   const isDiagnosed = words && !opened.real && (lab.steps || reviews.mayHaveStarted());
   const results = isDiagnosed ? gradeOpenLab(store, lab, opened).results : [];
-  const failed = results.find(isCrossed);
-  const { diagnosis, hasStarted } = (failed && reviews.diagnoseOpenLab(results)) ?? {};
-  const findChain = (): HintSeries | undefined => words && findChainHints(store, words, lab, results);
-  if (words && diagnosis && !diagnosis.isHidden) {
-    const series = addChain(listDiagnosisHints(diagnosis, words), diagnosis, findChain);
-    const hasSeenRepair = opened.hintCounts?.[series.key] === series.hints.length;
-    const isKnown = opened.diagnosisShown === diagnosis.key && !hasSeenRepair;
-    return isKnown ? omitKnownHints(series, listPrograms(diagnosis), words) : series;
+  const [failed] = sortFailures(results.filter(isCrossed));
+  const findChain: HintContext['findChain'] = (options) =>
+    words &&
+    store.withCluster(({ state }) => {
+      const chain = findFailureChain(state, lab, results);
+      return chain && listChainHints(chain, workHostOf(state).name, words, options);
+    });
+  const followIncident = (plan: IncidentPlan): HintSeries | undefined =>
+    findChain() ?? listFaultHints(store, plan) ?? listRebootHints(store, plan, results);
+  const initial = lab.steps ? undefined : toSeries('lab', lab.hints);
+
+  if (!words || !failed) {
+    const repaired = toSeries('repaired', [noEvidenceHint]);
+    if (lab.incident) return followIncident(lab.incident) ?? repaired;
+    return initial && results.length > 0 && hidesFault(lab) ? repaired : initial;
   }
+
+  const context = { lab, results, opened, words, findChain };
+  const { diagnosis, hasStarted } = reviews.diagnoseOpenLab(results);
+  if (diagnosis && !diagnosis.isHidden) return orderDiagnosisHints(context, diagnosis);
   if (lab.steps) return undefined;
-  if (lab.incident)
-    return (
-      findChain() ??
-      listFaultHints(store, lab.incident) ??
-      (words && failed
-        ? listRequirementHints(failed, words.format('diagnosis.hint.sideEffects'), words)
-        : toSeries('repaired', [noEvidenceHint]))
-    );
-  const own = toSeries('lab', lab.hints);
-  if (!failed && results.length > 0 && hidesFault(lab)) return toSeries('repaired', [noEvidenceHint]);
-  const hasPassed = results.some(({ passed }) => passed);
+
+  const requirement = reviews.isChecked() ? [] : [describeRequirement(failed, words)];
+  const advise = (key: string): HintSeries => ({
+    key: `check ${failed.id}`,
+    hints: [...requirement, { text: words.format(key) }],
+  });
+  if (lab.incident) return followIncident(lab.incident) ?? advise('diagnosis.hint.sideEffects');
   // A restart is no change, but it can remove a symptom.
-  if (!words || !failed || !(hasStarted || (hasPassed && hidesFault(lab)))) return own;
-  // The lab's own hints describe its first fault, and its last one nearly names it.
-  const isUnrepaired = results.some(({ symptom }) => symptom) && !hasPassed;
-  const advice = isUnrepaired || !hidesFault(lab) ? lab.hints.at(-1) : undefined;
-  const chain = findChain();
-  const requirement = listRequirementHints(failed, advice, words);
-  if (!diagnosis) return chain ?? requirement;
-  const leads = chain ?? (isUnrepaired && own.hints.length > 2 ? own : requirement);
-  const series = listHiddenHints(diagnosis, leads.hints, words);
-  return addChain(series, diagnosis, () => chain);
+  if (!hasStarted && !(hidesFault(lab) && results.some(({ passed }) => passed))) return initial;
+
+  const own = listOwnHints(context);
+  const chain = hidesFault(lab) || own.length === 0 ? findChain() : undefined;
+  // The last of the lab's own hints nearly names its fault.
+  const leads = chain?.hints ?? (own.length > 1 ? own.slice(0, -1) : requirement);
+  if (diagnosis) return orderHiddenHints(context, diagnosis, leads);
+  if (chain || own.length === 0) return chain ?? advise('diagnosis.hint.noRepair');
+  return {
+    key: `check ${failed.id}`,
+    hints: orderHints(undefined, own, hidesFault(lab) ? undefined : findCauseHint(context)),
+  };
 }

@@ -19,8 +19,10 @@ import type { FaultChain, SavedDiagnosis } from '../../review/record.ts';
 import { isFailureStatus } from '../../review/slips.ts';
 import { createAttemptClock } from '../../review/time.ts';
 import { isReadOnly } from '../../walkthrough/readOnly.ts';
+import type { Cause } from '../../why/types.ts';
 import { SessionError, type SessionStore } from '../sessionStore.ts';
 import { loadOrPrepareStart } from '../starts/setup.ts';
+import { findRecordedCause } from '../why/recordedFailure.ts';
 import { RecordedAttempt } from './grading.ts';
 import { proveSlips } from './provedSlips.ts';
 
@@ -42,9 +44,10 @@ function loadWithFiles(attempt: RecordedAttempt, index: number): ClusterState | 
 }
 
 /** States are loaded only when a difference is traced to them. */
-function listWorkSteps(attempt: RecordedAttempt): WorkStep[] {
+function listWorkSteps(attempt: RecordedAttempt, state: ClusterState): WorkStep[] {
   const { timeline, checkpoints } = attempt;
   const states = new Map<number, ClusterState | undefined>();
+  const causes = new Map<number, Cause | undefined>();
   const clock = createAttemptClock(timeline, attempt.record.header.exam !== undefined);
   return timeline.steps.map(({ kind, line, inputs, end, change, at, effects }, i) => ({
     kind: kind === 'save' || kind === 'files' ? 'save' : 'command',
@@ -53,6 +56,15 @@ function listWorkSteps(attempt: RecordedAttempt): WorkStep[] {
     hasFailed: isFailureStatus(end?.status ?? null),
     at: clock(at),
     effects,
+    findCause() {
+      const step = timeline.steps[i];
+      if (step && !causes.has(i))
+        causes.set(
+          i,
+          guardSearch(() => findRecordedCause(attempt.lab, state, step)),
+        );
+      return causes.get(i);
+    },
     loadBefore() {
       const hasChanged = change !== undefined || !deepEqual(checkpoints[i]?.files, checkpoints[i + 1]?.files);
       if (hasChanged && !states.has(i)) states.set(i, loadWithFiles(attempt, i));
@@ -165,7 +177,9 @@ export function diagnoseAttempt(
   if (known) return known;
   const found = guardDiagnosis(() => {
     const work = loadWork(store, attempt);
-    return work && diagnose(work.task, { steps: listWorkSteps(attempt), state: work.state }, results, options);
+    return (
+      work && diagnose(work.task, { steps: listWorkSteps(attempt, work.state), state: work.state }, results, options)
+    );
   });
   const addSlips = (): DiagnosisResult => {
     const work = keepsChain(attempt) ? loadWork(store, attempt) : undefined;

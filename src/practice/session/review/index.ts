@@ -156,6 +156,12 @@ export class AttemptReviews {
     return attempt !== undefined && mayHaveStarted(attempt);
   }
 
+  /** Whether the user has checked the open lab since its last change. */
+  isChecked(): boolean {
+    const events = this.openCurrent()?.timeline.events ?? [];
+    return events.findLast(({ type }) => type === 'check' || type === 'change')?.type === 'check';
+  }
+
   /** `results` are those of the open lab's present state. */
   diagnoseOpenLab(results: readonly CheckResult[]): DiagnosisResult {
     const attempt = this.openCurrent();

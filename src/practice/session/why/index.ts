@@ -5,7 +5,6 @@ import { deepEqual } from '#lib/json.ts';
 import { runCancelable } from '#lib/sim/index.ts';
 import { formatObjectId } from '../../diagnosis/compare/objects.ts';
 import { hidesFault } from '../../diagnosis/hidden.ts';
-import { summarizeWhy } from '../../diagnosis/hints.ts';
 import type { Diagnosis } from '../../diagnosis/types.ts';
 import type { UserCommand } from '../../diagnosis/why/context.ts';
 import { verifyChain } from '../../diagnosis/why/evidence.ts';
@@ -19,6 +18,7 @@ import {
 } from '../../diagnosis/why/explain.ts';
 import { matchesStepOutput, type TutorialStep } from '../../labs/index.ts';
 import type { Location, Sentence } from '../../why/types.ts';
+import { summarizeWhy } from '../hints/chain.ts';
 import { refuseHelp } from '../labs/enter.ts';
 import { recordForReview } from '../labs/help.ts';
 import type { SessionStore } from '../sessionStore.ts';
@@ -33,6 +33,8 @@ export interface RecordedFailure {
   command: UserCommand;
   /** False if another command has succeeded since. */
   isLatest: boolean;
+  /** If the command was interrupted, it may only have been watching one of these failures. */
+  earlier?: readonly RecordedFailure[];
 }
 
 /** The shell from which `why` is called. */
@@ -118,15 +120,18 @@ function explainWithoutTarget(
 ): ChosenExplanation {
   const { state } = cluster;
   const symptoms = explainSymptoms(state);
-  const isIntended = step?.output && matchesStepOutput(step, failure?.command.recordedOutput ?? '');
-  const isOutdated = failure?.isLatest === false && changesConfiguration(state, failure.command);
-  const failed = failure && !isIntended && !isOutdated && explainUserCommand(state, failure.command);
-  if (failed && isStillRelevant(failed.explanation, failure.isLatest))
-    return {
-      ...verifyChain(state, failed.explanation, failed),
-      others: listOthers(failed.explanation, symptoms),
-      origin: 'failure',
-    };
+  for (const { command, isLatest } of failure ? [failure, ...(failure.earlier ?? [])] : []) {
+    const isIntended = step?.output && matchesStepOutput(step, command.recordedOutput ?? '');
+    if (isIntended || (!isLatest && changesConfiguration(state, command))) continue;
+
+    const failed = explainUserCommand(state, command);
+    if (isStillRelevant(failed.explanation, isLatest))
+      return {
+        ...verifyChain(state, failed.explanation, failed),
+        others: listOthers(failed.explanation, symptoms),
+        origin: 'failure',
+      };
+  }
   return addOpenTask(store, cluster, symptoms, step !== undefined || store.readProgress().opened !== undefined);
 }
 

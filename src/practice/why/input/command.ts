@@ -6,8 +6,8 @@ import { FlagSet } from '#clients/kubectl/grammar/flagTypes.ts';
 import { firstPositionalIndex } from '#clients/kubectl/grammar/positionals.ts';
 import type { Container } from '#kubernetes/apis/types.ts';
 import { findTypo } from '#lib/formats/editDistance.ts';
-import { splitShellWords } from '#lib/formats/shellWords.ts';
 import { quoteWord } from '#lib/formats/stringFormat.ts';
+import { findSimpleCommands, type SimpleCommand } from '#linux/shell/syntaxTree.ts';
 import { sentence } from '../steps.ts';
 import type { Answer, CommandTrace, Location, Sentence, UserShell, WhyContext } from '../types.ts';
 
@@ -263,20 +263,31 @@ function findFlags(args: readonly string[], { cluster }: WhyContext): FlagSet {
 
 export const inCommand: Location = { text: sentence('slips.command'), part: 'input' };
 
-/** Examines the first kubectl command of a line. */
+const isKubectl = (word: string): boolean => word === 'kubectl' || word === 'k';
+
 export function findCommandError(trace: CommandTrace, shell: UserShell, context: WhyContext): Answer | undefined {
-  const words = trace.command.includes('\n') ? [] : splitShellWords(trace.command);
-  const blame = (text: Sentence, fixed: readonly string[]): Answer => ({
-    steps: [],
-    cause: { text, where: [inCommand], fix: fixed.join(' ') },
-  });
-  const [program = ''] = words;
-  if (trace.output.includes(`${program}: command not found`) && findTypo(program, ['kubectl']))
-    return blame(sentence('slips.program', { word: program }), splice(words, 0, 1, 'kubectl'));
-  const start = words.findIndex((word) => word === 'kubectl' || word === 'k') + 1;
-  const length = [...words.slice(start), '|'].findIndex((word) => /^\d?[|&;<>]/.test(word));
-  const args = words.slice(start, start + length);
-  if (start === 0 || !context.cluster.transport) return undefined;
+  const commands = trace.command.includes('\n') ? [] : findSimpleCommands(trace.command);
+  const blame = (text: Sentence, fix: string): Answer => ({ steps: [], cause: { text, where: [inCommand], fix } });
+  for (const { words, replace } of commands) {
+    const [word = ''] = words;
+    if (trace.output.includes(`${word}: command not found`) && findTypo(word, ['kubectl']))
+      return blame(sentence('slips.program', { word }), replace(words.with(0, 'kubectl')));
+  }
+
+  if (!context.cluster.transport) return undefined;
+  for (const command of commands.filter(({ words }) => words.some(isKubectl))) {
+    const correction = correctArguments(command, { trace, shell, context });
+    if (correction) return blame(correction.text, correction.line);
+  }
+  return undefined;
+}
+
+function correctArguments(
+  { words, replace }: SimpleCommand,
+  { trace, shell, context }: Pick<TypedCommand, 'trace' | 'shell' | 'context'>,
+): { text: Sentence; line: string } | undefined {
+  const start = words.findIndex(isKubectl) + 1;
+  const args = words.slice(start);
   const flags = findFlags(args, context);
   for (const rule of rules) {
     const [error, word = ''] = rule.error.exec(trace.output) ?? [];
@@ -284,9 +295,10 @@ export function findCommandError(trace: CommandTrace, shell: UserShell, context:
     const proposals = rule.propose({ args, word, flags, trace, shell, context });
     const isProven = rule.isProven && proposals.length === 1;
     for (const proposal of proposals) {
-      const fixed = splice(words, start, length, ...proposal.args);
-      const { status, output } = shell.run(fixed.join(' '));
-      if (isProven ? !output.includes(error) : !status && !/^error/im.test(output)) return blame(proposal.text, fixed);
+      const line = replace([...words.slice(0, start), ...proposal.args]);
+      const { status, output } = shell.run(line);
+      if (isProven ? !output.includes(error) : !status && !/^error/im.test(output))
+        return { text: proposal.text, line };
     }
   }
   return undefined;

@@ -4,9 +4,9 @@ import { parseQuantity } from '#kubernetes/apimachinery/quantity.ts';
 import { formatGroupVersion } from '#kubernetes/apis/resources.ts';
 import { specialTypeNames } from '#kubernetes/apis/schema.ts';
 import { findTypo } from '#lib/formats/editDistance.ts';
-import { splitShellWords } from '#lib/formats/shellWords.ts';
 import { jsonKind } from '#lib/go/goJson.ts';
 import { getOwn } from '#lib/json.ts';
+import { findSimpleCommands } from '#linux/shell/syntaxTree.ts';
 import { joinSentences, quoteMessage } from '../objects.ts';
 import { sentence, step } from '../steps.ts';
 import type { Answer, CommandTrace, Location, Sentence, WhyContext } from '../types.ts';
@@ -25,6 +25,8 @@ interface Diagnosis {
   index: number | undefined;
   /** The edits that may repair it. */
   edits?: readonly LineEdit[];
+  /** The document after the repair that `text` itself describes. */
+  corrected?: readonly string[];
 }
 
 const maxManifestLength = 64 * 1024;
@@ -39,10 +41,17 @@ function readDocuments(file: string, text: string | undefined, { cluster }: WhyC
   });
 }
 
+/** Writes each spelling of the flag as `-f FILE`. */
+const normalizeFileFlags = (words: readonly string[]): string[] =>
+  words.flatMap((word) => {
+    const [flag, file] = /^(?:-f|--filename)(?:=(.+))?$/.exec(word) ?? [];
+    return flag ? ['-f', file ?? []].flat() : word;
+  });
+
 /** Reads the files that the command passes with `-f`. */
 const readManifests = ({ command, shell }: CommandTrace, context: WhyContext): ManifestDocument[] =>
-  splitShellWords(command.replace(/ (-f|--filename)=/g, ' -f '))
-    .filter((word, i, words) => /^(-f|--filename)$/.test(words[i - 1] ?? '') && word !== '-')
+  findSimpleCommands(command)
+    .flatMap(({ words }) => normalizeFileFlags(words).filter((word, i, all) => all[i - 1] === '-f' && word !== '-'))
     .flatMap((file) => readDocuments(file, shell?.readFile(file), context));
 
 const locateLine = ({ file, offset }: ManifestDocument, index: number | undefined): Location => ({
@@ -58,7 +67,10 @@ function diagnoseSyntax({ lines, offset, error = '', stoppedAt = 0 }: ManifestDo
     stoppedAt,
     lines.findLastIndex((line) => line.trim()),
   );
-  if (/^ *\t/.test(lines[index] ?? '')) return { text: sentence('slips.tab'), index };
+  if (/^ *\t/.test(lines[index] ?? '')) {
+    const corrected = lines.map((line) => line.replace(/^\s+/, (indent) => indent.replaceAll('\t', '  ')));
+    return { text: sentence('slips.tab'), index, corrected };
+  }
   const text = sentence('slips.syntax', {
     line: offset + index + 1,
     message: error.replace(/^yaml: (line \d+: )?/, ''),
@@ -75,7 +87,10 @@ function diagnoseUnknownField({ lines, value, schema }: ManifestDocument, field:
   const owners = nodes.filter((node) => getOwn(node.schema.properties, name));
   const homes = owners.filter((node) => node.value[name] === undefined).map(({ path }) => joinField(path, name));
   const meant = findTypo(name, Object.keys(parent?.schema.properties ?? {}));
-  if (meant && homes.length === 0) return { text: sentence('slips.misspelled', { ...params, meant }), index };
+  if (meant && homes.length === 0) {
+    const corrected = lines.map((line, i) => (i === index ? line.replace(name, meant) : line));
+    return { text: sentence('slips.misspelled', { ...params, meant }), index, corrected };
+  }
   // Any field would be valid among labels, so one that the kind has elsewhere may only move there.
   const edits = listEditsNear(lines, index ?? 0).filter(
     (edit) => edit.cost === 0 || (edit.index === index && (owners.length === 0 || homes.includes(edit.movesTo ?? ''))),
@@ -193,6 +208,22 @@ export function findFileError(file: string, text: string | undefined, context: W
   return diagnosis && explainDiagnosis(document, diagnosis, context);
 }
 
+/** Returns a manifest without its first mistake, if that has one certain repair. */
+export function correctManifest(text: string, context: WhyContext): string | undefined {
+  const document = readDocuments('', text, context).find(({ error }) => error);
+  if (!document) return undefined;
+
+  const { edits = [], corrected } = diagnose(document, context) ?? {};
+  const lines = corrected ?? chooseEdit(edits, context.cluster.server.release())?.lines;
+  return (
+    lines &&
+    text
+      .split(/\r?\n/)
+      .toSpliced(document.offset, lines.length, ...lines)
+      .join('\n')
+  );
+}
+
 /** Names a mistake only if the command has printed the error that it causes. */
 export function findManifestError(trace: CommandTrace, context: WhyContext): Answer | undefined {
   const output = trace.output.replaceAll('\\"', '"');
@@ -225,11 +256,12 @@ export function findStaleVersion(trace: CommandTrace, context: WhyContext): Answ
   if (!document || !shell) return undefined;
   const { file, lines } = document;
   const pattern = /^ *"?resourceVersion"?:.*\r?\n?/gm;
-  const line = splitShellWords(command.replace(/ (-f|--filename)=/g, ' -f ')).map((word, i, words) =>
-    word === file && /^(-f|--filename)$/.test(words[i - 1] ?? '') ? '-' : word,
-  );
+  const isFile = (word: string, i: number, words: string[]): boolean => word === file && words[i - 1] === '-f';
+  const sender = findSimpleCommands(command).find(({ words }) => normalizeFileFlags(words).some(isFile));
+  const words = normalizeFileFlags(sender?.words ?? []);
+  const line = sender?.replace(words.with(words.findIndex(isFile), '-'));
   const index = lines.findIndex((each) => each.match(pattern));
-  if (index < 0 || shell.run(line.join(' '), shell.readFile(file)?.replace(pattern, '')).status !== 0) return undefined;
+  if (index < 0 || !line || shell.run(line, shell.readFile(file)?.replace(pattern, '')).status !== 0) return undefined;
   return {
     steps: [],
     cause: { text: sentence('slips.staleVersion', { name, file }), where: [locateLine(document, index)] },

@@ -1,7 +1,8 @@
 // Repeats a failed command on a copy as root, or in another namespace. Only a run that succeeds names a cause.
+
 import { isPermissionError } from '#lib/effects.ts';
-import { splitCommandList, splitShellWords } from '#lib/formats/shellWords.ts';
 import { quoteWord } from '#lib/formats/stringFormat.ts';
+import { dependsOnShell, findSimpleCommands, type SimpleCommand } from '#linux/shell/syntaxTree.ts';
 import { sentence } from '../steps.ts';
 import type { Cause, CommandTrace, UserShell, WhyContext } from '../types.ts';
 import { inCommand } from './command.ts';
@@ -11,27 +12,60 @@ function succeeds(shell: UserShell, line: string): boolean {
   return status === 0 && !effects?.error;
 }
 
+/** Returns the lines in which only this command runs as root. The user's own shell still expands its arguments. */
+function listSudoLines({ words, values, replace }: SimpleCommand, effects: CommandTrace['effects']): string[] {
+  const failed = effects?.error?.program?.argv ?? [];
+  const index = values.indexOf(failed[0] ?? '');
+  if (values.includes('sudo')) return [];
+  if (index > 0) return [replace(words.toSpliced(index, 0, 'sudo'))];
+
+  // sudo does not know the user's aliases.
+  const isAlias = effects?.programs.every(({ argv }) => argv[0] !== values[0]) && failed.includes(values[1] ?? '');
+  if (isAlias) return [replace(failed.map(quoteWord), { wrapper: 'sudo' })];
+  return index === 0 || failed.length === 0 ? [replace(words, { wrapper: 'sudo' })] : [];
+}
+
+/** The calling shell opens a redirection, even after sudo. */
+function listRedirectedLines(line: string, commands: readonly SimpleCommand[]): string[] {
+  const [first] = commands;
+  const bare = first?.words[0] === 'sudo' ? first.replace(first.words.slice(1)) : line;
+  if (!dependsOnShell(line)) return [`sudo bash -c ${quoteWord(bare)}`];
+
+  return commands.flatMap(({ words, redirects, replace }) => {
+    const output = redirects.find((each) => /^>(?!&)/.test(each));
+    const tee = output?.replace(/^>> */, '| sudo tee -a ').replace(/^> */, '| sudo tee ');
+    return tee ? replace(words, { redirects: [...redirects.filter((each) => each !== output), tee] }) : [];
+  });
+}
+
 export function retryAsRoot(
   { command, effects, output, kubeconfig }: CommandTrace,
   shell: UserShell,
 ): Cause | undefined {
   const [program = ''] = effects?.error?.program?.argv ?? [];
+  const commands = findSimpleCommands(command);
+  const isRoot = commands.every(({ words, redirects }) => words[0] === 'sudo' && redirects.length === 0);
   // As root, a client has another kubeconfig or key, which would only hide the fault. The user's own shell has no root.
   const isClient = /^(kubectl|helm|curl|wget)$/.test(program) && !isPermissionError(output);
-  if (isClient || kubeconfig || /^(ssh|scp)$/.test(program) || /^sudo [^|&;<>]*$/.test(command)) return undefined;
-  const words = command.includes('\n') ? [] : splitShellWords(command);
-  const index = words.indexOf(program);
+  if (isClient || kubeconfig || /^(ssh|scp)$/.test(program) || isRoot) return undefined;
+
   const lines = [
-    ...(index < 0 || /^\w+=/.test(command) ? [] : [words.toSpliced(index, 0, 'sudo').join(' ')]),
-    ...(splitCommandList(command).length === 1 ? [`sudo ${command}`] : []),
-    // The calling shell opens a redirection, even after sudo.
-    `sudo bash -c ${quoteWord(command.replace(/^sudo /, ''))}`,
+    ...commands.flatMap((each) => listSudoLines(each, effects)),
+    ...listRedirectedLines(command, commands),
   ];
-  const fix = [...new Set(lines)].find((line) => succeeds(shell, line));
+  const fix = lines.find((line) => succeeds(shell, line));
   // A directory that another shell has entered is of no use.
   return fix
-    ? { text: sentence('slips.needsRoot'), where: [inCommand], fix: words[0] === 'cd' ? 'sudo -i' : fix }
+    ? { text: sentence('slips.needsRoot'), where: [inCommand], fix: commands[0]?.words[0] === 'cd' ? 'sudo -i' : fix }
     : undefined;
+}
+
+function setHelmNamespace({ words, values, replace }: SimpleCommand, namespace: string): string {
+  const start = values.indexOf('helm') + 1;
+  const args = words
+    .slice(start)
+    .filter((word, i, all) => !/^(-n|--namespace(=|$))/.test(word) && !/^(-n|--namespace)$/.test(all[i - 1] ?? ''));
+  return replace([...words.slice(0, start), '-n', namespace, ...args]);
 }
 
 export function retryInReleaseNamespace(
@@ -46,11 +80,10 @@ export function retryInReleaseNamespace(
     .list('secrets', { labelSelector: 'owner=helm' })
     .filter(({ metadata }) => args.includes(metadata.labels?.name ?? ''));
   const releases = new Map(records.map(({ metadata }) => [metadata.namespace, metadata.labels?.name]));
-  const bare = command.replace(/ (-n|--namespace)[ =]+[^\s;|&]+/, '');
+  const commands = findSimpleCommands(command).filter(({ values }) => values.includes('helm'));
   for (const [namespace = '', name = ''] of releases) {
-    const fix = bare.replace(/\bhelm /, `helm -n ${namespace} `);
-    if (succeeds(shell, fix))
-      return { text: sentence('slips.releaseNamespace', { name, namespace }), where: [inCommand], fix };
+    const fix = commands.map((each) => setHelmNamespace(each, namespace)).find((line) => succeeds(shell, line));
+    if (fix) return { text: sentence('slips.releaseNamespace', { name, namespace }), where: [inCommand], fix };
   }
   return undefined;
 }

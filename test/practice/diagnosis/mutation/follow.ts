@@ -12,13 +12,15 @@ import type { CheckResult } from '#practice/labs/index.ts';
 export interface FollowedHints {
   /**
    * `restarted`: a hint led back to the start of the task. `failed` and `mismatch`: a command or a diff did not work.
-   * `damage`: a repair added a finding to a check.
+   * `damage`: a repair added a finding to a check. `ownHints`: there is no repair, so the task's own hints are shown.
    */
-  outcome: 'solved' | 'restarted' | 'noRepair' | 'loop' | 'failed' | 'mismatch' | 'damage';
+  outcome: 'solved' | 'restarted' | 'ownHints' | 'noRepair' | 'loop' | 'failed' | 'mismatch' | 'damage';
   /** One for each round. */
   diagnoses: Diagnosis[];
   /** The number of commands that the hints displayed. An edit counts as one. */
   commandCount: number;
+  /** Where the hints have led. */
+  work: Work;
 }
 
 /** In seconds. A person is slower than the trial of a repair, so a repair that depends on timing fails here. */
@@ -58,19 +60,20 @@ export function followHints(
 ): FollowedHints {
   const { maxWork, solution = recordReference(task, task.lab.solution) } = options;
   const diagnoses: Diagnosis[] = [];
+  let work = from;
   const end = (outcome: FollowedHints['outcome']): FollowedHints => {
     const commandCount = diagnoses.flatMap(({ repair }) => repair).filter(({ command }) => command).length;
-    return { outcome, diagnoses, commandCount };
+    return { outcome, diagnoses, commandCount, work };
   };
   let repaired: CheckResult[] | undefined;
   // Each round gains a check, before and after a retry.
-  for (let work = from; diagnoses.length <= 2 * task.lab.checks.length + 1; ) {
+  while (diagnoses.length <= 2 * task.lab.checks.length + 1) {
     const results = listFailures(task, forkCluster(work.state));
     if (results.length === 0) return end('solved');
     if (repaired && results.some((result) => isWorse(result, repaired ?? []))) return end('damage');
     const { diagnosis } = diagnose(task, work, results, { maxWork, solution, includesStart: true });
     if (diagnosis) diagnoses.push(diagnosis);
-    if (!diagnosis?.repair[0]) return end('noRepair');
+    if (!diagnosis?.repair[0]) return end(diagnosis && task.lab.hints.length > 0 ? 'ownHints' : 'noRepair');
     const { retry } = diagnosis.repair[0];
     if (retry !== undefined && retry <= 1) return end('restarted');
     const next = retry === undefined ? typeSteps(task, work, diagnosis.repair) : rewind(work, retry);

@@ -3,7 +3,6 @@
 import { readIncidentCatalog, readLabs } from '#app/content/labs.ts';
 import { loadTranslations } from '#app/content/translations.ts';
 import { listStateDifferences } from '#practice/diagnosis/compare/index.ts';
-import { formatRepairMarkdown } from '#practice/diagnosis/hints.ts';
 import { isWait, selectEffectiveLines } from '#practice/diagnosis/lines.ts';
 import { formatPhrases } from '#practice/diagnosis/phrases.ts';
 import { forkCluster, recordLines, recordReference, type ScriptRun, splitScript } from '#practice/diagnosis/scripts.ts';
@@ -12,6 +11,7 @@ import type { DiagnosedTask } from '#practice/diagnosis/types.ts';
 import { listTaskFamilies } from '#practice/families/families.ts';
 import { generateTask } from '#practice/families/index.ts';
 import { drawValues, type Lab, withValues } from '#practice/labs/index.ts';
+import { formatRepairMarkdown } from '#practice/session/hints/text.ts';
 import { maxDiagnosisWork } from '#practice/session/review/diagnosis.ts';
 import { createIncidentWith, prepareIncident } from '../../labs/incidents/proof.ts';
 import { prepareLabCached } from '../../labs/learner.ts';

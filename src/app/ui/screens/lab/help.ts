@@ -1,11 +1,13 @@
 // The help panels of a lab: the last check, and the hints.
-import { findEvidenceLine } from '#practice/diagnosis/evidence.ts';
+
+import { formatDiagnosis } from '#practice/diagnosis/phrases.ts';
 import { type CheckResult, checkStatusOf, type LabScore } from '#practice/labs/index.ts';
 import { groupByItem, type ItemResult } from '#practice/labs/items/results.ts';
+import { findEvidenceLine } from '#practice/session/hints/evidence.ts';
 import { type CheckDiagnosis, type Diagnosis, printable, type RevealedHint } from '#practice/session/index.ts';
 import type { StagedResult } from '#practice/session/review/index.ts';
 import type { App } from '../../context.ts';
-import { describeDiagnosis, listCheckNotes, renderRepairStep } from '../../text/diagnosis.ts';
+import { listCheckNotes, renderRepairStep } from '../../text/diagnosis.ts';
 import { type MarkName, renderMark, renderSegments } from '../../text/glyphs.ts';
 import { splitInlineCode } from '../../text/inlineCode.ts';
 import { renderItemNumber, renderItemRow } from '../../text/items.ts';
@@ -108,7 +110,7 @@ export function renderItems(
 }
 
 function renderCause(diagnosis: Diagnosis, { theme, translations, width }: TextStyle): string[] {
-  const texts = [describeDiagnosis(diagnosis, translations), diagnosis.concept ?? []].flat();
+  const texts = formatDiagnosis(diagnosis, translations);
   const mark = renderMark(diagnosis.kind === 'unfinished' ? 'link' : 'cause', theme);
   return hangIndent(
     `${mark} `,

@@ -1,7 +1,8 @@
 // The result of the open lab, or of the test that has become it.
-import { listDiagnosisHints } from '#practice/diagnosis/hints.ts';
+
 import type { LabScore } from '#practice/labs/index.ts';
 import type { ProgressChanges } from '#practice/progress/study/index.ts';
+import { listDiagnosisHints } from '#practice/session/hints/text.ts';
 import type { CheckDiagnosis, OpenLab, ResultSlips } from '#practice/session/index.ts';
 import type { StagedResult } from '#practice/session/review/index.ts';
 import type { App } from '../../context.ts';

@@ -1,10 +1,10 @@
 // The open lab, with checks, hints and the solution, or a test, which is submitted once.
 import { useMemo, useRef } from 'react';
 import { joinLines } from '#lib/strings.ts';
-import { formatHint } from '#practice/diagnosis/hints.ts';
 import { type LabScore, taskHosts } from '#practice/labs/index.ts';
 import { groupByItem } from '#practice/labs/items/results.ts';
 import type { RequestTrace } from '#practice/live/trace/index.ts';
+import { formatHint } from '#practice/session/hints/text.ts';
 import type { OpenLab, RevealedHint } from '#practice/session/index.ts';
 import type { LabCommandResult } from '../../appDeps.ts';
 import type { App, AppScreen } from '../../context.ts';

@@ -1,6 +1,8 @@
 // What the exam report offers for one task: its hints, its solution, its result, and finishing it as a lab.
-import { listChainHints, listDiagnosisHints } from '#practice/diagnosis/hints.ts';
+
 import { groupByItem } from '#practice/labs/items/results.ts';
+import { listChainHints } from '#practice/session/hints/chain.ts';
+import { listDiagnosisHints } from '#practice/session/hints/text.ts';
 import type { ExamReport, RevealedHint, TaskReport } from '#practice/session/index.ts';
 import type { App } from '../../context.ts';
 import { type Action, backAction } from '../../frame/actions.ts';
@@ -47,7 +49,7 @@ export function listTaskHints({ app, readTask }: ReportedTask): HintSource | und
   const reveal = (number: number): RevealedHint | undefined => {
     const { diagnosis, chain, hosts: [host = 'base'] = [] } = readTask();
     if (diagnosis) return hintAt(listDiagnosisHints(diagnosis, translations), number);
-    return chain && hintAt(listChainHints(chain, host, translations), number);
+    return chain && hintAt(listChainHints(chain, host, translations, { skipsFirstHint: true }), number);
   };
 
   const { opened, attempted, points } = readTask();

@@ -1,7 +1,7 @@
 // The hint and the checks of a result. The hint opens at what differs, and F3 shows the repair.
 import { useState } from 'react';
-import type { HintSeries } from '#practice/diagnosis/hints.ts';
 import type { CheckResult } from '#practice/labs/index.ts';
+import type { HintSeries } from '#practice/session/hints/text.ts';
 import type { RevealedHint } from '#practice/session/index.ts';
 import type { App } from '../../context.ts';
 import type { Action } from '../../frame/actions.ts';

@@ -3,7 +3,7 @@
 import { useLayoutEffect, useRef, useState } from 'react';
 import { type OpenTutorial, printable } from '#practice/session/index.ts';
 import { tutorialStepAt, viewedPageOf } from '#practice/session/labs/steps.ts';
-import { formatSentence } from '#practice/why/format.ts';
+import { formatCause, formatSentence } from '#practice/why/format.ts';
 import type { AppDeps } from '../../appDeps.ts';
 import type { App, AppScreen, ScreenName } from '../../context.ts';
 import type { Action } from '../../frame/actions.ts';
@@ -98,12 +98,15 @@ function restartAction(app: App, { lab, steps, status }: OpenTutorial): Action {
   return { name: 'tutorial.restart', key: 'restart', priority: isStuck ? 6 : undefined, run };
 }
 
-/** Returns what `why` knows about the command that has just failed, unless that only repeats its output. */
-function explainFailure(app: App): string | undefined {
+/** Returns the cause from `why`, unless it only repeats an error. After a successful command, only a broken file counts. */
+function explainFailure(app: App, hasFailed: boolean): string | undefined {
   const report = app.deps.openWhy()(undefined, true);
-  return 'key' in report || !report.cause || report.cause.kind === 'echo'
-    ? undefined
-    : printable(formatSentence(report.cause.text, app.deps.translations));
+  if ('key' in report || !report.cause || report.cause.kind === 'echo') return undefined;
+
+  const { translations } = app.deps;
+  const isInFile = report.steps.some(({ file }) => file) && report.cause.where.every((place) => 'text' in place);
+  if (isInFile) return formatCause(report.cause, translations);
+  return hasFailed ? printable(formatSentence(report.cause.text, translations)) : undefined;
 }
 
 /** Shows the commands that restore anything the tutorial turned off, so that it does not surprise the user later. */
@@ -227,7 +230,11 @@ function TutorialScreen({ initial, terminals, startedAt }: TutorialProps) {
       output: stripStyles(output).replaceAll('\r', ''),
       status: terminal.status,
     });
-    setFailure(terminal.status === 0 || done ? undefined : { viewed, cause: explainFailure(app) });
+
+    const hasFailed = terminal.status !== 0;
+    const readsManifest = step.checks.some((check) => 'as' in check && check.as === 'yaml');
+    const cause = !done && (hasFailed || readsManifest) ? explainFailure(app, hasFailed) : undefined;
+    setFailure(!done && (hasFailed || cause) ? { viewed, cause } : undefined);
     watcher.current?.recheck();
   };
   const recovery = done

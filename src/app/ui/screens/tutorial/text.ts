@@ -1,8 +1,8 @@
 // Renders the text of a tutorial step in the user's language, with English as the fallback.
 
-import { escapeText } from '#practice/diagnosis/hints.ts';
 import type { Translations } from '#practice/i18n/index.ts';
 import type { Tutorial } from '#practice/labs/index.ts';
+import { escapeText } from '#practice/session/hints/text.ts';
 import type { OpenTutorial } from '#practice/session/index.ts';
 import { commandsOf, formatStepHint, type StepView } from '#practice/session/labs/steps.ts';
 import type { App } from '../../context.ts';
@@ -23,7 +23,7 @@ export interface ShownStep extends Pick<OpenTutorial, 'unmet' | 'status'> {
   remoteHost?: string | undefined;
   /** The index of the choice with which the user has answered the prediction, or `skipped` after a command. */
   answer?: number | 'skipped' | undefined;
-  /** Set if the last command failed, until the next one starts. */
+  /** Set if the last command failed or has left a manifest invalid, until the next one starts. */
   failure?: { cause: string | undefined } | undefined;
 }
 
@@ -55,7 +55,7 @@ function describeProblem(translations: Translations, shown: ShownStep): string {
     return translations.format(remoteHost ? 'tutorial.away' : 'tutorial.connect', {
       host: remoteHost ?? step.host ?? '',
     });
-  if (status.kind === 'broken' && shown.failure?.cause) return escapeText(shown.failure.cause);
+  if (status.kind !== 'waiting' && shown.failure?.cause) return escapeText(shown.failure.cause);
   if (status.kind === 'broken' && status.subject)
     return translations.format('tutorial.broken', { name: status.subject.name });
   if (status.kind === 'broken') return shown.failure ? translations.format('tutorial.failed') : '';
@@ -71,7 +71,7 @@ function describeProblem(translations: Translations, shown: ShownStep): string {
 function describeMistake(translations: Translations, shown: ShownStep): string {
   const { status } = shown;
   const problem = describeProblem(translations, shown);
-  const typo = problem !== '' && !(status.kind === 'broken' && shown.failure?.cause) && 'typo' in status && status.typo;
+  const typo = problem !== '' && !shown.failure?.cause && 'typo' in status && status.typo;
   return typo ? `${translations.format('tutorial.typo', { ...typo })} ${problem}` : problem;
 }
 

@@ -1,6 +1,7 @@
 // Recognizes the evidence that a hint has asked for in the output of the user's own command.
-import { isReadOnly } from '../walkthrough/readOnly.ts';
-import type { Evidence } from './types.ts';
+
+import type { Evidence } from '../../diagnosis/types.ts';
+import { isReadOnly } from '../../walkthrough/readOnly.ts';
 
 /** Returns the line of the output that shows the mistake. `output` has no styles. */
 export function findEvidenceLine({ name, patterns }: Evidence, command: string, output: string): string | undefined {

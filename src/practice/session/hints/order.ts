@@ -1,0 +1,100 @@
+// The one order of hints: what is known about the user's work, the task's own hints, and then the repair.
+import { hidesFault } from '../../diagnosis/hidden.ts';
+import { formatPhrases } from '../../diagnosis/phrases.ts';
+import type { Diagnosis } from '../../diagnosis/types.ts';
+import type { Translations } from '../../i18n/index.ts';
+import { type CheckResult, checkStatusOf, type Lab } from '../../labs/index.ts';
+import type { Opened } from '../../progress/index.ts';
+import { escapeText, type Hint, type HintSeries, joinParagraphs, listDiagnosisHints } from './text.ts';
+
+const maxHints = 3;
+
+export interface HintContext {
+  lab: Lab;
+  results: readonly CheckResult[];
+  opened: Pick<Opened, 'hintCounts' | 'diagnosisShown'>;
+  words: Translations;
+  /** Slow. Returns the three hints of the chain of `why`. */
+  findChain(options?: { skipsFirstHint: boolean }): HintSeries | undefined;
+}
+
+/** Returns the task's own hints that still apply, after the first `skipped`. */
+export function listOwnHints({ lab, results }: HintContext, skipped = 0): Hint[] {
+  // The hints of such a task describe its first fault.
+  const isUnrepaired = results.some(({ symptom }) => symptom) && !results.some(({ passed }) => passed);
+  if (hidesFault(lab) && !isUnrepaired) return [];
+
+  const failed = results.filter((result) => checkStatusOf(result) === 'failed').map(({ id }) => id);
+  const isOpen = (checks: readonly string[] = []): boolean =>
+    checks.length === 0 || checks.some((id) => failed.includes(id));
+  return lab.hints.filter((_, i) => i >= skipped && isOpen(lab.hintChecks?.[i])).map((text) => ({ text }));
+}
+
+const mergeHints = (hints: readonly Hint[]): Hint => ({ text: joinParagraphs(hints.map(({ text }) => text)) });
+
+/** Any of the `own` hints can be about the remaining work, so those without a place of their own share one. */
+export function orderHints(lead: Hint | undefined, own: readonly Hint[], last?: Hint): Hint[] {
+  const room = maxHints - [lead, last].filter(Boolean).length;
+  const middle = own.length > room ? [...own.slice(0, room - 1), mergeHints(own.slice(room - 1))] : own;
+  return [lead, ...middle, last].filter((hint) => hint !== undefined);
+}
+
+/** Returns the links and the cause of the chain as one hint. */
+export function findCauseHint({ findChain }: HintContext): Hint | undefined {
+  const chain = findChain({ skipsFirstHint: true });
+  return chain && mergeHints(chain.hints.slice(1));
+}
+
+function describeRejection({ what }: Diagnosis, words: Translations): Hint | undefined {
+  const explained = what.filter(({ cause }) => cause);
+  return explained.length > 0 ? { text: escapeText(formatPhrases(explained, words)) } : undefined;
+}
+
+/** An observation has no cause of its own, and a mistake may have no typed repair. The chain of `why` adds to either. */
+function findLastHint(context: HintContext, { kind, repair }: Diagnosis): Hint | undefined {
+  const cause = kind === 'probable' || repair.length === 0 ? findCauseHint(context) : undefined;
+  return repair.length > 0 ? { text: '', ...cause, topic: 'repair', repair } : cause;
+}
+
+/** Whether the user has yet to find the way. Otherwise, only a correction, a retry or a wait remains. */
+function needsOwnHints({ kind, what, repair, slip }: Diagnosis): boolean {
+  if (repair.length === 0) return true;
+  if (slip?.kind === 'unapplied' || repair.every(({ command, retry }) => !command || retry !== undefined)) return false;
+  return kind !== 'mistake' || what.some(({ role }) => role === 'failure');
+}
+
+/** For a diagnosis that reveals no hidden fault. */
+export function orderDiagnosisHints(context: HintContext, diagnosis: Diagnosis): HintSeries {
+  const { lab, opened, words } = context;
+  const { key, kind, what, repair, command } = diagnosis;
+  const [where, differs, fallback] = listDiagnosisHints(diagnosis, words).hints;
+  const last = findLastHint(context, diagnosis);
+  const own = needsOwnHints(diagnosis) ? listOwnHints(context, repair.length > 0 ? opened.hintCounts?.lab : 0) : [];
+
+  // The user has already read the task, and the error of a command.
+  const isNews = (kind === 'mistake' || command !== undefined) && what.at(-1)?.role !== 'failure';
+  const rejection = describeRejection(diagnosis, words);
+  const lead = rejection ?? (isNews && differs ? { text: differs.text } : undefined);
+  const end = own.length > 0 ? last : (last ?? fallback);
+  const isGuided = own.length > 0 || rejection !== undefined;
+  const hints = isGuided ? orderHints(lead, own, end) : [where, differs, end].filter((hint) => hint !== undefined);
+
+  const isOwn = own.length === 0 || !hidesFault(lab);
+  const isKnown = opened.diagnosisShown === key && opened.hintCounts?.[key] !== hints.length;
+  const wouldRepeat = isKnown && (!isGuided || lead !== undefined);
+  return wouldRepeat ? { key: `${key} known`, hints: orderHints(undefined, own, end), isOwn } : { key, hints, isOwn };
+}
+
+/** Where the task hides a fault, `leads` guide the search, and only the last hint names the place. */
+export function orderHiddenHints(context: HintContext, diagnosis: Diagnosis, leads: readonly Hint[]): HintSeries {
+  const { key, what, repair } = diagnosis;
+  const rejection = describeRejection(diagnosis, context.words);
+  const fault = escapeText(
+    formatPhrases(
+      what.filter(({ cause }) => !cause),
+      context.words,
+    ),
+  );
+  const last: Hint = { text: findLastHint(context, diagnosis)?.text || fault, topic: 'repair', repair };
+  return { key, hints: orderHints(rejection, leads.slice(0, maxHints - 1), last) };
+}

@@ -1,0 +1,27 @@
+# The second container was inserted above the ports block, so the port http belongs to tools instead of bookings.
+cat > p.yaml <<EOF
+apiVersion: v1
+kind: Pod
+metadata:
+  labels:
+    run: bookings
+    app: bookings
+  name: bookings
+  namespace: basalt
+spec:
+  containers:
+  - env:
+    - name: WORKERS
+      value: "4"
+    image: nginx:1.29
+    name: bookings
+  - name: tools
+    image: busybox:1.36
+    args: [sleep, infinity]
+    ports:
+    - containerPort: 80
+      name: http
+    resources: {}
+EOF
+kubectl create -f p.yaml
+sleep 15
