@@ -6,3 +6,4 @@ commandOnHost: 'Read the output of this command on `{host}`:'
 cause: '{text} Look at {where}.'
 requirement: 'The first requirement that is not met is "{title}". Expected: {expected}. Found: {found}.'
 onlyNewPods: The running Pods work, but the Pods that would replace them do not.
+immutable: An update of an existing {kind} cannot change the field {field}.

@@ -142,7 +142,12 @@ function explainInvalid(
   const isFixed = fix && trace.shell?.run(fix).status === 0;
   return {
     steps: [],
-    cause: { text, where: [source?.location ?? { ...object, field }], fix: isFixed ? fix : undefined },
+    cause: {
+      ...(isImmutable && { kind: 'immutable' }),
+      text,
+      where: [source?.location ?? { ...object, field }],
+      fix: isFixed ? fix : undefined,
+    },
   };
 }
 

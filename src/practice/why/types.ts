@@ -44,7 +44,7 @@ export interface Cause {
   /** Alternatives: if two objects disagree, either one may be wrong. */
   where: readonly Location[];
   /** A `limit` is one of the lab, an `echo` only repeats the command's error, and `wrongPort` is a Service's target port. */
-  kind?: 'limit' | 'echo' | 'wrongPort';
+  kind?: 'limit' | 'echo' | 'wrongPort' | 'immutable';
   /** The user's command without the mistake. */
   fix?: string | undefined;
 }

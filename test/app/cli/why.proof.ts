@@ -194,3 +194,9 @@ it('finds a manifest that was edited in the own shell, before and after it is fi
     `"HorizontalPodAutoscaler inventory has no \`stabilizationWindowSeconds\` under \`behavior.scaleDown\`. You have changed this in \`hpa.yaml\`, but you have not applied that version."`,
   );
 });
+
+it('keeps the variables and aliases of a piped script', () => {
+  const { type } = openHome();
+  const script = 'ssh controlplane\nexport KUBECONFIG=/etc/kubernetes/admin.conf\nk get nodes\ncka-lab why\n';
+  expect(type('cka-lab shell --simulated', script)).toContain('Try: sudo kubectl get nodes\n');
+});

@@ -93,6 +93,14 @@ it.each([
   ['ssh controlplane kubeadm certs check-expiration', 'true'],
   ["ssh node01 'sudo echo overlay > /etc/modules'", 'true'],
   ['ssh node01 sudo systemctl restart kubelt', 'true'],
+  ['mkdir ~/work', 'mkdir ~/work'],
+  ['echo $USER >> /etc/motd', 'true'],
+  ["ssh controlplane 'KUBECONFIG=/etc/kubernetes/admin.conf kubectl get nodes'", 'true'],
+  ['kubectl get nodes; kubectl get pdos|grep web', 'true'],
+  [
+    'helm get manifest site | head -n 60 | grep kind',
+    'helm create site; helm install site ./site -n kube-public --set replicaCount=0',
+  ],
   ['helm status site -n default', 'helm create site; helm install site ./site -n kube-public --set replicaCount=0'],
   ['kubectl replace -f a.yaml', 'kubectl create cm old; kubectl get cm old -o yaml > a.yaml; kubectl label cm old a=b'],
   [
@@ -114,6 +122,41 @@ it.each([
 ])('classifies %s as %s', (line, outcome) => {
   const { status = 0, effects } = traceCommand(copyCluster(prepared.state), commandOnHost('base', line));
   expect(effects && classifyOutcome(status, effects)).toBe(outcome);
+});
+
+const etcdCa = '--cacert /etc/kubernetes/pki/etcd/ca.crt';
+const kubeletClient = '/etc/kubernetes/pki/apiserver-kubelet-client';
+
+it.each([
+  'snapshot save /tmp/s.db',
+  'member list --cacert /etc/kubernetes/pki/ca.crt',
+  `member list ${etcdCa}`,
+  `member list ${etcdCa} --cert ${kubeletClient}.crt --key ${kubeletClient}.key`,
+  'member list --endpoints https://127.0.0.1:2397',
+])('explains the failed connection of etcdctl %s', (args) => {
+  expect(askWhy(copyCluster(prepared.state), `-- ssh controlplane sudo etcdctl ${args}`)).toMatchSnapshot();
+});
+
+it('explains a PVC whose consumer bypasses the scheduler', () => {
+  const cluster = copyCluster(prepared.state);
+  runSetup(
+    cluster,
+    `kubectl create -f - <<EOF
+apiVersion: v1
+kind: PersistentVolumeClaim
+metadata: {name: data}
+spec: {storageClassName: local-path, accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
+EOF
+kubectl run db --image=nginx --overrides='{"spec":{"nodeName":"node01","volumes":[{"name":"a","persistentVolumeClaim":{"claimName":"data"}}]}}'
+sleep 30`,
+  );
+  expect(askWhy(cluster, 'pvc/data')).toMatchSnapshot();
+});
+
+it('skips an interrupted watch for the failure before it', () => {
+  const toFailure = (line: string) => ({ command: commandOnHost('base', line), isLatest: true });
+  const failure = { ...toFailure('kubectl get pods -w'), earlier: [toFailure('kubectl get pdos')] };
+  expect(askWhy(copyCluster(prepared.state), '', failure)).toMatchSnapshot();
 });
 
 describe('without a failure', () => {

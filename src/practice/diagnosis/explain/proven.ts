@@ -65,12 +65,8 @@ interface TracedEdit {
 
 /** The oldest mistake comes first, because later ones may follow from it. Remaining work is in the order of the checks. */
 function rankOf({ task, work }: BlameContext, { necessary, edit, origin, isRecreation }: TracedEdit): number[] {
-  const signs = [
-    origin.kind !== 'misplaced',
-    isRecreation || isRestart(edit),
-    isAnswerFile(task, edit),
-    !isMistake(origin),
-  ];
+  const isRenewal = isRecreation || isRestart(edit);
+  const signs = [origin.kind !== 'misplaced', isRenewal, isAnswerFile(task, edit)];
   return [
     origin.step && isMistake(origin) ? work.steps.indexOf(origin.step) : work.steps.length,
     ...signs.map(Number),
@@ -109,11 +105,8 @@ function traceEdits(verifier: Verifier, context: BlameContext, repair: Repair): 
   });
   return traced.sort((a, b) => {
     const other = rankOf(context, b);
-    return (
-      rankOf(context, a)
-        .map((rank, i) => rank - (other[i] ?? 0))
-        .find(Boolean) ?? 0
-    );
+    const gaps = rankOf(context, a).map((rank, i) => rank - (other[i] ?? 0));
+    return gaps.find(Boolean) ?? 0;
   });
 }
 

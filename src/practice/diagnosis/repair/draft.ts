@@ -61,8 +61,8 @@ export interface DraftContext {
 export class RepairDraft {
   /** The commands of the solution that the draft already has. */
   private readonly borrowed = new Set<ScriptStep>();
-  /** The paths of the user's manifests that it already applies. */
-  private readonly sent = new Set<string>();
+  /** The rejected manifests that it already applies, with all their objects. */
+  private readonly corrected = new Set<string | undefined>();
 
   constructor(
     private readonly context: DraftContext,
@@ -84,17 +84,22 @@ export class RepairDraft {
 
     const text = findFile(work.state, file)?.text ?? '';
     const valid = this.style === 'natural' ? correctManifest(text, createWhyContext(work.state)) : undefined;
+    if (valid !== undefined && this.corrected.has(valid)) return [() => []];
+    this.corrected.add(valid);
+
     const change = (current: string): string => valid ?? editManifest(current, first, edits);
     const isRecreated = recreated.includes(first.subject);
-    if (change(text) === text || (isRecreated && parseDocuments(text).length > 1)) return undefined;
+    // `replace --force` would also recreate the other objects of the file.
+    const deleted = isRecreated && parseDocuments(text).length > 1 && objectsOf(work.state).get(first.subject);
+    if (change(text) === text) return undefined;
 
     const { namespace } = parseObjectId(first.subject);
     const flag = change(text).includes(`namespace: ${namespace}`) ? '' : namespaceFlag(namespace);
-    const line = `kubectl ${isRecreated ? 'replace --force' : 'apply'} -f ${quotePath(work.state, file)}${flag}`;
-    const send = { ...(isRecreated && { text: phrase('repair.immutable') }), ...runOnHost(work.state, file, line) };
-    const isSent = valid !== undefined && this.sent.has(file.subject);
-    this.sent.add(file.subject);
-    return isSent ? [() => []] : [openEditor(work.state, file, change), send];
+    const verb = isRecreated && !deleted ? 'replace --force' : 'apply';
+    const line = `kubectl ${verb} -f ${quotePath(work.state, file)}${flag}`;
+    const reason = isRecreated ? [{ text: phrase('repair.immutable') }] : [];
+    const deletion = deleted ? [{ command: kubectlCommand('delete', deleted) }] : [];
+    return [openEditor(work.state, file, change), ...reason, ...deletion, runOnHost(work.state, file, line)];
   }
 
   private changeObject(first: Difference, edits: readonly PartDifference[]): Draft {

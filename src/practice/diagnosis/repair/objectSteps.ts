@@ -50,11 +50,8 @@ function editYaml(text: string, edits: readonly PartDifference[]): string {
   for (const [field, derived] of Object.entries(derivedFields))
     if (edits.some(({ path }) => path[1] === field)) for (const key of derived) delete object.spec?.[key];
   const modes = edits.filter((edit) => /^(defaultMode|mode)$/.test(keyOf(edit)) && typeof edit.reference === 'number');
-  return writePatchedText(
-    text,
-    object,
-    modes.map((edit) => `${keyOf(edit)}: 0${Number(edit.reference).toString(8)}`).join('\n'),
-  );
+  const spellings = modes.map((edit) => `${keyOf(edit)}: 0${Number(edit.reference).toString(8)}`);
+  return writePatchedText(text, object, spellings.join('\n'));
 }
 
 export const editObject = (stored: KubeObject, edits: readonly PartDifference[]): Draft => [

@@ -16,7 +16,7 @@ import { formatManifest } from './objectSteps.ts';
 /** A rejected manifest may not be valid YAML, so only its text can show which document defines an object. */
 function findDocument(text: string, { subject }: Place): string | undefined {
   const { kind, name } = parseObjectId(subject);
-  const header = new RegExp(`^kind: *${kind}\\s*$`, 'im');
+  const header = new RegExp(`^(\\{[^{]*)?kind"?: *"?${kind}\\b`, 'im');
   const documents = text.split(/^---.*\n/m).filter((each) => header.test(each) && hasValue(each, name));
   return documents.length === 1 ? documents[0] : undefined;
 }

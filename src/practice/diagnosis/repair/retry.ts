@@ -55,12 +55,8 @@ function isSolvableBefore(task: DiagnosedTask, { steps }: Work, index: number, s
   if (!state) return false;
   if (index === 0 && listStateDifferences(task, state, task.start).every(isRestart)) return true;
   const work = { steps: steps.slice(0, index), state };
-  const context = {
-    task,
-    work,
-    attempts: new Attempts(task, work, solution),
-    comparison: compareWith(task, state, [], solution),
-  };
+  const comparison = compareWith(task, state, [], solution);
+  const context = { task, work, comparison, attempts: new Attempts(task, work, solution) };
   const verifier = Verifier.of(task, state, new WorkBudget(maxSearchWork));
   return tryWithinBudget(() => findCommands(verifier, context)) !== undefined;
 }

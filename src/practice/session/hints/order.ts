@@ -20,9 +20,8 @@ export interface HintContext {
 
 /** Returns the task's own hints that still apply, after the first `skipped`. */
 export function listOwnHints({ lab, results }: HintContext, skipped = 0): Hint[] {
-  // The hints of such a task describe its first fault.
-  const isUnrepaired = results.some(({ symptom }) => symptom) && !results.some(({ passed }) => passed);
-  if (hidesFault(lab) && !isUnrepaired) return [];
+  // The hints of such a task describe its first fault, which may be repaired once a check passes.
+  if (hidesFault(lab) && results.some(({ passed }) => passed)) return [];
 
   const failed = results.filter((result) => checkStatusOf(result) === 'failed').map(({ id }) => id);
   const isOpen = (checks: readonly string[] = []): boolean =>
@@ -56,11 +55,11 @@ function findLastHint(context: HintContext, { kind, repair }: Diagnosis): Hint |
   return repair.length > 0 ? { text: '', ...cause, topic: 'repair', repair } : cause;
 }
 
-/** Whether the user has yet to find the way. Otherwise, only a correction, a retry or a wait remains. */
-function needsOwnHints({ kind, what, repair, slip }: Diagnosis): boolean {
+/** Whether the user has yet to find the way. Otherwise, only a correction, a restart, a retry or a wait remains. */
+function needsOwnHints({ kind, what, repair, slip, command: blamed }: Diagnosis): boolean {
   if (repair.length === 0) return true;
   if (slip?.kind === 'unapplied' || repair.every(({ command, retry }) => !command || retry !== undefined)) return false;
-  return kind !== 'mistake' || what.some(({ role }) => role === 'failure');
+  return (kind !== 'mistake' && blamed === undefined) || what.some(({ role }) => role === 'failure');
 }
 
 /** For a diagnosis that reveals no hidden fault. */

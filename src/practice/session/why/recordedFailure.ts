@@ -1,4 +1,5 @@
 // Asks `why` about a failed command in the record of an attempt.
+
 import type { ClusterState } from '#cluster/index.ts';
 import { workHostOf } from '#cluster/state.ts';
 import { hidesFault } from '../../diagnosis/hidden.ts';
@@ -8,6 +9,7 @@ import { askAboutCommand, isInInput } from '../../diagnosis/why/explain.ts';
 import type { Lab } from '../../labs/index.ts';
 import type { TimelineStep } from '../../review/timeline.ts';
 import { writeFilesToBase } from '../../runner/userFiles.ts';
+import { sentence } from '../../why/steps.ts';
 import type { Cause } from '../../why/types.ts';
 import { explainUserCommand } from './userCommand.ts';
 
@@ -39,5 +41,9 @@ export function findRecordedCause(lab: Lab, present: ClusterState, step: Timelin
     askAboutCommand,
   );
   if (explanation.cause?.kind === 'echo' || (hidesFault(lab) && !isInInput(explanation))) return undefined;
-  return explanation.cause && verifyChain(state, explanation, { command }).cause;
+
+  // For these two errors, `why` advises deleting the object, which a task may forbid.
+  if (trace.requests.some(({ response }) => response.body?.reason === 'AlreadyExists')) return undefined;
+  const cause = explanation.cause && verifyChain(state, explanation, { command }).cause;
+  return cause?.kind === 'immutable' ? { ...cause, text: sentence('hints.immutable', cause.text.params) } : cause;
 }

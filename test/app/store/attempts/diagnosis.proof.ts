@@ -40,6 +40,8 @@ function check({ session }: AttemptFixture): string {
   return formatLabScore(score, session.opened(), style) + formatRemarks(session.reviews.addDiagnosis(score), style);
 }
 
+const maskTimes = (text: string): string => text.replace(/\d:\d\d/g, '0:00');
+
 const readDiagnosis = ({ session }: AttemptFixture): string =>
   formatRemarks(session.reviews.addDiagnosis(session.check()), style).trim();
 
@@ -146,16 +148,15 @@ it('shows every requirement and the related pages after the last hint', async ()
   expect([listRows(fixture).length, fixture.session.opened().keepsSecret]).toEqual([3, undefined]);
 });
 
-it('says that there is another mistake, and that a search has stopped early', async () => {
+it('names a second mistake, and says that a search has stopped early', async () => {
   const fixture = await attempt([
     `kubectl patch configmap prices -n shop -p '{"data":{"apple":"4"}}'`,
     misplace[0] ?? '',
     answer,
   ]);
-  expect(readDiagnosis(fixture).split('\n').at(-1)).toBe(
-    'There is another mistake, which the next check names once you have corrected this one.',
-  );
+  expect(maskTimes(readDiagnosis(fixture))).toMatchInlineSnapshot();
   const { session } = fixture;
+  expect(session.reviews.addDiagnosis(session.check()).diagnosis?.others).toBe(1);
   expect(formatRemarks({ ...session.check(), hasStoppedEarly: true }, style).split('\n')[1]).toBe(
     'The search for a mistake in your changes stopped early. `cka-lab hint` searches further.',
   );
@@ -167,6 +168,30 @@ const readHint = (fixture: AttemptFixture): string => {
   fixture.wait(1);
   return `${hint.number} of ${hint.of}: ${formatHint(hint, loadTranslations('en'))}`;
 };
+
+const readHints = (fixture: AttemptFixture): string =>
+  maskTimes([...new Set([1, 2, 3].map(() => readHint(fixture)))].join('\n'));
+
+it("gives the cause of a rejected manifest, the lab's hint, and a repair of the user's file", async () => {
+  const manifest = 'apiVersion: v1\\nkind: ConfigMap\\nmetadata:\\n  name: offers\\n  namespace:shop\\n';
+  const fixture = await attempt([answer, `printf '${manifest}' > my.yaml`, 'kubectl apply -f my.yaml']);
+  expect(readHints(fixture)).toMatchInlineSnapshot();
+});
+
+it('skips the hints for finished work', async () => {
+  const hintChecks = lab.checks.slice(0, 2).map(({ id }) => [id]);
+  const fixture = await attempt([create], { hints: ['Use kubectl create.', 'Use echo.'], hintChecks });
+  expect(readHints(fixture)).toMatchInlineSnapshot();
+});
+
+it.each([
+  ['a task', {}],
+  ['an unrepaired fault', secretLab],
+])("ends with the lab's last hint for %s without a diagnosis", async (_, fields) => {
+  const hints = ['First.', 'Second.', 'Last.'];
+  const fixture = await attempt(['kubectl create configmap notes'], { ...fields, hints, solution: '' });
+  expect(readHints(fixture)).toBe('1 of 3: First.\n2 of 3: Second.\n3 of 3: Last.');
+});
 
 it('has three hints for each mistake, and lists them and `why` in the review', async () => {
   const fixture = await attempt([]);
