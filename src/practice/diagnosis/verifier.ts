@@ -260,7 +260,10 @@ export class Verifier {
     const findUntested = (): Difference | undefined => subtract(edits, tested)[0];
     tryWithinBudget(() => {
       for (let edit = findUntested(); edit; edit = findUntested()) {
-        const smaller = this.listAlternatives(edits, edit, lines).find((rest) => this.solves(rest, lines));
+        // Two edits can only offset each other, as `command` and `args` do in a check that already passes.
+        const partners = necessary.filter(({ check }) => this.passing.some(({ id }) => id === check.id));
+        const pairs = partners.map((partner) => edits.filter((each) => each !== edit && each !== partner.edit));
+        const smaller = [...this.listAlternatives(edits, edit, lines), ...pairs].find((one) => this.solves(one, lines));
         // An edit may have been necessary only because of one that is now gone.
         if (smaller) [edits, necessary.length, tested.length] = [smaller, 0, 0];
         else tested.push(edit);

@@ -1,13 +1,17 @@
 // Following the hints does no harm. Each file in attempts/ is named after its task, and has a natural mistake or
 // unfinished work, which a model wrote without seeing the solution. If no hint has a repair, the commands after `#finish`
 // show that the task can still be solved.
+
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { readLabs } from '#app/content/labs.ts';
+import { copyClusterState } from '#cluster/copy.ts';
 import type { ClusterState } from '#cluster/index.ts';
-import { forkCluster, openShell, recordLines, splitScript } from '#practice/diagnosis/scripts.ts';
+import { addUserFiles } from '#practice/diagnosis/files.ts';
+import { forkCluster, openShell, scriptInterval, splitScript } from '#practice/diagnosis/scripts.ts';
 import { listFailures } from '#practice/diagnosis/trial.ts';
-import type { WorkStep } from '#practice/diagnosis/types.ts';
+import type { DiagnosedTask, Work, WorkStep } from '#practice/diagnosis/types.ts';
+import { RepairTerminal } from '#practice/diagnosis/typing.ts';
 import { parseGeneratedId } from '#practice/families/id.ts';
 import { generateTask } from '#practice/families/index.ts';
 import { drawValues, parseIncidentId, withValues } from '#practice/labs/index.ts';
@@ -34,6 +38,21 @@ function prepareTask(id: string): ScriptedTask {
   return new ScriptedTask({ ...withValues(template, drawValues(template, 0)), wrong: {} });
 }
 
+/** Types the commands at a prompt, where `ssh HOST` and `sudo -i` open a shell. */
+function typeAttempt({ lab, start }: DiagnosedTask, script: string): Work {
+  const terminal = new RepairTerminal(start, 1);
+  let state = start;
+
+  const steps = splitScript(script).map((line, i): WorkStep => {
+    const before = state;
+    const { outcome, effects } = terminal.type({ command: line });
+    state = addUserFiles(lab, copyClusterState(terminal.cluster.state));
+    const at = (i + 1) * scriptInterval;
+    return { kind: 'command', line, at, effects, hasFailed: outcome !== 'succeeded', loadBefore: () => before };
+  });
+  return { steps, state };
+}
+
 /** A reboot restarts every program that may read a file which these steps have changed. */
 function restartPrograms(state: ClusterState, steps: readonly WorkStep[]): ClusterState {
   const files = steps.flatMap(({ effects }) => effects?.filesWritten ?? []);
@@ -57,7 +76,7 @@ function finishTask(state: ClusterState, script: string): ClusterState {
 it.each(readdirSync(directory).sort())('follows the hints after %s', (name) => {
   const [script = '', rest] = readFileSync(new URL(name, directory), 'utf8').split('#finish\n');
   const { task, solution } = prepareTask(name.slice(0, name.indexOf('.')));
-  const attempt = recordLines(task, splitScript(script));
+  const attempt = typeAttempt(task, script);
 
   const { outcome, diagnoses, work } = followHints(task, attempt, { maxWork: maxDiagnosisWork.patient, solution });
   expectMasked([...diagnoses.map(formatDiagnosis), outcome].join('\n')).toMatchSnapshot();

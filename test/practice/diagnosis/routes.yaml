@@ -495,3 +495,7 @@ a wrong name that only a later part of a check reads:
 a missing manifest that is too large to narrow down:
   lab: gen-cluster-1-153325
   script: ssh n1 kubectl create service nodeport bookings --tcp=80
+
+a rolling restart that is not enough:
+  lab: wl-tls-config-immutable
+  script: rolling-restart.sh

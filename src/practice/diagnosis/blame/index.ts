@@ -161,7 +161,7 @@ export function traceOrigin(context: BlameContext, edit: Difference, hasFreeName
     ? undefined
     : traceWriter(work, edit, edit.type === 'file' || isAnswerFile(task, edit));
   // A default value is not the user's mistake if the command that was to replace it has failed.
-  const isTyped = written?.kind === 'wrote' && hasTyped(written.step, findOwnValue(edit));
+  const isTyped = written?.kind === 'wrote' && (written.via || hasTyped(written.step, findOwnValue(edit)));
   const isOutdated =
     written?.step && failure?.step && failure.step.at < written.step.at && attempts.isSuperseded(failure.step);
   return (

@@ -14,7 +14,7 @@ import { listScalars, subtract, valueAt } from '../compare/values.ts';
 import { findFile, findHost } from '../files.ts';
 import type { ScriptRun, ScriptStep } from '../scripts.ts';
 import type { Work, WorkStep } from '../types.ts';
-import { asWholeValue, hasValue } from '../words.ts';
+import { asWholeValue, hasValue, splitWords } from '../words.ts';
 
 /** For a missing field, the result also says whether its parent exists. */
 function readPlace(state: ClusterState, difference: Difference): unknown {
@@ -172,7 +172,8 @@ export function findSource(work: Work, writer: WorkStep, difference: Difference)
   const hasKey = ({ file }: Source): boolean =>
     !isScalar || setting.test(findFile(writer.loadBefore() ?? work.state, file)?.text ?? '');
   const sources = listSources(work, writer, value).filter((one) => !isSameSubject(one.file, difference) && hasKey(one));
-  return sources.length === 1 && hasTyped(sources[0]?.step, value) ? sources[0] : undefined;
+  const isTyped = ({ step }: Source): boolean => hasTyped(step, value) || splitWords(step.line).includes(value);
+  return sources.length === 1 ? sources.find(isTyped) : undefined;
 }
 
 export const hasTyped = (step: WorkStep | undefined, value: string | undefined): boolean =>

@@ -109,7 +109,7 @@ export function observe(context: BlameContext, results: readonly [CheckResult, .
   ]);
   return {
     kind: 'probable',
-    key: `observed ${first.id}`,
+    key: `observed ${(violation?.result ?? first).id}`,
     isHidden: hidesFault(context.task.lab),
     isPermanent: violation !== undefined || first.kind === 'history',
     step: observations[0]?.step,

@@ -64,7 +64,7 @@ function classifyFailure({ steps }: Work, step: WorkStep, edit: Difference | und
 /** A value that the user has not typed may only be work that remains. */
 function classifyValue(
   view: GradedState,
-  { step }: Extract<Origin, { kind: 'wrote' }>,
+  { step, via }: Extract<Origin, { kind: 'wrote' }>,
   { necessary, edit }: NeededEdit,
 ): SlipFacts | undefined {
   if (edit.type === 'file' && edit.reference && edit.mine?.text.trim() === '' && isAnswerFile(view.task, edit))
@@ -75,7 +75,7 @@ function classifyValue(
     };
   const verdict = judgeEdit(view, necessary, edit, true);
   const differsFromTask = verdict.kind === 'stated' || verdict.kind === 'typo';
-  return hasTyped(step, findOwnValue(edit)) && differsFromTask
+  return (via || hasTyped(step, findOwnValue(edit))) && differsFromTask
     ? { kind: 'value', step, sentence: toSlipSentence(describeVerdict(verdict)) }
     : undefined;
 }

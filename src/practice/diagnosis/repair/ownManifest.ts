@@ -1,6 +1,5 @@
 // Finds and edits the manifest with which the user has written an object, or has tried to.
 
-import { deepEqual } from '#lib/json.ts';
 import { updateYamlText } from '#lib/yaml/yamlEdit.ts';
 import { listWrites } from '../blame/attempts.ts';
 import { findLastChange, toPlace } from '../blame/writers.ts';
@@ -40,7 +39,7 @@ export function editManifest(text: string, first: Difference, edits: readonly Pa
   }
 
   const hasPlace = ({ path, mine }: PartDifference): boolean =>
-    Boolean(valueAt(own, path.slice(0, -1))) && deepEqual(valueAt(own, path), mine);
+    Boolean(valueAt(own, path.slice(0, -1))) && typeof valueAt(own, path) === typeof mine;
   // An export is stale once it has been applied.
   if (valueAt(own, ['metadata', 'resourceVersion'])) return text;
   const updated = edits.every(hasPlace) ? updateYamlText(document, applyValues(own, edits)) : undefined;
