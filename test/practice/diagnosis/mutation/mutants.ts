@@ -180,7 +180,7 @@ export function runMutants(seed: number, onlyKind?: string): MutantResult[] {
   ];
 }
 
-export const isDeadEnd = ({ outcome }: MutantResult): boolean => outcome !== 'solved' && outcome !== 'restarted';
+export const isDeadEnd = ({ outcome }: MutantResult): boolean => !['solved', 'restarted', 'ownHints'].includes(outcome);
 
 export function summarizeMutants(results: readonly MutantResult[]): Record<string, number | string> {
   const count = (test: (result: MutantResult) => boolean): number => results.filter(test).length;
@@ -194,6 +194,7 @@ export function summarizeMutants(results: readonly MutantResult[]): Record<strin
     'Repairs that add a finding': count(({ outcome }) => outcome === 'damage'),
     'Second mistakes announced': `${count(({ announcesOther }) => announcesOther === true)} of ${count((each) => 'announcesOther' in each)}`,
     'Solved only by a retry': count(({ needsRetry }) => needsRetry),
+    "Left to the task's own hints": count(({ outcome }) => outcome === 'ownHints'),
     'Right command, if accepted': countRight('accepted'),
     'Right command, if it failed': countRight('failed'),
   };
