@@ -60,11 +60,12 @@ export function findSimpleCommands(line: string): SimpleCommand[] {
     .map((node) => toSimpleCommand(line, node, piped.includes(node)));
 }
 
-/** Returns the text of each pipeline of a list. A compound command counts as one. */
-export const listPipelines = (line: string): string[] =>
-  parse(line)
-    .commands.flatMap(({ command }) => (command.type === 'AndOr' ? command.commands : [command]))
-    .map(({ pos, end }) => line.slice(pos, end));
+/** Returns the text of each pipeline of a line, except those in substitutions. */
+export function listPipelines(line: string): string[] {
+  const all = listNodes(parse(line)).filter(({ type }) => type === 'Command' || type === 'Pipeline');
+  const nested = new Set(all.flatMap((node) => listNodes(node).slice(1)));
+  return all.filter((node) => !nested.has(node)).map(({ pos, end }) => line.slice(pos, end));
+}
 
 /** Whether a line has a variable or a tilde, which the shell of another user would expand differently. */
 export const dependsOnShell = (line: string): boolean =>

@@ -8,7 +8,8 @@ import type { CheckResult } from '../labs/index.ts';
 import { type Difference, isPart } from './compare/difference.ts';
 import { formatObjectId, objectsOf, summarizeRelease } from './compare/objects.ts';
 import { valueAt } from './compare/values.ts';
-import { findBackup, findFile, isEditable, parseDocuments } from './files.ts';
+import { findBackup, findFile, isAnswerFile, isEditable, parseDocuments } from './files.ts';
+import { hidesFault } from './hidden.ts';
 import { editText } from './trial.ts';
 import type { DiagnosedTask } from './types.ts';
 
@@ -38,6 +39,8 @@ export function corruptsFile(state: ClusterState, edits: readonly Difference[]):
 /** Whether an edit restores what cannot be typed: the history of a release, or a file such as a key without a backup. */
 export function needsLostData(task: DiagnosedTask, state: ClusterState, edit: Difference): boolean {
   if (edit.type !== 'file') return edit.type === 'release';
+  // The repair of a fault removes the evidence that an answer has to quote.
+  if (isAnswerFile(task, edit)) return hidesFault(task.lab);
 
   const text = findFile(task.start, edit)?.text ?? '';
   const isRestored = text === edit.reference?.text && text !== edit.mine?.text;

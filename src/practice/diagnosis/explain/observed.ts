@@ -1,5 +1,6 @@
 // Without a repair, a diagnosis only observes: the failed check, the user's changes to what it reads, and failed commands.
 
+import { listStoredObjects } from '#cluster/storedObjects.ts';
 import type { ObjectTarget, ProgramRun } from '#lib/effects.ts';
 import { printable } from '#lib/formats/printable.ts';
 import { shortenText } from '../../labs/checks/differences.ts';
@@ -96,6 +97,11 @@ export function observeHarm(context: BlameContext, results: readonly CheckResult
   return { kind: 'probable', key: `observed ${result.id}`, step, where, what, isPermanent: true };
 }
 
+function hasLostVolume({ task, work }: BlameContext): boolean {
+  const uids = listStoredObjects(work.state, 'PersistentVolume').map(({ metadata }) => metadata.uid);
+  return listStoredObjects(task.start, 'PersistentVolume').some(({ metadata }) => !uids.includes(metadata.uid));
+}
+
 export function observe(context: BlameContext, results: readonly [CheckResult, ...CheckResult[]]): Statement {
   const harm = hidesFault(context.task.lab) && observeHarm(context, results);
   if (harm) return harm;
@@ -111,7 +117,7 @@ export function observe(context: BlameContext, results: readonly [CheckResult, .
     kind: 'probable',
     key: `observed ${(violation?.result ?? first).id}`,
     isHidden: hidesFault(context.task.lab),
-    isPermanent: violation !== undefined || first.kind === 'history',
+    isPermanent: violation !== undefined || first.kind === 'history' || hasLostVolume(context),
     step: observations[0]?.step,
     where: nameRequirement(first.title),
     what: [

@@ -210,9 +210,11 @@ const maxOtherMistakes = 3;
 function listOtherMistakes(verifier: Verifier, { proof }: Repair, traced: readonly TracedEdit[]): TracedEdit[] {
   const isSeparate = ({ edit, origin }: TracedEdit, earlier: TracedEdit): boolean =>
     !isOneChange(edit, earlier.edit) &&
-    // An answer reports a state, and one argument can set several fields.
+    // An answer reports a state, one argument can set several fields, and a wrong file misleads its reader.
     (!isAnswerFile(verifier.task, edit) || isAnswerFile(verifier.task, earlier.edit)) &&
-    (origin.step !== earlier.origin.step || (isPart(edit) && hasTyped(origin.step, findOwnValue(edit))));
+    (origin.step === earlier.origin.step
+      ? [edit, earlier.edit].every(isPart) && hasTyped(origin.step, findOwnValue(edit))
+      : !origin.step?.effects?.filesRead.some(({ path }) => path === earlier.edit.subject && path !== edit.subject));
 
   return traced
     .filter((each, i) => i > 0 && traced.slice(0, i).every((earlier) => isSeparate(each, earlier)))

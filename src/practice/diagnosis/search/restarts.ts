@@ -12,6 +12,8 @@ import type { DiagnosedTask } from '../types.ts';
 
 const restartPods = (subject: string): Restart => ({ type: 'restart', method: 'pods', subject });
 
+const rescale = (subject: string): Restart => ({ type: 'restart', method: 'rescale', subject });
+
 const hasPods = (id: string): boolean => /^(Pod|Deployment|StatefulSet|DaemonSet|Job)\//.test(id);
 
 /** Returns the UIDs of the Pods of each workload, and of each Pod without an owner. */
@@ -39,11 +41,7 @@ export function listRescales(differences: readonly Difference[]): Restart[] {
     (each) =>
       each.subject.startsWith('Deployment/') && /resources|affinity|topologySpread|hostPort/.test(pathOf(each).join()),
   );
-  return [...new Set(placed.map(({ subject }) => subject))].map((subject) => ({
-    type: 'restart',
-    method: 'rescale',
-    subject,
-  }));
+  return [...new Set(placed.map(({ subject }) => subject))].map(rescale);
 }
 
 /** An edit of a Pod template also replaces the Pods, which may be all that it achieves. */
@@ -66,9 +64,7 @@ export function listReaders(state: ClusterState, { host, subject }: Place): Rest
     .filter(
       ([id, { metadata, spec }]) => hasPods(id) && metadata.namespace === namespace && listScalars(spec).includes(name),
     )
-    .map(([id]) =>
-      isCached && id.startsWith('Deployment/') ? { ...restartPods(id), method: 'rescale' } : restartPods(id),
-    );
+    .map(([id]) => (isCached && id.startsWith('Deployment/') ? rescale(id) : restartPods(id)));
 }
 
 /** Returns one restart for each reader of what the user has changed, or of what a repair may change. */

@@ -105,11 +105,8 @@ export function quoteMessage(text: string): string {
 function narrowStep(step: WorkStep, run: ProgramRun): WorkStep {
   const { effects } = step;
   const kubectl = effects?.kubectl.filter(({ verb }) => verb === run.verb).slice(0, 1) ?? [];
-  return {
-    ...step,
-    line: run.argv.map(quoteWord).join(' '),
-    effects: effects && { ...effects, programs: [run], kubectl },
-  };
+  const line = run.argv.map(quoteWord).join(' ');
+  return { ...step, line, effects: effects && { ...effects, programs: [run], kubectl } };
 }
 
 /** Of the commands in a line, keeps the one that wrote a place. Of several, that is the one with the value, or none. */
@@ -165,12 +162,10 @@ function describeWriter(
   const value = findOwnValue(edit);
   const step = isAnswerFile(view.task, edit) ? origin.step : narrowToEdit(origin.step, { ...edit, ...via?.file });
   const action = nameAction(step, value);
-  if (via)
-    return phrase('origin.viaFile', {
-      action,
-      file: asCode(shortenPath(view.state, via.file)),
-      step: nameStep(narrowToEdit(via.reader, edit)),
-    });
+  if (via) {
+    const file = asCode(shortenPath(view.state, via.file));
+    return phrase('origin.viaFile', { action, file, step: nameStep(narrowToEdit(via.reader, edit)) });
+  }
   const before = edit.type === 'object' && origin.step.loadBefore();
   if (before && findOwnedObject(before, edit.subject)) return phrase('origin.result', { step: nameStep(step) });
   if (['object', 'release', 'file'].includes(edit.type) && isExtra(edit))

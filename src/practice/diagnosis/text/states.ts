@@ -69,13 +69,10 @@ function describeValue(
 ): Phrase {
   // The correction of a key replaces its whole map.
   const [renamed] = isObject(mine) && isObject(reference) ? subtract(Object.keys(mine), Object.keys(reference)) : [];
-  if (renamed !== undefined)
-    return describeValue(
-      view,
-      document,
-      { type: 'field', path: [...path, renamed], mine: valueAt(mine, [renamed]), reference: undefined },
-      subject,
-    );
+  if (renamed !== undefined) {
+    const entry = { path: [...path, renamed], mine: valueAt(mine, [renamed]), reference: undefined };
+    return describeValue(view, document, { type: 'field', ...entry }, subject);
+  }
   const key = path.at(-1) ?? '';
   const parent = path.slice(0, -1);
   const params = {

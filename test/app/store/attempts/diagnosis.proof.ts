@@ -154,7 +154,12 @@ it('names a second mistake, and says that a search has stopped early', async () 
     misplace[0] ?? '',
     answer,
   ]);
-  expect(maskTimes(readDiagnosis(fixture))).toMatchInlineSnapshot();
+  expect(maskTimes(readDiagnosis(fixture))).toMatchInlineSnapshot(`
+    "Mistake: \`apple\` of ConfigMap prices was changed from \`3\` to \`4\`, which fails the check "The prices
+    are unchanged". You set it at 0:00, with \`kubectl patch … -p '{"data":{"apple":"4"}}'\`.
+    ConfigMap offers is in namespace default, but it belongs in shop. You created it at 0:00, with
+    \`kubectl create cm offers -n default\`."
+  `);
   const { session } = fixture;
   expect(session.reviews.addDiagnosis(session.check()).diagnosis?.others).toBe(1);
   expect(formatRemarks({ ...session.check(), hasStoppedEarly: true }, style).split('\n')[1]).toBe(
@@ -175,13 +180,34 @@ const readHints = (fixture: AttemptFixture): string =>
 it("gives the cause of a rejected manifest, the lab's hint, and a repair of the user's file", async () => {
   const manifest = 'apiVersion: v1\\nkind: ConfigMap\\nmetadata:\\n  name: offers\\n  namespace:shop\\n';
   const fixture = await attempt([answer, `printf '${manifest}' > my.yaml`, 'kubectl apply -f my.yaml']);
-  expect(readHints(fixture)).toMatchInlineSnapshot();
+  expect(readHints(fixture)).toMatchInlineSnapshot(`
+    "1 of 3: Your \`kubectl apply -f my.yaml\` at 0:00 failed. A key needs a colon after it, and a space before its value. Write \`namespace: shop\`. Look at my.yaml, line 5.
+    2 of 3: Use kubectl create.
+    3 of 3: \`\`\`
+    vim my.yaml
+    \`\`\`
+
+    \`\`\`diff
+       name: offers
+    -  namespace:shop
+    +  namespace: shop
+    \`\`\`
+
+    \`\`\`
+    kubectl apply -f my.yaml
+    \`\`\`"
+  `);
 });
 
 it('skips the hints for finished work', async () => {
   const hintChecks = lab.checks.slice(0, 2).map(({ id }) => [id]);
   const fixture = await attempt([create], { hints: ['Use kubectl create.', 'Use echo.'], hintChecks });
-  expect(readHints(fixture)).toMatchInlineSnapshot();
+  expect(readHints(fixture)).toMatchInlineSnapshot(`
+    "1 of 2: Use echo.
+    2 of 2: \`\`\`
+    echo done > answer.txt
+    \`\`\`"
+  `);
 });
 
 it.each([
@@ -325,9 +351,9 @@ it('gives the chain of `why` as the last hint for a mistake without a repair', a
   fixture.wait(30);
   const hints = [1, 2, 3].map(() => readHint(fixture));
   expect(hints.join('\n').replace(/\d:\d\d/g, '0:00')).toMatchInlineSnapshot(`
-    "1 of 3: Look at \`containers.image\` of Pod web in namespace default. Find what is wrong there, with a command of your own.
-    2 of 3: \`containers.image\` of Pod web in namespace default was changed from \`nginx:1.999\` to \`nginx:nope\`, and the present failure leads back to this value. You set it at 0:00, with \`kubectl set image pod web web=nginx:nope\`.
-    3 of 3: See for yourself:
+    "1 of 3: \`containers.image\` of Pod web in namespace default was changed from \`nginx:1.999\` to \`nginx:nope\`, and the present failure leads back to this value. You set it at 0:00, with \`kubectl set image pod web web=nginx:nope\`.
+    2 of 3: Use kubectl create.
+    3 of 3: Read the output of this command:
 
     \`\`\`
     kubectl describe pod web -n default
