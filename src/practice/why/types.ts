@@ -44,7 +44,7 @@ export interface Cause {
   /** Alternatives: if two objects disagree, either one may be wrong. */
   where: readonly Location[];
   /** A `limit` is one of the lab, an `echo` only repeats the command's error, and `wrongPort` is a Service's target port. */
-  kind?: 'limit' | 'echo' | 'wrongPort';
+  kind?: 'limit' | 'echo' | 'wrongPort' | 'immutable';
   /** The user's command without the mistake. */
   fix?: string | undefined;
 }
@@ -73,7 +73,7 @@ export interface CommandTrace {
   /** What the authorizers have denied during these requests. */
   denials: readonly AuthorizationAttributes[];
   /** The programs that it ran, and the first that failed. */
-  effects?: Pick<CommandEffects, 'programs' | 'kubectl' | 'error' | 'writes'>;
+  effects?: Pick<CommandEffects, 'programs' | 'kubectl' | 'error' | 'writes' | 'dialError'>;
   /** Set if the command ran in the user's own shell, with this file instead of the kubeconfig of `host`. */
   kubeconfig?: { path: string; text: string | undefined } | undefined;
   /** Set for a command that the user has typed. */

@@ -1,5 +1,6 @@
 // Without a repair, a diagnosis only observes: the failed check, the user's changes to what it reads, and failed commands.
 
+import { listStoredObjects } from '#cluster/storedObjects.ts';
 import type { ObjectTarget, ProgramRun } from '#lib/effects.ts';
 import { printable } from '#lib/formats/printable.ts';
 import { shortenText } from '../../labs/checks/differences.ts';
@@ -92,28 +93,31 @@ export function observeHarm(context: BlameContext, results: readonly CheckResult
   if (!violation) return undefined;
   const { result, step } = violation;
   const what = [describeViolation(violation), describeFinding(result)];
-  return { kind: 'probable', key: `observed ${result.id}`, step, where: nameRequirement(result.title), what };
+  const where = nameRequirement(result.title);
+  return { kind: 'probable', key: `observed ${result.id}`, step, where, what, isPermanent: true };
 }
 
-function observeViolation(context: BlameContext, results: readonly CheckResult[]): Observation[] {
-  const violation = findViolation(context, results);
-  const key = violation?.result === results[0] ? 'observed.sameSince' : 'observed.since';
-  return violation ? [{ step: violation.step, what: [describeViolation(violation, key)] }] : [];
+function hasLostVolume({ task, work }: BlameContext): boolean {
+  const uids = listStoredObjects(work.state, 'PersistentVolume').map(({ metadata }) => metadata.uid);
+  return listStoredObjects(task.start, 'PersistentVolume').some(({ metadata }) => !uids.includes(metadata.uid));
 }
 
 export function observe(context: BlameContext, results: readonly [CheckResult, ...CheckResult[]]): Statement {
   const harm = hidesFault(context.task.lab) && observeHarm(context, results);
   if (harm) return harm;
   const [first] = results;
+  const violation = findViolation(context, results);
+  const since = violation?.result === first ? 'observed.sameSince' : 'observed.since';
   const observations = sortObservations(context.work, [
     ...observeFailures(context),
-    ...observeViolation(context, results),
+    ...(violation ? [{ step: violation.step, what: [describeViolation(violation, since)] }] : []),
     ...observeChanges(context, results),
   ]);
   return {
     kind: 'probable',
-    key: `observed ${first.id}`,
+    key: `observed ${(violation?.result ?? first).id}`,
     isHidden: hidesFault(context.task.lab),
+    isPermanent: violation !== undefined || first.kind === 'history' || hasLostVolume(context),
     step: observations[0]?.step,
     where: nameRequirement(first.title),
     what: [
@@ -134,6 +138,7 @@ export function explainLoss(context: BlameContext, lost: CheckSpec, results: rea
     .slice(0, 1);
   return {
     kind: 'irreversible',
+    isPermanent: true,
     key: `lost ${lost.id}`,
     step: earlier[0]?.step ?? step,
     where: nameRequirement(lost.title),

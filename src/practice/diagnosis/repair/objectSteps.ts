@@ -22,12 +22,17 @@ function nameFile(state: ClusterState, base: string): string {
   }
 }
 
-/** Writes a whole manifest, without the empty maps that the comparison adds, and sends it with `verb`. */
+/** Leaves out the empty maps that the comparison adds. */
+export const formatManifest = (object: KubeObject): string =>
+  toYaml(toManifest(object)).replace(/^ *(labels|annotations): \{\}\n/gm, '');
+
 export const sendManifest = (object: KubeObject, verb: string): Draft => [
   (state) => {
     const file = nameFile(state, resourceArgument(object.kind));
-    const text = toYaml(toManifest(object)).replace(/^ *(labels|annotations): \{\}\n/gm, '');
-    return [{ command: `vim ${file}`, change: () => text }, { command: `kubectl ${verb} -f ${file}` }];
+    return [
+      { command: `vim ${file}`, change: () => formatManifest(object) },
+      { command: `kubectl ${verb} -f ${file}` },
+    ];
   },
 ];
 
@@ -45,11 +50,8 @@ function editYaml(text: string, edits: readonly PartDifference[]): string {
   for (const [field, derived] of Object.entries(derivedFields))
     if (edits.some(({ path }) => path[1] === field)) for (const key of derived) delete object.spec?.[key];
   const modes = edits.filter((edit) => /^(defaultMode|mode)$/.test(keyOf(edit)) && typeof edit.reference === 'number');
-  return writePatchedText(
-    text,
-    object,
-    modes.map((edit) => `${keyOf(edit)}: 0${Number(edit.reference).toString(8)}`).join('\n'),
-  );
+  const spellings = modes.map((edit) => `${keyOf(edit)}: 0${Number(edit.reference).toString(8)}`);
+  return writePatchedText(text, object, spellings.join('\n'));
 }
 
 export const editObject = (stored: KubeObject, edits: readonly PartDifference[]): Draft => [

@@ -69,13 +69,10 @@ function describeValue(
 ): Phrase {
   // The correction of a key replaces its whole map.
   const [renamed] = isObject(mine) && isObject(reference) ? subtract(Object.keys(mine), Object.keys(reference)) : [];
-  if (renamed !== undefined)
-    return describeValue(
-      view,
-      document,
-      { type: 'field', path: [...path, renamed], mine: valueAt(mine, [renamed]), reference: undefined },
-      subject,
-    );
+  if (renamed !== undefined) {
+    const entry = { path: [...path, renamed], mine: valueAt(mine, [renamed]), reference: undefined };
+    return describeValue(view, document, { type: 'field', ...entry }, subject);
+  }
   const key = path.at(-1) ?? '';
   const parent = path.slice(0, -1);
   const params = {
@@ -200,9 +197,9 @@ function describeRestart({ state }: GradedState, { method, host, subject: id }: 
   if (method === 'unit' && machine?.units[id]?.active === 'inactive') return phrase('state.stopped', { subject });
   if (method === 'unit')
     return phrase(machine && needsReload(machine, id) ? 'state.staleUnitFile' : 'state.staleUnit', { subject });
-  return phrase(method === 'recreate' || /^(Pod|Job)\//.test(id) ? 'state.staleObject' : 'state.stalePods', {
-    subject,
-  });
+  if (method === 'rescale') return phrase('state.overlappingPods', { subject });
+  const isRecreated = method === 'recreate' || /^(Pod|Job)\//.test(id);
+  return phrase(isRecreated ? 'state.staleObject' : 'state.stalePods', { subject });
 }
 
 const ruleFlags = { chain: '-A', source: '-s', destination: '-d', protocol: '-p', port: '--dport', target: '-j' };

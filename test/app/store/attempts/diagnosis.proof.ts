@@ -7,10 +7,10 @@ import { formatLabScore, formatRemarks } from '#app/cli/text/scoreText.ts';
 import { loadTranslations } from '#app/content/translations.ts';
 import { createDiskSessionStore } from '#app/session/diskSessionStore.ts';
 import { describeDiagnosis } from '#app/ui/text/diagnosis.ts';
-import { formatHint } from '#practice/diagnosis/hints.ts';
 import type { Diagnosis } from '#practice/diagnosis/types.ts';
 import { commandOnHost } from '#practice/diagnosis/why/context.ts';
 import type { CheckResult, Lab } from '#practice/labs/index.ts';
+import { formatHint } from '#practice/session/hints/text.ts';
 import { explainForUser } from '#practice/session/why/index.ts';
 import { AttemptFixture } from './fixture.ts';
 import { reviewLabs } from './reviewLab.ts';
@@ -39,6 +39,8 @@ function check({ session }: AttemptFixture): string {
   const score = session.check();
   return formatLabScore(score, session.opened(), style) + formatRemarks(session.reviews.addDiagnosis(score), style);
 }
+
+const maskTimes = (text: string): string => text.replace(/\d:\d\d/g, '0:00');
 
 const readDiagnosis = ({ session }: AttemptFixture): string =>
   formatRemarks(session.reviews.addDiagnosis(session.check()), style).trim();
@@ -146,16 +148,20 @@ it('shows every requirement and the related pages after the last hint', async ()
   expect([listRows(fixture).length, fixture.session.opened().keepsSecret]).toEqual([3, undefined]);
 });
 
-it('says that there is another mistake, and that a search has stopped early', async () => {
+it('names a second mistake, and says that a search has stopped early', async () => {
   const fixture = await attempt([
     `kubectl patch configmap prices -n shop -p '{"data":{"apple":"4"}}'`,
     misplace[0] ?? '',
     answer,
   ]);
-  expect(readDiagnosis(fixture).split('\n').at(-1)).toBe(
-    'There is another mistake, which the next check names once you have corrected this one.',
-  );
+  expect(maskTimes(readDiagnosis(fixture))).toMatchInlineSnapshot(`
+    "Mistake: \`apple\` of ConfigMap prices was changed from \`3\` to \`4\`, which fails the check "The prices
+    are unchanged". You set it at 0:00, with \`kubectl patch … -p '{"data":{"apple":"4"}}'\`.
+    ConfigMap offers is in namespace default, but it belongs in shop. You created it at 0:00, with
+    \`kubectl create cm offers -n default\`."
+  `);
   const { session } = fixture;
+  expect(session.reviews.addDiagnosis(session.check()).diagnosis?.others).toBe(1);
   expect(formatRemarks({ ...session.check(), hasStoppedEarly: true }, style).split('\n')[1]).toBe(
     'The search for a mistake in your changes stopped early. `cka-lab hint` searches further.',
   );
@@ -167,6 +173,51 @@ const readHint = (fixture: AttemptFixture): string => {
   fixture.wait(1);
   return `${hint.number} of ${hint.of}: ${formatHint(hint, loadTranslations('en'))}`;
 };
+
+const readHints = (fixture: AttemptFixture): string =>
+  maskTimes([...new Set([1, 2, 3].map(() => readHint(fixture)))].join('\n'));
+
+it("gives the cause of a rejected manifest, the lab's hint, and a repair of the user's file", async () => {
+  const manifest = 'apiVersion: v1\\nkind: ConfigMap\\nmetadata:\\n  name: offers\\n  namespace:shop\\n';
+  const fixture = await attempt([answer, `printf '${manifest}' > my.yaml`, 'kubectl apply -f my.yaml']);
+  expect(readHints(fixture)).toMatchInlineSnapshot(`
+    "1 of 3: Your \`kubectl apply -f my.yaml\` at 0:00 failed. A key needs a colon after it, and a space before its value. Write \`namespace: shop\`. Look at my.yaml, line 5.
+    2 of 3: Use kubectl create.
+    3 of 3: \`\`\`
+    vim my.yaml
+    \`\`\`
+
+    \`\`\`diff
+       name: offers
+    -  namespace:shop
+    +  namespace: shop
+    \`\`\`
+
+    \`\`\`
+    kubectl apply -f my.yaml
+    \`\`\`"
+  `);
+});
+
+it('skips the hints for finished work', async () => {
+  const hintChecks = lab.checks.slice(0, 2).map(({ id }) => [id]);
+  const fixture = await attempt([create], { hints: ['Use kubectl create.', 'Use echo.'], hintChecks });
+  expect(readHints(fixture)).toMatchInlineSnapshot(`
+    "1 of 2: Use echo.
+    2 of 2: \`\`\`
+    echo done > answer.txt
+    \`\`\`"
+  `);
+});
+
+it.each([
+  ['a task', {}],
+  ['an unrepaired fault', secretLab],
+])("ends with the lab's last hint for %s without a diagnosis", async (_, fields) => {
+  const hints = ['First.', 'Second.', 'Last.'];
+  const fixture = await attempt(['kubectl create configmap notes'], { ...fields, hints, solution: '' });
+  expect(readHints(fixture)).toBe('1 of 3: First.\n2 of 3: Second.\n3 of 3: Last.');
+});
 
 it('has three hints for each mistake, and lists them and `why` in the review', async () => {
   const fixture = await attempt([]);
@@ -300,9 +351,9 @@ it('gives the chain of `why` as the last hint for a mistake without a repair', a
   fixture.wait(30);
   const hints = [1, 2, 3].map(() => readHint(fixture));
   expect(hints.join('\n').replace(/\d:\d\d/g, '0:00')).toMatchInlineSnapshot(`
-    "1 of 3: Look at \`containers.image\` of Pod web in namespace default. Find what is wrong there, with a command of your own.
-    2 of 3: \`containers.image\` of Pod web in namespace default was changed from \`nginx:1.999\` to \`nginx:nope\`, and the present failure leads back to this value. You set it at 0:00, with \`kubectl set image pod web web=nginx:nope\`.
-    3 of 3: See for yourself:
+    "1 of 3: \`containers.image\` of Pod web in namespace default was changed from \`nginx:1.999\` to \`nginx:nope\`, and the present failure leads back to this value. You set it at 0:00, with \`kubectl set image pod web web=nginx:nope\`.
+    2 of 3: Use kubectl create.
+    3 of 3: Read the output of this command:
 
     \`\`\`
     kubectl describe pod web -n default

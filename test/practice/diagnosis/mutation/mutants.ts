@@ -3,7 +3,6 @@
 import { readIncidentCatalog, readLabs } from '#app/content/labs.ts';
 import { loadTranslations } from '#app/content/translations.ts';
 import { listStateDifferences } from '#practice/diagnosis/compare/index.ts';
-import { formatRepairMarkdown } from '#practice/diagnosis/hints.ts';
 import { isWait, selectEffectiveLines } from '#practice/diagnosis/lines.ts';
 import { formatPhrases } from '#practice/diagnosis/phrases.ts';
 import { forkCluster, recordLines, recordReference, type ScriptRun, splitScript } from '#practice/diagnosis/scripts.ts';
@@ -12,6 +11,7 @@ import type { DiagnosedTask } from '#practice/diagnosis/types.ts';
 import { listTaskFamilies } from '#practice/families/families.ts';
 import { generateTask } from '#practice/families/index.ts';
 import { drawValues, type Lab, withValues } from '#practice/labs/index.ts';
+import { formatRepairMarkdown } from '#practice/session/hints/text.ts';
 import { maxDiagnosisWork } from '#practice/session/review/diagnosis.ts';
 import { createIncidentWith, prepareIncident } from '../../labs/incidents/proof.ts';
 import { prepareLabCached } from '../../labs/learner.ts';
@@ -180,7 +180,7 @@ export function runMutants(seed: number, onlyKind?: string): MutantResult[] {
   ];
 }
 
-export const isDeadEnd = ({ outcome }: MutantResult): boolean => outcome !== 'solved' && outcome !== 'restarted';
+export const isDeadEnd = ({ outcome }: MutantResult): boolean => !['solved', 'restarted', 'ownHints'].includes(outcome);
 
 export function summarizeMutants(results: readonly MutantResult[]): Record<string, number | string> {
   const count = (test: (result: MutantResult) => boolean): number => results.filter(test).length;
@@ -194,6 +194,7 @@ export function summarizeMutants(results: readonly MutantResult[]): Record<strin
     'Repairs that add a finding': count(({ outcome }) => outcome === 'damage'),
     'Second mistakes announced': `${count(({ announcesOther }) => announcesOther === true)} of ${count((each) => 'announcesOther' in each)}`,
     'Solved only by a retry': count(({ needsRetry }) => needsRetry),
+    "Left to the task's own hints": count(({ outcome }) => outcome === 'ownHints'),
     'Right command, if accepted': countRight('accepted'),
     'Right command, if it failed': countRight('failed'),
   };
