@@ -350,7 +350,7 @@ it.each([
   ['nano', ['vi'], undefined, undefined],
   ['code --wait', [], undefined, undefined],
 ])('for %s, with %j and EDITOR=%s: %s', (asked, there, own, expected) => {
-  for (const name of there) writeFileSync(join(folder, name), '');
+  for (const name of there) writeFileSync(join(folder, name), '', { mode: 0o755 });
   expect(chooseEditor(asked, { PATH: ['', folder].join(delimiter), EDITOR: own })?.command).toBe(expected);
 });
 
