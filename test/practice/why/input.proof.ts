@@ -94,7 +94,7 @@ it.each([
   ["ssh node01 'sudo echo overlay > /etc/modules'", 'true'],
   ['ssh node01 sudo systemctl restart kubelt', 'true'],
   ['mkdir ~/work', 'mkdir ~/work'],
-  ['echo $USER >> /etc/motd', 'true'],
+  ["ssh node01 'echo $USER >> /etc/motd'", 'true'],
   ["ssh controlplane 'KUBECONFIG=/etc/kubernetes/admin.conf kubectl get nodes'", 'true'],
   ['kubectl get nodes; kubectl get pdos|grep web', 'true'],
   [

@@ -1,6 +1,7 @@
 // Explains a command of the user's. `ssh HOST COMMAND` gets the explanation that the command has after a login.
 
 import type { ClusterState } from '#cluster/index.ts';
+import { allMachines } from '#cluster/state.ts';
 import { quoteWord } from '#lib/formats/stringFormat.ts';
 import { findSimpleCommands } from '#linux/shell/syntaxTree.ts';
 import { getUserAccount, parseSshArguments } from '#node/commands/index.ts';
@@ -22,9 +23,16 @@ function findRemoteCommand(
   // The destination can be an address, or the host on which the lab's own terminal runs the command without ssh.
   const line = rest.join(' ');
   const programs = effects?.programs ?? [];
-  const shell = { host: programs.at(-2)?.host ?? name, user, cwd: getUserAccount(user).home };
+  // A program that hangs is never logged, and neither is the ssh that waits for it.
+  const isHanging = status === undefined;
+  const host = isHanging
+    ? allMachines(state).find((each) => each.name === name || each.facts.address === name)?.name
+    : (programs.at(-2)?.host ?? name);
+  if (!host) return undefined;
+
+  const shell = { host, user, cwd: getUserAccount(user).home };
   const remote =
-    programs.at(-1)?.argv[0] === 'ssh'
+    isHanging || programs.at(-1)?.argv[0] === 'ssh'
       ? commandInShell(shell, line, command.input)
       : command.withLine?.(line, command.input);
   const wrap = (fix: string): string => ssh.replace([...ssh.words.slice(0, -rest.length), quoteWord(fix)]);
