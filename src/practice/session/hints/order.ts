@@ -56,8 +56,10 @@ function findLastHint(context: HintContext, { kind, repair }: Diagnosis): Hint |
 }
 
 /** Whether the user has yet to find the way. Otherwise, only a correction, a restart, a retry or a wait remains. */
-function needsOwnHints({ kind, what, repair, slip, command: blamed }: Diagnosis): boolean {
+function needsOwnHints(lab: Lab, { kind, what, repair, slip, command: blamed }: Diagnosis): boolean {
   if (repair.length === 0) return true;
+  // A final check starts from a finished answer.
+  if (lab.answerFiles) return false;
   if (slip?.kind === 'unapplied' || repair.every(({ command, retry }) => !command || retry !== undefined)) return false;
   return (kind !== 'mistake' && blamed === undefined) || what.some(({ role }) => role === 'failure');
 }
@@ -68,7 +70,9 @@ export function orderDiagnosisHints(context: HintContext, diagnosis: Diagnosis):
   const { key, kind, what, repair, command } = diagnosis;
   const [where, differs, fallback] = listDiagnosisHints(diagnosis, words).hints;
   const last = findLastHint(context, diagnosis);
-  const own = needsOwnHints(diagnosis) ? listOwnHints(context, repair.length > 0 ? opened.hintCounts?.lab : 0) : [];
+  const own = needsOwnHints(lab, diagnosis)
+    ? listOwnHints(context, repair.length > 0 ? opened.hintCounts?.lab : 0)
+    : [];
 
   // The user has already read the task, and the error of a command.
   const isNews = (kind === 'mistake' || command !== undefined) && what.at(-1)?.role !== 'failure';
