@@ -94,6 +94,7 @@ export function verifyChain<Given extends Chain & { seconds?: number }>(
 ): Given {
   const steps = verifySteps(state, chain.steps, source, chain.cause && chain.seconds);
   const showsCause = ({ text }: Step): boolean => text === chain.cause?.text;
-  const lacksEvidence = chain.steps.some(showsCause) && !steps.some(showsCause);
+  const ranOnlyOnCopy = source?.command && source.command.recordedOutput === undefined;
+  const lacksEvidence = !ranOnlyOnCopy && chain.steps.some(showsCause) && !steps.some(showsCause);
   return { ...chain, steps, cause: lacksEvidence ? undefined : chain.cause };
 }
