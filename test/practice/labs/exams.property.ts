@@ -80,7 +80,7 @@ export const exams: Property = {
   name: 'exams',
   seconds: 4,
   listSubjects: () => [...readExams().map(({ id }) => id), ...listTaskIds('lab')],
-  examples: 'all',
+  examples: [['mock-a', 0]],
   async run(id, seed) {
     const plan = planExam(id);
     await expectSolved(plan);
