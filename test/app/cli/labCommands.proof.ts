@@ -101,8 +101,8 @@ Run \`cka-lab check\` to check your work, or \`cka-lab hint\` for a hint.
 
     // Shows a hint and awards full points for the complete solution.
     expect(collapseWhitespace(type('cka-lab hint'))).toBe(
-      collapseWhitespace(`Hint 1 of 2: where to look
-      You can do this with \`kubectl create rolebinding\`.`),
+      collapseWhitespace(`Hint 1 of 3
+      Two kinds of bindings can refer to a ClusterRole. Only one of them is limited to a namespace.`),
     );
     type(
       'kubectl create rolebinding crane-bot -n shipyard --clusterrole=workload-creator --serviceaccount=shipyard:crane-bot',

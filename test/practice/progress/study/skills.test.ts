@@ -33,7 +33,7 @@ it('every skill has a lab and a page', () => {
 
 function loadTemplateWith(line: string): Lab {
   const files = createLabTemplate('mine', 'workloads-scheduling');
-  const text = (files['lab.yaml'] as string).replace(/^skills:.*\n/m, line);
+  const text = (files['lab.yaml'] as string).replace(/^ +skills:.*\n/gm, '').replace(/^skills:.*\n/m, line);
   return loadLab('labs/workloads-scheduling/mine', { ...files, 'lab.yaml': text }, undefined, skills);
 }
 

@@ -336,7 +336,7 @@ describe('a sprint', () => {
       ▄█▄ ▀▄▄▀ ▀▄▄▀   10 of 10 right the first time
       ✓ explain a probe                                                 30 s of 30 s
         Shorter:
-          k explain po.spec.containers.startupProbe.timeoutSeconds \\
+          k explain \\
 
       ▄▀▀▄ ▄▀▀▄ ▄▀▀▄   Seed 7: a chosen seed sets no record
         ▄▀ █  █ █  █   Speed, where 100 is the target pace
@@ -350,21 +350,21 @@ describe('a sprint', () => {
       9 of 10 right the first time
       × explain a probe                                                      skipped
         Solution:
-          k explain po.spec.containers.startupProbe.timeoutSeconds \\
+          k explain \\
 
       × Ended after 1 of 10 drills
       Solve all 10 to get a speed
       1 of 10 right the first time
       ✓ explain a probe                                                 10 s of 30 s
         Shorter:
-          k explain po.spec.containers.startupProbe.timeoutSeconds \\
+          k explain \\
 
       ▄█  ▄▀▀▄ █▀▀▀   ✓ A new record, 25 more than before
        █    ▄▀ ▀▀▀▄   Speed, where 100 is the target pace
       ▄█▄ ▄█▄▄ ▀▄▄▀   10 of 10 right the first time                   ▅█▅  3 sprints
       ✓ explain a probe                                                 24 s of 30 s
         Shorter:
-          k explain po.spec.containers.startupProbe.timeoutSeconds \\"
+          k explain \\"
     `);
     const imported = parseProgressExport(formatProgressExport(store.readProgress()), 'progress.json');
     const old = { drill: 'dr-uncordon', at: now, done: true, time: 1000, keys: 9 };
