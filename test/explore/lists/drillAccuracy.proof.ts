@@ -1,4 +1,0 @@
-import { drillAccuracy } from '../../practice/session/drills/accuracy.property.ts';
-import { defineAllCases } from '../define.ts';
-
-defineAllCases(drillAccuracy);

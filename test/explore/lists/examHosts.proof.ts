@@ -1,4 +1,0 @@
-import { examHosts } from '../../practice/families/examHosts.property.ts';
-import { defineAllCases } from '../define.ts';
-
-defineAllCases(examHosts);
