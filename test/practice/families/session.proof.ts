@@ -154,6 +154,7 @@ describe('the generated exam', () => {
     const { exam } = new Session(store);
     const takeExam = (options: { seed?: number }): string[] => {
       const { tasks } = exam.start('generated', { minutes: 30, ...options });
+      for (const { n } of tasks) exam.select(n);
       exam.finish();
       store.changeProgress((draft) => {
         for (const record of draft.exams) record.startedAt -= 1;
