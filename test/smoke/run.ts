@@ -33,7 +33,7 @@ async function editAndCheckInApp(user: Installation): Promise<void> {
     type(keys.ctrlS + keys.ctrlX);
     await see(/\$ vim note\.txt[\s\S]*candidate@base:~\$/);
     type(keys.f2);
-    await see(/Expected +HorizontalPodAutoscaler/);
+    await see(/Expected +scaler\.yaml removed from resources/);
     type(keys.f10);
   });
   assert.equal(status, 0);
