@@ -15,7 +15,7 @@ import { tasksOfSeeds } from './seeds.ts';
 import { listContradictions } from './statedValues.ts';
 
 /** Passes the task through the loader of lab directories, which validates its checks and their expressions. */
-function loadAsDirectory({ files, solution, also, wrong, breaks: _, ...fields }: Lab): void {
+function loadAsDirectory({ files, solution, also, wrong, breaks: _, hintChecks: __, ...fields }: Lab): void {
   const under = (directory: string, texts: Lab['files']) =>
     Object.entries(texts).map(([name, text]) => [`${directory}/${name}`, text]);
   const written = Object.entries(fields).filter(([, value]) => !Array.isArray(value) || value.length > 0);
