@@ -1,22 +1,25 @@
 // Runs the examples of every property of `npm run explore`, and every case that has ever failed there.
+
+import { readdirSync } from 'node:fs';
+import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { defineCase } from './define.ts';
 import { getProperty, properties } from './properties.ts';
-import type { Property } from './property.ts';
 import { readRegressions } from './regressions.ts';
 
-function defineCase(property: Property, subject: string, seed: number): void {
-  it.skipIf(property.isUnavailable)(`${property.name}: ${subject}, seed ${seed}`, async () => {
-    expect(property.listSubjects()).toContain(subject);
-    await property.run(subject, seed);
-  });
-}
+it('has a file in lists/ for every property that is proved for all subjects', () => {
+  const toFile = (name: string) => `${name.replace(/-(.)/g, (_, letter) => letter.toUpperCase())}.proof.ts`;
+  const files = properties.flatMap(({ name, examples }) => (examples === 'all' ? toFile(name) : []));
+  expect(readdirSync(join(import.meta.dirname, 'lists')).sort()).toEqual(files.sort());
+});
 
 it('has an example of every property', () => {
   expect(properties.filter(({ examples }) => examples.length === 0)).toEqual([]);
 });
 
 describe('example', () => {
-  for (const property of properties) for (const example of property.examples) defineCase(property, ...example);
+  for (const property of properties)
+    if (property.examples !== 'all') for (const example of property.examples) defineCase(property, ...example);
 });
 
 describe('regression', () => {

@@ -71,14 +71,14 @@ export function drawCases(
 
 /**
  * Lists one case for every subject, and then the further seeds that cover it. The properties share the time equally, so a
- * run that is stopped has tried all of them.
+ * run that is stopped has tried all of them. What the proofs already cover comes last.
  */
 export function listAllCases(properties: readonly Property[], seed: number): PropertyCase[] {
   const ranked = properties.flatMap((property) => {
     const choices = new Choices(seed);
     return choices.shuffle(property.listSubjects()).flatMap((subject, position) =>
       choices.shuffle(listFiniteSeeds(property, subject) ?? [choices.below(seedLimit)]).map((each, round) => ({
-        round,
+        round: property.examples === 'all' ? seedLimit : round,
         due: position * property.seconds,
         listed: { property: property.name, subject, seed: each },
       })),

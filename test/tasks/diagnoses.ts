@@ -1,5 +1,4 @@
-// The saved diagnosis of every `wrong` script. `npm run update` writes all of them for review, and the proofs compare
-// the first one of each task.
+// The saved diagnosis of every `wrong` script. `npm run update` writes them for review, and the proofs compare them.
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'vitest';
@@ -12,12 +11,12 @@ export const diagnosisPathOf = ({ id }: Task): string => join(import.meta.dirnam
 /** A goal is diagnosed at its lowest level, because the other proofs have level 2. */
 const loadDiagnosed = ({ kind, load }: Task) => load(kind === 'goal' ? 1 : 0);
 
-export function describeDiagnoses(task: Task, count?: number): string {
-  return `${maskIncidental(describeWrongScripts(loadDiagnosed(task), count))}\n`;
+export function describeDiagnoses(task: Task): string {
+  return `${maskIncidental(describeWrongScripts(loadDiagnosed(task)))}\n`;
 }
 
 export function expectSavedDiagnosis(task: Task): void {
   if (loadDiagnosed(task).steps) return;
-  const [first] = readFileSync(diagnosisPathOf(task), 'utf8').split(/^(?=\S+\.sh: )/m);
-  expect(describeDiagnoses(task, 1), `run \`npm run update -- ${task.id}\`, and review the diff`).toBe(first);
+  const saved = readFileSync(diagnosisPathOf(task), 'utf8');
+  expect(describeDiagnoses(task), `run \`npm run update -- ${task.id}\`, and review the diff`).toBe(saved);
 }

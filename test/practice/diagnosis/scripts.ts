@@ -99,19 +99,17 @@ function formatStep({ text, command, edit = [] }: RepairStep): string[] {
 }
 
 /** Returns what a user reads for the first `count` scripts, or for all: the sentences of the diagnosis, and the repair. */
-export function describeWrongScripts(lab: Lab, count?: number): string {
+export function describeWrongScripts(lab: Lab): string {
   // The search for the author's sentence would only run each script a second time.
   const scripted = new ScriptedTask({ ...lab, wrong: {} }, prepareLabCached(lab));
-  const lines = Object.entries(lab.wrong)
-    .slice(0, count)
-    .flatMap(([name, script]) => {
-      const { diagnosis, text } = scripted.diagnoseWork(recordScript(scripted.task, script));
-      if (!diagnosis) return `${name}: none`;
-      const { isHidden, kind, repair } = diagnosis;
-      const notes = listCheckNotes({ diagnosis }, loadTranslations('en'));
-      const steps = [...notes, ...repair.flatMap(formatStep)].map((line) => `  ${line}`.trimEnd());
-      return [`${name}: ${isHidden ? 'hidden ' : ''}${kind}: ${text}`, ...steps];
-    });
+  const lines = Object.entries(lab.wrong).flatMap(([name, script]) => {
+    const { diagnosis, text } = scripted.diagnoseWork(recordScript(scripted.task, script));
+    if (!diagnosis) return `${name}: none`;
+    const { isHidden, kind, repair } = diagnosis;
+    const notes = listCheckNotes({ diagnosis }, loadTranslations('en'));
+    const steps = [...notes, ...repair.flatMap(formatStep)].map((line) => `  ${line}`.trimEnd());
+    return [`${name}: ${isHidden ? 'hidden ' : ''}${kind}: ${text}`, ...steps];
+  });
   // Times and numbers of commands would change with each line that a script gains.
   return maskEncoded(lines.join('\n'))
     .replace(/\bat \d+(:\d\d)+\b/g, 'at <time>')

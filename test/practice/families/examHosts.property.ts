@@ -39,7 +39,7 @@ export const examHosts: Property = {
   name: 'exam-hosts',
   seconds: 0.5,
   listSubjects: () => listTaskIds('goal'),
-  examples: [['gen-scheduling/taint', 0]],
+  examples: 'all',
   run(id, seed) {
     const lab = getTask(id).load(seed);
     expect(listContradictions(lab), lab.id).toEqual([]);

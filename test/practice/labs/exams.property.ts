@@ -80,7 +80,7 @@ export const exams: Property = {
   name: 'exams',
   seconds: 4,
   listSubjects: () => [...readExams().map(({ id }) => id), ...listTaskIds('lab')],
-  examples: [['mock-a', 0]],
+  examples: 'all',
   async run(id, seed) {
     const plan = planExam(id);
     await expectSolved(plan);

@@ -93,15 +93,11 @@ function listNoise(drill: Drill): string[] {
   ];
 }
 
-/** One drill for each way to answer. */
-const sample =
-  'taint-node cordon-drain run-pod role can-i expose-nodeport vim-substitute apt-hold set-env helm-install edit-emptydir';
-
 export const drillAccuracy: Property = {
   name: 'drill-accuracy',
   seconds: 1,
   listSubjects: () => listTaskIds('drill'),
-  examples: sample.split(' ').map((name) => [`dr-${name}`, 0]),
+  examples: 'all',
   ignoresSeed: true,
   run(id) {
     const drill = readDrills().find((each) => each.id === id)!;

@@ -1,0 +1,14 @@
+// Defines the cases of a property as tests.
+import { expect, it } from 'vitest';
+import type { Property } from './property.ts';
+
+export function defineCase(property: Property, subject: string, seed: number): void {
+  it.skipIf(property.isUnavailable)(`${property.name}: ${subject}, seed ${seed}`, async () => {
+    expect(property.listSubjects()).toContain(subject);
+    await property.run(subject, seed);
+  });
+}
+
+export function defineAllCases(property: Property): void {
+  for (const subject of property.listSubjects()) defineCase(property, subject, 0);
+}

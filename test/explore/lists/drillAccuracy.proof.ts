@@ -1,0 +1,4 @@
+import { drillAccuracy } from '../../practice/session/drills/accuracy.property.ts';
+import { defineAllCases } from '../define.ts';
+
+defineAllCases(drillAccuracy);

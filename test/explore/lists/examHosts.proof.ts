@@ -1,0 +1,4 @@
+import { examHosts } from '../../practice/families/examHosts.property.ts';
+import { defineAllCases } from '../define.ts';
+
+defineAllCases(examHosts);
