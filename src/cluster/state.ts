@@ -20,6 +20,8 @@ export interface ActiveEtcdMember {
   id: EtcdId;
   cluster: EtcdId;
   directory?: string;
+  /** Its database file has `isOpen`. Unset for a member that was started before 1.5.0. */
+  marksFile?: true;
   /** The name of the member's local database image while it waits for a quorum. */
   waitsWith?: string;
   /** When the member joined the live database. */

@@ -33,6 +33,9 @@ export const databasePath = (directory: string): string => `${directory}/member/
 export const readDatabaseFile = ({ host, directory }: Pick<RunningEtcd, 'host' | 'directory'>): string | undefined =>
   directory === undefined ? undefined : readFile(host, databasePath(directory));
 
+export const listOpenDatabases = ({ files }: HostState): string[] =>
+  Object.keys(files).filter((path) => files[path]?.isOpen);
+
 /** The WAL files that etcd creates on its first start, with their sizes in bytes. */
 const walFiles: readonly [path: string, size: number][] = [
   ['0.tmp', 64_000_000],
@@ -45,7 +48,14 @@ const walFiles: readonly [path: string, size: number][] = [
 export function writeDataDirectory(host: HostState, directory: string, text: string, at: Instant): void {
   for (const dir of ['', '/member', '/member/snap', '/member/wal'])
     makeDirectory(host, `${directory}${dir}`, { mode: 0o700 });
+
+  // A member that did not exit normally has left its mark.
+  for (const path of listOpenDatabases(host)) {
+    const { isOpen: _, ...closed } = host.files[path]!;
+    host.files[path] = closed;
+  }
+
   const file = { mode: 0o600, owner: 'root', at };
-  host.files[databasePath(directory)] = { ...file, text };
+  host.files[databasePath(directory)] = { ...file, text, isOpen: true };
   for (const [name, size] of walFiles) host.files[`${directory}/member/wal/${name}`] ??= { ...file, text: '', size };
 }

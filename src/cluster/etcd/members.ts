@@ -16,7 +16,13 @@ import { databaseSize } from '#kubernetes/etcd/server/index.ts';
 import type { Instant } from '#lib/sim/index.ts';
 import { type AtLeast, hasAtLeast } from '#lib/tuples.ts';
 import type { EtcdId, EtcdMemberInfo } from '#lib/wire/etcd.ts';
-import { findCommandLine, type HostState, parseDatabaseFile, serializeDatabaseFile } from '#linux/host/index.ts';
+import {
+  findCommandLine,
+  type HostState,
+  parseDatabaseFile,
+  readFile,
+  serializeDatabaseFile,
+} from '#linux/host/index.ts';
 import type { EnqueueReconcile } from '../hostLifecycle.ts';
 import { commandLineFor, listRunningInstances } from '../profiles/programs.ts';
 import { type ActiveEtcdMember, allMachines, type ClusterState, type EtcdDataDirectories } from '../state.ts';
@@ -24,6 +30,7 @@ import { copyEtcdState } from './copy.ts';
 import {
   databasePath,
   inspectRunningEtcd,
+  listOpenDatabases,
   type RunningEtcd,
   readDatabaseFile,
   writeDataDirectory,
@@ -105,9 +112,25 @@ const liveDatabasePlaceholder = serializeDatabaseFile({
   compacted: 0,
 });
 
-/** Whether a file still holds a database. etcd does not repair one that was overwritten while it ran. */
-const isIntact = (text: string | undefined, images: EtcdDatabaseImages): boolean =>
-  text !== undefined && (parseDatabaseFile(text) !== undefined || Object.hasOwn(images, text));
+/**
+ * Returns the path of the database file that a member has open. The file can have been moved, and another one can be in
+ * its place. etcd does not repair a file that was overwritten while it ran.
+ */
+function findOpenDatabase(
+  host: HostState,
+  { id, directory, marksFile }: ActiveEtcdMember,
+  images: EtcdDatabaseImages,
+): string | undefined {
+  if (directory === undefined) return undefined;
+
+  const path = marksFile ? listOpenDatabases(host)[0] : databasePath(directory);
+  const text = path && readFile(host, path);
+  if (!text) return undefined;
+
+  const isOwn =
+    text === liveDatabasePlaceholder || parseDatabaseFile(text)?.member === id || Object.hasOwn(images, text);
+  return isOwn ? path : undefined;
+}
 
 class Members {
   private readonly data: EtcdDataDirectories;
@@ -160,7 +183,7 @@ class Members {
       startedAt: startOf(running),
       id,
       cluster: membership?.cluster ?? '',
-      ...(directory === undefined ? {} : { directory }),
+      ...(directory === undefined ? {} : { directory, marksFile: true }),
       ...startup,
     };
   }
@@ -208,16 +231,18 @@ class Members {
     else terminateEtcdMember(running, discoveryFailedExit(membership), now, enqueue);
   }
 
-  /** Writes an exited member's database to its data directory, unless its file has been removed or damaged. */
+  /** Writes an exited member's database to the file that it had open, unless that has been removed or damaged. */
   close(hostName: string): void {
-    const { id, directory, since } = this.open[hostName] as ActiveEtcdMember;
+    const member = this.open[hostName] as ActiveEtcdMember;
     delete this.open[hostName];
-    if (since === undefined) return;
-    const text = this.image(id);
+    if (member.since === undefined) return;
+
+    const text = this.image(member.id);
     if (Object.values(this.open).every((other) => other.since === undefined)) this.data.last = databaseImageName(text);
+
     const host = this.state.hosts.find(({ name }) => name === hostName);
-    if (host && directory !== undefined && isIntact(readDatabaseFile({ host, directory }), this.data.closed))
-      host.files[databasePath(directory)] = { text, mode: 0o600, owner: 'root', at: this.now };
+    const path = host && findOpenDatabase(host, member, this.data.closed);
+    if (path) host.files[path] = { text, mode: 0o600, owner: 'root', at: this.now };
   }
 
   /** Checks for a quorum and elects a leader. Returns true if the live database was replaced by a different one. */
@@ -259,9 +284,11 @@ class Members {
   /** Prunes unreferenced images. The files of live members do not count as references. */
   forget(): void {
     const { data, open, state } = this;
-    const files = Object.entries(open).flatMap(([host, { directory, since }]) =>
-      directory === undefined || since === undefined ? [] : [`${host}:${databasePath(directory)}`],
-    );
+    const files = state.hosts.flatMap((host) => {
+      const member = open[host.name];
+      const path = member?.since !== undefined && findOpenDatabase(host, member, data.closed);
+      return path ? `${host.name}:${path}` : [];
+    });
     pruneUnreferencedImages(data.closed, allMachines(state), {
       files,
       names: Object.values(open).map(({ waitsWith }) => waitsWith),
@@ -365,16 +392,13 @@ export function flushDatabaseFile(
 ): void {
   const member = state.data?.members?.[hostName];
   const host = state.hosts.find(({ name }) => name === hostName);
-  if (!host || member?.directory === undefined || member.since === undefined || path !== databasePath(member.directory))
-    return;
-  const text = readDatabaseFile({ host, directory: member.directory });
-  if (
-    text === undefined ||
-    !isIntact(text, state.data?.closed ?? {}) ||
-    (state.data?.closed[databaseImageName(text)] && parseDatabaseFile(text)?.revision === state.etcd.revision)
-  )
-    return;
+  const images = state.data?.closed ?? {};
+  if (!host || member?.since === undefined || path !== findOpenDatabase(host, member, images)) return;
+
+  const text = readFile(host, path) ?? '';
+  if (images[databaseImageName(text)] && parseDatabaseFile(text)?.revision === state.etcd.revision) return;
+
   const members = new Members(state, enqueue);
   members.forget();
-  host.files[path] = { text: members.image(member.id), mode: 0o600, owner: 'root', at: state.sim.now };
+  host.files[path] = { text: members.image(member.id), mode: 0o600, owner: 'root', at: state.sim.now, isOpen: true };
 }

@@ -19,6 +19,8 @@ export interface HostFile {
   link?: string;
   /** The link implements a bind mount and is not shown as a symlink. */
   bound?: true;
+  /** etcd has this database file open. The mark follows a rename, but not a copy. */
+  isOpen?: true;
   /** An explicit directory, which exists even when empty. */
   directory?: true;
   /** The type of a special file. Devices also have major and minor numbers. */
