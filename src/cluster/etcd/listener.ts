@@ -5,8 +5,8 @@ import type { ProgramCommandLine } from '#kubernetes/client/index.ts';
 import { Etcd } from '#kubernetes/etcd/index.ts';
 import { type EtcdRequestContext, handleEtcdRequest, storageVersionOf } from '#kubernetes/etcd/server/index.ts';
 import { parseTime } from '#lib/json.ts';
-import { splitPemCertificates } from '#lib/pki/certificateVerification.ts';
-import { allowsClientAuth, isSignedByCa, parseCertificate } from '#lib/pki/x509.ts';
+import { isTrustedBy } from '#lib/pki/certificateVerification.ts';
+import { allowsClientAuth, parseCertificate } from '#lib/pki/x509.ts';
 import type { EtcdReply } from '#lib/wire/etcd.ts';
 import type { PortListener, WebRequest, WebResponse } from '#lib/wire/index.ts';
 import {
@@ -85,10 +85,7 @@ function alertFor(certificate: string | undefined, flags: ProgramCommandLine<'et
   if (certificate === undefined) return 'certificate required';
   const displayed = parseCertificate(certificate);
   if (now > parseTime(displayed.notAfter) || now < parseTime(displayed.notBefore)) return 'expired certificate';
-  if (
-    !splitPemCertificates(flags.file('trusted-ca-file') ?? '').some((authority) => isSignedByCa(displayed, authority))
-  )
-    return 'unknown certificate authority';
+  if (!isTrustedBy(displayed, flags.file('trusted-ca-file') ?? '')) return 'unknown certificate authority';
   return allowsClientAuth(displayed) ? undefined : 'bad certificate';
 }
 

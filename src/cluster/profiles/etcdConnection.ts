@@ -3,8 +3,7 @@
 import type { ProgramCommandLine } from '#kubernetes/client/index.ts';
 import { tryOr } from '#lib/errors.ts';
 import { parseIpAddress } from '#lib/formats/ip.ts';
-import { findExpiryError, hostnameMismatch } from '#lib/pki/certificateVerification.ts';
-import { isSignedByCa } from '#lib/pki/x509.ts';
+import { findExpiryError, hostnameMismatch, isTrustedBy } from '#lib/pki/certificateVerification.ts';
 import type { Instant } from '#lib/sim/index.ts';
 import { findCommandLine, findProgramByArgv, type HostState, parseHostsFile, readFile } from '#linux/host/index.ts';
 import { getProgramCommandLine, listRunningInstances, type RunningProgram } from './programs.ts';
@@ -51,7 +50,7 @@ function dialError(endpoint: Endpoint, host: HostState): string {
 
 /** A missing CA stands for the system's trust store, which has no CA of the cluster. */
 const isTrusted = (certificate: string | undefined, authority: string | undefined): boolean =>
-  certificate !== undefined && authority !== undefined && tryOr(() => isSignedByCa(certificate, authority), false);
+  certificate !== undefined && authority !== undefined && tryOr(() => isTrustedBy(certificate, authority), false);
 
 /** Without a scheme, the client uses TLS if it has any TLS setting. */
 const usesTls = ({ scheme }: Endpoint, server: ProgramCommandLine<'kube-apiserver'>): boolean =>

@@ -1,6 +1,8 @@
 // Authenticates requests by client certificate (signed by the cluster CA), by bearer token, or as anonymous.
+
 import { parseTime } from '#lib/json.ts';
-import { allowsClientAuth, type Certificate, fingerprint, isSignedByCa, parseCertificate } from '#lib/pki/x509.ts';
+import { isTrustedBy } from '#lib/pki/certificateVerification.ts';
+import { allowsClientAuth, type Certificate, fingerprint, parseCertificate } from '#lib/pki/x509.ts';
 import { unauthorized } from '../apimachinery/status.ts';
 import type { ApiRequest, Credential } from '../client/index.ts';
 import { authenticateBootstrapToken } from './bootstrapTokens.ts';
@@ -22,8 +24,7 @@ function certificateOf(pem: string): Certificate {
 
 /** Whether a CA in --client-ca-file signed the certificate. Throws if the certificate is malformed. */
 export function isSignedByClientCa(certificate: Certificate | string, server: ApiServerServices): boolean {
-  const authorities = server.options.pki().ca.match(/-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/g) ?? [];
-  return authorities.some((ca) => isSignedByCa(certificate, ca));
+  return isTrustedBy(certificate, server.options.pki().ca);
 }
 
 function authenticateByCertificate(pem: string, server: ApiServerServices, now: number): AuthenticatedUser {

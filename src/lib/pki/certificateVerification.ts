@@ -59,9 +59,18 @@ export function hostnameMismatch(certificate: string, name: string): string | un
   return tryOr(() => findHostnameError(parseCertificate(certificate), name), undefined);
 }
 
-function findAuthorityError(served: Certificate, authorities: readonly string[]): string | undefined {
-  if (authorities.some((each) => isSignedByCa(served, each))) return undefined;
-  const first = authorities.map(parseCertificate).find((each) => hasIssuerName(served, each));
+/** Whether a PEM bundle has the certificate's signer, or the certificate itself. Throws if one is malformed. */
+export function isTrustedBy(certificate: Certificate | string, authorities: string): boolean {
+  const [pem] = splitPemCertificates(typeof certificate === 'string' ? certificate : certificate.pem);
+  return splitPemCertificates(authorities).some((each) => each === pem || isSignedByCa(certificate, each));
+}
+
+function findAuthorityError(served: Certificate, authorities: string): string | undefined {
+  if (isTrustedBy(served, authorities)) return undefined;
+
+  const first = splitPemCertificates(authorities)
+    .map(parseCertificate)
+    .find((each) => hasIssuerName(served, each));
   const hint =
     first &&
     (first.isCA
@@ -70,9 +79,9 @@ function findAuthorityError(served: Certificate, authorities: readonly string[])
   return `x509: certificate signed by unknown authority${first && hint ? ` (possibly because of ${goQuote(hint)} while trying to verify candidate authority certificate ${goQuote(first.CN)})` : ''}`;
 }
 
-/** Returns the error if none of the CAs signed the certificate, otherwise undefined. */
+/** Returns the error if the bundle does not trust the certificate, otherwise undefined. */
 export const findSignatureError = (certificate: string, authorities: string): string | undefined =>
-  findAuthorityError(parseCertificate(certificate), splitPemCertificates(authorities));
+  findAuthorityError(parseCertificate(certificate), authorities);
 
 /**
  * Returns the verification error for a server certificate, or undefined if it is trusted. `zone` is a callback because
@@ -86,8 +95,6 @@ export function findServerCertificateError(
 ): string | undefined {
   const served = parseCertificate(certificatePem);
   return (
-    findValidityError(served, now, zone) ??
-    findHostnameError(served, name) ??
-    findAuthorityError(served, splitPemCertificates(authorities))
+    findValidityError(served, now, zone) ?? findHostnameError(served, name) ?? findAuthorityError(served, authorities)
   );
 }

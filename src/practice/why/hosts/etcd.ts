@@ -1,8 +1,9 @@
 // Explains why kube-apiserver cannot use etcd, and why an etcd member exits after it has started.
+
 import { findEtcd } from '#cluster/profiles/etcdConnection.ts';
 import { getProgramCommandLine, listRunningInstances, type RunningProgram } from '#cluster/profiles/programs.ts';
 import { tryOr } from '#lib/errors.ts';
-import { isSignedByCa } from '#lib/pki/x509.ts';
+import { isTrustedBy } from '#lib/pki/certificateVerification.ts';
 import { findCommandLine, findProgramByArgv, type HostState, parseArgvFlags } from '#linux/host/index.ts';
 import { containerLogs } from '#node/kubelet/logs.ts';
 import { staticPodsOf } from '#node/kubelet/staticPods.ts';
@@ -42,7 +43,7 @@ function explainSignature(certificate: FileFlag, authority: FileFlag): Answer {
   }
   const isChecked =
     certificate.running.host === host &&
-    !tryOr(() => isSignedByCa(host.files[path]?.text ?? '', host.files[ca]?.text ?? ''), false);
+    !tryOr(() => isTrustedBy(host.files[path]?.text ?? '', host.files[ca]?.text ?? ''), false);
   // The API server's side is more likely to be wrong, because etcd's own members accept each other.
   const sides = certificate.program === 'etcd' ? [authority, certificate] : [certificate, authority];
   return {

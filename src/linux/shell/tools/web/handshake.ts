@@ -1,7 +1,7 @@
 // The TLS handshake: the certificate that a server presents and how an OpenSSL client verifies it.
 
 import { parseTime } from '#lib/json.ts';
-import { splitPemCertificates } from '#lib/pki/certificateVerification.ts';
+import { isTrustedBy, splitPemCertificates } from '#lib/pki/certificateVerification.ts';
 import { type Certificate, isSignedByCa, parseCertificate } from '#lib/pki/x509.ts';
 import type { WebResponse } from '#lib/wire/index.ts';
 import { dateText } from '../dates.ts';
@@ -56,10 +56,7 @@ function findVerifyError(
   authorities: string,
   now: number,
 ): ServerCertificateCheck['problem'] {
-  const isKnown = splitPemCertificates(authorities).some(
-    (each) => each.trim() === pem.trim() || isSignedByCa(certificate, each),
-  );
-  if (!isKnown)
+  if (!isTrustedBy(certificate, authorities))
     return isSelfSigned(certificate, pem)
       ? { code: 18, words: 'self-signed certificate' }
       : { code: 20, words: 'unable to get local issuer certificate' };
