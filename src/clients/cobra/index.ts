@@ -23,7 +23,7 @@ export class CobraError extends Error {
 }
 
 /** The message is the lab's notice, which is printed as it is. */
-class UnsimulatedFlagError extends CobraError {}
+export class CobraLimitError extends CobraError {}
 
 /** A command-line parsing error. `path` is the resolved command, if any. */
 class CobraUsageError extends CobraError {
@@ -139,7 +139,7 @@ function* runCommand<From extends CobraInvocation, Waits, Responses>(
   if (wantsHelp || !action) return void call.out.push(formatCobraHelp(app, path));
   if (action !== help) validateArgsAndFlags(app, context);
   const unsimulated = app.unsimulatedFlags?.find((name) => flags.has(name) && flags.changed(name));
-  if (unsimulated) throw new UnsimulatedFlagError(formatLimitNotice(`"${app.name} --${unsimulated}"`));
+  if (unsimulated) throw new CobraLimitError(formatLimitNotice(`"${app.name} --${unsimulated}"`));
   const generator = action(context);
   if (generator) yield* generator;
 }
@@ -167,7 +167,7 @@ export function* runCobraApp<From extends CobraInvocation, Waits, Responses>(
     return 0;
   } catch (error) {
     if (!(error instanceof CobraError)) throw error;
-    if (error instanceof UnsimulatedFlagError) call.err.push(error.message);
+    if (error instanceof CobraLimitError) call.err.push(error.message);
     else if (app.fail) app.fail(call, error.message);
     else printError(app, call, error);
     return error.status;

@@ -1,14 +1,16 @@
 // The etcd client used by etcdctl: connects to endpoints, verifies TLS, and reports failures and timeouts.
+
 import type { EtcdDialError } from '#lib/effects.ts';
 import { formatGoDuration } from '#lib/go/duration.ts';
 import { findServerCertificateError } from '#lib/pki/certificateVerification.ts';
 import { validateKeyPair } from '#lib/pki/keyPair.ts';
 import { seededInt } from '#lib/sim/index.ts';
+import { formatLimitNotice } from '#lib/unsimulated/notice.ts';
 import type { EtcdReply } from '#lib/wire/etcd.ts';
 import { dialErrorMessages } from '#lib/wire/index.ts';
 import { type CommandCall, networkEnvironmentOf, readLine, type ShellProgram } from '#linux/shell/index.ts';
 import { mapFileError } from '#linux/shell/tools/fileErrors.ts';
-import { type CobraContext, CobraError } from '../cobra/index.ts';
+import { type CobraContext, CobraError, CobraLimitError } from '../cobra/index.ts';
 import { badArguments } from './failures.ts';
 import { clientVersionOf, log, readEnvironment } from './settings.ts';
 
@@ -79,6 +81,14 @@ function loginOf({ flags }: CobraContext, prefix: string): EtcdctlClient['login'
   return { name, password: more };
 }
 
+/** Whether a real etcdctl accepts `[127.0.0.1]` depends on the Go version that it was built with. */
+function refuseBrackets(endpoint: string): void {
+  if (!/^\[[\w.-]+\]$/.test(parseEndpoint(endpoint).host)) return;
+
+  const advice = 'Remove the brackets, which are meant for IPv6 addresses.';
+  throw new CobraLimitError(formatLimitNotice('an endpoint with an IPv4 address or a name in brackets', advice));
+}
+
 /** The endpoints of a second cluster, and the prefix of the flags that configure it. */
 interface SecondaryCluster {
   endpoints: readonly string[];
@@ -97,9 +107,13 @@ export function createEtcdClient(
   const { flags } = context;
   if (prefix === undefined) readEnvironment(context);
   if (!formats.includes(flags.string('write-out'))) throw new CobraError('unsupported output format', 4);
+
+  const addresses = endpoints ?? flags.list('endpoints').map((endpoint) => endpoint.trim());
+  for (const endpoint of addresses) refuseBrackets(endpoint);
+
   return {
     context,
-    endpoints: endpoints ?? flags.list('endpoints').map((endpoint) => endpoint.trim()),
+    endpoints: addresses,
     secrets: loadTlsConfig(context, prefix ?? ''),
     logger,
     login: loginOf(context, prefix ?? ''),
