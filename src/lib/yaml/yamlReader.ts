@@ -32,17 +32,29 @@ function keyText(value: Json, member: Json): string {
   return typeof value === 'number' ? (Number.isInteger(value) ? String(value) : goFloat(value)) : String(value);
 }
 
+interface MappingKey {
+  value: Json;
+  isMerge: boolean;
+  /** Counted from 0. */
+  line: number;
+}
+
 /** Builds a mapping. The `<<` key merges in the fields of other mappings. */
 class Mapping {
+  readonly keys: MappingKey[] = [];
+  hasRepeatedKey = false;
   private readonly own: Record<string, Json> = {};
   private readonly lent: Record<string, Json> = Object.create(null);
 
   constructor(private readonly keepsFirstKey: boolean) {}
 
-  add(key: { value: Json; isMerge: boolean }, value: Json): void {
+  add(key: MappingKey, value: Json): void {
     if (!key.isMerge) {
       const name = keyText(key.value, value);
-      if (!this.keepsFirstKey || !Object.hasOwn(this.own, name)) this.own[name] = value;
+      const isRepeated = Object.hasOwn(this.own, name);
+      this.keys.push(key);
+      this.hasRepeatedKey ||= isRepeated;
+      if (!this.keepsFirstKey || !isRepeated) this.own[name] = value;
       return;
     }
     const sources = Array.isArray(value) ? value : [value];
@@ -66,6 +78,8 @@ function allowedAliasRatio(nodes: number): number {
 }
 
 export class YamlParser {
+  /** All keys of each parsed mapping that repeats one. */
+  readonly repeatingMappings = new Map<unknown, readonly MappingKey[]>();
   private readonly scanner: YamlScanner;
   /** Anchored values, each with the number of its nodes. */
   private readonly anchors = new Map<string, { value: Json; nodes: number }>();
@@ -162,13 +176,18 @@ export class YamlParser {
     return anchored.value;
   }
 
-  private add(mapping: Mapping, key: { value: Json; isMerge: boolean }, value: Json): void {
+  private add(mapping: Mapping, key: MappingKey, value: Json): void {
     try {
       mapping.add(key, value);
     } catch (error) {
       if (!(error instanceof ValueError)) throw error;
       this.wrong ??= error;
     }
+  }
+
+  private finish({ value, keys, hasRepeatedKey }: Mapping): Json {
+    if (hasRepeatedKey) this.repeatingMappings.set(value, keys);
+    return value;
   }
 
   private content(
@@ -205,9 +224,9 @@ export class YamlParser {
     return items;
   }
 
-  private key(read: () => Json): { value: Json; isMerge: boolean } {
-    const { isPlain, text, kind } = this.scanner.peek();
-    return { isMerge: kind === 'scalar' && isPlain && text === '<<', value: read() };
+  private key(read: () => Json): MappingKey {
+    const { isPlain, text, kind, mark } = this.scanner.peek();
+    return { isMerge: kind === 'scalar' && isPlain && text === '<<', value: read(), line: mark.line };
   }
 
   private blockMapping(): Json {
@@ -216,10 +235,10 @@ export class YamlParser {
     const part = (): Json => (this.is('key', 'value', 'blockEnd') ? null : this.node(true, true));
     while (!this.takes('blockEnd')) {
       if (!this.is('key', 'value')) this.fail('did not find expected key', mark);
-      const key = this.takes('key') ? this.key(part) : { value: null, isMerge: false };
+      const key = this.takes('key') ? this.key(part) : { value: null, isMerge: false, line: mark.line };
       this.add(mapping, key, this.takes('value') ? part() : null);
     }
-    return mapping.value;
+    return this.finish(mapping);
   }
 
   private flowSequence(): Json {
@@ -239,7 +258,7 @@ export class YamlParser {
     const mapping = new Mapping(this.keepsFirstKey);
     const key = this.key(() => (this.is('value', ',', ']') ? null : this.node(false, false)));
     this.add(mapping, key, this.takes('value') && !this.is(',', ']') ? this.node(false, false) : null);
-    return mapping.value;
+    return this.finish(mapping);
   }
 
   private flowMapping(): Json {
@@ -252,6 +271,6 @@ export class YamlParser {
       const key = this.key(() => (isKey && this.is('value', ',', '}') ? null : this.node(false, false)));
       this.add(mapping, key, isKey && this.takes('value') && !this.is(',', '}') ? this.node(false, false) : null);
     }
-    return mapping.value;
+    return this.finish(mapping);
   }
 }

@@ -177,7 +177,7 @@ function absorb(resources: KustomizeResource[], { resource, behavior }: Generate
   if (behavior === 'merge')
     for (const field of ['data', 'binaryData'])
       if (old.object[field] || object[field]) merged[field] = { ...old.object[field], ...object[field] };
-  resources[index] = { ...old, object: merged };
+  resources[index] = { ...old, object: merged, needsHash: Boolean(old.needsHash && resource.needsHash) };
 }
 
 /**

@@ -1,5 +1,5 @@
 // The kustomize entry point: builds a kustomization directory into its final manifests.
-import { toYaml } from '#lib/yaml/yaml.ts';
+
 import { CommandError } from '../errors.ts';
 import { toSlashes } from '../kubeconfig/paths.ts';
 import { configMapHash, secretHash } from '../verbs/create/hash.ts';
@@ -7,6 +7,7 @@ import { kustomizeVersion } from '../verbs/version.ts';
 import { accumulate, type KustomizeTarget, loadKustomization } from './accumulate.ts';
 import { fixBackReferences } from './backReferences.ts';
 import { emptyTransformerConfig } from './configurations.ts';
+import { printResource } from './documents.ts';
 import type { Kustomization } from './fields.ts';
 import { assertDirectory, type KustomizeEnvironment, resolveKustomizePath } from './files.ts';
 import { sortInLegacyOrder } from './order.ts';
@@ -62,5 +63,5 @@ export function buildKustomization(environment: KustomizeEnvironment, pathArgume
   if (buildMetadata.includes('managedByLabel'))
     addLabels(built, { pairs: { 'app.kubernetes.io/managed-by': `kustomize-${kustomizeVersion}` } });
   annotateOrigins(built, buildMetadata);
-  return built.map(({ object }) => toYaml(object)).join('---\n');
+  return built.map(printResource).join('---\n');
 }

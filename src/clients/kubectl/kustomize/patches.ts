@@ -128,7 +128,14 @@ export function applyPatch(
   const targets = selector && resources.filter((resource) => matchesResourceSelector(selector, resource));
   if ('operations' in parsed) {
     if (!targets) throw new CommandError(`must specify a target for JSON patch ${origin}`);
-    for (const target of targets) applyOperations(target, parsed.operations);
+    for (const target of targets) {
+      // Kustomize stores the ID in annotations, so a patch can add to them. `patchesJson6902` stores none.
+      if (plugin === 'PatchTransformer') {
+        storePreviousId(target);
+        target.object.metadata.annotations ??= {};
+      }
+      applyOperations(target, parsed.operations);
+    }
     return;
   }
   for (const patch of parsed.merges)

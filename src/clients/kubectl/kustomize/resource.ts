@@ -28,6 +28,8 @@ export interface KustomizeResource {
   suffixes: string[];
   /** Set on generated objects whose name gets a content hash suffix. */
   needsHash?: boolean;
+  /** The errors about repeated keys in its file. */
+  keyErrors?: readonly string[];
   /** The object's origin. Like `transformations`, set only if the build tracks origins. */
   origin?: ResourceOrigin;
   transformations?: readonly ResourceOrigin[];
