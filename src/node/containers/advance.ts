@@ -15,7 +15,7 @@ import type {
 import { imageOfStart } from './registry.ts';
 import { ReplayLog } from './replayLog.ts';
 import { createFailingProgram } from './serving.ts';
-import { readFileAt } from './shell/files.ts';
+import { getModifiedTimeAt, readFileAt } from './shell/files.ts';
 import { chunksToLines } from './shell/lines.ts';
 import { startNativeProgram } from './shell/native.ts';
 import { startCommandLine } from './shell/run.ts';
@@ -68,7 +68,10 @@ class ServerRunner implements ProgramRunner {
   ) {
     this.memory = new ReplayLog(start.past);
     this.program = startNativeProgram(start, server, this.memory);
-    for (const change of this.program.changes?.(live.until) ?? []) if (isNew(live, change)) live.wrote(change);
+
+    // A request can have written to a file before the server's start is simulated.
+    for (const change of this.program.changes?.(live.until) ?? [])
+      if (isNew(live, change) && getModifiedTimeAt(start, change.path, never) <= change.at) live.wrote(change);
   }
 
   advance(): void {}

@@ -22,6 +22,7 @@ export type {
   ContainerRequest,
   ContainerResponse,
   ContainerStartContext,
+  FileAppend,
   FileChange,
   ProgramLogLine,
   ProgramReplayState,
@@ -39,6 +40,7 @@ export {
   type RegistryImage,
   registryHostOf,
 } from './registry.ts';
+export { readFileAt } from './shell/files.ts';
 export { chunksToLines } from './shell/lines.ts';
 export { runcFailurePrefix } from './start.ts';
 export { computeProgramUsage, type ProgramUsage } from './usage.ts';

@@ -218,6 +218,13 @@ export type ContainerRequest = WebRequest;
 export interface ContainerResponse extends WebResponse {
   /** The files that the server writes while handling the request. */
   changes?: readonly FileChange[];
+  /** What it appends to its log files. */
+  appends?: readonly FileAppend[];
+}
+
+export interface FileAppend {
+  path: string;
+  text: string;
 }
 
 export interface FileChange {

@@ -5,6 +5,7 @@ import { getOwn } from '#lib/json.ts';
 import type { PortListener } from '#lib/wire/index.ts';
 import type { ContainerRun, HostState } from '#linux/host/index.ts';
 import type { ContainerProgram, ContainerRequest, ContainerResponse } from '../containers/index.ts';
+import { type FileAppend, readFileAt } from '../containers/index.ts';
 import { updateTask } from '../runtime/task.ts';
 import { catchUpPod, podForRecord } from './catchUp.ts';
 import { persistFileChanges } from './mounts.ts';
@@ -16,10 +17,13 @@ import {
   type PodSyncContext,
 } from './podSyncContext.ts';
 import { isBoundTo } from './probeTarget.ts';
-import { predictProgram, type RequestMode } from './programs.ts';
+import { buildProgramStart, predictProgram, type RequestMode } from './programs.ts';
 import { lacksServingCertificate, readServingCertificate } from './servingCertificate.ts';
 import { isKubeletOnNodeAddress } from './settings.ts';
 import { findPodRecord } from './staticPods.ts';
+
+/** A longer log file starts again, as if it were rotated, so that a load test cannot fill the save file. */
+const maxLogFileLength = 1_000_000;
 
 /** The IDs of the runs being evaluated. Prevents recursion when a program's network call leads back to itself. */
 const runsInProgress = new Set<string>();
@@ -58,6 +62,20 @@ function isPlainHttp(
   return scheme ? scheme === 'http' : converse !== undefined || (port % 1000 !== 443 && port !== 10250);
 }
 
+/**
+ * Only a file's last write is kept, so this one is dated just after what has been simulated of the Pod. A sidecar then
+ * misses no line, even if the client is the one that is catching up.
+ */
+function appendToFile(sync: PodSyncContext, container: Container, run: ContainerRun, { path, text }: FileAppend): void {
+  catchUpPod(sync);
+
+  const at = Math.max(run.past?.until ?? 0, run.startedAt + 1) + 1;
+  const before = readFileAt(buildProgramStart(sync, container, run), path, Number.POSITIVE_INFINITY) ?? '';
+  persistFileChanges(sync, container, run, [
+    { at, path, text: before.length > maxLogFileLength ? text : before + text },
+  ]);
+}
+
 function listenerOf(sync: PodSyncContext, port: number, at: number, isLoopback = false): PortListener | undefined {
   const mode: RequestMode = { isReal: false };
   const address = isLoopback ? '127.0.0.1' : (sync.record.sandbox?.ip ?? '');
@@ -69,13 +87,14 @@ function listenerOf(sync: PodSyncContext, port: number, at: number, isLoopback =
     const handleRequest = (request: ContainerRequest, getResponse: () => ContainerResponse): ContainerResponse => {
       const { isImagined } = request;
       mode.isReal = !isImagined;
-      const response = getResponse();
+      const { appends = [], ...response } = getResponse();
       mode.isReal = false;
       if ((run.memory !== undefined || program.counts) && !isImagined)
         updateTask(run, { served: (run.served ?? 0) + 1 });
       if (response.logs && !isImagined)
         updateTask(run, { asked: [...(run.asked ?? []), ...response.logs.map((line) => ({ at, ...line }))] });
       if (response.changes && !isImagined) persistFileChanges(sync, container, run, response.changes);
+      if (!isImagined) for (const append of appends) appendToFile(sync, container, run, append);
       return response;
     };
     return {

@@ -30,16 +30,23 @@ function* tailOfInput({ input, out }: CommandCall, count: number): ShellProgram<
   yield* write(out, last.join('\n') + (last.length > 0 && !isOpen ? '\n' : ''));
 }
 
-/** Prints data as it is appended to a file. A truncated or rewritten file is printed from the start. */
-function* follow(call: CommandCall, path: string): ShellProgram<number> {
-  const whole = call.shell.resolve(path);
-  const textNow = (): string => (call.shell.machine.files.stat(whole) ? call.shell.readFile(path) : '');
-  for (let seen = textNow(); ; ) {
+/** Prints data as it is appended to the files. A truncated or rewritten file is printed from the start. */
+function* follow(call: CommandCall, paths: readonly string[], hasTitles: boolean): ShellProgram<number> {
+  const { shell } = call;
+  const read = (path: string): string => (shell.machine.files.stat(shell.resolve(path)) ? shell.readFile(path) : '');
+  const texts = new Map(paths.map((path) => [path, read(path)]));
+
+  for (let last = paths.at(-1); ; ) {
     yield { for: 'change' };
-    const { added, isRewritten } =
-      call.shell.machine.files.readSince?.(whole, seen) ?? compareFileContents(seen, textNow());
-    if (added !== '') yield* write(call.out, added);
-    seen = isRewritten ? added : seen + added;
+    for (const [path, seen] of texts) {
+      const { added, isRewritten } =
+        shell.machine.files.readSince?.(shell.resolve(path), seen) ?? compareFileContents(seen, read(path));
+      texts.set(path, isRewritten ? added : seen + added);
+      if (added === '') continue;
+
+      yield* write(call.out, hasTitles && path !== last ? `\n==> ${path} <==\n${added}` : added);
+      last = path;
+    }
   }
 }
 
@@ -67,11 +74,10 @@ const standardTail = defineTool(
     const status = yield* printFiles(call, options, (text) => tailOf(text, amount));
     const exists = (name: string): boolean =>
       call.shell.machine.files.stat(call.shell.resolve(name))?.directory === false;
-    const path =
-      options.words.find(exists) ?? (options.has('F') || options.has('retry') ? options.words[0] : undefined);
+    const paths = options.words.filter((name) => exists(name) || options.has('F') || options.has('retry'));
     if (!options.has('F') && !options.has('f')) return status;
-    if (path === undefined) return options.words.length > 0 ? printToolError(call, 'no files remaining') : status;
-    return yield* follow(call, path);
+    if (paths.length === 0) return options.words.length > 0 ? printToolError(call, 'no files remaining') : status;
+    return yield* follow(call, paths, !options.has('q'));
   },
 );
 

@@ -8,6 +8,7 @@ import type { ContainerProgramMount, ContainerStartContext, FileChange } from '.
 import type { ReplayLog } from '../replayLog.ts';
 import { hasRootCapability } from '../requirements.ts';
 import { standardDirectoryPaths, worldWritableDirectories } from './directories.ts';
+import { parseStreamLink } from './streamLinks.ts';
 
 export const parentOf = (path: string): string => path.slice(0, path.lastIndexOf('/')) || '/';
 export const isIn = (path: string, directory: string): boolean =>
@@ -27,13 +28,18 @@ export interface FileEntry {
   /** The contents, for a file. */
   text?: string;
   directory?: true;
-  /** The target of a symlink in /proc. */
+  /** The target of a symlink in /proc, or of one to an output stream. */
   link?: string;
   mode?: number;
   uid?: number;
   size?: number;
   /** The modification time; undefined for files from the image or a mount. */
   at?: Instant;
+}
+
+function toContents(text: string): FileEntry {
+  const link = parseStreamLink(text);
+  return link === undefined ? { text } : { text: '', link };
 }
 
 export class ContainerFileTree {
@@ -181,7 +187,7 @@ export class ContainerFileTree {
       const { text, directory, mode, uid, size, at } = change;
       if (!directory && text === undefined) return undefined;
       return {
-        ...(directory ? { directory } : { text: text ?? '' }),
+        ...(directory ? { directory } : toContents(text ?? '')),
         ...(mode === undefined ? {} : { mode }),
         ...(uid === undefined ? {} : { uid }),
         ...(size === undefined ? {} : { size }),
@@ -190,7 +196,7 @@ export class ContainerFileTree {
     }
     const text = this.start.file(path) ?? readDevice(path, this.now());
     const mode = text === undefined ? undefined : this.start.mode?.(path);
-    if (text !== undefined) return { text, ...(mode === undefined ? {} : { mode }) };
+    if (text !== undefined) return { ...toContents(text), ...(mode === undefined ? {} : { mode }) };
     return this.isImplied(path) ? { directory: true } : undefined;
   }
 

@@ -13,6 +13,7 @@ import type { ContainerStartContext, FileChange } from '../program.ts';
 import { hasRootCapability } from '../requirements.ts';
 import { worldWritableDirectories } from './directories.ts';
 import { ContainerFileTree, type FileEntry, isIn, parentOf, readDevice } from './fileTree.ts';
+import { formatStreamLink, streamOfDevice } from './streamLinks.ts';
 
 /** Returns the entry names of a directory at an instant, or undefined if it does not exist. */
 export function listDirectoryAt(start: ContainerStartContext, directory: string, at: Instant): string[] | undefined {
@@ -49,6 +50,10 @@ export const getModifiedTimeAt = (start: ContainerStartContext, path: string, at
 export const listDirectoryAtStart = (start: ContainerStartContext, directory: string): string | undefined =>
   new ContainerFiles(start, () => start.at).names(directory.replace(/(.)\/$/, '$1'))?.join('\n');
 
+/** A file's text as it is stored, and as native programs read it. */
+export const storedTextOf = (entry: FileEntry | undefined): string | undefined =>
+  entry?.link && streamOfDevice(entry.link) ? formatStreamLink(entry.link) : entry?.text;
+
 /** Adds reads, writes and their permission checks to the file tree. */
 export class ContainerFiles extends ContainerFileTree implements ShellFileSystem {
   readonly written: FileChange[] = [];
@@ -64,7 +69,7 @@ export class ContainerFiles extends ContainerFileTree implements ShellFileSystem
   write(path: string, text: string): void {
     const found = this.entry(path);
     if (found?.directory) throw new FileError('EISDIR');
-    if (readDevice(path, 0) !== undefined) return;
+    if (readDevice(path, 0) !== undefined || streamOfDevice(found?.link ?? '')) return;
     if (found && this.isReadOnlyForOwner(found)) throw this.refusal(path) ?? new FileError('EACCES');
     // Unchanged contents, as when opening for append, only need a permission check.
     if (found?.text !== text) this.change(path, text, modeIn(found));
@@ -121,14 +126,14 @@ export class ContainerFiles extends ContainerFileTree implements ShellFileSystem
     if (found.directory) {
       if (!this.entry(to)) this.makeDirectory(to);
       for (const name of this.names(from) ?? []) this.rename(resolveShellPath(from, name), resolveShellPath(to, name));
-    } else this.change(to, found.text, modeIn(found));
+    } else this.change(to, storedTextOf(found), modeIn(found));
     this.remove(from);
   }
 
   chmod(path: string, mode: number): void {
     const found = this.entry(path);
     if (!found) throw new FileError('ENOENT');
-    this.change(path, found.text ?? '', { mode, ...(found.directory ? { directory: true } : {}) });
+    this.change(path, storedTextOf(found) ?? '', { mode, ...(found.directory ? { directory: true } : {}) });
   }
 
   /** Changes the owner. Groups are not stored. */
@@ -138,7 +143,11 @@ export class ContainerFiles extends ContainerFileTree implements ShellFileSystem
     if (!hasRootCapability(this.start, 'CHOWN')) throw new FileError('EPERM');
     const uid = owner === undefined ? undefined : this.numberOf(owner);
     if (uid !== undefined && uid !== (found.uid ?? 0))
-      this.change(path, found.text ?? '', { ...modeIn(found), uid, ...(found.directory ? { directory: true } : {}) });
+      this.change(path, storedTextOf(found) ?? '', {
+        ...modeIn(found),
+        uid,
+        ...(found.directory ? { directory: true } : {}),
+      });
   }
 
   private numberOf(user: string): number | undefined {
@@ -150,15 +159,17 @@ export class ContainerFiles extends ContainerFileTree implements ShellFileSystem
     return /^\d+$/.test(uid) ? Number(uid) : undefined;
   }
 
-  /** Links are not stored: the target's contents are copied instead. */
+  /** Only a link to an output stream is stored. Otherwise, the target's contents are copied instead. */
   link(target: string, path: string): void {
     if (this.entry(path)) throw new FileError('EEXIST');
-    this.change(path, this.entry(resolveShellPath(parentOf(path), target))?.text ?? '');
+
+    const copied = this.entry(resolveShellPath(parentOf(path), target))?.text ?? '';
+    this.change(path, streamOfDevice(target) ? formatStreamLink(target) : copied);
   }
 
   touch(path: string): void {
     const found = this.entry(path);
-    if (!found?.directory) this.change(path, found?.text ?? '', modeIn(found));
+    if (!found?.directory) this.change(path, storedTextOf(found) ?? '', modeIn(found));
   }
 
   allows(path: string, access: 'r' | 'w' | 'x'): boolean {

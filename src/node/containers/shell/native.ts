@@ -7,7 +7,7 @@ import { dnsPathPrefix, resolveFqdn } from '../nameResolution.ts';
 import type { ContainerProgram, ContainerStartContext } from '../program.ts';
 import { ReplayLog } from '../replayLog.ts';
 import { createFailingProgram } from '../serving.ts';
-import { readFileAt } from './files.ts';
+import { readFileAt, storedTextOf } from './files.ts';
 import { blockForever, worldOf } from './tools/common.ts';
 
 /** Whether another writer may change a file, because it is mounted or has already been written. */
@@ -81,7 +81,7 @@ export const nativeCommand = (run: ProgramFactory): ShellCommand =>
     const readFile = (path: string): string | undefined =>
       path.length > 1 && path.endsWith('/')
         ? world.files.names(path.slice(0, -1) || '/')?.join('\n')
-        : world.files.peek(path)?.text;
+        : storedTextOf(world.files.peek(path));
     const program = startNativeProgram(
       start,
       run,

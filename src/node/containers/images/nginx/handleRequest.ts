@@ -13,6 +13,7 @@ import {
 } from './content.ts';
 import { buildNginxHeaders } from './headers.ts';
 import { findNamedLocation, selectLocation, selectServer } from './locations.ts';
+import { defaultAccessLog, defaultErrorLog, resolveLog } from './logFiles.ts';
 import { renderStatusPage } from './pages.ts';
 import {
   expandVariables,
@@ -165,22 +166,12 @@ function withHeaders(exchange: NginxRequestContext, { headers = {}, ...answer }:
 const combined =
   '$remote_addr - $remote_user [$time_local] "$request" $status $body_bytes_sent "$http_referer" "$http_user_agent"';
 
-/** The image links nginx's log files to the container's stdout and stderr. */
-const streams: Readonly<Record<string, 'stdout' | 'stderr'>> = {
-  '/var/log/nginx/access.log': 'stdout',
-  '/var/log/nginx/error.log': 'stderr',
-  '/dev/stdout': 'stdout',
-  '/dev/stderr': 'stderr',
-  stderr: 'stderr',
-};
-
 const levels = ['debug', 'info', 'notice', 'warn', 'error', 'crit', 'alert', 'emerg'];
 
-function buildLogLines(exchange: NginxRequestContext): NonNullable<ContainerResponse['logs']> {
+function buildLogLines(exchange: NginxRequestContext): Pick<ContainerResponse, 'logs' | 'appends'> {
   const { configuration, start, at, request, server, errors } = exchange;
-  const [errorPath = '/var/log/nginx/error.log', least = 'error'] =
+  const [errorPath = defaultErrorLog, least = 'error'] =
     getSetting({ levels: [...exchange.levels, configuration.main] }, 'error_log') ?? [];
-  const errorStream = streams[errorPath];
   const about = `client: ${request.client}, server: ${server.names[0]}, request: "${request.method} ${request.path} ${request.protocol ?? 'HTTP/1.1'}"`;
   const problems = levels.indexOf(least) > levels.indexOf('error') ? [] : errors;
   const lines = problems.map((problem) => {
@@ -188,17 +179,20 @@ function buildLogLines(exchange: NginxRequestContext): NonNullable<ContainerResp
     return `${formatGoLogTime(at)} [error] 29#29: *${getConnectionNumber(start.at, at)} ${what}, ${about}${upstream ? `, ${upstream}` : ''}, host: "${request.headers.Host ?? ''}"`;
   });
   const logs = getSettingList(exchange, 'access_log');
-  const accessed = (logs.length > 0 ? logs.map(({ args }) => args) : [['/var/log/nginx/access.log']]).flatMap(
+  const accessed = (logs.length > 0 ? logs.map(({ args }) => args) : [[defaultAccessLog]]).map(
     ([path = '', format]) => {
-      const stream = streams[path];
-      if (!stream) return [];
       const given = configuration.http
         .find(({ name, args }) => name === 'log_format' && args[0] === format)
         ?.args.filter((word, i) => i > 0 && !word.startsWith('escape='));
-      return [{ text: expandVariables(exchange, given?.join('') ?? combined, '-'), stream }];
+      return { text: expandVariables(exchange, given?.join('') ?? combined, '-'), ...resolveLog(start, path) };
     },
   );
-  return [...(errorStream ? lines.map((text) => ({ text, stream: errorStream })) : []), ...accessed];
+
+  const all = [...lines.map((text) => ({ text, ...resolveLog(start, errorPath) })), ...accessed];
+  return {
+    logs: all.flatMap(({ text, stream }) => (stream ? { text, stream } : [])),
+    appends: all.flatMap(({ text, file }) => (file ? { path: file, text: `${text}\n` } : [])),
+  };
 }
 
 export function handleNginxRequest(
@@ -235,7 +229,7 @@ export function handleNginxRequest(
   exchange.status = found.status;
   exchange.sent = request.method === 'HEAD' ? 0 : Buffer.byteLength(found.body);
   const { missingFile } = exchange;
-  return { ...found, ...(missingFile ? { missingFile } : {}), logs: buildLogLines(exchange) };
+  return { ...found, ...(missingFile ? { missingFile } : {}), ...buildLogLines(exchange) };
 }
 
 function decodePath(path: string): string {

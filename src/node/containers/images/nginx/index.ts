@@ -1,4 +1,5 @@
 // The official and third-party nginx images.
+import { formatStreamLink } from '../../shell/streamLinks.ts';
 import { type Image, missingFromDebianSlim, resolveImageVersion } from '../image.ts';
 import {
   mimeTypes,
@@ -13,7 +14,9 @@ import { createNginxProgram, nginxVersions } from './program.ts';
 const tags =
   /^(latest|stable|mainline|alpine|perl|1(\.(7\.9|9\.\d+|[12]\d)(\.\d+)?)?)(-(alpine|perl|alpine-slim|alpine-perl|bookworm|trixie|otel|slim))*$|^(stable|mainline)-alpine$/;
 
-const html = {
+const commonFiles = {
+  '/var/log/nginx/access.log': formatStreamLink('/dev/stdout'),
+  '/var/log/nginx/error.log': formatStreamLink('/dev/stderr'),
   '/usr/share/nginx/html/index.html': welcomePage,
   '/usr/share/nginx/html/50x.html': serverErrorPage,
   '/etc/nginx/mime.types': mimeTypes,
@@ -40,7 +43,7 @@ export const nginx: Image = {
   has: ['curl'],
   programs: { nginx: run, '/docker-entrypoint.sh': run, 'nginx-debug': run },
   files: {
-    ...html,
+    ...commonFiles,
     '/etc/nginx/nginx.conf': renderNginxConf('user  nginx;\n', '/run/nginx.pid', ''),
     '/etc/nginx/conf.d/default.conf': renderDefaultSite(80),
   },
@@ -73,7 +76,7 @@ export const nginxUnprivileged: Image = {
   },
   programs: { nginx: runUnprivileged, '/docker-entrypoint.sh': runUnprivileged },
   files: {
-    ...html,
+    ...commonFiles,
     '/etc/nginx/nginx.conf': renderNginxConf(
       '',
       '/tmp/nginx.pid',

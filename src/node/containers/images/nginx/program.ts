@@ -19,7 +19,7 @@ import {
 import { runEntrypointScripts } from './entrypoint.ts';
 import { handleNginxRequest } from './handleRequest.ts';
 import { selectServer } from './locations.ts';
-import { findDefaultLogError, findLogFileError } from './logFiles.ts';
+import { findDefaultLogError, findLogFileError, openLogFiles, resolveMainErrorLog } from './logFiles.ts';
 import { buildShutdownNotices, buildStartupNotices } from './notices.ts';
 import { findUnknownVariable } from './requestContext.ts';
 import { NginxConfigurationError } from './syntax.ts';
@@ -255,12 +255,15 @@ function startServer(
   const workers = Array.from({ length: workersOf(configuration) }, (_, i) => (reloadedAt === undefined ? 29 : 46) + i);
   const logsNotices = levels.includes(findDirectiveArgs(configuration.main, 'error_log')?.[1] ?? 'error');
   const noticeLines = logsNotices ? buildStartupNotices(start, version, workers) : [];
+  const printsNotices = logsNotices && resolveMainErrorLog(start, configuration).stream !== undefined;
+  const changes = [...openLogFiles(start, configuration, noticeLines), ...written];
+
   const program = createServingProgram(start, {
     ports,
     secure: securePorts(configuration),
     ...(configuration.upstreams.size > 0 ? { counts: true as const } : {}),
     stopsIn: 100,
-    log: [...first, ...noticeLines],
+    log: printsNotices ? [...first, ...noticeLines] : first,
     processes: [
       { pid: 1, command: `nginx: master process ${start.argv.slice(first.length > 0 ? 1 : 0).join(' ')}` },
       ...workers.map((pid) => ({ pid, command: 'nginx: worker process', user: 101 })),
@@ -271,11 +274,11 @@ function startServer(
   });
   const isDaemon = findDirectiveArgs(configuration.main, 'daemon')?.[0] !== 'off';
   return withFields(program, {
-    shutdownLog: (at: Instant) => (logsNotices ? buildShutdownNotices(workers, at) : []),
+    shutdownLog: (at: Instant) => (printsNotices ? buildShutdownNotices(workers, at) : []),
     reloads: true,
     asksNetwork: findBackendHosts(configuration).length > 0,
     ...(isDaemon ? { isDaemon } : {}),
-    ...(written.length > 0 ? { changes: (until: Instant) => written.filter(({ at }) => at <= until) } : {}),
+    ...(changes.length > 0 ? { changes: (until: Instant) => changes.filter(({ at }) => at <= until) } : {}),
   });
 }
 
