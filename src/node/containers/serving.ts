@@ -26,6 +26,8 @@ interface ServingOptions {
   processes?: ContainerProgram['processes'];
   component?: string;
   counts?: true;
+  /** The files that exist once the server listens. */
+  creates?: readonly string[];
 }
 
 export function createServingProgram(start: ContainerStartContext, service: ServingOptions): ContainerProgram {
@@ -35,7 +37,12 @@ export function createServingProgram(start: ContainerStartContext, service: Serv
     text,
     stream: stream ?? 'stdout',
   }));
+  const created = service.creates?.flatMap((path) =>
+    start.file(path) === undefined ? { at: since, path, text: '' } : [],
+  );
+
   return {
+    ...(created ? { changes: (until) => (until < since ? [] : created) } : {}),
     stopsIn: service.stopsIn ?? 0,
     stopCode: service.stopCode ?? 0,
     logs: (until) => lines.filter((line) => line.at <= until),

@@ -74,7 +74,7 @@ export function snapshotSubPathFiles(sync: PodSyncContext, container: Container)
   );
 }
 
-/** The paths of the files that `readMountedFile` can read. */
+/** The paths of the files that `readMountedFile` can read. That of a host's explicit directory ends with a slash. */
 export function mountedPaths(sync: PodSyncContext, container: Container, { fixed }: ContainerRun): string[] {
   const paths = mountsIn(sync, container).flatMap(({ volume }) => {
     if (isConfigVolume(volume))
@@ -83,9 +83,10 @@ export function mountedPaths(sync: PodSyncContext, container: Container, { fixed
       );
     const directory = hostDirectory(sync, volume);
     if (directory === undefined) return [];
-    return pathsBelow(sync.host, directory || '/').flatMap((path) =>
-      containerPathsOf(sync, container, volume.name, path.slice(directory.length + 1)),
-    );
+    return pathsBelow(sync.host, directory || '/').flatMap((path) => {
+      const suffix = sync.host.files[path]?.directory ? '/' : '';
+      return containerPathsOf(sync, container, volume.name, path.slice(directory.length + 1) + suffix);
+    });
   });
   return fixed ? [...new Set([...paths, ...Object.keys(fixed)])] : paths;
 }

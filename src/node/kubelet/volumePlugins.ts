@@ -50,12 +50,13 @@ const hostPathTypes: Readonly<Record<string, { named: string; is(host: HostState
 const hostPath: Plugin<HostPathVolumeSource> = (spec, { host }) => {
   const { path, type } = spec.source;
   const wanted = hostPathTypes[(type ?? '').replace('OrCreate', '')];
+  const target = resolveSourcePath(host, path);
+  // Without a type, it is containerd that creates a missing directory.
+  if (!type || type === 'DirectoryOrCreate') makeDirectory(host, target);
   if (!wanted) return undefined;
 
-  const target = resolveSourcePath(host, path);
   // A trailing slash names only a directory.
   const canMatch = wanted.is === isDirectory || !path.endsWith('/');
-  if (type === 'DirectoryOrCreate') makeDirectory(host, target);
   if (type === 'FileOrCreate' && canMatch && !exists(host, target)) writeFile(host, target, '');
 
   return canMatch && wanted.is(host, target)

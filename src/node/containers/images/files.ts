@@ -4,7 +4,7 @@ import type { ContainerStartContext } from '../program.ts';
 import { listDirectoryAt, readFileAt } from '../shell/files.ts';
 
 export const isDirectory = (start: ContainerStartContext, path: string, at: number): boolean =>
-  readFileAt(start, path, at) === undefined && listDirectoryAt(start, path, at) !== undefined;
+  (path.endsWith('/') || readFileAt(start, path, at) === undefined) && listDirectoryAt(start, path, at) !== undefined;
 
 const mimeTypes: Readonly<Record<string, string>> = {
   ...{

@@ -1,6 +1,6 @@
 // Sample applications of the KodeKloud course: an event simulator, a shop and a page backed by a database.
 import { imageTagOf } from '#lib/formats/imageReference.ts';
-import type { ProgramLogLine } from '../program.ts';
+import type { ContainerStartContext, FileChange, ProgramLogLine } from '../program.ts';
 import { createServingProgram } from '../serving.ts';
 import { canConnectTo } from './connections.ts';
 import type { Image, ProgramFactory } from './image.ts';
@@ -27,13 +27,38 @@ function eventAt(since: number, second: number): ProgramLogLine[] {
   ];
 }
 
-const simulate: ProgramFactory = (start) => ({
-  ...createServingProgram(start, { ports: [] }),
-  logs: (until) =>
-    Array.from({ length: Math.max(0, Math.floor((until - start.at) / 1000)) }, (_, i) =>
-      eventAt(start.at, i + 1),
-    ).flat(),
-});
+const logFile = '/log/app.log';
+/** The file starts again after this time, as if it were rotated, so that its size is limited. */
+const rotationSeconds = 3 * 3600;
+/** Earlier seconds are written together, because a reader compares the whole file after each write. */
+const separateSeconds = 300;
+
+function listLogWrites(start: ContainerStartContext, initial: string, until: number): FileChange[] {
+  const last = Math.floor((until - start.at) / 1000);
+  const first = last - (last % rotationSeconds);
+  const writes: FileChange[] = [{ at: start.at + 1, path: logFile, text: initial }];
+
+  let text = first === 0 ? initial : '';
+  for (let second = first + 1; second <= last; second++) {
+    for (const line of eventAt(start.at, second)) text += `${line.text}\n`;
+    if (second > last - separateSeconds) writes.push({ at: start.at + second * 1000, path: logFile, text });
+  }
+  return writes.filter(({ at }) => at <= until);
+}
+
+const simulate: ProgramFactory = (start) => {
+  const program = createServingProgram(start, { ports: [] });
+  if (start.env.LOG_HANDLERS === 'file') {
+    const initial = start.file(logFile) ?? '';
+    return { ...program, changes: (until) => listLogWrites(start, initial, until) };
+  }
+
+  const countSeconds = (until: number): number => Math.max(0, Math.floor((until - start.at) / 1000));
+  return {
+    ...program,
+    logs: (until) => Array.from({ length: countSeconds(until) }, (_, i) => eventAt(start.at, i + 1)).flat(),
+  };
+};
 
 export const eventSimulator: Image = {
   repositories: { 'kodekloud/event-simulator': { tags: /^latest$/, megabytes: 30 } },

@@ -31,6 +31,8 @@ export interface ServerImageSpec extends Omit<Image, 'programs' | 'system'> {
   /** The cluster add-on component that this server implements. */
   component?: string;
   counts?: true;
+  /** The data files that the server creates at its first start. Their contents are not simulated. */
+  creates?(start: ContainerStartContext): readonly string[];
   /** Handles an HTTP request. A string is sent as the body of a 200 response. */
   answer?(request: ServerImageRequest): string | ContainerResponse;
 }
@@ -51,6 +53,7 @@ export const createServerProgram =
     processes,
     component,
     counts,
+    creates,
     answer,
   }: Omit<ServerImageSpec, 'program' | 'repositories'>): ProgramFactory =>
   (start) =>
@@ -64,6 +67,7 @@ export const createServerProgram =
       ...(processes ? { processes } : {}),
       ...(component ? { component } : {}),
       ...(counts ? { counts } : {}),
+      ...(creates ? { creates: creates(start) } : {}),
       log: (log?.(start) ?? []).map((line, i) => ({
         after: startsIn / 2 + i,
         ...(typeof line === 'string' ? { text: line } : line),
@@ -92,6 +96,7 @@ export const defineServerImage = (spec: ServerImageSpec): Image => {
     processes,
     component,
     counts,
+    creates,
     answer,
     ...image
   } = spec;
