@@ -134,8 +134,11 @@ class ScriptRunner implements ProgramRunner {
     const { live, world, ending } = this;
     const end = ending?.at ?? (live.isLast && !live.isExitPredicted ? live.until : 'goes on');
     const lines = chunksToLines(world.chunks, live.start.past?.from?.open, end);
+
+    const past = (world.replayLog as ReplayLog).toSavedState(live.until, world.from);
+    const unfinished = end === 'goes on' && world.open.stdout;
     return {
-      past: (world.replayLog as ReplayLog).toSavedState(live.until, world.from),
+      past: unfinished ? { ...past, unfinished } : past,
       lines: lines.filter((line) => isNew(live, line)),
       script: { ending, outOfMemory: world.outOfMemory },
     };

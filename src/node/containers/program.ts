@@ -31,6 +31,8 @@ export interface ProgramReplayState {
   until: Instant;
   /** The inputs recorded since the `from` checkpoint. */
   heard?: PackedInputs;
+  /** The standard output since the last newline. It is not in the log yet, but an attached client receives it. */
+  unfinished?: string;
   /** A checkpoint at the head of a loop. Earlier inputs no longer affect the program. */
   from?: LoopCheckpoint & { at: Instant; open?: OpenLines };
   /** The contents of mutable files that a server read at startup. It does not reread them unless it reloads. */

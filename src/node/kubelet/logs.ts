@@ -12,6 +12,7 @@ import {
   parseContainerLog,
   readFile,
 } from '#linux/host/index.ts';
+import type { ProgramReplayState } from '../containers/index.ts';
 import { catchUpPod } from './catchUp.ts';
 import { createPodSyncContext, type KubeletContext } from './podSyncContext.ts';
 
@@ -55,7 +56,7 @@ function select(
   return tail === undefined ? recent : Number(tail) === 0 ? [] : recent.slice(-Number(tail));
 }
 
-/** The response body of `GET /containerLogs`. */
+/** The response body of `GET /containerLogs`. An attached client polls it with the lab's own parameter `attached`. */
 export function containerLogs(
   host: HostState,
   context: KubeletContext,
@@ -75,6 +76,9 @@ export function containerLogs(
   const text = select(parseContainerLog(file), query, context.now)
     .map((line) => `${stamped ? `${line.stamp} ` : ''}${line.text}\n`)
     .join('');
+  const past: ProgramReplayState | undefined = run.past;
+  if (query('attached') === 'true') return text + (past?.unfinished ?? '');
+
   const limit = query('limitBytes');
   return limit === undefined ? text : text.slice(0, Number(limit));
 }

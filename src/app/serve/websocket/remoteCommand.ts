@@ -152,7 +152,7 @@ export class RemoteCommandSession {
   /** Streams the container's new output until it exits. */
   private async follow(): Promise<Json> {
     const [container] = this.target.query.container ?? [];
-    const query: Record<string, string> = container ? { container } : {};
+    const query: Record<string, string> = { attached: 'true', ...(container ? { container } : {}) };
     const request = buildUpgradeApiRequest(
       this.front,
       this.incoming,

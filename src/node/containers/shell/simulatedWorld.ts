@@ -88,7 +88,7 @@ export class SimulatedContainerWorld implements ContainerWorld {
   private isSignalled = false;
   private last: { state: string; at: Instant; lines: number; done: number } | undefined;
   /** Output lines that have no trailing newline yet. */
-  private readonly open: OpenLines;
+  readonly open: OpenLines;
   private rounds = 0;
   private kept = 0;
   private steps = 0;

@@ -15,6 +15,7 @@ import type {
 import type {
   ContainerProgram,
   ContainerStartContext,
+  OpenLines,
   ProgramReplayState,
   ProgramUser,
   SharedProcess,
@@ -115,6 +116,7 @@ export interface ContainerWorld extends ShellMachine {
   isEndless: boolean;
   /** The latest loop-head checkpoint from which a replay can resume. */
   from: ProgramReplayState['from'];
+  readonly open: OpenLines;
   readonly start: ContainerStartContext;
   readonly inside: ImageToolset;
   readonly until: Instant;

@@ -75,7 +75,7 @@ export function* attachTo(call: KubectlCall, attachment: AttachTarget, fromStart
     yield* followContainerLogs(
       call,
       [{ pod, container: spec.name }],
-      fromStart ? {} : { tailLines: '0' },
+      { attached: 'true', ...(fromStart ? {} : { tailLines: '0' }) },
       startTimeoutMs,
     );
   else yield* runRemoteSession(call, first, (input) => send(call, attachment, tty, input));

@@ -55,7 +55,8 @@ function isRunning(call: KubectlCall, { pod, container }: ContainerLogStream): b
   );
 }
 
-const fullLogQuery = ({ previous, timestamps }: LogQuery): LogQuery => ({
+const fullLogQuery = ({ previous, timestamps, attached }: LogQuery): LogQuery => ({
+  ...(attached ? { attached } : {}),
   ...(previous ? { previous } : {}),
   ...(timestamps ? { timestamps } : {}),
 });
