@@ -1,4 +1,5 @@
 // Opens a page of a lab that has steps: runs its setup on the lab's cluster.
+
 import type { Cluster } from '#cluster/index.ts';
 import { markNoticesSeen } from '#cluster/notices.ts';
 import {
@@ -19,6 +20,7 @@ import {
   type SetupReport,
 } from '../labs/index.ts';
 import type { TerminalState } from '../terminal/index.ts';
+import { waitForNodeMonitor } from './nodeMonitor.ts';
 import { runPageScripts } from './scripts/setup.ts';
 import { writeFilesToBase } from './userFiles.ts';
 import { createLabWorld } from './world.ts';
@@ -69,6 +71,8 @@ export function openLabPage(cluster: Cluster, lab: Lab, number: number, context:
     setup = runPageScripts(cluster, lab, { ...page, number }, context.terminal);
     world.settle(world.now + maxSettleMs);
   }
+  if (!isTutorial(lab) && (page?.prepare ?? page?.background ?? page?.foreground)) waitForNodeMonitor(cluster);
+
   // The components view would attribute a tutorial's setup and cleanup, and earlier work, to the user.
   if (isTutorial(lab) && (number === 1 || !page || page.prepare?.length)) cluster.server.state.writes = [];
   // As for the lab's own setup. A tutorial runs in the sandbox, where the notices are about the user's changes.

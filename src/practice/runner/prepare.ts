@@ -18,6 +18,7 @@ import {
 import { listHealthFacts } from './healthFacts.ts';
 import { deployApplication } from './incidents/application.ts';
 import { injectIncident, scheduleJobs } from './incidents/injection.ts';
+import { waitForNodeMonitor } from './nodeMonitor.ts';
 import { mergeSetupReports, openLabPage } from './pages.ts';
 import { copyHostFiles } from './scripts/setup.ts';
 import { writeFilesToBase } from './userFiles.ts';
@@ -49,6 +50,8 @@ export function runLabSetup(lab: Lab, initialState: ClusterState): PreparedLabCl
   const problems = lab.hostFiles ? copyHostFiles(cluster, lab) : [];
   if (problems[0] && !lab.steps) throw new PreparationError(problems[0].file, problems[0].reason);
   prepareLab(lab, world);
+  waitForNodeMonitor(cluster);
+
   const files = givenFilesOf(lab);
   writeFilesToBase(workHostOf(cluster.state), files);
   const page = lab.steps && openLabPage(cluster, lab, firstPageOf(lab), { readUserFile: (path) => files[path] });
