@@ -66,7 +66,7 @@ const below = (name: string): string[] => appBase.slice(0, appBase.indexOf(name)
 const files = ['node:fs', 'node:os', 'node:path'];
 
 export const modules: Readonly<Record<string, ModuleRule>> = {
-  lib: { imports: [], packages: ['yaml', 'node:crypto', 'diff', 're2js'] },
+  lib: { imports: [], packages: ['yaml', 'node:crypto', 'diff', 'marked', 're2js'] },
 
   releases: { imports: [] },
 

@@ -24,6 +24,14 @@ const friendlyMessages: Readonly<Partial<Record<ErrorCode, string>>> = {
 /** Invisible characters that are not line breaks. Joiners, which emoji and some languages need, are allowed. */
 const invisible = /[\x01-\x08\x0b\x0c\x0e-\x1f\x7f\u0085\u00ad\u200b\u2028\u2029]|(?!^)\ufeff/g;
 
+/** Manifests often end with a separator, which starts an empty document. */
+function withoutEmptyDocuments(text: string): string {
+  const lines = text.split('\n');
+  const last = lines.findLastIndex((line) => !/^((---|\.\.\.)(?!\S))?\s*(#|$)/.test(line));
+  const separator = lines.findIndex((line, i) => i > last && line.startsWith('---'));
+  return separator < 0 ? text : `${lines.slice(0, separator).join('\n')}\n`;
+}
+
 export class PositionedYaml {
   private readonly counter = new LineCounter();
   private readonly document: Document.Parsed;
@@ -35,7 +43,7 @@ export class PositionedYaml {
   ) {
     const tooDeep = (): LabError => new LabError([`${file}: the file ${nestingLimitMessage}`]);
     try {
-      this.document = parseDocument(text, { lineCounter: this.counter });
+      this.document = parseDocument(withoutEmptyDocuments(text), { lineCounter: this.counter });
       if (this.document.errors.some(({ code }) => code === 'RESOURCE_EXHAUSTION')) throw tooDeep();
       this.value = this.readValue(text);
     } catch (error) {

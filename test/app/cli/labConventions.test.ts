@@ -24,7 +24,7 @@ it.each<[string, Partial<Lab>]>([
   ['the task should fit in 18 rows of 80 columns', { task: `**Task**\n\n${'Scale it.\n\n'.repeat(10)}` }],
   [whyWarning, { checks: checkWith('No period') }],
   [whyWarning, { checks: checkWith(`${'x'.repeat(130)}.`) }],
-  ["solution.sh connects to node02, which the task's header does not name", { solution: 'ssh node02 true' }],
+  ['the solution connects to node02, so add that host to "hosts"', { solution: 'ssh node02 true' }],
   ['docs should link to at least one page', { docs: [] }],
   ['the exam does not allow https://example.com/', { docs: [{ title: 'Blog', url: 'https://example.com/' }] }],
   ['replace "folder" with the term that kubernetes.io uses', { hints: ['Look in the\nfolder.'] }],

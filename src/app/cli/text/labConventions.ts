@@ -48,8 +48,7 @@ function* findTaskWarnings(template: Lab): Generator<string> {
     if (renderMarkdown(lab.task, taskSize.columns, createTheme(0)).length > taskSize.rows)
       yield `the task should fit in ${taskSize.rows} rows of ${taskSize.columns} columns`;
     for (const [, host = ''] of lab.solution.matchAll(/\bssh (\w+)/g))
-      if (!taskHosts(lab).includes(host))
-        yield `solution.sh connects to ${host}, which the task's header does not name`;
+      if (!taskHosts(lab).includes(host)) yield `the solution connects to ${host}, so add that host to "hosts"`;
   }
 }
 

@@ -1,6 +1,8 @@
 // Renders Markdown to lines of a given width, using marked's lexer: headings, paragraphs, lists, code, quotes and
 // tables.
-import { Marked, type Token, Tokenizer, type Tokens, walkTokens } from 'marked';
+
+import { type Token, type Tokens, walkTokens } from 'marked';
+import { tokenizeMarkdown } from '#lib/formats/markdown.ts';
 import { printable } from '#lib/formats/printable.ts';
 import { renderCodeLines } from './code.ts';
 import { languageOfFence } from './highlight.ts';
@@ -11,42 +13,6 @@ import { widthOf } from './width.ts';
 import { type TextSpan, wrapSpans } from './wrap.ts';
 
 type Style = TextSpan['style'];
-
-/**
- * Skips a tokenizer unless the text contains its marker characters. Compiling marked's rule for it takes longer than
- * parsing most texts. `text` is all that follows a block, so searching a long one would take quadratic time.
- */
-const onlyIfMatches = (signs: RegExp) => (text: string) =>
-  text.length > 4096 || signs.test(text) ? (false as const) : undefined;
-
-/** marked takes quadratic time for a quote whose lines alternately have and omit the `>`, so a long one is split. */
-const alternatingQuote = /^(?:(?: {0,3}>.*\n)+(?:(?! {0,3}>).+\n)+){20}/;
-
-function tokenizeQuote(this: Tokenizer, text: string): Tokens.Blockquote | undefined {
-  if (!/^ {0,3}>/.test(text)) return undefined;
-  return Tokenizer.prototype.blockquote.call(this, alternatingQuote.exec(text)?.[0] ?? text);
-}
-
-let parser: Marked | undefined;
-
-/** The parser is created on first use, because loading marked is slow and most commands print no Markdown. */
-function tokenize(text: string): Token[] {
-  parser ??= new Marked({
-    tokenizer: {
-      lheading: onlyIfMatches(/^ {0,3}(?:=+|-+)[ \t]*$/m),
-      html: onlyIfMatches(/^ {0,3}</),
-      blockquote: tokenizeQuote,
-      table: onlyIfMatches(/^ {0,3}[-:| \t]+$/m),
-    },
-  });
-  try {
-    return parser.lexer(text);
-  } catch (error) {
-    // The text is nested so deeply that it overflowed the stack.
-    if (!(error instanceof RangeError)) throw error;
-    return [{ type: 'code', raw: text, text }];
-  }
-}
 
 const entities: Readonly<Record<string, string>> = {
   '&lt;': '<',
@@ -108,7 +74,7 @@ let namesCache: { markdown: string; names: readonly string[] } | undefined;
 export function extractTaskNames(markdown: string): readonly string[] {
   if (namesCache?.markdown === markdown) return namesCache.names;
   const names = new Set<string>();
-  walkTokens(tokenize(markdown), (token) => {
+  walkTokens(tokenizeMarkdown(markdown), (token) => {
     if (token.type === 'codespan' || (token.type === 'strong' && !isOrdinaryWord(nameOf(token))))
       names.add(nameOf(token));
   });
@@ -130,7 +96,7 @@ export function renderMarkdown(text: string, width: number, theme: Theme): reado
   const key = `${width} ${theme.hasColor} ${theme.hasBoldNames} ${theme.marked} ${text}`;
   const known = renderCache.get(key);
   if (known) return known;
-  const lines = trimTrailingBlankLines(blocks(tokenize(text), width, theme));
+  const lines = trimTrailingBlankLines(blocks(tokenizeMarkdown(text), width, theme));
   renderCache.set(key, lines);
   if (renderCache.size > maxCacheEntries) renderCache.delete(renderCache.keys().next().value as string);
   return lines;

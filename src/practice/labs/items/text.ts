@@ -1,5 +1,8 @@
 // The numbered items in the Markdown of a task.
 
+import { listNumberedItems } from '#lib/formats/markdown.ts';
+import { memoizeByText } from '#lib/memoize.ts';
+
 export interface TaskItem {
   number: number;
   /** Markdown, without the number. */
@@ -11,18 +14,16 @@ export interface TaskItem {
 /** Returns what precedes the heading `Task` and what follows it, without the headings. */
 export function splitTask(task: string): { context: string; body: string } {
   const [, context = '', body = task] = /^(.*?)^\*\*Task\*\* *$(.*)$/ms.exec(task) ?? [];
-  return { context: context.replace(/^\*\*Context\*\* *$/m, '').trim(), body: body.trim() };
+  return { context: context.replace(/^\*\*Context\*\* *$/m, '').trim(), body: body.replace(/^\s*\n/, '').trimEnd() };
 }
 
-/** A fenced block, whose lines are no items, or an item with its indented and its lazily continued lines. */
-const blockPattern = /^```[\s\S]*?^```|^(\d+[.)] +)(.*(?:\n+ +\S.*|\n(?!\d+[.)] |```)\S.*)*)/gm;
+/** Cached, because a task is redrawn on every keystroke. */
+const listItemTexts = memoizeByText((body: string) => listNumberedItems(body));
 
 /** As in Markdown, the items are numbered in order, whatever their own numbers are. */
 export function listTaskItems(task: string): TaskItem[] {
   const { body } = splitTask(task.replaceAll('\r\n', '\n'));
-  const texts = [...body.matchAll(blockPattern)].flatMap(([, marker, text = '']) =>
-    marker ? text.replace(new RegExp(`^ {1,${marker.length}}`, 'gm'), '') : [],
-  );
+  const texts = listItemTexts(body);
   if (texts.length > 0) return texts.map((text, i) => ({ number: i + 1, text }));
   return [{ number: 1, text: body.replace(/\n\nDo not .*/s, ''), isWholeTask: true }];
 }
