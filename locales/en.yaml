@@ -679,6 +679,7 @@ lab:
     noLab: 'No lab is in progress. Run `cka-lab next` to start one.'
     solved: '{points} of 100 points: solved'
   preparing: 'Preparing "{title}"...'
+  setupFailed: A step of the lab's setup failed
   checking: Checking...
   start: 'Start "{title}"?'
   reset: Reset this lab and discard your work?

@@ -609,6 +609,7 @@ lab:
     noLab: '진행 중인 랩이 없습니다. `cka-lab next` 명령으로 시작하세요.'
     solved: '100점 중 {points}점: 해결'
   preparing: '"{title}" 랩 준비 중...'
+  setupFailed: 랩 준비 단계가 실패했습니다
   checking: 채점 중...
   start: '"{title}" 랩을 시작할까요?'
   reset: 작업을 버리고 이 랩을 초기화할까요?

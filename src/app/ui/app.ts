@@ -1,8 +1,10 @@
 // The app's state: the current screen, its overlays, prompts and messages, and redraw scheduling. appView.tsx
 // renders it.
+
 import { errorMessage } from '#lib/errors.ts';
 import { CanceledError } from '#lib/sim/index.ts';
 import type { MessageParams } from '#practice/i18n/index.ts';
+import { PreparationError } from '#practice/labs/index.ts';
 import type { Session } from '#practice/session/index.ts';
 import type { AppDeps, AppShell, TerminalWindow } from './appDeps.ts';
 import type { App, AppScreen, PagerPage, QuestionLabels, ScreenName, TerminalSize } from './context.ts';
@@ -17,6 +19,7 @@ import { ExamClock } from './screens/exam/clock.ts';
 import { confirmQuit } from './screens/exam/commands.ts';
 import { screens } from './screens/index.ts';
 import { helpPage } from './screens/pager/help.ts';
+import { createSetupErrorPage } from './screens/pager/setupError.ts';
 import { openSandbox } from './screens/sandbox/open.ts';
 import { createSettings } from './screens/settings/screen.tsx';
 import type { TextStyle } from './text/textStyle.ts';
@@ -387,7 +390,8 @@ export class AppController implements App {
       try {
         this.runAction(action, message === '' ? undefined : '');
       } catch (error) {
-        this.message = translateSentence(this.deps.translations, errorMessage(error));
+        if (error instanceof PreparationError) this.read(createSetupErrorPage(error, this.deps.translations));
+        else this.message = translateSentence(this.deps.translations, errorMessage(error));
       }
       this.changed();
     });
