@@ -135,6 +135,11 @@ export class Session {
     return this.play(requireLabById(this.store, id));
   }
 
+  /** Throws if the ID is unknown, or an exam reserves it. */
+  requireLab(id: string): Lab {
+    return requireLabById(this.store, id);
+  }
+
   /** Like `start`, for a lab that need not be bundled. */
   play(lab: Lab): OpenLab {
     this.refuseInExam();

@@ -1,8 +1,14 @@
-// cka-lab play PATH: opens a Killercoda scenario, a course of them, or a lab that is not bundled.
+// cka-lab play PATH: opens a Killercoda scenario, a course of them, or a lab, which an ID can also name.
 
+import { existsSync } from 'node:fs';
 import type { Command } from 'commander';
+import { didYouMean } from '#lib/formats/editDistance.ts';
+import { listTaskFamilies } from '#practice/families/families.ts';
+import { formatIncidentId, type Lab } from '#practice/labs/index.ts';
 import type { Course, CourseEntry } from '#practice/labs/scenarios/course.ts';
-import { printable, SessionError } from '#practice/session/index.ts';
+import { isGeneratedLabId } from '#practice/session/generatedLabs.ts';
+import { printable, type Session, SessionError } from '#practice/session/index.ts';
+import { readLabs } from '../../content/labs.ts';
 import { directoryOfEntry, findNextEntry, readCourseScenario, readScenarioOrCourse } from '../../content/scenarios.ts';
 import { openSession } from '../../session/diskSessionStore.ts';
 import { formatUserMessage } from '../../system/invocation.ts';
@@ -11,7 +17,7 @@ import { toJson } from '../text/json.ts';
 import { detectOutputStyle } from '../text/outputStyle.ts';
 import { formatCourse } from '../text/stepText.ts';
 import { openAppAt } from './open.ts';
-import { startWithoutApp } from './start.ts';
+import { drawIncident, startWithoutApp } from './start.ts';
 import type { AddCommand } from './types.ts';
 import { createYesOption } from './yesOption.ts';
 
@@ -37,9 +43,22 @@ function printCourse(course: Course, completed: readonly string[], json = false)
   writeOut(json ? toJson({ title: course.title, scenarios }) : formatCourse(course, completed, detectOutputStyle()));
 }
 
+/** A path takes precedence. A name that resembles an ID gets the error for an unknown lab. */
+function findBuiltInTask(session: Session, name: string): Lab | undefined {
+  if (existsSync(name) || /[/\\.]/.test(name)) return undefined;
+  if (name === 'incident') return session.requireLab(formatIncidentId(drawIncident({})));
+  if (listTaskFamilies().some(({ id }) => id === name)) return session.requireLab(session.generated.pick(name, 2));
+
+  const ids = readLabs().map(({ id }) => id);
+  const isId = ids.includes(name) || isGeneratedLabId(name) || didYouMean(name, ids) !== '';
+  return isId ? session.requireLab(name) : undefined;
+}
+
 async function run(path: string, name: string | undefined, options: PlayOptions, command: Command): Promise<void> {
-  const found = readScenarioOrCourse(path);
   const session = openSession();
+  const builtIn = findBuiltInTask(session, path);
+  const found = builtIn ? { lab: builtIn } : readScenarioOrCourse(path);
+
   if ('lab' in found && (name !== undefined || options.list))
     throw new SessionError(`${printable(path)} is a single scenario, not a course.`);
   if ('course' in found && options.list) return printCourse(found.course, session.completedScenarios(), options.json);
@@ -64,8 +83,11 @@ async function run(path: string, name: string | undefined, options: PlayOptions,
 export const play: AddCommand = (program) => {
   program
     .command('play')
-    .description('play your own lab, or a Killercoda scenario or course')
-    .argument('<path>', 'YAML file of a lab, or directory of a scenario (index.json), a course, or a lab (lab.yaml)')
+    .description('play a lab in the app, or a Killercoda scenario or course')
+    .argument(
+      '<path>',
+      'ID or YAML file of a lab, or directory of a scenario (index.json), a course, or a lab (lab.yaml)',
+    )
     .argument('[scenario]', 'number or path of a scenario in the course')
     .option('--no-app', 'run the setup, print the first step, and exit')
     .option('--list', 'list the scenarios of a course without starting one')

@@ -118,7 +118,7 @@ export function printStartedLab(session: Session, before: OpenLab | undefined): 
   else if (isOutsideShell) writeOut(formatUserMessage(practiceMessage));
 }
 
-/** Starts a lab that is not bundled. */
+/** Starts a lab that need not be bundled. */
 export function startWithoutApp(session: Session, lab: Lab, json = false): void {
   const { theme } = detectOutputStyle();
   const preflight = lab.source ? formatPreflight(lab.source, inEnglish(detectOutputStyle()).translations) : [];
@@ -166,10 +166,16 @@ function startGeneratedTask(family: string, { level = '2', seed }: StartOptions)
   if (startOnSimulatedCluster(id)) writeOut(formatUserMessage(`To repeat this task, run \`cka-lab start ${id}\`.\n`));
 }
 
-export function startIncident({ level = '1', layer, seed: given }: StartOptions): void {
+export function drawIncident({ level = '1', layer, seed: given }: StartOptions): IncidentOptions {
   const options = { level: Number(level) as IncidentOptions['level'], layer };
   const seed = given ?? openSession().progress.freshIncidentSeed({ ...options, seed: Date.now() % 1_000_000 });
-  if (!startOnSimulatedCluster(formatIncidentId({ ...options, seed }))) return;
+  return { ...options, seed };
+}
+
+export function startIncident(options: StartOptions): void {
+  const { level, layer, seed } = drawIncident(options);
+  if (!startOnSimulatedCluster(formatIncidentId({ level, layer, seed }))) return;
+
   const flags = `--level ${level}${layer ? ` --layer ${layer}` : ''} --seed ${seed}`;
   writeOut(formatUserMessage(`To repeat this incident, run \`cka-lab start incident ${flags}\`.\n`));
 }

@@ -3,6 +3,7 @@
 import type { Lab } from '#practice/labs/index.ts';
 import type { Course } from '#practice/labs/scenarios/course.ts';
 import type { App } from '../../context.ts';
+import { openLab } from '../lab/start.ts';
 import { openSandbox, openTutorial } from '../sandbox/open.ts';
 import { courseScreen } from '../steps/course.tsx';
 import { startScenario } from '../steps/start.ts';
@@ -23,6 +24,7 @@ const hasSameSource = ({ source: saved }: Lab, { source: loaded }: Lab): boolean
 function openPlayed(app: App, subject: Exclude<EntrySubject, string>): void {
   const open = app.session.current();
   if ('course' in subject) app.show(courseScreen(app, subject.course));
+  else if (!subject.lab.source) openLab(app, subject.lab);
   else if (open?.solved === false && hasSameSource(open.lab, subject.lab)) {
     app.work('lab', open.lab.id);
     app.showMessage(app.translate('steps.continued'));
