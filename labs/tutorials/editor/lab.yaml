@@ -123,7 +123,7 @@ steps:
           - {that: '!has(value.status) && value.spec.size() == 1 && value.metadata.name == "draft"', expect: trimmed}
     explanation: >-
       Each `u` undoes one more change, and Ctrl-R redoes it. `gg` jumps to the first line, and `G` to the last. In nano,
-      Alt-U undoes a change.
+      Esc and then U undoes a change.
   - id: copy
     title: Copy and paste lines
     text: >-
@@ -148,7 +148,7 @@ steps:
     explanation: >-
       A copied entry already has the right indentation. A number before a command repeats it, so `5yy` copies five
       lines. `P` pastes above the cursor, and `p` below it. `:%s/OLD/NEW/g` replaces text in the whole file. In nano,
-      Alt-6 copies a line, and Ctrl-U pastes.
+      Esc and then 6 copies a line, and Ctrl-U pastes.
   - id: move
     title: Move a block
     text: >-

@@ -75,7 +75,7 @@ steps:
     explanation: >-
       One member has `true` in the column IS LEADER. If the table wraps, this is the first `true` or `false` of each
       row. The leader commits a write only when a majority of the members have stored it. This majority is called the
-      quorum. For three members, it is two. Scroll up with Shift-↑ to see the whole output.
+      quorum. For three members, it is two. Scroll up to see the whole output.
   - id: save
     title: Take a snapshot
     text: >-

@@ -76,7 +76,7 @@ steps:
     explanation: >-
       `parentRefs` names the Gateway, and `hostnames` the hosts. In each rule, `matches` selects requests, and
       `backendRefs` names a Service and its port. The core path types are `PathPrefix` and `Exact`, and a match can also test
-      `headers`. A rule without `matches` matches every request, but the most specific rule wins. Scroll up with Shift-↑
+      `headers`. A rule without `matches` matches every request, but the most specific rule wins. Scroll up
       to see the whole output.
   - id: request
     title: Test the route
@@ -104,7 +104,7 @@ steps:
     output: ['pubilc']
     explanation: >-
       There is no status at all, so no controller has processed this route. Look at `Parent Refs`: the name of the
-      Gateway is misspelled. The API server does not check references. Scroll up with Shift-↑ to see the whole output.
+      Gateway is misspelled. The API server does not check references. Scroll up to see the whole output.
   - id: attach
     title: Fix the parent
     text: Attach `news` to the Gateway `public`, and describe the route again.
@@ -124,7 +124,7 @@ steps:
     explanation: >-
       The status now has two conditions. `Accepted` is `True`, so the route is attached. `ResolvedRefs` is `False`, with
       the reason `BackendNotFound`. To patch a kind from an add-on instead of editing it, add `--type=merge`. Such a
-      patch replaces each list as a whole. Scroll up with Shift-↑ to see the whole output.
+      patch replaces each list as a whole. Scroll up to see the whole output.
   - id: backend
     title: Fix the backend
     live: connection

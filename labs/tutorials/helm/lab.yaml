@@ -47,7 +47,7 @@ steps:
     output: ['^kind: Deployment', 'replicas: 2']
     explanation: >-
       These are ordinary manifests, and the Deployment has `replicas: 2`. Nothing was installed. To save them, redirect
-      the output with `>`. Scroll up with Shift-↑ to see the whole output.
+      the output with `>`. Scroll up to see the whole output.
     diagram: |
       templates ──┐
                   ├──> manifests ──> API server

@@ -238,7 +238,7 @@ steps:
     explanation: >-
       The output names each phase. kubeadm checked the host (`preflight`), created the certificates and kubeconfig
       files, wrote the static Pod manifests, and installed CoreDNS and kube-proxy. `sudo kubeadm reset` undoes `init` or
-      `join` on a host, including a failed attempt. Scroll up with Shift-↑ to see the whole output.
+      `join` on a host, including a failed attempt. Scroll up to see the whole output.
   - id: kubeconfig
     title: Configure kubectl
     text: >-

@@ -53,7 +53,7 @@ steps:
     explanation: >-
       The path in `resources` is relative to this file. `namespace`, `namePrefix`, and `labels` apply to all objects,
       and `includeTemplates` also labels the Pods. `replicas` selects a workload by its name in the base. `images`
-      selects by the name of the image, not of the container. Scroll up with Shift-↑ to see the whole output.
+      selects by the name of the image, not of the container. Scroll up to see the whole output.
     diagram: |2
              ┌──> dev ───> dev-wiki in wiki-dev
       base ──┤

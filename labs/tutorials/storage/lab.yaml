@@ -93,7 +93,7 @@ steps:
     explanation: >-
       `volumes` refers to the PVC, and names the volume `data`. `volumeMounts` makes that volume appear in the
       container at `/mnt`. A Pod never refers to a PV directly, so the same manifest works with any kind of storage.
-      Scroll up with Shift-↑ to see the whole manifest.
+      Scroll up to see the whole manifest.
   - id: bound
     title: The PVC is bound
     text: List the PersistentVolumes (`pv`).

@@ -245,7 +245,7 @@ steps:
     explanation: >-
       The certificates are valid for one year, and the CAs for ten. If the certificate `apiserver` expires, no client
       can connect. `kubeadm certs renew NAME` renews one certificate, and `kubeadm certs renew all` renews all of them.
-      Scroll up with Shift-↑ to see the whole output.
+      Scroll up to see the whole output.
   - id: renew
     title: Renew a certificate
     text: Renew the certificate `apiserver` on controlplane.

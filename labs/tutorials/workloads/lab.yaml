@@ -115,8 +115,8 @@ steps:
     explanation: >-
       A CronJob contains a Job template, which contains a Pod template. In the outer `spec`, `concurrencyPolicy` applies
       if the previous Job is still running: `Allow` runs both, `Forbid` skips the new one, and `Replace` stops the old
-      one. `successfulJobsHistoryLimit` and `failedJobsHistoryLimit` set how many finished Jobs are kept. Scroll up with
-      Shift-↑ to see the whole output.
+      one. `successfulJobsHistoryLimit` and `failedJobsHistoryLimit` set how many finished Jobs are kept. Scroll up
+      to see the whole output.
     diagram: |
       spec                  CronJob: schedule
       └ jobTemplate.spec    Job: backoffLimit
@@ -236,7 +236,7 @@ steps:
     explanation: >-
       The Pods started one after another. `volumeClaimTemplates` created a PVC for each. `serviceName` names a headless
       Service (`clusterIP: None`), which gives each Pod its own DNS name, such as `queue-0.queue`. A replacement Pod
-      gets the same name and the same PVC. In a file, `---` separates objects. Scroll up with Shift-↑ to see the whole
+      gets the same name and the same PVC. In a file, `---` separates objects. Scroll up to see the whole
       output.
   - id: shrink
     title: Scale it down

@@ -45,7 +45,7 @@ steps:
       `vim tutorial/undo.yaml`을 실행하세요. `/status`로 검색하고 `dG`를 누른 뒤 `:wq`를 입력하세요.
     explanation: >-
       `u`를 누를 때마다 변경이 하나씩 취소되고 Ctrl-R은 다시 실행합니다. `gg`는 첫 줄로, `G`는 마지막 줄로 이동합니다.
-      nano에서는 Alt-U로 되돌립니다.
+      nano에서는 Esc 다음 U로 되돌립니다.
   copy:
     title: 줄 복사하고 붙여넣기
     text: >-
@@ -53,7 +53,7 @@ steps:
       `cw`(단어 바꾸기)를 누르고 `BORDER`를 입력한 뒤 Esc를 누르고 저장하세요.
     explanation: >-
       복사한 항목은 들여쓰기가 이미 맞습니다. 명령 앞의 숫자는 반복 횟수이므로 `5yy`는 다섯 줄을 복사합니다. `P`는 커서 위에,
-      `p`는 아래에 붙여넣습니다. `:%s/OLD/NEW/g`는 파일 전체에서 텍스트를 바꿉니다. nano에서는 Alt-6으로 줄을
+      `p`는 아래에 붙여넣습니다. `:%s/OLD/NEW/g`는 파일 전체에서 텍스트를 바꿉니다. nano에서는 Esc 다음 6으로 줄을
       복사하고 Ctrl-U로 붙여넣습니다.
   move:
     title: 블록 옮기기

@@ -26,7 +26,7 @@ steps:
     explanation: >-
       `resources`의 경로는 이 파일 기준의 상대 경로입니다. `namespace`, `namePrefix`, `labels`는
       모든 오브젝트에 적용되고, `includeTemplates`는 파드에도 레이블을 붙입니다. `replicas`는 베이스에서의
-      이름으로 워크로드를 선택합니다. `images`는 컨테이너 이름이 아니라 이미지 이름으로 선택합니다. 출력 전체는 Shift-↑로
+      이름으로 워크로드를 선택합니다. `images`는 컨테이너 이름이 아니라 이미지 이름으로 선택합니다. 출력 전체는 위로
       스크롤해 보세요.
   preview:
     title: 오버레이 미리 보기

@@ -21,13 +21,13 @@ const promptKeys = {
   line: 'Ctrl-A Ctrl-E, Home End',
   word: 'Alt-B Alt-F, Ctrl-← Ctrl-→',
   cut: 'Ctrl-W Ctrl-U Ctrl-K, Ctrl-Y',
-  lastWord: 'Alt-.',
+  lastWord: 'Alt-., Esc .',
   undo: 'Ctrl-_',
   interrupt: 'Ctrl-C',
   suspend: 'Ctrl-Z',
   clear: 'Ctrl-L',
   exit: 'Ctrl-D',
-  scroll: 'Shift-↑ Shift-↓, Alt-PgUp Alt-PgDn',
+  scroll: 'Ctrl-G ↑ ↓, Shift-↑ ↓, Alt-PgUp PgDn',
 };
 
 function describeKeys(action: Action, needsMenu: boolean): string {
