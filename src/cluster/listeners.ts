@@ -68,6 +68,13 @@ export interface ListenerDeps {
 /** Matches the etcd keys of resources that affect network routing. */
 const routingKeyPattern = /^\/registry\/(services|endpointslices|networkpolicies)\//;
 
+/** The control plane's static Pods write nothing lazily, and their directories are read often. */
+const mountsForWriting = ({ containers, manifest, namespace }: HostPod, path: string): boolean =>
+  !(manifest && namespace === 'kube-system') &&
+  Object.values(containers).some(({ run }) =>
+    run?.config?.mounts.some(({ hostPath, readonly }) => !readonly && `${path}/`.startsWith(`${hostPath}/`)),
+  );
+
 export class ClusterListeners {
   /** The time up to which network clients were last simulated. */
   private clientsSimulatedAt: Instant | undefined;
@@ -143,18 +150,22 @@ export class ClusterListeners {
       if (hasLoadedPod(host, filter)) catchUpHostPods(host, this.contextOf(host), filter);
   }
 
-  /** Call before reading a path: flushes lazily written container logs and etcd's database file. */
+  /** Call before reading a path: flushes lazily written container logs, volumes and etcd's database file. */
   flushPath(hostName: string, path: string): void {
     if (path.endsWith('/member/snap/db')) flushDatabaseFile(this.state, hostName, path, this.deps.enqueue);
     const host = this.state.hosts.find(({ name }) => name === hostName);
-    if (
-      !['/var/log', ...Object.values(host?.pods ?? {}).flatMap(({ made }) => made?.logs || [])].some((directory) =>
-        path.startsWith(directory),
-      )
-    )
+    if (!host) return;
+
+    const pods = Object.values(host.pods);
+    const logDirectories = ['/var/log', ...pods.flatMap(({ made }) => made?.logs || [])];
+    if (!logDirectories.some((directory) => path.startsWith(directory))) {
+      const writers = pods.filter((pod) => mountsForWriting(pod, path));
+      if (writers.length > 0) catchUpHostPods(host, this.contextOf(host), (pod) => writers.includes(pod));
       return;
+    }
+
     const { now } = this.state.sim;
-    if (!host || this.flushedAt[hostName] === now) return;
+    if (this.flushedAt[hostName] === now) return;
     this.flushedAt[hostName] = now;
     this.gather();
     catchUpHostPods(host, this.contextOf(host));
