@@ -62,3 +62,23 @@ it('suggests a command that a shell accepts', () => {
   writeFileSync(join(home, 'note(1).yaml'), lab);
   expect(type('cka-lab lab validate note(1).yaml')).toMatch(/ lab test ['"]note\(1\)\.yaml['"]`/);
 });
+
+it.each(['kubelet', 'containerd'])('opens a lab only once the Node shows that %s has stopped', (unit) => {
+  const { home, type } = openHome();
+  writeFileSync(join(home, 'node.yaml'), `---\n${lab}prepare: [ssh node01 systemctl stop ${unit}]\n--- # end\n\n---`);
+  type('cka-lab start node.yaml');
+  expect(type('kubectl get node node01 --no-headers').split(/ +/)[1]).toBe('NotReady');
+});
+
+it('plays a built-in task, unless its ID is also a path', () => {
+  const { home, type } = openHome();
+  const play = (id: string) => JSON.parse(type(`cka-lab play ${id} --json`));
+  expect(play('gen-rbac-2-7').id).toBe('gen-rbac-2-7');
+  expect(play('st-static-pv-pod').id).toBe('st-static-pv-pod');
+  expect(type('cka-lab play st-static-pv-pdo')).toContain(
+    'Unknown lab "st-static-pv-pdo". Did you mean st-static-pv-pod?',
+  );
+
+  writeFileSync(join(home, 'st-static-pv-pod'), lab);
+  expect(play('st-static-pv-pod').task).toBe('Copy the note.');
+});

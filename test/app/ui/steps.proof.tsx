@@ -71,3 +71,11 @@ it('continues a lab file only while it is unchanged', async () => {
   await type('y');
   expect(frame()).toContain('Write two.');
 });
+
+it('shows the whole error of a setup', async () => {
+  const text = `task: Write one.
+checks: [{kind: file, path: ~/a, conditions: [{that: "true", expect: it}]}]
+prepare: [kubectl create deployment web --image=nginx --namespace=default --replica=2]`;
+  const { frame } = await openPlayed(join(writeDirectory({ 'own.yaml': text }), 'own.yaml'));
+  expect(frame()).toMatchSnapshot();
+});

@@ -25,6 +25,15 @@ it('finds the items outside the context and the code, or else takes the whole ta
   expect(listTaskItems('Fix it.\n\nDo not stop.\n')).toEqual([{ number: 1, text: 'Fix it.', isWholeTask: true }]);
 });
 
+it.each([
+  'Create:\n\n  1. One\n  2. Two\n',
+  '**Task**\n\n   1) One\n   2) Two\n',
+  '~~~\n1. code\n~~~\n\n1.\tOne\n\n1.\tTwo\n\n<!--\n3. Three\n-->\n',
+  'It worked until\n2025. Fix it:\r\n1. One\r\n2. Two\r\n',
+])('finds the items that are displayed for %j', (markdown) => {
+  expect(listTaskItems(markdown).map(({ text }) => text)).toEqual(['One', 'Two']);
+});
+
 it('puts a shared check under its last item, and spares the items whose own checks pass', () => {
   const rows = groupByItem(task, [createResult(true, [1]), createResult(false, [1, 2, 3]), createResult(true, [])]);
   expect(rows?.map(({ item, status, results }) => `${item?.number} ${status} ${results.length}`)).toEqual([

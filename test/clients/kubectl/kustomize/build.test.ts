@@ -164,6 +164,29 @@ const cases: Record<string, Record<string, string>> = {
     't.yaml': 'apiVersion: x.io/v1\nkind: Ext\nmetadata: {name: e}\n',
   },
   'a field that is not known': { 'kustomization.yaml': 'resource: []\n' },
+  'two objects without a separator': {
+    'kustomization.yaml': 'resources: [d.yaml]\n',
+    'd.yaml': `${deployment}\n${deployment}`,
+  },
+  'a repeated key in a container': {
+    'kustomization.yaml': 'resources: [d.yaml]\n',
+    'd.yaml': `${deployment}      - name: b\n        resources:\n          limits: {cpu: 1}\n        resources: {}\n`,
+  },
+  'annotations that are not strings': {
+    'kustomization.yaml': 'resources: [c.yaml]\n',
+    'c.yaml': 'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: c, annotations: {a: 1, a: true, b: 1.10, c: }}\n',
+  },
+  'an overlay disables the hash': {
+    ...base,
+    'kustomization.yaml':
+      'resources: [base]\nconfigMapGenerator: [{name: conf, behavior: merge, options: {disableNameSuffixHash: true}}]\n',
+  },
+  'a JSON patch renames and annotates an object': {
+    'd.yaml': `${deployment}---\napiVersion: v1\nkind: ConfigMap\nmetadata: {name: conf}\n`,
+    'kustomization.yaml': 'resources: [d.yaml]\npatches: [{target: {name: conf}, path: p.yaml}]\n',
+    'p.yaml':
+      '- {op: replace, path: /metadata/name, value: new}\n- {op: add, path: /metadata/annotations/a, value: 3}\n',
+  },
   'a patch for nothing': {
     ...base,
     'kustomization.yaml': 'resources: [base]\npatches: [{patch: "apiVersion: v1\\nkind: Pod\\nmetadata: {name: x}"}]\n',
