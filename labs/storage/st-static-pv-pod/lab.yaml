@@ -140,7 +140,7 @@ checks:
     name: miller
     first:
       - sleep 20
-      - run: kubectl exec -n __SPACE__ miller -- grep -q __WORD__ __MOUNT__/first.txt
+      - run: kubectl exec -n __SPACE__ miller -- grep -qw __WORD__ __MOUNT__/first.txt
         expect: a running Pod miller with the word __WORD__ in __MOUNT__/first.txt
         found: the Pod is not running, or the file is missing or lacks the word
       - run: >-
@@ -149,7 +149,7 @@ checks:
         expect: a Pod miller that can be recreated
         found: the Pod cannot be recreated
       - sleep 30
-      - run: kubectl exec -n __SPACE__ miller -- grep -q __WORD__ __MOUNT__/first.txt
+      - run: kubectl exec -n __SPACE__ miller -- grep -qw __WORD__ __MOUNT__/first.txt
         expect: a container that writes the word __WORD__ to __MOUNT__/first.txt on startup
         found: a new container does not write the file
     conditions:
