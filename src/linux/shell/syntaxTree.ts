@@ -7,6 +7,8 @@ export interface SimpleCommand {
   words: readonly string[];
   /** The same words without their quotes. Expansions stay as they are written. */
   values: readonly string[];
+  /** The `NAME=VALUE` words before the name, without their quotes. */
+  assignments: readonly string[];
   redirects: readonly string[];
   /** Whether it reads the output of another command. */
   isPiped: boolean;
@@ -36,6 +38,9 @@ function toSimpleCommand(line: string, node: Command, isPiped: boolean): SimpleC
   return {
     words: parts.map(({ text }) => text),
     values: parts.map((word) => (word.type === 'Word' ? word.value : word.text)),
+    assignments: node.prefix.flatMap((each) =>
+      each.type === 'Assignment' ? `${each.name}=${each.value?.type === 'Word' ? each.value.value : ''}` : [],
+    ),
     redirects: written,
     isPiped,
     replace(words, { wrapper, redirects = written } = {}) {

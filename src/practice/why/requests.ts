@@ -67,8 +67,10 @@ function findAwaitedObject({ requests, output, status }: CommandTrace, context: 
   return undefined;
 }
 
-export const locateInput = ({ command }: CommandTrace): Location =>
-  /\b(apply|create|replace|delete)\b.* (-[fk]|--filename|--kustomize)/.test(command)
+export const locateInput = ({ effects }: CommandTrace): Location =>
+  effects?.kubectl.some(
+    ({ isWrite, options }) => isWrite && options.some((name) => name === 'filename' || name === 'kustomize'),
+  )
     ? { text: sentence('requests.command'), part: 'input' }
     : inCommand;
 

@@ -1,4 +1,5 @@
 // Explains why kubectl cannot use the API server: the server is down, or the kubeconfig on the host is wrong.
+
 import { findApiConnectionError } from '#cluster/apiServerConnectivity.ts';
 import { allMachines, workHostOf } from '#cluster/state.ts';
 import { credentialFromKubeconfig, loadCurrentContext } from '#kubernetes/client/kubeconfig.ts';
@@ -6,6 +7,7 @@ import { tryLoad } from '#kubernetes/componentconfig/errors.ts';
 import { decodeKubeconfig, loadKubeconfig } from '#kubernetes/componentconfig/kubeconfig.ts';
 import type { Json } from '#lib/json.ts';
 import { type HostState, readFile } from '#linux/host/index.ts';
+import { findNamedValue, listTracedCommands } from '../commandLine.ts';
 import { formatList } from '../network/peers.ts';
 import { sentence, step } from '../steps.ts';
 import type { Answer, CommandTrace, Question, WhyContext } from '../types.ts';
@@ -24,18 +26,44 @@ export function findApiFailure(trace: CommandTrace, context: WhyContext): Questi
   return host && { about: 'staticPod', host: host.name, name: 'etcd' };
 }
 
+/** These flags replace parts of the kubeconfig. */
+const overridingFlags = [
+  '--server',
+  '-s',
+  '--token',
+  '--context',
+  '--user',
+  '--cluster',
+  '--client-certificate',
+  '--certificate-authority',
+];
+
 /** Finds the host on which a command ran kubectl, and the kubeconfig that it used there. */
 function findKubeconfig(
   { host: name, command }: CommandTrace,
   { cluster: { state } }: WhyContext,
-): { host: HostState; path: string } {
-  const target = /\bssh (?:-\S+ )*(?:\w+@)?(\S+)/.exec(command)?.[1] ?? name;
-  const host = allMachines(state).find((each) => each.name === target) ?? workHostOf(state);
-  const home = /\bsudo\b|\broot@/.test(command)
-    ? '/root'
-    : `/home/${state.login?.user ?? 'candidate'}`.replace('/home/root', '/root');
-  const given = /(?:--kubeconfig[= ]|KUBECONFIG=)['"]?([^\s'";]+)/.exec(command)?.[1] ?? '~/.kube/config';
-  return { host, path: given.replace(/^(~|\$HOME)\/|^(\.\/)?(?!\/)/, `${home}/`) };
+): { host: HostState; path: string; isRemote: boolean; isOverridden: boolean } {
+  const commands = listTracedCommands(command);
+  const client =
+    commands.find((each) => each.words.some((word) => ['kubectl', 'k', 'helm'].includes(word))) ?? commands[0];
+  const { words = [], login } = client ?? {};
+
+  const user = words.includes('sudo') ? 'root' : (login?.user ?? state.login?.user ?? 'candidate');
+  const home = user === 'root' ? '/root' : `/home/${user}`;
+  const given =
+    findNamedValue(words, '--kubeconfig') ||
+    findNamedValue(
+      commands.flatMap((each) => each.words),
+      'KUBECONFIG',
+    ) ||
+    '~/.kube/config';
+
+  return {
+    host: allMachines(state).find((each) => each.name === (login?.host ?? name)) ?? workHostOf(state),
+    path: given.replace(/^["']|["']$/g, '').replace(/^(~|\$HOME)\/|^(\.\/)?(?!\/)/, `${home}/`),
+    isRemote: login !== undefined,
+    isOverridden: overridingFlags.some((flag) => findNamedValue(words, flag) !== undefined),
+  };
 }
 
 /** Explains a current context that names a cluster or a user that the kubeconfig does not define. */
@@ -64,19 +92,13 @@ function explainUndefinedEntry(config: Json, { host, path }: { host: string; pat
 
 function explainKubeconfig(trace: CommandTrace, context: WhyContext): Answer {
   const { kubeconfig: own } = trace;
-  const { host, path: onHost } = findKubeconfig(trace, context);
-  const isOwn = own !== undefined && !/^ssh /.test(trace.command);
+  const { host, path: onHost, isRemote, isOverridden } = findKubeconfig(trace, context);
+  const isOwn = own !== undefined && !isRemote;
   const path = isOwn ? own.path : onHost;
   const read = (file: string): string | undefined => (isOwn && file === path ? own.text : readFile(host, file));
   const source = { host: host.name, path };
   const params = { program: 'kubectl', path, host: host.name };
-  // These flags replace parts of the kubeconfig.
-  if (
-    /\s(--server|-s|--token|--context|--user|--cluster|--client-certificate|--certificate-authority)[= ]/.test(
-      trace.command,
-    )
-  )
-    return { steps: [] };
+  if (isOverridden) return { steps: [] };
   if (read(path) === undefined)
     return /localhost:8080|no such file/.test(trace.output)
       ? {

@@ -1,9 +1,11 @@
 // Finds the connection or the DNS lookup that failed among those that a command or a container made.
+
 import { allMachines, workHostOf } from '#cluster/state.ts';
 import type { Pod } from '#kubernetes/apis/types.ts';
 import { releaseServer } from '#lib/unsimulated/index.ts';
 import type { DnsMessage, DnsQuery } from '#lib/wire/dns.ts';
 import type { FlowExchange, NetworkFlow } from '#lib/wire/flow.ts';
+import { listTracedCommands } from '../commandLine.ts';
 import type { CommandTrace, Question, WhyContext } from '../types.ts';
 
 export const isDnsFlow = ({ protocol, asked, exchanges }: NetworkFlow): boolean =>
@@ -104,7 +106,7 @@ export function findFailedConnection(trace: CommandTrace, context: WhyContext): 
   // The trace of a container's program has no command line, and starts with a connection of that program.
   if (!trace.command) return findFailedFlow(trace.flows, ({ client }) => client === trace.flows[0]?.client);
   const pods = listClientPods(trace, context);
-  const entered = [...trace.command.matchAll(/\bssh (?:-\S+ )*(?:\w+@)?(\S+)/g)].map(([, name]) => name);
+  const entered = listTracedCommands(trace.command).flatMap(({ login }) => login?.host ?? []);
   const names = [trace.host === 'base' ? workHostOf(state).name : trace.host, ...entered];
   const hosts = allMachines(state).filter(({ name }) => names.includes(name));
   const addresses = [...pods.map(({ status }) => status?.podIP), ...hosts.map(({ facts }) => facts.address)];
