@@ -204,8 +204,6 @@ function traceEarlierFailure({ work, attempts }: BlameContext, origin: Origin, e
   return traceAttempts(work, failures) ?? origin;
 }
 
-const maxOtherMistakes = 3;
-
 /** A further value of the user's is a mistake of its own if correcting only that value removes a finding. */
 function listOtherMistakes(verifier: Verifier, { proof }: Repair, traced: readonly TracedEdit[]): TracedEdit[] {
   const isSeparate = ({ edit, origin }: TracedEdit, earlier: TracedEdit): boolean =>
@@ -219,7 +217,6 @@ function listOtherMistakes(verifier: Verifier, { proof }: Repair, traced: readon
   return traced
     .filter((each, i) => i > 0 && traced.slice(0, i).every((earlier) => isSeparate(each, earlier)))
     .filter(({ edit, origin }) => isMistake(origin) && isOwnPlace(edit, origin))
-    .slice(0, maxOtherMistakes)
     .filter(({ necessary }) => tryWithinBudget(() => verifier.helpsAlone(proof, necessary)));
 }
 

@@ -4,7 +4,16 @@ import { hasKind } from '../../labs/checks/inputs.ts';
 import type { CheckSpec } from '../../labs/checks/kind.ts';
 import type { CheckResult } from '../../labs/index.ts';
 import { listScriptWriters } from '../blame/writers.ts';
-import { type Difference, isExtra, isPart, isRestart, keyOf, pathOf, signatureOf } from '../compare/difference.ts';
+import {
+  type Difference,
+  isExtra,
+  isMissing,
+  isPart,
+  isRestart,
+  keyOf,
+  pathOf,
+  signatureOf,
+} from '../compare/difference.ts';
 import { listStateDifferences } from '../compare/index.ts';
 import { objectsOf, parseObjectId } from '../compare/objects.ts';
 import { isScratchFile } from '../files.ts';
@@ -74,13 +83,28 @@ function listOwnDifferences(task: DiagnosedTask, state: ClusterState, reference:
 
 const pendingSignatures = new WeakMap<ScriptRun, ReadonlySet<string>>();
 
+/** A script can add a list of named entries at once, such as volumes, which a user adds item by item. */
+function withEntries(difference: Difference): Difference[] {
+  if (difference.type !== 'field' || !isMissing(difference) || !Array.isArray(difference.reference))
+    return [difference];
+  return [
+    difference,
+    ...difference.reference.flatMap((reference) => (reference?.name ? { ...difference, reference } : [])),
+  ];
+}
+
 /** Returns the signatures of the differences between each state of a script and its last one. */
 function listPending(task: DiagnosedTask, reference: ScriptRun): ReadonlySet<string> {
   const earlier = new Set([task.start, ...reference.steps.map(({ after }) => after)]);
   earlier.delete(reference.state);
   const pending =
     pendingSignatures.get(reference) ??
-    new Set([...earlier].flatMap((each) => listStateDifferences(task, each, reference.state).map(signatureOf)));
+    new Set(
+      [...earlier]
+        .flatMap((each) => listStateDifferences(task, each, reference.state))
+        .flatMap(withEntries)
+        .map(signatureOf),
+    );
   pendingSignatures.set(reference, pending);
   return pending;
 }

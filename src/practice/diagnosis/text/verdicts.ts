@@ -67,7 +67,9 @@ export function judgeEdit(view: GradedState, { check }: Necessary, shown: Differ
   const typo = isOwn && findTypo(shown);
   if (value && state.role !== 'change') return { kind: 'stated', state, value };
   if (typo) return { kind: 'typo', state, word: asCode(typo) };
-  if (isOwn) return { kind: 'fails', state, title: printable(check.title) };
+  // The check can be one that passes now, and that only the rest of the repair would break.
+  if (isOwn && view.results.some(({ id }) => id === check.id))
+    return { kind: 'fails', state, title: printable(check.title) };
   return { kind: state.role === 'surplus' ? 'remove' : state.role === 'value' ? 'change' : 'none', state };
 }
 
