@@ -63,11 +63,10 @@ function explainFailures(
     return { ...observe(context, results), typeRepair: () => typeCommands(verifier, context, results) };
   if (!repair) return observe(context, results);
   if (repair.proof.edits.length + repair.commands.length === 0) {
-    const where = nameRequirement(results[0].title);
     return {
       kind: 'unfinished',
       key: 'wait',
-      where,
+      where: nameRequirement(results[0].title),
       what: [phrase('waiting')],
       typeRepair: () => createTypist(verifier).proveTyped([waitFor(waits.long)]),
     };

@@ -128,10 +128,6 @@ export class Verifier {
     return this.shared.results;
   }
 
-  private get passing(): readonly CheckSpec[] {
-    return this.shared.passing;
-  }
-
   /** Whether a search has left something untried for lack of budget. */
   get hasStoppedEarly(): boolean {
     return this.shared.exhausted.has(this.budget);
@@ -211,7 +207,7 @@ export class Verifier {
   /** Grades the quick checks first, and stops at the first failure. Checks that are likely to pass share their copies. */
   private findFailed(cluster: Cluster, checks: readonly CheckSpec[]): CheckResult | undefined {
     const slow = checks.filter((spec) => !isQuickCheck(spec));
-    const doubtful = checks === this.passing ? 0 : 1;
+    const doubtful = checks === this.shared.passing ? 0 : 1;
     for (const group of [checks.filter(isQuickCheck), slow.slice(0, doubtful), slow.slice(doubtful)]) {
       const [failed] = this.listFailed(cluster, group);
       if (failed) return failed;
@@ -220,7 +216,7 @@ export class Verifier {
   }
 
   private findObjection({ cluster }: Trial): CheckResult | undefined {
-    return this.findFailed(cluster, this.failed) ?? this.findFailed(cluster, this.passing);
+    return this.findFailed(cluster, this.failed) ?? this.findFailed(cluster, this.shared.passing);
   }
 
   /** Whether the failed checks pass. Others may break. */
@@ -261,7 +257,7 @@ export class Verifier {
     tryWithinBudget(() => {
       for (let edit = findUntested(); edit; edit = findUntested()) {
         // Two edits can only offset each other, as `command` and `args` do in a check that already passes.
-        const partners = necessary.filter(({ check }) => this.passing.some(({ id }) => id === check.id));
+        const partners = necessary.filter(({ check }) => this.shared.passing.some(({ id }) => id === check.id));
         const pairs = partners.map((partner) => edits.filter((each) => each !== edit && each !== partner.edit));
         const smaller = [...this.listAlternatives(edits, edit, lines), ...pairs].find((one) => this.solves(one, lines));
         // An edit may have been necessary only because of one that is now gone.
@@ -328,7 +324,7 @@ export class Verifier {
       verdicts.delete(cluster);
       const remaining = this.listRemaining(cluster)?.length ?? this.failed.length;
       const shown = seconds === waits.long ? [...steps, waitFor(seconds)] : steps;
-      if (remaining < (best?.remaining ?? this.failed.length) && !this.findFailed(cluster, this.passing))
+      if (remaining < (best?.remaining ?? this.failed.length) && !this.findFailed(cluster, this.shared.passing))
         best = { [proof]: true, remaining, steps: shown, state: cluster.state, effects };
       if (best?.remaining === 0) break;
     }

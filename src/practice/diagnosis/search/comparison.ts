@@ -4,16 +4,7 @@ import { hasKind } from '../../labs/checks/inputs.ts';
 import type { CheckSpec } from '../../labs/checks/kind.ts';
 import type { CheckResult } from '../../labs/index.ts';
 import { listScriptWriters } from '../blame/writers.ts';
-import {
-  type Difference,
-  isExtra,
-  isMissing,
-  isPart,
-  isRestart,
-  keyOf,
-  pathOf,
-  signatureOf,
-} from '../compare/difference.ts';
+import { type Difference, isExtra, isPart, isRestart, keyOf, pathOf, signatureOf } from '../compare/difference.ts';
 import { listStateDifferences } from '../compare/index.ts';
 import { objectsOf, parseObjectId } from '../compare/objects.ts';
 import { isScratchFile } from '../files.ts';
@@ -84,27 +75,20 @@ function listOwnDifferences(task: DiagnosedTask, state: ClusterState, reference:
 const pendingSignatures = new WeakMap<ScriptRun, ReadonlySet<string>>();
 
 /** A script can add a list of named entries at once, such as volumes, which a user adds item by item. */
-function withEntries(difference: Difference): Difference[] {
-  if (difference.type !== 'field' || !isMissing(difference) || !Array.isArray(difference.reference))
-    return [difference];
-  return [
-    difference,
-    ...difference.reference.flatMap((reference) => (reference?.name ? { ...difference, reference } : [])),
-  ];
+function withEntries(list: Difference): Difference[] {
+  if (list.type !== 'field' || list.mine !== undefined || !Array.isArray(list.reference)) return [list];
+  return [list, ...list.reference.flatMap((reference) => (reference?.name ? { ...list, reference } : []))];
 }
 
 /** Returns the signatures of the differences between each state of a script and its last one. */
 function listPending(task: DiagnosedTask, reference: ScriptRun): ReadonlySet<string> {
+  const known = pendingSignatures.get(reference);
+  if (known) return known;
+
   const earlier = new Set([task.start, ...reference.steps.map(({ after }) => after)]);
   earlier.delete(reference.state);
-  const pending =
-    pendingSignatures.get(reference) ??
-    new Set(
-      [...earlier]
-        .flatMap((each) => listStateDifferences(task, each, reference.state))
-        .flatMap(withEntries)
-        .map(signatureOf),
-    );
+  const differences = [...earlier].flatMap((each) => listStateDifferences(task, each, reference.state));
+  const pending = new Set(differences.flatMap(withEntries).map(signatureOf));
   pendingSignatures.set(reference, pending);
   return pending;
 }

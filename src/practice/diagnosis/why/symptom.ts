@@ -9,10 +9,8 @@ type SymptomExplanation = Explanation & { command?: string };
 
 /** The links of the result are not verified. */
 export function followSymptom(state: ClusterState, command: string | undefined): SymptomExplanation {
-  const failure = command === undefined ? undefined : explainCommand(state, commandOnHost('base', command));
-  return command !== undefined && failure && failure.state !== 'healthy'
-    ? { ...failure, command }
-    : explainSymptoms(state);
+  const failure = command && { ...explainCommand(state, commandOnHost('base', command)), command };
+  return failure && failure.state !== 'healthy' ? failure : explainSymptoms(state);
 }
 
 export const explainReportedSymptom = (state: ClusterState, command: string | undefined): SymptomExplanation =>
