@@ -56,6 +56,10 @@ export function writeFile(
   host.files[path] = file;
 }
 
+/** A file that is overwritten in place stays open. */
+export const openMarkOf = ({ files }: HostState, path: string): Pick<HostFile, 'isOpen'> =>
+  files[path]?.isOpen ? { isOpen: true } : {};
+
 export function makeDirectory(host: HostState, path: string, { mode = 0o755, owner = 'root' } = {}): void {
   if (!exists(host, path)) host.files[path] = { text: '', mode, owner, directory: true };
 }

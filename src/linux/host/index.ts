@@ -44,6 +44,7 @@ export {
   isDirectory,
   listDirectory,
   makeDirectory,
+  openMarkOf,
   pathsBelow,
   readFile,
   removeFile,

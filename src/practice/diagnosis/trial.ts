@@ -7,7 +7,7 @@ import { quoteWord } from '#lib/formats/stringFormat.ts';
 import { groupBy } from '#lib/groupBy.ts';
 import type { Json } from '#lib/json.ts';
 import { updateYamlText } from '#lib/yaml/yamlEdit.ts';
-import { fileAt, removeFile } from '#linux/host/index.ts';
+import { fileAt, openMarkOf, removeFile } from '#linux/host/index.ts';
 import { scoreFindings } from '../labs/grade.ts';
 import { type CheckResult, givenFilesOf, type LabCluster } from '../labs/index.ts';
 import { scoreLab } from '../runner/score.ts';
@@ -67,7 +67,7 @@ function changeHost(cluster: Cluster, name: string, edits: readonly Difference[]
     if (file) host.files[path] = { ...file, text: editText(file.text, parts), at: cluster.now };
   }
   for (const { subject, reference } of edits.filter((each) => each.type === 'file'))
-    if (reference) host.files[subject] = { ...reference, at: cluster.now };
+    if (reference) host.files[subject] = { ...reference, ...openMarkOf(host, subject), at: cluster.now };
     else removeFile(host, subject);
   for (const { subject, reference } of edits.filter((each) => each.type === 'package'))
     if (reference) host.packages = { ...host.packages, [subject]: reference };

@@ -37,7 +37,7 @@ function compareFiles(task: DiagnosedTask, mine: HostState, reference: HostState
     if (volatilePaths.test(subject)) return [];
     const counterpart = pairs.get(subject);
     const [own, other] = [fileAt(mine, subject), fileAt(reference, counterpart ?? subject)].map(
-      (file) => file && withoutField(file, 'at'),
+      (file) => file && withoutField(withoutField(file, 'at'), 'isOpen'),
     );
     if (deepEqual(own, other)) return [];
     const place = { host: mine.name, subject, counterpart };
