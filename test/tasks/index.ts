@@ -1,4 +1,4 @@
-// Proves a task with all of its scripts, from one setup. Every commit does so for one variant of each task.
+// Proves a task with all of its scripts, from one setup.
 import { expect, it } from 'vitest';
 import { expectSentences } from '../practice/why/sentences.ts';
 import { type Task, type TaskKind, tasks } from './catalog.ts';
@@ -27,4 +27,14 @@ export function proveGroup(group: string): void {
       else proveVariant(task, 0);
       if (task.kind === 'lab' || task.kind === 'goal') expectSavedDiagnosis(task);
     });
+}
+
+/** Defines one test for each variant that `proveGroup` leaves out. Only written tasks have a finite number of them. */
+export function proveLaterVariants(kind: 'lab' | 'drill'): void {
+  for (const task of tasks.filter((each) => each.kind === kind))
+    for (const seed of task.listSeeds().slice(1))
+      it(`${task.id}, variant ${seed + 1}`, () => {
+        expect.hasAssertions();
+        proveVariant(task, seed);
+      });
 }
