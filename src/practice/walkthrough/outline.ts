@@ -1,4 +1,4 @@
-// Divides a solution script into steps by its comments. docs/writing-labs.md describes the three kinds of comment.
+// Divides a solution script into steps by its comments. labs/README.md describes the three kinds of comment.
 import { parse } from 'unbash';
 import { endOf, type ScriptPart } from './syntax.ts';
 
