@@ -10,7 +10,7 @@ test.each([
   ['node01', 'chroot /host cat /etc/hostname', 'node01\n'],
   ['node01', 'chroot /host uname -r', '6.1.0-37-amd64\n'],
   ['node01', 'chroot /host hostname', 'node01\n'],
-  ['node01', 'chroot /host ls /etc/kubernetes', 'kubelet.conf  pki\n'],
+  ['node01', 'chroot /host ls /etc/kubernetes', 'kubelet.conf  manifests  pki\n'],
   [
     'controlplane',
     'chroot /host grep image: /etc/kubernetes/manifests/etcd.yaml',
