@@ -5,6 +5,7 @@ export { isPlausibleTime, repairDurations } from './durations.ts';
 export { type ExamRecord, hasPointsOrTime, type TaskRecord, wasAttempted, wasDisplayed } from './examRecord.ts';
 export { failedLabs } from './failed.ts';
 export { upgradeLegacyProgress } from './migrations/index.ts';
+export { legacyMaxPointsOf } from './migrations/realClusterPoints.ts';
 export { classifyMistakes, sumPointsLostTo } from './mistakes.ts';
 export {
   type ClusterObjectRef,

@@ -115,6 +115,7 @@ const attempts = each(
       values,
       faults: each(text),
       real: bool,
+      maxPoints: points,
       mode: { type: 'string', enum: ['test'] },
       untimed: bool,
       ...helpFields,

@@ -1,6 +1,13 @@
 // Records the score and the help of the open lab in the user's progress.
 
-import { isSolvingScore, type Lab, type LabScore, playedLabPrefix } from '../../labs/index.ts';
+import {
+  isSolvingScore,
+  type Lab,
+  type LabScore,
+  maxPointsOf,
+  playedLabPrefix,
+  selectRealClusterChecks,
+} from '../../labs/index.ts';
 import { describeLostSkills } from '../../labs/items/links.ts';
 import {
   classifyMistakes,
@@ -49,7 +56,7 @@ function updateOpenAttempt(store: SessionStore, template: Lab, update: AttemptUp
       ...(mode && { mode }),
       ...(mode && timer.isResumed && { untimed: true }),
       ...(values && { values }),
-      ...(real && { real: true }),
+      ...(real && { real: true, maxPoints: maxPointsOf(selectRealClusterChecks(template)) }),
       ...(opened.slips && { slips: opened.slips }),
     };
     update(attempt, opened, draft, timer);

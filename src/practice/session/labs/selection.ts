@@ -1,19 +1,14 @@
 // Looks up a lab by ID and picks the values that vary in its next attempt.
+
 import { didYouMean } from '#lib/formats/editDistance.ts';
 import { listTaskFamilies } from '../../families/families.ts';
-import {
-  drawValues,
-  type Lab,
-  maxPointsOf,
-  type PlaceholderValues,
-  playedLabPrefix,
-  selectRealClusterChecks,
-} from '../../labs/index.ts';
+import { drawValues, type Lab, type PlaceholderValues, playedLabPrefix } from '../../labs/index.ts';
 import {
   findReservingExam,
   isPlausibleTime,
   type LabAttempt,
   type LabRecord,
+  legacyMaxPointsOf,
   type Opened,
   type UserProgress,
 } from '../../progress/index.ts';
@@ -57,10 +52,10 @@ export function withPlausibleBestTime(record: LabRecord | undefined, { minutes }
   return isPlausibleTime(fastest, minutes) ? record : untimed;
 }
 
-/** Whether an attempt on a real cluster earned all the points that can be graded there. */
+/** Whether an attempt on a real cluster earned all the points that could be graded there. */
 function hasPassedOnRealCluster(lab: Lab, attempts: readonly LabAttempt[]): boolean {
   const own = attempts.filter((attempt) => attempt.real && attempt.lab === lab.id);
-  return own.some(({ points }) => points >= maxPointsOf(selectRealClusterChecks(lab)));
+  return own.some(({ points, maxPoints = legacyMaxPointsOf(lab.id) }) => points >= maxPoints);
 }
 
 export function labStateOf(lab: Lab, { opened, labs, attempts }: UserProgress, isDue: boolean): LabSummary['state'] {

@@ -186,7 +186,7 @@ describe('a lab from confirmation to cleanup', () => {
     });
     expect(store.readProgress()).toMatchObject({
       labs: { tills: { best: 80, attempts: 1 } },
-      attempts: [{ lab: 'tills', points: 80, real: true }],
+      attempts: [{ lab: 'tills', points: 80, real: true, maxPoints: 80 }],
     });
 
     expect(new Session(store).labs()).toMatchObject([{ state: 'passed' }]);
