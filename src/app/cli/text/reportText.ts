@@ -49,7 +49,7 @@ function renderTask(task: TaskReport, solution: WorkedSolution | undefined, styl
   const inner = { ...style, width: width - 4 };
   const indent = (lines: string[]): string[] => lines.map((line) => (line === '' ? '' : `    ${line}`));
   const heading = `${theme.strong(title)}  ${describeTaskResult(task, translations)}`;
-  if (!task.attempted && !solution) return [heading];
+  if (!task.attempted && !task.mayBeAttempted && !solution) return [heading];
 
   return [
     heading,
@@ -130,7 +130,8 @@ function formatTaskMarkdown(
   translations: Translations,
 ): string[] {
   const heading = `${translations.format('report.task.title', { n: task.n, title: task.title })} (${task.lab})`;
-  if (!task.attempted && !solution) return ['', `### ${heading}: ${describeTaskResult(task, translations)}`];
+  if (!task.attempted && !task.mayBeAttempted && !solution)
+    return ['', `### ${heading}: ${describeTaskResult(task, translations)}`];
 
   const toCells = (result: CheckResult): string[] => {
     const { title, findings, why = '' } = result;

@@ -1,4 +1,5 @@
 // Goes through the user's attempts and exams in order, and finds the results that are evidence for the estimate.
+
 import type { Instant } from '#lib/sim/index.ts';
 import {
   type ExamRecord,
@@ -10,7 +11,7 @@ import {
 } from '../index.ts';
 import { dayLength } from './memory.ts';
 import { discountRepeats, treatFutureAsNow, undatedAge } from './results.ts';
-import { listDecidedTasks, type ScoredTask, scoreAttempt, scoreExamTask } from './scoring.ts';
+import { isAbandoned, listDecidedTasks, type ScoredTask, scoreAttempt, scoreExamTask } from './scoring.ts';
 import type { TaskOutline } from './sources.ts';
 
 /** A test, an unseen exam task, or a first attempt that an earlier release counted. */
@@ -87,6 +88,8 @@ export class TaskHistory {
   readonly evidence: readonly Evidence[];
   /** The exam tasks that the user had seen before the exam. */
   readonly seenInExams = new Set<TaskRecord>();
+  /** The exam tasks that earlier releases counted as done, although they may only have been read. */
+  readonly legacyReadTasks: ScoredTask[] = [];
   /** When the user last met each task, shape and fault. */
   private readonly met = new Map<string, Instant>();
   private readonly goals = new Map<string, number>();
@@ -184,6 +187,8 @@ export class TaskHistory {
       const result = scoreExamTask(exam, task, lab);
       if (wasDisplayed(task)) this.meet(lab, exam.at);
       if (wasAttempted(task)) this.found.results.add(result);
+      else if (task.attempted === undefined && task.opened && !task.withdrawn && !isAbandoned(exam))
+        this.legacyReadTasks.push(result);
       if (isNew && decided.includes(task)) this.addEvidence(result, task, !exam.part);
     }
   }

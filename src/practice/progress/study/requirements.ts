@@ -30,7 +30,8 @@ export type ReadinessGap =
   /** The latest of those exams were not passed. */
   | { kind: 'exam-score'; score: number; needed: number };
 
-export const countDifferentTasks = (tasks: readonly TaskResult[]): number => new Set(tasks.map(({ id }) => id)).size;
+export const countDifferentTasks = (tasks: readonly Pick<TaskResult, 'id'>[]): number =>
+  new Set(tasks.map(({ id }) => id)).size;
 
 /** The placement test gives an estimate even if the user skips a task, or has no time left for it. */
 function listUnreachedDomains(model: StudyModel, { results }: Estimate): ExamDomain[] {

@@ -14,6 +14,8 @@ import { type PracticeSources, type PracticeSuggestion, suggestPractice, tasksWi
 
 export interface TaskReport extends TaskWithPoints {
   attempted: boolean;
+  /** An earlier release saved the task, and did not record that it was not attempted. */
+  mayBeAttempted?: true;
   /** The user had seen the task, its shape or its faults before the exam. */
   seen: boolean;
   /** The built-in pages that were opened. */
@@ -149,6 +151,7 @@ export function buildExamReport(record: ExamRecord, progress: UserProgress, sour
       seen: seen.has(task.n),
       pages: task.pages ?? [],
       attempted: wasAttempted(task),
+      ...(task.attempted === undefined && !wasAttempted(task) && { mayBeAttempted: true }),
       results: addCheckPoints(task),
       ...readLabTexts(task, labs),
     })),
