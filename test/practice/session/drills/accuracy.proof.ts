@@ -418,3 +418,9 @@ it('names the permission that an incomplete Role lacks', () => {
   const { stillMissing } = type('k create role __ROLE__ -n __SPACE__ --verb=get,list,watch --resource=pods');
   expect(stillMissing?.map(({ missing }) => missing)).toEqual(['the permission to get services']);
 });
+
+it('says what is still missing only after an answer has begun, and keeps it after a read', () => {
+  drills.start('run-pod');
+  const views = ['k get nodes', run, 'k get nodes'].map((line) => type(line));
+  expect(views.map(({ stillMissing }) => stillMissing !== undefined)).toEqual([false, true, true]);
+});

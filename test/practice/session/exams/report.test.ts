@@ -169,6 +169,7 @@ const bad = exam(began, [
   },
   {
     lab: 'late',
+    attempted: false,
     results: [result('object', 'It is there', 100)].map((one) => ({ ...one, passed: false, points: 0 })),
     opened: false,
     time: 0,
