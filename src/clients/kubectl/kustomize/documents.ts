@@ -95,6 +95,9 @@ export function printResource({ object, keyErrors = [] }: KustomizeResource): st
     throw new CommandError(['map[string]interface {}(nil): yaml: unmarshal errors:', ...keyErrors].join('\n  '));
 
   const { annotations, ...metadata } = object.metadata;
+  // Malformed annotations stay, so that applying the object fails.
+  if (annotations && !isObject(annotations)) return toYaml(object);
+
   const entries = Object.entries(isObject(annotations) ? annotations : {});
   if (entries.length > 0)
     metadata.annotations = Object.fromEntries(entries.map(([key, value]) => [key, scalarText(value)]));

@@ -222,6 +222,15 @@ test.each(folders)('$name', ({ folder }) => {
   expect(build(folder)).toMatchSnapshot();
 });
 
+// The real Kustomize crashes on this input, so it is not compared.
+test('does not drop annotations that are written as a list', () => {
+  const directory = mkdtempSync(join(root, 'list-'));
+  const manifest = 'apiVersion: v1\nkind: ConfigMap\nmetadata:\n  annotations:\n  - a: b\n  name: c\n';
+  writeFileSync(join(directory, 'kustomization.yaml'), 'resources: [c.yaml]\n');
+  writeFileSync(join(directory, 'c.yaml'), manifest);
+  expect(build(directory)).toBe(manifest);
+});
+
 const real = spawnSync('kubectl', ['version', '--client'], { encoding: 'utf8' });
 
 describe.skipIf(real.status !== 0 || !real.stdout.includes('Kustomize Version: v5.8'))(
