@@ -1,6 +1,7 @@
 // Recipes that learners copy from courses and study notes.
 import { describe, expect, it } from 'vitest';
 import { User } from '../damage/user.ts';
+import { TerminalDriver } from '../terminalUser.ts';
 
 const run = (...lines: string[]): string => new User().output(lines.join('\n'));
 
@@ -84,6 +85,26 @@ describe("nginx's logs", () => {
       ...['==> error.log <==', 'epoll', '==> access.log <==', '] "GET /?exec'],
       ...['==> error.log <==', '[error]', '==> access.log <==', '] "GET /missing', '] "GET /?pod', '] "GET /?pod', '0'],
     ]);
+  });
+
+  const follow = 'tail -f /var/log/nginx/access.log';
+  const cutPaths = (log: string): string[] => log.match(/(?<=GET )\S+|tail: .*|.*exit code.*/g) ?? [];
+
+  it.each([
+    ['exec', `kubectl exec web -c web -- ${follow}`, [], { emptyDir: {} }],
+    ['exec in the sidecar', `kubectl exec web -c reader -- ${follow}`, [], { emptyDir: {} }],
+    ['exec, with a hostPath', `kubectl exec web -c web -- ${follow}`, [], { hostPath: { path: '/srv/logs' } }],
+    ['exec -it', `kubectl exec -it web -c web -- ${follow}`, [], { emptyDir: {} }],
+    ['an interactive shell', 'kubectl exec -it web -c reader -- sh', [follow], { emptyDir: {} }],
+    ['a script that continues', `kubectl exec -it web -c web -- sh -c 'bash; ${follow}'`, ['exit'], { emptyDir: {} }],
+  ])('are followed without repeating a line by %s', async (_, command, typed, volume) => {
+    const user = new User();
+    user.succeed(`${runPod('/var/log/nginx', [nginx, sidecar('sleep 1d')], volume)}; ${request('/a')}
+      ip=$(kubectl get pod web -o jsonpath={.status.podIP})
+      kubectl run client --image=busybox -- sh -c "for i in b c d; do sleep 8; wget -O- $ip/\\$i; done; sleep 1d"`);
+
+    const screen = await new TerminalDriver(user.cluster).type(`timeout 50 ${command}`, { typed });
+    expect(cutPaths(screen)).toEqual(['/a', '/b', '/c', '/d']);
   });
 
   it('are links without a volume, and other paths are files', () => {

@@ -1,15 +1,17 @@
 // Runs commands inside a running container, for exec, probes and lifecycle hooks. They share the main program's files
 // and can modify them.
 import type { Instant } from '#lib/sim/index.ts';
-import { type ContainerExecResult, Conversation, type WorldOptions } from './conversation.ts';
+import { type ContainerExecResult, Conversation, type StreamInputs, type WorldOptions } from './conversation.ts';
 import type { ContainerProgram, ContainerStartContext, FileChange } from './program.ts';
 import { imageOfStart } from './registry.ts';
+import { ReplayLog } from './replayLog.ts';
 import { runContainerArgv } from './shell/run.ts';
 import type { ContainerShellSession } from './shell/session.ts';
 import type { ContainerWorld } from './shell/world.ts';
 import { applyImageToStart, createContainerWorld, execProblem, resolveLaunch } from './start.ts';
 import { computeProgramUsage } from './usage.ts';
 
+export type { StreamInputs } from './conversation.ts';
 export type { ContainerShellSession } from './shell/session.ts';
 
 export interface ContainerExecCommand {
@@ -29,6 +31,8 @@ export interface ContainerExecCommand {
   interruptedAt?: Instant;
   /** The main program's file writes are visible up to this time. */
   known?: Instant;
+  /** From the previous result, if the command is followed. */
+  inputs?: StreamInputs | undefined;
 }
 
 /** The runtime's error when it cannot start the command. */
@@ -63,7 +67,7 @@ function worldBeside(
   start: ContainerStartContext,
   program: ContainerProgram | undefined,
   command: ContainerExecCommand,
-  { at, changes, frame, memory }: WorldOptions,
+  { at, changes, frame, memory, fileMemory }: WorldOptions,
 ): ContainerWorld {
   const inherited = frame ? { env: frame.env, directory: frame.cwd } : {};
   const world = createContainerWorld(
@@ -72,6 +76,7 @@ function worldBeside(
     command.until,
     maxExecSteps,
     memory,
+    fileMemory,
   );
   world.terminal = command.terminal;
   world.mainProcess = { start, program, usage: () => computeProgramUsage(start, program, at) };
@@ -83,11 +88,13 @@ export function execInContainer(
   program: ContainerProgram | undefined,
   command: ContainerExecCommand,
 ): ContainerExecResult | ExecStartFailure {
-  const { argv, at, input, terminal, byLines, session, interruptedAt } = command;
+  const { argv, at, input, terminal, byLines, session, interruptedAt, inputs } = command;
   const createWorld = (options: WorldOptions): ContainerWorld => worldBeside(start, program, command, options);
-  const conversation = new Conversation({ now: at, interruptedAt, isInteractive: true, createWorld });
+  const conversation = new Conversation({ now: at, interruptedAt, inputs, isInteractive: true, createWorld });
   if (session) return conversation.type(session, input ?? '');
-  const world = createWorld({ at, changes: [] });
+
+  const fileMemory = new ReplayLog(inputs?.past);
+  const world = createWorld({ at, changes: [], fileMemory });
   const problem = execProblem(imageOfStart(start), argv[0] ?? '', world.files, world.start.directory);
   if (problem)
     return { startError: `OCI runtime exec failed: exec failed: unable to start container process: ${problem}` };
@@ -97,6 +104,7 @@ export function execInContainer(
     // data.
     return !terminal && result.session?.reader ? wantsInput : result;
   }
+
   const { ending, halted } = runContainerArgv(world, argv, input);
   if (halted === 'input') return wantsInput;
   return {
@@ -105,7 +113,10 @@ export function execInContainer(
     signals: world.signals,
     ending,
     until: world.clock,
-    isStillRunning: halted === 'forever',
+    ...(halted === 'forever' && {
+      isStillRunning: true,
+      inputs: { depth: 0, past: fileMemory.toSavedState(world.clock, undefined) },
+    }),
   };
 }
 

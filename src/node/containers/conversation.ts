@@ -2,7 +2,7 @@
 import { endOfInputKey } from '#kubernetes/client/index.ts';
 import { type Instant, interruptKey } from '#lib/sim/index.ts';
 import { isIncompleteCommand } from '#linux/shell/index.ts';
-import type { FileChange } from './program.ts';
+import type { FileChange, ProgramReplayState } from './program.ts';
 import { ReplayLog } from './replayLog.ts';
 import { chrootContainer } from './shell/chroot.ts';
 import type { ContainerOutputChunk } from './shell/lines.ts';
@@ -19,6 +19,13 @@ import {
 import { ReplayingTerminal } from './shell/terminal.ts';
 import type { ContainerWorld, SentSignal, TerminalReply } from './shell/world.ts';
 
+/** What a command that is still running has read. Files keep only their latest contents, so its replay needs this. */
+export interface StreamInputs {
+  /** The number of interactive programs around the command. */
+  depth: number;
+  past: ProgramReplayState;
+}
+
 export interface ContainerExecResult {
   chunks: readonly ContainerOutputChunk[];
   changes: readonly FileChange[];
@@ -28,6 +35,7 @@ export interface ContainerExecResult {
   /** The time up to which the command was simulated. `isStillRunning` is set if it is still running. */
   until?: Instant;
   isStillRunning?: boolean;
+  inputs?: StreamInputs;
   /** Set if the command needs standard input: all of it, or the next line after a prompt. */
   wants?: 'input' | 'line';
   prompt?: string;
@@ -46,12 +54,16 @@ export interface WorldOptions {
   /** The interactive program whose environment and working directory apply. */
   frame?: Frame | undefined;
   memory?: ReplayLog;
+  /** Records only the files, for a command without `memory`. */
+  fileMemory?: ReplayLog;
 }
 
 export interface ConversationOptions {
   now: Instant;
   /** When Ctrl-C ends a command that would otherwise run forever. */
   interruptedAt?: Instant | undefined;
+  /** Set if the request is repeated to follow a command. */
+  inputs?: StreamInputs | undefined;
   /** False if standard input is a pipe whose whole content is known. */
   isInteractive: boolean;
   createWorld(options: WorldOptions): ContainerWorld;
@@ -81,7 +93,8 @@ export class Conversation {
   run(frames: readonly Frame[], invocation: Invocation): ContainerExecResult {
     const { command, at, past, replies, isMain = false } = invocation;
     const frame = frames.at(-1);
-    const memory = new ReplayLog(past);
+    const { inputs } = this.options;
+    const memory = new ReplayLog(inputs?.depth === frames.length ? inputs.past : past);
     const world = this.options.createWorld({ at, changes: this.effects.changes, isMain, frame, memory });
     const terminal = new ReplayingTerminal(world, replies, isMain, this.options.isInteractive);
     world.session = terminal;
@@ -91,20 +104,25 @@ export class Conversation {
       : startCommandLine(world, command as readonly string[], undefined);
     const result = runContainerProgram(world, program, this.options.interruptedAt);
     this.collect(world, terminal.replayed);
+
+    const recorded = memory.toSavedState(world.clock, world.from);
     const { pending } = terminal;
     if (pending) {
-      const caller = { ...invocation, past: memory.toSavedState(world.clock, world.from) };
+      const caller = { ...invocation, past: recorded };
       if (pending === 'read')
         return { ...this.effects, wants: 'line', prompt: '', session: { frames, reader: caller } };
       const inner = [...frames, { ...pending, caller }];
       return pending.client ? this.sendToClient(inner, undefined) : this.showPrompt(inner);
     }
-    if (!shell) return this.finish(world, result, invocation);
-    if (result.ending && shell.ended) return this.exit(frames, result.ending.code);
-    return {
-      ...this.showPrompt(withLast(frames, saveShellSession(shell))),
-      ...(result.halted === 'forever' ? { isStillRunning: true, until: world.clock } : {}),
+
+    const running = result.halted === 'forever' && {
+      isStillRunning: true,
+      until: world.clock,
+      inputs: { depth: frames.length, past: recorded },
     };
+    if (!shell) return { ...this.finish(world, result, invocation), ...running };
+    if (result.ending && shell.ended) return this.exit(frames, result.ending.code);
+    return { ...this.showPrompt(withLast(frames, saveShellSession(shell))), ...running };
   }
 
   /** Handles a line that the user typed, or Ctrl-C or Ctrl-D. */
@@ -131,15 +149,13 @@ export class Conversation {
     { ending, halted }: ShellRunResult,
     { replies }: Invocation,
   ): ContainerExecResult {
-    const isStillRunning = halted === 'forever';
     // Once the user has typed something, the client must repeat that request to see more output. It does so only while
     // a line is wanted.
     return {
       ...this.effects,
       ending,
       until: world.clock,
-      isStillRunning,
-      ...(isStillRunning && replies.length > 0 ? { wants: 'line' as const } : {}),
+      ...(halted === 'forever' && replies.length > 0 ? { wants: 'line' as const } : {}),
     };
   }
 

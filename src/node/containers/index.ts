@@ -9,7 +9,13 @@ import { applyImageToStart } from './start.ts';
 
 export { inHosts, parseResolvConf } from '#linux/shell/index.ts';
 export { advancePrograms, type ProgramAdvanceRequest, type ProgramAdvanceResult } from './advance.ts';
-export { attachToMain, type ContainerShellSession, execInContainer, execWithTimeout } from './containerExec.ts';
+export {
+  attachToMain,
+  type ContainerShellSession,
+  execInContainer,
+  execWithTimeout,
+  type StreamInputs,
+} from './containerExec.ts';
 export { createKubectlEnvironment } from './images/kubectl/environment.ts';
 export { listNginxStatements } from './images/nginx/syntax.ts';
 export { describePlaceholder } from './images/placeholder.ts';

@@ -132,6 +132,7 @@ export function createContainerWorld(
   until: Instant,
   budget: number,
   recordedInputs?: ReplayLog,
+  recordedFiles?: ReplayLog,
 ): ContainerWorld {
   const family = image.system === 'debian' ? 'debian' : 'busybox';
   const program = (name: string): ShellCommand | undefined => {
@@ -162,6 +163,7 @@ export function createContainerWorld(
     until,
     budget,
     recordedInputs,
+    recordedFiles,
   );
   return world;
 }

@@ -20,6 +20,7 @@ import {
   chunksToLines,
   execInContainer,
   type ProgramReplayState,
+  type StreamInputs,
 } from '../containers/index.ts';
 import { recordTaskExit, updateTask } from '../runtime/task.ts';
 import { catchUpPod } from './catchUp.ts';
@@ -49,6 +50,7 @@ interface StreamProgress {
   shown: number;
   /** The time up to which the command has been simulated. */
   until?: number;
+  inputs?: StreamInputs | undefined;
   /** The command was interrupted with Ctrl-C. */
   isInterrupted?: true;
 }
@@ -109,6 +111,7 @@ export function execIn(
     known: now + lookaheadMs,
     terminal,
     byLines,
+    inputs: since?.inputs,
     ...(since?.isInterrupted ? { interruptedAt: now + 1 } : {}),
     ...(input === undefined ? {} : { input }),
     ...(session ? { session } : {}),
@@ -173,6 +176,7 @@ function buildExecResult(
             at: since?.at ?? now,
             shown: Math.max(since?.shown ?? 0, output.at(-1)?.at ?? now),
             until: result.until ?? now,
+            inputs: result.inputs,
           },
         }
       : {}),

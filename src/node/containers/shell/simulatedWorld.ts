@@ -107,6 +107,8 @@ export class SimulatedContainerWorld implements ContainerWorld {
     private readonly budget: number,
     /** Recorded inputs from earlier runs of the main process. */
     readonly replayLog?: ReplayLog,
+    /** Records what the program reads from files, and when a write wakes it. */
+    private readonly fileLog = replayLog,
   ) {
     this.from = start.past?.from;
     this.open = { ...this.from?.open };
@@ -114,7 +116,7 @@ export class SimulatedContainerWorld implements ContainerWorld {
     this.files = new ContainerFiles(
       start,
       () => this.clock,
-      replayLog,
+      fileLog,
       start.kernel && (() => createContainerProc(this)),
     );
   }
@@ -312,7 +314,7 @@ export class SimulatedContainerWorld implements ContainerWorld {
   }
 
   private nextWrite(): Instant {
-    return this.replayLog?.recordedWakeUp ?? this.files.nextChange();
+    return this.fileLog?.recordedWakeUp ?? this.files.nextChange();
   }
 
   pass(wait: ContainerWait): HaltReason | undefined {
@@ -331,7 +333,7 @@ export class SimulatedContainerWorld implements ContainerWorld {
       if (!(isPause && this.steps > this.waitedAt) && this.exceedsStepLimit()) this.halted = 'budget';
       this.waitedAt = this.steps;
     }
-    if (!this.halted && wait.for === 'change' && at >= this.nextWrite()) this.replayLog?.wakeUp(at);
+    if (!this.halted && wait.for === 'change' && at >= this.nextWrite()) this.fileLog?.wakeUp(at);
     if (!this.halted) this.reach(at);
     return this.halted;
   }
