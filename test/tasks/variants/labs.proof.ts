@@ -1,0 +1,3 @@
+import { proveLaterVariants } from '../index.ts';
+
+proveLaterVariants('lab');
