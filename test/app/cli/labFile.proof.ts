@@ -79,6 +79,16 @@ it('plays a built-in task, unless its ID is also a path', () => {
     'Unknown lab "st-static-pv-pdo". Did you mean st-static-pv-pod?',
   );
 
+  const refusals = ['dr-pdb', 'etcd', 'mock-a', 'gen-rbac-9-1', './gone'].map((id) => type(`cka-lab play ${id}`));
+  expect(refusals.join('').replace(/`.*cka-lab\.js\S*/g, '`cka-lab')).toMatchInlineSnapshot(`
+    "cka-lab: "dr-pdb" is a drill, not a lab. Run \`cka-lab drill dr-pdb\` to start it.
+    cka-lab: "etcd" is a tutorial, not a lab. Run \`cka-lab tutorial etcd\` to start it.
+    cka-lab: "mock-a" is an exam, not a lab. Run \`cka-lab exam start mock-a\` to start it.
+    cka-lab: Unknown lab "gen-rbac-9-1". Run \`cka-lab labs\` to list the labs.
+    cka-lab: Cannot play ./gone: the directory does not exist.
+    "
+  `);
+
   writeFileSync(join(home, 'st-static-pv-pod'), lab);
   expect(play('st-static-pv-pod').task).toBe('Copy the note.');
 });

@@ -2,13 +2,10 @@
 
 import { existsSync } from 'node:fs';
 import type { Command } from 'commander';
-import { didYouMean } from '#lib/formats/editDistance.ts';
 import { listTaskFamilies } from '#practice/families/families.ts';
 import { formatIncidentId, type Lab } from '#practice/labs/index.ts';
 import type { Course, CourseEntry } from '#practice/labs/scenarios/course.ts';
-import { isGeneratedLabId } from '#practice/session/generatedLabs.ts';
 import { printable, type Session, SessionError } from '#practice/session/index.ts';
-import { readLabs } from '../../content/labs.ts';
 import { directoryOfEntry, findNextEntry, readCourseScenario, readScenarioOrCourse } from '../../content/scenarios.ts';
 import { openSession } from '../../session/diskSessionStore.ts';
 import { formatUserMessage } from '../../system/invocation.ts';
@@ -43,15 +40,12 @@ function printCourse(course: Course, completed: readonly string[], json = false)
   writeOut(json ? toJson({ title: course.title, scenarios }) : formatCourse(course, completed, detectOutputStyle()));
 }
 
-/** A path takes precedence. A name that resembles an ID gets the error for an unknown lab. */
+/** Returns undefined for a path, which takes precedence over an ID. */
 function findBuiltInTask(session: Session, name: string): Lab | undefined {
   if (existsSync(name) || /[/\\.]/.test(name)) return undefined;
   if (name === 'incident') return session.requireLab(formatIncidentId(drawIncident({})));
   if (listTaskFamilies().some(({ id }) => id === name)) return session.requireLab(session.generated.pick(name, 2));
-
-  const ids = readLabs().map(({ id }) => id);
-  const isId = ids.includes(name) || isGeneratedLabId(name) || didYouMean(name, ids) !== '';
-  return isId ? session.requireLab(name) : undefined;
+  return session.requireLab(name);
 }
 
 async function run(path: string, name: string | undefined, options: PlayOptions, command: Command): Promise<void> {

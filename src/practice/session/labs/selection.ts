@@ -30,8 +30,20 @@ export function requireLabById(store: SessionStore, id: string): Lab {
     );
   const found = store.findLab(id);
   if (found) return found;
+  throw new SessionError(describeUnknownLab(store, id));
+}
+
+function describeUnknownLab(store: SessionStore, id: string): string {
+  const otherKinds = [
+    { noun: 'a drill', command: 'drill', items: store.drills() },
+    { noun: 'a tutorial', command: 'tutorial', items: store.tutorials() },
+    { noun: 'an exam', command: 'exam start', items: store.exams() },
+  ];
+  const other = otherKinds.find(({ items }) => items.some((item) => item.id === id));
+  if (other) return `"${id}" is ${other.noun}, not a lab. Run \`cka-lab ${other.command} ${id}\` to start it.`;
+
   const names = [...store.labs(), ...listTaskFamilies()].map((lab) => lab.id);
-  throw new SessionError(`Unknown lab "${id}".${didYouMean(id, names)} Run \`cka-lab labs\` to list the labs.`);
+  return `Unknown lab "${id}".${didYouMean(id, names)} Run \`cka-lab labs\` to list the labs.`;
 }
 
 /** Returns the open lab with its values. The retry of an exam task also keeps the task's hosts. */
