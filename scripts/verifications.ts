@@ -21,7 +21,8 @@ function surveyTask(template: Lab): RevealedMistakes {
   return findRevealedMistakes(new ProofRuns(lab, prepareLabCluster(lab, state)));
 }
 
-const entries = listSurveyedTasks().map((lab) => [lab.id, surveyTask(lab)] as const);
+const tasks = listSurveyedTasks();
+const entries = tasks.map((lab) => [lab.id, surveyTask(lab)] as const);
 const lines = entries.map(([id, mistakes]) => `"${id}": ${JSON.stringify(mistakes)}`).sort();
 writeFileSync(join(packageDirectory(), 'test/practice/labs/revealedMistakes.json'), `{\n${lines.join(',\n')}\n}\n`);
 
@@ -29,4 +30,6 @@ const missed = entries.flatMap(([id, mistakes]) =>
   Object.keys(mistakes).flatMap((name) => (mistakes[name] === null ? `${id} ${name}` : [])),
 );
 const total = entries.flatMap(([, mistakes]) => Object.keys(mistakes)).length;
+const uncounted = tasks.flatMap((lab) => Object.keys(lab.wrong)).length - total;
+console.log(`${uncounted} scripts are not counted.`);
 console.log([`${total - missed.length} of ${total} mistakes are revealed. These are not:`, ...missed].join('\n'));
