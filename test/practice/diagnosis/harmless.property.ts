@@ -59,6 +59,12 @@ const listQuotedCommands = ({ params }: Phrase): string[] =>
 
 const harmlessWrite = 'kubectl create serviceaccount zz-note -n kube-public';
 
+/**
+ * UIDs and serial numbers depend on etcd's revision. Without an earlier write, the first of the two runs would get the very
+ * certificates of the solution, and so a repair that no user gets.
+ */
+const advanceRevision = 'kubectl create configmap zz -n kube-public && kubectl delete configmap zz -n kube-public';
+
 export const harmlessWrites: Property = {
   name: 'harmless-writes',
   seconds: 3,
@@ -67,7 +73,7 @@ export const harmlessWrites: Property = {
   run(id, seed) {
     const lab = getTask(id).load(seed);
     const scripted = new ScriptedTask({ ...lab, wrong: {} });
-    const lines = splitScript(pick(Object.values(lab.wrong), seed));
+    const lines = [advanceRevision, ...splitScript(pick(Object.values(lab.wrong), seed))];
     const { diagnosis: plain } = scripted.diagnoseWork(recordLines(scripted.task, lines), false);
     if (!plain?.command) return;
     const index = plain.command - 1;
