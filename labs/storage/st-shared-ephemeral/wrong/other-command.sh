@@ -5,7 +5,7 @@ sed -e '/command:.*batch.txt/a\
 cat >> p.yaml <<'END'
       volumeMounts: [{name: s, mountPath: __SCRATCH__}, {name: p, mountPath: /etc/brew}]
   volumes:
-    - {name: s, emptyDir: {medium: Memory, sizeLimit: 64Mi}}
+    - {name: s, emptyDir: {medium: Memory, sizeLimit: __LIMIT__}}
     - name: p
       projected:
         sources:
