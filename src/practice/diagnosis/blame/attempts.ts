@@ -1,7 +1,7 @@
 // Finds the commands with which the user tried to make a change, but did not. The record says how each one ended, and
 // what it was aimed at. Resemblance to a command of the solution only selects which of these facts are worth stating.
 
-import type { CommandEffects, KubectlInvocation, ObjectTarget } from '#lib/effects.ts';
+import type { CommandEffects, KubectlInvocation, ObjectTarget, ProgramRun } from '#lib/effects.ts';
 import { isTypo } from '#lib/formats/editDistance.ts';
 import { quoteWord } from '#lib/formats/stringFormat.ts';
 import { listPipelines } from '#linux/shell/syntaxTree.ts';
@@ -32,11 +32,16 @@ export const hasError = ({ hasFailed, effects }: WorkStep): boolean =>
 export const listWrites = ({ effects }: WorkStep): KubectlInvocation[] =>
   effects?.kubectl.filter(({ isWrite }) => isWrite) ?? [];
 
-/** Returns the host of a line whose programs all ran there, and could not act on another one. */
+const isClient = ({ argv }: ProgramRun): boolean => /^(kubectl|helm)$/.test(argv[0] ?? '');
+
+/** Returns the one host on which a line has acted. In `ssh HOST CHANGE && kubectl ...`, kubectl does not count. */
 export function findOnlyHost({ effects }: WorkStep): string | undefined {
   const runs = effects?.programs.filter(({ argv }) => !/^(ssh|sleep|clear)$/.test(argv[0] ?? '')) ?? [];
-  const [host, ...others] = new Set(runs.map((run) => run.host));
-  return others.length > 0 || runs.some(({ argv }) => /^(kubectl|helm|scp)$/.test(argv[0] ?? '')) ? undefined : host;
+  const local = runs.filter((run) => !isClient(run));
+  const changesHost = local.some(({ argv }) => !isReadOnly(argv.map(quoteWord).join(' ')));
+  const [host, ...others] = new Set((changesHost ? local : runs).map((run) => run.host));
+  const mayActElsewhere = runs.some((run) => run.argv[0] === 'scp' || (isClient(run) && run.host === host));
+  return others.length > 0 || mayActElsewhere ? undefined : host;
 }
 
 function isOnOtherHost(a: WorkStep, b: WorkStep): boolean {
