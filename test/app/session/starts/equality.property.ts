@@ -21,14 +21,18 @@ export function taskInputOf(template: Lab): StartInput {
 /** Prepares a state, and opens it at once and after `span`. Returns whether the cache served the later one. */
 export function expectEqualAfter(span: number, input: StartInput): boolean {
   const home = new CachingHome();
-  const first = describeStart(loadOrPrepareStart(home.store, input));
+  const prepared = loadOrPrepareStart(home.store, input);
+  const first = describeStart(prepared);
   expect(describeStart(loadOrPrepareStart(home.store, input))).toEqual(first);
   expect(home.setups).toBe(1);
   passTime(span);
   const later = describeStart(loadOrPrepareStart(home.store, input));
   if (home.setups > 1) return false;
-  const fresh = describeStart(loadOrPrepareStart({ ...home.store, starts: undefined }, input));
-  expect(withoutDrawnValues(later)).toEqual(withoutDrawnValues(fresh));
+
+  // A setup that waits ends in the future. Until then, its state is served unchanged.
+  const isAhead = prepared.state.sim.now > Date.now();
+  const expected = isAhead ? first : describeStart(loadOrPrepareStart({ ...home.store, starts: undefined }, input));
+  expect(withoutDrawnValues(later)).toEqual(withoutDrawnValues(expected));
   return true;
 }
 
