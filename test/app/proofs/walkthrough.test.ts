@@ -97,3 +97,17 @@ it('expands a script that is written as a difference, and refuses one that no lo
   expect(() => expand('barn')).toThrow('must occur once in solution.sh, but occurs 0 times');
   expect(() => expand('c')).toThrow('must occur once in solution.sh, but occurs 2 times');
 });
+
+it('shows a here-document that is piped to kubectl as a file that kubectl reads', () => {
+  const { transcript } = prove(`# Change the grain
+cat <<EOF | kubectl patch configmap flour -n mill --patch-file=/dev/stdin
+data: {grain: rye}
+EOF
+`);
+  expect(transcript?.join('\n')).toMatchInlineSnapshot(`
+    "1/1  Change the grain
+      base$ vim values.yaml
+       │ +data: {grain: rye}
+      base$ kubectl patch configmap flour -n mill --patch-file=values.yaml"
+  `);
+});

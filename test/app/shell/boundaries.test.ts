@@ -71,6 +71,16 @@ describe.skipIf(process.platform === 'win32')('real programs', () => {
     expect(callsIn(terminal)).toBe('--own\n');
   });
 
+  it.each([
+    ['nvim', '1\n'],
+    ['joe', '0\n'],
+  ])('passes -R for view only to a vim: %s', async (editor, count) => {
+    const terminal = new TerminalFixture({ EDITOR: editor });
+    terminal.install(editor, `printf '%s\\n' "$@" | grep -cx -- -R > "$OUT/calls"; true`);
+    await terminal.type('view .bashrc');
+    expect(callsIn(terminal)).toBe(count);
+  });
+
   it('opens no editor from a script without a terminal', async () => {
     const terminal = new TerminalFixture();
     for (const name of ['vi', 'nvim']) terminal.install(name, recordCall);
