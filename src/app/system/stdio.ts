@@ -2,6 +2,7 @@
 import { fstatSync, readSync, statSync, writeSync } from 'node:fs';
 import { devNull } from 'node:os';
 import { isatty } from 'node:tty';
+import { tryOr } from '#lib/errors.ts';
 import { fromBytes, toBytes } from '#lib/formats/bytes.ts';
 import { decodeText } from '#lib/formats/encoding.ts';
 import { errorCode } from './errors.ts';
@@ -150,23 +151,21 @@ function takeLine(end: number, next: number): string {
   return line;
 }
 
-/** Whether stderr is a terminal. */
-export const isStderrTerminal = (): boolean =>
-  redirect?.isErrorTerminal ?? (fstatSync(2).isCharacterDevice() && isatty(2));
+/** Files, pipes and /dev/null are ruled out first, because Node's tty module is slow to load. */
+function isTerminal(descriptor: 1 | 2): boolean {
+  // Under Wine, fstat can fail for a descriptor that accepts writes.
+  const stats = tryOr(() => fstatSync(descriptor), undefined);
+  if (stats && !stats.isCharacterDevice()) return false;
+
+  const isNull = process.platform !== 'win32' && stats?.rdev === statSync(devNull, { throwIfNoEntry: false })?.rdev;
+  return !isNull && isatty(descriptor);
+}
+
+export const isStderrTerminal = (): boolean => redirect?.isErrorTerminal ?? isTerminal(2);
 
 /** Replaces the temporary line on a terminal. An empty string removes it. */
 export function showStatus(text: string): void {
   if (isStderrTerminal()) writeError(`\r\x1b[K${text}`);
 }
 
-/**
- * Whether stdout is a terminal. Files, pipes and /dev/null are ruled out first, because Node's tty module is slow to
- * load.
- */
-export function isStdoutTerminal(): boolean {
-  if (redirect) return redirect.isOutTerminal;
-  const output = fstatSync(1);
-  if (!output.isCharacterDevice()) return false;
-  const isNull = process.platform !== 'win32' && output.rdev === statSync(devNull, { throwIfNoEntry: false })?.rdev;
-  return !isNull && isatty(1);
-}
+export const isStdoutTerminal = (): boolean => redirect?.isOutTerminal ?? isTerminal(1);
