@@ -28,13 +28,3 @@ export function proveGroup(group: string): void {
       if (task.kind === 'lab' || task.kind === 'goal') expectSavedDiagnosis(task);
     });
 }
-
-/** Defines one test for each variant that `proveGroup` leaves out. Only written tasks have a finite number of them. */
-export function proveLaterVariants(kind: 'lab' | 'drill'): void {
-  for (const task of tasks.filter((each) => each.kind === kind))
-    for (const seed of task.listSeeds().slice(1))
-      it(`${task.id}, variant ${seed + 1}`, () => {
-        expect.hasAssertions();
-        proveVariant(task, seed);
-      });
-}

@@ -1,4 +1,4 @@
-// Every variant of a task passes its proofs. Every commit runs those of labs and drills, but only one of a goal or a fault.
+// Every variant of a task passes the proofs that every commit runs on one.
 
 import type { Property } from '../explore/property.ts';
 import { getTask, listTaskIds } from './catalog.ts';
@@ -8,7 +8,10 @@ export const variants: Property = {
   name: 'variants',
   seconds: 2,
   listSubjects: () => listTaskIds('lab', 'goal', 'fault', 'drill', 'tutorial'),
-  examples: [['gen-rbac/audit', 1]],
+  examples: [
+    ['st-rebind-released', 1],
+    ['dr-run-pod', 1],
+  ],
   listSeeds: (id) => getTask(id).listSeeds(),
   hasEndlessSeeds: (id) => ['goal', 'fault'].includes(getTask(id).kind),
   run: (id, seed) => proveVariant(getTask(id), seed),

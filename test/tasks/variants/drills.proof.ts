@@ -1,3 +1,0 @@
-import { proveLaterVariants } from '../index.ts';
-
-proveLaterVariants('drill');
