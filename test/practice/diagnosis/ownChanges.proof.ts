@@ -73,10 +73,11 @@ it('finds the repair of every fault in the solution, as consecutive commands', (
   expect(missing.map(({ id }) => id)).toEqual([]);
 });
 
-it('says nothing about a harmless change of the faulty object', () => {
-  expect(diagnoseIncident('kube-proxy-selector', 'kubectl annotate daemonset kube-proxy -n kube-system seen=yes')).toBe(
-    'none',
-  );
+it.each([
+  ['a field', 'kube-proxy-selector', 'daemonset kube-proxy'],
+  ['a line', 'cluster-zone', 'configmap coredns'],
+])('says nothing about a harmless change of an object whose fault is in %s', (_, fault, object) => {
+  expect(diagnoseIncident(fault, `kubectl annotate ${object} -n kube-system seen=yes`)).toBe('none');
 });
 
 it('counts the points for a repaired symptom whose check still fails', () => {
