@@ -98,16 +98,12 @@ it('expands a script that is written as a difference, and refuses one that no lo
   expect(() => expand('c')).toThrow('must occur once in solution.sh, but occurs 2 times');
 });
 
-it('shows a here-document that is piped to kubectl as a file that kubectl reads', () => {
-  const { transcript } = prove(`# Change the grain
-cat <<EOF | kubectl patch configmap flour -n mill --patch-file=/dev/stdin
-data: {grain: rye}
-EOF
+it('shows no editor for lines that another program writes to the file', () => {
+  const { transcript } = prove(`# Sort the grains
+printf 'rye\\noat\\n' | sort > grains.txt
 `);
   expect(transcript?.join('\n')).toMatchInlineSnapshot(`
-    "1/1  Change the grain
-      base$ vim values.yaml
-       │ +data: {grain: rye}
-      base$ kubectl patch configmap flour -n mill --patch-file=values.yaml"
+    "1/1  Sort the grains
+      base$ printf 'rye\\noat\\n' | sort > grains.txt"
   `);
 });
