@@ -51,8 +51,8 @@ async function resetFromSubdirectory(user: Installation): Promise<void> {
   const original = readFileSync(path, 'utf8');
   appendFileSync(path, '# changed\n');
   const status = await runInTerminal(user, ['shell', '--native'], async ({ see, type }) => {
-    // sh and cmd cannot follow the open lab, so their label does not name it.
-    const label = `\\((cka-lab|${lab})\\) `;
+    // sh and cmd cannot follow the open lab, so their label does not name it. Wine's cmd resets PROMPT.
+    const label = user.outputCopy ? 'Z:.*>' : `\\((cka-lab|${lab})\\) `;
     await see(new RegExp(label));
     type('cd overlays && cd prod && cka-lab reset && kubectl get nodes\r');
     await see(new RegExp(`node01 +Ready[\\s\\S]*${label}`));
