@@ -1,6 +1,7 @@
 // Looks up a lab by ID and picks the values that vary in its next attempt.
 
 import { didYouMean } from '#lib/formats/editDistance.ts';
+import { printable } from '#lib/formats/printable.ts';
 import { listTaskFamilies } from '../../families/families.ts';
 import { drawValues, type Lab, type PlaceholderValues, playedLabPrefix } from '../../labs/index.ts';
 import {
@@ -43,7 +44,7 @@ function describeUnknownLab(store: SessionStore, id: string): string {
   if (other) return `"${id}" is ${other.noun}, not a lab. Run \`cka-lab ${other.command} ${id}\` to start it.`;
 
   const names = [...store.labs(), ...listTaskFamilies()].map((lab) => lab.id);
-  return `Unknown lab "${id}".${didYouMean(id, names)} Run \`cka-lab labs\` to list the labs.`;
+  return `Unknown lab "${printable(id)}".${didYouMean(id, names)} Run \`cka-lab labs\` to list the labs.`;
 }
 
 /** Returns the open lab with its values. The retry of an exam task also keeps the task's hosts. */

@@ -185,4 +185,5 @@ it('times the attempt from task display to solution, saves points, and restarts 
   ]);
   expect(() => session.check()).toThrow(SessionError);
   expect(() => session.start('nope')).toThrow('Unknown lab "nope". Run `cka-lab labs` to list the labs.');
+  expect(() => session.start('a\x1b[31mb')).toThrow(/^Unknown lab "a[ -~\u2400-\ufffd]*b"/);
 });
