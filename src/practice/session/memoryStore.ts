@@ -1,4 +1,5 @@
 // An in-memory, single-process SessionStore for the demo and for tests.
+import { copyClusterState } from '#cluster/copy.ts';
 import { Cluster, type ClusterState } from '#cluster/index.ts';
 import { type ClockReading, createClockReader, steadyTime } from '#lib/steadyClock.ts';
 import { currentRelease } from '#releases/index.ts';
@@ -69,7 +70,7 @@ export function createMemorySessionStore(
   let exam: RunningExam | undefined;
   let inUse: readonly Lab[] = [];
   const suspended = new Map<string, ClusterState>();
-  const suspend: SessionStore['suspend'] = (name, state) => void suspended.set(name, structuredClone(state));
+  const suspend: SessionStore['suspend'] = (name, state) => void suspended.set(name, copyClusterState(state));
   const readClock = createClockReader(now);
   const store: MemorySessionStore = {
     files: {},
@@ -97,7 +98,10 @@ export function createMemorySessionStore(
     transact: (action) => action(),
     ...createClusterSlot(createCluster, readClock, suspend),
     suspend,
-    loadSuspended: (name) => structuredClone(suspended.get(name)),
+    loadSuspended: (name) => {
+      const state = suspended.get(name);
+      return state && copyClusterState(state);
+    },
     clearSuspended: () => suspended.clear(),
     drillSlot: createClusterSlot(createCluster, readClock),
     directoryOf: (place) => `work/${place}`,

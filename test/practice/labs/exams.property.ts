@@ -1,10 +1,12 @@
 // In an exam, a lab's hosts are reachable, its solution scores 100, and a wrong answer scores the same as in the lab.
 import { expect } from 'vitest';
 import { readExams, readLabs } from '#app/content/labs.ts';
+import { copyClusterState } from '#cluster/copy.ts';
 import { Cluster } from '#cluster/index.ts';
 import { type ExamPlan, givenFilesOf, type Lab, withValues } from '#practice/labs/index.ts';
 import { scoreLab } from '#practice/runner/score.ts';
 import type { ExamReport, ExamTask } from '#practice/session/index.ts';
+import type { PreparedStart } from '#practice/session/starts/cache.ts';
 import { runScript } from '#practice/terminal/scripts/userScript.ts';
 import { type Property, pick } from '../../explore/property.ts';
 import { listTaskIds } from '../../tasks/catalog.ts';
@@ -21,12 +23,30 @@ function planExam(id: string): ExamPlan {
   );
 }
 
+/** The three exams of a case have the same tasks, so each setup runs once. */
+const starts = new Map<string, PreparedStart>();
+
+const copyStart = (start: PreparedStart): PreparedStart => ({ ...start, state: copyClusterState(start.state) });
+
+function createCandidate(plan: ExamPlan): Candidate {
+  const candidate = new Candidate(readLabs(), plan);
+  candidate.store.starts = {
+    load(input) {
+      const start = starts.get(JSON.stringify(input));
+      return start && copyStart(start);
+    },
+    lifetimeOf: () => 0,
+    save: (input, start) => void starts.set(JSON.stringify(input), copyStart(start)),
+  };
+  return candidate;
+}
+
 /** Takes an exam; `answer` returns the script to type for a lab. */
 async function takeExam(
   plan: ExamPlan,
   answer: (lab: Lab) => string,
 ): Promise<{ report: ExamReport; screens: Map<number, string> }> {
-  const candidate = new Candidate(readLabs(), plan);
+  const candidate = createCandidate(plan);
   const screens = new Map<number, string>();
   for (const { n } of plan.tasks) {
     const host = candidate.open(n);
@@ -66,7 +86,7 @@ async function expectSamePoints(plan: ExamPlan, answer: (lab: Lab) => string): P
 }
 
 async function expectHostsReachable(exam: ExamPlan): Promise<void> {
-  const candidate = new Candidate(readLabs(), exam);
+  const candidate = createCandidate(exam);
   for (const { n } of exam.tasks) {
     candidate.open(n);
     const { hosts, lab } = candidate.session.exam.running().tasks[n - 1] as ExamTask;
@@ -83,6 +103,7 @@ export const exams: Property = {
   examples: 'all',
   async run(id, seed) {
     const plan = planExam(id);
+    starts.clear();
     await expectSolved(plan);
     await expectSamePoints(plan, ({ wrong }) => pick(Object.values(wrong), seed) ?? '');
     await expectHostsReachable(plan);
