@@ -1,5 +1,5 @@
 // Finds real programs. The current directory is never searched, because it can hold the files of someone else's lab.
-import { accessSync, constants, existsSync, statSync } from 'node:fs';
+import { accessSync, constants, statSync } from 'node:fs';
 import { delimiter, isAbsolute, join, resolve } from 'node:path';
 import { tryOr } from '#lib/errors.ts';
 
@@ -16,16 +16,20 @@ const findPathVariable = (env: Environment): string =>
 const listPathDirectories = (env: Environment): string[] =>
   (env[findPathVariable(env)] ?? '').split(delimiter).filter((directory) => isAbsolute(directory));
 
-const isExecutable = (path: string): boolean =>
+/** `statSync` and `existsSync` fail for the alias of a program from the Microsoft Store, but `accessSync` does not. */
+const isAccessible = (path: string, mode = constants.F_OK): boolean =>
   tryOr(() => {
-    accessSync(path, constants.X_OK);
-    return !statSync(path).isDirectory();
+    accessSync(path, mode);
+    return true;
   }, false);
+
+const isExecutable = (path: string): boolean =>
+  isAccessible(path, constants.X_OK) && !tryOr(() => statSync(path).isDirectory(), false);
 
 /** Returns an absolute path. A name with a slash is the user's own choice, and is relative to `cwd`. */
 export function findOnPath(name: string, env: Environment, cwd = '.'): string | undefined {
   const names = listExtensions(name).map((extension) => name + extension);
-  if (/[/\\]/.test(name)) return [...names, name].map((each) => resolve(cwd, each)).find((path) => existsSync(path));
+  if (/[/\\]/.test(name)) return [...names, name].map((each) => resolve(cwd, each)).find((path) => isAccessible(path));
 
   return listPathDirectories(env)
     .flatMap((directory) => names.map((each) => join(directory, each)))
