@@ -1,5 +1,6 @@
 // The cluster's certificates: finds the API server's serving certificate, and renews expired certificates in every file
 // that contains them.
+import { tryOr } from '#lib/errors.ts';
 import { mapValues, parseTime } from '#lib/json.ts';
 import { parseCertificate } from '#lib/pki/x509.ts';
 import type { Instant } from '#lib/sim/index.ts';
@@ -27,6 +28,9 @@ export function servingCertAndKey({ hosts, pki }: Pick<ClusterState, 'pki'> & { 
     key: flags.file('tls-private-key-file') ?? readDefault('/etc/kubernetes/pki/apiserver.key'),
   };
 }
+
+export const isServingCertificateExpired = (state: ClusterState): boolean =>
+  tryOr(() => parseTime(parseCertificate(servingCertAndKey(state).cert).notAfter) < state.sim.now, false);
 
 /** Replaces old certificates in a string with their renewed versions. */
 export type CertificateReplacer = (text: string) => string;

@@ -16,6 +16,23 @@ function tokenizeQuote(this: Tokenizer, text: string): Tokens.Blockquote | undef
   return Tokenizer.prototype.blockquote.call(this, alternatingQuote.exec(text)?.[0] ?? text);
 }
 
+/**
+ * In Markdown, only a list that starts with 1 interrupts a paragraph. In a lab, so does the next number of the previous
+ * list, and any number after a colon.
+ */
+function tokenizeParagraph(this: Tokenizer, text: string): Tokens.Paragraph | undefined {
+  const paragraph = this.rules.block.paragraph.exec(text)?.[0] ?? '';
+  const continuesList = (number: number): boolean => {
+    const list = this.lexer.tokens.findLast((token): token is Tokens.List => token.type === 'list' && token.ordered);
+    return list !== undefined && number === Number(list.start) + list.items.length;
+  };
+
+  const item = [...paragraph.matchAll(/\n {0,3}(\d{1,2})[.)] /g)].find(
+    ({ 1: number, index }) => paragraph[index - 1] === ':' || continuesList(Number(number)),
+  );
+  return Tokenizer.prototype.paragraph.call(this, item ? paragraph.slice(0, item.index) : text);
+}
+
 let parser: Marked | undefined;
 
 /** The parser is created on first use, because loading marked is slow and most commands print no Markdown. */
@@ -25,6 +42,7 @@ export function tokenizeMarkdown(text: string): Token[] {
       lheading: onlyIfMatches(/^ {0,3}(?:=+|-+)[ \t]*$/m),
       html: onlyIfMatches(/^ {0,3}</),
       blockquote: tokenizeQuote,
+      paragraph: tokenizeParagraph,
       table: onlyIfMatches(/^ {0,3}[-:| \t]+$/m),
     },
   });

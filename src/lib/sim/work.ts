@@ -26,14 +26,16 @@ export function spendWork(units: number): void {
 
 /** An amount of work that starts to be spent when it is created. */
 export class WorkBudget {
-  private readonly end: number;
+  private readonly start = totalWork;
 
-  constructor(units: number) {
-    this.end = totalWork + units;
+  constructor(private readonly units: number) {}
+
+  get used(): number {
+    return totalWork - this.start;
   }
 
   get isSpent(): boolean {
-    return totalWork > this.end;
+    return this.used > this.units;
   }
 }
 

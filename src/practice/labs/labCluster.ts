@@ -39,6 +39,11 @@ export interface LabCluster {
   /** Starts recording every version of the selected objects. */
   record(watched: readonly ObjectSelection[]): void;
   advance(until: Instant): void;
+  /**
+   * Once the API server's certificate has expired, its clients only repeat their failures. In that case,
+   * moves the clock without simulating them, and returns true.
+   */
+  skipOutage?(until: Instant): boolean;
   /** Runs the pending retries of all controllers now. It has no effect on a real cluster. */
   retryNow(): void;
   /** Advances the clock until only periodic renewals remain, or until `limit`. */

@@ -11,8 +11,11 @@ import { type LabCluster, resolveLabHostname } from './labCluster.ts';
 export const maxSettleMs = 5 * 60_000;
 
 const maxSleepDays = 400;
-const maxSleepWork = 400_000;
-const sleepStepMs = 2 * 3600_000;
+/** More than a minute of processor time. */
+const maxSleepWork = 8_000_000;
+/** The work of a `sleep` step after which its total is estimated. */
+const sleepSampleWork = 200_000;
+const sleepStepMs = 3600_000;
 
 /** The commands that a setup step may start with. */
 const setupCommands = ['kubectl', 'ssh', 'sleep', 'settle'];
@@ -79,14 +82,22 @@ const trimErrorOutput = (stderr: string): string =>
 /** An idle cluster costs nothing to simulate, but one with a CronJob does. */
 function sleep(line: string, world: LabCluster, duration: number): void {
   const end = world.now + duration;
-  const work = new WorkBudget(maxSleepWork);
+  const sample = new WorkBudget(sleepSampleWork);
+  let busyTime = 0;
 
   // A real cluster stops waiting early, so the steps do not depend on its clock.
   let until = world.now;
   do {
-    if (work.isSpent) throw new PreparationError(line, 'the cluster is too busy to be simulated for that long');
+    if (sample.isSpent) {
+      if (world.skipOutage?.(end)) return;
+      const estimate = sample.used * (1 + (end - until) / busyTime);
+      if (estimate > maxSleepWork)
+        throw new PreparationError(line, 'the cluster is too busy to be simulated for that long');
+    }
+
     until = Math.min(end, until + sleepStepMs);
     world.advance(until);
+    if (sample.used > 0) busyTime += sleepStepMs;
   } while (until < end);
 }
 

@@ -1,9 +1,11 @@
 // Adapts a simulated cluster for labs: administrator access, advancing time, and forking.
 
 import { type KubectlEnvironment, type KubectlFileSystem, run } from '#clients/kubectl/index.ts';
+import { isServingCertificateExpired } from '#cluster/certificates.ts';
 import { openClusterCopy } from '#cluster/fork.ts';
 import type { Cluster } from '#cluster/index.ts';
 import { adminConf, findLockedOutCertificate } from '#cluster/lockout.ts';
+import { skipClusterTime } from '#cluster/sleep.ts';
 import { bastionOf, selectedReleaseOf, workHostOf } from '#cluster/state.ts';
 import { download } from '#kubernetes/addons/published.ts';
 import { findBuiltInByName } from '#kubernetes/apis/resources.ts';
@@ -74,6 +76,12 @@ export function createLabWorld(cluster: Cluster, { around, isGrader = false }: L
     },
     record: (watched) => cluster.record(watched),
     advance: (until) => cluster.advance(until),
+    skipOutage(until) {
+      if (!isServingCertificateExpired(cluster.state)) return false;
+      skipClusterTime(cluster.state, until);
+      cluster.settle();
+      return true;
+    },
     retryNow: () => cluster.retryNow(),
     settle: (limit) => settle(cluster, limit),
     kubectl: (argv, files) => runKubectlInCluster(cluster, argv, files, around),

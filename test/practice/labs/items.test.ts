@@ -29,6 +29,8 @@ it.each([
   'Create:\n\n  1. One\n  2. Two\n',
   '**Task**\n\n   1) One\n   2) Two\n',
   '~~~\n1. code\n~~~\n\n1.\tOne\n\n1.\tTwo\n\n<!--\n3. Three\n-->\n',
+  'First:\n1. One\n\nThen:\n2. Two\n',
+  '1) One\n\n**On the node**\n2) Two\n\nKeep port\n80. It is in use.\n',
   'It worked until\n2025. Fix it:\r\n1. One\r\n2. Two\r\n',
 ])('finds the items that are displayed for %j', (markdown) => {
   expect(listTaskItems(markdown).map(({ text }) => text)).toEqual(['One', 'Two']);
