@@ -28,7 +28,7 @@ function isLabCluster({ server, 'certificate-authority-data': authority }: Json,
 
 const formatNotice = (path: string): string =>
   `cka-lab: KUBECONFIG names ${printable(path)}, which has no cluster of the lab. No real cluster is contacted. ` +
-  substituteInvocation('To use the lab, unset KUBECONFIG or run `cka-lab shell`.\n');
+  substituteInvocation('To use the lab, unset KUBECONFIG or run `cka-lab shell --simulated`.\n');
 
 /** Prints a notice when the command reads such a file, and asks before it writes to it. `redirect` is that of the files. */
 export function guardForeignKubeconfigs(

@@ -1,28 +1,8 @@
 // Handles a startup file that hands over to another shell, which would run without the guard. bash and zsh start again
-// without that file. For other shells and other ways to hand over, the user gets a warning.
-import type { ChildProcess } from 'node:child_process';
-import { statSync } from 'node:fs';
+// without that file.
 import { singleQuoted } from '#lib/formats/stringFormat.ts';
-import { readProcess } from '../system/processInfo.ts';
-import { removeFile } from '../system/remove.ts';
-import { writeError } from '../system/stdio.ts';
-import { quoteFish, quotePowershell } from './followHooks.ts';
 
-export const openingMessage = 'cka-lab: until you exit this shell, kubectl, k, helm, ssh, and scp use the lab.';
-export const unguardedWarning =
-  'kubectl, helm, and ssh may be your own there, with your real clusters. Use `cka-lab shell --simulated`.';
 const skippedMessage = 'hands over to another program, so this shell starts without it. To choose a shell, set SHELL.';
-
-/**
- * The last startup code of each shell. CKA_LAB_PENDING names a file, which the first shell with a guard empties. zsh
- * writes to the terminal, because a theme may capture the output of the startup files.
- */
-export const announcements = {
-  posix: (output: string): string =>
-    `if [ -s "\${CKA_LAB_PENDING-}" ]; then : >| "$CKA_LAB_PENDING"; echo ${singleQuoted(openingMessage)} >${output}; fi`,
-  fish: `if test -s "$CKA_LAB_PENDING"; true > $CKA_LAB_PENDING; echo ${quoteFish(openingMessage)} >&2; end`,
-  powershell: `Clear-Content -LiteralPath $env:CKA_LAB_PENDING; Write-Host ${quotePowershell(openingMessage)}`,
-};
 
 /**
  * A DEBUG trap that replaces `exec` with a function. It does so only for a command that may name a program, because the
@@ -70,35 +50,4 @@ export function sourceUserFileLines(shell: keyof typeof dialects, file: string):
     removeTrap,
     '_cka_lab_file=; unset -f exec 2>/dev/null || :',
   ];
-}
-
-const pollInterval = 250;
-/** A startup file's ordinary commands also get the terminal, but only briefly. */
-const pollsUntilWarning = 6;
-
-/** Warns if another program takes the terminal, or if the shell exits, while the file `pending` is not empty. */
-export function watchForHandover(shell: ChildProcess, pending: string): void {
-  const options = shell.spawnargs.filter((word) => word.startsWith('-'));
-  const isPending = (): boolean => Boolean(statSync(pending, { throwIfNoEntry: false })?.size);
-  let foreignPolls = 0;
-
-  const timer = setInterval(() => {
-    const info = isPending() && shell.pid !== undefined ? readProcess(shell.pid) : undefined;
-    if (!info) return clearInterval(timer);
-
-    const isForeign = info.foreground !== info.group || !options.every((option) => info.argv.includes(option));
-    foreignPolls = isForeign ? foreignPolls + 1 : 0;
-    if (foreignPolls < pollsUntilWarning) return;
-
-    clearInterval(timer);
-    writeError(
-      `\r\ncka-lab: a startup file has started another program, which is not the lab's shell. ${unguardedWarning}\r\n`,
-    );
-  }, pollInterval).unref();
-
-  shell.once('exit', () => {
-    clearInterval(timer);
-    if (isPending()) writeError("cka-lab: a startup file did not finish, so that was not the lab's shell.\n");
-    removeFile(pending);
-  });
 }

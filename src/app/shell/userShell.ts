@@ -19,7 +19,6 @@ import { writeError } from '../system/stdio.ts';
 import { isUntrustedDirectory } from '../system/untrustedDirectory.ts';
 import { type FollowConfig, untrustedMessage } from './followHooks.ts';
 import { isClusterVariable } from './guardHooks.ts';
-import { openingMessage, unguardedWarning, watchForHandover } from './handover.ts';
 import { findRealProgram } from './networkRelay.ts';
 import {
   bashLines,
@@ -34,11 +33,15 @@ import {
   zshScriptLines,
 } from './userShellRc.ts';
 
+const guardedGreeting = 'until you exit this shell, kubectl, k, helm, ssh, and scp use the lab.';
+const otherShellsWarning =
+  'tmux and other shells may have your own kubectl, with your real clusters. To avoid that, use `cka-lab shell --simulated`.';
+
 interface ShellLaunch {
   words: string[];
   env?: Record<string, string>;
   /** What to print for a shell that runs none of the lab's startup code. */
-  notice?: string;
+  greeting?: string;
 }
 
 type ShellLaunchers = Readonly<Record<string, (directory: string, config: LabShellConfig) => ShellLaunch>>;
@@ -81,7 +84,7 @@ const launchers: ShellLaunchers = {
   ksh: posixShellLaunch,
   ash: posixShellLaunch,
   // Without its AutoRun commands, cmd.exe needs no guard.
-  cmd: () => ({ words: ['/d'], env: { PROMPT: '(cka-lab) $P$G' }, notice: openingMessage }),
+  cmd: () => ({ words: ['/d'], env: { PROMPT: '(cka-lab) $P$G' } }),
   powershell: (_folder, config) => ({ words: ['-NoExit', '-Command', powershellLines(config).join('; ')] }),
 };
 
@@ -109,7 +112,7 @@ function prepareShellLaunch(shell: string, directory: string, config: LabShellCo
   return (
     launchers[kind]?.(directory, config) ?? {
       words: process.platform === 'win32' ? [] : ['-i'],
-      notice: `cka-lab: the lab's programs are first in PATH, but the startup files of ${kind} can change that. ${unguardedWarning}`,
+      greeting: `the lab's programs are first in PATH, but the startup files of ${kind} can change that.`,
     }
   );
 }
@@ -174,8 +177,7 @@ export async function runUserShell(home: string, store: SessionStore, visit: () 
   if (path === undefined) throw new Error(`could not start the shell ${program} (ENOENT)`);
 
   const config = { programs, kubeconfig, ...follow };
-  const { words, env, notice } = prepareShellLaunch(program, directory, config);
-  const pending = isatty(0) && !notice ? writeRcFile(directory, `pending-${process.pid}`, [program]) : undefined;
+  const { words, env, greeting = guardedGreeting } = prepareShellLaunch(program, directory, config);
   const outer = Object.fromEntries(Object.entries(process.env).filter(([name]) => !isClusterVariable(name)));
   const options: SpawnOptions = {
     stdio: 'inherit',
@@ -188,7 +190,6 @@ export async function runUserShell(home: string, store: SessionStore, visit: () 
       KUBECONFIG: kubeconfig,
       CKA_LAB_HOME: resolve(home),
       CKA_LAB_SHELL: label,
-      CKA_LAB_PENDING: pending,
       // A script in cmd.exe would otherwise prefer the lab's own kubectl.cmd.
       ...(process.platform === 'win32' &&
         cwd &&
@@ -203,11 +204,10 @@ export async function runUserShell(home: string, store: SessionStore, visit: () 
   // Ignore Ctrl-C here; it is meant for the programs in the shell.
   process.on('SIGINT', () => {});
   if (isatty(0) && (follow.untrustedPlace || hasLeft)) writeError(`${untrustedMessage}\n`);
-  if (notice) writeError(`${notice}\n`);
+  if (isatty(0)) writeError(`cka-lab: ${greeting}\n${otherShellsWarning}\n`);
   try {
     const exitStatus = await new Promise<number>((left, failed) => {
       const shell = spawn(path, words, options);
-      if (pending) watchForHandover(shell, pending);
       shell.once('error', ({ code }: NodeJS.ErrnoException) =>
         failed(new Error(`could not start the shell ${program} (${code})`)),
       );

@@ -12,7 +12,7 @@ import {
   shGuardLines,
   zshGuardLines,
 } from './guardHooks.ts';
-import { announcements, sourceUserFileLines } from './handover.ts';
+import { sourceUserFileLines } from './handover.ts';
 
 export type LabShellConfig = FollowConfig & GuardConfig;
 
@@ -20,15 +20,23 @@ export type LabShellConfig = FollowConfig & GuardConfig;
 const completionScriptsFor = (shell: string): string[] =>
   ['kubectl', 'helm', 'cka-lab'].map((program) => completionScriptFor(program, shell));
 
+/** A shell without the user's settings would apply its default limits to their history. */
+const closeHistoryWithout = (file: string): string =>
+  `[ -f ${file} ] && [ -z "\${CKA_LAB_SKIPPED-}" ] || unset HISTFILE`;
+
+/** The user's limits may be in a file that only a login shell reads, so bash only appends to the history. */
+const keepBashHistory = '[ -z "${BASH-}" ] || { HISTFILESIZE=; shopt -s histappend; }';
+
 export const bashLines = (config: LabShellConfig): string[] => [
   ...sourceUserFileLines('bash', '~/.bashrc'),
+  closeHistoryWithout('~/.bashrc'),
+  keepBashHistory,
   ...completionScriptsFor('bash'),
   'complete -o default -F __start_kubectl k',
   // A theme may replace the prompt each time.
   ...bashGuardLines(config, '_cka_lab_follow', `[[ $PS1 == *'($CKA_LAB_SHELL) '* ]] || PS1='($CKA_LAB_SHELL) '$PS1`),
   ...posixFollowLines(config),
   'export -f _cka_lab_follow',
-  announcements.posix('&2'),
 ];
 
 /** For a bash that reads a pipe. The scripts that it starts get the user's own BASH_ENV. */
@@ -57,6 +65,7 @@ export const zshLines = (config: LabShellConfig): string[] => [
   // On macOS, /etc/zshrc has derived it from the lab's ZDOTDIR.
   '[[ ${HISTFILE-} != "$_cka_lab_directory"/* ]] || HISTFILE=$ZDOTDIR/${HISTFILE:t}',
   ...sourceUserFileLines('zsh', '$ZDOTDIR/.zshrc'),
+  closeHistoryWithout('"$_cka_lab_zdotdir/.zshrc"'),
   // zsh has no completion system unless the user's configuration loads it.
   '(( $+functions[compdef] )) || { autoload -Uz compinit && compinit -i -d "$_cka_lab_directory/.zcompdump"; }',
   ...completionScriptsFor('zsh'),
@@ -69,7 +78,6 @@ export const zshLines = (config: LabShellConfig): string[] => [
   'precmd_functions=(_cka_lab_follow $precmd_functions _cka_lab_label)',
   // A nested zsh uses these startup files too.
   'export ZDOTDIR=$_cka_lab_directory',
-  announcements.posix('$TTY'),
 ];
 
 /** For a zsh that reads a pipe. */
@@ -82,9 +90,10 @@ export const zshScriptLines = (config: LabShellConfig): string[] => [
 /** For sh, dash and ksh, which read the file named by ENV. They have no hook, so their label names no lab. */
 export const shLines = (config: LabShellConfig): string[] => [
   '[ -f "${CKA_LAB_ENV:-}" ] && . "$CKA_LAB_ENV"',
+  closeHistoryWithout('"${CKA_LAB_ENV:-}"'),
+  keepBashHistory,
   ...shGuardLines(config),
   `PS1='(cka-lab) \\$ '`,
-  announcements.posix('&2'),
 ];
 
 export const fishScriptLines = (config: LabShellConfig): string[] => [
@@ -98,12 +107,10 @@ export const fishLines = (config: LabShellConfig): string[] => [
   "function fish_prompt; printf '(%s) ' $CKA_LAB_SHELL; _cka_lab_prompt; end",
   ...completionScriptsFor('fish'),
   "complete -c k -e; complete -c k -f -a '(__kubectl_complete)'",
-  announcements.fish,
 ];
 
 export const powershellLines = (config: LabShellConfig): string[] => [
   ...powershellGuardLines(config),
   ...powershellFollowLines(config),
   "function prompt { Sync-CkaLab; '(' + $env:CKA_LAB_SHELL + ') PS ' + (Get-Location) + '> ' }",
-  announcements.powershell,
 ];

@@ -40,7 +40,7 @@ export function explainPowerShellChanges(
 ): string {
   if (!isCalledByPowerShell(env)) return '';
   const explain = (change: string, quoted: string): string =>
-    `cka-lab: PowerShell ${change}. Write ${quoted} with the quotes, or work in \`cka-lab shell\`.\n`;
+    `cka-lab: PowerShell ${change}. Write ${quoted} with the quotes, or work in \`cka-lab shell --simulated\`.\n`;
   if (!args.includes('--') && takesCommand.test(args.join(' ')) && misplacedCommand.test(errors))
     return explain('removes an unquoted --', "'--'");
   const list = findSplitList(args);

@@ -68,7 +68,6 @@ ${renderPlainMarkdown(lab.task)}${['', ...docsLinkLines(lab.docs, inEnglish({ wi
 
 Working directory: ~/work/ca-rbac-sa-deployer
 Run \`cka-lab shell --simulated\` to open a shell in which the task, its solution, and cka-lab all work.
-For your own shell in this directory, with the simulated kubectl, helm, and ssh, run \`cka-lab shell\`.
 Run \`cka-lab check\` to check your work, or \`cka-lab hint\` for a hint.
 `);
 

@@ -6,6 +6,7 @@ import {
   mkdirSync,
   readdirSync,
   readFileSync,
+  rmSync,
   statSync,
   symlinkSync,
   writeFileSync,
@@ -16,7 +17,9 @@ import { node, programs } from '../../shipped/package.ts';
 import { findOnTestPath, ShellUser } from '../../shipped/shellUser.ts';
 
 const names = ['kubectl', 'k', 'helm', 'ssh', 'scp'];
-const opening = 'cka-lab: until you exit this shell, kubectl, k, helm, ssh, and scp use the lab.\n';
+const opening =
+  'cka-lab: until you exit this shell, kubectl, k, helm, ssh, and scp use the lab.\n' +
+  'tmux and other shells may have your own kubectl, with your real clusters. To avoid that, use `cka-lab shell --simulated`.\n';
 
 function addFile({ home }: ShellUser, name: string, text: string): void {
   mkdirSync(dirname(join(home, name)), { recursive: true });
@@ -59,6 +62,34 @@ const shells = [
       function hook --on-event fish_prompt; set -gx PATH ~/own $PATH; set -gx KUBECONFIG ~/hook; end`,
   },
 ];
+
+const histories = {
+  bash: '.bash_history',
+  sh: '.sh_history',
+  zsh: '.zsh_history',
+  fish: '.local/share/fish/fish_history',
+  pwsh: '.local/share/powershell/PSReadLine/ConsoleHost_history.txt',
+};
+const bashLimits = 'shopt -s histappend; HISTSIZE=1000 HISTFILESIZE=2000';
+const zshLimits = 'HISTFILE=~/.zsh_history HISTSIZE=2000 SAVEHIST=2000';
+const homeCases = [
+  { shell: 'bash', file: '.bashrc', settings: `${posixSettings}; ${bashLimits}`, history: histories.bash },
+  { shell: 'bash', file: '.bash_profile', settings: bashLimits, history: histories.bash },
+  { shell: 'bash', file: '.bashrc', settings: `${bashLimits}; export PS1; exec /bin/sh` },
+  { shell: 'zsh', file: '.zshrc', settings: `${posixSettings}; ${zshLimits}`, history: histories.zsh },
+  { shell: 'zsh', file: '.zshrc', settings: `${zshLimits}; export HISTFILE SAVEHIST; exec /bin/sh` },
+  { ...shells[3]!, history: histories.fish },
+  { shell: 'sh', file: '.bashrc', settings: bashLimits },
+  { shell: 'dash', file: '.bashrc', settings: bashLimits },
+  { shell: 'pwsh', file: '.config/powershell/profile.ps1', settings: '$a = 1', history: histories.pwsh },
+];
+
+const readHome = ({ home }: ShellUser): Record<string, string> =>
+  Object.fromEntries(
+    readdirSync(home, { recursive: true, encoding: 'utf8' })
+      .filter((name) => statSync(join(home, name)).isFile())
+      .map((name) => [name, readFileSync(join(home, name), 'utf8')]),
+  );
 
 describe.runIf(process.platform !== 'win32')("the user's own shell", () => {
   for (const [index, { shell, file, settings }] of shells.entries())
@@ -107,26 +138,42 @@ describe.runIf(process.platform !== 'win32')("the user's own shell", () => {
     expect(await user.type('echo $first $second')).toBe('a b\n');
   });
 
-  for (const { shell, file, settings } of shells.slice(1))
-    it.runIf(findOnTestPath(shell))(`${shell} changes none of the user's settings`, async () => {
-      const user = createUser();
-      addFile(user, file, settings);
-      const saved = 'set -Ux KUBECONFIG ~/prod; set -Ux HELM_NAMESPACE shop; set -U _fish_abbr_k kubecolor';
-      const own = { env: { HOME: user.home, PATH: process.env.PATH }, stdio: 'ignore', detached: true } as const;
-      spawnSync(shell, ['-ic', shell === 'fish' ? `emit fish_prompt; ${saved}` : ':'], own);
-      const readSettings = () =>
-        readdirSync(user.home, { recursive: true, encoding: 'utf8' })
-          .filter((name) => !/history|^\.cache/.test(name) && statSync(join(user.home, name)).isFile())
-          .map((name) => [name, readFileSync(join(user.home, name), 'utf8')]);
-      const before = readSettings();
+  for (const { shell, file, settings, history } of homeCases)
+    it.runIf(findOnTestPath(shell))(
+      `${shell} with ${file} changes nothing in the home${history ? ', except to append to its history' : ''}`,
+      async () => {
+        const user = createUser();
+        if (shell === 'fish') {
+          const saved = 'set -Ux KUBECONFIG ~/prod; set -Ux HELM_NAMESPACE shop; set -U _fish_abbr_k kubecolor';
+          const env = { HOME: user.home, PATH: process.env.PATH };
+          const own = { env, stdio: 'ignore', detached: true } as const;
+          spawnSync(shell, ['-ic', `emit fish_prompt; ${saved}`], own);
+        }
+        // As on Fedora and macOS.
+        rmSync(join(user.root, 'bin', 'sh'));
+        symlinkSync('bash', join(user.root, 'bin', 'sh'));
+        addFile(user, file, settings);
+        for (const [owner, name] of Object.entries(histories)) {
+          const format = (n: number) => (owner === 'fish' ? `- cmd: echo ${n}\n  when: ${n + 1}` : `echo ${n}`);
+          addFile(user, name, Array.from({ length: 1900 }, (_, n) => format(n)).join('\n'));
+        }
+        const before = readHome(user);
 
-      await user.open(['shell'], shell);
-      expect(await user.type('helm env HELM_NAMESPACE')).toMatch(/^default\n/);
-      markWrappers(user);
-      expect(await user.type(useAll)).toContain(fromLab(user));
-      await user.exit('exit');
-      expect(readSettings()).toEqual(before);
-    });
+        // PowerShell writes a cache at every start.
+        await user.open(['shell'], shell, shell === 'pwsh' ? { XDG_CACHE_HOME: join(user.root, 'tmp') } : {});
+        expect(await user.type('helm env HELM_NAMESPACE')).toMatch(/^default\n/);
+        markWrappers(user);
+        expect(await user.type(useAll.replace('~', '.'))).toContain(fromLab(user));
+        await user.exit('exit');
+
+        const after = readHome(user);
+        if (history) {
+          expect(after[history]).toContain('helm env');
+          after[history] = after[history]!.slice(0, before[history]!.length);
+        }
+        expect(after).toEqual(before);
+      },
+    );
 
   for (const [shell, file, line] of [
     ['bash', '.bashrc', 'exec /bin/sh'],
@@ -138,7 +185,7 @@ describe.runIf(process.platform !== 'win32')("the user's own shell", () => {
       const user = createUser();
       addFile(user, file, `export PATH=~/own:$PATH KUBECONFIG=~/work PS1='own$ '\n${line}`);
       expect(await user.open(['shell'], shell)).toContain(
-        `cka-lab: ${user.home}/${file} hands over to another program, so this shell starts without it. To choose a shell, set SHELL.\n${opening}`,
+        `${opening}cka-lab: ${user.home}/${file} hands over to another program, so this shell starts without it. To choose a shell, set SHELL.\n`,
       );
       markWrappers(user);
       expect(await user.type(useAll)).toContain(fromLab(user));
@@ -152,11 +199,10 @@ describe.runIf(process.platform !== 'win32')("the user's own shell", () => {
       expect(await user.type('echo $word >&7; cat ~/log')).toBe('kept\n');
     });
 
-  it.runIf(findOnTestPath('fish'))('warns if fish hands over to another shell', async () => {
+  it.runIf(findOnTestPath('fish'))('warns about other shells before fish hands over to one', async () => {
     const user = createUser();
     addFile(user, '.config/fish/config.fish', "exec env PS1='(other) own$ ' /bin/sh");
-    expect(await user.open(['shell'], 'fish')).toBe('');
-    await user.see("cka-lab: a startup file has started another program, which is not the lab's shell.");
+    expect(await user.open(['shell'], 'fish')).toBe(opening);
   });
 
   it.runIf(findOnTestPath('pwsh'))(
@@ -209,7 +255,7 @@ describe.runIf(process.platform !== 'win32')('a prompt', () => {
       'clusters: [{name: a, cluster: {server: "https://127.0.0.1:6443", certificate-authority-data: YQ==}}]',
     );
     const before = readFileSync(path, 'utf8');
-    const notice = `cka-lab: KUBECONFIG names ${path}, which has no cluster of the lab. No real cluster is contacted. To use the lab, unset KUBECONFIG or run \`cka-lab shell\`.\n`;
+    const notice = `cka-lab: KUBECONFIG names ${path}, which has no cluster of the lab. No real cluster is contacted. To use the lab, unset KUBECONFIG or run \`cka-lab shell --simulated\`.\n`;
     await user.open(['shell']);
     await user.type('k config view --raw > copy; export KUBECONFIG=~/work');
     expect(await user.type('KUBECONFIG=copy k config set-context a')).toBe('Context "a" created.\n');

@@ -104,8 +104,7 @@ function printExamClock({ exam }: Session): void {
   exam.warningSeen();
 }
 
-const shellMessage =
-  'Run `cka-lab shell --simulated` to open a shell for the exam, or `cka-lab shell` for your own shell.\n';
+const shellMessage = 'Run `cka-lab shell --simulated` to open a shell for the exam.\n';
 const startMessage =
   'Run `cka-lab exam task N` to open a task, and connect to its host with `ssh HOST`.\n' +
   'Run `cka-lab exam finish` when you are done, or `cka-lab exam cancel` to leave before you attempt a task.\n';

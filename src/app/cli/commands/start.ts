@@ -47,8 +47,6 @@ import { createYesOption } from './yesOption.ts';
 /** Printed outside a lab shell, where kubectl and ssh are the user's real tools. */
 const shellMessage =
   'Run `cka-lab shell --simulated` to open a shell in which the task, its solution, and cka-lab all work.\n';
-const ownShellMessage =
-  'For your own shell in this directory, with the simulated kubectl, helm, and ssh, run `cka-lab shell`.\n';
 const practiceMessage = 'Run `cka-lab check` to check your work, or `cka-lab hint` for a hint.\n';
 const describeTest = (open: OpenLab): string =>
   `This is a ${nameOpenLab(open)}, with no checks or hints. Run \`cka-lab submit\` when you are done.\nIf you stop it or open something else, it is graded as it is.\n`;
@@ -113,7 +111,7 @@ export function printStartedLab(session: Session, before: OpenLab | undefined): 
   writeOut((open.steps ? formatOpenedPage : formatLabTask)(open, detectOutputStyle()));
   writeOut(describeReplacedLab(session, before));
   const isOutsideShell = !open.steps && !detectLabShell();
-  if (isOutsideShell) writeOut(formatUserMessage(shellMessage + (open.lab.source ? '' : ownShellMessage)));
+  if (isOutsideShell) writeOut(formatUserMessage(shellMessage));
   if (open.mode === 'test') writeOut(formatUserMessage(describeTest(open)));
   else if (isOutsideShell) writeOut(formatUserMessage(practiceMessage));
 }
