@@ -21,9 +21,11 @@ function workingFiles({ checks, given }: Pick<Lab, 'checks' | 'given'>): Set<str
 
 /**
  * Labs write their files as `~/NAME`. In the user's own shell those files are in the lab's working directory, so they
- * are shown as `./NAME`.
+ * are shown as `DIRECTORY/NAME`.
  */
-export function withLocalPaths(text: string, lab: Pick<Lab, 'checks' | 'given'>): string {
+export function withLocalPaths(text: string, lab: Pick<Lab, 'checks' | 'given'>, directory = '.'): string {
   const files = workingFiles(lab);
-  return text.replace(/(?<![\w:])~\/([\w.-]*\w)/g, (whole, name: string) => (files.has(name) ? `./${name}` : whole));
+  return text.replace(/(?<![\w:./])[~.]\/([\w.-]*\w)/g, (whole, name: string) =>
+    files.has(name) ? `${directory}/${name}` : whole,
+  );
 }

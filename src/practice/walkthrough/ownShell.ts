@@ -47,13 +47,13 @@ const mapBaseLines = (steps: readonly WalkthroughStep[], change: (line: TypedLin
     ),
   }));
 
-/** The result works in the simulated shell too. */
-export function adaptToOwnShell(steps: readonly WalkthroughStep[]): WalkthroughStep[] {
+/** The result works in the simulated shell too. Outside the lab's directory, it starts by opening the base host. */
+export function adaptToOwnShell(steps: readonly WalkthroughStep[], isInLabDirectory = true): WalkthroughStep[] {
   const lines = listTypedLines(steps).filter(({ prompt }) => prompt === basePrompt);
   const texts = lines.map(({ command }) => unquotedText(command));
   // After a change of directory, no relative path stands for the home directory.
   const leavesHome = texts.some((text) => /^cd\b/.test(text)) && texts.some((text) => /^cd$|[\s=]~/.test(text));
-  if (leavesHome || lines.some(({ needsBase }) => needsBase === 'files')) {
+  if (!isInLabDirectory || leavesHome || lines.some(({ needsBase }) => needsBase === 'files')) {
     const login: WalkthroughAction = { kind: 'command', prompt: '$', command: 'cka-lab ssh', output: [] };
     return steps.map((step, i) => (i === 0 ? { ...step, actions: [login, ...step.actions] } : step));
   }

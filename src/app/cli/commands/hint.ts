@@ -4,7 +4,7 @@ import { writeOut } from '../../system/stdio.ts';
 import { renderRepairStep } from '../../ui/text/diagnosis.ts';
 import { renderMarkdown } from '../../ui/text/markdown.ts';
 import { formatHintTitle } from '../../ui/text/task.ts';
-import { withShellPaths } from '../text/localPaths.ts';
+import { findAvoidedDirectory, withShellPaths } from '../text/localPaths.ts';
 import { detectOutputStyle, inEnglish } from '../text/outputStyle.ts';
 import type { AddCommand } from './types.ts';
 
@@ -18,10 +18,14 @@ export const hint: AddCommand = (program) => {
       const { text, number, of, topic, repair = [] } = session.hint();
       const style = inEnglish(detectOutputStyle());
       const { theme, width, translations } = style;
+      const { lab } = session.opened();
+      // A repair names its files relative to the lab's directory.
+      const login =
+        repair.some(({ command }) => command) && findAvoidedDirectory(lab) ? [{ command: 'cka-lab ssh' }] : [];
       const lines = [
         theme.title(formatHintTitle(number, of, translations, topic)),
-        ...(text ? renderMarkdown(withShellPaths(text, session.opened().lab), width, theme) : []),
-        ...repair.flatMap((step) => renderRepairStep(step, style)),
+        ...(text ? renderMarkdown(withShellPaths(text, lab), width, theme) : []),
+        ...[...login, ...repair].flatMap((step) => renderRepairStep(step, style)),
       ];
       writeOut(`${lines.join('\n')}\n`);
     });

@@ -2,20 +2,31 @@
 // the working directory.
 
 import { realpathSync, statSync } from 'node:fs';
-import { join, posix } from 'node:path';
+import { join, posix, resolve } from 'node:path';
 import { type CheckResult, type Lab, withLocalPaths } from '#practice/labs/index.ts';
 import { type OpenLab, printable } from '#practice/session/index.ts';
 import { listMissingFiles, type RequiredFile } from '#practice/session/labs/missingFiles.ts';
+import { withSlashes } from '../../editor/names.ts';
 import { createDiskSessionStore } from '../../session/diskSessionStore.ts';
 import { ignoreErrors } from '../../store/attempts/journal.ts';
 import { detectLabShell } from '../../system/callingShell.ts';
+import { labHome } from '../../system/home.ts';
 import { quoteShellArgument } from '../../system/invocation.ts';
 import { isUntrustedDirectory } from '../../system/untrustedDirectory.ts';
 import { getSimulatedCaller } from '../inProcess.ts';
 import type { OutputStyle } from './outputStyle.ts';
 
+/** The user's own shell stays out of the directory of a lab from a path. Returns it, unless the shell is there anyway. */
+export function findAvoidedDirectory(lab: Lab): string | undefined {
+  if (!lab.source || detectLabShell() === 'simulated') return undefined;
+  const directory = resolve(labHome(), 'work', lab.id);
+  return isCurrentDirectory(directory) ? undefined : directory;
+}
+
 export const withShellPaths = (text: string, lab: Lab): string =>
-  detectLabShell() === 'simulated' ? text : withLocalPaths(text, lab);
+  detectLabShell() === 'simulated'
+    ? text
+    : withLocalPaths(text, lab, quoteShellArgument(withSlashes(findAvoidedDirectory(lab) ?? '.')));
 
 export function withLocalFindings(result: CheckResult, lab: Lab): CheckResult {
   const { title, findings, symptom } = result;

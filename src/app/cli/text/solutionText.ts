@@ -7,7 +7,7 @@ import { substituteInvocation } from '../../system/invocation.ts';
 import { renderMarkdown } from '../../ui/text/markdown.ts';
 import { type TextStyle, wrapText } from '../../ui/text/textStyle.ts';
 import { renderWalkthrough } from '../../ui/text/walkthrough.ts';
-import { withShellPaths } from './localPaths.ts';
+import { findAvoidedDirectory, withShellPaths } from './localPaths.ts';
 
 export function renderWorkedSolution({ lab, steps, explanation }: WorkedSolution, style: TextStyle): string[] {
   const { translations, theme, width } = style;
@@ -18,7 +18,7 @@ export function renderWorkedSolution({ lab, steps, explanation }: WorkedSolution
   ];
   return [
     ...(lab.steps ? [] : [...wrapText(lead.join(' '), width).map(theme.quiet), '']),
-    ...renderWalkthrough(isOutside ? adaptToOwnShell(steps) : steps, style),
+    ...renderWalkthrough(isOutside ? adaptToOwnShell(steps, findAvoidedDirectory(lab) === undefined) : steps, style),
     '',
     ...renderMarkdown(withShellPaths(explanation, lab), width, theme),
   ];
