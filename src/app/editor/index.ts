@@ -9,7 +9,7 @@ import { toDiskError, withTempDirectoryErrors } from '../system/disk.ts';
 import { removeFile } from '../system/remove.ts';
 import type { TerminalWindow } from '../system/terminalWindow.ts';
 import { FullScreenProgram } from './fullScreenProgram.ts';
-import { type EditorRequest, loadsUserSettings, prepareLaunch } from './launch.ts';
+import { type EditorRequest, prepareLaunch } from './launch.ts';
 import { type EditorStatus, FileMirror } from './mirror.ts';
 import { syncMirror } from './recovery.ts';
 import { ReferenceFiles } from './reference.ts';
@@ -45,8 +45,7 @@ export class RunningEditor {
   ) {
     const { cwd, machine } = wait;
     const opened = request.files.map((word) => resolveShellPath(cwd, word));
-    const hasOnlyOpened = request.isUntrusted && loadsUserSettings(request.command);
-    this.mirror = withTempDirectoryErrors(() => FileMirror.create(machine.files, cwd, opened, { hasOnlyOpened }));
+    this.mirror = withTempDirectoryErrors(() => FileMirror.create(machine.files, cwd, opened));
     this.referenceFiles = new ReferenceFiles(this.mirror.directory);
     this.session = {
       lab: resolveReal(lease.directory),

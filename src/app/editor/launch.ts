@@ -4,7 +4,7 @@ import { dirname, join, relative, sep } from 'node:path';
 import { joinLines } from '#lib/strings.ts';
 import { resolveShellPath, type ShellEditorWait, tryReadFile } from '#linux/shell/index.ts';
 import { buildWrapperVariables } from '../run/wrappers.ts';
-import { type EditorArguments, editorFamily, findUnsafeArgument } from './arguments.ts';
+import { type EditorArguments, editorFamily } from './arguments.ts';
 import type { FullScreenLaunch } from './fullScreenProgram.ts';
 import type { FileMirror } from './mirror.ts';
 import { withSlashes } from './names.ts';
@@ -23,23 +23,17 @@ export interface EditorRequest extends EditorArguments {
   isUntrusted: boolean;
 }
 
-/**
- * Such settings can act on the files around the opened one, as a plugin for Git does. vim and nano get the lab's settings,
- * unless the user's command has an option such as `-u FILE`.
- */
-export function loadsUserSettings(command: string): boolean {
-  const family = editorFamily(programName(command));
-  return family === 'other' || findUnsafeArgument(family, splitCommand(command).slice(1)) !== undefined;
-}
-
 /** Options that make vim behave like the command that was typed. */
 const impliedOptions: Readonly<Record<string, readonly string[]>> = { view: ['-R'], vimdiff: ['-d'] };
 
 /** The additions come last, because `set nocompatible` resets the line endings. */
-const completeVimrc = (text: string | undefined, isScriptedVim: boolean): string =>
+const completeVimrc = (text: string | undefined, isScriptedVim: boolean, isUntrusted: boolean): string =>
   joinLines([
     text ?? 'silent! source $VIMRUNTIME/defaults.vim',
-    'set nomodeline noexrc',
+    // A later `set nocompatible` resets 'modeline', but not 'modelines'.
+    'set nomodeline modelines=0 noexrc',
+    // Neovim starts programs without a shell, such as Python for a file of that type.
+    ...(isUntrusted && isScriptedVim ? ["if has('nvim') | let $PATH = $CKA_LAB_MIRROR . '/settings' | endif"] : []),
     ...(isScriptedVim ? [] : [swapDirectory]),
     ...(process.platform === 'win32' ? [unixLineEndings] : []),
   ]);
@@ -72,7 +66,7 @@ function settingsEnvironment(
   const settings = join(mirror.directory, 'settings');
   mkdirSync(settings);
   const settingsText =
-    family === 'vim' ? completeVimrc(original === undefined ? undefined : text, isScriptedVim) : text;
+    family === 'vim' ? completeVimrc(original === undefined ? undefined : text, isScriptedVim, isUntrusted) : text;
   writeFileSync(join(settings, name), settingsText);
   const common = {
     XDG_CONFIG_HOME: settings,
@@ -163,7 +157,8 @@ export function prepareLaunch(
       SHELL: writeShell(mirror.directory),
     },
     cwd: mirror.path(wait.cwd),
-    input: wait.input,
+    // Without this option, vim would read the text as keystrokes.
+    input: request.options.includes('-') ? wait.input : undefined,
     isApart: family !== 'other' && process.platform !== 'win32',
     stopNote: join(mirror.directory, 'stopped'),
   };

@@ -39,8 +39,6 @@ interface Baseline {
 
 interface MirrorOptions {
   rules?: NamingRules;
-  /** Leaves out all files except those that the editor starts with. */
-  hasOnlyOpened?: boolean;
 }
 
 interface MirrorState {
@@ -48,8 +46,6 @@ interface MirrorState {
   names: MirrorNames['entries'];
   /** Directories that are mirrored even if they match `skipped`. */
   near: readonly string[];
-  /** If set, only these paths and their parents are mirrored. */
-  only?: readonly string[];
   baselines: Record<string, Baseline>;
 }
 
@@ -78,7 +74,7 @@ export class FileMirror {
     files: ShellFileSystem,
     cwd: string,
     opened: readonly string[],
-    { rules, hasOnlyOpened }: MirrorOptions = {},
+    { rules }: MirrorOptions = {},
   ): FileMirror {
     // Editors resolve links in the paths that they report, and the temporary directory of macOS is behind one.
     const mirror = new FileMirror(mkdtempSync(join(realpathSync.native(tmpdir()), mirrorPrefix)));
@@ -91,7 +87,6 @@ export class FileMirror {
       mirror.state = {
         rules: rules ?? detected,
         near: [cwd, ...opened.map((path) => posix.dirname(path))],
-        ...(hasOnlyOpened && { only: [cwd, ...opened] }),
         baselines: {},
       };
       mirror.names = new MirrorNames(mirror.state.rules);
@@ -267,15 +262,11 @@ export class FileMirror {
 }
 
 /** Reads the host's files as the user sees them, parents first. */
-function readHost(
-  files: ShellFileSystem,
-  { near, only }: Pick<MirrorState, 'near' | 'only'>,
-): Record<string, Baseline> {
+function readHost(files: ShellFileSystem, { near }: Pick<MirrorState, 'near'>): Record<string, Baseline> {
   const found: Record<string, Baseline> = {};
   const isNear = (path: string): boolean =>
     near.some((each) => each === path || each.startsWith(`${path}/`) || posix.dirname(path) === each);
-  const isMirrored = (path: string): boolean =>
-    only ? only.some((each) => each === path || each.startsWith(`${path}/`)) : !skipped.test(path) || isNear(path);
+  const isMirrored = (path: string): boolean => !skipped.test(path) || isNear(path);
   const visit = (path: string, isBehindLink: boolean): void => {
     const info = files.stat(path);
     if (!info) return;

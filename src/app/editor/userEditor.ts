@@ -60,16 +60,16 @@ export function chooseEditor(command: string, env: ProcessEnvironment): EditorCh
   return found === undefined ? { command: configured[0], requested, args: [] } : { command: found, requested, args };
 }
 
-/** Edits the text of `kubectl edit` in an editor that the simulated host does not have. */
+/** Edits the text of `kubectl edit` in an editor that the simulated host does not have, with the user's own settings. */
 export async function editInUserEditor(
   wait: EditorWait,
   window: TerminalWindow,
   userEnv: ProcessEnvironment,
-  isInteractive: boolean,
+  isAllowed: boolean,
 ): Promise<EditorResult> {
   const env = withEditorDirectories(userEnv);
   const path = `/tmp/${wait.prefix}${process.pid}${wait.extension}`;
-  const choice = isInteractive ? chooseEditor(wait.command, env) : undefined;
+  const choice = isAllowed ? chooseEditor(wait.command, env) : undefined;
   // Only plain options are passed on, because a command line that contains quotes would be handed to the real shell.
   const isSafe =
     choice?.args.every((arg) => /^[-+][\w=-]*$/.test(arg)) &&

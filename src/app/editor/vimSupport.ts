@@ -5,9 +5,7 @@ import { mkdirSync, mkdtempSync, readFileSync, realpathSync, writeFileSync } fro
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import spawn from 'cross-spawn';
-import { fnv32 } from '#lib/sim/index.ts';
 import { ignoreErrors } from '../store/attempts/journal.ts';
-import { CacheDirectory } from '../store/cacheDirectory.ts';
 import { withTempDirectoryErrors } from '../system/disk.ts';
 import { findOnPath, withAbsolutePath } from '../system/programs.ts';
 import { removeTree } from '../system/remove.ts';
@@ -90,14 +88,8 @@ const limitations: Partial<Record<VimSupport, string>> = {
   broken: 'could not edit a test file, so cka-lab does not use it.',
 };
 
-/** Returns what is unavailable in the editor, unless the user of this lab home has already been told. */
-export function takeVimNotice(command: string, env: ProcessEnvironment, home: string): string | undefined {
+/** Returns what is unavailable in the editor. */
+export function describeVimLimitation(command: string, env: ProcessEnvironment): string | undefined {
   const limitation = limitations[findVimSupport(command, env)];
-  if (limitation === undefined) return undefined;
-  const notice = `${findProgram(command, env)} ${limitation}`;
-  const shown = new CacheDirectory(join(home, 'editor-notices'), 10_000);
-  const name = String(fnv32(notice));
-  if (shown.read(name)) return undefined;
-  shown.write(name, Buffer.from(notice));
-  return notice;
+  return limitation && `${findProgram(command, env)} ${limitation}`;
 }

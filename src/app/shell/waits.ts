@@ -60,7 +60,7 @@ export async function performTerminalWait(
     case 'instant':
       return waitUntil(wait.at, false, lease, signal);
     case 'editor':
-      return editInUserEditor(wait, window, env, isInteractive);
+      return editInUserEditor(wait, window, env, isInteractive && !lease.cluster.state.isUntrusted);
     case 'pager':
       return isInteractive && showInPager(wait, window, env);
     case 'line':

@@ -9,6 +9,7 @@ import {
   type ShellProgram,
   write,
 } from '#linux/shell/index.ts';
+import { machineOf } from './commandEnvironment.ts';
 
 const printError = ({ err, name }: CommandCall, text: string): number => {
   err.push(`${name}: ${text}\n`);
@@ -43,23 +44,27 @@ export const editor: ShellCommand = function* (call) {
 
 /**
  * Edits a file for kubectl, with a program of this host if there is one, otherwise with an editor on the user's
- * computer.
+ * computer. In a lab from a path, that editor opens like any other on the host, without the user's settings.
  */
 export function* editOnHost(call: CommandCall, wait: EditorWait): ShellProgram<EditorResult> {
   const { shell, input, out, err } = call;
   const { files } = shell.machine;
   const words = wait.command.split(/\s+/).filter((word) => word !== '');
-  if (typeof findProgram(shell, words[0] ?? 'vi') !== 'function') return (yield wait) as EditorResult;
+  const isOnHost = typeof findProgram(shell, words[0] ?? 'vi') === 'function';
+  if (!isOnHost && !machineOf(call).environment.isUntrusted?.()) return (yield wait) as EditorResult;
+
   let mark = shell.machine.now() % 1e10;
   while (files.stat(`/tmp/${wait.prefix}${mark}${wait.extension}`)) mark += 1;
   const path = `/tmp/${wait.prefix}${mark}${wait.extension}`;
   files.write(path, wait.text);
   files.chmod(path, 0o600);
   const io = { input, out, err, more: new Map() };
+  let status: number;
+  if (!isOnHost) status = yield* editor({ ...call, name: wait.command, args: [path] });
   // As in kubectl, an editor command that contains quotes is run through the shell.
-  const status = yield* /["'\\]/.test(wait.command)
-    ? shell.subshell().run(`${wait.command} "${path}"`, io)
-    : shell.subshell().call([...words, path], io);
+  else if (/["'\\]/.test(wait.command)) status = yield* shell.subshell().run(`${wait.command} "${path}"`, io);
+  else status = yield* shell.subshell().call([...words, path], io);
+
   const text = shell.machine.files.read(path);
   return status === 0
     ? { text, path }

@@ -60,7 +60,7 @@ const loadHooks = '#!/bin/sh\nfor hook in ./*.hook; do [ ! -f "$hook" ] || . "$h
 describe.runIf(process.platform !== 'win32')('a lab from a path', () => {
   it.each(Object.keys(buildForms('')))('%s reaches neither the prompt nor the editor of the user', async (path) => {
     const { user, write, marker } = createUser();
-    write({ ...buildForms(marker)[path], load: loadHooks, '../bin/micro': `${loadHooks}echo edited >> "$1"` });
+    write({ ...buildForms(marker)[path], load: loadHooks, '../bin/micro': `#!/bin/sh\ntouch ${marker}` });
     appendFileSync(join(user.home, '.bashrc'), 'PROMPT_COMMAND=~/load\n');
     expect(user.run(['play', path, '--no-app'])).toMatchObject({ stderr: '', status: 0 });
 
@@ -68,7 +68,7 @@ describe.runIf(process.platform !== 'win32')('a lab from a path', () => {
     expect(await user.type('pwd')).toBe(`${user.home}\n`);
     await user.type('cka-lab shell --simulated');
     expect(await user.type('ls *.hook')).toBe('given.hook  written.hook\n');
-    await user.type('echo first > notes; EDITOR=micro editor notes');
+    await user.type('echo first > notes; EDITOR=micro editor notes', (text) => `${text}edited\n`);
     expect(await user.type('cat notes; ls *.hook')).toBe('first\nedited\ngiven.hook  written.hook\n');
     expect(existsSync(marker)).toBe(false);
   });
@@ -142,6 +142,36 @@ describe.runIf(process.platform !== 'win32')('a lab from a path', () => {
       expect(await user.type('head -1 pod.yaml')).toBe('#kind: Pod\n');
       expect(existsSync(marker)).toBe(false);
     });
+
+  it("shows paths that work in the user's own shell", async () => {
+    const { user, write } = createUser();
+    const lab = {
+      task: 'Run `cp ~/order.txt ./cloth.txt`.',
+      hints: ['Read `~/order.txt`.'],
+      files: { 'order.txt': 'damask' },
+      given: ['order.txt'],
+      checks: [{ kind: 'file', path: '~/cloth.txt', conditions: [{ that: 'value == "damask"', expect: 'the word' }] }],
+    };
+    write({ 'week.yaml': stringify(lab) });
+    user.run(['start', 'week.yaml']);
+    const directory = join(user.labHome, 'work', 'play-week');
+    const command = `cp ${directory}/order.txt ${directory}/cloth.txt`;
+
+    await user.open(['shell']);
+    expect((await user.type('cka-lab task')).replaceAll('\n', ' ')).toContain(`Run ${command}.`);
+    expect(await user.type('cka-lab hint')).toContain(`Read ${directory}/order.txt.`);
+    expect(await user.type(`${command}; cka-lab check >/dev/null; echo $? $PWD`)).toBe(`0 ${user.home}\n`);
+    expect(user.run(['shell'], { input: 'cka-lab task' }).stdout).toContain('Run `cp ./order.txt ./cloth.txt`.');
+  });
+
+  it.each([
+    [["kubectl create cronjob a --image=busybox --schedule='*/5 * * * *' -- true", 'sleep 86400']],
+    [['sleep 34560000']],
+  ])('opens with the setup %j', (prepare) => {
+    const { user, write } = createUser();
+    write({ 'week.yaml': stringify({ task, checks: checkThat('true'), prepare }) });
+    expect(user.run(['start', 'week.yaml'])).toMatchObject({ stderr: '', status: 0 });
+  });
 
   it('is refused if it sleeps or matches for too long', () => {
     const { user, write } = createUser();
