@@ -34,7 +34,7 @@ import {
   planSprintRound,
   planTutorialRound,
   planVariedSprint,
-  startWithEasiest,
+  sortByCourse,
 } from './rounds.ts';
 import type { QueuedDrill, RunningDrill, RunningRound } from './running.ts';
 import { planSkillRound } from './skillRound.ts';
@@ -82,13 +82,12 @@ export class DrillRunner {
   plan(name: string, seed: number, isSeedChosen = false): DrillRoundPlan {
     if (name === sprintRound.name)
       return (isSeedChosen ? planSprintRound : planVariedSprint)(this.store.drills(), seed);
-    const round = this.omitBlockedDrills(
+    return this.omitBlockedDrills(
       planTutorialRound(name, this.store.tutorials()) ??
         planSkillRound(name, this.store) ??
         planSlipRound(name, this.store, seed) ??
-        planRound(name, this.offers(), seed),
+        planRound(name, sortByCourse(this.offers(), this.store.tutorials()), seed),
     );
-    return this.store.readProgress().drills.length === 0 ? startWithEasiest(round, this.store.drills()) : round;
   }
 
   private omitBlockedDrills(round: DrillRoundPlan): DrillRoundPlan {

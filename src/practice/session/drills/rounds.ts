@@ -13,6 +13,7 @@ import {
 import type { DrillRun } from '../../progress/index.ts';
 import { isSprintDrill, sprintRound } from '../../progress/study/index.ts';
 import { SessionError } from '../sessionStore.ts';
+import { listSeededSprintDrills } from './seededSprints.ts';
 import type { DrillRoundTotals, DrillSummary } from './types.ts';
 
 export interface DrillRoundPlan {
@@ -37,11 +38,12 @@ export function planTutorialRound(name: string, tutorials: readonly Tutorial[]):
   return tutorial && { name, title: tutorial.title, ids: tutorial.drills };
 }
 
-/** The easiest drill is the one with the shortest solution. */
-export function startWithEasiest(round: DrillRoundPlan, drills: readonly Drill[]): DrillRoundPlan {
-  const lengthOf = (id: string): number => drills.find((drill) => drill.id === id)?.solution.join('\n').length ?? 0;
-  const [easiest] = round.ids.toSorted((a, b) => lengthOf(a) - lengthOf(b));
-  return easiest === undefined ? round : { ...round, ids: [...new Set([easiest, ...round.ids])] };
+/** The drills of the tutorials come first, in the order of the course. The others keep their order. */
+export function sortByCourse(offers: readonly DrillSummary[], tutorials: readonly Tutorial[]): DrillSummary[] {
+  const taught = tutorials
+    .flatMap(({ drills }) => drills)
+    .flatMap((id) => offers.find((offer) => offer.id === id) ?? []);
+  return [...new Set([...taught, ...offers])];
 }
 
 /** The hash is applied twice, because one round orders the IDs of one group alike for neighboring seeds. */
@@ -50,12 +52,19 @@ function shuffle<Item>(items: readonly Item[], seed: number, keyOf: (item: Item)
   return ranked.sort((a, b) => a.rank - b.rank).map(({ item }) => item);
 }
 
-/** One drill from each of ten groups. It depends only on the seed, so everyone gets the same sprint. */
-export function planSprintRound(drills: readonly Drill[], seed: number): DrillRoundPlan {
-  const shuffled = shuffle(drills.filter(isSprintDrill), seed, ({ id }) => id);
+/** One drill from each of ten groups. */
+function drawSprint(drills: readonly { id: string; group: string }[], seed: number): DrillRoundPlan {
+  const shuffled = shuffle(drills, seed, ({ id }) => id);
   const firsts = shuffled.filter((drill) => shuffled.find(({ group }) => group === drill.group) === drill);
   const { name, title, length } = sprintRound;
   return { name, title, ids: firsts.slice(0, length).map(({ id }) => id), variant: fnv32(String(seed)) };
+}
+
+/** Depends only on the seed, so everyone gets the same sprint in every release. */
+export function planSprintRound(drills: readonly Drill[], seed: number): DrillRoundPlan {
+  const ids = new Set(drills.map(({ id }) => id));
+  const available = listSeededSprintDrills().filter(({ id }) => ids.has(id));
+  return drawSprint(available, seed);
 }
 
 const maxAnswerFiles = 3;
@@ -68,20 +77,20 @@ const maxSeeds = 500;
 export function planVariedSprint(drills: readonly Drill[], seed: number): DrillRoundPlan {
   const eligible = drills.filter(isSprintDrill);
   for (let offset = 0; offset < maxSeeds; offset++) {
-    const plan = planSprintRound(eligible, fnv32(`${seed}/${offset}`));
+    const plan = drawSprint(eligible, fnv32(`${seed}/${offset}`));
     const drawn = eligible.filter(({ id }) => plan.ids.includes(id));
     const files = drawn.filter(({ checks }) => checks.some(({ kind }) => kind === 'file'));
     const explains = drawn.filter(({ solution }) => solution[0]?.startsWith('kubectl explain '));
     if (files.length <= maxAnswerFiles && explains.length <= maxExplains) return plan;
   }
-  return planSprintRound(eligible, seed);
+  return drawSprint(eligible, seed);
 }
 
-/** Alternates due and new drills, so that each kind gets half of a round. The rest follow. The seed shuffles each kind. */
+/** Alternates due and new drills, so that each kind gets half of a round. The rest follow. Only new drills keep their order. */
 function shuffleByNeed(offers: readonly DrillSummary[], seed: number): DrillSummary[] {
   const shuffled = [...offers].sort((a, b) => fnv32(`${seed}/${a.id}`) - fnv32(`${seed}/${b.id}`));
   const due = shuffled.filter(({ isDue, missed }) => isDue && !missed);
-  const fresh = shuffled.filter(({ runs }) => runs === 0);
+  const fresh = offers.filter(({ runs }) => runs === 0);
   const turns = Array.from({ length: Math.max(due.length, fresh.length) }, (_, i) => [due[i], fresh[i]]);
   return [...new Set([...turns.flat().flatMap((offer) => offer ?? []), ...shuffled])];
 }
@@ -92,7 +101,7 @@ function listMissedFirst(offers: readonly DrillSummary[]): string[] {
   return [...missed, ...offers.filter((offer) => !offer.missed)].map(({ id }) => id);
 }
 
-/** `name` is a drill, a group, `mixed`, or `missed`. */
+/** `name` is a drill, a group, `mixed`, or `missed`. New drills come in the order of `offers`. */
 export function planRound(name: string, offers: readonly DrillSummary[], seed: number): DrillRoundPlan {
   if (name === 'mixed') {
     const ids = listMissedFirst(shuffleByNeed(offers.filter(worksOffline), seed));
@@ -104,9 +113,9 @@ export function planRound(name: string, offers: readonly DrillSummary[], seed: n
     return planRetryRound(ids);
   }
   const group = offers.filter((offer) => offer.group === name);
-  // The first round of a group is in teaching order.
-  const isKnown = group.filter(({ runs }) => runs > 0).length > group.length / 2;
-  const ordered = isKnown ? shuffle(group, seed, ({ id }) => id) : group;
+  const fresh = group.filter(({ runs }) => runs === 0);
+  const isKnown = fresh.length < group.length / 2;
+  const ordered = isKnown ? [...new Set([...fresh, ...shuffle(group, seed, ({ id }) => id)])] : group;
   if (group.length > 0) return { name, title: drillGroups[name as DrillGroup], ids: listMissedFirst(ordered) };
   const drill = offers.find(({ id }) => id === name || id === `dr-${name}`);
   if (drill) return { name: drill.id, title: drill.title, ids: [drill.id] };
