@@ -24,6 +24,21 @@ export function exportShellSettings({ memory }: SavedShell, { changes }: Dotfile
   return text.length < maxVariableLength ? { CKA_LAB_SHELL_SETTINGS: text } : {};
 }
 
+/** Whether a saved entry of the shell serves one answer, and would break the solutions of other drills. */
+function isForOneDrill([key, saved]: [string, unknown]): boolean {
+  const text = JSON.stringify(saved);
+  if (/^(alias|function) (k|kubectl|helm)$/.test(key))
+    return / (-n|--namespace|--kubeconfig|--context)|KUBECONFIG=/.test(text);
+  if (/^variable (KUBE_)?EDITOR$/.test(key)) return /\b(sed|yq) /.test(text);
+  return /^option (errexit|nounset|noglob)$/.test(key);
+}
+
+const resetForNextDrill = ({ memory = {}, ...shell }: SavedShell): SavedShell => ({
+  ...shell,
+  cwd: '/home/candidate',
+  memory: resetClusterVariables(Object.fromEntries(Object.entries(memory).filter((entry) => !isForOneDrill(entry)))),
+});
+
 /**
  * Returns a function that opens a shell in the home directory on the base host. History, aliases and variables carry
  * over from the previous shell, so that a shortcut such as `$do` has to be defined only once.
@@ -37,8 +52,7 @@ export function createDrillShellOpener(lease: () => LabLease): () => Interactive
     ? { shells: [{ host: 'base', user: 'candidate', cwd: '/home/candidate', memory }] }
     : newTerminal();
   const keep = ({ shells }: TerminalState): void => {
-    if (shells.length > 0)
-      state = { shells: shells.slice(0, 1).map((shell) => ({ ...shell, cwd: '/home/candidate' })) };
+    if (shells.length > 0) state = { shells: shells.slice(0, 1).map(resetForNextDrill) };
   };
   return () => {
     if (Object.keys(dotfiles).length > 0)
