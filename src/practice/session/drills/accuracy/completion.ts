@@ -109,9 +109,9 @@ function addFields(client: Client, write: WriteRequest, current: KubeObject, ope
 }
 
 /** Writes the other objects and the files of the right answer. */
-function addRemainingWork(task: DrillTask, cluster: Cluster, client: Client, judged: WriteRequest): void {
+function addRemainingWork(task: DrillTask, cluster: Cluster, client: Client, judged?: WriteRequest): void {
   const right = loadRightAnswer(task);
-  for (const write of right.writes.filter((each) => !isSameTarget(each, judged))) {
+  for (const write of right.writes.filter((each) => !judged || !isSameTarget(each, judged))) {
     const current = findObject(cluster.state, write);
     const wanted = findObject(right.state, write);
     const { resource, name = '', namespace } = write;
@@ -124,6 +124,13 @@ function addRemainingWork(task: DrillTask, cluster: Cluster, client: Client, jud
     const file = findHost(right.state, host)?.files[path];
     if (machine && file && !file.directory) writeFile(machine, path, file.text, file);
   }
+}
+
+/** Whether the checks pass once the objects of the right answer exist again. */
+export function acceptsRecreation(task: DrillTask, step: AnswerStep): boolean {
+  const cluster = forkCluster(step.after);
+  addRemainingWork(task, cluster, createLabWorld(cluster).client);
+  return listFailedChecks(task, cluster).length === 0;
 }
 
 const formatValue = (value: unknown): string | undefined =>
@@ -146,7 +153,7 @@ function describeDifference(task: DrillTask, write: WriteRequest, { open, own }:
 export const describeMissingField = (task: DrillTask, write: WriteRequest, current: KubeObject, right: KubeObject) =>
   describeDifference(task, write, compareWithRight(undefined, current, right));
 
-/** Judges an object that the right answer also has, by completing the user's answer on a copy and grading that. */
+/** Judges an object that the right answer has under any name, by completing the user's answer on a copy and grading that. */
 export function findWrongValue(
   task: DrillTask,
   step: AnswerStep,
@@ -158,7 +165,10 @@ export function findWrongValue(
   const original = findObject(task.start, write);
   const current = findObject(cluster.state, write);
   if (!current) return undefined;
-  const comparison = compareWithRight(original, current, right);
+  const comparison = compareWithRight(original, current, {
+    ...right,
+    metadata: { ...right.metadata, name: current.metadata.name },
+  });
   const isComplete = addFields(client, write, current, comparison.open);
   if (isComplete && comparison.own.length === 0) return undefined;
   const mistake = describeDifference(task, write, comparison);
@@ -166,6 +176,6 @@ export function findWrongValue(
   // The line has changed only fields that the task does not concern, such as those of another container.
   if (original && previous && comparison.own.every(({ reference }) => reference === undefined))
     if (compareWithRight(original, previous, right).open.length === comparison.open.length) return mistake;
-  addRemainingWork(task, cluster, client, write);
+  addRemainingWork(task, cluster, client, { ...write, name: right.metadata.name });
   return listFailedChecks(task, cluster).length > 0 ? mistake : undefined;
 }

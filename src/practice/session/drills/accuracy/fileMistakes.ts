@@ -22,9 +22,7 @@ const listReaders = (task: DrillTask, file: HostPath): string[] =>
 
 /** The files of the right answer that a check reads, and those that configure a host. */
 const listAnswerFiles = (task: DrillTask): HostPath[] =>
-  loadRightAnswer(task).files.filter((file) =>
-    isUserFile(file.path) ? listReaders(task, file).length > 0 : file.path.startsWith('/etc/'),
-  );
+  loadRightAnswer(task).files.filter((file) => file.path.startsWith('/etc/') || listReaders(task, file).length > 0);
 
 /** Words, and line breaks with their indentation. */
 const splitWords = (text: string): string[] => `\n${text}`.match(/\n[ \t]*(?=\S)|\S+/g) ?? [];
@@ -35,9 +33,16 @@ const countEdits = (from: string, to: string): number =>
     0,
   );
 
+/** Whether the text has fewer words than the right one, and no others. */
+function hasSomeWordsOf(text: string, right: string): boolean {
+  const words = text.trim().split(/\s+/);
+  const wanted = right.trim().split(/\s+/);
+  return words.length < wanted.length && words.every((word) => wanted.includes(word));
+}
+
 /** Output can be appended to a new file. In an existing one, each edit so far must be one that the right text needs. */
 function isFirstHalf(original: string | undefined, text: string, right: string): boolean {
-  if (!original) return right.startsWith(text) && text.endsWith('\n');
+  if (!original) return hasSomeWordsOf(text, right);
   const isComparable = text.length < maxComparedLength && Math.abs(text.length - right.length) < maxComparedLength / 10;
   return isComparable && countEdits(original, text) + countEdits(text, right) === countEdits(original, right);
 }
@@ -51,7 +56,11 @@ function judgeAnswerFile(task: DrillTask, step: AnswerStep, file: HostPath): Dri
   const text = readText(step.after, file);
   const right = readText(loadRightAnswer(task).state, file) ?? '';
   const subject = file.path;
-  if (text === undefined) return original === undefined ? undefined : { kind: 'unwanted', subject };
+  if (text === undefined) {
+    // A static Pod is restarted by moving its manifest away and back.
+    const isMoved = step.files.some((other) => readText(step.after, other) === readText(step.before, file));
+    return original === undefined || isMoved ? undefined : { kind: 'unwanted', subject };
+  }
   if (text === original || text === right) return undefined;
   if (text.trim() === '') return isEmptyAnswer(step) ? { kind: 'empty', subject } : undefined;
   if (isFirstHalf(original, text, right)) return undefined;

@@ -9,11 +9,15 @@ const changesHost = ({ writes, filesWritten, endsWithChange }: CommandEffects): 
   writes.length === 0 &&
   (filesWritten.length > 0 ? filesWritten.some(({ path }) => !isUserFile(path)) : endsWithChange);
 
-/** `ssh` and `sudo` only pass a command on. */
+/** `ssh` and `sudo` only pass a command on, and an edit is judged by its file. */
 const listPrograms = ({ programs }: CommandEffects): ProgramRun[] =>
-  programs.filter(({ argv: [name = ''], status }) => status === 0 && !['ssh', 'sudo', 'tee'].includes(name));
+  programs.filter(({ argv: [name = ''], status }) => status === 0 && !['ssh', 'sudo', 'tee', 'sed'].includes(name));
 
-const listOperands = ({ argv }: ProgramRun): string[] => argv.slice(2).filter((word) => !word.startsWith('-'));
+const listOperands = ({ argv }: ProgramRun): string[] =>
+  argv
+    .slice(2)
+    .filter((word) => !word.startsWith('-'))
+    .map((word) => word.replace(/\.service$/, ''));
 
 export function findHostMistake(task: DrillTask, step: AnswerStep): DrillMistake | undefined {
   const { effects } = step;

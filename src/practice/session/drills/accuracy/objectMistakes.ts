@@ -8,7 +8,9 @@ import { deepEqual } from '#lib/json.ts';
 import { isReleaseRecord, toWritten } from '../../../diagnosis/compare/objects.ts';
 import { compareValues, listScalars } from '../../../diagnosis/compare/values.ts';
 import { parseDocuments } from '../../../diagnosis/files.ts';
-import { findWrongValue } from './completion.ts';
+import type { CheckSpec } from '../../../labs/checks/kind.ts';
+import type { CheckTarget } from '../../../labs/checks/target.ts';
+import { acceptsRecreation, findWrongValue } from './completion.ts';
 import { isUserFile, listAcceptedWrites } from './steps.ts';
 import { describeWrite, findObject, isSameTarget, isUnchanged, readDecision } from './storedObjects.ts';
 import { loadRightAnswer } from './trial.ts';
@@ -18,6 +20,15 @@ import type { AnswerStep, DrillMistake, DrillTask } from './types.ts';
 const familyOf = ({ kind }: WriteRequest): string => kind.replace(/^Cluster/, '');
 
 const listGoalWords = ({ lab }: DrillTask): string[] => lab.task.match(/[\w-]+([.:/][\w-]+)*/g) ?? [];
+
+/** Whether the user may choose the name of an object that the solution creates, because no check names the object. */
+export function isFreeName(task: DrillTask, write: WriteRequest): boolean {
+  const checks: readonly (CheckSpec & Partial<CheckTarget> & { with?: Record<string, CheckTarget> })[] =
+    task.lab.checks;
+  const targets = checks.flatMap((check) => [check, ...Object.values(check.with ?? {})]);
+  const isNamed = targets.some(({ resource, name }) => resource === write.resource && name === write.name);
+  return !isNamed && !findObject(task.start, write);
+}
 
 /** Describes a write that was meant for another object. */
 export function describeMisplacement(
@@ -32,7 +43,12 @@ export function describeMisplacement(
 }
 
 /** A new object that resembles none of the answer is a scratch object, such as a Pod for a test. */
-function findMisplacedObject(task: DrillTask, write: WriteRequest, created: KubeObject): DrillMistake | undefined {
+function findMisplacedObject(
+  task: DrillTask,
+  step: AnswerStep,
+  write: WriteRequest,
+  created: KubeObject,
+): DrillMistake | undefined {
   const right = loadRightAnswer(task);
   const goal = listGoalWords(task);
   const listNamedValues = (object: KubeObject | undefined): string[] => {
@@ -46,7 +62,7 @@ function findMisplacedObject(task: DrillTask, write: WriteRequest, created: Kube
     if (familyOf(each) !== familyOf(write)) return false;
     // An unrelated name in another namespace is an experiment, whatever its content.
     const { name = '' } = each;
-    const isUnrelated = goal.includes(name) && name !== write.name && !isSimilarName(name, created.metadata.name);
+    const isUnrelated = !isFreeName(task, each) && name !== write.name && !isSimilarName(name, created.metadata.name);
     if (isUnrelated && each.kind === write.kind && each.namespace !== write.namespace) return false;
     const differences = compareValues(toWritten(created), toWritten(findObject(right.state, each)));
     if (differences.every(({ mine }) => listScalars(mine).includes(created.metadata.name))) return true;
@@ -62,9 +78,10 @@ function findMisplacedObject(task: DrillTask, write: WriteRequest, created: Kube
     candidates.find((each) => each.name === write.name && !findObject(task.start, each));
   if (!meant) return undefined;
   const mistake = describeMisplacement(write, meant);
-  // The task leaves the name to the user, so the mistake is in the content.
-  const isFreeName = mistake.kind === 'name' && !task.lab.task.split(/\W/).includes(meant.name?.split('-')[0] ?? '');
-  return isFreeName ? { kind: 'value', subject: mistake.subject } : mistake;
+  const wanted = findObject(right.state, meant);
+  return wanted && mistake.kind === 'name' && isFreeName(task, meant)
+    ? findWrongValue(task, step, write, wanted)
+    : mistake;
 }
 
 /** Whether the user has a file from which to create the object again. */
@@ -77,6 +94,19 @@ const hasManifest = (state: ClusterState, { kind, name }: WriteRequest): boolean
         parseDocuments(text).some((each: Partial<KubeObject>) => each.kind === kind && each.metadata?.name === name),
     ),
   );
+
+/** Deleting such an object stops Pods or loses data, even if it is then recreated. */
+const isDisruptive = ({ kind, spec }: KubeObject): boolean =>
+  spec?.template !== undefined ||
+  [
+    'Pod',
+    'CronJob',
+    'Node',
+    'Namespace',
+    'PersistentVolume',
+    'PersistentVolumeClaim',
+    'CertificateSigningRequest',
+  ].includes(kind);
 
 /** The right answer does not write this object. */
 function findUnrelatedChange(
@@ -102,14 +132,16 @@ function judgeWrite(task: DrillTask, step: AnswerStep, write: WriteRequest): Dri
   const right = loadRightAnswer(task);
   if (!right.writes.some((each) => isSameTarget(each, write))) {
     if (original) return findUnrelatedChange(task, write, original, current);
-    return current && findMisplacedObject(task, write, current);
+    return current && findMisplacedObject(task, step, write, current);
   }
   const wanted = findObject(right.state, write);
   const subject = describeWrite(write);
   if (!wanted || isUnchanged(original, current)) return undefined;
   if (!current) {
     const isKept = original?.metadata.uid === wanted.metadata.uid;
-    return isKept && !hasManifest(step.after, write) ? { kind: 'unwanted', subject } : undefined;
+    if (!isKept) return undefined;
+    const mayRecreate = hasManifest(step.after, write) || (!isDisruptive(wanted) && acceptsRecreation(task, step));
+    return mayRecreate ? undefined : { kind: 'unwanted', subject, isDeletion: true };
   }
   const found = readDecision(current);
   const expected = readDecision(wanted);

@@ -2,7 +2,7 @@
 // undo or replace? Looking, a dry run, a refused request, a draft and a correct first half do not.
 import type { CheckSpec } from '../../../labs/checks/kind.ts';
 import type { CheckTarget } from '../../../labs/checks/target.ts';
-import { describeMissingField } from './completion.ts';
+import { acceptsRecreation, describeMissingField } from './completion.ts';
 import { findFileMistake, readText } from './fileMistakes.ts';
 import { findHostMistake } from './hostMistakes.ts';
 import { describeMisplacement, findObjectMistake } from './objectMistakes.ts';
@@ -10,6 +10,27 @@ import { listAcceptedWrites } from './steps.ts';
 import { describeWrite, findObject, isSameTarget, isUnchanged } from './storedObjects.ts';
 import { listFailedChecks, loadRightAnswer, runSolution } from './trial.ts';
 import type { AnswerStep, DrillMistake, DrillSlip, DrillTask } from './types.ts';
+
+/** Such a check judges only the final state, because an answer can create a temporary object and delete it later. */
+const forbidsLeftovers = ({ kind, name }: CheckSpec & Partial<CheckTarget>): boolean =>
+  kind === 'absent' && name === undefined;
+
+/** A check that has passed so far protects something, or forbids it. */
+function findViolation(task: DrillTask, step: AnswerStep, failedEarlier: readonly string[]): DrillMistake | undefined {
+  const broken = task.lab.checks.filter(({ id }) => step.failed.includes(id) && !failedEarlier.includes(id));
+  if (broken.every(forbidsLeftovers)) return undefined;
+
+  const [write] = listAcceptedWrites(step.effects);
+  if (!write) return { kind: 'unwanted', subject: step.files[0]?.path ?? '' };
+
+  const subject = describeWrite(write);
+  const right = loadRightAnswer(task);
+  const hasDeletedTarget = !findObject(step.after, write) && right.writes.some((each) => isSameTarget(each, write));
+  if (!hasDeletedTarget) return { kind: 'unwanted', subject };
+  // The solution deletes it too, but with other options.
+  if (!findObject(right.state, write)) return { kind: 'value', subject };
+  return acceptsRecreation(task, step) ? undefined : { kind: 'unwanted', subject, isDeletion: true };
+}
 
 /** Judges a line that has written something, and has not solved the drill. `previous` is the line before it. */
 export function findMistake(
@@ -24,13 +45,7 @@ export function findMistake(
     findObjectMistake(task, step) ??
     findFileMistake(task, step, hasGained) ??
     (hasGained ? undefined : findHostMistake(task, step));
-  if (mistake) return mistake;
-  // A check that passes at the start protects something, or forbids it.
-  const hasViolated = step.failed.some((id) => !failedAtStart.includes(id) && !failedBefore.includes(id));
-  const [write] = listAcceptedWrites(step.effects);
-  return hasViolated
-    ? { kind: 'unwanted', subject: write ? describeWrite(write) : (step.files[0]?.path ?? '') }
-    : undefined;
+  return mistake ?? findViolation(task, step, [...failedAtStart, ...failedBefore]);
 }
 
 /**

@@ -8,6 +8,10 @@ import type { AnswerStep, HostPath } from './types.ts';
 /** The directories in which users keep answers and drafts. */
 export const isUserFile = (path: string): boolean => /^\/(home|root|tmp|srv|opt\/drill)\//.test(path);
 
+/** The configuration that users edit. Components write the other files of Kubernetes at any time. */
+const isConfigFile = (path: string): boolean =>
+  /^\/etc\/(?!kubernetes\/(?!manifests\/)|cni\/)|^\/usr\/lib\/systemd\/|^\/var\/lib\/kubelet\/config\.yaml$/.test(path);
+
 export const isSamePath = (a: HostPath, b: HostPath): boolean => a.host === b.host && a.path === b.path;
 
 export const listAcceptedWrites = ({ writes }: CommandEffects): WriteRequest[] =>
@@ -18,7 +22,7 @@ export function listWrittenFiles(effects: CommandEffects, before: ClusterState, 
   const earlier = new Map(allMachines(before).map(({ name, files }) => [name, files]));
   const edited = allMachines(after).flatMap(({ name: host, files }) =>
     Object.keys(files)
-      .filter((path) => (isUserFile(path) || /^\/etc\/(?!kubernetes\/|cni\/)/.test(path)) && !isIncidentalFile(path))
+      .filter((path) => (isUserFile(path) || isConfigFile(path)) && !isIncidentalFile(path))
       .filter((path) => files[path]?.text !== earlier.get(host)?.[path]?.text)
       .map((path) => ({ host, path })),
   );

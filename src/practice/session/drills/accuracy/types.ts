@@ -41,6 +41,8 @@ export interface DrillMistake {
   /** The namespace, name, node, type, path or value that was used. The values of a Secret are omitted. */
   found?: string | undefined;
   expected?: string | undefined;
+  /** Set if the command deleted an object that should be changed in place. */
+  isDeletion?: true;
 }
 
 /** A command that wrote something that a right answer must undo or replace. */
