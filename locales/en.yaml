@@ -1106,6 +1106,9 @@ actions:
       label: Result
       help: Show the checks and your commands, and retry from any of them
   drill:
+    hint:
+      label: Hint
+      help: Show a hint. The drill then counts as missed
     next:
       label: Next drill
     finalCheck:
@@ -1433,9 +1436,9 @@ help:
   grading: Each task is graded in the state it was in when the exam ended. The results appear when grading is complete.
   drills: Enter starts the selected round, group, or drill. A drill's row shows your best time and the target time.
   drill: |
-    Your work is checked after each command, and the next goal appears as soon as you reach this one. Each drill has a new cluster, but your command history, aliases, and variables carry over. Entering `?` at the prompt also shows the solution, and F6 ends the round.
+    Your work is checked after each command, and the next goal appears as soon as you reach this one. Each drill has a new cluster, but your command history, aliases, and variables carry over. At the prompt, `hint` shows a hint, `?` shows the solution, and F6 ends the round.
 
-    After a wrong answer, the result shows your line and the right one. If a shorter command exists, `^` marks the parts that you did not type, and the timer waits until you press Enter. A drill is missed if you give up, have to correct an answer, or take more than twice the target time. Missed drills come first in the next round.
+    After a wrong answer, the result shows your line and the right one. If a shorter command exists, `^` marks the parts that you did not type, and the timer waits until you press Enter. A drill is missed if you give up, take a hint, have to correct an answer, or take more than twice the target time. Missed drills come first in the next round.
   prompt:
     complete: Complete the word. Press twice to list the options
     history: Browse the command history
@@ -1479,9 +1482,13 @@ sprint:
   newRecord: A new record, {gain} more than before
   record: Your record is {record}
   seeded: 'Seed {seed}: a chosen seed sets no record'
-  unsolved: 'Only {done} of {of} solved'
+  incomplete: A record needs all {of} without a skip or a hint
+  skipped: 'skipped, +{seconds} s'
+  hinted: 'hint, +{seconds} s'
+  hintCost: scores as skipped
+  alias: The alias k saves 6 keystrokes in each kubectl command.
   abandoned: 'Ended after {played} of {of} drills'
-  noSpeed: 'Solve all {of} to get a speed'
+  noSpeed: 'Play all {of} to get a speed'
   pace: speed {speed}
   shortRecord: record {record}
   count: '{count} sprints'
@@ -1553,6 +1560,7 @@ drill:
     overTarget: '{time}, over target'
     tooSlow: '{time}, too slow'
     corrected: '{time}, after a wrong answer'
+    hinted: '{time}, with a hint'
   accuracy: '{right} of {of} right the first time'
   recentAccuracy: 'Recent drills: {right} of {of} right the first time.'
   target: (target {seconds} s)
@@ -1569,7 +1577,7 @@ drill:
   notYet: Not yet.
   finding: 'Expected: {expected}. Found: {found}.'
   totals: '{done} of {attempted} done, {inPar} within target'
-  totalsWithPace: '{done} of {attempted} done, {inPar} within target, in {pace}% of the target time'
+  totalsWithSpeed: '{done} of {attempted} done, {inPar} within target, speed {speed}'
   previous: 'Previous round: {totals}'
   trend: 'Within target, by round: {bars} (best: {best})'
   slowest: 'Slowest: {title}, {factor} times the target'
@@ -1578,11 +1586,13 @@ drill:
     target: target
     keys: keys
     skipped: skipped
-  intro: Each drill is a short goal with a target time. Your work is checked after every command, and `k` is short for `kubectl`. If you are stuck, F4 gives up and shows the solution. **Press Enter to show the first goal and start the timer.**
+  intro: Each drill is a short goal with a target time. Your work is checked after every command, and `k` is short for `kubectl`. If you are stuck, F3 shows a hint, and F4 gives up and shows the solution. **Press Enter to show the first goal and start the timer.**
   results: 'This round'
   previousDrill: 'Previous drill: {title}'
   wrong: Wrong.
   restored: That cannot be undone, so the cluster has been restored. Try again.
+  changeInPlace: 'Change {subject} in place instead of deleting it.'
+  hintCost: counts as missed
   stillMissing: 'Still missing: {missing}'
 
 # The lab list.

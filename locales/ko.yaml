@@ -1040,6 +1040,9 @@ actions:
       label: 결과
       help: 채점 결과와 명령을 보고, 원하는 명령부터 다시 시도합니다
   drill:
+    hint:
+      label: 힌트
+      help: 힌트 보기. 놓친 드릴로 기록됩니다
     next:
       label: 다음 드릴
     finalCheck:
@@ -1360,9 +1363,9 @@ help:
   grading: 각 문제는 시험이 끝난 시점의 상태로 채점됩니다. 채점이 끝나면 결과가 표시됩니다.
   drills: Enter 키를 누르면 선택한 라운드, 그룹 또는 드릴이 시작됩니다. 드릴 행에는 최고 기록과 목표 시간이 표시됩니다.
   drill: |
-    명령을 실행할 때마다 채점되며, 목표를 달성하면 바로 다음 목표가 나옵니다. 드릴마다 클러스터는 새로 만들어지지만 명령 기록, 별칭, 변수는 유지됩니다. 프롬프트에 `?`를 입력해도 풀이를 볼 수 있고 F6 키로 라운드를 종료할 수 있습니다.
+    명령을 실행할 때마다 채점되며, 목표를 달성하면 바로 다음 목표가 나옵니다. 드릴마다 클러스터는 새로 만들어지지만 명령 기록, 별칭, 변수는 유지됩니다. 프롬프트에 `hint`를 입력하면 힌트를, `?`를 입력하면 풀이를 볼 수 있고 F6 키로 라운드를 종료할 수 있습니다.
 
-    오답을 입력했다면 결과에 그 명령과 올바른 명령이 함께 나옵니다. 더 짧은 명령이 있으면 입력하지 않은 부분을 `^` 기호로 표시하며, Enter 키를 누를 때까지 타이머가 멈춥니다. 포기하거나, 답을 고치거나, 목표 시간의 두 배를 넘기면 놓친 드릴이 됩니다. 놓친 드릴은 다음 라운드에서 먼저 나옵니다.
+    오답을 입력했다면 결과에 그 명령과 올바른 명령이 함께 나옵니다. 더 짧은 명령이 있으면 입력하지 않은 부분을 `^` 기호로 표시하며, Enter 키를 누를 때까지 타이머가 멈춥니다. 포기하거나, 힌트를 보거나, 답을 고치거나, 목표 시간의 두 배를 넘기면 놓친 드릴이 됩니다. 놓친 드릴은 다음 라운드에서 먼저 나옵니다.
   prompt:
     complete: 단어 자동 완성. 두 번 누르면 후보 표시
     history: 명령 기록 탐색
@@ -1405,9 +1408,13 @@ sprint:
   newRecord: 신기록, 이전보다 {gain} 향상
   record: 최고 기록 {record}
   seeded: '시드 {seed}: 직접 고른 시드는 기록에서 제외'
-  unsolved: '{of}개 중 {done}개만 해결'
+  incomplete: 기록을 세우려면 힌트 없이 {of}개를 모두 풀어야 합니다
+  skipped: '건너뜀, +{seconds}초'
+  hinted: '힌트, +{seconds}초'
+  hintCost: 건너뛴 것으로 계산
+  alias: 별칭 k를 쓰면 kubectl 명령마다 키 입력이 6회 줄어듭니다.
   abandoned: '드릴 {of}개 중 {played}개 후 종료'
-  noSpeed: '{of}개를 모두 풀어야 속도가 나옵니다'
+  noSpeed: '{of}개를 끝까지 진행해야 속도가 나옵니다'
   pace: 속도 {speed}
   shortRecord: 기록 {record}
   count: 스프린트 {count}회
@@ -1476,6 +1483,7 @@ drill:
     overTarget: '{time}, 목표 시간 초과'
     tooSlow: '{time}, 너무 느림'
     corrected: '{time}, 오답 후 수정'
+    hinted: '{time}, 힌트 사용'
   accuracy: '{of}개 중 {right}개를 한 번에 맞힘'
   recentAccuracy: 최근 드릴 {of}개 중 {right}개를 한 번에 맞혔습니다.
   target: (목표 {seconds}초)
@@ -1490,7 +1498,7 @@ drill:
   notYet: 아직 아닙니다.
   finding: '기댓값: {expected}. 실제 값: {found}.'
   totals: '{attempted}개 중 {done}개 완료, 목표 시간 내 {inPar}개'
-  totalsWithPace: '{attempted}개 중 {done}개 완료, 목표 시간 내 {inPar}개, 목표 시간의 {pace}% 소요'
+  totalsWithSpeed: '{attempted}개 중 {done}개 완료, 목표 시간 내 {inPar}개, 속도 {speed}'
   previous: '이전 라운드: {totals}'
   trend: '라운드별 목표 시간 내 완료: {bars} (최고: {best})'
   slowest: '가장 느린 드릴: {title}, 목표 시간의 {factor}배'
@@ -1499,11 +1507,13 @@ drill:
     target: 목표
     keys: 타수
     skipped: 건너뜀
-  intro: 드릴은 목표 시간이 있는 짧은 문제입니다. 명령을 실행할 때마다 채점되며, `k`는 `kubectl`의 줄임말입니다. 막히면 F4로 포기하고 풀이를 볼 수 있습니다. **Enter를 누르면 첫 목표가 나오고 타이머가 시작됩니다.**
+  intro: 드릴은 목표 시간이 있는 짧은 문제입니다. 명령을 실행할 때마다 채점되며, `k`는 `kubectl`의 줄임말입니다. 막히면 F3으로 힌트를 보거나 F4로 포기하고 풀이를 볼 수 있습니다. **Enter를 누르면 첫 목표가 나오고 타이머가 시작됩니다.**
   results: '이번 라운드'
   previousDrill: '이전 드릴: {title}'
   wrong: 틀렸습니다.
   restored: 되돌릴 수 없어 클러스터를 복원했습니다. 다시 해 보세요.
+  changeInPlace: '{subject}: 삭제하지 말고 그대로 수정하세요.'
+  hintCost: 놓친 드릴로 기록
   stillMissing: '아직 남은 것: {missing}'
 
 labs:

@@ -37,12 +37,12 @@ export interface DrillRun {
   drill: string;
   /** When the goal was shown. */
   at: Instant;
-  /** True if the drill was completed, false if the user gave up. */
+  /** True if the drill was completed, false if the user gave up, or took a hint in a sprint. */
   done: boolean;
   /** Milliseconds. */
   time: number;
   keys: number;
-  /** Whether it was solved without taking an answer back. Missing in saves from before 1.2. */
+  /** Whether it was solved without a hint or taking an answer back. Missing in saves from before 1.2. */
   firstTry?: boolean;
   /** In a sprint, the target in seconds, so that a later change of the target leaves its speed unchanged. */
   par?: number;

@@ -12,6 +12,7 @@ export { DocsCatalog } from './docsCatalog.ts';
 export { DrillRunner } from './drills/index.ts';
 export { searchDrills } from './drills/rounds.ts';
 export type {
+  DrillHint,
   DrillResult,
   DrillRound,
   DrillRoundTotals,

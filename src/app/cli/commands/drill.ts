@@ -2,7 +2,7 @@
 import { CanceledError } from '#lib/sim/index.ts';
 import { defaultLanguage } from '#practice/i18n/index.ts';
 import { sprintRound } from '#practice/progress/study/index.ts';
-import { type DrillRunner, Session, searchDrills } from '#practice/session/index.ts';
+import { type DrillHint, type DrillRunner, Session, searchDrills } from '#practice/session/index.ts';
 import type { LabLease } from '../../cluster/index.ts';
 import { loadTranslations } from '../../content/translations.ts';
 import { openUserLab } from '../../run/kubectl.ts';
@@ -12,7 +12,7 @@ import { removeTree } from '../../system/remove.ts';
 import { isStdoutTerminal, readStdinLine, writeOut } from '../../system/stdio.ts';
 import type { InlineOutput } from '../../ui/inline/index.ts';
 import { DrillShell } from '../../ui/terminal/drillShell.ts';
-import { formatStillMissing, renderNearMiss, renderVerdict } from '../../ui/text/drillFeedback.ts';
+import { formatStillMissing, renderDrillHint, renderNearMiss, renderVerdict } from '../../ui/text/drillFeedback.ts';
 import type { TextStyle } from '../../ui/text/textStyle.ts';
 import { formatDrillGoal, formatDrillList, formatDrillRound, formatSprintStatus } from '../text/drillText.ts';
 import { detectOutputStyle } from '../text/outputStyle.ts';
@@ -72,10 +72,13 @@ class RoundPrinter {
 
   /** Grades a command line, prints the feedback, and continues with the next drill if this one is finished. */
   report(line: string, keys: number | undefined, output: InlineOutput): void {
-    const { view, hasVerdict } = this.shell.grade(line, keys) ?? {};
-    if (!view) return;
+    const { view, hasVerdict, hint } = this.shell.grade(line, keys) ?? {};
+    if (hint) this.printHint(hint, output);
+    if (!view || hint) return;
+
     const style = detectDrillStyle();
     const rows = (hasVerdict ? renderVerdict : renderNearMiss)(view, style);
+    if (hasVerdict && isStdoutTerminal()) rows.unshift(style.theme.quiet(view.id));
     if (view.stillMissing && this.isInteractive)
       this.shell.remindLater(() => output.printMessage(formatStillMissing(view, style)));
     // Reading a pipe blocks, so no pause can be measured.
@@ -90,10 +93,16 @@ class RoundPrinter {
     else if (isFinished) this.advance(output);
   }
 
+  printHint(hint: DrillHint, output: InlineOutput): void {
+    const style = detectDrillStyle();
+    const cost = style.translations.format(this.drills.view().isSprint ? 'sprint.hintCost' : 'drill.hintCost');
+    output.printMessage(`Hint (${cost}): ${renderDrillHint(hint, style).join('\n')}`);
+  }
+
   advance(output: InlineOutput): void {
     const next = this.shell.advance();
     if (!next) return;
-    output.printMessage(formatDrillGoal(next, detectOutputStyle()));
+    output.printMessage(formatDrillGoal(next, detectOutputStyle(), isStdoutTerminal()));
     this.drills.startTimer();
   }
 }
@@ -133,6 +142,7 @@ async function runInTerminal(drills: DrillRunner, shell: DrillShell): Promise<vo
   if (!shell.isPaused) drills.startTimer();
   await runInline(shell, {
     onCommand: (line, keys, output) => reportErrors(output, () => printer.report(line, keys, output)),
+    showHint: (output) => reportErrors(output, () => printer.printHint(drills.takeHint(), output)),
     isPaused: () => shell.isPaused && !shell.hasExited,
     resume: (output) => {
       output.clearScreen();
@@ -154,8 +164,10 @@ async function runRound(name: string, seed: number | undefined): Promise<number>
   const shell = new DrillShell(drills, createDrillShellOpener(openLease));
   const isInteractive = isStdoutTerminal() && process.stdin.isTTY;
   const isWaiting = isInteractive && shell.pauseForStart();
+  writeOut(formatHelp(name));
+  if (isInteractive) writeOut('For a hint, press F3 or enter `hint` at the prompt.\n');
   writeOut(
-    `${formatHelp(name)}${isWaiting ? 'Press Enter to show the first goal and start the timer.' : formatDrillGoal(first, detectOutputStyle())}\n`,
+    `${isWaiting ? 'Press Enter to show the first goal and start the timer.' : formatDrillGoal(first, detectOutputStyle(), isStdoutTerminal())}\n`,
   );
   await (isInteractive ? runInTerminal : runPiped)(drills, shell);
   const round = drills.stop();
@@ -182,6 +194,7 @@ export const drill: AddCommand = (program) => {
     )
     .option('--list [words...]', 'list the drills and your best times, or only those that match all of these words')
     .option('--seed <number>', 'random seed for a sprint, or for the order of a round', parseNumber)
+    .addHelpText('after', '\nDuring a drill, enter `hint` for a hint, or `?` to give up.')
     .action(async (name: string, { seed, list }: { seed?: number; list?: true | string[] }, { args }) => {
       if (list) listDrills([...args, ...(list === true ? [] : list)]);
       else process.exitCode = await runRound(name, seed);

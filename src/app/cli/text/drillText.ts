@@ -48,10 +48,11 @@ export function formatDrillList(offers: readonly DrillSummary[], { theme, width 
   return parts.join('\n');
 }
 
-export function formatDrillGoal(view: DrillView, { theme, width }: OutputStyle): string {
+/** The ID often names the command, so only scripts get it before the verdict. */
+export function formatDrillGoal(view: DrillView, { theme, width }: OutputStyle, isTerminal: boolean): string {
   const { id, goal, par, n, of, remaining = 0 } = view;
   const position = of === undefined ? `${n}, ${formatClockDuration(remaining)} left` : of > 1 ? `${n} of ${of}` : '';
-  const heading = `${theme.title(id)}${position ? ` (${position})` : ''}, target ${par} s`;
+  const heading = `${theme.title(isTerminal ? 'Drill' : id)}${position ? ` (${position})` : ''}, target ${par} s`;
   return ['', heading, ...renderMarkdown(goal, width, theme)].join('\n');
 }
 
@@ -59,24 +60,27 @@ export function formatDrillGoal(view: DrillView, { theme, width }: OutputStyle):
 export const formatSprintStatus = (round: DrillRound, style: TextStyle): string =>
   round.sprint ? `${renderSprintMarks(round, style.theme)}   ${formatSprintPace(round.sprint, style)}`.trimEnd() : '';
 
+function offerMissed({ missed, sprint }: DrillRound): string[] {
+  if (missed.length === 0) return [];
+
+  const list = `Missed: ${missed.join(', ')}`;
+  return sprint
+    ? ['', list, 'To practice them, run `cka-lab drill missed`.']
+    : [list, 'These come first in the next round. To retry now, run `cka-lab drill missed`.'];
+}
+
 export function formatDrillRound(round: DrillRound, style: TextStyle): string {
   const { theme } = style;
   if (round.results.length === 0) return `\n${theme.title(`${round.title}:`)} no drills attempted.\n`;
   if (round.sprint) {
     const { score, drills } = renderSprint(round, round.sprint, style);
-    const speed = round.totals.done === round.totals.attempted + round.unplayed ? `speed ${round.sprint.speed}  ` : '';
+    const speed = round.unplayed === 0 ? `speed ${round.sprint.speed}  ` : '';
     const heading = `${theme.title(`${round.title}:`)} ${speed}${renderSprintMarks(round, theme)}`;
-    return ['', heading, '', ...score, '', ...drills, ''].join('\n');
+    return ['', heading, '', ...score, '', ...drills, ...offerMissed(round), ''].join('\n');
   }
   // The verdict of a single solved drill has just shown its correction.
   const corrections = round.results
     .filter(({ correction, done }) => correction && (round.results.length > 1 || !done))
     .flatMap((result) => [renderDrillHeading(result, style), ...renderCorrection(result, style)]);
-  const offer = [
-    `Missed: ${round.missed.join(', ')}`,
-    'These come first in the next round. To retry now, run `cka-lab drill missed`.',
-  ];
-  return ['', ...renderRoundTotals(round, style), ...corrections, ...(round.missed.length > 0 ? offer : []), ''].join(
-    '\n',
-  );
+  return ['', ...renderRoundTotals(round, style), ...corrections, ...offerMissed(round), ''].join('\n');
 }

@@ -30,6 +30,8 @@ interface InlineListener {
   /** While this returns true, Enter calls `resume`, Ctrl-D exits, and other keys are ignored. */
   isPaused(): boolean;
   resume(output: InlineOutput): void;
+  /** Called for F3 at the prompt. */
+  showHint(output: InlineOutput): void;
 }
 
 /** Runs the shell until it exits. */
@@ -113,7 +115,8 @@ class InlineSession {
 
   private press(key: KeyPress): void {
     const { listener, terminal } = this;
-    if (!listener?.isPaused() || key.name === 'ctrl-d') terminal.press(key);
+    if (key.name === 'f3' && listener && !listener.isPaused() && !terminal.isBusy) listener.showHint(terminal);
+    else if (!listener?.isPaused() || key.name === 'ctrl-d') terminal.press(key);
     else if (key.name === 'enter') this.runAction(() => listener.resume(terminal));
   }
 

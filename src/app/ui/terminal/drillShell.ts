@@ -1,11 +1,13 @@
 // The shell of a drill round, shared by the app and `cka-lab drill`. It stays the same for the terminal while the
 // cluster and the shell behind it are replaced for each drill.
 import { EffectLog } from '#lib/effects.ts';
-import type { DrillRunner, DrillView } from '#practice/session/index.ts';
+import type { DrillHint, DrillRunner, DrillView } from '#practice/session/index.ts';
 import type { AppShell, Running, TerminalWindow } from '../appDeps.ts';
 
 /** Whether the line is the request to give up. It is not passed to bash. */
 const isGiveUp = (line: string): boolean => line.trim() === '?';
+
+const isHintRequest = (line: string): boolean => /^(cka-lab +)?hint$/.test(line.trim());
 
 const ignore = (): void => {};
 
@@ -32,9 +34,10 @@ export class DrillShell implements AppShell {
    * Call after each command line. `hasVerdict` is true if the line solved the drill or gave up on it. Returns undefined
    * if the line ended the shell or was ignored.
    */
-  grade(line: string, keys?: number): { view: DrillView; hasVerdict: boolean } | undefined {
+  grade(line: string, keys?: number): { view: DrillView; hasVerdict: boolean; hint?: DrillHint } | undefined {
     if (this.hasExited || this.isPaused) return undefined;
     if (isGiveUp(line)) return { view: this.giveUp(), hasVerdict: true };
+    if (isHintRequest(line)) return { hint: this.drills.takeHint(), view: this.drills.view(), hasVerdict: false };
     const view = this.drills.ran(line, this.effects.summarize(this.shell.status), keys);
     if (this.drills.needsRestore()) {
       this.reopenAfter(() => this.drills.restore());
@@ -93,7 +96,7 @@ export class DrillShell implements AppShell {
 
   run(line: string, window: TerminalWindow): Running {
     clearTimeout(this.reminder);
-    if (!isGiveUp(line) && !this.isPaused) return this.runWithTimerHeld(line, window);
+    if (!isGiveUp(line) && !isHintRequest(line) && !this.isPaused) return this.runWithTimerHeld(line, window);
     const done = Promise.resolve({ status: 0, unread: '' });
     return { input: ignore, endInput: ignore, interrupt: ignore, suspend: ignore, done };
   }

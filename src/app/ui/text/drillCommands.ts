@@ -37,7 +37,10 @@ export function renderDiffLine(line: string, theme: Theme): string {
   return `  ${style(`${line.slice(0, 1)} ${line.slice(1).replaceAll('\t', '^I')}`)}`;
 }
 
-export function renderTip({ drill, tip }: DrillResult, { width, theme, translations }: TextStyle): string[] {
+export function renderTip(
+  { drill, tip }: { drill: string; tip?: string | undefined },
+  { width, theme, translations }: TextStyle,
+): string[] {
   const text = tip && translateContent(translations, `content.tips.${drill}`, tip);
   return text === undefined ? [] : renderMarkdown(text, width - 2, theme).map((row) => `  ${row}`);
 }

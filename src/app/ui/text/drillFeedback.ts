@@ -1,8 +1,8 @@
 // Renders the feedback of a drill round for the app and the CLI: verdicts, wrong answers and totals.
 import type { Translations } from '#practice/i18n/index.ts';
 import { parseSlipRound } from '#practice/labs/slips.ts';
-import type { DrillResult, DrillRound, DrillRoundTotals, DrillView } from '#practice/session/index.ts';
-import { renderCorrection, renderSolution } from './drillCommands.ts';
+import type { DrillHint, DrillResult, DrillRound, DrillRoundTotals, DrillView } from '#practice/session/index.ts';
+import { renderCorrection, renderSolution, renderTip } from './drillCommands.ts';
 import { formatShortDuration } from './duration.ts';
 import { renderMark } from './glyphs.ts';
 import { describeSlip, formatSlipText, renderClearedSlips } from './slips.ts';
@@ -17,8 +17,8 @@ const maxMissing = 2;
 /** The most rounds that the trend shows. */
 const trendLength = 12;
 
-export const markOfDrill = ({ done, slips }: DrillResult): 'passed' | 'partial' | 'failed' =>
-  done ? (slips ? 'partial' : 'passed') : 'failed';
+export const markOfDrill = ({ done, slips, isHinted, penalty }: DrillResult): 'passed' | 'partial' | 'failed' =>
+  done && !penalty ? (slips || isHinted ? 'partial' : 'passed') : 'failed';
 
 export const describeAccuracy = (
   results: readonly DrillResult[],
@@ -30,12 +30,17 @@ export const describeAccuracy = (
     of,
   });
 
+function describeTime({ done, time, par, penalty }: DrillResult, translations: Translations): string {
+  if (penalty) return translations.format(done ? 'sprint.hinted' : 'sprint.skipped', { seconds: penalty });
+  return done
+    ? translations.format('sprint.time', { seconds: Math.round(time / 1000), target: par })
+    : translations.format('result.columns.skipped');
+}
+
 /** The mark, the title and the time of a drill. */
 export function renderDrillHeading(result: DrillResult, { theme, translations, width }: TextStyle): string {
   const title = formatDrillTitle(translations, { id: result.drill, title: result.title });
-  const time = result.done
-    ? translations.format('sprint.time', { seconds: Math.round(result.time / 1000), target: result.par })
-    : translations.format('result.columns.skipped');
+  const time = describeTime(result, translations);
   return alignLeftRight(`${renderMark(markOfDrill(result), theme)} ${title}`, theme.quiet(time), width);
 }
 
@@ -54,17 +59,18 @@ export function renderTrend(values: readonly number[]): string {
 }
 
 function describeSuccess(result: DrillResult, { theme, translations }: TextStyle): TextSpan[] {
-  const { time, par, inPar, missed, isBest, keys, fewestKeys, slips } = result;
+  const { time, par, inPar, missed, isBest, keys, fewestKeys, slips, isHinted } = result;
   const pace = missed ? 'tooSlow' : isBest ? 'best' : inPar ? 'inTarget' : 'overTarget';
-  const remark = slips ? 'corrected' : pace;
+  const remark = isHinted ? 'hinted' : slips ? 'corrected' : pace;
+  const isFirstTry = markOfDrill(result) === 'passed';
   const keystrokes = translations.format(`drill.${(fewestKeys ?? keys) < keys ? 'extraKeystrokes' : 'keystrokes'}`, {
     count: keys,
     fewest: fewestKeys ?? keys,
   });
   return [
     {
-      text: `${slips ? '~' : '✓'} ${translations.format(`drill.time.${remark}`, { time: formatShortDuration(time, translations) })}`,
-      style: inPar && !slips ? theme.success : theme.warning,
+      text: `${isFirstTry ? '✓' : '~'} ${translations.format(`drill.time.${remark}`, { time: formatShortDuration(time, translations) })}`,
+      style: inPar && isFirstTry ? theme.success : theme.warning,
     },
     { text: ` ${translations.format('drill.target', { seconds: par })}` },
     { text: fewestKeys === undefined ? '' : ` · ${keystrokes}` },
@@ -93,20 +99,32 @@ export function renderVerdict(view: DrillView, style: TextStyle): string[] {
   return [...wrapSpans(verdict, width), ...render(result, style)];
 }
 
-export function renderNearMiss(
-  { missing, misplacement, isRestored }: DrillView,
-  { width, theme, translations }: TextStyle,
-): string[] {
+/** The title of a drill names its command. */
+export function renderDrillHint(hint: DrillHint, style: TextStyle): string[] {
+  const title = formatDrillTitle(style.translations, { id: hint.drill, title: hint.title });
+  return [style.theme.strong(title), ...renderTip(hint, style)];
+}
+
+function describeMistake({ missing, misplacement, deleted }: DrillView, translations: Translations): string[] {
+  if (misplacement) return [describeSlip(misplacement, translations)];
+  if (deleted) return [translations.format('drill.changeInPlace', { subject: deleted })];
+  return missing.slice(0, maxMissing).map((unmet) => describeUnmet(unmet, translations));
+}
+
+export function renderNearMiss(view: DrillView, style: TextStyle): string[] {
+  const { id, missing, isRestored, tip, phase } = view;
+  const { width, theme, translations } = style;
   if (missing.length === 0) return [];
-  const lines = misplacement
-    ? [describeSlip(misplacement, translations)]
-    : missing.slice(0, maxMissing).map((unmet) => describeUnmet(unmet, translations));
+
+  const lines = describeMistake(view, translations);
   if (isRestored) lines.push(translations.format('drill.restored'));
   const heading = {
     text: `× ${translations.format(isRestored ? 'drill.wrong' : 'drill.notYet')}`,
     style: theme.failure,
   };
-  return wrapSpans([heading, { text: ` ${lines.join('\n')}` }], width);
+  // After giving up, the tip is shown with the solution.
+  const advice = phase === 'solving' ? renderTip({ drill: id, tip }, style) : [];
+  return [...wrapSpans([heading, { text: ` ${lines.join('\n')}` }], width), ...advice];
 }
 
 /** Neutral, because an answer in two steps is not wrong. */
@@ -121,8 +139,10 @@ export function formatStillMissing(
   return wrapText(translations.format('drill.stillMissing', { missing }), width).map(theme.quiet).join('\n');
 }
 
-const describeTotals = (totals: DrillRoundTotals, translations: Translations): string =>
-  translations.format(totals.pace === undefined ? 'drill.totals' : 'drill.totalsWithPace', { ...totals });
+const describeTotals = ({ speed, ...totals }: DrillRoundTotals, translations: Translations): string =>
+  speed === undefined
+    ? translations.format('drill.totals', totals)
+    : translations.format('drill.totalsWithSpeed', { ...totals, speed });
 
 /** A bar chart of the drills that were solved within their target time, by round. */
 function describeTrend({ earlier, totals }: DrillRound, translations: Translations): string {

@@ -6,7 +6,7 @@ import { describeAccuracy, markOfDrill, renderDrillHeading, renderTrend } from '
 import { renderMark } from './glyphs.ts';
 import { renderFigure } from './scales.ts';
 import { renderClearedSlips } from './slips.ts';
-import type { TextStyle } from './textStyle.ts';
+import { type TextStyle, wrapText } from './textStyle.ts';
 import type { Theme } from './theme.ts';
 import { alignLeftRight, widthOf } from './width.ts';
 
@@ -31,10 +31,13 @@ export const formatSprintPace = (
     .join(' · ');
 
 function describeRecord(
+  results: readonly DrillResult[],
   { speed = 0, record, isRecord, isInaccurate, seed }: SprintScore,
   { theme, translations }: TextStyle,
 ): string {
   if (seed !== undefined) return translations.format('sprint.seeded', { seed: String(seed) });
+  if (results.some(({ penalty }) => penalty))
+    return translations.format('sprint.incomplete', { of: sprintRound.length });
   if (isInaccurate) return translations.format('sprint.inaccurate', { right: sprintRound.minRight });
   if (!isRecord) return translations.format('sprint.record', { record: record ?? 0 });
   const text =
@@ -44,20 +47,20 @@ function describeRecord(
   return `${renderMark('passed', theme)} ${theme.strong(theme.success(text))}`;
 }
 
-/** A sprint that was not solved to the end has no large number, which would read as a success. */
-function renderScore({ results, totals, unplayed }: DrillRound, sprint: SprintScore, style: TextStyle): string[] {
+/** A sprint that was not played to the end has no large number, which would read as a success. */
+function renderScore({ results, unplayed }: DrillRound, sprint: SprintScore, style: TextStyle): string[] {
   const { theme, translations, width } = style;
   const accuracy = describeAccuracy(results, translations, sprintRound.length);
-  if (totals.done < sprintRound.length) {
-    const counts = { done: totals.done, played: results.length, of: sprintRound.length };
-    const verdict = translations.format(unplayed > 0 ? 'sprint.abandoned' : 'sprint.unsolved', counts);
+  if (unplayed > 0) {
+    const counts = { played: results.length, of: sprintRound.length };
+    const verdict = translations.format('sprint.abandoned', counts);
     return [
       `${renderMark('failed', theme)} ${theme.strong(verdict)}`,
       translations.format('sprint.noSpeed', counts),
       accuracy,
     ];
   }
-  const lines = [describeRecord(sprint, style), translations.format('sprint.speed'), accuracy];
+  const lines = [describeRecord(results, sprint, style), translations.format('sprint.speed'), accuracy];
   const [top = '', middle = '', bottom = ''] = renderFigure(
     { value: sprint.speed, color: sprint.isRecord ? theme.success : undefined, lines },
     style,
@@ -68,7 +71,8 @@ function renderScore({ results, totals, unplayed }: DrillRound, sprint: SprintSc
 }
 
 /** Wrong answers come first, then skipped drills, and then those with a shorter command. */
-const rankByAdvice = ({ slips, done, solution }: DrillResult): number => (slips ? 0 : !done ? 1 : solution ? 2 : 3);
+const rankByAdvice = ({ slips, penalty, solution, lacksAliasOnly }: DrillResult): number =>
+  slips ? 0 : penalty ? 1 : solution && !lacksAliasOnly ? 2 : 3;
 
 /** Returns the score, and all drills with their advice. */
 export function renderSprint(
@@ -79,6 +83,12 @@ export function renderSprint(
   const style = { ...available, width: Math.min(maxWidth, available.width) };
   const drills = round.results
     .toSorted((a, b) => rankByAdvice(a) - rankByAdvice(b))
-    .flatMap((result) => [renderDrillHeading(result, style), ...renderAdvice(result, style)]);
+    .flatMap((result) => [
+      renderDrillHeading(result, style),
+      ...(result.lacksAliasOnly && !result.correction ? [] : renderAdvice(result, style)),
+    ]);
+  if (round.results.some(({ lacksAliasOnly }) => lacksAliasOnly))
+    drills.push(...wrapText(style.translations.format('sprint.alias'), style.width).map(style.theme.quiet));
+
   return { score: [...renderScore(round, sprint, style), ...renderClearedSlips(round.clearedSlips, style)], drills };
 }

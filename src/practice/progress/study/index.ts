@@ -51,6 +51,7 @@ export {
 export { findEndOfDay, type GeneratedTaskSource } from './sources.ts';
 export {
   computeDrillStatistics,
+  computeSkipPenalty,
   computeSpeed,
   type DrillStatistics,
   findSprintRecord,

@@ -17,18 +17,24 @@ export const isSprintDrill = (drill: Pick<Drill, 'group' | 'par' | 'solution'>):
 
 export interface SprintResult {
   at: Instant;
-  /** Undefined unless all its drills were solved. */
-  speed: number | undefined;
+  speed: number;
+  /** A record needs all drills solved. */
+  hasSkips: boolean;
   /** A sprint with a chosen seed can be rehearsed, so it sets no record. */
   isSeeded: boolean;
   /** Too few answers were right the first time for a record. */
   isInaccurate?: true;
 }
 
-/** The target times as a percentage of the time used. Undefined if no time was used. */
-export function computeSpeed(runs: readonly Pick<DrillRun, 'time' | 'par'>[]): number | undefined {
-  const seconds = sumOf(runs, ({ time }) => time) / 1000;
-  return seconds === 0 ? undefined : Math.round((100 * sumOf(runs, ({ par = 0 }) => par)) / seconds);
+/** The seconds that a skipped drill costs in addition to its time. */
+export const computeSkipPenalty = (par: number): number => 2 * par;
+
+/** The target times of the solved drills as a percentage of all time used, with penalties. Undefined if that is 0. */
+export function computeSpeed(runs: readonly Pick<DrillRun, 'done' | 'time' | 'par'>[]): number | undefined {
+  const earned = sumOf(runs, ({ done, par = 0 }) => (done ? par : 0));
+  const penalties = sumOf(runs, ({ done, par = 0 }) => (done ? 0 : computeSkipPenalty(par)));
+  const seconds = sumOf(runs, ({ time }) => time) / 1000 + penalties;
+  return seconds === 0 ? undefined : Math.round((100 * earned) / seconds);
 }
 
 /** Whether too few answers were right the first time for a record. A saved sprint has the `minRight` of its release. */
@@ -49,7 +55,8 @@ export function listSprints(runs: readonly DrillRun[]): SprintResult[] {
     const isInaccurate = isInaccurateSprint(own, own[0]?.round?.minRight ?? 0);
     return {
       at,
-      speed: own.every(({ done }) => done) ? speed : undefined,
+      speed,
+      hasSkips: own.some(({ done }) => !done),
       isSeeded,
       ...(isInaccurate && { isInaccurate }),
     };
@@ -57,8 +64,8 @@ export function listSprints(runs: readonly DrillRun[]): SprintResult[] {
 }
 
 export function findSprintRecord(sprints: readonly SprintResult[]): number | null {
-  const speeds = sprints.flatMap(({ speed, isSeeded, isInaccurate }) =>
-    isSeeded || isInaccurate ? [] : (speed ?? []),
+  const speeds = sprints.flatMap(({ speed, hasSkips, isSeeded, isInaccurate }) =>
+    hasSkips || isSeeded || isInaccurate ? [] : speed,
   );
   return speeds.length > 0 ? Math.max(...speeds) : null;
 }

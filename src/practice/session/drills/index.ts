@@ -38,8 +38,8 @@ import {
 } from './rounds.ts';
 import type { QueuedDrill, RunningDrill, RunningRound } from './running.ts';
 import { planSkillRound } from './skillRound.ts';
-import { addCorrection, isMisplacement, planSlipRound, saveDrillSlip } from './slips.ts';
-import type { DrillRound, DrillSummary, DrillView } from './types.ts';
+import { addCorrection, chooseAdvice, planSlipRound, saveDrillSlip } from './slips.ts';
+import type { DrillHint, DrillRound, DrillSummary, DrillView } from './types.ts';
 
 interface LineGrade {
   passed: boolean;
@@ -124,8 +124,8 @@ export class DrillRunner {
       ...(round.name === sprintRound.name && { isSprint: true }),
       elapsed: result?.time ?? (isWaiting ? 0 : this.timeOf(running)),
       missing: running.isWrong ? running.unmet : [],
-      ...(running.isIncomplete && phase === 'solving' && { stillMissing: running.unmet }),
-      ...(running.isWrong && running.misplacement && { misplacement: running.misplacement }),
+      ...(running.isIncomplete && phase !== 'finished' && { stillMissing: running.unmet }),
+      ...(running.isWrong && running.advice),
       ...(result ? { result } : {}),
     };
   }
@@ -147,7 +147,8 @@ export class DrillRunner {
     Object.assign(running, { timedFrom: this.readTimer() - time, heldAt: undefined });
     const hasChanged = JSON.stringify(unmet) !== JSON.stringify(running.unmet);
     running.isWrong = isWrong && !passed && !running.answers.hasRetracted;
-    running.isIncomplete = !isWrong && !passed && (hasChanged || running.isIncomplete === true);
+    running.isIncomplete =
+      !running.isWrong && !passed && (hasChanged || running.answers.hasAttempted || running.isIncomplete === true);
     running.unmet = unmet;
     if (running.phase === 'solving') {
       running.lines.push(line);
@@ -160,6 +161,18 @@ export class DrillRunner {
     if (passed) this.finishDrill(running);
     if (passed && running.result && !running.result.done) running.result.isPracticed = true;
     return this.view();
+  }
+
+  /** Counts the run as a miss, unless it has a result already. The timer keeps running. */
+  takeHint(): DrillHint {
+    const { running } = this.requireDrill();
+    if (!running.result) {
+      running.isHinted = true;
+      this.saveRun(this.timeOf(running));
+    }
+
+    const { id, title, tip } = running.drill;
+    return { drill: id, title, ...(tip && { tip }) };
   }
 
   /**
@@ -214,14 +227,14 @@ export class DrillRunner {
   /** Returns the requests for the drills that follow. A sprint has several, because each may last only seconds. */
   nextStarts(): StartRequest[] {
     if (!this.running) return [];
-    const { drill, lines, result } = this.running;
+    const { drill, lines, result, isHinted } = this.running;
     const variant = this.round?.variant;
     return this.listUpcoming()
       .slice(0, variant === undefined ? 1 : preparedSprintDrills)
       .map(({ id }) => {
         const saved = this.store.readProgress().drills.filter((run) => run.drill === id).length;
-        // The current run is saved with its first command line.
-        const isUnsaved = drill.id === id && !result && lines.length === 0;
+        // The current run is saved with its first command line or hint.
+        const isUnsaved = drill.id === id && !result && !isHinted && lines.length === 0;
         return { kind: 'drill', id, run: variant ?? saved + (isUnsaved ? 1 : 0) };
       });
   }
@@ -246,11 +259,12 @@ export class DrillRunner {
   }
 
   /**
-   * Ends the round and returns its results. The current drill counts as given up only if the user ran a command in it.
+   * Ends the round and returns its results. The current drill counts as given up only after a command or a hint.
    */
   stop(): DrillRound {
     const { round, running } = this.requireDrill();
-    if (!running.result && running.lines.length > 0) this.recordResult(false, this.timeOf(running));
+    if (!running.result && (running.lines.length > 0 || running.isHinted))
+      this.recordResult(false, this.timeOf(running));
     const { cleared } = this.findSlipChanges((answer) => answer.round?.at === round.startedAt);
     const summary = { ...this.summary(), ...(cleared.length > 0 && { clearedSlips: cleared }) };
     this.round = undefined;
@@ -346,7 +360,7 @@ export class DrillRunner {
     const { state, before, unmet = [] } = loadOrPrepareStart(this.store, { lab: running.lab, isDrill: true });
     running.answers.restart({ lab: running.lab, before, start: state });
     this.store.drillSlot.enter(state);
-    Object.assign(running, { before, unmet, isWrong: false });
+    Object.assign(running, { before, unmet, isWrong: false, isIncomplete: false });
   }
 
   private grade(running: RunningDrill, line: string, effects: CommandEffects): LineGrade {
@@ -354,17 +368,17 @@ export class DrillRunner {
     return this.store.drillSlot.withCluster((cluster) => {
       const score = scoreLab(lab, cluster, before, () => undefined);
       const isWrong = runCancelable(() => answers.add(line, effects, cluster.state, score));
-      const slip = isWrong ? answers.slips.at(-1) : undefined;
+      const slip = isWrong ? (answers.slips.find((each) => each.line === line) ?? answers.slips.at(-1)) : undefined;
       const saved = slip && saveDrillSlip(slip, effects, cluster.state);
       if (saved) running.slips = mergeSlips(running.slips, [saved]);
-      running.misplacement = slip?.line === line && isMisplacement(slip.mistake) ? saved : undefined;
+      running.advice = slip && saved && chooseAdvice(running.drill, slip.mistake, saved);
       return { passed: score.passed, unmet: listUnmetRequirements(lab.checks, score), isWrong };
     });
   }
 
   private recordResult(done: boolean, time: number): void {
     const { round, running } = this.requireDrill();
-    running.result = buildDrillResult(running, done, time);
+    running.result = buildDrillResult(round, running, done, time);
     round.results.push(running.result);
     const { slips } = running;
     const { correction } = running.result;

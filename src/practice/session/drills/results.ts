@@ -2,17 +2,25 @@
 
 import { worksOffline } from '../../labs/index.ts';
 import type { DrillRun } from '../../progress/index.ts';
-import { computeSpeed, findSprintRecord, isInaccurateSprint, isMiss, sprintRound } from '../../progress/study/index.ts';
+import {
+  computeSkipPenalty,
+  computeSpeed,
+  findSprintRecord,
+  isInaccurateSprint,
+  isMiss,
+  sprintRound,
+} from '../../progress/study/index.ts';
 import { computeRoundTotals } from './rounds.ts';
 import type { RunningDrill, RunningRound } from './running.ts';
 import { buildCorrection, compareWithSolution } from './solution.ts';
 import type { DrillResult, DrillRound, SprintScore } from './types.ts';
 
-export function buildDrillResult(running: RunningDrill, done: boolean, time: number): DrillResult {
-  const { drill, keys, best, lines, answerLines, answers } = running;
+export function buildDrillResult(round: RunningRound, running: RunningDrill, done: boolean, time: number): DrillResult {
+  const { drill, keys, best, lines, answerLines, answers, isHinted } = running;
   const inPar = done && time <= drill.par * 1000;
   const slips = [...answers.slips];
-  const firstTry = slips.length === 0;
+  const firstTry = slips.length === 0 && !isHinted;
+  const hasPenalty = round.name === sprintRound.name && (!done || isHinted);
   return {
     drill: drill.id,
     title: drill.title,
@@ -21,19 +29,26 @@ export function buildDrillResult(running: RunningDrill, done: boolean, time: num
     par: drill.par,
     keys,
     inPar,
-    ...(!firstTry && { slips, correction: buildCorrection(drill, slips, answers.findRightLine()) }),
+    ...(isHinted && { isHinted }),
+    ...(hasPenalty && { penalty: computeSkipPenalty(drill.par) }),
+    ...(slips.length > 0 && { slips, correction: buildCorrection(drill, slips, answers.findRightLine()) }),
     missed: isMiss({ done, time, firstTry }, drill.par) && (done || worksOffline(drill)),
-    isBest: done && best !== undefined && time < best,
+    isBest: done && !isHinted && best !== undefined && time < best,
     ...compareWithSolution(drill, lines, answerLines, { done, inPar, keys, slips }),
   };
 }
 
-const describeFirstTry = ({ done, slips }: DrillResult): { firstTry: boolean } => ({ firstTry: done && !slips });
+const describeFirstTry = ({ done, slips, isHinted }: DrillResult): { firstTry: boolean } => ({
+  firstTry: done && !slips && !isHinted,
+});
+
+/** In a sprint, a drill with a hint is scored and saved as skipped. */
+const isScored = ({ done, penalty }: DrillResult): boolean => done && penalty === undefined;
 
 /** A drill without a result is saved as not done. */
 export function buildDrillRun(round: RunningRound, running: RunningDrill, time: number): DrillRun {
   const { drill, result } = running;
-  const done = result?.done ?? false;
+  const done = result !== undefined && isScored(result);
   return {
     drill: drill.id,
     at: running.shownAt,
@@ -54,11 +69,12 @@ export function buildDrillRun(round: RunningRound, running: RunningDrill, time: 
 }
 
 function scoreSprint({ results, seed, sprints }: RunningRound): SprintScore {
-  const speed = results.every(({ done }) => done) ? computeSpeed(results) : undefined;
+  const speed = computeSpeed(results.map((result) => ({ ...result, done: isScored(result) })));
   const finalSpeed = results.length === sprintRound.length ? speed : undefined;
   const record = findSprintRecord(sprints);
   const isInaccurate = finalSpeed !== undefined && isInaccurateSprint(results.map(describeFirstTry));
-  const isRecord = finalSpeed !== undefined && !isInaccurate && seed === undefined && finalSpeed > (record ?? 0);
+  const isEligible = results.every(isScored) && !isInaccurate && seed === undefined;
+  const isRecord = finalSpeed !== undefined && isEligible && finalSpeed > (record ?? 0);
   const speeds = [...sprints.map((sprint) => sprint.speed), finalSpeed].filter((each) => each !== undefined);
   return { speed, record, isRecord, seed, speeds, ...(isInaccurate && { isInaccurate }) };
 }

@@ -11,7 +11,7 @@ import {
   worksOffline,
 } from '../../labs/index.ts';
 import type { DrillRun } from '../../progress/index.ts';
-import { isSprintDrill, sprintRound } from '../../progress/study/index.ts';
+import { computeSpeed, isSprintDrill, sprintRound } from '../../progress/study/index.ts';
 import { SessionError } from '../sessionStore.ts';
 import { listSeededSprintDrills } from './seededSprints.ts';
 import type { DrillRoundTotals, DrillSummary } from './types.ts';
@@ -149,12 +149,12 @@ interface TimedRun {
 
 export function computeRoundTotals(runs: readonly TimedRun[]): DrillRoundTotals {
   const done = runs.filter((run) => run.done);
-  const sum = (key: 'time' | 'par'): number => done.reduce((total, run) => total + run[key], 0);
+  const time = done.reduce((total, run) => total + run.time, 0);
   return {
     attempted: runs.length,
     done: done.length,
     inPar: done.filter(({ time, par }) => time <= par * 1000).length,
-    ...(done.length > 0 ? { pace: Math.round(sum('time') / sum('par') / 10), time: sum('time') } : {}),
+    ...(done.length > 0 ? { speed: computeSpeed(runs), time } : {}),
   };
 }
 

@@ -3,7 +3,7 @@ import type { Drill, Lab, LabSnapshot, UnmetRequirement } from '../../labs/index
 import type { SavedSlip } from '../../labs/slips.ts';
 import type { SprintResult } from '../../progress/study/index.ts';
 import type { AnswerHistory } from './accuracy/index.ts';
-import type { DrillPhase, DrillResult, DrillRoundTotals } from './types.ts';
+import type { DrillPhase, DrillResult, DrillRoundTotals, MistakeAdvice } from './types.ts';
 
 export interface QueuedDrill {
   id: string;
@@ -57,10 +57,11 @@ export interface RunningDrill {
   unmet: readonly UnmetRequirement[];
   /** The last line wrote something that a right answer must undo or replace. */
   isWrong: boolean;
-  /** The user has given a part of the answer, without a mistake. */
+  /** The user has written something that is not wrong, but does not finish the drill. */
   isIncomplete?: boolean;
-  /** Set if it wrote to the wrong namespace, name, node or file. */
-  misplacement?: SavedSlip | undefined;
+  /** For the last line, if it was wrong. */
+  advice?: MistakeAdvice | undefined;
+  isHinted?: true;
   /** The best time before this run. */
   best: number | undefined;
   result?: DrillResult;

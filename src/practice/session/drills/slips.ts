@@ -2,6 +2,7 @@
 import type { ClusterState } from '#cluster/index.ts';
 import type { CommandEffects } from '#lib/effects.ts';
 import { fnv32 } from '#lib/sim/index.ts';
+import type { Drill } from '../../labs/index.ts';
 import {
   parseSlipRound,
   type SavedSlip,
@@ -16,7 +17,7 @@ import { createMaskOfStates } from '../review/userChanges.ts';
 import type { SessionStore } from '../sessionStore.ts';
 import type { DrillMistake, DrillSlip } from './accuracy/types.ts';
 import type { DrillRoundPlan } from './rounds.ts';
-import type { DrillCorrection } from './types.ts';
+import type { DrillCorrection, MistakeAdvice } from './types.ts';
 
 const slipKinds: Readonly<Record<DrillMistake['kind'], SlipKind>> = {
   namespace: 'namespace',
@@ -31,8 +32,19 @@ const slipKinds: Readonly<Record<DrillMistake['kind'], SlipKind>> = {
 };
 
 /** Whether the user changed the wrong target. An unmet requirement cannot name it, because it reads only the right one. */
-export const isMisplacement = ({ kind, found, expected }: DrillMistake): boolean =>
+const isMisplacement = ({ kind, found, expected }: DrillMistake): boolean =>
   ['namespace', 'name', 'node', 'file'].includes(kind) && found !== undefined && expected !== undefined;
+
+/** Whether the right field has another number than the goal states. */
+const isMistypedNumber = ({ found, expected }: DrillMistake, goal: string): boolean =>
+  expected !== undefined && goal.includes(expected) && found?.replace(/\d+/g, '0') === expected.replace(/\d+/g, '0');
+
+/** The tip explains the command, so it does not help a user who has only mistyped a target or a number. */
+export function chooseAdvice({ goal, tip }: Drill, mistake: DrillMistake, saved: SavedSlip): MistakeAdvice {
+  if (isMisplacement(mistake)) return { misplacement: saved };
+  if (mistake.isDeletion) return { deleted: mistake.subject };
+  return isMistypedNumber(mistake, goal) ? {} : { tip };
+}
 
 function describeMistake({ kind, subject, field, found, expected }: DrillMistake): SlipSentence {
   if (kind === 'empty' || kind === 'unwanted') return slipSentence(kind, { subject });

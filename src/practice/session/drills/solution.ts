@@ -33,7 +33,7 @@ export function compareWithSolution(
   typed: readonly string[],
   answer: readonly string[],
   { done, inPar, keys, slips = [] }: Pick<DrillResult, 'done' | 'inPar' | 'keys' | 'slips'>,
-): Pick<DrillResult, 'fewestKeys' | 'solution' | 'isShorter' | 'tip'> {
+): Pick<DrillResult, 'fewestKeys' | 'solution' | 'isShorter' | 'lacksAliasOnly' | 'tip'> {
   const shortest = shortestSolution(drill.solution.join('\n'));
   const tip = drill.tip === undefined ? {} : { tip: drill.tip };
   const fewestKeys = countKeystrokes(shortest);
@@ -41,11 +41,19 @@ export function compareWithSolution(
     // Looking around and corrected typos do not make the solution a shorter command. With several commands, the lines
     // that only prepare the answer cannot be told from looking.
     const kept = typed.filter((line) => !slips.some((slip) => slip.line === line));
-    const used = Math.min(keys, countKeystrokes(shortest.length === 1 ? answer : kept));
+    const counted = shortest.length === 1 ? answer : kept;
+    const used = Math.min(keys, countKeystrokes(counted));
+    const lacksAliasOnly = countKeystrokes(counted.flatMap(shortestSolution)) - fewestKeys < minSaving;
     const isShorter = fewestKeys < countKeystrokes(typed.slice(-1));
     const isTyped = shortest.every((text) => typed.some((line) => line.trim() === text));
     if (used - fewestKeys >= minSaving && !isTyped)
-      return { fewestKeys, solution: markDifferences(shortest, kept), ...(isShorter && { isShorter }), ...tip };
+      return {
+        fewestKeys,
+        solution: markDifferences(shortest, kept),
+        ...(isShorter && { isShorter }),
+        ...(lacksAliasOnly && { lacksAliasOnly }),
+        ...tip,
+      };
     const text = findUnusedJsonPath(drill, typed);
     return {
       fewestKeys: fewestKeys <= used ? fewestKeys : keys,

@@ -13,7 +13,7 @@ export interface DrillSummary extends DrillStanding {
   solution: readonly string[];
   /** The target time, in seconds. */
   par: number;
-  /** True if the user gave up, corrected an answer or took too long when the drill last came up in a round. */
+  /** True if the user gave up, took a hint, corrected an answer or took too long when the drill last came up in a round. */
   missed: boolean;
   isDue: boolean;
 }
@@ -31,6 +31,9 @@ export interface DrillResult {
   done: boolean;
   /** Set if the user gave up, and then typed the solution. */
   isPracticed?: boolean;
+  isHinted?: true;
+  /** The seconds that a skip or a hint adds to a sprint. */
+  penalty?: number;
   /** `time` is in milliseconds and `par` is in seconds. */
   time: number;
   par: number;
@@ -52,6 +55,8 @@ export interface DrillResult {
   solution?: readonly SolutionLine[];
   /** Set if the solution is shorter than the user's last line. */
   isShorter?: true;
+  /** Set if the alias `k` is all that the solution saves. */
+  lacksAliasOnly?: true;
   /** Markdown to show with the solution. */
   tip?: string;
 }
@@ -59,7 +64,19 @@ export interface DrillResult {
 /** After giving up, the user is `practicing`: the solution is visible, and typing it is not timed. */
 export type DrillPhase = 'solving' | 'practicing' | 'finished';
 
-export interface DrillView {
+/** What the feedback on a wrong line shows. At most one field is set. */
+export interface MistakeAdvice {
+  /** Set if the line wrote to the wrong namespace, name, node or file. */
+  misplacement?: SavedSlip;
+  /** The object that the line deleted, although it should be changed in place. */
+  deleted?: string;
+  /** Markdown. */
+  tip?: string | undefined;
+}
+
+export type DrillHint = Pick<DrillResult, 'drill' | 'title' | 'tip'>;
+
+export interface DrillView extends MistakeAdvice {
   id: string;
   title: string;
   goal: string;
@@ -84,10 +101,8 @@ export interface DrillView {
   remaining?: number;
   /** The unmet requirements, if the last command line was wrong. */
   missing: readonly UnmetRequirement[];
-  /** The unmet requirements after a right part of the answer. The user may be about to type the rest. */
+  /** The unmet requirements after a write that was not wrong. The user may be about to type the rest. */
   stillMissing?: readonly UnmetRequirement[];
-  /** Set if that line wrote to the wrong namespace, name, node or file. */
-  misplacement?: SavedSlip;
   /** Set once the drill is solved or given up. */
   result?: DrillResult;
 }
@@ -96,14 +111,14 @@ export interface DrillRoundTotals {
   attempted: number;
   done: number;
   inPar: number;
-  /** The time spent on the solved drills, as a percentage of their target times. Undefined if none was solved. */
-  pace?: number;
-  /** That time in milliseconds. */
+  /** 100 is the target pace. Undefined if no drill was solved. */
+  speed?: number | undefined;
+  /** The milliseconds spent on the solved drills. */
   time?: number;
 }
 
 export interface SprintScore {
-  /** So far, where 100 is the target pace. Undefined before the first result, and once a drill was not solved. */
+  /** So far, where 100 is the target pace. Undefined before the first result. */
   speed: number | undefined;
   /** The record before this sprint. */
   record: number | null;
@@ -112,7 +127,7 @@ export interface SprintScore {
   isInaccurate?: true;
   /** Set if the user chose it. */
   seed: number | undefined;
-  /** The speeds of all sprints that were solved to the end, including this one. */
+  /** The speeds of all sprints that were played to the end, including this one. */
   speeds: readonly number[];
 }
 

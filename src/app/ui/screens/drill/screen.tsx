@@ -1,14 +1,20 @@
 // A round of drills: the goal, the last verdict and the terminal.
 import { useLayoutEffect } from 'react';
 import { errorMessage } from '#lib/errors.ts';
-import type { DrillRound, DrillView } from '#practice/session/index.ts';
+import type { DrillHint, DrillRound, DrillView } from '#practice/session/index.ts';
 import type { App, AppScreen } from '../../context.ts';
 import { type Action, enterAction } from '../../frame/actions.ts';
 import { useApp } from '../../frame/hooks.ts';
 import { DrillShell } from '../../terminal/drillShell.ts';
 import { TerminalTabs } from '../../terminal/tabs.ts';
 import { Terminal } from '../../terminal/terminal.ts';
-import { formatStillMissing, renderNearMiss, renderVerdict, translateRoundTitle } from '../../text/drillFeedback.ts';
+import {
+  formatStillMissing,
+  renderDrillHint,
+  renderNearMiss,
+  renderVerdict,
+  translateRoundTitle,
+} from '../../text/drillFeedback.ts';
 import { formatClockDuration } from '../../text/duration.ts';
 import { renderBar } from '../../text/glyphs.ts';
 import { formatSprintPace, renderSprintMarks } from '../../text/sprint.ts';
@@ -50,6 +56,7 @@ function showVerdict(context: RoundContext, panes: Panes, view: DrillView): void
   const { app, shell } = context;
   // The header of a sprint has the marks.
   if (view.isSprint) {
+    panes.showHelp(undefined);
     advance(context);
     return;
   }
@@ -73,11 +80,20 @@ function showVerdict(context: RoundContext, panes: Panes, view: DrillView): void
   if (goesOn) advance(context);
 }
 
+function showHint(app: App, panes: Panes, hint: DrillHint, { isSprint }: DrillView): void {
+  panes.showHelp({
+    title: app.translate('actions.drill.hint.label'),
+    note: app.translate(isSprint ? 'sprint.hintCost' : 'drill.hintCost'),
+    render: (style) => [{ lines: renderDrillHint(hint, style), rank: 0 }],
+  });
+}
+
 function grade(context: RoundContext, panes: Panes, line: string, keys: number): void {
   const { app, shell, terminals } = context;
   const terminal = terminals.tabs.current;
-  const { view, hasVerdict } = shell.grade(line, keys) ?? {};
-  if (view && hasVerdict) showVerdict(context, panes, view);
+  const { view, hasVerdict, hint } = shell.grade(line, keys) ?? {};
+  if (view && hint) showHint(app, panes, hint, view);
+  else if (view && hasVerdict) showVerdict(context, panes, view);
   else if (view?.stillMissing)
     shell.remindLater(() => terminal.printMessage(formatStillMissing(view, app.textStyle(terminal.width))));
   else if (view) for (const row of renderNearMiss(view, app.textStyle(terminal.width))) terminal.printMessage(row);
@@ -104,18 +120,21 @@ function listActions(context: RoundContext, panes: Panes, drill: DrillView): Act
       ? { name: 'drill.skip', key: 'skip' }
       : { name: drill.isSprint ? 'drill.giveUp' : 'drill.solution', key: 'solution' };
   // The solution that the user has to type can be opened again.
-  const reopen: Action[] =
+  const help: Action =
     drill.phase === 'practicing'
-      ? [
-          {
-            name: 'lab.solution',
-            key: 'solution',
-            priority: panes.help ? undefined : 9,
-            run: () => showVerdict(context, panes, drill),
-          },
-        ]
-      : [];
-  return [...reopen, { ...giveUp, priority: 9, run }, end, back];
+      ? {
+          name: 'lab.solution',
+          key: 'solution',
+          priority: panes.help ? undefined : 9,
+          run: () => showVerdict(context, panes, drill),
+        }
+      : {
+          name: 'drill.hint',
+          key: 'hint',
+          priority: 9,
+          run: () => runReportingErrors(app, () => showHint(app, panes, app.session.drills.takeHint(), drill)),
+        };
+  return [help, { ...giveUp, priority: 9, run }, end, back];
 }
 
 /** The bar fills up until the target time. */
@@ -152,11 +171,13 @@ function Round({ context, initial }: { context: RoundContext; initial: { drill: 
   });
   const markdown = drill.isWaiting ? app.translate('drill.intro') : drill.goal;
   const lead = drill.isRepeat ? app.translate('drill.repeat') : '';
+  // A round of one drill has the drill's title, which names the command.
+  const title = round.name === drill.id && !drill.result ? '' : translateRoundTitle(round, app.deps.translations);
   return (
     <WorkScreen
       {...{ terminals, panes }}
       label={app.translate(round.sprint ? 'work.labels.sprint' : 'work.labels.drills')}
-      title={round.sprint ? renderSprintMarks(round, app.theme) : translateRoundTitle(round, app.deps.translations)}
+      title={round.sprint ? renderSprintMarks(round, app.theme) : title}
       note={() => formatStatus(app, drill, round)}
       task={{ markdown, render: (style) => renderTaskLines(lead, markdown, style) }}
       isPaused={shell.isPaused}

@@ -120,20 +120,20 @@ function summarize(app: App, { name, results, totals, earlier, unplayed }: Drill
         : 'failed';
   const best = isComplete && isRepeatable && times.length > 0 ? Math.min(...times) : undefined;
   const verdict = app.translate(`result.round.${mark}`, {
-    ...totals,
+    done: totals.done,
     attempted,
     time: formatSpokenDuration(time, app.deps.translations),
   });
+  const { speed, ...counts } = totals;
+  const figures = [
+    describeAccuracy(results, app.deps.translations),
+    app.translate('result.withinTarget', counts),
+    ...(speed === undefined ? [] : [app.translate('sprint.pace', { speed })]),
+  ];
   return {
     mark,
     verdict,
-    lines:
-      totals.done > 0
-        ? [
-            isComplete ? describeTime(app, { time, best, target }) : '',
-            `${describeAccuracy(results, app.deps.translations)} · ${app.translate('result.withinTarget', { ...totals })}`,
-          ]
-        : [],
+    lines: totals.done > 0 ? [isComplete ? describeTime(app, { time, best, target }) : '', figures.join(' · ')] : [],
   };
 }
 

@@ -15,10 +15,12 @@ function SprintResult({ round, sprint, planned }: { round: DrillRound; sprint: S
   useUpcoming({ kind: 'round', name: round.name, drawnAt: app.upcoming.drawnAt });
   const next = useNextPanel(planned, false);
   const again = (): void => startDrills(app, round.name);
+  const retry: Action = { name: 'drill.retry', keys: ['tab'], priority: 8, run: () => startDrills(app, round) };
   const actions: Action[] = [
     ...(planned.length > 0
       ? [next.action, { name: 'drill.again', key: 'restart', priority: 7, run: again } satisfies Action]
       : [enterAction(again, 'drill.again')]),
+    ...(round.missed.length > 0 ? [retry] : []),
     backAction(() => app.navigate('drills')),
   ];
   const { score, drills } = renderSprint(round, sprint, app.textStyle(app.size.columns - 2));

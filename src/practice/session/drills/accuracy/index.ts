@@ -16,6 +16,8 @@ export class AnswerHistory {
   readonly slips: DrillSlip[] = [];
   /** The last write has deleted an incomplete answer. That is a repair, so only the earlier line was wrong. */
   hasRetracted = false;
+  /** The last line wrote something, or succeeded with a command that found nothing to change. */
+  hasAttempted = false;
   private task: DrillTask;
   /** The lines that wrote something. */
   private readonly steps: AnswerStep[] = [];
@@ -32,7 +34,11 @@ export class AnswerHistory {
     const earlier = this.steps.slice(this.restoredAt);
     const before = earlier.at(-1)?.after ?? task.start;
     const files = listWrittenFiles(effects, before, state);
-    if (!hasWritten({ effects, files, before, after: state })) return false;
+    const isWritten = hasWritten({ effects, files, before, after: state });
+    this.hasAttempted =
+      isWritten || effects.kubectl.some(({ isWrite, isDryRun, status }) => isWrite && !isDryRun && status === 0);
+    if (!isWritten) return false;
+
     const failed = results.flatMap(({ id, findings }) => (findings.length > 0 ? id : []));
     // Nothing follows the line that solves the drill, so its state needs no copy.
     const step = { line, effects, files, before, after: passed ? state : copyClusterState(state), failed };
