@@ -90,7 +90,7 @@ drills:
     skills: [output-formats]
     title: kernel version
     par_seconds: 27
-    goal: Use kubectl to write the kernel version of `__NODE__` to `/opt/drill/kernel.txt`.
+    goal: Use kubectl to write only the kernel version of `__NODE__` to `/opt/drill/kernel.txt`.
     tip: '`status.nodeInfo` has the versions of the kernel, the kubelet and the container runtime. `-o wide` also shows them.'
     checks:
       - kind: file

@@ -49,10 +49,10 @@ drills:
     wrong:
       - ['kubectl get svc corn -o jsonpath={.spec.clusterIP} > /opt/drill/gateway.txt']
   - id: dr-route-weights
-    title: patch httproute
+    title: edit httproute
     par_seconds: 55
     goal: Update the rule in the HTTPRoute `__APP__` to send __CANARY__% of requests to the Service `bread` on port 80, and __STABLE__% to `corn`.
-    tip: Custom resources do not support strategic merge patches. `--type=merge` replaces a whole list, so include both backends.
+    tip: Both Services belong in the `backendRefs` of one rule. Each gets its `weight` divided by the sum of the weights.
     profile: gw
     files: *files
     prepare: *prepare
@@ -66,9 +66,17 @@ drills:
           - {that: 'object.spec.rules[0].backendRefs.exists(b, b.name == "bread" && b.port == 80 && b.weight > 0 && object.spec.rules[0].backendRefs.exists(c, c.name == "corn" && c.port == 80 && c.weight * __CANARY__ == b.weight * __STABLE__))', expect: __CANARY__% of the weight for bread:80 and __STABLE__% for corn:80, found: 'object.spec.rules[0].backendRefs.map(b, b.name + ":" + string(b.port) + " with weight " + string(b.weight))'}
           - {that: 'object.status.parents.exists(p, hasCondition(p, "ResolvedRefs"))', expect: backend references that resolve, found: 'object.status.parents.map(p, p.conditions.filter(c, c.type == "ResolvedRefs").map(c, c.reason))'}
     solution:
-      - >-
-        kubectl patch httproute __APP__ --type=merge -p
-        '{"spec":{"rules":[{"backendRefs":[{"name":"corn","port":80,"weight":__STABLE__},{"name":"bread","port":80,"weight":__CANARY__}]}]}}'
+      - kubectl edit httproute __APP__
+    diff:
+      - '       name: corn'
+      - '       port: 80'
+      - '-      weight: 1'
+      - '+      weight: __STABLE__'
+      - '+    - name: bread'
+      - '+      port: 80'
+      - '+      weight: __CANARY__'
+    also:
+      - ['kubectl patch httproute __APP__ --type=merge -p ''{"spec":{"rules":[{"backendRefs":[{"name":"corn","port":80,"weight":__STABLE__},{"name":"bread","port":80,"weight":__CANARY__}]}]}}''']
     wrong:
       - ['kubectl patch httproute __APP__ --type=merge -p ''{"spec":{"rules":[{"backendRefs":[{"name":"corn","port":80},{"name":"bread","port":80}]}]}}''']
       - ['kubectl patch httproute __APP__ --type=merge -p ''{"spec":{"rules":[{"backendRefs":[{"name":"bread","port":80}]}]}}''']

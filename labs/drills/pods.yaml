@@ -165,6 +165,10 @@ drills:
     also:
       - ['kubectl run t --rm -it --restart=Never --image=busybox -- wget -qO- http://__SERVICE__.__SPACE__:8080/ > /opt/drill/__SERVICE__.html']
       - ['kubectl exec -n __SPACE__ kitchen -- curl -s __SERVICE__.__SPACE__:8080 > /opt/drill/__SERVICE__.html']
+      - - kubectl run t --image=busybox -- sleep 1d
+        - kubectl wait --for=condition=ready po/t
+        - kubectl exec t -- wget -qO- __SERVICE__.__SPACE__:8080 > /opt/drill/__SERVICE__.html
+        - kubectl delete po t --force
     wrong:
       - ['kubectl run t -i --restart=Never --image=busybox -- wget -qO- __SERVICE__.__SPACE__:8080 > /opt/drill/__SERVICE__.html']
       - ['kubectl run t -n __SPACE__ -i --restart=Never --image=busybox -- wget -qO- __SERVICE__:8080 > /opt/drill/__SERVICE__.html']
@@ -263,12 +267,18 @@ drills:
       - settle
     checks:
       - {kind: absent, resource: pods, namespace: __SPACE__, name: __POD__, goal: true, expect: no Pod __POD__}
+      - kind: history
+        resource: pods
+        namespace: __SPACE__
+        name: __POD__
+        always:
+          - {that: 'object == null || object.metadata.?deletionGracePeriodSeconds.orValue(0) <= 1', expect: a deletion grace period of at most 1 second, found: 'string(object.metadata.deletionGracePeriodSeconds) + " seconds"'}
     solution:
       - kubectl delete po __POD__ -n __SPACE__ --now
     also:
       - ['kubectl delete pod __POD__ -n __SPACE__ --grace-period=0 --force']
     wrong:
-      - ['kubectl exec __POD__ -n __SPACE__ -- true']
+      - ['kubectl delete po __POD__ -n __SPACE__']
   - id: dr-dryrun-variable
     skills: [manifests]
     title: a variable for --dry-run

@@ -176,10 +176,10 @@ drills:
     wrong:
       - [kubectl rollout restart deploy __APP__ -n __SPACE__]
   - id: dr-rollout-strategy
-    title: patch maxSurge
+    title: edit maxSurge
     par_seconds: 36
     goal: In namespace `__SPACE__`, allow __SURGE__ extra Pods and no unavailable Pods during rolling updates of the Deployment `__APP__`.
-    tip: Both fields take a number or a percentage, and they cannot both be 0. `k edit` also works if you forget the path.
+    tip: Both fields take a number or a percentage, and they cannot both be 0. They are under `spec.strategy`.
     values:
       surge: [2, 3, 4]
     prepare:
@@ -194,6 +194,14 @@ drills:
           - {that: string(object.spec.strategy.rollingUpdate.maxSurge) == "__SURGE__", expect: a surge of __SURGE__ Pods}
           - {that: 'string(object.spec.strategy.rollingUpdate.maxUnavailable) in ["0", "0%"]', expect: 0 unavailable Pods, found: object.spec.strategy.rollingUpdate.maxUnavailable}
     solution:
-      - kubectl patch deploy __APP__ -n __SPACE__ -p '{"spec":{"strategy":{"rollingUpdate":{"maxSurge":__SURGE__,"maxUnavailable":0}}}}'
+      - kubectl edit deploy __APP__ -n __SPACE__
+    diff:
+      - '     rollingUpdate:'
+      - '-      maxSurge: 25%'
+      - '-      maxUnavailable: 25%'
+      - '+      maxSurge: __SURGE__'
+      - '+      maxUnavailable: 0'
+    also:
+      - ['kubectl patch deploy __APP__ -n __SPACE__ -p ''{"spec":{"strategy":{"rollingUpdate":{"maxSurge":__SURGE__,"maxUnavailable":0}}}}''']
     wrong:
       - ['kubectl patch deploy __APP__ -n __SPACE__ -p ''{"spec":{"strategy":{"rollingUpdate":{"maxSurge":__SURGE__}}}}''']

@@ -229,7 +229,7 @@ drills:
     wrong:
       - ['kubectl create pdb __NAME__ -n __SPACE__ --selector=app=__APP__ --max-unavailable=__MINIMUM__']
   - id: dr-node-selector
-    title: patch nodeSelector
+    title: edit nodeSelector
     par_seconds: 35
     goal: In namespace `__SPACE__`, restrict the Pods of the Deployment `__APP__` to nodes with the label `disk=__DISK__`, using a node selector.
     tip: '`nodeSelector` is a field of the Pod, so in a Deployment it is under `spec.template.spec`.'
@@ -248,7 +248,14 @@ drills:
             expect: no other key in the node selector
             found: object.spec.template.spec.nodeSelector
     solution:
-      - kubectl patch deploy __APP__ -n __SPACE__ -p '{"spec":{"template":{"spec":{"nodeSelector":{"disk":"__DISK__"}}}}}'
+      - kubectl edit deploy __APP__ -n __SPACE__
+    diff:
+      - '       dnsPolicy: ClusterFirst'
+      - '+      nodeSelector:'
+      - '+        disk: __DISK__'
+      - '       restartPolicy: Always'
+    also:
+      - ['kubectl patch deploy __APP__ -n __SPACE__ -p ''{"spec":{"template":{"spec":{"nodeSelector":{"disk":"__DISK__"}}}}}''']
     wrong:
       - [kubectl label deploy __APP__ -n __SPACE__ disk=__DISK__]
       - ['kubectl patch deploy __APP__ -n __SPACE__ -p ''{"spec":{"template":{"spec":{"nodeSelector":{"disktype":"__DISK__","disk":"__DISK__"}}}}}''']

@@ -211,6 +211,7 @@ drills:
       - kubectl set selector svc __SERVICE__ -n __SPACE__ app=__APP__
     also:
       - ['kubectl patch svc __SERVICE__ -n __SPACE__ -p ''{"spec":{"selector":{"app":"__APP__"}}}''']
+      - [kubectl delete svc __SERVICE__ -n __SPACE__, kubectl expose deploy __APP__ -n __SPACE__ --name=__SERVICE__ --port=80]
     wrong:
       - [kubectl label svc __SERVICE__ -n __SPACE__ app=__APP__ --overwrite]
   - id: dr-ingress-tls

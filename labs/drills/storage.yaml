@@ -128,7 +128,7 @@ drills:
     wrong:
       - [kubectl apply -f pvc.yaml]
   - id: dr-pvc-expand
-    title: patch pvc
+    title: edit pvc
     par_seconds: 30
     goal: In namespace `__SPACE__`, increase the storage request of the PersistentVolumeClaim `__NAME__` to `__LARGER__Gi` without recreating it.
     tip: 'Change the PVC, not the PV. Its StorageClass must have `allowVolumeExpansion: true`.'
@@ -175,7 +175,14 @@ drills:
           - {that: quantity(object.spec.resources.requests.storage) == quantity("__LARGER__Gi"), expect: a request of __LARGER__Gi, found: object.spec.resources.requests.storage}
       - {kind: unchanged, resource: persistentvolumeclaims, namespace: __SPACE__, name: __NAME__, fields: [metadata.uid]}
     solution:
-      - kubectl patch pvc __NAME__ -n __SPACE__ -p '{"spec":{"resources":{"requests":{"storage":"__LARGER__Gi"}}}}'
+      - kubectl edit pvc __NAME__ -n __SPACE__
+    diff:
+      - '   resources:'
+      - '     requests:'
+      - '-      storage: __SIZE__Gi'
+      - '+      storage: __LARGER__Gi'
+    also:
+      - ['kubectl patch pvc __NAME__ -n __SPACE__ -p ''{"spec":{"resources":{"requests":{"storage":"__LARGER__Gi"}}}}''']
     wrong:
       - ['kubectl patch pv __NAME__ -p ''{"spec":{"capacity":{"storage":"__LARGER__Gi"}}}''']
   - id: dr-pv-release

@@ -39,17 +39,31 @@ drills:
     tip: '"Allocated resources" has the requests, which the scheduler uses. `top` shows the actual usage.'
     values:
       node: [node01, node02, controlplane]
+    # Only this node's total is not a multiple of 5m, which identifies its section without the hostname.
+    files:
+      pod.yaml: |
+        apiVersion: v1
+        kind: Pod
+        metadata: {name: meter}
+        spec:
+          nodeName: __NODE__
+          containers: [{name: meter, image: 'nginx:1.29', resources: {requests: {cpu: 32m}}}]
+    prepare:
+      - kubectl create -f pod.yaml
     checks:
       - kind: file
         path: /opt/drill/out.txt
         as: text
         conditions:
-          - that: 'value.findAll("Allocated resources").size() == 1 && value.findAll("Hostname: +[a-z0-9]+").all(line, line.endsWith("__NODE__"))'
+          - that: 'value.findAll("Allocated resources").size() == 1 && value.matches("cpu +[0-9]*[27]m") && value.findAll("Hostname: +[a-z0-9]+").all(line, line.endsWith("__NODE__"))'
             expect: the allocated resources of __NODE__
             found: value.trim()
     solution:
       - kubectl describe no __NODE__ > /opt/drill/out.txt
+    also:
+      - ['kubectl describe no __NODE__ | grep -A6 Allocated > /opt/drill/out.txt']
     wrong:
+      - ['kubectl describe $(kubectl get no -o name | grep -v __NODE__ | tail -1) | grep -A6 Allocated > /opt/drill/out.txt']
       - ['kubectl get no __NODE__ > /opt/drill/out.txt']
   - id: dr-describe-service
     skills: [endpoints, services]

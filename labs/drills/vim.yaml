@@ -103,7 +103,7 @@ drills:
     title: :%s
     par_seconds: 25
     goal: In `~/deploy.yaml`, replace every occurrence of `sample` with `__APP__`, and save the file.
-    tip: '`:%s/sample/__APP__/g` replaces the word in the whole file. `%` means all lines, and `g` all matches in a line.'
+    tip: '`:%s/OLD/NEW/g` replaces a word in the whole file. `%` means all lines, and `g` all matches in a line.'
     files:
       deploy.yaml: |
         apiVersion: apps/v1

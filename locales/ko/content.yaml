@@ -368,6 +368,8 @@ drills:
   dr-explain-api-version: apiVersion 찾기
   dr-explain-values: 유효한 값 찾기
   dr-explain-and-set: 필드를 찾아 설정
+  dr-node-selector: nodeSelector 편집
+  dr-rollout-strategy: maxSurge 편집
   dr-log-path: 컨테이너 로그 파일
   dr-patch-json: label 키-
   dr-context-use: config use-context
@@ -463,7 +465,7 @@ tips:
   dr-explain-values: '`explain`은 필드의 유효한 값을 `ENUM` 아래나 설명에 나열합니다.'
   dr-explain-and-set: '필드 이름을 모르면 `explain`의 출력에서 문제에 나온 단어를 검색하세요.'
   dr-gateway-address: '컨트롤러는 게이트웨이의 `status`에 주소를 기록합니다. `k get gateway`로도 볼 수 있습니다.'
-  dr-route-weights: '커스텀 리소스는 전략적 병합 패치를 지원하지 않습니다. `--type=merge`는 목록 전체를 바꾸므로 두 백엔드를 모두 쓰세요.'
+  dr-route-weights: '두 서비스를 한 규칙의 `backendRefs`에 넣으세요. 각 서비스는 가중치 합계에서 자신의 `weight`가 차지하는 비율만큼 요청을 받습니다.'
   dr-route-not-accepted: '각 라우트의 `parentRefs`를 실제 게이트웨이와 비교하세요. 게이트웨이가 없는 라우트는 어떤 컨트롤러도 수락하지 않습니다.'
   dr-ingress-default-class: '어노테이션의 값은 정확히 `true`여야 합니다. 기본값은 `ingressClassName`이 없는 새 인그레스에 적용됩니다.'
   dr-helm-install: '릴리스 이름을 차트보다 먼저 씁니다. `--repo`를 쓰면 `helm repo add`가 필요 없습니다.'
@@ -560,7 +562,7 @@ tips:
   dr-rollout-pause: '디플로이먼트가 일시 중지된 동안에는 파드 템플릿을 바꿔도 롤아웃이 시작되지 않습니다. `rollout resume`이 한꺼번에 적용합니다.'
   dr-autoscale: '`%` 기호를 꼭 쓰세요. 없으면 `--cpu`는 사용률이 아니라 평균 CPU 사용량을 설정합니다.'
   dr-rollout-resume: '일시 중지된 디플로이먼트에는 `spec.paused: true`가 있습니다. 재시작하거나 롤백하려면 먼저 재개해야 합니다.'
-  dr-rollout-strategy: '두 필드는 숫자나 백분율을 받으며 둘 다 0일 수는 없습니다. 경로가 기억나지 않으면 `k edit`을 써도 됩니다.'
+  dr-rollout-strategy: '두 필드 모두 숫자나 백분율을 받으며, 둘 다 0일 수는 없습니다. `spec.strategy` 아래에 있습니다.'
   dr-label-node: '기존 레이블의 값을 바꾸려면 `--overwrite`가 필요합니다.'
   dr-taint-node: '`NoSchedule`은 새 파드에만 적용됩니다. `NoExecute`는 실행 중인 파드도 축출하고, `PreferNoSchedule`은 강제하지 않습니다.'
   dr-untaint-node: '`KEY-`는 그 키의 테인트를 모두 제거합니다. `KEY:EFFECT-`는 그 효과의 테인트만 제거합니다.'

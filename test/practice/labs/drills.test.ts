@@ -43,9 +43,9 @@ const variantsOf = (drill: Drill): Drill[] =>
   );
 
 /** What the user types: the commands, and in an editor the words that are new. */
-const listTypedLines = ({ solution, files, edited }: Drill): string[] =>
-  shortestSolution(solution.join('\n')).flatMap((line) => {
-    const diff = diffEditedFile(line, files, edited) ?? [];
+const listTypedLines = (drill: Drill): string[] =>
+  shortestSolution(drill.solution.join('\n')).flatMap((line) => {
+    const diff = diffEditedFile(line, drill) ?? [];
     const wordsOf = (sign: string): string[] =>
       diff.filter((row) => row.startsWith(sign)).flatMap((row) => row.slice(1).match(/\S+/g) ?? []);
     return [line, ...wordsOf('+').filter((word) => !wordsOf('-').includes(word))];
@@ -76,8 +76,8 @@ it('every built-in drill has a tip, and that of a lookup drill names the search 
 
 it('solutions change manifests in the editor, and every editor step has a diff', () => {
   expect(listIds(({ solution }) => solution.some((line) => /\b(sed|yq) -i|>> \S+\.yaml/.test(line)))).toEqual([]);
-  const lacksDiff = ({ solution, files, edited }: Drill): boolean =>
-    solution.some((line) => line.startsWith('vim ') && !diffEditedFile(line, files, edited)?.length);
+  const lacksDiff = (drill: Drill): boolean =>
+    drill.solution.some((line) => /^(sudo )?vim |^kubectl edit /.test(line) && !diffEditedFile(line, drill)?.length);
   expect(listIds((drill) => variantsOf(drill).some(lacksDiff))).toEqual([]);
 });
 

@@ -169,6 +169,6 @@ export function renderAdvice(result: DrillResult, style: TextStyle): string[] {
   const label = `  ${theme.quiet(`${translations.format(isShorter ? 'result.shorter' : 'report.solution')}:`)}`;
   const lines = solution.map((line) => ({ ...line, marks: [] }));
   const [first, ...others] = lines;
-  const row = first && others.length === 0 ? `${label} ${theme.code(first.text)}` : undefined;
+  const row = first && !first.diff && others.length === 0 ? `${label} ${theme.code(first.text)}` : undefined;
   return row !== undefined && widthOf(row) <= width ? [row] : [label, ...renderRightLines(lines, style, ' ')];
 }

@@ -4,7 +4,7 @@ import type { CheckSpec } from '../checks/kind.ts';
 import type { ProofExemption } from '../exemptions.ts';
 import type { Lab, ValueLists } from '../lab.ts';
 import type { VersionedContent } from '../versionedContent.ts';
-import { replaceEditorCommands } from './edits.ts';
+import { type DrillEdits, replaceEditorCommands } from './edits.ts';
 
 export const drillGroups = {
   pods: 'Pods',
@@ -37,7 +37,7 @@ export type DrillGroup = keyof typeof drillGroups;
 /** Lookup drills need a browser and the internet, so no other round includes them, and skipping one is no miss. */
 export const worksOffline = ({ group }: { group: DrillGroup }): boolean => group !== 'lookup';
 
-export interface Drill extends VersionedContent {
+export interface Drill extends VersionedContent, DrillEdits {
   id: string;
   group: DrillGroup;
   /** A short label that names the command, such as `run --expose`. */
@@ -48,7 +48,7 @@ export interface Drill extends VersionedContent {
   par: number;
   /** Markdown, one or two sentences. */
   goal: string;
-  /** Markdown that is shown with the solution, such as why a flag is needed. */
+  /** Markdown that is shown as the hint, after a wrong answer and with the solution, such as why a flag is needed. */
   tip?: string;
   /** No tutorial or lab teaches the subject of this lookup drill, so the plan offers it first. */
   onlyLesson?: boolean;
@@ -61,8 +61,6 @@ export interface Drill extends VersionedContent {
   checks: readonly CheckSpec[];
   /** The commands that reach the goal. */
   solution: readonly string[];
-  /** The finished contents of the files that the solution opens with `vim FILE`, by name. */
-  edited?: Readonly<Record<string, string>>;
   /** Other correct solutions. */
   also: readonly (readonly string[])[];
   /** Incorrect solutions. */
@@ -93,9 +91,9 @@ export const drillToLab = (drill: Drill): Lab => ({
   checks: drill.checks,
   explanation: drill.tip ?? '',
   files: drill.files,
-  solution: script(replaceEditorCommands(drill.solution, drill.edited)),
-  also: scripts(drill.also.map((lines) => replaceEditorCommands(lines, drill.edited))),
-  wrong: scripts(drill.wrong.map((lines) => replaceEditorCommands(lines, drill.edited))),
+  solution: script(replaceEditorCommands(drill.solution, drill)),
+  also: scripts(drill.also.map((lines) => replaceEditorCommands(lines, drill))),
+  wrong: scripts(drill.wrong.map((lines) => replaceEditorCommands(lines, drill))),
   ...(drill.exemptions ? { exemptions: drill.exemptions } : {}),
   ...(drill.values ? { values: drill.values } : {}),
 });

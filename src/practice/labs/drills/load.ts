@@ -14,7 +14,7 @@ import { type SchemaValuePath, type SchemaViolation, validateAgainstSchema } fro
 import { definedPlaceholders, validateValues, valuesField } from '../valueLists.ts';
 import { placeholderNamesIn } from '../values.ts';
 import { type Drill, drillGroups } from './drill.ts';
-import { parseEditorCommand } from './edits.ts';
+import { parseEditorCommand, takesDiff } from './edits.ts';
 
 const solutionsField = (description: string): JsonSchema => ({
   type: 'array',
@@ -50,7 +50,7 @@ const schema: JsonSchema = {
             description: 'The target time for a practiced user',
           },
           goal: stringField('The goal, in one or two sentences of Markdown'),
-          tip: stringField('Markdown that is shown with the solution'),
+          tip: stringField('Markdown that is shown as the hint, and with the solution'),
           onlyLesson: { type: 'boolean', description: 'Nothing else teaches the subject of this lookup drill' },
           profile: { type: 'string', enum: profileNames, description: 'The cluster profile; defaults to standard' },
           kubernetes: kubernetesField,
@@ -68,6 +68,12 @@ const schema: JsonSchema = {
             type: 'object',
             additionalProperties: { type: 'string' },
             description: 'The finished contents of each file that the solution opens with `vim FILE`',
+          },
+          diff: {
+            type: 'array',
+            minItems: 1,
+            items: { type: 'string', pattern: '^[-+ ]' },
+            description: 'The lines of the change to make in `kubectl edit` or `sudo vim FILE`',
           },
           also: solutionsField('Other correct solutions'),
           wrong: solutionsField('Incorrect solutions'),
@@ -103,9 +109,18 @@ function withSharedValues(drill: Json, shared: ValueLists = {}): Json {
 }
 
 function validateEditorSteps(
-  { solution, edited = {} }: Pick<Drill, 'solution' | 'edited'>,
+  { solution, edited = {}, diff }: Pick<Drill, 'solution' | 'edited' | 'diff'>,
   path: SchemaValuePath,
 ): SchemaViolation[] {
+  if (diff && solution.filter(takesDiff).length !== 1)
+    return [
+      {
+        path: [...path, 'diff'],
+        message: 'the solution must have one "kubectl edit" or "sudo vim" command',
+        key: true,
+      },
+    ];
+
   const opened = solution.map(parseEditorCommand);
   const unopened = Object.keys(edited).filter((name) => !opened.includes(name));
   return unopened.map((name) => ({

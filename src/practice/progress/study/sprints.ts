@@ -13,7 +13,7 @@ export const isSprintDrill = (drill: Pick<Drill, 'group' | 'par' | 'solution'>):
   worksOffline(drill) &&
   drill.par <= maxTargetSeconds &&
   drill.solution.length === 1 &&
-  /^kubectl (?!.*\bkubectl\b)/.test(drill.solution[0] ?? '');
+  /^kubectl (?!edit |.*\bkubectl\b)/.test(drill.solution[0] ?? '');
 
 export interface SprintResult {
   at: Instant;

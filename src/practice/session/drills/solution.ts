@@ -23,7 +23,7 @@ function findUnusedJsonPath({ group, solution }: Drill, typed: readonly string[]
 
 const addDiffs = (drill: Drill, lines: readonly SolutionLine[]): SolutionLine[] =>
   lines.map((line) => {
-    const diff = diffEditedFile(line.text, drill.files, drill.edited);
+    const diff = diffEditedFile(line.text, drill);
     return diff ? { ...line, diff } : line;
   });
 
@@ -37,7 +37,7 @@ export function compareWithSolution(
   const shortest = shortestSolution(drill.solution.join('\n'));
   const tip = drill.tip === undefined ? {} : { tip: drill.tip };
   const fewestKeys = countKeystrokes(shortest);
-  if (done && !drill.edited && !typed.some((line) => editorCommand.test(line))) {
+  if (done && !drill.edited && !drill.diff && !typed.some((line) => editorCommand.test(line))) {
     // Looking around and corrected typos do not make the solution a shorter command. With several commands, the lines
     // that only prepare the answer cannot be told from looking.
     const kept = typed.filter((line) => !slips.some((slip) => slip.line === line));
