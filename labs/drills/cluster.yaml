@@ -237,3 +237,72 @@ drills:
     wrong:
       - ['ssh controlplane "sudo crictl ps -q --name __PROGRAM__ > /tmp/pod.txt"']
       - ["kubectl get pod -n kube-system __PROGRAM__-controlplane -o jsonpath='{.metadata.uid}' | ssh controlplane 'cat > /tmp/pod.txt'"]
+  - id: dr-apt-install
+    skills: [cluster-upgrade, host-preparation]
+    title: apt-get install
+    par_seconds: 40
+    goal: On `__NODE__`, upgrade only the held package `kubeadm` to version `__K8S_LATEST__-1.1`, and hold it again.
+    tip: apt does not change a held package, so run `apt-mark unhold` first. `PACKAGE=VERSION` selects a version.
+    values:
+      node: [node01, node02]
+    checks:
+      - kind: host
+        host: __NODE__
+        conditions:
+          - {that: host.packages.kubeadm.version == "__K8S_LATEST__-1.1", expect: kubeadm __K8S_LATEST__-1.1, found: host.packages.kubeadm.version}
+      - kind: host
+        host: __NODE__
+        conditions:
+          - {that: host.packages.kubeadm.held && host.packages.kubeadm.version == "__K8S_LATEST__-1.1", expect: a hold on the new version, found: 'host.packages.kubeadm.version + (host.packages.kubeadm.held ? " is held" : " is not held")'}
+      - kind: host
+        host: __NODE__
+        conditions:
+          - {that: '["kubelet", "kubectl"].all(p, host.packages[p].version == "__K8S_VERSION__-1.1")', expect: kubelet and kubectl unchanged, found: '["kubelet", "kubectl"].map(p, p + " " + host.packages[p].version)'}
+    solution:
+      - ssh __NODE__
+      - sudo apt-mark unhold kubeadm
+      - sudo apt-get install -y kubeadm=__K8S_LATEST__-1.1
+      - sudo apt-mark hold kubeadm
+    also:
+      - [ssh __NODE__, sudo apt-get update, "sudo apt-get install -y --allow-change-held-packages kubeadm='__K8S_LATEST__-*'", sudo apt-mark hold kubeadm]
+    wrong:
+      - [ssh __NODE__ sudo apt-get install -y kubeadm=__K8S_LATEST__-1.1]
+      - [ssh __NODE__ sudo apt-get install -y --allow-change-held-packages kubeadm kubelet]
+  - id: dr-upgrade-node
+    skills: [cluster-upgrade]
+    title: kubeadm upgrade
+    par_seconds: 20
+    goal: On the worker node `__NODE__`, run the step of a cluster upgrade that updates the local kubelet configuration.
+    tip: Only the first control plane node uses `upgrade apply`. All other nodes use another subcommand, which takes no version.
+    values:
+      node: [node01, node02]
+    prepare:
+      - ssh __NODE__ sed -i /rotateCertificates/s/true/false/ /var/lib/kubelet/config.yaml
+    checks:
+      - kind: host
+        host: __NODE__
+        conditions:
+          - {that: 'host.files["/var/lib/kubelet/config.yaml"].yaml.rotateCertificates', expect: the cluster's kubelet configuration on __NODE__, found: '"the old configuration, with rotateCertificates: false"'}
+    solution:
+      - ssh __NODE__ sudo kubeadm upgrade node
+    wrong:
+      - [ssh __NODE__ sudo kubeadm upgrade apply v__K8S_VERSION__ -y]
+  - id: dr-etcd-restore
+    skills: [etcd-backup]
+    title: etcdutl snapshot restore
+    par_seconds: 35
+    goal: On `controlplane`, restore the etcd snapshot `/srv/__SNAPSHOT__.db` to the new directory `/var/lib/etcd-__SNAPSHOT__`. You do not have to reconfigure etcd.
+    tip: A restore only writes files, so it needs no certificates. Without `--data-dir`, it creates `default.etcd` in the working directory.
+    prepare:
+      - ssh controlplane 'cd /etc/kubernetes/pki/etcd; etcdctl --cacert ca.crt --cert server.crt --key server.key snapshot save /srv/__SNAPSHOT__.db'
+    checks:
+      - kind: host
+        host: controlplane
+        run: {compared: 'etcdutl snapshot restore /srv/__SNAPSHOT__.db --data-dir /run/expected 2> /dev/null && cmp -s /run/expected/member/snap/db /var/lib/etcd-__SNAPSHOT__/member/snap/db'}
+        conditions:
+          - {that: compared.status == 0, expect: the restored data in /var/lib/etcd-__SNAPSHOT__, found: '"/var/lib/etcd-__SNAPSHOT__" in host.files ? "other content" : "the directory does not exist"'}
+    solution:
+      - ssh controlplane sudo etcdutl snapshot restore /srv/__SNAPSHOT__.db --data-dir /var/lib/etcd-__SNAPSHOT__
+    wrong:
+      - [ssh controlplane sudo etcdutl snapshot restore /srv/__SNAPSHOT__.db]
+      - [ssh controlplane sudo cp -r /var/lib/etcd /var/lib/etcd-__SNAPSHOT__]

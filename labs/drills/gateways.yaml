@@ -138,3 +138,59 @@ drills:
     wrong:
       - ['kubectl label ingressclass __CLASS__ ingressclass.kubernetes.io/is-default-class=true']
       - ['kubectl annotate ingressclass __CLASS__ ingressclass.kubernetes.io/is-default-class=yes']
+  - id: dr-curl-host
+    skills: [ingress]
+    title: curl -H
+    par_seconds: 30
+    goal: The Ingress controller at `172.30.1.200` serves `http://__APP__.example`, which is not in DNS. Save that page to `/opt/drill/out.txt`.
+    tip: The controller selects a rule by the `Host` header, which `-H` sets. If no rule matches, it returns 404.
+    profile: ing
+    prepare:
+      - kubectl run corn --image=nginx:1.29 --port=80 --expose
+      - kubectl create ingress __APP__ --class=edge --rule='__APP__.example/*=corn:80'
+      - settle
+    checks: &welcomePage
+      - kind: file
+        path: /opt/drill/out.txt
+        as: text
+        conditions:
+          - {that: 'value.contains("<h1>Welcome to nginx!</h1>")', expect: the page of __APP__.example, found: value.trim()}
+    solution:
+      - curl -H Host:__APP__.example 172.30.1.200 > /opt/drill/out.txt
+    also:
+      - ['curl --resolve __APP__.example:80:172.30.1.200 http://__APP__.example -o /opt/drill/out.txt']
+    wrong:
+      - ['curl 172.30.1.200 > /opt/drill/out.txt']
+  - id: dr-curl-resolve
+    skills: [gateways]
+    title: curl --resolve
+    par_seconds: 38
+    goal: The Gateway at `172.30.1.200` serves `https://__APP__.example` with a self-signed certificate. The name is not in DNS. Save that page to `/opt/drill/out.txt`.
+    tip: 'Unlike a `Host` header, `--resolve NAME:PORT:ADDRESS` also puts the name in the TLS handshake. `-k` accepts any certificate.'
+    profile: gw
+    files:
+      gateway.yaml: |
+        apiVersion: gateway.networking.k8s.io/v1
+        kind: Gateway
+        metadata: {name: __GATEWAY__}
+        spec:
+          gatewayClassName: edge
+          listeners:
+            - {name: https, protocol: HTTPS, port: 443, hostname: __APP__.example, tls: {certificateRefs: [{name: __APP__-tls}]}}
+        ---
+        apiVersion: gateway.networking.k8s.io/v1
+        kind: HTTPRoute
+        metadata: {name: __APP__}
+        spec:
+          parentRefs: [{name: __GATEWAY__}]
+          rules: [{backendRefs: [{name: corn, port: 80}]}]
+    prepare:
+      - ssh controlplane 'openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=__APP__.example -keyout /tmp/tls.key -out /tmp/tls.crt && kubectl create secret tls __APP__-tls --cert=/tmp/tls.crt --key=/tmp/tls.key'
+      - kubectl run corn --image=nginx:1.29 --port=80 --expose
+      - kubectl apply -f gateway.yaml
+      - settle
+    checks: *welcomePage
+    solution:
+      - curl -k --resolve __APP__.example:443:172.30.1.200 https://__APP__.example > /opt/drill/out.txt
+    wrong:
+      - ['curl --resolve __APP__.example:443:172.30.1.200 https://__APP__.example > /opt/drill/out.txt']

@@ -262,3 +262,159 @@ drills:
       - sudo sysctl --system
     wrong:
       - ['ssh __NODE__ sudo sysctl -w net.netfilter.nf_conntrack_max=__LIMIT__']
+  - id: dr-unit-start
+    skills: [node-health, kubelet]
+    title: systemctl status, start
+    par_seconds: 30
+    goal: The node `__NODE__` is NotReady because one of its services has stopped. Find the service, and get it running.
+    tip: A node needs the kubelet and the container runtime. `systemctl status` takes several units.
+    values:
+      outage: [{node: node01, unit: kubelet}, {node: node02, unit: containerd}, {node: node02, unit: kubelet}, {node: node01, unit: containerd}]
+    prepare:
+      - ssh __NODE__ systemctl stop __UNIT__
+      - sleep 60
+    checks:
+      - kind: host
+        host: __NODE__
+        conditions:
+          - {that: 'host.units.kubelet.active == "active" && host.units.containerd.active == "active"', expect: all services of the node active, found: '"a service is inactive"'}
+    solution:
+      - ssh __NODE__
+      - systemctl status kubelet containerd
+      - sudo systemctl start __UNIT__
+    also:
+      - [ssh __NODE__ sudo systemctl restart containerd kubelet]
+    wrong:
+      - [ssh __NODE__ sudo systemctl enable __UNIT__]
+  - id: dr-kubelet-config
+    skills: [kubelet]
+    title: systemctl restart
+    par_seconds: 40
+    goal: On `__NODE__`, set `maxPods` to __PODS__ in the kubelet's configuration file, and put the change into effect.
+    tip: The kubelet reads `/var/lib/kubelet/config.yaml` only when it starts.
+    values:
+      pods: [40, 60, 80, 150]
+    checks:
+      - kind: host
+        host: __NODE__
+        conditions:
+          - {that: 'host.files["/var/lib/kubelet/config.yaml"].yaml.maxPods == __PODS__', expect: 'maxPods: __PODS__ in the configuration file', found: 'host.files["/var/lib/kubelet/config.yaml"].lines.filter(line, line.contains("maxPods"))'}
+      - kind: converge
+        resource: nodes
+        name: __NODE__
+        within: 20
+        conditions:
+          - {that: 'object.status.capacity.pods == "__PODS__"', expect: a node that reports a capacity of __PODS__ Pods, found: object.status.capacity.pods}
+    solution:
+      - ssh __NODE__
+      - sudo vim /var/lib/kubelet/config.yaml
+      - sudo systemctl restart kubelet
+    diff:
+      - ' kind: KubeletConfiguration'
+      - '+maxPods: __PODS__'
+    also:
+      - [ssh __NODE__, 'echo "maxPods: __PODS__" | sudo tee -a /var/lib/kubelet/config.yaml', sudo systemctl daemon-reload, sudo systemctl stop kubelet, sudo systemctl start kubelet]
+    wrong:
+      - [ssh __NODE__, sudo vim /var/lib/kubelet/config.yaml]
+  - id: dr-unit-reload
+    skills: [kubelet, node-health]
+    title: systemctl daemon-reload
+    par_seconds: 60
+    goal: On `__NODE__`, the kubelet does not start because its systemd unit has a wrong path. Fix the unit, and get the kubelet running.
+    tip: '`systemctl cat` shows a unit with its drop-in files. systemd uses a changed file only after `daemon-reload`.'
+    values:
+      directory: [/usr/local/bin, /usr/sbin, /opt/bin, /usr/libexec]
+    prepare:
+      - ssh __NODE__ 'sed -i s,/usr/bin/,__DIRECTORY__/, /usr/lib/systemd/system/kubelet.service.d/10-kubeadm.conf; systemctl daemon-reload; systemctl restart kubelet || true'
+    checks:
+      - kind: host
+        host: __NODE__
+        within: 15
+        conditions:
+          - {that: '"kubelet" in host.processes && host.processes.kubelet.argv[0] != "__DIRECTORY__/kubelet" && "config" in host.processes.kubelet.flags', expect: a kubelet that runs with the corrected unit, found: '"kubelet" in host.processes ? host.processes.kubelet.argv.join(" ") : "the kubelet is " + host.units.kubelet.active'}
+    solution:
+      - ssh __NODE__
+      - sudo vim /usr/lib/systemd/system/kubelet.service.d/10-kubeadm.conf
+      - sudo systemctl daemon-reload
+      - sudo systemctl restart kubelet
+    diff:
+      - '-ExecStart=__DIRECTORY__/kubelet $KUBELET_KUBECONFIG_ARGS $KUBELET_CONFIG_ARGS $KUBELET_KUBEADM_ARGS $KUBELET_EXTRA_ARGS'
+      - '+ExecStart=/usr/bin/kubelet $KUBELET_KUBECONFIG_ARGS $KUBELET_CONFIG_ARGS $KUBELET_KUBEADM_ARGS $KUBELET_EXTRA_ARGS'
+    wrong:
+      - [ssh __NODE__, sudo vim /usr/lib/systemd/system/kubelet.service.d/10-kubeadm.conf, sudo systemctl restart kubelet]
+  - id: dr-static-pod-create
+    skills: [static-pods]
+    title: create a static Pod
+    par_seconds: 45
+    goal: On `__NODE__`, run a static Pod named `__POD__` with the image `nginx:1.29`.
+    tip: The kubelet runs every manifest in `/etc/kubernetes/manifests`. `sudo` does not apply to `>`, so write the file with `sudo tee`.
+    checks:
+      - kind: converge
+        resource: pods
+        namespace: default
+        name: __POD__-__NODE__
+        within: 30
+        conditions:
+          - {that: '"kubernetes.io/config.mirror" in object.metadata.?annotations.orValue({})', expect: a mirror Pod, found: '"a regular Pod"'}
+          - {that: 'object.spec.containers.map(c, c.image) == ["nginx:1.29"]', expect: the image nginx:1.29, found: 'object.spec.containers.map(c, c.image)'}
+    solution:
+      - kubectl run __POD__ --image=nginx:1.29 --dry-run=client -o yaml | ssh __NODE__ sudo tee /etc/kubernetes/manifests/pod.yaml
+    also:
+      - - kubectl run __POD__ --image=nginx:1.29 --dry-run=client -o yaml | ssh __NODE__ 'cat > own.yaml'
+        - ssh __NODE__ sudo cp own.yaml /etc/kubernetes/manifests/
+    wrong:
+      - ['kubectl run __POD__ --image=nginx:1.27 --dry-run=client -o yaml | ssh __NODE__ sudo tee /etc/kubernetes/manifests/pod.yaml']
+  - id: dr-crictl-logs
+    skills: [crictl, apiserver]
+    title: crictl logs
+    par_seconds: 45
+    goal: kube-apiserver keeps exiting. On `controlplane`, save the log of its last container to `/tmp/__FILE__.log`.
+    tip: '`crictl ps -a` also lists exited containers. The components log to standard error, so redirect it too.'
+    prepare:
+      - ssh controlplane sed -i s/--allow-privileged=/--allow-privilege=/ /etc/kubernetes/manifests/kube-apiserver.yaml
+      - sleep 40
+    checks:
+      - kind: file
+        host: controlplane
+        path: /tmp/__FILE__.log
+        as: text
+        conditions:
+          - {that: 'value.contains("unknown flag: --allow-privilege")', expect: the log with the error of kube-apiserver, found: value.trim()}
+    solution:
+      - ssh controlplane
+      - sudo crictl logs $(sudo crictl ps -aq --name apiserver | head -1) > /tmp/__FILE__.log 2>&1
+    also:
+      - [ssh controlplane, 'sudo cat /var/log/containers/kube-apiserver-* > /tmp/__FILE__.log']
+    wrong:
+      - [ssh controlplane, 'sudo crictl logs $(sudo crictl ps -aq --name apiserver | head -1) > /tmp/__FILE__.log']
+  - id: dr-static-pod-fix
+    skills: [static-pods, scheduler-controllers]
+    title: edit a static Pod
+    par_seconds: 50
+    goal: On `controlplane`, kube-scheduler keeps exiting because of a misspelled flag. Correct the flag.
+    tip: The log names the flag. Edit the file in `/etc/kubernetes/manifests`, and the kubelet recreates the Pod. Editing the mirror Pod has no effect.
+    values:
+      option:
+        - {flag: leader-elect, typo: leader-elected, setting: 'true'}
+        - {flag: bind-address, typo: bind-adress, setting: 127.0.0.1}
+        - {flag: kubeconfig, typo: kube-config, setting: /etc/kubernetes/scheduler.conf}
+    prepare:
+      - ssh controlplane sed -i s/--__FLAG__=/--__TYPO__=/ /etc/kubernetes/manifests/kube-scheduler.yaml
+      - sleep 30
+    checks:
+      - kind: host
+        host: controlplane
+        within: 30
+        conditions:
+          - {that: '"kube-scheduler" in host.processes && host.processes["kube-scheduler"].flags[?"__FLAG__"].orValue("") == "__SETTING__" && !("__TYPO__" in host.processes["kube-scheduler"].flags)', expect: a running kube-scheduler with the corrected flag, found: '"kube-scheduler" in host.processes ? host.processes["kube-scheduler"].argv.join(" ") : "kube-scheduler is not running"'}
+    solution:
+      - kubectl logs -n kube-system kube-scheduler-controlplane
+      - ssh controlplane
+      - sudo vim /etc/kubernetes/manifests/kube-scheduler.yaml
+    diff:
+      - '-    - --__TYPO__=__SETTING__'
+      - '+    - --__FLAG__=__SETTING__'
+    also:
+      - [ssh controlplane, sudo mv /etc/kubernetes/manifests/kube-scheduler.yaml ., sudo vim kube-scheduler.yaml, sudo mv kube-scheduler.yaml /etc/kubernetes/manifests/]
+    wrong:
+      - [ssh controlplane sudo systemctl restart kubelet]

@@ -279,6 +279,8 @@ drills:
       - ['kubectl delete pod __POD__ -n __SPACE__ --grace-period=0 --force']
     wrong:
       - ['kubectl delete po __POD__ -n __SPACE__']
+    exemptions:
+      - {proof: findings, scripts: ['1'], reason: The final state is the same as that of the solution.}
   - id: dr-dryrun-variable
     skills: [manifests]
     title: a variable for --dry-run

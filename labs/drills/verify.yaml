@@ -212,3 +212,29 @@ drills:
       - kubectl get po -n __SPACE__ -o wide --show-labels > /opt/drill/out.txt
     wrong:
       - ['kubectl get po -n __SPACE__ > /opt/drill/out.txt']
+  - id: dr-nslookup
+    skills: [service-dns, dns-failures]
+    title: exec -- nslookup
+    par_seconds: 35
+    goal: From the Pod `__POD__`, look up the Service `__APP__` of namespace `__SPACE__` in DNS. Save the output to `/opt/drill/out.txt`.
+    tip: The full name of a Service is `NAME.NAMESPACE.svc.cluster.local`. Only Pods use the cluster's DNS server.
+    prepare:
+      - kubectl create namespace __SPACE__
+      - kubectl create service clusterip __APP__ -n __SPACE__ --tcp=80
+      - kubectl run __POD__ --image=busybox:1.37 -- sleep 1d
+      - settle
+    checks:
+      - kind: file
+        path: /opt/drill/out.txt
+        as: text
+        with:
+          service: {resource: services, namespace: __SPACE__, name: __APP__}
+        conditions:
+          - that: 'value.contains("__APP__.__SPACE__") && value.contains(service.spec.clusterIP)'
+            expect: the DNS name of the Service with its address
+            found: value.trim()
+    solution:
+      - kubectl exec __POD__ -- nslookup __APP__.__SPACE__.svc.cluster.local > /opt/drill/out.txt
+    wrong:
+      - ['kubectl exec __POD__ -- nslookup __APP__ > /opt/drill/out.txt']
+      - ['kubectl get svc __APP__ -n __SPACE__ > /opt/drill/out.txt']

@@ -370,6 +370,8 @@ drills:
   dr-explain-and-set: 필드를 찾아 설정
   dr-node-selector: nodeSelector 편집
   dr-rollout-strategy: maxSurge 편집
+  dr-static-pod-create: 스태틱 파드 생성
+  dr-static-pod-fix: 스태틱 파드 편집
   dr-log-path: 컨테이너 로그 파일
   dr-patch-json: label 키-
   dr-context-use: config use-context
@@ -619,6 +621,18 @@ tips:
   dr-kustomize-apply: '`-k`는 디렉터리를 먼저 렌더링합니다. `-f`는 파일을 그대로 적용합니다.'
   dr-sysctl-set: '`sysctl -w`는 실행 중인 커널만 바꿉니다. `sysctl NAME`은 값을 출력합니다.'
   dr-sysctl-persist: '`/etc/sysctl.d`의 파일 이름은 `.conf`로 끝나야 합니다. `sysctl --system`은 부팅할 때처럼 이 파일들을 읽습니다.'
+  dr-nslookup: '서비스의 전체 이름은 `NAME.NAMESPACE.svc.cluster.local`입니다. 클러스터의 DNS 서버는 파드만 사용합니다.'
+  dr-curl-host: '컨트롤러는 `Host` 헤더로 규칙을 고르며, 이 헤더는 `-H`로 설정합니다. 일치하는 규칙이 없으면 404를 반환합니다.'
+  dr-curl-resolve: '`Host` 헤더와 달리 `--resolve NAME:PORT:ADDRESS`는 TLS 핸드셰이크에도 이름을 넣습니다. `-k`는 모든 인증서를 허용합니다.'
+  dr-unit-start: '노드에는 kubelet과 컨테이너 런타임이 필요합니다. `systemctl status`에는 유닛을 여러 개 지정할 수 있습니다.'
+  dr-kubelet-config: 'kubelet은 시작할 때만 `/var/lib/kubelet/config.yaml`을 읽습니다.'
+  dr-unit-reload: '`systemctl cat`은 유닛과 드롭인 파일을 보여 줍니다. systemd는 `daemon-reload` 후에야 바뀐 파일을 사용합니다.'
+  dr-static-pod-create: 'kubelet은 `/etc/kubernetes/manifests`의 모든 매니페스트를 실행합니다. `sudo`는 `>`에 적용되지 않으므로 `sudo tee`로 파일을 쓰세요.'
+  dr-crictl-logs: '`crictl ps -a`는 종료된 컨테이너도 보여 줍니다. 컴포넌트는 표준 오류에 로그를 쓰므로 표준 오류도 리다이렉션하세요.'
+  dr-static-pod-fix: '로그에 해당 플래그가 나옵니다. `/etc/kubernetes/manifests`의 파일을 수정하면 kubelet이 파드를 다시 만듭니다. 미러 파드는 수정해도 효과가 없습니다.'
+  dr-apt-install: 'apt는 고정된 패키지를 바꾸지 않으므로 먼저 `apt-mark unhold`를 실행하세요. 버전은 `PACKAGE=VERSION`으로 지정합니다.'
+  dr-upgrade-node: '`upgrade apply`는 첫 번째 컨트롤 플레인 노드에서만 사용합니다. 나머지 노드에서는 버전을 받지 않는 다른 하위 명령을 사용합니다.'
+  dr-etcd-restore: '복원은 파일만 쓰므로 인증서가 필요 없습니다. `--data-dir`이 없으면 작업 디렉터리에 `default.etcd`를 만듭니다.'
 faults:
   apiserver-certificate-missing: kube-apiserver의 서버 인증서가 없음
   apiserver-etcd-ca: kube-apiserver가 잘못된 CA로 etcd를 검증함

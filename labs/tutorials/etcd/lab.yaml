@@ -7,7 +7,7 @@ minutes: 15
 kubernetes: current
 profile: ha
 skills: [etcd-backup, high-availability, etcd]
-drills: [dr-etcd-save, dr-etcd-keys, dr-etcd-member]
+drills: [dr-etcd-save, dr-etcd-keys, dr-etcd-member, dr-etcd-restore]
 lab: gen-cluster/etcd-backup
 prepare:
   - kubectl create configmap orders --from-literal=count=42

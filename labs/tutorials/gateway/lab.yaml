@@ -7,7 +7,7 @@ minutes: 15
 kubernetes: current
 profile: gw
 skills: [gateways, http-routes]
-drills: [dr-gateway-address, dr-route-weights, dr-route-not-accepted]
+drills: [dr-gateway-address, dr-route-weights, dr-route-not-accepted, dr-curl-resolve]
 lab: gen-routing/create-httproute
 prepare:
   - kubectl apply -f tutorial/backends.yaml

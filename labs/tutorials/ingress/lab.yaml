@@ -7,7 +7,7 @@ minutes: 15
 kubernetes: current
 profile: ing
 skills: [ingress]
-drills: [dr-ingress, dr-ingress-tls, dr-secret-tls, dr-ingress-default-class]
+drills: [dr-ingress, dr-ingress-tls, dr-secret-tls, dr-ingress-default-class, dr-curl-host]
 lab: sn-ingress-paths
 prepare:
   - kubectl apply -f tutorial/sites.yaml

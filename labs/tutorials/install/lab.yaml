@@ -7,7 +7,7 @@ minutes: 15
 kubernetes: current
 profile: bare
 skills: [host-preparation, kubeadm, extension-interfaces]
-drills: [dr-join-command, dr-token-delete, dr-apt-hold]
+drills: [dr-join-command, dr-token-delete, dr-apt-hold, dr-kubelet-config]
 lab: gen-cluster/join-worker
 prepare:
   - >-

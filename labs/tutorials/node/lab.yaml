@@ -6,7 +6,7 @@ summary: Log in to a node, and work with the kubelet, the container runtime, and
 minutes: 15
 kubernetes: current
 skills: [kubelet, crictl, static-pods, node-health]
-drills: [dr-crictl-id, dr-journal-lines, dr-ps-flag, dr-log-path]
+drills: [dr-crictl-id, dr-journal-lines, dr-ps-flag, dr-log-path, dr-unit-start, dr-static-pod-create]
 lab: gen-cluster/static-pod
 cleanup:
   - ssh node01 rm -f /etc/kubernetes/manifests/beacon.yaml /tmp/beacon.yaml

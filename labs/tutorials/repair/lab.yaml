@@ -7,7 +7,7 @@ minutes: 15
 kubernetes: current
 profile: standard
 skills: [apiserver, static-pods]
-drills: [dr-crictl-ended, dr-log-path, dr-ss-port]
+drills: [dr-crictl-ended, dr-log-path, dr-ss-port, dr-crictl-logs, dr-static-pod-fix, dr-unit-reload]
 lab: incident/apiserver-etcd-port
 prepare:
   - >-

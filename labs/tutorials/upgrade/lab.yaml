@@ -7,7 +7,7 @@ minutes: 15
 kubernetes: current
 profile: old
 skills: [cluster-upgrade, node-maintenance]
-drills: [dr-apt-newest, dr-upgrade-plan, dr-apt-hold, dr-cordon-drain, dr-uncordon]
+drills: [dr-apt-newest, dr-upgrade-plan, dr-apt-hold, dr-cordon-drain, dr-uncordon, dr-apt-install, dr-upgrade-node]
 lab: gen-cluster/upgrade
 prepare:
   - kubectl create deployment shop --image=nginx --replicas=2

@@ -1,7 +1,9 @@
 // Tests the rule of accuracy on every drill, with slips that are injected into its solution, and with harmless noise.
 import { expect } from 'vitest';
 import { readDrills } from '#app/content/labs.ts';
+import type { ClusterState } from '#cluster/index.ts';
 import { forkCluster, splitScript } from '#practice/diagnosis/scripts.ts';
+import type { CheckSpec } from '#practice/labs/checks/kind.ts';
 import {
   type Drill,
   declaredReleaseOf,
@@ -9,9 +11,11 @@ import {
   drillToLab,
   fillPlaceholders,
   type Lab,
+  listUnmetRequirements,
   withReleaseValues,
 } from '#practice/labs/index.ts';
 import { scoreLab } from '#practice/runner/score.ts';
+import { readText } from '#practice/session/drills/accuracy/fileMistakes.ts';
 import { AnswerHistory } from '#practice/session/drills/accuracy/index.ts';
 import { openPrompt } from '#practice/session/drills/accuracy/trial.ts';
 import { prepareDrill } from '#practice/session/starts/setup.ts';
@@ -34,6 +38,8 @@ function play(drill: Drill, lines: readonly string[]) {
   const type = openPrompt(cluster);
   let isSolved = false;
   let isRefused = false;
+  let hasResponse = false;
+  let unmet: string[] = [];
   for (const line of lines) {
     const effects = type(line);
     const score = scoreLab(lab, cluster, before, () => undefined);
@@ -42,9 +48,12 @@ function play(drill: Drill, lines: readonly string[]) {
     const isIdle =
       effects.kubectl.some(({ isWrite }) => isWrite) && effects.writes.length + effects.filesWritten.length === 0;
     isRefused ||= effects.error !== undefined || isIdle;
-    if (answers.add(line, effects, cluster.state, score) || isSolved) break;
+    const isWrong = answers.add(line, effects, cluster.state, score);
+    hasResponse ||= effects.error !== undefined || answers.hasAttempted;
+    unmet = listUnmetRequirements(lab.checks, score).map(({ expected }) => expected);
+    if (isWrong || isSolved) break;
   }
-  return { slips: answers.slips, isSolved, isRefused };
+  return { slips: answers.slips, isSolved, isRefused, hasResponse, unmet, state: cluster.state };
 }
 
 /** The solution with another node, namespace or file, and with another name or value for each placeholder. */
@@ -93,6 +102,39 @@ function listNoise(drill: Drill): string[] {
   ];
 }
 
+/** Every wrong script gets an error or feedback, and the feedback does not depend on a name that the goal leaves open. */
+function proveFeedback(drill: Drill): void {
+  const { task, wrong } = fillLab(drill);
+  const summarize = ({ slips, unmet }: ReturnType<typeof play>) => [
+    slips.map(({ mistake }) => [mistake.kind, mistake.field]),
+    unmet,
+  ];
+
+  for (const script of Object.values(wrong)) {
+    const outcome = play(drill, splitScript(script));
+    expect(outcome.hasResponse, script).toBe(true);
+
+    const renamed = script.replace(/(?<=kubectl (?:run|create \w*binding) )\S+/, (name) =>
+      task.includes(`Binding \`${name}\``) || (script.includes('kubectl run') && task.includes(`\`${name}\``))
+        ? name
+        : 'mine',
+    );
+    if (renamed !== script) expect(summarize(play(drill, splitScript(renamed))), renamed).toEqual(summarize(outcome));
+  }
+}
+
+/** The values of a short answer can be appended one by one. Only the last one may show that their order is wrong. */
+function proveAppending(drill: Drill, solved: ClusterState): void {
+  const checks: readonly (CheckSpec & { path?: string })[] = fillLab(drill).checks;
+  const path = checks.find((check) => check.path?.startsWith('/opt/drill/'))?.path;
+  const values = (path && readText(solved, { host: 'base', path })?.trim().split('\n')) || [];
+  if (checks.length > 1 || values.length < 2 || values.length > 6) return;
+
+  const lines = values.map((value) => `cat >> ${path} <<'EOF'\n${value}\nEOF`);
+  expect(play(drill, lines)).toMatchObject({ slips: [], isSolved: true });
+  expect(play(drill, lines.toReversed().slice(0, -1)).slips).toEqual([]);
+}
+
 export const drillAccuracy: Property = {
   name: 'drill-accuracy',
   seconds: 1,
@@ -112,7 +154,12 @@ export const drillAccuracy: Property = {
     expect(slips.filter((each) => each.slips.length === 0).map(({ script }) => script)).toEqual([]);
     // Noise and other solutions are right the first time.
     const { solution, also } = fillLab(drill);
-    for (const lines of [[...listNoise(drill), ...splitScript(solution)], ...Object.values(also).map(splitScript)])
-      expect(play(drill, lines), lines.join('\n')).toMatchObject({ slips: [], isSolved: true });
+    const scripts = [[...listNoise(drill), ...splitScript(solution)], ...Object.values(also).map(splitScript)];
+    for (const lines of scripts) {
+      const { state, ...outcome } = play(drill, lines);
+      expect(outcome, lines.join('\n')).toMatchObject({ slips: [], isSolved: true });
+      if (lines === scripts[0]) proveAppending(drill, state);
+    }
+    proveFeedback(drill);
   },
 };
