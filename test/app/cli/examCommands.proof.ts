@@ -164,6 +164,7 @@ dr-uncordon, target 9 s
 Mark the node \`node02\` as schedulable again.
 candidate@base:~$ k uncordon controlplane
 node/controlplane already uncordoned
+Still missing: a schedulable node
 candidate@base:~$ k cordon node01
 node/node01 cordoned
 × Not yet. You used node01 instead of node02.
@@ -188,6 +189,19 @@ These come first in the next round. To retry now, run \`cka-lab drill missed\`.
 `);
   expect(type('cka-lab drills no such words')).toBe('2> cka-lab: No drill matches "no such words".\n=> 1\n');
   expect(type('cka-lab drills')).toMatch(/dr-uncordon .* missed\n/);
+});
+
+it("gives a hint, and keeps the user's shortcuts but not the settings of one answer", () => {
+  const lines = [
+    'hint',
+    "export KUBECONFIG=~/team.conf do=-oname; alias g='kubectl get' k='kubectl --context=team'; set -e",
+    '?',
+    'false',
+    'g no node01 $do; k get no node02 $do',
+  ];
+  const output = type('cka-lab drill sprint --seed 451', `${lines.join('\n')}\n`);
+  expect(output).toContain('$ hint\nHint (scores as skipped): create priorityclass\n  A higher value means');
+  expect(output).toContain('$do\nnode/node01\nnode/node02\n');
 });
 
 it('promises no solution in a sprint, and reports one that was abandoned', () => {

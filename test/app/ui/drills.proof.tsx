@@ -142,6 +142,18 @@ it('has the marks of a sprint in its header, and no speed for one that was aband
   expect(frame()).toMatchSnapshot('result');
 });
 
+it('scores a drill with a hint as skipped in a sprint, and practices it on Tab', async () => {
+  const { frame, type, enter, runner, app } = await openRound(80, 24, 'sprint', 'en', ['dr-uncordon']);
+  app.origin = 'drills';
+  await type(keys.f3);
+  expect(frame()).toMatchSnapshot('hint');
+  await enter(4, 'k uncordon NAME');
+  await pauseTyping(app);
+  expect(frame()).toMatchSnapshot('result');
+  await type('\t');
+  expect([runner.lastRound, runner.view().id]).toEqual(['missed', 'dr-uncordon']);
+});
+
 it('gives the groups the same English titles as the CLI', () => {
   const titles = Object.keys(drillGroups).map((group) => loadTranslations('en').format(`drills.groups.${group}`));
   expect(titles).toEqual(Object.values(drillGroups));

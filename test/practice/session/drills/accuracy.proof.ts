@@ -3,7 +3,7 @@ import { beforeEach, describe, expect, it } from 'vitest';
 import { plainTheme } from '#app/cli/text/outputStyle.ts';
 import { readDrills } from '#app/content/labs.ts';
 import { loadTranslations } from '#app/content/translations.ts';
-import { renderNearMiss } from '#app/ui/text/drillFeedback.ts';
+import { formatStillMissing, renderNearMiss } from '#app/ui/text/drillFeedback.ts';
 import { renderSprint } from '#app/ui/text/sprint.ts';
 import { drawValues, fillPlaceholders, markDifferences } from '#practice/labs/index.ts';
 import { computeDrillStatistics } from '#practice/progress/study/index.ts';
@@ -97,6 +97,13 @@ it.each<[name: string, isRight: boolean, drill: string, ...lines: string[]]>([
     'k auth can-i --list --as system:serviceaccount:__SPACE__:__ACCOUNT__ > /opt/drill/out.txt',
     'SOLUTION',
   ],
+  [
+    'values in another order',
+    true,
+    'explain-values',
+    'echo NonIndexed > /opt/drill/out.txt',
+    'echo Indexed >> /opt/drill/out.txt',
+  ],
   ['a cordon before the drain', true, 'cordon-drain', 'k cordon __NODE__', 'SOLUTION'],
   [
     'one of two flags',
@@ -174,6 +181,35 @@ it('names the place to which a wrong line wrote', () => {
       "× Not yet. You used /opt/drill/ip.txt instead of /opt/drill/out.txt.",
       "× Not yet. Pod sextant was in namespace default, but it belongs in summit.",
     ]
+  `);
+});
+
+it('responds to every write, with the tip if it fits the mistake', () => {
+  const style = { theme: plainTheme, translations: loadTranslations('en'), width: 200 };
+  const messages = [
+    ['jsonpath-dotted-key', 'k get no node01 -o jsonpath={.a.b} > /opt/drill/out.txt'],
+    ['rolebinding-clusterrole', 'k create rolebinding mine -n __SPACE__ --role=edit --user=__USER__'],
+    ['scale', 'k scale deploy __APP__ -n __SPACE__ --replicas=19'],
+    ['scale', 'k delete deploy __APP__ -n __SPACE__'],
+    ['set-selector', 'k label svc __SERVICE__ -n __SPACE__ app=__APP__ --overwrite'],
+    ['uncordon', 'k uncordon controlplane'],
+    ['run-pod', `${run} --dry-run=client -o yaml > pod.yaml`],
+  ].flatMap(([id = '', line = '']) => {
+    store.changeProgress((draft) => void draft.drills.splice(0));
+    drills.start(id);
+    const view = type(line);
+    return view.stillMissing ? formatStillMissing(view, style) : renderNearMiss(view, style);
+  });
+  expect(messages.join('\n')).toMatchInlineSnapshot(`
+    "× Not yet. Expected: file /opt/drill/out.txt. Found: the file is empty.
+      A backslash escapes a dot that is part of a key.
+    × Not yet. Expected: user lucia can create deployments.apps in namespace canyon. Found: the request is forbidden; the subject has RoleBinding canyon/mine to Role edit.
+      A RoleBinding can refer to a ClusterRole. The permissions then apply only in the RoleBinding's namespace.
+    × Not yet. Deployment parcel in namespace ridge: Expected: 5 replicas. Found: 19.
+    × Not yet. Change Deployment parcel in place instead of deleting it.
+    Still missing: a selector that matches the Pods of arcade
+    Still missing: a schedulable node
+    Still missing: Pod sextant in namespace summit"
   `);
 });
 
@@ -313,64 +349,70 @@ describe('a sprint', () => {
   });
 
   it('sets a record only if all ten are solved without a chosen seed', () => {
-    const play = (speed: number, { isSeedChosen = false, skips = 0, length = 10 } = {}): string => {
+    const play = (speed: number, { isSeedChosen = false, skips = 0, hints = 0, length = 10 } = {}): string => {
       const { variant } = drills.plan('sprint', 7, isSeedChosen);
       drills.start('sprint', 7, isSeedChosen);
       do {
         const { n, par } = drills.view();
+        if (n <= hints) drills.takeHint();
         if (n <= skips) drills.giveUp();
         else type('SOLUTION', (par * 100) / speed, variant);
       } while (drills.view().n < length && drills.next());
       const round = drills.stop();
       const style = { width: 78, theme: plainTheme, translations: loadTranslations('en') };
       const { score, drills: rows } = renderSprint(round, round.sprint!, style);
-      return [...score, ...rows.slice(0, 3)].join('\n');
+      return [...score, ...rows.slice(0, skips > 0 ? undefined : 1)].join('\n');
     };
     expect(
-      [play(100), play(200, { isSeedChosen: true }), play(200, { skips: 1 }), play(300, { length: 1 }), play(125)].join(
-        '\n\n',
-      ),
+      [
+        play(100),
+        play(200, { isSeedChosen: true }),
+        play(200, { skips: 1, hints: 2 }),
+        play(300, { length: 1 }),
+        play(125),
+      ].join('\n\n'),
     ).toMatchInlineSnapshot(`
       "▄█  ▄▀▀▄ ▄▀▀▄   ✓ Your first record
        █  █  █ █  █   Speed, where 100 is the target pace
       ▄█▄ ▀▄▄▀ ▀▄▄▀   10 of 10 right the first time
-      ✓ explain a probe                                                 30 s of 30 s
-        Shorter:
-          k explain \\
+      ✓ set env --from                                                  24 s of 24 s
 
       ▄▀▀▄ ▄▀▀▄ ▄▀▀▄   Seed 7: a chosen seed sets no record
         ▄▀ █  █ █  █   Speed, where 100 is the target pace
       ▄█▄▄ ▀▄▄▀ ▀▄▄▀   10 of 10 right the first time                   ▅█  2 sprints
       ✓ events --types                                                  10 s of 20 s
-        Shorter: k events -n canyon --types=Warning > /opt/drill/warn.txt
-      ✓ explain cj.spec                                                 15 s of 30 s
 
-      × Only 9 of 10 solved
-      Solve all 10 to get a speed
-      9 of 10 right the first time
-      × explain a probe                                                      skipped
-        Solution:
-          k explain \\
+      ▄▀▀▄ ▄▀▀▄   A record needs all 10 without a skip or a hint
+      ▄▀▀▄ █  █   Speed, where 100 is the target pace
+      ▀▄▄▀ ▀▄▄▀   8 of 10 right the first time                        ▅█▄  3 sprints
+      × set env --from                                                skipped, +48 s
+        Solution: k set env deploy lens -n tundra -c app --from=cm/courier
+      × explain a probe                                                  hint, +60 s
+      ✓ delete --now                                                     8 s of 16 s
+      ✓ apply -k                                                          5 s of 9 s
+      ✓ create ingress (TLS)                                            14 s of 28 s
+      ✓ create job --from                                               10 s of 19 s
+      ✓ describe svc                                                    11 s of 22 s
+      ✓ create cm --from-file                                           12 s of 24 s
+      ✓ get --field-selector                                            14 s of 27 s
+      ✓ rollout undo                                                    10 s of 20 s
+      The alias k saves 6 keystrokes in each kubectl command.
 
       × Ended after 1 of 10 drills
-      Solve all 10 to get a speed
+      Play all 10 to get a speed
       1 of 10 right the first time
-      ✓ explain a probe                                                 10 s of 30 s
-        Shorter:
-          k explain \\
+      ✓ set env --from                                                   8 s of 24 s
 
       ▄█  ▄▀▀▄ █▀▀▀   ✓ A new record, 25 more than before
        █    ▄▀ ▀▀▀▄   Speed, where 100 is the target pace
-      ▄█▄ ▄█▄▄ ▀▄▄▀   10 of 10 right the first time                   ▅█▅  3 sprints
-      ✓ explain a probe                                                 24 s of 30 s
-        Shorter:
-          k explain \\"
+      ▄█▄ ▄█▄▄ ▀▄▄▀   10 of 10 right the first time                  ▅█▄▅  4 sprints
+      ✓ set env --from                                                  19 s of 24 s"
     `);
     const imported = parseProgressExport(formatProgressExport(store.readProgress()), 'progress.json');
     const old = { drill: 'dr-uncordon', at: now, done: true, time: 1000, keys: 9 };
     expect(computeDrillStatistics([...imported.drills, old])).toEqual({
       sprints: { count: 4, record: 125 },
-      accuracy: { right: 40, of: 41 },
+      accuracy: { right: 39, of: 41 },
     });
   });
 });
@@ -380,7 +422,7 @@ it('says what an incomplete answer lacks, and counts its recreation without call
   const views = [run, 'k delete po __POD__ -n __SPACE__ --force', 'SOLUTION'].map((line) => type(line));
   expect(views.map(({ missing, stillMissing }) => [missing, stillMissing !== undefined])).toEqual([
     [[], true],
-    [[], false],
+    [[], true],
     [[], false],
   ]);
   expect(store.readProgress().drills).toMatchObject([{ done: true, firstTry: false }]);

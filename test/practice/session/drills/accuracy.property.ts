@@ -62,6 +62,8 @@ function injectSlips(drill: Drill): string[] {
   const values = Object.entries(drawValues(drill, 0)).flatMap(([name, value]) => {
     const other = [1, 2, 3].map((run) => drawValues(drill, run)[name]).find((each) => each !== value);
     if (other === undefined || other === '' || value === '') return [];
+    // The removed lines of a diff are not typed.
+    if (drill.diff?.some((line) => line.startsWith('-') && line.includes(`__${name.toUpperCase()}__`))) return [];
     const script = fillLab(drill, { [name]: other }).solution;
     // A file that is named after the object keeps its name, so that there is only one slip.
     const inSameFile = ['yaml', 'jwt'].reduce(

@@ -1,10 +1,11 @@
 // Tests drills in a session, with a test-controlled clock.
 import { beforeEach, describe, expect, it } from 'vitest';
-import { readDrills, readLabs } from '#app/content/labs.ts';
-import { type Lab, loadDrills, worksOffline } from '#practice/labs/index.ts';
+import { readDrills, readLabs, readTutorials } from '#app/content/labs.ts';
+import { fnv32 } from '#lib/sim/index.ts';
+import { drawValues, type Lab, loadDrills, worksOffline } from '#practice/labs/index.ts';
 import { rankBySkills } from '#practice/progress/study/index.ts';
 import { openPrompt } from '#practice/session/drills/accuracy/trial.ts';
-import { planRound } from '#practice/session/drills/rounds.ts';
+import { planRound, planSprintRound } from '#practice/session/drills/rounds.ts';
 import { Session, searchDrills } from '#practice/session/index.ts';
 import { createMemorySessionStore, type MemorySessionStore } from '#practice/session/memoryStore.ts';
 import { initialClusterState } from '../../labs/learner.ts';
@@ -220,8 +221,8 @@ it('compares a round with the earlier rounds of the same name, and ignores runs 
     solveUncordon(seconds);
   }
   expect(session.drills.stop()).toMatchObject({
-    totals: { attempted: 1, done: 1, inPar: 1, pace: 100 },
-    earlier: [{ attempted: 1, done: 1, inPar: 0, pace: 200 }],
+    totals: { attempted: 1, done: 1, inPar: 1, speed: 100 },
+    earlier: [{ attempted: 1, done: 1, inPar: 0, speed: 50 }],
   });
 });
 
@@ -245,7 +246,7 @@ describe('an abandoned drill', () => {
     session.drills.start('scheduling');
     giveUpAndContinue();
     type('kubectl get nodes');
-    expect(session.drills.stop().missed).toEqual(['dr-uncordon', 'dr-label-node']);
+    expect(session.drills.stop().missed).toEqual(['dr-label-node', 'dr-taint-node']);
     expect(store.readProgress().drills).toHaveLength(2);
   });
 
@@ -270,10 +271,49 @@ describe('an abandoned drill', () => {
   });
 });
 
-it('the seed determines the order of a mixed round', () => {
-  const order = (seed: number) => [session.drills.start('mixed', seed).id, session.drills.next()?.id];
+it('the seed determines the order of the due drills', () => {
+  const offers = session.drills.offers().map((offer) => ({ ...offer, runs: 1, isDue: true }));
+  const order = (seed: number) => planRound('mixed', offers, seed).ids;
   expect(order(3)).toEqual(order(3));
   expect(order(3)).not.toEqual(order(4));
+});
+
+it.each([1, 2])('new drills come in the order of the course (seed %d)', (seed) => {
+  const { drills } = new Session({ ...store, tutorials: readTutorials });
+  const taught = [
+    ...new Set(
+      readTutorials()
+        .toSorted((a, b) => a.order - b.order)
+        .flatMap((tutorial) => tutorial.drills),
+    ),
+  ];
+  expect(drills.plan('mixed', seed, true).ids.slice(0, taught.length)).toEqual(taught);
+  expect(drills.plan('scheduling', seed).ids.slice(0, 2)).toEqual(['dr-cordon-drain', 'dr-uncordon']);
+});
+
+it('a seeded sprint has the drills and values of 1.5.0, even if drills are added or edited', () => {
+  const drills = readDrills().flatMap((drill) => [
+    { ...drill, par: 99 },
+    { ...drill, id: `${drill.id}-copy` },
+  ]);
+  const values = new Map(drills.map((drill) => [drill.id, drill.values]));
+  const sprints = Array.from({ length: 1000 }, (_, seed) => {
+    const { ids, variant = 0 } = planSprintRound(drills, seed);
+    return ids.map((id) => [id, drawValues({ id, values: values.get(id) ?? {} }, variant)]);
+  });
+
+  // Computed with 1.5.0. Never update it.
+  expect(fnv32(JSON.stringify(sprints))).toBe(3252754766);
+});
+
+it.each([true, false])('a drill with a hint returns as missed (solved: %s)', (done) => {
+  session.drills.start('uncordon');
+  session.drills.takeHint();
+  if (done) solveUncordon(1);
+
+  expect(session.drills.stop().missed).toEqual(['dr-uncordon']);
+  expect(store.readProgress().drills).toMatchObject([{ done, firstTry: false }]);
+  expect(session.drills.start('missed').id).toBe('dr-uncordon');
 });
 
 it('a mixed round lasts five minutes, even if a repeat is pending', () => {
@@ -326,9 +366,11 @@ it('relates drills to a lab by its subject, not by a common verb', () => {
   expect(rankBySkills(readDrills().filter(worksOffline), migration.skills ?? []).map(({ id }) => id)).toEqual([
     'dr-gateway-address',
     'dr-route-not-accepted',
+    'dr-curl-resolve',
     'dr-route-weights',
     'dr-ingress',
     'dr-ingress-tls',
     'dr-ingress-default-class',
+    'dr-curl-host',
   ]);
 });

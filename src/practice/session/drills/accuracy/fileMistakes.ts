@@ -33,8 +33,14 @@ const countEdits = (from: string, to: string): number =>
     0,
   );
 
-/** Whether the text has fewer words than the right one, and no others. */
-function hasSomeWordsOf(text: string, right: string): boolean {
+/**
+ * Whether a new file has some of the right values, in any order, and no others. Several rows of a table or a log that
+ * were written at once are the output of a wrong query instead.
+ */
+function hasSomeValues(previous: string, text: string, right: string): boolean {
+  const added = (text.startsWith(previous) ? text.slice(previous.length) : text).trim();
+  if (added.includes('\n') && added.includes(' ')) return false;
+
   const words = text.trim().split(/\s+/);
   const wanted = right.trim().split(/\s+/);
   return words.length < wanted.length && words.every((word) => wanted.includes(word));
@@ -42,7 +48,7 @@ function hasSomeWordsOf(text: string, right: string): boolean {
 
 /** Output can be appended to a new file. In an existing one, each edit so far must be one that the right text needs. */
 function isFirstHalf(original: string | undefined, text: string, right: string): boolean {
-  if (!original) return hasSomeWordsOf(text, right);
+  if (!original) return right.startsWith(text) && text.endsWith('\n');
   const isComparable = text.length < maxComparedLength && Math.abs(text.length - right.length) < maxComparedLength / 10;
   return isComparable && countEdits(original, text) + countEdits(text, right) === countEdits(original, right);
 }
@@ -64,6 +70,7 @@ function judgeAnswerFile(task: DrillTask, step: AnswerStep, file: HostPath): Dri
   if (text === original || text === right) return undefined;
   if (text.trim() === '') return isEmptyAnswer(step) ? { kind: 'empty', subject } : undefined;
   if (isFirstHalf(original, text, right)) return undefined;
+  if (!original && hasSomeValues(readText(step.before, file) ?? '', text, right)) return undefined;
   // A value in the output of a command can be that of a Secret.
   if (!original) return { kind: 'value', subject };
   const isOwn = (line: string): boolean => !original.split('\n').includes(line);

@@ -6,7 +6,7 @@ import type { LabScore } from '../../../labs/index.ts';
 import { findRightLine } from './correction.ts';
 import { findReplacedAnswer } from './fileMistakes.ts';
 import { findMistake, findRetractedLine, findSurplusChange, isUnsolvable } from './rule.ts';
-import { hasWritten, listAcceptedWrites, listWrittenFiles } from './steps.ts';
+import { hasRunChangingCommand, hasWritten, listAcceptedWrites, listWrittenFiles } from './steps.ts';
 import type { AnswerStep, DrillSlip, DrillTask } from './types.ts';
 
 export type { DrillSlip } from './types.ts';
@@ -35,8 +35,7 @@ export class AnswerHistory {
     const before = earlier.at(-1)?.after ?? task.start;
     const files = listWrittenFiles(effects, before, state);
     const isWritten = hasWritten({ effects, files, before, after: state });
-    this.hasAttempted =
-      isWritten || effects.kubectl.some(({ isWrite, isDryRun, status }) => isWrite && !isDryRun && status === 0);
+    this.hasAttempted = isWritten || hasRunChangingCommand(effects);
     if (!isWritten) return false;
 
     const failed = results.flatMap(({ id, findings }) => (findings.length > 0 ? id : []));

@@ -8,8 +8,7 @@ import { deepEqual } from '#lib/json.ts';
 import { isReleaseRecord, toWritten } from '../../../diagnosis/compare/objects.ts';
 import { compareValues, listScalars } from '../../../diagnosis/compare/values.ts';
 import { parseDocuments } from '../../../diagnosis/files.ts';
-import type { CheckSpec } from '../../../labs/checks/kind.ts';
-import type { CheckTarget } from '../../../labs/checks/target.ts';
+import { coversObject } from '../../../labs/checks/inputs.ts';
 import { acceptsRecreation, findWrongValue } from './completion.ts';
 import { isUserFile, listAcceptedWrites } from './steps.ts';
 import { describeWrite, findObject, isSameTarget, isUnchanged, readDecision } from './storedObjects.ts';
@@ -22,11 +21,11 @@ const familyOf = ({ kind }: WriteRequest): string => kind.replace(/^Cluster/, ''
 const listGoalWords = ({ lab }: DrillTask): string[] => lab.task.match(/[\w-]+([.:/][\w-]+)*/g) ?? [];
 
 /** Whether the user may choose the name of an object that the solution creates, because no check names the object. */
-export function isFreeName(task: DrillTask, write: WriteRequest): boolean {
-  const checks: readonly (CheckSpec & Partial<CheckTarget> & { with?: Record<string, CheckTarget> })[] =
-    task.lab.checks;
-  const targets = checks.flatMap((check) => [check, ...Object.values(check.with ?? {})]);
-  const isNamed = targets.some(({ resource, name }) => resource === write.resource && name === write.name);
+function isFreeName(task: DrillTask, write: WriteRequest): boolean {
+  // The request for a custom resource does not always name its kind.
+  const { state, gradedObjects } = loadRightAnswer(task);
+  const target = { ...write, kind: findObject(state, write)?.kind ?? write.kind };
+  const isNamed = gradedObjects.some((input) => input.name !== undefined && coversObject(input, target));
   return !isNamed && !findObject(task.start, write);
 }
 

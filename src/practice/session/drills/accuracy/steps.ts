@@ -45,3 +45,11 @@ export function hasWritten(step: Omit<AnswerStep, 'line' | 'failed'>): boolean {
     hasChangedKernelOrPackages(step)
   );
 }
+
+/** Such a command writes nothing if its target is already in that state, as with a node that is not cordoned. */
+export const hasRunChangingCommand = ({ kubectl, programs }: CommandEffects): boolean =>
+  kubectl.some(({ isWrite, isDryRun, status }) => isWrite && !isDryRun && status === 0) ||
+  programs.some(
+    ({ argv: [name, verb = ''], status }) =>
+      status === 0 && name?.startsWith('apt') && ['hold', 'unhold', 'install'].includes(verb),
+  );

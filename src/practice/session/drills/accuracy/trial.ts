@@ -3,6 +3,7 @@ import type { Cluster, ClusterState } from '#cluster/index.ts';
 import { type CommandEffects, EffectLog, type WriteRequest } from '#lib/effects.ts';
 import { WorkBudget } from '#lib/sim/index.ts';
 import { forkCluster, splitScript } from '../../../diagnosis/scripts.ts';
+import type { ObjectInput } from '../../../labs/checks/inputs.ts';
 import { scoreLab } from '../../../runner/score.ts';
 import { EndlessWait } from '../../../terminal/scripts/driver.ts';
 import { createTerminal, runInSimulatedTime } from '../../../terminal/scripts/userScript.ts';
@@ -44,6 +45,8 @@ interface RightAnswer {
   files: readonly HostPath[];
   /** The IDs of the checks that fail at the start. */
   failedAtStart: readonly string[];
+  /** The objects that the checks read at the start, including those that do not exist yet. */
+  gradedObjects: readonly ObjectInput[];
 }
 
 export function runSolution(task: DrillTask, from: ClusterState): { cluster: Cluster; lines: CommandEffects[] } {
@@ -58,12 +61,14 @@ export function loadRightAnswer(task: DrillTask): RightAnswer {
   const known = rightAnswers.get(task);
   if (known) return known;
   const { cluster, lines } = runSolution(task, task.start);
+  const { results } = scoreLab(task.lab, forkCluster(task.start), task.before, () => undefined);
   const answer: RightAnswer = {
     state: cluster.state,
     lines,
     writes: lines.flatMap(listAcceptedWrites),
     files: lines.flatMap((effects) => listWrittenFiles(effects, task.start, cluster.state)),
-    failedAtStart: listFailedChecks(task, forkCluster(task.start)),
+    failedAtStart: results.flatMap(({ id, findings }) => (findings.length > 0 ? id : [])),
+    gradedObjects: results.flatMap(({ inputs }) => inputs?.objects ?? []),
   };
   rightAnswers.set(task, answer);
   return answer;
