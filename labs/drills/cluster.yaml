@@ -295,14 +295,19 @@ drills:
     tip: A restore only writes files, so it needs no certificates. Without `--data-dir`, it creates `default.etcd` in the working directory.
     prepare:
       - ssh controlplane 'cd /etc/kubernetes/pki/etcd; etcdctl --cacert ca.crt --cert server.crt --key server.key snapshot save /srv/__SNAPSHOT__.db'
+      - kubectl create namespace after-backup
     checks:
       - kind: host
         host: controlplane
-        run: {compared: 'etcdutl snapshot restore /srv/__SNAPSHOT__.db --data-dir /run/expected 2> /dev/null && cmp -s /run/expected/member/snap/db /var/lib/etcd-__SNAPSHOT__/member/snap/db'}
+        run:
+          saved: etcdutl snapshot status /srv/__SNAPSHOT__.db | cut -d, -f1
+          restored: cd /var/lib/etcd-__SNAPSHOT__/member/wal 2> /dev/null && etcdutl snapshot status ../snap/db | cut -d, -f1
         conditions:
-          - {that: compared.status == 0, expect: the restored data in /var/lib/etcd-__SNAPSHOT__, found: '"/var/lib/etcd-__SNAPSHOT__" in host.files ? "other content" : "the directory does not exist"'}
+          - {that: 'restored.stdout != "" && restored.stdout == saved.stdout', expect: the restored data in /var/lib/etcd-__SNAPSHOT__, found: '"/var/lib/etcd-__SNAPSHOT__" in host.files ? "other content" : "the directory does not exist"'}
     solution:
       - ssh controlplane sudo etcdutl snapshot restore /srv/__SNAPSHOT__.db --data-dir /var/lib/etcd-__SNAPSHOT__
+    also:
+      - [ssh controlplane sudo etcdutl --data-dir=/var/lib/etcd-__SNAPSHOT__ snapshot restore /srv/__SNAPSHOT__.db --bump-revision 1000 --mark-compacted --name controlplane --initial-cluster controlplane=https://172.30.1.2:2380 --initial-advertise-peer-urls https://172.30.1.2:2380]
     wrong:
       - [ssh controlplane sudo etcdutl snapshot restore /srv/__SNAPSHOT__.db]
       - [ssh controlplane sudo cp -r /var/lib/etcd /var/lib/etcd-__SNAPSHOT__]
