@@ -6,11 +6,12 @@ import { ShippedUser } from './user.ts';
 const user = new ShippedUser(recordingStartTime);
 afterAll(() => user.leave());
 
-/** Returns the terminal output for the lines. Uses a drill, which reads its lines from stdin. */
+/** Returns the terminal output for the lines. Uses a drill, which reads stdin, and omits its reminders. */
 const screenAfter = (lines: string): string =>
   /\ncandidate@base:~\$ [\s\S]*\n(?=candidate@base:~\$ \n)/
     .exec(user.run(['drill', 'cronjob'], lines).stdout)?.[0]
-    .slice(1) ?? '';
+    .slice(1)
+    .replace(/^Still missing: CronJob .*\n/gm, '') ?? '';
 
 /** Extracts the typed commands, which are the lines with a prompt. */
 const linesOf = (screen: string): string =>

@@ -155,7 +155,7 @@ describe('an exam', () => {
 });
 
 it('runs a drill in a plain terminal', () => {
-  const lines = ['k uncordon controlplane', 'k cordon node01', '?', 'k uncordon node02'];
+  const lines = ['k uncordon controlplane', 'true', 'k cordon node01', '?', 'k uncordon node02'];
   expect(
     type('cka-lab drill uncordon', `${lines.join('\n')}\n`),
   ).toBe(`Run commands to reach the goal. Enter \`?\` for the solution, or Ctrl-D to quit.
@@ -165,6 +165,7 @@ Mark the node \`node02\` as schedulable again.
 candidate@base:~$ k uncordon controlplane
 node/controlplane already uncordoned
 Still missing: a schedulable node
+candidate@base:~$ true
 candidate@base:~$ k cordon node01
 node/node01 cordoned
 × Not yet. You used node01 instead of node02.

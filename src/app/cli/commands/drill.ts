@@ -82,7 +82,10 @@ class RoundPrinter {
     if (view.stillMissing && this.isInteractive)
       this.shell.remindLater(() => output.printMessage(formatStillMissing(view, style)));
     // Reading a pipe blocks, so no pause can be measured.
-    else if (view.stillMissing) rows.push(formatStillMissing(view, style));
+    else if (view.stillMissing) {
+      rows.push(formatStillMissing(view, style));
+      this.drills.markReminded();
+    }
     const isFinished = view.phase === 'finished';
     if (isFinished && view.isSprint && this.drills.hasNext())
       rows.push(formatSprintStatus(this.drills.summary(), style));

@@ -48,7 +48,10 @@ export class DrillShell implements AppShell {
 
   /** Calls `remind` after a pause, unless another line runs or the drill ends first. */
   remindLater(remind: () => void): void {
-    this.reminder = setTimeout(remind, reminderDelay).unref();
+    this.reminder = setTimeout(() => {
+      this.drills.markReminded();
+      remind();
+    }, reminderDelay).unref();
   }
 
   giveUp(): DrillView {

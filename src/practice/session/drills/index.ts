@@ -163,6 +163,11 @@ export class DrillRunner {
     return this.view();
   }
 
+  /** Call when `stillMissing` has been shown, so that only another write repeats it. */
+  markReminded(): void {
+    if (this.running) this.running.isIncomplete = false;
+  }
+
   /** Counts the run as a miss, unless it has a result already. The timer keeps running. */
   takeHint(): DrillHint {
     const { running } = this.requireDrill();
