@@ -184,15 +184,19 @@ describe.runIf(pty !== undefined)("a user's first `cka-lab drill`", () => {
     await expectCompletions(terminal, 'candidate@base:~$', { 'kubectl vers': 'ion' });
   });
 
-  it('waits for Enter before a round', async () => {
+  it('waits for Enter before a round, and names the command only on F3', async () => {
     const terminal = openTerminal(createHome(), ['cka-lab', 'drill', 'pods']);
     await expect
       .poll(() => terminal.text().trimEnd(), waitOptions)
       .toBe(
         'Run commands to reach the goal. Enter `?` for the solution, or Ctrl-D to quit.\n' +
+          'For a hint, press F3 or enter `hint` at the prompt.\n' +
           'Press Enter to show the first goal and start the timer.',
       );
     terminal.type('\r');
     await expect.poll(terminal.currentLine, waitOptions).toBe('candidate@base:~$');
+    expect(terminal.text()).not.toContain('grep');
+    terminal.type('\x1bOR');
+    await expect.poll(() => terminal.text(), waitOptions).toContain('Hint (counts as missed): logs | grep');
   });
 });

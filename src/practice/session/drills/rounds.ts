@@ -53,7 +53,7 @@ function shuffle<Item>(items: readonly Item[], seed: number, keyOf: (item: Item)
 }
 
 /** One drill from each of ten groups. */
-function drawSprint(drills: readonly { id: string; group: string }[], seed: number): DrillRoundPlan {
+export function drawSprint(drills: readonly { id: string; group: string }[], seed: number): DrillRoundPlan {
   const shuffled = shuffle(drills, seed, ({ id }) => id);
   const firsts = shuffled.filter((drill) => shuffled.find(({ group }) => group === drill.group) === drill);
   const { name, title, length } = sprintRound;

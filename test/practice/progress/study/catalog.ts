@@ -14,7 +14,8 @@ import {
 import type { Drill } from '#practice/labs/index.ts';
 import { findOpenMiss, type GeneratedTaskSource, groupRunsByDrill } from '#practice/progress/study/index.ts';
 import type { StudySources } from '#practice/progress/study/sources.ts';
-import { planSprintRound } from '#practice/session/drills/rounds.ts';
+import { isSprintDrill } from '#practice/progress/study/sprints.ts';
+import { drawSprint } from '#practice/session/drills/rounds.ts';
 
 export const readBuiltInCatalog = () => ({
   labs: readLabs(),
@@ -91,6 +92,6 @@ export function listRoundDrills(sources: StudySources, name: string): Drill[] {
 
   const ids =
     sources.tutorials().find(({ id }) => name === `tutorial-${id}`)?.drills ??
-    (name === 'sprint' ? planSprintRound(drills, sources.now()).ids : [name]);
+    (name === 'sprint' ? drawSprint(drills.filter(isSprintDrill), sources.now()).ids : [name]);
   return drills.filter(({ id, group }) => ids.includes(id) || group === name);
 }

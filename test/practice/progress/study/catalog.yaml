@@ -255,7 +255,7 @@ drills:
   - {id: dr-rollout-pause, par: 13, skills: [rollouts]}
   - {id: dr-autoscale, par: 20, skills: [autoscaling]}
   - {id: dr-rollout-resume, par: 16, skills: [rollouts]}
-  - {id: dr-rollout-strategy, par: 32, skills: [rollouts]}
+  - {id: dr-rollout-strategy, par: 32, skills: [rollouts], solution: [kubectl patch]}
   - {id: dr-expose-clusterip, par: 25, skills: [services]}
   - {id: dr-expose-nodeport, par: 41, skills: [external-services]}
   - {id: dr-svc-type-change, par: 21, skills: [external-services]}
@@ -289,7 +289,7 @@ drills:
   - {id: dr-priorityclass, par: 16, skills: [pod-placement]}
   - {id: dr-quota, par: 29, skills: [resources]}
   - {id: dr-pdb, par: 23, skills: [node-maintenance]}
-  - {id: dr-node-selector, par: 31, skills: [pod-placement]}
+  - {id: dr-node-selector, par: 31, skills: [pod-placement], solution: [kubectl patch]}
   - {id: dr-job, par: 44, skills: [jobs]}
   - {id: dr-cronjob, par: 24, skills: [jobs]}
   - {id: dr-job-from-cronjob, par: 14, skills: [jobs]}
@@ -298,7 +298,7 @@ drills:
   - {id: dr-pv-reclaim, par: 26, skills: [reclaim-policies]}
   - {id: dr-storageclass-default, par: 22, skills: [storage-classes]}
   - {id: dr-pvc-bind, par: 40, skills: [persistent-volumes]}
-  - {id: dr-pvc-expand, par: 26, skills: [persistent-volumes]}
+  - {id: dr-pvc-expand, par: 26, skills: [persistent-volumes], solution: [kubectl patch]}
   - {id: dr-pv-release, par: 18, skills: [persistent-volumes, reclaim-policies]}
   - {id: dr-edit-indent, par: 25, skills: [manifests]}
   - {id: dr-edit-shift-block, par: 25, skills: [manifests]}
