@@ -4,7 +4,7 @@ import { randomInt } from 'node:crypto';
 import { availableParallelism } from 'node:os';
 import { Command, InvalidArgumentError } from 'commander';
 import { startVitest } from 'vitest/node';
-import { deleteJournal, openJournal, readPassedCases } from '../test/explore/journal.ts';
+import { listUnreachedProperties } from '../test/explore/reach.ts';
 import type { Exploration } from '../test/explore/run.ts';
 import config, { createProject } from '../vitest.config.ts';
 
@@ -20,12 +20,7 @@ const command = new Command('npm run explore --')
     'Tries new seeds, variants, idle times, shells and mutants. The name of a test is the command that repeats it.',
   )
   .argument('[id]', 'run every variant and property of this lab, family, FAMILY/GOAL, fault, drill or tutorial')
-  .option('--all', 'run every subject of every property once, or resume such a run; another --seed starts over')
-  .option(
-    '--minutes <n>',
-    'start no case after this time (default: 5, and no limit with an ID or --all)',
-    parseInteger(1),
-  )
+  .option('--minutes <n>', 'start no case after this time (default: 5, and no limit with an ID)', parseInteger(1))
   .option('--seed <n>', 'draw the same cases again; with an ID and a property, run that one case', parseInteger(0))
   .option('--property <names...>', 'try only these properties of test/explore/properties.ts')
   .option('--workers <n>', 'the number of processes', parseInteger(1), availableParallelism())
@@ -33,23 +28,22 @@ const command = new Command('npm run explore --')
 
 const [id] = command.args;
 const options = command.opts<{
-  all?: boolean;
   minutes?: number;
   seed?: number;
   property?: string[];
   workers: number;
 }>();
-if (options.all && id !== undefined) command.error('error: --all takes no ID');
 
-const { all, property: propertyNames = [], minutes = id || all ? Number.MAX_SAFE_INTEGER : 5 } = options;
-const randomSeed = randomInt(1_000_000);
-const seed = all ? openJournal(options.seed, randomSeed) : (options.seed ?? randomSeed);
-const passed = all ? readPassedCases() : undefined;
+const {
+  seed = randomInt(1_000_000),
+  property: propertyNames = [],
+  minutes = id ? Number.MAX_SAFE_INTEGER : 5,
+} = options;
 const isRepeat = id !== undefined && propertyNames.length > 0 && options.seed !== undefined;
 const workerCount = isRepeat ? 1 : options.workers;
 
 const projects = Array.from({ length: workerCount }, (_, worker) => {
-  const exploration: Exploration = { id, propertyNames, seed, isRepeat, passed, minutes, worker, workerCount };
+  const exploration: Exploration = { id, propertyNames, seed, isRepeat, minutes, worker, workerCount };
   return createProject({ name: String(worker + 1), include: ['test/explore/run.ts'], provide: { exploration } });
 });
 
@@ -62,16 +56,8 @@ const vitest = await startVitest(
   { test: { ...config.test, ...reporting, maxWorkers: workerCount, projects } },
 );
 
-if (all) {
-  const left = vitest.state
-    .getTestModules()
-    .flatMap(({ children }) => [...children.allTests()])
-    .filter((test) => test.result().state !== 'passed')
-    .map((test) => test.meta().property);
-
-  console.log(
-    `${readPassedCases().length} cases have passed, and ${left.length} are left for the next run with --all.`,
-  );
-  for (const name of new Set(left)) console.log(`  ${name}: ${left.filter((each) => each === name).length}`);
-  if (left.length === 0 && propertyNames.length === 0 && !process.exitCode) deleteJournal();
-}
+const results = vitest.state
+  .getTestModules()
+  .flatMap(({ children }) => [...children.allTests()])
+  .map((test) => ({ property: test.meta().property ?? '', state: test.result().state }));
+console.log(`Properties that were not reached: ${listUnreachedProperties(results).join(', ') || 'none'}`);

@@ -1,6 +1,6 @@
 name: Explore
 
-# The scheduled run and the release call this workflow.
+# The scheduled run calls this workflow.
 on:
   workflow_call:
   workflow_dispatch:

@@ -14,12 +14,8 @@ jobs:
     if: github.event_name == 'push'
     uses: ./.github/workflows/test.yml
 
-  explore:
-    if: github.event_name == 'push'
-    uses: ./.github/workflows/explore.yml
-
   pack:
-    needs: [test, explore]
+    needs: test
     runs-on: ubuntu-latest
     timeout-minutes: 15
     steps:

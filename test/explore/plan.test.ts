@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
-import { drawCases, formatRepeatCommand, listAllCases, listCasesOf } from './plan.ts';
+import { drawCases, formatRepeatCommand, listCasesOf } from './plan.ts';
 import type { Property } from './property.ts';
+import { listUnreachedProperties } from './reach.ts';
 
 const subjects = ['gen-a/one', 'gen-a/two', 'gen-ab/one', 'a file'];
 const quick: Property = { name: 'quick', seconds: 1, listSubjects: () => subjects, examples: [], run() {} };
@@ -38,12 +39,20 @@ it('repeats no case, and ends when none is left', () => {
   ];
   const found = [{ property: 'slow', subject: 'a file', seed: 1 }];
   const drawn = drawCases(finite, found, 1, 6000).map(formatRepeatCommand);
-  expect(drawn.toSorted()).toEqual(listAllCases(finite, 2).map(formatRepeatCommand).toSorted());
+  expect(drawn.toSorted()).toEqual(
+    subjects
+      .flatMap((subject) => listCasesOf(finite, subject, 0))
+      .map(formatRepeatCommand)
+      .toSorted(),
+  );
   expect([drawn.length, new Set(drawn).size]).toEqual([12, 12]);
   expect(new Set(drawCases([quick], found, 1, 6000).map(formatRepeatCommand)).size).toBe(6000);
 });
 
-it('lists every subject of every property before any second seed', () => {
-  const names = listAllCases([quick, slow], 1).map(({ property, subject }) => `${property} ${subject}`);
-  expect([names.length, new Set(names.slice(0, 8)).size]).toEqual([12, 8]);
+it('reports a property of which no case has run', () => {
+  const results = ['a skipped', 'a passed', 'b failed', 'c skipped', 'd pending'].map((text) => text.split(' '));
+  expect(listUnreachedProperties(results.map(([property = '', state = '']) => ({ property, state })))).toEqual([
+    'c',
+    'd',
+  ]);
 });

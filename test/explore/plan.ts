@@ -69,24 +69,6 @@ export function drawCases(
   return cases;
 }
 
-/**
- * Lists one case for every subject, and then the further seeds that cover it. The properties share the time equally, so a
- * run that is stopped has tried all of them. What the proofs already cover comes last.
- */
-export function listAllCases(properties: readonly Property[], seed: number): PropertyCase[] {
-  const ranked = properties.flatMap((property) => {
-    const choices = new Choices(seed);
-    return choices.shuffle(property.listSubjects()).flatMap((subject, position) =>
-      choices.shuffle(listFiniteSeeds(property, subject) ?? [choices.below(seedLimit)]).map((each, round) => ({
-        round: property.examples === 'all' ? seedLimit : round,
-        due: position * property.seconds,
-        listed: { property: property.name, subject, seed: each },
-      })),
-    );
-  });
-  return ranked.sort((a, b) => a.round - b.round || a.due - b.due).map(({ listed }) => listed);
-}
-
 /** Lists every variant and property of a task. The ID can also be that of a family, or of one generated task. */
 export function listCasesOf(properties: readonly Property[], id: string, seed: number): PropertyCase[] {
   const generated = parseGeneratedId(id);

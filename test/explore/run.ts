@@ -1,8 +1,7 @@
 // The test file behind `npm run explore`. Each worker loads it, and runs its part of the cases.
 
 import { inject, it } from 'vitest';
-import { recordPassedCase } from './journal.ts';
-import { drawCases, formatRepeatCommand, listAllCases, listCasesOf } from './plan.ts';
+import { drawCases, formatRepeatCommand, listCasesOf } from './plan.ts';
 import { getProperty, properties } from './properties.ts';
 import type { PropertyCase } from './property.ts';
 import { addRegression, readRegressions } from './regressions.ts';
@@ -13,8 +12,6 @@ export interface Exploration {
   seed: number;
   /** Whether the options name exactly one case. */
   isRepeat: boolean;
-  /** Set for `--all`: the cases that have passed before this run. */
-  passed: string[] | undefined;
   minutes: number;
   worker: number;
   workerCount: number;
@@ -29,7 +26,7 @@ declare module 'vitest' {
   }
 }
 
-const { id, propertyNames, seed, isRepeat, passed, minutes, worker, workerCount } = inject('exploration');
+const { id, propertyNames, seed, isRepeat, minutes, worker, workerCount } = inject('exploration');
 const selected =
   propertyNames.length > 0 ? propertyNames.map(getProperty) : properties.filter((each) => !each.isUnavailable);
 
@@ -37,10 +34,6 @@ const selected =
 const reserve = 8;
 
 function listCases(): PropertyCase[] {
-  if (passed) {
-    const done = new Set(passed);
-    return listAllCases(selected, seed).filter((each) => !done.has(formatRepeatCommand(each)));
-  }
   if (id === undefined) return drawCases(selected, readRegressions(), seed, minutes * 60 * workerCount * reserve);
   const cases = listCasesOf(
     isRepeat ? selected.map((each) => ({ ...each, listSeeds: () => [seed] })) : selected,
@@ -62,5 +55,9 @@ for (const each of cases)
     skip(performance.now() > deadline);
     onTestFailed(() => addRegression(each));
     await getProperty(each.property).run(each.subject, each.seed);
-    if (passed) recordPassedCase(formatRepeatCommand(each));
   });
+
+// The report must also name a property that is unavailable, or of which no case was drawn.
+if (id === undefined && worker === 0)
+  for (const { name } of propertyNames.length > 0 ? selected : properties)
+    it(name, { meta: { property: name } }, ({ skip }) => skip());
