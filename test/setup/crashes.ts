@@ -1,7 +1,15 @@
-// The shell turns an uncaught error into an exit status. In tests that would hide defects, so the error is thrown
-// again.
+// The simulator turns an uncaught error into an exit status, a response or a notice. In tests that would hide defects, so
+// the error is thrown again. A check or a trial repair may catch it, so a defect also fails the test when it ends.
+import { afterEach } from 'vitest';
 import { observeCrashes } from '#linux/shell/crash.ts';
 
-observeCrashes(({ error }) => {
+const defects: unknown[] = [];
+
+observeCrashes(({ error, isInternal }) => {
+  if (isInternal) defects.push(error);
   throw error;
+});
+
+afterEach(() => {
+  if (defects.length > 0) throw defects.splice(0)[0];
 });
