@@ -40,6 +40,7 @@ jobs:
       - uses: actions/setup-node@v6
         with:
           node-version: ${{ env.NEWEST_NODE }}
+      - uses: mamba-org/setup-micromamba@v2
       - run: bash .ci/run check
       - run: bash .ci/run test
       - run: bash .ci/run smoke
@@ -56,6 +57,7 @@ jobs:
       - uses: actions/setup-node@v6
         with:
           node-version: ${{ env.NEWEST_NODE }}
+      - uses: mamba-org/setup-micromamba@v2
       - run: bash .ci/run proofs --shard ${{ matrix.shard }}/${{ strategy.job-total }}
 
   explore:
@@ -107,6 +109,7 @@ jobs:
         if: ${{ !cancelled() }}
       - name: Run the smoke test with the native Vim for Windows
         if: ${{ !cancelled() && runner.os == 'Windows' }}
+        shell: pwsh
         run: |
           choco install vim --yes --no-progress --params "'/InstallDir:C:\tools'"
           $vim = Get-ChildItem C:\tools\vim -Recurse -Filter vim.exe | Select-Object -First 1

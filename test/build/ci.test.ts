@@ -3,26 +3,28 @@ import { spawnSync } from 'node:child_process';
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { delimiter, dirname, join } from 'node:path';
-import { expect, it, onTestFinished } from 'vitest';
+import { describe, expect, it, onTestFinished } from 'vitest';
 
-/** The proofs fail, and end after all other steps. */
+/** The proofs end after all other steps, with the report in PROOFS. */
 const npm = `#!/bin/bash
-failed=0
+report='{"numPassedTests": 10, "numFailedTests": 0, "numPendingTests": 0}'
 if [ "$2" = proofs ]; then
   until [ -e "$TESTS_ENDED" ]; do sleep 0.1; done
-  sleep 2
-  failed=1
+  sleep "\${DELAY:-0}"
+  report=$PROOFS
 fi
 for word; do
-  case $word in --outputFile.json=*)
-    echo '{"numPassedTests": 10, "numFailedTests": '$failed', "numPendingTests": 0}' >"\${word#*=}" ;;
-  esac
+  case $word in --outputFile.json=*) echo "$report" >"\${word#*=}" ;; esac
 done
-if [ "$2" = test ]; then touch "$TESTS_ENDED"; fi
-exit $failed
+if [[ $2 = test && $* != *test/shipped* ]]; then touch "$TESTS_ENDED"; fi
 `;
 
-it.runIf(process.platform === 'linux')('waits for the proofs, and counts their failures', () => {
+const micromamba = `#!/bin/bash
+[[ $* != *"\${UNAVAILABLE:-nothing}"* ]] && echo '"version": "26.0.0"'
+`;
+
+/** Returns the summary, and the exit status. */
+function runCi(report: object, variables = {}) {
   const root = mkdtempSync(join(tmpdir(), 'ci-'));
   onTestFinished(() => rmSync(root, { recursive: true, force: true }));
   for (const path of ['.ci', 'package.json']) cpSync(path, join(root, 'checkout', path), { recursive: true });
@@ -31,12 +33,56 @@ it.runIf(process.platform === 'linux')('waits for the proofs, and counts their f
   const [programs = ''] = /(?<=^debian_programs=\()[^)]+/m.exec(readFileSync('.ci/run', 'utf8')) ?? [];
   mkdirSync(bin);
   writeFileSync(join(bin, 'npm'), npm, { mode: 0o755 });
-  for (const entry of [...programs.split(/\s+/), 'micromamba'])
+  writeFileSync(join(bin, 'micromamba'), micromamba, { mode: 0o755 });
+  for (const entry of programs.split(/\s+/))
     writeFileSync(join(bin, entry.split(':')[0]!), '#!/bin/sh\nexit 1\n', { mode: 0o755 });
 
   const PATH = [bin, dirname(process.execPath), process.env.PATH].join(delimiter);
-  const env = { PATH, TESTS_ENDED: join(root, 'ended') };
+  const PROOFS = JSON.stringify({ numPassedTests: 10, numFailedTests: 0, numPendingTests: 0, ...report });
+  const env = { ...variables, PROOFS, PATH, TESTS_ENDED: join(root, 'ended') };
   const { stdout, status } = spawnSync('bash', [join(root, 'checkout/.ci/run')], { env, encoding: 'utf8' });
-  expect(stdout.trimEnd().split('\n').slice(-2)).toEqual(['failed: 1 in npm run proofs', '22 passed, 1 failed']);
-  expect(status).toBe(1);
+  return [...stdout.split('\n').filter((line) => line !== '' && !line.includes('--- ')), status];
+}
+
+const skipTest = (fullName: string) => ({
+  numPendingTests: 1,
+  testResults: [{ name: '/a/test/build/fileNames.test.ts', assertionResults: [{ fullName, status: 'skipped' }] }],
+});
+
+describe.runIf(process.platform === 'linux')('.ci/run', () => {
+  it('waits for the proofs, and counts their failures', () => {
+    expect(runCi({ numFailedTests: 1 }, { DELAY: '2' })).toEqual([
+      'failed: 1 in npm run proofs',
+      '32 passed, 1 failed',
+      1,
+    ]);
+  });
+
+  it('passes with a skipped test that has a reason', () => {
+    expect(runCi(skipTest('no two tracked files differ only in case'))).toEqual([
+      'skipped: test/build/fileNames.test.ts > no two tracked files differ only in case (It needs a Git clone.)',
+      '32 passed, 0 failed, 1 skipped',
+      0,
+    ]);
+  });
+
+  it('fails for any other skipped test', () => {
+    expect(runCi(skipTest('another'))).toEqual([
+      'skipped: test/build/fileNames.test.ts > another (not allowed)',
+      'failed: tests were skipped without a reason in .ci/allowed-skips.json',
+      '32 passed, 1 failed, 1 skipped',
+      1,
+    ]);
+  });
+
+  it.each([
+    ['nodejs', 'Node.js', 22],
+    ['etcd', 'the real programs', 32],
+  ])('fails if it cannot install %s', (UNAVAILABLE, what, passed) => {
+    expect(runCi({}, { UNAVAILABLE })).toEqual([
+      `failed: cannot install ${what} with micromamba`,
+      `${passed} passed, 1 failed`,
+      1,
+    ]);
+  });
 });

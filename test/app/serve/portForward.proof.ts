@@ -1,15 +1,14 @@
 // Tests Pod port forwarding with real clients: client-node's WebSocket channels, and kubectl's SPDY, both direct and
 // tunneled over WebSocket.
-import { spawn, spawnSync } from 'node:child_process';
+import { spawn } from 'node:child_process';
 import { type AddressInfo, connect, createServer } from 'node:net';
 import { KubeConfig, PortForward } from '@kubernetes/client-node';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { findRealKubectl } from '../../realPrograms.ts';
 import { waitUntil } from '../../until.ts';
 import { podOf, TestApiServer } from './fixture.ts';
 
-const kubectl = ['/usr/bin/kubectl', '/usr/local/bin/kubectl'].find(
-  (path) => spawnSync(path, ['version', '--client']).status === 0,
-);
+const kubectl = findRealKubectl();
 
 let lab: TestApiServer;
 beforeAll(async () => {

@@ -1,16 +1,15 @@
 // Compares a real kubectl against the server with the simulated kubectl on a copy of the cluster. Skipped if kubectl is
 // not installed.
-import { spawn, spawnSync } from 'node:child_process';
+import { spawn } from 'node:child_process';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { Cluster } from '#cluster/index.ts';
 import { createLabWorld } from '#practice/runner/world.ts';
+import { findRealKubectl } from '../../realPrograms.ts';
 import { createClusterHolder, TestApiServer } from './fixture.ts';
 
-const program = ['/usr/bin/kubectl', '/usr/local/bin/kubectl'].find(
-  (path) => spawnSync(path, ['version', '--client']).status === 0,
-);
+const program = findRealKubectl();
 
 const files: Readonly<Record<string, string>> = {
   'web.yaml': `apiVersion: apps/v1

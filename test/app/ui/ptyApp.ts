@@ -13,7 +13,8 @@ const require = createRequire(import.meta.url);
 function tryLoadPty(): typeof import('@lydell/node-pty') | undefined {
   try {
     return require('@lydell/node-pty');
-  } catch {
+  } catch (error) {
+    console.warn(`The terminal tests are skipped, because node-pty does not load: ${error}`);
     return undefined;
   }
 }

@@ -1,5 +1,5 @@
-// Tests kustomize builds of fixture directories, and compares them with a real kubectl if one with kustomize v5.8 is on
-// the PATH. Errors match kubectl v1.36; older versions word some differently.
+// Tests kustomize builds of fixture directories, and compares them with Kustomize v5.8, which kubectl contains, if it is
+// installed.
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -7,6 +7,7 @@ import { dirname, join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
 import type { KubectlEnvironment } from '#clients/kubectl/environment.ts';
 import { buildKustomization } from '#clients/kubectl/kustomize/index.ts';
+import { findRealProgram } from '../../../realPrograms.ts';
 
 const root = mkdtempSync(join(tmpdir(), 'kustomize-'));
 afterAll(() => rmSync(root, { recursive: true }));
@@ -231,23 +232,15 @@ test('does not drop annotations that are written as a list', () => {
   expect(build(directory)).toBe(manifest);
 });
 
-const real = spawnSync('kubectl', ['version', '--client'], { encoding: 'utf8' });
+const kustomize = findRealProgram(['kustomize'], /5\.8\./, 'version');
 
-describe.skipIf(real.status !== 0 || !real.stdout.includes('Kustomize Version: v5.8'))(
-  'matches the real kubectl',
-  () => {
-    test.each(folders)('$name', ({ folder }) => {
-      const { status, stdout, stderr } = spawnSync('kubectl', ['kustomize', folder], { encoding: 'utf8' });
-      if (status === 0) expect(build(folder)).toBe(stdout);
-      else
-        expect(build(folder)).toBe(
-          (
-            stderr
-              .trimEnd()
-              .split(/^(?=error: )/m)
-              .at(-1) as string
-          ).replaceAll(root, ''),
-        );
-    });
-  },
-);
+describe.skipIf(!kustomize)('matches the real Kustomize', () => {
+  test.each(folders)('$name', ({ folder }) => {
+    const { status, stdout, stderr } = spawnSync(kustomize!, ['build', folder], { encoding: 'utf8' });
+    const error = stderr
+      .trimEnd()
+      .split(/^Error: /m)
+      .at(-1)!;
+    expect(build(folder)).toBe(status === 0 ? stdout : `error: ${error.replaceAll(root, '')}`);
+  });
+});
