@@ -65,6 +65,25 @@ export function scale(build) {
   return [ratioRow('scale to 100 replicas returns', [scale], 4), ratioRow('all 100 Pods are ready', [total], 45)];
 }
 
+/** One simulated minute with an autoscaler, before and after a load generator has started. */
+export function load(build) {
+  createWebDeployment(build);
+  build.run('kubectl set resources deployment web --requests=cpu=10m');
+  build.run('kubectl expose deployment web --port=80');
+  build.run('kubectl autoscale deployment web --max=4');
+  const measureMinute = () => combine(build.measure('cka-lab clock advance 1m'), build.measure('kubectl top pod'));
+  const measureMedian = () => median(repeat(5, measureMinute).map(({ ratio }) => ratio));
+
+  const idle = measureMedian();
+  const input = "kubectl run load --image=busybox -- sh -c 'while true; do wget -q -O- http://web; done'";
+  build.run('cka-lab ssh base bash -s', { input });
+  const busy = measureMedian();
+
+  if (build.run('kubectl get deployment web -o jsonpath={.spec.replicas}').stdout === '1')
+    throw new Error('the autoscaler did not scale up');
+  return [{ label: 'a minute under load, in idle minutes', value: busy / idle, unit: 'x', aim: 4 }];
+}
+
 function raiseMaxPods(build) {
   const script = 'echo "maxPods: 250" | sudo tee -a /var/lib/kubelet/config.yaml && sudo systemctl restart kubelet';
   for (const node of build.run('kubectl get nodes -o jsonpath={.items[*].metadata.name}').stdout.split(' '))

@@ -52,6 +52,8 @@ const maxStepsWithoutSleep = 20_000;
 
 /** Iterations of an infinite loop that are enough to observe its behavior. */
 const sampledIterations = 3;
+/** An infinite loop that sends requests more often than `maxIterationMs` runs only about once per `intervalMs`. */
+const loadSampling = { maxIterationMs: 100, intervalMs: 250 };
 /** Minimum number of steps between checkpoints at a loop head. */
 const checkpointIntervalSteps = 40;
 /** Number of recent log lines to generate when loop iterations are skipped. */
@@ -90,6 +92,10 @@ export class SimulatedContainerWorld implements ContainerWorld {
   /** Output lines that have no trailing newline yet. */
   readonly open: OpenLines;
   private rounds = 0;
+  /** The counters at the start of the current iteration of an infinite loop. */
+  private iterationStart: { at: Instant; steps: number; requests: ReadonlyMap<string, number> } | undefined;
+  /** The steps of iterations that were counted instead of simulated. */
+  private skippedSteps = 0;
   private kept = 0;
   private steps = 0;
   private stepsSinceSleep = 0;
@@ -201,8 +207,27 @@ export class SimulatedContainerWorld implements ContainerWorld {
     return this.rounds === 0 ? this.from : undefined;
   }
 
-  atHead({ isEndless, head }: ResumableLoop): void {
+  atHead(loop: ResumableLoop): void {
     this.rounds += 1;
+    this.skipLoadIterations();
+    this.saveCheckpoint(loop);
+    if (loop.isEndless) this.iterationStart = { at: this.clock, steps: this.steps, requests: new Map(this.requests) };
+  }
+
+  /** Counts the iteration of a load generator that has just ended several times, in the clock and in the load. */
+  private skipLoadIterations(): void {
+    const { iterationStart: before, requests } = this;
+    if (!before || [...requests].every(([key, count]) => count === before.requests.get(key))) return;
+    const duration = awakeBetween(this.start, before.at, this.clock);
+    if (duration <= 0 || duration >= loadSampling.maxIterationMs) return;
+
+    const skipped = Math.floor(loadSampling.intervalMs / duration) - 1;
+    for (const [key, count] of requests) requests.set(key, count + skipped * (count - (before.requests.get(key) ?? 0)));
+    this.skippedSteps += skipped * (this.steps - before.steps);
+    this.clock = afterAwakeTime(this.start, this.clock, skipped * duration);
+  }
+
+  private saveCheckpoint({ isEndless, head }: ResumableLoop): void {
     // A session replays its command from the start, so it must not forget anything.
     if (!this.replayLog?.isCaughtUp || this.session) return;
     if (this.until !== Number.POSITIVE_INFINITY) {
@@ -347,14 +372,16 @@ export class SimulatedContainerWorld implements ContainerWorld {
     return awakeBetween(this.start, this.start.past?.from?.at ?? this.start.at, this.clock);
   }
 
+  private get processorTime(): number {
+    return (this.steps + this.skippedSteps) * commandTime;
+  }
+
   get isBusy(): boolean {
-    return (
-      this.cores > 0 || this.memory > 0 || (this.halted !== 'forever' && this.steps * commandTime > this.age / 100)
-    );
+    return this.cores > 0 || this.memory > 0 || (this.halted !== 'forever' && this.processorTime > this.age / 100);
   }
 
   usage(): { cpu: number; memory: number } {
-    const share = this.age > 0 ? Math.min(1, (this.steps * commandTime) / this.age) : 0;
+    const share = this.age > 0 ? Math.min(1, this.processorTime / this.age) : 0;
     return { cpu: Math.round((this.cores || share) * 1e9), memory: this.memory || 700_000 };
   }
 

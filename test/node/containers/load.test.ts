@@ -1,0 +1,39 @@
+// Tests a load generator that sends requests without a pause.
+import { expect, it } from 'vitest';
+import { Cluster } from '#cluster/index.ts';
+import { runScript } from '#practice/terminal/scripts/userScript.ts';
+import { settledClusterState } from '../../initialClusters.ts';
+
+function startLoad(condition = 'true') {
+  const cluster = new Cluster(settledClusterState('standard', '2026-11-21T01:00:00Z'));
+  const run = (script: string) => runScript(cluster, script).stdout;
+  run(`kubectl create deployment web --image=nginx; kubectl set resources deployment web --requests=cpu=5m
+    kubectl expose deployment web --port=80; sleep 30
+    kubectl run load --image=busybox -- sh -c 'while ${condition}; do wget -qO/dev/null web && echo ok; done'; sleep 10`);
+  return { cluster, run };
+}
+
+it.each(['true', 'sleep 0.01'])('"while %s" runs a few times per second, and scales a Deployment', (condition) => {
+  const { run } = startLoad(condition);
+  const replicas = 'kubectl get deployment web -o jsonpath={.spec.replicas}';
+  run('kubectl autoscale deployment web --max=2; sleep 100');
+  expect(run(replicas)).toBe('2');
+  expect(Number(run('kubectl logs load --since=10s | wc -l')) / 10).toBeCloseTo(4, 0);
+
+  run('kubectl delete pod load --now; sleep 420');
+  expect(run(replicas)).toBe('1');
+});
+
+it('writes the same log however often it is read', () => {
+  const [once, often] = [1, 100].map((reads) => {
+    const { cluster, run } = startLoad();
+    const start = cluster.now;
+    for (let i = 1; i <= reads; i++) {
+      cluster.advance(start + (17_000 * i) / reads);
+      run('kubectl logs load');
+    }
+    return run('kubectl logs load --timestamps | head -80');
+  });
+  expect(once!.split('\n')).toHaveLength(81);
+  expect(often).toBe(once);
+});
