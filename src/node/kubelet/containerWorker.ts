@@ -241,6 +241,8 @@ function createAndStartContainer(
   env: Record<string, string>,
 ): void {
   syncVolumes(sync);
+  // A restarted program must see what the other containers have written since its last run.
+  if (slot.run) catchUpPod(sync);
   const { runtime, record } = sync;
   const { run: prepared, started } = prepareRun(sync, container, slot, env);
   const config =

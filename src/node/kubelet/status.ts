@@ -166,8 +166,12 @@ function conditionsOf(sync: PodSyncContext, phase: PodPhase): Condition[] {
   const incomplete = inits
     .filter((c) => (containerKindOf(spec, c) === 'init' ? !isReady(sync, c) : !hasStarted(sync, c)))
     .map((c) => c.name);
+  // A sidecar that fails later does not undo the initialization.
+  const hasStartedApplication =
+    inits.every((c) => containerKindOf(spec, c) === 'sidecar' || isReady(sync, c)) &&
+    (spec.containers ?? []).some((c) => getOwn(record.containers, c.name)?.run !== undefined);
   const initialized: Condition =
-    over || !incomplete.length || (!record.sandbox && !inits.length)
+    over || hasStartedApplication || !incomplete.length || (!record.sandbox && !inits.length)
       ? { type: 'Initialized', status: 'True' }
       : {
           type: 'Initialized',
