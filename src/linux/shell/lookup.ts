@@ -1,7 +1,8 @@
 // Resolves a command name that is not a builtin or function to a program on the PATH or an executable file.
-import { explainMissingProgram, suggestLabCommand } from '#lib/unsimulated/index.ts';
+import { explainMissingProgram, formatLimitNotice, suggestLabCommand } from '#lib/unsimulated/index.ts';
 import { parseExecutableName } from '../host/index.ts';
 import { type CommandCall, deriveCall, type ShellCommand, type ShellMachine } from './machine.ts';
+import { write } from './streams.ts';
 import { withHelpAndVersion } from './tools/help/index.ts';
 import type { Shell } from './types.ts';
 
@@ -134,6 +135,12 @@ function commandNotFound({ machine }: Shell, name: string): CommandLookupFailure
   return { problem: `${name}: command not found`, status: 127, notice };
 }
 
+const reportUnsimulated = (program: string): ShellCommand =>
+  function* ({ err }) {
+    yield* write(err, formatLimitNotice(`running ${program} directly`, 'The program is installed and intact.'));
+    return 1;
+  };
+
 /** Returns the named program, or the error and exit status if it cannot be run. */
 export function findProgram(shell: Shell, name: string): ShellCommand | CommandLookupFailure {
   const { files } = shell.machine;
@@ -160,7 +167,10 @@ export function findProgram(shell: Shell, name: string): ShellCommand | CommandL
   // On the user's real filesystem, a binary with the name of a simulated program is a different program; the simulated
   // one takes precedence.
   if (program !== undefined && !programInFile(shell, program) && !programAt(shell, path))
-    return { problem: `${path}: cannot execute binary file: Exec format error`, status: 126 };
+    // Anything but a name after the header is a damaged file, or a real binary.
+    return /^[\w.+-]+$/.test(program)
+      ? reportUnsimulated(program)
+      : { problem: `${path}: cannot execute binary file: Exec format error`, status: 126 };
   const installed = isScript ? undefined : programAt(shell, path);
   return installed ? withHelpAndVersion(path, installed) : commandForFile(path);
 }

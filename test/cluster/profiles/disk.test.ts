@@ -75,7 +75,7 @@ it('matches a Debian node, consistently across which, type, ls and file', async 
     # [ -S /run/containerd/containerd.sock ] && [ -b /dev/vda ] && [ ! -f /dev/null ] && echo "as it should be"
     as it should be
     # runc
-    -bash: /usr/bin/runc: cannot execute binary file: Exec format error
+    cka-lab: running runc directly is not simulated. This is a limit of the lab. The program is installed and intact.
     "
   `);
 });
@@ -169,4 +169,15 @@ it('can be mounted into a pod', async () => {
     22
     "
   `);
+});
+
+it('has no program that looks corrupt, until one is damaged', async () => {
+  const user = await onNode();
+  const programs =
+    "find /usr/bin /usr/sbin /usr/local/bin /opt/cni/bin -type f | grep -vE 'reboot|shutdown|poweroff|halt'";
+  const tryAll = `for p in $(${programs}); do timeout 1 $p --version </dev/null 2>&1 | head -3; done | grep 'format error'`;
+  expect(await user.type(tryAll)).toBe(`# ${tryAll}\n`);
+
+  await user.type('echo damage >> /usr/bin/runc');
+  expect(await user.type(tryAll)).toMatch(/^#.*\n.*runc.*Exec format error\n$/);
 });
