@@ -113,12 +113,13 @@ export function findSyntaxError(text: string, script: ParsedScript = parse(text)
 export function isIncompleteCommand(text: string): boolean {
   if (/(^|[^\\])(\\\\)*\\$/.test(text)) return true;
   const script = parse(`${text}\n`);
-  if (findUnterminatedHereDoc(script)) return true;
-  return (script.errors ?? []).some(
-    ({ message, pos }) =>
-      /^unterminated|to close|expected/.test(message) &&
-      (pos >= text.trimEnd().length || message.startsWith('unterminated')),
-  );
+  // A group that is still empty can get its command on the next line.
+  const errors = (script.errors ?? []).filter(({ message }) => !message.startsWith('expected command in'));
+  const [first] = errors;
+  if (!first) return findUnterminatedHereDoc(script) !== undefined;
+
+  // Further lines can correct only an error at the end of the input, which follows the line break.
+  return first.pos > text.length || errors.some(({ message }) => message.startsWith('unterminated'));
 }
 
 /** Finds a here-document whose closing delimiter is missing. */

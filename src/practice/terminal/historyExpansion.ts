@@ -13,7 +13,7 @@ export type HistoryExpansionResult = { text: string; changed: boolean; onlyShown
 class HistoryExpansionError extends Error {}
 
 /** Parses an event designator. Returns the history line it refers to and the designator's length. */
-function parseEventDesignator(text: string, history: readonly string[]): { line: string; length: number } {
+function parseEventDesignator(text: string, history: readonly string[], quote = ''): { line: string; length: number } {
   const ago = (count: number, designator: string): { line: string; length: number } => {
     const line = history[history.length - count];
     if (line === undefined || count < 1) throw new HistoryExpansionError(`${designator}: event not found`);
@@ -28,7 +28,9 @@ function parseEventDesignator(text: string, history: readonly string[]): { line:
     return ago(history.length - history.findLastIndex((line) => line.includes(holding[1] as string)), holding[0]);
   // `!$` and similar forms refer to words of the previous line.
   if (/^![$^*:]/.test(text)) return { ...ago(1, '!'), length: 1 };
-  const beginning = /^![^\s:;&|<>()"'$^*]+/.exec(text)?.[0] ?? '!';
+  // Only the quote that is open ends the prefix.
+  const beginning = new RegExp(`^![^\\s:;&|<>()$^*${quote}]+`).exec(text)?.[0];
+  if (beginning === undefined) throw new HistoryExpansionError('!: event not found');
   return ago(history.length - history.findLastIndex((line) => line.startsWith(beginning.slice(1))), beginning);
 }
 
@@ -102,7 +104,7 @@ function expandLine(line: string, history: readonly string[], quote: string): { 
   const before = line.slice(0, plain.length);
   if (plain.length === line.length) return { text: before, onlyShown: false };
   let rest = line.slice(plain.length);
-  const event = parseEventDesignator(rest, history);
+  const event = parseEventDesignator(rest, history, plain.quote);
   rest = rest.slice(event.length);
   const words = applyWordDesignator(rest, event.line);
   rest = rest.slice(words.length);
