@@ -28,6 +28,7 @@ import { detectOutputStyle, detectTextStyle } from '../text/outputStyle.ts';
 import { formatExamReport, reportMarkdown, type TaskSolutions } from '../text/reportText.ts';
 import { describeReplacedLab } from '../text/resultText.ts';
 import { reportJson } from '../text/reviewText.ts';
+import { isBriefOutput } from './check.ts';
 import { rejectUnknownCommand } from './help.ts';
 import { parseNumber } from './parseNumber.ts';
 import { confirmDiscard } from './start.ts';
@@ -83,7 +84,7 @@ function finishExam(style: TextStyle): void {
     return;
   }
   const report = exam.finish();
-  writeOut(formatExamReport(report, style));
+  writeOut(formatExamReport(report, style, undefined, isBriefOutput({})));
   if (reviews.openExamDiagnoses({ ...report, tasks: report.tasks.filter(({ attempted }) => attempted) }).nextJob())
     writeOut(formatUserMessage(`\n${style.translations.format('report.findMistakes')}\n`));
   writeOut(`\n${style.theme.strong(describeVerdict(report, style.translations))}\n`);
@@ -237,17 +238,25 @@ export const report: AddCommand = (parent) => {
     .argument('[n]', 'exam attempt number, starting at 1 (default: the most recent)', parseNumber)
     .option('--json', 'print as JSON')
     .option('--markdown', 'print as Markdown')
+    .option('--verbose', 'on a terminal, also show the checks of the solved tasks')
     .option('--solutions', 'also show the solutions of the unsolved tasks')
-    .action((n: number | undefined, options: { json?: boolean; markdown?: boolean; solutions?: boolean }) => {
-      const found = readReport(n);
-      if (options.json) return writeOut(reportJson(found));
-      const style = detectTextStyle((parent.parent ?? parent).opts().lang);
-      const solutions = options.solutions ? revealSolutions(found) : undefined;
-      const { translations } = style;
-      writeOut(
-        options.markdown ? reportMarkdown(found, translations, solutions) : formatExamReport(found, style, solutions),
-      );
-    });
+    .action(
+      (
+        n: number | undefined,
+        options: { json?: boolean; markdown?: boolean; solutions?: boolean; verbose?: boolean },
+      ) => {
+        const found = readReport(n);
+        if (options.json) return writeOut(reportJson(found));
+        const style = detectTextStyle((parent.parent ?? parent).opts().lang);
+        const solutions = options.solutions ? revealSolutions(found) : undefined;
+        const { translations } = style;
+        writeOut(
+          options.markdown
+            ? reportMarkdown(found, translations, solutions)
+            : formatExamReport(found, style, solutions, isBriefOutput(options)),
+        );
+      },
+    );
 };
 
 /** The user may have left out `start` before an exam, or `task` before a number. */

@@ -18,11 +18,13 @@ import {
   describeTaskResult,
   describeTimeAndTrend,
   describeVerdict,
+  formatReportedTitle,
   formatReportTitle,
   formatSuggestionTitle,
   listAttemptedFirst,
   listCaveats,
   listFindings,
+  listLossesFirst,
   renderAnalysis,
   renderDomainPoints,
   renderTaskCause,
@@ -79,9 +81,31 @@ function renderSuggestions({ next }: ExamReport, { translations, width }: TextSt
   });
 }
 
-export function formatExamReport(report: ExamReport, style: TextStyle, solutions?: TaskSolutions): string {
+function renderSolvedTask(task: TaskReport, { theme, translations, width }: TextStyle): string[] {
+  const title = translations.format('report.task.title', { n: task.n, title: task.title });
+  const result = describeTaskResult({ ...task, hosts: [] }, translations);
+  return [`${theme.strong(truncateToWidth(title, Math.max(20, width - widthOf(result) - 2)))}  ${result}`];
+}
+
+/** The tasks with lost points, followed by one line for each solved task. */
+function renderTasksBriefly(report: ExamReport, style: TextStyle, solutions?: TaskSolutions): string[][] {
+  const tasks = listLossesFirst(report.tasks).map((task) => ({ ...task, title: formatReportedTitle(task) }));
+  return [
+    ...tasks.filter(({ points }) => points < 100).map((task) => renderTask(task, solutions?.get(task.n), style)),
+    ...tasks.filter(({ points }) => points === 100).map((task) => renderSolvedTask(task, style)),
+  ];
+}
+
+export function formatExamReport(
+  report: ExamReport,
+  style: TextStyle,
+  solutions?: TaskSolutions,
+  isBrief = false,
+): string {
   const { theme, translations } = style;
-  const blocks = listAttemptedFirst(report.tasks).map((task) => renderTask(task, solutions?.get(task.n), style));
+  const blocks = isBrief
+    ? renderTasksBriefly(report, style, solutions)
+    : listAttemptedFirst(report.tasks).map((task) => renderTask(task, solutions?.get(task.n), style));
   const lines = [
     theme.title(formatReportTitle(report, translations)),
     ...renderVerdict(report, style),

@@ -1,7 +1,7 @@
 // Renders the parts of an exam report, for the results screen and for `cka-lab report`.
 
 import type { Translations } from '#practice/i18n/index.ts';
-import { type CheckResult, checkStatusOf } from '#practice/labs/index.ts';
+import { type CheckResult, checkStatusOf, parseIncidentId } from '#practice/labs/index.ts';
 import { groupByItem } from '#practice/labs/items/results.ts';
 import { isSlipKind } from '#practice/labs/slips.ts';
 import { placementTest } from '#practice/progress/study/index.ts';
@@ -107,6 +107,13 @@ export const renderDomainPoints = (
 
 export const listAttemptedFirst = (tasks: readonly TaskReport[]): TaskReport[] =>
   tasks.toSorted((a, b) => Number(b.attempted) - Number(a.attempted));
+
+export const listLossesFirst = (tasks: readonly TaskReport[]): TaskReport[] =>
+  listAttemptedFirst(tasks.toSorted((a, b) => b.weight - b.earned - (a.weight - a.earned)));
+
+/** The title of an incident is its number and level, followed by its symptom. */
+export const formatReportedTitle = ({ lab, title }: TaskReport): string =>
+  parseIncidentId(lab) ? title.replace(/^.*?: /, '') : title;
 
 /** The points, the time, the hosts, and whether the task was seen before or its result is withdrawn. */
 export function describeTaskResult(task: TaskReport, translations: Translations): string {

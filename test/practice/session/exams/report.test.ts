@@ -197,6 +197,17 @@ it('renders the full report for an exam that ran out of time', () => {
   expect(stripStyles(formatExamReport(reportAfter(bad, before), korean))).toMatchSnapshot('Korean');
 });
 
+it('on a terminal, starts with the lost points, and gives a solved task one line', () => {
+  const passed = result('probe', 'It runs', 50);
+  const failed = result('probe', 'Clients reach it', 50, closed);
+  const record = exam(began, [
+    { lab: 'incident-1-7', title: 'Incident 7, level 1: A node is unhealthy', results: [passed, passed] },
+    { lab: 'web', results: [passed, failed] },
+    { lab: 'roles', results: [failed, failed] },
+  ]);
+  expect(stripStyles(formatExamReport(reportAfter(record, before), style, undefined, true))).toMatchSnapshot();
+});
+
 it.each<[string, ExamRecord, string[], string[]]>([
   [
     'a good one',

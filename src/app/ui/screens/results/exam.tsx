@@ -15,7 +15,13 @@ import { renderCodeLines } from '../../text/code.ts';
 import { formatMonthDay } from '../../text/dates.ts';
 import { formatClockDuration } from '../../text/duration.ts';
 import { markOfPoints, renderMark } from '../../text/glyphs.ts';
-import { formatReportTitle, listAttemptedFirst, renderAnalysis, renderDomainPoints } from '../../text/report.ts';
+import {
+  formatReportedTitle,
+  formatReportTitle,
+  listLossesFirst,
+  renderAnalysis,
+  renderDomainPoints,
+} from '../../text/report.ts';
 import { renderScoreScale, renderTargetBar, targetColumnOf } from '../../text/scales.ts';
 import { renderSlipNotes } from '../../text/slips.ts';
 import { wrapText } from '../../text/textStyle.ts';
@@ -28,7 +34,6 @@ import {
   examSolutionAction,
   findAttempt,
   finishAsLab,
-  formatTitle,
   listTaskHints,
   type ReportedTask,
   renderTaskGrading,
@@ -65,9 +70,6 @@ function summarize(
 
 const barWidth = 34;
 
-const sortByLoss = (tasks: readonly TaskReport[]): TaskReport[] =>
-  tasks.toSorted((a, b) => b.weight - b.earned - (a.weight - a.earned));
-
 function toRow(app: App, task: TaskReport): ListRow<number> {
   const { theme } = app;
   const { n, attempted, points, earned, weight, time, minutes, withdrawn, seen } = task;
@@ -75,7 +77,7 @@ function toRow(app: App, task: TaskReport): ListRow<number> {
   const cells = [
     String(n),
     attempted ? renderMark(markOfPoints(points), theme) : '-',
-    formatTitle(app, task) + note,
+    formatReportedTitle(task) + note,
     `${earned}/${weight}`,
     attempted ? formatClockDuration(time) : app.translate('result.columns.skipped'),
     attempted && isWide(app.size) ? renderTargetBar(time / 60_000 / minutes, barWidth, theme, theme.accent) : '',
@@ -203,7 +205,7 @@ function useSlipNotes(report: ExamReport, diagnosed: number): string[] {
 function ExamResult({ initial, readMistakes, onShown, back, notice }: ExamResultProps) {
   const app = useApp();
   const { report, changes, onDispute } = useReport(initial);
-  const tasks = listAttemptedFirst(sortByLoss(report.tasks));
+  const tasks = listLossesFirst(report.tasks);
   const [n, setSelected] = useState(tasks[0]?.n ?? 1);
   const readTask = (): TaskReport =>
     addDiagnoses(report, readMistakes()).tasks.find((one) => one.n === n) as TaskReport;

@@ -8,8 +8,8 @@ import type { App } from '../../context.ts';
 import { type Action, backAction } from '../../frame/actions.ts';
 import { formatSpokenDuration } from '../../text/duration.ts';
 import { markOfPoints } from '../../text/glyphs.ts';
+import { formatReportedTitle } from '../../text/report.ts';
 import { type TextStyle, wrapText } from '../../text/textStyle.ts';
-import { formatTaskTitle } from '../../text/titles.ts';
 import { describeWrongHost } from '../../text/wrongHost.ts';
 import { renderChecks, renderItems } from '../lab/help.ts';
 import { readSolution } from '../lab/solution.ts';
@@ -30,9 +30,6 @@ export interface ReportedTask {
 
 export const findAttempt = ({ app, report, readTask }: ReportedTask): number | undefined =>
   app.session.reviews.findExamTask(report.startedAt, readTask().n);
-
-export const formatTitle = (app: App, { lab, title }: TaskReport): string =>
-  formatTaskTitle(app.deps.translations, { id: lab, title });
 
 export const renderWrongHost = ({ deps, size }: App, task: TaskReport): HelpPart[] =>
   task.wrongHost ? [{ lines: [...wrapText(describeWrongHost(task, deps.translations), size.columns - 2), ''] }] : [];
@@ -78,7 +75,7 @@ export function finishAsLab(subject: ReportedTask): NextRow {
 export function examSolutionAction(subject: ReportedTask): Action {
   const { app, readTask } = subject;
   const task = readTask();
-  const title = app.translate('report.task.title', { n: task.n, title: formatTitle(app, task) });
+  const title = app.translate('report.task.title', { n: task.n, title: formatReportedTitle(task) });
   const run = (): void => readSolution(app, title, () => app.session.solutions.ofExamTask(task, findAttempt(subject)));
   return { name: 'lab.solution', key: 'solution', priority: 6, run };
 }
@@ -98,7 +95,7 @@ export function showTaskResult(subject: ReportedTask, dispute: Action, onShown: 
     taskResultScreen(app, {
       label: app.translate('work.labels.exam'),
       isGraded: true,
-      title: app.translate('report.task.title', { n: task.n, title: formatTitle(app, task) }),
+      title: app.translate('report.task.title', { n: task.n, title: formatReportedTitle(task) }),
       summary: {
         value: earned,
         mark: markOfPoints(points),
