@@ -10,9 +10,9 @@ afterEach(() => void vi.restoreAllMocks());
 it.each([
   ['a controller', ApiClient.prototype, 'create', '"SuccessfulCreate"'],
   ['the kubelet', ApiClient.prototype, 'create', '"Pulling"'],
-  ['the API server', Etcd.prototype, 'put', '"SuccessfulCreate"'],
+  ['the API server', Etcd.prototype, 'txn', '"SuccessfulCreate"'],
 ])('a crash in %s fails a proof', (_, prototype, method, trigger) => {
-  const prove = () => proveVariant(tasks.find(({ id }) => id === 'dr-job')!, 0);
+  const prove = () => proveVariant(tasks.find(({ id }) => id === 'dr-create-deploy')!, 0);
   prove();
 
   const methods = prototype as unknown as Record<string, (...args: unknown[]) => unknown>;
