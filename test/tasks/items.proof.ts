@@ -19,6 +19,10 @@ function listLabelGaps({ task, checks, wrong, breaks = {} }: Lab): string[] {
   ];
 }
 
+function listHintGaps({ task, hints, hintChecks }: Lab): string[] {
+  return listTaskItems(task).length < 2 ? [] : hints.filter((_, i) => !hintChecks?.[i]?.length);
+}
+
 function listGaps(lab: Lab): string[] {
   const { id, checks, skills = [] } = lab;
   const unnamed = checks.filter((check) => skills.length > 1 && check.items?.length && !check.skills);
@@ -39,4 +43,5 @@ const seedsOfGoal = Array.from({ length: 24 }, (_, i) => (i + 1) * 1000 + (i % 3
 it.each(listScriptedTaskIds())('%s links its checks and its items', (id) => {
   const task = getTask(id);
   expect((task.kind === 'goal' ? seedsOfGoal : [0]).flatMap((seed) => listGaps(task.load(seed)))).toEqual([]);
+  if (task.kind === 'lab') expect(listHintGaps(task.load(0)), 'hints without items').toEqual([]);
 });

@@ -37,9 +37,12 @@ task: |
 
   Do not change any permissions.
 hints:
-  - The token and the cluster's CA certificate are mounted in `/var/run/secrets/kubernetes.io/serviceaccount`.
-  - 'The API server is at `https://kubernetes.default.svc`. Send the token in the header `Authorization: Bearer TOKEN`, and pass `ca.crt` with `--cacert`.'
-  - The path is `/api/v1/namespaces/__NS__/__ALLOWED__`. Save the response to a file in the Pod, and then run `kubectl exec __POD__ -- cat FILE > allowed.json`.
+  - items: [2, 3]
+    text: The token and the cluster's CA certificate are mounted in `/var/run/secrets/kubernetes.io/serviceaccount`.
+  - items: [2, 3]
+    text: 'The API server is at `https://kubernetes.default.svc`. Send the token in the header `Authorization: Bearer TOKEN`, and pass `ca.crt` with `--cacert`.'
+  - items: [2, 3]
+    text: The path is `/api/v1/namespaces/__NS__/__ALLOWED__`. Save the response to a file in the Pod, and then run `kubectl exec __POD__ -- cat FILE > allowed.json`.
 prepare:
   - kubectl apply -f account.yaml
 checks:

@@ -34,9 +34,14 @@ task: |
 
   Do not recreate the Service. Do not change its other settings or those of the cluster.
 hints:
-  - The range is set by the kube-apiserver flag `--service-node-port-range`. The API server is a static Pod, so it restarts when its manifest changes.
-  - '`kubeadm upgrade` regenerates the manifests from the ConfigMap `kubeadm-config` in `kube-system`.'
-  - In `kubeadm-config`, add `extraArgs` under `apiServer`. In v1beta4 it is a list of `name` and `value` pairs. Then set `nodePort` with `kubectl edit service lamps -n signals`.
+  - items: [1]
+    text: The range is set by the kube-apiserver flag `--service-node-port-range`. The API server is a static Pod, so it restarts when its manifest changes.
+  - items: [2]
+    text: '`kubeadm upgrade` regenerates the manifests from the ConfigMap `kubeadm-config` in `kube-system`.'
+  - items: [2]
+    text: In `kubeadm-config`, add `extraArgs` under `apiServer`. In v1beta4 it is a list of `name` and `value` pairs.
+  - items: [3]
+    text: Set `nodePort` with `kubectl edit service lamps -n signals`.
 prepare:
   - kubectl apply -f signals.yaml
 checks:

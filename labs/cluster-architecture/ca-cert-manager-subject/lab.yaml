@@ -32,9 +32,12 @@ task: |
 
   Do not create the Secret yourself.
 hints:
-  - '`kubectl explain` also documents custom resources. `kubectl api-resources --api-group=cert-manager.io` lists their names.'
-  - '`kubectl explain certificate.spec` marks the required fields, and `kubectl get issuers -n __SPACE__` shows the name of the Issuer.'
-  - Set `secretName`, `issuerRef.name`, `dnsNames` and `subject.organizationalUnits`. The last two are lists.
+  - items: [1]
+    text: '`kubectl explain` also documents custom resources. `kubectl api-resources --api-group=cert-manager.io` lists their names.'
+  - items: [2]
+    text: '`kubectl explain certificate.spec` marks the required fields, and `kubectl get issuers -n __SPACE__` shows the name of the Issuer.'
+  - items: [2]
+    text: Set `secretName`, `issuerRef.name`, `dnsNames` and `subject.organizationalUnits`. The last two are lists.
 prepare:
   - kubectl apply -f https://github.com/cert-manager/cert-manager/releases/download/v1.19.2/cert-manager.yaml
   - kubectl create namespace __SPACE__

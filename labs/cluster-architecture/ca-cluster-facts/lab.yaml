@@ -31,9 +31,12 @@ task: |
   4. `pod-cidr`: the IP range for the Pods on the node `__NODE__`, in CIDR notation.
   5. `static-pod-suffix`: the suffix that is appended to the names of static Pods on `__NODE__`.
 hints:
-  - Control plane nodes have the label `node-role.kubernetes.io/control-plane`. Worker nodes do not need a role label.
-  - See `kubectl get servicecidrs` or the flags of kube-apiserver, and `PodCIDR` in `kubectl describe node`.
-  - Compare the name in `/etc/kubernetes/manifests/etcd.yaml` with the name of the etcd Pod in `kube-system`.
+  - items: [1, 2]
+    text: Control plane nodes have the label `node-role.kubernetes.io/control-plane`. Worker nodes do not need a role label.
+  - items: [3, 4]
+    text: See `kubectl get servicecidrs` or the flags of kube-apiserver, and `PodCIDR` in `kubectl describe node`.
+  - items: [5]
+    text: Compare the name in `/etc/kubernetes/manifests/etcd.yaml` with the name of the etcd Pod in `kube-system`.
 prepare:
   - kubectl __CHANGE__ __RETIRED__
 checks:

@@ -35,9 +35,12 @@ task: |
   3. Install version `__PATCH__` of `kubelet`, `kubeadm` and `kubectl`.
   4. Hold the three packages so that a system upgrade does not change them.
 hints:
-  - '`containerd config default` prints a complete configuration. Create `/etc/containerd` and save it there as `config.toml`. The setting is `SystemdCgroup`, and containerd reads its configuration only at startup.'
-  - Set `runtime-endpoint` in `/etc/crictl.yaml`, either in an editor or with `sudo crictl config --set`.
-  - Each minor version has its own repository. Change the URL in `/etc/apt/sources.list.d/kubernetes.list` and run `apt-get update`. `apt-cache madison kubeadm` lists the versions, and `apt-mark hold` holds a package.
+  - items: [1]
+    text: '`containerd config default` prints a complete configuration. Create `/etc/containerd` and save it there as `config.toml`. The setting is `SystemdCgroup`, and containerd reads its configuration only at startup.'
+  - items: [2]
+    text: Set `runtime-endpoint` in `/etc/crictl.yaml`, either in an editor or with `sudo crictl config --set`.
+  - items: [3, 4]
+    text: Each minor version has its own repository. Change the URL in `/etc/apt/sources.list.d/kubernetes.list` and run `apt-get update`. `apt-cache madison kubeadm` lists the versions, and `apt-mark hold` holds a package.
 prepare:
   - ssh __NODE__ 'apt-get install -y containerd'
   - ssh __NODE__ 'curl -fsSL https://pkgs.k8s.io/core:/stable:/v__K8S_PREVIOUS_MINOR__/deb/Release.key | gpg --dearmor -o /etc/apt/keyrings/kubernetes-apt-keyring.gpg'

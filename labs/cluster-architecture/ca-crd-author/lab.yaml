@@ -41,9 +41,12 @@ task: |
      - the status subresource is enabled, and `status` preserves arbitrary fields
   2. Create a Beacon named `__NAME__` in namespace `__SPACE__` with the color `__COLOR__` and the range `12`.
 hints:
-  - A CRD must be named `PLURAL.GROUP`. `kubectl explain crd.spec --recursive` shows the available fields.
-  - The schema goes in `spec.versions[].schema.openAPIV3Schema`. Each object in it has its own `properties` and `required` list. Restrict values with `enum`, `minimum` and `maximum`.
-  - 'Add an `additionalPrinterColumns` entry with `jsonPath: .spec.color`, and set `subresources: {status: {}}`. Give the `status` property `type: object` and `x-kubernetes-preserve-unknown-fields: true`.'
+  - items: [1]
+    text: A CRD must be named `PLURAL.GROUP`. `kubectl explain crd.spec --recursive` shows the available fields.
+  - items: [1]
+    text: The schema goes in `spec.versions[].schema.openAPIV3Schema`. Each object in it has its own `properties` and `required` list. Restrict values with `enum`, `minimum` and `maximum`.
+  - items: [1]
+    text: 'Add an `additionalPrinterColumns` entry with `jsonPath: .spec.color`, and set `subresources: {status: {}}`. Give the `status` property `type: object` and `x-kubernetes-preserve-unknown-fields: true`.'
 prepare:
   - kubectl create namespace __SPACE__
 checks:

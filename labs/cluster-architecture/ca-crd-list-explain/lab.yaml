@@ -26,9 +26,12 @@ task: |
   2. Using kubectl, extract the documentation (type and description) of only the field `spec.irrigation.__FIELD__` of the
      kind `Plot` in that group. Save it to `~/field.txt`.
 hints:
-  - '`kubectl get crd` lists all CRDs. Each name ends with the API group.'
-  - Two of the groups differ by only one letter. Make your `grep` pattern match the whole group name.
-  - Run `kubectl explain plots.spec.irrigation.__FIELD__`. More than one group has a kind named Plot, so add `--api-version=orchard.example.com/v1`.
+  - items: [1]
+    text: '`kubectl get crd` lists all CRDs. Each name ends with the API group.'
+  - items: [1]
+    text: Two of the groups differ by only one letter. Make your `grep` pattern match the whole group name.
+  - items: [2]
+    text: Run `kubectl explain plots.spec.irrigation.__FIELD__`. More than one group has a kind named Plot, so add `--api-version=orchard.example.com/v1`.
 prepare:
   - kubectl apply -f bundle.yaml
 checks:

@@ -32,9 +32,12 @@ task: |
 
   Do not modify the CRDs.
 hints:
-  - A CRD has the fields `spec.group`, `spec.scope` and `spec.versions`. Exactly one version has `storage` set to true.
-  - '`kubectl explain crossing.spec` and `kubectl explain crossing.spec.timetable` describe the current fields.'
-  - The interval now has a different unit, and an omitted `deck` allows no cars.
+  - items: [1, 2]
+    text: A CRD has the fields `spec.group`, `spec.scope` and `spec.versions`. Exactly one version has `storage` set to true.
+  - items: [3]
+    text: '`kubectl explain crossing.spec` and `kubectl explain crossing.spec.timetable` describe the current fields.'
+  - items: [3]
+    text: The interval now has a different unit, and an omitted `deck` allows no cars.
 prepare:
   - kubectl create -f crds.yaml
   - kubectl create namespace __NS__

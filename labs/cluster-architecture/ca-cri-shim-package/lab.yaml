@@ -30,9 +30,12 @@ task: |
      - `net.ipv6.conf.all.forwarding` to `1`
      - `net.netfilter.nf_conntrack_max` to `__CONNTRACK__`
 hints:
-  - '`sudo dpkg -i FILE` installs a package from a file. This package does not start its service.'
-  - '`systemctl enable --now` starts a service and enables it at boot.'
-  - The `net.bridge` parameter exists only while the `br_netfilter` module is loaded. List the module in `/etc/modules-load.d/k8s.conf` and the parameters in `/etc/sysctl.d/k8s.conf`. Then run `modprobe br_netfilter` and `sysctl --system`.
+  - items: [1]
+    text: '`sudo dpkg -i FILE` installs a package from a file. This package does not start its service.'
+  - items: [2]
+    text: '`systemctl enable --now` starts a service and enables it at boot.'
+  - items: [3]
+    text: The `net.bridge` parameter exists only while the `br_netfilter` module is loaded. List the module in `/etc/modules-load.d/k8s.conf` and the parameters in `/etc/sysctl.d/k8s.conf`. Then run `modprobe br_netfilter` and `sysctl --system`.
 prepare:
   - ssh __NODE__ 'curl -fsSL https://pkgs.k8s.io/core:/stable:/v__K8S_MINOR__/deb/Release.key | gpg --dearmor -o /etc/apt/keyrings/kubernetes-apt-keyring.gpg'
   - >-

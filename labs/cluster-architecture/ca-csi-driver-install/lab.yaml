@@ -33,9 +33,12 @@ task: |
 
   Do not modify or recreate the PVC. Do not create a PersistentVolume manually.
 hints:
-  - '`kubectl apply -f csi` applies every manifest in the directory. Verify the result with `kubectl get csidriver,csinode`.'
-  - The `provisioner` of a StorageClass must be exactly the name of the CSIDriver.
-  - 'Set `provisioner`, `parameters` and `reclaimPolicy: Retain` at the top level of the StorageClass. If the PVC stays `Pending`, read the events in `kubectl describe pvc coins -n treasury`.'
+  - items: [1]
+    text: '`kubectl apply -f csi` applies every manifest in the directory. Verify the result with `kubectl get csidriver,csinode`.'
+  - items: [2]
+    text: The `provisioner` of a StorageClass must be exactly the name of the CSIDriver.
+  - items: [2, 3]
+    text: 'Set `provisioner`, `parameters` and `reclaimPolicy: Retain` at the top level of the StorageClass. If the PVC stays `Pending`, read the events in `kubectl describe pvc coins -n treasury`.'
 prepare:
   - kubectl apply -f treasury.yaml
 checks:

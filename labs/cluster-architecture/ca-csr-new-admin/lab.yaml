@@ -39,9 +39,14 @@ task: |
 
   Do not grant permissions to her group. Do not modify your own kubeconfig or include your credentials in hers.
 hints:
-  - See `kubectl explain csr.spec`. `request` is the PEM file, base64-encoded on a single line. You also need the right signer and usage for a client certificate.
-  - 'Set `signerName: kubernetes.io/kube-apiserver-client`, `usages: [client auth]` and `expirationSeconds`. After `kubectl certificate approve`, the certificate is in `.status.certificate`.'
-  - Run `kubectl config --kubeconfig=ines.conf` with `set-cluster` and `set-credentials` (both with `--embed-certs`), `set-context` and `use-context`. You do not have the key, so set its path with `set users.ines.client-key ines.key`. Then create a Role and a RoleBinding.
+  - items: [1]
+    text: See `kubectl explain csr.spec`. `request` is the PEM file, base64-encoded on a single line. You also need the right signer and usage for a client certificate.
+  - items: [1]
+    text: 'Set `signerName: kubernetes.io/kube-apiserver-client`, `usages: [client auth]` and `expirationSeconds`. After `kubectl certificate approve`, the certificate is in `.status.certificate`.'
+  - items: [2]
+    text: Run `kubectl config --kubeconfig=ines.conf` with `set-cluster` and `set-credentials` (both with `--embed-certs`), `set-context` and `use-context`. You do not have the key, so set its path with `set users.ines.client-key ines.key`.
+  - items: [3]
+    text: Grant the permissions with `kubectl create role` and `kubectl create rolebinding --user`.
 prepare:
   - kubectl create namespace __SPACE__
 checks:

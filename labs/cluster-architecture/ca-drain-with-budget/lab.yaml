@@ -30,9 +30,12 @@ task: |
   Do not modify or delete the PodDisruptionBudget, even temporarily. Do not leave any other node unschedulable.
   Do not delete or scale down the Deployment `pigeonhole`.
 hints:
-  - '`kubectl drain` reports each obstacle and the flag that overrides it. One obstacle needs more than a flag.'
-  - '`kubectl get pdb -n __SPACE__` shows 0 allowed disruptions: the budget requires 2 available Pods, and there are exactly 2.'
-  - Cordon the node, scale the Deployment to 3 replicas, and wait for the new Pod. Then run `kubectl drain __NODE__ --ignore-daemonsets --delete-emptydir-data --force`.
+  - items: [1]
+    text: '`kubectl drain` reports each obstacle and the flag that overrides it. One obstacle needs more than a flag.'
+  - items: [1, 2]
+    text: '`kubectl get pdb -n __SPACE__` shows 0 allowed disruptions: the budget requires 2 available Pods, and there are exactly 2.'
+  - items: [1]
+    text: Cordon the node, scale the Deployment to 3 replicas, and wait for the new Pod. Then run `kubectl drain __NODE__ --ignore-daemonsets --delete-emptydir-data --force`.
 prepare:
   - kubectl apply -f before.yaml
 checks:

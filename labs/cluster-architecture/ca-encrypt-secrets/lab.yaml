@@ -37,9 +37,12 @@ task: |
 
   Do not change the data of any Secret. The Secrets in all namespaces must remain readable.
 hints:
-  - Generate a key with `head -c 32 /dev/urandom | base64`. The first provider encrypts, and `identity` after it lets the API server read unencrypted Secrets.
-  - Add `--encryption-provider-config` to the kube-apiserver manifest. The container also needs a `hostPath` volume and a mount for the directory.
-  - A Secret is encrypted only when it is written. Run `kubectl get secrets -n vineyard -o json | kubectl replace -f -`.
+  - items: [1]
+    text: Generate a key with `head -c 32 /dev/urandom | base64`. The first provider encrypts, and `identity` after it lets the API server read unencrypted Secrets.
+  - items: [2]
+    text: Add `--encryption-provider-config` to the kube-apiserver manifest. The container also needs a `hostPath` volume and a mount for the directory.
+  - items: [3]
+    text: A Secret is encrypted only when it is written. Run `kubectl get secrets -n vineyard -o json | kubectl replace -f -`.
 prepare:
   - kubectl create namespace vineyard
   - kubectl create secret generic cellar-door -n vineyard --from-literal=code=4417

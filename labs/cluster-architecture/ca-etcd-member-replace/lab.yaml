@@ -33,9 +33,14 @@ task: |
 
   Do not stop or restart etcd on the other two control plane nodes.
 hints:
-  - etcd listens on `127.0.0.1:2379` on each control plane node and requires a client certificate. Use `ca.crt`, `server.crt` and `server.key` in `/etc/kubernetes/pki/etcd`.
-  - '`etcdctl member list` shows the member IDs, and `etcdctl endpoint health --cluster` shows which members respond. Remove the failed member before you add a new one.'
-  - Run `etcdctl member remove ID` and `kubectl delete node __NODE__`. Then `sudo kubeadm init phase upload-certs --upload-certs` prints a key, and `sudo kubeadm token create --print-join-command --certificate-key KEY` prints the command to run on `__NODE__`.
+  - items: [1]
+    text: etcd listens on `127.0.0.1:2379` on each control plane node and requires a client certificate. Use `ca.crt`, `server.crt` and `server.key` in `/etc/kubernetes/pki/etcd`.
+  - items: [1]
+    text: '`etcdctl member list` shows the member IDs, and `etcdctl endpoint health --cluster` shows which members respond. Remove the failed member before you add a new one.'
+  - items: [1]
+    text: Run `etcdctl member remove ID` and `kubectl delete node __NODE__`.
+  - items: [2]
+    text: '`sudo kubeadm init phase upload-certs --upload-certs` prints a key, and `sudo kubeadm token create --print-join-command --certificate-key KEY` prints the command to run on `__NODE__`.'
 prepare:
   - kubectl drain __NODE__ --ignore-daemonsets
   - ssh __NODE__ 'kubeadm reset --force --skip-phases remove-etcd-member && rm -rf /var/lib/etcd'

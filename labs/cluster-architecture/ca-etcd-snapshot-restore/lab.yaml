@@ -30,9 +30,14 @@ task: |
 
   Do not delete or overwrite the original data directory, `/var/lib/etcd`.
 hints:
-  - You cannot load a snapshot into a running etcd. `etcdutl snapshot restore` creates a new data directory, and etcd must then be started with it.
-  - etcd is a static Pod. The `volumes` section of `/etc/kubernetes/manifests/etcd.yaml` determines which host directory is mounted at `/var/lib/etcd` in the container.
-  - Move the `kube-*.yaml` manifests away to stop those components. Run `sudo etcdutl snapshot restore /srv/backup/nightly.db --data-dir /var/lib/__FOLDER__`, and set the `hostPath` of the volume `etcd-data` to that directory. When `sudo crictl ps` shows the new etcd container, move the manifests back.
+  - items: [1]
+    text: You cannot load a snapshot into a running etcd. `etcdutl snapshot restore` creates a new data directory, and etcd must then be started with it.
+  - items: [2]
+    text: etcd is a static Pod. The `volumes` section of `/etc/kubernetes/manifests/etcd.yaml` determines which host directory is mounted at `/var/lib/etcd` in the container.
+  - items: [1]
+    text: Move the `kube-*.yaml` manifests away to stop those components. Run `sudo etcdutl snapshot restore /srv/backup/nightly.db --data-dir /var/lib/__FOLDER__`.
+  - items: [2]
+    text: Set the `hostPath` of the volume `etcd-data` to that directory. When `sudo crictl ps` shows the new etcd container, move the manifests back.
 prepare:
   - kubectl create -f archive.yaml
   - sleep 60

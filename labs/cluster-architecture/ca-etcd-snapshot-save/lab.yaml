@@ -27,9 +27,12 @@ task: |
   1. Create a new snapshot of the cluster's etcd and save it to `/srv/backup/__NAME__.db` on `controlplane`.
   2. Write the revision of that snapshot (the number only) to `/srv/backup/revision.txt` on the same node.
 hints:
-  - etcd requires a client certificate signed by the etcd CA. `sudo grep file= /etc/kubernetes/manifests/etcd.yaml` shows the paths of suitable files.
-  - Run `etcdctl snapshot save` with `--endpoints`, `--cacert`, `--cert` and `--key`. Use `etcdutl snapshot status` to inspect the saved file.
-  - The revision is in the second column of `sudo etcdutl snapshot status /srv/backup/__NAME__.db -w table`.
+  - items: [1]
+    text: etcd requires a client certificate signed by the etcd CA. `sudo grep file= /etc/kubernetes/manifests/etcd.yaml` shows the paths of suitable files.
+  - items: [1]
+    text: Run `etcdctl snapshot save` with `--endpoints`, `--cacert`, `--cert` and `--key`. Use `etcdutl snapshot status` to inspect the saved file.
+  - items: [2]
+    text: The revision is in the second column of `sudo etcdutl snapshot status /srv/backup/__NAME__.db -w table`.
 prepare:
   - >-
     ssh controlplane 'mkdir /srv/backup; cd /etc/kubernetes/pki/etcd; etcdctl --cacert ca.crt --cert server.crt --key server.key snapshot save /srv/backup/last-week.db'

@@ -30,9 +30,12 @@ task: |
   2. Set `cni` to the `type` of the first plugin in the nodes' CNI configuration.
   3. Add one `csi` line for each CSI driver that is installed in the cluster.
 hints:
-  - Each node reports its container runtime. See `kubectl get nodes -o wide` or `.status.nodeInfo`.
-  - The network add-on runs as a DaemonSet in its own namespace. A ConfigMap in that namespace holds the file that it installs in `/etc/cni/net.d`.
-  - '`kubectl get csidrivers` lists the CSI drivers. StorageClass names and provisioners are not a reliable source.'
+  - items: [1]
+    text: Each node reports its container runtime. See `kubectl get nodes -o wide` or `.status.nodeInfo`.
+  - items: [2]
+    text: The network add-on runs as a DaemonSet in its own namespace. A ConfigMap in that namespace holds the file that it installs in `/etc/cni/net.d`.
+  - items: [3]
+    text: '`kubectl get csidrivers` lists the CSI drivers. StorageClass names and provisioners are not a reliable source.'
 prepare:
   - kubectl apply -f drivers.yaml
 checks:

@@ -28,9 +28,12 @@ task: |
 
   Do not install another CNI plugin.
 hints:
-  - The Pod CIDR is `podSubnet` in the ConfigMap `kubeadm-config` in `kube-system`. Compare it with `net-conf.json` in the manifest.
-  - If a Flannel Pod crashes, its log states what is missing on the node.
-  - On `node01`, run `sudo modprobe br_netfilter`, and list the module in a file in `/etc/modules-load.d`.
+  - items: [1]
+    text: The Pod CIDR is `podSubnet` in the ConfigMap `kubeadm-config` in `kube-system`. Compare it with `net-conf.json` in the manifest.
+  - items: [2]
+    text: If a Flannel Pod crashes, its log states what is missing on the node.
+  - items: [2, 3]
+    text: On `node01`, run `sudo modprobe br_netfilter`, and list the module in a file in `/etc/modules-load.d`.
 prepare:
   - >-
     ssh controlplane 'mkdir /opt/flannel && cd /opt/flannel && curl -sSLO https://github.com/flannel-io/flannel/releases/latest/download/kube-flannel.yml && chown -R candidate /opt/flannel'

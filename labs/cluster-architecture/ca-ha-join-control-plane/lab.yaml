@@ -33,9 +33,12 @@ task: |
 
   Do not remove the default control plane label or taint from the new node.
 hints:
-  - 'Two things expire: the bootstrap token after 24 hours, and the shared control plane certificates in the Secret `kubeadm-certs` after two hours.'
-  - On `controlplane`, `sudo kubeadm init phase upload-certs --upload-certs` uploads the certificates again and prints the key that encrypts them.
-  - '`sudo kubeadm token create --print-join-command --certificate-key KEY` prints the full join command, including `--control-plane`. Run it with `sudo` on `__NODE__`.'
+  - items: [1]
+    text: 'Two things expire: the bootstrap token after 24 hours, and the shared control plane certificates in the Secret `kubeadm-certs` after two hours.'
+  - items: [1]
+    text: On `controlplane`, `sudo kubeadm init phase upload-certs --upload-certs` uploads the certificates again and prints the key that encrypts them.
+  - items: [1]
+    text: '`sudo kubeadm token create --print-join-command --certificate-key KEY` prints the full join command, including `--control-plane`. Run it with `sudo` on `__NODE__`.'
 prepare:
   - kubectl drain __NODE__ --ignore-daemonsets
   - >-

@@ -28,9 +28,14 @@ task: |
 
   Do not modify or uninstall any other release, including the pending one.
 hints:
-  - '`helm list` and `helm uninstall` work on one namespace. `helm list -A` shows the releases in all namespaces.'
-  - '`helm list` does not show images, so look at the Pods. The label `app.kubernetes.io/instance` names the release that a Pod belongs to.'
-  - Run `kubectl get deployments -A -o wide` to see the images and selectors, then `helm uninstall NAME -n NAMESPACE`. `helm list -A --pending` shows the stuck release.
+  - items: [1, 2]
+    text: '`helm list` and `helm uninstall` work on one namespace. `helm list -A` shows the releases in all namespaces.'
+  - items: [1]
+    text: '`helm list` does not show images, so look at the Pods. The label `app.kubernetes.io/instance` names the release that a Pod belongs to.'
+  - items: [1]
+    text: Run `kubectl get deployments -A -o wide` to see the images and selectors, then `helm uninstall NAME -n NAMESPACE`.
+  - items: [2]
+    text: '`helm list -A --pending` shows the stuck release.'
 prepare:
   - ssh controlplane helm install apples kiosk --repo http://charts.lab:8080 -n fruit --create-namespace --set fullnameOverride=stall-1
   - ssh controlplane helm install pears kiosk --repo http://charts.lab:8080 -n fruit --set fullnameOverride=stall-2,image.repository=httpd,image.tag=2.4.63

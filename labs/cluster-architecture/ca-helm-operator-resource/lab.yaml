@@ -32,9 +32,12 @@ task: |
      members to `__MEMBERS__`, and have it unsealed (unlocked after each start) automatically by __METHOD__.
   3. Ensure that the operator reports the store as `Ready`.
 hints:
-  - Add the repository with `helm repo add`. `helm install` has the flags `--version` and `--create-namespace`.
-  - After the installation, `kubectl get crds` and `kubectl api-resources` show the new kind and its API version.
-  - '`kubectl explain vaultlet.spec` describes the fields and the values that they accept.'
+  - items: [1]
+    text: Add the repository with `helm repo add`. `helm install` has the flags `--version` and `--create-namespace`.
+  - items: [2]
+    text: After the installation, `kubectl get crds` and `kubectl api-resources` show the new kind and its API version.
+  - items: [2]
+    text: '`kubectl explain vaultlet.spec` describes the fields and the values that they accept.'
 prepare:
   - kubectl create namespace __NS__
 checks:

@@ -30,9 +30,12 @@ task: |
 
   Do not install `annex` as a Helm release. Do not change the release `lobby`.
 hints:
-  - '`helm list -n hotel` shows the chart version. Without `--version`, Helm uses the latest one.'
-  - '`helm get values -o yaml` prints the values of a release in a form that `-f` accepts.'
-  - Run `helm template annex REPO/postcard` with `-n`, `--version`, `-f` and `--set`. `--set` takes precedence over `-f`.
+  - items: [1]
+    text: '`helm list -n hotel` shows the chart version. Without `--version`, Helm uses the latest one.'
+  - items: [1]
+    text: '`helm get values -o yaml` prints the values of a release in a form that `-f` accepts.'
+  - items: [1]
+    text: Run `helm template annex REPO/postcard` with `-n`, `--version`, `-f` and `--set`. `--set` takes precedence over `-f`.
 prepare:
   - ssh controlplane helm install lobby postcard --repo http://charts.lab:8080 --version 1.2.0 -n hotel --create-namespace --set replicaCount=2,service.port=8080,greeting=Welcome
   - ssh controlplane "helm upgrade lobby postcard --repo http://charts.lab:8080 --version __VERSION__ -n hotel --reset-then-reuse-values --set greeting='__GREETING__',resources.requests.cpu=40m"

@@ -29,9 +29,12 @@ task: |
 
   Do not change other values. Do not modify the existing CRDs or make them part of the release.
 hints:
-  - Add the repository with `helm repo add`. `helm search repo --versions` lists all versions of its charts.
-  - Check the rendered file. `--skip-crds` only skips the chart's `crds` directory.
-  - This chart has its CRDs in its templates, and a value controls whether they are rendered. Find it with `helm show values`, and pass it to `helm template` and `helm install` with `--set`.
+  - items: [1, 2]
+    text: Add the repository with `helm repo add`. `helm search repo --versions` lists all versions of its charts.
+  - items: [1]
+    text: Check the rendered file. `--skip-crds` only skips the chart's `crds` directory.
+  - items: [1, 2]
+    text: This chart has its CRDs in its templates, and a value controls whether they are rendered. Find it with `helm show values`, and pass it to `helm template` and `helm install` with `--set`.
 prepare:
   - ssh controlplane 'helm template flagship --repo http://charts.lab:8080 --version 2.1.0 -s templates/crds.yaml | kubectl apply -f -'
 checks:

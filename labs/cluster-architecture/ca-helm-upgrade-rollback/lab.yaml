@@ -32,9 +32,12 @@ task: |
 
   Do not uninstall the release.
 hints:
-  - '`helm history` shows the status and chart version of each revision.'
-  - '`helm rollback` creates a new revision from an earlier one. `helm get values` shows the user-supplied values, and `--revision` selects a revision.'
-  - When you pass `--set` to `helm upgrade`, all other values are reset to the chart's defaults unless you add `--reuse-values`.
+  - items: [1]
+    text: '`helm history` shows the status and chart version of each revision.'
+  - items: [1]
+    text: '`helm rollback` creates a new revision from an earlier one. `helm get values` shows the user-supplied values, and `--revision` selects a revision.'
+  - items: [2]
+    text: When you pass `--set` to `helm upgrade`, all other values are reset to the chart's defaults unless you add `--reuse-values`.
 prepare:
   - ssh controlplane helm install postcard postcard --repo http://charts.lab:8080 --version 1.3.1 -n mailroom --create-namespace --set service.type=NodePort
   - settle

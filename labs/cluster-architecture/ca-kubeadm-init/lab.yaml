@@ -33,9 +33,12 @@ task: |
   3. Install the Pod network add-on from `/opt/network/kube-flannel.yml`. Ensure that the node is `Ready` and that
      CoreDNS is available.
 hints:
-  - '`kubeadm init --help` lists a flag for each of the three settings.'
-  - When it finishes, `kubeadm init` prints the three commands that set up a kubeconfig for a regular user.
-  - Use `--pod-network-cidr`, `--service-cidr` and `--control-plane-endpoint`. If an attempt fails or uses the wrong settings, run `sudo kubeadm reset` before you try again.
+  - items: [1]
+    text: '`kubeadm init --help` lists a flag for each of the three settings.'
+  - items: [2]
+    text: When it finishes, `kubeadm init` prints the three commands that set up a kubeconfig for a regular user.
+  - items: [1]
+    text: Use `--pod-network-cidr`, `--service-cidr` and `--control-plane-endpoint`. If an attempt fails or uses the wrong settings, run `sudo kubeadm reset` before you try again.
 prepare:
   - ssh n1 'swapoff -a && sed -i /swap/d /etc/fstab && printf "overlay\nbr_netfilter\n" > /etc/modules-load.d/k8s.conf && modprobe -a overlay br_netfilter'
   - ssh n1 'echo net.ipv4.ip_forward=1 > /etc/sysctl.d/k8s.conf && sysctl --system && apt-get install -y containerd'

@@ -31,9 +31,14 @@ task: |
 
   Do not create a bootstrap token that never expires. Do not copy admin credentials to the node.
 hints:
-  - Run `sudo kubeadm token list` on `controlplane`. Bootstrap tokens expire after 24 hours by default.
-  - On `controlplane`, `sudo kubeadm token create --print-join-command` creates a token and prints the full join command.
-  - Run `sudo kubeadm reset` on `__NODE__` before `kubeadm join`. Then run `kubectl label node __NODE__ role=__ROLE__`.
+  - items: [2]
+    text: Run `sudo kubeadm token list` on `controlplane`. Bootstrap tokens expire after 24 hours by default.
+  - items: [2]
+    text: On `controlplane`, `sudo kubeadm token create --print-join-command` creates a token and prints the full join command.
+  - items: [1]
+    text: Run `sudo kubeadm reset` on `__NODE__` before `kubeadm join`.
+  - items: [3]
+    text: Run `kubectl label node __NODE__ role=__ROLE__`.
 prepare:
   - kubectl drain __NODE__ --ignore-daemonsets --delete-emptydir-data
   - kubectl delete node __NODE__

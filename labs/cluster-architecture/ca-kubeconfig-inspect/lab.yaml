@@ -34,9 +34,12 @@ task: |
 
   Do not modify `~/vineyard.conf`.
 hints:
-  - Every `kubectl config` command accepts `--kubeconfig FILE`. See `get-contexts` and `current-context`.
-  - A context refers to an entry in `users`. `kubectl config view` shows its certificate only with `--raw`.
-  - Decode `client-certificate-data` with `base64 -d`. `openssl x509 -noout -subject -in user.crt` prints the subject.
+  - items: [1, 2]
+    text: Every `kubectl config` command accepts `--kubeconfig FILE`. See `get-contexts` and `current-context`.
+  - items: [3]
+    text: A context refers to an entry in `users`. `kubectl config view` shows its certificate only with `--raw`.
+  - items: [3, 4]
+    text: Decode `client-certificate-data` with `base64 -d`. `openssl x509 -noout -subject -in user.crt` prints the subject.
 prepare:
   - settle
 checks:

@@ -40,9 +40,12 @@ task: |
   4. Apply both overlays. Ensure that the ConfigMap no longer exists in either namespace and that the Deployments are
      still running.
 hints:
-  - '`kubectl autoscale deployment __APP__ -n __APP__-stage --dry-run=client -o yaml`, with `--min`, `--max` and `--cpu`, generates the manifest. List the new file under `resources` in the base.'
-  - Add a patch for the HorizontalPodAutoscaler to `overlays/prod/kustomization.yaml`. Preview both overlays with `kubectl kustomize` before you apply them.
-  - '`kubectl apply -k` creates and updates objects, but does not delete those that you removed from the files. Delete the ConfigMap in both namespaces yourself.'
+  - items: [2]
+    text: '`kubectl autoscale deployment __APP__ -n __APP__-stage --dry-run=client -o yaml`, with `--min`, `--max` and `--cpu`, generates the manifest. List the new file under `resources` in the base.'
+  - items: [3]
+    text: Add a patch for the HorizontalPodAutoscaler to `overlays/prod/kustomization.yaml`. Preview both overlays with `kubectl kustomize` before you apply them.
+  - items: [4]
+    text: '`kubectl apply -k` creates and updates objects, but does not delete those that you removed from the files. Delete the ConfigMap in both namespaces yourself.'
 prepare:
   - kubectl apply -f stage.yaml
   - kubectl apply -f prod.yaml

@@ -43,9 +43,12 @@ task: |
 
   Do not modify the base, the `stage` overlay or the resources in `stage-line`.
 hints:
-  - '`kubectl kustomize overlays/stage` prints what an overlay generates without applying it. Use it to preview your own overlay too.'
-  - 'Most of the changes have their own field: `namespace`, `namePrefix`, `replicas`, `images` and `labels`. Only the memory limit needs a patch.'
-  - 'Use `labels: [{pairs: {tier: prod}, includeTemplates: true}]`. In the patch, target the Deployment by its name in the base, `press`, without the prefix.'
+  - items: [1]
+    text: '`kubectl kustomize overlays/stage` prints what an overlay generates without applying it. Use it to preview your own overlay too.'
+  - items: [1]
+    text: 'Most of the changes have their own field: `namespace`, `namePrefix`, `replicas`, `images` and `labels`. Only the memory limit needs a patch.'
+  - items: [1]
+    text: 'Use `labels: [{pairs: {tier: prod}, includeTemplates: true}]`. In the patch, target the Deployment by its name in the base, `press`, without the prefix.'
 prepare:
   - kubectl create namespace stage-line
   - kubectl create namespace __SPACE__

@@ -30,9 +30,12 @@ task: |
   2. Find the `team-` namespace that contains the most __KIND__s. Write its name and its number of __KIND__s to
      `~/crowded.txt` on one line, for example `team-example 3`.
 hints:
-  - '`kubectl api-resources` lists the resource types that the API server serves. Its `--help` shows how to filter them.'
-  - Loop over the namespaces, or list the __KIND__s with `-A` and count the values in the first column.
-  - '`kubectl get __RESOURCE__ -A --no-headers | awk ''{print $1}'' | sort | uniq -c` counts them per namespace.'
+  - items: [1]
+    text: '`kubectl api-resources` lists the resource types that the API server serves. Its `--help` shows how to filter them.'
+  - items: [2]
+    text: Loop over the namespaces, or list the __KIND__s with `-A` and count the values in the first column.
+  - items: [2]
+    text: '`kubectl get __RESOURCE__ -A --no-headers | awk ''{print $1}'' | sort | uniq -c` counts them per namespace.'
 prepare:
   - kubectl apply -f definitions.yaml -f teams.yaml
 checks:

@@ -31,9 +31,12 @@ task: |
 
   Do not initialize or join a cluster. Do not remove the root filesystem from `/etc/fstab`.
 hints:
-  - '`sudo kubeadm init phase preflight` lists the problems. `swapon --show` and `/etc/fstab` show where swap is configured.'
-  - The bridge parameter exists only while the `br_netfilter` module is loaded. Load it now with `modprobe`, and at boot with a file in `/etc/modules-load.d`.
-  - Write `net.ipv4.ip_forward = 1` and `net.bridge.bridge-nf-call-iptables = 1` to `/etc/sysctl.d/k8s.conf`, and run `sudo sysctl --system`. Run `sudo swapoff -a` and remove the swap entry from `/etc/fstab`.
+  - items: [1]
+    text: '`sudo kubeadm init phase preflight` lists the problems. `swapon --show` and `/etc/fstab` show where swap is configured.'
+  - items: [2, 3]
+    text: The bridge parameter exists only while the `br_netfilter` module is loaded. Load it now with `modprobe`, and at boot with a file in `/etc/modules-load.d`.
+  - items: [1, 2, 3]
+    text: Write `net.ipv4.ip_forward = 1` and `net.bridge.bridge-nf-call-iptables = 1` to `/etc/sysctl.d/k8s.conf`, and run `sudo sysctl --system`. Run `sudo swapoff -a` and remove the swap entry from `/etc/fstab`.
 prepare:
   - kubectl drain __NODE__ --ignore-daemonsets --delete-emptydir-data
   - kubectl delete node __NODE__

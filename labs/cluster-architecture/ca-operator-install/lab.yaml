@@ -30,9 +30,12 @@ task: |
 
   Do not grant any other permissions. Do not modify the CustomResourceDefinition.
 hints:
-  - 'If an operator does nothing, check its logs: `kubectl logs deployment/keeper -n keeper-system`.'
-  - '`kubectl explain vaultlet.spec` shows the fields of the new kind and which of them are required.'
-  - The log reports one missing permission at a time. Add a rule to the ClusterRole `keeper` that allows `get`, `list`, `watch`, `create` and `update` on `statefulsets` in the API group `apps`.
+  - items: [2, 4]
+    text: 'If an operator does nothing, check its logs: `kubectl logs deployment/keeper -n keeper-system`.'
+  - items: [3]
+    text: '`kubectl explain vaultlet.spec` shows the fields of the new kind and which of them are required.'
+  - items: [2]
+    text: The log reports one missing permission at a time. Add a rule to the ClusterRole `keeper` that allows `get`, `list`, `watch`, `create` and `update` on `statefulsets` in the API group `apps`.
 prepare:
   - kubectl apply -f strongroom.yaml
 checks:

@@ -30,9 +30,12 @@ task: |
   Do not modify the ServiceAccount or the Deployment `display`, which also uses it and must not receive a token. Do
   not annotate the Pods manually.
 hints:
-  - Check `kubectl logs deployment/trimmer -n lantern`. kubectl falls back to `localhost:8080` when it has no credentials. Is a token mounted in the Pod?
-  - A Pod can override its ServiceAccount's setting; see `kubectl explain pod.spec.automountServiceAccountToken`. Once the Pod has a token, the log shows which requests are forbidden.
-  - 'Set `automountServiceAccountToken: true` in the Deployment''s Pod template. In `__NS__`, create a Role that allows `list` and `patch` on Pods, and bind it to `lantern:trimmer`.'
+  - items: [1]
+    text: Check `kubectl logs deployment/trimmer -n lantern`. kubectl falls back to `localhost:8080` when it has no credentials. Is a token mounted in the Pod?
+  - items: [1, 2]
+    text: A Pod can override its ServiceAccount's setting; see `kubectl explain pod.spec.automountServiceAccountToken`. Once the Pod has a token, the log shows which requests are forbidden.
+  - items: [1, 2]
+    text: 'Set `automountServiceAccountToken: true` in the Deployment''s Pod template. In `__NS__`, create a Role that allows `list` and `patch` on Pods, and bind it to `lantern:trimmer`.'
 prepare:
   - kubectl create -f lantern.yaml
   - sleep 120

@@ -35,9 +35,12 @@ task: |
 
   Do not grant any other permissions.
 hints:
-  - A rule names an API group and a plural resource name, not a kind. `kubectl api-resources` lists all three.
-  - Two API groups have a kind `Index`. `kubectl get crds -l operator=folio` shows the operator's CRDs, which are named `PLURAL.GROUP`.
-  - Write one rule for each kind. Test with `kubectl auth can-i create indices.__SEARCH__.folio.example -n folio --as=system:serviceaccount:folio:__ACCOUNT__`.
+  - items: [1]
+    text: A rule names an API group and a plural resource name, not a kind. `kubectl api-resources` lists all three.
+  - items: [1]
+    text: Two API groups have a kind `Index`. `kubectl get crds -l operator=folio` shows the operator's CRDs, which are named `PLURAL.GROUP`.
+  - items: [1]
+    text: Write one rule for each kind. Test with `kubectl auth can-i create indices.__SEARCH__.folio.example -n folio --as=system:serviceaccount:folio:__ACCOUNT__`.
 prepare:
   - kubectl apply -f crds.yaml
   - kubectl apply -f folio.yaml

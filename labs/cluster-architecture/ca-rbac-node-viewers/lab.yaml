@@ -27,9 +27,12 @@ task: |
 
   Do not grant any other permissions. Do not grant access to individual users or to other groups.
 hints:
-  - Cluster-scoped resources are not in any namespace. Only one kind of binding can grant access to them.
-  - See `--resource` in `kubectl create clusterrole --help` and `--group` in `kubectl create clusterrolebinding --help`.
-  - Verify with `kubectl auth can-i list nodes --as=test --as-group=__GROUP__`. Then try other verbs and resources, and try without the group.
+  - items: [2]
+    text: Cluster-scoped resources are not in any namespace. Only one kind of binding can grant access to them.
+  - items: [1, 2]
+    text: See `--resource` in `kubectl create clusterrole --help` and `--group` in `kubectl create clusterrolebinding --help`.
+  - items: [1, 2]
+    text: Verify with `kubectl auth can-i list nodes --as=test --as-group=__GROUP__`. Then try other verbs and resources, and try without the group.
 checks:
   - id: may-read
     kind: object

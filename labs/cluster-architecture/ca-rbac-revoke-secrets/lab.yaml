@@ -31,9 +31,14 @@ task: |
   Do not grant it any other permissions. Do not modify existing Roles or ClusterRoles. Do not change the permissions of
   any other subject.
 hints:
-  - '`kubectl get rolebindings,clusterrolebindings -A -o wide` shows the role and the subjects of every binding.'
-  - A ServiceAccount also matches a subject of the kind User that is named `system:serviceaccount:NAMESPACE:NAME`.
-  - Remove only this subject from both bindings. Then grant access to ConfigMaps with a new Role, and verify with `kubectl auth can-i --as`.
+  - items: [1, 2]
+    text: '`kubectl get rolebindings,clusterrolebindings -A -o wide` shows the role and the subjects of every binding.'
+  - items: [1, 2]
+    text: A ServiceAccount also matches a subject of the kind User that is named `system:serviceaccount:NAMESPACE:NAME`.
+  - items: [2]
+    text: Remove only this subject from both bindings.
+  - items: [3]
+    text: Grant access to ConfigMaps with a new Role, and verify with `kubectl auth can-i --as`.
 prepare:
   - kubectl create -f access.yaml
 checks:

@@ -31,9 +31,12 @@ task: |
 
   Do not grant any other permissions.
 hints:
-  - Two kinds of bindings can refer to a ClusterRole. Only one of them is limited to a namespace.
-  - '`kubectl create clusterrole --help` and `kubectl create rolebinding --help` show all the flags that you need.'
-  - Verify with `kubectl auth can-i create deployments -n __SPACE__ --as=system:serviceaccount:__SPACE__:__ACCOUNT__`, and then repeat it with `-n default`.
+  - items: [3]
+    text: Two kinds of bindings can refer to a ClusterRole. Only one of them is limited to a namespace.
+  - items: [2, 3]
+    text: '`kubectl create clusterrole --help` and `kubectl create rolebinding --help` show all the flags that you need.'
+  - items: [2, 3]
+    text: Verify with `kubectl auth can-i create deployments -n __SPACE__ --as=system:serviceaccount:__SPACE__:__ACCOUNT__`, and then repeat it with `-n default`.
 prepare:
   - kubectl create namespace __SPACE__
 checks:

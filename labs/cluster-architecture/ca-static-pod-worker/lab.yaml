@@ -32,9 +32,14 @@ task: |
   2. Expose the Pod's port `80` with a NodePort Service named `beacon-svc` in namespace `default`. Use `80` as the
      Service port.
 hints:
-  - The kubelet starts static Pods from one directory on its node, and the path can differ between nodes. Check `/var/lib/kubelet/config.yaml`.
-  - '`kubectl run beacon --image=__IMAGE__ --port=80 --dry-run=client -o yaml` generates most of the manifest, including a label.'
-  - Save the manifest in the `staticPodPath` directory, `__FOLDER__`. Then, on `controlplane`, run `kubectl expose pod beacon-__NODE__ --name=beacon-svc --type=NodePort --port=80`.
+  - items: [1]
+    text: The kubelet starts static Pods from one directory on its node, and the path can differ between nodes. Check `/var/lib/kubelet/config.yaml`.
+  - items: [1]
+    text: '`kubectl run beacon --image=__IMAGE__ --port=80 --dry-run=client -o yaml` generates most of the manifest, including a label.'
+  - items: [1]
+    text: Save the manifest in the `staticPodPath` directory, `__FOLDER__`.
+  - items: [2]
+    text: On `controlplane`, run `kubectl expose pod beacon-__NODE__ --name=beacon-svc --type=NodePort --port=80`.
 prepare:
   - >-
     ssh __NODE__ 'mkdir -p __FOLDER__ && sed -i "s,^staticPodPath:.*,staticPodPath: __FOLDER__," /var/lib/kubelet/config.yaml && systemctl restart kubelet'

@@ -33,9 +33,14 @@ task: |
 
   Do not upgrade the worker nodes. Do not let the Deployment `grinder` in namespace `mill` drop below 2 ready replicas.
 hints:
-  - Each minor version has its own package repository. Update `/etc/apt/sources.list.d/kubernetes.list` and run `apt-get update`.
-  - Upgrade kubeadm first, with `apt-mark unhold`, `apt-get install` and `apt-mark hold`. Then run `kubeadm upgrade plan` and `kubeadm upgrade apply v__PATCH__`.
-  - Run `kubectl drain controlplane --ignore-daemonsets` and upgrade the kubelet and kubectl packages in the same way. Finish with `systemctl daemon-reload`, `systemctl restart kubelet` and `kubectl uncordon controlplane`.
+  - items: [1, 2]
+    text: Each minor version has its own package repository. Update `/etc/apt/sources.list.d/kubernetes.list` and run `apt-get update`.
+  - items: [1]
+    text: Upgrade kubeadm first, with `apt-mark unhold`, `apt-get install` and `apt-mark hold`. Then run `kubeadm upgrade plan` and `kubeadm upgrade apply v__PATCH__`.
+  - items: [2]
+    text: Run `kubectl drain controlplane --ignore-daemonsets` and upgrade the kubelet and kubectl packages in the same way.
+  - items: [3]
+    text: Finish with `systemctl daemon-reload`, `systemctl restart kubelet` and `kubectl uncordon controlplane`.
 prepare:
   - ssh controlplane 'sed -i s/v__K8S_MINOR__/v__K8S_PREVIOUS_MINOR__/ /etc/apt/sources.list.d/kubernetes.list && apt-get update'
   - ssh controlplane 'apt-get install -y --allow-change-held-packages --allow-downgrades kubeadm=__K8S_PREVIOUS_VERSION__-1.1 kubelet=__K8S_PREVIOUS_VERSION__-1.1 kubectl=__K8S_PREVIOUS_VERSION__-1.1 && apt-mark hold kubeadm kubelet kubectl'

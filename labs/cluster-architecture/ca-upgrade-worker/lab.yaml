@@ -36,9 +36,14 @@ task: |
 
   Do not modify the Deployment `blade` in namespace `sawmill`.
 hints:
-  - '`kubectl` is not configured on the worker node, so run `kubectl drain` on `controlplane`. It reports which flags it needs for DaemonSet Pods and `emptyDir` volumes.'
-  - On the node, switch to the v__K8S_MINOR__ package repository, run `apt-get update`, and upgrade kubeadm first. `kubeadm upgrade node` then downloads the kubelet configuration.
-  - The latest package is newer than the control plane, so install `kubelet=__K8S_VERSION__-*`. Then run `systemctl daemon-reload`, `systemctl restart kubelet` and `kubectl uncordon __NODE__`.
+  - items: [1]
+    text: '`kubectl` is not configured on the worker node, so run `kubectl drain` on `controlplane`. It reports which flags it needs for DaemonSet Pods and `emptyDir` volumes.'
+  - items: [2, 3]
+    text: On the node, switch to the v__K8S_MINOR__ package repository, run `apt-get update`, and upgrade kubeadm first. `kubeadm upgrade node` then downloads the kubelet configuration.
+  - items: [2]
+    text: The latest package is newer than the control plane, so install `kubelet=__K8S_VERSION__-*`.
+  - items: [4]
+    text: Run `systemctl daemon-reload`, `systemctl restart kubelet` and `kubectl uncordon __NODE__`.
 prepare:
   - ssh __NODE__ 'sed -i s/v__K8S_MINOR__/v__K8S_PREVIOUS_MINOR__/ /etc/apt/sources.list.d/kubernetes.list && apt-get update'
   - ssh __NODE__ 'apt-get install -y --allow-change-held-packages --allow-downgrades kubeadm=__K8S_PREVIOUS_VERSION__-1.1 kubelet=__K8S_PREVIOUS_VERSION__-1.1 kubectl=__K8S_PREVIOUS_VERSION__-1.1 && apt-mark hold kubeadm kubelet kubectl'

@@ -31,9 +31,12 @@ task: |
 
   Do not scale the Deployments or change the readiness of their Pods.
 hints:
-  - You can create the Service with `kubectl create service clusterip` or `kubectl expose`. Check which selector each one generates.
-  - The endpoints of a Service are listed in the EndpointSlices labeled `kubernetes.io/service-name=__APP__`. Inspect one with `-o yaml`.
-  - 'Filter with JSONPath: `{range .items[*].endpoints[?(@.conditions.ready==true)]}...{end}`.'
+  - items: [1]
+    text: You can create the Service with `kubectl create service clusterip` or `kubectl expose`. Check which selector each one generates.
+  - items: [2]
+    text: The endpoints of a Service are listed in the EndpointSlices labeled `kubernetes.io/service-name=__APP__`. Inspect one with `-o yaml`.
+  - items: [2]
+    text: 'Filter with JSONPath: `{range .items[*].endpoints[?(@.conditions.ready==true)]}...{end}`.'
 prepare:
   - kubectl apply -f pods.yaml
 checks:

@@ -31,9 +31,12 @@ task: |
 
   Do not change how other names are resolved.
 hints:
-  - CoreDNS reads its Corefile from the ConfigMap `coredns` in namespace `kube-system`.
-  - A Corefile can have several server blocks, and the most specific zone handles a query. The `forward` plugin sends queries to another DNS server.
-  - Add the block `__ZONE__:53 { ... }` next to `.:53 { ... }`, not inside it, with `forward . 10.96.8.53` on a separate line. Then restart the `coredns` Deployment.
+  - items: [1, 2]
+    text: CoreDNS reads its Corefile from the ConfigMap `coredns` in namespace `kube-system`.
+  - items: [2]
+    text: A Corefile can have several server blocks, and the most specific zone handles a query. The `forward` plugin sends queries to another DNS server.
+  - items: [2]
+    text: Add the block `__ZONE__:53 { ... }` next to `.:53 { ... }`, not inside it, with `forward . 10.96.8.53` on a separate line. Then restart the `coredns` Deployment.
 prepare:
   - kubectl apply -f names.yaml
 checks:

@@ -34,9 +34,12 @@ task: |
 
   Do not modify the headless Service `trunks`.
 hints:
-  - Look at `hostname`, `subdomain` and the labels of `line-b`. A Pod gets such a record only if the headless Service selects it.
-  - A Service is `SERVICE.NAMESPACE.svc.cluster.local`. Its SRV records have the prefix `_PORTNAME._PROTOCOL.`, such as `_http._tcp.`.
-  - A Pod is `HOSTNAME.SUBDOMAIN.NAMESPACE.svc.cluster.local`, or `10-244-0-7.NAMESPACE.pod.cluster.local` for the address 10.244.0.7.
+  - items: [1]
+    text: Look at `hostname`, `subdomain` and the labels of `line-b`. A Pod gets such a record only if the headless Service selects it.
+  - items: [2]
+    text: A Service is `SERVICE.NAMESPACE.svc.cluster.local`. Its SRV records have the prefix `_PORTNAME._PROTOCOL.`, such as `_http._tcp.`.
+  - items: [2]
+    text: A Pod is `HOSTNAME.SUBDOMAIN.NAMESPACE.svc.cluster.local`, or `10-244-0-7.NAMESPACE.pod.cluster.local` for the address 10.244.0.7.
 prepare:
   - kubectl apply -f exchange.yaml
 checks:

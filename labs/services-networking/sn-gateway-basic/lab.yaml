@@ -37,9 +37,12 @@ task: |
 
   Do not attach any other route to the Gateway.
 hints:
-  - '`kubectl explain gateway.spec.listeners` and `kubectl explain httproute.spec.rules` list the fields that you need.'
-  - An HTTPRoute names its Gateway in `parentRefs`, and each rule names its Services in `backendRefs`. A rule without `matches` handles all remaining requests.
-  - '`kubectl describe` shows whether the route was accepted. Get the address from `kubectl get gateway -n bistro` and test with `curl --resolve __HOST__:80:ADDRESS http://__HOST__/`.'
+  - items: [1, 2]
+    text: '`kubectl explain gateway.spec.listeners` and `kubectl explain httproute.spec.rules` list the fields that you need.'
+  - items: [2]
+    text: An HTTPRoute names its Gateway in `parentRefs`, and each rule names its Services in `backendRefs`. A rule without `matches` handles all remaining requests.
+  - items: [2]
+    text: '`kubectl describe` shows whether the route was accepted. Get the address from `kubectl get gateway -n bistro` and test with `curl --resolve __HOST__:80:ADDRESS http://__HOST__/`.'
 prepare:
   - kubectl apply -f bistro.yaml
 checks:

@@ -37,9 +37,12 @@ task: |
 
   Do not modify the HTTPRoute.
 hints:
-  - The conditions in `kubectl describe httproute supply -n ward` show why the route does not work. There are two problems.
-  - '`kubectl explain gateway.spec.listeners.allowedRoutes.namespaces` shows how a listener selects namespaces by label.'
-  - Create a ReferenceGrant in the namespace of the Service. Its `from` names the kind and namespace of the route, and its `to` names the Service.
+  - items: [1, 2, 3]
+    text: The conditions in `kubectl describe httproute supply -n ward` show why the route does not work. There are two problems.
+  - items: [1]
+    text: '`kubectl explain gateway.spec.listeners.allowedRoutes.namespaces` shows how a listener selects namespaces by label.'
+  - items: [2]
+    text: Create a ReferenceGrant in the namespace of the Service. Its `from` names the kind and namespace of the route, and its `to` names the Service.
 prepare:
   - kubectl apply -f town.yaml
 checks:

@@ -35,9 +35,12 @@ task: |
   2. Look up the DNS name of each Pod and write the IP addresses to `~/members.txt`, one per line, in ordinal order (0,
      1, 2).
 hints:
-  - Check `spec.serviceName` of the StatefulSet. Its Pods get DNS records from a headless Service with that name.
-  - '`kubectl create service clusterip` accepts `--clusterip=None`. Compare the generated selector with the Pod labels, and note that `usher` shares one of them.'
-  - Run `kubectl exec -n __NS__ usher -- nslookup __SET__-0.__SET__.__NS__.svc.cluster.local` for each Pod.
+  - items: [1]
+    text: Check `spec.serviceName` of the StatefulSet. Its Pods get DNS records from a headless Service with that name.
+  - items: [1]
+    text: '`kubectl create service clusterip` accepts `--clusterip=None`. Compare the generated selector with the Pod labels, and note that `usher` shares one of them.'
+  - items: [2]
+    text: Run `kubectl exec -n __NS__ usher -- nslookup __SET__-0.__SET__.__NS__.svc.cluster.local` for each Pod.
 prepare:
   - kubectl apply -f stage.yaml
 checks:

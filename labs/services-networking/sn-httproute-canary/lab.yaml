@@ -37,9 +37,12 @@ task: |
 
   Do not create any other HTTPRoute, and do not scale the Deployments.
 hints:
-  - Each rule has `matches`, which select requests, and `backendRefs`, each of which can have a `weight`.
-  - '`kubectl explain httproute.spec.rules.matches.headers` shows how to match a header. Quote `"yes"` so that YAML does not read it as a boolean.'
-  - 'Use two rules: one with the header match and `till-v2` as its only backend, and one without `matches` that has both Services with weights.'
+  - items: [1, 2]
+    text: Each rule has `matches`, which select requests, and `backendRefs`, each of which can have a `weight`.
+  - items: [1]
+    text: '`kubectl explain httproute.spec.rules.matches.headers` shows how to match a header. Quote `"yes"` so that YAML does not read it as a boolean.'
+  - items: [1, 2]
+    text: 'Use two rules: one with the header match and `till-v2` as its only backend, and one without `matches` that has both Services with weights.'
 prepare:
   - kubectl apply -f market.yaml
   - kubectl wait -n market --for=condition=Programmed gateway/shop-gw --timeout=120s

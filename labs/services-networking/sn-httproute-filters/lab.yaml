@@ -37,9 +37,12 @@ task: |
 
   Create both routes in namespace `museum`.
 hints:
-  - '`kubectl explain httproute.spec.rules.filters` lists the filter types. `sectionName` in `parentRefs` attaches a route to a single listener.'
-  - The first route needs a `RequestRedirect` filter and no backend. The second needs a `URLRewrite` filter with `ReplacePrefixMatch`, and a `RequestMirror` filter.
-  - Get the address from `kubectl get gateway -n museum`. Test with `curl -k --resolve museum.lab:443:ADDRESS https://museum.lab/__OLD__/7`, and read the log of `catalog-next`.
+  - items: [1, 2, 3]
+    text: '`kubectl explain httproute.spec.rules.filters` lists the filter types. `sectionName` in `parentRefs` attaches a route to a single listener.'
+  - items: [1, 2, 3]
+    text: The first route needs a `RequestRedirect` filter and no backend. The second needs a `URLRewrite` filter with `ReplacePrefixMatch`, and a `RequestMirror` filter.
+  - items: [2, 3]
+    text: Get the address from `kubectl get gateway -n museum`. Test with `curl -k --resolve museum.lab:443:ADDRESS https://museum.lab/__OLD__/7`, and read the log of `catalog-next`.
 prepare:
   - kubectl create namespace museum
   - >-

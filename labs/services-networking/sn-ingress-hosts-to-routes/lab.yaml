@@ -35,9 +35,12 @@ task: |
 
   Do not modify the Gateway, the existing HTTPRoute or the Services.
 hints:
-  - The `hostnames` of an HTTPRoute apply to all of its rules, so hosts with different rules need separate routes.
-  - A `backendRef` needs the number of the Service port. Look up the ports that the Ingress refers to by name.
-  - A route attaches to all listeners that accept it, unless its `parentRef` has a `sectionName`. The path types are `PathPrefix` and `Exact`.
+  - items: [1]
+    text: The `hostnames` of an HTTPRoute apply to all of its rules, so hosts with different rules need separate routes.
+  - items: [1]
+    text: A `backendRef` needs the number of the Service port. Look up the ports that the Ingress refers to by name.
+  - items: [1, 2]
+    text: A route attaches to all listeners that accept it, unless its `parentRef` has a `sectionName`. The path types are `PathPrefix` and `Exact`.
 prepare:
   - kubectl create namespace __NS__
   - >-

@@ -32,9 +32,12 @@ task: |
 
   Do not add rules for any other host.
 hints:
-  - '`kubectl create ingress --help` has examples with a class, a host and paths.'
-  - 'In `--rule`, an asterisk at the end of the path sets `pathType: Prefix`. Without it, the path type is `Exact`.'
-  - Run `kubectl create ingress __NAME__ -n __NS__ --class=__CLASS__ --rule="__HOST__/tea*=tea:__TEA__"` with a second `--rule` for `/coffee`.
+  - items: [1, 2, 3]
+    text: '`kubectl create ingress --help` has examples with a class, a host and paths.'
+  - items: [2, 3]
+    text: 'In `--rule`, an asterisk at the end of the path sets `pathType: Prefix`. Without it, the path type is `Exact`.'
+  - items: [2, 3]
+    text: Run `kubectl create ingress __NAME__ -n __NS__ --class=__CLASS__ --rule="__HOST__/tea*=tea:__TEA__"` with a second `--rule` for `/coffee`.
 prepare:
   - kubectl apply -f drinks.yaml
 checks:

@@ -33,9 +33,12 @@ task: |
   Do not change the rules or the class of the Ingress. Do not remove its backend or the IngressClass.
 given: [star.crt, star.key]
 hints:
-  - '`kubectl create secret --help` lists three types of Secret. An Ingress can only use a Secret in the same namespace.'
-  - '`kubectl explain ingress.spec.tls` shows that each entry has a `secretName` and a list of `hosts`.'
-  - Add the `tls` entry with `kubectl edit ingress reader -n __NS__`, and the annotation with `kubectl annotate`.
+  - items: [1]
+    text: '`kubectl create secret --help` lists three types of Secret. An Ingress can only use a Secret in the same namespace.'
+  - items: [2]
+    text: '`kubectl explain ingress.spec.tls` shows that each entry has a `secretName` and a list of `hosts`.'
+  - items: [2, 3]
+    text: Add the `tls` entry with `kubectl edit ingress reader -n __NS__`, and the annotation with `kubectl annotate`.
 prepare:
   - kubectl apply -f reader.yaml
 checks:

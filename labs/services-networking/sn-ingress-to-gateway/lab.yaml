@@ -38,9 +38,12 @@ task: |
 
   Do not modify or recreate the Secret.
 hints:
-  - '`kubectl get ingress parcel -n post -o yaml` shows the Secret, the paths and the backends.'
-  - 'An HTTPS listener needs a `tls` section with `mode: Terminate` and `certificateRefs`. The path type `Prefix` corresponds to `PathPrefix`.'
-  - Get the address from `kubectl get gateway -n post` and test with `curl -k --resolve __HOST__:443:ADDRESS https://__HOST__/letters`.
+  - items: [1, 2]
+    text: '`kubectl get ingress parcel -n post -o yaml` shows the Secret, the paths and the backends.'
+  - items: [1, 2]
+    text: 'An HTTPS listener needs a `tls` section with `mode: Terminate` and `certificateRefs`. The path type `Prefix` corresponds to `PathPrefix`.'
+  - items: [2, 3]
+    text: Get the address from `kubectl get gateway -n post` and test with `curl -k --resolve __HOST__:443:ADDRESS https://__HOST__/letters`.
 prepare:
   - ssh controlplane 'openssl req -x509 -newkey rsa:2048 -nodes -days 365 -keyout /tmp/tls.key -out /tmp/tls.crt -subj /CN=__HOST__ -addext subjectAltName=DNS:__HOST__ && kubectl --kubeconfig /etc/kubernetes/admin.conf create namespace post && kubectl --kubeconfig /etc/kubernetes/admin.conf create secret tls __SECRET__ -n post --cert=/tmp/tls.crt --key=/tmp/tls.key && rm /tmp/tls.key /tmp/tls.crt'
   - kubectl apply -f https://raw.githubusercontent.com/kubernetes/ingress-nginx/controller-v1.14.1/deploy/static/provider/cloud/deploy.yaml

@@ -28,9 +28,12 @@ task: |
   2. Configure the Service to preserve the source IP address of external clients.
   3. Write only the external IP address of the Service to `~/lb.txt`.
 hints:
-  - '`kubectl expose deployment` accepts `--name`, `--type`, `--port` and `--target-port`.'
-  - By default, any node can accept a request and forward it to another node, replacing the source IP address with the node address.
-  - '`kubectl explain service.spec.externalTrafficPolicy` shows which policy preserves the source IP address.'
+  - items: [1]
+    text: '`kubectl expose deployment` accepts `--name`, `--type`, `--port` and `--target-port`.'
+  - items: [2]
+    text: By default, any node can accept a request and forward it to another node, replacing the source IP address with the node address.
+  - items: [2]
+    text: '`kubectl explain service.spec.externalTrafficPolicy` shows which policy preserves the source IP address.'
 prepare:
   - kubectl apply -f https://raw.githubusercontent.com/metallb/metallb/v0.15.3/config/manifests/metallb-native.yaml
   - settle

@@ -37,9 +37,12 @@ task: |
 
   Do not expose the Deployment outside the cluster, on additional ports, or with a second Service.
 hints:
-  - '`kubectl explain service.spec` lists two fields that start with `sessionAffinity`.'
-  - In a Service with several ports, each port needs a `name` and a `targetPort`.
-  - 'Set `sessionAffinity: ClientIP` and `sessionAffinityConfig.clientIP.timeoutSeconds`. Convert the minutes to seconds.'
+  - items: [3]
+    text: '`kubectl explain service.spec` lists two fields that start with `sessionAffinity`.'
+  - items: [1, 2]
+    text: In a Service with several ports, each port needs a `name` and a `targetPort`.
+  - items: [3]
+    text: 'Set `sessionAffinity: ClientIP` and `sessionAffinityConfig.clientIP.timeoutSeconds`. Convert the minutes to seconds.'
 prepare:
   - kubectl apply -f app.yaml
 checks:

@@ -33,9 +33,12 @@ task: |
 given: [__JOINED__.yaml, __PORTED__.yaml, __FITS__.yaml, __WIDE__.yaml]
 ungradedItems: [1]
 hints:
-  - 'Compare three things in each file: the Pods that it selects, the peers that it allows, and the ports.'
-  - NetworkPolicies apply after the Service address is translated, so the port must be the container port. Check the `targetPort` in `kubectl get service props -n __BACK__ -o yaml`.
-  - Two selectors in the same item of `from` must both match. If they are separate items, each with a dash, either one is enough.
+  - items: [2]
+    text: 'Compare three things in each file: the Pods that it selects, the peers that it allows, and the ports.'
+  - items: [2]
+    text: NetworkPolicies apply after the Service address is translated, so the port must be the container port. Check the `targetPort` in `kubectl get service props -n __BACK__ -o yaml`.
+  - items: [2]
+    text: Two selectors in the same item of `from` must both match. If they are separate items, each with a dash, either one is enough.
 prepare:
   - kubectl apply -f theatre.yaml
 checks:

@@ -39,9 +39,12 @@ task: |
   Do not add the label to the namespace `__LOBBY__`. Do not restrict egress traffic or traffic to other Pods in
   `__NS__`.
 hints:
-  - A `namespaceSelector` matches the labels of namespaces, and a `podSelector` matches the labels of Pods. You need both.
-  - Separate items in `from` are combined with OR. To require both selectors, put them in the same item, with a single dash.
-  - '`kubectl describe networkpolicy __POLICY__ -n __NS__` should show one `From` entry that has both selectors.'
+  - items: [2]
+    text: A `namespaceSelector` matches the labels of namespaces, and a `podSelector` matches the labels of Pods. You need both.
+  - items: [2]
+    text: Separate items in `from` are combined with OR. To require both selectors, put them in the same item, with a single dash.
+  - items: [2]
+    text: '`kubectl describe networkpolicy __POLICY__ -n __NS__` should show one `From` entry that has both selectors.'
 prepare:
   - kubectl apply -f pods.yaml
 checks:

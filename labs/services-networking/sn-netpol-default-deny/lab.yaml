@@ -36,9 +36,12 @@ task: |
 
   Do not restrict the Pods in other namespaces.
 hints:
-  - A policy isolates the Pods that it selects for each direction in `policyTypes`. Only traffic that matches an `ingress` or `egress` rule is then allowed.
-  - '`podSelector: {}` selects all Pods in the namespace. `kubectl explain networkpolicy.spec.egress` shows where peers and ports go.'
-  - 'Use a single item in `to` with a `namespaceSelector` for `kubernetes.io/metadata.name: kube-system` and a `podSelector` for `k8s-app: kube-dns`.'
+  - items: [1]
+    text: A policy isolates the Pods that it selects for each direction in `policyTypes`. Only traffic that matches an `ingress` or `egress` rule is then allowed.
+  - items: [1, 2]
+    text: '`podSelector: {}` selects all Pods in the namespace. `kubectl explain networkpolicy.spec.egress` shows where peers and ports go.'
+  - items: [2]
+    text: 'Use a single item in `to` with a `namespaceSelector` for `kubernetes.io/metadata.name: kube-system` and a `podSelector` for `k8s-app: kube-dns`.'
 prepare:
   - kubectl apply -f apps.yaml
 checks:

@@ -35,9 +35,12 @@ task: |
 
   Do not restrict ingress traffic or the traffic of other Pods.
 hints:
-  - Only egress must be restricted, so set `policyTypes` explicitly. If you omit it, it always includes `Ingress`.
-  - An `ipBlock` has a `cidr` and an `except` list. See `kubectl explain networkpolicy.spec.egress.to.ipBlock`.
-  - 'Use two egress rules: one for the partner''s network on port 443, and one for the Pods labeled `k8s-app=kube-dns` in `kube-system` on port 53.'
+  - items: [3]
+    text: Only egress must be restricted, so set `policyTypes` explicitly. If you omit it, it always includes `Ingress`.
+  - items: [1]
+    text: An `ipBlock` has a `cidr` and an `except` list. See `kubectl explain networkpolicy.spec.egress.to.ipBlock`.
+  - items: [1, 2]
+    text: 'Use two egress rules: one for the partner''s network on port 443, and one for the Pods labeled `k8s-app=kube-dns` in `kube-system` on port 53.'
 prepare:
   - kubectl apply -f pods.yaml
 checks:

@@ -29,9 +29,12 @@ task: |
 
   Do not edit the drafts or the policy that you apply. Do not modify the other NetworkPolicies or any labels.
 hints:
-  - Separate items under `from` are alternatives, and an empty `namespaceSelector` matches every namespace.
-  - Check which namespaces each draft selects with `kubectl get namespaces --show-labels`.
-  - Compare the ports too. `endPort` allows a range, and the protocol must match.
+  - items: [1, 2]
+    text: Separate items under `from` are alternatives, and an empty `namespaceSelector` matches every namespace.
+  - items: [2]
+    text: Check which namespaces each draft selects with `kubectl get namespaces --show-labels`.
+  - items: [2]
+    text: Compare the ports too. `endPort` allows a range, and the protocol must match.
 prepare:
   - kubectl create -f clinic.yaml
 checks:

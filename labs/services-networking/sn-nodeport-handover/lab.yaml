@@ -33,9 +33,12 @@ task: |
 
   Do not modify the Deployments in `__NS__`.
 hints:
-  - Node ports are unique across all namespaces. `kubectl get services -A` shows them.
-  - Changing a Service's type to `ClusterIP` releases its node ports and keeps its cluster IP.
-  - Another Deployment shares the `app` label. `kubectl expose` copies the full selector, and you can set `nodePort` afterward.
+  - items: [1]
+    text: Node ports are unique across all namespaces. `kubectl get services -A` shows them.
+  - items: [2]
+    text: Changing a Service's type to `ClusterIP` releases its node ports and keeps its cluster IP.
+  - items: [3]
+    text: Another Deployment shares the `app` label. `kubectl expose` copies the full selector, and you can set `nodePort` afterward.
 prepare:
   - kubectl create -f garden.yaml
 checks:

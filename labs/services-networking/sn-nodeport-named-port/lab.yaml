@@ -37,9 +37,12 @@ task: |
 
   Do not make any other changes to the Deployment.
 hints:
-  - '`kubectl explain deployment.spec.template.spec.containers.ports` lists the fields of a container port.'
-  - '`kubectl expose` accepts `--type` and a port name in `--target-port`. Set `nodePort` afterward with `kubectl edit`.'
-  - '`kubectl create service nodeport` accepts `--node-port`, but you must then change the generated selector to match the Pod labels.'
+  - items: [1]
+    text: '`kubectl explain deployment.spec.template.spec.containers.ports` lists the fields of a container port.'
+  - items: [2]
+    text: '`kubectl expose` accepts `--type` and a port name in `--target-port`. Set `nodePort` afterward with `kubectl edit`.'
+  - items: [2]
+    text: '`kubectl create service nodeport` accepts `--node-port`, but you must then change the generated selector to match the Pod labels.'
 prepare:
   - kubectl apply -f app.yaml
 checks:

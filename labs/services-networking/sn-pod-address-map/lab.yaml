@@ -32,9 +32,12 @@ task: |
      `NAME CIDR`.
   3. Find the Pod that does not accept connections on port `__PORT__` and write its name to `~/silent.txt`.
 hints:
-  - '`kubectl get pods -o wide` prints too many columns. Select the fields with `-o custom-columns` or `-o jsonpath`.'
-  - 'The Pod CIDR is in the spec of each Node: `kubectl get node node01 -o yaml | grep -i cidr`.'
-  - Readiness does not show whether a port is open. Test each IP address with `kubectl exec -n __NS__ probe -- nc -z -w 2 IP __PORT__`.
+  - items: [1]
+    text: '`kubectl get pods -o wide` prints too many columns. Select the fields with `-o custom-columns` or `-o jsonpath`.'
+  - items: [2]
+    text: 'The Pod CIDR is in the spec of each Node: `kubectl get node node01 -o yaml | grep -i cidr`.'
+  - items: [3]
+    text: Readiness does not show whether a port is open. Test each IP address with `kubectl exec -n __NS__ probe -- nc -z -w 2 IP __PORT__`.
 prepare:
   - kubectl apply -f pods.yaml
 checks:

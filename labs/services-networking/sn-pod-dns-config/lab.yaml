@@ -40,9 +40,12 @@ task: |
 
   Do not remove `__HOST__` from the host network, and do not change its labels or its container.
 hints:
-  - Compare `/etc/resolv.conf` in both workloads, then read `kubectl explain pod.spec.dnsConfig` and `kubectl explain pod.spec.dnsPolicy`.
-  - '`dnsConfig` is merged with the settings from `dnsPolicy`, so the Deployment can keep its policy. Option values are strings and must be quoted.'
-  - 'A Pod on the host network needs `dnsPolicy: ClusterFirstWithHostNet`. The field is immutable, so recreate the Pod with `kubectl replace --force`.'
+  - items: [1, 2]
+    text: Compare `/etc/resolv.conf` in both workloads, then read `kubectl explain pod.spec.dnsConfig` and `kubectl explain pod.spec.dnsPolicy`.
+  - items: [1]
+    text: '`dnsConfig` is merged with the settings from `dnsPolicy`, so the Deployment can keep its policy. Option values are strings and must be quoted.'
+  - items: [2]
+    text: 'A Pod on the host network needs `dnsPolicy: ClusterFirstWithHostNet`. The field is immutable, so recreate the Pod with `kubectl replace --force`.'
 prepare:
   - kubectl apply -f birds.yaml
 checks:

@@ -37,9 +37,12 @@ task: |
 
   Do not rename the Pod or its containers, and do not remove a container.
 hints:
-  - '`kubectl logs -n __NS__ __POD__ -c __SECOND__ --previous` shows why the container exited.'
-  - All containers in a Pod share one network namespace, so only one of them can listen on a port. `containerPort` does not change the port that a process uses.
-  - The environment of a running Pod is immutable. Save the Pod with `-o yaml`, set `__ENV__` to `"__PORT__"` in the second container, and run `kubectl replace --force -f FILE`.
+  - items: [1]
+    text: '`kubectl logs -n __NS__ __POD__ -c __SECOND__ --previous` shows why the container exited.'
+  - items: [1]
+    text: All containers in a Pod share one network namespace, so only one of them can listen on a port. `containerPort` does not change the port that a process uses.
+  - items: [1]
+    text: The environment of a running Pod is immutable. Save the Pod with `-o yaml`, set `__ENV__` to `"__PORT__"` in the second container, and run `kubectl replace --force -f FILE`.
 prepare:
   - kubectl apply -f pod.yaml
   - sleep 60

@@ -33,9 +33,12 @@ task: |
 
   Do not use an ExternalName Service or proxy Pods.
 hints:
-  - The control plane creates endpoints from the selector of a Service. For a Service without a selector, you create them yourself.
-  - '`kubectl get endpointslice -n default kubernetes -o yaml` shows an EndpointSlice that does not point to Pods. Note the label that links it to its Service.'
-  - 'Use `addressType: IPv4` and one endpoint per host. The port must have the same name as the Service port, or both must be unnamed.'
+  - items: [1, 2]
+    text: The control plane creates endpoints from the selector of a Service. For a Service without a selector, you create them yourself.
+  - items: [2]
+    text: '`kubectl get endpointslice -n default kubernetes -o yaml` shows an EndpointSlice that does not point to Pods. Note the label that links it to its Service.'
+  - items: [2]
+    text: 'Use `addressType: IPv4` and one endpoint per host. The port must have the same name as the Service port, or both must be unnamed.'
 prepare:
   - kubectl create namespace __NS__
 checks:

@@ -35,9 +35,12 @@ task: |
 
   Do not delete or recreate the existing Service `timetable`.
 hints:
-  - Both static Pod manifests in `/etc/kubernetes/manifests` have the flag `--service-cluster-ip-range`. Wait for both components to restart.
-  - The API server allocates cluster IPs from the ServiceCIDR objects, and the flag does not update them. See `kubectl get servicecidrs,ipaddresses`.
-  - While two ServiceCIDRs are ready, a new Service can get an address from either. Request one with `kubectl expose --cluster-ip`.
+  - items: [1]
+    text: Both static Pod manifests in `/etc/kubernetes/manifests` have the flag `--service-cluster-ip-range`. Wait for both components to restart.
+  - items: [2]
+    text: The API server allocates cluster IPs from the ServiceCIDR objects, and the flag does not update them. See `kubectl get servicecidrs,ipaddresses`.
+  - items: [3]
+    text: While two ServiceCIDRs are ready, a new Service can get an address from either. Request one with `kubectl expose --cluster-ip`.
 prepare:
   - kubectl apply -f timetable.yaml
 checks:

@@ -36,9 +36,12 @@ task: |
 
   Do not change the anti-affinity rule. Do not modify or delete the PVC `hymns`.
 hints:
-  - Describe the pending Pod to see why each node is ruled out. Then check the `nodeAffinity` of the PersistentVolume that `hymns` is bound to.
-  - The access mode determines how many nodes can mount a volume. `kubectl get pv` shows which volume offers `RWX`.
-  - 'Create the PVC with `accessModes: [ReadWriteMany]`, then change `claimName` in the volumes of the Deployment.'
+  - items: [1, 3]
+    text: Describe the pending Pod to see why each node is ruled out. Then check the `nodeAffinity` of the PersistentVolume that `hymns` is bound to.
+  - items: [1]
+    text: The access mode determines how many nodes can mount a volume. `kubectl get pv` shows which volume offers `RWX`.
+  - items: [1, 2]
+    text: 'Create the PVC with `accessModes: [ReadWriteMany]`, then change `claimName` in the volumes of the Deployment.'
 prepare:
   - kubectl apply -f before.yaml
 checks:

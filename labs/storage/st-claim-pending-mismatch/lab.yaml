@@ -34,9 +34,12 @@ task: |
   Do not create, modify or delete any PersistentVolume.
 ungradedItems: [1]
 hints:
-  - Compare the PVC with the output of `kubectl get pv -o wide`.
-  - The storage class, access modes, capacity and volume mode must all be compatible. More than one of them is wrong.
-  - Save the PVC with `kubectl get pvc __CLAIM__ -n __SPACE__ -o yaml`, fix `storageClassName` and `volumeMode`, then delete the PVC and create it from the file.
+  - items: [2]
+    text: Compare the PVC with the output of `kubectl get pv -o wide`.
+  - items: [2]
+    text: The storage class, access modes, capacity and volume mode must all be compatible. More than one of them is wrong.
+  - items: [2]
+    text: Save the PVC with `kubectl get pvc __CLAIM__ -n __SPACE__ -o yaml`, fix `storageClassName` and `volumeMode`, then delete the PVC and create it from the file.
 prepare:
   - kubectl apply -f archive.yaml
 checks:

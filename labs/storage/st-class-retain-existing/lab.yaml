@@ -35,9 +35,12 @@ task: |
 
   Do not delete any PVC or PersistentVolume. Do not modify the volumes of other classes.
 hints:
-  - The reclaim policy of a StorageClass is immutable. Deleting a class does not affect its existing volumes.
-  - Save the class as YAML, edit the file, and run `kubectl replace --force`.
-  - A PersistentVolume gets its reclaim policy when it is provisioned. Patch `spec.persistentVolumeReclaimPolicy` on each one.
+  - items: [1]
+    text: The reclaim policy of a StorageClass is immutable. Deleting a class does not affect its existing volumes.
+  - items: [1]
+    text: Save the class as YAML, edit the file, and run `kubectl replace --force`.
+  - items: [2]
+    text: A PersistentVolume gets its reclaim policy when it is provisioned. Patch `spec.persistentVolumeReclaimPolicy` on each one.
 prepare:
   - kubectl annotate storageclass local-path storageclass.kubernetes.io/is-default-class=false --overwrite
   - kubectl create -f plants.yaml

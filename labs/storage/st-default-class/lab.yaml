@@ -31,9 +31,14 @@ task: |
   Do not delete or recreate the existing StorageClasses. Do not modify the PersistentVolumeClaim `inbox` in namespace
   `__SPACE__`.
 hints:
-  - '`kubectl get storageclass` marks the default. Inspect that StorageClass with `-o yaml` to see where this is set.'
-  - The default is set by the annotation `storageclass.kubernetes.io/is-default-class`, whose value is the string `"true"`. The new class also needs a `volumeBindingMode`.
-  - Run `kubectl annotate storageclass slowdisk storageclass.kubernetes.io/is-default-class=false --overwrite`, and set the same annotation to `true` on the new class.
+  - items: [2]
+    text: '`kubectl get storageclass` marks the default. Inspect that StorageClass with `-o yaml` to see where this is set.'
+  - items: [2]
+    text: The default is set by the annotation `storageclass.kubernetes.io/is-default-class`, whose value is the string `"true"`.
+  - items: [1]
+    text: The new class needs a `volumeBindingMode`.
+  - items: [2]
+    text: Run `kubectl annotate storageclass slowdisk storageclass.kubernetes.io/is-default-class=false --overwrite`, and set the same annotation to `true` on the new class.
 prepare:
   - kubectl annotate storageclass local-path storageclass.kubernetes.io/is-default-class=false --overwrite
   - kubectl apply -f classes.yaml

@@ -40,9 +40,12 @@ task: |
   3. Update the Deployment to persist `__MOUNT__` on this PVC instead of the emptyDir volume. Ensure that its Pod is
      running.
 hints:
-  - '`kubectl explain storageclass` lists the fields for the reclaim policy, volume expansion and the binding mode.'
-  - 'With `volumeBindingMode: WaitForFirstConsumer`, the PVC stays `Pending` until a Pod uses it. This is expected.'
-  - 'Run `kubectl edit deployment diary -n __SPACE__` and replace `emptyDir: {}` with `persistentVolumeClaim: {claimName: __CLAIM__}`. The volume mount does not need to change.'
+  - items: [1]
+    text: '`kubectl explain storageclass` lists the fields for the reclaim policy, volume expansion and the binding mode.'
+  - items: [2, 3]
+    text: 'With `volumeBindingMode: WaitForFirstConsumer`, the PVC stays `Pending` until a Pod uses it. This is expected.'
+  - items: [3]
+    text: 'Run `kubectl edit deployment diary -n __SPACE__` and replace `emptyDir: {}` with `persistentVolumeClaim: {claimName: __CLAIM__}`. The volume mount does not need to change.'
 prepare:
   - kubectl apply -f diary.yaml
 checks:

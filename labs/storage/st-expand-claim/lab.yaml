@@ -35,9 +35,12 @@ task: |
 
   Do not delete or recreate the PVC.
 hints:
-  - Try to increase the storage request of the PVC and read the error from the API server.
-  - One field of the StorageClass controls expansion, and unlike most of its fields, it is mutable. See `kubectl explain storageclass`.
-  - Run `kubectl patch storageclass __CLASS__ -p '{"allowVolumeExpansion":true}'`, then increase `spec.resources.requests.storage` with `kubectl edit pvc`.
+  - items: [1]
+    text: Try to increase the storage request of the PVC and read the error from the API server.
+  - items: [1]
+    text: One field of the StorageClass controls expansion, and unlike most of its fields, it is mutable. See `kubectl explain storageclass`.
+  - items: [1, 2]
+    text: Run `kubectl patch storageclass __CLASS__ -p '{"allowVolumeExpansion":true}'`, then increase `spec.resources.requests.storage` with `kubectl edit pvc`.
 prepare:
   - kubectl apply -f before.yaml
 checks:

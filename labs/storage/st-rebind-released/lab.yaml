@@ -39,9 +39,12 @@ task: |
   Do not delete or recreate the PersistentVolume, and do not change its reclaim policy, class, capacity, access modes or
   path.
 hints:
-  - Inspect `kubectl get pv __DISK__ -o yaml`. Which PVC does the volume still refer to?
-  - A PersistentVolume cannot bind again while `spec.claimRef` contains the UID of the deleted PVC. Remove it with `kubectl edit pv` or a patch.
-  - 'The volume has no StorageClass, but a PVC that omits the field gets the default class. Set `storageClassName: ""` and `volumeName: __DISK__`.'
+  - items: [1]
+    text: Inspect `kubectl get pv __DISK__ -o yaml`. Which PVC does the volume still refer to?
+  - items: [1]
+    text: A PersistentVolume cannot bind again while `spec.claimRef` contains the UID of the deleted PVC. Remove it with `kubectl edit pv` or a patch.
+  - items: [1]
+    text: 'The volume has no StorageClass, but a PVC that omits the field gets the default class. Set `storageClassName: ""` and `volumeName: __DISK__`.'
 prepare:
   - kubectl apply -f before.yaml
   - sleep 20

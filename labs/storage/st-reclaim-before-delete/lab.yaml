@@ -38,9 +38,12 @@ task: |
 
   Do not delete or recreate the PV.
 hints:
-  - Check the reclaim policy in `kubectl get pv`. What would happen to the volume if you deleted the PVC now?
-  - Patch the reclaim policy first, then delete the Deployment, and then the PVC. A PVC stays in `Terminating` while a Pod uses it.
-  - Remove `spec.claimRef` from the `Released` volume. In the new PVC, set `volumeName` and the same `storageClassName` as the volume.
+  - items: [1]
+    text: Check the reclaim policy in `kubectl get pv`. What would happen to the volume if you deleted the PVC now?
+  - items: [1, 2]
+    text: Patch the reclaim policy first, then delete the Deployment, and then the PVC. A PVC stays in `Terminating` while a Pod uses it.
+  - items: [3]
+    text: Remove `spec.claimRef` from the `Released` volume. In the new PVC, set `volumeName` and the same `storageClassName` as the volume.
 prepare:
   - kubectl apply -f before.yaml
 checks:

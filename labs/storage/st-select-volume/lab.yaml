@@ -36,9 +36,12 @@ task: |
 
   Do not create, modify or delete any PersistentVolume.
 hints:
-  - List the volumes with `kubectl get pv -L tier`. Without further constraints, the PVC can bind to any of them.
-  - '`kubectl explain pvc.spec` shows two ways to choose a volume: `selector` and `volumeName`.'
-  - 'Set `storageClassName: safe` and `selector: {matchLabels: {tier: __TIER__}}`. The selector is immutable, so recreate the PVC if it is wrong.'
+  - items: [1]
+    text: List the volumes with `kubectl get pv -L tier`. Without further constraints, the PVC can bind to any of them.
+  - items: [1]
+    text: '`kubectl explain pvc.spec` shows two ways to choose a volume: `selector` and `volumeName`.'
+  - items: [1]
+    text: 'Set `storageClassName: safe` and `selector: {matchLabels: {tier: __TIER__}}`. The selector is immutable, so recreate the PVC if it is wrong.'
 prepare:
   - kubectl apply -f safes.yaml
 checks:

@@ -44,9 +44,12 @@ task: |
 
   Do not change the commands of the containers.
 hints:
-  - '`kubectl explain pod.spec.volumes.emptyDir` describes `medium` and `sizeLimit`.'
-  - A `projected` volume has a list of `sources`. Use `configMap`, `secret` and `downwardAPI`, each with a list of `items`.
-  - 'For the labels, use an item with `path: labels` and `fieldRef: {fieldPath: metadata.labels}`. A projected Secret source uses `name`, not `secretName`.'
+  - items: [1]
+    text: '`kubectl explain pod.spec.volumes.emptyDir` describes `medium` and `sizeLimit`.'
+  - items: [2]
+    text: A `projected` volume has a list of `sources`. Use `configMap`, `secret` and `downwardAPI`, each with a list of `items`.
+  - items: [2]
+    text: 'For the labels, use an item with `path: labels` and `fieldRef: {fieldPath: metadata.labels}`. A projected Secret source uses `name`, not `secretName`.'
 prepare:
   - kubectl apply -f before.yaml
 checks:

@@ -40,9 +40,12 @@ task: |
 
   Do not change the StatefulSet's name, Service name, image or Pod labels.
 hints:
-  - '`volumeClaimTemplates` is immutable. Export the StatefulSet, edit the file, then delete and recreate it.'
-  - '`kubectl explain sts.spec.volumeClaimTemplates` describes a list of PVC templates. Remove the emptyDir volume of the same name.'
-  - Set `whenScaled` and `whenDeleted` in `spec.persistentVolumeClaimRetentionPolicy`. Each is either `Retain` or `Delete`.
+  - items: [1]
+    text: '`volumeClaimTemplates` is immutable. Export the StatefulSet, edit the file, then delete and recreate it.'
+  - items: [1]
+    text: '`kubectl explain sts.spec.volumeClaimTemplates` describes a list of PVC templates. Remove the emptyDir volume of the same name.'
+  - items: [2]
+    text: Set `whenScaled` and `whenDeleted` in `spec.persistentVolumeClaimRetentionPolicy`. Each is either `Retain` or `Delete`.
 prepare:
   - kubectl apply -f before.yaml
 checks:

@@ -30,9 +30,12 @@ task: |
 
   Do not edit the manifest. Do not delete any PersistentVolume, and do not modify the third one.
 hints:
-  - '`kubectl get pv` still shows the PVC to which each Released volume was bound. The number in its name is the ordinal of the Pod.'
-  - A Released volume cannot be bound while its `claimRef` has the UID of the deleted PVC. Without any `claimRef`, it can be bound to either PVC.
-  - Remove only `spec.claimRef.uid` from the two volumes, and then apply the manifest.
+  - items: [2]
+    text: '`kubectl get pv` still shows the PVC to which each Released volume was bound. The number in its name is the ordinal of the Pod.'
+  - items: [2]
+    text: A Released volume cannot be bound while its `claimRef` has the UID of the deleted PVC. Without any `claimRef`, it can be bound to either PVC.
+  - items: [2]
+    text: Remove only `spec.claimRef.uid` from the two volumes, and then apply the manifest.
 prepare:
   - kubectl create -f before.yaml
   - >-

@@ -41,9 +41,12 @@ task: |
      `__MOUNT__`. On startup, its container must write the word `__WORD__` to `__MOUNT__/first.txt` and then keep
      running.
 hints:
-  - A PVC binds to a volume with a matching class, access mode and capacity. A PVC that omits the class gets the default StorageClass.
-  - There is no `kubectl create` subcommand for PersistentVolumes. See `kubectl explain pv.spec` for `capacity`, `accessModes`, `storageClassName` and `hostPath`.
-  - 'Use the command `sh -c "echo __WORD__ > __MOUNT__/first.txt; sleep 1d"`, and a volume with `persistentVolumeClaim: {claimName: __CLAIM__}`.'
+  - items: [2]
+    text: A PVC binds to a volume with a matching class, access mode and capacity. A PVC that omits the class gets the default StorageClass.
+  - items: [1]
+    text: There is no `kubectl create` subcommand for PersistentVolumes. See `kubectl explain pv.spec` for `capacity`, `accessModes`, `storageClassName` and `hostPath`.
+  - items: [3]
+    text: 'Use the command `sh -c "echo __WORD__ > __MOUNT__/first.txt; sleep 1d"`, and a volume with `persistentVolumeClaim: {claimName: __CLAIM__}`.'
 prepare:
   - kubectl create namespace __SPACE__
 checks:

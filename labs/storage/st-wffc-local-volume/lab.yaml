@@ -41,9 +41,12 @@ task: |
 
   Do not set `nodeName`, `nodeSelector` or `affinity` on the Pod. Do not modify or recreate the PVC.
 hints:
-  - The `provisioner` field is required. For a class without dynamic provisioning, use `kubernetes.io/no-provisioner`.
-  - A `local` volume requires node affinity. See `kubectl explain pv.spec.local` and `kubectl explain pv.spec.nodeAffinity`.
-  - 'In `nodeAffinity.required.nodeSelectorTerms`, use `matchExpressions: [{key: kubernetes.io/hostname, operator: In, values: [__NODE__]}]`.'
+  - items: [1]
+    text: The `provisioner` field is required. For a class without dynamic provisioning, use `kubernetes.io/no-provisioner`.
+  - items: [2]
+    text: A `local` volume requires node affinity. See `kubectl explain pv.spec.local` and `kubectl explain pv.spec.nodeAffinity`.
+  - items: [2]
+    text: 'In `nodeAffinity.required.nodeSelectorTerms`, use `matchExpressions: [{key: kubernetes.io/hostname, operator: In, values: [__NODE__]}]`.'
 prepare:
   - kubectl apply -f before.yaml
   - sleep 20

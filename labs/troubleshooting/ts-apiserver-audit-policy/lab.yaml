@@ -29,9 +29,12 @@ task: |
 
   Do not modify or move the policy file.
 hints:
-  - Without an API server, use `sudo crictl ps -a` and `sudo crictl logs` to see why its container exits.
-  - The file in the error message exists on the node. Which of the node's directories can the container see?
-  - Add a `hostPath` volume and a volume mount for the policy to `/etc/kubernetes/manifests/kube-apiserver.yaml`.
+  - items: [1]
+    text: Without an API server, use `sudo crictl ps -a` and `sudo crictl logs` to see why its container exits.
+  - items: [1]
+    text: The file in the error message exists on the node. Which of the node's directories can the container see?
+  - items: [1]
+    text: Add a `hostPath` volume and a volume mount for the policy to `/etc/kubernetes/manifests/kube-apiserver.yaml`.
 prepare:
   - >-
     ssh controlplane 'mkdir -p /etc/kubernetes/compliance /var/log/kubernetes/audit &&

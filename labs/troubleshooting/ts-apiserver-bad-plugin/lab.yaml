@@ -30,9 +30,12 @@ task: |
      `/opt/report/apiserver-error.txt` on `controlplane`.
   2. Fix kube-apiserver. Ensure that it enforces both admission rules.
 hints:
-  - '`kubectl logs` needs the API server. On the node, `sudo crictl ps -a` lists all containers, including those that have exited.'
-  - '`sudo crictl logs CONTAINER` shows why the container exited. The log files are also in `/var/log/containers`.'
-  - Fix `--enable-admission-plugins` in `/etc/kubernetes/manifests/kube-apiserver.yaml`. The plugins are named `NodeRestriction` and `DenyServiceExternalIPs`.
+  - items: [1, 2]
+    text: '`kubectl logs` needs the API server. On the node, `sudo crictl ps -a` lists all containers, including those that have exited.'
+  - items: [1, 2]
+    text: '`sudo crictl logs CONTAINER` shows why the container exited. The log files are also in `/var/log/containers`.'
+  - items: [2]
+    text: Fix `--enable-admission-plugins` in `/etc/kubernetes/manifests/kube-apiserver.yaml`. The plugins are named `NodeRestriction` and `DenyServiceExternalIPs`.
 prepare:
   - ssh controlplane 'mkdir -m 777 /opt/report'
   - ssh controlplane 'sed -i s/=NodeRestriction/=DenyServiceExternalIPs,__WRONG__/ /etc/kubernetes/manifests/kube-apiserver.yaml'

@@ -29,9 +29,12 @@ task: |
 
   Do not reinitialize the cluster.
 hints:
-  - '`sudo crictl ps -a` shows which containers have exited, and `sudo crictl logs CONTAINER` shows why. Check the log again after each fix.'
-  - '`sudo ss -lntp | grep etcd` shows where etcd listens. Port 2379 is for clients and port 2380 is for peers. The certificates are in `/etc/kubernetes/pki`.'
-  - In `kube-apiserver.yaml`, set `--etcd-servers=https://127.0.0.1:2379` and `--etcd-cafile=/etc/kubernetes/pki/etcd/ca.crt`. Use `apiserver-etcd-client.crt` and `apiserver-etcd-client.key` as the client certificate and key.
+  - items: [1]
+    text: '`sudo crictl ps -a` shows which containers have exited, and `sudo crictl logs CONTAINER` shows why. Check the log again after each fix.'
+  - items: [1]
+    text: '`sudo ss -lntp | grep etcd` shows where etcd listens. Port 2379 is for clients and port 2380 is for peers. The certificates are in `/etc/kubernetes/pki`.'
+  - items: [1]
+    text: In `kube-apiserver.yaml`, set `--etcd-servers=https://127.0.0.1:2379` and `--etcd-cafile=/etc/kubernetes/pki/etcd/ca.crt`. Use `apiserver-etcd-client.crt` and `apiserver-etcd-client.key` as the client certificate and key.
 prepare:
   - kubectl create -f archive.yaml
   - >-

@@ -28,9 +28,12 @@ task: |
   Do not change any other kube-apiserver flag. Do not leave any files other than the four control plane manifests in
   `/etc/kubernetes/manifests`.
 hints:
-  - '`sudo crictl ps -a` lists no kube-apiserver container, not even an exited one. Which component reads the manifests, and where does it log errors?'
-  - '`sudo journalctl -u kubelet` reports the file and the line. After you fix the first error, it reports the next one.'
-  - Indent the `--request-timeout` line like the other flags, and change `kind` to `Pod`.
+  - items: [1]
+    text: '`sudo crictl ps -a` lists no kube-apiserver container, not even an exited one. Which component reads the manifests, and where does it log errors?'
+  - items: [1]
+    text: '`sudo journalctl -u kubelet` reports the file and the line. After you fix the first error, it reports the next one.'
+  - items: [1]
+    text: Indent the `--request-timeout` line like the other flags, and change `kind` to `Pod`.
 prepare:
   - ssh controlplane 'cp /etc/kubernetes/manifests/kube-apiserver.yaml /root/kube-apiserver.yaml.before'
   - >-

@@ -29,9 +29,12 @@ task: |
 
   Do not delete the Pod `north`. Do not delete the Node object or change its Pod CIDR.
 hints:
-  - '`kubectl describe node __NODE__` shows the reason in the Ready condition. Which Pod writes the configuration in `/etc/cni/net.d` on each node?'
-  - The CNI plugin runs as a DaemonSet. `kubectl get daemonsets -A` shows the desired number of Pods and the node selector of each DaemonSet.
-  - '`kubectl get nodes --show-labels` shows that `__NODE__` lacks a label that the other nodes have.'
+  - items: [1]
+    text: '`kubectl describe node __NODE__` shows the reason in the Ready condition. Which Pod writes the configuration in `/etc/cni/net.d` on each node?'
+  - items: [1]
+    text: The CNI plugin runs as a DaemonSet. `kubectl get daemonsets -A` shows the desired number of Pods and the node selector of each DaemonSet.
+  - items: [1]
+    text: '`kubectl get nodes --show-labels` shows that `__NODE__` lacks a label that the other nodes have.'
 prepare:
   - kubectl label nodes --all __KEY__=a
   - 'kubectl patch daemonset kube-flannel-ds -n kube-flannel -p ''{"spec":{"template":{"spec":{"nodeSelector":{"__KEY__":"a"}}}}}'''

@@ -29,9 +29,12 @@ task: |
   2. Ensure that the fix persists across reboots.
   3. Ensure that `__APP__` has a ready Pod on both worker nodes.
 hints:
-  - '`systemctl status kubelet` shows that the kubelet keeps restarting. `sudo journalctl -u kubelet` shows which socket it cannot connect to.'
-  - Check `systemctl status containerd`. A masked unit cannot be started or enabled.
-  - Run `sudo systemctl unmask containerd`, then `sudo systemctl enable --now containerd`. systemd restarts the kubelet automatically.
+  - items: [1]
+    text: '`systemctl status kubelet` shows that the kubelet keeps restarting. `sudo journalctl -u kubelet` shows which socket it cannot connect to.'
+  - items: [1, 2]
+    text: Check `systemctl status containerd`. A masked unit cannot be started or enabled.
+  - items: [1, 2]
+    text: Run `sudo systemctl unmask containerd`, then `sudo systemctl enable --now containerd`. systemd restarts the kubelet automatically.
 prepare:
   - ssh __NODE__ 'systemctl disable --now containerd; systemctl mask containerd; systemctl restart kubelet'
   - sleep 60

@@ -30,9 +30,12 @@ task: |
 
   Do not replace the cluster CA. Do not disable TLS verification.
 hints:
-  - '`sudo kubeadm certs check-expiration` lists all control plane certificates. It works without the API server.'
-  - Renewing certificates only changes files. Components must be restarted to load them, and copies of `admin.conf` still contain the old certificate.
-  - Run `sudo kubeadm certs renew all`. Move the manifests out of `/etc/kubernetes/manifests` for 30 seconds and then back. Copy `/etc/kubernetes/admin.conf` to `~/.kube/config`.
+  - items: [1]
+    text: '`sudo kubeadm certs check-expiration` lists all control plane certificates. It works without the API server.'
+  - items: [2, 3]
+    text: Renewing certificates only changes files. Components must be restarted to load them, and copies of `admin.conf` still contain the old certificate.
+  - items: [1, 2, 3]
+    text: Run `sudo kubeadm certs renew all`. Move the manifests out of `/etc/kubernetes/manifests` for 30 seconds and then back. Copy `/etc/kubernetes/admin.conf` to `~/.kube/config`.
 prepare:
   - kubectl create namespace workshop
   - >-

@@ -27,9 +27,12 @@ task: |
   2. Ensure that Pods can resolve Service names and internet names.
   3. Ensure that Pods resolve `__HOST__` to `172.30.8.20`.
 hints:
-  - Run `kubectl get pods -n kube-system -l k8s-app=kube-dns`, then read the logs of one Pod. The error names a line of the configuration.
-  - The configuration is in the ConfigMap `coredns`. The plugin that serves records in `/etc/hosts` format is named `hosts`.
-  - Fix the plugin name with `kubectl edit configmap coredns -n kube-system`. To skip the restart delay, run `kubectl rollout restart deployment coredns -n kube-system`.
+  - items: [1]
+    text: Run `kubectl get pods -n kube-system -l k8s-app=kube-dns`, then read the logs of one Pod. The error names a line of the configuration.
+  - items: [1]
+    text: The configuration is in the ConfigMap `coredns`. The plugin that serves records in `/etc/hosts` format is named `hosts`.
+  - items: [1]
+    text: Fix the plugin name with `kubectl edit configmap coredns -n kube-system`. To skip the restart delay, run `kubectl rollout restart deployment coredns -n kube-system`.
 prepare:
   - kubectl replace -f coredns.yaml
   - kubectl delete pod -n kube-system -l k8s-app=kube-dns

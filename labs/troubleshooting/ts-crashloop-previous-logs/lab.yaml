@@ -38,9 +38,12 @@ task: |
   namespace.
 ungradedItems: [1]
 hints:
-  - Read the logs of the container that crashed. Which flag of `kubectl logs` shows the previous container?
-  - '`kubectl get configmap timetable -n __NS__ -o yaml` shows the keys. `kubectl get deployment __APP__ -n __NS__ -o yaml` shows how the existing environment variable is set.'
-  - 'An environment variable can have a different name than the key: `valueFrom: {configMapKeyRef: {name: timetable, key: __KEY__}}`.'
+  - items: [2]
+    text: Read the logs of the container that crashed. Which flag of `kubectl logs` shows the previous container?
+  - items: [2]
+    text: '`kubectl get configmap timetable -n __NS__ -o yaml` shows the keys. `kubectl get deployment __APP__ -n __NS__ -o yaml` shows how the existing environment variable is set.'
+  - items: [2]
+    text: 'An environment variable can have a different name than the key: `valueFrom: {configMapKeyRef: {name: timetable, key: __KEY__}}`.'
 prepare:
   - kubectl apply -f app.yaml
   - sleep 100

@@ -29,9 +29,12 @@ task: |
      one line, with a space between the two values.
   2. Write the container's complete log, both stdout and stderr, to `/opt/report/container.log`.
 hints:
-  - '`kubectl get pods -A -l probe=tide -o wide` shows the node.'
-  - On that node, `sudo crictl ps` lists the containers. Look for `runtimeType` in the output of `sudo crictl inspect ID`.
-  - '`crictl logs` keeps the container''s stdout and stderr separate. Redirect both with `> FILE 2>&1`.'
+  - items: [1, 2]
+    text: '`kubectl get pods -A -l probe=tide -o wide` shows the node.'
+  - items: [1]
+    text: On that node, `sudo crictl ps` lists the containers. Look for `runtimeType` in the output of `sudo crictl inspect ID`.
+  - items: [2]
+    text: '`crictl logs` keeps the container''s stdout and stderr separate. Redirect both with `> FILE 2>&1`.'
 prepare:
   - ssh node01 'mkdir -m 777 /opt/report'
   - ssh node02 'mkdir -m 777 /opt/report'

@@ -34,9 +34,12 @@ task: |
 
   Do not allow any other traffic. Do not modify the existing NetworkPolicies or Pods.
 hints:
-  - Run the request in the Pod twice, first with the Service's name and then with its cluster IP. Which step fails?
-  - A Pod sends DNS queries to the address in its `/etc/resolv.conf`. Those queries are egress traffic too.
-  - Create a NetworkPolicy that allows egress on UDP and TCP port 53. In a single `to` entry, select the namespace `kubernetes.io/metadata.name=kube-system` and the Pods `k8s-app=kube-dns`.
+  - items: [1, 2]
+    text: Run the request in the Pod twice, first with the Service's name and then with its cluster IP. Which step fails?
+  - items: [1]
+    text: A Pod sends DNS queries to the address in its `/etc/resolv.conf`. Those queries are egress traffic too.
+  - items: [1]
+    text: Create a NetworkPolicy that allows egress on UDP and TCP port 53. In a single `to` entry, select the namespace `kubernetes.io/metadata.name=kube-system` and the Pods `k8s-app=kube-dns`.
 prepare:
   - kubectl apply -f works.yaml
 checks:

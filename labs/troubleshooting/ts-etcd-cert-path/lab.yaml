@@ -27,9 +27,12 @@ task: |
 
   Do not move or rename these files, or replace the cluster CA. Do not disable client certificate authentication in etcd.
 hints:
-  - 'kube-apiserver exits because it cannot connect to port 2379. Start with etcd: run `sudo crictl ps -a --name etcd`, then `sudo crictl logs CONTAINER`.'
-  - Compare the paths in `etcd.yaml` with the output of `sudo ls /etc/kubernetes/pki/etcd`. The container sees only the directories that are mounted into it.
-  - In `/etc/kubernetes/manifests/etcd.yaml`, set `--key-file=/etc/kubernetes/pki/etcd/server.key` and `--trusted-ca-file=/etc/kubernetes/pki/etcd/ca.crt`.
+  - items: [1]
+    text: 'kube-apiserver exits because it cannot connect to port 2379. Start with etcd: run `sudo crictl ps -a --name etcd`, then `sudo crictl logs CONTAINER`.'
+  - items: [1]
+    text: Compare the paths in `etcd.yaml` with the output of `sudo ls /etc/kubernetes/pki/etcd`. The container sees only the directories that are mounted into it.
+  - items: [1]
+    text: In `/etc/kubernetes/manifests/etcd.yaml`, set `--key-file=/etc/kubernetes/pki/etcd/server.key` and `--trusted-ca-file=/etc/kubernetes/pki/etcd/ca.crt`.
 prepare:
   - kubectl create -f archive.yaml
   - >-

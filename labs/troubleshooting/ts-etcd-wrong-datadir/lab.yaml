@@ -27,9 +27,12 @@ task: |
      Deployment `globe` in namespace `atlas` are available.
   2. Ensure that etcd stores its data in `/var/lib/etcd` on the node.
 hints:
-  - The admin user's permissions are stored in etcd too. `sudo kubectl --kubeconfig /etc/kubernetes/super-admin.conf get ns` bypasses RBAC. Look at the age of the namespaces.
-  - etcd initializes a new cluster if its data directory is empty. Compare `sudo ls -ld /var/lib/etcd*` with the volumes in `/etc/kubernetes/manifests/etcd.yaml`.
-  - In `/etc/kubernetes/manifests/etcd.yaml`, set the `hostPath` of the volume `etcd-data` to `/var/lib/etcd`. Stop the other control plane components while you do so.
+  - items: [1]
+    text: The admin user's permissions are stored in etcd too. `sudo kubectl --kubeconfig /etc/kubernetes/super-admin.conf get ns` bypasses RBAC. Look at the age of the namespaces.
+  - items: [1, 2]
+    text: etcd initializes a new cluster if its data directory is empty. Compare `sudo ls -ld /var/lib/etcd*` with the volumes in `/etc/kubernetes/manifests/etcd.yaml`.
+  - items: [1, 2]
+    text: In `/etc/kubernetes/manifests/etcd.yaml`, set the `hostPath` of the volume `etcd-data` to `/var/lib/etcd`. Stop the other control plane components while you do so.
 prepare:
   - kubectl create -f atlas.yaml
   - settle

@@ -29,9 +29,12 @@ task: |
 
   Do not remove finalizers manually. Do not configure the component to authenticate as a different user.
 hints:
-  - Which component creates the Pods for a Deployment and deletes the contents of a terminating namespace?
-  - '`kubectl get pods -n kube-system` shows which Pod keeps restarting, and `kubectl logs` shows which file it cannot find.'
-  - Run `ls /etc/kubernetes/*.conf` on the node. In `kube-controller-manager.yaml`, set `--kubeconfig=/etc/kubernetes/controller-manager.conf`.
+  - items: [1]
+    text: Which component creates the Pods for a Deployment and deletes the contents of a terminating namespace?
+  - items: [1]
+    text: '`kubectl get pods -n kube-system` shows which Pod keeps restarting, and `kubectl logs` shows which file it cannot find.'
+  - items: [1]
+    text: Run `ls /etc/kubernetes/*.conf` on the node. In `kube-controller-manager.yaml`, set `--kubeconfig=/etc/kubernetes/controller-manager.conf`.
 prepare:
   - kubectl create -f ledger.yaml
   - settle

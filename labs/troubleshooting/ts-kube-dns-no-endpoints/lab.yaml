@@ -28,9 +28,12 @@ task: |
 
   Do not change the cluster IP or ports of the DNS Service. Do not change the labels or the Pod template of CoreDNS.
 hints:
-  - '`kubectl exec -n __NS__ client -- cat /etc/resolv.conf` shows the DNS server that Pods use. Which Service has that address?'
-  - Check the endpoints in `kubectl describe service kube-dns -n kube-system`. Compare the selector with the labels of the CoreDNS Pods.
-  - Fix the Service's selector with `kubectl set selector` or `kubectl edit`, and scale the Deployment with `kubectl scale`.
+  - items: [1]
+    text: '`kubectl exec -n __NS__ client -- cat /etc/resolv.conf` shows the DNS server that Pods use. Which Service has that address?'
+  - items: [1]
+    text: Check the endpoints in `kubectl describe service kube-dns -n kube-system`. Compare the selector with the labels of the CoreDNS Pods.
+  - items: [1, 2]
+    text: Fix the Service's selector with `kubectl set selector` or `kubectl edit`, and scale the Deployment with `kubectl scale`.
 prepare:
   - kubectl apply -f client.yaml
   - settle

@@ -28,9 +28,12 @@ task: |
 
   Do not modify or recreate the Service.
 hints:
-  - Which component programs the rules on each node that forward Service traffic to Pods?
-  - Run `kubectl get pods -n kube-system -l k8s-app=kube-proxy`, then read the logs of one Pod. The error names the invalid setting and the valid values.
-  - 'In the ConfigMap `kube-proxy`, set `mode: ""` in `config.conf`. Then run `kubectl rollout restart daemonset kube-proxy -n kube-system`.'
+  - items: [1]
+    text: Which component programs the rules on each node that forward Service traffic to Pods?
+  - items: [1]
+    text: Run `kubectl get pods -n kube-system -l k8s-app=kube-proxy`, then read the logs of one Pod. The error names the invalid setting and the valid values.
+  - items: [1]
+    text: 'In the ConfigMap `kube-proxy`, set `mode: ""` in `config.conf`. Then run `kubectl rollout restart daemonset kube-proxy -n kube-system`.'
 prepare:
   - >-
     ssh controlplane 'export KUBECONFIG=/etc/kubernetes/admin.conf; kubectl get configmap kube-proxy -n kube-system -o yaml | sed "s/mode: .*/mode: __MODE__/" | kubectl replace -f -'

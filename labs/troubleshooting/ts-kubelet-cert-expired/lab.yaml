@@ -31,9 +31,12 @@ task: |
 
   Do not use the admin credentials for the kubelet. Do not replace the cluster CA.
 hints:
-  - Run `sudo journalctl -u kubelet` on the node. Which error does the kubelet log just before it exits?
-  - A kubelet can renew its certificate only while that certificate is valid. After it expires, the kubelet needs a new kubeconfig signed by the cluster CA, or a bootstrap token to join again.
-  - On `controlplane`, run `sudo kubeadm kubeconfig user --org system:nodes --client-name system:node:__NODE__`. Copy the output to `__NODE__` by way of the base host, because the nodes cannot connect to each other with SSH. In a root shell (`sudo -i`), save it as `/etc/kubernetes/kubelet.conf`, delete `/var/lib/kubelet/pki/kubelet-client*`, and restart the kubelet.
+  - items: [1]
+    text: Run `sudo journalctl -u kubelet` on the node. Which error does the kubelet log just before it exits?
+  - items: [1, 2]
+    text: A kubelet can renew its certificate only while that certificate is valid. After it expires, the kubelet needs a new kubeconfig signed by the cluster CA, or a bootstrap token to join again.
+  - items: [1, 2]
+    text: On `controlplane`, run `sudo kubeadm kubeconfig user --org system:nodes --client-name system:node:__NODE__`. Copy the output to `__NODE__` by way of the base host, because the nodes cannot connect to each other with SSH. In a root shell (`sudo -i`), save it as `/etc/kubernetes/kubelet.conf`, delete `/var/lib/kubelet/pki/kubelet-client*`, and restart the kubelet.
 prepare:
   - >-
     ssh __NODE__ 'cd /var/lib/kubelet/pki; export KUBECONFIG=/etc/kubernetes/kubelet.conf;

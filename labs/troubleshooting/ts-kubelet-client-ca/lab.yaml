@@ -29,9 +29,12 @@ task: |
 
   Do not enable anonymous authentication on the kubelet, and do not copy certificate files.
 hints:
-  - Run `sudo journalctl -u kubelet` on the node. The last line before each exit names a file.
-  - Does that file exist? Check with `ls /etc/kubernetes/pki`.
-  - In `/var/lib/kubelet/config.yaml`, set `authentication.x509.clientCAFile` to `/etc/kubernetes/pki/ca.crt`. Then run `sudo systemctl restart kubelet`.
+  - items: [1]
+    text: Run `sudo journalctl -u kubelet` on the node. The last line before each exit names a file.
+  - items: [1]
+    text: Does that file exist? Check with `ls /etc/kubernetes/pki`.
+  - items: [1, 2]
+    text: In `/var/lib/kubelet/config.yaml`, set `authentication.x509.clientCAFile` to `/etc/kubernetes/pki/ca.crt`. Then run `sudo systemctl restart kubelet`.
 prepare:
   - kubectl create -f lamp.yaml
   - settle

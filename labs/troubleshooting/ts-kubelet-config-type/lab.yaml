@@ -28,9 +28,12 @@ task: |
 
   Do not change any unrelated kubelet settings.
 hints:
-  - Run `sudo journalctl -u kubelet` on the node. The error names a field and the type that it requires.
-  - In YAML, a quoted number is a string. The kubelet also ignores unknown fields, so verify the result with `kubectl get node __NODE__ -o jsonpath={.status.capacity.pods}`.
-  - 'In `/var/lib/kubelet/config.yaml`, set `maxPods: __PODS__` without quotes. Then run `sudo systemctl restart kubelet`.'
+  - items: [1]
+    text: Run `sudo journalctl -u kubelet` on the node. The error names a field and the type that it requires.
+  - items: [1, 2]
+    text: In YAML, a quoted number is a string. The kubelet also ignores unknown fields, so verify the result with `kubectl get node __NODE__ -o jsonpath={.status.capacity.pods}`.
+  - items: [1, 2]
+    text: 'In `/var/lib/kubelet/config.yaml`, set `maxPods: __PODS__` without quotes. Then run `sudo systemctl restart kubelet`.'
 prepare:
   - >-
     ssh __NODE__ 'echo "podsPerNode: __PODS__" >> /var/lib/kubelet/config.yaml; echo "maxPods: \"__PODS__\"" >> /var/lib/kubelet/config.yaml; systemctl restart kubelet'

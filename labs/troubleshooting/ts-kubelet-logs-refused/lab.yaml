@@ -30,9 +30,12 @@ task: |
 
   Do not weaken the kubelet's authentication or authorization. Do not delete the Pod.
 hints:
-  - The API server connects to the kubelet for both commands. The error message shows the address and the port.
-  - On the node, `sudo ss -ltnp` shows the addresses on which the kubelet listens.
-  - Remove `address` from `/var/lib/kubelet/config.yaml`, or set it to `0.0.0.0`, and restart the kubelet.
+  - items: [1]
+    text: The API server connects to the kubelet for both commands. The error message shows the address and the port.
+  - items: [1]
+    text: On the node, `sudo ss -ltnp` shows the addresses on which the kubelet listens.
+  - items: [1]
+    text: Remove `address` from `/var/lib/kubelet/config.yaml`, or set it to `0.0.0.0`, and restart the kubelet.
 prepare:
   - kubectl apply -f stocktake.yaml
   - settle

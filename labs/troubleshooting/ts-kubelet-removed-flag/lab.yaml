@@ -26,9 +26,12 @@ task: |
 
   Do not downgrade the kubelet. Do not remove or change any kubelet setting that is unrelated to the failure.
 hints:
-  - Run `sudo journalctl -u kubelet` on the node. The last line before each exit names the problem.
-  - '`systemctl cat kubelet` shows which files provide the kubelet''s flags. Search `/var/lib/kubelet` and `/etc/default` with `grep -r`.'
-  - Remove only `--pod-infra-container-image=...` from `/var/lib/kubelet/kubeadm-flags.env`. systemd reads this file each time it starts the kubelet.
+  - items: [1]
+    text: Run `sudo journalctl -u kubelet` on the node. The last line before each exit names the problem.
+  - items: [1]
+    text: '`systemctl cat kubelet` shows which files provide the kubelet''s flags. Search `/var/lib/kubelet` and `/etc/default` with `grep -r`.'
+  - items: [1]
+    text: Remove only `--pod-infra-container-image=...` from `/var/lib/kubelet/kubeadm-flags.env`. systemd reads this file each time it starts the kubelet.
 prepare:
   - >-
     ssh node01 'echo "KUBELET_KUBEADM_ARGS=\"--node-ip=172.30.2.2 --pod-infra-container-image=registry.k8s.io/pause:3.10 --max-pods=__PODS__\"" > /var/lib/kubelet/kubeadm-flags.env; systemctl restart kubelet'

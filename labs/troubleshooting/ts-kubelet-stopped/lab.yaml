@@ -27,9 +27,12 @@ task: |
 
   Do not delete the Node object or change its labels.
 hints:
-  - '`kubectl describe node __NODE__` shows when the node last reported its status. Which component sends those reports?'
-  - On the node, `systemctl status kubelet` shows both whether the kubelet is running and whether it starts at boot.
-  - '`sudo systemctl enable --now kubelet` starts the kubelet and enables it at boot.'
+  - items: [1]
+    text: '`kubectl describe node __NODE__` shows when the node last reported its status. Which component sends those reports?'
+  - items: [1, 2]
+    text: On the node, `systemctl status kubelet` shows both whether the kubelet is running and whether it starts at boot.
+  - items: [1, 2]
+    text: '`sudo systemctl enable --now kubelet` starts the kubelet and enables it at boot.'
 prepare:
   - ssh __NODE__ systemctl disable --now kubelet
   - sleep 1200

@@ -26,9 +26,12 @@ task: |
 
   Do not remove or change the readiness probe of metrics-server.
 hints:
-  - '`kubectl get apiservice v1beta1.metrics.k8s.io` shows why the API is unavailable. Also check the status and logs of the metrics-server Pod.'
-  - There are two problems. After the Pod is ready, check the endpoints of its Service.
-  - Add the argument `--kubelet-insecure-tls` to metrics-server, and set the Service's `targetPort` to the container's port name, `https`. `kubectl top nodes` has a `--sort-by` flag.
+  - items: [1]
+    text: '`kubectl get apiservice v1beta1.metrics.k8s.io` shows why the API is unavailable. Also check the status and logs of the metrics-server Pod.'
+  - items: [1]
+    text: There are two problems. After the Pod is ready, check the endpoints of its Service.
+  - items: [1]
+    text: Add the argument `--kubelet-insecure-tls` to metrics-server, and set the Service's `targetPort` to the container's port name, `https`. `kubectl top nodes` has a `--sort-by` flag.
 prepare:
   - kubectl apply -f cache.yaml
   - kubectl scale deployment metrics-server -n kube-system --replicas=0

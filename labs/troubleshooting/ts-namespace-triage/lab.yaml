@@ -31,9 +31,12 @@ task: |
 
   Do not change the value of the token. Do not modify the Deployments. The other three do not need to be fixed.
 hints:
-  - '`kubectl describe pod` shows the state and the last state of each container, with a reason and an exit code.'
-  - Exit code 137 only means that a container was killed. The reason `OOMKilled` identifies the memory limit as the cause.
-  - The Events of the `dispatch` Pod name a key. Compare it with the keys in the Secret, and add it with the existing value.
+  - items: [1, 2]
+    text: '`kubectl describe pod` shows the state and the last state of each container, with a reason and an exit code.'
+  - items: [1]
+    text: Exit code 137 only means that a container was killed. The reason `OOMKilled` identifies the memory limit as the cause.
+  - items: [3]
+    text: The Events of the `dispatch` Pod name a key. Compare it with the keys in the Secret, and add it with the existing value.
 prepare:
   - kubectl create -f depot.yaml
   - sleep 120

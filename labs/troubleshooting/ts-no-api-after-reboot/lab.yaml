@@ -29,9 +29,12 @@ task: |
 
   Do not reinitialize the cluster, and do not copy or move any program.
 hints:
-  - '`sudo crictl ps` shows no containers at all. Which service starts the static Pods?'
-  - '`systemctl status kubelet` reports `status=203/EXEC`: systemd cannot run the program. Compare `systemctl cat kubelet` with `which kubelet`.'
-  - Correct the path in the last `ExecStart` line of the drop-in `10-kubeadm.conf`. Then run `systemctl daemon-reload` and restart the kubelet.
+  - items: [1]
+    text: '`sudo crictl ps` shows no containers at all. Which service starts the static Pods?'
+  - items: [1]
+    text: '`systemctl status kubelet` reports `status=203/EXEC`: systemd cannot run the program. Compare `systemctl cat kubelet` with `which kubelet`.'
+  - items: [1]
+    text: Correct the path in the last `ExecStart` line of the drop-in `10-kubeadm.conf`. Then run `systemctl daemon-reload` and restart the kubelet.
 prepare:
   - >-
     ssh controlplane 'unit=$(sed "s,^ExecStart=/usr/bin/kubelet,ExecStart=__BINARY__," /usr/lib/systemd/system/kubelet.service.d/10-kubeadm.conf) && mkdir -p __DIRECTORY__ && echo "$unit" > __DIRECTORY__/10-kubeadm.conf'

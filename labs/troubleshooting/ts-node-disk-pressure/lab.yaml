@@ -28,9 +28,12 @@ task: |
 
   Do not change the kubelet's eviction thresholds. Do not modify or delete `/var/log/batch/summary.log` on `node01`.
 hints:
-  - '`kubectl describe node node01` shows the node''s conditions, taints and events.'
-  - On the node, `df -h /` shows the disk usage, and `sudo du -ah /var/log | sort -h | tail` shows the largest files.
-  - Delete the large file in `/var/log/batch`. The condition clears after five minutes, or immediately if you restart the kubelet. Then run `kubectl delete pods -n batch --field-selector status.phase!=Running`.
+  - items: [1]
+    text: '`kubectl describe node node01` shows the node''s conditions, taints and events.'
+  - items: [1]
+    text: On the node, `df -h /` shows the disk usage, and `sudo du -ah /var/log | sort -h | tail` shows the largest files.
+  - items: [1, 3]
+    text: Delete the large file in `/var/log/batch`. The condition clears after five minutes, or immediately if you restart the kubelet. Then run `kubectl delete pods -n batch --field-selector status.phase!=Running`.
 prepare:
   - kubectl create -f batch.yaml
   - settle

@@ -28,9 +28,12 @@ task: |
 
   Do not change the kubelet's configuration or flags. Do not change which filesystems the node mounts at boot.
 hints:
-  - '`systemctl status kubelet` shows that the kubelet keeps restarting. `sudo journalctl -u kubelet` shows why.'
-  - '`swapon --show` lists the active swap areas, and `sudo swapoff -a` disables them. Which file enables them at boot?'
-  - Delete or comment out the `swap` line in `/etc/fstab`. systemd restarts the kubelet automatically.
+  - items: [1]
+    text: '`systemctl status kubelet` shows that the kubelet keeps restarting. `sudo journalctl -u kubelet` shows why.'
+  - items: [1, 2]
+    text: '`swapon --show` lists the active swap areas, and `sudo swapoff -a` disables them. Which file enables them at boot?'
+  - items: [2]
+    text: Delete or comment out the `swap` line in `/etc/fstab`. systemd restarts the kubelet automatically.
 prepare:
   - ssh __NODE__ 'touch __FILE__ && chmod 600 __FILE__ && echo "__FILE__ none swap sw 0 0" >> /etc/fstab'
   - ssh __NODE__ reboot

@@ -30,9 +30,12 @@ task: |
   Do not change the image, command, arguments or number of replicas. Do not modify the namespace's LimitRange.
 ungradedItems: [1]
 hints:
-  - In `kubectl describe pod`, `Last State` shows why the previous container was terminated.
-  - '`kubectl describe limitrange -n __NS__` shows the default and the maximum memory limit for a container.'
-  - Run `kubectl set resources deployment __APP__ -n __NS__ --limits=memory=...` with a value above the application's usage and within the maximum.
+  - items: [2]
+    text: In `kubectl describe pod`, `Last State` shows why the previous container was terminated.
+  - items: [2]
+    text: '`kubectl describe limitrange -n __NS__` shows the default and the maximum memory limit for a container.'
+  - items: [2]
+    text: Run `kubectl set resources deployment __APP__ -n __NS__ --limits=memory=...` with a value above the application's usage and within the maximum.
 prepare:
   - kubectl apply -f app.yaml
   - sleep 45

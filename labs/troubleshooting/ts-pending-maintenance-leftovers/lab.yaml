@@ -31,9 +31,12 @@ task: |
 
   Do not modify the Deployment or the control plane node.
 hints:
-  - Run `kubectl describe pod` for a Pending Pod, and read the scheduler's message in the events.
-  - The message counts the nodes that were rejected for each reason. The taint on the control plane node is normal, but the worker nodes should accept the Pod.
-  - Check the STATUS column of `kubectl get nodes` and the taints of each worker node. Use `kubectl uncordon` and `kubectl taint`.
+  - items: [1, 2]
+    text: Run `kubectl describe pod` for a Pending Pod, and read the scheduler's message in the events.
+  - items: [1]
+    text: The message counts the nodes that were rejected for each reason. The taint on the control plane node is normal, but the worker nodes should accept the Pod.
+  - items: [1]
+    text: Check the STATUS column of `kubectl get nodes` and the taints of each worker node. Use `kubectl uncordon` and `kubectl taint`.
 prepare:
   - kubectl apply -f belt.yaml
   - settle

@@ -35,9 +35,12 @@ task: |
 
   Do not delete the Pod on `__SECOND__`.
 hints:
-  - '`kubectl get pods -o wide` shows which Pod is on which node. Save the first file before you start the second step.'
-  - On the node, find the container with `sudo crictl ps`, and stop it with `sudo crictl stop ID`.
-  - '`kubectl get events --field-selector involvedObject.name=POD` and `kubectl events --for pod/POD` show the Events of one Pod.'
+  - items: [1]
+    text: '`kubectl get pods -o wide` shows which Pod is on which node. Save the first file before you start the second step.'
+  - items: [2]
+    text: On the node, find the container with `sudo crictl ps`, and stop it with `sudo crictl stop ID`.
+  - items: [1, 2]
+    text: '`kubectl get events --field-selector involvedObject.name=POD` and `kubectl events --for pod/POD` show the Events of one Pod.'
 prepare:
   - kubectl apply -f daemonset.yaml
   # The Events of the first start expire after an hour.

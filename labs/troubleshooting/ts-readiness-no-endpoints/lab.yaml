@@ -31,9 +31,12 @@ task: |
 
   Do not modify the Service or the application's ConfigMap.
 hints:
-  - The events in `kubectl describe pod` show which probe fails, and with which status code.
-  - '`kubectl logs -n __NS__ deploy/__APP__` shows the health endpoint near the beginning of the log.'
-  - Change the path of the `readinessProbe` with `kubectl edit deployment __APP__ -n __NS__`, and wait for the rollout.
+  - items: [1]
+    text: The events in `kubectl describe pod` show which probe fails, and with which status code.
+  - items: [2]
+    text: '`kubectl logs -n __NS__ deploy/__APP__` shows the health endpoint near the beginning of the log.'
+  - items: [2]
+    text: Change the path of the `readinessProbe` with `kubectl edit deployment __APP__ -n __NS__`, and wait for the rollout.
 prepare:
   - kubectl apply -f app.yaml
 checks:

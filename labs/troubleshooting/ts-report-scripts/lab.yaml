@@ -20,6 +20,7 @@ values:
   listed:
     - {resource: pods, kind: Pod}
     - {resource: services, kind: Service}
+hidesFault: false
 task: |
   **Context**
 
@@ -33,9 +34,12 @@ task: |
   2. Write a `kubectl` command to `~/on-node.sh` that prints only the names of the Pods in namespace `__NS__` that are
      assigned to the node `__NODE__`, one per line.
 hints:
-  - The files must contain the commands, not their output. Test them with `bash FILE`.
-  - '`--sort-by` takes a JSONPath expression, such as a field of `.metadata`.'
-  - Filter Pods with `--field-selector spec.nodeName=NODE`. `-o name` prints only their names.
+  - items: [1, 2]
+    text: The files must contain the commands, not their output. Test them with `bash FILE`.
+  - items: [1]
+    text: '`--sort-by` takes a JSONPath expression, such as a field of `.metadata`.'
+  - items: [2]
+    text: Filter Pods with `--field-selector spec.nodeName=NODE`. `-o name` prints only their names.
 prepare:
   - kubectl apply -f first.yaml
   - sleep 20

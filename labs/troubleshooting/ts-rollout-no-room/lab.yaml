@@ -29,9 +29,12 @@ task: |
 
   Do not change the Deployment's strategy, image, limits or node selector. Do not modify or move other workloads.
 hints:
-  - The Events of the Pending Pod name the resource. The Deployment's strategy determines how many Pods exist during an update.
-  - '`kubectl describe node node02` shows the allocatable memory and the requests of each Pod. Subtract the requests of the other Pods.'
-  - Divide the rest by 4, for 3 replicas and 1 surge Pod, and round down. Scale to 0 first, because the old Pods keep their requests.
+  - items: [1]
+    text: The Events of the Pending Pod name the resource. The Deployment's strategy determines how many Pods exist during an update.
+  - items: [1]
+    text: '`kubectl describe node node02` shows the allocatable memory and the requests of each Pod. Subtract the requests of the other Pods.'
+  - items: [1, 2]
+    text: Divide the rest by 4, for 3 replicas and 1 surge Pod, and round down. Scale to 0 first, because the old Pods keep their requests.
 prepare:
   - kubectl create -f kiln.yaml
   - settle

@@ -28,9 +28,12 @@ task: |
   2. Ensure that it runs the same version as the other control plane components.
   3. Ensure that all 3 replicas of `trays` are available.
 hints:
-  - A Pending Pod without a node and without events has not been processed yet. Which component assigns Pods to nodes?
-  - Run `kubectl get pods -n kube-system`, then `kubectl describe` the Pod that is not ready.
-  - In `/etc/kubernetes/manifests/kube-scheduler.yaml`, use the same image tag as in `kube-apiserver.yaml`.
+  - items: [1]
+    text: A Pending Pod without a node and without events has not been processed yet. Which component assigns Pods to nodes?
+  - items: [1]
+    text: Run `kubectl get pods -n kube-system`, then `kubectl describe` the Pod that is not ready.
+  - items: [2]
+    text: In `/etc/kubernetes/manifests/kube-scheduler.yaml`, use the same image tag as in `kube-apiserver.yaml`.
 prepare:
   - ssh controlplane 'sed -i s/kube-scheduler:v.*/kube-scheduler:__TAG__/ /etc/kubernetes/manifests/kube-scheduler.yaml'
   - sleep 90

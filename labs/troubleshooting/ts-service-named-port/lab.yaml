@@ -32,9 +32,12 @@ task: |
   Do not change or remove the container port that is already declared. Do not modify the application's ConfigMap or
   add ports to the Service.
 hints:
-  - '`kubectl describe service __APP__ -n __NS__` shows the endpoints and their port. Which container port is that?'
-  - A named `targetPort` is looked up in the container ports of each Pod. The application's port is not declared there yet.
-  - 'Add `{name: __NAME__, containerPort: __WEB__}` to the container''s `ports` with `kubectl edit deployment`. Then set the Service''s `targetPort` to `__NAME__`.'
+  - items: [2]
+    text: '`kubectl describe service __APP__ -n __NS__` shows the endpoints and their port. Which container port is that?'
+  - items: [1]
+    text: A named `targetPort` is looked up in the container ports of each Pod. The application's port is not declared there yet.
+  - items: [1, 2]
+    text: 'Add `{name: __NAME__, containerPort: __WEB__}` to the container''s `ports` with `kubectl edit deployment`. Then set the Service''s `targetPort` to `__NAME__`.'
 prepare:
   - kubectl apply -f app.yaml
 checks:

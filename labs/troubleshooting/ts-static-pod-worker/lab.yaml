@@ -47,9 +47,12 @@ task: |
 
   Do not create the Pod through the API server.
 hints:
-  - Run `kubectl get pods -o wide` on `controlplane`. If there is a mirror Pod, describe it. If there is none, the kubelet has not loaded the manifest.
-  - On `__NODE__`, check `journalctl -u kubelet`, the `staticPodPath` in `/var/lib/kubelet/config.yaml`, and every file in that directory.
-  - __FINDING__
+  - items: [1]
+    text: Run `kubectl get pods -o wide` on `controlplane`. If there is a mirror Pod, describe it. If there is none, the kubelet has not loaded the manifest.
+  - items: [1]
+    text: On `__NODE__`, check `journalctl -u kubelet`, the `staticPodPath` in `/var/lib/kubelet/config.yaml`, and every file in that directory.
+  - items: [1]
+    text: __FINDING__
 prepare:
   - >-
     ssh __NODE__ 'cd /etc/kubernetes/manifests &&

@@ -29,9 +29,12 @@ task: |
 
   Do not delete any other object in namespace `fair`.
 hints:
-  - An object stays `Terminating` until its finalizers are removed. `kubectl describe` shows the conditions of the namespace, and the Pods that use the PVC.
-  - '`kubectl get all` does not list custom resources. The conditions of the namespace name the resource that remains.'
-  - Remove the finalizer from the Booth `__BOOTH__` with `kubectl edit`, and delete the Pod `__USER__`.
+  - items: [1, 2]
+    text: An object stays `Terminating` until its finalizers are removed. `kubectl describe` shows the conditions of the namespace, and the Pods that use the PVC.
+  - items: [1]
+    text: '`kubectl get all` does not list custom resources. The conditions of the namespace name the resource that remains.'
+  - items: [1, 2]
+    text: Remove the finalizer from the Booth `__BOOTH__` with `kubectl edit`, and delete the Pod `__USER__`.
 prepare:
   - kubectl apply -f crd.yaml
   - kubectl apply -f fair.yaml

@@ -36,10 +36,14 @@ task: |
   Do not modify the Secret, the ConfigMaps, or the Deployments `web` and `store`. Do not change the image, command or
   volumes of `api`.
 hints:
-  - Follow the request from `web` to `store`. For each tier, check whether its Pods are running, what it returns (`kubectl exec ... -- curl -i http://store.__NS__`), and where it forwards requests.
-  - A container that cannot be created has no logs. The reason is in the Pod's events (`kubectl describe pod`).
-  - Compare the environment variables of `api` with the keys of the Secret and the names of the Services.
-  - A Service can have endpoints and still target a port where nothing listens. Compare `kubectl get endpointslices` with the nginx configuration of `store`.
+  - items: [1]
+    text: Follow the request from `web` to `store`. For each tier, check whether its Pods are running, what it returns (`kubectl exec ... -- curl -i http://store.__NS__`), and where it forwards requests.
+  - items: [1, 2]
+    text: A container that cannot be created has no logs. The reason is in the Pod's events (`kubectl describe pod`).
+  - items: [2]
+    text: Compare the environment variables of `api` with the keys of the Secret and the names of the Services.
+  - items: [1]
+    text: A Service can have endpoints and still target a port where nothing listens. Compare `kubectl get endpointslices` with the nginx configuration of `store`.
 prepare:
   - kubectl apply -f shop.yaml
 checks:

@@ -30,9 +30,12 @@ task: |
 
   Do not change the Deployment's containers or volumes. You may restart it.
 hints:
-  - '`kubectl describe deployment` lists the ConfigMaps that are mounted. Look for `ssl_protocols` in each of them.'
-  - A directive in a `server` block overrides the same directive in the `http` block.
-  - Set `ssl_protocols TLSv1.2 TLSv1.3;` in `tollgate-site`, and run `kubectl rollout restart`. NGINX does not reload its files by itself.
+  - items: [1]
+    text: '`kubectl describe deployment` lists the ConfigMaps that are mounted. Look for `ssl_protocols` in each of them.'
+  - items: [1]
+    text: A directive in a `server` block overrides the same directive in the `http` block.
+  - items: [1, 2]
+    text: Set `ssl_protocols TLSv1.2 TLSv1.3;` in `tollgate-site`, and run `kubectl rollout restart`. NGINX does not reload its files by itself.
 prepare:
   - kubectl create namespace __NS__
   - >-

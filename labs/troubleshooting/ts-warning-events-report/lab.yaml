@@ -31,9 +31,12 @@ task: |
      `Pod lighthouse-1 FailedMount`.
   2. Count the distinct objects that have `Warning` events. Write only the number to `~/warn-count.txt`.
 hints:
-  - Events are ordinary API objects. `kubectl get events` supports `--field-selector` and `--sort-by`.
-  - 'Select the output fields with `-o custom-columns=`. `kubectl get events -o yaml` shows their names: `involvedObject`, `reason` and `metadata.creationTimestamp`.'
-  - One object can have several events. Keep only the kind and name, and count the lines that remain after `sort -u`.
+  - items: [1]
+    text: Events are ordinary API objects. `kubectl get events` supports `--field-selector` and `--sort-by`.
+  - items: [1]
+    text: 'Select the output fields with `-o custom-columns=`. `kubectl get events -o yaml` shows their names: `involvedObject`, `reason` and `metadata.creationTimestamp`.'
+  - items: [2]
+    text: One object can have several events. Keep only the kind and name, and count the lines that remain after `sort -u`.
 prepare:
   - kubectl apply -f base.yaml
   - sleep 7

@@ -31,9 +31,12 @@ task: |
 
   Do not change the configuration of kube-apiserver, or any object that belongs to another add-on.
 hints:
-  - Try to scale the Deployment, and read the error. It names the component that the API server cannot reach.
-  - Webhook configurations are cluster-scoped, so they remain when a namespace is deleted. There are two kinds, mutating and validating.
-  - Find the configurations whose `clientConfig` refers to the namespace `__ADDON__-system`, and delete them. They are `__MUTATING__` and `__VALIDATING__`.
+  - items: [1, 2]
+    text: Try to scale the Deployment, and read the error. It names the component that the API server cannot reach.
+  - items: [1]
+    text: Webhook configurations are cluster-scoped, so they remain when a namespace is deleted. There are two kinds, mutating and validating.
+  - items: [1]
+    text: Find the configurations whose `clientConfig` refers to the namespace `__ADDON__-system`, and delete them. They are `__MUTATING__` and `__VALIDATING__`.
 prepare:
   - kubectl apply -f bakery.yaml
   - settle

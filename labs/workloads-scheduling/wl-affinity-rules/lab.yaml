@@ -36,9 +36,12 @@ task: |
 
   Do not modify `frame-cache`.
 hints:
-  - Pod affinity selects nodes by the Pods that run on them, and node affinity by their labels. See `kubectl explain pod.spec.affinity`.
-  - For `previewer`, use a required `podAffinity` term with the labels of `frame-cache` and the topology key `kubernetes.io/hostname`.
-  - For `renderer`, use two entries in `nodeAffinity.preferredDuringSchedulingIgnoredDuringExecution`, each with a `weight` and a `preference`.
+  - items: [1, 2]
+    text: Pod affinity selects nodes by the Pods that run on them, and node affinity by their labels. See `kubectl explain pod.spec.affinity`.
+  - items: [1]
+    text: For `previewer`, use a required `podAffinity` term with the labels of `frame-cache` and the topology key `kubernetes.io/hostname`.
+  - items: [2]
+    text: For `renderer`, use two entries in `nodeAffinity.preferredDuringSchedulingIgnoredDuringExecution`, each with a `weight` and a `preference`.
 prepare:
   - kubectl label node __OTHER_NODE__ disk=nvme
   - kubectl label node __CACHE_NODE__ power=solar

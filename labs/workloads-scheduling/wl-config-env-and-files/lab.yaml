@@ -45,9 +45,12 @@ task: |
   Do not add any other environment variables.
 given: [oven.properties, pantry.pass]
 hints:
-  - '`kubectl create configmap` and `kubectl create secret generic` both accept `--from-file=[KEY=]FILE` and `--from-literal=KEY=VALUE`.'
-  - To set one variable from one key, use `valueFrom` in `env`. See `kubectl explain pod.spec.containers.env.valueFrom`.
-  - Each volume needs an entry in the Pod's `volumes` and one in the container's `volumeMounts`. Set `defaultMode` on the volume and `readOnly` on the mount.
+  - items: [1, 2]
+    text: '`kubectl create configmap` and `kubectl create secret generic` both accept `--from-file=[KEY=]FILE` and `--from-literal=KEY=VALUE`.'
+  - items: [3]
+    text: To set one variable from one key, use `valueFrom` in `env`. See `kubectl explain pod.spec.containers.env.valueFrom`.
+  - items: [4, 5]
+    text: Each volume needs an entry in the Pod's `volumes` and one in the container's `volumeMounts`. Set `defaultMode` on the volume and `readOnly` on the mount.
 prepare:
   - kubectl apply -f baker.yaml
 checks:

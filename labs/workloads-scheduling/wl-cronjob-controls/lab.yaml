@@ -38,9 +38,14 @@ task: |
      - Keep __KEPT__ successful Jobs and 1 failed Job.
   2. Then manually create a Job named `__JOB__-now` from the CronJob, and ensure that it completes successfully.
 hints:
-  - Generate a manifest with `kubectl create cronjob ... --dry-run=client -o yaml`, then add the remaining fields.
-  - 'The fields are on three levels: the CronJob spec (schedule, concurrency, history), `jobTemplate.spec` (deadline, retries), and the Pod template (containers, `restartPolicy`).'
-  - Set `concurrencyPolicy`, `successfulJobsHistoryLimit`, `activeDeadlineSeconds`, `backoffLimit` and `restartPolicy`. Then run `kubectl create job NAME --from=cronjob/__JOB__`.
+  - items: [1]
+    text: Generate a manifest with `kubectl create cronjob ... --dry-run=client -o yaml`, then add the remaining fields.
+  - items: [1]
+    text: 'The fields are on three levels: the CronJob spec (schedule, concurrency, history), `jobTemplate.spec` (deadline, retries), and the Pod template (containers, `restartPolicy`).'
+  - items: [1]
+    text: Set `concurrencyPolicy`, `successfulJobsHistoryLimit`, `activeDeadlineSeconds`, `backoffLimit` and `restartPolicy`.
+  - items: [2]
+    text: Run `kubectl create job NAME --from=cronjob/__JOB__`.
 prepare:
   - kubectl create namespace __NS__
 checks:

@@ -37,9 +37,12 @@ task: |
 
   Do not change the schedule, or the containers' images, commands or mounts.
 hints:
-  - 'A sidecar container is an entry in `initContainers` with `restartPolicy: Always`.'
-  - A Pod's priority is in `spec.priority`. `kubectl create priorityclass --help` shows the flag for preemption.
-  - Edit the CronJob first, because a Job copies the template when it is created. Then run `kubectl create job --from=cronjob/almanac`.
+  - items: [1]
+    text: 'A sidecar container is an entry in `initContainers` with `restartPolicy: Always`.'
+  - items: [2]
+    text: A Pod's priority is in `spec.priority`. `kubectl create priorityclass --help` shows the flag for preemption.
+  - items: [3]
+    text: Edit the CronJob first, because a Job copies the template when it is created. Then run `kubectl create job --from=cronjob/almanac`.
 prepare:
   - kubectl create -f sky.yaml
 checks:

@@ -37,9 +37,12 @@ task: |
 
   Do not change or remove any existing node taints.
 hints:
-  - kubectl cannot generate a DaemonSet. Generate a Deployment with `--dry-run=client -o yaml`, change its `kind`, and remove `replicas` and `strategy`.
-  - Compare the DaemonSet's DESIRED count with the number of nodes. Check the taints and their effects with `kubectl describe nodes`.
-  - 'A toleration with `operator: Exists` and no key or effect matches every taint.'
+  - items: [1]
+    text: kubectl cannot generate a DaemonSet. Generate a Deployment with `--dry-run=client -o yaml`, change its `kind`, and remove `replicas` and `strategy`.
+  - items: [2]
+    text: Compare the DaemonSet's DESIRED count with the number of nodes. Check the taints and their effects with `kubectl describe nodes`.
+  - items: [2]
+    text: 'A toleration with `operator: Exists` and no key or effect matches every taint.'
 prepare:
   - kubectl create namespace __NS__
   - 'kubectl patch node node02 -p ''{"spec":{"taints":[{"key":"__PART__","value":"broken","effect":"NoExecute"}]}}'''

@@ -39,9 +39,12 @@ task: |
 
   Do not modify `ledger` or `porter`. Do not cordon the node or set `nodeName`.
 hints:
-  - A taint repels Pods, and a toleration only allows a Pod onto a tainted node. Neither one attracts Pods to the node.
-  - The syntax is `kubectl taint node NAME KEY=VALUE:EFFECT`. Only one of the three effects evicts running Pods.
-  - Use the `NoExecute` effect. In the Pod template of `__APP__`, add a matching toleration and a `nodeSelector` (or a required node affinity).
+  - items: [3]
+    text: A taint repels Pods, and a toleration only allows a Pod onto a tainted node. Neither one attracts Pods to the node.
+  - items: [2]
+    text: The syntax is `kubectl taint node NAME KEY=VALUE:EFFECT`. Only one of the three effects evicts running Pods.
+  - items: [2, 3]
+    text: Use the `NoExecute` effect. In the Pod template of `__APP__`, add a matching toleration and a `nodeSelector` (or a required node affinity).
 prepare:
   - kubectl apply -f works.yaml
 checks:

@@ -40,9 +40,12 @@ task: |
 
   Do not change the default scale-up behavior.
 hints:
-  - '`kubectl autoscale` sets the replica range and the CPU target. Add `--dry-run=client -o yaml` to get a manifest that you can extend.'
-  - See `kubectl explain hpa.spec.behavior.scaleDown --api-version=autoscaling/v2`.
-  - 'Under `spec.behavior.scaleDown`, set `stabilizationWindowSeconds` and one entry in `policies`, with `type: Pods`, `value` and `periodSeconds`.'
+  - items: [1, 2]
+    text: '`kubectl autoscale` sets the replica range and the CPU target. Add `--dry-run=client -o yaml` to get a manifest that you can extend.'
+  - items: [3, 4]
+    text: See `kubectl explain hpa.spec.behavior.scaleDown --api-version=autoscaling/v2`.
+  - items: [3, 4]
+    text: 'Under `spec.behavior.scaleDown`, set `stabilizationWindowSeconds` and one entry in `policies`, with `type: Pods`, `value` and `periodSeconds`.'
 prepare:
   - kubectl apply -f app.yaml
   - sleep 60

@@ -43,9 +43,12 @@ task: |
 
   Do not change the Deployment's Pod template.
 hints:
-  - '`kubectl explain hpa.spec.metrics` lists the metric types. `Resource` measures the whole Pod.'
-  - Use the metric type `ContainerResource`, and configure both directions under `spec.behavior`.
-  - '`scaleUp` needs one policy of the type `Pods`. `selectPolicy: Disabled` turns off a direction.'
+  - items: [2]
+    text: '`kubectl explain hpa.spec.metrics` lists the metric types. `Resource` measures the whole Pod.'
+  - items: [2, 3, 4]
+    text: Use the metric type `ContainerResource`, and configure both directions under `spec.behavior`.
+  - items: [3, 4]
+    text: '`scaleUp` needs one policy of the type `Pods`. `selectPolicy: Disabled` turns off a direction.'
 prepare:
   - kubectl create -f broadcast.yaml
 checks:

@@ -31,9 +31,12 @@ task: |
 
   Do not change existing CPU requests. Do not change the metric, its target value, or the minimum and maximum number of replicas.
 hints:
-  - Read the conditions in the output of `kubectl describe hpa`, starting with `AbleToScale`.
-  - Compare `scaleTargetRef` with the name of the Deployment. Also, CPU utilization can be calculated only if the Pod itself or every container has a CPU request.
-  - Fix `spec.scaleTargetRef.name`, then run `kubectl set resources deployment NAME -c CONTAINER --requests=cpu=...` for the one container that needs it.
+  - items: [1]
+    text: Read the conditions in the output of `kubectl describe hpa`, starting with `AbleToScale`.
+  - items: [1, 2]
+    text: Compare `scaleTargetRef` with the name of the Deployment. Also, CPU utilization can be calculated only if the Pod itself or every container has a CPU request.
+  - items: [1, 2]
+    text: Fix `spec.scaleTargetRef.name`, then run `kubectl set resources deployment NAME -c CONTAINER --requests=cpu=...` for the one container that needs it.
 prepare:
   - kubectl apply -f app.yaml
   - sleep 90

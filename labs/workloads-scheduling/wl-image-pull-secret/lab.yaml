@@ -36,9 +36,12 @@ task: |
 
   Do not change the Pod spec in the Deployment.
 hints:
-  - Registry credentials need a specific type of Secret. See `kubectl create secret docker-registry --help`.
-  - Add the Secret to the ServiceAccount's `imagePullSecrets` list with `kubectl patch` or `kubectl edit`.
-  - The list is copied into a Pod only when the Pod is created. Replace the existing Pods with `kubectl rollout restart`.
+  - items: [1]
+    text: Registry credentials need a specific type of Secret. See `kubectl create secret docker-registry --help`.
+  - items: [2]
+    text: Add the Secret to the ServiceAccount's `imagePullSecrets` list with `kubectl patch` or `kubectl edit`.
+  - items: [3]
+    text: The list is copied into a Pod only when the Pod is created. Replace the existing Pods with `kubectl rollout restart`.
 prepare:
   - kubectl apply -f house.yaml
   - sleep 40

@@ -49,9 +49,12 @@ task: |
 
   Do not modify the `gauge` container, other than to add the volume mount.
 hints:
-  - 'A sidecar container is an entry in `initContainers` with `restartPolicy: Always`. A co-located container is another entry in `containers`.'
-  - Add the volume to `volumes`, and to the `volumeMounts` of both containers.
-  - Add `__NAME__` to `__FIELD__` with the command `tail -n +1 -F /var/log/gauge/readings.log`. `-F` waits until the file exists.
+  - items: [1]
+    text: 'A sidecar container is an entry in `initContainers` with `restartPolicy: Always`. A co-located container is another entry in `containers`.'
+  - items: [2]
+    text: Add the volume to `volumes`, and to the `volumeMounts` of both containers.
+  - items: [3]
+    text: Add `__NAME__` to `__FIELD__` with the command `tail -n +1 -F /var/log/gauge/readings.log`. `-F` waits until the file exists.
 prepare:
   - kubectl apply -f estuary.yaml
 checks:

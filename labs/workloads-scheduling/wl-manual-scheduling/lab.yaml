@@ -28,9 +28,12 @@ task: |
   3. While the scheduler is still stopped, get `pinned` running on the node `__NODE__`. You may recreate the Pod.
   4. Start kube-scheduler again. Create a Pod `scheduled`, and let the scheduler assign it to a node.
 hints:
-  - kube-scheduler is a static Pod. The kubelet stops it when you move its manifest out of `/etc/kubernetes/manifests`.
-  - The scheduler's only job is to set `spec.nodeName`. A node selector or affinity has no effect without it.
-  - You cannot edit `spec.nodeName` of an existing Pod. Add it to the manifest, and run `kubectl replace --force -f FILE`.
+  - items: [1]
+    text: kube-scheduler is a static Pod. The kubelet stops it when you move its manifest out of `/etc/kubernetes/manifests`.
+  - items: [3]
+    text: The scheduler's only job is to set `spec.nodeName`. A node selector or affinity has no effect without it.
+  - items: [3]
+    text: You cannot edit `spec.nodeName` of an existing Pod. Add it to the manifest, and run `kubectl replace --force -f FILE`.
 prepare:
   - kubectl create namespace __NS__
 checks:

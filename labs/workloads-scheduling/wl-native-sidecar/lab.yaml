@@ -32,9 +32,12 @@ task: |
 
   Do not change the replica count. Do not modify the `scribe` container, other than to add the volume mount.
 hints:
-  - A native sidecar is an init container with one additional field. See `kubectl explain pod.spec.initContainers.restartPolicy`.
-  - Use an `emptyDir` volume, and add it to the `volumeMounts` of both containers.
-  - Run `tail -n +1 -F __FOLDER__/out.log`. Unlike `-f`, `-F` waits for a file that does not exist yet.
+  - items: [1]
+    text: A native sidecar is an init container with one additional field. See `kubectl explain pod.spec.initContainers.restartPolicy`.
+  - items: [3]
+    text: Use an `emptyDir` volume, and add it to the `volumeMounts` of both containers.
+  - items: [2]
+    text: Run `tail -n +1 -F __FOLDER__/out.log`. Unlike `-f`, `-F` waits for a file that does not exist yet.
 prepare:
   - kubectl apply -f scribe.yaml
 checks:

@@ -37,9 +37,12 @@ task: |
 
   Do not move the Deployment to another namespace. Do not change the name or the image of its container.
 hints:
-  - Pod Security Admission is configured with namespace labels of the form `pod-security.kubernetes.io/MODE=LEVEL`. Only one of the three modes rejects Pods.
-  - After you label the namespace, restart the Deployment. The warning and the ReplicaSet's events list every violation.
-  - 'Set `runAsUser`, `runAsNonRoot: true`, `seccompProfile.type: RuntimeDefault`, `allowPrivilegeEscalation: false` and `capabilities.drop: [ALL]`. The last two exist only in a container''s `securityContext`.'
+  - items: [1]
+    text: Pod Security Admission is configured with namespace labels of the form `pod-security.kubernetes.io/MODE=LEVEL`. Only one of the three modes rejects Pods.
+  - items: [2, 3]
+    text: After you label the namespace, restart the Deployment. The warning and the ReplicaSet's events list every violation.
+  - items: [2]
+    text: 'Set `runAsUser`, `runAsNonRoot: true`, `seccompProfile.type: RuntimeDefault`, `allowPrivilegeEscalation: false` and `capabilities.drop: [ALL]`. The last two exist only in a container''s `securityContext`.'
 prepare:
   - kubectl apply -f app.yaml
 checks:

@@ -31,9 +31,12 @@ task: |
   3. Change the environment variable `RATE` of the Pod `stamper` to `__RATE__`. It must remain a standalone Pod with the
      same name, labels and other settings.
 hints:
-  - '`kubectl get pod sorter -n post-office -o yaml` prints the labels and the spec for the Pod template. Leave out `nodeName`.'
-  - The environment of an existing Pod is immutable, so you must delete the Pod and create it again.
-  - Save `stamper` to a file, edit the value, and run `kubectl replace --force -f FILE`.
+  - items: [1]
+    text: '`kubectl get pod sorter -n post-office -o yaml` prints the labels and the spec for the Pod template. Leave out `nodeName`.'
+  - items: [3]
+    text: The environment of an existing Pod is immutable, so you must delete the Pod and create it again.
+  - items: [3]
+    text: Save `stamper` to a file, edit the value, and run `kubectl replace --force -f FILE`.
 prepare:
   - kubectl apply -f post-office.yaml
   - kubectl create -f pods.yaml

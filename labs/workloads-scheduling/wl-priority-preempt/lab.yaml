@@ -33,9 +33,12 @@ task: |
 
   Do not make `__CLASS__` the global default. Do not modify the other Deployments or the existing PriorityClasses.
 hints:
-  - List the PriorityClasses with `kubectl get priorityclasses --sort-by=.value`. A larger value is more important.
-  - PriorityClasses whose names start with `system-` are built in. Create yours with `kubectl create priorityclass NAME --value=N`.
-  - '`priorityClassName` is a Pod field, so set it in the Deployment''s `spec.template.spec`.'
+  - items: [1]
+    text: List the PriorityClasses with `kubectl get priorityclasses --sort-by=.value`. A larger value is more important.
+  - items: [1]
+    text: PriorityClasses whose names start with `system-` are built in. Create yours with `kubectl create priorityclass NAME --value=N`.
+  - items: [2]
+    text: '`priorityClassName` is a Pod field, so set it in the Deployment''s `spec.template.spec`.'
 prepare:
   - kubectl apply -f classes.yaml
   - kubectl apply -f quay.yaml

@@ -34,9 +34,12 @@ task: |
   2. Ensure that the liveness probe restarts the container after 3 consecutive failures when the application hangs.
   3. Add a readiness probe that removes the Pod from the Service `boiler` after 1 failure when the application cannot serve traffic. This alone must not restart the container.
 hints:
-  - Read the log with `kubectl logs`. If the current container has not logged anything yet, add `--previous`.
-  - The liveness and readiness probes do not run until the startup probe has succeeded. A startup probe allows `periodSeconds` times `failureThreshold` seconds.
-  - 'Use `__ALIVE__` for the startup probe (`failureThreshold: 30`) and the liveness probe, and `__READY__` for the readiness probe, all on port __PORT__.'
+  - items: [1, 2, 3]
+    text: Read the log with `kubectl logs`. If the current container has not logged anything yet, add `--previous`.
+  - items: [1]
+    text: The liveness and readiness probes do not run until the startup probe has succeeded. A startup probe allows `periodSeconds` times `failureThreshold` seconds.
+  - items: [1, 2, 3]
+    text: 'Use `__ALIVE__` for the startup probe (`failureThreshold: 30`) and the liveness probe, and `__READY__` for the readiness probe, all on port __PORT__.'
 prepare:
   - kubectl apply -f boiler.yaml
   - sleep 90

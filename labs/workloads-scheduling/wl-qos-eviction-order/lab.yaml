@@ -30,9 +30,12 @@ task: |
 
   Do not change any resource requests, and do not modify the other workloads.
 hints:
-  - Kubernetes derives a Pod's QoS class from the requests and limits of all of its containers, and stores it in `.status.qosClass`.
-  - '`BestEffort` Pods are evicted first and `Guaranteed` Pods last. Show the class with `-o custom-columns=NAME:.metadata.name,QOS:.status.qosClass`.'
-  - A Pod is `Guaranteed` if every container has CPU and memory limits that equal its requests.
+  - items: [1, 2]
+    text: Kubernetes derives a Pod's QoS class from the requests and limits of all of its containers, and stores it in `.status.qosClass`.
+  - items: [1]
+    text: '`BestEffort` Pods are evicted first and `Guaranteed` Pods last. Show the class with `-o custom-columns=NAME:.metadata.name,QOS:.status.qosClass`.'
+  - items: [2]
+    text: A Pod is `Guaranteed` if every container has CPU and memory limits that equal its requests.
 prepare:
   - kubectl apply -f workloads.yaml
 checks:

@@ -33,9 +33,14 @@ task: |
 
   Do not modify the ResourceQuota. Do not set requests or limits in the Deployment.
 hints:
-  - The ReplicaSet creates the Pods. Run `kubectl describe replicaset` to see why the API server rejects them.
-  - In a LimitRange item of type `Container`, `default` sets the limits and `defaultRequest` sets the requests.
-  - The ReplicaSet controller backs off after repeated failures, so run `kubectl rollout restart` instead of waiting. `kubectl describe quota` shows the used and hard amounts.
+  - items: [2]
+    text: The ReplicaSet creates the Pods. Run `kubectl describe replicaset` to see why the API server rejects them.
+  - items: [1]
+    text: In a LimitRange item of type `Container`, `default` sets the limits and `defaultRequest` sets the requests.
+  - items: [2]
+    text: The ReplicaSet controller backs off after repeated failures, so run `kubectl rollout restart` instead of waiting.
+  - items: [3]
+    text: '`kubectl describe quota` shows the used and hard amounts.'
 prepare:
   - kubectl apply -f guild.yaml
   - sleep 60

@@ -31,9 +31,12 @@ task: |
 
   Do not let an outage of `__BACK__` restart the container.
 hints:
-  - A readiness probe controls whether a Pod receives traffic. A liveness probe restarts the container.
-  - An `exec` probe runs in the container, so it can use the DNS name of the Service. Look up the port with `kubectl get service -n theater`.
-  - 'Use a `readinessProbe` with the command `wget -q -T 2 -O /dev/null http://__BACK__:__PORT__`, and set `timeoutSeconds` to 3.'
+  - items: [1]
+    text: A readiness probe controls whether a Pod receives traffic. A liveness probe restarts the container.
+  - items: [1]
+    text: An `exec` probe runs in the container, so it can use the DNS name of the Service. Look up the port with `kubectl get service -n theater`.
+  - items: [1]
+    text: 'Use a `readinessProbe` with the command `wget -q -T 2 -O /dev/null http://__BACK__:__PORT__`, and set `timeoutSeconds` to 3.'
 prepare:
   - kubectl apply -f theater.yaml
 checks:

@@ -33,9 +33,12 @@ task: |
 
   Do not change the resource limits. Do not uncordon `node02` or change the taints of the control plane node.
 hints:
-  - '`kubectl describe node node01` shows `Allocatable` and, under `Allocated resources`, the current requests. These include any running `__APP__` Pods.'
-  - This Pod's effective request is the higher of its largest init container request and the sum of its container requests, so you must lower both.
-  - A rolling update needs room for an additional Pod. Scale the Deployment to 0, change the requests, and scale it back to __REPLICAS__.
+  - items: [1, 2]
+    text: '`kubectl describe node node01` shows `Allocatable` and, under `Allocated resources`, the current requests. These include any running `__APP__` Pods.'
+  - items: [1]
+    text: This Pod's effective request is the higher of its largest init container request and the sum of its container requests, so you must lower both.
+  - items: [3]
+    text: A rolling update needs room for an additional Pod. Scale the Deployment to 0, change the requests, and scale it back to __REPLICAS__.
 prepare:
   - 'kubectl patch node node02 -p ''{"spec":{"unschedulable":true}}'''
   - kubectl apply -f app.yaml

@@ -30,9 +30,12 @@ task: |
 
   Do not recreate the Pod or restart its containers. Do not change the resources of the container `uploader`.
 hints:
-  - A regular update cannot change the resources of a Pod, but the `resize` subresource can.
-  - A resize must not change the Pod's QoS class, so change each request together with its limit.
-  - Run `kubectl edit pod forecast -n weather --subresource=resize`.
+  - items: [1, 2]
+    text: A regular update cannot change the resources of a Pod, but the `resize` subresource can.
+  - items: [1, 2]
+    text: A resize must not change the Pod's QoS class, so change each request together with its limit.
+  - items: [1, 2]
+    text: Run `kubectl edit pod forecast -n weather --subresource=resize`.
 prepare:
   - kubectl apply -f weather.yaml
 checks:

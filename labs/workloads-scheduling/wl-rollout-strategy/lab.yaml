@@ -34,9 +34,12 @@ task: |
 
   Do not let the number of available replicas drop below __REPLICAS__ at any time.
 hints:
-  - See the two fields in `kubectl explain deployment.spec.strategy.rollingUpdate`. Change them before you change the Pod template.
-  - Every change to the Pod template creates a new revision, unless the Deployment is paused.
-  - Run `kubectl rollout pause`, `kubectl set image`, `kubectl set env` and `kubectl rollout resume`, in that order.
+  - items: [1]
+    text: See the two fields in `kubectl explain deployment.spec.strategy.rollingUpdate`. Change them before you change the Pod template.
+  - items: [2]
+    text: Every change to the Pod template creates a new revision, unless the Deployment is paused.
+  - items: [2]
+    text: Run `kubectl rollout pause`, `kubectl set image`, `kubectl set env` and `kubectl rollout resume`, in that order.
 prepare:
   - kubectl create -f app.yaml
 checks:

@@ -33,9 +33,12 @@ task: |
   Do not delete or scale the Deployment, change its strategy, or let fewer than 3 replicas be available. Do not change the container's
   environment variables or make them optional.
 hints:
-  - Find the Pod of the new ReplicaSet and read its events with `kubectl describe pod`.
-  - After you fix the image, check the new Pod again. The events for `CreateContainerConfigError` name the missing object.
-  - Run `kubectl create secret generic NAME --from-literal=KEY=VALUE` with the name and key from `secretKeyRef`. The kubelet retries automatically.
+  - items: [1]
+    text: Find the Pod of the new ReplicaSet and read its events with `kubectl describe pod`.
+  - items: [2]
+    text: After you fix the image, check the new Pod again. The events for `CreateContainerConfigError` name the missing object.
+  - items: [2]
+    text: Run `kubectl create secret generic NAME --from-literal=KEY=VALUE` with the name and key from `secretKeyRef`. The kubelet retries automatically.
 prepare:
   - kubectl create -f old.yaml
   - settle

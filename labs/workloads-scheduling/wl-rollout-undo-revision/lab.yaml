@@ -25,9 +25,12 @@ task: |
   1. Roll back `__APP__` to the revision with the change cause `edition __WANTED__`, and ensure that the rollout completes.
   2. After the rollback, write the Deployment's current revision number to `~/revision.txt`.
 hints:
-  - '`kubectl rollout history` lists the revisions and their change causes. Add `--revision=N` to see the Pod template of one revision.'
-  - '`kubectl rollout undo` returns to the previous revision unless you specify `--to-revision`.'
-  - Check the history again after the rollback. The restored revision has a new number.
+  - items: [1]
+    text: '`kubectl rollout history` lists the revisions and their change causes. Add `--revision=N` to see the Pod template of one revision.'
+  - items: [1]
+    text: '`kubectl rollout undo` returns to the previous revision unless you specify `--to-revision`.'
+  - items: [2]
+    text: Check the history again after the rollback. The restored revision has a new number.
 prepare:
   - kubectl create -f alder.yaml
   - settle

@@ -32,9 +32,12 @@ task: |
 
   Do not scale any other workload.
 hints:
-  - '`kubectl get pods -A --show-labels` finds the Pods. `Controlled By` in `kubectl describe pod` names the owner.'
-  - An owner can have an owner of its own. Follow `.metadata.ownerReferences` to the top.
-  - A Deployment resets the replicas of its ReplicaSet, so scale the Deployment.
+  - items: [1, 2]
+    text: '`kubectl get pods -A --show-labels` finds the Pods. `Controlled By` in `kubectl describe pod` names the owner.'
+  - items: [1, 2]
+    text: An owner can have an owner of its own. Follow `.metadata.ownerReferences` to the top.
+  - items: [2]
+    text: A Deployment resets the replicas of its ReplicaSet, so scale the Deployment.
 prepare:
   - kubectl apply -f workloads.yaml
 checks:

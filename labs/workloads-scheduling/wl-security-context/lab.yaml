@@ -37,9 +37,12 @@ task: |
 
   Do not change the container's image or command.
 hints:
-  - See `kubectl explain pod.spec.containers.securityContext`. Capabilities and the read-only root file system can only be set on a container.
-  - Use `runAsUser`, `runAsGroup`, `capabilities` and `readOnlyRootFilesystem`. Then read the log of the new Pod.
-  - Volumes stay writable. Mount an `emptyDir` volume at `/var/spool/meter`.
+  - items: [1, 2, 3]
+    text: See `kubectl explain pod.spec.containers.securityContext`. Capabilities and the read-only root file system can only be set on a container.
+  - items: [1, 2, 3]
+    text: Use `runAsUser`, `runAsGroup`, `capabilities` and `readOnlyRootFilesystem`. Then read the log of the new Pod.
+  - items: [4]
+    text: Volumes stay writable. Mount an `emptyDir` volume at `/var/spool/meter`.
 prepare:
   - kubectl apply -f waterworks.yaml
 checks:

@@ -34,9 +34,12 @@ task: |
   2. Add a Pod anti-affinity rule so that the Deployment's Pods prefer not to share a node (`kubernetes.io/hostname`), but can if necessary.
   3. Ensure that all 4 replicas are available, with 2 in each zone.
 hints:
-  - See `kubectl explain pod.spec.topologySpreadConstraints`. The `whenUnsatisfiable` field determines whether the constraint is mandatory.
-  - Both rules need a `labelSelector` that matches the Pods of `__APP__`. For the anti-affinity, use `preferredDuringSchedulingIgnoredDuringExecution`.
-  - 'Old Pods are counted during a rolling update, which can leave the result uneven. Add `matchLabelKeys: [pod-template-hash]` to the constraint, or scale to 0 and back to 4.'
+  - items: [1]
+    text: See `kubectl explain pod.spec.topologySpreadConstraints`. The `whenUnsatisfiable` field determines whether the constraint is mandatory.
+  - items: [1, 2]
+    text: Both rules need a `labelSelector` that matches the Pods of `__APP__`. For the anti-affinity, use `preferredDuringSchedulingIgnoredDuringExecution`.
+  - items: [3]
+    text: 'Old Pods are counted during a rolling update, which can leave the result uneven. Add `matchLabelKeys: [pod-template-hash]` to the constraint, or scale to 0 and back to 4.'
 prepare:
   - kubectl label node node01 topology.kubernetes.io/zone=__ZONE__-a
   - kubectl label node node02 topology.kubernetes.io/zone=__ZONE__-b

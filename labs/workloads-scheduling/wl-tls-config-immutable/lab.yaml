@@ -33,9 +33,12 @@ task: |
   Do not rename the ConfigMap or change anything else in it. Do not change the Deployment's container or volumes. A short outage
   is acceptable.
 hints:
-  - The data of an immutable ConfigMap cannot be edited, and `immutable` cannot be unset. You have to recreate the ConfigMap.
-  - Save the manifest to a file and edit it. `kubectl replace --force -f FILE` deletes and recreates the object.
-  - A kubelet keeps its copy of an immutable ConfigMap while any Pod on its node uses it. Scale the Deployment to 0, wait until the Pods are gone, and scale it back to 3.
+  - items: [1]
+    text: The data of an immutable ConfigMap cannot be edited, and `immutable` cannot be unset. You have to recreate the ConfigMap.
+  - items: [1]
+    text: Save the manifest to a file and edit it. `kubectl replace --force -f FILE` deletes and recreates the object.
+  - items: [3]
+    text: A kubelet keeps its copy of an immutable ConfigMap while any Pod on its node uses it. Scale the Deployment to 0, wait until the Pods are gone, and scale it back to 3.
 prepare:
   - kubectl create namespace __NS__
   - kubectl create secret tls gate-tls -n __NS__ --cert=tls.crt --key=tls.key

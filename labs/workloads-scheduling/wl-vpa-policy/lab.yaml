@@ -37,9 +37,12 @@ task: |
 
   Do not modify the Deployment.
 hints:
-  - '`kubectl explain vpa.spec --recursive` lists the fields, and `kubectl explain vpa.spec.updatePolicy.updateMode` describes the modes.'
-  - '`resourcePolicy.containerPolicies` has one entry for each container. A container without an entry is scaled without any bounds.'
-  - 'Use `updateMode: __MODE__`, `minAllowed` and `maxAllowed` for `controller`, and `mode: "Off"` for `__AGENT__`. Without the quotes, YAML reads `Off` as a boolean.'
+  - items: [1, 2, 3]
+    text: '`kubectl explain vpa.spec --recursive` lists the fields, and `kubectl explain vpa.spec.updatePolicy.updateMode` describes the modes.'
+  - items: [2, 3]
+    text: '`resourcePolicy.containerPolicies` has one entry for each container. A container without an entry is scaled without any bounds.'
+  - items: [1, 2, 3]
+    text: 'Use `updateMode: __MODE__`, `minAllowed` and `maxAllowed` for `controller`, and `mode: "Off"` for `__AGENT__`. Without the quotes, YAML reads `Off` as a boolean.'
 prepare:
   - kubectl apply -f https://raw.githubusercontent.com/kubernetes/autoscaler/vpa-release-1.7/vertical-pod-autoscaler/deploy/vpa-v1-crd-gen.yaml
   - kubectl apply -f pottery.yaml

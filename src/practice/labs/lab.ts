@@ -94,7 +94,7 @@ export interface Lab extends VersionedContent {
   legacyBehaviors?: readonly LegacyBehavior[];
   /** Ordered from a nudge to nearly the answer. */
   hints: readonly string[];
-  /** For each hint of a generated task, the IDs of the checks that it helps with. None if it is about the whole task. */
+  /** For each hint, the IDs of the checks that it helps with. None if it is about the whole task. */
   hintChecks?: readonly (readonly string[])[];
   /** The setup steps that bring a new cluster into the lab's initial state. */
   prepare: readonly string[];

@@ -10,7 +10,7 @@ import { createTargetResolver } from './checkTargets.ts';
 import { expandDifference } from './difference.ts';
 import { resolveHomePaths } from './homePaths.ts';
 import { extractLabels } from './items/labels.ts';
-import { findUnlinkedItems, validateItems } from './items/links.ts';
+import { findUnlinkedItems, linkHints, validateItems } from './items/links.ts';
 import type { Lab, PlaceholderValues } from './lab.ts';
 import {
   isSingleFileLab,
@@ -123,9 +123,12 @@ function buildLab(value: Json, directory: string, texts: LabFiles): Lab {
         .map(withStepDefaults)
         .map((step: Json) => ({ ...step, checks: step.checks.map(resolveTargets) })),
     };
+
+  const checks = withCheckDefaults(value.checks).map(resolveTargets);
   return {
     ...common,
-    checks: withCheckDefaults(value.checks).map(resolveTargets),
+    ...linkHints(common.hints, checks),
+    checks,
     solution: texts['solution.sh'] ?? '',
     wrong: loadScripts(directory, texts, 'wrong/'),
     also: loadScripts(directory, texts, 'also/'),

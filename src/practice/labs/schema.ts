@@ -52,6 +52,21 @@ const itemNumbersField = (description: string): JsonSchema => ({
   description,
 });
 
+const hintField: JsonSchema = {
+  anyOf: [
+    stringField('A hint about the whole task'),
+    {
+      type: 'object',
+      properties: {
+        items: { ...itemNumbersField('The hint is skipped once these items pass'), minItems: 1 },
+        text: stringField('The hint, in Markdown'),
+      },
+      required: ['items', 'text'],
+      additionalProperties: false,
+    },
+  ],
+};
+
 const common: Readonly<Record<string, JsonSchema>> = {
   id: { type: 'string', pattern: '^[a-z0-9]+(-[a-z0-9]+)*$', description: 'Unique within the lab; never changes' },
   title: stringField('The name of the check in the results; it must not reveal the answer'),
@@ -164,7 +179,7 @@ const labFields: Readonly<Record<string, JsonSchema>> = {
   },
   task: stringField('The task, in Markdown'),
   ungradedItems: itemNumbersField('The numbers of the items that leave nothing to grade, such as finding a cause'),
-  hints: { ...stringListField('Hints, from a nudge to nearly the answer'), minItems: 0 },
+  hints: { type: 'array', items: hintField, description: 'Hints, from a nudge to nearly the answer' },
   prepare: stringListField(
     'Setup steps for a new cluster: kubectl commands, `ssh HOST COMMAND` (runs as root), `sleep SECONDS`, `settle`',
   ),

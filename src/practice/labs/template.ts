@@ -28,8 +28,10 @@ task: |
 
   Do not recreate the Deployment or change its containers.
 hints:
-  - kubectl has a command that changes only the number of replicas.
-  - The cluster IP is a field of the Service's spec; -o jsonpath prints a single field.
+  - items: [1]
+    text: kubectl has a command that changes only the number of replicas.
+  - items: [2]
+    text: The cluster IP is a field of the Service's spec; -o jsonpath prints a single field.
 prepare:
   - kubectl apply -f orchard.yaml
 checks:

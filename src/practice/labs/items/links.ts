@@ -1,4 +1,4 @@
-// The links from a task's checks to its items and its skills.
+// The links from a task's checks and hints to its items, and from its checks to its skills.
 import type { CheckSpec } from '../checks/kind.ts';
 import { hasItems, protects } from '../grade.ts';
 import type { Lab } from '../lab.ts';
@@ -6,20 +6,38 @@ import { type CheckResult, isCrossed, type LabScore } from '../score.ts';
 import type { SchemaValuePath, SchemaViolation } from '../validate.ts';
 import { listTaskItems } from './text.ts';
 
-type LinkedTask = Pick<Lab, 'task' | 'checks' | 'skills' | 'ungradedItems'>;
+/** A hint as in lab.yaml. */
+type WrittenHint = string | { items: readonly number[]; text: string };
+
+type LinkedTask = Pick<Lab, 'task' | 'checks' | 'skills' | 'ungradedItems'> & { hints?: readonly WrittenHint[] };
+
+const itemsOfHint = (hint: WrittenHint): readonly number[] => (typeof hint === 'string' ? [] : hint.items);
+
+/** Separates the texts of the hints from the checks of their items. */
+export function linkHints(hints: readonly WrittenHint[], checks: readonly CheckSpec[]): Pick<Lab, 'hints' | 'hintChecks'> {
+  const hintChecks = hints.map((hint) =>
+    checks.filter(({ items }) => items?.some((item) => itemsOfHint(hint).includes(item))).map(({ id }) => id),
+  );
+
+  return {
+    hints: hints.map((hint) => (typeof hint === 'string' ? hint : hint.text)),
+    ...(hintChecks.flat().length > 0 && { hintChecks }),
+  };
+}
 
 /** By default, the check of an item tests all skills of its task, and a constraint only the main one. */
 export const skillsOfCheck = ({ skills = [] }: Pick<Lab, 'skills'>, check: CheckSpec): readonly string[] =>
   check.skills ?? (check.items?.length ? skills : skills.slice(0, 1));
 
 /** Reports the links to items and skills that the task does not have. */
-export function validateItems({ task, checks, skills = [], ungradedItems }: LinkedTask): SchemaViolation[] {
+export function validateItems({ task, checks, skills = [], ungradedItems, hints = [] }: LinkedTask): SchemaViolation[] {
   const { length } = listTaskItems(task);
   const graded = checks.flatMap(({ items = [] }) => items);
   const validateNumbers = (numbers: readonly number[] = [], path: SchemaValuePath): SchemaViolation[] =>
     numbers.flatMap((n, i) => (n > length ? { path: [...path, i], message: `the task has no item ${n}` } : []));
   return [
     ...validateNumbers(ungradedItems, ['ungradedItems']),
+    ...hints.flatMap((hint, i) => validateNumbers(itemsOfHint(hint), ['hints', i, 'items'])),
     ...checks.flatMap((check, i) => [
       ...validateNumbers(check.items, ['checks', i, 'items']),
       ...validateNumbers(check.after, ['checks', i, 'after']),
@@ -35,11 +53,19 @@ export function validateItems({ task, checks, skills = [], ungradedItems }: Link
   ];
 }
 
-/** If any check has `items`, reports the checks without an item, and the items without a check. */
-export function findUnlinkedItems({ task, checks, ungradedItems = [] }: LinkedTask): SchemaViolation[] {
-  if (!checks.some(({ items }) => items)) return [];
-  const linked = [...ungradedItems, ...checks.flatMap(({ items = [] }) => items)];
+/** Reports the hints that no check can skip. If any check has `items`, also the checks and the items that lack each other. */
+export function findUnlinkedItems({ task, checks, ungradedItems = [], hints = [] }: LinkedTask): SchemaViolation[] {
+  const graded = checks.flatMap(({ items = [] }) => items);
+  const unlinkedHints = hints.flatMap((hint, i) =>
+    typeof hint === 'string' || hint.items.some((item) => graded.includes(item))
+      ? []
+      : { path: ['hints', i, 'items'], message: 'no check has these items, so the hint is never skipped' },
+  );
+  if (!checks.some(({ items }) => items)) return unlinkedHints;
+
+  const linked = [...ungradedItems, ...graded];
   return [
+    ...unlinkedHints,
     ...checks.flatMap((check, i) =>
       check.items || protects(check) ? [] : { path: ['checks', i], message: 'items is missing; a constraint has []' },
     ),

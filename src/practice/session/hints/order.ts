@@ -20,12 +20,13 @@ export interface HintContext {
 
 /** Returns the task's own hints that still apply, after the first `skipped`. */
 export function listOwnHints({ lab, results }: HintContext, skipped = 0): Hint[] {
-  // The hints of such a task describe its first fault, which may be repaired once a check passes.
-  if (hidesFault(lab) && results.some(({ passed }) => passed)) return [];
+  const isOpen = (checks: readonly string[] = []): boolean => {
+    const own = checks.length > 0 ? results.filter(({ id }) => checks.includes(id)) : results;
+    // Such a hint describes a fault, which may be repaired once any of its checks passes.
+    if (hidesFault(lab) && own.some(({ passed }) => passed)) return false;
+    return checks.length === 0 || own.some((result) => checkStatusOf(result) === 'failed');
+  };
 
-  const failed = results.filter((result) => checkStatusOf(result) === 'failed').map(({ id }) => id);
-  const isOpen = (checks: readonly string[] = []): boolean =>
-    checks.length === 0 || checks.some((id) => failed.includes(id));
   return lab.hints.filter((_, i) => i >= skipped && isOpen(lab.hintChecks?.[i])).map((text) => ({ text }));
 }
 
@@ -61,7 +62,7 @@ function needsOwnHints(lab: Lab, { kind, what, repair, slip, command: blamed }: 
   // A final check starts from a finished answer.
   if (lab.answerFiles) return false;
   if (slip?.kind === 'unapplied' || repair.every(({ command, retry }) => !command || retry !== undefined)) return false;
-  return (kind !== 'mistake' && blamed === undefined) || what.some(({ role }) => role === 'failure');
+  return kind !== 'mistake' && blamed === undefined && !what.some(({ role }) => role === 'failure');
 }
 
 /** For a diagnosis that reveals no hidden fault. */

@@ -101,7 +101,7 @@ export function chooseHints(
   });
   if (lab.incident) return followIncident(lab.incident) ?? advise('diagnosis.hint.sideEffects');
   // A restart is no change, but it can remove a symptom.
-  if (!hasStarted && !(hidesFault(lab) && results.some(({ passed }) => passed))) return initial;
+  if (!hasStarted && !results.some(({ passed }) => passed)) return initial;
 
   const own = listOwnHints(context);
   const chain = hidesFault(lab) || own.length === 0 ? findChain() : undefined;
