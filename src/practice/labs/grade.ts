@@ -13,7 +13,7 @@ import { listAwaitedItems } from './items/dependencies.ts';
 import type { Lab } from './lab.ts';
 import { findLabHost, type LabCluster, resolveLabHostname } from './labCluster.ts';
 import { canGradeOnRealCluster, selectRealClusterChecks } from './realClusterChecks.ts';
-import { type CheckResult, computeScore, type LabScore } from './score.ts';
+import { type CheckResult, computeScore, type LabScore, withScoreLimit } from './score.ts';
 import type { LabSnapshot } from './snapshot.ts';
 
 /** `world` must be a copy for grading only. `readUserFile` reads from the user's working directory. */
@@ -122,10 +122,13 @@ function toCheckResults(
     goals.some(({ findings }) => findings.length === 0) ||
     goals.some(({ spec }) => context && getCheckKind(spec.kind).isPartlyMet?.(spec, context));
   const isLinked = hasItems(found.map(({ spec }) => spec));
-  const failed = found.filter(({ findings }) => findings.length > 0).map(({ spec }) => spec);
+  const failed = found
+    .filter(({ findings }) => findings.length > 0)
+    .map(({ spec, findings }) => (findings.some(({ isIndependent }) => isIndependent) ? { ...spec, after: [] } : spec));
 
   return found.map(({ spec, findings, inputs }) => {
-    const after = isLinked && findings.length > 0 ? listAwaitedItems(spec, failed) : [];
+    const failure = failed.find(({ id }) => id === spec.id);
+    const after = isLinked && failure ? listAwaitedItems(failure, failed) : [];
     return {
       ...resultOf(spec, findings, reached),
       ...(isLinked && { items: spec.items ?? [] }),
@@ -168,6 +171,12 @@ const completeFinding = ({ source, found, awaited: _, ...finding }: Finding): Fi
   found: [found, source].flatMap((text) => (text === undefined ? [] : shortenText(text, maxFoundLength))).join('; '),
 });
 
+/** A saved finding already has its limit. */
+const applyScoreLimit = ({ maxPoints }: CheckSpec, findings: readonly Finding[]): Finding[] =>
+  findings.map((finding, i) =>
+    i > 0 || maxPoints === undefined || finding.maxPoints !== undefined ? finding : withScoreLimit(finding, maxPoints),
+  );
+
 function resultOf(spec: CheckSpec, findings: readonly Finding[], reached: boolean): CheckResult {
   const { id, kind, title, weight } = spec;
   const why = selectReason(spec, findings);
@@ -185,7 +194,7 @@ function resultOf(spec: CheckSpec, findings: readonly Finding[], reached: boolea
     passed,
     ...(notScored ? { notScored } : {}),
     points: passed ? weight : 0,
-    findings: findings.map(completeFinding),
+    findings: applyScoreLimit(spec, findings.map(completeFinding)),
     ...(awaited.length > 0 ? { awaited } : {}),
     ...(symptom && { symptom: { expected: symptom.expected, found: shortenText(symptom.found, maxFoundLength) } }),
   };

@@ -266,7 +266,7 @@ function validateExpressions(
     if (placeholderNamesIn(text).length > 0) return [];
     const found = checkCelType(text, variables);
     if ('fault' in found) return [{ path: [...path, ...place], message: `CEL: ${found.fault}` }];
-    const isCondition = ['that', 'where'].includes(String(place.at(-1)));
+    const isCondition = ['that', 'where', 'waitsWhile'].includes(String(place.at(-1)));
     return isCondition && !['bool', 'dyn'].includes(found.type)
       ? [{ path: [...path, ...place], message: `CEL: the expression has type ${found.type}, but must be a bool` }]
       : [];

@@ -12,7 +12,7 @@ export const canGradeOnRealCluster = (spec: CheckSpec): boolean => getCheckKind(
  * they work.
  */
 export function getSubstituteCheck(spec: CheckSpec): CheckSpec | undefined {
-  const { id, why, weight, items, after, onRealCluster } = spec;
+  const { id, why, weight, items, after, maxPoints, onRealCluster } = spec;
   if (!onRealCluster) return undefined;
   const kept = getCheckKind(spec.kind).protects?.(spec) ?? false;
   return {
@@ -20,6 +20,7 @@ export function getSubstituteCheck(spec: CheckSpec): CheckSpec | undefined {
     ...(why && { why }),
     ...(items && { items }),
     ...(after && { after }),
+    ...(maxPoints !== undefined && { maxPoints }),
     ...(kept && { kept }),
     ...onRealCluster,
     kind: onRealCluster.within === undefined ? 'object' : 'converge',

@@ -77,6 +77,12 @@ const common: Readonly<Record<string, JsonSchema>> = {
     maximum: 100,
     description: 'Points for this check; the weights of all checks add up to 100',
   },
+  maxPoints: {
+    type: 'integer',
+    minimum: 0,
+    maximum: 99,
+    description: 'The highest total score while this check fails',
+  },
   items: itemNumbersField("The numbers of the task's items that this check grades; empty for a constraint"),
   after: itemNumbersField('The numbers of the items that must be done before this check can pass'),
   skills: stringListField("Those of the lab's skills that this check tests; defaults to all"),

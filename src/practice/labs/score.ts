@@ -77,6 +77,13 @@ export const maxPointsOf = ({ left = [] }: Pick<LabScore, 'left'>): number =>
 /** A score that omits checks can pass, but does not show that the lab is solved. */
 export const isSolvingScore = ({ passed, left }: LabScore): boolean => passed && left === undefined;
 
+/** Limits the score, and says so in the finding. */
+export const withScoreLimit = (finding: Finding, maxPoints: number): Finding => ({
+  ...finding,
+  found: `${finding.found} (this limits the score to ${maxPoints})`,
+  maxPoints,
+});
+
 export function computeScore(results: readonly CheckResult[], left: NonNullable<LabScore['left']> = []): LabScore {
   // A step without checks always passes.
   const earned = results.length + left.length === 0 ? 100 : results.reduce((sum, result) => sum + result.points, 0);

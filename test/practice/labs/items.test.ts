@@ -11,6 +11,8 @@ import { listTaskItems } from '#practice/labs/items/text.ts';
 import { toSingleFileLab } from '#practice/labs/labFiles.ts';
 import { attributeResult, describeLoss } from '#practice/progress/study/losses.ts';
 import type { PracticeResult } from '#practice/progress/study/results.ts';
+import { listOwnHints } from '#practice/session/hints/order.ts';
+import { runScript } from '#practice/terminal/scripts/userScript.ts';
 import { createProofRuns } from './learner.ts';
 
 const task = '1. A fact.\n\n**Task**\n\n```\n1. code\n```\n\n1. One\n   - detail\n2. Two\n3. Three\n\nDo not stop.\n';
@@ -153,4 +155,62 @@ it('requires exactly the crosses of a label', () => {
       ],
     ]
   `);
+});
+
+/** Item 2 requires a key in the ConfigMap that item 1 creates. */
+function gradeSecondItem(fields: string, commands: string) {
+  const check = (key: string, more: string): string =>
+    `  - {kind: object, resource: cm, name: app, conditions: [{that: 'object.data.${key} == "1"', expect: '1'}], ${more}}\n`;
+  const run = createProofRuns(
+    load(writeLab() + check('a', 'items: [1]') + check('b', `items: [2], ${fields}`)).lab,
+  ).fork();
+  runScript(run.cluster, commands);
+  return run.grade();
+}
+
+const createApp = (a: number): string => `kubectl create configmap app --from-literal=a=${a} --from-literal=b=2`;
+
+it.each([
+  ['waits for a missing object', 'after: [1]', 'true', [1]],
+  ['crosses a second mistake in an object that exists', 'after: [1]', createApp(2), undefined],
+  ['waits while its expression is true', 'after: [1], waitsWhile: object.data.a == "2"', createApp(2), [1]],
+  [
+    'stops waiting when its expression is false',
+    'after: [1], waitsWhile: object.data.a == "2"',
+    createApp(3),
+    undefined,
+  ],
+])('%s', (_, fields, commands, after) => {
+  expect(gradeSecondItem(fields, commands).results.map((result) => [result.passed, result.after])).toEqual([
+    [false, undefined],
+    [false, after],
+  ]);
+});
+
+it('limits the score while a check with maxPoints fails, and says so', () => {
+  const { points, results } = gradeSecondItem('maxPoints: 20', createApp(1));
+  expect([points, results[1]?.findings[0]?.found]).toEqual([20, '2 (this limits the score to 20)']);
+});
+
+it.each([
+  ['c1 c2 c3', false, 'All One Rest'],
+  ['c3', false, 'All Rest'],
+  ['c1', false, 'All One'],
+  ['c2 c3', true, 'Rest'],
+  ['c3', true, ''],
+])('selects the hints if %s fail and hidesFault is %s', (failed, hidesFault, expected) => {
+  const { lab } = load(
+    `${chain}hidesFault: ${hidesFault}\nhints: [All, {items: [1], text: One}, {items: [2, 3], text: Rest}]`,
+  );
+  const hints = listOwnHints({ lab, results: scoreFindings(lab, fail(failed)).results });
+  expect(hints.map(({ text }) => text).join(' ')).toBe(expected);
+});
+
+it('reports a hint whose item does not exist or has no check', () => {
+  const write = (item: number): string => `${writeLab('items: [1]')}hints: [{items: [${item}], text: Look.}]`;
+
+  expect(() => load(write(4))).toThrow('own.yaml:7:18: the task has no item 4');
+  expect(load(write(2)).warnings).toContain(
+    'own.yaml:7:17: warning: no check has these items, so the hint is never skipped',
+  );
 });

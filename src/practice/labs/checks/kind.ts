@@ -44,6 +44,8 @@ export interface CheckSpec {
   items?: readonly number[];
   /** The items that must be done before the check can pass. While one of them fails, its failure crosses nothing. */
   after?: readonly number[];
+  /** The highest total score while the check fails. */
+  maxPoints?: number;
   /** Those of the task's skills that the check tests. Read them with `skillsOfCheck`, which has the defaults. */
   skills?: readonly string[];
   /** The title and the fields of an `object` or `converge` check for real clusters. The simulator ignores it. */
@@ -83,6 +85,8 @@ export interface Finding {
   slip?: SlipKind;
   /** The highest total score while this finding remains. */
   maxPoints?: number;
+  /** The mistake is in an object that exists, so it is crossed whatever the items in `after` do. */
+  isIndependent?: true;
   /** The grader moves this to the result. */
   awaited?: AwaitedState;
 }

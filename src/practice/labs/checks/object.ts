@@ -1,5 +1,5 @@
 // The `object` check: conditions on one object, or on a list of objects.
-import { toCelVariables } from '../cel.ts';
+import { isCelTrue, toCelVariables } from '../cel.ts';
 import type { LabCluster } from '../labCluster.ts';
 import { ifExistsField, keptField } from './client.ts';
 import { type CheckCondition, conditionsField, evaluateConditions, expressionsOf } from './condition.ts';
@@ -20,6 +20,7 @@ export interface ObjectCheckSpec extends CheckSpec, CheckTarget {
   conditions: CheckCondition[];
   kept?: boolean;
   ifExists?: boolean;
+  waitsWhile?: string;
 }
 
 export const isObjectCheck = (spec: CheckSpec): spec is ObjectCheckSpec => spec.kind === 'object';
@@ -31,11 +32,20 @@ export function readObjectVariables(spec: ObjectCheckSpec, world: LabCluster): R
   return toCelVariables({ ...resolveWithVariables(world, spec.with), [targetVariableName(spec)]: found });
 }
 
+/** Whether the items in `after` have provided what the check needs, which by default is only its target. */
+function hasStoppedWaiting({ after, waitsWhile }: ObjectCheckSpec, variables: Record<string, unknown>): boolean {
+  if (!after || (Array.isArray(variables.objects) && variables.objects.length === 0)) return false;
+  return waitsWhile === undefined || !isCelTrue(waitsWhile, variables);
+}
+
 function evaluateObjectCheck(spec: ObjectCheckSpec, world: LabCluster): Finding[] {
   const variables = readObjectVariables(spec, world);
-  if (variables) return evaluateConditions(spec.conditions, variables);
+  if (!variables) return spec.ifExists ? [] : [missingObjectFinding(world.client, spec)];
 
-  return spec.ifExists ? [] : [missingObjectFinding(world.client, spec)];
+  // A status can be the effect of a mistake in another item.
+  return evaluateConditions(spec.conditions, variables).map((finding) =>
+    !finding.awaited && hasStoppedWaiting(spec, variables) ? { ...finding, isIndependent: true } : finding,
+  );
 }
 
 export const objectFields = {
@@ -50,9 +60,17 @@ export const object: CheckKind<ObjectCheckSpec> = {
   kind: 'object',
   description: 'One object (by name) or several (by selector) that must meet the conditions',
   protects: ({ kept }) => kept === true,
-  fields: { ...objectFields, ifExists: ifExistsField },
+  fields: {
+    ...objectFields,
+    ifExists: ifExistsField,
+    waitsWhile: {
+      type: 'string',
+      minLength: 1,
+      description: 'CEL: while this is true, `after` also applies to an object that exists',
+    },
+  },
   required: ['resource', 'conditions'],
-  expressions: ({ conditions }) => expressionsOf(conditions),
+  expressions: ({ conditions, waitsWhile }) => [...expressionsOf(conditions), ...(waitsWhile ? [waitsWhile] : [])],
   variables: (spec) => [targetVariableName(spec)],
   anywhere: () => true,
   run: (spec, { world }) => evaluateObjectCheck(spec, world),

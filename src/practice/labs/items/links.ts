@@ -14,7 +14,10 @@ type LinkedTask = Pick<Lab, 'task' | 'checks' | 'skills' | 'ungradedItems'> & { 
 const itemsOfHint = (hint: WrittenHint): readonly number[] => (typeof hint === 'string' ? [] : hint.items);
 
 /** Separates the texts of the hints from the checks of their items. */
-export function linkHints(hints: readonly WrittenHint[], checks: readonly CheckSpec[]): Pick<Lab, 'hints' | 'hintChecks'> {
+export function linkHints(
+  hints: readonly WrittenHint[],
+  checks: readonly CheckSpec[],
+): Pick<Lab, 'hints' | 'hintChecks'> {
   const hintChecks = hints.map((hint) =>
     checks.filter(({ items }) => items?.some((item) => itemsOfHint(hint).includes(item))).map(({ id }) => id),
   );

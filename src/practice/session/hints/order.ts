@@ -19,7 +19,7 @@ export interface HintContext {
 }
 
 /** Returns the task's own hints that still apply, after the first `skipped`. */
-export function listOwnHints({ lab, results }: HintContext, skipped = 0): Hint[] {
+export function listOwnHints({ lab, results }: Pick<HintContext, 'lab' | 'results'>, skipped = 0): Hint[] {
   const isOpen = (checks: readonly string[] = []): boolean => {
     const own = checks.length > 0 ? results.filter(({ id }) => checks.includes(id)) : results;
     // Such a hint describes a fault, which may be repaired once any of its checks passes.
