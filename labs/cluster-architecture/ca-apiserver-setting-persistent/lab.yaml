@@ -49,7 +49,7 @@ checks:
     kind: host
     title: kube-apiserver uses the new NodePort range
     why: A change to kubeadm-config alone has no effect until the static Pod manifest is regenerated.
-    weight: 30
+    weight: 35
     items: [1]
     host: controlplane
     within: 90
@@ -61,7 +61,7 @@ checks:
     kind: converge
     title: The range persists after an upgrade
     why: kubeadm upgrade regenerates the manifest from kubeadm-config, which discards flags that were added only to the manifest.
-    weight: 30
+    weight: 35
     items: [2]
     first:
       - run: ssh controlplane 'kubeadm upgrade apply v__K8S_VERSION__ --yes'
@@ -91,7 +91,7 @@ checks:
     kind: unchanged
     title: The Service's other settings are unchanged
     why: Clients inside the cluster depend on the Service's cluster IP, port and selector.
-    weight: 10
+    weight: 5
     resource: services
     namespace: signals
     name: lamps
@@ -106,7 +106,7 @@ checks:
     kind: object
     title: The other settings of the cluster are unchanged
     why: kubeadm applies everything in kubeadm-config at the next upgrade.
-    weight: 10
+    weight: 5
     kept: true
     resource: configmaps
     namespace: kube-system

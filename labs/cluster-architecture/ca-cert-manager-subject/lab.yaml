@@ -48,7 +48,7 @@ checks:
     kind: file
     title: subject.txt documents spec.subject
     why: A CRD carries the documentation of its fields, so it is available without the project's website.
-    weight: 30
+    weight: 35
     items: [1]
     skills: [api-discovery]
     path: subject.txt
@@ -62,9 +62,9 @@ checks:
         found: '"subject.txt also documents other fields"'
   - id: certificate
     kind: object
-    title: The Certificate has the required settings
-    why: cert-manager puts into the certificate only what the spec requests.
-    weight: 40
+    title: The Certificate has the required Issuer and Secret
+    why: The Issuer signs the certificate, and applications read it from the Secret.
+    weight: 10
     items: [2]
     skills: [crds]
     resource: certificates.cert-manager.io
@@ -79,21 +79,41 @@ checks:
         expect: a reference to the Issuer internal
         main: true
         found: object.spec.issuerRef.?kind.orValue("Issuer") + " " + object.spec.issuerRef.name
+  - id: dns-name
+    kind: object
+    title: The Certificate has the DNS name
+    why: Clients reject a certificate that lacks the name that they connect to.
+    weight: 10
+    items: [2]
+    skills: [crds]
+    resource: certificates.cert-manager.io
+    namespace: __SPACE__
+    name: __NAME__
+    conditions:
       - that: '"__NAME__.example.com" in object.spec.?dnsNames.orValue([])'
         expect: the DNS name __NAME__.example.com
-        main: true
         found: object.spec.?dnsNames.orValue(["no DNS name"])
+  - id: subject
+    kind: object
+    title: The Certificate has the required subject
+    why: The organization and the organizational unit are different parts of a subject.
+    weight: 20
+    items: [2]
+    skills: [crds]
+    resource: certificates.cert-manager.io
+    namespace: __SPACE__
+    name: __NAME__
+    conditions:
       - that: >-
           object.spec.?subject.?organizationalUnits.orValue([]) + object.spec.?literalSubject.orValue("").split(",")
           .map(part, part.trim()).filter(part, part.startsWith("OU=")).map(part, part.substring(3)) == ["__UNIT__"]
         expect: the organizational unit __UNIT__
-        main: true
         found: object.spec.?subject.?organizationalUnits.orValue(["no organizational unit"])
   - id: issued
     kind: object
     title: The certificate has been issued
     why: The API server accepts a Certificate even if its issuer does not exist. Only its status shows that it was issued.
-    weight: 25
+    weight: 20
     items: [2]
     skills: [crds]
     resource: certificates.cert-manager.io

@@ -51,7 +51,7 @@ checks:
     kind: converge
     title: Both nodes are Ready and CoreDNS is available
     why: Without a CNI plugin, only Pods that use the host network can start, so cluster DNS is unavailable.
-    weight: 30
+    weight: 25
     items: [1]
     skills: [extension-interfaces]
     resource: nodes
@@ -86,7 +86,7 @@ checks:
     kind: probe
     title: Pods on both nodes are reachable
     why: The Kubernetes network model requires that Pods can communicate across nodes.
-    weight: 20
+    weight: 15
     items: [1]
     skills: [extension-interfaces]
     within: 180
@@ -97,7 +97,7 @@ checks:
     kind: probe
     title: The NetworkPolicy is enforced
     why: The API server accepts NetworkPolicies even if the CNI plugin does not enforce them.
-    weight: 25
+    weight: 35
     items: [1]
     skills: [extension-interfaces, network-policies]
     within: 180

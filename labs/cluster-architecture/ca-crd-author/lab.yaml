@@ -54,7 +54,7 @@ checks:
     kind: object
     title: The CRD is established with the required settings
     why: Clients address a custom resource by its group, version, name and scope, so each of them must match.
-    weight: 25
+    weight: 20
     items: [1]
     skills: [crds]
     resource: customresourcedefinitions.apiextensions.k8s.io
@@ -102,7 +102,7 @@ checks:
     kind: converge
     title: Valid Beacons are accepted
     why: A schema that is too strict makes the API server reject valid objects.
-    weight: 10
+    weight: 5
     items: [1]
     skills: [crds]
     resource: beacons.coast.example.com
@@ -155,7 +155,7 @@ checks:
     kind: host
     title: Invalid Beacons are rejected
     why: Schema validation reports mistakes when an object is created, rather than later in the controller.
-    weight: 25
+    weight: 35
     items: [1]
     skills: [crds]
     host: controlplane

@@ -60,9 +60,9 @@ checks:
         found: '["node01", "node02"].filter(name, !nodes.exists(n, n.metadata.name == name && n.spec.drivers != null && n.spec.drivers.exists(d, d.name == "vault.csi.example.com"))).map(name, "not registered on " + name)'
   - id: class
     kind: object
-    title: The StorageClass has the required settings
+    title: The StorageClass has the required provisioner and parameter
     why: The provisioner and parameters decide which volumes are created, and the Delete policy removes data along with the PVC.
-    weight: 30
+    weight: 20
     items: [2]
     skills: [storage-classes]
     resource: storageclasses.storage.k8s.io
@@ -76,9 +76,18 @@ checks:
         expect: 'the single parameter kind: __KIND__'
         main: true
         found: object.?parameters.orValue({})
+  - id: reclaim
+    kind: object
+    title: The StorageClass retains its volumes
+    why: By default, a provisioned volume and its data are deleted together with the PVC.
+    weight: 10
+    items: [2]
+    skills: [storage-classes]
+    resource: storageclasses.storage.k8s.io
+    name: vault-fast
+    conditions:
       - that: object.reclaimPolicy == "Retain"
         expect: reclaim policy Retain
-        main: true
         found: object.reclaimPolicy
   - id: volume
     kind: converge

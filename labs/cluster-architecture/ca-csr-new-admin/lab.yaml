@@ -83,7 +83,7 @@ checks:
     kind: file
     title: The kubeconfig is complete
     why: An incomplete kubeconfig cannot authenticate, and one that contains your credentials gives away admin access.
-    weight: 15
+    weight: 20
     items: [2]
     after: [1]
     skills: [kubeconfig]
@@ -171,7 +171,7 @@ checks:
     kind: authz
     title: Other members of her group have no access
     why: Permissions granted to a group apply to all of its current and future members.
-    weight: 10
+    weight: 5
     items: []
     skills: [rbac]
     user: karl

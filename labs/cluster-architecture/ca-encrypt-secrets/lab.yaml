@@ -104,7 +104,7 @@ checks:
     kind: host
     title: The existing Secrets in vineyard are encrypted
     why: The API server encrypts an object only when it is written, so older Secrets stay unencrypted.
-    weight: 30
+    weight: 35
     items: [3]
     after: [1, 2]
     skills: [secrets]
@@ -134,7 +134,7 @@ checks:
     kept: true
     title: All Secrets are readable and have their original data
     why: The API server can read a Secret only if one of the configured providers matches the way it was stored.
-    weight: 25
+    weight: 20
     host: controlplane
     run:
       listed: sleep 45; kubectl --kubeconfig /etc/kubernetes/admin.conf get secrets -A -o jsonpath='{range .items[*]}{.metadata.namespace}/{.metadata.name}={.data},{end}'

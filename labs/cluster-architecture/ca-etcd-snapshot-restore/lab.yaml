@@ -35,9 +35,9 @@ hints:
   - items: [2]
     text: etcd is a static Pod. The `volumes` section of `/etc/kubernetes/manifests/etcd.yaml` determines which host directory is mounted at `/var/lib/etcd` in the container.
   - items: [1]
-    text: Move the `kube-*.yaml` manifests away to stop those components. Run `sudo etcdutl snapshot restore /srv/backup/nightly.db --data-dir /var/lib/__FOLDER__`.
+    text: Run `sudo etcdutl snapshot restore /srv/backup/nightly.db --data-dir /var/lib/__FOLDER__`.
   - items: [2]
-    text: Set the `hostPath` of the volume `etcd-data` to that directory. When `sudo crictl ps` shows the new etcd container, move the manifests back.
+    text: Move the `kube-*.yaml` manifests away to stop those components. Set the `hostPath` of the volume `etcd-data` to `/var/lib/__FOLDER__`. When `sudo crictl ps` shows the new etcd container, move the manifests back.
 prepare:
   - kubectl create -f archive.yaml
   - sleep 60

@@ -42,7 +42,7 @@ checks:
     kind: host
     title: The snapshot is valid and current
     why: A backup is useful only if it can be restored and contains the current cluster state.
-    weight: 70
+    weight: 65
     items: [1]
     host: controlplane
     run:
@@ -63,7 +63,7 @@ checks:
     kind: host
     title: revision.txt contains the snapshot's revision
     why: The revision identifies the state in a snapshot, regardless of the file's name or timestamp.
-    weight: 30
+    weight: 35
     items: [2]
     after: [1]
     host: controlplane

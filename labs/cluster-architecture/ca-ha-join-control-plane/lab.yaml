@@ -66,7 +66,7 @@ checks:
     kind: host
     title: etcd has three members
     why: etcd needs a majority of its members, so it takes three to tolerate one failure.
-    weight: 40
+    weight: 35
     items: [1]
     skills: [high-availability]
     host: controlplane
@@ -81,7 +81,7 @@ checks:
     kind: converge
     title: The cluster survives the loss of a control plane node
     why: High availability requires both etcd quorum and a reachable API server after any single node fails.
-    weight: 30
+    weight: 35
     items: [1]
     skills: [high-availability]
     first:

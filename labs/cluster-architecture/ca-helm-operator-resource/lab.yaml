@@ -76,9 +76,9 @@ checks:
         found: string(size(operators)) + " Deployments"
   - id: store
     kind: object
-    title: The store has the requested settings
+    title: The store has the required number of members
     why: An omitted field gets the default from the CRD's schema, without any warning.
-    weight: 35
+    weight: 15
     items: [2]
     after: [1]
     skills: [crds, api-discovery]
@@ -88,10 +88,20 @@ checks:
     conditions:
       - that: object.spec.members == __MEMBERS__
         expect: 'number of members: __MEMBERS__'
-        main: true
+  - id: seal
+    kind: object
+    title: The store is unsealed as required
+    why: An omitted field gets the default from the CRD's schema, without any warning.
+    weight: 20
+    items: [2]
+    after: [1]
+    skills: [crds, api-discovery]
+    resource: vaultlets.keeper.example.com
+    namespace: __NS__
+    name: payroll
+    conditions:
       - that: object.spec.seal == "__SEAL__"
         expect: automatic unsealing by __METHOD__
-        main: true
   - id: ready
     kind: converge
     title: The operator reports the store as Ready

@@ -66,7 +66,7 @@ checks:
     kind: converge
     title: The copy is running
     why: Rendering a chart creates nothing in the cluster.
-    weight: 20
+    weight: 25
     items: [2]
     after: [1]
     resource: deployments.apps
@@ -117,7 +117,7 @@ checks:
     kind: unchanged
     title: The release lobby is unchanged
     why: The original release is in use while its copy is tested.
-    weight: 10
+    weight: 5
     resource: deployments.apps
     namespace: hotel
     name: lobby-postcard

@@ -42,7 +42,7 @@ checks:
     kind: file
     title: flagship.yaml contains the chart without its CRDs
     why: Applying rendered manifests that include the CRDs would overwrite the versions that the other team manages.
-    weight: 30
+    weight: 40
     items: [1]
     path: flagship.yaml
     as: lines
@@ -125,7 +125,7 @@ checks:
     kind: unchanged
     title: The Fleet CRD is unchanged
     why: Uninstalling a release that owns a CRD deletes the CRD and all of its custom resources.
-    weight: 10
+    weight: 5
     resource: customresourcedefinitions.apiextensions.k8s.io
     name: fleets.flagship.example.com
     fields: [metadata.uid, metadata.labels, metadata.annotations, spec]
@@ -133,7 +133,7 @@ checks:
     kind: unchanged
     title: The Order CRD is unchanged
     why: Uninstalling a release that owns a CRD deletes the CRD and all of its custom resources.
-    weight: 10
+    weight: 5
     resource: customresourcedefinitions.apiextensions.k8s.io
     name: orders.flagship.example.com
     fields: [metadata.uid, metadata.labels, metadata.annotations, spec]

@@ -79,9 +79,9 @@ checks:
         found: 'flannel == null ? "Flannel is not installed" : "no Flannel Pod is ready"'
   - id: networks
     kind: object
-    title: The cluster uses the required CIDRs and endpoint
+    title: The cluster has the required Pod CIDR
     why: These settings end up in certificates, component flags and allocated addresses, so they are hard to change later.
-    weight: 40
+    weight: 14
     items: [1]
     resource: configmaps
     namespace: kube-system
@@ -91,20 +91,42 @@ checks:
     conditions:
       - that: 'object.data.ClusterConfiguration.contains("podSubnet: __PODS__")'
         expect: 'podSubnet: __PODS__'
-        main: true
         found: (object.data.ClusterConfiguration.split("\n").filter(l, l.contains("podSubnet")) + ["podSubnet is not set"])[0].trim()
+  - id: service-cidr
+    kind: object
+    title: The cluster has the required Service CIDR
+    why: These settings end up in certificates, component flags and allocated addresses, so they are hard to change later.
+    weight: 13
+    items: [1]
+    resource: configmaps
+    namespace: kube-system
+    name: kubeadm-config
+    with:
+      api: {resource: services, namespace: default, name: kubernetes}
+    conditions:
       - that: 'object.data.ClusterConfiguration.contains("serviceSubnet: __SERVICES__")'
         expect: 'serviceSubnet: __SERVICES__'
         main: true
         found: (object.data.ClusterConfiguration.split("\n").filter(l, l.contains("serviceSubnet")) + ["serviceSubnet is not set"])[0].trim()
-      - that: 'object.data.ClusterConfiguration.contains("controlPlaneEndpoint: __NAME__")'
-        expect: 'controlPlaneEndpoint: __NAME__:6443'
-        main: true
-        found: (object.data.ClusterConfiguration.split("\n").filter(l, l.contains("controlPlaneEndpoint")) + ["controlPlaneEndpoint is not set"])[0].trim()
       - that: api.spec.clusterIP == "__SERVICES__".replace(".0/16", ".1")
         expect: the Service kubernetes at the first address of __SERVICES__
         main: true
         found: api.spec.clusterIP
+  - id: endpoint
+    kind: object
+    title: The cluster has the control plane endpoint
+    why: Without a control plane endpoint, kubeadm cannot add control plane nodes later.
+    weight: 13
+    items: [1]
+    resource: configmaps
+    namespace: kube-system
+    name: kubeadm-config
+    with:
+      api: {resource: services, namespace: default, name: kubernetes}
+    conditions:
+      - that: 'object.data.ClusterConfiguration.contains("controlPlaneEndpoint: __NAME__")'
+        expect: 'controlPlaneEndpoint: __NAME__:6443'
+        found: (object.data.ClusterConfiguration.split("\n").filter(l, l.contains("controlPlaneEndpoint")) + ["controlPlaneEndpoint is not set"])[0].trim()
   - id: person
     kind: host
     title: The user candidate can run kubectl

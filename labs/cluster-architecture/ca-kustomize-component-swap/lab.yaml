@@ -107,7 +107,7 @@ checks:
     kind: object
     title: Production has the Deployment but not the ConfigMap
     why: kubectl apply does not delete objects that were removed from the manifests, so they remain unmanaged.
-    weight: 10
+    weight: 5
     items: [4]
     skills: [kustomize]
     resource: deployments.apps
@@ -119,6 +119,18 @@ checks:
       - that: configs.all(c, c.metadata.name != "__APP__-scaler")
         expect: no ConfigMap __APP__-scaler
         found: '"the ConfigMap still exists"'
+  - id: scaled
+    kind: object
+    title: Production is running
+    why: An autoscaler does not scale up a Deployment that has 0 replicas.
+    weight: 5
+    items: [4]
+    skills: [kustomize]
+    resource: deployments.apps
+    namespace: __APP__-prod
+    name: __APP__
+    kept: true
+    conditions:
       - that: replicas(object).available > 0
         expect: a Deployment with available replicas
   - id: base

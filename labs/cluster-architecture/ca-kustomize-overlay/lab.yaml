@@ -58,7 +58,7 @@ checks:
     kind: file
     title: The Deployment matches the overlay
     why: A difference between the cluster and the overlay is lost at the next apply.
-    weight: 10
+    weight: 20
     items: [2]
     after: [1]
     path: overlays/prod/kustomization.yaml
@@ -106,7 +106,7 @@ checks:
     kind: converge
     title: The Pods are available behind the Service
     why: A Service whose selector does not match the Pods has no endpoints, even though the Pods are healthy.
-    weight: 20
+    weight: 10
     items: [2]
     after: [1]
     resource: deployments.apps
@@ -125,9 +125,9 @@ checks:
           " ready endpoints"]
   - id: overlay
     kind: file
-    title: The overlay produces the required resources from the base
+    title: The overlay uses the base, the namespace and the prefix
     why: A copy of the base misses later changes to it, so the environments drift apart.
-    weight: 41
+    weight: 9
     items: [1]
     path: overlays/prod/kustomization.yaml
     as: kustomization
@@ -142,26 +142,58 @@ checks:
         expect: an overlay that puts all resources in namespace __SPACE__, with the prefix __PREFIX__
         main: true
         found: built.map(o, o.kind + " " + o.metadata.name + " in " + o.metadata.?namespace.orValue("no namespace"))
+  - id: overlay-replicas
+    kind: file
+    title: The overlay sets the number of replicas
+    why: A change that is not in the overlay is lost when the overlay is applied again.
+    weight: 8
+    items: [1]
+    path: overlays/prod/kustomization.yaml
+    as: kustomization
+    conditions:
       - that: built.filter(o, o.kind == "Deployment").map(d, d.spec.?replicas.orValue(1)) == [__REPLICAS__]
         expect: an overlay that sets __REPLICAS__ replicas
-        main: true
+  - id: overlay-image
+    kind: file
+    title: The overlay sets the image
+    why: A change that is not in the overlay is lost when the overlay is applied again.
+    weight: 8
+    items: [1]
+    path: overlays/prod/kustomization.yaml
+    as: kustomization
+    conditions:
       - that: built.filter(o, o.kind == "Deployment").map(d, d.spec.template.spec.containers.map(c, shortImage(c.image))).flatten() == ["nginx:__TAG__"]
         expect: an overlay that sets the image nginx:__TAG__
-        main: true
+  - id: overlay-label
+    kind: file
+    title: The overlay sets the label
+    why: A change that is not in the overlay is lost when the overlay is applied again.
+    weight: 8
+    items: [1]
+    path: overlays/prod/kustomization.yaml
+    as: kustomization
+    conditions:
       - that: >-
           built.all(o, o.metadata.?labels.?tier.orValue("") == "prod" &&
           (o.kind != "Deployment" || o.spec.template.metadata.labels.?tier.orValue("") == "prod"))
         expect: an overlay that adds the label tier=prod to all resources and to the Pods
-        main: true
         found: >-
           built.map(o, o.kind + ": " + o.metadata.?labels.?tier.orValue("no tier")) +
           built.filter(o, o.kind == "Deployment").map(d, "Pods: " + d.spec.template.metadata.labels.?tier.orValue("no tier"))
+  - id: overlay-limit
+    kind: file
+    title: The overlay sets the memory limit
+    why: A change that is not in the overlay is lost when the overlay is applied again.
+    weight: 8
+    items: [1]
+    path: overlays/prod/kustomization.yaml
+    as: kustomization
+    conditions:
       - that: >-
           built.filter(o, o.kind == "Deployment").all(d, d.spec.template.spec.containers.all(c,
           quantity(string(c.resources.limits.memory)) == quantity("__LIMIT__") && quantity(string(c.resources.requests.memory)) == quantity("16Mi") &&
           request(c, "cpu") == quantity("10m")))
         expect: an overlay that sets the memory limit to __LIMIT__ and keeps the requests
-        main: true
         found: >-
           built.filter(o, o.kind == "Deployment").map(d, d.spec.template.spec.containers.map(c,
           describeResources(c))).flatten()

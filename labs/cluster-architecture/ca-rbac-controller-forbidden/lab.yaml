@@ -44,7 +44,7 @@ checks:
     kind: converge
     title: The controller annotates current and new Pods
     why: Manually added annotations do not cover Pods that are created later.
-    weight: 50
+    weight: 45
     items: [1]
     after: [2]
     skills: [service-accounts]
@@ -65,7 +65,7 @@ checks:
     kind: authz
     title: The ServiceAccount has only the permissions it needs
     why: An attacker who compromises the controller gains all of its permissions.
-    weight: 30
+    weight: 35
     items: [2]
     skills: [rbac]
     user: system:serviceaccount:lantern:trimmer

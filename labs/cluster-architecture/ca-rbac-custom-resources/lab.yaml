@@ -49,7 +49,7 @@ checks:
     kind: authz
     title: The Role allows managing Index objects
     why: The API server accepts a rule with an unknown group or resource name, but such a rule grants nothing.
-    weight: 30
+    weight: 25
     items: [1]
     skills: [rbac, crds, api-discovery]
     role:
@@ -61,7 +61,7 @@ checks:
     kind: authz
     title: The Role allows reading Corpus objects
     why: RBAC matches the plural name in the request URL, which a CRD can choose freely.
-    weight: 25
+    weight: 20
     items: [1]
     skills: [rbac, crds, api-discovery]
     role:
@@ -73,7 +73,7 @@ checks:
     kind: object
     title: The Role is bound to the ServiceAccount
     why: A Role has no effect until a RoleBinding grants it to a subject.
-    weight: 25
+    weight: 35
     items: [2]
     skills: [rbac]
     resource: rolebindings.rbac.authorization.k8s.io

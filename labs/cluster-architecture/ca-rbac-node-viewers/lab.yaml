@@ -52,7 +52,7 @@ checks:
     kind: authz
     title: The ClusterRole allows reading both resources
     why: Keeping the rules in one named ClusterRole makes them easy to audit and reuse.
-    weight: 30
+    weight: 35
     items: [1]
     role:
       name: __ROLE__
@@ -76,7 +76,7 @@ checks:
     kind: authz
     title: Users outside the group have no access
     why: Permissions that are bound to an individual user remain after that user leaves the group.
-    weight: 15
+    weight: 10
     user: ole
     deny:
       - verbs: [get, list, watch]

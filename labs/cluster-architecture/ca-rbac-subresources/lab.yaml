@@ -44,7 +44,7 @@ checks:
     kind: authz
     title: __ACCOUNT__ can view and scale Deployments
     why: kubectl scale reads the Deployment and then patches its scale subresource, which is authorized separately.
-    weight: 17
+    weight: 25
     items: [1]
     user: system:serviceaccount:__SPACE__:__ACCOUNT__
     allow:
@@ -60,7 +60,7 @@ checks:
     kind: authz
     title: __ACCOUNT__ can view Pods and read their logs
     why: Permission to get Pods does not include the pods/log subresource.
-    weight: 17
+    weight: 25
     items: [1]
     user: system:serviceaccount:__SPACE__:__ACCOUNT__
     allow:
@@ -74,7 +74,7 @@ checks:
     kind: authz
     title: __ACCOUNT__ can run commands in Pods
     why: kubectl exec requires the create verb on the pods/exec subresource.
-    weight: 16
+    weight: 25
     items: [1]
     user: system:serviceaccount:__SPACE__:__ACCOUNT__
     allow:
@@ -85,7 +85,8 @@ checks:
     kind: authz
     title: __ACCOUNT__ has no other new permissions
     why: Access to a subresource is enough for these tasks, so broader permissions only add risk.
-    weight: 35
+    weight: 10
+    maxPoints: 45
     user: system:serviceaccount:__SPACE__:__ACCOUNT__
     deny:
       - verbs: [update, patch, delete, deletecollection, create]

@@ -107,7 +107,7 @@ checks:
     kind: converge
     title: The node is Ready with the new kubelet version
     why: kubeadm does not upgrade the kubelet; the old version runs until the package is upgraded and the service is restarted.
-    weight: 20
+    weight: 25
     items: [3]
     after: [2]
     skills: [cluster-upgrade]
@@ -124,7 +124,7 @@ checks:
     kind: host
     title: The packages are upgraded and held
     why: Without a hold, a routine system upgrade can update these packages outside the kubeadm upgrade procedure.
-    weight: 10
+    weight: 15
     items: [2]
     skills: [cluster-upgrade]
     host: controlplane
@@ -140,7 +140,7 @@ checks:
     kind: absent
     title: No node is cordoned
     why: The scheduler places no ordinary Pods on a node until it is uncordoned.
-    weight: 10
+    weight: 5
     items: [3]
     skills: [node-maintenance]
     resource: nodes
@@ -183,7 +183,7 @@ checks:
     kind: history
     title: The Deployment had 2 ready replicas at all times
     why: A control plane upgrade does not require any downtime for workloads on the worker nodes.
-    weight: 10
+    weight: 5
     items: []
     skills: [node-maintenance]
     resource: deployments.apps

@@ -41,9 +41,9 @@ hints:
   - items: [2, 3]
     text: On the node, switch to the v__K8S_MINOR__ package repository, run `apt-get update`, and upgrade kubeadm first. `kubeadm upgrade node` then downloads the kubelet configuration.
   - items: [2]
-    text: The latest package is newer than the control plane, so install `kubelet=__K8S_VERSION__-*`.
+    text: The latest package is newer than the control plane, so install `kubelet=__K8S_VERSION__-*`. Then run `systemctl daemon-reload` and `systemctl restart kubelet`.
   - items: [4]
-    text: Run `systemctl daemon-reload`, `systemctl restart kubelet` and `kubectl uncordon __NODE__`.
+    text: When the kubelet is running, run `kubectl uncordon __NODE__`.
 prepare:
   - ssh __NODE__ 'sed -i s/v__K8S_MINOR__/v__K8S_PREVIOUS_MINOR__/ /etc/apt/sources.list.d/kubernetes.list && apt-get update'
   - ssh __NODE__ 'apt-get install -y --allow-change-held-packages --allow-downgrades kubeadm=__K8S_PREVIOUS_VERSION__-1.1 kubelet=__K8S_PREVIOUS_VERSION__-1.1 kubectl=__K8S_PREVIOUS_VERSION__-1.1 && apt-mark hold kubeadm kubelet kubectl'
@@ -57,7 +57,7 @@ checks:
     kind: converge
     title: The kubelet matches the control plane version
     why: An outdated kubelet misses fixes, and a kubelet that is newer than the API server is not supported.
-    weight: 30
+    weight: 25
     items: [2]
     skills: [cluster-upgrade]
     resource: nodes
@@ -115,7 +115,7 @@ checks:
     kind: history
     title: The node was drained before the kubelet upgrade
     why: A minor version upgrade of the kubelet is supported only on a drained node, and a failure would disrupt its Pods.
-    weight: 10
+    weight: 20
     items: [1]
     skills: [node-maintenance]
     resource: pods
@@ -142,7 +142,7 @@ checks:
     kind: absent
     title: No node is cordoned
     why: A cordoned node reduces capacity, so evicted and new Pods may stay Pending.
-    weight: 15
+    weight: 10
     items: [4]
     skills: [node-maintenance]
     resource: nodes

@@ -44,7 +44,7 @@ checks:
     kind: dns
     title: Pods can resolve names in __ZONE__
     why: Pods send all queries to the cluster DNS, so it must know which server is authoritative for a private zone.
-    weight: 40
+    weight: 20
     items: [2]
     within: 90
     lookups:
@@ -54,7 +54,7 @@ checks:
     kind: object
     title: CoreDNS forwards queries to 10.96.8.53
     why: Static copies of DNS records become stale as soon as the zone changes on its authoritative server.
-    weight: 5
+    weight: 35
     items: [2]
     resource: configmaps
     namespace: kube-system
@@ -85,7 +85,7 @@ checks:
     kind: dns
     title: Cluster and external names still resolve
     why: Forwarding every query to a server that only knows one zone breaks external name resolution for all Pods.
-    weight: 30
+    weight: 20
     within: 90
     kept: true
     with:

@@ -47,7 +47,7 @@ checks:
     kind: dns
     title: The new name resolves to line-c
     why: A Pod has a stable DNS name only if its subdomain names a Service that selects it.
-    weight: 18
+    weight: 35
     items: [1]
     skills: [service-dns, endpoints]
     with:
@@ -72,7 +72,7 @@ checks:
     kind: file
     title: names.txt contains the name of the Service
     why: A short name depends on the search domains of the client, whereas a fully qualified name works in every namespace.
-    weight: 18
+    weight: 14
     items: [2]
     skills: [service-dns]
     path: names.txt
@@ -90,7 +90,7 @@ checks:
     kind: file
     title: names.txt contains the name of the SRV record
     why: An SRV record lets a client look up the number of a named port.
-    weight: 18
+    weight: 14
     items: [2]
     skills: [service-dns]
     path: names.txt
@@ -108,7 +108,7 @@ checks:
     kind: file
     title: names.txt contains the stable name of line-b
     why: A client that uses a name derived from an IP address loses the Pod when it is recreated.
-    weight: 18
+    weight: 14
     items: [2]
     skills: [service-dns]
     path: names.txt
@@ -126,7 +126,7 @@ checks:
     kind: file
     title: names.txt contains the IP-based name of switchboard
     why: A Pod that no Service selects has only the name that is derived from its IP address.
-    weight: 18
+    weight: 14
     items: [2]
     skills: [service-dns]
     path: names.txt
@@ -146,7 +146,7 @@ checks:
     kind: unchanged
     title: The Service trunks is unchanged
     why: The DNS records of the existing Pods depend on the selector of the headless Service.
-    weight: 6
+    weight: 5
     resource: services
     namespace: exchange
     name: trunks

@@ -26,7 +26,7 @@ task: |
   **Context**
 
   The Services `menu` and `drinks` in namespace `bistro` listen on port `8080`. A Gateway API controller is installed
-  and provides the GatewayClass `edge`.
+  and provides the GatewayClass `edge`. The hostname below has no DNS record, so test with `curl --resolve`.
 
   **Task**
 

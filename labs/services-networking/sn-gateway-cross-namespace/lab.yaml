@@ -50,7 +50,7 @@ checks:
     kind: converge
     title: The route is accepted and its references are resolved
     why: A route only serves traffic when a listener accepts it and it is permitted to reference its backends.
-    weight: 30
+    weight: 10
     items: [3]
     after: [1, 2]
     skills: [gateways, http-routes]
@@ -71,7 +71,7 @@ checks:
     kind: probe
     title: Requests for ward.lab reach the Service stock
     why: Status conditions only describe the configuration, while a request also tests the Gateway and the backend Pods.
-    weight: 30
+    weight: 15
     items: [3]
     after: [1, 2]
     skills: [http-routes]
@@ -82,7 +82,7 @@ checks:
     kind: object
     title: Only namespaces labeled gw=__LABEL__ can attach routes
     why: Any namespace that can attach routes to a shared Gateway can take over the hostnames and paths of other teams.
-    weight: 20
+    weight: 35
     items: [1]
     skills: [gateways]
     resource: gateways.gateway.networking.k8s.io
@@ -105,7 +105,7 @@ checks:
     kind: object
     title: Access to namespace store is limited to the required Service
     why: A grant that does not name a Service lets routes expose every Service in the namespace, including internal ones.
-    weight: 15
+    weight: 35
     items: [2]
     skills: [gateways]
     resource: referencegrants.gateway.networking.k8s.io

@@ -48,7 +48,7 @@ checks:
     kind: object
     title: The governing Service exists
     why: Without a governing Service, the cluster DNS has no records for the individual Pods of a StatefulSet.
-    weight: 30
+    weight: 25
     items: [1]
     skills: [endpoints, daemonsets-statefulsets]
     resource: services
@@ -103,7 +103,7 @@ checks:
     kind: file
     title: members.txt lists the IP addresses in ordinal order
     why: Ordinals often determine roles, such as the primary of a database, so each address must match its Pod.
-    weight: 30
+    weight: 35
     items: [2]
     after: [1]
     skills: [service-dns]

@@ -25,7 +25,7 @@ task: |
   **Context**
 
   The Gateway `museum-gw` in namespace `museum` has an HTTP and an HTTPS listener for `museum.lab`. The Services `catalog`
-  and `catalog-next` in this namespace listen on port `80`.
+  and `catalog-next` in this namespace listen on port `80`. The hostname has no DNS record.
 
   **Task**
 

@@ -24,7 +24,8 @@ task: |
   **Context**
 
   The controller for the Ingress `visitors` in namespace `__NS__` has been removed. The Gateway `entrance` in the same
-  namespace replaces it. It already terminates TLS and redirects all HTTP requests to HTTPS.
+  namespace replaces it. It already terminates TLS and redirects all HTTP requests to HTTPS. The hosts have no DNS
+  records, so test with `curl --resolve`.
 
   **Task**
 
@@ -52,7 +53,7 @@ checks:
     kind: probe
     title: The Gateway routes www.__DOMAIN__ as the Ingress did
     why: The rules of an HTTPRoute apply to all of its hostnames, whereas each Ingress rule has its own host.
-    weight: 25
+    weight: 30
     items: [1]
     skills: [http-routes, gateways]
     tries:
@@ -105,7 +106,7 @@ checks:
     kind: unchanged
     title: The Gateway is unchanged
     why: A change to a listener affects every route that is attached to it.
-    weight: 5
+    weight: 2
     resource: gateways.gateway.networking.k8s.io
     namespace: __NS__
     name: entrance
@@ -116,7 +117,7 @@ checks:
     kind: unchanged
     title: The existing HTTPRoute is unchanged
     why: The redirect applies to every host of the Gateway.
-    weight: 4
+    weight: 2
     resource: httproutes.gateway.networking.k8s.io
     namespace: __NS__
     name: to-https

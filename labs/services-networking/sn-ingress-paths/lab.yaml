@@ -21,6 +21,7 @@ task: |
   **Context**
 
   The Services `tea` and `coffee` in namespace `__NS__` must be exposed outside the cluster under one hostname.
+  No Ingress controller is installed yet, so you cannot send test requests.
 
   **Task**
 
@@ -45,7 +46,7 @@ checks:
     kind: object
     title: /tea is routed to the Service tea
     why: A wrong host, path or port causes a 404 or 503 response even though the Pods are healthy.
-    weight: 35
+    weight: 30
     items: [2]
     resource: ingresses.networking.k8s.io
     namespace: __NS__
@@ -60,7 +61,7 @@ checks:
     kind: object
     title: /coffee is routed to the Service coffee
     why: Each path has its own backend, which must name a port of the Service rather than a container port.
-    weight: 35
+    weight: 30
     items: [3]
     resource: ingresses.networking.k8s.io
     namespace: __NS__
@@ -75,7 +76,7 @@ checks:
     kind: object
     title: The Ingress has the correct class
     why: A controller ignores an Ingress of another class, so nothing is served and no error is reported.
-    weight: 15
+    weight: 35
     items: [1]
     resource: ingresses.networking.k8s.io
     namespace: __NS__
@@ -88,7 +89,7 @@ checks:
     kind: object
     title: The Ingress has no rules for other hosts
     why: A rule for another host, or for any host, exposes the Services under names that were not intended.
-    weight: 15
+    weight: 5
     kept: true
     resource: ingresses.networking.k8s.io
     namespace: __NS__

@@ -21,8 +21,9 @@ values:
 task: |
   **Context**
 
-  The Ingress `reader` in namespace `__NS__` serves `__HOST__` over plain HTTP. A certificate for this host and its
-  private key are in `~/star.crt` and `~/star.key`.
+  The Ingress `reader` in namespace `__NS__` routes `__HOST__` without TLS. A certificate for this host and its
+  private key are in `~/star.crt` and `~/star.key`. No Ingress controller is installed yet, so you cannot send
+  test requests.
 
   **Task**
 

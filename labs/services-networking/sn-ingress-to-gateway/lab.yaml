@@ -25,8 +25,8 @@ values:
 task: |
   **Context**
 
-  The Ingress `parcel` in namespace `post` serves `__HOST__` over HTTPS and must be migrated to Gateway API. The
-  GatewayClass `edge` is installed.
+  The Ingress `parcel` in namespace `post` no longer has a controller, and must be migrated to Gateway API. The
+  GatewayClass `edge` is installed. `__HOST__` has no DNS record, so test with `curl --resolve`.
 
   **Task**
 

@@ -61,6 +61,7 @@ checks:
     weight: 15
     items: [2]
     after: [1]
+    waitsWhile: object.spec.type == "ClusterIP"
     resource: services
     namespace: square
     name: kiosk-lb

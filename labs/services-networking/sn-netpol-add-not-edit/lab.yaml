@@ -64,6 +64,7 @@ checks:
     title: All other traffic is not affected
     why: A rule that matches more Pods, namespaces or ports than necessary gives a compromised Pod more targets.
     weight: 30
+    maxPoints: 45
     kept: true
     tries:
       - from: {namespace: __AUDIT__, pod: helper}

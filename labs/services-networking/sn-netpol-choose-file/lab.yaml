@@ -63,6 +63,7 @@ checks:
     title: All other traffic is still denied
     why: Selectors in separate list items are combined with OR, so one extra dash can allow a whole namespace.
     weight: 10
+    maxPoints: 45
     kept: true
     tries:
       - from: {namespace: __FRONT__, pod: guest}
@@ -95,7 +96,7 @@ checks:
     kind: object
     title: Only the correct file is applied
     why: NetworkPolicies are additive, so a permissive policy stays in effect even when a stricter one is added.
-    weight: 30
+    weight: 35
     items: [2]
     resource: networkpolicies.networking.k8s.io
     namespace: __BACK__
@@ -126,14 +127,14 @@ checks:
     kind: unchanged
     title: NetworkPolicy lookups is unchanged
     why: The Pods in the namespace depend on this policy for DNS.
-    weight: 5
+    weight: 4
     objects:
       - {resource: networkpolicies.networking.k8s.io, namespace: __FRONT__, name: lookups, allowRecreate: true}
   - id: closed-front
     kind: unchanged
     title: The existing NetworkPolicies in __FRONT__ are unchanged
     why: Without the default deny policy, any Pod that no other policy selects can send and receive all traffic.
-    weight: 5
+    weight: 3
     resource: networkpolicies.networking.k8s.io
     namespace: __FRONT__
     name: closed
@@ -143,7 +144,7 @@ checks:
     kind: unchanged
     title: NetworkPolicy closed in __BACK__ and the files are unchanged
     why: Without the default deny policy, the other Pods in the namespace accept connections from any source.
-    weight: 5
+    weight: 3
     resource: networkpolicies.networking.k8s.io
     namespace: __BACK__
     name: closed

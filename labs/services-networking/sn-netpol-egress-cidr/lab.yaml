@@ -48,7 +48,7 @@ checks:
     kind: probe
     title: The partner's network is reachable, except for one address
     why: Every additional address or port that a Pod can reach is a way to send data to an untrusted host.
-    weight: 50
+    weight: 35
     items: [1]
     tries:
       - from: {namespace: __NS__, pod: __APP__}
@@ -73,7 +73,7 @@ checks:
     kind: probe
     title: All other destinations are blocked
     why: Restricting egress inside the cluster prevents a compromised Pod from attacking other workloads.
-    weight: 20
+    weight: 35
     items: [3]
     tries:
       - from: {namespace: __NS__, pod: __APP__}
@@ -109,7 +109,7 @@ checks:
     kind: dns
     title: The Pods can resolve DNS names
     why: An egress policy also blocks DNS unless a rule allows it, so connections by hostname would fail.
-    weight: 5
+    weight: 15
     items: [2]
     kept: true
     lookups:
@@ -133,7 +133,7 @@ checks:
     kind: probe
     title: Ingress traffic and other Pods are not affected
     why: A policy with the type Ingress and no ingress rules denies all incoming connections to the selected Pods.
-    weight: 10
+    weight: 5
     kept: true
     tries:
       - from: {namespace: __NS__, pod: neighbour}
@@ -150,7 +150,7 @@ checks:
     kind: object
     title: NetworkPolicy __POLICY__ restricts egress
     why: Egress rules have no effect unless policyTypes includes Egress.
-    weight: 10
+    weight: 5
     items: [3]
     resource: networkpolicies.networking.k8s.io
     namespace: __NS__

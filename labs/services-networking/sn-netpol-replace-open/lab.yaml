@@ -42,7 +42,7 @@ checks:
     kind: absent
     title: The permissive NetworkPolicy is deleted
     why: NetworkPolicies are additive, so a stricter policy cannot deny what another one allows.
-    weight: 25
+    weight: 51
     items: [1]
     goal: true
     resource: networkpolicies.networking.k8s.io
@@ -53,7 +53,7 @@ checks:
     kind: probe
     title: The backup connections work
     why: Without a replacement for the deleted policy, the default deny policy blocks the backups.
-    weight: 15
+    weight: 6
     items: [2]
     kept: true
     tries:
@@ -68,7 +68,8 @@ checks:
     kind: file
     title: The applied policy matches its draft
     why: A policy that is edited in the cluster no longer matches the draft that was reviewed.
-    weight: 10
+    weight: 2
+    maxPoints: 45
     kept: true
     path: __RIGHT__.yaml
     as: yaml
@@ -94,7 +95,7 @@ checks:
     kind: unchanged
     title: The default deny policy, the labels and the drafts are unchanged
     why: Pods that no policy selects accept all traffic.
-    weight: 5
+    weight: 2
     resource: networkpolicies.networking.k8s.io
     namespace: clinic
     name: default-deny
@@ -108,7 +109,7 @@ checks:
     kind: unchanged
     title: The policy for metrics is unchanged
     why: Its clients lose their access without it.
-    weight: 5
+    weight: 2
     resource: networkpolicies.networking.k8s.io
     namespace: clinic
     name: from-monitoring
@@ -118,7 +119,7 @@ checks:
     kind: unchanged
     title: The policy for the other application is unchanged
     why: Its clients lose their access without it.
-    weight: 5
+    weight: 2
     resource: networkpolicies.networking.k8s.io
     namespace: clinic
     name: __NARROW__

@@ -41,7 +41,7 @@ checks:
     kind: probe
     title: Only the __CLIENT__ Pods can connect to port __PORT__
     why: Pods in other namespaces can have the same labels, so the rule must only match Pods in this namespace.
-    weight: 60
+    weight: 45
     items: [1]
     tries:
       - from: {namespace: __NS__, pod: __CLIENT__}
@@ -66,7 +66,7 @@ checks:
     kind: probe
     title: Other ports are blocked
     why: A rule without ports allows the client to connect to every port of the selected Pods.
-    weight: 20
+    weight: 35
     items: [1]
     tries:
       - from: {namespace: __NS__, pod: __CLIENT__}

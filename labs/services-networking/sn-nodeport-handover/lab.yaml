@@ -80,6 +80,7 @@ checks:
     weight: 20
     items: [3]
     after: [2]
+    waitsWhile: object.spec.type == "NodePort"
     skills: [external-services]
     resource: services
     namespace: __NS__

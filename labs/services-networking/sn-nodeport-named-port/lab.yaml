@@ -64,7 +64,7 @@ checks:
     kind: object
     title: The Service has the required type and ports
     why: External load balancers and firewall rules refer to a fixed node port, so a randomly assigned one gets no traffic.
-    weight: 25
+    weight: 35
     items: [2]
     skills: [external-services]
     resource: services
@@ -85,7 +85,7 @@ checks:
     kind: probe
     title: The application responds on every node
     why: A node port only forwards traffic if the Service selects ready Pods that declare the target port.
-    weight: 45
+    weight: 35
     items: [2]
     after: [1]
     skills: [external-services, services]

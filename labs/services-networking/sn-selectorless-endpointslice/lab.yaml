@@ -66,6 +66,7 @@ checks:
     weight: 5
     items: [2]
     after: [1]
+    waitsWhile: object.spec.type == "ExternalName"
     skills: [services]
     resource: services
     namespace: __NS__
@@ -81,6 +82,7 @@ checks:
     weight: 35
     items: [2]
     after: [1]
+    waitsWhile: service == null
     skills: [endpoints]
     resource: endpointslices.discovery.k8s.io
     namespace: __NS__

@@ -25,7 +25,7 @@ task: |
 
   The two replicas of the Deployment `__APP__` in namespace `__SPACE__` must run on different nodes. Both use the
   PersistentVolumeClaim (PVC) `hymns`, and one is stuck in `Pending`. The PersistentVolumes of the storage class
-  `__CLASS__` are on a file server that all nodes can access.
+  `__CLASS__` can be mounted on every node. They stand in for a file server, and do not actually share files.
 
   **Task**
 

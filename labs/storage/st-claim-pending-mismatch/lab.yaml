@@ -47,7 +47,7 @@ checks:
     kind: converge
     title: PVC __CLAIM__ is bound to the smallest suitable volume
     why: A PVC takes a whole PersistentVolume, so binding to a larger one than necessary wastes capacity.
-    weight: 50
+    weight: 45
     items: [2]
     skills: [persistent-volumes, access-modes]
     resource: persistentvolumeclaims
@@ -71,7 +71,7 @@ checks:
     kind: converge
     title: Pod reader is running with the PVC
     why: A Pod stays Pending until its PVCs are bound and their volumes can be mounted.
-    weight: 30
+    weight: 35
     items: [3]
     after: [2]
     skills: [persistent-volumes]

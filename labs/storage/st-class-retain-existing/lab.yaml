@@ -44,12 +44,14 @@ hints:
 prepare:
   - kubectl annotate storageclass local-path storageclass.kubernetes.io/is-default-class=false --overwrite
   - kubectl create -f plants.yaml
+  - settle
+  - kubectl exec -n __NS__ deployment/catalog -- sh -c 'echo fern > /srv/scans/index.txt; echo Polypodium > /srv/labels/index.txt'
 checks:
   - id: class
     kind: object
-    title: The class retains and expands volumes
-    why: A recreated class has only the settings in its new manifest, including the annotation that makes it the default.
-    weight: 30
+    title: The StorageClass retains its volumes
+    why: By default, a provisioned volume and its data are deleted together with the PVC.
+    weight: 25
     items: [1]
     skills: [storage-classes]
     resource: storageclasses.storage.k8s.io
@@ -57,6 +59,16 @@ checks:
     conditions:
       - that: object.reclaimPolicy == "Retain"
         expect: the reclaim policy Retain
+  - id: expansion
+    kind: object
+    title: The StorageClass allows expansion
+    why: The API server rejects a larger storage request unless the class allows expansion.
+    weight: 15
+    items: [1]
+    skills: [storage-classes]
+    resource: storageclasses.storage.k8s.io
+    name: __CLASS__
+    conditions:
       - that: object.?allowVolumeExpansion.orValue(false)
         expect: volume expansion is allowed
         found: '"it is not allowed"'
@@ -75,7 +87,7 @@ checks:
     kind: absent
     title: The volumes of other classes are unchanged
     why: Retained scratch volumes must be cleaned up by hand, or they fill the disk.
-    weight: 10
+    weight: 5
     resource: persistentvolumes
     with:
       original: {resource: persistentvolumes, when: start}
@@ -87,7 +99,7 @@ checks:
     kind: history
     title: No PersistentVolume or PVC was deleted
     why: Deleting a PVC destroys its data if the volume has the reclaim policy Delete.
-    weight: 10
+    weight: 5
     resource: persistentvolumes
     with:
       claims: {resource: persistentvolumeclaims, namespace: __NS__}

@@ -45,15 +45,24 @@ prepare:
 checks:
   - id: class
     kind: object
-    title: StorageClass __CLASS__ has the required settings
-    why: Many charts and manifests do not specify a StorageClass, so the default determines where their data is stored.
-    weight: 40
+    title: The StorageClass has the required provisioner
+    why: The provisioner creates the volumes of the class.
+    weight: 20
     items: [1]
     resource: storageclasses.storage.k8s.io
     name: __CLASS__
     conditions:
       - that: object.provisioner == "rancher.io/local-path"
         expect: the provisioner rancher.io/local-path
+  - id: binding
+    kind: object
+    title: The StorageClass delays binding
+    why: With immediate binding, a volume is provisioned before the node of its Pod is known.
+    weight: 20
+    items: [1]
+    resource: storageclasses.storage.k8s.io
+    name: __CLASS__
+    conditions:
       - that: object.volumeBindingMode == "WaitForFirstConsumer"
         expect: a binding mode that waits for a Pod to use the PVC
         found: '"volumeBindingMode: " + object.volumeBindingMode'
@@ -61,7 +70,7 @@ checks:
     kind: object
     title: StorageClass __CLASS__ is marked as default
     why: A PVC without a class gets only a class that has this annotation.
-    weight: 10
+    weight: 5
     items: [2]
     after: [1]
     resource: storageclasses.storage.k8s.io
@@ -75,7 +84,7 @@ checks:
     kind: absent
     title: No other StorageClass is marked as default
     why: If several StorageClasses are marked as default, the newest one is used, so the result depends on the creation order.
-    weight: 25
+    weight: 35
     items: [2]
     resource: storageclasses.storage.k8s.io
     where: >-
@@ -87,7 +96,7 @@ checks:
     kind: converge
     title: A new PVC without a class gets __CLASS__
     why: Once a PVC has a StorageClass, even as a default, it cannot be changed.
-    weight: 10
+    weight: 5
     items: [2]
     after: [1]
     resource: persistentvolumeclaims

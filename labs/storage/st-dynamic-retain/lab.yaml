@@ -51,9 +51,9 @@ prepare:
 checks:
   - id: class
     kind: object
-    title: StorageClass __CLASS__ has the required settings
-    why: A volume inherits its reclaim policy from the StorageClass when it is provisioned, and later changes do not affect it.
-    weight: 20
+    title: The StorageClass has the required provisioner
+    why: The provisioner creates the volumes of the class.
+    weight: 5
     items: [1]
     skills: [storage-classes, reclaim-policies]
     resource: storageclasses.storage.k8s.io
@@ -61,12 +61,41 @@ checks:
     conditions:
       - that: object.provisioner == "rancher.io/local-path"
         expect: the provisioner rancher.io/local-path
+  - id: reclaim
+    kind: object
+    title: The StorageClass retains its volumes
+    why: By default, a provisioned volume and its data are deleted together with the PVC.
+    weight: 25
+    items: [1]
+    skills: [storage-classes, reclaim-policies]
+    resource: storageclasses.storage.k8s.io
+    name: __CLASS__
+    conditions:
       - that: object.reclaimPolicy == "Retain"
         expect: the reclaim policy Retain
-        main: true
+  - id: expansion
+    kind: object
+    title: The StorageClass allows expansion
+    why: The API server rejects a larger storage request unless the class allows expansion.
+    weight: 5
+    items: [1]
+    skills: [storage-classes, reclaim-policies]
+    resource: storageclasses.storage.k8s.io
+    name: __CLASS__
+    conditions:
       - that: object.?allowVolumeExpansion.orValue(false)
         expect: volume expansion allowed
         found: '"volume expansion is not allowed"'
+  - id: binding
+    kind: object
+    title: The StorageClass delays binding
+    why: With immediate binding, a volume is provisioned before the node of its Pod is known.
+    weight: 5
+    items: [1]
+    skills: [storage-classes, reclaim-policies]
+    resource: storageclasses.storage.k8s.io
+    name: __CLASS__
+    conditions:
       - that: object.volumeBindingMode == "WaitForFirstConsumer"
         expect: a binding mode that waits for a Pod to use the PVC
         found: '"volumeBindingMode: " + object.volumeBindingMode'
@@ -74,7 +103,7 @@ checks:
     kind: object
     title: The volumes of the class are retained
     why: A volume keeps the reclaim policy that its class had when it was provisioned.
-    weight: 5
+    weight: 10
     items: [1]
     skills: [storage-classes, reclaim-policies]
     kept: true
@@ -89,7 +118,7 @@ checks:
     kind: object
     title: PVC __CLAIM__ has the required settings
     why: The reclaim policy of the bound PersistentVolume determines whether the data survives the deletion of the PVC.
-    weight: 25
+    weight: 15
     items: [2]
     skills: [storage-classes, reclaim-policies]
     resource: persistentvolumeclaims
@@ -108,7 +137,7 @@ checks:
     kind: converge
     title: Deployment diary is running with the PVC
     why: Data is only persisted if the PVC is mounted at the directory that the container writes to.
-    weight: 30
+    weight: 15
     items: [3]
     after: [1, 2]
     skills: [storage-classes]

@@ -23,7 +23,7 @@ values:
 task: |
   **Context**
 
-  The Deployment `vintner` in namespace `__SPACE__` is running out of space on its `1Gi` PersistentVolumeClaim (PVC)
+  The Deployment `vintner` in namespace `__SPACE__` needs more space on its `1Gi` PersistentVolumeClaim (PVC)
   `__CLAIM__`, which uses the StorageClass `__CLASS__`. The volume resizer will be installed later, so the reported
   capacity will not change yet.
 
@@ -51,6 +51,9 @@ checks:
     weight: 45
     items: [2]
     after: [1]
+    waitsWhile: '!storageClass.?allowVolumeExpansion.orValue(false)'
+    with:
+      storageClass: {resource: storageclasses.storage.k8s.io, name: __CLASS__}
     skills: [persistent-volumes]
     resource: persistentvolumeclaims
     namespace: __SPACE__
@@ -66,7 +69,7 @@ checks:
     kind: converge
     title: Other PVCs of StorageClass __CLASS__ can be expanded
     why: The API server rejects a larger storage request unless the StorageClass of the PVC allows expansion.
-    weight: 30
+    weight: 35
     items: [1]
     skills: [storage-classes]
     resource: persistentvolumeclaims
@@ -87,7 +90,8 @@ checks:
     kind: unchanged
     title: The PVC is still bound to its original volume
     why: A recreated PVC gets a new, empty volume, and the original volume is deleted with its data.
-    weight: 15
+    weight: 10
+    maxPoints: 45
     resource: persistentvolumeclaims
     namespace: __SPACE__
     name: __CLAIM__

@@ -49,7 +49,7 @@ checks:
     kind: converge
     title: PVC __CLAIM__ is bound to the volume labeled tier=__TIER__
     why: Volumes of the same class and size can differ in performance or durability, which only their labels show.
-    weight: 45
+    weight: 20
     items: [1]
     resource: persistentvolumeclaims
     namespace: __SPACE__
@@ -70,7 +70,7 @@ checks:
     kind: object
     title: The PVC cannot bind to any other volume
     why: The controller can pick any matching volume, so an unconstrained PVC may bind differently the next time.
-    weight: 25
+    weight: 35
     items: [1]
     resource: persistentvolumeclaims
     namespace: __SPACE__
@@ -93,7 +93,7 @@ checks:
     kind: converge
     title: Pod keeper is running with the PVC
     why: Files that a container writes outside a mounted volume are lost when the container restarts.
-    weight: 20
+    weight: 35
     items: [2]
     after: [1]
     resource: pods

@@ -54,7 +54,7 @@ checks:
     kind: object
     title: PersistentVolume __VOLUME__ has the required settings
     why: The capacity, access modes and class determine which PVCs can bind, and the path determines where the data is stored.
-    weight: 20
+    weight: 15
     items: [1]
     skills: [persistent-volumes, access-modes]
     resource: persistentvolumes
@@ -79,7 +79,7 @@ checks:
     kind: converge
     title: PVC __CLAIM__ is bound to __VOLUME__
     why: A PVC with the default StorageClass gets a dynamically provisioned volume, so its data ends up in a different place.
-    weight: 30
+    weight: 35
     items: [2]
     after: [1]
     skills: [persistent-volumes, access-modes]

@@ -73,7 +73,7 @@ checks:
     kind: object
     title: PersistentVolume __VOLUME__ is a local volume on __NODE__
     why: The scheduler uses the node affinity of the volume to place Pods on the node that has the disk.
-    weight: 30
+    weight: 35
     items: [2]
     skills: [persistent-volumes]
     resource: persistentvolumes
@@ -88,19 +88,29 @@ checks:
         expect: node affinity for the hostname __NODE__ only
         main: true
         found: nodeSelectorTerms(object).map(t, describeRequirements(t))
-      - that: quantity(object.spec.capacity.storage).compareTo(quantity("2Gi")) == 0 && object.spec.accessModes == ["ReadWriteOnce"]
-        expect: a capacity of 2Gi with access mode ReadWriteOnce
-        found: object.spec.capacity.storage + " with access mode " + object.spec.accessModes.join(", ")
       - that: object.spec.storageClassName == "local-fast"
         expect: StorageClass local-fast
         found: 'object.spec.?storageClassName.orValue("") == "" ? "no StorageClass" : "StorageClass " + object.spec.storageClassName'
+  - id: volume-settings
+    kind: object
+    title: The PersistentVolume has the required size, mode and policy
+    why: The capacity and the access mode decide which PVCs can bind to the volume.
+    weight: 10
+    items: [2]
+    skills: [persistent-volumes]
+    resource: persistentvolumes
+    name: __VOLUME__
+    conditions:
+      - that: quantity(object.spec.capacity.storage).compareTo(quantity("2Gi")) == 0 && object.spec.accessModes == ["ReadWriteOnce"]
+        expect: a capacity of 2Gi with access mode ReadWriteOnce
+        found: object.spec.capacity.storage + " with access mode " + object.spec.accessModes.join(", ")
       - that: object.spec.persistentVolumeReclaimPolicy == "Retain"
         expect: the reclaim policy Retain
   - id: running
     kind: converge
     title: Pod quarry-db is scheduled to the disk and uses the PVC
     why: The scheduler places the Pod on the node of the volume that its PVC binds to.
-    weight: 30
+    weight: 25
     items: [3]
     after: [1, 2]
     skills: [volumes]
@@ -144,7 +154,7 @@ checks:
     kind: unchanged
     title: PVC __CLAIM__ is unchanged
     why: The PVC states what the application needs, so the storage must match the PVC rather than the reverse.
-    weight: 15
+    weight: 5
     resource: persistentvolumeclaims
     namespace: __SPACE__
     name: __CLAIM__

@@ -45,7 +45,7 @@ checks:
     kind: converge
     title: The API server is available
     why: Without the API server, running Pods continue, but nothing can be changed and failed Pods are not replaced.
-    weight: 40
+    weight: 25
     items: [2]
     skills: [apiserver, static-pods]
     resource: nodes
@@ -60,7 +60,7 @@ checks:
     kind: host
     title: kubectl works on controlplane
     why: An API server that trusts another CA still runs, but rejects the administrator and every component.
-    weight: 10
+    weight: 5
     items: [2]
     skills: [apiserver]
     host: controlplane
@@ -75,7 +75,7 @@ checks:
     kind: host
     title: Both admission rules are enforced
     why: Without these plugins, a compromised kubelet can modify other Nodes, and a Service can intercept traffic to any IP.
-    weight: 20
+    weight: 35
     items: [2]
     skills: [apiserver]
     host: controlplane
@@ -91,7 +91,7 @@ checks:
     kind: file
     title: apiserver-error.txt contains the error line
     why: An incident report needs the exact error message, and the container log is deleted when the Pod is replaced.
-    weight: 30
+    weight: 35
     items: [1]
     skills: [apiserver]
     host: controlplane

@@ -44,7 +44,7 @@ checks:
     kind: converge
     title: The API server is available
     why: Without the API server, nothing can be deployed, scaled or inspected, and failed Pods are not replaced.
-    weight: 60
+    weight: 45
     items: [1]
     skills: [apiserver, static-pods]
     resource: nodes
@@ -59,7 +59,7 @@ checks:
     kind: host
     title: kube-apiserver has the new timeout
     why: Restoring a backup without comparing it discards the changes that were made since the backup.
-    weight: 20
+    weight: 35
     items: [2]
     after: [1]
     skills: [static-pods]

@@ -39,7 +39,7 @@ checks:
     kind: converge
     title: kube-apiserver runs for ten minutes without a restart
     why: Each restart aborts the requests in progress and forces every component to reconnect.
-    weight: 50
+    weight: 35
     items: [1]
     skills: [apiserver]
     resource: pods
@@ -55,7 +55,7 @@ checks:
     kind: converge
     title: The probes work
     why: Without working probes, the kubelet does not detect or restart an API server that hangs.
-    weight: 15
+    weight: 40
     items: [1]
     skills: [probes]
     resource: pods
@@ -70,7 +70,7 @@ checks:
     kind: host
     title: The API server's port is unchanged
     why: The port is part of the server address in every kubeconfig for the cluster.
-    weight: 10
+    weight: 5
     host: controlplane
     kept: true
     conditions:
@@ -99,7 +99,7 @@ checks:
     kind: host
     title: kubectl works on controlplane
     why: An API server that trusts another CA still runs, but rejects the administrator and every component.
-    weight: 10
+    weight: 5
     items: [1]
     skills: [apiserver]
     host: controlplane

@@ -47,7 +47,7 @@ checks:
     kind: dns
     title: Existing and new Pods can resolve names
     why: A default-deny egress policy also blocks DNS, so Pods cannot reach even the allowed Services by name.
-    weight: 30
+    weight: 35
     items: [1]
     skills: [dns-failures, egress-policies]
     with:
@@ -74,7 +74,7 @@ checks:
     kind: probe
     title: The request from __APP__ succeeds
     why: The request needs both a DNS lookup and a connection to the Service, so the policies must allow both.
-    weight: 30
+    weight: 35
     items: [2]
     after: [1]
     skills: [dns-failures]
@@ -85,7 +85,8 @@ checks:
     kind: probe
     title: All other traffic is still blocked
     why: Any extra egress gives a compromised Pod a way to reach other workloads or exfiltrate data.
-    weight: 20
+    weight: 10
+    maxPoints: 45
     kept: true
     tries:
       - from: {namespace: __NS__, pod: __APP__}

@@ -44,7 +44,7 @@ checks:
     kind: dns
     title: Existing and new Pods can resolve names
     why: Applications find each other by name, so a DNS outage affects nearly every workload.
-    weight: 50
+    weight: 45
     items: [1]
     skills: [dns-failures]
     with:
@@ -58,7 +58,7 @@ checks:
     kind: converge
     title: Two CoreDNS replicas receive queries
     why: With a single CoreDNS Pod, one crash or node drain interrupts DNS for the whole cluster.
-    weight: 30
+    weight: 35
     items: [2]
     after: [1]
     skills: [service-failures]

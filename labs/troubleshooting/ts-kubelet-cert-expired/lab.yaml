@@ -52,7 +52,7 @@ checks:
     kind: converge
     title: The node is Ready
     why: No ordinary Pods are scheduled on a NotReady node, so the other nodes must carry its load.
-    weight: 50
+    weight: 45
     items: [1]
     skills: [certificates, kubelet]
     resource: nodes
@@ -66,7 +66,7 @@ checks:
     kind: host
     title: The kubelet authenticates with a valid node certificate
     why: The Node authorizer limits a kubelet to the objects of its node, but only if it authenticates as that node.
-    weight: 30
+    weight: 35
     items: [2]
     skills: [certificates]
     host: __NODE__

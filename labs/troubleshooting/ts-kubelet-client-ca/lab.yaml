@@ -45,7 +45,7 @@ checks:
     kind: converge
     title: The node is Ready
     why: Pods on a NotReady node are evicted after five minutes, which adds load to the other nodes.
-    weight: 50
+    weight: 45
     items: [1]
     resource: nodes
     name: __NODE__
@@ -58,7 +58,7 @@ checks:
     kind: converge
     title: kubectl logs and kubectl exec work for Pods on the node
     why: The API server forwards these requests to the kubelet, so they fail if the kubelet cannot authenticate it.
-    weight: 25
+    weight: 30
     items: [2]
     after: [1]
     first:

@@ -47,7 +47,7 @@ checks:
     kind: converge
     title: kubectl logs and kubectl exec work
     why: The API server gets logs and exec streams from the kubelet, and metrics-server gets its metrics there too.
-    weight: 40
+    weight: 35
     items: [1]
     skills: [kubelet]
     resource: nodes
@@ -87,7 +87,7 @@ checks:
     kind: file
     title: mismatches.txt contains the matching log lines
     why: A report with missing or unrelated lines sends its reader to the wrong shelves.
-    weight: 30
+    weight: 35
     items: [2]
     skills: [container-logs]
     path: mismatches.txt

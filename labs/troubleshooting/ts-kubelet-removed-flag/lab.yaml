@@ -41,7 +41,7 @@ checks:
     kind: converge
     title: The node is Ready
     why: While a node is NotReady, the other nodes carry its load and the cluster has less capacity for further failures.
-    weight: 45
+    weight: 40
     items: [1]
     resource: nodes
     name: node01
@@ -96,7 +96,7 @@ checks:
     kind: reboot
     title: The fix persists across reboots
     why: A kubelet that was started manually does not come back after the next reboot.
-    weight: 30
+    weight: 35
     items: [2]
     after: [1]
     host: node01

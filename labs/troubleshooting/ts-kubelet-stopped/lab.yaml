@@ -59,7 +59,7 @@ checks:
     kind: host
     title: The node's services are running
     why: The kubelet starts the node's Pods and reports its status. Without it, the node is marked unreachable.
-    weight: 20
+    weight: 15
     items: [1]
     host: __NODE__
     conditions:
@@ -70,7 +70,7 @@ checks:
     kind: reboot
     title: The node is Ready after a reboot
     why: A service that is started but not enabled stays down after the next reboot.
-    weight: 30
+    weight: 35
     items: [2]
     after: [1]
     host: __NODE__

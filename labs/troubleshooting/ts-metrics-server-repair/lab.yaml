@@ -44,7 +44,7 @@ checks:
     kind: converge
     title: The Metrics API is available
     why: kubectl top and HorizontalPodAutoscalers get their CPU and memory data from the Metrics API.
-    weight: 50
+    weight: 45
     items: [1]
     skills: [resource-usage]
     resource: apiservices.apiregistration.k8s.io
@@ -97,7 +97,7 @@ checks:
     kind: file
     title: nodes.txt lists the nodes by memory usage
     why: kubectl top sorts by name by default, so the first line is not necessarily the busiest node.
-    weight: 30
+    weight: 35
     items: [2]
     after: [1]
     skills: [resource-usage]

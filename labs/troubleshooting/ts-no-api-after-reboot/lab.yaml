@@ -72,7 +72,7 @@ checks:
     kind: converge
     title: The node is Ready
     why: The scheduler assigns no ordinary Pods to a NotReady node.
-    weight: 25
+    weight: 20
     items: [1]
     skills: [kubelet]
     resource: nodes
@@ -86,7 +86,7 @@ checks:
     kind: reboot
     title: The fix persists across reboots
     why: A change in /run or a manually started process is lost at the next reboot, and the cluster with it.
-    weight: 30
+    weight: 35
     items: [2]
     after: [1]
     skills: [kubelet]

@@ -44,7 +44,7 @@ checks:
     kind: converge
     title: node01 is healthy and schedulable
     why: A node under resource pressure evicts its Pods and is tainted so that no ordinary Pods are scheduled on it.
-    weight: 20
+    weight: 15
     items: [1]
     skills: [node-health]
     resource: nodes
@@ -62,7 +62,7 @@ checks:
     kind: host
     title: The cause of the evictions is fixed
     why: Lowering the eviction thresholds frees no space and lets the disk fill up until the node fails.
-    weight: 15
+    weight: 30
     items: [1]
     skills: [node-health, resource-usage]
     host: node01
@@ -94,7 +94,7 @@ checks:
     kind: converge
     title: press has 3 available replicas on node01
     why: The workload is down until its Pods run again, and moving them to another node leaves node01 broken.
-    weight: 30
+    weight: 25
     items: [2]
     after: [1]
     skills: [node-health]
@@ -110,7 +110,7 @@ checks:
     kind: object
     title: No failed Pods remain in namespace batch
     why: Evicted Pods stay in the API until they are deleted, and they make new failures harder to notice.
-    weight: 20
+    weight: 15
     items: [3]
     skills: [node-health]
     resource: pods

@@ -57,7 +57,7 @@ checks:
     kind: host
     title: The cause of the failure is removed
     why: By default, the kubelet refuses to start with swap enabled because swapping makes memory limits unpredictable.
-    weight: 20
+    weight: 15
     items: [1]
     skills: [node-health]
     host: __NODE__
@@ -69,7 +69,7 @@ checks:
     kind: reboot
     title: The fix persists across reboots
     why: swapoff lasts only until the next boot, when the entries in /etc/fstab are activated again.
-    weight: 30
+    weight: 35
     items: [2]
     after: [1]
     skills: [node-health]

@@ -48,7 +48,7 @@ checks:
     kind: converge
     title: All replicas of __APP__ are available
     why: Pending Pods serve no traffic, so the few running Pods must carry the whole load.
-    weight: 50
+    weight: 45
     items: [2]
     after: [1]
     skills: [inspect-resources]
@@ -64,7 +64,7 @@ checks:
     kind: object
     title: Both worker nodes are schedulable
     why: A node that stays cordoned or tainted after maintenance is unavailable when another node fails.
-    weight: 30
+    weight: 35
     items: [1]
     skills: [inspect-resources, node-maintenance, taints]
     resource: nodes

@@ -72,7 +72,7 @@ checks:
     kind: converge
     title: All 3 replicas are updated and available
     why: Existing Pods keep their old requests until they are replaced.
-    weight: 30
+    weight: 35
     items: [2]
     after: [1]
     skills: [rollouts]
@@ -88,7 +88,7 @@ checks:
     kind: unchanged
     title: The other settings of kiln are unchanged
     why: With a different strategy, an update would reduce the number of available replicas.
-    weight: 15
+    weight: 10
     resource: deployments.apps
     namespace: __NS__
     name: kiln

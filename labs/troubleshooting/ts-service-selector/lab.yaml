@@ -40,7 +40,7 @@ checks:
     kind: probe
     title: The Service responds
     why: A Service without endpoints refuses every connection, even if the application is healthy.
-    weight: 55
+    weight: 45
     items: [1]
     skills: [service-failures]
     tries:
@@ -50,7 +50,7 @@ checks:
     kind: converge
     title: The endpoints are exactly the Deployment's Pods
     why: A selector that is too broad sends some requests to the wrong application, and static endpoints go stale.
-    weight: 25
+    weight: 35
     items: [1]
     skills: [service-failures, services]
     resource: endpointslices.discovery.k8s.io

@@ -25,7 +25,7 @@ task: |
 
   Namespace `__NS__` runs three nginx Deployments, each with a Service and a ConfigMap. `web` forwards requests to
   `api`, which forwards them to `store` with the password from the Secret `store-access`. Since the namespace was
-  rebuilt, `http://web.__NS__/` no longer shows the items for sale.
+  rebuilt, `http://web.__NS__/` no longer shows the items for sale. You can test with `curl` in a Pod of `web`.
 
   **Task**
 

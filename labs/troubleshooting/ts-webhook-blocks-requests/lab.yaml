@@ -69,7 +69,7 @@ checks:
     kind: converge
     title: ovens has __COUNT__ available replicas
     why: Controllers are subject to admission too, so a ReplicaSet cannot create Pods while a webhook is failing.
-    weight: 25
+    weight: 35
     items: [2]
     after: [1]
     skills: [apiserver]
@@ -84,7 +84,7 @@ checks:
     kind: unchanged
     title: The objects of other add-ons are unchanged
     why: Deleting every webhook configuration also turns off the policies that are still in use.
-    weight: 15
+    weight: 10
     resource: validatingwebhookconfigurations.admissionregistration.k8s.io
     name: __OTHER__
     fields: [webhooks]
@@ -98,7 +98,7 @@ checks:
     kind: unchanged
     title: The configuration of kube-apiserver is unchanged
     why: Disabling the webhook admission plugins turns off all current and future webhooks.
-    weight: 10
+    weight: 5
     host: controlplane
     path: /etc/kubernetes/manifests/kube-apiserver.yaml
 explanation: |

@@ -51,7 +51,7 @@ checks:
     kind: object
     title: previewer is required to run next to frame-cache
     why: A preferred rule is only one of several scores, so the scheduler can still choose another node.
-    weight: 20
+    weight: 35
     items: [1]
     resource: deployments.apps
     namespace: studio
@@ -60,12 +60,19 @@ checks:
       - that: requiredTerms(object, "podAffinity").exists(t, t.topologyKey == "kubernetes.io/hostname")
         expect: a mandatory rule that places the Pods on the same node as other Pods
         found: requiredTerms(object, "podAffinity").map(t, "a rule with the topology key " + t.topologyKey)
+      - that: >-
+          requiredTerms(object, "podAffinity").all(t, has(t.labelSelector) &&
+          selects(t.labelSelector, {"app": "frame-cache"}) && requiresLabel(t.labelSelector, "app", "frame-cache"))
+        expect: a selector for the Pods of frame-cache, and no others
+        found: requiredTerms(object, "podAffinity").map(t, describeRequirements(t.?labelSelector.orValue({}))).flatten()
+        why: The selector of a Pod affinity names the Pods to run next to, and any Pod that matches is enough.
   - id: previewer-rolled-out
     kind: converge
     title: previewer is rolled out
     why: Scheduling rules apply only to new Pods.
     weight: 5
     items: [3]
+    after: [1]
     kept: true
     resource: deployments.apps
     namespace: studio
@@ -78,29 +85,29 @@ checks:
     kind: converge
     title: New previewer Pods follow frame-cache to another node
     why: A rule that names a node, or that selects the wrong Pods, stops working when the cache moves.
-    weight: 25
+    weight: 10
     items: [1]
     first:
       - >-
         kubectl patch deployment frame-cache -n studio
         -p '{"spec":{"template":{"spec":{"nodeSelector":{"kubernetes.io/hostname":"__OTHER_NODE__"}}}}}'
       - sleep 20
+      - kubectl patch deployment previewer -n studio -p '{"spec":{"paused":false}}'
       - kubectl scale deployment previewer -n studio --replicas=5
     resource: pods
     namespace: studio
     selector: app=previewer
     within: 10
     hold: 0
-    after: [3]
     conditions:
       - that: size(objects.filter(p, nodeName(p) == "__OTHER_NODE__" && p.spec.?affinity.?podAffinity.hasValue())) >= 3
         expect: new Pods on the node to which frame-cache has moved
         found: '"new Pods do not follow frame-cache"'
   - id: preferences
     kind: object
-    title: renderer has both node preferences
+    title: renderer prefers nodes with disk=nvme
     why: The scheduler adds the weight of each matching term, and a term with two expressions matches only if both do.
-    weight: 35
+    weight: 18
     items: [2]
     resource: deployments.apps
     namespace: studio
@@ -116,19 +123,28 @@ checks:
           preferredTerms(object, "nodeAffinity").map(t, describeRequirements(t.preference).join(" and ") +
           " with weight " + string(t.weight))
       - that: >-
-          preferredTerms(object, "nodeAffinity").exists(t, t.weight == __LOW__ &&
-          size(requirements(t.preference)) == 1 && t.preference.matchExpressions.all(e, e.key == "power" &&
-          e.operator == "In" && e.values == ["solar"]))
-        expect: a preference for power=solar with weight __LOW__
-        main: true
-        found: >-
-          preferredTerms(object, "nodeAffinity").map(t, describeRequirements(t.preference).join(" and ") +
-          " with weight " + string(t.weight))
-      - that: >-
           !(object.spec.template.spec.?nodeSelector.orValue({}).map(key, key) + nodeSelectorTerms(object).map(t,
           requirements(t).map(e, e.key)).flatten()).exists(key, key in ["disk", "power"])
         expect: Pods that can also run on a node with neither label
         found: '"a mandatory rule for these labels"'
+  - id: second-preference
+    kind: object
+    title: renderer prefers nodes with power=solar
+    why: The scheduler adds the weight of each matching term, and a term with two expressions matches only if both do.
+    weight: 17
+    items: [2]
+    resource: deployments.apps
+    namespace: studio
+    name: renderer
+    conditions:
+      - that: >-
+          preferredTerms(object, "nodeAffinity").exists(t, t.weight == __LOW__ &&
+          size(requirements(t.preference)) == 1 && t.preference.matchExpressions.all(e, e.key == "power" &&
+          e.operator == "In" && e.values == ["solar"]))
+        expect: a preference for power=solar with weight __LOW__
+        found: >-
+          preferredTerms(object, "nodeAffinity").map(t, describeRequirements(t.preference).join(" and ") +
+          " with weight " + string(t.weight))
   - id: renderer-rolled-out
     kind: converge
     title: renderer is rolled out

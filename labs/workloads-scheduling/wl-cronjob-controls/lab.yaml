@@ -51,9 +51,9 @@ prepare:
 checks:
   - id: cronjob
     kind: object
-    title: CronJob __JOB__ runs the command on schedule
-    why: A wrong schedule misses runs, and the default concurrency policy lets Jobs overlap.
-    weight: 30
+    title: The CronJob runs the container on schedule
+    why: A wrong schedule runs the Job too often or too rarely.
+    weight: 25
     items: [1]
     resource: cronjobs.batch
     namespace: __NS__
@@ -63,9 +63,6 @@ checks:
         expect: a schedule of every __EVERY__ minutes
         main: true
         found: object.spec.schedule
-      - that: object.spec.concurrencyPolicy == "Forbid"
-        expect: a concurrency policy that skips overlapping runs
-        main: true
       - that: object.spec.jobTemplate.spec.template.spec.containers.map(c, c.name + " " + shortImage(c.image)) == ["ringer busybox:1.37"]
         expect: one container named ringer with the image busybox:1.37
       - that: commandLine(mainContainer(object, "ringer")).map(w, w.trim()) in [["sh", "-c", "date; echo ding"], ["/bin/sh", "-c", "date; echo ding"]]
@@ -74,11 +71,23 @@ checks:
       - that: '!object.spec.?suspend.orValue(false)'
         expect: an active CronJob
         found: '"the CronJob is suspended"'
+  - id: concurrency
+    kind: object
+    title: Runs do not overlap
+    why: By default, a new Job starts even if the previous one is still running.
+    weight: 10
+    items: [1]
+    resource: cronjobs.batch
+    namespace: __NS__
+    name: __JOB__
+    conditions:
+      - that: object.spec.concurrencyPolicy == "Forbid"
+        expect: a concurrency policy that skips overlapping runs
   - id: limits
     kind: object
-    title: The deadline, retry and history limits are set
-    why: When concurrent runs are forbidden, one Job that hangs without a deadline blocks all later runs.
-    weight: 30
+    title: Each Job has a deadline
+    why: Without a deadline, a Job that hangs blocks all later runs.
+    weight: 10
     items: [1]
     resource: cronjobs.batch
     namespace: __NS__
@@ -87,11 +96,31 @@ checks:
       - that: object.spec.jobTemplate.spec.activeDeadlineSeconds == __DEADLINE__
         expect: a Job deadline of __DEADLINE__ seconds
         found: object.spec.jobTemplate.spec.?activeDeadlineSeconds.orValue("no deadline in the Job spec")
+  - id: retries
+    kind: object
+    title: Retries are limited, and use new Pods
+    why: By default, a failing Job is retried six times.
+    weight: 10
+    items: [1]
+    resource: cronjobs.batch
+    namespace: __NS__
+    name: __JOB__
+    conditions:
       - that: object.spec.jobTemplate.spec.?backoffLimit.orValue(6) == __RETRIES__
         expect: a retry limit of __RETRIES__
         found: object.spec.jobTemplate.spec.?backoffLimit.orValue(6)
       - that: object.spec.jobTemplate.spec.template.spec.restartPolicy == "Never"
         expect: a restart policy that creates a new Pod for each retry
+  - id: history
+    kind: object
+    title: The history is limited
+    why: Finished Jobs and their Pods remain until the history limit removes them.
+    weight: 10
+    items: [1]
+    resource: cronjobs.batch
+    namespace: __NS__
+    name: __JOB__
+    conditions:
       - that: object.spec.successfulJobsHistoryLimit == __KEPT__ && object.spec.failedJobsHistoryLimit == 1
         expect: history limits of __KEPT__ successful Jobs and 1 failed Job
         found: string(object.spec.successfulJobsHistoryLimit) + " successful and " + string(object.spec.failedJobsHistoryLimit) + " failed"
@@ -133,6 +162,7 @@ checks:
     weight: 10
     items: [2]
     after: [1]
+    waitsWhile: cronjob == null
     resource: jobs.batch
     namespace: __NS__
     name: __JOB__-now
@@ -148,7 +178,7 @@ checks:
     kind: converge
     title: A Job of the CronJob completed
     why: The API server accepts a CronJob whose command cannot run, so only a completed Job proves that it works.
-    weight: 15
+    weight: 10
     items: [2]
     after: [1]
     resource: cronjobs.batch

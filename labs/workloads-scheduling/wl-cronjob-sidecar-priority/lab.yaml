@@ -62,9 +62,9 @@ checks:
         found: 'initContainers(object).exists(c, c.name == "forwarder") ? "an init container that must exit before compile starts" : "no such sidecar container"'
   - id: priority
     kind: object
-    title: The CronJob uses the required PriorityClass
-    why: By default, a pending Pod evicts running Pods with a lower priority if no node has room for it.
-    weight: 35
+    title: The CronJob uses a PriorityClass with the required value
+    why: The value decides the order in which Pods are scheduled.
+    weight: 25
     items: [2]
     skills: [pod-placement]
     resource: priorityclasses.scheduling.k8s.io
@@ -74,11 +74,22 @@ checks:
     conditions:
       - that: object.value == __VALUE__
         expect: a value that is 500 lower than the priority of the telescope Pod
-      - that: object.preemptionPolicy == "Never"
-        expect: a class that never preempts other Pods
-        main: true
       - that: cronjob.spec.jobTemplate.spec.template.spec.priorityClassName == "__CLASS__"
         expect: the class __CLASS__ in the CronJob's Pod template
+  - id: no-preemption
+    kind: object
+    title: The PriorityClass never preempts
+    why: By default, a pending Pod can evict Pods with a lower priority.
+    weight: 10
+    items: [2]
+    skills: [pod-placement]
+    resource: priorityclasses.scheduling.k8s.io
+    name: __CLASS__
+    with:
+      cronjob: {resource: cronjobs.batch, namespace: __NS__, name: almanac}
+    conditions:
+      - that: object.preemptionPolicy == "Never"
+        expect: a class that never preempts other Pods
   - id: trial
     kind: converge
     title: The Job almanac-trial completes

@@ -65,7 +65,7 @@ checks:
     kind: object
     title: __NODE__ is tainted
     why: Without a taint that evicts, other Pods keep using the capacity that is reserved for this workload.
-    weight: 12
+    weight: 17
     items: [2]
     skills: [taints]
     resource: nodes
@@ -90,7 +90,7 @@ checks:
     kind: converge
     title: __APP__ runs on __NODE__
     why: Replacement Pods must also be scheduled on the dedicated node, for example after a rollout restart.
-    weight: 25
+    weight: 20
     items: [3]
     after: [1, 2]
     skills: [taints, pod-placement]

@@ -54,7 +54,7 @@ checks:
     kind: converge
     title: The target and the replica range are correct
     why: The replica range and the utilization target determine how much capacity the Deployment gets under load.
-    weight: 25
+    weight: 20
     items: [1]
     resource: horizontalpodautoscalers.autoscaling
     namespace: __NS__
@@ -69,6 +69,23 @@ checks:
         found: string(object.spec.minReplicas) + " to " + string(object.spec.maxReplicas)
       - that: hasCondition(object, "AbleToScale")
         expect: the condition AbleToScale=True
+  - id: wave
+    kind: object
+    title: The autoscaler controls the number of replicas
+    why: Several autoscalers for one Deployment conflict, so the replica range does not apply.
+    weight: 5
+    items: [1]
+    resource: deployments.apps
+    namespace: __NS__
+    name: __APP__
+    with:
+      autoscalers: {resource: horizontalpodautoscalers.autoscaling, namespace: __NS__}
+    conditions:
+      - that: autoscalers.filter(h, h.spec.scaleTargetRef.name == "__APP__").map(h, h.metadata.name) == ["__APP__"]
+        expect: __APP__ as the only autoscaler of the Deployment
+      - that: object.spec.replicas > 0
+        expect: a Deployment with at least 1 replica
+        why: An autoscaler is inactive while its Deployment has 0 replicas.
   - id: metric
     kind: object
     title: The metric is correct

@@ -18,7 +18,7 @@ spec:
 # Verify the target, the replica range and the behavior
 # Scale-down must have exactly one policy, because the fastest of several applies.
 sleep 20
-kubectl get hpa __APP__ -n __NS__
+kubectl get hpa -n __NS__
 #> (TARGETS|MINPODS|MAXPODS)
 kubectl describe hpa __APP__ -n __NS__ | grep -A6 'Scale Down'
 #> ^  .

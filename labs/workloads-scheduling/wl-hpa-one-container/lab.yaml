@@ -75,7 +75,7 @@ checks:
     kind: object
     title: Only the CPU utilization of encoder is measured
     why: The utilization of a whole Pod needs a CPU request on the Pod or on every container.
-    weight: 30
+    weight: 35
     items: [2]
     resource: horizontalpodautoscalers.autoscaling
     namespace: __NS__
@@ -119,7 +119,7 @@ checks:
     kind: unchanged
     title: The Pod template is unchanged
     why: Changing the Pod template replaces the Pods and disconnects their viewers.
-    weight: 10
+    weight: 5
     resource: deployments.apps
     namespace: __NS__
     name: broadcast

@@ -50,7 +50,7 @@ checks:
     kind: converge
     title: Both replicas are available
     why: A container cannot start until the kubelet can authenticate to the registry and pull its image.
-    weight: 45
+    weight: 35
     items: [3]
     after: [1, 2]
     skills: [secrets, pod-failures]
@@ -66,7 +66,7 @@ checks:
     kind: object
     title: The ServiceAccount references the Secret
     why: Image pull Secrets on a ServiceAccount apply to every new Pod that uses it, so they are managed in one place.
-    weight: 20
+    weight: 30
     items: [2]
     skills: [secrets]
     resource: serviceaccounts

@@ -86,6 +86,7 @@ checks:
     weight: 20
     items: [2]
     after: [1]
+    waitsWhile: allContainers(object).all(c, c.name != "__NAME__")
     skills: [volumes]
     resource: deployments.apps
     namespace: estuary

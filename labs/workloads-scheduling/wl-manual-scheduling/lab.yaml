@@ -41,7 +41,7 @@ checks:
     kind: history
     title: pinned was Pending during the outage
     why: The rehearsal shows nothing if the scheduler was running and could have placed the Pod.
-    weight: 10
+    weight: 20
     items: [2]
     after: [1]
     skills: [pod-placement, static-pods, scheduler-controllers]
@@ -60,7 +60,7 @@ checks:
     kind: converge
     title: kube-scheduler was stopped
     why: Deleting a mirror Pod does not stop the static Pod.
-    weight: 15
+    weight: 25
     items: [1]
     skills: [pod-placement, static-pods, scheduler-controllers]
     resource: pods
@@ -77,7 +77,7 @@ checks:
     kind: history
     title: pinned was assigned during the outage
     why: The rehearsal shows nothing if the scheduler was running and could have placed the Pod.
-    weight: 5
+    weight: 10
     items: [3]
     after: [1]
     skills: [pod-placement, static-pods, scheduler-controllers]
@@ -94,7 +94,7 @@ checks:
     kind: converge
     title: pinned is running on __NODE__
     why: A kubelet runs only the Pods that are assigned to its node.
-    weight: 25
+    weight: 15
     items: [3]
     after: [1]
     skills: [pod-placement]
@@ -113,7 +113,7 @@ checks:
     kind: converge
     title: scheduled is running
     why: Until the scheduler is back, new Pods without a node stay Pending, including replacements for failed ones.
-    weight: 30
+    weight: 25
     items: [4]
     skills: [static-pods, scheduler-controllers]
     resource: pods
@@ -137,7 +137,7 @@ checks:
     kind: history
     title: The choice of node for scheduled was left to the scheduler
     why: A Pod that names its node bypasses the scheduler, so it does not show that scheduling works again.
-    weight: 15
+    weight: 5
     items: [4]
     skills: [pod-placement]
     resource: pods

@@ -45,7 +45,7 @@ checks:
     kind: object
     title: __HELPER__ is a native sidecar container
     why: A regular container has no guaranteed startup order, and a regular init container blocks the Pod until it exits.
-    weight: 35
+    weight: 30
     items: [1]
     skills: [pods, manifests]
     resource: deployments.apps
@@ -70,6 +70,7 @@ checks:
     weight: 15
     items: [3]
     after: [1]
+    waitsWhile: allContainers(object).all(c, c.name != "__HELPER__")
     skills: [volumes]
     resource: deployments.apps
     namespace: __NS__
@@ -86,7 +87,7 @@ checks:
     kind: converge
     title: The sidecar keeps running alongside scribe
     why: Log lines are not collected while the sidecar is crashing or waiting to restart.
-    weight: 15
+    weight: 10
     items: [2]
     after: [1, 3]
     skills: [pods]
@@ -116,7 +117,7 @@ checks:
     kind: host
     title: The sidecar streams the log file
     why: kubectl logs and node-level log collectors read only a container's standard output and standard error.
-    weight: 20
+    weight: 35
     items: [2]
     after: [1, 3]
     skills: [pods]
@@ -142,7 +143,7 @@ checks:
     kind: unchanged
     title: The scribe container is unchanged
     why: A sidecar adds log streaming without any change to the application itself.
-    weight: 15
+    weight: 10
     objects:
       - resource: deployments.apps
         namespace: __NS__

@@ -56,7 +56,7 @@ checks:
     kind: converge
     title: A mandatory rule keeps the Pods on separate nodes
     why: A preference only affects the ranking of nodes, so Pods share a node when there are more replicas than nodes.
-    weight: 30
+    weight: 35
     items: [1]
     skills: [pod-placement]
     resource: deployments.apps
@@ -87,7 +87,7 @@ checks:
     kind: converge
     title: Each worker node runs one Pod, and the remaining Pods are Pending
     why: Scheduling rules apply only to new Pods, so Pods from an earlier template can still share a node.
-    weight: 45
+    weight: 40
     items: [1]
     skills: [pod-placement]
     resource: pods

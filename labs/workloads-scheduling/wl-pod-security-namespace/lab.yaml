@@ -50,7 +50,7 @@ checks:
     kind: object
     title: The namespace enforces the restricted standard
     why: The warn and audit modes only report violations, so noncompliant Pods are still admitted.
-    weight: 30
+    weight: 35
     items: [1]
     resource: namespaces
     name: __NS__
@@ -127,7 +127,7 @@ checks:
     kind: object
     title: The container has its original name and image
     why: A security context makes this image compliant, so the application does not need to be replaced.
-    weight: 10
+    weight: 5
     kept: true
     resource: deployments.apps
     namespace: __NS__

@@ -47,9 +47,9 @@ prepare:
 checks:
   - id: defaults
     kind: object
-    title: LimitRange guild-defaults sets the defaults
+    title: The LimitRange sets the default requests
     why: This quota rejects every Pod without CPU and memory requests and limits, unless a LimitRange supplies defaults.
-    weight: 40
+    weight: 20
     items: [1]
     resource: limitranges
     namespace: __NS__
@@ -64,10 +64,19 @@ checks:
         expect: a default request of __CPU__m CPU and 128Mi memory
         main: true
         found: object.spec.limits.filter(l, l.type == "Container").map(l, l.?defaultRequest.?cpu.orValue("no") + " CPU and " + l.?defaultRequest.?memory.orValue("no") + " memory")
+  - id: default-limits
+    kind: object
+    title: The LimitRange sets the default limits
+    why: This quota rejects every Pod without CPU and memory requests and limits, unless a LimitRange supplies defaults.
+    weight: 20
+    items: [1]
+    resource: limitranges
+    namespace: __NS__
+    name: guild-defaults
+    conditions:
       - that: >-
           object.spec.limits.exists(l, l.type == "Container" && quantity(l.default.cpu) == quantity("300m") && quantity(l.default.memory) == quantity("256Mi"))
         expect: a default limit of 300m CPU and 256Mi memory
-        main: true
         found: object.spec.limits.filter(l, l.type == "Container").map(l, l.?default.?cpu.orValue("no") + " CPU and " + l.?default.?memory.orValue("no") + " memory")
   - id: replicas
     kind: converge

@@ -70,9 +70,10 @@ checks:
     kind: object
     title: The requests leave the required headroom
     why: The scheduler counts requests, not actual usage, so a fully requested node cannot accept any more Pods.
-    weight: 30
+    weight: 35
     items: [2]
     after: [1]
+    waitsWhile: replicas(object).available < object.spec.replicas
     resource: deployments.apps
     namespace: __NS__
     name: __APP__
@@ -126,7 +127,7 @@ checks:
     allowRecreate: true
     title: The resource limits are unchanged
     why: Lower limits cause CPU throttling or OOM kills, and missing limits let a container starve other Pods.
-    weight: 10
+    weight: 5
     resource: deployments.apps
     namespace: __NS__
     name: __APP__

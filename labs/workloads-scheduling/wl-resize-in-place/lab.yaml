@@ -43,7 +43,7 @@ checks:
     kind: converge
     title: model has the new CPU resources
     why: A container is throttled at its CPU limit, even if the node has idle CPUs.
-    weight: 25
+    weight: 40
     items: [1]
     skills: [resources, pods]
     resource: pods
@@ -61,7 +61,7 @@ checks:
     kind: converge
     title: model has the new memory resources
     why: A container that exceeds its memory limit is killed.
-    weight: 25
+    weight: 40
     items: [2]
     skills: [resources, pods]
     resource: pods
@@ -79,7 +79,8 @@ checks:
     kind: unchanged
     title: The containers were not restarted
     why: A new container starts the computation from the beginning.
-    weight: 40
+    weight: 10
+    maxPoints: 45
     resource: pods
     namespace: weather
     name: forecast

@@ -85,7 +85,7 @@ checks:
     kind: converge
     title: The environment variables are unchanged
     why: An optional or replaced reference lets the Pods start without the value that they need.
-    weight: 10
+    weight: 5
     kept: true
     resource: deployments.apps
     namespace: __NS__
@@ -105,7 +105,7 @@ checks:
     kind: object
     title: The missing value is provided
     why: The kubelet cannot start a container while a required reference in its environment is unresolved.
-    weight: 25
+    weight: 35
     items: [2]
     skills: [pod-failures]
     resource: secrets
@@ -119,7 +119,7 @@ checks:
     kind: history
     title: The Deployment stayed available
     why: The old Pods keep the application available while a failed rollout is being fixed.
-    weight: 20
+    weight: 15
     resource: deployments.apps
     namespace: __NS__
     name: __APP__

@@ -52,7 +52,7 @@ checks:
     kind: converge
     title: Each zone runs 2 Pods
     why: If a zone fails, only the Pods in the other zone can keep the application available.
-    weight: 40
+    weight: 30
     items: [3]
     resource: pods
     namespace: __NS__
@@ -70,7 +70,7 @@ checks:
     kind: object
     title: The topology spread constraint is configured
     why: Without a mandatory constraint, the next rollout can place all Pods in one zone again.
-    weight: 30
+    weight: 35
     items: [1]
     resource: deployments.apps
     namespace: __NS__
@@ -94,7 +94,7 @@ checks:
     kind: object
     title: The Pod anti-affinity is configured
     why: A required anti-affinity leaves Pods Pending when there are more replicas than nodes.
-    weight: 30
+    weight: 35
     items: [2]
     resource: deployments.apps
     namespace: __NS__

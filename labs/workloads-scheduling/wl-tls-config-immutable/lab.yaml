@@ -87,7 +87,7 @@ checks:
     kind: object
     title: The ConfigMap is immutable
     why: An immutable ConfigMap is protected from accidental edits, and kubelets do not need to watch it.
-    weight: 15
+    weight: 10
     items: [2]
     skills: [configmaps]
     kept: true
@@ -102,7 +102,7 @@ checks:
     kind: converge
     title: All Pods use the new configuration
     why: A kubelet caches an immutable ConfigMap while any Pod on its node uses it, so even a new Pod can get the old file.
-    weight: 30
+    weight: 40
     items: [3]
     after: [1]
     skills: [rollouts]
@@ -156,7 +156,7 @@ checks:
     kind: unchanged
     title: The Deployment's container and volumes are unchanged
     why: New Pods are enough to load the new configuration, and any other change adds risk to the rollout.
-    weight: 10
+    weight: 5
     objects:
       - {resource: deployments.apps, namespace: __NS__, name: __APP__, allowRecreate: true, fields: [spec.template.spec.containers, spec.template.spec.volumes]}
 explanation: |

@@ -75,16 +75,15 @@ checks:
         expect: the update mode that the task describes
   - id: bounds
     kind: object
-    title: controller is scaled within the bounds
+    title: The recommendations have the required minimum
     why: Without bounds, a recommendation can starve the container or exceed the capacity of every node.
-    weight: 30
+    weight: 15
     items: [2]
     skills: [autoscaling, resources]
     resource: verticalpodautoscalers.autoscaling.k8s.io
     namespace: pottery
     name: kiln
     conditions:
-      # The policy with the name of a container takes precedence over the policy for "*".
       - that: >-
           [["controller", "*"].map(name, object.spec.?resourcePolicy.?containerPolicies.orValue([]).filter(p,
           p.?containerName.orValue("") == name)).flatten()[0]].all(p, sameQuantity(p.minAllowed.cpu, "__CPU__m") &&
@@ -98,21 +97,31 @@ checks:
           ["no policy for this container"])[0]
       - that: >-
           [["controller", "*"].map(name, object.spec.?resourcePolicy.?containerPolicies.orValue([]).filter(p,
+          p.?containerName.orValue("") == name)).flatten()[?0].orValue({})].all(p,
+          p.?mode.orValue("Auto") == "Auto" && ["cpu", "memory"].all(r, r in p.?controlledResources.orValue([r])))
+        expect: autoscaling of both CPU and memory for controller
+        found: '"the policy turns off one or both"'
+  - id: maximum
+    kind: object
+    title: The recommendations have the required maximum
+    why: Without bounds, a recommendation can starve the container or exceed the capacity of every node.
+    weight: 15
+    items: [2]
+    skills: [autoscaling, resources]
+    resource: verticalpodautoscalers.autoscaling.k8s.io
+    namespace: pottery
+    name: kiln
+    conditions:
+      - that: >-
+          [["controller", "*"].map(name, object.spec.?resourcePolicy.?containerPolicies.orValue([]).filter(p,
           p.?containerName.orValue("") == name)).flatten()[0]].all(p, sameQuantity(p.maxAllowed.cpu, "1") &&
           sameQuantity(p.maxAllowed.memory, "__MEMORY__Mi"))
         expect: a maximum of 1 CPU and __MEMORY__Mi of memory for controller
-        main: true
         found: >-
           (["controller", "*"].map(name, object.spec.?resourcePolicy.?containerPolicies.orValue([]).filter(p,
           p.?containerName.orValue("") == name)).flatten().map(p,
           "CPU " + string(p.?maxAllowed.?cpu.orValue("not set")) + ", memory " + string(p.?maxAllowed.?memory.orValue("not set"))) +
           ["no policy for this container"])[0]
-      - that: >-
-          [["controller", "*"].map(name, object.spec.?resourcePolicy.?containerPolicies.orValue([]).filter(p,
-          p.?containerName.orValue("") == name)).flatten()[?0].orValue({})].all(p,
-          p.?mode.orValue("Auto") == "Auto" && ["cpu", "memory"].all(r, r in p.?controlledResources.orValue([r])))
-        expect: autoscaling of both CPU and memory for controller
-        found: '"the policy turns off one or both"'
   - id: excluded
     kind: object
     title: __AGENT__ is excluded
