@@ -49,6 +49,16 @@ export const expectValue = (expression: string, value: unknown, expect: string):
   found: expression,
 });
 
+export interface SettingCondition extends CheckCondition {
+  setting: { id: string; title: string };
+}
+
+/** Gives a separately requested setting a check of its own, whose ID ends with `id`. Conditions can share one. */
+export const asSetting = (id: string, title: string, condition: CheckCondition): SettingCondition => ({
+  ...condition,
+  setting: { id, title },
+});
+
 /** A condition whose Found line is a fixed text. */
 export const expectThat = (that: string, expect: string, found: string): CheckCondition => ({
   that,

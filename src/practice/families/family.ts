@@ -3,8 +3,9 @@ import type { DocsLink, ExamDomain, Lab } from '../labs/lab.ts';
 import type { TaskCheck } from './checks.ts';
 import type { TaskDraw } from './draw.ts';
 import type { Manifest } from './manifests.ts';
+import type { MinimumPoints } from './points.ts';
 import type { SkillId } from './skills.ts';
-import type { OptionalItems, TaskText } from './text.ts';
+import type { OptionalItems, TaskStep, TaskText } from './text.ts';
 
 /** 1 is a warm-up, 2 is exam level, and 3 is a challenge. */
 export type TaskLevel = Lab['difficulty'];
@@ -46,15 +47,17 @@ export type ScriptLabels = Readonly<Record<string, OptionalItems<string>>>;
 type OptionalLabFields = 'profile' | 'namespace' | 'host' | 'hosts' | 'login' | 'hostFiles' | 'pages' | 'exemptions';
 
 /** The fields mean the same as in lab.yaml. Any text can use the placeholders for versions, such as `__K8S_MINOR__`. */
-export interface TaskContent
-  extends Partial<Pick<Lab, OptionalLabFields | 'hidesFault' | 'hintChecks' | 'files' | 'given'>> {
+export interface TaskContent extends Partial<Pick<Lab, OptionalLabFields | 'hidesFault' | 'files' | 'given'>> {
   task: TaskText;
   docs: OptionalItems<DocsLink>;
-  hints: OptionalItems<string>;
+  /** A hint that names checks with `gradedBy` is skipped once their items pass. */
+  hints: OptionalItems<TaskStep>;
   /** Objects that are applied before `prepare` runs. */
   setup?: OptionalItems<Manifest>;
   prepare?: OptionalItems<string>;
   checks: OptionalItems<TaskCheck>;
+  /** What the purpose of the task is worth. It replaces the rule that no item passes the task by itself. */
+  minPoints?: OptionalItems<MinimumPoints> | undefined;
   solution: string;
   also?: OptionalItems<TaskScript>;
   wrong: OptionalItems<TaskScript>;

@@ -1,6 +1,5 @@
 // Turns the ID of a generated task into an ordinary lab, and finds tasks that are new to the user.
 import { withoutComments } from '../labs/difference.ts';
-import { toPercentages } from '../labs/exams/random.ts';
 import { maxIncidentSeed } from '../labs/incidents/id.ts';
 import type { Lab, LabOutline } from '../labs/lab.ts';
 import { TaskDraw } from './draw.ts';
@@ -8,8 +7,9 @@ import { listTaskFamilies } from './families.ts';
 import { type TaskContent, type TaskLevel, taskLevels } from './family.ts';
 import { findGoal } from './goalSeeds.ts';
 import { formatGeneratedId, type GeneratedOptions } from './id.ts';
-import { linkMistakes, withItems, withSkills } from './items.ts';
+import { linkMistakes, linkTaskHints, withItems, withSkills } from './items.ts';
 import { toYaml } from './manifests.ts';
+import { assignPoints } from './points.ts';
 import { script } from './scripts.ts';
 import { locateSkill } from './skills.ts';
 import { formatTaskText, presentItems } from './text.ts';
@@ -58,14 +58,16 @@ export function generateTask(options: GeneratedOptions): Lab {
   const { outline, build } = drawTask(options);
   const { goal: _goal, shape: _shape, topic: _topic, ...labOutline } = outline;
   const built = build();
-  const { setup, namespace, breaks: _breaks, ...content } = built;
+  const { setup, namespace, breaks: _breaks, minPoints, ...content } = built;
   const task = formatTaskText(content.task);
   const manifests = presentItems(setup);
   const { checksOfSkills } = listTaskFamilies().find(({ id }) => id === options.family) ?? {};
   const linked = withItems(presentItems(content.checks), content.task.steps);
-  const checks = withSkills(linked, outline.skills ?? [], checksOfSkills);
+  const checks = assignPoints(
+    withSkills(linked, outline.skills ?? [], checksOfSkills),
+    minPoints && presentItems(minPoints),
+  );
   const mistakes = linkMistakes(built, linked);
-  const weights = toPercentages(checks.map(({ weight }) => weight));
   return {
     ...labOutline,
     profile: 'standard',
@@ -76,10 +78,10 @@ export function generateTask(options: GeneratedOptions): Lab {
     // The header shows this namespace, which would mislead in a task that is about another one or the whole cluster.
     ...(namespace !== undefined && task.includes(namespace) && { namespace }),
     docs: [...new Map(presentItems(content.docs).map((link) => [`${link.url}#${link.section}`, link])).values()],
-    hints: presentItems(content.hints),
+    ...linkTaskHints(content.hints, checks),
     files: { ...content.files, ...(manifests.length > 0 && { [setupFile]: toYaml(...manifests) }) },
     prepare: presentItems([manifests.length > 0 && `kubectl apply -f ${setupFile}`, ...(content.prepare ?? [])]),
-    checks: checks.map((check, i) => ({ ...check, weight: weights[i] ?? 0 })),
+    checks,
     solution: script(content.solution),
     also: toScriptFiles(content.also),
     wrong: toScriptFiles(mistakes),

@@ -2,12 +2,13 @@
 
 import { protects } from '../labs/grade.ts';
 import { listItemsOfCheck, sortBrokenItems } from '../labs/items/labels.ts';
-import type { BrokenItem } from '../labs/lab.ts';
+import { linkHints } from '../labs/items/links.ts';
+import type { BrokenItem, Lab } from '../labs/lab.ts';
 import type { TaskCheck } from './checks.ts';
 import type { ScriptLabels, TaskContent, TaskScript } from './family.ts';
 import { type GradedStep, type OptionalItems, presentItems, type TaskStep } from './text.ts';
 
-const isNamed = ({ id }: TaskCheck, names: readonly string[]): boolean =>
+export const isNamed = ({ id }: TaskCheck, names: readonly string[]): boolean =>
   names.some((name) => (name.endsWith('*') ? id.startsWith(name.slice(0, -1)) : id === name));
 
 /** A step that names no checks gets all that no other step names, except the protective ones. */
@@ -33,6 +34,22 @@ export function withItems(checks: readonly TaskCheck[], steps: OptionalItems<Tas
     const after = [...needed].filter((item) => !items.includes(item)).sort((a, b) => a - b);
     return { ...check, ...(items.length > 0 && { items }), ...(after.length > 0 && { after }) };
   });
+}
+
+/** A hint that names checks is about their whole items. `checks` must have their items. */
+export function linkTaskHints(
+  hints: OptionalItems<TaskStep>,
+  checks: readonly TaskCheck[],
+): Pick<Lab, 'hints' | 'hintChecks'> {
+  const listItems = (names: readonly string[]): number[] =>
+    checks.filter((check) => isNamed(check, names)).flatMap(({ items = [] }) => items);
+
+  return linkHints(
+    presentItems(hints).map((hint) =>
+      typeof hint === 'string' ? hint : { text: hint.text, items: listItems(hint.checks) },
+    ),
+    checks,
+  );
 }
 
 /** Gives each mistake its entry in `labels`, or else its own label, or else `fallback`. */

@@ -77,7 +77,7 @@ export function composeTask(items: OptionalItems<Subtask>, shared: SharedContent
         run: script(...subtasks.map((subtask) => (subtask === own ? run : subtask.run))),
       })),
     );
-  const hints = [...new Set([...presentItems(shared.hints), ...subtasks.map(({ hint }) => hint)])];
+  const hints = [...new Set(subtasks.map(({ hint }) => hint))];
   const listHintChecks = (hint: string): string[] =>
     subtasks.flatMap((subtask) => (subtask.hint === hint ? presentItems(subtask.checks).map(({ id }) => id) : []));
 
@@ -90,8 +90,7 @@ export function composeTask(items: OptionalItems<Subtask>, shared: SharedContent
       constraints,
     },
     docs: [...(shared.docs ?? []), ...subtasks.flatMap(({ docs = [] }) => docs)],
-    hints,
-    hintChecks: hints.map(listHintChecks),
+    hints: [...(shared.hints ?? []), ...hints.map((text) => ({ text, checks: listHintChecks(text) }))],
     checks: [...subtasks.flatMap((subtask) => subtask.checks), ...checks],
     solution: script(
       inspect,

@@ -8,6 +8,7 @@ const ignoredKeys = new Set([
   'id',
   'kind',
   'weight',
+  'maxPoints',
   'items',
   'skills',
   'title',

@@ -6,6 +6,7 @@ import { kubernetesDocs, memorize } from '../docs.ts';
 import { defineGoal, type TaskContent } from '../family.ts';
 import { deploymentManifest, echoContainer, type Manifest, namespaceManifest, toYaml } from '../manifests.ts';
 import { namespaceNames, serverNames } from '../names.ts';
+import { requireToPass } from '../points.ts';
 import {
   adminKubectl,
   onHost,
@@ -298,10 +299,17 @@ function buildCniTask(spec: CniSpec): TaskContent {
       lacksModule &&
         kubernetesDocs('Container Runtimes', 'setup/production-environment/container-runtimes', 'container runtimes'),
     ],
+    minPoints: [requireToPass('requirement'), requireToPass('nodes', 'traffic')],
     hints: [
-      requirement &&
-        'Read both sets of manifests: the kinds that they create, their permissions, and their CNI configuration.',
-      'The Pod CIDR is `podSubnet` in the ConfigMap `kubeadm-config`. Compare it with the CIDR in the manifest.',
+      gradedBy(
+        requirement &&
+          'Read both sets of manifests: the kinds that they create, their permissions, and their CNI configuration.',
+        'network',
+      ),
+      gradedBy(
+        'The Pod CIDR is `podSubnet` in the ConfigMap `kubeadm-config`. Compare it with the CIDR in the manifest.',
+        'network',
+      ),
     ],
     checks: [
       singlePluginCheck,

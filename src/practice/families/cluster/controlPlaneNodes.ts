@@ -224,7 +224,13 @@ function buildControlPlaneTask(spec: ControlPlaneSpec): TaskContent {
             'kubeadm high availability',
           ),
     ],
-    hints: ['`etcdctl member list` shows the members. It needs the certificates in `/etc/kubernetes/pki/etcd`.'],
+    hints: [
+      gradedBy(
+        '`etcdctl member list` shows the members. It needs the certificates in `/etc/kubernetes/pki/etcd`.',
+        'old-member',
+        'members',
+      ),
+    ],
     prepare: isRemoval
       ? ['settle']
       : [

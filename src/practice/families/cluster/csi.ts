@@ -1,11 +1,12 @@
 // The goal `install-csi`: install a CSI driver on the worker nodes, and provision a volume with it.
 
-import { expectValue, protectObjects } from '../checks.ts';
+import { asSetting, expectValue, protectObjects } from '../checks.ts';
 import { createRolloutCheck, deploymentTarget, showRollout } from '../deployment.ts';
 import { kubernetesDocs, seeExplain } from '../docs.ts';
 import { defineGoal, type TaskContent } from '../family.ts';
 import { type Fields, namespaceManifest } from '../manifests.ts';
 import { neutralNames } from '../names.ts';
+import { requireToPass } from '../points.ts';
 import {
   applyCommand,
   patchCommand,
@@ -162,21 +163,33 @@ function listClassChecks(spec: CsiSpec, policy: string): Subtask['checks'] {
     {
       id: 'class',
       kind: 'object',
-      title: `The StorageClass ${className} has the required settings`,
+      title: `The StorageClass ${className} has the required provisioner`,
       why: 'The settings of a class decide which driver creates a volume, when, and what happens to it later.',
       weight: 30,
       resource: classResource,
       name: className,
       conditions: [
         expectValue('object.provisioner', driver, 'the name of the CSIDriver as the provisioner'),
-        expectValue('object.?parameters.orValue({})', { kind: tier }, `the single parameter kind: ${tier}`),
-        expectValue('object.volumeBindingMode', 'WaitForFirstConsumer', 'a binding mode that waits for a Pod'),
-        expectValue(
-          'object.reclaimPolicy',
-          policy,
-          `volumes that are ${retains ? 'kept' : 'deleted'} when they are released`,
+        asSetting(
+          'parameters',
+          'It has the required parameter',
+          expectValue('object.?parameters.orValue({})', { kind: tier }, `the single parameter kind: ${tier}`),
         ),
-      ].map((condition) => ({ ...condition, main: true })),
+        asSetting(
+          'binding',
+          'It has the required binding mode',
+          expectValue('object.volumeBindingMode', 'WaitForFirstConsumer', 'a binding mode that waits for a Pod'),
+        ),
+        asSetting(
+          'reclaim',
+          'It has the required reclaim policy',
+          expectValue(
+            'object.reclaimPolicy',
+            policy,
+            `volumes that are ${retains ? 'kept' : 'deleted'} when they are released`,
+          ),
+        ),
+      ],
     },
     createVolumePolicyCheck(className, policy),
     {
@@ -264,6 +277,7 @@ function makeDefault({ className }: CsiSpec): Subtask {
         id: 'default',
         kind: 'object',
         needs: ['class'],
+        waitsWhile: `objects.all(c, c.metadata.name != "${className}")`,
         title: `${className} is the only default StorageClass`,
         why: 'A PVC that names no class gets the default one. With several defaults, it gets the newest.',
         weight: 30,
@@ -329,7 +343,14 @@ function buildCsiTask(spec: CsiSpec): TaskContent {
           'change default storage class',
         ),
     ],
-    hints: ['A driver needs a CSIDriver object and a running Pod on each node. A StorageClass refers to it by name.'],
+    minPoints: [requireToPass('rollout')],
+    hints: [
+      gradedBy(
+        'A driver needs a CSIDriver object and a running Pod on each node. A StorageClass refers to it by name.',
+        'driver',
+        'class',
+      ),
+    ],
     checks: [
       protectObjects(
         'The existing objects are unchanged, and no volume was created manually',

@@ -12,6 +12,7 @@ import {
   toYaml,
 } from '../manifests.ts';
 import { clientNames, namespaceNames, serverNames } from '../names.ts';
+import { requireToPass } from '../points.ts';
 import { script, stepComment, tableColumns, taskScript, withOutput } from '../scripts.ts';
 import { composeTask, type Subtask } from '../subtasks.ts';
 import { code, gradedBy, paragraph, presentItems } from '../text.ts';
@@ -233,7 +234,8 @@ function buildDrainTask(spec: DrainSpec): TaskContent {
       `Do not change the Pod template of the Deployment${has('budget') ? ', and do not modify or delete its PodDisruptionBudget' : ''}.`,
     ],
     docs: [kubernetesDocs('Safely Drain a Node', 'tasks/administer-cluster/safely-drain-node', 'drain')],
-    hints: ['The errors of `kubectl drain` name the flags that it needs.'],
+    minPoints: [requireToPass('moved')],
+    hints: [gradedBy('The errors of `kubectl drain` name the flags that it needs.', 'drained')],
     files: { 'workloads.yaml': toYaml(...presentItems(listDrainObjects(spec))) },
     prepare: [
       `kubectl cordon ${otherNode}`,

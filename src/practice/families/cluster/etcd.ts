@@ -5,7 +5,7 @@ import { defineGoal, type TaskContent } from '../family.ts';
 import { namespaceNames } from '../names.ts';
 import { onHost, script, stepComment, taskScript, withOutput } from '../scripts.ts';
 import { composeTask, type Subtask } from '../subtasks.ts';
-import { code } from '../text.ts';
+import { code, gradedBy } from '../text.ts';
 import { describeFile, etcdctl, linesOf } from './common.ts';
 
 export const host = 'controlplane';
@@ -185,7 +185,7 @@ function buildBackupTask({ name, namespace, hasOtherPort, report }: BackupSpec):
     host,
     context: ['A current backup of the cluster state is required before maintenance.', toolsSentence],
     docs: [etcdLink('Backing up an etcd cluster')],
-    hints: [`The static Pod manifest ${code(manifest)} shows how to reach etcd.`],
+    hints: [gradedBy(`The static Pod manifest ${code(manifest)} shows how to reach etcd.`, 'snapshot')],
     prepare: [
       onHost(host, `mkdir ${directory} && ${etcdctl} snapshot save ${directory}/last-week.db`),
       `kubectl create namespace ${namespace}`,

@@ -255,7 +255,10 @@ function buildRestoreTask(spec: RestoreSpec): TaskContent {
     ],
     docs: [etcdLink('Restoring an etcd cluster')],
     hints: [
-      '`etcdutl snapshot restore FILE --data-dir DIRECTORY` creates a data directory from a snapshot. Stop the API server and the other components during the restore.',
+      gradedBy(
+        '`etcdutl snapshot restore FILE --data-dir DIRECTORY` creates a data directory from a snapshot. Stop the API server and the other components during the restore.',
+        'restored',
+      ),
     ],
     setup: [namespaceManifest(namespace), coreManifest('ConfigMap', configMap, namespace, { data: { edition: '1' } })],
     prepare: [

@@ -1,12 +1,13 @@
 // The goal `init`: create a cluster with `kubeadm init`, and make it usable.
 import { joinWithAnd } from '#lib/formats/stringFormat.ts';
+import { asSetting } from '../checks.ts';
 import { kubernetesDocs } from '../docs.ts';
 import { defineGoal, type TaskContent } from '../family.ts';
 import { mergeFields, toYaml } from '../manifests.ts';
 import { namespaceNames } from '../names.ts';
 import { heredoc, onHost, script, stepComment, tableColumns, taskScript, withOutput } from '../scripts.ts';
 import { composeTask, type Subtask } from '../subtasks.ts';
-import { code, codeList } from '../text.ts';
+import { code, codeList, gradedBy } from '../text.ts';
 import { drawOptionalSettings, type InitSetting, podCidrSetting } from './initSettings.ts';
 import { createJoinCommand, runJoinCommand } from './join.ts';
 import {
@@ -62,7 +63,9 @@ function initialize({ settings }: InitSpec): Subtask {
           configuration: `${kubectl} get configmap kubeadm-config -n kube-system -o jsonpath={.data.ClusterConfiguration}`,
           ranges: `${kubectl} get servicecidr kubernetes -o jsonpath={.spec.cidrs[0]}`,
         },
-        conditions: settings.map(({ condition }) => condition),
+        conditions: settings.map(({ flag, name, value, condition }) =>
+          asSetting(flag, `The cluster has ${name} ${value}`, condition),
+        ),
       },
     ],
     run: script(
@@ -328,7 +331,7 @@ function buildInitTask(spec: InitSpec): TaskContent {
             'adding linux worker nodes',
           ),
       ],
-      hints: ['`kubeadm init --help` lists a flag for each setting.'],
+      hints: [gradedBy('`kubeadm init --help` lists a flag for each setting.', 'settings')],
       ...(installsNetwork && {
         exemptions: [{ proof: 'widening', reason: "The roles come from Flannel's manifest." }],
       }),

@@ -255,7 +255,12 @@ function buildWorkerTask(spec: JoinSpec): TaskContent {
         'adding linux worker nodes',
       ),
     ],
-    hints: ['On the control plane node, `kubeadm token create --print-join-command` prints a new join command.'],
+    hints: [
+      gradedBy(
+        'On the control plane node, `kubeadm token create --print-join-command` prints a new join command.',
+        'joined',
+      ),
+    ],
     prepare: [
       `kubectl drain ${node} --ignore-daemonsets --delete-emptydir-data`,
       `kubectl delete node ${node}`,

@@ -5,6 +5,7 @@ import { kubernetesDocs } from '../docs.ts';
 import { defineGoal, type TaskContent } from '../family.ts';
 import { deploymentManifest, idleContainer, namespaceManifest } from '../manifests.ts';
 import { namespaceNames, serverNames } from '../names.ts';
+import { requireToPass } from '../points.ts';
 import { onHost, script, spareScript, stepComment, tableColumns, taskScript, withOutput } from '../scripts.ts';
 import { composeTask, type Subtask } from '../subtasks.ts';
 import { code, gradedBy, paragraph } from '../text.ts';
@@ -333,10 +334,14 @@ function buildUpgradeTask(spec: UpgradeSpec): TaskContent {
           : 'A setting such as `maxPods` shows whether it has the kubelet configuration of the cluster.',
       ),
     ),
+    minPoints: [requireToPass('configuration', 'components'), requireToPass('packages', 'drained')],
     hints: [
-      isMinor
-        ? 'If `apt-cache madison kubeadm` does not list the version, look at `/etc/apt/sources.list.d/kubernetes.list`.'
-        : '`apt-cache madison kubeadm` lists the available versions. The packages are on hold.',
+      gradedBy(
+        isMinor
+          ? 'If `apt-cache madison kubeadm` does not list the version, look at `/etc/apt/sources.list.d/kubernetes.list`.'
+          : '`apt-cache madison kubeadm` lists the available versions. The packages are on hold.',
+        'packages',
+      ),
     ],
     setup: mustDrain
       ? [

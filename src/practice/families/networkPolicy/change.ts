@@ -2,9 +2,10 @@
 
 import type { TaskCheck } from '../checks.ts';
 import { defineGoal, type TaskContent } from '../family.ts';
+import { requireToPass } from '../points.ts';
 import { script, stepComment, taskScript } from '../scripts.ts';
 import { code, codeList, gradedBy, paragraph } from '../text.ts';
-import { createPolicyCheck, createTrafficChecks, policyResource } from './checks.ts';
+import { createPolicyCheck, createTrafficChecks, denialPoints, policyResource } from './checks.ts';
 import {
   allowSteps,
   applyPolicies,
@@ -17,6 +18,7 @@ import {
   labelMistakes,
   listBluntMistakes,
   mistakeScript,
+  noteUnreachableRanges,
   outlinePolicy,
   policyDocs,
 } from './content.ts';
@@ -116,6 +118,7 @@ export const extendGoal = defineGoal<ExtensionSpec>({
       task: {
         context: [
           `The NetworkPolicy ${code(name)} restricts the ${direction} traffic of ${describeSelection(existing)}.`,
+          noteUnreachableRanges(extended),
         ],
         steps: [
           mayEdit
@@ -220,7 +223,10 @@ export const repairGoal = defineGoal<RepairSpec>({
       ...describeEnvironment([broken], [policy]),
       hidesFault: true,
       task: {
-        context: [`The NetworkPolicy ${code(name)} for ${describeSelection(policy)} does not work as intended.`],
+        context: [
+          `The NetworkPolicy ${code(name)} for ${describeSelection(policy)} does not work as intended.`,
+          noteUnreachableRanges(policy),
+        ],
         lead: 'Fix the policy so that it meets these requirements:',
         steps: [
           ...allowSteps(policy),
@@ -232,6 +238,10 @@ export const repairGoal = defineGoal<RepairSpec>({
         ],
         constraints: ['Do not create other NetworkPolicies or modify the Pods.'],
       },
+      minPoints: [
+        fault.change !== 'narrower' && denialPoints,
+        fault.change && fault.rule && requireToPass(`rule-${policy.rules.indexOf(fault.rule) + 1}`),
+      ],
       hints: [
         inspectHint(policy),
         'Compare the policy types, and the peers and ports of each rule, with the task.',
@@ -367,7 +377,10 @@ export const revokeGoal = defineGoal<RevocationSpec>({
     return {
       ...describeEnvironment(initial, initial),
       task: {
-        context: [`The ${policy.direction} traffic of ${describeSelection(policy)} is restricted.`],
+        context: [
+          `The ${policy.direction} traffic of ${describeSelection(policy)} is restricted.`,
+          noteUnreachableRanges(policy),
+        ],
         steps: [
           `Change the NetworkPolicies in ${code(policy.namespace)} so that ${client} can no longer connect to ${server} on any port.`,
         ],

@@ -3,6 +3,7 @@ import type { CheckCondition } from '../../labs/checks/condition.ts';
 import { compareTraffic, type TrafficEnvironment } from '../../labs/checks/traffic/compare.ts';
 import type { TrafficFlow, TrafficSpec } from '../../labs/checks/traffic/spec.ts';
 import type { TaskCheck } from '../checks.ts';
+import { defeatedPoints, type MinimumPoints } from '../points.ts';
 import { plainText } from '../text.ts';
 import {
   describeRule,
@@ -95,7 +96,7 @@ export function createTrafficChecks(
       why: rule.isDns
         ? 'An egress policy also blocks DNS unless a rule allows it, so connections by hostname would fail.'
         : 'A rule that is too narrow breaks the application, and one with more ports exposes more than it needs.',
-      weight: comparison.kept && initial.length > 0 ? 10 : 35,
+      ...(comparison.kept && initial.length > 0 ? { weight: 10, maxPoints: defeatedPoints } : { weight: 35 }),
       ...comparison,
     };
   });
@@ -118,7 +119,7 @@ export function createTrafficChecks(
       id: 'denied',
       title: grants.length > 0 ? 'No other peer or port is allowed' : 'The traffic is denied',
       why: 'NetworkPolicies are additive: a connection is allowed if no policy selects the Pod, or if any rule matches it.',
-      weight: denial.kept ? 30 : 45,
+      ...(denial.kept ? { weight: 30, maxPoints: defeatedPoints } : { weight: 45 }),
       ...denial,
     },
     {
@@ -132,6 +133,9 @@ export function createTrafficChecks(
     },
   ];
 }
+
+/** A policy that restricts nothing earns less than half of the points. */
+export const denialPoints: MinimumPoints = { checks: ['denied'], points: 51 };
 
 export const expectSelection = ({ app }: Policy): CheckCondition => {
   const selector = 'object.spec.?podSelector.orValue({})';

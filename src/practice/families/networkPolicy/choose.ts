@@ -14,6 +14,7 @@ import {
   explainRules,
   labelMistakes,
   listBluntMistakes,
+  noteUnreachableRanges,
   outlinePolicy,
 } from './content.ts';
 import { bothTypesMistake, listMistakes, type PolicyMistake } from './mistakes.ts';
@@ -90,6 +91,7 @@ export const chooseGoal = defineGoal<ChoiceSpec>({
         context: [
           `All ${direction} traffic is denied by default in namespace ${code(namespace)}.`,
           `${codeList(given.map((file) => `~/${file}`))} are drafts of a NetworkPolicy for its Pods labeled ${code(`app=${correct.app}`)}.`,
+          noteUnreachableRanges(correct),
         ],
         steps: [`Apply exactly one of the drafts. It must allow only ${describeRules(correct)}.`],
         constraints: [

@@ -26,6 +26,12 @@ export const outlinePolicy = (
 export const allowSteps = ({ rules, direction }: Policy) =>
   rules.map((rule, i) => gradedBy(`Allow ${describeRule(rule, direction)}.`, `rule-${i + 1}`));
 
+/** External hosts accept only web traffic, so a correct rule would seem to block a test connection. */
+export const noteUnreachableRanges = ({ direction, rules }: Policy): string | false =>
+  direction === 'egress' &&
+  rules.some(({ peers, ports }) => ports.length > 0 && peers.some(({ scope }) => scope === 'cidr')) &&
+  'The external hosts do not respond on the required ports yet.';
+
 export const applyPolicies = (...policies: readonly Policy[]): string =>
   applyCommand(...policies.map((policy) => policyManifest(policy)));
 

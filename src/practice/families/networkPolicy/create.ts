@@ -3,9 +3,10 @@
 import type { TaskCheck } from '../checks.ts';
 import { defineGoal, type ScriptLabels, type TaskContent, type TaskGoal } from '../family.ts';
 import { clientNames, namespaceNames } from '../names.ts';
+import { requireToPass } from '../points.ts';
 import { script, taskScript } from '../scripts.ts';
 import { code, codeList, gradedBy, paragraph } from '../text.ts';
-import { createPolicyCheck, createTrafficChecks, expectSelection } from './checks.ts';
+import { createPolicyCheck, createTrafficChecks, denialPoints, expectSelection } from './checks.ts';
 import {
   allowSteps,
   applyPolicies,
@@ -18,6 +19,7 @@ import {
   labelMistakes,
   listBluntMistakes,
   mistakeScript,
+  noteUnreachableRanges,
   outlinePolicy,
 } from './content.ts';
 import { bothTypesMistake, listMistakes } from './mistakes.ts';
@@ -61,6 +63,7 @@ export const restrictGoal = (direction: Direction): TaskGoal =>
       return {
         ...describeEnvironment([], [policy]),
         task: {
+          context: [noteUnreachableRanges(policy)],
           steps: [
             gradedBy(`Create a NetworkPolicy named ${code(name)} for ${describeSelection(policy)}.`, 'policy-*'),
             ...allowSteps(policy),
@@ -71,10 +74,18 @@ export const restrictGoal = (direction: Direction): TaskGoal =>
             'Do not modify the Pods.',
           ],
         },
+        minPoints: [denialPoints, requireToPass('rule-*')],
         hints: [
-          `No kubectl command creates a NetworkPolicy. Copy an example, and see \`kubectl explain networkpolicy.spec.${direction}\`.`,
-          `Create the policy in ${code(namespace)}, select ${code(`app=${app}`)}, and list only ${code(policyTypesOf(policy).join())} in \`policyTypes\`.`,
-          paragraph(...explainRules(policy)),
+          gradedBy(
+            `No kubectl command creates a NetworkPolicy. Copy an example, and see \`kubectl explain networkpolicy.spec.${direction}\`.`,
+            'policy-*',
+          ),
+          gradedBy(
+            `Create the policy in ${code(namespace)}, select ${code(`app=${app}`)}, and list only ${code(policyTypesOf(policy).join())} in \`policyTypes\`.`,
+            'policy-*',
+            'denied',
+          ),
+          gradedBy(paragraph(...explainRules(policy)), 'rule-*', 'denied'),
         ],
         checks: [
           { ...createPolicyCheck(policy), conditions: [expectSelection(policy)] },
@@ -219,9 +230,17 @@ export const isolateGoal = defineGoal<IsolationSpec>({
           'Do not modify the Pods.',
         ],
       },
+      minPoints: [
+        requireToPass(`policy-${deny.name}`),
+        { ...denialPoints, checks: ['denied', `policy-${deny.name}`] },
+        requireToPass('rule-*'),
+      ],
       hints: [
-        'An empty `podSelector` selects every Pod in the namespace.',
-        `A policy that lists ${codeList(policyTypesOf(deny))} in \`policyTypes\` and has no rules allows nothing.`,
+        gradedBy('An empty `podSelector` selects every Pod in the namespace.', `policy-${deny.name}`),
+        gradedBy(
+          `A policy that lists ${codeList(policyTypesOf(deny))} in \`policyTypes\` and has no rules allows nothing.`,
+          `policy-${deny.name}`,
+        ),
         last && paragraph(...new Set(exceptions.flatMap(explainRules))),
       ],
       checks: [
@@ -326,8 +345,11 @@ export const connectGoal = defineGoal<ConnectionSpec>({
         ],
       },
       hints: [
-        'A connection must be allowed at both ends. Replies need no rule.',
-        `Create an egress policy for ${code(`app=${egress.app}`)} and an ingress policy for ${code(`app=${ingress.app}`)}, each in the namespace of its Pods.`,
+        gradedBy('A connection must be allowed at both ends. Replies need no rule.', 'rule-1'),
+        gradedBy(
+          `Create an egress policy for ${code(`app=${egress.app}`)} and an ingress policy for ${code(`app=${ingress.app}`)}, each in the namespace of its Pods.`,
+          'rule-1',
+        ),
         paragraph(...explainRules(egress)),
       ],
       checks: [

@@ -325,7 +325,9 @@ function buildDefinitionTask(spec: DefinitionSpec): TaskContent {
     constraints: ['Do not use CEL validation rules, and do not add other restrictions or defaults.'],
     docs: [definitionDocs],
     verify: verifyDefinition(spec),
-    hints: ['Copy the first example from the documentation. The name of a CRD must be `PLURAL.GROUP`.'],
+    hints: [
+      gradedBy('Copy the first example from the documentation. The name of a CRD must be `PLURAL.GROUP`.', 'names'),
+    ],
     prepare: ['settle'],
   });
 }

@@ -1,7 +1,7 @@
 // The goals `install` and `template`: select a chart version and values, and install or render the chart.
 import { joinWithAnd } from '#lib/formats/stringFormat.ts';
 import type { CheckCondition } from '../../labs/checks/condition.ts';
-import { expectNone, expectThat, type TaskCheck } from '../checks.ts';
+import { asSetting, expectNone, expectThat, type TaskCheck } from '../checks.ts';
 import type { TaskDraw } from '../draw.ts';
 import { defineGoal, type TaskContent, type TaskLevel } from '../family.ts';
 import { askForFile } from '../fileQuestions.ts';
@@ -177,7 +177,7 @@ function buildInstallTask(spec: InstallSpec): TaskContent {
     ],
     checks: [
       createVersionCheck(release),
-      { ...createValuesCheck(release), needs: ['version'] },
+      createInstalledValuesCheck(release),
       createReleaseRolloutCheck(release),
       createOtherValuesCheck(release),
     ],
@@ -262,6 +262,17 @@ function listDefaultLines({ name, chart, version }: HelmRelease): string[] {
   ];
 }
 
+function createInstalledValuesCheck(release: HelmRelease): TaskCheck {
+  const check = createValuesCheck(release);
+  return { ...check, needs: ['version'], conditions: separateValues(check.conditions) };
+}
+
+/** Each of several values earns its own points. */
+const separateValues = (conditions: CheckCondition[]): CheckCondition[] =>
+  conditions.length > 1
+    ? conditions.map((each, i) => asSetting(`${i + 1}`, `The release has ${each.expect}`, each))
+    : conditions;
+
 function listRenderConditions(release: HelmRelease): Record<'chart' | 'values' | 'others', CheckCondition[]> {
   const { name, namespace, chart, version, values } = release;
   const unquoted = `value.map(l, (l.startsWith("- ") ? l.substring(2) : l).replace('"', ""))`;
@@ -293,7 +304,10 @@ function listRenderConditions(release: HelmRelease): Record<'chart' | 'values' |
       expectLine(`namespace: ${namespace}`, `the namespace ${namespace}`),
     ],
     values: [
-      ...values.filter(({ line }) => line).map(({ line, effect }) => expectLine(line, plainText(effect))),
+      ...values
+        .filter(({ line }) => line)
+        .map(({ line, effect }) => expectLine(line, plainText(effect)))
+        .map((each, i) => (i > 0 ? asSetting(`${i + 1}`, `The manifests have ${each.expect}`, each) : each)),
       expectThat(`!(${hasCrd})`, 'no CustomResourceDefinitions', 'the file contains one'),
     ],
     others: [

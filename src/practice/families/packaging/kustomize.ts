@@ -7,6 +7,7 @@ import { kubernetesDocs } from '../docs.ts';
 import { defineGoal, type TaskContent, type TaskGoal } from '../family.ts';
 import { deploymentManifest, namespaceManifest, serviceManifest, toYaml } from '../manifests.ts';
 import { namespaceNames, serverNames, teamNames } from '../names.ts';
+import { requireToPass } from '../points.ts';
 import { heredoc, onHost, script, spareScript, stepComment, taskScript, withOutput } from '../scripts.ts';
 import { composeTask, type Subtask } from '../subtasks.ts';
 import { code, gradedBy, paragraph } from '../text.ts';
@@ -289,6 +290,7 @@ function buildOverlayTask(spec: OverlaySpec): TaskContent {
     constraints: ['Do not modify the base.'],
     docs: kustomizeDocs(spec),
     verify: verifyOverlay(spec),
+    minPoints: [requireToPass('applied')],
     hints: [`${code(`kubectl kustomize ${directory}`)} prints the result, and \`kubectl apply -k\` applies it.`],
     files,
     given: Object.keys(files),

@@ -3,6 +3,7 @@
 import { joinWithAnd } from '#lib/formats/stringFormat.ts';
 import type { TaskCheck } from '../checks.ts';
 import { defineGoal, type TaskContent } from '../family.ts';
+import { defeatedPoints } from '../points.ts';
 import { proofScript, script, spareScript, stepComment, tableColumns, taskScript, withOutput } from '../scripts.ts';
 import { composeTask, type Subtask } from '../subtasks.ts';
 import { code, gradedBy } from '../text.ts';
@@ -117,6 +118,7 @@ function upgradeRelease(spec: UpgradeSpec): Subtask {
       {
         ...createValuesCheck({ ...target, values: kept }),
         id: keptId,
+        maxPoints: defeatedPoints,
         title: 'The release keeps its custom values',
         kept: true,
         weight: 25,
@@ -231,18 +233,25 @@ function listRevisions({ release, pool, clue, revision }: RollbackSpec): HelmRel
   ];
 }
 
-const createRollbackCheck = ({ name, namespace, chart, version }: HelmRelease): TaskCheck => ({
+/** The keys of the custom values identify a revision, and also the copies of it that earlier rollbacks created. */
+const createRollbackCheck = ({ name, namespace, chart, version, values }: HelmRelease): TaskCheck => ({
   id: 'rollback',
   kind: 'host',
   title: 'The latest revision is a rollback',
   why: 'A rollback restores the chart and the values of a revision together, and is recorded in the history.',
   weight: 40,
   host: 'controlplane',
-  run: { last: `helm history ${name} -n ${namespace} -o json | jq -j '.[-1] | .description + " with " + .chart'` },
+  run: {
+    last: `helm history ${name} -n ${namespace} -o json | jq -j '.[-1] | .description + " with " + .chart'`,
+    keys: `helm get values ${name} -n ${namespace} -o json | jq -j '[paths(type != "object") | join(".")] | sort | join(" ")'`,
+  },
   conditions: [
     {
-      that: `last.stdout.startsWith("Rollback to ") && last.stdout.endsWith(" ${chart}-${version}")`,
-      expect: 'a rollback to the chart version of the required revision',
+      that: `last.stdout.startsWith("Rollback to ") && last.stdout.endsWith(" ${chart}-${version}") && keys.stdout == "${values
+        .map(({ key }) => key)
+        .sort()
+        .join(' ')}"`,
+      expect: 'a rollback to the required revision',
       found: 'last.stdout == "" ? "the release does not exist" : last.stdout',
     },
   ],
@@ -287,7 +296,7 @@ function rollBackRelease(spec: RollbackSpec): Subtask {
       clue !== 'value' && gradedBy('Ensure that the Pods of the release are available.', 'available'),
     ],
     checks: [
-      createRollbackCheck(release),
+      createRollbackCheck(target),
       {
         ...values,
         title: 'The release has the values of the required revision',
@@ -320,6 +329,7 @@ function rollBackRelease(spec: RollbackSpec): Subtask {
             'You rolled back by only one revision, which is not the one that the task describes.',
             rollback(''),
           ),
+      clue === 'previous' && proofScript('broken', 'rollback', rollback(revision + 1)),
       reinstall(target),
       clue !== 'value' && unavailableScript(target, rollback(revision)),
     ],
@@ -343,7 +353,12 @@ function buildRollbackTask(spec: RollbackSpec): TaskContent {
     ],
     constraints: ['Do not uninstall the release.'],
     docs: [helmLink('history'), helmLink('rollback')],
-    hints: ['`helm history` lists the revisions, and `helm get values --revision N` shows the values of one.'],
+    hints: [
+      gradedBy(
+        '`helm history` lists the revisions, and `helm get values --revision N` shows the values of one.',
+        'rollback',
+      ),
+    ],
     prepare: revisions.flatMap((each) => [prepareRelease(each), 'sleep 20']),
     checks: [createContinuityCheck(release)],
   });

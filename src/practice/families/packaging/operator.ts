@@ -1,6 +1,6 @@
 // The goal `operator`: create a custom resource whose fields the user must look up, and first install its operator.
 
-import { expectThat, expectValue } from '../checks.ts';
+import { asSetting, expectThat, expectValue } from '../checks.ts';
 import { kubernetesDocs } from '../docs.ts';
 import { defineGoal, type TaskContent } from '../family.ts';
 import { type Manifest, namespaceManifest } from '../manifests.ts';
@@ -16,7 +16,7 @@ import {
   withOutput,
 } from '../scripts.ts';
 import { composeTask, type Subtask } from '../subtasks.ts';
-import { code } from '../text.ts';
+import { code, gradedBy } from '../text.ts';
 import {
   addRepository,
   chartVersions,
@@ -89,12 +89,20 @@ function configureStore(spec: OperatorSpec): Subtask {
         id: 'store',
         kind: 'object',
         needs: ['version'],
-        title: 'The custom resource has the required settings',
+        title: 'The custom resource has the required number of members',
         why: 'An operator derives everything that it manages from the spec of the custom resource.',
         weight: 40,
         conditions: [
           expectValue('object.spec.members', members, `${members} members`),
-          ...(seal ? [expectValue('object.spec.seal', seal, `unsealing by ${sealMethods[seal]}`)] : []),
+          ...(seal
+            ? [
+                asSetting(
+                  'seal',
+                  'The store is unsealed as required',
+                  expectValue('object.spec.seal', seal, `unsealing by ${sealMethods[seal]}`),
+                ),
+              ]
+            : []),
         ],
       },
     ],
@@ -224,7 +232,7 @@ function buildOperatorTask(spec: OperatorSpec): TaskContent {
       ),
       isMissing && helmLink('install'),
     ],
-    hints: ['`kubectl api-resources` lists the kinds that the installed CRDs define.'],
+    hints: [gradedBy('`kubectl api-resources` lists the kinds that the installed CRDs define.', 'store')],
     setup: [namespaceManifest(namespace)],
     ...(exists && { files: { 'store.yaml': JSON.stringify(storeManifest(spec, 1)) } }),
     prepare: [

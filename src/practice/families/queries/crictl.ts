@@ -187,6 +187,7 @@ function buildCrictlTask(spec: CrictlSpec): TaskContent {
       lead: `Create the report on ${code(node)}:`,
       constraints: [readOnlyConstraint],
       docs: [kubernetesDocs('Debugging Kubernetes nodes with crictl', 'tasks/debug/debug-cluster/crictl', 'crictl')],
+      hidesFault: false,
       hints: [`Run \`crictl\` with \`sudo\` on ${code(node)}. It sees only the containers of that node.`],
       setup: [namespaceManifest(namespace), podManifest(pod, namespace, { nodeName: node, containers })],
       prepare: [onHost(node, `mkdir -m 777 ${directory}`), 'sleep 20'],

@@ -265,6 +265,7 @@ function buildEventsTask(spec: EventsSpec): TaskContent {
         quickReference,
         kubernetesDocs('Field Selectors', 'concepts/overview/working-with-objects/field-selectors', 'field selectors'),
       ],
+      hidesFault: false,
       hints: [`Start with ${code(`kubectl get events -n ${namespace}`)}.`],
       files: { 'later.yaml': toYaml(...laterPods) },
       setup: [

@@ -192,6 +192,7 @@ function buildFieldsTask(spec: FieldsSpec): TaskContent {
     ],
     constraints: [readOnlyConstraint],
     docs: [jsonPathReference],
+    hidesFault: false,
     hints: ['`kubectl get -o yaml` shows all fields of an object.'],
     setup: listObjects(spec),
     checks: [createReadOnlyCheck([namespace])],

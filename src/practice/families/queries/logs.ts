@@ -250,6 +250,7 @@ function buildLogsTask(spec: LogsSpec): TaskContent {
       quickReference,
       kubernetesDocs('Logging Architecture', 'concepts/cluster-administration/logging', 'logging'),
     ],
+    hidesFault: false,
     hints: ['`kubectl logs --help` lists the flags that select a log.', note],
     setup: [namespaceManifest(namespace), ...listPods(spec)],
     prepare: ['sleep 30'],

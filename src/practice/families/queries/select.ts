@@ -186,6 +186,7 @@ function buildSelectTask(spec: SelectSpec): TaskContent {
       kubernetesDocs('Labels and Selectors', 'concepts/overview/working-with-objects/labels', 'labels and selectors'),
       jsonPathReference,
     ],
+    hidesFault: false,
     hints: ['`kubectl get pods` can filter by label with `-l`, and by some fields with `--field-selector`.'],
     setup: [...namespaces.map((name) => namespaceManifest(name)), ...pods.map((pod, i) => createPod(spec, pod, i))],
     checks: [createReadOnlyCheck(namespaces)],

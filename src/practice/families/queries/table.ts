@@ -221,6 +221,7 @@ function buildTableTask(spec: TableSpec): TaskContent {
       ],
     }),
     docs: [quickReference, jsonPathReference],
+    hidesFault: false,
     hints: [`Find the paths of the fields in ${code(`${formatGet(spec)} -o yaml`)}.`],
     setup: [
       isNamespaced && namespaceManifest(namespace),

@@ -164,6 +164,7 @@ function buildUsageTask(spec: UsageSpec): TaskContent {
       ],
       constraints: [readOnlyConstraint],
       docs: [kubernetesDocs('kubectl top', 'reference/kubectl/generated/kubectl_top', 'kubectl top'), quickReference],
+      hidesFault: false,
       hints: ['`kubectl top` shows the current CPU and memory usage of nodes and Pods.'],
       setup: [...namespaces.map((name) => namespaceManifest(name)), ...listLoadPods(spec)],
       prepare: ['settle', 'sleep 60'],

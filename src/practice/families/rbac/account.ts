@@ -16,6 +16,7 @@ import {
 } from '../deployment.ts';
 import { kubernetesDocs, seeExplain } from '../docs.ts';
 import { defineGoal, type TaskContent } from '../family.ts';
+import { requireToPass } from '../points.ts';
 import { script, spareScript, stepComment, taskScript } from '../scripts.ts';
 import { code, gradedBy, type OptionalItems, paragraph } from '../text.ts';
 import {
@@ -254,9 +255,13 @@ export const accountGoal = defineGoal<AccountSpec>({
         steps: listAccountSteps(spec),
         constraints: [`Do not grant any ${grant ? 'other ' : ''}permissions.`],
       },
+      minPoints: [
+        accesses.length > 0 ? requireToPass('scope', 'no-excess') : requireToPass('token', 'projected'),
+        requireToPass('rollout', 'token'),
+      ],
       hints: [
-        '`kubectl set serviceaccount` changes `serviceAccountName` in the Pod template.',
-        paragraph(tokenNotes[token], ...explainAccesses(accesses)),
+        gradedBy('`kubectl set serviceaccount` changes `serviceAccountName` in the Pod template.', 'rollout'),
+        gradedBy(paragraph(tokenNotes[token], ...explainAccesses(accesses)), 'token', 'projected', 'allowed-*'),
       ],
       checks: createAccountChecks(spec),
       solution: solveAccount(spec, account, setAccount),

@@ -3,6 +3,7 @@ import { constraintCheck, expectNone, objectCheck, type TaskCheck } from '../che
 import { defineGoal } from '../family.ts';
 import type { Manifest } from '../manifests.ts';
 import { namespaceNames } from '../names.ts';
+import { requireToPass } from '../points.ts';
 import { proofScript, script, stepComment, taskScript, withOutput } from '../scripts.ts';
 import { code, gradedBy, paragraph } from '../text.ts';
 import {
@@ -23,6 +24,7 @@ import {
   createRbacProtection,
   createRole,
   createRoleCheck,
+  createRuleChecks,
   type RbacName,
   rbacDocs,
   rbacKinds,
@@ -149,6 +151,7 @@ export const aggregateGoal = defineGoal<AggregationSpec>({
           gradedBy(
             `Create a ClusterRole named ${code(role.name)} that allows only ${describeAccesses(accesses)}.`,
             'role',
+            'allowed-*',
           ),
           `Ensure that ${code(parent)} includes the rules of the new ClusterRole.`,
         ],
@@ -157,12 +160,14 @@ export const aggregateGoal = defineGoal<AggregationSpec>({
           'Do not extend the default roles.',
         ],
       },
+      minPoints: [requireToPass('role'), requireToPass('selected')],
       hints: [
-        `Read the \`aggregationRule\` in \`kubectl get clusterrole ${parent} -o yaml\`.`,
-        paragraph(...explainAccesses(accesses)),
+        gradedBy(`Read the \`aggregationRule\` in \`kubectl get clusterrole ${parent} -o yaml\`.`, 'selected'),
+        gradedBy(paragraph(...explainAccesses(accesses)), 'role'),
       ],
       checks: [
         createRoleCheck(role, accesses),
+        ...createRuleChecks(role, accesses),
         createSelectionCheck(spec, role),
         createAggregationCheck(role.name),
         createRbacProtection('The other roles and bindings are unchanged', rbacKinds, {

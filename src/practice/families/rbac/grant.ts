@@ -4,6 +4,7 @@ import type { TaskDraw } from '../draw.ts';
 import { defineGoal, type ScriptLabels, type TaskContent, type TaskLevel } from '../family.ts';
 import type { Manifest } from '../manifests.ts';
 import { namespaceNames, neutralNames } from '../names.ts';
+import { requireToPass } from '../points.ts';
 import { applyCommand, script, spareScript, stepComment, taskScript } from '../scripts.ts';
 import { code, codeList, gradedBy, paragraph } from '../text.ts';
 import {
@@ -32,6 +33,7 @@ import {
   createRbacProtection,
   createRole,
   createRoleCheck,
+  createRuleChecks,
   createScopeCheck,
   type GrantScope,
   hintCanI,
@@ -136,6 +138,7 @@ const listGrantSteps = (spec: GrantSpec & { createsAccount: boolean }, place: st
   gradedBy(
     `Create a ${roleKindOf(spec.role)} named ${code(spec.role.name)}${place} that allows only ${describeAccesses(spec.accesses)}.`,
     'role',
+    'allowed-*',
   ),
   gradedBy(describeBindingStep(spec, `the ${roleKindOf(spec.role)}`), 'binding-*', 'scope'),
 ];
@@ -165,10 +168,14 @@ export const grantGoal = defineGoal<GrantSpec & { createsAccount: boolean }>({
         steps: listGrantSteps(spec, place),
         constraints: ['Do not grant any other permissions.'],
       },
-      hints: [`${explainScope(spec)} ${hintCanI(subject, scope[0])}`, paragraph(...explainAccesses(accesses))],
+      hints: [
+        gradedBy(`${explainScope(spec)} ${hintCanI(subject, scope[0])}`, 'binding-*'),
+        gradedBy(paragraph(...explainAccesses(accesses)), 'role'),
+      ],
       checks: [
         createsAccount && createAccountCheck(subject),
         createRoleCheck(role, accesses),
+        ...createRuleChecks(role, accesses),
         ...bindingsOf(spec).map((binding) => ({ ...createBindingCheck(binding), weight: 40 / scope.length })),
         scope.length > 1 && createScopeCheck(subject, accesses),
         createExcessCheck(subject, accesses, scope),
@@ -253,6 +260,7 @@ export const bindGoal = defineGoal<GrantSpec & { rejected: { name: string; flaw:
         steps: [describeBindingStep(spec, 'that ClusterRole')],
         constraints: ['Do not grant any other permissions.', 'Do not create, modify or delete any role.'],
       },
+      minPoints: [requireToPass('binding-*', 'no-excess')],
       hints: [`Compare the rules with \`kubectl describe clusterrole ${names.join(' ')}\`.`, explainScope(spec)],
       checks: [
         ...bindingsOf(spec).map(createBindingCheck),

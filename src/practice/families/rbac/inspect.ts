@@ -5,6 +5,7 @@ import { defineGoal, type TaskContent } from '../family.ts';
 import { listAnswerConditions } from '../fileQuestions.ts';
 import type { Manifest } from '../manifests.ts';
 import { namespaceNames, neutralNames } from '../names.ts';
+import { requireToPass } from '../points.ts';
 import { applyCommand, heredoc, script, stepComment, taskScript, withOutput } from '../scripts.ts';
 import { code, gradedBy, paragraph, presentItems } from '../text.ts';
 import {
@@ -185,6 +186,7 @@ export const repairGoal = defineGoal<RepairSpec>({
       ],
       hidesFault: true,
       task: describeRepairTask(spec, role),
+      minPoints: [requireToPass('no-excess')],
       hints: [
         hintCanI(subject, namespace),
         'Compare the rules with `kubectl api-resources`. Then check each field of `subjects` and `roleRef`.',

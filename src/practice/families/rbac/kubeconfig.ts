@@ -339,8 +339,12 @@ export const kubeconfigGoal = defineGoal<KubeconfigSpec>({
         constraints: ['Do not include any other credentials.'],
       },
       hints: [
-        credentialNotes[credential],
-        'Run `kubectl config --kubeconfig=FILE` with `set-cluster`, `set-credentials`, `set-context` and `use-context`. `--embed-certs` copies certificates into the file.',
+        gradedBy(credentialNotes[credential], 'identity'),
+        gradedBy(
+          'Run `kubectl config --kubeconfig=FILE` with `set-cluster`, `set-credentials`, `set-context` and `use-context`. `--embed-certs` copies certificates into the file.',
+          'connection',
+          'portable',
+        ),
       ],
       checks: createKubeconfigChecks(spec),
       solution: script(writeKubeconfig(spec), verifyKubeconfig(spec)),

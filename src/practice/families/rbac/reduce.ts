@@ -4,6 +4,7 @@ import type { TaskCheck } from '../checks.ts';
 import { defineGoal } from '../family.ts';
 import type { Manifest } from '../manifests.ts';
 import { namespaceNames, neutralNames } from '../names.ts';
+import { requireToPass } from '../points.ts';
 import { script, stepComment, taskScript } from '../scripts.ts';
 import { code, gradedBy, plainText, presentItems } from '../text.ts';
 import {
@@ -208,6 +209,7 @@ export const narrowGoal = defineGoal<NarrowingSpec>({
         ],
         constraints: ['Do not change the permissions of any other subject.'],
       },
+      minPoints: [requireToPass('allowed-*')],
       hints: [`${hintCanI(subject, namespace)} ${findBindings}`, narrowingReasons[source]],
       checks: createNarrowingChecks(spec),
       solution: solveNarrowing(spec),
@@ -376,6 +378,7 @@ export const revokeGoal = defineGoal<RevocationSpec>({
           `Do not change the other permissions of ${code(subject.name)}, or the permissions of any other subject.`,
         ],
       },
+      minPoints: [requireToPass('others')],
       hints: [findBindings, `More than one binding can grant the same permission. ${hintCanI(subject, namespace)}`],
       checks: createRevocationChecks(spec),
       breaks: { 'all-bindings': ['constraints'] },

@@ -128,9 +128,20 @@ export const createRoleCheck = (role: RbacName, accesses: readonly Access[]): Ta
   kind: 'authz',
   title: `${roleKindOf(role)} ${role.name} has exactly the required rules`,
   why: 'Every subject that is bound to the role, now or later, gets all of its rules.',
-  weight: 45,
+  weight: 25,
   role: { ...metadataOf(role), grants: requestsOf(accesses) },
 });
+
+/** Each permission earns points by itself, whether or not the role is bound. */
+export const createRuleChecks = (role: RbacName, accesses: readonly Access[]): TaskCheck[] =>
+  accesses.map((access, i) => ({
+    id: `allowed-${i + 1}`,
+    kind: 'authz',
+    title: plainText(`The ${roleKindOf(role)} allows ${describeAccess(access)}`),
+    why: 'A rule must match the verb, the API group and the resource of a request.',
+    weight: 20 / accesses.length,
+    role: { ...metadataOf(role), grants: requestsOf([access]), mayGrant: [{ verbs: ['*'], resources: ['*.*'] }] },
+  }));
 
 /** A CEL condition on `s`. A ServiceAccount can also be named as a user, and its namespace defaults to the binding's. */
 function matchSubject(subject: Subject, binding: Binding): string {

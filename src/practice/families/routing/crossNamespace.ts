@@ -20,7 +20,7 @@ import {
   listBackendObjects,
   siteManifest,
 } from './objects.ts';
-import { drawSite, type Site } from './site.ts';
+import { drawSite, noDnsRecordNote, type Site } from './site.ts';
 import { explainRequest, findAddress, requestRules } from './steps.ts';
 
 interface Reference {
@@ -268,6 +268,7 @@ export const crossNamespaceGoal = defineGoal<SharingSpec>({
           `The HTTPRoute ${code(name)} in namespace ${code(namespace)} is meant to serve ` +
             `${code(`http${secret ? 's' : ''}://${host}${rules[0]?.path}`)} through the Gateway ${code(parent.name)} in ` +
             `namespace ${code(gatewayNamespace)}, but requests fail.`,
+          noDnsRecordNote,
         ],
         steps: [
           ...obstacles.map(({ step, check }) => gradedBy(step, check.id)),

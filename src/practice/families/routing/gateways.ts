@@ -29,7 +29,15 @@ import {
   redirectGuide,
   siteManifest,
 } from './objects.ts';
-import { controllerClass, describeRule, drawSite, explainSite, type Site, shapeOfSite } from './site.ts';
+import {
+  controllerClass,
+  describeRule,
+  drawSite,
+  explainSite,
+  noDnsRecordNote,
+  type Site,
+  shapeOfSite,
+} from './site.ts';
 import { createSite, explainRequest, findAddress, findServicePorts, requestRules, verifySite } from './steps.ts';
 
 interface GatewaySpec {
@@ -282,6 +290,7 @@ export const gatewayGoal = defineGoal<GatewaySpec>({
     return {
       ...buildGatewayTask(spec),
       task: {
+        context: [noDnsRecordNote],
         lead: `In namespace ${code(namespace)}:`,
         steps: [
           gradedBy(
@@ -354,6 +363,7 @@ export const migrateGoal = defineGoal<{ site: Site; deletesIngress: boolean }>({
       task: {
         context: [
           `The Ingress ${code(name)} in namespace ${code(namespace)} no longer has a controller, and must be migrated to Gateway API.`,
+          noDnsRecordNote,
         ],
         steps: [
           gradedBy(

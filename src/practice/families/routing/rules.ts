@@ -10,6 +10,7 @@ import {
   type TaskLevel,
   type TaskOutline,
 } from '../family.ts';
+import { defeatedPoints } from '../points.ts';
 import { applyCommand, script, spareScript, stepComment, tableColumns, taskScript, withOutput } from '../scripts.ts';
 import { code, codeList, gradedBy, type OptionalItems, paragraph, presentItems, type TaskText } from '../text.ts';
 import {
@@ -40,6 +41,7 @@ import {
   drawSite,
   explainSite,
   hostsOf,
+  noDnsRecordNote,
   type Rule,
   type RuleFeature,
   type Site,
@@ -134,7 +136,11 @@ function buildSiteTask({ site, initial, text, hint, ruleChecks, breaks, solution
       initial && siteManifest(initial),
     ],
     prepare: [createSecretStep(site)],
-    task: { ...text, constraints: [...(text.constraints ?? []), forbidOtherRules(site), constraint] },
+    task: {
+      ...text,
+      context: [...(text.context ?? []), noDnsRecordNote],
+      constraints: [...(text.constraints ?? []), forbidOtherRules(site), constraint],
+    },
     hints: [
       hint,
       paragraph(...explainSite(site)),
@@ -240,7 +246,9 @@ export const extendGoal = (kind: SiteKind): TaskGoal =>
         hint: `Use ${code(`kubectl edit ${kind.toLowerCase()} ${name} -n ${namespace}`)}, and start from a copy of the existing rule.`,
         // The controller serves HTTPS with a default certificate, so the existing rule also works before TLS is added.
         ruleChecks: [
-          ...createRuleChecks(site, worksAtStart),
+          ...createRuleChecks(site, worksAtStart).map((check, i) =>
+            i === 0 ? { ...check, maxPoints: defeatedPoints } : check,
+          ),
           ...createDefinitionChecks(site, { worksAtStart }),
           ...createIngressChecks(site),
           { ...createParentCheck(site), kept: true, weight: 5 },
@@ -324,9 +332,10 @@ export const repairGoal = (kind: SiteKind): TaskGoal =>
       const url = code(`http${secret ? 's' : ''}://${host}`);
       const entry = kind === 'Ingress' ? "the cluster's Ingress controller" : describeGateway(site);
       const worksAtStart = (rule: Rule): boolean => !faults.some(({ broken }) => broken.includes(rule));
+      const initial = faults.reduce((broken, fault) => fault.apply(broken), site);
       const task = buildSiteTask({
         site,
-        initial: faults.reduce((broken, fault) => fault.apply(broken), site),
+        initial,
         text: {
           context: [
             `The ${kind} ${code(name)} in namespace ${code(namespace)} is meant to serve ${url} through ${entry}, but it does not work as intended.`,
@@ -336,8 +345,15 @@ export const repairGoal = (kind: SiteKind): TaskGoal =>
         },
         hint: `Compare ${code(`kubectl describe ${kind.toLowerCase()} ${name} -n ${namespace}`)} with the task, the Services and the ${kind === 'Ingress' ? 'IngressClasses' : 'Gateway'}.`,
         ruleChecks: [
-          ...createRuleChecks(site, worksAtStart),
+          ...createRuleChecks(site, worksAtStart).map((check) => ({ ...check, needs: [] })),
           ...createDefinitionChecks(site, { worksAtStart, shared: [expectParent(site), ...listTlsConditions(site)] }),
+          {
+            ...createParentCheck(site),
+            title: `${kind} ${name} can receive requests`,
+            weight: 5,
+            items: [1],
+            kept: initial.parent === site.parent,
+          },
         ],
         breaks: { '*': ['rule-*'] },
         solution: solveRepair(site, faults),

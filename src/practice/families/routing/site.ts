@@ -137,3 +137,5 @@ export function explainSite({ kind, rules, secret, defaultBackend, parent }: Sit
       'A route attaches to every listener that accepts it, unless `sectionName` selects one.',
   ]);
 }
+
+export const noDnsRecordNote = 'No DNS records exist for the site, so test it with `curl --resolve`.';

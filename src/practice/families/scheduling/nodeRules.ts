@@ -204,8 +204,11 @@ export const requireGoal = defineGoal<NodeRuleSpec>({
         constraints,
       },
       hints: [
-        '`kubectl get nodes --show-labels` lists the labels. Put the rule in the Pod template, `spec.template.spec`.',
-        rule.note,
+        gradedBy(
+          '`kubectl get nodes --show-labels` lists the labels. Put the rule in the Pod template, `spec.template.spec`.',
+          'rule',
+        ),
+        gradedBy(rule.note, 'rule'),
       ],
       checks: [
         createEligibilityCheck(spec),
@@ -313,9 +316,12 @@ export const preferGoal = defineGoal<NodeRuleSpec>({
         constraints,
       },
       hints: [
-        'A `nodeSelector` is always a requirement. See `kubectl explain pod.spec.affinity.nodeAffinity`.',
-        note,
-        form !== 'equals' && rule.note,
+        gradedBy(
+          'A `nodeSelector` is always a requirement. See `kubectl explain pod.spec.affinity.nodeAffinity`.',
+          'rule',
+        ),
+        gradedBy(note, 'rule'),
+        gradedBy(form !== 'equals' && rule.note, 'rule'),
       ],
       checks: [
         ...createPreferenceChecks(spec),

@@ -201,7 +201,10 @@ export const affinityGoal = defineGoal<AffinitySpec>({
           `Do not modify the nodes${hasAnchor ? ` or the Deployment ${code(anchor.app)}` : ''}.`,
         ],
       },
-      hints: ['A rule about other Pods is an inter-Pod rule. See `kubectl explain pod.spec.affinity`.', notes],
+      hints: [
+        gradedBy('A rule about other Pods is an inter-Pod rule. See `kubectl explain pod.spec.affinity`.', 'rule'),
+        gradedBy(notes, 'rule'),
+      ],
       checks: [
         createAffinityCheck(spec),
         createAvailableCheck(spec),

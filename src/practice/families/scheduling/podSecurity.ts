@@ -230,8 +230,11 @@ export const securityGoal = defineGoal<SecuritySpec>({
         constraints: ['Do not change the image or the number of replicas.'],
       },
       hints: [
-        `Label the namespace with \`${securityLabel}/MODE=LEVEL\`${isPinned ? ' and `MODE-version`' : ''}. The warning names the violations of the running Pods.`,
-        notes,
+        gradedBy(
+          `Label the namespace with \`${securityLabel}/MODE=LEVEL\`${isPinned ? ' and `MODE-version`' : ''}. The warning names the violations of the running Pods.`,
+          'labels',
+        ),
+        gradedBy(notes, 'rollout'),
       ],
       checks: createSecurityChecks(spec),
       solution: solveSecurity(spec, notes),

@@ -1,7 +1,7 @@
 // The goal that creates a PriorityClass and assigns it to a Deployment.
 
 import type { CheckCondition } from '../../labs/checks/condition.ts';
-import { constraintCheck, expectValue, objectCheck, protectObjects } from '../checks.ts';
+import { asSetting, constraintCheck, expectValue, objectCheck, protectObjects } from '../checks.ts';
 import {
   appArguments,
   appManifest,
@@ -116,14 +116,14 @@ function defineClass(spec: PrioritySpec): Subtask {
   const check = objectCheck(
     { resource: priorityResource, name },
     'class',
-    `PriorityClass ${name} has the required settings`,
+    `PriorityClass ${name} has the required value`,
     'The value orders the scheduling queue, and decides which Pods can be preempted.',
     { that: `object.value == ${value}`, expect: reference ? references[reference].expect : plainText(valueText) },
-    {
+    asSetting('preemption', 'It has the required preemption policy', {
       that: `object.preemptionPolicy == "${neverPreempts ? 'Never' : 'PreemptLowerPriority'}"`,
       expect: `Pods that ${neverPreempts ? 'never preempt' : 'can preempt'} other Pods`,
-    },
-    isDefault && expectGlobalDefault(true),
+    }),
+    isDefault && asSetting('default', 'It is the global default', expectGlobalDefault(true)),
   );
   return {
     steps: [

@@ -2,7 +2,7 @@
 
 import { joinWithAnd } from '#lib/formats/stringFormat.ts';
 import type { CheckCondition } from '../../labs/checks/condition.ts';
-import { constraintCheck, expectNone, expectThat, protectObjects, type TaskCheck } from '../checks.ts';
+import { asSetting, constraintCheck, expectNone, expectThat, protectObjects, type TaskCheck } from '../checks.ts';
 import { kubernetesDocs } from '../docs.ts';
 import { defineGoal } from '../family.ts';
 import { coreManifest, type Manifest, namespaceManifest } from '../manifests.ts';
@@ -70,6 +70,12 @@ const forbidOthers = ({ namespace, quota, range }: LimitsSpec): TaskCheck =>
 
 const otherLimitsEffect = 'An additional limit rejects objects that the namespace is meant to accept.';
 
+const hasNoScope = expectThat(
+  '!has(object.spec.scopes) && !has(object.spec.scopeSelector)',
+  'a quota for the whole namespace',
+  'a quota with a scope',
+);
+
 function createQuotaChecks({ namespace, quota }: LimitsSpec): TaskCheck[] {
   const hard = 'object.spec.?hard.orValue({})';
   const required: TaskCheck = {
@@ -81,20 +87,13 @@ function createQuotaChecks({ namespace, quota }: LimitsSpec): TaskCheck[] {
     resource: 'resourcequotas',
     namespace,
     name: 'budget',
-    conditions: [
-      ...quota.map(({ key, amount }) =>
-        hasAmount(
-          `${hard}[?"${key}"].orValue(${hard}[?"${quotaItems[key][0]}"].orValue("0"))`,
-          amount,
-          `a limit of ${amount} on ${quotaItems[key][2]}`,
-        ),
-      ),
-      expectThat(
-        '!has(object.spec.scopes) && !has(object.spec.scopeSelector)',
-        'a quota for the whole namespace',
-        'a quota with a scope',
-      ),
-    ],
+    conditions: quota.flatMap(({ key, amount }) => {
+      const [alias, , subject] = quotaItems[key];
+      const found = `${hard}[?"${key}"].orValue(${hard}[?"${alias}"].orValue("0"))`;
+      return [hasAmount(found, amount, `a limit of ${amount} on ${subject}`), hasNoScope].map((condition) =>
+        asSetting(key.replace(/\W/g, '-'), `The ResourceQuota limits ${subject}`, condition),
+      );
+    }),
   };
 
   return [
@@ -127,10 +126,14 @@ function createRangeChecks(namespace: string, range: NonNullable<LimitsSpec['ran
     conditions: [
       ...(['defaultRequest', 'default', 'max'] as const).flatMap((field) =>
         Object.entries(range[field] ?? {}).map(([name, amount]) =>
-          hasAmount(
-            `(${item}.map(item, item.?${field}.?${name}.orValue("0")) + ["0"])[0]`,
-            amount,
-            `${names[field]} of ${amount} ${name} for each container`,
+          asSetting(
+            field.toLowerCase(),
+            `The LimitRange sets ${names[field]}`,
+            hasAmount(
+              `(${item}.map(item, item.?${field}.?${name}.orValue("0")) + ["0"])[0]`,
+              amount,
+              `${names[field]} of ${amount} ${name} for each container`,
+            ),
           ),
         ),
       ),

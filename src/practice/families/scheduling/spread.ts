@@ -174,7 +174,10 @@ export const spreadGoal = defineGoal<SpreadSpec>({
       docs: [spreadDocs],
       task: describeSpreadTask(spec),
       hints: [
-        `See \`kubectl explain pod.spec.topologySpreadConstraints\`. The topology key is ${code(topologyKey)}.`,
+        gradedBy(
+          `See \`kubectl explain pod.spec.topologySpreadConstraints\`. The topology key is ${code(topologyKey)}.`,
+          'constraint',
+        ),
         notes,
       ],
       checks: createSpreadChecks(spec),

@@ -241,10 +241,16 @@ export const taintGoal = defineGoal<TaintSpec>({
       docs: [taintDocs],
       task: describeTaintTask(spec),
       hints: [
-        mode === 'reserve'
-          ? 'The syntax is `kubectl taint node NAME KEY=VALUE:EFFECT`. Only `NoExecute` evicts running Pods.'
-          : `\`kubectl describe node ${target}\` shows the labels and all taints.`,
-        `The Pod template needs a toleration for each taint, and a \`nodeSelector\`${mode === 'control-plane' ? ' with the empty value `""`' : ''}.`,
+        gradedBy(
+          mode === 'reserve'
+            ? 'The syntax is `kubectl taint node NAME KEY=VALUE:EFFECT`. Only `NoExecute` evicts running Pods.'
+            : `\`kubectl describe node ${target}\` shows the labels and all taints.`,
+          'taint',
+        ),
+        gradedBy(
+          `The Pod template needs a toleration for each taint, and a \`nodeSelector\`${mode === 'control-plane' ? ' with the empty value `""`' : ''}.`,
+          'rule',
+        ),
       ],
       checks: createTaintChecks(spec),
       solution: solveTaint(spec, { nodeSelector, tolerations }),

@@ -13,10 +13,11 @@ import { deploymentTarget } from '../deployment.ts';
 import type { TaskDraw } from '../draw.ts';
 import { defineGoal, type TaskContent, type TaskGoal, type TaskOutline, type TaskScript } from '../family.ts';
 import { type Fields, mergeFields } from '../manifests.ts';
+import { defeatedPoints, requireToPass } from '../points.ts';
 import { combineRequirements, type Requirement, requireFields, requireSetting } from '../requirements.ts';
 import { applyFields, proofScript, taskScript } from '../scripts.ts';
 import { composeTask } from '../subtasks.ts';
-import { code, paragraph, presentItems } from '../text.ts';
+import { code, gradedBy, paragraph, presentItems } from '../text.ts';
 import { listObjects, manifestOf } from './exposeSetup.ts';
 import {
   type ExposureSpec,
@@ -178,8 +179,11 @@ function requireFeature(spec: ExposureSpec, feature: Feature): Requirement {
 const requireFeatures = (spec: ExposureSpec): Requirement[] =>
   spec.features.map((feature) => {
     const requirement = requireFeature(spec, feature);
-    const needs = feature === 'node-port' || feature === 'source-ip' ? ['type'] : [];
-    return { ...requirement, checks: presentItems(requirement.checks).map((check) => ({ needs, ...check })) };
+    if (feature !== 'node-port' && feature !== 'source-ip') return requirement;
+
+    const lacksPort = feature === 'node-port' ? ` || !("80/TCP" in ${allPorts})` : '';
+    const waiting = { needs: ['type'], waitsWhile: `object.spec.type == "ClusterIP"${lacksPort}` };
+    return { ...requirement, checks: presentItems(requirement.checks).map((check) => ({ ...check, ...waiting })) };
   });
 
 function requireType(spec: ExposureSpec, step: string): Requirement {
@@ -313,8 +317,15 @@ export const exposeGoal = (type: ServiceType): TaskGoal =>
         setup: listObjects(spec),
         lead: `In namespace ${code(namespace)}, create a Service named ${code(name)}:`,
         constraints: ['Do not add other ports.', 'Do not modify the Deployment or any existing Pod.'],
+        minPoints: [
+          requireToPass('port-80'),
+          requireToPass(...presentItems(task.checks).flatMap(({ id }) => (id === 'type' ? [] : id))),
+        ],
         hints: [
-          `${code(`kubectl describe deployment ${name} -n ${namespace}`)} shows the selector and the ports. \`kubectl expose\` copies the selector.`,
+          gradedBy(
+            `${code(`kubectl describe deployment ${name} -n ${namespace}`)} shows the selector and the ports. \`kubectl expose\` copies the selector.`,
+            'type',
+          ),
         ],
         checks: [
           { ...createRequestCheck(spec, 80, name), items: [1] },
@@ -376,7 +387,7 @@ export const changeGoal = defineGoal<ExposureSpec>({
       ],
       hints: [`${code(`kubectl edit service ${name} -n ${namespace}`)} changes the Service and keeps its cluster IP.`],
       checks: [
-        { ...createRequestCheck(spec, 80, name), kept: true, weight: 10 },
+        { ...createRequestCheck(spec, 80, name), kept: true, weight: 10, maxPoints: defeatedPoints },
         forbidOtherPorts(spec),
         {
           id: 'same-service',

@@ -198,8 +198,11 @@ function buildSliceTask(spec: ExternalSpec): TaskContent {
       constraints: [hasService && 'Do not modify the Service.'],
     },
     hints: [
-      `No \`kubectl create\` command generates an EndpointSlice. ${code(`kubectl describe service ${name} -n ${namespace}`)} shows whether yours is used.`,
-      notes,
+      gradedBy(
+        `No \`kubectl create\` command generates an EndpointSlice. ${code(`kubectl describe service ${name} -n ${namespace}`)} shows whether yours is used.`,
+        'addresses',
+      ),
+      gradedBy(notes, 'addresses'),
     ],
     checks: listSliceChecks(spec),
     solution: solveSlice(spec, notes),

@@ -271,7 +271,12 @@ function buildServiceCidrTask(spec: ServiceCidrSpec): TaskContent {
         'Verify the ranges, and that the Service responds',
         'The cluster IP must be in the new range.',
       ),
-      hints: ['`kubectl get servicecidr kubernetes -o yaml` shows the existing range, and can serve as a template.'],
+      hints: [
+        gradedBy(
+          '`kubectl get servicecidr kubernetes -o yaml` shows the existing range, and can serve as a template.',
+          'range',
+        ),
+      ],
       checks: [
         protectObjects(
           'The default ServiceCIDR and the existing Services are preserved',

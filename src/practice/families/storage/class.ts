@@ -1,6 +1,6 @@
 // The goal that creates a StorageClass for dynamic provisioning.
 
-import type { TaskCheck } from '../checks.ts';
+import { asSetting, type TaskCheck } from '../checks.ts';
 import { appManifest } from '../deployment.ts';
 import { kubernetesDocs } from '../docs.ts';
 import { defineGoal } from '../family.ts';
@@ -66,20 +66,24 @@ function createClassChecks(spec: ClassSpec): TaskCheck[] {
       resource,
       name,
       id: 'class',
-      title: `StorageClass ${name} has the required settings`,
+      title: `StorageClass ${name} has the required provisioner`,
       why: 'A volume gets the settings of its class when it is provisioned, and most of them are immutable in the class.',
       weight: 45,
       conditions: presentItems([
         { that: `object.provisioner == "${provisioner}"`, expect: `the provisioner ${provisioner}` },
-        { that: 'object.volumeBindingMode == "WaitForFirstConsumer"', expect: 'a binding mode that waits for a Pod' },
-        {
+        asSetting('binding', 'It has the required binding mode', {
+          that: 'object.volumeBindingMode == "WaitForFirstConsumer"',
+          expect: 'a binding mode that waits for a Pod',
+        }),
+        asSetting('reclaim', 'It has the required reclaim policy', {
           that: `object.reclaimPolicy == "${policy}"`,
           expect: `volumes that are ${retains ? 'kept' : 'deleted'} after their PVC is deleted`,
-        },
-        expands && {
-          that: 'object.?allowVolumeExpansion.orValue(false) == true',
-          expect: 'volumes that can be expanded',
-        },
+        }),
+        expands &&
+          asSetting('expansion', 'Its volumes can be expanded', {
+            that: 'object.?allowVolumeExpansion.orValue(false) == true',
+            expect: 'volumes that can be expanded',
+          }),
       ]),
     },
     {
@@ -89,7 +93,9 @@ function createClassChecks(spec: ClassSpec): TaskCheck[] {
       title: `${expected} is the only default StorageClass`,
       why: 'A PVC that names no class gets the default one. With several defaults, it gets the newest.',
       weight: 30,
-      ...(isDefault ? { needs: ['class'] } : { kept: true }),
+      ...(isDefault
+        ? { needs: ['class'], waitsWhile: `objects.all(c, c.metadata.name != "${name}")` }
+        : { kept: true }),
       conditions: [{ that: `${defaults} == ["${expected}"]`, expect: `${expected} as the only default class` }],
     },
     isUsed && createVolumePolicyCheck(name, policy),
@@ -208,8 +214,11 @@ export const classGoal = defineGoal<ClassSpec>({
         ],
       },
       hints: [
-        '`kubectl explain storageclass` lists the fields. They are at the top level, because a StorageClass has no `spec`.',
-        explainClass(spec),
+        gradedBy(
+          '`kubectl explain storageclass` lists the fields. They are at the top level, because a StorageClass has no `spec`.',
+          'class',
+        ),
+        gradedBy(explainClass(spec), 'class', 'default'),
       ],
       checks: createClassChecks(spec),
       solution: solveClass(spec),

@@ -183,7 +183,7 @@ export const expandGoal = defineGoal<ExpansionSpec>({
       namespace: spec.namespace,
       setup: [classManifest(spec.className, { allowVolumeExpansion: spec.isAllowed }), ...listNeighbors(spec)],
       context: [
-        `The ${describeApp(spec)} is running out of space.`,
+        `The ${describeApp(spec)} needs more storage.`,
         'The volume resizer will be installed later, so the reported capacity will not change yet.',
       ],
       constraints: [

@@ -6,9 +6,10 @@ import type { TaskDraw } from '../draw.ts';
 import { defineGoal } from '../family.ts';
 import { type Manifest, namespaceManifest } from '../manifests.ts';
 import { clientNames, namespaceNames, neutralNames } from '../names.ts';
+import { requireToPass } from '../points.ts';
 import { script, stepComment, tableColumns, taskScript, withOutput } from '../scripts.ts';
 import { composeTask, type Subtask } from '../subtasks.ts';
-import { code } from '../text.ts';
+import { code, gradedBy } from '../text.ts';
 import {
   applyClaim,
   type Claim,
@@ -41,6 +42,9 @@ export const listNeighbors = (spec: NeighborsSpec): Manifest[] => [
   namespaceManifest(spec.namespace),
   ...[spec, spec.neighbor].flatMap((each) => [claimManifest(each.claim), mountedApp(each)]),
 ];
+
+const writeRecords = ({ app, namespace, mountPath }: StorageApp): string =>
+  `kubectl exec -n ${namespace} deployment/${app} -- sh -c 'echo "records of ${app}" > ${mountPath}/records.txt'`;
 
 export const findClaimStep = (spec: NeighborsSpec): string =>
   script(
@@ -305,11 +309,21 @@ export const reclaimGoal = defineGoal<ReclaimSpec>({
     return composeTask(subtasks, {
       namespace,
       setup: [...listNeighbors(spec), sequel === 'move' && namespaceManifest(destination)],
+      prepare: ['settle', ...[spec, spec.neighbor].map(writeRecords)],
       context: [`The ${describeApp(spec)} stores its data on a dynamically provisioned volume.`],
       constraints: [
         `Do not modify the StorageClass, other volumes, or ${sequel === 'nothing' ? 'any' : 'other'} PVCs and Deployments in namespace ${code(namespace)}.`,
       ],
-      hints: ['The Deployment names its PVC under `volumes`, and `kubectl get pvc` shows the volume of each PVC.'],
+      minPoints: [
+        requireToPass('retained'),
+        sequel === 'delete' ? requireToPass('no-*') : requireToPass('available', 'bound'),
+      ],
+      hints: [
+        gradedBy(
+          'The Deployment names its PVC under `volumes`, and `kubectl get pvc` shows the volume of each PVC.',
+          'retained',
+        ),
+      ],
       verify: stepComment(
         'Verify the reclaim policy and the status of the volume',
         'Only the volume of this application may have changed to `Retain`.',

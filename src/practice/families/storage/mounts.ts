@@ -159,6 +159,7 @@ function createMountChecks(spec: MountSpec): TaskCheck[] {
       kind: 'object',
       ...target,
       needs: ['mount-1'],
+      waitsWhile: `!mounts(object).exists(m, m.container == "${reader}" && (m.mountPath != "${readerPath}" || !m.readOnly))`,
       title: `${reader} can read the same files, but not change them`,
       why: 'Containers share files only through mounts of the same volume, and each mount has its own permissions.',
       weight: 25,
@@ -311,8 +312,12 @@ export const mountGoal = defineGoal<MountSpec>({
         constraints: ['Do not add other mounts, or change any image, command or arguments.'],
       },
       hints: [
-        'Declare a volume under `volumes` of the Pod template, and mount it under `volumeMounts` of a container. See `kubectl explain pod.spec.volumes`.',
-        notes,
+        gradedBy(
+          'Declare a volume under `volumes` of the Pod template, and mount it under `volumeMounts` of a container. See `kubectl explain pod.spec.volumes`.',
+          'mount-*',
+          'rollout',
+        ),
+        gradedBy(notes, 'mount-*', 'rollout'),
       ],
       checks: createMountChecks(spec),
       solution: solveMounts(spec, plans, docs, notes),

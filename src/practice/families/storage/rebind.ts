@@ -1,5 +1,6 @@
 // The goal that binds a new PVC to a released volume.
 
+import { workerNodes } from '../cluster/common.ts';
 import { appManifest } from '../deployment.ts';
 import { defineGoal, type TaskContent } from '../family.ts';
 import { namespaceManifest } from '../manifests.ts';
@@ -9,6 +10,7 @@ import { code, gradedBy, paragraph, presentItems } from '../text.ts';
 import { volumeFor } from './bind.ts';
 import {
   applyClaim,
+  type Claim,
   claimDocs,
   claimManifest,
   clearClaimRef,
@@ -37,6 +39,10 @@ interface RebindSpec extends StorageApp {
   /** Another released volume. If there is one, the task does not name the volume. */
   rival: string | undefined;
 }
+
+/** The Pod can run on any worker, so each of them needs the file. */
+const writeRecords = ({ name, namespace, volumeName }: Claim): string =>
+  `mkdir -p /mnt/${volumeName} && echo "records of ${namespace}/${name}" > /mnt/${volumeName}/records.txt`;
 
 function describeRebindTask(spec: RebindSpec): TaskContent['task'] {
   const { namespace, claim, volume, rival } = spec;
@@ -129,11 +135,15 @@ export const rebindGoal = defineGoal<RebindSpec>({
         ...former.flatMap((each) => [volumeManifest(volumeFor(claim, each.volumeName)), claimManifest(each)]),
         appManifest(spec),
       ],
-      prepare: ['settle', ...former.map(deleteClaim)],
+      prepare: [
+        ...workerNodes.map((node) => `ssh ${node} '${former.map(writeRecords).join(' && ')}'`),
+        'settle',
+        ...former.map(deleteClaim),
+      ],
       task: describeRebindTask(spec),
       hints: [
-        '`kubectl get pv` shows the status of each volume, and the PVC that it still refers to.',
-        paragraph(note, !claim.className && emptyClassNote),
+        gradedBy('`kubectl get pv` shows the status of each volume, and the PVC that it still refers to.', 'bound'),
+        gradedBy(paragraph(note, !claim.className && emptyClassNote), 'bound'),
       ],
       checks: createRebindChecks(spec),
       solution: solveRebind(spec),

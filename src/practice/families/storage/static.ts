@@ -1,7 +1,7 @@
 // The goal that creates a static PersistentVolume and binds a PVC to it.
 
 import type { CheckCondition } from '../../labs/checks/condition.ts';
-import { constraintCheck, expectThat, type TaskCheck } from '../checks.ts';
+import { asSetting, constraintCheck, expectThat, type TaskCheck } from '../checks.ts';
 import { appManifest } from '../deployment.ts';
 import { kubernetesDocs } from '../docs.ts';
 import { defineGoal, type TaskContent } from '../family.ts';
@@ -83,6 +83,7 @@ function describeStaticTask(spec: StaticSpec) {
       ? `a single access mode that lets many nodes mount it ${modeEffects[claim.mode]}`
       : `the access mode ${code(claim.mode)}`;
   return {
+    context: [type === 'nfs' && 'The nodes have no NFS client yet, so Pods cannot mount NFS volumes.'],
     steps: [
       gradedBy(
         `Create a PersistentVolume named ${code(volume.name)} for ${sources[type]}. ` +
@@ -108,7 +109,7 @@ function createVolumeCheck(spec: StaticSpec): TaskCheck {
   return {
     id: 'volume',
     kind: 'object',
-    title: `PersistentVolume ${name} has the required settings`,
+    title: `PersistentVolume ${name} has the required source and class`,
     why: 'The source says where the data is, and the other fields decide which PVCs can bind to the volume.',
     weight: 40,
     resource: 'persistentvolumes',
@@ -131,10 +132,17 @@ function createVolumeCheck(spec: StaticSpec): TaskCheck {
         expect: `a node affinity for ${node} only`,
         found: `size(${terms}) == 0 ? ["no node affinity"] : ${terms}.map(t, (t.?matchExpressions.orValue([]) + t.?matchFields.orValue([])).map(e, e.key + " " + e.operator + " [" + e.?values.orValue([]).join(", ") + "]").join(" and "))`,
       },
-      expectSize('object.spec.capacity.storage', size, 'capacity'),
-      expectMode(mode),
+      asSetting(
+        'capacity',
+        'It has the required capacity',
+        expectSize('object.spec.capacity.storage', size, 'capacity'),
+      ),
+      asSetting('access-mode', 'It has the required access mode', expectMode(mode)),
       expectClass(className),
-      { that: 'object.spec.persistentVolumeReclaimPolicy == "Retain"', expect: 'a reclaim policy that keeps the data' },
+      asSetting('reclaim', 'It has the required reclaim policy', {
+        that: 'object.spec.persistentVolumeReclaimPolicy == "Retain"',
+        expect: 'a reclaim policy that keeps the data',
+      }),
     ]),
   };
 }
@@ -252,8 +260,11 @@ export const staticGoal = defineGoal<StaticSpec>({
       prepare: [type === 'local' && `ssh ${node} mkdir -p ${path}`],
       task: describeStaticTask(spec),
       hints: [
-        `There is no \`kubectl create\` command for these objects. See \`kubectl explain pv.spec.${type}\`.`,
-        explainStatic(spec),
+        gradedBy(
+          `There is no \`kubectl create\` command for these objects. See \`kubectl explain pv.spec.${type}\`.`,
+          'volume',
+        ),
+        gradedBy(explainStatic(spec), 'volume', 'bound'),
       ],
       checks: createStaticChecks(spec),
       solution: solveStatic(spec, own),

@@ -5,6 +5,7 @@ import { kubernetesDocs } from '../docs.ts';
 import { defineGoal, type TaskContent } from '../family.ts';
 import { namespaceManifest, toYaml } from '../manifests.ts';
 import { clientNames, containerPorts } from '../names.ts';
+import { requireToPass } from '../points.ts';
 import {
   adminKubectl,
   onHost,
@@ -281,6 +282,7 @@ function buildConfigFileTask(spec: ConfigFileSpec): TaskContent {
       immutable === 'afterward' &&
         kubernetesDocs('ConfigMaps', 'concepts/configuration/configmap', 'configmap', 'Immutable ConfigMaps'),
     ],
+    minPoints: [requireToPass('running')],
     hints: [
       'The file already has a directive for each setting. After you edit it, consider when NGINX reads the file.',
     ],

@@ -12,7 +12,7 @@ import { combineRequirements, type Requirement, requireFields, requireSetting, t
 import { applyFields, proofScript, taskScript } from '../scripts.ts';
 import type { SkillId } from '../skills.ts';
 import { composeTask } from '../subtasks.ts';
-import { code } from '../text.ts';
+import { code, gradedBy } from '../text.ts';
 import { expectCommand } from './application.ts';
 import {
   drawCronSettings,
@@ -356,7 +356,10 @@ export const createGoal = (kind: Kind): TaskGoal =>
         ],
         lead: `Create a ${kind} named ${code(app)} in namespace ${code(namespace)}:`,
         hints: [
-          `Start from the output of ${code(`kubectl ${generator}`)} with \`--dry-run=client -o yaml\`. ${code(`kubectl explain ${kind.toLowerCase()}.spec`)} lists the fields.`,
+          gradedBy(
+            `Start from the output of ${code(`kubectl ${generator}`)} with \`--dry-run=client -o yaml\`. ${code(`kubectl explain ${kind.toLowerCase()}.spec`)} lists the fields.`,
+            'basics',
+          ),
         ],
         constraints: [
           `Do not add other containers${extras.includes('port') ? ' or ports' : ''}.`,

@@ -1,6 +1,6 @@
 // The goal that adds probes to a Deployment.
 
-import { expectValue } from '../checks.ts';
+import { asSetting, expectValue } from '../checks.ts';
 import {
   appArguments,
   awaitNewPods,
@@ -89,8 +89,16 @@ function requireProbe({ app, namespace }: TaskApp, { type, handler, period, thre
     why: probeEffects[type],
     conditions: [
       handlerCondition,
-      expectValue(`${probe}.periodSeconds`, period, `a period of ${period} seconds`),
-      expectValue(`${probe}.failureThreshold`, threshold, `a failure threshold of ${threshold}`),
+      asSetting(
+        'period',
+        `The ${type} probe has the required period`,
+        expectValue(`${probe}.periodSeconds`, period, `a period of ${period} seconds`),
+      ),
+      asSetting(
+        'threshold',
+        `The ${type} probe has the required failure threshold`,
+        expectValue(`${probe}.failureThreshold`, threshold, `a failure threshold of ${threshold}`),
+      ),
       {
         that: `${probe}.?initialDelaySeconds.orValue(0) <= ${type === 'startup' ? 0 : 60}`,
         expect: type === 'startup' ? 'no initial delay' : 'no initial delay that disables the probe for over a minute',

@@ -4,6 +4,7 @@ import { appImage, drawTaskApp, type TaskApp } from '../deployment.ts';
 import { kubernetesDocs } from '../docs.ts';
 import { defineGoal, type TaskContent } from '../family.ts';
 import { mergeFields, namespaceManifest, podManifest } from '../manifests.ts';
+import { defeatedPoints } from '../points.ts';
 import { patchCommand, script, stepComment, taskScript } from '../scripts.ts';
 import { composeTask, type Subtask } from '../subtasks.ts';
 import { code } from '../text.ts';
@@ -76,7 +77,7 @@ function buildResizeTask(spec: ResizeSpec): TaskContent {
     ],
     pages: ['resources'],
     hints: ['The resources of a running Pod can be changed only through a subresource.'],
-    checks: [protectObjects('The Pod is otherwise unchanged', why, 40 * changes.length, pod)],
+    checks: [{ ...protectObjects('The Pod is otherwise unchanged', why, 10, pod), maxPoints: defeatedPoints }],
     verify: script(
       stepComment(
         'Verify the resources in the status',
