@@ -31,6 +31,7 @@ function listGaps(lab: Lab): string[] {
     ...(hasItems(checks) ? [] : ['the checks have no items']),
     ...[...validateItems(lab), ...findUnlinkedItems(lab)].map(({ path, message }) => `${path.join('.')}: ${message}`),
     ...checks.flatMap((check) => ((check.items ?? []).length > 1 ? `${check.id} grades several items` : [])),
+    ...checks.flatMap((check) => (check.weight > 0 ? [] : `${check.id} earns no points`)),
     ...listLabelGaps(lab),
     ...unnamed.map((check) => `${check.id} names no skill`),
     ...untested.map((skill) => `no check tests ${skill}`),

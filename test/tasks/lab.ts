@@ -11,6 +11,7 @@ import { findRevealedMistakes } from '../practice/labs/revealedMistakes.ts';
 import { revealedMistakes } from '../practice/labs/savedRevealedMistakes.ts';
 import { listSideEffects } from '../practice/sideEffects/remarks.ts';
 import type { Task } from './catalog.ts';
+import { expectPolicyExtremesToFail } from './policyExtremes.ts';
 
 /** A user who follows a solution waits in real time. This is less than the two longest back-offs of a container. */
 const maxSolutionMs = 150_000;
@@ -51,5 +52,6 @@ export function proveLabOrGoal({ id, kind, load }: Task, seed: number): void {
   if (saved) expect(findRevealedMistakes(runs), `run \`npm run update -- ${id}\``).toEqual(saved);
   for (const name of Object.keys(lab.also))
     expect(listSideEffects(runs, runs.byName.get(`also/${name}`)!), `side effects of also/${name}`).toEqual([]);
+  if (hasOwnChecks) expectPolicyExtremesToFail(runs);
   if (hidesFault(lab)) expectSecretKept(lab, runs.start);
 }
