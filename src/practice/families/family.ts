@@ -3,7 +3,6 @@ import type { DocsLink, ExamDomain, Lab } from '../labs/lab.ts';
 import type { TaskCheck } from './checks.ts';
 import type { TaskDraw } from './draw.ts';
 import type { Manifest } from './manifests.ts';
-import type { MinimumPoints } from './points.ts';
 import type { SkillId } from './skills.ts';
 import type { OptionalItems, TaskStep, TaskText } from './text.ts';
 
@@ -43,6 +42,12 @@ export interface TaskScript {
  * A mistake without a label breaks the first step.
  */
 export type ScriptLabels = Readonly<Record<string, OptionalItems<string>>>;
+
+/** The least that some checks earn together. A final `*` in an ID matches any ending. */
+export interface MinimumPoints {
+  checks: readonly string[];
+  points: number;
+}
 
 type OptionalLabFields = 'profile' | 'namespace' | 'host' | 'hosts' | 'login' | 'hostFiles' | 'pages' | 'exemptions';
 

@@ -2,13 +2,8 @@
 import { toPercentages } from '../labs/exams/random.ts';
 import { protects } from '../labs/grade.ts';
 import type { SettingCondition, TaskCheck } from './checks.ts';
+import type { MinimumPoints } from './family.ts';
 import { isNamed } from './items.ts';
-
-/** The least that some checks earn together. A final `*` in an ID matches any ending. */
-export interface MinimumPoints {
-  checks: readonly string[];
-  points: number;
-}
 
 /** An answer that fails all of these checks stays below the pass mark of 66. */
 export const requireToPass = (...checks: string[]): MinimumPoints => ({ checks, points: 35 });

@@ -46,7 +46,7 @@ describe('the proofs refuse', () => {
 
   it('a check that requires another value than the text describes', () => {
     const { lab, value } = shiftValue(taskAt(2));
-    expect(listProblems(lab)).toEqual(['solution.sh: 58 points']);
+    expect(listProblems(lab)).toEqual(['solution.sh: 79 points']);
     expect(listProblems({ ...lab, solution: lab.solution.replace(/\$\(\(.*\)\)/, String(value + 2)) })).toEqual([
       `a check requires ${value + 2}, which the text does not state; state it, or calculate it in the solution`,
     ]);

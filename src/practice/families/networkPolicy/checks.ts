@@ -3,7 +3,8 @@ import type { CheckCondition } from '../../labs/checks/condition.ts';
 import { compareTraffic, type TrafficEnvironment } from '../../labs/checks/traffic/compare.ts';
 import type { TrafficFlow, TrafficSpec } from '../../labs/checks/traffic/spec.ts';
 import type { TaskCheck } from '../checks.ts';
-import { defeatedPoints, type MinimumPoints } from '../points.ts';
+import type { MinimumPoints } from '../family.ts';
+import { defeatedPoints } from '../points.ts';
 import { plainText } from '../text.ts';
 import {
   describeRule,

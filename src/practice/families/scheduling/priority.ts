@@ -113,17 +113,23 @@ const expectGlobalDefault = (isDefault: boolean): CheckCondition =>
 function defineClass(spec: PrioritySpec): Subtask {
   const { name, value, reference, neverPreempts, isDefault } = spec;
   const valueText = reference ? references[reference].text : `the value ${code(value)}`;
+  const preemption = {
+    that: `object.preemptionPolicy == "${neverPreempts ? 'Never' : 'PreemptLowerPriority'}"`,
+    expect: `Pods that ${neverPreempts ? 'never preempt' : 'can preempt'} other Pods`,
+    why: 'The preemption policy decides whether a pending Pod can evict Pods with a lower priority.',
+  };
   const check = objectCheck(
     { resource: priorityResource, name },
     'class',
-    `PriorityClass ${name} has the required value`,
+    `PriorityClass ${name} has the required priority`,
     'The value orders the scheduling queue, and decides which Pods can be preempted.',
     { that: `object.value == ${value}`, expect: reference ? references[reference].expect : plainText(valueText) },
-    asSetting('preemption', 'It has the required preemption policy', {
-      that: `object.preemptionPolicy == "${neverPreempts ? 'Never' : 'PreemptLowerPriority'}"`,
-      expect: `Pods that ${neverPreempts ? 'never preempt' : 'can preempt'} other Pods`,
-    }),
-    isDefault && asSetting('default', 'It is the global default', expectGlobalDefault(true)),
+    neverPreempts ? asSetting('preemption', 'Its Pods never preempt others', preemption) : preemption,
+    isDefault &&
+      asSetting('default', 'It is the global default', {
+        ...expectGlobalDefault(true),
+        why: 'Without a global default, a Pod that names no class has the priority 0.',
+      }),
   );
   return {
     steps: [
