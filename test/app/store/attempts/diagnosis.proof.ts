@@ -177,13 +177,12 @@ const readHint = (fixture: AttemptFixture): string => {
 const readHints = (fixture: AttemptFixture): string =>
   maskTimes([...new Set([1, 2, 3].map(() => readHint(fixture)))].join('\n'));
 
-it("gives the cause of a rejected manifest, the lab's hint, and a repair of the user's file", async () => {
+it("gives the cause of a rejected manifest, and a repair of the user's file", async () => {
   const manifest = 'apiVersion: v1\\nkind: ConfigMap\\nmetadata:\\n  name: offers\\n  namespace:shop\\n';
   const fixture = await attempt([answer, `printf '${manifest}' > my.yaml`, 'kubectl apply -f my.yaml']);
   expect(readHints(fixture)).toMatchInlineSnapshot(`
-    "1 of 3: Your \`kubectl apply -f my.yaml\` at 0:00 failed. A key needs a colon after it, and a space before its value. Write \`namespace: shop\`. Look at my.yaml, line 5.
-    2 of 3: Use kubectl create.
-    3 of 3: \`\`\`
+    "1 of 2: Your \`kubectl apply -f my.yaml\` at 0:00 failed. A key needs a colon after it, and a space before its value. Write \`namespace: shop\`. Look at my.yaml, line 5.
+    2 of 2: \`\`\`
     vim my.yaml
     \`\`\`
 
