@@ -25,7 +25,7 @@ it('reviews each command of a piped solution', () => {
     0 kubectl get rolebindings -A -o wide | grep -wE 'NAME|finance'
     0 kubectl get clusterrolebindings -o wide | grep -wE 'NAME|finance'
     0 kubectl describe clusterrole alder
-    40 kubectl delete clusterrolebinding alder
+    30 kubectl delete clusterrolebinding alder
     100 kubectl create rolebinding alder -n lagoon --clusterrole=alder --group=finance
     100 kubectl get rolebindings -n lagoon -o wide
     100 kubectl auth can-i --list -n lagoon --as=member --as-group=finance
