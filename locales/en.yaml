@@ -688,6 +688,11 @@ lab:
   stop: 'End "{title}" and discard your work?'
   unsolved: Solve this lab first, or press F6 to choose another lab.
   inExam: Labs are not available during an exam.
+  status:
+    solved: Solved
+    recovering: Solved. The cluster needs time to catch up.
+    broken: Solved earlier, but it no longer passes.
+    constraint: All items pass, but a constraint fails.
   paused: 'paused'
   findingHint: 'Looking for a hint...'
   findingCause: 'Looking for the cause...'
@@ -1408,7 +1413,7 @@ actions:
 
 # The help page.
 help:
-  modes: In a lab, checks, hints and the solution are free. A test has none of them, is graded once, and counts toward your estimate. Quitting the app pauses it.
+  modes: A lab ticks its items as you work, and checks, hints and the solution are free. A test has none of these, is graded once, and counts toward your estimate. Quitting the app pauses it.
   title: Keyboard shortcuts
   atPrompt: At the prompt
   menu: On every screen, Ctrl-G opens a menu of the available actions. Function keys are optional.

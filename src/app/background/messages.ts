@@ -1,6 +1,7 @@
 // The messages between the app and its background process. All of them are plain JSON.
 import type { RunningExam, UserProgress } from '#practice/progress/index.ts';
 import type { ReviewJob, ReviewJobResult } from '#practice/session/review/index.ts';
+import type { TickJob, TickJobResult } from '#practice/session/ticks/job.ts';
 import type { UpcomingItem } from '#practice/session/upcoming.ts';
 import { packCluster, unpackCluster } from '../store/pack.ts';
 
@@ -17,14 +18,22 @@ interface ReviewMessage extends Omit<ReviewJob, 'snapshot'> {
   live: readonly string[] | undefined;
 }
 
-export type JobMessage = PreparationMessage | ReviewMessage;
+interface TickMessage extends Omit<TickJob, 'state'> {
+  state: readonly string[];
+}
+
+export type JobMessage = PreparationMessage | ReviewMessage | TickMessage;
 
 /** The reply to each job. It has no result if the job has failed. */
 export interface JobReply {
-  result?: ReviewJobResult;
+  result?: ReviewJobResult & TickJobResult;
   /** The milliseconds after which a prepared item must be renewed. Absent if it does not expire. */
   renewAfter?: number;
 }
+
+export const encodeTickJob = (job: TickJob): TickMessage => ({ ...job, state: packCluster(job.state) });
+
+export const decodeTickJob = (job: TickMessage): TickJob => ({ ...job, state: unpackCluster(job.state) });
 
 export const encodeReviewJob = ({ snapshot: { eventCount, live }, ...job }: ReviewJob): ReviewMessage => ({
   ...job,

@@ -5,10 +5,11 @@ import { constants, setPriority } from 'node:os';
 import { join } from 'node:path';
 import type { SessionStore } from '#practice/session/index.ts';
 import type { ReviewJob, ReviewJobResult } from '#practice/session/review/index.ts';
+import type { TickJob, TickJobResult } from '#practice/session/ticks/job.ts';
 import { summarizePlanInputs, type UpcomingItem } from '#practice/session/upcoming.ts';
 import { packageDirectory } from '../content/packageFolder.ts';
 import { monotonicNow } from '../system/sleep.ts';
-import { encodeReviewJob, type JobMessage, type JobReply } from './messages.ts';
+import { encodeReviewJob, encodeTickJob, type JobMessage, type JobReply } from './messages.ts';
 
 /** A process that keeps dying, for example for lack of memory, is not started again after this many times. */
 const maxCrashes = 3;
@@ -39,6 +40,8 @@ export class BackgroundRunner {
   private preparations: QueuedJob[] = [];
   /** The monotonic time at which each requested item is due again. Infinity while it is being prepared. */
   private renewals = new Map<string, number>();
+  /** Ticks have a process of their own, because a preparation or a diagnosis can take seconds. */
+  private tickRunner: BackgroundRunner | undefined;
   private crashes = 0;
   private isStopped = false;
 
@@ -82,10 +85,23 @@ export class BackgroundRunner {
     });
   }
 
+  /** Serializes the cluster at once. The result is empty if the job has failed. */
+  runTickJob(job: TickJob): Promise<TickJobResult> {
+    this.tickRunner ??= new BackgroundRunner(this.store, this.program);
+    const { tickRunner } = this;
+    const message = encodeTickJob(job);
+
+    return new Promise((resolve) => {
+      tickRunner.reviewJobs.push({ createMessage: () => message, finish: ({ result = {} }) => resolve(result) });
+      tickRunner.scheduleNext();
+    });
+  }
+
   /** Kills the process, which is safe at any moment because it only replaces cache files atomically. */
   readonly stop = (): void => {
     this.isStopped = true;
     this.running = undefined;
+    this.tickRunner?.stop();
     this.kill();
   };
 

@@ -3,11 +3,12 @@ import { WorkBudget, withCancellation } from '#lib/sim/index.ts';
 import { listOfferedLabs } from '#practice/progress/index.ts';
 import type { SessionStore } from '#practice/session/index.ts';
 import { runReviewJob } from '#practice/session/review/index.ts';
+import { runTickJob } from '#practice/session/ticks/job.ts';
 import { prepareUpcomingItem } from '#practice/session/upcoming.ts';
 import { readLabs } from '../content/labs.ts';
 import { createDiskSessionStore } from '../session/diskSessionStore.ts';
 import { monotonicNow } from '../system/sleep.ts';
-import { decodeReviewJob, type JobMessage, type JobReply, type PreparationMessage } from './messages.ts';
+import { decodeReviewJob, decodeTickJob, type JobMessage, type JobReply, type PreparationMessage } from './messages.ts';
 
 /** How often a job checks that the app is alive, in milliseconds. */
 const checkInterval = 20;
@@ -20,6 +21,7 @@ const withSentProgress = (store: SessionStore, { progress, exam }: PreparationMe
 });
 
 function runJob(store: SessionStore, message: JobMessage): JobReply {
+  if ('goal' in message) return { result: runTickJob(store, decodeTickJob(message)) };
   if (!('item' in message)) return { result: runReviewJob(store, decodeReviewJob(message)) };
   store.prepareSandbox?.();
   const renewAfter = prepareUpcomingItem(withSentProgress(store, message), message.item);

@@ -91,9 +91,11 @@ export type AppClusterObserver = Pick<LookingOn, 'cluster' | 'watch' | 'close' |
 export interface AppDeps {
   session: Session;
   /** Does slow work in another process. */
-  background: Pick<BackgroundRunner, 'prepare' | 'runReviewJob' | 'stop'>;
+  background: Pick<BackgroundRunner, 'prepare' | 'runReviewJob' | 'runTickJob' | 'stop'>;
   /** While the app is idle, it leaves the cluster alone, as if it were closed. */
   setIdle(isIdle: boolean): void;
+  /** Brings the cluster up to date, and handles keys meanwhile. */
+  catchUp(): Promise<void>;
   /** The Kubernetes version of new clusters and of the built-in labs. */
   kubernetes: string;
   /** Returns an observer for the cluster in use. */

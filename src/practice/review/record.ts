@@ -167,6 +167,8 @@ export interface AttemptStore {
   close(state: ClusterState, deadline?: Instant, displayed?: readonly TimeSpan[]): void;
   /** Whether a step has changed the cluster after this time, or a file of the working directory is newer. */
   hasChangesAfter(attempt: { id: number; place: string }, time: Instant): boolean;
+  /** The size of the journal, and the current files of the working directory. Reads neither. */
+  stat(id: number, place: string): { size: number; files: FileVersions };
   /** Oldest first. */
   ids(): number[];
   readHeader(id: number): AttemptHeader;

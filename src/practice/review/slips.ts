@@ -113,7 +113,7 @@ function findUnverifiedChange(steps: readonly TimelineStep[], grades: GradeSerie
   return [{ kind: 'unverified', command, message }];
 }
 
-/** `isSubmitted` is false while the user may still be about to verify the last change. */
+/** `isSubmitted` is set for a test or an exam task. In a lab, the ticks verify each change. */
 export function findSlips(
   steps: readonly TimelineStep[],
   grades: GradeSeries,

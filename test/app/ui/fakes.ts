@@ -280,7 +280,13 @@ export function fakeMachine(): AppDeps & {
   const session = Object.assign(fakeSession(now), { tutorial });
   return {
     session,
-    background: { prepare() {}, runReviewJob: () => Promise.reject(new Error('there is no process')), stop() {} },
+    background: {
+      prepare() {},
+      runReviewJob: () => Promise.reject(new Error('there is no process')),
+      runTickJob: async () => ({}),
+      stop() {},
+    },
+    catchUp: async () => {},
     setIdle: () => {},
     observeCluster: lookOn,
     readLastRequest: () => undefined,

@@ -18,8 +18,16 @@ const results = [[1], [2], []].map((items, i) => ({
 }));
 const rows = groupByItem(task, results) ?? [];
 
-it.each([false, true])('marks the items in the task, stale: %s', (isStale) => {
-  expect(stripStyles(renderTaskLines('', task, style, { rows, isStale }).body.join('\n'))).toMatchSnapshot();
+it('marks the items in the task, except one without checks', () => {
+  const marks = rows.map((row, i) => ({ ...row, isGraded: i === 0 }));
+
+  expect(renderTaskLines('', task, style, marks).body.map(stripStyles)).toEqual([
+    '✓ 1. Create a Gateway named web that has one listener for',
+    '     each of the two hosts.',
+    '  2. Delete the Ingress.',
+    '',
+    'Do not modify the Pods.',
+  ]);
 });
 
 it.each([

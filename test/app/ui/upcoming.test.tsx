@@ -11,6 +11,7 @@ function openApp() {
     prepare: (requested) => {
       items = requested;
     },
+    runTickJob: async () => ({}),
     runReviewJob: () => Promise.reject(new Error('there is no process')),
     stop: vi.fn(),
   };

@@ -8,7 +8,7 @@ import type { Translations } from '#practice/i18n/index.ts';
 import { type ExamReport, newTerminal, Session } from '#practice/session/index.ts';
 import { explainForUser } from '#practice/session/why/index.ts';
 import { BackgroundRunner } from '../../background/runner.ts';
-import { runInBackground } from '../../cluster/background.ts';
+import { catchUpInSlices, runInBackground } from '../../cluster/background.ts';
 import { ClusterPoller, readLastRequest } from '../../cluster/clusterPoller.ts';
 import { Dashboard } from '../../cluster/dashboard.ts';
 import { type LabLease, recreateCluster, resetCluster } from '../../cluster/index.ts';
@@ -108,6 +108,7 @@ export function createAppEnvironment(language?: string): AppDeps {
     session,
     background: new BackgroundRunner(store),
     setIdle: runInBackground(lease),
+    catchUp: () => catchUpInSlices(lease),
     kubernetes: release.name,
     observeCluster: () => new ClusterPoller(lease),
     readLastRequest: () => readLastRequest(lease),

@@ -12,6 +12,7 @@ import type {
   AttemptSetup,
   AttemptStore,
   FileVersion,
+  FileVersions,
   SavedDiagnosis,
   StateGrade,
   StateKey,
@@ -43,6 +44,7 @@ import {
   fileVersionPath,
   fileVersionsDirectory,
   hasFileNewerThan,
+  listFiles,
   recordWorkFiles,
   sizeOfFileVersions,
 } from './workFiles.ts';
@@ -196,6 +198,11 @@ export class DiskAttemptStore implements AttemptStore {
   hasChangesAfter({ id, place }: { id: number; place: string }, time: number): boolean {
     if (this.readEvents(id)?.some(({ type, at }) => type === 'change' && at > time)) return true;
     return ignoreErrors(() => hasFileNewerThan(this.workDirectoryOf(place), time)) === true;
+  }
+
+  stat(id: number, place: string): { size: number; files: FileVersions } {
+    const size = ignoreErrors(() => sizeOfFile(journalPath(this.pathOf(id)))) ?? 0;
+    return { size, files: Object.fromEntries(ignoreErrors(() => listFiles(this.workDirectoryOf(place))) ?? []) };
   }
 
   /** Call when a cluster comes into use. */

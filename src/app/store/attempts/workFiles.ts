@@ -23,7 +23,7 @@ export const sizeOfFileVersions = (directory: string): number =>
   readdirSync(fileVersionsDirectory(directory)).reduce((sum, name) => sum + (Number.parseInt(name, 10) || 0), 0);
 
 /** Lists regular files, those nearest to the top first. Symbolic links and hidden names are skipped. */
-function listFiles(root: string): [name: string, version: FileVersion][] {
+export function listFiles(root: string): [name: string, version: FileVersion][] {
   const found: [string, FileVersion][] = [];
   const prefixes = existsSync(root) ? [''] : [];
   for (const prefix of prefixes)

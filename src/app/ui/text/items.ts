@@ -1,13 +1,14 @@
 // Renders the items of a task with their marks: as the rows of a result, and in the displayed task.
 import type { ItemResult } from '#practice/labs/items/results.ts';
 import { roundToTenth } from '#practice/progress/examPoints.ts';
+import type { ItemMark } from '#practice/session/ticks/marks.ts';
 import { renderMark } from './glyphs.ts';
 import { renderMarkdown } from './markdown.ts';
 import { hangIndent, type TextStyle } from './textStyle.ts';
 import type { Theme } from './theme.ts';
 import { alignLeftRight, stripStyles, truncateToWidth, widthOf } from './width.ts';
 
-const renderItemMark = ({ status }: ItemResult, theme: Theme): string =>
+const renderItemMark = ({ status }: Pick<ItemResult, 'status'>, theme: Theme): string =>
   renderMark(status === 'not scored' ? 'none' : status, theme);
 
 /** Markdown on one line, with the item's number. */
@@ -68,23 +69,16 @@ export function renderItemNumber(row: ItemResult, style: TextStyle): string {
   return `${renderItemMark(row, theme)} ${translations.format(key, { number: item?.number ?? 0 })}${wait}`;
 }
 
-export interface ItemMarks {
-  rows: readonly ItemResult[];
-  /** The user has changed something since the check, so the marks may no longer be true. */
-  isStale: boolean;
-}
-
 /** Puts the marks before the items in the rendered `lines` of a task, which become two columns wider. */
-export function markItems(lines: readonly string[], { rows, isStale }: ItemMarks, theme: Theme): string[] {
-  const fade = (mark: string): string => (theme.hasColor ? theme.quiet(stripStyles(mark)) : renderMark('none', theme));
+export function markItems(lines: readonly string[], marks: readonly ItemMark[], theme: Theme): string[] {
   let next = 0;
   let current: ItemResult['item'];
   return lines.map((line) => {
-    const row = rows[next];
+    const row = marks[next];
     const text = stripStyles(line);
     if (row?.item && (row.item.isWholeTask || text.startsWith(`${row.item.number}. `))) {
       [next, current] = [next + 1, row.item];
-      return `${isStale ? fade(renderItemMark(row, theme)) : renderItemMark(row, theme)} ${line}`;
+      return `${row.isGraded ? renderItemMark(row, theme) : ' '} ${line}`;
     }
     if (current?.isWholeTask ? text === '' : /^\S/.test(text)) current = undefined;
     return current && text !== '' ? `  ${line}` : line;

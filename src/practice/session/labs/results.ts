@@ -1,5 +1,6 @@
 // Records the score and the help of the open lab in the user's progress.
 
+import type { Instant } from '#lib/sim/index.ts';
 import {
   isSolvingScore,
   type Lab,
@@ -33,8 +34,8 @@ const isDiscarded = ({ retry, finalCheck, lab }: Opened): boolean =>
 type AttemptUpdate = (attempt: LabAttempt, opened: Opened, draft: UserProgress, timer: TimerReading) => void;
 
 /** Calls `update` with the open attempt as it is now, without points. If its results are discarded, so is `draft`. */
-function updateOpenAttempt(store: SessionStore, template: Lab, update: AttemptUpdate): void {
-  const timer = readTimer(store);
+function updateOpenAttempt(store: SessionStore, template: Lab, update: AttemptUpdate, until?: Instant): void {
+  const timer = readTimer(store, store.readProgress().opened, until);
   const task = describeSavedTask(store, template, store.readProgress().labs[template.id]?.outline);
   store.changeProgress((progress) => {
     const { opened } = progress;
@@ -48,7 +49,7 @@ function updateOpenAttempt(store: SessionStore, template: Lab, update: AttemptUp
       lab,
       ...task,
       startedAt,
-      at: timer.clock.now,
+      at: until === undefined ? timer.clock.now : store.now(),
       points: 0,
       time: Math.max(0, timer.used - testTime),
       hints: opened.hints + (opened.stepHints ?? 0) + (opened.position?.earlierHints ?? 0),
@@ -64,10 +65,13 @@ function updateOpenAttempt(store: SessionStore, template: Lab, update: AttemptUp
   });
 }
 
-/** Once the lab is solved, later checks no longer change the attempt. A test continues as a new attempt of practice. */
-export function recordScore(store: SessionStore, lab: Lab, score: LabScore): void {
+/**
+ * Once the lab is solved, later checks no longer change the attempt. A test continues as a new attempt of practice. The
+ * time is measured until `earnedAt`, or else until now.
+ */
+export function recordScore(store: SessionStore, lab: Lab, score: LabScore, earnedAt?: Instant): void {
   const { points, passed } = score;
-  updateOpenAttempt(store, lab, (attempt, opened, draft, timer) => {
+  const update: AttemptUpdate = (attempt, opened, draft, timer) => {
     const record = ensureLabRecord(draft, lab.id);
     record.checks += 1;
     record.best = Math.max(record.best, points);
@@ -86,7 +90,8 @@ export function recordScore(store: SessionStore, lab: Lab, score: LabScore): voi
     if (!opened.mode) return;
     delete opened.mode;
     Object.assign(opened, { startedAt: Math.max(attempt.at, attempt.startedAt + 1), testTime: timer.used });
-  });
+  };
+  updateOpenAttempt(store, lab, update, earnedAt);
 }
 
 /** Saves help with the attempt at once, because the user may never check it. */

@@ -26,13 +26,19 @@ export function stopTimer(opened: Opened, { clock, away }: TimerReading): void {
     Object.assign(opened, { solvedAt: steadyTime(clock, opened.setBack) }, away > 0 && { away });
 }
 
-/** Only the record of the attempt shows when the user was away. Without one, all the time counts. */
-export function readTimer(store: SessionStore, opened = store.readProgress().opened): TimerReading {
-  const clock = store.readClock();
+/** Only the record of the attempt shows when the user was away. Without one, all the time counts. `until` is in the past. */
+export function readTimer(
+  store: SessionStore,
+  opened = store.readProgress().opened,
+  until = Number.POSITIVE_INFINITY,
+): TimerReading {
+  const reading = store.readClock();
+  const clock = { ...reading, now: Math.min(reading.now, until) };
   if (opened?.shownAt === undefined) return { clock, used: 0, away: 0, isPaused: false, isResumed: false };
   const { shownAt, solvedAt, setBack, attempt } = opened;
   const events = solvedAt === undefined && attempt !== undefined ? store.attempts?.readEvents(attempt) : undefined;
-  const absences = events ? listAbsences(events, shownAt, clock.now) : [];
+  const earlier = events?.filter(({ at }) => at <= until);
+  const absences = earlier ? listAbsences(earlier, shownAt, clock.now) : [];
   const away = opened.away ?? absences.reduce((sum, { from, to }) => sum + to - from, 0);
   return {
     clock,

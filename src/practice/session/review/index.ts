@@ -9,6 +9,7 @@ import type { AttemptReview, GradingProgress, LabAlternatives } from '../../revi
 import { refuseHelp } from '../labs/enter.ts';
 import { diagnoseOpenStep } from '../labs/stepDiagnosis.ts';
 import { SessionError, type SessionStore } from '../sessionStore.ts';
+import { AttemptTicks } from '../ticks/index.ts';
 import { listAlternatives, noAlternatives } from './alternatives.ts';
 import {
   diagnoseAttempt,
@@ -97,11 +98,10 @@ export class AttemptReviews {
     return this.store.attempts?.ids().find((known) => known === id);
   }
 
-  /** The number of recorded changes in the open lab. */
-  countChanges(): number {
+  /** Returns undefined unless the open lab is recorded, which excludes labs with steps and real clusters. */
+  openTicks(lab: Lab): AttemptTicks | undefined {
     const id = this.findCurrent();
-    const events = id === undefined ? undefined : this.store.attempts?.readEvents(id);
-    return events?.filter(({ type }) => type === 'change').length ?? 0;
+    return id === undefined ? undefined : new AttemptTicks(this.store, id, lab);
   }
 
   /** Returns the attempt at a task of the exam that started at this time, if it is recorded. */

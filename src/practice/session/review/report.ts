@@ -103,7 +103,8 @@ export function buildReview(
   const { record, lab, timeline, isInProgress, gradeSeries: grades } = attempt;
   const { steps, events } = timeline;
   const clock = createAttemptClock(timeline, attempt.record.header.exam !== undefined);
-  const wasChecked = events.findLast(({ type }) => type === 'check' || type === 'start')?.type === 'check';
+  const last = events.findLast(({ type }) => type === 'check' || type === 'start');
+  const isSubmitted = record.header.exam !== undefined || (last?.type === 'check' && last.score?.mode === 'test');
   return {
     ...record.header,
     inProgress: isInProgress,
@@ -119,7 +120,7 @@ export function buildReview(
       return [{ kind: event.type, at: clock(event.at), command, ...('text' in event && { text: event.text }) }];
     }),
     // A slip or a repair is proven only by the whole series of grades.
-    slips: grading ? [] : findSlips(steps, grades, lab.task, !isInProgress || wasChecked),
+    slips: grading ? [] : findSlips(steps, grades, lab.task, isSubmitted),
     shorter,
     time: { ...computeTimeBreakdown(timeline, clock, record.header.exam !== undefined), target: lab.minutes * 60_000 },
     faults: hidesSolution || grading ? [] : timeFaults(lab.incident?.faults ?? [], steps, grades, clock),

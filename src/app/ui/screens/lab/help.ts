@@ -4,7 +4,7 @@ import { formatDiagnosis } from '#practice/diagnosis/phrases.ts';
 import { type CheckResult, checkStatusOf, type LabScore } from '#practice/labs/index.ts';
 import { groupByItem, type ItemResult } from '#practice/labs/items/results.ts';
 import { findEvidenceLine } from '#practice/session/hints/evidence.ts';
-import { type CheckDiagnosis, type Diagnosis, printable, type RevealedHint } from '#practice/session/index.ts';
+import { type Diagnosis, printable, type RevealedHint } from '#practice/session/index.ts';
 import type { StagedResult } from '#practice/session/review/index.ts';
 import type { App } from '../../context.ts';
 import { listCheckNotes, renderRepairStep } from '../../text/diagnosis.ts';
@@ -25,6 +25,7 @@ import {
 import { type HelpPart, optionalRank } from '../work/fit.ts';
 import { renderProse } from '../work/help.ts';
 import type { HelpContent } from '../work/panes.ts';
+import type { LabOutcome } from './result.ts';
 
 const isFailed = (result: CheckResult): boolean => checkStatusOf(result) === 'failed';
 
@@ -146,18 +147,30 @@ function renderCrossedItems(
   return [...parts, { lines: [...repeated, ...waiting], rank: optionalRank }];
 }
 
-/** Leads with the diagnosis, once it is known. */
-export function checkHelp(app: App, task: string, score: LabScore, staged: StagedResult<CheckDiagnosis>): HelpContent {
-  const rows = groupByItem(task, score.results);
-  const graded = rows?.filter(({ item }) => item && score.results.some(({ items }) => items?.includes(item.number)));
-  const count = formatCheckCount(app, graded?.map(({ status }) => ({ passed: status === 'passed' })) ?? score.results);
+function formatCheckNote(app: App, task: string, { results }: LabScore): string {
+  const rows = groupByItem(task, results);
+  const graded = rows?.filter(({ item }) => item && results.some(({ items }) => items?.includes(item.number)));
+  const count = formatCheckCount(app, graded?.map(({ status }) => ({ passed: status === 'passed' })) ?? results);
+
+  return `${renderMark(results.some(({ passed }) => passed) ? 'partial' : 'failed', app.theme)} ${count}`;
+}
+
+/** Leads with the diagnosis, once it is known. A later item leaves the panel when it is fixed. */
+export function checkHelp(app: App, outcome: LabOutcome): HelpContent {
+  const { open, diagnosis: staged, readCurrent } = outcome;
+  const readScore = (): LabScore => readCurrent() ?? outcome.score;
 
   return {
     title: app.translate('actions.lab.check.label'),
-    note: `${renderMark(score.results.some(({ passed }) => passed) ? 'partial' : 'failed', app.theme)} ${count}`,
+    get note() {
+      return formatCheckNote(app, open.lab.task, readScore());
+    },
     namesFailure: true,
-    readVersion: () => staged.nextJob() === undefined,
+    isOutdated: () => !readCurrent(),
+    readVersion: () => [!staged.nextJob(), ...readScore().results.map(checkStatusOf)].join(),
     render(style) {
+      const score = readScore();
+      const rows = groupByItem(open.lab.task, score.results);
       const found = staged.read();
       const lines = [
         ...(found.diagnosis ? renderCause(found.diagnosis, style) : []),

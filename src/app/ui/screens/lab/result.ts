@@ -24,8 +24,8 @@ export interface LabOutcome {
   /** The lab as it was right after grading. */
   open: OpenLab;
   isTest: boolean;
-  /** How often the user had changed the cluster or a file by then. */
-  edits: number;
+  /** What is still true of `score`, if the user has continued to work. */
+  readCurrent(): LabScore | undefined;
   diagnosis: StagedResult<CheckDiagnosis>;
   /** Set if the attempt has ended, and counts toward the progress. */
   changes: ProgressChanges | undefined;

@@ -1,25 +1,25 @@
 // The open lab, with checks, hints and the solution, or a test, which is submitted once.
-import { useMemo, useRef } from 'react';
+import { useRef } from 'react';
 import { joinLines } from '#lib/strings.ts';
 import { type LabScore, taskHosts } from '#practice/labs/index.ts';
-import { groupByItem } from '#practice/labs/items/results.ts';
 import type { RequestTrace } from '#practice/live/trace/index.ts';
 import { formatHint } from '#practice/session/hints/text.ts';
 import type { OpenLab, RevealedHint } from '#practice/session/index.ts';
+import type { ItemMark } from '#practice/session/ticks/marks.ts';
+import type { GradedWork } from '#practice/session/ticks/outdated.ts';
 import type { LabCommandResult } from '../../appDeps.ts';
 import type { App, AppScreen } from '../../context.ts';
 import type { Action } from '../../frame/actions.ts';
 import { useApp } from '../../frame/hooks.ts';
 import { formatClockDuration } from '../../text/duration.ts';
 import { renderMark } from '../../text/glyphs.ts';
-import type { ItemMarks } from '../../text/items.ts';
 import { connectionNote, formatHintTitle } from '../../text/task.ts';
 import { stripStyles } from '../../text/width.ts';
 import { ConnectionPicture, hidesConnection } from '../components/connection.tsx';
 import { renderCompleteScore } from '../pager/failures.ts';
 import { completeInBackground } from '../results/background.ts';
 import { submitFinalCheck } from '../results/finalCheck.tsx';
-import { type NextRow, nextPlanRow } from '../results/next.tsx';
+import { nextPlanRow } from '../results/next.tsx';
 import { scenarioScreen } from '../steps/scenario.tsx';
 import { liveAction } from '../work/actions.ts';
 import type { TaskText } from '../work/fit.ts';
@@ -31,10 +31,12 @@ import { useSession } from '../work/useSession.ts';
 import type { LabCommands } from './commands.ts';
 import { disputeAction } from './dispute.ts';
 import { checkHelp, hintHelp } from './help.ts';
+import { LiveGrader } from './liveGrader.ts';
 import { TaskObjects } from './objects.tsx';
 import { type LabOutcome, showLabResult } from './result.ts';
 import { revealSolutionStep, solutionAction } from './solution.ts';
 import { resetAction, stopAction } from './start.ts';
+import { followCheck, followHint, useTicks } from './ticks.ts';
 
 /** How often the timer is read, in seconds. It stops when the user is away. */
 const timerInterval = 10;
@@ -47,13 +49,16 @@ interface LabContext {
   panes: Panes;
   /** Of the last check. */
   outcome: { current: LabOutcome | undefined };
-  /** Set once the user can move on. */
-  next: NextRow | undefined;
+  grader: LiveGrader;
   /** Of the latest command, unless its picture would give the fault away. */
   request: RequestTrace | undefined;
 }
 
-function describeTask(app: App, { lab, isFinalCheck, mode }: OpenLab, marks: ItemMarks | undefined): TaskText {
+function describeTask(
+  app: App,
+  { lab, isFinalCheck, mode }: OpenLab,
+  marks: readonly ItemMark[] | undefined,
+): TaskText {
   const { namespace, task } = lab;
   const lead = [
     isFinalCheck && mode === 'test' && app.translate('finalCheck.lead'),
@@ -77,7 +82,7 @@ function showResult({ app, panes }: LabContext, outcome: LabOutcome): void {
     app.busy(withSolution ? app.translate('lab.preparingSolution') : '', () => {
       if (app.session.current()?.lab.id !== open.lab.id) throw new Error(app.translate('work.replaced'));
       app.work('lab', open.lab.id);
-      panes.showHelp(score.passed ? undefined : checkHelp(app, open.lab.task, score, diagnosis));
+      panes.showHelp(score.passed ? undefined : checkHelp(app, outcome));
       if (withSolution) revealSolutionStep(app, panes);
       completeInBackground(app, diagnosis);
     }),
@@ -86,50 +91,73 @@ function showResult({ app, panes }: LabContext, outcome: LabOutcome): void {
   app.terminalLeft();
 }
 
+function keepOutcome(
+  { app, grader, outcome }: LabContext,
+  graded: GradedWork,
+  about: Pick<LabOutcome, 'open' | 'changes' | 'isTest'>,
+): LabOutcome {
+  const { score } = graded;
+  const diagnosis = app.session.reviews.openDiagnosis(score);
+
+  outcome.current = { ...about, score, diagnosis, readCurrent: followCheck(grader, graded, diagnosis) };
+  return outcome.current;
+}
+
+/** The first result after a solve shows what that has gained. */
+function showCheck(context: LabContext, graded: GradedWork, wasSolved: boolean): void {
+  const { app, panes, grader } = context;
+  const { passed } = graded.score;
+  const open = app.session.opened();
+  const isNew = passed && (!wasSolved || grader.unseenSolve) && !open.retry && !open.isFinalCheck;
+  const changes = isNew ? app.session.progress.changesOf({ kind: 'lab', id: open.lab.id }) : undefined;
+  const outcome = keepOutcome(context, graded, { open, changes, isTest: false });
+
+  panes.showHelp(passed ? undefined : checkHelp(app, outcome));
+  if (passed) {
+    grader.unseenSolve = undefined;
+    showResult(context, outcome);
+  } else completeInBackground(app, outcome.diagnosis);
+}
+
 function check(context: LabContext): LabScore {
-  const { app, panes } = context;
-  const { session } = app;
+  const { session } = context.app;
   const wasSolved = session.opened().solved;
-  const score = session.check();
-  const open = session.opened();
-  const isNew = score.passed && !wasSolved && !open.retry && !open.isFinalCheck;
-  const changes = isNew ? session.progress.changesOf({ kind: 'lab', id: open.lab.id }) : undefined;
-  const outcome = {
-    score,
-    open,
-    changes,
-    diagnosis: session.reviews.openDiagnosis(score),
-    isTest: false,
-    edits: session.reviews.countChanges(),
-  };
-  context.outcome.current = outcome;
-  panes.showHelp(score.passed ? undefined : checkHelp(app, open.lab.task, score, outcome.diagnosis));
-  if (score.passed) showResult(context, outcome);
-  else completeInBackground(app, outcome.diagnosis);
-  return score;
+  const graded = context.grader.adopt(() => session.check());
+
+  showCheck(context, graded, wasSolved);
+  return graded.score;
+}
+
+/** Checks the work first, unless there is a result that still applies. */
+function openResult(context: LabContext): void {
+  const { grader, outcome } = context;
+  const last = outcome.current;
+
+  if (grader.unseenSolve) showCheck(context, { score: grader.unseenSolve, changes: undefined }, true);
+  else if (last && (last.isTest || last.score.passed || last.readCurrent())) showResult(context, last);
+  else if (!check(context).passed) showResult(context, outcome.current as LabOutcome);
 }
 
 function submit(context: LabContext): LabScore {
   const { session } = context.app;
   if (context.open.isFinalCheck)
-    return submitFinalCheck(context.app, () => revealSolutionStep(context.app, context.panes));
-  const { open, ...score } = session.submit();
+    return context.grader.adopt(() =>
+      submitFinalCheck(context.app, () => revealSolutionStep(context.app, context.panes)),
+    ).score;
+
+  const graded = context.grader.adopt(() => session.submit());
+  const { open } = graded.score;
   const changes = session.progress.changesOf({ kind: 'test', id: open.lab.id });
-  context.outcome.current = {
-    score,
-    open,
-    changes,
-    diagnosis: session.reviews.openDiagnosis(score),
-    isTest: true,
-    edits: session.reviews.countChanges(),
-  };
-  showResult(context, context.outcome.current);
-  return score;
+  showResult(context, keepOutcome(context, graded, { open, changes, isTest: true }));
+  return graded.score;
 }
 
-function hint({ app, panes }: LabContext): RevealedHint {
+function hint({ app, panes, grader }: LabContext): RevealedHint {
   const revealed = app.session.hint(app.deps.translations);
-  panes.showHelp(hintHelp(app, revealed, revealed.topic ? [] : app.session.opened().hintsShown.slice(0, -1)));
+  const open = app.session.opened();
+  const help = hintHelp(app, revealed, revealed.topic ? [] : open.hintsShown.slice(0, -1));
+
+  panes.showHelp({ ...help, isOutdated: followHint(grader, open, revealed) });
   return revealed;
 }
 
@@ -146,16 +174,20 @@ function listTestActions(context: LabContext): Action[] {
 }
 
 function listLabActions(context: LabContext): Action[] {
-  const { app, open, panes, outcome, next } = context;
-  const { solved, lab } = open;
+  const { app, open, panes, outcome, grader } = context;
+  const { lab } = open;
+  const solved = open.solved && grader.latest?.score.passed !== false;
   const grade = (): void => app.busy(app.translate('lab.checking'), () => check(context));
-  const openResult = (): void =>
-    app.busy(app.translate('lab.checking'), () => {
-      const last = outcome.current;
-      if (last || !check(context).passed) showResult(context, last ?? (outcome.current as LabOutcome));
-    });
-  const goOn: Action[] = next
-    ? [{ name: 'lab.next', key: 'next', run: next.run, ...(solved && { keys: ['enter'], isMain: true }) }]
+  const onEnter = solved && { keys: ['enter'], isMain: true };
+  const goOn: Action[] = canMoveOn(open)
+    ? [
+        {
+          name: 'lab.next',
+          key: 'next',
+          run: () => moveOn(app, open),
+          ...(grader.unseenSolve ? { priority: 7 } : onEnter),
+        },
+      ]
     : [];
   return [
     { name: 'lab.check', key: 'grade', isMain: !solved, priority: solved ? undefined : 9, run: grade },
@@ -166,17 +198,23 @@ function listLabActions(context: LabContext): Action[] {
       run: () => app.busy(app.translate('lab.findingHint'), () => hint(context)),
     },
     solutionAction(app, panes),
-    { name: 'lab.result', key: 'result', isUnlisted: !solved, run: openResult },
+    {
+      name: 'lab.result',
+      key: 'result',
+      isUnlisted: !open.solved,
+      run: () => app.busy(app.translate('lab.checking'), () => openResult(context)),
+      ...(grader.unseenSolve && onEnter),
+    },
     ...goOn,
     liveAction(app, context.request),
-    ...(outcome.current ? [disputeAction(app, lab.id, () => app.session.reviews.findCurrent())] : []),
+    ...(outcome.current || open.solved ? [disputeAction(app, lab.id, () => app.session.reviews.findCurrent())] : []),
     resetAction(app, lab),
   ];
 }
 
 /** At a terminal, the commands show their results in the help panel. Redirected output gets the full text. */
 function listCommands(context: LabContext, task: TaskText): LabCommands {
-  const { app, open, panes, next } = context;
+  const { app, open, panes } = context;
   const report = (score: LabScore, isBrief: boolean): LabCommandResult => {
     const { points, passed } = score;
     const checks = isBrief ? [] : renderCompleteScore(score, open.lab.task, app.textStyle(app.size.columns - 2));
@@ -201,54 +239,48 @@ function listCommands(context: LabContext, task: TaskText): LabCommands {
     task: createTaskCommand(app, panes, task),
     next: inMode('practice', () => {
       // An earlier command of the same line may have solved the lab.
-      const row = next ?? findNextRow(app, app.session.opened());
-      if (!row) throw new Error(app.translate('lab.unsolved'));
-      row.run();
+      const latest = app.session.opened();
+      if (!canMoveOn(latest)) throw new Error(app.translate('lab.unsolved'));
+      moveOn(app, latest);
       return { status: 0 };
     }),
   };
 }
 
 /** After a test, the user can move on without solving its task. */
-function findNextRow(app: App, { solved, isAfterTest, lab }: OpenLab): NextRow | undefined {
-  const kind = isAfterTest ? 'test' : lab.incident ? 'incident' : 'lab';
-  return solved || isAfterTest ? nextPlanRow(app, { kind, id: lab.id }) : undefined;
+const canMoveOn = ({ solved, isAfterTest = false }: OpenLab): boolean => solved || isAfterTest;
+
+function moveOn(app: App, { isAfterTest, lab }: OpenLab): void {
+  nextPlanRow(app, { kind: isAfterTest ? 'test' : lab.incident ? 'incident' : 'lab', id: lab.id }).run();
 }
 
-/** The marks of the latest check. */
-function useItemMarks(task: string, outcome: LabOutcome | undefined): ItemMarks | undefined {
-  const [edits] = useSession(0, (session) => outcome && session.reviews.countChanges());
-  const rows = outcome && groupByItem(task, outcome.score.results);
-  return outcome && rows && { rows, isStale: edits > outcome.edits };
-}
-
-function LabScreen({ initial, terminals }: { initial: OpenLab; terminals: WorkTerminals }) {
+function LabScreen({ initial, terminals, grader }: { initial: OpenLab; terminals: WorkTerminals; grader: LiveGrader }) {
   const app = useApp();
   const [open, readAt] = useSession(initial, (session) =>
     [session.current()].find((one) => one?.lab.id === initial.lab.id),
   );
-  const { lab, solved, isAfterTest } = open;
+  const { lab } = open;
   const isTest = open.mode === 'test';
   const panes = usePanes();
   const outcome = useRef<LabOutcome>(undefined);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: building the plan is slow, and only grading changes it
-  const next = useMemo(() => findNextRow(app, open), [solved, isAfterTest, app.deps.translations]);
   const request = hidesConnection(open) ? undefined : terminals.requests?.latest;
   const viewLive = (rows: number) =>
     request ? <ConnectionPicture {...{ request, rows }} /> : <TaskObjects lab={initial.lab} rows={rows} />;
-  const context = { app, open, panes, outcome, next, request };
-  const task = describeTask(app, open, useItemMarks(lab.task, outcome.current));
+  const context = { app, open, panes, outcome, grader, request };
+  const { marks, bar, status } = useTicks(context, outcome.current);
+  const task = describeTask(app, open, marks);
   const clock = (): string => formatClock(app, open, readAt);
   const leave = (): void => app.returnToOrigin();
   return (
     <WorkScreen
-      {...{ terminals, panes, task, clock }}
+      {...{ terminals, panes, task, clock, status }}
       label={app.translate(
         isTest ? (open.isFinalCheck ? 'work.labels.finalCheck' : 'work.labels.test') : 'work.labels.lab',
       )}
       isGraded={isTest}
       title={lab.title}
-      readTimer={clock}
+      readTimer={() => bar + clock()}
+      onCommand={() => grader.poll()}
       allowsBoxes
       live={isTest ? undefined : { rows: liveRows, view: viewLive }}
       actions={[
@@ -270,9 +302,16 @@ export function labScreen(app: App): AppScreen {
   if (steps) return scenarioScreen(app, { ...open, steps });
   const terminals = openTerminals(app);
   const attempt = session.reviews.findCurrent();
+  const grader = new LiveGrader(app, open.lab, session.reviews.openTicks(open.lab), () => {
+    // The user may have left right after the last command, and Home has loaded its progress by then.
+    const { scope, menu, question } = app.input;
+    if (scope.section === 'home' && !menu && !question) app.navigate('home');
+  });
   let seconds = 0;
   return {
+    shown: () => grader.poll(),
     tick() {
+      grader.poll();
       seconds += 1;
       if (terminals.tabs.current.isBusy && terminals.requests?.poll()) app.changed();
       if (seconds % timerInterval === 0) app.sessionChanged();
@@ -281,12 +320,13 @@ export function labScreen(app: App): AppScreen {
     requests: terminals.requests,
     isOfLab: true,
     liveTask: open.lab,
-    view: () => <LabScreen initial={open} terminals={terminals} />,
+    view: () => <LabScreen initial={open} terminals={terminals} grader={grader} />,
     listPages() {
       const { mode, keepsSecret } = session.current() ?? {};
       return mode === 'test' || keepsSecret ? [] : session.pages.forTask(open.lab);
     },
     close() {
+      grader.close();
       terminals.tabs.close();
       if (attempt !== undefined) session.reviews.recordPresence('pause', attempt);
     },

@@ -1,11 +1,12 @@
 // Builds the text that several work screens show: a task with its context, and commands that can be inserted.
 
 import { splitTask } from '#practice/labs/items/text.ts';
+import type { ItemMark } from '#practice/session/ticks/marks.ts';
 import { isIncompleteCommand } from '#practice/terminal/index.ts';
 import type { App } from '../../context.ts';
 import { renderCommand } from '../../text/commands.ts';
 import { renderSegments } from '../../text/glyphs.ts';
-import { type ItemMarks, markItems } from '../../text/items.ts';
+import { markItems } from '../../text/items.ts';
 import { renderMarkdown } from '../../text/markdown.ts';
 import type { TextStyle } from '../../text/textStyle.ts';
 import { splitPaths, wrapSpans } from '../../text/wrap.ts';
@@ -18,7 +19,7 @@ export const renderProse = (markdown: string, { width, theme }: TextStyle): read
 export const wrapPaths = (text: string, width: number): string[] => wrapSpans(splitPaths(text), width);
 
 /** Splits a task at its heading `Task`, and drops the headings. `lead` is Markdown too. */
-export function renderTaskLines(lead: string, task: string, style: TextStyle, marks?: ItemMarks): TaskLines {
+export function renderTaskLines(lead: string, task: string, style: TextStyle, marks?: readonly ItemMark[]): TaskLines {
   const { context, body } = splitTask(task);
   return {
     lead: renderProse(lead, style),
@@ -26,7 +27,7 @@ export function renderTaskLines(lead: string, task: string, style: TextStyle, ma
     body: marks
       ? markItems(renderProse(body, { ...style, width: style.width - 2 }), marks, style.theme)
       : renderProse(body, style),
-    failedItem: marks?.isStale ? undefined : marks?.rows.find(({ status }) => status === 'failed')?.item?.number,
+    failedItem: marks?.find(({ status }) => status === 'failed')?.item?.number,
   };
 }
 

@@ -20,7 +20,7 @@ import {
 } from './fit.ts';
 import { divideBoxes, type RowDemand, stackRows } from './layout.ts';
 import type { Panes } from './panes.ts';
-import { findRequirement, fitAround, splitRequirements } from './requirement.ts';
+import { findRequirement, fitAround, splitRequirements, startsItem } from './requirement.ts';
 
 /** A picture of the cluster, which is shown while no other panel is open. */
 export interface LivePicture {
@@ -109,6 +109,17 @@ function scrollTask(
   return first === undefined ? { ...fitted, ...window } : { ...window, hidden: Math.max(0, all.length - rows) };
 }
 
+/** If the item that has just been ticked is out of view, the task shows that item and its neighbors instead. */
+function revealItem(window: WorkLayout['task'], { body }: TaskLines, panes: Panes): WorkLayout['task'] {
+  const { revealedItem, taskFirst, isTaskWhole } = panes;
+  const isItem = (line = ''): boolean => startsItem(line, revealedItem);
+  if (!revealedItem || taskFirst !== undefined || isTaskWhole || window.lines.some(isItem)) return window;
+
+  const blocks = splitRequirements(body);
+  const index = blocks.findIndex(([first]) => isItem(first));
+  return index < 0 ? window : { ...window, lines: fitAround(blocks, index, window.rows) };
+}
+
 function choosePanel(app: App, { panes, live }: WorkContent, hasBoxes: boolean): PanelKind | undefined {
   if (app.input.menu) return 'menu';
   if (panes.isZoomed) return undefined;
@@ -171,7 +182,7 @@ export function measureWork(
   const stackedHeight = (rows.task && rows.task + 1) + (panel ? contentRows + panelRows : 0);
   return {
     ...{ hasBoxes, textWidth, panel, parts },
-    task: scrollTask(text, rows.task, panes, failing),
+    task: revealItem(scrollTask(text, rows.task, panes, failing), text, panes),
     content: scrollPanel(panel, panes, parts, textWidth, contentRows),
     lowerHeight: body - (hasBoxes ? rows.task + boxInset.rows + 1 : stackedHeight),
   };

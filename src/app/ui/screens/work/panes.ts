@@ -14,6 +14,8 @@ export interface HelpContent {
   namesFailure?: boolean;
   /** The content is rendered again when this returns another value. */
   readVersion?(): unknown;
+  /** Whether it no longer applies to the user's work. A lab then closes it. */
+  isOutdated?(): boolean;
   /** Called with each command that the user runs while the panel is open. Returns a line of its output to mark. */
   onOutput?(command: string, output: string): string | undefined;
   render(style: TextStyle): readonly HelpPart[];
@@ -37,6 +39,8 @@ export interface PaneState {
   panelFirst?: number | undefined;
   /** Until the user scrolls, the task shows the last line that contains this text. */
   revealed?: string | undefined;
+  /** The number of an item that a shortened task must show, because it has just been ticked. */
+  revealedItem?: number | undefined;
   /** The index of the command or name that was inserted last. */
   inserted?: number | undefined;
 }
@@ -55,6 +59,14 @@ export function usePanes(subject: string | number = '', initial: PaneState = {})
   if (state !== stored) setStored(state);
   const change = (changes: PaneState): void => setStored((before) => ({ ...before, ...changes }));
   const showHelp = (help: HelpContent | undefined): void =>
-    change({ help, page: undefined, panelFirst: undefined, inserted: undefined, isZoomed: false, isTaskWhole: false });
+    change({
+      help,
+      page: undefined,
+      panelFirst: undefined,
+      inserted: undefined,
+      revealedItem: undefined,
+      isZoomed: false,
+      isTaskWhole: false,
+    });
   return { ...state, change, showHelp };
 }

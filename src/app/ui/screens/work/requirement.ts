@@ -25,13 +25,17 @@ export function splitRequirements(lines: readonly string[]): string[][] {
   return blocks;
 }
 
+/** Whether the line is the first of an item that has a mark. */
+export const startsItem = (line: string, item: number | undefined): boolean =>
+  stripStyles(line).startsWith(`${item}. `, 2);
+
 /** Returns the index of the best match, which is 0 if no word matches. */
 export function findRequirement(
   blocks: readonly (readonly string[])[],
   help: readonly string[],
   item?: number,
 ): number {
-  const marked = blocks.findIndex(([first = '']) => stripStyles(first).startsWith(`${item}. `, 2));
+  const marked = blocks.findIndex(([first = '']) => startsItem(first, item));
   if (marked >= 0) return marked;
   const wanted = [...listWords(help)];
   const all = blocks.map(listWords);

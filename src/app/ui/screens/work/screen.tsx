@@ -21,7 +21,7 @@ import { WorkBody, type WorkBodyProps } from './view.tsx';
 
 interface WorkScreenProps
   extends TerminalHandlers,
-    Pick<WorkBodyProps, 'panes' | 'task' | 'live' | 'allowsBoxes' | 'isPaused'> {
+    Pick<WorkBodyProps, 'panes' | 'task' | 'live' | 'allowsBoxes' | 'isPaused' | 'status'> {
   terminals: WorkTerminals;
   label: string;
   isGraded?: boolean;

@@ -20,6 +20,8 @@ export interface WorkBodyProps extends WorkContent {
   layout: WorkLayout;
   /** Hides the prompt while the terminal takes no input. */
   isPaused?: boolean | undefined;
+  /** A short sentence in the terminal's title line, which no panel can push out. */
+  status?: string;
   /** The documentation, while it has the focus. */
   docs?: { note: string; content: ReactNode };
 }
@@ -49,7 +51,10 @@ function TabTitles({ tabs, isFocused }: { tabs: TerminalTabs; isFocused: boolean
   );
 }
 
-function TerminalPanel({ tabs, layout, panes, isPaused }: WorkBodyProps) {
+/** The columns of the title line that a note cannot use. */
+const tabTitlesWidth = 28;
+
+function TerminalPanel({ tabs, layout, panes, isPaused, status = '' }: WorkBodyProps) {
   const app = useApp();
   const terminal = tabs.current;
   const below = useTerminalValue(terminal, () => terminal.rowsBelow);
@@ -62,10 +67,12 @@ function TerminalPanel({ tabs, layout, panes, isPaused }: WorkBodyProps) {
     (below > 0 && joinNotes(count('work.below', below), formatKeyNote(app, panes.focus ? '↑↓' : '^G ↓', 'scroll'))) ||
     (panes.isZoomed && formatKeyNote(app, '^G z', 'unzoom')) ||
     (above > 0 && joinNotes(count('work.above', above), formatKeyNote(app, '^G ↑', 'scroll')));
+  const room = app.size.columns - tabTitlesWidth;
+  const notes = joinNotes(status, note);
   return (
     <Panel
       title={<TabTitles tabs={tabs} isFocused={isFocused && hasFocus(app)} />}
-      note={note || ''}
+      note={status && widthOf(notes) > room ? truncateToWidth(status, room) : notes}
       height={layout.lowerHeight}
       gaps={[gap, 0]}
       isFocused={isFocused}

@@ -1,0 +1,133 @@
+// Grades the open lab in the background after each change, one job at a time and always for the newest state.
+import type { Lab, LabScore } from '#practice/labs/index.ts';
+import type { WorkChanges } from '#practice/session/ticks/changes.ts';
+import type { AttemptTicks } from '#practice/session/ticks/index.ts';
+import type { TickJob, TickJobResult } from '#practice/session/ticks/job.ts';
+import type { GradedWork } from '#practice/session/ticks/outdated.ts';
+import type { App } from '../../context.ts';
+
+/** Time alone rarely changes a result, so a state is graded only once more, after this many milliseconds. */
+const regradeDelay = 60_000;
+
+/** A shorter recovery is over before the user has typed a command. */
+const minRecovery = 2000;
+
+export class LiveGrader {
+  /** Undefined for an incident, whose items tick only with the solve. */
+  start: LabScore | undefined;
+  /** Undefined until the first result, and after a change that could not be graded. */
+  latest: GradedWork | undefined;
+  /** The score of a solve that was recorded here, until the user opens its result. */
+  unseenSolve: LabScore | undefined;
+  private recoveredAt: number | undefined;
+  private seen: WorkChanges | undefined;
+  private isDue = false;
+  private regradeAt: number | undefined;
+  /** The time of the change since which every graded state has passed. */
+  private earnedAt: number | undefined;
+  private isRunning = false;
+  private isClosed = false;
+
+  /** `ticks` is undefined if the attempt is not recorded. */
+  constructor(
+    private readonly app: App,
+    private readonly lab: Lab,
+    readonly ticks: AttemptTicks | undefined,
+    private readonly onSolved: () => void,
+  ) {}
+
+  get isRecovering(): boolean {
+    return this.recoveredAt !== undefined;
+  }
+
+  /** Call after each command, and once per second for editors and other windows. */
+  poll(): void {
+    const now = this.app.deps.now();
+    if (now >= (this.recoveredAt ?? Number.POSITIVE_INFINITY)) {
+      this.recoveredAt = undefined;
+      this.app.changed();
+    }
+    if (now >= (this.regradeAt ?? Number.POSITIVE_INFINITY)) {
+      this.regradeAt = undefined;
+      this.isDue = true;
+    }
+
+    this.readChanges();
+    if (this.isDue && !this.isRunning) void this.gradeWhileDue();
+  }
+
+  /** Runs a check that the user has requested, and takes its score. */
+  adopt<Score extends LabScore>(check: () => Score): GradedWork & { score: Score } {
+    const graded = { changes: this.readChanges(), score: check() };
+    this.latest = graded;
+    // The jobs of a test were refused, and its task now continues as a lab.
+    this.isDue ||= !this.start && !this.lab.incident;
+    return graded;
+  }
+
+  close(): void {
+    this.isClosed = true;
+  }
+
+  private readChanges(): WorkChanges | undefined {
+    const changes = this.ticks?.readChanges();
+    if (changes?.version !== this.seen?.version) this.isDue = true;
+    if (changes?.changedAt !== this.seen?.changedAt) this.regradeAt = this.app.deps.now() + regradeDelay;
+    this.seen = changes;
+    return changes;
+  }
+
+  private async gradeWhileDue(): Promise<void> {
+    this.isRunning = true;
+    try {
+      while (this.isDue && !this.isClosed) await this.grade();
+    } catch {
+      // This is not a user request, so the next check reports the error.
+    } finally {
+      this.isRunning = false;
+    }
+  }
+
+  /** The result is empty if the job has failed or no longer applies. */
+  private async runJob(goal: TickJob['goal']): Promise<TickJobResult> {
+    const { background } = this.app.deps;
+    if (this.isClosed) return {};
+
+    return (await this.ticks?.sendJob(goal, (job) => background.runTickJob(job))) ?? {};
+  }
+
+  private async grade(): Promise<void> {
+    const { app } = this;
+    await app.deps.catchUp();
+    const changes = this.readChanges();
+    this.isDue = false;
+
+    const { score } = changes ? await this.runJob('score') : {};
+    if (score && !this.lab.incident)
+      this.start ??=
+        changes?.changedAt === undefined && this.ticks?.beginsAtStart ? score : (await this.runJob('start')).score;
+    this.earnedAt = score?.passed ? (this.earnedAt ?? changes?.changedAt) : undefined;
+    if (this.isClosed || this.readChanges()?.version !== changes?.version) return;
+
+    if (score || this.latest?.changes?.version !== changes?.version) this.latest = score && { score, changes };
+    app.changed();
+    if (!score || !changes || this.earnedAt === undefined) return;
+
+    if (this.ticks?.recordSolve(score, changes.version, this.earnedAt)) {
+      this.unseenSolve = score;
+      this.onSolved();
+    }
+    app.sessionChanged();
+    await this.measureRecovery();
+  }
+
+  private async measureRecovery(): Promise<void> {
+    const { deps, changed } = this.app;
+    await deps.catchUp();
+
+    const startedAt = deps.now();
+    const { recovery = 0 } = await this.runJob('recovery');
+    this.recoveredAt = recovery > minRecovery ? startedAt + recovery : undefined;
+    changed();
+  }
+}

@@ -1,0 +1,76 @@
+// The session's part in grading a lab while the user works: it reports changes, creates jobs, and records the solve.
+import type { Instant } from '#lib/sim/index.ts';
+import type { Diagnosis } from '../../diagnosis/types.ts';
+import type { Lab, LabScore } from '../../labs/index.ts';
+import type { Opened } from '../../progress/index.ts';
+import type { AttemptEvent } from '../../review/record.ts';
+import { recordCheck } from '../labs/grading.ts';
+import { recordScore } from '../labs/results.ts';
+import type { SessionStore } from '../sessionStore.ts';
+import { summarizeChanges, type WorkChanges } from './changes.ts';
+import type { TickJob } from './job.ts';
+
+/** Belongs to one attempt, and does nothing once another has replaced it. */
+export class AttemptTicks {
+  private journal: { size: number; events: readonly AttemptEvent[] | undefined } | undefined;
+
+  constructor(
+    private readonly store: SessionStore,
+    private readonly attempt: number,
+    private readonly lab: Lab,
+  ) {}
+
+  private findOpenPractice(): Opened | undefined {
+    const { opened } = this.store.readProgress();
+    return opened?.attempt === this.attempt && !opened.mode && !opened.real ? opened : undefined;
+  }
+
+  /** False for a retry and a final check, which begin in the middle of the work. */
+  get beginsAtStart(): boolean {
+    const { retry, finalCheck } = this.store.readProgress().opened ?? {};
+    return !retry && !finalCheck;
+  }
+
+  /** Cheap enough to poll. Returns undefined if the record is missing or full. */
+  readChanges(): WorkChanges | undefined {
+    const { attempts } = this.store;
+    if (!attempts) return undefined;
+
+    const { size, files } = attempts.stat(this.attempt, this.lab.id);
+    if (this.journal?.size !== size) this.journal = { size, events: attempts.readEvents(this.attempt) };
+    return this.journal.events && summarizeChanges(this.journal.events, files);
+  }
+
+  /** The latest diagnosis, unless it is about the fault that the task hides. */
+  readDiagnosis(): Diagnosis | undefined {
+    const diagnosis = this.store.attempts?.readDiagnosis(this.attempt)?.diagnosis;
+    return diagnosis?.isHidden ? undefined : diagnosis;
+  }
+
+  /** The job has the cluster itself, so `send` must serialize it at once. */
+  sendJob<Result>(goal: TickJob['goal'], send: (job: TickJob) => Result): Result | undefined {
+    const { store, attempt } = this;
+    if (!this.findOpenPractice()) return undefined;
+
+    return store.withCluster(({ state }) =>
+      state.attempt?.id === attempt ? send({ attempt, goal, state }) : undefined,
+    );
+  }
+
+  /** Records a passing score as a check does, unless the work has changed since `version`. Returns whether it did. */
+  recordSolve(score: LabScore, version: string, earnedAt: Instant): boolean {
+    const { store } = this;
+    const findUnsolved = (): Opened | undefined =>
+      [this.findOpenPractice()].find((opened) => opened?.solvedAt === undefined);
+    if (!findUnsolved()) return false;
+
+    return store.transact(() => {
+      const opened = findUnsolved();
+      if (!opened || this.readChanges()?.version !== version) return false;
+
+      recordScore(store, this.lab, score, Math.max(earnedAt, opened.startedAt ?? 0));
+      recordCheck(store, opened, score);
+      return true;
+    });
+  }
+}
