@@ -95,10 +95,10 @@ home:
     missing-domain: 'Your estimate needs a test in {domain}.'
     failed-lab: You tried this task {when} but did not solve it on your own.
     copied-lab: You solved this lab with the solution {when}. Now try it on your own.
-    practiced-skill: You practiced "{skill}" {when}. Full points in a test prove the skill.
+    practiced-skill: 'You practiced "{skill}" {when}. A test shows whether you can do it without help.'
     due-lab: You solved this lab {when}, and it is due for review.
     failed-skill: You lost points on "{skill}" {when}, and have practiced it since.
-    due-skill: The skill "{skill}" was proven {when}, and is due again.
+    due-skill: 'You solved a test of "{skill}" {when}, and it is due again.'
     lost-points: You lost {lost} of {weight} points on this task in your last exam.
     easier-lab: You did not solve your last two tasks on "{skill}". This lab is easier.
     smaller-page: You did not solve your last two tasks on "{skill}". This page is a smaller step.
@@ -164,9 +164,9 @@ home:
     failed-lab: 'Not solved {when}'
     exam-slips: Finished answers lost points
     copied-lab: Now without the solution
-    practiced-skill: 'Can prove {skill}'
-    failed-skill: 'Can prove {skill}'
-    due-skill: 'Keeps {skill} proven'
+    practiced-skill: 'Tests {skill}'
+    failed-skill: 'Tests {skill} again'
+    due-skill: 'Tests {skill} again'
     due-lab: 'Solved {when}, due again'
     lost-points: 'You lost {lost} of {weight} points on it'
     easier-lab: 'An easier lab on {skill}'
@@ -272,11 +272,6 @@ progress:
     unconfirmed: A timed exam has not confirmed this yet.
     withdrawn: With your withdrawn results counted, a pass is not yet likely.
     ready: You are likely to pass.
-  states:
-    new: new
-    lost: lost points
-    practiced: practiced
-    proven: proven
 
 # The parts that all results share, and the results of a round of drills and of a tutorial.
 result:
@@ -288,7 +283,6 @@ result:
     points: Points
     practiced: practiced
   next: Next
-  andMore: '{names} and {count} more'
   finished: Finished
   tutorialPosition: Tutorial {n} of {of}
   commands: Commands in this tutorial
@@ -338,9 +332,6 @@ result:
         other: 'Not passed: {count} points short'
       none: points in your first exam
     solved: '{count} of {total} tasks solved in {minutes} min'
-    proven:
-      one: '{count} more skill proven'
-      other: '{count} more skills proven'
     taskCount:
       one: '{count} task'
       other: '{count} tasks'
@@ -348,10 +339,6 @@ result:
     noSolution: The report has no solution for this task. Start it as a lab to see one.
     about: '{title} (task {n})'
   gains:
-    proven: 'Now proven: {names}'
-    renewed: 'Proven again: {names}'
-    practiced: 'Now practiced: {names}'
-    provable: 'Ready for a test: {names}'
     first: 'Your first solved lab'
     firstUnaided: 'Your first solved lab, without hints'
     unaided: 'Without hints'
@@ -396,6 +383,7 @@ slips:
 # The map of skills, and the detail of one skill.
 map:
   title: Skills
+  lostPoints: 'lost points'
   drills:
     one: '{count} short, timed task'
     other: '{count} short, timed tasks'
@@ -403,16 +391,23 @@ map:
   moreLabs:
     one: '{count} more lab'
     other: '{count} more labs'
-  counts:
-    practiced: '{count} of {total} practiced'
-    proven: '{count} of {total} proven'
   advice:
     tutorial: Start with the tutorial.
     lab: Next, solve a lab without the solution.
-    test: Full points in a test prove this skill.
+    test: 'Next, take a test. It counts toward your estimate.'
     lostPoints: Your last test lost points. Solve a lab, and then take another test.
-    proven: You had full points in your latest test of this skill.
+    passed: 'You had full points in your latest test of this skill.'
   noTest: No test of this skill fits what you have learned so far.
+
+stars:
+  unit:
+    one: 'star'
+    other: 'stars'
+  total:
+    one: '{count} star'
+    other: '{count} stars'
+  howToEarn: 'A tutorial or a solved task earns a star.'
+  overview: 'Stars for practice: {count}. They do not affect the estimate.'
 
 # The questions of the first start.
 firstStart:
@@ -649,7 +644,7 @@ test:
   submitTitle: 'Submit?'
   keepWorking: 'Keep working'
   introTitle: 'Your first test'
-  intro: 'A test is a new task with Docs, but without checks or hints. F2 submits it once, and full points prove its skill. Afterward, you can finish it as a lab.'
+  intro: 'A test is a new task with Docs, but without checks or hints. F2 submits it once, and it counts toward your estimate. Afterward, you can finish it as a lab.'
 
 dispute:
   withdraw: 'Withdraw this result and save a bug report in your home directory?'
@@ -1418,7 +1413,7 @@ help:
   atPrompt: At the prompt
   menu: On every screen, Ctrl-G opens a menu of the available actions. Function keys are optional.
   review: Beside each command are the points that it gained or lost. × marks a command that broke a check, and ! a slip or a failed command.
-  home: 'A finished tutorial, or a lab that you solve without the solution, makes a skill practiced. Full points in its latest test or exam make it proven, and lost points mark it with × until you practice it. Your slips are the careless mistakes that you made in at least two recent tasks. Each mark below the estimate is one task of a test or an exam: ✓ solved, ~ partly solved, × failed, - skipped. `cka-lab progress` explains the estimate.'
+  home: 'Stars measure practice, and the estimate measures readiness. You do not need all stars to pass. A tutorial, or a task that you solve without its solution, earns one star for each of its skills. A solved test or exam task lifts them to three, and allows a fifth. Lost points mark a skill with × until you practice it. Your slips are the mistakes and the undone items that occurred in at least two recent tasks. Each mark below the estimate is one task of a test or an exam: ✓ solved, ~ partly solved, × failed, - skipped. `cka-lab progress` explains the estimate.'
   steps: >-
     A command with a number such as [►1] can be typed for you. Review it, and press Enter to run it. Typing the next one
     replaces a command that you have not run. At the prompt, `cka-lab check` checks the step too.
@@ -2033,13 +2028,7 @@ estimate:
   range: '({low} to {high})'
   today: today
   thisWeek: this week
-  practiced:
-    one: 'skill practiced of {total}'
-    other: 'skills practiced of {total}'
-  proven: '{count} proven'
-  howToPractice: A finished tutorial or a solved lab makes a skill practiced. Full points in a test prove it.
-  howToProve: Full points in a test prove a skill. Ten tests or exam tasks give you an estimate of your score.
-  needsTasks: '{count} of {needed} tasks needed for an estimate'
+  needsTasks: '{count} of {needed} tests needed for an estimate'
   needsDomain: 'It needs a test in {domain}'
   verdicts:
     early: too early to tell

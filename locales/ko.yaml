@@ -85,10 +85,10 @@ home:
     missing-domain: '예상 점수를 내려면 {domain} 테스트가 필요합니다.'
     failed-lab: '{when} 시도했지만 스스로 풀지는 못한 문제입니다.'
     copied-lab: '{when} 풀이를 보고 해결한 랩입니다. 이번에는 스스로 풀어 보세요.'
-    practiced-skill: '{when} "{skill}" 역량을 연습했습니다. 테스트에서 만점을 받으면 검증됩니다.'
+    practiced-skill: '{when} "{skill}" 역량을 연습했습니다. 도움 없이 풀 수 있는지 테스트로 확인하세요.'
     due-lab: '{when} 해결한 랩이며, 복습할 때가 되었습니다.'
     failed-skill: '{when} "{skill}" 문제에서 감점된 뒤 연습했습니다. 다시 테스트할 차례입니다.'
-    due-skill: '"{skill}" 역량은 {when} 검증했으며, 다시 테스트할 때가 되었습니다.'
+    due-skill: '{when} "{skill}" 테스트를 해결했으며, 다시 테스트할 때가 되었습니다.'
     lost-points: 지난 시험에서 이 문제로 {weight}점 중 {lost}점을 잃었습니다.
     easier-lab: '"{skill}" 문제를 두 번 연속 풀지 못했습니다. 이 랩은 더 쉽습니다.'
     smaller-page: '"{skill}" 문제를 두 번 연속 풀지 못했습니다. 이 문서부터 읽어 보세요.'
@@ -149,9 +149,9 @@ home:
     missing-domain: '{domain} 영역 평가'
     failed-lab: '{when} 해결하지 못함'
     copied-lab: 이번에는 풀이 없이
-    practiced-skill: '{skill} 검증 가능'
-    failed-skill: '{skill} 검증 가능'
-    due-skill: '{skill} 검증 유지'
+    practiced-skill: '{skill} 테스트'
+    failed-skill: '{skill} 재테스트'
+    due-skill: '{skill} 재테스트'
     due-lab: '{when} 해결, 복습할 때'
     lost-points: '{weight}점 중 {lost}점을 잃은 문제'
     easier-lab: '더 쉬운 {skill} 랩'
@@ -246,11 +246,6 @@ progress:
     unconfirmed: 시간제한이 있는 시험으로 아직 확인되지 않았습니다.
     withdrawn: 철회한 결과를 포함하면 아직 합격이 유력하지 않습니다.
     ready: 합격이 유력합니다.
-  states:
-    new: 시작 전
-    lost: 감점됨
-    practiced: 연습함
-    proven: 검증됨
 
 result:
   columns:
@@ -261,7 +256,6 @@ result:
     points: 점수
     practiced: 연습함
   next: 다음
-  andMore: '{names} 외 {count}개'
   finished: 완료
   tutorialPosition: 튜토리얼 {n}/{of}
   commands: 이 튜토리얼의 명령
@@ -309,18 +303,12 @@ result:
         other: '불합격: {count}점 부족'
       none: 첫 시험 점수
     solved: '{minutes}분 동안 {total}문제 중 {count}문제 해결'
-    proven:
-      other: '역량 {count}개 추가 검증'
     taskCount:
       other: '{count}문제'
     skipped: 시도하지 않은 문제이므로 0점입니다.
     noSolution: 이 문제의 풀이가 보고서에 없습니다. 랩으로 시작하면 볼 수 있습니다.
     about: '{title} (문제 {n})'
   gains:
-    proven: '검증됨: {names}'
-    renewed: '다시 검증됨: {names}'
-    practiced: '연습함: {names}'
-    provable: '테스트 준비 완료: {names}'
     first: '처음으로 해결한 랩'
     firstUnaided: '처음으로 해결한 랩, 힌트 없이 성공'
     unaided: '힌트 없이 해결'
@@ -360,21 +348,27 @@ slips:
 
 map:
   title: 역량
+  lostPoints: '감점됨'
   drills:
     other: 짧은 시간제한 문제 {count}개
   test: 도움 없이 푸는 새 문제
   moreLabs:
     other: 랩 {count}개 더 보기
-  counts:
-    practiced: '{total}개 중 {count}개 연습함'
-    proven: '{total}개 중 {count}개 검증됨'
   advice:
     tutorial: 튜토리얼로 시작하세요.
     lab: 다음으로, 풀이 없이 랩을 해결하세요.
-    test: 테스트에서 만점을 받으면 이 역량이 검증됩니다.
+    test: '다음으로, 테스트를 치르세요. 예상 점수에 반영됩니다.'
     lostPoints: 지난 테스트에서 점수를 잃었습니다. 랩을 해결한 뒤 테스트를 다시 치르세요.
-    proven: 이 역량의 최근 테스트에서 만점을 받았습니다.
+    passed: '이 역량의 최근 테스트에서 만점을 받았습니다.'
   noTest: 지금까지 배운 내용에 맞는 테스트가 이 역량에는 없습니다.
+
+stars:
+  unit:
+    other: '별'
+  total:
+    other: '별 {count}개'
+  howToEarn: '튜토리얼을 마치거나 문제를 해결하면 별을 받습니다.'
+  overview: '연습으로 받은 별: {count}개. 예상 점수에는 반영되지 않습니다.'
 
 firstStart:
   intro: CKA(Certified Kubernetes Administrator) 시험을 연습하세요.
@@ -579,7 +573,7 @@ test:
   submitTitle: '제출할까요?'
   keepWorking: '계속 풀기'
   introTitle: '첫 테스트'
-  intro: '테스트는 채점이나 힌트 없이 문서만 보고 푸는 새 문제입니다. F2로 한 번만 제출하며, 만점을 받으면 역량이 검증됩니다. 제출한 뒤에는 랩으로 이어서 풀 수 있습니다.'
+  intro: '테스트는 채점이나 힌트 없이 문서만 보고 푸는 새 문제입니다. F2로 한 번만 제출하며, 예상 점수에 반영됩니다. 제출한 뒤에는 랩으로 이어서 풀 수 있습니다.'
 
 dispute:
   withdraw: '이 결과를 철회하고 홈 디렉터리에 버그 보고서를 저장할까요?'
@@ -1351,7 +1345,7 @@ help:
   review: 명령 옆의 숫자는 그 명령으로 얻거나 잃은 점수입니다. ×는 통과하던 항목을 깨뜨린 명령, !는 실수나 실패한 명령입니다.
   atPrompt: 프롬프트에서
   menu: 모든 화면에서 Ctrl-G 키를 누르면 사용 가능한 동작의 메뉴가 열립니다. 기능 키는 없어도 됩니다.
-  home: '튜토리얼을 마치거나 풀이 없이 랩을 해결하면 해당 역량이 "연습함"으로 표시됩니다. 최근 테스트나 시험에서 만점을 받으면 "검증됨"으로 바뀌고, 감점되면 다시 연습할 때까지 ×로 표시됩니다. "나의 실수"는 최근 두 문제 이상에서 반복한 부주의한 실수입니다. 예상 점수 아래의 표시는 테스트나 시험의 문제 하나씩입니다: ✓ 해결, ~ 일부 해결, × 실패, - 건너뜀. 예상 점수의 근거는 `cka-lab progress`로 볼 수 있습니다.'
+  home: '별은 연습량을, 예상 점수는 시험 준비 정도를 나타냅니다. 합격하는 데 모든 별이 필요하지는 않습니다. 튜토리얼을 마치거나 풀이 없이 문제를 해결하면 해당 역량마다 별을 하나 받습니다. 테스트나 시험 문제를 해결하면 별이 최소 세 개가 되고 다섯 번째 별도 받을 수 있습니다. 감점된 역량은 다시 연습할 때까지 ×로 표시됩니다. "나의 실수"는 최근 두 문제 이상에서 나온 실수와 수행하지 않은 항목입니다. 예상 점수 아래의 표시는 테스트나 시험의 문제 하나씩입니다: ✓ 해결, ~ 일부 해결, × 실패, - 건너뜀. 예상 점수의 근거는 `cka-lab progress`로 볼 수 있습니다.'
   steps: >-
     [►1]처럼 번호가 붙은 명령은 자동으로 입력할 수 있습니다. 내용을 확인한 뒤 Enter를 눌러 실행하세요. 다음 명령을 입력하면
     실행하지 않은 명령은 대체됩니다. 프롬프트에서 `cka-lab check`로도 단계를 채점할 수 있습니다.
@@ -1911,12 +1905,7 @@ estimate:
   range: '({low}~{high})'
   today: 오늘
   thisWeek: 이번 주
-  practiced:
-    other: '연습한 역량 (전체 {total}개)'
-  proven: '{count}개 검증'
-  howToPractice: 튜토리얼을 마치거나 랩을 해결하면 해당 역량이 "연습함"으로 표시됩니다. 테스트에서 만점을 받으면 검증됩니다.
-  howToProve: 테스트에서 만점을 받으면 역량이 검증됩니다. 테스트나 시험 문제 10개를 풀면 예상 점수가 나옵니다.
-  needsTasks: '예상 점수에 필요한 {needed}문제 중 {count}문제'
+  needsTasks: '예상 점수에 필요한 테스트 {needed}개 중 {count}개'
   needsDomain: '{domain} 테스트 필요'
   verdicts:
     early: 아직 판단 불가

@@ -151,7 +151,7 @@ const schema = shape(
         minutes: { type: 'integer', ...dailyMinutesRange },
       },
     ),
-    tutorials: { type: 'object', additionalProperties: shape({}, { finishedAt: count }) },
+    tutorials: { type: 'object', additionalProperties: shape({}, { finishedAt: count, firstFinishedAt: count }) },
     readPages: { type: 'object', additionalProperties: count },
     attempts,
     finalChecks: attempts,

@@ -41,6 +41,8 @@ interface TutorialRecord {
   position?: SavedTutorialPosition;
   /** When the tutorial was last finished. Earlier releases did not record it. */
   finishedAt?: Instant;
+  /** Set once the tutorial has been repeated. It is 0 if an early release saved no date. */
+  firstFinishedAt?: Instant;
 }
 
 export interface SavedTutorials {
@@ -88,6 +90,8 @@ function ensureRecord(draft: SavedTutorials, id: string): TutorialRecord {
 export function saveTutorialPosition(draft: SavedTutorials, tutorial: Tutorial, position: StepPosition): void {
   const { page, viewed, done } = position;
   const idAt = (number: number): string => tutorialStepAt(tutorial, number).id;
+  if (findSaved(draft, tutorial.id)?.over && draft.tutorials?.[tutorial.id]?.finishedAt === undefined)
+    ensureRecord(draft, tutorial.id).firstFinishedAt = 0;
   if (draft.walk && draft.walk.walk !== tutorial.id) ensureRecord(draft, draft.walk.walk).position = draft.walk;
   delete draft.tutorials?.[tutorial.id]?.position;
   draft.walk = { walk: tutorial.id, step: idAt(viewed ?? page), ...(done && { done }) };
@@ -97,7 +101,10 @@ export function saveTutorialPosition(draft: SavedTutorials, tutorial: Tutorial, 
 export function finishTutorial(draft: SavedTutorials, tutorial: Tutorial, now: Instant): void {
   saveTutorialPosition(draft, tutorial, { ...positionAt(tutorial.steps.length), done: 'here' });
   if (draft.walk) draft.walk.over = true;
-  ensureRecord(draft, tutorial.id).finishedAt = now;
+
+  const record = ensureRecord(draft, tutorial.id);
+  if (record.finishedAt !== undefined) record.firstFinishedAt ??= record.finishedAt;
+  record.finishedAt = now;
 }
 
 /** Discards the positions in unfinished tutorials, whose steps depend on objects in the sandbox. `kept` are IDs. */
@@ -107,13 +114,17 @@ export function forgetTutorialPositions(draft: SavedTutorials, kept: readonly st
   for (const record of Object.values(draft.tutorials ?? {})) if (isLost(record.position)) delete record.position;
 }
 
-/** Keeps the later finish time of each tutorial. Positions belong to a cluster, so they come from `own` only. */
+/** Keeps the first and the latest finish time of each tutorial. Positions belong to a cluster, so they come from `own` only. */
 export function mergeTutorialRecords(own: SavedTutorials, other: SavedTutorials): Pick<SavedTutorials, 'tutorials'> {
   const tutorials = new Map(Object.entries(own.tutorials ?? {}));
-  for (const [id, { finishedAt }] of Object.entries(other.tutorials ?? {})) {
+  for (const [id, record] of Object.entries(other.tutorials ?? {})) {
+    if (record.finishedAt === undefined) continue;
+
     const known = tutorials.get(id);
-    if (finishedAt !== undefined)
-      tutorials.set(id, { ...known, finishedAt: Math.max(finishedAt, known?.finishedAt ?? 0) });
+    const times = [known, record].flatMap((one) => [one?.firstFinishedAt ?? [], one?.finishedAt ?? []].flat());
+    const firstFinishedAt = Math.min(...times);
+    const finishedAt = Math.max(...times);
+    tutorials.set(id, { ...known, finishedAt, ...(firstFinishedAt < finishedAt && { firstFinishedAt }) });
   }
   return tutorials.size > 0 ? { tutorials: Object.fromEntries(tutorials) } : {};
 }

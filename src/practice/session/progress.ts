@@ -1,6 +1,6 @@
 // The user's readiness, plan and statistics, and the export and import of the progress.
 import { didYouMean } from '#lib/formats/editDistance.ts';
-import { chooseIncidentSeed, type Drill, type IncidentOptions, type Skill } from '../labs/index.ts';
+import { chooseIncidentSeed, type Drill, type IncidentOptions } from '../labs/index.ts';
 import type { SlipSentence } from '../labs/slips.ts';
 import {
   dailyMinutesRange,
@@ -21,7 +21,6 @@ import {
   type DrillStatistics,
   findSlipChanges,
   formatDay,
-  isFailure,
   isPending,
   type LabRecommendation,
   listAnswers,
@@ -166,13 +165,12 @@ export class ProgressTracker {
     );
   }
 
-  /** How the latest test of a task has counted. `proven` are the skills that it has proven. */
-  describeTest(id: string): { isEvidence: boolean; proven: Pick<Skill, 'id' | 'title'>[] } {
+  /** How the latest test of a task has counted. */
+  describeTest(id: string): { isEvidence: boolean } {
     const model = new StudyModel(this.store);
     const test = model.tasks.findLast((task) => task.id === id && task.kind === 'test');
     const isEvidence = model.estimate.results.some((one) => one.id === id && one.startedAt === test?.startedAt);
-    const skills = test && !isFailure(test) ? test.skills : [];
-    return { isEvidence, proven: this.store.skills().filter((skill) => skills.includes(skill.id)) };
+    return { isEvidence };
   }
 
   /** Whether tomorrow's list has this task as practice. Ask before promising that it returns. */

@@ -14,6 +14,7 @@ import {
   listAvailableTutorials,
   listRecurringSlips,
   listSkillChanges,
+  listStarGains,
   type PlanItem,
   parseDay,
   planSlipPractice,
@@ -22,6 +23,7 @@ import {
   type SkillChange,
   type SkillStep,
   type StudyModel,
+  sumStars,
   wasListDone,
 } from '../progress/study/index.ts';
 import { listPracticeDays } from './progressView.ts';
@@ -36,6 +38,8 @@ export interface SkillDetail {
   step: SkillStep | undefined;
   /** Whether the latest test lost points. */
   hasLostPoints: boolean;
+  /** Whether the latest test had full points, and is recent. */
+  hasPassedTest: boolean;
 }
 
 const maxHistory = { days: 84, samples: 14 };
@@ -122,14 +126,34 @@ export class ProgressSnapshot {
       .map(({ at, examScore, isUntouched }) => ({ day: sources.day(at), score: isUntouched ? undefined : examScore }));
   }
 
-  /** All skills, with their states before today. */
+  /** All skills, with the stars that they have gained today. */
   listTodaysChanges(): SkillChange[] {
     return listSkillChanges(this.model, { kind: 'day' });
   }
 
+  /** The stars that each of today's finished items has earned. A test includes the lab that has continued it. */
+  countStars(items: readonly PlanItem[]): number[] {
+    const { model } = this;
+    const gains = [...listStarGains(model).values()].flat().filter(({ result }) => model.wasDoneToday(result));
+    const exams = model.progress.exams.filter((exam) => model.wasDoneToday(exam));
+
+    return items.map((item) => {
+      const { kind, id } = item;
+      if (kind === 'drill' || kind === 'page' || item.cause.kind === 'copied') return 0;
+
+      const position = items.filter((other) => other.id === id).indexOf(item);
+      const end = kind === 'exam' ? exams.filter(({ exam }) => exam === id)[position]?.at : undefined;
+      return sumStars(gains.filter(({ result }) => (result.kind === 'exam' ? result.at === end : result.id === id)));
+    });
+  }
+
   describeSkill(id: string): SkillDetail {
     const { state, lastTest } = this.model.progressOf(id);
-    return { step: findNextStep(this.model, id), hasLostPoints: lastTest !== undefined && !isProven({ state }) };
+    return {
+      step: findNextStep(this.model, id),
+      hasLostPoints: lastTest !== undefined && !isProven({ state }),
+      hasPassedTest: state === 'proven',
+    };
   }
 
   /** Undefined if no task tests the skill, or none that the tutorials have covered for a beginner. */

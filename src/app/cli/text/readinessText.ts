@@ -1,8 +1,7 @@
 // Formats the readiness estimate for the terminal.
-import { levelOf, type Readiness, skillLevels } from '#practice/progress/study/index.ts';
+import { type Readiness, sumStars } from '#practice/progress/study/index.ts';
 import { formatUserMessage } from '../../system/invocation.ts';
 import {
-  formatSkillLevel,
   renderAdvice,
   renderDomainScore,
   renderEstimate,
@@ -29,14 +28,6 @@ function formatGains({ gains }: Readiness): string[] {
   );
 }
 
-function describeStates({ skills }: Readiness, style: TextStyle): string {
-  const counts = skillLevels.flatMap((level) => {
-    const count = skills.filter((skill) => levelOf(skill.state) === level).length;
-    return count > 0 ? `${count} ${formatSkillLevel(style, level)}` : [];
-  });
-  return `Skills: ${counts.join(', ')}. Run \`cka-lab progress\` to list them.`;
-}
-
 /** The values of `state` are a public interface (docs/readiness.md), so `tried` is a field of its own. */
 export const readinessFields = (readiness: Readiness) => ({
   ...readiness,
@@ -59,7 +50,7 @@ export function formatReadiness(readiness: Readiness, style: TextStyle): string 
       ? ['', theme.strong('The skills to work on, the points to gain, and a lab for each:'), ...formatGains(readiness)]
       : []),
     '',
-    wrap(describeStates(readiness, style)),
+    wrap(`Stars for practice: ${sumStars(readiness.skills)}. Run \`cka-lab progress\` to list them by skill.`),
     '',
     wrap('This estimate is not calibrated against real exam results. docs/readiness.md explains the method.'),
     wrap('Run `cka-lab plan` to see what to practice today.'),

@@ -1,8 +1,9 @@
 // States what follows from a check in practice, and from a test.
-import { joinWithAnd } from '#lib/formats/stringFormat.ts';
+
 import type { OpenLab, Session } from '#practice/session/index.ts';
 import { loadTranslations } from '../../content/translations.ts';
 import { listSlipNotes } from '../../ui/text/slips.ts';
+import { sumGains } from '../../ui/text/stars.ts';
 
 const describeSlips = ({ progress }: Session, passed: boolean): string[] =>
   listSlipNotes(progress.slipsOfOpenLab(), passed, loadTranslations('en')).map(({ text }) => text);
@@ -16,13 +17,14 @@ export function describeCheckResult(session: Session, { lab, helped }: OpenLab, 
 }
 
 export function describeTestResult(session: Session, { lab }: OpenLab, passed: boolean): string {
-  const { isEvidence, proven } = session.progress.describeTest(lab.id);
+  const { isEvidence } = session.progress.describeTest(lab.id);
+  const gain = passed ? sumGains(session.progress.changesOf({ kind: 'test', id: lab.id }).skills) : 0;
   return [
     ...describeSlips(session, passed),
     isEvidence
       ? 'This test counts toward your estimate.'
       : 'You had recently seen a task like this one, so this test does not change your estimate.',
-    ...(proven.length > 0 ? [`It proves ${joinWithAnd(proven.map(({ title }) => `"${title}"`))}.`] : []),
+    ...(gain > 0 ? [`It earns ${loadTranslations('en').format('stars.total', { count: gain })}.`] : []),
     ...(passed
       ? []
       : [

@@ -1,23 +1,22 @@
-// Renders where the user stands: one large number, the remaining days, and the trend of the estimate.
+// Renders where the user stands: the stars, the estimate, the remaining days, and the trend of the estimate.
 
 import {
-  isProven,
-  levelOf,
   minEstimateTasks,
   parseDay,
   passMark,
   type Readiness,
   type SkillChange,
   type StudyPlan,
+  sumStars,
 } from '#practice/progress/study/index.ts';
 import type { DailyEstimate, ProgressSnapshot } from '#practice/session/index.ts';
 import { formatMonthDay } from './dates.ts';
 import { type DayStrip, renderDayStrip } from './dayStrip.ts';
-import { markOfPoints, renderMark } from './glyphs.ts';
+import { markOfPoints, renderLargeNumber, renderMark } from './glyphs.ts';
 import { nameVerdict } from './readiness.ts';
-import { renderDifference, renderEstimateScale, renderFigure } from './scales.ts';
-import { countProgress, formatShortName } from './skillMap.ts';
-import { type TextStyle, wrapText } from './textStyle.ts';
+import { type FigureParts, renderDifference, renderEstimateScale, renderFigure } from './scales.ts';
+import { sumGains } from './stars.ts';
+import type { TextStyle } from './textStyle.ts';
 import { alignLeftRight, widthOf } from './width.ts';
 
 /** Counts the days with practice, including today. */
@@ -30,7 +29,7 @@ export const describeExamDay = ({ daysLeft }: StudyPlan, { translations }: TextS
 export interface Standing {
   readiness: Readiness;
   evidence: ReturnType<ProgressSnapshot['listEvidence']>;
-  /** With their states before today. */
+  /** With today's gains. */
   skills: readonly SkillChange[];
   course?: ProgressSnapshot['coursePosition'];
   /** Set in the last two weeks. */
@@ -39,10 +38,12 @@ export interface Standing {
   before?: number | null | undefined;
 }
 
-/** The columns of two large digits and their margin. */
-const figureWidth = 12;
-/** The least columns of the gauge and its margin. */
-const gaugeWidth = 33;
+export const readStanding = (snapshot: ProgressSnapshot): Standing => ({
+  readiness: snapshot.readiness,
+  evidence: snapshot.listEvidence(),
+  skills: snapshot.listTodaysChanges(),
+  course: snapshot.coursePosition,
+});
 
 /** One mark for each task, of which the newest are shown. */
 const renderMarks = ({ evidence }: Standing, { theme, width }: TextStyle): string =>
@@ -51,90 +52,59 @@ const renderMarks = ({ evidence }: Standing, { theme, width }: TextStyle): strin
     .map(({ score }) => (score === undefined ? theme.quiet('-') : renderMark(markOfPoints(100 * score), theme)))
     .join(' ');
 
-const needsTasks = ({ evidence, readiness, course }: Standing, gained: readonly SkillChange[]): boolean =>
-  !course && evidence.length > 0 && (readiness.low !== null || gained.length === 0);
-
-/** What the estimate still needs, or else the skills that the user has gained and a beginner's place in the course. */
-function describeStart(standing: Standing, gained: readonly SkillChange[], style: TextStyle): string[] {
+/** How to earn the first star, a beginner's place in the course, or what the estimate still needs. */
+function describeNeed(standing: Standing, style: TextStyle): string {
   const { theme, translations, width } = style;
   const { readiness, evidence, skills, course } = standing;
-  const { low, high, missing } = readiness;
-  if (needsTasks(standing, gained)) {
-    const [domain] = missing.flatMap((gap) => (gap.kind === 'domains' ? gap.domains : []));
-    const need =
-      domain && evidence.length >= minEstimateTasks
-        ? translations.format('estimate.needsDomain', { domain: translations.format(`home.domains.${domain}`) })
-        : translations.format('estimate.needsTasks', { count: evidence.length, needed: minEstimateTasks });
-    const range = low === null || high === null ? '' : ` ${translations.format('estimate.range', { low, high })}`;
-    return [
-      `${translations.format('estimate.title')}: ${translations.format('estimate.verdicts.early')}${range}`,
-      `${renderMarks(standing, { ...style, width: width - widthOf(need) - 2 })}  ${theme.quiet(need)}`,
-    ];
-  }
-  const position =
-    course && countProgress(skills).count > 0
-      ? [theme.quiet(translations.format('result.tutorialPosition', course))]
-      : [];
-  if (gained.length === 0 && position.length > 0) return position;
-  if (gained.length === 0)
-    return wrapText(
-      translations.format(`estimate.${countProgress(skills).count > 0 ? 'howToProve' : 'howToPractice'}`),
-      width,
-    ).map(theme.quiet);
-  const names = gained.map((skill) => formatShortName(translations, skill));
-  const forms = names.map((_, count) => {
-    const shown = names.slice(0, names.length - count).join(' · ');
-    return wrapText(count === 0 ? shown : translations.format('result.andMore', { names: shown, count }), width);
-  });
-  return [...(forms.find(({ length }) => length + position.length <= 2) ?? []), ...position];
+  if (sumStars(skills) + evidence.length === 0) return theme.quiet(translations.format('stars.howToEarn'));
+  if (course) return theme.quiet(translations.format('result.tutorialPosition', course));
+
+  const [domain] = readiness.missing.flatMap((gap) => (gap.kind === 'domains' ? gap.domains : []));
+  const need =
+    domain && evidence.length >= minEstimateTasks
+      ? translations.format('estimate.needsDomain', { domain: translations.format(`home.domains.${domain}`) })
+      : translations.format('estimate.needsTasks', { count: evidence.length, needed: minEstimateTasks });
+  return `${renderMarks(standing, { ...style, width: width - widthOf(need) - 2 })}  ${theme.quiet(need)}`.trimStart();
 }
 
-/** Counts the practiced skills until the estimate has enough tasks. They include the proven ones, so a success never lowers them. */
-export function renderStanding(standing: Standing, style: TextStyle): string[] {
+const formatGain = (gain: number, period: string, { theme, translations }: TextStyle): string =>
+  gain === 0 ? '' : `   ${renderDifference(gain, theme)} ${theme.quiet(translations.format(`estimate.${period}`))}`;
+
+/** Two lines, and the gauge. A narrow window keeps the score and the verdict. */
+function describeEstimate(standing: Standing, style: TextStyle): FigureParts {
   const { theme, translations } = style;
-  const { readiness, skills, before = null } = standing;
+  const { readiness, before } = standing;
   const { expected, low, high, missing, pass } = readiness;
-  const verdict = nameVerdict(readiness);
-  const beside = { ...style, width: style.width - figureWidth };
-  const hasGauge = verdict !== 'early' && beside.width >= 3 * gaugeWidth;
-  const days = standing.strip
-    ? [renderDayStrip(standing.strip, { ...beside, width: beside.width - (hasGauge ? gaugeWidth : 0) })]
-    : [];
-  const formatGain = (points: number, period: string): string =>
-    points === 0
-      ? ''
-      : `   ${renderDifference(points, theme)} ${theme.quiet(translations.format(`estimate.${period}`))}`;
-  if (verdict === 'early' || expected === null || low === null || high === null) {
-    const practiced = skills.filter(({ state }) => levelOf(state) !== 'new');
-    const count = practiced.length;
-    const gained = practiced.filter((skill) => levelOf(skill.before) === 'new');
-    const proven = skills.filter(isProven).length;
-    const title =
-      theme.strong(translations.format('estimate.practiced', { count, total: skills.length })) +
-      formatGain(gained.length, 'today') +
-      (proven > 0 ? theme.quiet(` · ${translations.format('estimate.proven', { count: proven })}`) : '');
-    const start = describeStart(standing, gained, beside);
-    const lines = [
-      title,
-      ...days,
-      ...(days.length > 0 && start.length > 1
-        ? start.filter((_, i) => i === 1 && (standing.course !== undefined || needsTasks(standing, gained)))
-        : start),
-    ];
-    return renderFigure({ value: count, lines }, style);
-  }
-  const lines = [
-    theme.strong(`${translations.format('estimate.title')}: ${translations.format(`estimate.verdicts.${verdict}`)}`) +
-      ` ${translations.format('estimate.range', { low, high })}` +
-      formatGain(expected - (before ?? expected), 'thisWeek'),
-    ...days,
-    theme.quiet(translations.format(`estimate.next.${missing[0]?.kind ?? 'none'}`, { low, pass })),
-  ];
-  const renderSide = (width: number): string[] => [
-    '',
-    ...renderEstimateScale({ expected, low, high }, { ...style, width }),
-  ];
-  return renderFigure({ value: expected, lines, renderSide }, style);
+  const name = nameVerdict(readiness);
+  const title = translations.format('estimate.title');
+  const verdict = translations.format(`estimate.verdicts.${name}`);
+  const range = low === null || high === null ? '' : ` ${translations.format('estimate.range', { low, high })}`;
+  if (name === 'early' || expected === null || low === null || high === null)
+    return { lines: [theme.strong(`${title}: ${verdict}`) + range, describeNeed(standing, style)] };
+
+  const whole = theme.strong(`${title} ${expected}${range}: ${verdict}`);
+  const forms = [whole + formatGain(expected - (before ?? expected), 'thisWeek', style), whole];
+  return {
+    lines: [
+      forms.find((form) => widthOf(form) <= style.width) ?? theme.strong(`${title} ${expected}: ${verdict}`),
+      theme.quiet(translations.format(`estimate.next.${missing[0]?.kind ?? 'none'}`, { low, pass })),
+    ],
+    renderSide: (width) => ['', ...renderEstimateScale({ expected, low, high }, { ...style, width })],
+  };
+}
+
+/** The large number is always the total of stars. It has no maximum, because passing does not need all of them. */
+export function renderStanding(standing: Standing, style: TextStyle): string[] {
+  const { skills, strip } = standing;
+  const value = sumStars(skills);
+  const indent = widthOf(`${renderLargeNumber(value, style.theme)[0]}   `);
+  const beside = { ...style, width: style.width - indent };
+
+  const title =
+    style.translations.format('stars.unit', { count: value }) + formatGain(sumGains(skills), 'today', style);
+  const estimate = describeEstimate(standing, beside);
+  const figure = renderFigure({ ...estimate, value, lines: [title, ...estimate.lines] }, style);
+  return strip ? [...figure, ' '.repeat(indent) + renderDayStrip(strip, beside)] : figure;
 }
 
 const labelWidth = 4;

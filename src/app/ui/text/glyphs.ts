@@ -1,6 +1,6 @@
 // The app's marks, cells, bars and large digits. Screens always draw these glyphs, and `toAscii` converts a whole frame
 // for terminals that draw them badly.
-import type { SkillLevel } from '#practice/progress/study/index.ts';
+import { maxStars } from '#practice/progress/study/index.ts';
 import type { Theme } from './theme.ts';
 
 type GlyphStyle = (text: string) => string;
@@ -24,13 +24,14 @@ export function renderMark(name: MarkName, theme: Theme): string {
   return style(glyph);
 }
 
-export type CellName = SkillLevel | 'lost';
-
-/** Renders a cell of the skill map. */
-export function renderCell(name: CellName, theme: Theme): string {
-  if (name === 'lost') return renderMark('failed', theme);
-  return { new: theme.quiet('·'), practiced: theme.accent('◧'), proven: theme.success('■') }[name];
+/** Renders a cell of the skill map. Its height, or its digit, shows the stars without colors. */
+export function renderCell(stars: number, theme: Theme): string {
+  if (stars === 0) return renderMark('none', theme);
+  return theme.success(theme.isAscii ? String(stars) : '▁▂▄▆█'.charAt(stars - 1));
 }
+
+export const renderStars = (stars: number, theme: Theme, total = maxStars): string =>
+  theme.success('★'.repeat(stars)) + theme.quiet('☆'.repeat(total - stars));
 
 /** `fraction` is from 0 to 1. The empty part is a thin line, so the bar is also readable without colors. */
 export function renderBar(fraction: number, width: number, theme: Theme, style = theme.accent): string {
@@ -63,16 +64,16 @@ export const markOfPoints = (points: number): 'passed' | 'partial' | 'failed' =>
 
 /** Each ASCII character replaces a glyph of the same width, so the layout does not change. */
 const glyphsByAscii: Readonly<Record<string, string>> = {
-  '.': '·…',
+  '.': '·…☆',
   o: '○',
-  '+': '◧▸',
+  '+': '▸',
   '#': '■█',
   v: '✓↓▼',
   x: '×',
   '>': '▌→►▶›»↳',
   '<': '←◀‹«',
   '^': '↑▲',
-  '*': '●•',
+  '*': '●•★',
   '-': '▾─╴╶┄╌–—−',
   '=': '━╸╺═',
   '|': '│┃║╵╷╹╻┆',
@@ -86,4 +87,4 @@ const asciiByGlyph = new Map(
 
 /** Replaces marks and lines. Any other corner or junction becomes `+`, and the letters of all languages are kept. */
 export const toAscii = (text: string): string =>
-  text.replace(/[\u00a1-\u25ff✓]/g, (glyph) => asciiByGlyph.get(glyph) ?? (/[─-╿]/.test(glyph) ? '+' : glyph));
+  text.replace(/[\u00a1-\u25ff✓★☆]/g, (glyph) => asciiByGlyph.get(glyph) ?? (/[─-╿]/.test(glyph) ? '+' : glyph));

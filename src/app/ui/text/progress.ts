@@ -1,6 +1,6 @@
 // Renders the user's progress for `cka-lab progress`.
 
-import { needsTimeWarning, type Readiness, type StudyCalendar } from '#practice/progress/study/index.ts';
+import { needsTimeWarning, type Readiness, type StudyCalendar, sumStars } from '#practice/progress/study/index.ts';
 import type { ProgressOverview } from '#practice/session/index.ts';
 import { formatLocalDate } from '../../system/localTime.ts';
 import { chartMarks, hasTrend, renderChart } from './chart.ts';
@@ -95,6 +95,7 @@ export function renderOverview(overview: ProgressOverview, chartHeight: number, 
     ...(hasTrend(overview) ? [...renderChart(overview, chartHeight, style), ''] : []),
     ...renderExamDates(plan, style),
     ...renderTimeWarning(plan, style),
+    ...wrapText(translations.format('stars.overview', { count: sumStars(readiness.skills) }), width),
     ...wrapText(describeStreak(streak, style), width),
     ...describeDrills(overview, style).flatMap((text) => wrapText(text, width)),
     ...renderEvidence(readiness, style),

@@ -5,10 +5,9 @@ import {
   minEstimateTasks,
   type Readiness,
   type ReadinessGap,
-  type SkillLevel,
 } from '#practice/progress/study/index.ts';
-import { renderBar } from './glyphs.ts';
-import { cellOf } from './skillMap.ts';
+import { renderBar, renderStars } from './glyphs.ts';
+import { renderLostPoints } from './skillMap.ts';
 import { renderBullets, renderSection, type TextStyle, wrapText } from './textStyle.ts';
 import { formatDomainTitle, formatSkillTitle } from './titles.ts';
 import { alignRight } from './width.ts';
@@ -78,15 +77,12 @@ export const renderDomainScore = ({ expected, weight }: DomainReadiness, style: 
     ? renderScore(style.translations.format('progress.untested'), undefined, style)
     : renderScore(style.translations.format('progress.points', { expected, weight }), expected / weight, style);
 
-export const formatSkillLevel = ({ translations }: TextStyle, level: SkillLevel): string =>
-  translations.format(`progress.states.${level}`);
-
 export function renderSkillScore(skill: SkillReadiness, style: TextStyle): string {
-  const { tested, strength } = skill;
-  const name = style.translations.format(`progress.states.${cellOf(skill)}`);
+  const { tested, strength, stars, hasLostPoints } = skill;
+  const name = (hasLostPoints ? `${renderLostPoints(style)} ` : '') + renderStars(stars, style.theme);
   return tested
     ? renderScore(`${name} ${alignRight(`${strength}%`, 4)}`, strength / 100, style)
-    : renderScore(`${name}     `, undefined, style);
+    : name + ' '.repeat(' 100%  '.length + barWidth);
 }
 
 export const renderSkillLegend = ({ theme, translations, width }: TextStyle): string[] =>

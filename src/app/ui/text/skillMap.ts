@@ -1,14 +1,14 @@
 // Renders the map of skills: one row of cells per domain, and its legend.
 import type { Translations } from '#practice/i18n/index.ts';
 import type { ExamDomain } from '#practice/labs/index.ts';
-import { levelOf, type SkillChange, type SkillLevel } from '#practice/progress/study/index.ts';
-import { type CellName, renderCell } from './glyphs.ts';
+import { maxStars, type Readiness } from '#practice/progress/study/index.ts';
+import { renderCell, renderMark } from './glyphs.ts';
 import type { TextStyle } from './textStyle.ts';
 import type { Theme } from './theme.ts';
 import { formatSkillTitle } from './titles.ts';
 import { alignLeftRight, fitToWidth, stripStyles, truncateToWidth, widthOf } from './width.ts';
 
-export type MapSkill = Omit<SkillChange, 'before'> & { strength?: number };
+export type MapSkill = Readiness['skills'][number];
 
 export interface DomainRow<Skill extends MapSkill> {
   domain: ExamDomain;
@@ -21,24 +21,13 @@ export const groupByDomain = <Skill extends MapSkill>(skills: readonly Skill[]):
     skills: skills.filter((skill) => skill.domain === domain),
   }));
 
-export const cellOf = ({ state, hasLostPoints }: MapSkill): CellName => (hasLostPoints ? 'lost' : levelOf(state));
-
-export const renderSkillCell = (skill: MapSkill, theme: Theme): string => renderCell(cellOf(skill), theme);
+export const renderSkillCell = ({ stars, hasLostPoints }: MapSkill, theme: Theme): string =>
+  hasLostPoints ? renderMark('failed', theme) : renderCell(stars, theme);
 
 export const formatShortName = (translations: Translations, skill: Pick<MapSkill, 'id' | 'title'>): string =>
   translations.has(`skillNames.${skill.id}`)
     ? translations.format(`skillNames.${skill.id}`)
     : formatSkillTitle(translations, skill);
-
-/** Progress is the number of proven skills, or of practiced ones until the first is proven. */
-export function countProgress(skills: readonly MapSkill[]): { level: SkillLevel; count: number; total: number } {
-  const level = skills.some(({ state }) => levelOf(state) === 'proven') ? 'proven' : 'practiced';
-  return { level, count: skills.filter(({ state }) => levelOf(state) === level).length, total: skills.length };
-}
-
-/** The skills that have risen to this level. */
-export const listGained = (skills: readonly SkillChange[], level: SkillLevel): SkillChange[] =>
-  skills.filter(({ before, state }) => levelOf(state) === level && ![level, 'proven'].includes(levelOf(before)));
 
 /** From this width, the rows have room for notes after cells of the full width. */
 const wideMap = { width: 100, notes: 75 };
@@ -67,7 +56,7 @@ function renderCells(skills: readonly MapSkill[], cellWidth: number, theme: Them
 function nameLostSkills(skills: readonly MapSkill[], { theme, translations, width }: TextStyle): string {
   const names = skills
     .filter(({ hasLostPoints }) => hasLostPoints)
-    .sort((a, b) => (a.strength ?? 0) - (b.strength ?? 0))
+    .sort((a, b) => a.strength - b.strength)
     .map((skill) => formatShortName(translations, skill));
   const forms = names.map(
     (_, count) => names.slice(0, names.length - count).join(' · ') + (count > 0 ? ` +${count}` : ''),
@@ -92,7 +81,12 @@ export function renderMapRows(skills: readonly MapSkill[], style: TextStyle, sel
   });
 }
 
-export const renderMapLegend = ({ theme, translations }: TextStyle): string =>
-  (['new', 'lost', 'practiced', 'proven'] as const)
-    .map((name) => `${renderCell(name, theme)} ${theme.quiet(translations.format(`progress.states.${name}`))}`)
-    .join('  ');
+export const renderLostPoints = ({ theme, translations }: TextStyle): string =>
+  `${renderMark('failed', theme)} ${theme.quiet(translations.format('map.lostPoints'))}`;
+
+export function renderMapLegend(style: TextStyle): string {
+  const { theme, translations } = style;
+  const cells = Array.from({ length: maxStars }, (_, i) => renderCell(i + 1, theme)).join('');
+
+  return `${cells} ${theme.quiet(translations.format('stars.unit', { count: maxStars }))}  ${renderLostPoints(style)}`;
+}

@@ -1,22 +1,23 @@
-// What a task, a tutorial, an exam or a day has changed: the states of skills, and the estimate.
+// What a task, a tutorial, an exam or a day has changed: the stars of skills, and the estimate.
 import type { Instant } from '#lib/sim/index.ts';
 import type { Skill } from '../../labs/index.ts';
 import type { ScoreRange } from './estimate.ts';
 import type { StudyModel, TaskResult } from './model.ts';
 import { listMissingEvidence, minEstimateTasks } from './requirements.ts';
 import { isFailure, type PracticeResult } from './results.ts';
-import { computeSkillProgress, type SkillProgress, type SkillState } from './skillStates.ts';
 import { findEndOfDay } from './sources.ts';
+import { listStarGains, sumStars } from './stars.ts';
 
 /** The latest result of a task or a tutorial, the exam that ended at a time, or today. */
 export type ChangeSubject =
   { kind: 'lab' | 'test' | 'tutorial'; id: string } | { kind: 'exam'; at: Instant } | { kind: 'day' };
 
 export interface SkillChange extends Pick<Skill, 'id' | 'title' | 'domain'> {
-  before: SkillState;
-  state: SkillState;
-  /** As in `SkillProgress`. */
-  hasLostPoints?: true;
+  stars: number;
+  /** How many of them the subject has earned. */
+  gain: number;
+  /** Whether the subject has practiced the skill. */
+  isInvolved: boolean;
 }
 
 export interface ProgressChanges {
@@ -37,7 +38,7 @@ interface ResultSet {
 }
 
 function findResults(model: StudyModel, subject: ChangeSubject): ResultSet {
-  if (subject.kind === 'day') return { at: model.now, includes: ({ at }) => at >= model.dayStart };
+  if (subject.kind === 'day') return { at: model.now, includes: (result) => model.wasDoneToday(result) };
   if (subject.kind === 'exam') {
     const end = Math.min(subject.at, model.now);
     return { at: end, includes: ({ kind, at }) => kind === 'exam' && at === end };
@@ -69,18 +70,18 @@ function describeSubject(model: StudyModel, subject: ChangeSubject) {
   return { results, daysAgo: model.daysSince(results.at), isKnownAfter, isKnownBefore };
 }
 
-/** Both sides are computed for the day of the subject, so that nothing fades or becomes due in between. */
 export function listSkillChanges(model: StudyModel, subject: ChangeSubject): SkillChange[] {
-  const { daysAgo, isKnownAfter, isKnownBefore } = describeSubject(model, subject);
+  const { at, includes } = findResults(model, subject);
+  const gainsBySkill = listStarGains(model);
+
   return [...model.skills.values()].map(({ id, title, domain, results }): SkillChange => {
-    const progressWith = (isKnown: typeof isKnownAfter): SkillProgress =>
-      computeSkillProgress(results.filter(isKnown), (at) => model.daysSince(at) - daysAgo);
-    const { state, hasLostPoints } = progressWith(isKnownAfter);
-    const before = progressWith(isKnownBefore).state;
-    return { id, title, domain, before, state, ...(hasLostPoints && { hasLostPoints }) };
+    const gains = gainsBySkill.get(id)?.filter(({ result }) => result.at <= at);
+    const gain = sumStars(gains?.filter(({ result }) => includes(result)));
+    return { id, title, domain, stars: sumStars(gains), gain, isInvolved: results.some(includes) };
   });
 }
 
+/** Both estimates are computed for the day of the subject, so that nothing fades in between. */
 export function computeChanges(model: StudyModel, subject: ChangeSubject): ProgressChanges {
   const { results, daysAgo, isKnownAfter, isKnownBefore } = describeSubject(model, subject);
   const dayStart = findEndOfDay(model.sources, daysAgo + 1) + 1;

@@ -5,7 +5,7 @@ import { maxBy } from './labPicker.ts';
 import type { StudyModel } from './model.ts';
 import type { PlanItem } from './planItems.ts';
 import { explain } from './reasons.ts';
-import { levelOf } from './skillStates.ts';
+import { isPracticed } from './skillStates.ts';
 import type { TaskOutline } from './sources.ts';
 
 /** All final checks have the same target time, so that it is no clue. */
@@ -28,7 +28,7 @@ export function countRecentFinalChecks({ finalChecks = [] }: UserProgress): { ri
 const listTasks = (model: StudyModel, seed = 0): TaskOutline[] =>
   rankFinalCheckTasks(seed).flatMap((id) => model.findOutline(id) ?? []);
 
-const isPracticed = (model: StudyModel, skill: string): boolean => levelOf(model.progressOf(skill).state) !== 'new';
+const isPracticed = (model: StudyModel, skill: string): boolean => isPracticed(model.progressOf(skill));
 
 /** Marking a task as answered is optional, so one that was changed and not flagged is finished too. */
 const isFinished = ({ answered, changed, flagged }: TaskRecord): boolean => answered || (changed === true && !flagged);

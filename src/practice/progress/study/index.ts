@@ -37,7 +37,7 @@ export { isFailure, isMiss } from './results.ts';
 export { finalDays, formatDay, needsTimeWarning, parseDay } from './schedule.ts';
 export { listDecidedTasks, ranOutOfTime } from './scoring.ts';
 export { rankBySkills, rankLostTasks } from './setbacks.ts';
-export { isProven, levelOf, type SkillLevel, type SkillState, skillLevels } from './skillStates.ts';
+export { isProven } from './skillStates.ts';
 export { listSlipDrills, planSlipPractice, slipRound } from './slipPractice.ts';
 export {
   type Answer,
@@ -69,6 +69,7 @@ export {
   groupRunsByDrill,
   isLabDue,
 } from './standings.ts';
+export { listStarGains, maxStars, sumStars } from './stars.ts';
 export { findTestInDomain, findUnseenIncident, shuffleSkills } from './tests.ts';
 export {
   explainMissingVim,

@@ -15,6 +15,7 @@ import {
   type ReadinessGap,
 } from './requirements.ts';
 import { isProven, type SkillState } from './skillStates.ts';
+import { listStarGains, sumStars } from './stars.ts';
 
 /** All three are null if there is too little evidence. */
 type ScoreEstimate = Record<keyof ScoreRange, number | null>;
@@ -43,6 +44,8 @@ interface SkillReadiness {
   strength: number;
   tested: boolean;
   state: SkillState;
+  /** From 0 to 5. */
+  stars: number;
   /** As in `SkillProgress`. */
   hasLostPoints?: true;
 }
@@ -132,10 +135,15 @@ const countEvidenceNotes = (evidence: readonly SkillEvidence[]): EvidenceNotes =
   withdrawn: evidence.filter(({ withdrawn }) => withdrawn).length,
 });
 
-function describeSkill(model: StudyModel, { id, title, domain }: SkillStanding, tested: boolean): SkillReadiness {
+function describeSkill(
+  model: StudyModel,
+  { id, title, domain }: SkillStanding,
+  tested: boolean,
+  stars: number,
+): SkillReadiness {
   const { state, hasLostPoints } = model.progressOf(id);
   const strength = Math.round(model.estimate.strengthOf(id) * 100);
-  return { id, title, domain, strength, tested, state, ...(hasLostPoints && { hasLostPoints }) };
+  return { id, title, domain, strength, tested, state, stars, ...(hasLostPoints && { hasLostPoints }) };
 }
 
 export function computeReadiness(model: StudyModel): Readiness {
@@ -143,6 +151,7 @@ export function computeReadiness(model: StudyModel): Readiness {
   const { results, pace, reached } = estimate;
   const judged = judgeEstimate(model);
   const skills = [...model.skills.values()];
+  const starGains = listStarGains(model);
   const latest = new Map(
     estimate.attempts.flatMap((one) =>
       one.skills
@@ -178,6 +187,6 @@ export function computeReadiness(model: StudyModel): Readiness {
     weakest: weakest?.id ?? null,
     gains: listGains(model, hasLostPoints),
     untested: skills.filter(({ id }) => !latest.has(id)).map(({ id }) => id),
-    skills: skills.map((skill) => describeSkill(model, skill, latest.has(skill.id))),
+    skills: skills.map((skill) => describeSkill(model, skill, latest.has(skill.id), sumStars(starGains.get(skill.id)))),
   };
 }

@@ -87,7 +87,7 @@ function describeCause(cause: PlanCause): string {
     case 'copied-lab':
       return `You solved this lab with the solution ${formatDaysAgo(cause.daysAgo)}. Now try it on your own.`;
     case 'practiced-skill':
-      return `You practiced "${cause.title}" ${formatDaysAgo(cause.daysAgo)}. Full points in a test prove the skill.`;
+      return `You practiced "${cause.title}" ${formatDaysAgo(cause.daysAgo)}. A test shows whether you can do it without help.`;
     case 'lost-test':
       return `You scored ${cause.points} of 100.`;
     case 'due-lab':
@@ -95,7 +95,7 @@ function describeCause(cause: PlanCause): string {
     case 'failed-skill':
       return `You lost points on "${cause.title}" ${formatDaysAgo(cause.daysAgo)}, and have practiced it since.`;
     case 'due-skill':
-      return `The skill "${cause.title}" was proven ${formatDaysAgo(cause.daysAgo)}, and is due again.`;
+      return `You solved a test of "${cause.title}" ${formatDaysAgo(cause.daysAgo)}, and it is due again.`;
     case 'lost-points':
       return `You lost ${cause.lost} of ${cause.weight} points on this task in your last exam.`;
     case 'easier-lab':

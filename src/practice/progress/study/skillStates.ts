@@ -41,10 +41,5 @@ export function computeSkillProgress(
 
 export const isProven = ({ state }: Pick<SkillProgress, 'state'>): boolean => state === 'proven' || state === 'due';
 
-/** The user sees three states. The others decide what the plan offers. */
-export const skillLevels = ['new', 'practiced', 'proven'] as const;
-
-export type SkillLevel = (typeof skillLevels)[number];
-
-export const levelOf = (state: SkillState): SkillLevel =>
-  isProven({ state }) ? 'proven' : state === 'learned' || state === 'practiced' ? 'practiced' : 'new';
+export const isPracticed = ({ state }: Pick<SkillProgress, 'state'>): boolean =>
+  state !== 'not-started' && state !== 'tried';

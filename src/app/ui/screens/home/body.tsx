@@ -113,7 +113,7 @@ export function HomeBody({ content, day, slips, map, detail }: BodyProps) {
   const room = !detail && left < list.list ? left + 1 : left;
   const gaps = slipHeight > 0 ? 2 : 1;
   const trendHeight = map.hasNames ? Math.min(room - gaps, panelRows + maxTrendRows + 1) : 0;
-  const wanted = Math.max(detail ? Math.max(minDetailHeight, room - 2) : list.full, trendHeight);
+  const wanted = Math.max(detail ? Math.max(minDetailHeight, room - 2) : list.full + day.finished.length, trendHeight);
   const gap = isWide(size) && room - gaps >= Math.min(wanted, list.full) ? 1 : 0;
   const height = Math.min(room - gap * gaps, detail && !hasTop ? room : wanted);
   const trend = renderTrend(history, Math.min(maxTrendRows, height - panelRows - 1), app.textStyle(trendWidth));

@@ -1,13 +1,7 @@
 // The first start: the language, and one question at a time about experience, the exam date and the daily time.
 import { Box } from 'ink';
 import { useMemo, useState } from 'react';
-import {
-  finalDays,
-  needsTimeWarning,
-  parseDay,
-  placementTest,
-  type SkillLevel,
-} from '#practice/progress/study/index.ts';
+import { finalDays, needsTimeWarning, parseDay, placementTest } from '#practice/progress/study/index.ts';
 import type { App, AppScreen } from '../../context.ts';
 import { type Action, appAction, backAction, enterAction } from '../../frame/actions.ts';
 import { useApp, useKeys } from '../../frame/hooks.ts';
@@ -34,9 +28,7 @@ const maxWidth = 62;
 const logoRows = 4;
 
 /** A corner of a map that fills from the left. */
-const logoStates = (['proven', 'practiced', 'new'] as const).flatMap((level, i) =>
-  Array<SkillLevel>([5, 4, 3][i] ?? 0).fill(level),
-);
+const logoStars = [4, 4, 4, 3, 3, 2, 2, 1, 1, 0, 0, 0];
 
 function Logo({ skillCount }: { skillCount: number }) {
   const app = useApp();
@@ -45,9 +37,9 @@ function Logo({ skillCount }: { skillCount: number }) {
   const [first = '', second = ''] = wrapText(app.translate('firstStart.intro'), hasCells ? 40 : width);
   const facts = theme.quiet(app.translate('firstStart.facts', { count: skillCount, version: app.deps.kubernetes }));
   const renderCells = (y: number): string =>
-    logoStates
+    logoStars
       .slice(y, y + 9)
-      .map((state) => renderCell(state, theme))
+      .map((stars) => renderCell(stars, theme))
       .join(' ');
   const lines = [theme.strong('cka-lab'), first, second, facts];
   return <Lines lines={lines.map((line, y) => (hasCells ? `${renderCells(y)}     ${line}` : line))} marginBottom={2} />;

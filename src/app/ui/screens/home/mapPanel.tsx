@@ -5,8 +5,6 @@ import { Panel } from '../../frame/panel.tsx';
 import { Lines, useTextStyle } from '../../frame/text.tsx';
 import { renderMark } from '../../text/glyphs.ts';
 import {
-  cellOf,
-  countProgress,
   type DomainRow,
   formatShortName,
   groupByDomain,
@@ -25,8 +23,6 @@ interface MapProps {
   onSelect(skill: MapSkill): void;
   isFocused: boolean;
   hasNames: boolean;
-  /** Set while the estimate leads the screen. The title line then counts the proven skills. */
-  hasEstimate: boolean;
   /** The blank rows below the title line. */
   gap: number;
 }
@@ -65,7 +61,7 @@ function renderColumn(
       const cell = renderSkillCell(skill, theme);
       const name = formatShortName(translations, skill);
       if (skill === selected) return `${fitToWidth(cell, 2)}${renderMark('selected', theme)}${theme.selected(name)}`;
-      return fitToWidth(cell, 3) + (cellOf(skill) === 'new' ? theme.quiet(name) : name);
+      return fitToWidth(cell, 3) + (skill.stars === 0 && !skill.hasLostPoints ? theme.quiet(name) : name);
     }),
   ];
 }
@@ -102,15 +98,10 @@ export function measureMapRows(skills: readonly MapSkill[], hasNames: boolean): 
 
 export function MapPanel(props: MapProps) {
   const app = useApp();
-  const { level, count, total } = countProgress(props.skills);
-  const share =
-    props.hasEstimate && level === 'proven'
-      ? app.theme.quiet(`: ${app.translate('check.count', { passed: count, count: total })}`)
-      : '';
   return (
     <Panel
       title={app.translate('map.title')}
-      note={renderMapLegend(useTextStyle()) + share}
+      note={renderMapLegend(useTextStyle())}
       isFocused={props.isFocused}
       gaps={[1, props.gap]}
     >

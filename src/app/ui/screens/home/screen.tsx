@@ -7,8 +7,7 @@ import { useApp, useKeys } from '../../frame/hooks.ts';
 import { selectAction } from '../../frame/list.tsx';
 import { isWide } from '../../frame/panel.tsx';
 import { Screen } from '../../frame/screen.tsx';
-import { describeDay, describeExamDay } from '../../text/estimate.ts';
-import { nameVerdict } from '../../text/readiness.ts';
+import { describeDay, describeExamDay, readStanding } from '../../text/estimate.ts';
 import type { MapSkill } from '../../text/skillMap.ts';
 import { completeInBackground } from '../results/background.ts';
 import { HomeBody, type HomeContent } from './body.tsx';
@@ -68,7 +67,7 @@ function Home({ content }: { content: HomeContent }) {
   const { skills } = snapshot.readiness;
   const [focus, setFocus] = useState<HomeFocus>('today');
   const [chosen, setChosen] = useState<MapSkill>();
-  const { day, slips } = useSlipChoice(content, useDayList(plan, tomorrow, snapshot.isAfterExam), focus === 'today');
+  const { day, slips } = useSlipChoice(content, useDayList(plan, tomorrow, snapshot), focus === 'today');
   const skill = focus === 'today' ? undefined : (chosen ?? findFirstSkill(content));
   const choice = useSkillChoice(snapshot, skill);
   const hasNames = app.size.columns >= 160 && app.size.rows >= 45;
@@ -96,7 +95,6 @@ function Home({ content }: { content: HomeContent }) {
     onSelect,
     isFocused: focus === 'map',
     hasNames,
-    hasEstimate: nameVerdict(snapshot.readiness) !== 'early',
   };
   const style = app.textStyle(app.size.columns);
   const note = isWide(app.size) ? [describeDay(snapshot, style), describeExamDay(plan, style)] : [];
@@ -112,17 +110,10 @@ export function homeScreen(app: App): AppScreen {
   if (progress.isNewUser) return firstStartScreen(app);
   const plan = readToday(app);
   const snapshot = progress.snapshot();
-  const { readiness } = snapshot;
-  const standing = {
-    readiness,
-    evidence: snapshot.listEvidence(),
-    skills: snapshot.listTodaysChanges(),
-    course: snapshot.coursePosition,
-  };
   const content = {
     plan,
     snapshot,
-    standing,
+    standing: readStanding(snapshot),
     tomorrow: plan.items.some(isToDo) ? undefined : plan.daysLeft === 0 ? [] : progress.tomorrow().items,
   };
   const exam = snapshot.findUndiagnosedExam();

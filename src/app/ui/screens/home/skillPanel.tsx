@@ -5,8 +5,9 @@ import { useApp } from '../../frame/hooks.ts';
 import { List } from '../../frame/list.tsx';
 import { Panel, panelRows } from '../../frame/panel.tsx';
 import { Lines } from '../../frame/text.tsx';
+import { renderStars } from '../../text/glyphs.ts';
 import { renderListRows } from '../../text/listRows.ts';
-import { cellOf, type MapSkill, renderSkillCell } from '../../text/skillMap.ts';
+import { type MapSkill, renderLostPoints } from '../../text/skillMap.ts';
 import { formatSkillTitle } from '../../text/titles.ts';
 import { type HomeRow, listSkillRows, markOf } from './rows.ts';
 
@@ -70,7 +71,7 @@ export function SkillPanel({
 }: SkillPanelProps) {
   const app = useApp();
   const { theme } = app;
-  const advice = detail.hasLostPoints ? 'lostPoints' : skill.state === 'proven' ? 'proven' : detail.step?.kind;
+  const advice = detail.hasLostPoints ? 'lostPoints' : detail.hasPassedTest ? 'passed' : detail.step?.kind;
   const heading = advice && height > panelRows + 3 ? [theme.quiet(`  ${app.translate(`map.advice.${advice}`)}`)] : [];
   const listHeight = height - panelRows - heading.length;
   const content = rows.map((item) => ({
@@ -81,7 +82,8 @@ export function SkillPanel({
   }));
   // While the arrow keys move through the map, the list still shows what Enter starts.
   const first = Math.max(0, (selected ? rows.indexOf(selected) : 0) - listHeight + 1);
-  const note = `${renderSkillCell(skill, theme)} ${app.translate(`progress.states.${cellOf(skill)}`)}`;
+  const note =
+    renderStars(skill.stars, theme) + (skill.hasLostPoints ? `  ${renderLostPoints(app.textStyle(width))}` : '');
   return (
     <Panel title={formatSkillTitle(app.deps.translations, skill)} {...{ note, isFocused, width, height }}>
       <Lines lines={heading} />

@@ -1,6 +1,7 @@
-// The list of the day: what is left to do. Once nothing is, it is tomorrow's list.
+// The list of the day: what is done, and what is left to do. Once nothing is left, it is tomorrow's list.
 import { useMemo, useState } from 'react';
-import { type PlanItem, type StudyPlan, targetOf } from '#practice/progress/study/index.ts';
+import { maxStars, type PlanItem, type StudyPlan, targetOf } from '#practice/progress/study/index.ts';
+import type { ProgressSnapshot } from '#practice/session/index.ts';
 import type { App } from '../../context.ts';
 import { useApp } from '../../frame/hooks.ts';
 import { List } from '../../frame/list.tsx';
@@ -9,8 +10,8 @@ import { firstVisibleRow } from '../../frame/scrollView.tsx';
 import { Lines } from '../../frame/text.tsx';
 import { formatMonthDay } from '../../text/dates.ts';
 import { hasDayStrip } from '../../text/dayStrip.ts';
-import { renderMark, renderSegments } from '../../text/glyphs.ts';
-import { measureList } from '../../text/listRows.ts';
+import { renderMark, renderSegments, renderStars } from '../../text/glyphs.ts';
+import { measureList, renderListRows } from '../../text/listRows.ts';
 import { hangIndent, type TextStyle, wrapText } from '../../text/textStyle.ts';
 import { formatExamTitle } from '../../text/titles.ts';
 import { fitToWidth, widthOf } from '../../text/width.ts';
@@ -22,6 +23,8 @@ export interface DayList {
   /** Set once today's list is done. */
   tomorrow: readonly PlanItem[] | undefined;
   rows: readonly HomeRow[];
+  /** Shown above the rows while they fit. They cannot be selected. */
+  finished: readonly HomeRow[];
   selected: HomeRow | undefined;
   select(row: HomeRow): void;
 }
@@ -36,24 +39,36 @@ const createNewDateRow = (app: App): HomeRow => ({
   run: () => app.actions.find(({ key }) => key === 'settings')?.run?.(),
 });
 
+function addStars({ theme }: App, row: HomeRow, count = 0): HomeRow {
+  if (count === 0) return row;
+
+  const stars = count > maxStars ? `${count} ${renderStars(1, theme, 1)}` : renderStars(count, theme, count);
+  return { ...row, right: row.right ? `${theme.quiet(row.right)}  ${stars}` : stars };
+}
+
 /** Work in progress gets a row unless it is on the list. A submitted test keeps its row while it can be continued. */
-export function useDayList(plan: StudyPlan, tomorrow: DayList['tomorrow'], isAfterExam: boolean): DayList {
+export function useDayList(plan: StudyPlan, tomorrow: DayList['tomorrow'], snapshot: ProgressSnapshot): DayList {
   const app = useApp();
   const [chosen, select] = useState<HomeRow>();
-  const rows = useMemo(() => {
+  const { rows, finished } = useMemo(() => {
     const open = plan.items.some(({ cause }) => cause.kind === 'in-progress') ? undefined : findOpenWork(app);
     const current = app.session.current();
     const canContinue = (item: PlanItem): boolean =>
       isUnsolved(item) || (item.cause.kind === 'lost-test' && item.id === current?.lab.id && !current.solved);
     const items = tomorrow ?? [...plan.items.filter(isToDo), ...plan.items.filter(canContinue)];
-    return [
-      ...(open ? [open] : []),
-      ...(isAfterExam ? [createNewDateRow(app)] : []),
-      ...items.map((item) => toItemRow(app, item)),
-    ];
-  }, [app, plan, tomorrow, isAfterExam]);
+    const done = tomorrow ? [] : plan.items.filter((item) => !items.includes(item));
+    const stars = snapshot.countStars(done);
+    return {
+      rows: [
+        ...(open ? [open] : []),
+        ...(snapshot.isAfterExam ? [createNewDateRow(app)] : []),
+        ...items.map((item) => toItemRow(app, item)),
+      ],
+      finished: done.map((item, i) => addStars(app, toItemRow(app, item), stars[i])),
+    };
+  }, [app, plan, tomorrow, snapshot]);
   const selected = rows.find((row) => row === chosen) ?? rows.find(({ isNext }) => isNext) ?? rows[0];
-  return { plan, tomorrow, rows, selected, select };
+  return { plan, tomorrow, rows, finished, selected, select };
 }
 
 /** The sentence that ends a day, after a blank line. */
@@ -72,10 +87,11 @@ export function renderDayDone({ items }: StudyPlan, { theme, translations, width
   return items.length === 0 ? [] : ['', ...hangIndent(`${renderMark(count > 0 ? 'partial' : 'passed', theme)} `, text)];
 }
 
-function formatNote(app: App, { plan, tomorrow }: DayList): string {
+/** Counts the finished items unless all of them are shown. */
+function formatNote(app: App, { plan, tomorrow }: DayList, shownCount: number): string {
   if (tomorrow) return formatMinutes(app, sumTargets(tomorrow));
   const { length: count } = plan.items.filter(isDone);
-  const done = count > 0 ? `${app.translate('home.done', { count })} · ` : '';
+  const done = count > shownCount ? `${app.translate('home.done', { count })} · ` : '';
   return app.theme.quiet(done + formatTimeLeft(app, plan, 'home.toGo'));
 }
 
@@ -145,7 +161,9 @@ export function TodayPanel({ day, isFocused, width, height }: TodayProps) {
   const hasReasons = fitsReasons(app, day, width);
   const visible = Math.min(rows.length, Math.max(preferredRows, height - panelRows - aboutRows));
   const gap = isWide(app.size) && height > panelRows + visible + aboutRows ? 1 : 0;
-  const room = height - panelRows - gap;
+  const spare = height - panelRows - gap - visible - aboutRows;
+  const finished = spare > 0 ? day.finished.slice(-spare) : [];
+  const room = height - panelRows - gap - finished.length;
   const listHeight = Math.min(visible, room);
   const exam = hasDayStrip(plan) ? undefined : plan.mockExams.find(({ date }) => date > plan.today);
   const date = exam && fitToWidth(formatMonthDay(exam.date, app.deps.translations), 10);
@@ -159,7 +177,7 @@ export function TodayPanel({ day, isFocused, width, height }: TodayProps) {
   // Without a row for the sentence, the selected item gives its reason in the title line.
   const reason = !hasReasons && room === listHeight && isFocused ? selected?.reason : undefined;
   const title = app.translate(tomorrow ? 'home.tomorrow' : 'home.today');
-  const note = formatHiddenRows(app, day, listHeight) + formatNote(app, day);
+  const note = formatHiddenRows(app, day, listHeight) + formatNote(app, day, finished.length);
   const fitsReason = reason && widthOf(title + reason + note) + 8 <= width;
   return (
     <Panel
@@ -168,6 +186,13 @@ export function TodayPanel({ day, isFocused, width, height }: TodayProps) {
       gaps={[1, gap]}
       {...{ isFocused, width, height }}
     >
+      <Lines
+        lines={renderListRows(
+          { columns, rows: toListRows(app, { ...day, rows: finished }, width, false) },
+          width,
+          app.theme,
+        )}
+      />
       <List
         {...{ selected, isFocused, columns }}
         onSelect={select}

@@ -14,7 +14,7 @@ import type { TextStyle } from '../../text/textStyle.ts';
 import { completeInBackground } from '../results/background.ts';
 import { hintAt } from '../results/hints.tsx';
 import { type NextRow, nextPlanRow } from '../results/next.tsx';
-import { describeEstimateChange, describeSkillChanges, describeTime } from '../results/summary.tsx';
+import { describeEstimateChange, describeTime } from '../results/summary.tsx';
 import { taskResultScreen } from '../results/task.tsx';
 import { disputeAction } from './dispute.ts';
 import { renderPendingDiagnosis } from './help.ts';
@@ -68,23 +68,9 @@ function createSlipRenderer({ session }: App, { score, diagnosis }: LabOutcome):
   };
 }
 
-/** A slip changes the marks of a test's skills, so they are read again once the diagnosis has ended. */
-function createChangesReader(
-  { session }: App,
-  { score, open, changes, isTest, diagnosis }: LabOutcome,
-): () => ProgressChanges | undefined {
-  let diagnosed: ProgressChanges | undefined;
-  return () => {
-    if (isTest && !score.passed && !diagnosis.nextJob())
-      diagnosed ??= session.progress.changesOf({ kind: 'test', id: open.lab.id });
-    return diagnosed ?? changes;
-  };
-}
-
 /** `resume` returns to the terminal. */
 export function showLabResult(app: App, outcome: LabOutcome, resume: (withSolution: boolean) => void): void {
-  const { score, open, isTest, diagnosis } = outcome;
-  const readChanges = createChangesReader(app, outcome);
+  const { score, open, isTest, diagnosis, changes } = outcome;
   const { session, deps } = app;
   const { lab } = open;
   const attempt = session.reviews.findCurrent();
@@ -108,10 +94,7 @@ export function showLabResult(app: App, outcome: LabOutcome, resume: (withSoluti
         ...describeOutcome(app, outcome),
         value: isTest ? score.points : undefined,
         mark: markOfPoints(score.points),
-        get side() {
-          const latest = readChanges();
-          return latest ? describeSkillChanges(app, latest, lab.skills?.[0]) : [];
-        },
+        skills: score.passed && changes?.skills.some(({ isInvolved }) => isInvolved) ? changes.skills : undefined,
       },
       task: lab.task,
       results: score.results,

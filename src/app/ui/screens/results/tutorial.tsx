@@ -1,5 +1,6 @@
 // The result of a tutorial: the skills that it has taught, the missed predictions, its commands, and what to do next.
 import type { Tutorial } from '#practice/labs/index.ts';
+import type { SkillChange } from '#practice/progress/study/index.ts';
 import { commandsOf } from '#practice/session/labs/steps.ts';
 import type { App, AppScreen } from '../../context.ts';
 import { homeAction } from '../../frame/actions.ts';
@@ -9,9 +10,8 @@ import { bodyHeight, Screen } from '../../frame/screen.tsx';
 import { Lines } from '../../frame/text.tsx';
 import { formatSpokenDuration } from '../../text/duration.ts';
 import { renderSegments } from '../../text/glyphs.ts';
-import { countProgress, formatShortName, type MapSkill, renderSkillCell } from '../../text/skillMap.ts';
 import { hangIndent, type TextStyle, wrapText } from '../../text/textStyle.ts';
-import { fitToWidth, widthOf } from '../../text/width.ts';
+import { fitToWidth } from '../../text/width.ts';
 import { startDrills } from '../drill/start.ts';
 import { openLab } from '../lab/start.ts';
 import { openTutorial } from '../sandbox/open.ts';
@@ -25,8 +25,7 @@ interface TutorialOutcome {
   time: number | undefined;
   /** Whether the objects of the tutorial were deleted. */
   isCleaned: boolean;
-  /** All skills, with their present states. */
-  skills: readonly MapSkill[];
+  skills: readonly SkillChange[];
   answers: PredictionAnswers;
   rows: readonly NextRow[];
 }
@@ -75,21 +74,6 @@ function listNextRows(app: App, tutorial: Tutorial): NextRow[] {
   return rows.filter((row, i) => rows.findIndex(({ kind, title }) => kind === row.kind && title === row.title) === i);
 }
 
-/** Names each skill after its cell. */
-function renderSkills(
-  tutorial: Tutorial,
-  skills: readonly MapSkill[],
-  { theme, translations, width }: TextStyle,
-): string[] {
-  const lines: string[] = [];
-  for (const skill of tutorial.skills.flatMap((id) => skills.filter((one) => one.id === id))) {
-    const item = `${renderSkillCell(skill, theme)} ${formatShortName(translations, skill)}`;
-    if (lines.length > 0 && widthOf(`${lines.at(-1)}   ${item}`) <= width) lines.push(`${lines.pop()}   ${item}`);
-    else lines.push(item);
-  }
-  return lines;
-}
-
 /** Keeps the panels that have content and fit, with precedence for the earlier ones. */
 function fitPanels<Content extends { lines: readonly string[] }>(
   panels: readonly Content[],
@@ -126,15 +110,10 @@ function TutorialResult({
         ? app.translate('result.finished')
         : app.translate('result.finishedIn', { time: formatSpokenDuration(time, app.deps.translations) }),
     lines: [position],
+    skills,
   };
   const heading = renderSummary(app, summary);
-  const { level, ...counts } = countProgress(skills);
   const panels = [
-    {
-      title: app.translate('map.title'),
-      note: app.translate(`map.counts.${level}`, counts),
-      lines: renderSkills(tutorial, skills, style),
-    },
     { title: app.translate('result.missedPredictions'), lines: renderMissedPredictions(tutorial, answers, style) },
     { title: app.translate('result.commands'), lines: details },
   ];
@@ -146,8 +125,8 @@ function TutorialResult({
       actions={[next.action, homeAction(app)]}
     >
       <Lines lines={heading} marginLeft={2} />
-      {fitPanels(panels, bodyHeight(size) - heading.length - next.height).map(({ title, note, lines }) => (
-        <Panel key={title} {...{ title, note }}>
+      {fitPanels(panels, bodyHeight(size) - heading.length - next.height).map(({ title, lines }) => (
+        <Panel key={title} title={title}>
           <Lines lines={lines} />
         </Panel>
       ))}
@@ -166,7 +145,7 @@ export function finishTutorial(
   const all = session.tutorial.list();
   const index = all.findIndex((one) => one.tutorial.id === tutorial.id);
   const isCleaned = session.tutorial.finish();
-  const { skills } = session.progress.changesOf({ kind: 'day' });
+  const { skills } = session.progress.changesOf({ kind: 'tutorial', id: tutorial.id });
   const outcome = { tutorial, time, isCleaned, skills, answers, rows: listNextRows(app, tutorial) };
   const position = app.translate('result.tutorialPosition', { n: index + 1, of: all.length });
   return { view: () => <TutorialResult {...outcome} position={position} /> };
