@@ -102,6 +102,7 @@ home:
     lost-points: You lost {lost} of {weight} points on this task in your last exam.
     easier-lab: You did not solve your last two tasks on "{skill}". This lab is easier.
     smaller-page: You did not solve your last two tasks on "{skill}". This page is a smaller step.
+    smaller-tutorial: 'You did not solve your last two tasks on "{skill}". This tutorial is a smaller step.'
     smaller-drill: You did not solve your last two tasks on "{skill}". This drill is a smaller step.
     early-review: No lab on your topics so far is new or due. This one is due next.
     new-drills: Short, timed tasks build the speed that the exam requires.
@@ -171,6 +172,7 @@ home:
     lost-points: 'You lost {lost} of {weight} points on it'
     easier-lab: 'An easier lab on {skill}'
     smaller-page: 'A smaller step to {skill}'
+    smaller-tutorial: 'A smaller step to {skill}'
     smaller-drill: 'A smaller step to {skill}'
     new-drills: Builds speed
     due-drills: Due again

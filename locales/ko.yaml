@@ -92,6 +92,7 @@ home:
     lost-points: 지난 시험에서 이 문제로 {weight}점 중 {lost}점을 잃었습니다.
     easier-lab: '"{skill}" 문제를 두 번 연속 풀지 못했습니다. 이 랩은 더 쉽습니다.'
     smaller-page: '"{skill}" 문제를 두 번 연속 풀지 못했습니다. 이 문서부터 읽어 보세요.'
+    smaller-tutorial: '"{skill}" 문제를 두 번 연속 풀지 못했습니다. 이 튜토리얼부터 해 보세요.'
     smaller-drill: '"{skill}" 문제를 두 번 연속 풀지 못했습니다. 이 드릴부터 연습해 보세요.'
     early-review: 지금까지 배운 주제에는 새 랩이나 복습할 랩이 없습니다. 다음 복습 차례인 랩입니다.
     new-drills: 짧은 시간제한 문제로 시험에 필요한 속도를 기릅니다.
@@ -156,6 +157,7 @@ home:
     lost-points: '{weight}점 중 {lost}점을 잃은 문제'
     easier-lab: '더 쉬운 {skill} 랩'
     smaller-page: '{skill} 기초 다지기'
+    smaller-tutorial: '{skill} 기초 다지기'
     smaller-drill: '{skill} 기초 다지기'
     new-drills: 속도 향상
     due-drills: 복습할 때

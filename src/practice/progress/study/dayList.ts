@@ -10,6 +10,7 @@ import type { MockExam } from './mockExams.ts';
 import type { StudyModel } from './model.ts';
 import {
   findBeginnerSyllabus,
+  findSmallerTutorial,
   isPending,
   isTakingCourse,
   listNeededTutorials,
@@ -233,9 +234,18 @@ export class DayList {
     if (choice) this.addTask(choice.lab, choice.reason, choice);
   }
 
+  /** A tutorial with its round replaces the other steps, if it fits. */
   addSmallerSteps(): void {
+    const { model } = this;
     const stuck = this.picker.stuck.find(({ needsSmallerStep }) => needsSmallerStep);
-    if (stuck) this.items.push(...planSmallerSteps(this.model, stuck).filter((item) => !this.has(item)));
+    if (!stuck) return;
+
+    const tutorial = findSmallerTutorial(model, stuck);
+    if (tutorial && tutorial.minutes <= this.minutesLeft) {
+      const explanation = explain({ kind: 'smaller-tutorial', ...nameSkill(stuck.skill) });
+      this.items.push({ ...planTutorial(tutorial), reason: 'smaller', ...explanation });
+      this.addRound(planTutorialRound(model, tutorial));
+    } else this.items.push(...planSmallerSteps(model, stuck).filter((item) => !this.has(item)));
   }
 
   /** A beginner spends up to two thirds of the day on tutorials. Other users get at most one. Each is followed by its round. */

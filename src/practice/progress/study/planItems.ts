@@ -44,19 +44,16 @@ export const targetOf = ({ target, minutes }: PlanItem): number => target ?? min
 export const isPending = ({ reason }: PlanItem): boolean => reason !== 'done' && reason !== 'failed';
 
 /**
- * The unfinished tutorials that the user needs, in teaching order. A beginner needs all of them. A user with some
- * experience needs those with a skill that they have tried but never solved, and one whose exam is soon needs none.
- * Otherwise, those with mostly unsolved skills remain.
+ * The unfinished tutorials that the user needs, in teaching order. A beginner needs all of them. A user with experience
+ * gets one only as a smaller step. Otherwise, those with mostly unsolved skills remain.
  */
 export function listNeededTutorials(model: StudyModel): Tutorial[] {
   const experience = model.progress.goal?.experience;
-  if (experience === 'exam-soon') return [];
+  if (experience && experience !== 'new') return [];
   const isUnsolved = (id: string): boolean => (model.skills.get(id)?.tasks ?? []).every(isFailure);
-  const isFailed = (id: string): boolean => Boolean(model.skills.get(id)?.tasks.length) && isUnsolved(id);
   return listAvailableTutorials(model.sources).filter(({ id, skills }) => {
     if (model.tutorialResults.some((result) => result.id === id)) return false;
-    if (experience) return experience === 'new' || skills.some(isFailed);
-    return skills.filter(isUnsolved).length > skills.length / 2;
+    return experience === 'new' || skills.filter(isUnsolved).length > skills.length / 2;
   });
 }
 
@@ -148,6 +145,14 @@ export function planExamTechnique(model: StudyModel, daysLeft: number | null): P
   const page = model.sources.pages().find((one) => one.id === id);
   const explanation = explain({ kind: isCheckIn ? 'check-in' : 'exam-technique' });
   return page && { kind: 'page', id, title: page.title, minutes: pageMinutes, reason: 'rehearse', ...explanation };
+}
+
+/** For a user with some experience: the tutorial that is closest to the skill, unless they have finished it. */
+export function findSmallerTutorial(model: StudyModel, { skill }: StuckSkill): Tutorial | undefined {
+  if (model.progress.goal?.experience !== 'some') return undefined;
+
+  const [tutorial] = rankBySkills(listAvailableTutorials(model.sources), [skill.id]);
+  return model.tutorialResults.some(({ id }) => id === tutorial?.id) ? undefined : tutorial;
 }
 
 /** A documentation page, unless it has been read since, and a drill for a skill on which the user is stuck. */

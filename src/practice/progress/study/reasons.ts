@@ -20,7 +20,7 @@ type PlanCause =
   | { kind: 'failed-lab' | 'copied-lab' | 'due-lab'; daysAgo: number }
   | ({ kind: 'practiced-skill' | 'failed-skill' | 'due-skill'; daysAgo: number } & SkillName)
   | { kind: 'lost-points'; lost: number; weight: number }
-  | ({ kind: 'easier-lab' | 'smaller-page' | 'smaller-drill' | 'untaught-test' } & SkillName)
+  | ({ kind: 'easier-lab' | 'smaller-tutorial' | 'smaller-page' | 'smaller-drill' | 'untaught-test' } & SkillName)
   | { kind: 'sprint-record'; record: number }
   | { kind: 'slip-habit'; slip: SlipKind }
   | { kind: 'tutorial'; summary: string }
@@ -100,6 +100,8 @@ function describeCause(cause: PlanCause): string {
       return `You lost ${cause.lost} of ${cause.weight} points on this task in your last exam.`;
     case 'easier-lab':
       return `${describeSetback(cause)} This lab is easier.`;
+    case 'smaller-tutorial':
+      return `${describeSetback(cause)} This tutorial is a smaller step.`;
     case 'smaller-page':
       return `${describeSetback(cause)} This page is a smaller step.`;
     case 'smaller-drill':

@@ -74,7 +74,9 @@ const stuckDays = 3;
 export function findStuckSkills(model: StudyModel): StuckSkill[] {
   return [...model.skills.values()]
     .flatMap((skill) => {
-      const [first, second] = skill.tasks.filter(({ skills }) => skills[0] === skill.id).slice(-2);
+      // A test counts for the skill that lost its points, and so does the lab in which its task returns.
+      const own = new Set(skill.tasks.filter(({ skills }) => skills[0] === skill.id).map(({ id }) => id));
+      const [first, second] = skill.tasks.filter(({ id }) => own.has(id)).slice(-2);
       if (!first || !second || !isFailure(first) || !isFailure(second)) return [];
       const age = model.daysSince(second.at);
       const lab = age < stuckDays ? model.findSameTask(second.id) : undefined;
