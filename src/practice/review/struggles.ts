@@ -33,20 +33,9 @@ const hasWritten = ({ kind, effects }: TimelineStep): boolean =>
       effects?.writes.some(({ outcome }) => outcome === 'accepted'),
   );
 
-/** Whether the last change is followed by a dry run, or by a write that had no effect. */
-const endsWithTrial = (steps: readonly TimelineStep[]): boolean =>
-  steps
-    .slice(steps.findLastIndex(hasWritten) + 1)
-    .some(({ effects }) => effects?.kubectl.some(({ isWrite }) => isWrite));
-
-/**
- * Whether something that was left undone can be a gap in knowledge instead of a slip. `command` is numbered from 1. Items can be
- * done in any order, and a command does not name its item, so a failure or a lookup at any time leaves a doubt.
- */
+/** Whether something that was left undone can be a gap in knowledge instead of a slip. `command` is numbered from 1. */
 export function mayBeGap(timeline: Timeline, { kind, command }: { kind: SlipKind; command: number }): boolean {
   const { steps } = timeline;
-  if (kind === 'omitted') return steps.some(hasFailed) || hasLookup(timeline) || endsWithTrial(steps);
-
   const later = steps.slice(command);
   // A user who stops after an error has probably read it.
   const hasMovedOn = later.some(hasWritten);

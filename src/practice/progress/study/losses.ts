@@ -1,6 +1,6 @@
 // Attributes the lost points of a test or an exam task to skills, or to slips. The estimate counts them either way.
 
-import type { SavedSlip, SlipKind } from '../../labs/slips.ts';
+import { type SavedSlip, type SlipKind, slipDescriptions } from '../../labs/slips.ts';
 import type { SavedResult } from '../attempt.ts';
 import { grades } from './memory.ts';
 import type { PracticeResult } from './results.ts';
@@ -22,7 +22,9 @@ export function describeLoss(
   };
 }
 
-export const isCarelessLoss = ({ loss }: PracticeResult): boolean => Boolean(loss?.slips.length);
+/** A record cannot show why work was left undone, so that always counts against its skill. */
+const isCarelessLoss = ({ loss }: PracticeResult): boolean =>
+  loss !== undefined && loss.slips.length > 0 && !loss.slips.some((kind) => slipDescriptions[kind].isOmission);
 
 /** Whether the points that a result has lost, if any, count against this skill. */
 export const countsAgainst = (result: PracticeResult, skill: string): boolean =>
@@ -31,12 +33,9 @@ export const countsAgainst = (result: PracticeResult, skill: string): boolean =>
 export const isUntested = ({ loss }: PracticeResult, skill: string): boolean =>
   loss?.untested?.includes(skill) === true;
 
-const isOmissionOf = ({ loss }: PracticeResult, skill: string): boolean =>
-  loss?.slips.includes('omitted') === true && loss.skills.includes(skill);
-
-/** A skill that is not at fault has been practiced, because only full points prove it. An omitted item shows nothing. */
+/** A skill that is not at fault has been practiced, because only full points prove it. */
 export function attributeResult<Result extends PracticeResult>(result: Result, skill: string): Result | undefined {
-  if (isOmissionOf(result, skill) || isUntested(result, skill)) return undefined;
+  if (isUntested(result, skill)) return undefined;
   if (!countsAgainst(result, skill)) return { ...result, score: 1, grade: grades.hard };
   return result.loss ? { ...result, skills: result.loss.skills } : result;
 }

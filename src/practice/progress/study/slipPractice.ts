@@ -2,7 +2,6 @@
 import { type Drill, parseIncidentId, worksOffline } from '../../labs/index.ts';
 import { nameSlipRound, type SlipKind, slipDescriptions } from '../../labs/slips.ts';
 import { finalCheckItem } from './finalChecks.ts';
-import { isCarelessLoss } from './losses.ts';
 import type { StudyModel } from './model.ts';
 import type { PlanItem } from './planItems.ts';
 import { explain } from './reasons.ts';
@@ -67,7 +66,7 @@ const followUpDays = 7;
 export function planCarelessLosses(model: StudyModel): PlanItem[] {
   const { finalChecks = [], drills } = model.progress;
   const losses = model.tasks
-    .filter((task) => isCarelessLoss(task) && model.daysSince(task.at) <= followUpDays)
+    .filter((task) => task.loss?.slips.length && model.daysSince(task.at) <= followUpDays)
     .reverse();
   return [...new Set(losses.flatMap(({ loss }) => loss?.slips ?? []))].flatMap((kind) => {
     const own = losses.filter(({ loss }) => loss?.slips.includes(kind));

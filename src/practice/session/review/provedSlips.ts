@@ -115,10 +115,10 @@ export function proveSlips(
   const made = (isGeneral ? [...checked, own] : [own, ...checked])
     .flatMap((slip) => slip ?? [])
     .filter((slip, i, all) => all.findIndex(({ command }) => command === slip.command) === i);
-  // Any other slip shows that the user has tried to do the item.
-  const isLeftOut = omitted && made.every(({ kind }) => kind === 'unverified');
-  const candidates = isLeftOut ? [describeOmission(omitted, results)] : made;
-  const proved = candidates.filter((slip) => !mayBeGap(attempt.timeline, slip));
+  const certain = made.filter((slip) => !mayBeGap(attempt.timeline, slip));
+  // An undone item is a fact, whatever its reason. Any other slip describes it more exactly.
+  const isLeftOut = omitted && certain.every(({ kind }) => kind === 'unverified');
+  const proved = isLeftOut ? [describeOmission(omitted, results)] : certain;
 
   const mistake = diagnosis && describeMistake(diagnosis);
   if (proved.length === 0 && !mistake) return { slips: [] };
