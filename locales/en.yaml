@@ -1725,6 +1725,9 @@ exam:
     discard: 'Discard "{title}" and start the {minutes}-minute exam?'
     finish: Finish the exam and view your results?
     cancel: Discard the exam without a result? Unopened tasks stay new.
+    untouched: 'You have not attempted a task. Discard the exam without a result? Finishing it can lower your estimate.'
+    discardExam: 'Discard'
+    finishAnyway: 'Finish anyway'
     flagged: 'Still flagged: {tasks}.'
     finishEarly:
       one: 'Finish the exam? {count} task is not marked as answered.'

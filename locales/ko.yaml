@@ -1639,6 +1639,9 @@ exam:
     discard: '"{title}" 랩을 중단하고 {minutes}분 시험을 시작할까요?'
     finish: 시험을 제출하고 결과를 볼까요?
     cancel: 결과를 남기지 않고 시험을 취소할까요? 열지 않은 문제는 새 문제로 남습니다.
+    untouched: '시도한 문제가 없습니다. 결과를 남기지 않고 시험을 취소할까요? 제출하면 예상 점수가 내려갈 수 있습니다.'
+    discardExam: '시험 취소'
+    finishAnyway: '그대로 제출'
     flagged: '검토 표시가 남은 문제: {tasks}.'
     finishEarly: '시험을 제출할까요? 완료 표시가 없는 문제가 {count}개입니다.'
   stop:

@@ -57,20 +57,22 @@ export const markActions = (app: App, n: number, flagName = 'exam.flag', doneNam
   { name: doneName, key: 'answered', priority: 7, run: () => changeExam(app, '', () => app.session.exam.markDone(n)) },
 ];
 
+export function cancelExam(app: App): void {
+  app.busy('', () => {
+    // Closing the terminal ends its commands, which completes their records.
+    app.closeWork();
+    app.navigate('exam');
+    app.session.exam.cancel();
+    app.exam.stop();
+    app.leaveExam('exams', app.translate('exam.canceled'));
+  });
+}
+
 export function cancelAction(app: App, priority?: number): Action {
   const { exam } = app.session;
-  const cancel = (): void =>
-    app.busy('', () => {
-      // Closing the terminal ends its commands, which completes their records.
-      app.closeWork();
-      app.navigate('exam');
-      exam.cancel();
-      app.exam.stop();
-      app.leaveExam('exams', app.translate('exam.canceled'));
-    });
   const ask = (): void => {
     if (exam.listAttempted().length > 0) app.showMessage(app.translate('exam.cannotCancel'));
-    else app.confirm(app.translate('exam.confirm.cancel'), cancel, { no: app.translate('test.keepWorking') });
+    else app.confirm(app.translate('exam.confirm.cancel'), () => cancelExam(app), { no: app.translate('test.keepWorking') });
   };
 
   return { name: 'exam.cancel', key: 'restart', priority, run: () => app.busy('', ask) };

@@ -7,6 +7,7 @@ import { Screen } from '../../frame/screen.tsx';
 import { Line } from '../../frame/text.tsx';
 import { renderBar } from '../../text/glyphs.ts';
 import { resultsScreen } from '../results/exam.tsx';
+import { cancelExam } from './actions.ts';
 import { confirmStop, describeCommands } from './commands.ts';
 
 interface GradingProgress {
@@ -74,5 +75,17 @@ export function finishAction(app: App, priority: number): Action {
     app.translate(count === 0 ? 'exam.confirm.finish' : 'exam.confirm.finishEarly', { count }),
     ...(flagged.length > 0 ? [app.translate('exam.confirm.flagged', { tasks: flagged.join(', ') })] : []),
   ].join(' ');
-  return { name: 'exam.finish', key: 'finish', priority, run: () => confirmStop(app, question, () => finishExam(app)) };
+  const finish = (): void => finishExam(app);
+  const ask = (): void => {
+    // A command that is still running may be an attempt.
+    if (describeCommands(app) !== '' || app.session.exam.listAttempted().length > 0) confirmStop(app, question, finish);
+    else
+      app.confirm(app.translate('exam.confirm.untouched'), () => cancelExam(app), {
+        yes: app.translate('exam.confirm.discardExam'),
+        other: { label: app.translate('exam.confirm.finishAnyway'), run: finish },
+        no: app.translate('test.keepWorking'),
+      });
+  };
+
+  return { name: 'exam.finish', key: 'finish', priority, run: () => app.busy('', ask) };
 }
