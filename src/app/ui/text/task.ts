@@ -18,8 +18,11 @@ export const listLinkedPages = (links: readonly DocsLink[] = []): DocsLink[] =>
     .filter(({ url }, i) => links.findIndex((link) => link.url === url) === i)
     .map(({ title, url }) => ({ title, url }));
 
-export const breakLink = (text: string, width: number): string[] =>
-  text.match(new RegExp(`.{1,${Math.max(8, width)}}`, 'gu')) ?? [];
+/** Breaks after a slash or a space if there is one, so that words stay whole. */
+export function breakLink(text: string, width: number): string[] {
+  const max = Math.max(8, width);
+  return text.match(new RegExp(`.{1,${max}}$|.{1,${max - 1}}[/# ]|.{1,${max - 1}}-|.{${max}}`, 'gu')) ?? [];
+}
 
 /** Returns the URL that a rendered row ends with, or of which it is one row. */
 export function findLinkInRow(urls: readonly string[], row: string, width: number): string | undefined {

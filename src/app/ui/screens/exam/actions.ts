@@ -72,7 +72,10 @@ export function cancelAction(app: App, priority?: number): Action {
   const { exam } = app.session;
   const ask = (): void => {
     if (exam.listAttempted().length > 0) app.showMessage(app.translate('exam.cannotCancel'));
-    else app.confirm(app.translate('exam.confirm.cancel'), () => cancelExam(app), { no: app.translate('test.keepWorking') });
+    else
+      app.confirm(app.translate('exam.confirm.cancel'), () => cancelExam(app), {
+        no: app.translate('test.keepWorking'),
+      });
   };
 
   return { name: 'exam.cancel', key: 'restart', priority, run: () => app.busy('', ask) };

@@ -28,7 +28,7 @@ function describeTask(app: App, task: ExamTask, host = ''): TaskText {
     links: links.map(({ url }) => url),
     render(style) {
       const lines = renderTaskLines(formatHostInstructions(task, translations) + warning, task.lab.task, style);
-      return { ...lines, context: [...lines.context, ...renderDocsLinks(links, style)] };
+      return { ...lines, links: renderDocsLinks(links, style) };
     },
   };
 }

@@ -2,11 +2,12 @@
 import type { TextStyle } from '../../text/textStyle.ts';
 import { cutAtSentence } from '../../text/wrap.ts';
 
-/** The rendered task. When rows are short, the context is cut before the body. */
+/** The rendered task. When rows are short, the links go first, and the context is cut before the body. */
 export interface TaskLines {
   lead: readonly string[];
   context: readonly string[];
   body: readonly string[];
+  links?: readonly string[];
   /** The number of the first item that has failed the latest check. */
   failedItem?: number | undefined;
 }
@@ -21,8 +22,10 @@ export interface TaskText {
 
 const withoutBlanks = (lines: readonly string[]): string[] => lines.filter((line) => line !== '');
 
-export const joinTask = ({ lead, context, body }: TaskLines): string[] =>
-  [lead, context, body].filter((part) => part.length > 0).flatMap((part, index) => (index > 0 ? ['', ...part] : part));
+export const joinTask = ({ lead, context, body, links = [] }: TaskLines): string[] =>
+  [lead, context, body, links]
+    .filter((part) => part.length > 0)
+    .flatMap((part, index) => (index > 0 ? ['', ...part] : part));
 
 /** Returns the rows of the task when its context is cut to one line. */
 export const countCompactRows = ({ lead, context, body }: TaskLines): number =>
@@ -32,18 +35,20 @@ export const countCompactRows = ({ lead, context, body }: TaskLines): number =>
 export function fitTask(task: TaskLines, height: number): { lines: string[]; cutAt?: number; hidden: number } {
   const whole = joinTask(task);
   if (whole.length <= height) return { lines: whole, hidden: 0 };
-  const { lead } = task;
+  const { lead, links = [] } = task;
   const context = withoutBlanks(task.context);
   const body = withoutBlanks(task.body);
   const spare = height - lead.length - body.length;
-  if (spare >= context.length)
-    return { lines: [...lead, ...context, ...(spare > context.length ? [''] : []), ...body], hidden: 0 };
+  const extra = spare - context.length - links.length;
+  if (extra >= 0) return { lines: [...lead, ...context, ...(extra > 0 ? [''] : []), ...body, ...links], hidden: 0 };
+  // The empty row is for the key that shows the links.
+  if (spare > context.length) return { lines: [...lead, ...context, ...body, ''], hidden: links.length };
   if (spare > 0) {
     const start = [...lead, ...cutAtSentence(context, spare)];
     return { lines: [...start, ...body], cutAt: start.length - 1, hidden: 0 };
   }
   const lines = cutAtSentence([...lead, ...body], height);
-  return { lines, hidden: lead.length + context.length + body.length - lines.length };
+  return { lines, hidden: lead.length + context.length + body.length + links.length - lines.length };
 }
 
 /** Lines of a help panel that are shown or hidden together. */
