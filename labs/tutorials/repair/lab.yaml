@@ -87,6 +87,7 @@ steps:
       sudo crictl logs $(sudo crictl ps -aq --name kube-apiserver | head -1) 2>&1 | grep 'unknown flag' > /tmp/error.txt
     also:
       log-file: sudo grep -h unknown /var/log/containers/kube-apiserver-* | tail -1 > /tmp/error.txt
+      both-files: sudo grep unknown /var/log/containers/kube-apiserver-* > /tmp/error.txt
     wrong:
       stdout-only: sudo crictl logs $(sudo crictl ps -aq --name kube-apiserver | head -1) > /tmp/error.txt
     checks:
@@ -94,8 +95,8 @@ steps:
         host: controlplane
         conditions:
           - that: >-
-              "/tmp/error.txt" in host.files && host.files["/tmp/error.txt"].lines.map(l, l.contains("unknown flag")) ==
-              [true]
+              "/tmp/error.txt" in host.files && host.files["/tmp/error.txt"].lines.size() > 0 &&
+              host.files["/tmp/error.txt"].lines.all(l, l.contains("unknown flag"))
             expect: evidence
     explanation: >-
       Save what a task asks for before you fix the fault. When the manifest changes, the kubelet replaces the Pod and
