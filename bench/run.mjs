@@ -24,6 +24,7 @@ import { firstStart } from './firstStart.mjs';
 import { idle, progress } from './idle.mjs';
 import { realKubectl, serve } from './serve.mjs';
 import { shell, shellMemory } from './shell.mjs';
+import { tick } from './tick.mjs';
 import { nextDrill, nextExamTask, nextItem, nextSprintDrill, review } from './waits.mjs';
 
 /** A scenario of inside.ts, which runs the source code in one process. */
@@ -56,6 +57,7 @@ const scenarios = {
   'next-sprint-drill': nextSprintDrill,
   'next-exam-task': nextExamTask,
   review,
+  tick,
   idle,
   progress,
   'real-kubectl': realKubectl,

@@ -10,7 +10,7 @@ const aim = 150;
 const readingTime = 5000;
 const keys = { f2: '\x1bOQ', f4: '\x1bOS', f7: '\x1b[18~', down: '\x1b[B', menu: '\x07' };
 const prompt = ':~$';
-const solved = '✓ Solved';
+const solved = '✓ Solved in';
 
 const startNotice = 'Enter  Start';
 

@@ -126,6 +126,7 @@ export function fakeExam(labs: readonly Lab[], now: () => number): ExamRunner {
     warningSeen: () => {
       seen = running().warning ?? seen;
     },
+    listAttempted: () => [1],
     *finishing() {
       yield { n: 1, of: 3 };
       startedAt = undefined;

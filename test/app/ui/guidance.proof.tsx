@@ -1,12 +1,11 @@
 // Tests what keeps the user oriented in a lab: labels, dropped keys, safe defaults, the kept requirement and copying.
 import { expect, it, vi } from 'vitest';
 import { loadTranslations } from '#app/content/translations.ts';
-import { describeSkillChanges, describeTime } from '#app/ui/screens/results/summary.tsx';
+import { describeTime } from '#app/ui/screens/results/summary.tsx';
 import { extractEditedText, renderEditDiff } from '#app/ui/text/editDiff.ts';
 import { createTheme } from '#app/ui/text/theme.ts';
 import { stripStyles } from '#app/ui/text/width.ts';
 import type { Lab } from '#practice/labs/index.ts';
-import type { SkillChange } from '#practice/progress/study/index.ts';
 import { keys, openTestApp } from './window.tsx';
 
 async function openLab(changes: Partial<Lab> = {}, columns = 80) {
@@ -79,16 +78,6 @@ it('copies an edit as the lines that it leaves in the file', () => {
     undefined,
     undefined,
   ]);
-});
-
-it('names a skill only if it has gained', () => {
-  const { app } = openTestApp(80, 24);
-  const name = (before: SkillChange['state'], state: SkillChange['state']) =>
-    describeSkillChanges(app, { skills: [{ id: 'x', title: 'X', domain: 'storage', before, state }] }, 'x').map(
-      stripStyles,
-    )[0];
-  expect([name('learned', 'practiced'), name('due', 'proven')]).toEqual(['◧ Ready for a test: X', '■ Proven again: X']);
-  expect([name('practiced', 'practiced'), name('proven', 'practiced')]).toEqual([undefined, undefined]);
 });
 
 it.each([

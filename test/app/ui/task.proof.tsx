@@ -35,7 +35,7 @@ function fakeChanges({ progress }: Session, before: SkillState, state: SkillStat
   const skill = { id: 'claims', title: 'Claims', domain: 'storage', before, state } as const;
   const estimate = { before: { expected: 61, low: 53, high: 69 }, after: { expected: 63, low: 55, high: 71 } };
   progress.changesOf = () => ({ skills: [skill], best: 190_000, ...(isTest && { estimate }) });
-  progress.describeTest = () => ({ isEvidence: true, proven: [] });
+  progress.describeTest = () => ({ isEvidence: true });
 }
 
 it.each(sizes)('shows the result of a solved lab, and returns to its terminal, at %dx%d', async (...size) => {

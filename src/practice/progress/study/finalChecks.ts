@@ -5,7 +5,6 @@ import { maxBy } from './labPicker.ts';
 import type { StudyModel } from './model.ts';
 import type { PlanItem } from './planItems.ts';
 import { explain } from './reasons.ts';
-import { isPracticed } from './skillStates.ts';
 import type { TaskOutline } from './sources.ts';
 
 /** All final checks have the same target time, so that it is no clue. */
@@ -28,7 +27,8 @@ export function countRecentFinalChecks({ finalChecks = [] }: UserProgress): { ri
 const listTasks = (model: StudyModel, seed = 0): TaskOutline[] =>
   rankFinalCheckTasks(seed).flatMap((id) => model.findOutline(id) ?? []);
 
-const isPracticed = (model: StudyModel, skill: string): boolean => isPracticed(model.progressOf(skill));
+const isPracticed = (model: StudyModel, skill: string): boolean =>
+  !['not-started', 'tried'].includes(model.progressOf(skill).state);
 
 /** Marking a task as answered is optional, so one that was changed and not flagged is finished too. */
 const isFinished = ({ answered, changed, flagged }: TaskRecord): boolean => answered || (changed === true && !flagged);

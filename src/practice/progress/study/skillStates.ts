@@ -40,6 +40,3 @@ export function computeSkillProgress(
 }
 
 export const isProven = ({ state }: Pick<SkillProgress, 'state'>): boolean => state === 'proven' || state === 'due';
-
-export const isPracticed = ({ state }: Pick<SkillProgress, 'state'>): boolean =>
-  state !== 'not-started' && state !== 'tried';

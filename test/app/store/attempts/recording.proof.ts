@@ -43,7 +43,7 @@ it('reviews an attempt in progress and after it, and retries it as practice', as
   session.stop();
   const { checks, time, solution } = user.review();
   expect(user.summarize()).toEqual(commands);
-  expect(slipsOf()).toEqual(['namespace 1', 'namespace 3', 'unverified 6']);
+  expect(slipsOf()).toEqual(['namespace 1', 'namespace 3']);
   expect(checks.map(({ outcome, command }) => [outcome, command])).toEqual([
     ['passed', 4],
     ['never reached', null],

@@ -230,12 +230,12 @@ it('finds the slips of an exam after it has ended, and suggests those tasks firs
 it.each([
   ['a field of a new object', { lines: [create, remove] }, ['omitted']],
   ['a wrong value', { lines: [`${create} --from-literal=size=small`, remove] }, ['value']],
-  ['a failed attempt', { lines: [createSize, 'k remove cm prices -n shop'] }, []],
-  ['a failed attempt before the other items', { lines: ['k remove cm prices -n shop', createSize] }, []],
-  ['a failed command that is close to the answer', { lines: [createSize, `${remove} --hard`] }, []],
-  ['a command without an effect', { lines: [createSize, 'k delete cm -n shop -l name=prices'] }, []],
-  ['reading the help', { lines: ['k delete -h | head', createSize] }, []],
-  ['kubectl explain', { lines: [createSize, 'k explain cm'] }, []],
+  ['a failed attempt', { lines: [createSize, 'k remove cm prices -n shop'] }, ['omitted']],
+  ['a failed attempt before the other items', { lines: ['k remove cm prices -n shop', createSize] }, ['omitted']],
+  ['a failed command that is close to the answer', { lines: [createSize, `${remove} --hard`] }, ['omitted']],
+  ['a command without an effect', { lines: [createSize, 'k delete cm -n shop -l name=prices'] }, ['omitted']],
+  ['reading the help', { lines: ['k delete -h | head', createSize] }, ['omitted']],
+  ['kubectl explain', { lines: [createSize, 'k explain cm'] }, ['omitted']],
   ['the help for another item', { lines: ['k create cm --help', createSize, 'k get cm -n shop'] }, ['omitted']],
   ['a careful answer', { lines: [createSize, remove] }, []],
   ['two untouched items', { lines: [remove] }, []],
@@ -250,7 +250,7 @@ it.each([
 
 it('names no slip after a visit to the documentation', async () => {
   const learner = new Learner();
-  for (const each of [work.omitted, work.error, work.unapplied]) {
+  for (const each of [work.error, work.unapplied]) {
     await learner.begin(each);
     learner.session.reviews.recordDocsVisit();
     learner.grade();
@@ -259,7 +259,7 @@ it('names no slip after a visit to the documentation', async () => {
   expect(learner.saved).toEqual([]);
 });
 
-it('marks only the skills that have failed, and keeps those of a slip proven', async () => {
+it('marks only the skills that have failed, also with an item that was left out', async () => {
   const learner = new Learner();
   const { progress } = learner.session;
   const readStates = () =>
@@ -274,9 +274,9 @@ it('marks only the skills that have failed, and keeps those of a slip proven', a
   await learner.answer({ ...work.omitted, lines: [createSize, remove] });
   expect(await learner.answer(work.omitted)).toBe('Requirement left out.');
   expect(listOmissionCauses()).toEqual(['omitted-items', 'failed-lab']);
-  expect(readStates()).toEqual(['proven', 'proven']);
+  expect(readStates()).toEqual(['proven', 'lost']);
   await learner.answer({ ...work.omitted, lines: [remove] });
-  expect(readStates()).toEqual(['lost', 'proven']);
+  expect(readStates()).toEqual(['lost', 'practiced']);
   expect(parseProgressExport(progress.exported(), 'p.json').attempts.map(({ lostSkills }) => lostSkills)).toEqual([
     undefined,
     ['manifests'],

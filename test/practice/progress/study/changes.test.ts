@@ -1,4 +1,4 @@
-// Tests what a result has changed: the states of skills, the estimate, and the best time.
+// Tests what a result has changed: the stars of skills, the estimate, and the best time.
 import { expect, it } from 'vitest';
 import type { ChangeSubject } from '#practice/progress/study/index.ts';
 import { minute, Student } from './student.ts';
@@ -6,27 +6,61 @@ import { minute, Student } from './student.ts';
 const listChanged = ({ progress }: Student, subject: ChangeSubject): string[] =>
   progress
     .changesOf(subject)
-    .skills.filter(({ before, state }) => before !== state)
-    .map(({ id, before, state }) => `${id} ${before} ${state}`);
+    .skills.filter(({ gain }) => gain > 0)
+    .map(({ id, stars, gain }) => `${id} ${stars} +${gain}`);
 
-it('lists only what the latest attempt has changed', () => {
+const readStars = ({ progress }: Student, skill = 'rbac'): number | undefined =>
+  progress.readiness().skills.find(({ id }) => id === skill)?.stars;
+
+it('lists only what the latest attempt has earned', () => {
   const student = new Student();
   student.test('rbac');
   const id = student.test('helm');
-  expect(listChanged(student, { kind: 'test', id })).toEqual(['helm not-started proven']);
+  expect(listChanged(student, { kind: 'test', id })).toEqual(['helm 3 +3']);
   student.test(id);
   expect(listChanged(student, { kind: 'test', id })).toEqual([]);
+
+  student.sleep();
   student.test(id, { points: 50 });
-  expect(listChanged(student, { kind: 'test', id })).toEqual(['helm proven practiced']);
+  student.attempt('ca-rbac-subresources');
+  expect([listChanged(student, { kind: 'day' }), readStars(student, 'helm')]).toEqual([['rbac 4 +1'], 3]);
 });
 
-it('reports no change for drills or a task without a result, and only a try for a lab that needed the solution', () => {
+it('gives no star for drills, the solution, the solved part of a test, or a withdrawn result', () => {
   const student = new Student();
   student.drill('rbac');
-  expect(listChanged(student, { kind: 'day' })).toEqual([]);
   student.attempt('ca-rbac-subresources', { helped: true });
-  expect(listChanged(student, { kind: 'day' })).toEqual(['rbac not-started tried']);
-  expect(listChanged(student, { kind: 'lab', id: 'ts-kubelet-stopped' })).toEqual([]);
+  student.test('rbac', { points: 90, lostSkills: ['helm'] });
+  student.test('rbac', { withdrawn: true });
+
+  expect(readStars(student)).toBe(0);
+});
+
+it('counts each task once, and keeps the fifth star for a test', () => {
+  const student = new Student();
+  const stars = [1, 1, 2, 3, 4, 5].map((seed) => {
+    student.attempt(`gen-rbac-2-${seed}`, { hints: 2 });
+    return readStars(student);
+  });
+  student.test('rbac');
+
+  expect([...stars, readStars(student)]).toEqual([1, 1, 2, 3, 4, 4, 5]);
+});
+
+it.each(['dated', 'undated'])('neither adds nor removes a star when a tutorial is repeated: %s', (kind) => {
+  const student = new Student();
+  const { id } = student.store.tutorials().find(({ skills }) => skills.includes('rbac'))!;
+  student.complete({ kind: 'tutorial', id });
+  expect(listChanged(student, { kind: 'tutorial', id })).toContain('rbac 1 +1');
+
+  if (kind === 'undated') student.store.changeProgress((draft) => void delete draft.tutorials);
+  student.sleep();
+  student.test('rbac');
+  student.sleep(40);
+  expect(readStars(student)).toBe(3);
+
+  student.complete({ kind: 'tutorial', id });
+  expect([listChanged(student, { kind: 'day' }), readStars(student)]).toEqual([[], 3]);
 });
 
 it('gives the estimates that the user saw before and after a test, and none for practice', () => {

@@ -1,17 +1,23 @@
 // Proves the promises of the plan, as docs/readiness.md states them, for whole courses with the built-in content.
 import { expect, it } from 'vitest';
+import { loadTranslations } from '#app/content/translations.ts';
+import { readStanding, renderStanding } from '#app/ui/text/estimate.ts';
+import { createTheme } from '#app/ui/text/theme.ts';
+import { stripStyles } from '#app/ui/text/width.ts';
 import { drillGroups, type Lab, Syllabus, type Tutorial } from '#practice/labs/index.ts';
 import type { StudyGoal } from '#practice/progress/index.ts';
 import {
   formatDay,
+  isFailure,
   isPending,
-  levelOf,
   needsTimeWarning,
   type PlanItem,
   StudyModel,
 } from '#practice/progress/study/index.ts';
 import { buildTask, outlineDrawnTask } from '#practice/progress/study/sources.ts';
+import { ProgressSnapshot } from '#practice/session/progressSnapshot.ts';
 import { readBuiltInCatalog } from './catalog.ts';
+import { Learner } from './learner.ts';
 import { Student } from './student.ts';
 
 const catalog = readBuiltInCatalog();
@@ -29,6 +35,14 @@ type Course = [
   pattern: keyof typeof attendance,
 ];
 
+const style = { width: 76, theme: { ...createTheme(0), isAscii: true }, translations: loadTranslations('en') };
+
+/** The large number on Home. Its ASCII form is in the middle row. */
+function readHomeNumber(model: StudyModel): number {
+  const [, row = ''] = renderStanding(readStanding(new ProgressSnapshot(model)), style);
+  return Number(/^\d+/.exec(stripStyles(row))![0]);
+}
+
 function followCourse(...[experience, minutes, length, pattern]: Course) {
   const student = new Student({ missesOneIn: 7, pace: 1 }, catalog);
   const { store, progress } = student;
@@ -40,9 +54,9 @@ function followCourse(...[experience, minutes, length, pattern]: Course) {
     for (const item of items) student.complete(item);
 
     const model = new StudyModel(store);
-    const practiced = catalog.skills.filter(({ id }) => levelOf(model.progressOf(id).state) !== 'new').length;
+    const stars = readHomeNumber(model);
     student.sleep();
-    return { day: model.today, time: plan?.time, items, practiced };
+    return { day: model.today, time: plan?.time, items, stars };
   });
   return { store, days, items: days.flatMap(({ items }) => items) };
 }
@@ -135,7 +149,55 @@ it.each<Course>([
     withoutRound: items
       .filter(({ kind, id }, i) => kind === 'tutorial' && items[i + 1]?.id !== `tutorial-${id}`)
       .map(({ id }) => id),
-    falls: days.filter(({ practiced }, i) => practiced < (days[i - 1]?.practiced ?? 0)),
+    falls: days.filter(({ stars }, i) => stars < (days[i - 1]?.stars ?? 0)),
     hasReadTechnique: items.slice(0, firstMockExam).some(({ id }) => id === 'exam-technique'),
   }).toEqual({ unmet: [], lateDrills: [], untaught: [], withoutRound: [], falls: [], hasReadTechnique: true });
+});
+
+it('never lowers the number on Home for learners who also fail, and raises it with two of three solved labs', () => {
+  const courses = [
+    ['improving', 4, 'new', 59],
+    ['improving', 5, 'some', 28],
+    ['steady', 1, 'some', 28],
+  ] as const;
+  const results: { kind: string; isFailed: boolean; gain: number }[] = [];
+  for (const [learner, seed, experience, days] of courses) {
+    let before = 0;
+    new Learner(learner, seed).runCourse({ experience, minutes: 45 }, days, ({ kind, id }, sources) => {
+      const model = new StudyModel(sources);
+      const task = model.tasks.findLast((one) => one.id === id);
+      const stars = readHomeNumber(model);
+      results.push({ kind, isFailed: task !== undefined && isFailure(task), gain: stars - before });
+      before = stars;
+    });
+  }
+
+  const solved = results.filter(({ kind, isFailed }) => (kind === 'lab' || kind === 'incident') && !isFailed);
+  const raising = solved.filter(({ gain }) => gain > 0);
+  if (process.env.CKA_LAB_PRINT_FIGURES)
+    console.log(`${raising.length} of ${solved.length} solved labs raise the number`);
+
+  expect(results.filter(({ isFailed }) => isFailed).length).toBeGreaterThan(50);
+  expect(results.filter(({ gain }) => gain < 0)).toEqual([]);
+  expect(raising.length / solved.length).toBeGreaterThanOrEqual(2 / 3);
+});
+
+it.each([
+  ['solved', 100, []],
+  ['failed', 60, ['smaller-tutorial']],
+])('gives an experienced user a missed task as a lab, which is then %s', (_, points, causes) => {
+  const id = 'gen-cluster-2-755453';
+  const student = new Student({}, catalog);
+  const listTutorials = (): PlanItem[] => student.progress.plan().items.filter(({ kind }) => kind === 'tutorial');
+  student.progress.setGoal({ experience: 'some', minutes: 45 });
+  student.takeExam('placement');
+  student.test(id, { points: 60, lostSkills: outlineDrawnTask(student.store, id)!.skills!.slice(-1) });
+  student.sleep();
+  expect(student.progress.plan().items).toContainEqual(expect.objectContaining({ kind: 'lab', id }));
+  expect(listTutorials()).toEqual([]);
+
+  student.attempt(id, { points });
+  student.sleep();
+  expect(listTutorials().map(({ cause }) => cause.kind)).toEqual(causes);
+  expect(listTutorials().map((item) => item.id)).not.toContain('first');
 });

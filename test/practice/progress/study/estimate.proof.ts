@@ -71,13 +71,10 @@ describe('a test', () => {
     student.attempt('gen-rbac-2-1');
     student.sleep(13);
     student.test('gen-rbac-2-9');
-    expect(student.progress.describeTest('gen-rbac-2-9')).toMatchObject({
-      isEvidence: false,
-      proven: [{ id: 'rbac' }],
-    });
+    expect(student.progress.describeTest('gen-rbac-2-9')).toEqual({ isEvidence: false });
     student.sleep(15);
     student.test('gen-rbac-2-17', { points: 50 });
-    expect(student.progress.describeTest('gen-rbac-2-17')).toEqual({ isEvidence: true, proven: [] });
+    expect(student.progress.describeTest('gen-rbac-2-17')).toEqual({ isEvidence: true });
     expect(student.progress.readiness().unseen).toEqual({ tasks: 1, average: 50 });
   });
 

@@ -307,7 +307,7 @@ export class Learner {
     for (const lab of labs) this.learn(lab);
   }
 
-  private followPlan(): void {
+  private followPlan(onDone?: (item: PlanItem) => void): void {
     for (const item of buildStudyPlan(new StudyModel(this.sources)).items.filter(isPending)) {
       const tutorial = catalog.tutorials.find(({ id }) => item.kind === 'tutorial' && id === item.id);
       if (tutorial) {
@@ -318,6 +318,7 @@ export class Learner {
       else if (item.id === finalCheckItem.id) this.takeFinalCheck();
       else if (item.kind === 'drill') this.drill(item.id);
       else if (item.kind !== 'page') this.attempt(item.id);
+      onDone?.(item);
     }
   }
 
@@ -350,6 +351,15 @@ export class Learner {
     // Every plan is measured with the same exams.
     this.random = createRandom(this.seed);
     return { estimateDay, truth: this.measureTruth() };
+  }
+
+  /** Follows the plan on every day before the exam. `onDone` is called after each item. */
+  runCourse(goal: StudyGoal, days: number, onDone: (item: PlanItem, sources: StudySources) => void): void {
+    this.progress.goal = { ...goal, examDate: formatDay(this.sources.day(this.now) + days) };
+    for (let number = 0; number < days; number++) {
+      this.followPlan((item) => onDone(item, this.sources));
+      this.sleep();
+    }
   }
 
   /** Studies for six weeks. */

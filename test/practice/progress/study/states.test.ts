@@ -47,19 +47,6 @@ it('a skill goes from its tutorial to a lab and a test, is due again, and loses 
   expect(states).toEqual(steps.map(([, state]) => state));
 });
 
-it("lists the skills whose state today's results have changed", () => {
-  const student = new Student();
-  student.test('helm');
-  student.sleep();
-  student.test('helm', { points: 0 });
-  student.test('rbac');
-  const changed = student.progress.changesOf({ kind: 'day' }).skills.filter(({ before, state }) => before !== state);
-  expect(changed.map(({ id, before, state }) => `${id} ${before} ${state}`)).toEqual([
-    'rbac not-started proven',
-    'helm proven practiced',
-  ]);
-});
-
 describe('the choice of a test', () => {
   const { generatedTasks: _, ...catalog } = fixedCatalog;
   const createStudent = (): Student => new Student({}, catalog);

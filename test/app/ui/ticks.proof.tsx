@@ -1,0 +1,255 @@
+// Tests the ticks of a lab on a real session. The jobs run in this process, as JSON, and a test can hold them back.
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, it } from 'vitest';
+import { decodeTickJob, encodeTickJob } from '#app/background/messages.ts';
+import type { Lab } from '#practice/labs/index.ts';
+import { enterTest } from '#practice/session/labs/enter.ts';
+import { runTickJob } from '#practice/session/ticks/job.ts';
+import { waitUntil } from '../../until.ts';
+import { AttemptFixture } from '../store/attempts/fixture.ts';
+import { reviewLabs } from '../store/attempts/reviewLab.ts';
+import { keys, openTestApp, waitForStableFrame } from './window.tsx';
+
+const create = (size = 'large'): string => `kubectl create cm offers -n shop --from-literal=size=${size}`;
+const resize = (size: string): string => `kubectl patch cm offers -n shop -p '{"data":{"size":"${size}"}}'`;
+const answer = 'echo done > answer.txt';
+
+const base = reviewLabs[0] as Lab;
+const [offers, file, prices] = base.checks;
+const items = [
+  'Create the ConfigMap `offers` with `size: large`.',
+  'Write `done` to `~/answer.txt`.',
+  'Keep `shop`.',
+  'Verify it.',
+];
+const itemized: Lab = {
+  ...base,
+  skills: ['configmaps'],
+  task: items.map((text, i) => `${i + 1}. ${text}\n`).join(''),
+  hintChecks: [['offers']],
+  solution: `${create()}\n${answer}\n`,
+  checks: [
+    {
+      ...offers,
+      items: [1],
+      conditions: [{ that: 'object.data.size == "large"', expect: 'large', found: 'object.data.size' }],
+    },
+    { ...file, items: [2], weight: 20 },
+    {
+      id: 'shop',
+      kind: 'object',
+      title: 'It exists',
+      weight: 10,
+      resource: 'namespaces',
+      name: 'shop',
+      conditions: [],
+      items: [3],
+    },
+    prices,
+  ] as readonly object[] as Lab['checks'],
+};
+
+const throughJson = <Value,>(value: Value): Value => JSON.parse(JSON.stringify(value));
+
+const refuseLock = (): never => expect.unreachable('a job must not take a lock');
+
+async function openLab(lab = itemized, isTest = false) {
+  const fixture = new AttemptFixture([lab, reviewLabs[1] as Lab]);
+  const { session, store } = fixture;
+  if (isTest) enterTest(store, lab);
+  else session.start(lab.id);
+
+  const openTabs = () => ({ hasUnopened: () => false, open: () => ({ shell: fixture.openShell(), discard() {} }) });
+  const window = openTestApp(80, 24, { session, openTabs, now: () => Date.now() });
+  const jobs = { goals: [] as string[], isHeld: false, isBroken: false };
+  window.deps.background.runTickJob = async (job) => {
+    const message = throughJson(encodeTickJob(job));
+    jobs.goals.push(job.goal);
+    await waitUntil(() => !jobs.isHeld);
+
+    const lockless = { ...store, readProgress: refuseLock, withCluster: refuseLock };
+    return jobs.isBroken ? {} : throughJson(runTickJob(lockless, decodeTickJob(message)));
+  };
+  window.app.work('lab', lab.id);
+  await waitForStableFrame();
+
+  const wait = async (seconds = 0): Promise<void> => {
+    fixture.wait(seconds);
+    window.app.screen.tick?.();
+    await waitForStableFrame();
+  };
+  return {
+    ...{ ...window, fixture, session, jobs, wait },
+    /** Runs the lines in another window. */
+    async run(...lines: string[]): Promise<void> {
+      for (const line of lines) {
+        await fixture.type(line);
+        await wait();
+      }
+    },
+    marks: () => [...window.frame().matchAll(/^ (.) \d\. /gm)].map(([, mark]) => mark).join(''),
+    status: () => /^─ 1 base ─+ ?(.*?) ?─$/m.exec(window.frame())?.[1],
+    panel: () => /^ (Check|Hint|Solution)\b.*─/m.exec(window.frame())?.[1],
+    shown: () => window.frame().replace(/\d:\d\d/, 'M:SS'),
+    saved: () => store.readProgress().attempts.map(({ points, time }) => [points, Math.floor(time / 60_000)]),
+  };
+}
+
+it('ticks typed work, holds back what was true from the start, and offers the result', async () => {
+  const { type, marks, shown, frame, saved, status } = await openLab();
+  expect(marks()).toBe('··· ');
+
+  await type(`${create()}\r`);
+  await waitUntil(() => marks() === '✓·· ');
+  expect(shown()).toMatchSnapshot('first item');
+  expect(saved()).toEqual([]);
+
+  await type(`${answer}\r`);
+  await waitUntil(() => status() === '✓ Solved');
+  expect(shown()).toMatchSnapshot('solved');
+
+  await type('\r');
+  expect(frame()).toMatch(/✓ Solved in .*Your first solved lab, without hints\n +1 star \+1 +ConfigMaps ★☆☆☆☆\n/s);
+});
+
+it('grades nothing for a read, and once more a minute after a change', async () => {
+  const { run, wait, jobs } = await openLab();
+  jobs.goals = [];
+  await run('kubectl get cm -A', 'kubectl delete cm missing', 'cd /tmp');
+  await wait(61);
+  expect(jobs.goals).toEqual([]);
+
+  await run(create());
+  for (const seconds of [61, 61, 61]) await wait(seconds);
+  expect(jobs.goals).toEqual(['score', 'score']);
+});
+
+it('grades the end of a long command, and a file in the working directory', async () => {
+  const { run, wait, marks, session } = await openLab();
+  await run(`touch notes; sleep 1.5; ${create()}`);
+  expect(marks()).toBe('✓·· ');
+
+  writeFileSync(join(session.opened().directory, 'answer.txt'), 'done\n');
+  await wait();
+  expect(marks()).toBe('✓✓✓ ');
+});
+
+it('queues only the newest state, and records the solve once, with the time of its command', async () => {
+  const { run, wait, jobs, saved, type, frame } = await openLab();
+  await run(create());
+  await wait(120);
+  Object.assign(jobs, { isHeld: true, goals: [] });
+  await run(answer);
+  await wait(180);
+  await run('touch a', 'touch b');
+  jobs.isHeld = false;
+  await waitUntil(() => jobs.goals.includes('recovery'));
+  expect(jobs.goals).toEqual(['score', 'score', 'recovery']);
+
+  await type(keys.f2);
+  expect(saved()).toEqual([[100, 2]]);
+  expect(frame()).toContain('1 star +1');
+});
+
+type LabWindow = Awaited<ReturnType<typeof openLab>>;
+
+it.each<[string, (window: LabWindow) => unknown]>([
+  ['a reset', ({ session }) => session.reset()],
+  ['another lab', ({ session }) => session.start('wl-offers-2')],
+  ['a change in another window', ({ fixture }) => fixture.type(resize('small'))],
+  ['quitting', ({ app }) => app.close()],
+])('records nothing from a job that is outdated by %s', async (_, interfere) => {
+  const window = await openLab();
+  await window.run(create());
+  window.jobs.isHeld = true;
+  await window.run(answer);
+  await interfere(window);
+  window.jobs.isHeld = false;
+  await waitForStableFrame();
+
+  expect(window.saved()).toEqual([]);
+});
+
+it('reports a broken constraint, and keeps a solve that no longer passes', async () => {
+  const { run, marks, status, saved } = await openLab();
+  const setPrice = (price: number): string => `kubectl patch cm prices -n shop -p '{"data":{"apple":"${price}"}}'`;
+  await run(setPrice(4), create());
+  expect(status()).toBe('');
+
+  await run(answer);
+  expect([marks(), status(), saved()]).toEqual(['✓✓✓ ', '~ All items pass, but a constraint fails.', []]);
+
+  await run(setPrice(3), resize('small'));
+  expect([marks(), status(), saved().length]).toEqual(['·✓· ', '~ Solved earlier, but it no longer passes.', 1]);
+});
+
+it('says that the cluster needs time, until it has caught up', async () => {
+  const { run, wait, status } = await openLab();
+  const probe = '{"name":"web","image":"nginx","readinessProbe":{"tcpSocket":{"port":80},"initialDelaySeconds":90}}';
+  await run(`kubectl run web --image=nginx --overrides='{"spec":{"containers":[${probe}]}}'`, create(), answer);
+  expect(status()).toBe('✓ Solved. The cluster needs time to catch up.');
+
+  await wait(120);
+  expect(status()).toBe('✓ Solved');
+});
+
+it('keeps what is still true of a check, and closes it when its item changes', async () => {
+  const { run, type, marks, panel, frame } = await openLab();
+  await run(create('small'));
+  await type(keys.f2);
+  await run('touch notes');
+  expect([panel(), marks().slice(0, 2)]).toEqual(['Check', '××']);
+
+  await run(answer);
+  expect([panel(), marks().slice(0, 2), /\d of 3/.exec(frame())?.[0]]).toEqual(['Check', '×✓', '2 of 3']);
+
+  await run(resize('medium'));
+  expect([panel(), marks()]).toEqual([undefined, '·✓✓ ']);
+});
+
+it('keeps a hint until its item passes, and the solution after that', async () => {
+  const { run, type, panel } = await openLab();
+  await type(keys.f3);
+  await run(answer, create('small'));
+  expect(panel()).toBe('Hint');
+
+  await run('rm answer.txt', resize('large'));
+  expect(panel()).toBeUndefined();
+
+  await type(keys.f4, '\r');
+  await run(answer);
+  expect(panel()).toBe('Solution');
+});
+
+it('scrolls a long task to a new tick', async () => {
+  const { run, marks } = await openLab({
+    ...itemized,
+    task: itemized.task.replace('\n', `${' It has many details.'.repeat(70)}\n`),
+  });
+  expect(marks()).toBe('·');
+
+  await run(answer);
+  expect(marks()).toBe('✓· ');
+});
+
+it('drops the ticks if the jobs fail, and still checks on request', async () => {
+  const { run, type, marks, jobs, saved } = await openLab();
+  await run(create());
+  jobs.isBroken = true;
+  await run(answer);
+  expect([marks(), saved()]).toEqual(['··· ', []]);
+
+  await type(keys.f2);
+  expect(saved().map(([points]) => points)).toEqual([100]);
+});
+
+it('ticks a test only once it continues as a lab', async () => {
+  const { run, type, marks, jobs, saved } = await openLab(itemized, true);
+  await run(create());
+  expect([marks(), jobs.goals]).toEqual(['', []]);
+
+  await type(keys.f2, '\r', '\r');
+  await run(answer);
+  expect([marks(), saved().map(([points]) => points)]).toEqual(['✓✓✓ ', [80, 100]]);
+});
