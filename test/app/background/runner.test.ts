@@ -7,14 +7,15 @@ import { BackgroundRunner } from '#app/background/runner.ts';
 import { processExists } from '#app/store/lockOwner.ts';
 import { createEmptyProgress } from '#practice/progress/index.ts';
 import type { ReviewJob } from '#practice/session/review/index.ts';
+import { initialClusterState } from '../../practice/labs/learner.ts';
 import { waitUntil } from '../../until.ts';
 
 /** Logs each job. The job `crash` exits, `fail` fails, and `hold` blocks until the file `release` exists. */
 const program = `
 const { appendFileSync, existsSync, writeFileSync } = require('node:fs');
 writeFileSync(__dirname + '/pid', String(process.pid));
-process.on('message', ({ item, target }) => {
-  const name = item ? item.id : (target.script ?? 'review');
+process.on('message', ({ item, target, goal }) => {
+  const name = item ? item.id : (goal ?? target.script ?? 'review');
   appendFileSync(__dirname + '/log', name + ' ');
   if (name === 'crash') process.exit(1);
   while (name === 'hold' && !existsSync(__dirname + '/release')) Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 10);
@@ -59,6 +60,14 @@ it('drops obsolete preparations, and runs a review before the others', async () 
   expect(await result).toEqual({ shorter: [] });
   await waitForJob('second');
   expect(read('log')).toBe('hold review first second');
+});
+
+it('runs the job of a tick while a preparation is still running', async () => {
+  const { runner, prepare, waitForJob, read } = openRunner();
+  prepare('hold');
+  await waitForJob('hold');
+  await runner.runTickJob({ attempt: 1, goal: 'score', state: initialClusterState('plain') });
+  expect(read('log')).toBe('hold score');
 });
 
 it('repeats a request only if the progress has changed', async () => {

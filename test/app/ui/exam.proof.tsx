@@ -1,5 +1,5 @@
 // Tests full frames of the exam screens: task list, task, notes, warnings and grading.
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { loadTranslations } from '#app/content/translations.ts';
 import type { AppDeps } from '#app/ui/appDeps.ts';
 import { startExam } from '#app/ui/screens/exam/actions.ts';
@@ -176,4 +176,19 @@ it('names the commands that the end of the time has stopped, and drops an open q
   await waitForStableFrame();
   expect(frame()).toContain('The end of the exam stopped "k drain node01" in terminal 1.');
   expect(frame()).not.toContain('Yes, stop');
+});
+
+it.each([
+  ['\r', 1, /The exam was canceled/],
+  ['r', 0, /not passed/i],
+])('offers to discard an untouched exam instead of finishing it, and takes %j', async (key, cancellations, outcome) => {
+  const { app, frame, type } = await openExam();
+  const cancel = vi.fn();
+  Object.assign(app.session.exam, { listAttempted: () => [], cancel });
+  await type(keys.menu, 'x');
+  expect(frame()).toMatch(/You have not attempted a task.*Enter {2}Discard +r Finish anyway +Esc Keep working/s);
+
+  await type(key);
+  expect(cancel).toHaveBeenCalledTimes(cancellations);
+  expect(frame()).toMatch(outcome);
 });

@@ -34,7 +34,7 @@ globalThis.Date = class extends Date {
 }
 
 const f6 = '\x1b[17~';
-const filledCells = /Workloads & Scheduling +◧ {1,2}◧ {1,2}· /;
+const filledCells = /Workloads & Scheduling +▁ {1,2}▁ {1,2}· /;
 
 it.skipIf(!pty || process.platform === 'win32')(
   'fills cells and keeps the list on the first day, and has a new list on the second',
@@ -44,18 +44,18 @@ it.skipIf(!pty || process.platform === 'win32')(
     await first.see('Where do you want to begin?');
     await first.press('\x1b[B\r', 'When is your exam?');
     await first.press('2031-04-14\r', 'How many minutes a day?');
-    await first.press('14\r', /skills practiced of 60.*▌ Exam +First exam.*Menu/s);
+    await first.press('14\r', / stars *\n.*▌ Exam +First exam.*Menu/s);
     await first.press('\r', 'Start the 25-minute exam?');
     await first.press('\r', 'base:~$');
-    await first.press('\x07x', 'Finish the exam?');
-    await first.press('\r', /points in your first exam.*Menu/s);
-    await first.press(f6, /1 done · [^\n]*\n ▌ Test .*Menu/s);
+    await first.press('\x07x', 'Discard the exam');
+    await first.press('r', /points in your first exam.*Menu/s);
+    await first.press(f6, / Today ─.*\n ▌ Test .*Menu/s);
 
     await first.press('\r', 'Your first test');
     await first.press('\r', /TEST .*base:~\$/s);
     await first.press('\x1bOQ', 'Submit?');
     await first.press('\r', /Finish this task from where you stopped.*Enter {2}Finish as a lab/s);
-    await first.press(f6, /1 of 10 tasks.* 2 done .*Menu/s);
+    await first.press(f6, /1 of 10 tests.*Menu/s);
     const planned = first.listItems('Today');
     expect(planned).not.toEqual([]);
 
@@ -63,15 +63,17 @@ it.skipIf(!pty || process.platform === 'win32')(
     await first.press('/wl-rollout-undo-revision\r', /▌ .*Roll back a Deployment.*Enter {2}Open/s);
     await first.press('\r', /LAB {2}Roll back.*base:~\$/s);
     await first.press('k -n studio rollout undo deploy leaflet --to-revision=3\r', 'rolled back');
-    await first.press('echo 6 > ~/revision.txt; cka-lab check\r', /◧ Now practiced: Rollouts · Deployments.*F6 Home/s);
-    await first.press(f6, /skills practiced of 60 +\+2 today.*Deployments · Rollouts.* 3 done .*Menu/s);
+    await first.see('✓ 1. ');
+    await first.press('echo 6 > ~/revision.txt\r', /✓ Solved.*Enter {2}Result/s);
+    await first.press('\r', /2 stars \+2 +Deployments ★☆☆☆☆ +Rollouts ★☆☆☆☆.*F6 Home/s);
+    await first.press(f6, /stars +\+2 today.*✓ Lab +Roll back[^\n]* ★★.*Menu/s);
     expect(first.seen()).toMatch(filledCells);
     expect(first.listItems('Today')).toEqual(planned);
     first.child.write('q');
     expect(await first.exit()).toBe(0);
 
     const second = startOnDay(home, '2031-03-04');
-    await second.see(/skills practiced of 60 *\n.* Today ─.*Menu/s);
+    await second.see(/ stars *\n.* Today ─.*Menu/s);
     expect(second.seen()).toMatch(filledCells);
     expect(second.seen()).not.toContain(' done ');
   },

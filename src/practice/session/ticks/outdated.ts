@@ -39,14 +39,19 @@ function listLeadingFailures({ score }: GradedWork): CheckResult[] {
 function hasItemChanged(shown: GradedWork, latest: GradedWork, diagnosis: Diagnosis | undefined): boolean {
   const leading = listLeadingFailures(shown);
   if (leading.some((result) => differs(result, shown, latest))) return true;
+  if (!diagnosis) return false;
 
-  const hasOtherChange = shown.score.results.some((result) => differs(result, shown, latest));
-  if (hasOtherChange && (diagnosis?.others || diagnosis?.unexplained)) return true;
-
-  // A check of behavior finds the same for any wrong value, whereas the diagnosis has quoted that value.
+  const { subjects, others, slip } = diagnosis;
   const written = latest.changes?.subjects.slice(shown.changes?.subjects.length).flat() ?? [];
-  const isEdited = diagnosis?.subjects.some((subject) => written.includes(subject)) === true;
-  return isEdited && leading.some(({ kind }) => kind !== 'object');
+  const isEdited = subjects.some((subject) => written.includes(subject));
+  // A check of behavior finds the same for any wrong value, whereas the diagnosis has quoted that value.
+  if (isEdited && leading.some(({ kind, awaited }) => kind !== 'object' || awaited)) return true;
+
+  // The diagnosis can be about a later item. Only a slip names its check.
+  const changed = shown.score.results.filter((result) => differs(result, shown, latest));
+  const mayConcern = ({ id }: CheckResult): boolean =>
+    slip?.check ? slip.check === id : isEdited || subjects.length === 0;
+  return changed.some((result) => others > 0 || mayConcern(result));
 }
 
 /** Returns the check without the failures that were fixed since, or undefined if the rest is no longer true. */

@@ -104,13 +104,14 @@ export function HomeBody({ content, day, slips, map, detail }: BodyProps) {
   const notes = day.tomorrow ? renderDayDone(day.plan, style).slice(1) : renderShortage(day.plan, style);
   const strip = useDayStrip(content);
   const top = chooseTop(renderStanding({ ...content.standing, before, strip }, style), notes, {
-    needed: free - (detail ? minDetailHeight : list.needed),
+    needed: free - (detail ? minDetailHeight : list.needed + day.finished.length),
     list: free - (detail ? minDetailHeight : list.list),
   }).slice(0, Math.max(figureRows, free - minListHeight));
   const hasTop = !detail || free - top.length >= minDetailHeight;
   const left = free - (hasTop ? top.length : 0);
   // The blank row above the footer gives way to the last row of the list.
-  const room = !detail && left < list.list ? left + 1 : left;
+  const room =
+    !detail && left < (day.finished.length > 0 ? list.needed + day.finished.length : list.list) ? left + 1 : left;
   const gaps = slipHeight > 0 ? 2 : 1;
   const trendHeight = map.hasNames ? Math.min(room - gaps, panelRows + maxTrendRows + 1) : 0;
   const wanted = Math.max(detail ? Math.max(minDetailHeight, room - 2) : list.full + day.finished.length, trendHeight);
