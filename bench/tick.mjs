@@ -11,7 +11,7 @@ const solved = '✓ Solved';
 
 /** The same labs in every run, drawn with a Lehmer generator. */
 function drawLabs(build) {
-  const ids = JSON.parse(build.run('cka-lab labs --json').stdout).labs.map(({ id }) => id);
+  const ids = JSON.parse(build.run('cka-lab labs --json').stdout).map(({ id }) => id);
   let state = 1;
   return Array.from({ length: labCount }, () => {
     state = (state * 48271) % 2147483647;

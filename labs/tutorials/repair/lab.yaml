@@ -88,6 +88,7 @@ steps:
     also:
       log-file: sudo grep -h unknown /var/log/containers/kube-apiserver-* | tail -1 > /tmp/error.txt
       both-files: sudo grep unknown /var/log/containers/kube-apiserver-* > /tmp/error.txt
+      filtered: sudo tail /var/log/containers/kube-apiserver-* | grep unknown > /tmp/error.txt
     wrong:
       stdout-only: sudo crictl logs $(sudo crictl ps -aq --name kube-apiserver | head -1) > /tmp/error.txt
     checks:

@@ -172,9 +172,11 @@ export function checkHelp(app: App, outcome: LabOutcome): HelpContent {
       const score = readScore();
       const rows = groupByItem(open.lab.task, score.results);
       const found = staged.read();
+      // The notes count the other failures.
+      const isWhole = score.results.filter(isFailed).length === outcome.score.results.filter(isFailed).length;
       const lines = [
         ...(found.diagnosis ? renderCause(found.diagnosis, style) : []),
-        ...listCheckNotes(found, style.translations).flatMap((note) =>
+        ...listCheckNotes(isWhole ? found : {}, style.translations).flatMap((note) =>
           hangIndent('  ', wrapText(note, style.width - 2)),
         ),
       ];
