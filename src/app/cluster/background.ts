@@ -1,6 +1,5 @@
 // Keeps a cluster up to date in a process that stays open, in slices that are short enough for it to handle keys and
 // signals in between.
-import { setTimeout as pause } from 'node:timers/promises';
 import { keepAliveInterval } from './clock.ts';
 import type { LabLease } from './index.ts';
 import { nextEventTime } from './leasedCluster.ts';
@@ -9,6 +8,9 @@ import { nextEventTime } from './leasedCluster.ts';
 const checkInterval = 200;
 
 const frameDelay = 17;
+
+const pause = (milliseconds: number): Promise<void> =>
+  new Promise((resolve) => setTimeout(resolve, milliseconds).unref());
 
 /** Returns whether the cluster has caught up. This is not a user request, so the next command reports any error. */
 export function catchUpQuietly(lease: LabLease): boolean {
@@ -22,8 +24,8 @@ export function catchUpQuietly(lease: LabLease): boolean {
 
 /** Resolves when taking the lease has no work left that would block. The first pause lets a pending frame be drawn. */
 export async function catchUpInSlices(lease: LabLease): Promise<void> {
-  await pause(frameDelay, undefined, { ref: false });
-  while (!catchUpQuietly(lease)) await pause(1, undefined, { ref: false });
+  await pause(frameDelay);
+  while (!catchUpQuietly(lease)) await pause(1);
 }
 
 /** Does nothing if the cluster is not loaded or another process has changed it. */

@@ -151,7 +151,8 @@ export function planExamTechnique(model: StudyModel, daysLeft: number | null): P
 export function findSmallerTutorial(model: StudyModel, { skill }: StuckSkill): Tutorial | undefined {
   if (model.progress.goal?.experience !== 'some') return undefined;
 
-  const [tutorial] = rankBySkills(listAvailableTutorials(model.sources), [skill.id]);
+  // The first tutorial of the course explains what a container is.
+  const [tutorial] = rankBySkills(listAvailableTutorials(model.sources).slice(1), [skill.id]);
   return model.tutorialResults.some(({ id }) => id === tutorial?.id) ? undefined : tutorial;
 }
 

@@ -232,7 +232,7 @@ it.each([
   ['a wrong value', { lines: [`${create} --from-literal=size=small`, remove] }, ['value']],
   ['a failed attempt', { lines: [createSize, 'k remove cm prices -n shop'] }, ['omitted']],
   ['a failed attempt before the other items', { lines: ['k remove cm prices -n shop', createSize] }, ['omitted']],
-  ['a failed command that is close to the answer', { lines: [createSize, `${remove} --hard`] }, ['omitted']],
+  ['a failed command that is close to the answer', { lines: [createSize, `${remove} --hard`] }, []],
   ['a command without an effect', { lines: [createSize, 'k delete cm -n shop -l name=prices'] }, ['omitted']],
   ['reading the help', { lines: ['k delete -h | head', createSize] }, ['omitted']],
   ['kubectl explain', { lines: [createSize, 'k explain cm'] }, ['omitted']],

@@ -73,7 +73,7 @@ describe('a skill', () => {
       items.flatMap(({ kind, why }) => (kind === 'test' ? why : []));
     expect([student.progress.plan(), student.progress.tomorrow()].map(listTests)).toEqual([
       [],
-      ['You practiced "Roles and bindings" yesterday. Full points in a test prove the skill.'],
+      ['You practiced "Roles and bindings" yesterday. A test shows whether you can do it without help.'],
     ]);
   });
 

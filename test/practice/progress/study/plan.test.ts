@@ -126,21 +126,27 @@ describe("today's list", () => {
     expect(minutes).toBeLessThanOrEqual(45);
   });
 
-  it('recommends an easier lab after two failures, and plans a page and a drill from the next day, until one of them is done', () => {
-    const student = studentWith({ experience: 'some' });
-    const smaller = (): string[] => listToday(student).filter((item) => item.endsWith('smaller'));
-    student.attempt('ca-rbac-subresources', { points: 40 });
-    student.attempt('ca-rbac-subresources', { points: 30 });
-    expect(smaller()).toEqual([]);
-    expect(student.progress.next().why).toBe(
-      'You did not solve your last two tasks on "Roles and bindings". This lab is easier.',
-    );
-    student.sleep();
-    expect(smaller()).toEqual(['page rbac smaller', 'drill dr-role smaller']);
-    student.drill('dr-role');
-    student.sleep();
-    expect(smaller()).toEqual([]);
-  });
+  it.each([
+    ['some', ['tutorial rbac smaller']],
+    ['exam-soon', ['page rbac smaller', 'drill dr-role smaller']],
+  ] as const)(
+    'recommends an easier lab after two failures, and plans smaller steps from the next day, until one is done: %s',
+    (experience, steps) => {
+      const student = studentWith({ experience });
+      const smaller = (): string[] => listToday(student).filter((item) => item.endsWith('smaller'));
+      student.attempt('ca-rbac-subresources', { points: 40 });
+      student.attempt('ca-rbac-subresources', { points: 30 });
+      expect(smaller()).toEqual([]);
+      expect(student.progress.next().why).toBe(
+        'You did not solve your last two tasks on "Roles and bindings". This lab is easier.',
+      );
+      student.sleep();
+      expect(smaller()).toEqual(steps);
+      student.drill('dr-role');
+      student.sleep();
+      expect(smaller()).toEqual([]);
+    },
+  );
 
   it('stays the same after other labs, drills and exams', () => {
     const student = studentWith({ experience: 'some' }).study(3);

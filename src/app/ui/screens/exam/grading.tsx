@@ -1,4 +1,5 @@
 // Finishes an exam: grades its tasks one at a time, shows the progress, and then the results.
+import { tryOr } from '#lib/errors.ts';
 import type { App } from '../../context.ts';
 import type { Action } from '../../frame/actions.ts';
 import { useApp } from '../../frame/hooks.ts';
@@ -77,8 +78,10 @@ export function finishAction(app: App, priority: number): Action {
   ].join(' ');
   const finish = (): void => finishExam(app);
   const ask = (): void => {
-    // A command that is still running may be an attempt.
-    if (describeCommands(app) !== '' || app.session.exam.listAttempted().length > 0) confirmStop(app, question, finish);
+    // A command that is still running may be an attempt. Finishing reports any error.
+    const isUntouched =
+      describeCommands(app) === '' && tryOr(() => app.session.exam.listAttempted().length === 0, false);
+    if (!isUntouched) confirmStop(app, question, finish);
     else
       app.confirm(app.translate('exam.confirm.untouched'), () => cancelExam(app), {
         yes: app.translate('exam.confirm.discardExam'),
@@ -87,5 +90,5 @@ export function finishAction(app: App, priority: number): Action {
       });
   };
 
-  return { name: 'exam.finish', key: 'finish', priority, run: () => app.busy('', ask) };
+  return { name: 'exam.finish', key: 'finish', priority, run: ask };
 }

@@ -4,7 +4,13 @@ import { formatDiagnosis } from '#practice/diagnosis/phrases.ts';
 import { type CheckResult, checkStatusOf, type LabScore } from '#practice/labs/index.ts';
 import { groupByItem, type ItemResult } from '#practice/labs/items/results.ts';
 import { findEvidenceLine } from '#practice/session/hints/evidence.ts';
-import { type Diagnosis, printable, type RevealedHint } from '#practice/session/index.ts';
+import {
+  type CheckDiagnosis,
+  type Diagnosis,
+  type OpenLab,
+  printable,
+  type RevealedHint,
+} from '#practice/session/index.ts';
 import type { StagedResult } from '#practice/session/review/index.ts';
 import type { App } from '../../context.ts';
 import { listCheckNotes, renderRepairStep } from '../../text/diagnosis.ts';
@@ -25,7 +31,6 @@ import {
 import { type HelpPart, optionalRank } from '../work/fit.ts';
 import { renderProse } from '../work/help.ts';
 import type { HelpContent } from '../work/panes.ts';
-import type { LabOutcome } from './result.ts';
 
 const isFailed = (result: CheckResult): boolean => checkStatusOf(result) === 'failed';
 
@@ -147,6 +152,15 @@ function renderCrossedItems(
   return [...parts, { lines: [...repeated, ...waiting], rank: optionalRank }];
 }
 
+export interface ShownCheck {
+  score: LabScore;
+  /** The lab as it was right after grading. */
+  open: OpenLab;
+  diagnosis: StagedResult<CheckDiagnosis>;
+  /** What is still true of `score`, if the user has continued to work. */
+  readCurrent(): LabScore | undefined;
+}
+
 function formatCheckNote(app: App, task: string, { results }: LabScore): string {
   const rows = groupByItem(task, results);
   const graded = rows?.filter(({ item }) => item && results.some(({ items }) => items?.includes(item.number)));
@@ -156,7 +170,7 @@ function formatCheckNote(app: App, task: string, { results }: LabScore): string 
 }
 
 /** Leads with the diagnosis, once it is known. A later item leaves the panel when it is fixed. */
-export function checkHelp(app: App, outcome: LabOutcome): HelpContent {
+export function checkHelp(app: App, outcome: ShownCheck): HelpContent {
   const { open, diagnosis: staged, readCurrent } = outcome;
   const readScore = (): LabScore => readCurrent() ?? outcome.score;
 

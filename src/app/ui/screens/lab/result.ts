@@ -1,10 +1,8 @@
 // The result of the open lab, or of the test that has become it.
 
-import type { LabScore } from '#practice/labs/index.ts';
 import type { ProgressChanges } from '#practice/progress/study/index.ts';
 import { listDiagnosisHints } from '#practice/session/hints/text.ts';
-import type { CheckDiagnosis, OpenLab, ResultSlips } from '#practice/session/index.ts';
-import type { StagedResult } from '#practice/session/review/index.ts';
+import type { ResultSlips } from '#practice/session/index.ts';
 import type { App } from '../../context.ts';
 import { closeAction, homeAction } from '../../frame/actions.ts';
 import { formatSpokenDuration, subtractDurations } from '../../text/duration.ts';
@@ -17,16 +15,10 @@ import { type NextRow, nextPlanRow } from '../results/next.tsx';
 import { describeEstimateChange, describeTime } from '../results/summary.tsx';
 import { taskResultScreen } from '../results/task.tsx';
 import { disputeAction } from './dispute.ts';
-import { renderPendingDiagnosis } from './help.ts';
+import { renderPendingDiagnosis, type ShownCheck } from './help.ts';
 
-export interface LabOutcome {
-  score: LabScore;
-  /** The lab as it was right after grading. */
-  open: OpenLab;
+export interface LabOutcome extends ShownCheck {
   isTest: boolean;
-  /** What is still true of `score`, if the user has continued to work. */
-  readCurrent(): LabScore | undefined;
-  diagnosis: StagedResult<CheckDiagnosis>;
   /** Set if the attempt has ended, and counts toward the progress. */
   changes: ProgressChanges | undefined;
 }

@@ -8,6 +8,7 @@ import { type GradedWork, isHintOutdated, updateCheck } from '#practice/session/
 import type { App } from '../../context.ts';
 import { type MarkName, renderMark, renderSegments } from '../../text/glyphs.ts';
 import type { Panes } from '../work/panes.ts';
+import type { ShownCheck } from './help.ts';
 import type { LiveGrader } from './liveGrader.ts';
 
 /** Returns a function that reads what is still true of a check. An outdated check does not come back. */
@@ -76,7 +77,7 @@ interface Ticks {
 /** Also closes the help that is outdated. `check` is the user's last one. */
 export function useTicks(
   { app, open, panes, grader }: { app: App; open: OpenLab; panes: Panes; grader: LiveGrader },
-  check: { score: LabScore; readCurrent(): LabScore | undefined } | undefined,
+  check: ShownCheck | undefined,
 ): Ticks {
   const { start, latest } = grader;
   const { lab, mode } = open;
