@@ -4,7 +4,6 @@ import { startExam } from '#app/ui/screens/exam/actions.ts';
 import { startLab } from '#app/ui/screens/lab/start.ts';
 import { cutAtSentence } from '#app/ui/text/wrap.ts';
 import type { CheckResult } from '#practice/labs/index.ts';
-import type { SkillState } from '#practice/progress/study/index.ts';
 import type { Session } from '#practice/session/index.ts';
 import { keys, openTestApp, pauseTyping, sizes } from './window.tsx';
 
@@ -30,9 +29,9 @@ it('asks for the solution only once, and adds a step only while it is open', asy
   expect(frame()).toMatchSnapshot();
 });
 
-/** The storage skill goes from `before` to `state`, and the estimate rises. */
-function fakeChanges({ progress }: Session, before: SkillState, state: SkillState, isTest: boolean): void {
-  const skill = { id: 'claims', title: 'Claims', domain: 'storage', before, state } as const;
+/** The storage skill gains a star, and the estimate rises. */
+function fakeChanges({ progress }: Session, isTest: boolean): void {
+  const skill = { id: 'claims', title: 'Claims', domain: 'storage', stars: 3, gain: 1, isInvolved: true } as const;
   const estimate = { before: { expected: 61, low: 53, high: 69 }, after: { expected: 63, low: 55, high: 71 } };
   progress.changesOf = () => ({ skills: [skill], best: 190_000, ...(isTest && { estimate }) });
   progress.describeTest = () => ({ isEvidence: true });
@@ -41,7 +40,7 @@ function fakeChanges({ progress }: Session, before: SkillState, state: SkillStat
 it.each(sizes)('shows the result of a solved lab, and returns to its terminal, at %dx%d', async (...size) => {
   const { type, frame, session } = await openLab(...size, 'claim');
   const results = session.check().results.map((result) => ({ ...result, passed: true }));
-  fakeChanges(session, 'not-started', 'practiced', false);
+  fakeChanges(session, false);
   session.check = () => {
     session.opened().solved = true;
     return { points: 100, passed: true, results };
@@ -59,7 +58,7 @@ async function openTest(columns = 80, rows = 24) {
   const window = await openLab(columns, rows, 'claim');
   const { app, session } = window;
   session.opened().mode = 'test';
-  fakeChanges(session, 'due', 'practiced', true);
+  fakeChanges(session, true);
   session.submit = () => {
     Object.assign(session.opened(), { mode: 'practice', isAfterTest: true });
     return { ...session.check(), open: session.opened() };
