@@ -285,7 +285,10 @@ it('imports finish times but not positions', () => {
   const position = { walk: 'pods', step: 'run' };
   const own = { ...createEmptyProgress(), tutorials: { first: { finishedAt: 9 }, rbac: { finishedAt: 1 } } };
   const other = { ...own, tutorials: { first: { finishedAt: 2 }, rbac: { finishedAt: 3 }, pods: { position } } };
-  expect(mergeProgress(own, other).tutorials).toEqual({ first: { finishedAt: 9 }, rbac: { finishedAt: 3 } });
+  expect(mergeProgress(own, other).tutorials).toEqual({
+    first: { finishedAt: 9, firstFinishedAt: 2 },
+    rbac: { finishedAt: 3, firstFinishedAt: 1 },
+  });
 });
 
 it('rejects an unknown tutorial', () => {
