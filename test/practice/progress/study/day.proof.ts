@@ -107,7 +107,7 @@ it('an announced mock exam stays as it comes closer', () => {
 });
 
 it('a planned page stays done after a restart, and is not planned again the next day', () => {
-  const student = studentWith({ experience: 'some' });
+  const student = studentWith({ experience: 'exam-soon' });
   const listPages = () => listItems(student).flatMap(({ kind, id, reason }) => (kind === 'page' ? [[id, reason]] : []));
   for (const points of [40, 30]) student.attempt('ca-rbac-subresources', { points });
   student.sleep();
