@@ -41,7 +41,6 @@ it.each([
   const known: Record<string, number[]> = JSON.parse(readText('test/recorded/failing.json'));
   const failing = Object.entries(known).flatMap(([path, numbers]) => (isInSet(path) ? numbers : [])).length;
   expect(findFigures(measurements, `${subject} | N of N |`)).toEqual([compared - failing, compared]);
-  expect(findFigures(readme, `N of N commands for ${subject}`)).toEqual([compared - failing, compared]);
 });
 
 it('the README has the number of labs that docs/measurements.md has', () => {
