@@ -49,6 +49,9 @@ function cellStyleOf(cell: IBufferCell): CellStyle {
 
 const escapeXml = (text: string): string => text.replaceAll('&', '&amp;').replaceAll('<', '&lt;');
 
+/** Stands for the second column of a wide character, so that the length of a text is its width. */
+const secondHalf = '\0';
+
 /** Renders a line as SVG, in runs of the same style. */
 export function renderSvgLine({ buffer, cols: columns }: Terminal, y: number): string {
   const line = buffer.active.getLine(buffer.active.baseY + y);
@@ -57,7 +60,7 @@ export function renderSvgLine({ buffer, cols: columns }: Terminal, y: number): s
     const cell = line?.getCell(x) as IBufferCell;
     const look = cellStyleOf(cell);
     const last = pieces.at(-1);
-    const letter = cell.getChars() || ' ';
+    const letter = cell.getWidth() === 0 ? secondHalf : cell.getChars() || ' ';
     if (last && last.color === look.color && last.background === look.background && last.more === look.more)
       last.text += letter;
     else pieces.push({ ...look, x, text: letter });
@@ -77,7 +80,7 @@ export function renderSvgLine({ buffer, cols: columns }: Terminal, y: number): s
         ...under,
         ...words.map(
           ({ 0: word, index }) =>
-            `<text ${across(index, word.length, 'textLength')} y="${top + 13}" fill="${color}"${more}>${escapeXml(word)}</text>`,
+            `<text ${across(index, word.length, 'textLength')} y="${top + 13}" fill="${color}"${more}>${escapeXml(word.replaceAll(secondHalf, ''))}</text>`,
         ),
       ];
     })

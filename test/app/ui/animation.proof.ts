@@ -1,8 +1,9 @@
-// Tests that the README's pictures match the current built app.
+// Tests that the pictures of the README and the manual match the current built app.
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { expect, test } from 'vitest';
-import { pictures, recordPicture } from '../../../scripts/recordAnimation.ts';
+import { pictures } from '../../../scripts/pictures.ts';
+import { pathOf, recordPicture } from '../../../scripts/recordAnimation.ts';
 import { programs } from '../../shipped/package.ts';
 
 function hasPseudoTerminals(): boolean {
@@ -14,22 +15,22 @@ function hasPseudoTerminals(): boolean {
   }
 }
 
-/** Returns the distinct texts of all frames. Times are masked, also as large digits and bars, because they vary. */
+/** Returns the distinct texts of all frames. Dates, times and speeds are masked, also as large digits and bars, because they vary. */
 const textsOf = (diagram: string): Set<string> =>
   new Set(
     diagram.match(/[^>]+(?=<\/text>)/g)?.map((text) =>
       text
-        .replace(/\d:\d\d|\d+ min/g, '0:00')
+        .replace(/\d:\d\d|\d+ (?:min|s)\b|speed \d+|^[A-Z][a-z]{2} \d+$/g, '0:00')
         .replace(/[─-▟: ]+/g, ' ')
         .trim(),
     ),
   );
 
 test.skipIf(!hasPseudoTerminals()).each(pictures)(
-  'picture %# of the README matches the app (regenerate it with npm run animation)',
+  '$name matches the app (regenerate it with npm run animation)',
   async (picture) => {
     expect(textsOf(await recordPicture(programs['cka-lab'], picture))).toEqual(
-      textsOf(readFileSync(picture.path, 'utf8')),
+      textsOf(readFileSync(pathOf(picture), 'utf8')),
     );
   },
 );
