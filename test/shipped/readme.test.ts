@@ -5,18 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { node, shippedPackageDir } from './package.ts';
-
-const normalize = (text: string): string =>
-  text
-    .replace(/\d+:\d\d/g, '0:00')
-    .replace(/\s+/g, ' ')
-    .trim();
-
-/** In the transcript, `...` stands for output that is left out. */
-function toPattern(shown: string): RegExp {
-  const parts = shown.split('...').map((part) => normalize(part).replace(/[^\w ]/g, '\\$&'));
-  return new RegExp(`^${parts.join('.+')}$`);
-}
+import { normalize, toPattern } from './transcript.ts';
 
 it('prints what the transcript of the README shows', () => {
   const home = mkdtempSync(join(tmpdir(), 'readme-'));

@@ -1,4 +1,4 @@
-// The estimate with its verdict and its advice. docs/readiness.md explains the rules.
+// The estimate with its verdict and its advice. README.md explains the rules.
 import type { Instant } from '#lib/sim/index.ts';
 import { domains, domainWeights, type ExamDomain } from '../../labs/index.ts';
 import { examDomains } from '../../labs/lab.ts';

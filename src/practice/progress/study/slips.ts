@@ -1,4 +1,4 @@
-// Finds the slips that recur in the user's latest answers. docs/readiness.md explains the rules.
+// Finds the slips that recur in the user's latest answers. README.md explains the rules.
 import type { Instant } from '#lib/sim/index.ts';
 import { listSlipKinds, mergeSlips, type SavedSlip, type SlipKind, slipDescriptions } from '../../labs/slips.ts';
 import type { UserProgress } from '../index.ts';
