@@ -58,6 +58,8 @@ export const migrationSteps = (): readonly MigrationStep[] => [
   {},
   // Checks and results have new optional fields, such as `after`, which earlier releases would grade or display wrongly.
   {},
+  // Checks can have `maxPoints` and `waitsWhile`, which earlier releases would ignore, and tutorials `firstFinishedAt`.
+  {},
 ];
 
 export const migrateSaved = <Kind extends keyof SavedKinds>(

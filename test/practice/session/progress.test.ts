@@ -226,13 +226,13 @@ describe('export and import', () => {
     expect(store.readProgress().attempts.map(({ lab }) => lab)).toEqual(['ts-1', 'st-1', 'ts-2']);
   });
 
-  it('format 8 carries the goal and the first score, and keeps the local choices', () => {
+  it('format 9 carries the goal and the first score, and keeps the local choices', () => {
     recordAttempts(attempt('ts-1', 3, 100, { firstPoints: 40 }));
     session.progress.setGoal({ examDate: '2026-04-01', minutes: 30 });
     const other = createMemorySessionStore(labs, initialClusterState, () => now);
     const there = new Session(other).progress;
     there.setGoal({ minutes: 60 });
-    expect(JSON.parse(session.progress.exported()).format).toBe(8);
+    expect(JSON.parse(session.progress.exported()).format).toBe(9);
     there.imported(session.progress.exported(), 'p.json');
     expect(other.readProgress()).toEqual({ ...store.readProgress(), goal: { examDate: '2026-04-01', minutes: 60 } });
   });
@@ -329,8 +329,8 @@ describe('export and import', () => {
     ],
     [
       'of a later version',
-      (text) => text.replace('"format": 8', '"format": 9'),
-      'Cannot import p.json: it was exported by a newer version of cka-lab (format 9; this version supports formats 1 to 8).',
+      (text) => text.replace('"format": 9', '"format": 10'),
+      'Cannot import p.json: it was exported by a newer version of cka-lab (format 10; this version supports formats 1 to 9).',
     ],
   ])('rejects a file that was %s with a one-line error', (_, change, line) => {
     recordAttempts(attempt('ts-1', 3));
