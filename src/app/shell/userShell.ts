@@ -35,7 +35,7 @@ import {
 
 const guardedGreeting = 'until you exit this shell, kubectl, k, helm, ssh, and scp use the lab.';
 const otherShellsWarning =
-  'tmux and other shells may have your own kubectl, with your real clusters. To avoid that, use `cka-lab shell --simulated`.';
+  'tmux and other shells may have your own kubectl, with your real clusters.\nTo avoid that, use `cka-lab shell --simulated`.';
 
 interface ShellLaunch {
   words: string[];

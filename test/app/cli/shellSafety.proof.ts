@@ -19,7 +19,7 @@ import { findOnTestPath, ShellUser } from '../../shipped/shellUser.ts';
 const names = ['kubectl', 'k', 'helm', 'ssh', 'scp'];
 const opening =
   'cka-lab: until you exit this shell, kubectl, k, helm, ssh, and scp use the lab.\n' +
-  'tmux and other shells may have your own kubectl, with your real clusters. To avoid that, use `cka-lab shell --simulated`.\n';
+  'tmux and other shells may have your own kubectl, with your real clusters.\nTo avoid that, use `cka-lab shell --simulated`.\n';
 
 function addFile({ home }: ShellUser, name: string, text: string): void {
   mkdirSync(dirname(join(home, name)), { recursive: true });
