@@ -32,7 +32,7 @@ export const findOnTestPath = (name: string): string | undefined =>
     .find(existsSync);
 
 /** The end of a prompt of the simulated bash, or of one that `startupFiles` sets. */
-const promptPattern = /(?:\w+@[\w-]+:\S*[$#]|\([\w ./-]+\) (?:own\$|\$|[\w-]+[%#]|PS \S+>))$/;
+const promptPattern = /(?:\w+@[\w-]+:\S*[$#]|\([\w ./-]+\) (?:own\$|[$#]|[\w-]+[%#]|PS \S+>))$/;
 
 const startupFiles = {
   '.bashrc': "PS1='own$ '\n",

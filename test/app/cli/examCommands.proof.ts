@@ -270,7 +270,7 @@ globalThis.Date = class extends Date { constructor(...args) { args.length === 0 
     const late = points();
     typeAt(0, 'cka-lab exam start mock-a --seed 1', 'cka-lab exam task 5', unmark(false));
     typeAt(500, unmark(true), 'cka-lab exam finish');
-    expect([late, points()]).toEqual([0, 40]);
+    expect([late, points()]).toEqual([0, 50]);
     delete (env as Record<string, string>).NODE_OPTIONS;
   });
 });

@@ -26,6 +26,6 @@ it('leaves the Pod initialized', () => {
   expect(runPod('sleep 5; exit 1', 'sleep 3600')).toBe('1/2 4\nTrue');
 });
 
-it("finds the application's log at its second start", () => {
-  expect(runPod('tail -f /logs/a', 'while true; do date >> /logs/a; sleep 1; done')).toBe('2/2 1\nTrue');
+it("finds the application's log at its next start", () => {
+  expect(runPod('tail -f /logs/a', 'sleep 3; while true; do date >> /logs/a; sleep 1; done')).toBe('2/2 2\nTrue');
 });
