@@ -39,8 +39,15 @@ function keysOfClaim({ type, object }: ObjectChange<PersistentVolumeClaim>, { cl
 function keysOfVolume({ type, object }: ObjectChange<PersistentVolume>, { client }: ComponentContext): string[] {
   const { claimRef } = object.spec;
   const own = type === 'DELETED' ? [] : [`volume ${object.metadata.name}`];
-  if (claimRef?.uid) return [...own, `claim ${claimRef.namespace}/${claimRef.name}`];
-  return [...own, ...keysOfUnboundClaims(client.list(pvcResource))];
+  const claims = client.list(pvcResource);
+  // A PVC that has lost the claimRef binds the volume again, or becomes Lost if another PVC was faster.
+  const displaced = claims
+    .filter(({ metadata, spec }) => spec.volumeName === object.metadata.name && metadata.uid !== claimRef?.uid)
+    .filter(({ metadata }) => metadata.annotations?.[bindCompletedAnnotation])
+    .map((claim) => `round ${keyOf(claim)}`);
+
+  if (claimRef?.uid) return [...own, `claim ${claimRef.namespace}/${claimRef.name}`, ...displaced];
+  return [...own, ...displaced, ...keysOfUnboundClaims(claims)];
 }
 
 const keysOfUnboundClaims = (all: readonly PersistentVolumeClaim[]): string[] =>
