@@ -166,11 +166,26 @@ checks:
     resource: deployments.apps
     namespace: __NS__
     name: __APP__
-    within: 60
+    first:
+      - sleep 90
+      # The mounted file has the current value by now. A wrong value or a missing variable belongs to another item.
+      - run: kubectl exec -n __NS__ deployment/__APP__ -- sh -c 'test "${FAN:-__SPEED__}" = __SPEED__ || ! grep -qsx __SPEED__ __FOLDER__/fan'
+        expect: running Pods with the current value of FAN
+        found: no running Pod, or one that started with another value
+    within: 0
     conditions:
       - that: rolloutComplete(object, 2)
         expect: 2 updated and available replicas
         found: describeRollout(object)
+    onRealCluster:
+      title: Both replicas are updated and available
+      resource: deployments.apps
+      namespace: __NS__
+      name: __APP__
+      conditions:
+        - that: rolloutComplete(object, 2)
+          expect: 2 updated and available replicas
+          found: describeRollout(object)
   - id: other-variables
     kind: object
     title: The container has no other environment variables
