@@ -8,6 +8,7 @@ otherNamespace: '{binding} is in namespace {namespace}, but the request is for n
 clusterScope: '{binding} applies only in namespace {namespace}, but a request at the cluster scope needs a ClusterRoleBinding.'
 grants: '{binding} grants {role}, in which no rule allows this request.'
 noRule: '{role} has no rule for {resource}.'
+namedOnly: The rule of {role} allows only the objects named {listed}. This request needs a rule without resourceNames.
 ruleField: The rule of {role} has the {field} {listed}, but the request needs {wanted}.
 refersTo: '{binding} refers to {kind} {name}.'
 roleKind: '{binding} refers to a {kind} named {name}, but {name} is a {other}.'

@@ -25,5 +25,10 @@ serviceOnHost: The names of Services, such as {name}, resolve only in Pods. {hos
 ingressHost: An Ingress does not create a DNS record for {name}. On {host}, add it to /etc/hosts, or send it as the Host header.
 noResponse: Pod {pod} cannot resolve names, because its DNS server {server} does not respond.
 serviceMissing: Service kube-dns, through which Pods reach CoreDNS, does not exist.
+resolverLoop: CoreDNS forwards queries to {server}, which is CoreDNS itself, so the loop plugin stops it. The address comes from the resolvConf file of the kubelet on {host}.
+oldLoop: Pod {pod} still has the DNS server {server} from an earlier configuration of {host}, so CoreDNS forwards queries to itself. Recreate the Pod.
+resolves: The cluster DNS resolves the full name {full}.
+notSearched: The client looked up {name} without the search domain that completes it, so it never requested {full}. Use that full name.
+answered: DNS works, and the client received an answer for {full}. It also tried other search domains, as in {missing}, and reported those as errors. Use the full name to avoid them.
 loop: The forward plugin in the Corefile sends queries back to CoreDNS itself, so the loop plugin stops it.
 servicesWithoutNames: "Namespace {namespace} has no Services."

@@ -47,6 +47,8 @@ networkPlugin: the Pod network add-on
 calicoDegraded: The Calico operator reports that Calico is degraded.
 calicoRejects: "The Calico operator rejects its configuration: {message}"
 calicoInstallation: Installation default
+cniPresent: containerd on {host} has loaded no CNI configuration, although {path} exists.
+cniUnread: containerd on {host} has not read {path}, because it does not notice a file that is moved into the directory. Restart containerd.
 cniMissing: The CNI configuration is missing from {directory} on {host}. Pod {pod} writes it only when it starts.
 pullFails: "{host} cannot connect to the image registry."
 proxy: containerd on {host} is configured with a proxy that it cannot reach.

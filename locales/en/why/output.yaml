@@ -3,6 +3,7 @@ or: or
 cause: 'Cause:'
 where: 'Where:'
 fix: 'Try:'
+requestFailure: 'A request of this command got an error: {subject}'
 failure: 'This command failed: {subject}'
 symptom: 'Unhealthy: {subject}'
 others: 'Other unhealthy objects:'

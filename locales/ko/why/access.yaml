@@ -7,6 +7,7 @@ otherNamespace: '{binding}은(는) {namespace} 네임스페이스에 있지만 �
 clusterScope: '{binding}은(는) {namespace} 네임스페이스에만 적용되며, 클러스터 범위의 요청에는 ClusterRoleBinding이 필요합니다.'
 grants: '{binding}이(가) 부여하는 {role}에는 이 요청을 허용하는 규칙이 없습니다.'
 noRule: '{role}에 {resource}에 대한 규칙이 없습니다.'
+namedOnly: '{role}의 규칙은 이름이 {listed}인 오브젝트만 허용합니다. 이 요청에는 resourceNames가 없는 규칙이 필요합니다.'
 ruleField: '{role} 규칙의 {field} 값은 {listed}이지만 요청에는 {wanted}이(가) 필요합니다.'
 refersTo: '{binding}은(는) {kind} {name}을(를) 참조합니다.'
 roleKind: '{binding}은(는) {kind} {name}을(를) 참조하지만 실제 종류는 {other}입니다.'

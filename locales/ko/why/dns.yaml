@@ -25,5 +25,10 @@ serviceOnHost: "{name} 같은 Service 이름은 Pod 안에서만 해석됩니다
 ingressHost: Ingress는 {name}의 DNS 레코드를 만들지 않습니다. {host}의 /etc/hosts에 추가하거나 Host 헤더로 보내세요.
 noResponse: DNS 서버 {server}이(가) 응답하지 않아 Pod {pod}이(가) 이름을 해석하지 못합니다.
 serviceMissing: Pod가 CoreDNS에 접근할 때 사용하는 Service kube-dns가 없습니다.
+resolverLoop: CoreDNS가 쿼리를 자기 자신인 {server}(으)로 보내므로 loop 플러그인이 CoreDNS를 종료합니다. 이 주소는 {host}에 있는 kubelet의 resolvConf 파일에서 가져온 것입니다.
+oldLoop: Pod {pod}에 {host}의 이전 설정에서 가져온 DNS 서버 {server}이(가) 남아 있어 CoreDNS가 쿼리를 자신에게 보냅니다. Pod를 다시 생성하세요.
+resolves: 클러스터 DNS는 전체 이름 {full}을(를) 해석합니다.
+notSearched: 클라이언트가 필요한 검색 도메인을 붙이지 않고 {name}을(를) 조회하여 {full}은(는) 요청하지 않았습니다. 이 전체 이름을 사용하세요.
+answered: DNS는 정상이며 클라이언트는 {full}에 대한 응답을 받았습니다. {missing} 등 다른 검색 도메인도 시도했고 그 결과를 오류로 보고했습니다. 전체 이름을 사용하면 이 오류가 발생하지 않습니다.
 loop: Corefile의 forward 플러그인이 쿼리를 CoreDNS 자신에게 보내므로 loop 플러그인이 CoreDNS를 종료합니다.
 servicesWithoutNames: "네임스페이스 {namespace}에는 Service가 없습니다."

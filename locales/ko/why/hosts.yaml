@@ -47,6 +47,8 @@ networkPlugin: Pod 네트워크 애드온
 calicoDegraded: Calico 오퍼레이터가 Calico의 상태를 Degraded로 보고합니다.
 calicoRejects: "Calico 오퍼레이터가 설정을 거부합니다: {message}"
 calicoInstallation: Installation default
+cniPresent: "{path}이(가) 있지만 {host}의 containerd가 로드한 CNI 설정이 없습니다."
+cniUnread: "{host}의 containerd는 디렉터리로 이동된 파일을 감지하지 못하므로 {path}을(를) 읽지 않았습니다. containerd를 재시작하세요."
 cniMissing: "{host}의 {directory}에 CNI 설정이 없습니다. Pod {pod}은(는) 시작할 때만 이 파일을 기록합니다."
 pullFails: "{host}이(가) 이미지 레지스트리에 연결하지 못합니다."
 proxy: "{host}의 containerd에 접근할 수 없는 프록시가 설정되어 있습니다."

@@ -2,6 +2,7 @@ or: 또는
 cause: '원인:'
 where: '위치:'
 fix: '시도:'
+requestFailure: '요청에서 오류가 발생한 명령: {subject}'
 failure: '실패한 명령: {subject}'
 symptom: '비정상: {subject}'
 others: '그 밖의 비정상 오브젝트:'

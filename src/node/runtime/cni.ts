@@ -16,7 +16,7 @@ import { listCniNotices } from './cniNotices.ts';
 
 export const cniConfigDirectory = '/etc/cni/net.d';
 
-const listConfigFiles = (host: HostState): string[] =>
+export const listCniConfigFiles = (host: HostState): string[] =>
   (listDirectory(host, cniConfigDirectory) ?? [])
     .filter((name) => /\.(conf|conflist|json)$/.test(name))
     .map((name) => `${cniConfigDirectory}/${name}`);
@@ -76,7 +76,7 @@ function logLoadError(host: HostState, now: Instant, path: string, isStart: bool
  * file is invalid.
  */
 export function getActiveCniConfigPath(host: HostState, now: Instant): string | undefined {
-  const present = listConfigFiles(host);
+  const present = listCniConfigFiles(host);
   const known = host.cni;
   const isStart = !known || (host.units.containerd?.since ?? host.bootedAt) > known.at;
   if (

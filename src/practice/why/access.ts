@@ -98,7 +98,8 @@ function findSubjectDefect(
     ? locatePodField(pod, 'serviceAccountName', context)
     : { text: sentence('access.caller'), part: 'client' };
   const at = locate(binding, `subjects[${index}].${field}`);
-  return isSameName ? defect(1, evidence, text, at) : defect(1.5, evidence, text, at, caller);
+  // A Pod can use only the ServiceAccounts of its own namespace, so only the name is its choice.
+  return defect(isSameName ? 1 : 1.5, evidence, text, at, ...(pod && isSameName ? [] : [caller]));
 }
 
 function findScopeDefect(binding: KubeObject, attributes: AuthorizationAttributes): Defect | undefined {
@@ -151,7 +152,7 @@ function findRuleDefect(
   const wanted = {
     verbs: attributes.verb,
     apiGroups: `"${attributes.group}"`,
-    resourceNames: attributes.name ?? '*',
+    resourceNames: attributes.name ?? '',
     resources: resource,
   };
   const params = { role: nameOf(role), binding: nameOf(binding), resource, verb: attributes.verb };
@@ -160,7 +161,7 @@ function findRuleDefect(
     isBuiltIn(role) && !isBuiltIn(binding) ? locate(binding, 'roleRef') : locate(role, field);
   if (!nearest || !attributes.isResource) return defect(4, evidence, sentence('access.noRule', params), at('rules'));
   const [first, second] = nearest.fields.map((field) =>
-    sentence('access.ruleField', {
+    sentence(field === 'resourceNames' && !attributes.name ? 'access.namedOnly' : 'access.ruleField', {
       ...params,
       field,
       wanted: wanted[field],

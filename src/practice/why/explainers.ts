@@ -15,7 +15,7 @@ import { listHostSymptoms } from './hosts/symptoms.ts';
 import { findCommandError } from './input/command.ts';
 import { findManifestError, findStaleVersion } from './input/manifest.ts';
 import { explainConnection } from './network/connection.ts';
-import { explainLookup } from './network/dns.ts';
+import { explainLookup, explainSearchErrors } from './network/dns.ts';
 import { findFailedConnection } from './network/flows.ts';
 import { explainRoute, listRouteSymptoms } from './network/routes.ts';
 import { explainService, listServiceSymptoms } from './network/service.ts';
@@ -59,6 +59,7 @@ export const explainers: { readonly [Kind in QuestionKind]?: Explainer<Kind> } =
   // The network
   connection: explainConnection,
   lookup: explainLookup,
+  searchErrors: explainSearchErrors,
   service: explainService,
   route: explainRoute,
   // Hosts and the control plane

@@ -27,6 +27,8 @@ export interface Demonstration {
 /** One link of a chain. */
 export interface Step extends Demonstration {
   text: Sentence;
+  /** The link only leads to the failure, so hints leave it out. */
+  isHealthy?: boolean;
   /** Tried in order if the command does not show its evidence, as when an image lacks the program. */
   alternatives?: readonly Demonstration[];
 }
@@ -116,6 +118,8 @@ interface Subjects {
   };
   /** Why does this name not resolve for the client with this IP address? */
   lookup: { name: string; client: string; flows: readonly NetworkFlow[]; pod?: Pod | undefined };
+  /** Why does a client fail that has resolved `full`? `missing` is the same name in another search domain. */
+  searchErrors: { full: string; missing: string; pod?: Pod | undefined };
   /** Why does this Service have no working endpoint? */
   service: { service: Service };
   /** Why does this Ingress, Gateway or route not serve requests? */

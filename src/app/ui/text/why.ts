@@ -111,7 +111,8 @@ function renderWhy(report: WhyReport, style: TextStyle): string[] {
   const label = (key: string): string => `${theme.strong(translations.format(`why.output.${key}`))} `;
   const labeled = (key: string, text: string): string[] =>
     hangIndent(label(key), wrapWords(printable(text), width - 7));
-  const heading = origin && subject ? say(origin, { subject: subject.replace(/\n.*/s, ' …') }).map(theme.title) : [];
+  const title = origin === 'failure' && report.isRequestFailure ? 'requestFailure' : origin;
+  const heading = title && subject ? say(title, { subject: subject.replace(/\n.*/s, ' …') }).map(theme.title) : [];
   const links = steps.slice(0, shownLinks).flatMap((step, index) => renderStep(step, index, report, style));
   const conclusion = cause
     ? [

@@ -38,6 +38,8 @@ export interface Explanation extends Chain {
   /** Within how many seconds the subject recovers, or the evidence of the cause appears. */
   seconds?: number;
   isRejectedEdit?: true;
+  /** The command itself has succeeded, as curl does after an HTTP error. */
+  isRequestFailure?: true;
 }
 
 export interface ObjectName {
@@ -184,7 +186,9 @@ export function askAboutCommand(state: ClusterState, command: UserCommand): Expl
   const chain = followChain({ about: 'command', trace: { ...trace, output, shell } }, context);
   // A chain without a cause may have followed something other than the command's own error.
   const isOpen = question && trace.status && chain.state === 'failing' && !chain.cause;
-  return { ...chain, steps: [...chain.steps, ...(isOpen ? explainOutput(trace, context).steps : [])], subject };
+  const steps = [...chain.steps, ...(isOpen ? explainOutput(trace, context).steps : [])];
+  const isRequestFailure = trace.status === 0 && question?.about === 'connection';
+  return { ...chain, steps, subject, ...(isRequestFailure && { isRequestFailure }) };
 }
 
 /** An editor session cannot be repeated, but the copy that kubectl has saved fails in the same way. */

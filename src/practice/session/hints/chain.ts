@@ -15,11 +15,12 @@ const minPatternLength = 6;
 
 /** `base` is the host on which the user works. The last link often names the cause, so only its command is given. */
 export function listChainHints(
-  { steps, cause }: { steps: readonly HintLink[]; cause: Chain['cause'] | null },
+  { steps: all, cause }: { steps: readonly HintLink[]; cause: Chain['cause'] | null },
   base: string,
   words: Translations,
   { skipsFirstHint = false } = {},
 ): HintSeries {
+  const steps = all.filter(({ isHealthy }) => !isHealthy);
   const links = steps.filter(({ text }) => text !== cause?.text);
   const first = links[0];
   const last = steps.at(-1);

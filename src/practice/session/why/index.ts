@@ -67,6 +67,8 @@ export interface WhyReport extends Explanation {
 function isStillRelevant(failed: Explanation, isLatest: boolean): boolean {
   const { state, cause, steps } = failed;
   if (state === 'healthy') return false;
+  // An HTTP error without a failing link may be the intended response.
+  if (failed.isRequestFailure && !cause && steps.every(({ isHealthy }) => isHealthy)) return false;
   return isLatest || (cause !== undefined && !isInInput(failed) && steps.length > 0);
 }
 

@@ -9,6 +9,8 @@ import { ignoreApiError } from '#kubernetes/apimachinery/status.ts';
 import type { Pod } from '#kubernetes/apis/types.ts';
 import { serviceAccountUser } from '#kubernetes/apiserver/users.ts';
 import { type ApiConnectionError, commOf } from '#linux/host/index.ts';
+import { parseResolvConf } from '#linux/shell/resolver.ts';
+import { resolvConf } from '#node/kubelet/kubeletFiles.ts';
 import { predictProgram } from '#node/kubelet/programs.ts';
 import { withSteps } from '../objects.ts';
 import { kubectlCommand, locate, logsCommand, sentence, step } from '../steps.ts';
@@ -16,7 +18,7 @@ import type { Answer, Location, Question, Step, WhyContext } from '../types.ts';
 import { explainApiClient, explainTokenKeys, findDeniedRequest } from './apiClient.ts';
 import { asNewRun, findContainer, findLogFragment, type HostContainer, predictStartError } from './containers.ts';
 import { explainMissingModule } from './firewall.ts';
-import { locateInPod, locateMountedFile } from './locations.ts';
+import { locateInPod, locateKubeletSetting, locateMountedFile } from './locations.ts';
 import { explainStartError } from './startFailure.ts';
 
 /** The main configuration file of each program whose startup errors are explained here. */
@@ -51,6 +53,27 @@ export const findProgramQuestion = (pod: Pod, context: WhyContext): Question | u
 const showLog = ({ sync: { pod } }: HostContainer, key: string, error: string): Step =>
   step(sentence(`controlPlane.${key}`, { pod: pod.metadata.name }), logsCommand(pod, 10), findLogFragment(error));
 
+const findLoopbackServer = (text: string | undefined): string | undefined =>
+  parseResolvConf(text).servers.find((server) => server.startsWith('127.'));
+
+/** The default Corefile forwards to the servers in the Pod's resolv.conf, which the kubelet copies from the node. */
+function explainForwardingLoop({ sync }: HostContainer, corefile: Location, { client }: WhyContext): Answer {
+  const { host, pod } = sync;
+  const config = 'kind' in corefile ? client.find('configmaps', corefile.name, corefile.namespace) : undefined;
+  const usesResolvConf = /^\s*forward\s.*\/etc\/resolv\.conf/m.test(config?.data?.Corefile ?? '');
+  const current = resolvConf(sync);
+  const server = findLoopbackServer(host.pods[pod.metadata.uid]?.sandbox?.resolvConf ?? current);
+  if (!usesResolvConf || !server || pod.spec.dnsPolicy !== 'Default')
+    return { steps: [], cause: { text: sentence('dns.loop'), where: [corefile] } };
+
+  const params = { server, host: host.name, pod: pod.metadata.name };
+  if (!findLoopbackServer(current))
+    return { steps: [], cause: { text: sentence('dns.oldLoop', params), where: [locate(pod)] } };
+
+  const setting = locateKubeletSetting(host, 'resolv-conf', 'resolvConf');
+  return { steps: [], cause: { text: sentence('dns.resolverLoop', params), where: [setting, corefile] } };
+}
+
 function explainExit(found: HostContainer, error: string, context: WhyContext): Answer {
   const { host, pod } = found.sync;
   const program = programOf(found);
@@ -61,7 +84,7 @@ function explainExit(found: HostContainer, error: string, context: WhyContext): 
   const file = locateMountedFile(host, pod, found.container, configFiles[program] ?? '');
   if (!file || /no such file|not assigned|in-cluster/.test(error)) return { steps: [] };
   const where: Location[] = [file];
-  if (error.includes('plugin/loop')) return { steps: [], cause: { text: sentence('dns.loop'), where } };
+  if (error.includes('plugin/loop')) return explainForwardingLoop(found, file, context);
   if (error.includes('PodCIDR')) where.push({ kind: 'Node', name: pod.spec.nodeName ?? '', field: 'spec.podCIDR' });
   return { steps: [], cause: { text: sentence('controlPlane.rejectedConfig', { program, error }), where } };
 }

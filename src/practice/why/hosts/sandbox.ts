@@ -1,12 +1,14 @@
 // Explains why a node cannot create a Pod's sandbox or pull its images: the resolver, containerd and the CNI plugins.
+
 import type { Condition, Pod } from '#kubernetes/apis/types.ts';
+import { quoteWord } from '#lib/formats/stringFormat.ts';
 import { type HostState, nodeNameOf, readFile } from '#linux/host/index.ts';
 import { lookUpImage } from '#node/containers/registry.ts';
 import { findResolverFileError } from '#node/kubelet/kubeletFiles.ts';
 import { setUpPodNetwork } from '#node/kubelet/podNetwork.ts';
 import { allContainers } from '#node/kubelet/podSyncContext.ts';
 import { resolveImageFromHost } from '#node/kubelet/registryConnection.ts';
-import { cniConfigDirectory, getActiveCniConfigPath } from '#node/runtime/cni.ts';
+import { cniConfigDirectory, getActiveCniConfigPath, listCniConfigFiles } from '#node/runtime/cni.ts';
 import { getContainerdConfig } from '#node/runtime/configuration.ts';
 import { findTaskError } from '#node/runtime/executables.ts';
 import { findLimitCause } from '../limits.ts';
@@ -40,6 +42,15 @@ function explainMissingPlugin({ client }: WhyContext): Answer {
   };
 }
 
+const listingWithoutConfig = /total(?![\s\S]*\.(conf|conflist|json)$)|No such file/m;
+
+function explainUnreadCniConfig({ name: host }: HostState, path: string): Answer {
+  return {
+    steps: [step(sentence('hosts.cniPresent', { host, path }), `sudo ls -l ${quoteWord(path)}`, '', host)],
+    cause: { text: sentence('hosts.cniUnread', { host, path }), where: [{ host, path: 'containerd.service' }] },
+  };
+}
+
 /** Returns undefined if containerd has loaded a network configuration. */
 export function explainCniConfig(host: HostState, context: WhyContext): Answer | undefined {
   if (host.runtime === 'hollow' || getActiveCniConfigPath(host, context.cluster.now)) return undefined;
@@ -50,8 +61,12 @@ export function explainCniConfig(host: HostState, context: WhyContext): Answer |
       steps: [showJournal(host, 'containerd', sentence('hosts.cniRejected', params), 'cni config', 'cni')],
       cause: { text: sentence('hosts.cniInvalid', params), where: [{ host: host.name, path }] },
     };
+
+  const [unread] = listCniConfigFiles(host);
+  if (unread) return explainUnreadCniConfig(host, unread);
+
   const steps = [
-    step(sentence('hosts.noCniConfig', params), `sudo ls -l ${cniConfigDirectory}`, /total|No such file/, host.name),
+    step(sentence('hosts.noCniConfig', params), `sudo ls -l ${cniConfigDirectory}`, listingWithoutConfig, host.name),
   ];
   const daemonSet = context.client
     .list('daemonsets.apps')

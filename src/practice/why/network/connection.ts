@@ -164,10 +164,12 @@ function explainDelivery(question: ConnectionQuestion, service: Service | undefi
   };
 }
 
-function describeForwarding(service: Service, { asked, server }: NetworkFlow): Step[] {
+function describeForwarding(service: Service, { asked, server, outcome }: NetworkFlow): Step[] {
   if (!server) return [];
   const params = { name: service.metadata.name, port: asked.port, endpoint: `${server.ip}:${server.port}` };
-  return [step(sentence('network.forwards', params), kubectlCommand('describe', service), `:${server.port}`)];
+  const link = step(sentence('network.forwards', params), kubectlCommand('describe', service), `:${server.port}`);
+  // If the endpoint refuses the connection, the Service may have the wrong target port.
+  return [{ ...link, isHealthy: outcome !== 'refused' }];
 }
 
 function explainOutsideClient(host: HostState, ip: string): Answer {

@@ -10,8 +10,8 @@ import { getKubeletSetting } from '#node/kubelet/settings.ts';
 import { locateInPod, locateKubeletSetting } from '../hosts/locations.ts';
 import { findProgramQuestion } from '../hosts/program.ts';
 import { demonstrate, execCommand, kubectlCommand, locate, sentence, step, stepWithAlternatives } from '../steps.ts';
-import type { Answer, Location, Question, Step, WhyContext } from '../types.ts';
-import { isDnsFlow, listDnsQueries } from './flows.ts';
+import type { Answer, Explainer, Location, Question, Step, WhyContext } from '../types.ts';
+import { isDnsFlow, isUnknownName, listDnsQueries, type RecordedQuery } from './flows.ts';
 import { findHostAt, findOnly, findPodAt, formatList, locateInClient, podExists } from './peers.ts';
 
 interface PodLookup {
@@ -21,6 +21,7 @@ interface PodLookup {
   /** The kubelet's cluster domain. */
   domain: string;
   flow: NetworkFlow;
+  queries: readonly RecordedQuery[];
 }
 
 const dnsService = { kind: 'Service', name: 'kube-dns', namespace: 'kube-system' };
@@ -83,8 +84,35 @@ function explainServer({ name, pod, host, flow }: PodLookup, clusterIP: string, 
     : { steps };
 }
 
+/** Returns no step if the Pod cannot run the lookup. */
+function showResolvedName(full: string, pod: Pod | undefined, context: WhyContext): Step[] {
+  if (!pod || !podExists(pod, context)) return [];
+  const link = step(sentence('dns.resolves', { full }), execCommand(pod, `nslookup ${quoteWord(full)}`), /^Name:/m);
+  return link.evidence.test(context.run(link.host, link.command).output) ? [link] : [];
+}
+
+export const explainSearchErrors: Explainer<'searchErrors'> = ({ full, missing, pod }, context) => ({
+  steps: showResolvedName(full, pod, context),
+  cause: { text: sentence('dns.answered', { full, missing }), where: [locateInClient('clientName')] },
+});
+
+/** Returns undefined if the client requested the full name, or if a server failure ended its search. */
+function explainSkippedSearch(lookup: PodLookup, full: string, context: WhyContext): Answer | undefined {
+  const { name, pod } = lookup;
+  const queries = lookup.queries.filter((query) => `${query.name}.`.startsWith(`${name}.`));
+  const isMiss = (query: RecordedQuery): boolean =>
+    query.name !== full && (query.name === name || isUnknownName(query));
+  if (queries.length === 0 || !queries.every(isMiss)) return undefined;
+
+  return {
+    steps: showResolvedName(full, pod, context),
+    cause: { text: sentence('dns.notSearched', { name, full }), where: [locateName(lookup, context)] },
+  };
+}
+
 /** The name is that of an existing Service, so the DNS server should know it. */
-function explainKnownName({ name, domain, flow, host }: PodLookup, service: Service, context: WhyContext): Answer {
+function explainKnownName(lookup: PodLookup, service: Service, context: WhyContext): Answer {
+  const { name, domain, flow, host } = lookup;
   const params = { name, domain, service: service.metadata.name, namespace: service.metadata.namespace ?? '' };
   const steps = [step(sentence('dns.serviceExists', params), kubectlCommand('get', service), params.service)];
   const server = findPodAt(flow.server?.ip ?? flow.asked.ip, context);
@@ -106,6 +134,8 @@ function explainKnownName({ name, domain, flow, host }: PodLookup, service: Serv
         where: [corefile, locateKubeletSetting(host, 'cluster-domain', 'clusterDomain')],
       },
     };
+  const skipped = explainSkippedSearch(lookup, formatFullName(service, domain), context);
+  if (skipped) return skipped;
   if (service.spec.type === 'ExternalName')
     return {
       steps: [
@@ -135,6 +165,9 @@ function explainName(lookup: PodLookup, context: WhyContext): Answer {
   const namespace = second === undefined || second === 'svc' ? own : second;
   // The name of a Pod of a headless Service has one more label.
   const parent = services.find((service) => searched.includes(`${label}.${formatFullName(service, domain)}.`));
+  const skipped = parent && explainSkippedSearch(lookup, `${label}.${formatFullName(parent, domain)}`, context);
+  // Only a lookup shows that such a record exists.
+  if (skipped?.steps.length) return skipped;
   if (parent)
     return {
       steps: [
@@ -258,8 +291,8 @@ export function explainLookup(question: Question<'lookup'>, context: WhyContext)
   const { name, client, flows } = question;
   const pod = question.pod ?? findPodAt(client, context);
   const host = pod ? findHostOfNode(context.cluster.state.hosts, pod.spec.nodeName ?? '') : findHostAt(client, context);
-  const flow =
-    listDnsQueries(flows, client).at(-1)?.flow ?? flows.findLast((each) => each.client === client && isDnsFlow(each));
+  const queries = listDnsQueries(flows, client);
+  const flow = queries.at(-1)?.flow ?? flows.findLast((each) => each.client === client && isDnsFlow(each));
   if (!host || !flow || (!pod && !name)) return { steps: [] };
   if (!pod) return explainHostLookup(name, host, context);
   const lookup = {
@@ -267,6 +300,7 @@ export function explainLookup(question: Question<'lookup'>, context: WhyContext)
     pod,
     host,
     flow,
+    queries,
     domain: getKubeletSetting(host, 'cluster-domain', 'clusterDomain') ?? 'cluster.local',
   };
   const service = context.client.find('services', dnsService.name, dnsService.namespace);

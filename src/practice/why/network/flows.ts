@@ -24,7 +24,7 @@ export function isTlsRefused({ exchanges }: NetworkFlow): boolean {
 const hasFailed = (flow: NetworkFlow): boolean =>
   flow.outcome !== 'open' || isTlsRefused(flow) || (findHttpExchange(flow)?.answer?.status ?? 0) >= 400;
 
-interface RecordedQuery {
+export interface RecordedQuery {
   /** Without the final dot. */
   name: string;
   messages: readonly DnsMessage[];
@@ -43,6 +43,11 @@ export const listDnsQueries = (flows: readonly NetworkFlow[], client: string): R
       }),
     );
 
+const isAnswered = ({ messages }: RecordedQuery): boolean => messages.some(({ answers }) => answers.length > 0);
+
+export const isUnknownName = ({ messages }: RecordedQuery): boolean =>
+  messages.some(({ status }) => status === 'NXDOMAIN');
+
 /** A resolver tries a name with each search domain, so the name is what all of its queries start with. */
 function findFailedName(all: readonly RecordedQuery[]): string | undefined {
   // The nslookup of an old BusyBox ends with a reverse lookup of the DNS server, even if the name has not resolved.
@@ -50,8 +55,7 @@ function findFailedName(all: readonly RecordedQuery[]): string | undefined {
   const queries = forward.length > 0 ? forward : all;
   const labels = queries.at(-1)?.name.split('.') ?? [];
   const related = queries.filter(({ name }) => name.split('.')[0] === labels[0]);
-  if (related.length === 0 || related.some(({ messages }) => messages.some(({ answers }) => answers.length > 0)))
-    return undefined;
+  if (related.length === 0 || related.some(isAnswered)) return undefined;
   return labels
     .filter((_, i) => related.every(({ name }) => `${name}.`.startsWith(`${labels.slice(0, i + 1).join('.')}.`)))
     .join('.');
@@ -97,6 +101,20 @@ function listClientPods({ requests }: CommandTrace, { client }: WhyContext): Pod
   });
 }
 
+/** Some clients get an answer, and still fail because the name does not exist in the other search domains. */
+function findSearchErrors({ status, flows, output }: CommandTrace, pods: readonly Pod[]): Question | undefined {
+  const pod = pods.at(-1);
+  const last = flows.findLast(({ client }) => client === pod?.status?.podIP);
+  if (!status || !last || !isDnsFlow(last)) return undefined;
+
+  const queries = listDnsQueries(flows, last.client);
+  const full = queries.findLast(isAnswered)?.name;
+  const missing = queries
+    .filter(isUnknownName)
+    .find(({ name }) => name.split('.')[0] === full?.split('.')[0] && output.includes(name))?.name;
+  return full && missing ? { about: 'searchErrors', full, missing, pod } : undefined;
+}
+
 const isProbe = (flow: NetworkFlow): boolean =>
   findHttpExchange(flow)?.request.headers['User-Agent']?.startsWith('kube-probe') === true;
 
@@ -117,6 +135,7 @@ export function findFailedConnection(trace: CommandTrace, context: WhyContext): 
     (flow) => addresses.includes(flow.client) && !isApiCall(flow) && !isProbe(flow),
     pods,
   );
+  if (!question) return findSearchErrors(trace, pods);
   // kubeadm continues with its own version if it cannot look up the latest one.
-  return question?.about === 'lookup' && question.name === releaseServer ? undefined : question;
+  return question.about === 'lookup' && question.name === releaseServer ? undefined : question;
 }
