@@ -1,5 +1,5 @@
 // Changes the value of a YAML text, and keeps the layout, quotes and comments of everything that stays the same.
-import { type Document, isMap, isNode, isScalar, isSeq, parseDocument } from 'yaml';
+import { type Document, isMap, isNode, isScalar, isSeq, parseDocument, visit } from 'yaml';
 import { deepEqual, isObject, type Json } from '../json.ts';
 import { parseYaml } from './yaml.ts';
 
@@ -27,11 +27,30 @@ function updateNode(document: Document, node: unknown, value: Json): unknown {
   return isScalar(node) && node.value === value ? node : document.createNode(value);
 }
 
+/** Orders the keys of each object like those of a similar map in the document, so that a moved entry keeps its lines. */
+function adoptKeyOrder(document: Document, value: Json): Json {
+  const orders: string[][] = [];
+  visit(document, {
+    Map(_, { items }) {
+      if (items.length > 1) orders.push(items.map(({ key }) => String(key)));
+    },
+  });
+  orders.sort((a, b) => b.length - a.length);
+
+  const reorder = (each: Json): Json => {
+    if (Array.isArray(each)) return each.map(reorder);
+    if (!isObject(each)) return each;
+    const known = orders.find((keys) => keys.every((key) => Object.hasOwn(each, key))) ?? [];
+    return Object.fromEntries([...new Set([...known, ...Object.keys(each)])].map((key) => [key, reorder(each[key])]));
+  };
+  return reorder(value);
+}
+
 /** Returns undefined if the result would not have this value, as can happen with anchors. */
 export function updateYamlText(text: string, value: Json): string | undefined {
   const document: Document = parseDocument(text, { version: '1.1' });
   if (document.errors.length > 0 || !isMap(document.contents)) return undefined;
-  updateNode(document, document.contents, value);
+  updateNode(document, document.contents, adoptKeyOrder(document, value));
   try {
     const indentSeq = /^( *)[^\s#-].*:\r?\n\1 +- /m.test(text);
     const updated = document.toString({ indentSeq, lineWidth: 0, flowCollectionPadding: /[[{] /.test(text) });

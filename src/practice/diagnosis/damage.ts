@@ -1,6 +1,7 @@
 // Recognizes a repair that works by damage. Such a repair can gain a check, but nobody should learn it.
 
 import type { ClusterState } from '#cluster/index.ts';
+import { listStoredObjects } from '#cluster/storedObjects.ts';
 import { builtInResources } from '#kubernetes/apis/resources.ts';
 import type { CommandEffects, WriteRequest } from '#lib/effects.ts';
 import { groupBy } from '#lib/groupBy.ts';
@@ -62,3 +63,14 @@ export function listKubectlEdits(effects: CommandEffects | undefined): string[] 
     ? writes.filter(isEdit).map(({ kind, name = '', namespace }) => formatObjectId({ kind, name, namespace }))
     : [];
 }
+
+function countDisplacedClaims(state: ClusterState): number {
+  const volumes = listStoredObjects(state, 'PersistentVolumeClaim')
+    .filter(({ metadata, status }) => !metadata.deletionTimestamp && ['Bound', 'Lost'].includes(status?.phase ?? ''))
+    .map(({ spec }) => spec.volumeName);
+  return volumes.length - new Set(volumes).size;
+}
+
+/** A second PVC gets a bound volume only by winning a race with the controller, and the first is then Lost. */
+export const displacesClaim = (before: ClusterState, after: ClusterState): boolean =>
+  countDisplacedClaims(after) > countDisplacedClaims(before);

@@ -8,7 +8,7 @@ import type { CheckSpec } from '../labs/checks/kind.ts';
 import { type CheckResult, isQuickCheck } from '../labs/index.ts';
 import { type Difference, isExtra, isRestart, isSameSubject, isSwap, type Restart } from './compare/difference.ts';
 import { subtract } from './compare/values.ts';
-import { addsFinding, corruptsFile } from './damage.ts';
+import { addsFinding, corruptsFile, displacesClaim } from './damage.ts';
 import { forkCluster, openShell } from './scripts.ts';
 import { listImpliedRestarts } from './search/restarts.ts';
 import { applyEdits, countPoints, listFailures, type Trial } from './trial.ts';
@@ -198,6 +198,7 @@ export class Verifier {
 
   /** Returns the checks that the user's state and this cluster both fail, or undefined if one of them has got worse. */
   private listRemaining(cluster: Cluster): CheckResult[] | undefined {
+    if (displacesClaim(this.state, cluster.state)) return undefined;
     const { results, passing } = this.shared;
     const remaining = this.listFailed(cluster, subtract(this.task.lab.checks, passing));
     const findEarlier = ({ id }: CheckResult): CheckResult | undefined => results.find((each) => each.id === id);
@@ -225,7 +226,9 @@ export class Verifier {
   }
 
   solves(edits: readonly Difference[], lines: readonly string[] = []): boolean {
-    return !corruptsFile(this.state, edits) && !this.findObjection(this.run(edits, lines));
+    if (corruptsFile(this.state, edits)) return false;
+    const trial = this.run(edits, lines);
+    return !this.findObjection(trial) && !displacesClaim(this.state, trial.cluster.state);
   }
 
   /** Returns the repairs that leave the user's value in this place. */

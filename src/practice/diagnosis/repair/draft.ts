@@ -87,14 +87,16 @@ export class RepairDraft {
     if (valid !== undefined && this.corrected.has(valid)) return [() => []];
     this.corrected.add(valid);
 
-    const change = (current: string): string => valid ?? editManifest(current, first, edits);
+    const edit = (current: string): string => valid ?? editManifest(work.state, current, first, edits);
+    const edited = edit(text);
+    const change = (current: string): string => (current === text ? edited : edit(current));
     const isRecreated = recreated.includes(first.subject);
     // `replace --force` would also recreate the other objects of the file.
     const deleted = isRecreated && parseDocuments(text).length > 1 && objectsOf(work.state).get(first.subject);
-    if (change(text) === text) return undefined;
+    if (edited === text) return undefined;
 
     const { namespace } = parseObjectId(first.subject);
-    const flag = change(text).includes(`namespace: ${namespace}`) ? '' : namespaceFlag(namespace);
+    const flag = edited.includes(`namespace: ${namespace}`) ? '' : namespaceFlag(namespace);
     const verb = isRecreated && !deleted ? 'replace --force' : 'apply';
     const line = `kubectl ${verb} -f ${quotePath(work.state, file)}${flag}`;
     const reason = isRecreated ? [{ text: phrase('repair.immutable') }] : [];

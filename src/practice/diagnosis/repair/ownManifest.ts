@@ -1,5 +1,6 @@
 // Finds and edits the manifest with which the user has written an object, or has tried to.
 
+import type { ClusterState } from '#cluster/index.ts';
 import { updateYamlText } from '#lib/yaml/yamlEdit.ts';
 import { listWrites } from '../blame/attempts.ts';
 import { findLastChange, toPlace } from '../blame/writers.ts';
@@ -9,6 +10,7 @@ import { applyValues, valueAt } from '../compare/values.ts';
 import { findFile, parseDocuments } from '../files.ts';
 import type { Work } from '../types.ts';
 import { hasValue } from '../words.ts';
+import { omitDefaults } from './defaults.ts';
 import { replaceValues } from './hostSteps.ts';
 import { formatManifest } from './objectSteps.ts';
 
@@ -29,12 +31,17 @@ export function findOwnManifest({ steps, state }: Work, object: Place): Place | 
 }
 
 /** Returns the same text if the edits have no certain place in it. */
-export function editManifest(text: string, first: Difference, edits: readonly PartDifference[]): string {
+export function editManifest(
+  state: ClusterState,
+  text: string,
+  first: Difference,
+  edits: readonly PartDifference[],
+): string {
   const document = findDocument(text, first) ?? '';
   const [own] = parseDocuments(document);
   const withDocument = (edited = document): string => text.replace(document, () => edited);
   if (first.type === 'object' && first.reference) {
-    const manifest = formatManifest(first.reference);
+    const manifest = formatManifest(omitDefaults(state, first.reference, own));
     return withDocument(updateYamlText(document, parseDocuments(manifest)[0]) ?? manifest);
   }
 
