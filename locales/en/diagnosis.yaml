@@ -84,11 +84,18 @@ verdict:
   stated: '{state}, but the task asks for {value}.'
   typo: '{state}, and {word} is misspelled.'
   fails: '{state}, which fails the check "{title}".'
+  mergedRule: '{subject} has one rule for permissions that need separate rules.'
   swapped: '{subject} has {first} and {second}, and these two values are swapped.'
   partial: '{step} changed {subject}, but that is only a part of the repair, so the check "{title}" still fails.'
   undo: Undoing this makes the check "{title}" pass.
   traced: '{state}, and the present failure leads back to this value.'
   namespace: '{subject} is in namespace {found}, but it belongs in {wanted}.'
+item:
+  name: item {item}
+  next: Item {item} is next.
+  fails: '{state}, which fails item {item}.'
+  check: A check of item {item} fails.
+  since: A check of item {item} has failed since {step}.
 observed:
   check: The check "{title}" fails.
   since: The check "{title}" has failed since {step}.
@@ -143,6 +150,7 @@ lesson:
   subject: A subject matches by kind and name, and a ServiceAccount also by its own namespace. Nothing checks that it exists.
   storageClass: A PVC binds only to a volume of the same class. Without `storageClassName`, it gets the default class.
   accessModes: A PVC binds only to a volume that offers every access mode that it requests.
+  mergedFlags: kubectl merges repeated flags, so every `--verb` and `--resource-name` applies to every `--resource`.
   toleration: 'Each taint needs a toleration that matches its key, value and effect. `operator: Exists` matches any value.'
   providers: The first provider encrypts new data. The others only read existing data.
   namespace: Without `-n` or `metadata.namespace`, a command uses the namespace of the current context.

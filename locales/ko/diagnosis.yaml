@@ -83,11 +83,18 @@ verdict:
   stated: '{state}. 문제가 요구하는 값은 {value}입니다.'
   typo: '{state}. {word} 부분의 철자가 틀렸습니다.'
   fails: '{state}. 이 상태로는 "{title}" 검사를 통과하지 못합니다.'
+  mergedRule: '{subject}에서 별도의 규칙이 필요한 권한들이 하나의 규칙에 들어 있습니다.'
   swapped: '{subject}에 {first} 설정과 {second} 설정이 있는데, 두 값이 서로 바뀌었습니다.'
   partial: '{step}(으)로 {subject}을(를) 변경했지만, 필요한 수정의 일부일 뿐이어서 "{title}" 검사가 아직 실패합니다.'
   undo: 이 변경을 되돌리면 "{title}" 검사를 통과합니다.
   traced: '{state}. 현재 장애를 추적하면 이 값에 이릅니다.'
   namespace: '{subject}이(가) {wanted} 네임스페이스가 아닌 {found} 네임스페이스에 있습니다.'
+item:
+  name: '{item}번 항목'
+  next: 다음은 {item}번 항목입니다.
+  fails: '{state}. 이 상태로는 {item}번 항목을 통과하지 못합니다.'
+  check: '{item}번 항목의 검사가 실패합니다.'
+  since: '{step} 이후로 {item}번 항목의 검사가 실패합니다.'
 observed:
   check: '"{title}" 검사가 실패합니다.'
   since: '{step} 이후로 "{title}" 검사가 실패합니다.'
@@ -140,6 +147,7 @@ lesson:
   subject: 주체는 종류와 이름이 맞아야 하고, ServiceAccount는 네임스페이스도 맞아야 합니다. 주체가 실제로 있는지는 검증되지 않습니다.
   storageClass: PVC는 클래스가 같은 볼륨에만 바인딩됩니다. `storageClassName`이 없으면 기본 클래스가 적용됩니다.
   accessModes: PVC는 요청한 접근 모드를 모두 제공하는 볼륨에만 바인딩됩니다.
+  mergedFlags: kubectl은 반복된 플래그를 합치므로 모든 `--verb`와 `--resource-name`이 모든 `--resource`에 적용됩니다.
   toleration: '테인트마다 키, 값, 효과가 일치하는 톨러레이션이 필요합니다. `operator: Exists`는 모든 값과 일치합니다.'
   providers: 새 데이터는 첫 번째 프로바이더가 암호화합니다. 나머지는 기존 데이터를 읽는 데만 쓰입니다.
   namespace: '`-n`이나 `metadata.namespace`가 없으면 현재 컨텍스트의 네임스페이스가 사용됩니다.'

@@ -1,5 +1,6 @@
 // Diagnoses failed checks. `search/` proposes repairs, the verifier tests them on copies, `blame/` finds the commands in
 // the record, and `explain/` states what has been proved. The repair that is displayed is typed on a copy first.
+
 import { listStoredObjects } from '#cluster/storedObjects.ts';
 import { fnv32, runCancelable, WorkBudget } from '#lib/sim/index.ts';
 import { type CheckResult, checkStatusOf, sortFailures } from '../labs/index.ts';
@@ -9,7 +10,7 @@ import { listStateDifferences, listUserChanges } from './compare/index.ts';
 import { describeFinding, explainLoss, observe, observeHarm } from './explain/observed.ts';
 import { explainOwnChanges } from './explain/ownChanges.ts';
 import { explainRepair, typeProvenRepair } from './explain/proven.ts';
-import { nameRequirement, type Statement } from './explain/statement.ts';
+import type { Statement } from './explain/statement.ts';
 import { explainUnapplied } from './explain/unapplied.ts';
 import { parseDocuments } from './files.ts';
 import { phrase } from './phrases.ts';
@@ -19,6 +20,7 @@ import { recordReference, type ScriptRun } from './scripts.ts';
 import { compareWith } from './search/comparison.ts';
 import { RepairSearch } from './search/index.ts';
 import { findLostCheck } from './search/losses.ts';
+import { nameRequirement } from './text/requirements.ts';
 import { withInputs } from './trial.ts';
 import type { DiagnosedTask, Diagnosis, DiagnosisResult, Work } from './types.ts';
 import { waitFor } from './typing.ts';
@@ -66,7 +68,7 @@ function explainFailures(
     return {
       kind: 'unfinished',
       key: 'wait',
-      where: nameRequirement(results[0].title),
+      where: nameRequirement(results[0]),
       what: [phrase('waiting')],
       typeRepair: () => createTypist(verifier).proveTyped([waitFor(waits.long)]),
     };
@@ -146,7 +148,6 @@ export function diagnose(
       ...{ kind, checks, where, what, isHidden, subjects, others, concept, evidence },
       ...(statement.unexplained && { unexplained: statement.unexplained }),
       key: String(fnv32(key)),
-      ...(statement.second && { second: statement.second }),
       ...(statement.slip && { slip: statement.slip }),
       ...(statement.gain && { gain: statement.gain }),
       command: step && work.steps.indexOf(step) + 1,

@@ -44,10 +44,33 @@ export const formatPhrases = (phrases: readonly Phrase[], words: Translations): 
     .map((text, i) => (i < phrases.length - 1 && !/[.?!]$/.test(text) ? `${text}.` : text))
     .join(' ');
 
-/** Returns the paragraphs: the first mistake, the author's sentence for it, and the second mistake. */
-export const formatDiagnosis = ({ what, concept = '', second = [] }: Diagnosis, words: Translations): string[] =>
-  [formatPhrases(what, words), concept, formatPhrases(second, words)].filter(Boolean);
+/** Returns the paragraphs: the mistake, and the author's sentence for it. */
+export const formatDiagnosis = ({ what, concept = '' }: Diagnosis, words: Translations): string[] =>
+  [formatPhrases(what, words), concept].filter(Boolean);
 
 /** What may be shown while the user still works on the task: nothing of a hidden fault, and no repair. */
 export const withoutAnswer = (diagnosis: Diagnosis | undefined): Diagnosis | undefined =>
   diagnosis && !diagnosis.isHidden ? { ...diagnosis, repair: [] } : undefined;
+
+/** The user has already seen a failed command and its error, so naming them reveals no hidden fault. */
+export function reduceToFailure({ kind, key, checks, what, command }: Diagnosis): Diagnosis | undefined {
+  const failure = what.find(({ role }) => role === 'failure');
+  const where = failure?.params.step;
+  if (!failure || typeof where !== 'object') return undefined;
+
+  return {
+    kind: 'probable',
+    key: `${key} failure`,
+    checks,
+    isHidden: false,
+    where,
+    what: [failure],
+    // The first of several observations may be about another command.
+    command: kind === 'probable' ? undefined : command,
+    subjects: [],
+    others: 0,
+    concept: undefined,
+    repair: [],
+    evidence: undefined,
+  };
+}

@@ -93,9 +93,7 @@ export interface Diagnosis {
   what: readonly Phrase[];
   /** The first command that `what` names, numbered from 1. */
   command: number | undefined;
-  /** Like `what`, for a second mistake. */
-  second?: readonly Phrase[] | undefined;
-  /** The number of further proved mistakes, including the second. */
+  /** The number of further proved mistakes. */
   others: number;
   /** The number of checks that still fail after the repair, for a reason that has not been searched for. */
   unexplained?: number;
@@ -121,7 +119,7 @@ export interface DiagnosisResult {
 
 /** What a check may say about the user's mistake. */
 export interface CheckDiagnosis {
-  /** Has no repair, and is absent if it would reveal a hidden fault. */
+  /** Has no repair, and only the user's failed commands if the rest would reveal a hidden fault. */
   diagnosis?: Diagnosis | undefined;
   /** The search ran out of work, so there may be a mistake that it has not found. */
   hasStoppedEarly?: true;

@@ -499,3 +499,101 @@ a missing manifest that is too large to narrow down:
 a rolling restart that is not enough:
   lab: wl-tls-config-immutable
   script: rolling-restart.sh
+
+a rejected manifest that lacks one field:
+  lab: gen-workloads-2-54269
+  script: |
+    cat > job.yaml <<'EOF'
+    apiVersion: batch/v1
+    kind: Job
+    metadata:
+      name: orders
+      namespace: garnet
+    spec:
+      completions: 4
+      parallelism: 2
+      backoffLimit: 2
+      activeDeadlineSeconds: 120
+      template:
+        spec:
+          containers:
+          - name: orders
+            image: busybox:1.36
+            command: ["sleep", "2"]
+    EOF
+    kubectl apply -f job.yaml
+    kubectl get jobs -n garnet
+
+a dash that splits a rule with several paths:
+  lab: sn-ingress-paths
+  script: |
+    cat > ing.yaml <<'EOF'
+    apiVersion: networking.k8s.io/v1
+    kind: Ingress
+    metadata:
+      name: bar-menu
+      namespace: bar
+    spec:
+      ingressClassName: rim
+      rules:
+      - host: menu.example
+      - http:
+          paths:
+          - path: /tea
+            pathType: Prefix
+            backend:
+              service:
+                name: tea
+                port:
+                  number: 8090
+          - path: /coffee
+            pathType: Prefix
+            backend:
+              service:
+                name: coffee
+                port:
+                  number: 9091
+    EOF
+    kubectl apply -f ing.yaml
+
+a volume that a PVC in another namespace holds:
+  lab: gen-storage-2-75670
+  script: |
+    kubectl patch pv pv-pine -p '{"spec":{"claimRef":null}}'
+    cat > pvc.yaml <<'EOF'
+    apiVersion: v1
+    kind: PersistentVolumeClaim
+    metadata:
+      name: billing-data
+    spec:
+      storageClassName: manual
+      volumeName: pv-pine
+      accessModes: [ReadWriteOnce]
+      resources:
+        requests:
+          storage: 4Gi
+    EOF
+    kubectl apply -f pvc.yaml
+    kubectl patch deploy billing -n nebula -p '{"spec":{"template":{"spec":{"volumes":[{"name":"data","persistentVolumeClaim":{"claimName":"billing-data"}}],"containers":[{"name":"billing","volumeMounts":[{"name":"data","mountPath":"/data"}]}]}}}}'
+    sleep 30
+
+repeated flags that kubectl merges into one rule:
+  lab: gen-rbac-2-521791
+  script: |
+    kubectl create role emil-role -n mesa --verb=get,update,patch --resource=pods --verb=get,update --resource=secrets --resource-name=search
+    kubectl create rolebinding emil-binding -n mesa --role emil-role --user emil
+
+an overwritten request that needs no scaling to zero:
+  lab: wl-hpa-unknown
+  script: |
+    kubectl patch hpa ticker -n bourse -p '{"spec":{"scaleTargetRef":{"name":"ticker"}}}'
+    kubectl set resources deploy ticker -n bourse --requests=cpu=60m
+    sleep 90
+
+a variable from before the correction of its ConfigMap:
+  lab: wl-config-env-and-files
+  script: |
+    kubectl -n patisserie create cm oven --from-file=oven.properties --from-literal=fan=ful; kubectl -n patisserie create secret generic pantry --from-file=password=pantry.pass
+    kubectl -n patisserie patch deploy baker -p '{"spec":{"template":{"spec":{"volumes":[{"name":"my-config","configMap":{"name":"oven"}},{"name":"my-secret","secret":{"secretName":"pantry","defaultMode":288}}],"containers":[{"name":"baker","env":[{"name":"FAN","valueFrom":{"configMapKeyRef":{"name":"oven","key":"fan"}}}],"volumeMounts":[{"name":"my-config","mountPath":"/etc/oven","readOnly":true},{"name":"my-secret","mountPath":"/etc/pantry","readOnly":true}]}]}}}}'
+    sleep 45
+    kubectl -n patisserie patch cm oven -p '{"data":{"fan":"full"}}'

@@ -29,7 +29,7 @@ const listKeys = ({ key, params }: Phrase): string[] => [
   ...Object.values(params).flatMap((value) => (typeof value === 'object' ? listKeys(value) : [])),
 ];
 
-const listPhrases = ({ what = [], second = [] }: Partial<Diagnosis> = {}): Phrase[] => [...what, ...second];
+const listPhrases = (diagnosis: Diagnosis | undefined): readonly Phrase[] => diagnosis?.what ?? [];
 
 /** Keys are random. */
 const maskEncoded = (text: string): string =>

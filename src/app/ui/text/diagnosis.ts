@@ -10,8 +10,8 @@ import { splitInlineCode } from './inlineCode.ts';
 import type { TextStyle } from './textStyle.ts';
 import { wrapSpans } from './wrap.ts';
 
-export const describeDiagnosis = ({ what, second = [] }: Diagnosis, translations: Translations): string =>
-  formatPhrases([...what, ...second], translations);
+export const describeDiagnosis = ({ what }: Diagnosis, translations: Translations): string =>
+  formatPhrases(what, translations);
 
 export const labelDiagnosis = ({ kind, isHidden }: Diagnosis, translations: Translations): string =>
   translations.format(`diagnosis.label.${isHidden && kind === 'unfinished' ? 'hidden' : kind}`);
@@ -32,9 +32,8 @@ export function listCheckNotes(
   translations: Translations,
   canSearchFurther = false,
 ): string[] {
-  const { others = 0, unexplained = 0, second } = diagnosis ?? {};
-  const unnamed = second ? others - 1 : others;
-  if (unnamed > 0) return [translations.format('diagnosis.check.others', { count: unnamed })];
+  const { others = 0, unexplained = 0 } = diagnosis ?? {};
+  if (others > 0) return [translations.format('diagnosis.check.others', { count: others })];
   if (unexplained > 0) return [translations.format('diagnosis.check.unexplained', { count: unexplained })];
   if (!hasStoppedEarly) return [];
   if (diagnosis) return [translations.format('diagnosis.check.stoppedAfterOne')];

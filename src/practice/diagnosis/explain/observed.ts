@@ -16,10 +16,11 @@ import { phrase } from '../phrases.ts';
 import { forkCluster } from '../scripts.ts';
 import { findBreakingStep } from '../search/losses.ts';
 import { describeFailure, describeOrigin, nameStep, narrowToWriter } from '../text/origins.ts';
+import { citeRequirement, nameRequirement } from '../text/requirements.ts';
 import { describeState } from '../text/states.ts';
 import { listFailures } from '../trial.ts';
 import type { Phrase, Work, WorkStep } from '../types.ts';
-import { nameRequirement, type Statement } from './statement.ts';
+import type { Statement } from './statement.ts';
 
 interface Observation {
   step: WorkStep;
@@ -77,14 +78,15 @@ function findViolation(
   return step && result && { result, step };
 }
 
-function describeViolation({ result, step }: Violation, key = 'observed.since'): Phrase {
+function describeViolation({ result, step }: Violation, isNamed = false): Phrase {
   const isRead = (target: ObjectTarget): boolean =>
     listReadObjects([result]).some((input) => coversObject({ ...input, selector: undefined }, target));
   const mayWrite = ({ objectsWritten, verb }: ProgramRun) =>
     objectsWritten?.some(isRead) || verb === 'delete' || verb === 'drain';
   // A deletion or a change on a host also affects objects for which it makes no request.
   const writer = step.effects?.filesWritten.length ? step : narrowToWriter(step, mayWrite);
-  return phrase(key, { title: printable(result.title), step: nameStep(writer) });
+  const params = { step: nameStep(writer) };
+  return isNamed ? phrase('observed.sameSince', params) : citeRequirement('since', result, params);
 }
 
 /** States only what the user has broken, which needs no search and reveals no hidden fault. */
@@ -93,7 +95,7 @@ export function observeHarm(context: BlameContext, results: readonly CheckResult
   if (!violation) return undefined;
   const { result, step } = violation;
   const what = [describeViolation(violation), describeFinding(result)];
-  const where = nameRequirement(result.title);
+  const where = nameRequirement(result);
   return { kind: 'probable', key: `observed ${result.id}`, step, where, what, isPermanent: true };
 }
 
@@ -107,10 +109,10 @@ export function observe(context: BlameContext, results: readonly [CheckResult, .
   if (harm) return harm;
   const [first] = results;
   const violation = findViolation(context, results);
-  const since = violation?.result === first ? 'observed.sameSince' : 'observed.since';
+  const isNamed = violation?.result === first;
   const observations = sortObservations(context.work, [
     ...observeFailures(context),
-    ...(violation ? [{ step: violation.step, what: [describeViolation(violation, since)] }] : []),
+    ...(violation ? [{ step: violation.step, what: [describeViolation(violation, isNamed)] }] : []),
     ...observeChanges(context, results),
   ]);
   return {
@@ -119,12 +121,8 @@ export function observe(context: BlameContext, results: readonly [CheckResult, .
     isHidden: hidesFault(context.task.lab),
     isPermanent: violation !== undefined || first.kind === 'history' || hasLostVolume(context),
     step: observations[0]?.step,
-    where: nameRequirement(first.title),
-    what: [
-      phrase('observed.check', { title: printable(first.title) }),
-      describeFinding(first),
-      ...observations.flatMap(({ what }) => what),
-    ],
+    where: nameRequirement(first),
+    what: [citeRequirement('check', first), describeFinding(first), ...observations.flatMap(({ what }) => what)],
   };
 }
 
@@ -132,7 +130,6 @@ export function observe(context: BlameContext, results: readonly [CheckResult, .
 export function explainLoss(context: BlameContext, lost: CheckSpec, results: readonly CheckResult[]): Statement {
   const { task, work } = context;
   const step = findBreakingStep(task, work, lost);
-  const title = printable(lost.title);
   const earlier = observeFailures(context)
     .filter((each) => !step || work.steps.indexOf(each.step) < work.steps.indexOf(step))
     .slice(0, 1);
@@ -141,13 +138,13 @@ export function explainLoss(context: BlameContext, lost: CheckSpec, results: rea
     isPermanent: true,
     key: `lost ${lost.id}`,
     step: earlier[0]?.step ?? step,
-    where: nameRequirement(lost.title),
+    where: nameRequirement(lost),
     what: [
       ...earlier.flatMap(({ what }) => what),
       ...results
         .filter(({ id }) => id === lost.id)
         .flatMap((result) => [
-          step ? describeViolation({ result, step }) : phrase('observed.check', { title }),
+          step ? describeViolation({ result, step }) : citeRequirement('check', result),
           describeFinding(result),
         ]),
       phrase('observed.permanent'),

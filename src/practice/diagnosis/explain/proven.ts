@@ -1,6 +1,5 @@
 // States the first mistake that a proven repair corrects, or else the next piece of work.
 
-import { printable } from '#lib/formats/printable.ts';
 import { groupBy } from '#lib/groupBy.ts';
 import { isCrossed } from '../../labs/index.ts';
 import {
@@ -30,7 +29,6 @@ import { needsLostData } from '../damage.ts';
 import { isAnswerFile } from '../files.ts';
 import { hidesFault } from '../hidden.ts';
 import { type GradedState, hasFreeName } from '../inputs.ts';
-import { phrase } from '../phrases.ts';
 import { createTypist, typeRepair } from '../repair/index.ts';
 import { isWrittenByTool, listLines, listNecessaryChanges, type Repair } from '../search/commands.ts';
 import { addTypes } from '../search/edits.ts';
@@ -38,9 +36,11 @@ import { addPreparation } from '../search/preparation.ts';
 import { findOwnCredentialLine, narrowAnswer } from '../text/answers.ts';
 import { findConcept } from '../text/concepts.ts';
 import { findLesson } from '../text/lessons.ts';
+import { describeMergedRule } from '../text/mergedRules.ts';
 import { describeOrigin } from '../text/origins.ts';
 import { findEvidence } from '../text/patterns.ts';
 import { namePlace } from '../text/places.ts';
+import { citeRequirement, nameRequirement } from '../text/requirements.ts';
 import {
   describeRecreation,
   describeSwap,
@@ -52,7 +52,7 @@ import { creationOrderOf } from '../trial.ts';
 import type { Phrase, WorkStep } from '../types.ts';
 import { isOneChange, type Necessary, type TypedRepair, tryWithinBudget, type Verifier } from '../verifier.ts';
 import { findSlip } from './slipKinds.ts';
-import { nameRequirement, type Statement } from './statement.ts';
+import type { Statement } from './statement.ts';
 
 interface TracedEdit {
   necessary: Necessary;
@@ -157,6 +157,8 @@ const isOwnPlace = (edit: Difference, origin: Origin): boolean =>
     ? !isPart(edit) || isSameSection(edit, origin.actual)
     : ['wrote', 'reconfigured'].includes(origin.kind);
 
+const isRescale = (edit: Difference): boolean => isRestart(edit) && edit.method === 'rescale';
+
 export function typeProvenRepair(
   verifier: Verifier,
   context: BlameContext,
@@ -177,7 +179,12 @@ export function typeProvenRepair(
     );
   const moves = groups.map((group) => [...group, ...new Set(listMisplaced(group))]);
   const type = (edits: Difference[][]) => typeRepair(verifier, draft, { groups: edits, commands, isComplete });
-  return (moves.flat().length > groups.flat().length && type(moves)) || type(groups);
+  const typed = (moves.flat().length > groups.flat().length && type(moves)) || type(groups);
+  if (!proof.edits.some(isRescale)) return typed;
+
+  // Scaling to zero stops the application, and its trial may have passed only because it takes time.
+  const rolling = type(moves.map((group) => group.filter((edit) => !isRescale(edit))));
+  return rolling && rolling.remaining <= (typed ?? proof).remaining ? rolling : typed;
 }
 
 /** The repair of one command leaves out the edits for other commands, and the work that the user has not begun. */
@@ -234,8 +241,8 @@ export function explainRepair(verifier: Verifier, context: BlameContext, repair:
   const isHidden = hidesFault(context.task.lab) && !(first && isOwnPlace(first.edit, origin));
   // The check that an edit protects may still pass, or only wait for another item.
   const crossed = verifier.results.filter(isCrossed);
-  const { title = '' } = crossed.find(({ id }) => id === first?.necessary.check.id) ?? crossed[0] ?? {};
-  const next = phrase('next', { title: printable(title) }, 'heading');
+  const requirement = crossed.find(({ id }) => id === first?.necessary.check.id) ?? crossed[0] ?? { title: '' };
+  const next: Phrase = { ...citeRequirement('next', requirement), role: 'heading' };
   const slip = findSlip(verifier, context.work, linked, first);
   const statement: Statement = {
     kind: isWrong ? 'mistake' : 'unfinished',
@@ -246,7 +253,7 @@ export function explainRepair(verifier: Verifier, context: BlameContext, repair:
     subjects: traced.map(({ edit }) => edit.subject),
     isPermanent: repair.proof.edits.some((edit) => needsLostData(context.task, verifier.state, edit)),
     unexplained: isWrong ? repair.proof.remaining : 0,
-    where: nameRequirement(title),
+    where: nameRequirement(requirement),
     what: [next, ...describeOrigin(verifier, origin, undefined)],
     typeRepair: () => typeProvenRepair(verifier, context, repair, traced),
   };
@@ -264,11 +271,11 @@ export function explainRepair(verifier: Verifier, context: BlameContext, repair:
     ...(!hasFreeName(verifier, edit) && { where: namePlace(verifier, edit, sectionOf(edit), true) }),
     what: [
       ...(linked.kind === 'untouched' && !isHidden ? [next] : []),
-      ...describeEdit(verifier, traced, origin),
+      ...(describeMergedRule(verifier, first.necessary, repair.proof.edits, origin) ??
+        describeEdit(verifier, traced, origin)),
       ...(lesson ? [lesson] : []),
     ],
     concept,
-    second: others[0] && describeEdit(verifier, others, others[0].origin),
     others: others.length,
     gain: measure(),
     evidence: isEvident ? findEvidence(verifier.state, origin.kind === 'misplaced' ? origin.actual : edit) : undefined,

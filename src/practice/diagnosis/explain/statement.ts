@@ -1,8 +1,6 @@
 // What a diagnosis says, before its repair has been typed.
-import { printable } from '#lib/formats/printable.ts';
-import { phrase } from '../phrases.ts';
 import type { ProvenRetry } from '../repair/retry.ts';
-import type { Diagnosis, Phrase, WorkStep } from '../types.ts';
+import type { Diagnosis, WorkStep } from '../types.ts';
 import type { TypedRepair } from '../verifier.ts';
 
 export interface Statement
@@ -12,11 +10,8 @@ export interface Statement
   step?: WorkStep | undefined;
   /** The mistake cannot be undone, unless `typeRepair` finds a way. */
   isPermanent?: boolean;
-  second?: Diagnosis['second'];
   slip?: Diagnosis['slip'];
   gain?: Diagnosis['gain'];
   /** Slow. Returns undefined if no steps pass their trial. */
   typeRepair?(): TypedRepair | ProvenRetry | undefined;
 }
-
-export const nameRequirement = (title: string): Phrase => phrase('subject.requirement', { title: printable(title) });

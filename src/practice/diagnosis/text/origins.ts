@@ -141,7 +141,7 @@ function describeWarning(step: WorkStep): Phrase[] {
     : [];
 }
 
-const narrowToEdit = (step: WorkStep, edit: Difference): WorkStep =>
+export const narrowToEdit = (step: WorkStep, edit: Difference): WorkStep =>
   narrowToWriter(
     step,
     ({ host, filesEdited, objectsWritten, verb, argv }) =>

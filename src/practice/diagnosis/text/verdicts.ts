@@ -1,4 +1,5 @@
 // The sentences that call something wrong. Each one takes the verifier's proof that its edit is necessary.
+
 import { isTypo } from '#lib/formats/editDistance.ts';
 import { printable } from '#lib/formats/printable.ts';
 import type { Origin } from '../blame/index.ts';
@@ -14,6 +15,7 @@ import type { Necessary } from '../verifier.ts';
 import { splitWords } from '../words.ts';
 import { nameStep } from './origins.ts';
 import { formatPath, nameSubject } from './places.ts';
+import { citeRequirement, type Requirement } from './requirements.ts';
 import { describeState, findReleaseChange } from './states.ts';
 
 const splitSettings = (lines: readonly unknown[]): string[] => lines.join(' ').split(/[\s=,;"']+/);
@@ -56,7 +58,7 @@ function findTypo(edit: Difference): string | undefined {
 type Verdict = { state: Phrase } & (
   | { kind: 'stated'; value: string }
   | { kind: 'typo'; word: string }
-  | { kind: 'fails'; title: string }
+  | { kind: 'fails'; check: Requirement }
   | { kind: 'remove' | 'change' | 'none' }
 );
 
@@ -68,12 +70,15 @@ export function judgeEdit(view: GradedState, { check }: Necessary, shown: Differ
   if (value && state.role !== 'change') return { kind: 'stated', state, value };
   if (typo) return { kind: 'typo', state, word: asCode(typo) };
   // The check can be one that passes now, and that only the rest of the repair would break.
-  if (isOwn && view.results.some(({ id }) => id === check.id))
-    return { kind: 'fails', state, title: printable(check.title) };
+  if (isOwn && view.results.some(({ id }) => id === check.id)) return { kind: 'fails', state, check };
   return { kind: state.role === 'surplus' ? 'remove' : state.role === 'value' ? 'change' : 'none', state };
 }
 
-export const describeVerdict = ({ kind, ...params }: Verdict): Phrase => phrase(`verdict.${kind}`, params);
+export function describeVerdict(verdict: Verdict): Phrase {
+  if (verdict.kind === 'fails') return citeRequirement('fails', verdict.check, { state: verdict.state });
+  const { kind, ...params } = verdict;
+  return phrase(`verdict.${kind}`, params);
+}
 
 /** Each of the two edits is necessary, and gives its field the other one's value. */
 export function describeSwap(view: GradedState, { edit }: Necessary, { edit: other }: Necessary): Phrase {

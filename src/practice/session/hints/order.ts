@@ -1,6 +1,6 @@
 // The one order of hints: what is known about the user's work, the task's own hints, and then the repair.
 import { hidesFault } from '../../diagnosis/hidden.ts';
-import { formatPhrases } from '../../diagnosis/phrases.ts';
+import { formatPhrases, reduceToFailure } from '../../diagnosis/phrases.ts';
 import type { Diagnosis } from '../../diagnosis/types.ts';
 import type { Translations } from '../../i18n/index.ts';
 import { type CheckResult, checkStatusOf, type Lab } from '../../labs/index.ts';
@@ -92,7 +92,9 @@ export function orderDiagnosisHints(context: HintContext, diagnosis: Diagnosis):
 /** Where the task hides a fault, `leads` guide the search, and only the last hint names the place. */
 export function orderHiddenHints(context: HintContext, diagnosis: Diagnosis, leads: readonly Hint[]): HintSeries {
   const { key, what, repair } = diagnosis;
-  const rejection = describeRejection(diagnosis, context.words);
+  const { diagnosisShown, hintCounts } = context.opened;
+  const isKnown = diagnosisShown && diagnosisShown === reduceToFailure(diagnosis)?.key && !hintCounts?.[key];
+  const rejection = isKnown ? undefined : describeRejection(diagnosis, context.words);
   const fault = escapeText(
     formatPhrases(
       what.filter(({ cause }) => !cause),
@@ -100,5 +102,5 @@ export function orderHiddenHints(context: HintContext, diagnosis: Diagnosis, lea
     ),
   );
   const last: Hint = { text: findLastHint(context, diagnosis)?.text || fault, topic: 'repair', repair };
-  return { key, hints: orderHints(rejection, leads.slice(0, maxHints - 1), last) };
+  return { key: isKnown ? `${key} known` : key, hints: orderHints(rejection, leads.slice(0, maxHints - 1), last) };
 }

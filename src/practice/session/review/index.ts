@@ -1,6 +1,6 @@
 // The user's actions on recorded attempts: list, review, retry and delete them.
 import { type Instant, runCancelable } from '#lib/sim/index.ts';
-import { withoutAnswer } from '../../diagnosis/phrases.ts';
+import { reduceToFailure, withoutAnswer } from '../../diagnosis/phrases.ts';
 import type { CheckDiagnosis, DiagnosedScore, Diagnosis, DiagnosisResult } from '../../diagnosis/types.ts';
 import type { CheckResult, Lab, LabScore } from '../../labs/index.ts';
 import { type ExamRecord, findReservingExam } from '../../progress/index.ts';
@@ -298,7 +298,7 @@ export class AttemptReviews {
 }
 
 const selectForCheck = (result: DiagnosisResult | undefined): CheckDiagnosis => ({
-  diagnosis: withoutAnswer(result?.diagnosis),
+  diagnosis: result?.diagnosis && (withoutAnswer(result.diagnosis) ?? reduceToFailure(result.diagnosis)),
   ...(result?.hasStarted && !result.isComplete && { hasStoppedEarly: true }),
 });
 

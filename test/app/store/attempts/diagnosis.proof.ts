@@ -91,6 +91,11 @@ it('does not show the fault that a task hides', async () => {
   expect(readDiagnosis(await attempt([answer], { hidesFault: true }))).toBe('');
 });
 
+it('names only the failed command where a task hides its fault', async () => {
+  const fixture = await attempt([answer, `${create} --from-litreal=a=b`], { hidesFault: true });
+  expect(maskTimes(readDiagnosis(fixture))).toMatchInlineSnapshot();
+});
+
 /** The symptom stays until the ConfigMap `offers` exists. Two requirements read different keys of `prices`. */
 const secretLab: Partial<Lab> = {
   hidesFault: true,
