@@ -91,11 +91,12 @@ verdict:
   traced: '{state}, and the present failure leads back to this value.'
   namespace: '{subject} is in namespace {found}, but it belongs in {wanted}.'
 item:
-  name: item {item}
-  next: Item {item} is next.
-  fails: '{state}, which fails item {item}.'
-  check: A check of item {item} fails.
-  since: A check of item {item} has failed since {step}.
+  numbered: item {number}
+  constraints: the constraints
+  next: Continue with {item}.
+  fails: '{state}, which fails {item}.'
+  check: A check of {item} fails.
+  since: A check of {item} has failed since {step}.
 observed:
   check: The check "{title}" fails.
   since: The check "{title}" has failed since {step}.

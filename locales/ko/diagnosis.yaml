@@ -90,11 +90,12 @@ verdict:
   traced: '{state}. 현재 장애를 추적하면 이 값에 이릅니다.'
   namespace: '{subject}이(가) {wanted} 네임스페이스가 아닌 {found} 네임스페이스에 있습니다.'
 item:
-  name: '{item}번 항목'
-  next: 다음은 {item}번 항목입니다.
-  fails: '{state}. 이 상태로는 {item}번 항목을 통과하지 못합니다.'
-  check: '{item}번 항목의 검사가 실패합니다.'
-  since: '{step} 이후로 {item}번 항목의 검사가 실패합니다.'
+  numbered: '{number}번 항목'
+  constraints: 제약 조건
+  next: 다음은 {item}입니다.
+  fails: '{state}. 이 상태로는 {item}을 통과하지 못합니다.'
+  check: '{item}의 검사가 실패합니다.'
+  since: '{step} 이후로 {item}의 검사가 실패합니다.'
 observed:
   check: '"{title}" 검사가 실패합니다.'
   since: '{step} 이후로 "{title}" 검사가 실패합니다.'

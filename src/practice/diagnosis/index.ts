@@ -68,7 +68,7 @@ function explainFailures(
     return {
       kind: 'unfinished',
       key: 'wait',
-      where: nameRequirement(results[0]),
+      where: nameRequirement(verifier.task, results[0]),
       what: [phrase('waiting')],
       typeRepair: () => createTypist(verifier).proveTyped([waitFor(waits.long)]),
     };

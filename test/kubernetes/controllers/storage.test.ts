@@ -143,3 +143,30 @@ spec: {containers: [{name: a, image: nginx, volumeDevices: [{name: v, devicePath
   );
   expect(type('exec device -- ls /dev/xvda')).toBe('/dev/xvda\n');
 });
+
+test.each([
+  ['late', 20, 'Bound Pending'],
+  ['fast', 0, 'Lost Bound'],
+])('a volume whose claimRef is removed is bound to only one PVC: the second is %s', (name, seconds, phases) => {
+  const spec = 'accessModes: [ReadWriteOnce], storageClassName: manual';
+  const createClaim = (suffix: string) =>
+    apply(`
+apiVersion: v1
+kind: PersistentVolumeClaim
+metadata: {name: ${name}-${suffix}}
+spec: {${spec}, volumeName: ${name}, resources: {requests: {storage: 1Gi}}}
+`);
+  apply(`
+apiVersion: v1
+kind: PersistentVolume
+metadata: {name: ${name}}
+spec: {${spec}, capacity: {storage: 1Gi}, hostPath: {path: /srv/${name}}}
+`);
+  createClaim('a');
+  pass(1);
+  type(`patch pv ${name} -p {"spec":{"claimRef":null}}`);
+  pass(seconds);
+  createClaim('b');
+  pass(20);
+  expect(type(`get pvc ${name}-a ${name}-b -o jsonpath={.items[*].status.phase}`)).toBe(phases);
+});

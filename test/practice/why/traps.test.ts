@@ -10,7 +10,7 @@ const moveCniConfig = `ssh node01 sudo mv /etc/cni/net.d/10-flannel.conflist /ro
 ssh node01 sudo mv /root/10-flannel.conflist /etc/cni/net.d/; sleep 30`;
 
 const setResolvConf = (path: string): string => `for node in $(kubectl get nodes -o jsonpath={..metadata.name}); do
-  ssh $node "sudo sed -i 's|^resolvConf:.*|resolvConf: ${path}|' /var/lib/kubelet/config.yaml; sudo systemctl restart kubelet"
+  ssh $node "sudo sed -i -e /^resolvConf/d -e '/^kind:/a resolvConf: ${path}' /var/lib/kubelet/config.yaml; sudo systemctl restart kubelet"
 done; sleep 20`;
 const loop = `${setResolvConf('/etc/resolv.conf')}; kubectl delete pods -n kube-system -l k8s-app=kube-dns; sleep 60`;
 

@@ -78,7 +78,7 @@ function findViolation(
   return step && result && { result, step };
 }
 
-function describeViolation({ result, step }: Violation, isNamed = false): Phrase {
+function describeViolation(context: BlameContext, { result, step }: Violation, isNamed = false): Phrase {
   const isRead = (target: ObjectTarget): boolean =>
     listReadObjects([result]).some((input) => coversObject({ ...input, selector: undefined }, target));
   const mayWrite = ({ objectsWritten, verb }: ProgramRun) =>
@@ -86,7 +86,7 @@ function describeViolation({ result, step }: Violation, isNamed = false): Phrase
   // A deletion or a change on a host also affects objects for which it makes no request.
   const writer = step.effects?.filesWritten.length ? step : narrowToWriter(step, mayWrite);
   const params = { step: nameStep(writer) };
-  return isNamed ? phrase('observed.sameSince', params) : citeRequirement('since', result, params);
+  return isNamed ? phrase('observed.sameSince', params) : citeRequirement(context.task, 'since', result, params);
 }
 
 /** States only what the user has broken, which needs no search and reveals no hidden fault. */
@@ -94,8 +94,8 @@ export function observeHarm(context: BlameContext, results: readonly CheckResult
   const violation = findViolation(context, results);
   if (!violation) return undefined;
   const { result, step } = violation;
-  const what = [describeViolation(violation), describeFinding(result)];
-  const where = nameRequirement(result);
+  const what = [describeViolation(context, violation), describeFinding(result)];
+  const where = nameRequirement(context.task, result);
   return { kind: 'probable', key: `observed ${result.id}`, step, where, what, isPermanent: true };
 }
 
@@ -112,7 +112,7 @@ export function observe(context: BlameContext, results: readonly [CheckResult, .
   const isNamed = violation?.result === first;
   const observations = sortObservations(context.work, [
     ...observeFailures(context),
-    ...(violation ? [{ step: violation.step, what: [describeViolation(violation, isNamed)] }] : []),
+    ...(violation ? [{ step: violation.step, what: [describeViolation(context, violation, isNamed)] }] : []),
     ...observeChanges(context, results),
   ]);
   return {
@@ -121,8 +121,12 @@ export function observe(context: BlameContext, results: readonly [CheckResult, .
     isHidden: hidesFault(context.task.lab),
     isPermanent: violation !== undefined || first.kind === 'history' || hasLostVolume(context),
     step: observations[0]?.step,
-    where: nameRequirement(first),
-    what: [citeRequirement('check', first), describeFinding(first), ...observations.flatMap(({ what }) => what)],
+    where: nameRequirement(context.task, first),
+    what: [
+      citeRequirement(context.task, 'check', first),
+      describeFinding(first),
+      ...observations.flatMap(({ what }) => what),
+    ],
   };
 }
 
@@ -138,13 +142,13 @@ export function explainLoss(context: BlameContext, lost: CheckSpec, results: rea
     isPermanent: true,
     key: `lost ${lost.id}`,
     step: earlier[0]?.step ?? step,
-    where: nameRequirement(lost),
+    where: nameRequirement(context.task, results.find(({ id }) => id === lost.id) ?? lost),
     what: [
       ...earlier.flatMap(({ what }) => what),
       ...results
         .filter(({ id }) => id === lost.id)
         .flatMap((result) => [
-          step ? describeViolation({ result, step }) : citeRequirement('check', result),
+          step ? describeViolation(context, { result, step }) : citeRequirement(context.task, 'check', result),
           describeFinding(result),
         ]),
       phrase('observed.permanent'),

@@ -242,7 +242,7 @@ export function explainRepair(verifier: Verifier, context: BlameContext, repair:
   // The check that an edit protects may still pass, or only wait for another item.
   const crossed = verifier.results.filter(isCrossed);
   const requirement = crossed.find(({ id }) => id === first?.necessary.check.id) ?? crossed[0] ?? { title: '' };
-  const next: Phrase = { ...citeRequirement('next', requirement), role: 'heading' };
+  const next: Phrase = { ...citeRequirement(context.task, 'next', requirement), role: 'heading' };
   const slip = findSlip(verifier, context.work, linked, first);
   const statement: Statement = {
     kind: isWrong ? 'mistake' : 'unfinished',
@@ -253,7 +253,7 @@ export function explainRepair(verifier: Verifier, context: BlameContext, repair:
     subjects: traced.map(({ edit }) => edit.subject),
     isPermanent: repair.proof.edits.some((edit) => needsLostData(context.task, verifier.state, edit)),
     unexplained: isWrong ? repair.proof.remaining : 0,
-    where: nameRequirement(requirement),
+    where: nameRequirement(context.task, requirement),
     what: [next, ...describeOrigin(verifier, origin, undefined)],
     typeRepair: () => typeProvenRepair(verifier, context, repair, traced),
   };

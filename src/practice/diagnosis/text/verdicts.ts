@@ -15,7 +15,7 @@ import type { Necessary } from '../verifier.ts';
 import { splitWords } from '../words.ts';
 import { nameStep } from './origins.ts';
 import { formatPath, nameSubject } from './places.ts';
-import { citeRequirement, type Requirement } from './requirements.ts';
+import { citeRequirement } from './requirements.ts';
 import { describeState, findReleaseChange } from './states.ts';
 
 const splitSettings = (lines: readonly unknown[]): string[] => lines.join(' ').split(/[\s=,;"']+/);
@@ -58,7 +58,7 @@ function findTypo(edit: Difference): string | undefined {
 type Verdict = { state: Phrase } & (
   | { kind: 'stated'; value: string }
   | { kind: 'typo'; word: string }
-  | { kind: 'fails'; check: Requirement }
+  | { kind: 'fails'; sentence: Phrase }
   | { kind: 'remove' | 'change' | 'none' }
 );
 
@@ -70,12 +70,13 @@ export function judgeEdit(view: GradedState, { check }: Necessary, shown: Differ
   if (value && state.role !== 'change') return { kind: 'stated', state, value };
   if (typo) return { kind: 'typo', state, word: asCode(typo) };
   // The check can be one that passes now, and that only the rest of the repair would break.
-  if (isOwn && view.results.some(({ id }) => id === check.id)) return { kind: 'fails', state, check };
+  const failed = isOwn && view.results.find(({ id }) => id === check.id);
+  if (failed) return { kind: 'fails', state, sentence: citeRequirement(view.task, 'fails', failed, { state }) };
   return { kind: state.role === 'surplus' ? 'remove' : state.role === 'value' ? 'change' : 'none', state };
 }
 
 export function describeVerdict(verdict: Verdict): Phrase {
-  if (verdict.kind === 'fails') return citeRequirement('fails', verdict.check, { state: verdict.state });
+  if (verdict.kind === 'fails') return verdict.sentence;
   const { kind, ...params } = verdict;
   return phrase(`verdict.${kind}`, params);
 }
