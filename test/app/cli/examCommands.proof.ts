@@ -108,7 +108,7 @@ describe('an exam', () => {
     expect(screen).toMatch(/\n\n\d+ of 100 points: not passed \(66 to pass\)\n$/);
     const report = type('cka-lab exam report');
     expect(report.split('\nTask ')[0]).toBe(screen.split('\nTask ')[0]);
-    expect(report).toContain('Not done yet: The next requirement is');
+    expect(report).toContain('Not done yet: Continue with item');
     expect(report).not.toContain('Repair:');
     expect(type('kubectl get namespace mine -o name')).toBe('namespace/mine\n');
     expect(JSON.parse(type('cka-lab report --json'))).toMatchObject({

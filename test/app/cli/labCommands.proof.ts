@@ -92,7 +92,7 @@ Run \`cka-lab check\` to check your work, or \`cka-lab hint\` for a hint.
       ✓ Constraints
       20/20 ✓ passed ${nothingElse?.title}
       70 of 100 points (time 0:00, target 4:00)
-      Not done yet: The next requirement is "${binding?.title}". RoleBinding crane-bot does not exist.
+      Not done yet: Continue with item 3. RoleBinding crane-bot does not exist.
       Related documentation:
         cka-lab docs rbac ${pageTitle('rbac')}
       => 1`),

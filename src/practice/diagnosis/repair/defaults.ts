@@ -1,7 +1,7 @@
 // Reduces a stored object to the fields that a manifest needs.
 import type { ClusterState } from '#cluster/index.ts';
 import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
-import { deepCopy, deepEqual, isObject, type Json } from '#lib/json.ts';
+import { deepCopy, deepEqual, type Json } from '#lib/json.ts';
 import { createLabWorld } from '../../runner/world.ts';
 import { toManifest, toWritten } from '../compare/objects.ts';
 import { forkCluster } from '../scripts.ts';
@@ -27,9 +27,10 @@ export function omitDefaults(state: ClusterState, object: KubeObject, own: Json)
   const expected = create();
 
   const prune = (parent: Json, written: Json): void => {
-    if (!isObject(parent) && !Array.isArray(parent)) return;
+    if (typeof parent !== 'object' || parent === null) return;
+    const hasFields: boolean = !Array.isArray(parent);
     for (const [key, value] of Object.entries(parent)) {
-      if (isObject(parent) && written?.[key] === undefined) {
+      if (hasFields && written?.[key] === undefined) {
         // Unlike a deletion, this keeps the position of a field that turns out to be needed.
         parent[key] = undefined;
         if (deepEqual(create(), expected)) {

@@ -93,7 +93,8 @@ export class RepairDraft {
     const isRecreated = recreated.includes(first.subject);
     // `replace --force` would also recreate the other objects of the file.
     const deleted = isRecreated && parseDocuments(text).length > 1 && objectsOf(work.state).get(first.subject);
-    if (edited === text) return undefined;
+    // The manifest of a missing object may already be correct.
+    if (edited === text && first.type !== 'object') return undefined;
 
     const { namespace } = parseObjectId(first.subject);
     const flag = edited.includes(`namespace: ${namespace}`) ? '' : namespaceFlag(namespace);
@@ -101,7 +102,8 @@ export class RepairDraft {
     const line = `kubectl ${verb} -f ${quotePath(work.state, file)}${flag}`;
     const reason = isRecreated ? [{ text: phrase('repair.immutable') }] : [];
     const deletion = deleted ? [{ command: kubectlCommand('delete', deleted) }] : [];
-    return [openEditor(work.state, file, change), ...reason, ...deletion, runOnHost(work.state, file, line)];
+    const editor = edited === text ? [] : [openEditor(work.state, file, change)];
+    return [...editor, ...reason, ...deletion, runOnHost(work.state, file, line)];
   }
 
   private changeObject(first: Difference, edits: readonly PartDifference[]): Draft {

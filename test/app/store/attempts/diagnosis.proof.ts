@@ -93,7 +93,10 @@ it('does not show the fault that a task hides', async () => {
 
 it('names only the failed command where a task hides its fault', async () => {
   const fixture = await attempt([answer, `${create} --from-litreal=a=b`], { hidesFault: true });
-  expect(maskTimes(readDiagnosis(fixture))).toMatchInlineSnapshot();
+  expect(maskTimes(readDiagnosis(fixture))).toMatchInlineSnapshot(`
+    "Observed: Your \`kubectl create configmap\` at 0:00 failed. This command has no flag --from-litreal.
+    The closest is --from-literal."
+  `);
 });
 
 /** The symptom stays until the ConfigMap `offers` exists. Two requirements read different keys of `prices`. */
@@ -153,7 +156,7 @@ it('shows every requirement and the related pages after the last hint', async ()
   expect([listRows(fixture).length, fixture.session.opened().keepsSecret]).toEqual([3, undefined]);
 });
 
-it('names a second mistake, and says that a search has stopped early', async () => {
+it('counts a second mistake, and says that a search has stopped early', async () => {
   const fixture = await attempt([
     `kubectl patch configmap prices -n shop -p '{"data":{"apple":"4"}}'`,
     misplace[0] ?? '',
@@ -162,8 +165,7 @@ it('names a second mistake, and says that a search has stopped early', async () 
   expect(maskTimes(readDiagnosis(fixture))).toMatchInlineSnapshot(`
     "Mistake: \`apple\` of ConfigMap prices was changed from \`3\` to \`4\`, which fails the check "The prices
     are unchanged". You set it at 0:00, with \`kubectl patch … -p '{"data":{"apple":"4"}}'\`.
-    ConfigMap offers is in namespace default, but it belongs in shop. You created it at 0:00, with
-    \`kubectl create cm offers -n default\`."
+    There is another mistake, which the next check names once you have corrected this one."
   `);
   const { session } = fixture;
   expect(session.reviews.addDiagnosis(session.check()).diagnosis?.others).toBe(1);
