@@ -91,6 +91,20 @@ it('traces a failure to a value for which no repair is known', () => {
   expect(formatDiagnosis(diagnosis)).toMatchSnapshot();
 });
 
+it('quotes the title of a broken check that has no item', () => {
+  const conditions = [{ that: 'object.metadata.generation == 1', expect: 'the first generation' }];
+  const target = { resource: 'deployments.apps', namespace: 'default', name: 'web', conditions };
+  const scripted = new ScriptedTask({
+    ...(reviewLabs[0] as Lab),
+    hidesFault: true,
+    solution: 'kubectl create configmap web',
+    prepare: ['kubectl create deployment web --image=nginx:1.29 --replicas=0'],
+    checks: [{ id: 'same', kind: 'object', title: 'It is unchanged', weight: 100, ...target }],
+  });
+  const { diagnosis } = scripted.diagnoseScript('kubectl scale deployment web --replicas=1');
+  expect(formatDiagnosis(diagnosis)).toMatchSnapshot();
+});
+
 it('has a case for every sentence', () => {
   const snapshots = ['sentences', 'routes', 'ownChanges'].map((name) =>
     readFile(`__snapshots__/${name}.proof.ts.snap`),
