@@ -153,7 +153,7 @@ describe.skipIf(!pty || process.platform === 'win32')('in a pseudo-terminal', ()
     child.write('vim x\r');
     await see(/^ Collect information about a cluster +\d:\d\d \/ \d+:00 {2}F1 or :Task {2}F8 or :Docs \n/);
     child.write('ione\x1bOP');
-    await see(/\n1\. `?control-plane-nodes.*\n F1 or :Task closes the task *\none\n/s);
+    await see(/\n· 1\. `?control-plane-nodes.*\n F1 or :Task closes the task *\none\n/s);
     child.write('\x1b:help\r');
     await see('VIM - main help file');
     child.write(':q\r:wq\r');
