@@ -1,6 +1,10 @@
 // Access to the user's terminal that works while the event loop is blocked.
 import { spawn } from 'node:child_process';
 import { closeSync, constants, openSync, readSync } from 'node:fs';
+import { isatty } from 'node:tty';
+
+/** `isTTY` keeps its first value, but a terminal that has hung up fails every query. */
+export const hasTerminalClosed = (): boolean => process.stdin.isTTY && !isatty(0);
 
 /** Reads what has been typed in raw mode, without waiting. */
 export function readTypedBytes(): Buffer {

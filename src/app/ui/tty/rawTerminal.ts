@@ -1,5 +1,5 @@
 // Keeps the user's terminal in raw mode, and gives it up for an editor or for the shell's job control.
-import { isatty } from 'node:tty';
+import { hasTerminalClosed } from '../../system/busyTerminal.ts';
 import type { TerminalWindow } from '../appDeps.ts';
 
 interface RawTerminalOptions {
@@ -42,7 +42,7 @@ export class RawTerminal {
       return await action();
     } finally {
       // If the terminal closes, only its foreground process group may get the signal, and Emacs creates its own.
-      if (!isatty(0)) process.emit('SIGHUP', 'SIGHUP');
+      if (hasTerminalClosed()) process.emit('SIGHUP', 'SIGHUP');
       this.retake();
     }
   };
