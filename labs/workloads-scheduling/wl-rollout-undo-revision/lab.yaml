@@ -47,7 +47,7 @@ checks:
     kind: object
     title: The Pod template matches the requested revision
     why: Reverting only some fields produces a Pod template that was never tested.
-    weight: 45
+    weight: 50
     items: [1]
     skills: [rollouts]
     resource: deployments.apps
@@ -72,7 +72,7 @@ checks:
     kind: converge
     title: The rollback is complete
     why: Until the rollout completes, Pods of other revisions remain and may still serve traffic.
-    weight: 20
+    weight: 30
     items: [1]
     skills: [rollouts, deployments]
     resource: deployments.apps
@@ -94,7 +94,7 @@ checks:
     kind: file
     title: revision.txt contains the current revision number
     why: A rollback renumbers the restored revision, so its old number is no longer valid for --to-revision.
-    weight: 35
+    weight: 20
     items: [2]
     after: [1]
     skills: [rollouts]
