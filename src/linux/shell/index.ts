@@ -5,7 +5,7 @@ export { builtinNames } from './builtins/index.ts';
 export { takeJobNotices } from './builtins/jobs.ts';
 export { byteLength, fromBytes, toBytes } from './bytes.ts';
 export type { LoopCheckpoint, ResumableLoop } from './checkpointTypes.ts';
-export { describeCrash, reportCrash } from './crash.ts';
+export { reportCrash } from './crash.ts';
 export { logFileAccess } from './effects.ts';
 export { compareFileContents, type FileGrowth, type FileInfo, type ShellFileSystem } from './fileSystem.ts';
 export { type FileSystemUser, HostFiles } from './files.ts';

@@ -1,6 +1,6 @@
 // An error that a program does not catch terminates that program, and the command line continues.
 import { expect, it, onTestFinished } from 'vitest';
-import { observeCrashes } from '#linux/shell/crash.ts';
+import { observeCrashes } from '#lib/crash.ts';
 import { initialClusterState } from '../../practice/labs/learner.ts';
 import { TerminalDriver } from '../../terminalUser.ts';
 

@@ -1,7 +1,9 @@
 // Runs one of an image's native programs as a shell command, which prints on the program's schedule and then exits or
 // keeps running.
+
+import { describeCrash } from '#lib/crash.ts';
 import { withFields } from '#lib/json.ts';
-import { describeCrash, type ShellCommand } from '#linux/shell/index.ts';
+import type { ShellCommand } from '#linux/shell/index.ts';
 import type { ProgramFactory } from '../images/image.ts';
 import { dnsPathPrefix, resolveFqdn } from '../nameResolution.ts';
 import type { ContainerProgram, ContainerStartContext } from '../program.ts';

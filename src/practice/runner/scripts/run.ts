@@ -1,17 +1,12 @@
 // Runs shell scripts unattended on a cluster's hosts, in simulated time.
+
 import type { Cluster } from '#cluster/index.ts';
+import { describeCrash } from '#lib/crash.ts';
 import type { EffectLog } from '#lib/effects.ts';
 import { toPlainOutput } from '#lib/formats/terminalOutput.ts';
 import { maxScriptWork, scriptWorkLimit } from '#lib/limits.ts';
 import { CanceledError, type Wait, WorkBudget } from '#lib/sim/index.ts';
-import {
-  CallbackSink,
-  type DriverProgram,
-  describeCrash,
-  ShellInterpreter,
-  type ShellIo,
-  TextSource,
-} from '#linux/shell/index.ts';
+import { CallbackSink, type DriverProgram, ShellInterpreter, type ShellIo, TextSource } from '#linux/shell/index.ts';
 import {
   buildLoginEnvironment,
   createHostCommands,

@@ -2,9 +2,9 @@
 // and the reports show the same one.
 
 import type { ClusterState } from '#cluster/index.ts';
+import { describeCrash } from '#lib/crash.ts';
 import { deepEqual } from '#lib/json.ts';
 import { CanceledError } from '#lib/sim/index.ts';
-import { describeCrash } from '#linux/shell/crash.ts';
 import { noChanges, type UserChanges } from '../../diagnosis/concealment.ts';
 import { addUserFiles } from '../../diagnosis/files.ts';
 import { type DiagnosisOptions, diagnose } from '../../diagnosis/index.ts';
