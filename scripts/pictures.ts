@@ -45,8 +45,8 @@ const labSteps: readonly Step[] = [
   [keys.f2, /Check ─.*● .*Menu *$/s, 5],
   [keys.f3, /Hint: the repair ─.*Menu *$/s, 5],
   ...typeCommand('k -n arcade set selector svc hatter-svc shop=hatter', 'selector updated', 0),
-  ['', /✓ Solved[^.].*Result.*Menu *$/s, 4],
-  ['\x07d', /Solved.*Your commands ─+ ! failed · Tab Select *\n.*F6 Home.*Menu *$/s, 5],
+  ['', /✓ Solved[^.].*Enter +Result.*Menu *$/s, 4],
+  ['\r', /Solved.*Your commands ─+ ! failed · Tab Select *\n.*F6 Home.*Menu *$/s, 5],
   [keys.f6, /Skills.*Menu *$/s, 5],
 ];
 
