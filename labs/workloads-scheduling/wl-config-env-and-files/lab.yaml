@@ -182,6 +182,7 @@ checks:
       resource: deployments.apps
       namespace: __NS__
       name: __APP__
+      within: 60
       conditions:
         - that: rolloutComplete(object, 2)
           expect: 2 updated and available replicas
