@@ -11,7 +11,10 @@ inject:
   - kubectl create quota pod-count -n __NS__ --hard=pods=4
   - kubectl set env deployment __TIER__ -n __NS__ RELEASE=2
 evidence:
-  run: kubectl get deployment __TIER__ -n __NS__ -o jsonpath='{.status.conditions[?(@.type=="ReplicaFailure")].message}'
+  # If another fault evicts the old Pod, the rollout completes although the quota is still exhausted.
+  run: |
+    kubectl get deployment __TIER__ -n __NS__ -o jsonpath='{.status.conditions[?(@.type=="ReplicaFailure")].message}'
+    kubectl run extra -n __NS__ --image=busybox:1.37 --dry-run=server 2>&1
   pattern: exceeded quota
 investigation: |
   # Look at the ReplicaSets
