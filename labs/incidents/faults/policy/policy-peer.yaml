@@ -17,6 +17,7 @@ inject:
 evidence:
   run: kubectl describe networkpolicy __STORE__ -n __NS__
   pattern: app=__BACK__-api
+initClient: __BACK__
 investigation: |
   # List the Pods
   # The init container of `__BACK__` does not finish.

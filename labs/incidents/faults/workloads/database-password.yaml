@@ -17,6 +17,7 @@ inject:
 evidence:
   run: kubectl logs -n __NS__ -l app=__BACK__ -c warm-cache --tail=5
   pattern: password authentication failed
+initClient: __BACK__
 investigation: |
   # List the Pods
   # The init container of `__BACK__` fails.

@@ -18,6 +18,7 @@ evidence:
     kubectl get pods -n __NS__ -l app=__FRONT__
     kubectl logs -n __NS__ -l app=__FRONT__ --all-containers --ignore-errors | grep NXDOMAIN
   pattern: Init:(Error|CrashLoopBackOff)
+initClient: __FRONT__
 investigation: |
   # List the Pods
   # The init container of the new Pod of `__FRONT__` fails.

@@ -75,6 +75,9 @@ export const faultSchema = objectSchema(
   },
   {
     skills: { ...skillsField, description: `${skillsField.description}; defaults to those of the layer` },
+    initClient: stringField(
+      'The tier whose init container fails to use the network; the solution restarts it after an earlier repair',
+    ),
     trace: stringField(
       'Steps before the investigation that follow the failing request; omitted if another fault breaks it too',
     ),

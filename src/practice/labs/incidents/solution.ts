@@ -230,6 +230,14 @@ const fillSubject = ({ observed }: Fault, script: string): string =>
 /** Until a repair has taken effect, the output shows the old failure. Controllers need longest after the API was down. */
 const waitForEffect = ({ symptom }: Fault): string => `sleep ${symptom === 'api' ? 90 : 30}`;
 
+const retryInitContainer = (tier: string): string =>
+  lines(
+    `# Replace the Pods of \`${tier}\` that have not started`,
+    '# Until a back-off ends, a log can still show the fault that you have just repaired.',
+    `kubectl delete pods -n __NS__ -l app=${tier} --field-selector status.phase=Pending`,
+    'sleep 20',
+  );
+
 function investigate(fault: Fault, index: number, faults: readonly Fault[]): string {
   const { confirm, locate = confirm, trace } = stepsByObservation[fault.observed.as];
   const later = faults.slice(index + 1);
@@ -247,7 +255,8 @@ function investigate(fault: Fault, index: number, faults: readonly Fault[]): str
   // A crashing Pod can be ready for a moment, so a failed rollout may have replaced all Pods of its tier.
   const hasReadyTiers = later.every(({ symptom }) => symptom !== 'rollout');
   const traces = hasReadyTiers ? [trace, fault.trace] : [fault.trace];
-  const steps = [confirmation, ...(isMasked ? [] : traces), fault.investigation, repair];
+  const retry = index > 0 && fault.initClient && retryInitContainer(fault.initClient);
+  const steps = [confirmation, ...(isMasked ? [] : traces), retry, fault.investigation, repair];
   return fillSubject(fault, lines(...steps.flatMap((step) => (step ? [step.trim(), ''] : []))));
 }
 

@@ -71,6 +71,8 @@ export interface Fault {
   evidence: ExpectedOutput;
   /** Steps that follow the failing request. They precede `investigation`, unless another fault breaks the request too. */
   trace?: string;
+  /** The tier whose init container fails to use the network, so that its log can also show another fault. */
+  initClient?: string;
   /** The steps of the solution that lead from the symptom to the cause. */
   investigation: string;
   repair: string;
