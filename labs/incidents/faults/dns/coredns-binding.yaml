@@ -16,7 +16,7 @@ evidence:
 trace: |
   # Read the log of __FRONT__
   # It cannot resolve the name of its backend.
-  kubectl logs -n __NS__ -l app=__FRONT__ --tail=3
+  kubectl logs -n __NS__ -l app=__FRONT__ --tail=3 --ignore-errors
   #> could not be resolved|while resolving
 investigation: |
   # Look at the CoreDNS Pods

@@ -17,7 +17,7 @@ evidence:
 trace: |
   # Read the log of __FRONT__
   # It cannot resolve the name of its backend.
-  kubectl logs -n __NS__ -l app=__FRONT__ --tail=3
+  kubectl logs -n __NS__ -l app=__FRONT__ --tail=3 --ignore-errors
   #> could not be resolved|while resolving
 investigation: |
   # Compare the name of the backend with the Services

@@ -27,7 +27,7 @@ evidence:
 trace: |
   # Read the log of __FRONT__
   # It resolves the name of its backend, but cannot connect.
-  kubectl logs -n __NS__ -l app=__FRONT__ --tail=3
+  kubectl logs -n __NS__ -l app=__FRONT__ --tail=3 --ignore-errors
   #> (?:timed out|failed).* while connecting to upstream
 investigation: |
   # Read the NetworkPolicies
