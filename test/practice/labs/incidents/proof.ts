@@ -146,12 +146,15 @@ export function proveIncident(lab: Incident, state = brokenState(lab)): string[]
     // The evidence of the first fault must be visible from the start.
     const found = (i === 0 ? findVisibleFault : findOpenFault)(cluster, lab.incident)?.id;
     const expected = open[0]?.id;
-    open = open.filter(({ repair }) => !script.includes(repair.trim()));
+    const repaired = open.filter(({ repair }) => script.includes(repair.trim()));
+    open = open.filter((fault) => !repaired.includes(fault));
     const startedAt = cluster.now;
     const { status, stdout, stderr } = runScript(cluster, script);
     const waited = cluster.now - startedAt;
     if (waited > maxRepairMs) problems.push(`the repair of ${expected} waits for ${Math.round(waited / 1000)} seconds`);
-    if (found !== expected) problems.push(`the hints are about ${found}, not ${expected}:\n${stdout}${stderr}`);
+    // The solution first repairs a fault that hides the evidence of a lower one, and so do the hints.
+    if (found !== expected && !repaired.some(({ id }) => id === found))
+      problems.push(`the hints are about ${found}, not ${expected}:\n${stdout}${stderr}`);
     if (status !== 0) problems.push(`the repair of ${expected} failed: ${stderr}`);
   }
   // The hints and the grader would each simulate this on their own copy.
