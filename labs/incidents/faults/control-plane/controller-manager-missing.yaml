@@ -6,6 +6,8 @@ title: The manifest of kube-controller-manager is missing
 symptom: pods
 observed: {as: no-pods}
 inject:
+  # If another fault has stopped a kubelet, the controller must first mark its node as NotReady.
+  - sleep 45
   - host: controlplane
     run: mv /etc/kubernetes/manifests/kube-controller-manager.yaml /etc/kubernetes/
   - |
