@@ -19,10 +19,10 @@ investigation: |
   kubectl get pods -n kube-system -l k8s-app=metrics-server
   #> 0/1
 
-  # Read its Events
-  # Nothing listens on the port that the probes use.
+  # Describe its Pod
+  # It keeps restarting, because nothing listens on the port that the probes use.
   kubectl describe pods -n kube-system -l k8s-app=metrics-server
-  #> probe failed.*refused
+  #> Restart Count: +[1-9]|probe failed.*refused
 
   # Compare its ports
   # The program listens on `--secure-port`. The probes and the Service use the port named `https`, which has another
