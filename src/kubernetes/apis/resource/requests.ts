@@ -132,7 +132,8 @@ function constraintErrors(
 }
 
 export function validateResourceClaimSpec(at: FieldPath, spec: Json): FieldError[] {
-  const { requests = [], constraints, config } = spec?.devices ?? {};
+  const { constraints, config } = spec?.devices ?? {};
+  const requests = spec?.devices?.requests ?? [];
   const devicesAt = at.child('devices');
   const requestsAt = devicesAt.child('requests');
   const known = requestNames(requests);
