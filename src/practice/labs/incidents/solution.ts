@@ -266,10 +266,14 @@ const verify = (fault: Fault): string =>
     lines(`# Verify that ${verifiedStates[fault.symptom]}`, stepsByObservation[fault.observed.as].verify, ''),
   );
 
-/** Many investigations read logs, and a Pod shows why it cannot start only once it is scheduled. */
+/**
+ * Many investigations read logs, a Pod shows why it cannot start only once it is scheduled, and a test of the network
+ * starts Pods on both worker nodes.
+ */
 const blocksInvestigation = (fault: Fault, other: Fault): boolean =>
   (fault.symptom === 'logs' && other.symptom !== 'api' && other.symptom !== 'node') ||
-  (fault.observed.as === 'pod-pending' && other.observed.as === 'pods-not-starting');
+  (fault.observed.as === 'pod-pending' && other.observed.as === 'pods-not-starting') ||
+  ((fault.symptom === 'node' || fault.observed.as === 'pods-not-starting') && other.symptom === 'network');
 
 /** metrics-server is a workload: it needs the nodes and the Pod network, and no other repair needs it. */
 const isMetricsFault = ({ symptom }: Fault): boolean => symptom === 'metrics';
