@@ -10,7 +10,7 @@ export interface Property {
   examples: 'all' | readonly (readonly [subject: string, seed: number])[];
   /** Set if a subject has only one case. */
   ignoresSeed?: true;
-  /** The seeds that cover a subject, for its ID and for `--all`. The default is one random seed. */
+  /** The seeds that cover a subject, when `explore` gets its ID. The default is one random seed. */
   listSeeds?(subject: string): readonly number[];
   /** Whether seeds outside `listSeeds` are new cases too. */
   hasEndlessSeeds?(subject: string): boolean;
