@@ -34,5 +34,6 @@ ssh controlplane kubectl uncordon controlplane
 # VERSION is only that of the kubelet, so also read the images. `kubeadm upgrade plan` has listed their target versions.
 sleep 15
 ssh controlplane kubectl get nodes
+ssh controlplane kubectl version --client
 ssh controlplane apt-mark showhold
 ssh controlplane "kubectl describe pods -n kube-system | grep Image: | sort -u"
