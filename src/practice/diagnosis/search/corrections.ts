@@ -79,6 +79,12 @@ function listSiblingTexts(start: ClusterState, { host, subject }: Difference): s
   );
 }
 
+/** The verbs, groups and resources that exist. Respelling one would pass a check of excess permissions by disabling its rule. */
+const listRuleWords = (start: ClusterState): string[] =>
+  [...objectsOf(start).values()].flatMap(({ kind, rules, spec }) =>
+    splitWords(kind === 'CustomResourceDefinition' ? [spec.group, spec.names.plural] : (rules ?? [])),
+  );
+
 /** A word that is new in its place is replaced with a similar one from that place, the task or the cluster. */
 function correctTypos({ lab, start }: DiagnosedTask, values: readonly PartDifference[]): PartDifference[] {
   if (values.length === 0) return [];
@@ -90,11 +96,13 @@ function correctTypos({ lab, start }: DiagnosedTask, values: readonly PartDiffer
       splitWords(object.kind === 'Node' ? toWritten(object) : [object.metadata.name, object.metadata.labels]),
     ),
   );
+  let ruleWords: string[] | undefined;
   return values.flatMap((value) => {
     const old = splitWords(
       findFile(start, value)?.text ?? readDocument(start, value) ?? listSiblingTexts(start, value),
     );
-    const words = subtract(listOwnWords(value), old).filter((word) => !intended.has(word) && !inCluster.has(word));
+    const valid = value.path[0] === 'rules' ? [...old, ...(ruleWords ??= listRuleWords(start))] : old;
+    const words = subtract(listOwnWords(value), valid).filter((word) => !intended.has(word) && !inCluster.has(word));
     if (words.length === 0) return [];
     const paths = splitWords(Object.keys(findHost(start, value.host)?.files ?? {}));
     const known = [...new Set([...old, ...intended, ...inCluster, ...paths])];
