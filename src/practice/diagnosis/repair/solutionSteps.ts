@@ -12,7 +12,7 @@ import { type Draft, waitFor } from '../typing.ts';
 function addSource({ steps }: ScriptRun, chosen: readonly ScriptStep[]): readonly ScriptStep[] {
   const first = chosen.find(({ line }) => /^\w+=/.test(line) && isReadOnly(line));
   const source = first && steps.slice(0, steps.indexOf(first)).findLast((step) => !step.loadBefore());
-  return source && chosen.at(-1)?.line.includes('echo ') ? [source, ...chosen] : chosen;
+  return source && /\b(echo|printf) /.test(chosen.at(-1)?.line ?? '') ? [source, ...chosen] : chosen;
 }
 
 /** Converting a line runs it, which most lines do not need. */
