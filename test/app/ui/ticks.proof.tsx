@@ -115,6 +115,18 @@ it('ticks typed work, holds back what was true from the start, and offers the re
   expect(frame()).toMatch(/✓ Solved in .*Your first solved lab, without hints\n +1 star \+1 +ConfigMaps ★☆☆☆☆\n/s);
 });
 
+it('offers Enter only when no command would get it', async () => {
+  const { type, run, status, frame } = await openLab();
+  const footer = () => frame().trimEnd().split('\n').at(-1);
+  await type('cat\r');
+  await run(create(), answer);
+  await waitUntil(() => status() === '✓ Solved');
+  expect(footer()).not.toContain('Enter');
+
+  await type(keys.ctrlC);
+  await waitUntil(() => footer()?.includes('Enter  Result') === true);
+});
+
 it('grades nothing for a read, and once more a minute after a change', async () => {
   const { run, wait, jobs } = await openLab();
   jobs.goals = [];

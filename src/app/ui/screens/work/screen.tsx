@@ -40,8 +40,13 @@ interface WorkScreenProps
   onKey?(key: KeyPress): boolean;
 }
 
-/** A new next step gets Enter only after a delay, because an earlier Enter may be meant for the prompt. */
-function useDelayedEnter({ deps }: App, { actions, isPaused }: WorkScreenProps): readonly Action[] {
+/**
+ * A new next step gets Enter only after a delay, because an earlier Enter may be meant for the prompt. It also loses
+ * Enter to a running command.
+ */
+function useDelayedEnter({ deps }: App, { actions, isPaused, terminals }: WorkScreenProps): readonly Action[] {
+  const terminal = terminals.tabs.current;
+  const isBusy = useTerminalValue(terminal, () => terminal.isBusy) && !isPaused;
   const next = actions.find(({ keys }) => keys?.includes('enter'));
   const delay = isPaused ? 0 : deps.typeAheadDelays.enter;
   const offer = next && delay > 0 ? `${next.name} ${JSON.stringify(next.params)}` : undefined;
@@ -50,7 +55,7 @@ function useDelayedEnter({ deps }: App, { actions, isPaused }: WorkScreenProps):
     const timer = setTimeout(() => setReady(offer), offer ? delay : 0);
     return () => clearTimeout(timer);
   }, [offer, delay]);
-  if (!offer || offer === ready) return actions;
+  if (!isBusy && (!offer || offer === ready)) return actions;
   // The footer names its function key until then.
   return actions.map((action) => (action === next ? { ...action, keys: [] } : action));
 }
