@@ -70,7 +70,7 @@ home:
   timeUsed: daily time done
   shortage: 'Not enough time before the exam: all skills would need {count} minutes a day.'
   drillShortage: 'Tests come first, so the plan may not reach every group of drills.'
-  incidentLevel: 'Repair a broken cluster (level {level})'
+  incidentLevel: 'Repair a broken cluster ({level} level)'
   notEnoughTime: 'The remaining work needs {count} minutes a day. With less, the plan keeps the mock exams and takes unpracticed and weak skills first, so some labs and tests of the other skills are left out.'
   kinds:
     tutorial: Tutorial
@@ -250,7 +250,7 @@ progress:
   needs:
     all: Take one test in each domain, or the first exam, to get an estimate.
     domains: 'To get an estimate, take a test in: {domains}.'
-    level: Your earlier tasks were warm-ups. Take tests to get an estimate.
+    level: Your earlier tasks were easy ones. Take tests to get an estimate.
   expected: 'Estimate: {expected} of 100 (probably {low} to {high}). The pass mark is {pass}.'
   weakest: 'Weakest skill: {skill} ({strength}%).'
   speed: Speed costs you about {points} points, more than any skill. Drills build speed.
@@ -1111,8 +1111,8 @@ actions:
       label: Type to filter
       help: 'Search by topic, kind, short name, program, or domain, such as `taint`, `pvc`, or `storage`'
     difficulty:
-      label: Difficulty
-      help: 'Filter by difficulty: `easy`, `exam`, or `hard`'
+      label: Level
+      help: 'Filter by level: `easy`, `exam`, or `hard`'
     state:
       label: State
       help: 'Filter by state: `new`, `open`, `tried`, `solved`, `due` for review, or `passed` on a real cluster'
@@ -1671,10 +1671,9 @@ labs:
     generated: new every time
     test: Test
   incident: Repair a broken cluster
-  level: Level {level}
-  level1: A warm-up
-  level2: Exam level
-  level3: A challenge
+  level1: Simpler than in the exam
+  level2: As in the exam
+  level3: Harder than in the exam
   test: A new task, without help
   reserved: '{count} more are reserved for mock exams'
 

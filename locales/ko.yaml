@@ -61,7 +61,7 @@ home:
   timeUsed: 오늘 학습 시간 채움
   shortage: '시험까지 시간이 부족합니다. 모든 역량을 다루려면 하루 {count}분이 필요합니다.'
   drillShortage: '테스트를 먼저 하므로 일부 드릴 그룹은 계획에서 빠질 수 있습니다.'
-  incidentLevel: '고장 난 클러스터 복구 (레벨 {level})'
+  incidentLevel: '고장 난 클러스터 복구 (난이도: {level})'
   notEnoughTime: '남은 분량을 모두 마치려면 하루 {count}분이 필요합니다. 시간이 모자라면 모의고사는 그대로 두고 연습하지 않았거나 부족한 역량부터 계획하므로, 나머지 역량의 랩과 테스트는 일부 빠집니다.'
   kinds:
     tutorial: 튜토리얼
@@ -228,7 +228,7 @@ progress:
   needs:
     all: 예상 점수를 보려면 영역마다 테스트를 하나씩 치르거나 첫 시험을 치르세요.
     domains: '예상 점수를 보려면 다음 영역의 테스트를 치르세요: {domains}.'
-    level: 지금까지의 문제는 몸풀기 수준이었습니다. 예상 점수를 보려면 테스트를 치르세요.
+    level: 지금까지의 문제는 쉬운 문제였습니다. 예상 점수를 보려면 테스트를 치르세요.
   expected: '예상 점수: 100점 중 {expected}점 ({low}~{high}점 예상). 합격선은 {pass}점입니다.'
   weakest: '가장 부족한 역량: {skill}({strength}%).'
   speed: 속도 때문에 약 {points}점을 잃습니다. 어느 역량에서 잃는 점수보다도 많으니 드릴로 속도를 기르세요.
@@ -1572,7 +1572,7 @@ labs:
     easy: 쉬움
     exam: 실전
     hard: 어려움
-  aboutGenerated: 처음 보는 목표와 시작 상태로 문제가 매번 새로 생성됩니다. 레벨은 세 가지이며, 테스트로 풀 수도 있습니다.
+  aboutGenerated: 처음 보는 목표와 시작 상태로 문제가 매번 새로 생성됩니다. 난이도는 세 가지이며, 테스트로 풀 수도 있습니다.
   placeholder: '주제 입력(예: 파드, pvc)'
   all: 전체
   none: 사용할 수 있는 랩이 없습니다.
@@ -1583,10 +1583,9 @@ labs:
     generated: 매번 새 문제
     test: 테스트
   incident: 고장 난 클러스터 복구
-  level: 레벨 {level}
-  level1: 몸풀기
-  level2: 실전 수준
-  level3: 도전
+  level1: 시험보다 간단한 문제
+  level2: 시험과 같은 수준의 문제
+  level3: 시험보다 어려운 문제
   test: 도움 없이 푸는 새 문제
   reserved: '{count}개는 모의고사용으로 예약됨'
 

@@ -50,6 +50,7 @@ export {
 } from './lab.ts';
 export type { LabCluster, LabCommandResult, LabScript } from './labCluster.ts';
 export type { LabFiles } from './labFiles.ts';
+export { type LevelName, levelNameOf, levelNames } from './levels.ts';
 export { formatLabViolation, formatSetupError, loadLab, loadOwnLab } from './load.ts';
 export type { SavedOutline } from './outline.ts';
 export { loadPage } from './pages/load.ts';

@@ -166,7 +166,7 @@ const labFields: Readonly<Record<string, JsonSchema>> = {
       { type: 'integer', enum: [1, 2, 3] },
       { type: 'string', enum: Object.keys(difficultiesByName) },
     ],
-    description: '1 or easy is a warm-up, 2 or exam is exam level, 3 or hard is a challenge',
+    description: 'The level: easy, exam or hard, or its number from 1 to 3',
   },
   minutes: { type: 'integer', minimum: 1, maximum: 60, description: 'The target time for a prepared candidate' },
   profile: { type: 'string', enum: profileNames, description: 'The cluster profile; defaults to standard' },

@@ -31,8 +31,6 @@ export type { FinalCheckReport } from './finalChecks/index.ts';
 export { isGeneratedLabId } from './generatedLabs.ts';
 export { canMoveOn, findPlanItemOf, findSequel, isFinalCheck, rulesOf } from './labs/attemptKinds.ts';
 export {
-  difficultyNameOf,
-  difficultyNames,
   filterLabs,
   type LabFilter,
   type LabSummary,

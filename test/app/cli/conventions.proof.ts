@@ -129,9 +129,7 @@ describe('labs', () => {
     expect(matches.filter((id) => getLab(id).difficulty !== 1)).toEqual([]);
     const screen = run('labs netpol --difficulty easy');
     expect(screen).toMatch(/^Services & Networking\n {2}LAB .*\n(.+\n)* {2}sn-netpol-single-port .* easy /m);
-    expect(screen).toMatch(
-      new RegExp(`\\n\\n${matches.length} of \\d+ labs match(es)? "netpol", difficulty easy\\.\\n$`),
-    );
+    expect(screen).toMatch(new RegExp(`\\n\\n${matches.length} of \\d+ labs match(es)? "netpol", level easy\\.\\n$`));
   });
 
   it('reports that nothing matches', () => {

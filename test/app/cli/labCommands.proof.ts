@@ -220,6 +220,18 @@ rolebinding.rbac.authorization.k8s.io/crane-bot created
   });
 });
 
+it('takes a level by its name or its number, and shows its name', () => {
+  for (const level of ['easy', '1']) {
+    const lines = type(`cka-lab start incident --level ${level} --seed 1 --yes`).trimEnd().split('\n');
+    expect(lines).toContain('Incident 1, easy level: New Pods do not start');
+    expect(lines.at(-1)).toBe('To repeat this incident, run `cka-lab start incident --level easy --seed 1`.');
+  }
+  type('cka-lab stop');
+  expect(type('cka-lab start gen-rbac --level 4')).toBe(
+    "2> error: option '--level <level>' argument '4' is invalid. Allowed choices are easy, exam, hard.\n=> 1\n",
+  );
+});
+
 it('refuses the options of generated tasks where they do not apply', () => {
   expect(type('cka-lab start ts-kubelet-stopped --level 3')).toBe(
     '2> cka-lab: --level and --seed require `incident` or a family of generated tasks. Run `cka-lab labs --generated` to list the families.\n=> 1\n',

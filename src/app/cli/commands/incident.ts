@@ -6,6 +6,7 @@ import { readIncidentCatalog } from '../../content/labs.ts';
 import { writeOut } from '../../system/stdio.ts';
 import { faultsJson, formatFaultList } from '../text/faultList.ts';
 import { detectOutputStyle } from '../text/outputStyle.ts';
+import { createLevelOption } from './levelOption.ts';
 import { parseSeed, startIncident } from './start.ts';
 import type { AddCommand } from './types.ts';
 import { createYesOption } from './yesOption.ts';
@@ -14,11 +15,7 @@ export const incident: AddCommand = (program) => {
   const command = program
     .command('incident')
     .description('troubleshoot a cluster with randomly drawn faults')
-    .addOption(
-      new Option('--level <level>', 'one fault, two faults, or three or more with distractions')
-        .choices(['1', '2', '3'])
-        .default('1'),
-    )
+    .addOption(createLevelOption('one fault (default), two faults, or three or more with distractions'))
     .addOption(new Option('--layer <layer>', 'include a fault in this layer').choices(faultLayerNames))
     .option('--seed <number>', 'random seed, to repeat an incident', parseSeed)
     .addOption(createYesOption())

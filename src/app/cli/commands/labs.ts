@@ -1,13 +1,7 @@
 // cka-lab labs: lists and searches the available labs.
 import { Option } from 'commander';
-import {
-  difficultyNames,
-  filterLabs,
-  type LabFilter,
-  labStates,
-  printable,
-  SessionError,
-} from '#practice/session/index.ts';
+import { levelNameOf, levelNames } from '#practice/labs/index.ts';
+import { filterLabs, type LabFilter, labStates, printable, SessionError } from '#practice/session/index.ts';
 import { openSession } from '../../session/diskSessionStore.ts';
 import { formatUserMessage } from '../../system/invocation.ts';
 import { writeOut } from '../../system/stdio.ts';
@@ -15,27 +9,24 @@ import { formatFamilyList } from '../text/familyList.ts';
 import { labsJson, toJson } from '../text/json.ts';
 import { formatLabList } from '../text/labList.ts';
 import { detectOutputStyle } from '../text/outputStyle.ts';
+import { createLevelOption } from './levelOption.ts';
 import type { AddCommand } from './types.ts';
 
 interface LabsOptions extends Omit<LabFilter, 'query'> {
-  level?: string;
+  level?: number;
   anywhere?: boolean;
   generated?: boolean;
   json?: boolean;
 }
 
 function listLabs(words: string[], { anywhere, json, level, state, ...options }: LabsOptions): void {
-  const difficulty = difficultyNames.find((name, i) => level === name || level === `${i + 1}`) ?? options.difficulty;
+  const difficulty = level ? levelNameOf(level) : options.difficulty;
   const query = words.join(' ').trim();
   const all = openSession()
     .labs()
     .filter(({ lab }) => !anywhere || lab.anywhere);
   const found = filterLabs(all, { query, difficulty, state });
-  const criteria = [
-    query && `"${printable(query)}"`,
-    difficulty && `difficulty ${difficulty}`,
-    state && `state ${state}`,
-  ]
+  const criteria = [query && `"${printable(query)}"`, difficulty && `level ${difficulty}`, state && `state ${state}`]
     .filter(Boolean)
     .join(', ');
   if (json) writeOut(labsJson(found));
@@ -62,12 +53,8 @@ export const labs: AddCommand = (program) => {
     .command('labs')
     .description('list or search the labs, with your best scores')
     .argument('[words...]', 'a domain, or what a lab is about: a kind, a short name, a program, or any other word')
-    .addOption(new Option('--difficulty <level>', 'list only the labs of this difficulty').choices(difficultyNames))
-    .addOption(
-      new Option('--level <level>', 'the same, by its name or by its number from 1 to 3')
-        .choices([...difficultyNames, '1', '2', '3'])
-        .conflicts('difficulty'),
-    )
+    .addOption(createLevelOption('list only the labs of this level').conflicts('difficulty'))
+    .addOption(new Option('--difficulty <level>', 'the same as --level').choices(levelNames).hideHelp())
     .addOption(new Option('--state <state>', 'list only the labs in this state').choices(labStates))
     .option('--anywhere', 'list only the labs that also run on a real cluster')
     .addOption(

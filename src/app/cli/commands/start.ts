@@ -12,6 +12,7 @@ import {
   formatIncidentId,
   type IncidentOptions,
   type Lab,
+  levelNameOf,
   maxIncidentSeed,
   PreparationError,
 } from '#practice/labs/index.ts';
@@ -41,6 +42,7 @@ import { formatRealClusterInstructions, formatRealClusterPlan } from '../text/re
 import { describeReplacedLab, nameOpenLab } from '../text/resultText.ts';
 import { formatOpenedPage } from '../text/stepText.ts';
 import { formatLabTask } from '../text/taskText.ts';
+import { createLevelOption } from './levelOption.ts';
 import { parseNumber } from './parseNumber.ts';
 import type { AddCommand } from './types.ts';
 import { createYesOption } from './yesOption.ts';
@@ -72,7 +74,7 @@ export function confirmDiscard(session: Session, scope: QuestionScope = 'termina
 interface StartOptions {
   kubeconfig?: string;
   context?: string;
-  level?: `${TaskLevel}`;
+  level?: TaskLevel;
   layer?: IncidentOptions['layer'];
   seed?: number;
 }
@@ -164,13 +166,13 @@ export function parseSeed(text: string): number {
   return seed;
 }
 
-function startGeneratedTask(family: string, { level = '2', seed }: StartOptions): void {
-  const id = openSession().generated.pick(family, Number(level) as TaskLevel, seed);
+function startGeneratedTask(family: string, { level = 2, seed }: StartOptions): void {
+  const id = openSession().generated.pick(family, level, seed);
   if (startOnSimulatedCluster(id)) writeOut(formatUserMessage(`To repeat this task, run \`cka-lab start ${id}\`.\n`));
 }
 
-export function drawIncident({ level = '1', layer, seed: given }: StartOptions): IncidentOptions {
-  const options = { level: Number(level) as IncidentOptions['level'], layer };
+export function drawIncident({ level = 1, layer, seed: given }: StartOptions): IncidentOptions {
+  const options = { level, layer };
   const seed = given ?? openSession().progress.freshIncidentSeed({ ...options, seed: Date.now() % 1_000_000 });
   return { ...options, seed };
 }
@@ -179,7 +181,7 @@ export function startIncident(options: StartOptions): void {
   const { level, layer, seed } = drawIncident(options);
   if (!startOnSimulatedCluster(formatIncidentId({ level, layer, seed }))) return;
 
-  const flags = `--level ${level}${layer ? ` --layer ${layer}` : ''} --seed ${seed}`;
+  const flags = `--level ${levelNameOf(level)}${layer ? ` --layer ${layer}` : ''} --seed ${seed}`;
   writeOut(formatUserMessage(`To repeat this incident, run \`cka-lab start incident ${flags}\`.\n`));
 }
 
@@ -261,12 +263,7 @@ export const start: AddCommand = (program) => {
       '[lab]',
       'an ID or a title from `cka-lab labs` or `cka-lab labs --generated`, the YAML file of a lab, incident for a cluster with random faults, final-check for an answer to verify, or next for the recommended lab (default)',
     )
-    .addOption(
-      new Option(
-        '--level <level>',
-        'generated task: warm-up, exam level (default), or challenge; incident: one fault (default), two, or more',
-      ).choices(['1', '2', '3']),
-    )
+    .addOption(createLevelOption('level of a generated task (default: exam) or an incident (default: easy)'))
     .addOption(new Option('--layer <layer>', 'incident: include a fault in this layer').choices(faultLayerNames))
     .option('--seed <number>', 'generated task, incident, or final check: random seed, to repeat a task', parseSeed)
     .option(

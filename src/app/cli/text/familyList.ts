@@ -11,6 +11,6 @@ export function formatFamilyList(families: readonly FamilySummary[], { theme }: 
   for (const { id, title, tried, solved } of families)
     table.push([theme.strong(id), title, tried === 0 ? '' : `${solved} of ${tried}`]);
   const advice =
-    'Run `cka-lab start FAMILY` for a new task. Add `--level 1` or `--level 3` for an easier or a harder one.\n';
+    'Run `cka-lab start FAMILY` for a new task. Add `--level easy` or `--level hard` for an easier or a harder one.\n';
   return `${trimLineEnds(table.toString())}\n\n${formatUserMessage(advice)}`;
 }

@@ -19,14 +19,14 @@ const examples: Readonly<Record<string, Readonly<Record<string, string>>>> = {
     'cka-lab labs storage': 'List the labs of a domain',
     'cka-lab labs pvc': 'Find the labs about PVCs',
     'cka-lab labs taint --state new': 'Find new labs about taints',
-    'cka-lab labs --difficulty easy': 'List the easy labs',
+    'cka-lab labs --level easy': 'List the easy labs',
     'cka-lab labs --generated': 'List the families of generated tasks',
   },
   start: {
     'cka-lab start': 'Start the recommended lab',
     'cka-lab start ca-rbac-sa-deployer': 'Start a lab by its ID',
     'cka-lab start gen-network-policy': 'Start a new generated task',
-    'cka-lab start incident --level 2': 'Repair a cluster with two faults',
+    'cka-lab start incident --level exam': 'Repair a cluster with two faults',
     'cka-lab start final-check': 'Verify an answer that may have a mistake',
   },
   test: {

@@ -1,7 +1,7 @@
 // Formats the lab list as one table per domain, with the user's progress.
 import Table from 'cli-table3';
-import { domains } from '#practice/labs/index.ts';
-import { difficultyNameOf, type LabSummary } from '#practice/session/index.ts';
+import { domains, levelNameOf } from '#practice/labs/index.ts';
+import type { LabSummary } from '#practice/session/index.ts';
 import { formatClockDuration } from '../../ui/text/duration.ts';
 import type { OutputStyle } from './outputStyle.ts';
 import { borderlessTableOptions } from './table.ts';
@@ -48,7 +48,7 @@ export function formatLabList(labs: readonly LabSummary[], { theme, width }: Out
       table.push([
         `  ${theme.strong(lab.id)}`,
         lab.title,
-        difficultyNameOf(lab),
+        levelNameOf(lab.difficulty),
         String(lab.minutes),
         color(states[state]),
         best,

@@ -1,6 +1,6 @@
 // Titles, and the sentences that the core produces, in the user's language. Lab titles stay in English.
 import { defaultLanguage, type MessageParams, type Translations } from '#practice/i18n/index.ts';
-import { domains, type ExamDomain, parseIncidentId } from '#practice/labs/index.ts';
+import { domains, type ExamDomain, levelNameOf, parseIncidentId } from '#practice/labs/index.ts';
 import { nameExam } from '#practice/progress/study/index.ts';
 
 interface Titled {
@@ -53,7 +53,11 @@ export function translateSentence(translations: Translations, text: string): str
   return translations.format(found.name, { ...found.params, ...(titles && { domains: titles }) });
 }
 
+export const formatLevel = (translations: Translations, level: number): string =>
+  translations.format(`labs.levels.${levelNameOf(level)}`);
+
 export function formatTaskTitle(translations: Translations, { id, title }: Titled): string {
   const incident = parseIncidentId(id);
-  return incident ? translations.format('home.incidentLevel', { level: incident.level }) : title;
+  if (!incident) return title;
+  return translations.format('home.incidentLevel', { level: formatLevel(translations, incident.level) });
 }

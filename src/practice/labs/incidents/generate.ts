@@ -1,5 +1,7 @@
 // Turns a drawn incident into a lab. Its title, task and time depend on the symptoms, never on the causes.
+
 import type { Lab, LabOutline } from '../lab.ts';
+import { levelNameOf } from '../levels.ts';
 import { fillPlaceholders } from '../values.ts';
 import { drawIncident, type IncidentDraw } from './draw.ts';
 import { createHealthChecks } from './health/check.ts';
@@ -51,7 +53,7 @@ function outlineDraw({ faults }: IncidentDraw, options: IncidentOptions): LabOut
   const [symptom] = reported;
   return {
     id: formatIncidentId(options),
-    title: `Incident ${options.seed}, level ${options.level}: ${symptoms[symptom as SymptomName].title}`,
+    title: `Incident ${options.seed}, ${levelNameOf(options.level)} level: ${symptoms[symptom as SymptomName].title}`,
     domain: 'troubleshooting',
     competency: 'Troubleshoot clusters and nodes',
     difficulty: options.level,

@@ -9,6 +9,7 @@ import {
   type IncidentOptions,
   incidentMinutes,
   type Lab,
+  levelNameOf,
   parseIncidentId,
   Syllabus,
   type Tutorial,
@@ -129,7 +130,7 @@ export function planIncident(model: StudyModel, maxMinutes: number): PlanItem | 
     return {
       kind: 'incident',
       id: incident.id,
-      title: `Level ${level} incident`,
+      title: `Incident (${levelNameOf(level)} level)`,
       minutes,
       ...(minutes > incident.minutes && { target: incident.minutes }),
       reason: 'diagnose',

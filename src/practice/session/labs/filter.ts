@@ -7,6 +7,9 @@ import {
   type ExamDomain,
   isDomain,
   type Lab,
+  type LevelName,
+  levelNameOf,
+  levelNames,
   translateKoreanTerms,
   withValues,
 } from '../../labs/index.ts';
@@ -14,14 +17,6 @@ import type { LabRecord } from '../../progress/index.ts';
 
 /** `due` means solved and due for review. `passed` means that a real cluster could grade only some checks, which passed. */
 export const labStates = ['new', 'open', 'tried', 'solved', 'due', 'passed'] as const;
-
-/** The names of difficulties 1 to 3. */
-export const difficultyNames = ['easy', 'exam', 'hard'] as const;
-
-type DifficultyName = (typeof difficultyNames)[number];
-
-export const difficultyNameOf = ({ difficulty }: Lab): DifficultyName =>
-  difficultyNames[difficulty - 1] as DifficultyName;
 
 /** An entry in the lab list. */
 export interface LabSummary {
@@ -33,7 +28,7 @@ export interface LabSummary {
 export interface LabFilter {
   /** Search terms, all of which must match. The name of a domain, difficulty or state selects exactly those labs. */
   query: string;
-  difficulty?: DifficultyName | undefined;
+  difficulty?: LevelName | undefined;
   state?: LabSummary['state'] | undefined;
 }
 
@@ -47,7 +42,7 @@ function createTermMatcher(term: string): (summary: LabSummary) => boolean {
   const domain = isDomain(term) ? term : getOwn(domainsByShortName, term);
   if (domain) return ({ lab }) => lab.domain === domain;
   if (labStates.some((state) => state === term)) return ({ state }) => state === term;
-  if (difficultyNames.some((name) => name === term)) return ({ lab }) => difficultyNameOf(lab) === term;
+  if (levelNames.some((name) => name === term)) return ({ lab }) => levelNameOf(lab.difficulty) === term;
   const isAbout = createLabMatcher(term);
   return ({ lab }) => lab.domain.split('-').some((word) => word.startsWith(term)) || isAbout(lab);
 }

@@ -1,7 +1,7 @@
 // The search, the filters and the rows of the lab list: the incident, and then the generated tasks and labs by domain.
 import { Box } from 'ink';
 import { domains } from '#practice/labs/index.ts';
-import { difficultyNameOf, type FamilySummary, type LabSummary } from '#practice/session/index.ts';
+import type { FamilySummary, LabSummary } from '#practice/session/index.ts';
 import type { App } from '../../context.ts';
 import { useApp } from '../../frame/hooks.ts';
 import { Column, Region, useColumnWidth } from '../../frame/layout.tsx';
@@ -9,7 +9,7 @@ import { List, type ListRow } from '../../frame/list.tsx';
 import { SearchField } from '../../frame/search.tsx';
 import { Line, Paragraph } from '../../frame/text.tsx';
 import { renderMark } from '../../text/glyphs.ts';
-import { formatDomainTitle } from '../../text/titles.ts';
+import { formatDomainTitle, formatLevel } from '../../text/titles.ts';
 import { widthOf } from '../../text/width.ts';
 import { incidentId, type LabSearch } from './labSearch.ts';
 
@@ -35,7 +35,7 @@ function labRow(app: App, summary: LabSummary): ListRow<string> {
     due: theme.warning('✓!'),
     passed: renderMark('partial', theme),
   };
-  const level = app.translate(`labs.levels.${difficultyNameOf(lab)}`);
+  const level = formatLevel(app.deps.translations, lab.difficulty);
   const cells = [lab.title, level, app.translate('app.minutes', { count: lab.minutes })];
   return { item: lab.id, cells, mark: marks[state], isFinished: state === 'solved' };
 }

@@ -1,14 +1,8 @@
 // The filter and the selection of the lab list.
+
 import { useMemo, useState } from 'react';
-import { domains, translateKoreanTerms } from '#practice/labs/index.ts';
-import {
-  difficultyNames,
-  type FamilySummary,
-  filterLabs,
-  type LabFilter,
-  type LabSummary,
-  labStates,
-} from '#practice/session/index.ts';
+import { domains, levelNames, translateKoreanTerms } from '#practice/labs/index.ts';
+import { type FamilySummary, filterLabs, type LabFilter, type LabSummary, labStates } from '#practice/session/index.ts';
 import { useApp } from '../../frame/hooks.ts';
 import { useSearch } from '../../frame/search.tsx';
 
@@ -91,7 +85,7 @@ export function useLabSearch(labs: readonly LabSummary[], allFamilies: readonly 
     text,
     /** Undefined if neither the difficulty nor the state is filtered. */
     clearChoices: Object.values(choices).some(Boolean) ? () => setChoices({}) : undefined,
-    cycleDifficulty: (step: 1 | -1) => update({ difficulty: cycleValue(difficultyNames, filter.difficulty, step) }),
+    cycleDifficulty: (step: 1 | -1) => update({ difficulty: cycleValue(levelNames, filter.difficulty, step) }),
     cycleState: () => update({ state: cycleValue(labStates, filter.state, 1) }),
   };
 }

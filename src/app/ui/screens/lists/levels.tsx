@@ -5,6 +5,7 @@ import type { FamilySummary } from '#practice/session/index.ts';
 import type { App } from '../../context.ts';
 import { backAction } from '../../frame/actions.ts';
 import { ListScreen } from '../../frame/listScreen.tsx';
+import { formatLevel } from '../../text/titles.ts';
 import { openTest, startLab } from '../lab/start.ts';
 
 const levels = [1, 2, 3] as const;
@@ -37,7 +38,7 @@ export function showIncidentLevels(app: App): void {
   const { session, now } = app.deps;
   const title = app.translate('incident.title');
   const choices = levels.map((level) => ({
-    kind: app.translate('labs.level', { level }),
+    kind: formatLevel(app.deps.translations, level),
     title: app.translate(`incident.level${level}`),
     about: app.translate('incident.intro'),
     run: (): void => {
@@ -52,7 +53,7 @@ export function showIncidentLevels(app: App): void {
 export function showFamilyLevels(app: App, { id, title }: FamilySummary): void {
   const { generated, progress } = app.session;
   const choices = levels.map((level) => ({
-    kind: app.translate('labs.level', { level }),
+    kind: formatLevel(app.deps.translations, level),
     title: app.translate(`labs.level${level}`),
     about: app.translate('labs.aboutGenerated'),
     run: () => app.busy(app.translate('app.opening'), () => startLab(app, { id: generated.pick(id, level), title })),
