@@ -96,12 +96,13 @@ function correctTypos({ lab, start }: DiagnosedTask, values: readonly PartDiffer
       splitWords(object.kind === 'Node' ? toWritten(object) : [object.metadata.name, object.metadata.labels]),
     ),
   );
-  let ruleWords: string[] | undefined;
+  const isInRule = ({ path }: PartDifference): boolean => path[0] === 'rules';
+  const ruleWords = values.some(isInRule) ? listRuleWords(start) : [];
   return values.flatMap((value) => {
     const old = splitWords(
       findFile(start, value)?.text ?? readDocument(start, value) ?? listSiblingTexts(start, value),
     );
-    const valid = value.path[0] === 'rules' ? [...old, ...(ruleWords ??= listRuleWords(start))] : old;
+    const valid = isInRule(value) ? [...old, ...ruleWords] : old;
     const words = subtract(listOwnWords(value), valid).filter((word) => !intended.has(word) && !inCluster.has(word));
     if (words.length === 0) return [];
     const paths = splitWords(Object.keys(findHost(start, value.host)?.files ?? {}));
