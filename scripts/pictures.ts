@@ -1,5 +1,5 @@
 // The pictures of the README and the manual, as the keys that lead to them. Apart from the times, nothing in them depends
-// on the clock or on randomness.
+// on the computer's clock or on randomness.
 import { escapeRegExp } from '#lib/strings.ts';
 
 /** The keys to send, the screen to wait for, and how long the animation shows it, if at all. */
@@ -23,6 +23,8 @@ export interface Picture {
   rows: number;
   /** The arguments of the commands that run first. */
   setup?: readonly (readonly string[])[];
+  /** The days between those commands and the recorded one. */
+  daysLater?: number;
   /** The arguments of the recorded command. Without any, the app opens. */
   args?: readonly string[];
   steps: readonly Step[];
@@ -30,8 +32,8 @@ export interface Picture {
 
 const keys = { f2: '\x1bOQ', f3: '\x1bOR', f6: '\x1b[17~', f9: '\x1b[20~' };
 const prompt = /:~\$ *\n/;
-const inEightWeeks = new Date(Date.now() + 56 * 86_400_000).toISOString().slice(0, 10);
-const setGoal = ['plan', inEightWeeks, '--experience', 'new', '--minutes', '60'];
+export const firstDay = '2027-01-04T10:00:00Z';
+const setGoal = ['plan', '2027-03-01', '--experience', 'new', '--minutes', '60'];
 
 /** A tick, a mistake, its cause, the repair, and the stars. */
 const labSteps: readonly Step[] = [
@@ -77,16 +79,49 @@ const sprintSteps = sprintAnswers.map(
       : [`${line}\r`, new RegExp(`\\(${i + 2} of 10\\).*:~\\$\\s*$`, 's'), 0],
 );
 
-const examSetup = [
-  setGoal,
-  ['exam', 'start', 'a', '--seed', '1'],
-  ['exam', 'task', '5'],
-  ['kubectl', 'annotate', 'sc', 'slowdisk', 'storageclass.kubernetes.io/is-default-class-'],
+const daemonSet = `---
+{apiVersion: apps/v1, kind: DaemonSet, metadata: {name: billing, namespace: ember}, spec: {updateStrategy: {type: OnDelete},
+  selector: {matchLabels: {app: billing}}, template: {metadata: {labels: {app: billing}}, spec: {
+    tolerations: [{key: node-role.kubernetes.io/control-plane}], containers: [{name: billing, image: nginx:1.29}]}}}}`;
+
+const mounts = `spec: {template: {spec: {volumes: [{name: data, persistentVolumeClaim: {claimName: bookings-data}}], containers: [
+  {name: bookings, volumeMounts: [{name: data, mountPath: /uploads, subPath: incoming}]},
+  {name: reader, volumeMounts: [{name: data, mountPath: /input, subPath: incoming, readOnly: true}]}]}}}`;
+
+/** By host. The drain loses points, because the other worker node is still cordoned. */
+const examAnswers = {
+  cka7328: 'sudo kubeadm certs renew front-proxy-client; echo front-proxy-ca | sudo tee /opt/report/issuer.txt',
+  cka3185: 'kubectl drain cka3185-node01 --ignore-daemonsets --delete-emptydir-data',
+  cka1566: `kubectl exec crawler -n fjord -- wget -qO- ratings.glacier/clientip > response.txt
+    kubectl get pod ratings -n glacier -o jsonpath='{.status.podIP}' | sed 's/[.]/-/g; s/$/.glacier.pod.cluster.local/' > pod-name.txt`,
+  cka6423: `kubectl apply -f - <<< '${daemonSet}'`,
+  cka4804: `kubectl patch deploy bookings -n meadow -p '${mounts}'`,
+};
+
+const takeExam = [
+  ['plan', '2027-03-01', '--experience', 'some', '--minutes', '30'],
+  ['exam', 'start', 'placement', '--seed', '1'],
+  ...Object.entries(examAnswers).map(([host, answer]) => ['ssh', host, answer]),
 ];
+const uncordon = 'kubectl uncordon cka3185-node02';
+const repairExam = [...takeExam, ['exam', 'finish'], ['exam', 'repair'], ['ssh', 'cka3185', uncordon], ['check']];
+
+const finishExam: readonly Step[] = [
+  ['', /Menu *$/, 0],
+  ['\x07x', /Finish/, 0],
+];
+const examResult = /still cordoned.*Finish as a lab.*Menu *$/s;
+const repairSteps: readonly Step[] = [
+  ['\r', /:~\$ *\n.*Skip.*Menu *$/s, 0],
+  ['ssh cka3185\r', /cka3185:~\$ *\n/, 0],
+  [`${uncordon}\r`, /Enter +Result.*Menu *$/s, 0],
+  ['\r', /Solved.*Tab Select *\n.*\+35.*Menu *$/s, 1],
+];
+const homeScreen: readonly Step[] = [['', /Skills.*Menu/s, 1]];
 
 export const pictures: readonly Picture[] = [
   { name: 'lab.svg', columns: 100, rows: 32, setup: [setGoal, ['start', 'sn-nodeport-named-port']], steps: labSteps },
-  { name: 'home.svg', columns: 100, rows: 26, setup: [setGoal], steps: [['', /Skills.*Menu/s, 1]] },
+  { name: 'home.svg', columns: 100, rows: 26, setup: [setGoal], steps: homeScreen },
   {
     name: 'home.ko.svg',
     columns: 100,
@@ -131,13 +166,19 @@ export const pictures: readonly Picture[] = [
   {
     name: 'exam.svg',
     columns: 100,
-    rows: 32,
-    setup: examSetup,
+    rows: 24,
+    setup: takeExam,
     args: ['open'],
-    steps: [
-      ['', /Menu *$/, 0],
-      ['\x07x', /Finish/, 0],
-      ['y', /Not passed.*● .*Menu *$/s, 1],
-    ],
+    steps: [...finishExam, ['y', examResult, 1]],
   },
+  {
+    name: 'repair.svg',
+    columns: 100,
+    rows: 20,
+    setup: takeExam,
+    args: ['open'],
+    steps: [...finishExam, ['y', examResult, 0], ...repairSteps],
+  },
+  { name: 'repaired.svg', columns: 100, rows: 26, setup: repairExam, steps: homeScreen },
+  { name: 'retest.svg', columns: 100, rows: 26, setup: repairExam, daysLater: 3, steps: homeScreen },
 ];
