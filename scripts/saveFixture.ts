@@ -4,14 +4,17 @@ import { cpSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { writeArchive } from '../test/app/store/savedData.ts';
+import { openAppTerminal } from './appTerminal.ts';
 
 const program = resolve(process.argv[2] ?? '.', 'bin', 'cka-lab.js');
 const root = mkdtempSync(join(tmpdir(), 'fixture-'));
 process.once('exit', () => rmSync(root, { recursive: true, force: true }));
 let home = join(root, 'lab');
 
+const createEnv = (): Record<string, string> => ({ HOME: root, CKA_LAB_HOME: home, TZ: 'UTC', LANG: 'C.UTF-8' });
+
 function run(line: string, { input = '', status: expected = 0 } = {}): string {
-  const env = { HOME: root, CKA_LAB_HOME: home, TZ: 'UTC' };
+  const env = createEnv();
   const args = [program, ...line.split(' ')];
   const { stdout, stderr, status } = spawnSync(process.execPath, args, { cwd: root, env, input, encoding: 'utf8' });
   if (status !== expected) throw new Error(`cka-lab ${line} exited with ${status}:\n${stdout}${stderr}`);
@@ -30,13 +33,17 @@ function findValues(task: string, pattern: RegExp): string[] {
   return match.slice(1);
 }
 
+const findHost = (task: string): string | undefined => findValues(task, /ssh (cka\d+)/)[0];
+
+const annotation = 'storageclass.kubernetes.io/is-default-class';
+const demoteClass = `kubectl annotate sc slowdisk ${annotation}-\n`;
+
 function solveDefaultClass(task: string): string {
   const [name] = findValues(task, /StorageClass named ([\w-]+)/);
-  const annotation = 'storageclass.kubernetes.io/is-default-class';
   return `echo '{apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: {name: ${name}},
     provisioner: rancher.io/local-path, volumeBindingMode: WaitForFirstConsumer}' | sed '1i ---' | kubectl apply -f -
     kubectl annotate sc ${name} ${annotation}=true
-    kubectl annotate sc slowdisk ${annotation}-\n`;
+    ${demoteClass}`;
 }
 
 /** Leaves out the scale-down behavior. */
@@ -48,9 +55,27 @@ function answerAutoscaler(task: string): string {
 
 function answerExamTask(n: number, answer: (task: string) => string): void {
   const task = run(`exam task ${n}`);
-  run(`ssh ${findValues(task, /ssh (cka\d+)/)[0]}`, { input: answer(task) });
+  run(`ssh ${findHost(task)}`, { input: answer(task) });
 }
 
+/** Has each step completed, with Skip in the menu. */
+async function finishTutorial(id: string): Promise<void> {
+  const terminal = openAppTerminal([program, 'tutorial', id], { cols: 100, rows: 40, cwd: root, env: createEnv() });
+  try {
+    const start = await terminal.send('', /TUTORIAL.* 1\/\d+.*:~\$.*Menu *$/s);
+    const count = Number(findValues(start, / 1\/(\d+)/)[0]);
+    for (let step = 1; step <= count; step += 1) {
+      await terminal.send('\x07k', /Skip this step/);
+      const next = step < count ? `TUTORIAL.* ${step + 1}/${count}` : 'Enter +Finish';
+      await terminal.send('y', new RegExp(`${next}.*Menu *$`, 's'));
+    }
+    await terminal.send('\r', /F6 Home/);
+  } finally {
+    terminal.kill();
+  }
+}
+
+await finishTutorial('configuration');
 run('kubectl create configmap kept --from-literal=text=sandbox');
 
 // The slip is a misspelled name, which the user corrects after a check.
@@ -67,8 +92,10 @@ run('drill dr-uncordon', { input: 'kubectl uncordon controlplane node01 node02\n
 run('drill dr-run-pod', { input: 'kubectl run wrong --image=nginx\n', status: 1 });
 
 run('exam start mock-a --seed 1');
-answerExamTask(5, solveDefaultClass);
+answerExamTask(5, (task) => solveDefaultClass(task).replace(demoteClass, ''));
 run('exam finish');
+run(`ssh ${findHost(run('exam repair --task 5'))}`, { input: demoteClass });
+run('check');
 
 run('ssh base', { input: answerAutoscaler(run('start wl-hpa-behavior')) });
 continueInCopy('exam');
