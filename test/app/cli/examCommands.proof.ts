@@ -182,7 +182,6 @@ uncordon: 0 of 1 done, 0 within target
 0 of 1 right the first time
 × uncordon                                                                                             skipped
   × k cordon node01
-      ^^^^^^^^^^^^^
   ✓ k uncordon node02
       ^^^^^^^^^^^^^^^
 Missed: dr-uncordon
