@@ -45,13 +45,15 @@ export function fingerprintSources(path: string, root = packageDirectory()): str
 /** A stray file changes the time of its directory just as a deleted source does, so only the contents can tell. */
 function hasBuiltSources(directory: string): boolean {
   const path = relative(packageDirectory(), directory).replaceAll(sep, '/');
-  const built = getPrebuiltContent('sources')?.lines.map((line): string => JSON.parse(line));
+  const built = getPrebuiltContent('sources')
+    ?.readLines()
+    .map((line): string => JSON.parse(line));
   return built?.filter((line) => line.startsWith(`${path}/`)).join('\n') === fingerprintSources(path).join('\n');
 }
 
 interface PrebuiltContent {
-  /** One JSON line per item. */
-  readonly lines: readonly string[];
+  /** One JSON line per item. The text is not kept, because it takes twice the size of its file. */
+  readLines(): string[];
   /** Returns the lines that contain a string, without decoding the others. */
   findLines(text: string): string[];
   /**
@@ -88,12 +90,8 @@ function readPrebuiltContent(name: string): PrebuiltContent | undefined {
   if (instant === undefined) return undefined;
   const isCheckout = existsSync(join(packageDirectory(), 'src'));
   const bytes = readFileSync(file);
-  let lines: readonly string[] | undefined;
   return {
-    get lines() {
-      lines ??= bytes.toString().split('\n');
-      return lines;
-    },
+    readLines: () => bytes.toString().split('\n'),
     findLines: (text) => findLines(bytes, text),
     isStill: (directory) => !isCheckout || !changedSince(directory, instant) || hasBuiltSources(directory),
   };
@@ -109,7 +107,7 @@ export function createContentReader<Item>(
   return () => {
     if (items) return items;
     const built = getPrebuiltContent(name);
-    items = built?.isStill(directory()) ? built.lines.map((line) => JSON.parse(line)) : load();
+    items = built?.isStill(directory()) ? built.readLines().map((line) => JSON.parse(line)) : load();
     return items;
   };
 }
