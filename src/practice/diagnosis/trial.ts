@@ -130,10 +130,20 @@ function recreate(cluster: Cluster, stored: KubeObject, manifest: KubeObject): v
   for (const workload of scaled) runKubectl(world, `scale --replicas=${workload.spec.replicas}`, workload);
 }
 
+/** The resources of a Pod's containers can be changed only through a subresource. */
+export const subresourceFlagOf = ({ kind }: KubeObject, edits: readonly PartDifference[]): string =>
+  kind === 'Pod' && edits.every(({ path }) => path[1] === 'containers' && path[3] === 'resources')
+    ? '--subresource=resize'
+    : '';
+
 /** Returns whether the object had to be recreated. */
 function changeObject(cluster: Cluster, stored: KubeObject, edits: readonly PartDifference[]): boolean {
   const world = createLabWorld(cluster);
-  const { status, stderr } = runKubectl(world, 'replace', editStored(stored, edits));
+  const edited = editStored(stored, edits);
+  const flag = subresourceFlagOf(stored, edits);
+  if (flag && runKubectl(world, `replace ${flag}`, edited).status === 0) return false;
+
+  const { status, stderr } = runKubectl(world, 'replace', edited);
   if (status === 0 || !/immutable|Forbidden: |may not|cannot change/.test(stderr)) return false;
   const manifest = toManifest(applyValues(toWritten(stored), edits));
   // An invalid object would only be deleted, and the edit would get the credit for that.

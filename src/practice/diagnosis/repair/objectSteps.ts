@@ -11,7 +11,7 @@ import { keyOf, type PartDifference, type Restart } from '../compare/difference.
 import { editStored, indexObjects, objectsOf, toManifest, toWritten } from '../compare/objects.ts';
 import { applyValues } from '../compare/values.ts';
 import { phrase } from '../phrases.ts';
-import { formatPodSelector, isScalable, listUsers } from '../trial.ts';
+import { formatPodSelector, isScalable, listUsers, subresourceFlagOf } from '../trial.ts';
 import { type Draft, type DraftStep, waitFor } from '../typing.ts';
 
 /** Returns the name of a file that the user does not have yet. */
@@ -55,7 +55,10 @@ function editYaml(text: string, edits: readonly PartDifference[]): string {
 }
 
 export const editObject = (stored: KubeObject, edits: readonly PartDifference[]): Draft => [
-  { command: kubectlCommand('edit', stored), change: (text) => editYaml(text, edits) },
+  {
+    command: kubectlCommand('edit', stored, subresourceFlagOf(stored, edits)),
+    change: (text) => editYaml(text, edits),
+  },
 ];
 
 const scale = (workload: KubeObject, replicas: number): DraftStep => ({
