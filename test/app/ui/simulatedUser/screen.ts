@@ -77,7 +77,8 @@ export function readScreen(text: string): SeenScreen {
     title: shortenTitle(title),
     rows: kind === 'home' ? readDayList(lines) : [],
     isSolved: kind === 'result' ? /\bSolved in /.test(text) : /✓ \d+:\d\d/.test(header),
-    ticks: lines.filter((line) => /^ ✓ \d+\. /.test(line)).length,
+    // A panel can hide items, but not their bar in the header.
+    ticks: Math.max(lines.filter((line) => /^ ✓ \d+\. /.test(line)).length, header.match(/━╸/g)?.length ?? 0),
   };
 }
 
