@@ -1,6 +1,6 @@
 // Chooses tests: which skill needs one, and which generated task or incident tests it.
 import { fnv32, seededInt } from '#lib/sim/index.ts';
-import { formatGeneratedId } from '../../families/id.ts';
+import { formatGeneratedId, parseGeneratedId } from '../../families/id.ts';
 import { maxIncidentSeed } from '../../labs/incidents/id.ts';
 import {
   type ExamDomain,
@@ -59,9 +59,16 @@ function* listCandidates(model: StudyModel, search: TestSearch): Generator<TaskO
     model.sources.incidents().faults.some(({ skills }) => skills.some((own) => own === skill));
   // The seeds follow the week, so that today's list stays the same and a shape returns with other names.
   const first = seed ?? fnv32(`test/${Math.floor(model.today / 7)}`) % 1_000_000;
+  // A test that is open from an earlier week comes first, or the list would also have its twin with other names.
+  const { lab: open = '', mode, finalCheck } = model.progress.opened ?? {};
+  const isEligible = parseIncidentId(open)
+    ? hasIncidents
+    : families.some(({ id }) => id === parseGeneratedId(open)?.family);
+  const resumesOpen = seed === undefined && mode === 'test' && !finalCheck && isEligible;
   for (let i = 0; i < searchLength.test; i++) {
     const next = (first + i) % (maxIncidentSeed + 1);
     const ids = [
+      ...(resumesOpen && i === 0 ? [open] : []),
       ...families.map(({ id }) => formatGeneratedId({ family: id, level: 2, seed: next })),
       // An ID with a layer would be found sooner, but would tell the user where to look.
       ...(hasIncidents ? [formatIncidentId({ level: 1, seed: next })] : []),
