@@ -209,7 +209,9 @@ export class SimulatedUser {
     const [, solved, total] = /(\d+) of (\d+) tasks solved/.exec(report.text) ?? [];
     const lost = Number(total) - Number(solved);
     const waiting = lost - (report.text.match(/ repaired$|\(withdrawn\)/gm)?.length ?? 0);
-    if (!(lost <= 5 && waiting > 0) || this.log.at(-1)?.startsWith('report')) return this.press('Enter');
+    const firstWaiting = /^ (.) +\d+ {2}[^✓] {2}(?!.*( repaired$|\(withdrawn\)))/m.exec(report.text);
+    const hasMoved = firstWaiting?.[1] !== '▌' || this.log.at(-1)?.startsWith('report');
+    if (!(lost <= 5 && waiting > 0) || hasMoved) return this.press('Enter');
 
     const visited: SeenScreen[] = [];
     for (let count = 0; count < 4 * lost && this.screen.kind !== 'home' && visited.length <= waiting; count++) {
