@@ -69,7 +69,7 @@ it('filters by difficulty and state with keys, the menu, the mouse, or words', a
   };
   expect(await titlesAfter(keys.right)).toEqual(['A role']);
   expect(await titlesAfter(keys.right)).toEqual(['A claim that is bound']);
-  expect(await titlesAfter(click(56, 3))).toEqual(['A web server']);
+  expect(await titlesAfter(click(62, 3))).toEqual(['A web server']);
   expect(await titlesAfter('\t')).toEqual([]);
   expect(await titlesAfter(keys.left)).toEqual(['A claim that is bound']);
   expect(await titlesAfter('\t')).toEqual([]);
