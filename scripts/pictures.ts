@@ -143,7 +143,7 @@ export const pictures: readonly Picture[] = [
     ...serviceLab,
     steps: [
       ['', prompt, 0],
-      [keys.f9, /Service orders.*Menu *$/s, 1],
+      [keys.f9, /ReplicaSet.*Service orders.*Menu *$/s, 1],
     ],
   },
   {
