@@ -54,7 +54,7 @@ export const labs: AddCommand = (program) => {
     .description('list or search the labs, with your best scores')
     .argument('[words...]', 'a domain, or what a lab is about: a kind, a short name, a program, or any other word')
     .addOption(createLevelOption('list only the labs of this level').conflicts('difficulty'))
-    .addOption(new Option('--difficulty <level>', 'the same as --level').choices(levelNames).hideHelp())
+    .addOption(new Option('--difficulty <level>', 'the same as --level').choices(levelNames))
     .addOption(new Option('--state <state>', 'list only the labs in this state').choices(labStates))
     .option('--anywhere', 'list only the labs that also run on a real cluster')
     .addOption(
