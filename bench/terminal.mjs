@@ -88,7 +88,11 @@ class AppTerminal {
 
 /** Returns the rows that `measure` gives for a build. The other build runs at the same time, under the same load. */
 export async function compareBuilds(build, measure) {
-  const [rows, others] = await Promise.all([measure(build), build.other && measure(build.other)]);
+  const { other } = build;
+  // Each build gets its own commands, which depend on what its app has opened.
+  build.other = undefined;
+  const [rows, others] = await Promise.all([measure(build), other && measure(other)]);
+  build.other = other;
   return rows.map((row, i) => ({ ...row, otherCpu: others?.[i].cpu, otherValue: others?.[i].value }));
 }
 
