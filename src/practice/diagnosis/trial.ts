@@ -24,7 +24,7 @@ import {
   toManifest,
   toWritten,
 } from './compare/objects.ts';
-import { applyLines, applyValues } from './compare/values.ts';
+import { applyLines, applyValues, subtract } from './compare/values.ts';
 import { findFile, findHost, parseDocument } from './files.ts';
 import { forkCluster, openShell } from './scripts.ts';
 import type { DiagnosedTask } from './types.ts';
@@ -130,20 +130,21 @@ function recreate(cluster: Cluster, stored: KubeObject, manifest: KubeObject): v
   for (const workload of scaled) runKubectl(world, `scale --replicas=${workload.spec.replicas}`, workload);
 }
 
-/** The resources of a Pod's containers can be changed only through a subresource. */
-export const subresourceFlagOf = ({ kind }: KubeObject, edits: readonly PartDifference[]): string =>
-  kind === 'Pod' && edits.every(({ path }) => path[1] === 'containers' && path[3] === 'resources')
-    ? '--subresource=resize'
-    : '';
+/** The resources of a Pod's containers can be changed only through a subresource, which ignores all other edits. */
+export const listResizes = ({ kind }: KubeObject, edits: readonly PartDifference[]): PartDifference[] =>
+  edits.filter(({ path }) => kind === 'Pod' && path[1] === 'containers' && path[3] === 'resources');
 
 /** Returns whether the object had to be recreated. */
-function changeObject(cluster: Cluster, stored: KubeObject, edits: readonly PartDifference[]): boolean {
-  const world = createLabWorld(cluster);
-  const edited = editStored(stored, edits);
-  const flag = subresourceFlagOf(stored, edits);
-  if (flag && runKubectl(world, `replace ${flag}`, edited).status === 0) return false;
+function changeObject(cluster: Cluster, id: string, edits: readonly PartDifference[]): boolean {
+  const stored = edits.length > 0 && indexObjects(cluster.state).get(id);
+  if (!stored) return false;
 
-  const { status, stderr } = runKubectl(world, 'replace', edited);
+  const world = createLabWorld(cluster);
+  const resizes = listResizes(stored, edits);
+  if (resizes.length > 0 && runKubectl(world, 'replace --subresource=resize', editStored(stored, resizes)).status === 0)
+    return changeObject(cluster, id, subtract(edits, resizes));
+
+  const { status, stderr } = runKubectl(world, 'replace', editStored(stored, edits));
   if (status === 0 || !/immutable|Forbidden: |may not|cannot change/.test(stderr)) return false;
   const manifest = toManifest(applyValues(toWritten(stored), edits));
   // An invalid object would only be deleted, and the edit would get the credit for that.
@@ -202,9 +203,8 @@ function changeObjects(cluster: Cluster, edits: readonly Difference[]): string[]
   const sorted = edits.toSorted((a, b) => creationOrderOf(a) - creationOrderOf(b));
   for (const [id, group] of groupBy(sorted, ({ subject }) => subject)) {
     const created = group.find((each) => each.type === 'object')?.reference;
-    const stored = group.some(isPart) && indexObjects(cluster.state).get(id);
     if (created) runKubectl(world, 'create', toManifest(created));
-    else if (stored && changeObject(cluster, stored, group.filter(isPart))) recreated.push(id);
+    else if (changeObject(cluster, id, group.filter(isPart))) recreated.push(id);
   }
   for (const { subject, method } of edits.filter((each) => each.type === 'restart')) {
     const stored = indexObjects(cluster.state).get(subject);

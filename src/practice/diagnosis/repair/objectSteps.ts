@@ -9,9 +9,9 @@ import { writePatchedText } from '../../walkthrough/patchedText.ts';
 import { kubectlCommand, namespaceFlag, resourceArgument } from '../../why/steps.ts';
 import { keyOf, type PartDifference, type Restart } from '../compare/difference.ts';
 import { editStored, indexObjects, objectsOf, toManifest, toWritten } from '../compare/objects.ts';
-import { applyValues } from '../compare/values.ts';
+import { applyValues, subtract } from '../compare/values.ts';
 import { phrase } from '../phrases.ts';
-import { formatPodSelector, isScalable, listUsers, subresourceFlagOf } from '../trial.ts';
+import { formatPodSelector, isScalable, listResizes, listUsers } from '../trial.ts';
 import { type Draft, type DraftStep, waitFor } from '../typing.ts';
 
 /** Returns the name of a file that the user does not have yet. */
@@ -54,12 +54,14 @@ function editYaml(text: string, edits: readonly PartDifference[]): string {
   return writePatchedText(text, object, spellings.join('\n'));
 }
 
-export const editObject = (stored: KubeObject, edits: readonly PartDifference[]): Draft => [
-  {
-    command: kubectlCommand('edit', stored, subresourceFlagOf(stored, edits)),
-    change: (text) => editYaml(text, edits),
-  },
-];
+export function editObject(stored: KubeObject, edits: readonly PartDifference[]): Draft {
+  const edit = (parts: readonly PartDifference[], flag?: string): DraftStep[] =>
+    parts.length > 0
+      ? [{ command: kubectlCommand('edit', stored, flag), change: (text) => editYaml(text, parts) }]
+      : [];
+  const resizes = listResizes(stored, edits);
+  return [...edit(resizes, '--subresource=resize'), ...edit(subtract(edits, resizes))];
+}
 
 const scale = (workload: KubeObject, replicas: number): DraftStep => ({
   command: kubectlCommand('scale', workload, `--replicas=${replicas}`),
