@@ -1,8 +1,9 @@
 // Natural mistakes with their whole diagnosis. The solution is a worked example, with scratch files and a test Pod.
 import { expect, it } from 'vitest';
+import { readLabs } from '#app/content/labs.ts';
 import { loadTranslations } from '#app/content/translations.ts';
 import { recordScript } from '#practice/diagnosis/scripts.ts';
-import type { Lab } from '#practice/labs/index.ts';
+import { drawValues, type Lab, withValues } from '#practice/labs/index.ts';
 import { formatRepairMarkdown } from '#practice/session/hints/text.ts';
 import { reviewLabs } from '../../app/store/attempts/reviewLab.ts';
 import { ScriptedTask } from './scripts.ts';
@@ -70,4 +71,15 @@ it('traces a mistake to a script on the standard input of ssh', () => {
   const { steps, state } = recordScript(scripted.task, `${bind('pods', 'get,list')}\n${service.replace('8080', '80')}`);
   const piped = steps.map((step) => ({ ...step, line: 'ssh base', input: step.line }));
   expect(scripted.diagnoseWork({ steps: piped, state }).text).toMatchSnapshot();
+});
+
+it('does not call a built-in resource misspelled if no role names it', () => {
+  const template = readLabs().find(({ id }) => id === 'ca-rbac-node-viewers') as Lab;
+  const viewers = withValues(template, drawValues(template, 0));
+  // Without its Verify step, the solution has only the similar word `clusterrolebinding`.
+  const solution = viewers.solution.slice(0, viewers.solution.indexOf('# Verify'));
+  const script = solution.replace('--resource=nodes', '--resource=clusterrolebindings,nodes');
+
+  const { diagnosis, text } = new ScriptedTask({ ...viewers, solution, wrong: {} }).diagnoseScript(script);
+  expect(`${text}\n\n${formatRepairMarkdown(diagnosis?.repair ?? [], loadTranslations('en'))}`).toMatchSnapshot();
 });

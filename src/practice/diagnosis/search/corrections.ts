@@ -1,6 +1,7 @@
 // Proposes small corrections of what the user wrote, which may take another route than the solution.
 
 import type { ClusterState } from '#cluster/index.ts';
+import { builtInResources } from '#kubernetes/apis/resources.ts';
 import { isTypo } from '#lib/formats/editDistance.ts';
 import { groupBy } from '#lib/groupBy.ts';
 import { deepEqual, isObject } from '#lib/json.ts';
@@ -81,9 +82,12 @@ function listSiblingTexts(start: ClusterState, { host, subject }: Difference): s
 
 /** The verbs, groups and resources that exist. Respelling one would pass a check of excess permissions by disabling its rule. */
 const listRuleWords = (start: ClusterState): string[] =>
-  [...objectsOf(start).values()].flatMap(({ kind, rules, spec }) =>
-    splitWords(kind === 'CustomResourceDefinition' ? [spec.group, spec.names.plural] : (rules ?? [])),
-  );
+  splitWords([
+    builtInResources.map(({ group, resource }) => [group, resource]),
+    [...objectsOf(start).values()].map(({ kind, rules, spec }) =>
+      kind === 'CustomResourceDefinition' ? [spec.group, spec.names.plural] : rules,
+    ),
+  ]);
 
 /** A word that is new in its place is replaced with a similar one from that place, the task or the cluster. */
 function correctTypos({ lab, start }: DiagnosedTask, values: readonly PartDifference[]): PartDifference[] {
