@@ -15,7 +15,7 @@ export const incident: AddCommand = (program) => {
   const command = program
     .command('incident')
     .description('troubleshoot a cluster with randomly drawn faults')
-    .addOption(createLevelOption('one fault (default), two faults, or three or more with distractions'))
+    .addOption(createLevelOption('easy (default) has one fault, exam two, and hard three or more with distractions'))
     .addOption(new Option('--layer <layer>', 'include a fault in this layer').choices(faultLayerNames))
     .option('--seed <number>', 'random seed, to repeat an incident', parseSeed)
     .addOption(createYesOption())
