@@ -70,6 +70,19 @@ it('counts skills after the first exam, and says what the estimate needs', async
   expect(frame()).toMatchSnapshot();
 });
 
+it('gives the domains that the estimate lacks as the reasons for tests without practice', async () => {
+  const student = new Student();
+  student.attempt('ca-rbac-subresources');
+  const { frame } = await openHome(student, 160, 45);
+  expect(frame().match(/(?<= Test +\S.*\S {2,})\S.*\S(?= {2,}\d+ min$)/gm)).toEqual([
+    'Exam tasks do not name the fault',
+    'Your estimate lacks Cluster Architecture',
+    'Your estimate lacks Services & Networking',
+    'Your estimate lacks Workloads & Scheduling',
+    'Your estimate lacks Storage',
+  ]);
+});
+
 it('says once, in the question about minutes, that the time is short', async () => {
   const { frame, type } = await openHome(new Student(), 80, 24);
   await type('\r2026-03-12\r');

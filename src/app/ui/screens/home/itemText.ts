@@ -28,8 +28,7 @@ function formatCause(app: App, group: 'causes' | 'reasons', { id, cause }: Pick<
   if (parseIncidentId(id) && 'skill' in cause) return app.translate(`home.${group}.incident`);
   const days = 'daysAgo' in cause ? cause.daysAgo : 0;
   const formatSkill = group === 'causes' ? formatSkillTitle : formatShortName;
-  const namesSkill = group === 'reasons' && cause.kind === 'missing-domain' && 'skill' in cause;
-  return app.translate(`home.${group}.${namesSkill ? 'practiced-skill' : cause.kind}`, {
+  return app.translate(`home.${group}.${cause.kind}`, {
     ...cause,
     ...('slip' in cause && {
       slip: formatSlipText(translations, cause.slip, 'title'),
