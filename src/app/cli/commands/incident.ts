@@ -15,7 +15,9 @@ export const incident: AddCommand = (program) => {
   const command = program
     .command('incident')
     .description('troubleshoot a cluster with randomly drawn faults')
-    .addOption(createLevelOption('easy (default) has one fault, exam two, and hard three or more with distractions'))
+    .addOption(
+      createLevelOption('one fault (easy, the default), two (exam), or three or more with distractions (hard)'),
+    )
     .addOption(new Option('--layer <layer>', 'include a fault in this layer').choices(faultLayerNames))
     .option('--seed <number>', 'random seed, to repeat an incident', parseSeed)
     .addOption(createYesOption())
