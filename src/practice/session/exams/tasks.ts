@@ -9,6 +9,7 @@ import { givenFilesOf, type Lab, type LabScore, unopenedScore } from '../../labs
 import { describeLostSkills } from '../../labs/items/links.ts';
 import type { WrongHostWrite } from '../../progress/examRecord.ts';
 import type { ExamRecord, RunningExam, RunningTask, TaskRecord } from '../../progress/index.ts';
+import { listAbsences } from '../../review/absences.ts';
 import type { TimeSpan } from '../../review/record.ts';
 import type { PreparedLabCluster } from '../../runner/prepare.ts';
 import { scoreLab } from '../../runner/score.ts';
@@ -228,7 +229,9 @@ export class ExamTasks {
         ...(changed && graded.points < 100 && { awaitsDiagnosis: true }),
       });
     }
+    const away = deadline === undefined ? 0 : this.measureFinalAbsence(exam, finalStates);
     for (const task of tasks) {
+      if (task.n === displayedTaskOf(exam)) task.time = Math.max(0, task.time - away);
       const writes = misplaced.flatMap((byTask) => byTask.get(task.n) ?? []);
       if (writes.length > 0) task.wrongHost = writes;
       task.attempted = task.points > 0 || attempted.includes(task.n);
@@ -254,6 +257,20 @@ export class ExamTasks {
         finalStates.some(({ state }) => hasLateWork(store, exam, state)) && { hasLateWork: true }),
     };
     return { record, finalStates, deadline };
+  }
+
+  /** The milliseconds before the deadline in which the user had left. They are no work on the displayed task. */
+  private measureFinalAbsence(exam: RunningExam, finalStates: readonly FinalState[]): number {
+    const { store } = this;
+    const deadline = wallDeadline(store, exam);
+    const events = finalStates
+      .flatMap(({ state: { attempt } }) => (attempt && store.attempts?.readEvents(attempt.id)) ?? [])
+      .filter(({ at }) => at <= deadline)
+      .sort((a, b) => a.at - b.at);
+
+    const displayedAt = exam.displays?.at(-1)?.at;
+    const last = displayedAt === undefined ? undefined : listAbsences(events, displayedAt, deadline).at(-1);
+    return store.attempts && last && !last.isOver ? last.to - last.from : 0;
   }
 
   private gradedTask(exam: RunningExam, task: RunningTask, score: LabScore, now: number): TaskRecord {

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { plainTheme } from '#app/cli/text/outputStyle.ts';
 import { formatExamReport } from '#app/cli/text/reportText.ts';
 import { loadTranslations } from '#app/content/translations.ts';
-import { StudyModel } from '#practice/progress/study/index.ts';
+import { ranOutOfTime, StudyModel } from '#practice/progress/study/index.ts';
 import { AttemptFixture } from './fixture.ts';
 import { reviewLabs } from './reviewLab.ts';
 
@@ -70,4 +70,13 @@ it('counts a task as seen once its solution was displayed', async () => {
   fixture.wait(60);
   solutions.recordSeen(solutions.ofExamTask(task, undefined)!);
   expect([hasMet(), exam.report().tasks[1]?.seen]).toEqual([true, false]);
+});
+
+it('does not count the time after the user has left as work on the displayed task', async () => {
+  const { fixture, exam } = await work(1, 'ssh HOST', 'k create cm offers -n shop');
+  fixture.wait(3 * 3600);
+
+  const report = exam.finish();
+  expect(report.tasks[0]!.time).toBeLessThan(60_000);
+  expect(ranOutOfTime(fixture.store.readProgress().exams[0]!)).toBe(false);
 });
