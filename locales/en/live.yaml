@@ -9,7 +9,7 @@ actions:
       help: At an empty prompt, press the number of the result that you expect. Answering is optional
 home:
   causes:
-    lookup-drill: In the exam, you copy examples from kubernetes.io. If you are offline, skip it at no cost.
+    lookup-drill: In the exam, you copy examples from kubernetes.io. If you are offline, open the drill and skip it at no cost.
   reasons:
     lookup-drill: Practice searching kubernetes.io
 live:

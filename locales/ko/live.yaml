@@ -8,7 +8,7 @@ actions:
       help: 빈 프롬프트에서 예상하는 결과의 번호를 누릅니다. 답하지 않아도 됩니다
 home:
   causes:
-    lookup-drill: 시험에서는 kubernetes.io의 예제를 복사합니다. 오프라인이면 불이익 없이 건너뛸 수 있습니다.
+    lookup-drill: 시험에서는 kubernetes.io의 예제를 복사합니다. 오프라인이면 드릴을 연 뒤 불이익 없이 건너뛸 수 있습니다.
   reasons:
     lookup-drill: kubernetes.io 검색 연습
 live:

@@ -217,3 +217,11 @@ it('keeps the marks below their words when a solution wraps', () => {
     '              ^^^^^^^^',
   ]);
 });
+
+it('skips a drill that needs the internet with one key', async () => {
+  const { frame, type } = await openRound(80, 24, 'dr-lookup-kustomization', 'en', ['dr-lookup-kustomization']);
+  expect(frame()).toContain('^G k Skip');
+
+  await type(`${keys.menu}k`);
+  expect(frame()).toMatch(/Enter {2}End|Next ─/);
+});

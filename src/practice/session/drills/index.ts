@@ -4,7 +4,7 @@
 import { type CommandEffects, EffectLog } from '#lib/effects.ts';
 import { runCancelable } from '#lib/sim/index.ts';
 import { steadyTime } from '#lib/steadyClock.ts';
-import { type Drill, listUnmetRequirements, type UnmetRequirement } from '../../labs/index.ts';
+import { type Drill, listUnmetRequirements, type UnmetRequirement, worksOffline } from '../../labs/index.ts';
 import { mergeSlips } from '../../labs/slips.ts';
 import { recordDrillRun } from '../../progress/index.ts';
 import {
@@ -121,6 +121,7 @@ export class DrillRunner {
         ? { of: round.shown + round.queue.length }
         : { remaining: Math.max(0, round.until - now) }),
       ...(isWaiting && { isWaiting }),
+      ...(!worksOffline(running.drill) && { needsInternet: true }),
       ...(round.name === sprintRound.name && { isSprint: true }),
       elapsed: result?.time ?? (isWaiting ? 0 : this.timeOf(running)),
       missing: running.isWrong ? running.unmet : [],

@@ -90,6 +90,8 @@ export interface DrillView extends MistakeAdvice {
   isRestored?: boolean;
   /** Set for the user's very first drill until `startTimer` is called, which should wait for a key. */
   isWaiting?: true;
+  /** Such a drill can be skipped at no cost. */
+  needsInternet?: true;
   /** In a sprint, nothing waits between drills, and all advice comes at the end. */
   isSprint?: true;
   /** The 1-based position in the round. `of` is the number of drills, or undefined in a timed round. */

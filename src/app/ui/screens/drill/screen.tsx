@@ -143,7 +143,14 @@ function listActions(context: RoundContext, panes: Panes, drill: DrillView): Act
           priority: 9,
           run: () => runReportingErrors(app, () => showHint(app, panes, app.session.drills.takeHint(), drill)),
         };
-  return [help, { ...giveUp, priority: 9, run }, end, back];
+  // Giving up twice skips a drill.
+  const skip = (): void => {
+    if (!terminals.tabs.current.isBusy) runReportingErrors(app, () => shell.giveUp());
+    run();
+  };
+  const canSkip = drill.needsInternet && drill.phase !== 'practicing';
+  const skipActions: Action[] = canSkip ? [{ name: 'drill.skip', key: 'skip', priority: 9, run: skip }] : [];
+  return [help, { ...giveUp, priority: 9, run }, ...skipActions, end, back];
 }
 
 /** The bar fills up until the target time. */
