@@ -45,17 +45,23 @@ export function listItemFailures(
   return new Map(crossed.map((row, i) => [row, shown[i]?.filter((result) => !isRepeatedFailure(result)) ?? []]));
 }
 
+/** A title says what should be the case, so it needs a mark or a label. Findings bring their own label. */
+function renderFailedTitle({ title, findings }: ShownResult, style: TextStyle): string[] {
+  if (findings.length === 0) return renderLabeled('check.expected', title, style);
+  return hangIndent(`  ${renderMark('failed', style.theme)} `, wrapText(printable(title), style.width - 4));
+}
+
 /** Returns a block of lines for each finding. The title precedes them if `row` does not say what has failed. */
 export function renderFindings(result: ShownResult, style: TextStyle, row?: ItemResult): string[][] {
   const { findings, output, isConcealed } = result;
-  const title = row && (isConcealed || !row.item) ? wrapText(printable(result.title), style.width - 2) : [];
+  const title = row && (isConcealed || !row.item) ? renderFailedTitle(result, style) : [];
   const [first = [], ...others] = findings.map(({ expected, found }) => [
     ...renderLabeled('check.expected', expected, style),
     ...renderLabeled('check.found', found, style),
   ]);
   const lastOutput = output ? renderLabeled('check.output', output.slice(output.lastIndexOf('\n') + 1), style) : [];
 
-  return [[...title.map((line) => `  ${line}`), ...first, ...lastOutput], ...others];
+  return [[...title, ...first, ...lastOutput], ...others];
 }
 
 /** What makes the first of these checks fail and where, if that is certain. */
