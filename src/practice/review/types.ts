@@ -88,6 +88,8 @@ export interface AttemptReview extends AttemptHeader, LabAlternatives {
   /** False if there are no commands, or if another release recorded them. */
   canRetry: boolean;
   points: number | null;
+  /** The score before the first command, which a retry or a repair inherits. */
+  startPoints: number | null;
   commands: readonly ReviewedCommand[];
   checks: readonly ReviewedCheck[];
   /** Undefined if the checks are not linked to items, or if the last state is not graded. */

@@ -22,6 +22,7 @@ const commands: (Partial<ReviewedCommand> & { line: string })[] = [
 
 const review: AttemptReview = {
   ...{ id: 7, lab: 'web', title: 'A web server', startedAt: 0, inProgress: false, canRetry: true, points: 50 },
+  startPoints: 0,
   commands: commands.map((command, i) => ({
     ...{ number: i + 1, kind: 'command', host: 'base', at: 10_000 + i * 40_000, duration: 100, status: 0, points: 0 },
     ...{ changed: false, continued: false, passed: [], broke: [], inputs: [], ...command },

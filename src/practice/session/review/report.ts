@@ -110,6 +110,7 @@ export function buildReview(
     inProgress: isInProgress,
     canRetry: record.isRestorable && steps.length > 0,
     points: grades.at(-1)?.points ?? null,
+    startPoints: grades[0]?.points ?? null,
     commands: steps.map((step, i) => reviewCommand(step, i, grades, clock)),
     checks: lab.checks.map((check) => reviewCheck(check, grades)),
     items: reviewItems(lab, grades),

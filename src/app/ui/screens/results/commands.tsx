@@ -38,8 +38,12 @@ export function listCommandActions(app: App, review: AttemptReview, command: Rev
 }
 
 /** The points that a command has gained or lost, in a task that is worth `weight`. They need the grades before and after it. */
-function computeGain({ commands }: AttemptReview, { number, points, changed }: ReviewedCommand, weight = 100): number {
-  const before = number === 1 ? 0 : (commands[number - 2]?.points ?? null);
+function computeGain(
+  { commands, startPoints }: AttemptReview,
+  { number, points, changed }: ReviewedCommand,
+  weight = 100,
+): number {
+  const before = number === 1 ? startPoints : (commands[number - 2]?.points ?? null);
   return changed && points !== null && before !== null
     ? (Math.round((points * weight) / 10) - Math.round((before * weight) / 10)) / 10
     : 0;
