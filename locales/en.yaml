@@ -86,6 +86,7 @@ home:
     copied: with the solution
     unsolved: not solved
     lost-test: '{points} of 100'
+    missed-mistake: had a mistake
     withdrawn: withdrawn
     abandoned: not counted
   when:
@@ -105,7 +106,10 @@ home:
     copied-lab: You solved this lab with the solution {when}. Now try it on your own.
     practiced-skill: 'You practiced "{skill}" {when}. A test shows whether you can do it without help.'
     due-lab: You solved this lab {when}, and it is due for review.
-    failed-skill: You lost points on "{skill}" {when}, and have practiced it since.
+    retest: You lost points on such a task {when}. Solve this retest to win them back.
+    new-subject: 'This task on "{skill}" is new to you. As in the exam, look up what you need.'
+    offered-tutorial: 'If "{skill}" is new to you, this tutorial teaches it. You can leave it out.'
+    missed-mistake: The answer that you submitted had a mistake.
     due-skill: 'You solved a test of "{skill}" {when}, and it is due again.'
     lost-points: You lost {lost} of {weight} points on this task in your last exam.
     easier-lab: You did not solve your last two tasks on "{skill}". This lab is easier.
@@ -174,7 +178,9 @@ home:
     exam-slips: Practice finding mistakes in answers
     copied-lab: Try it without the solution
     practiced-skill: 'Tests your practice of {skill}'
-    failed-skill: 'You lost points on {skill}'
+    retest: Wins back lost points
+    new-subject: 'A new task on {skill}'
+    offered-tutorial: 'If {skill} is new to you'
     due-skill: '{skill} is due for review'
     due-lab: 'Solved {when}, due for review'
     lost-points: 'You lost {lost} of {weight} points in your last exam'
@@ -195,6 +201,9 @@ home:
     untaught-test: 'Prepares for a test of {skill}'
     missed-drills: You missed these last time
   facts:
+    wonBack:
+      one: You won back a lost task.
+      other: 'You won back {count} lost tasks.'
     estimate: 'Your estimate rose from {before} to {after}.'
     repaired:
       one: You repaired a lost exam task.
@@ -342,6 +351,7 @@ result:
     changed: 'Estimate {before} → {after}'
   finish: Finish this task from where you stopped
   startLab: Start this task as a lab
+  lesson: 'New to you? Learn it: {title}'
   dayDone: Today's list is done
   leftToday: '{count} min left today'
   noHint: No mistake was found so far. Finish the task as a lab to get hints.
@@ -362,12 +372,14 @@ result:
     taskCount:
       one: '{count} task'
       other: '{count} tasks'
+    wonBack: '{count} won back'
     skipped: You did not attempt this task, so it counts as 0.
     noSolution: The report has no solution for this task. Start it as a lab to see one.
     about: '{title} (task {n})'
   gains:
     first: 'Your first solved lab'
     firstUnaided: 'Your first solved lab, without hints'
+    wonBack: You won back the lost points
     repaired: Repaired. The exam's score stays
     unaided: 'Without hints'
   failedMark: '! failed'
@@ -435,7 +447,16 @@ map:
     test: 'Next, take a test. It counts toward your estimate.'
     lostPoints: Your last test lost points. Solve a lab, and then take another test.
     passed: 'You had full points in your latest test of this skill.'
+    repair: Next, solve the task that lost points. A retest follows.
+    retest: Solve the retest to win back the lost points.
   noTest: No test of this skill fits what you have learned so far.
+
+losses:
+  title: Lost points to win back
+  repair: repair next
+  retestToday: retest today
+  retestOn: 'retest on {date}'
+  noRetest: This release has no task that can retest this one.
 
 stars:
   unit:
@@ -1458,7 +1479,7 @@ help:
   atPrompt: At the prompt
   menu: On every screen, Ctrl-G opens a menu of the available actions. Function keys are optional.
   review: Beside each command are the points that it gained or lost. × marks a command that broke a check, and ! a slip or a failed command.
-  home: 'Stars measure practice, and the estimate measures readiness. You do not need all stars to pass. A tutorial, or a task that you solve without its solution, earns one star for each of its skills. A solved test or exam task lifts them to three, and allows a fifth. Lost points mark a skill with × until you practice it. Your slips are the mistakes and the undone items that occurred in at least two recent tasks. Each bar has one cell for each skill of its domain. Each mark below the estimate is one task of a test or an exam: ✓ solved, ~ partly solved, × failed, - skipped, · still needed. `cka-lab progress` explains the estimate.'
+  home: 'Stars measure practice, and the estimate measures readiness. You do not need all stars to pass. A tutorial, or a task that you solve without its solution, earns one star for each of its skills. A solved test or exam task lifts them to three, and allows a fifth. Lost points mark a skill with × until you practice it, and after two failed tests until you solve one. Your slips are the mistakes and the undone items that occurred in at least two recent tasks. Each bar has one cell for each skill of its domain. Tab lists the skills, each with the tasks whose lost points you can win back. `cka-lab progress` explains the estimate.'
   steps: >-
     A command with a number such as [►1] can be typed for you. Review it, and press Enter to run it. Typing the next one
     replaces a command that you have not run. At the prompt, `cka-lab check` checks the step too.
@@ -2077,17 +2098,18 @@ estimate:
   range: '({low} to {high})'
   today: today
   thisWeek: this week
-  afterTests: 'after {count} tests'
+  afterTests: 'After {count} tests, this line estimates your exam score.'
   afterMoreTests:
-    one: after 1 more test
-    other: 'after {count} more tests'
+    one: After 1 more test, this line estimates your exam score.
+    other: 'After {count} more tests, this line estimates your exam score.'
   nextTest:
-    today: Next test today
-    exam: Each task of today's exam is one
-    tomorrow: Next test tomorrow
-    afterLabs: Tests follow your labs
-    onRequest: Press 5 to take one
-  needsDomain: 'It needs a test in {domain}'
+    today: Your next test is on today's list.
+    exam: Each task of today's exam counts as a test.
+    tomorrow: Your next test is tomorrow.
+    afterLabs: Your tests begin after your first labs.
+    onRequest: 'To take a test now, press 5 and select Test.'
+  needsDomain: 'To estimate your score, take a test in {domain}.'
+  needsExamLevel: To estimate your exam score, take more tests.
   verdicts:
     early: too early to tell
     not-ready: not ready yet

@@ -77,6 +77,7 @@ home:
     copied: 풀이 보고 해결
     unsolved: 미해결
     lost-test: '{points}/100점'
+    missed-mistake: 실수 있음
     withdrawn: 철회됨
     abandoned: 반영 안 됨
   when:
@@ -95,7 +96,10 @@ home:
     copied-lab: '{when} 풀이를 보고 해결한 랩입니다. 이번에는 스스로 풀어 보세요.'
     practiced-skill: '{when} "{skill}" 역량을 연습했습니다. 도움 없이 풀 수 있는지 테스트로 확인하세요.'
     due-lab: '{when} 해결한 랩이며, 복습할 때가 되었습니다.'
-    failed-skill: '{when} "{skill}" 문제에서 감점된 뒤 연습했습니다. 다시 테스트할 차례입니다.'
+    retest: '{when} 이런 문제에서 감점되었습니다. 이 재테스트를 풀어 점수를 되찾으세요.'
+    new-subject: '"{skill}" 중 처음 보는 문제입니다. 시험에서처럼 필요한 내용을 찾아보세요.'
+    offered-tutorial: '"{skill}" 주제가 처음이라면 이 튜토리얼로 배울 수 있습니다. 건너뛰어도 됩니다.'
+    missed-mistake: 제출한 답에 실수가 있었습니다.
     due-skill: '{when} "{skill}" 테스트를 해결했으며, 다시 테스트할 때가 되었습니다.'
     lost-points: 지난 시험에서 이 문제로 {weight}점 중 {lost}점을 잃었습니다.
     easier-lab: '"{skill}" 문제를 두 번 연속 풀지 못했습니다. 이 랩은 더 쉽습니다.'
@@ -159,7 +163,9 @@ home:
     failed-lab: '{when} 해결하지 못함'
     copied-lab: 이번에는 풀이 없이
     practiced-skill: '{skill} 테스트'
-    failed-skill: '{skill} 재테스트'
+    retest: 잃은 점수 되찾기
+    new-subject: '{skill}의 새 문제'
+    offered-tutorial: '{skill} 주제가 처음이라면'
     due-skill: '{skill} 재테스트'
     due-lab: '{when} 해결, 복습할 때'
     lost-points: '시험에서 {weight}점 중 {lost}점을 잃은 문제'
@@ -179,6 +185,8 @@ home:
     untaught-test: '테스트 준비: {skill}'
     missed-drills: 지난번에 놓침
   facts:
+    wonBack:
+      other: '감점된 문제 {count}개를 되찾았습니다.'
     estimate: '예상 점수가 {before}점에서 {after}점으로 올랐습니다.'
     repaired:
       other: '감점된 시험 문제 {count}개를 해결했습니다.'
@@ -310,6 +318,7 @@ result:
     changed: '예상 점수 {before} → {after}'
   finish: 멈춘 곳에서 이 문제 마무리하기
   startLab: 이 문제를 랩으로 시작하기
+  lesson: '처음이라면 먼저 배우세요: {title}'
   dayDone: 오늘 할 일을 모두 마쳤습니다
   leftToday: '오늘 {count}분 남음'
   noHint: 아직 실수를 찾지 못했습니다. 힌트를 보려면 랩으로 마무리하세요.
@@ -318,6 +327,7 @@ result:
   inEditor: '편집기 {time}'
   finishedIn: '{time} 만에 완료'
   exam:
+    wonBack: '{count}개 되찾음'
     verdicts:
       passed:
         other: '{count}점 차로 합격'
@@ -333,6 +343,7 @@ result:
   gains:
     first: '처음으로 해결한 랩'
     firstUnaided: '처음으로 해결한 랩, 힌트 없이 성공'
+    wonBack: 잃은 점수를 되찾았습니다
     repaired: 만회 완료. 시험 점수는 그대로
     unaided: '힌트 없이 해결'
   failedMark: '! 실패한 명령'
@@ -393,7 +404,16 @@ map:
     test: '다음으로, 테스트를 치르세요. 예상 점수에 반영됩니다.'
     lostPoints: 지난 테스트에서 점수를 잃었습니다. 랩을 해결한 뒤 테스트를 다시 치르세요.
     passed: '이 역량의 최근 테스트에서 만점을 받았습니다.'
+    repair: 다음으로, 감점된 문제를 해결하세요. 그 뒤에 재테스트가 있습니다.
+    retest: 재테스트를 풀어 잃은 점수를 되찾으세요.
   noTest: 지금까지 배운 내용에 맞는 테스트가 이 역량에는 없습니다.
+
+losses:
+  title: 되찾을 점수
+  repair: 다음은 만회
+  retestToday: 오늘 재테스트
+  retestOn: '{date} 재테스트'
+  noRetest: 이 릴리스에는 이 문제를 재테스트할 문제가 없습니다.
 
 stars:
   unit:
@@ -1385,7 +1405,7 @@ help:
   review: 명령 옆의 숫자는 그 명령으로 얻거나 잃은 점수입니다. ×는 통과하던 항목을 깨뜨린 명령, !는 실수나 실패한 명령입니다.
   atPrompt: 프롬프트에서
   menu: 모든 화면에서 Ctrl-G 키를 누르면 사용 가능한 동작의 메뉴가 열립니다. 기능 키는 없어도 됩니다.
-  home: '별은 연습량을, 예상 점수는 시험 준비 정도를 나타냅니다. 합격하는 데 모든 별이 필요하지는 않습니다. 튜토리얼을 마치거나 풀이 없이 문제를 해결하면 해당 역량마다 별을 하나 받습니다. 테스트나 시험 문제를 해결하면 별이 최소 세 개가 되고 다섯 번째 별도 받을 수 있습니다. 감점된 역량은 다시 연습할 때까지 ×로 표시됩니다. "나의 실수"는 최근 두 문제 이상에서 나온 실수와 수행하지 않은 항목입니다. 예상 점수 아래의 표시는 테스트나 시험의 문제 하나씩입니다: ✓ 해결, ~ 일부 해결, × 실패, - 건너뜀, · 더 필요함. 막대의 한 칸은 그 영역의 역량 하나입니다. 예상 점수의 근거는 `cka-lab progress`로 볼 수 있습니다.'
+  home: '별은 연습량을, 예상 점수는 시험 준비 정도를 나타냅니다. 합격하는 데 모든 별이 필요하지는 않습니다. 튜토리얼을 마치거나 풀이 없이 문제를 해결하면 해당 역량마다 별을 하나 받습니다. 테스트나 시험 문제를 해결하면 별이 최소 세 개가 되고 다섯 번째 별도 받을 수 있습니다. 감점된 역량은 다시 연습할 때까지, 테스트에 두 번 연속 실패했다면 테스트를 해결할 때까지 ×로 표시됩니다. "나의 실수"는 최근 두 문제 이상에서 나온 실수와 수행하지 않은 항목입니다. Tab을 누르면 역량과, 점수를 되찾을 수 있는 문제가 나옵니다. 막대의 한 칸은 그 영역의 역량 하나입니다. 예상 점수의 근거는 `cka-lab progress`로 볼 수 있습니다.'
   steps: >-
     [►1]처럼 번호가 붙은 명령은 자동으로 입력할 수 있습니다. 내용을 확인한 뒤 Enter를 눌러 실행하세요. 다음 명령을 입력하면
     실행하지 않은 명령은 대체됩니다. 프롬프트에서 `cka-lab check`로도 단계를 채점할 수 있습니다.
@@ -1949,16 +1969,17 @@ estimate:
   range: '({low}~{high})'
   today: 오늘
   thisWeek: 이번 주
-  afterTests: '테스트 {count}개 필요'
+  afterTests: '테스트 {count}개를 치르면 여기에 시험 예상 점수가 나옵니다.'
   afterMoreTests:
-    other: '테스트 {count}개 더 필요'
+    other: '테스트 {count}개를 더 치르면 여기에 시험 예상 점수가 나옵니다.'
   nextTest:
-    today: 다음 테스트는 오늘
-    exam: 오늘 시험의 문제도 포함
-    tomorrow: 다음 테스트는 내일
-    afterLabs: 테스트는 랩을 푼 뒤에
-    onRequest: 5를 눌러 테스트 선택
-  needsDomain: '{domain} 테스트 필요'
+    today: 다음 테스트는 오늘 목록에 있습니다.
+    exam: 오늘 시험의 각 문제가 테스트 하나로 계산됩니다.
+    tomorrow: 다음 테스트는 내일입니다.
+    afterLabs: 테스트는 랩을 푼 뒤에 시작됩니다.
+    onRequest: 지금 치르려면 5를 누르고 테스트를 선택하세요.
+  needsDomain: '예상 점수를 내려면 {domain} 테스트를 치르세요.'
+  needsExamLevel: 시험 예상 점수를 내려면 테스트를 더 치르세요.
   verdicts:
     early: 아직 판단 불가
     not-ready: 아직 준비 부족

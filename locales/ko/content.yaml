@@ -84,6 +84,7 @@ suggestions:
   never-opened: '{weight}점, 열지 않음'
   not-attempted: '{weight}점, 시도하지 않음'
   related: '{n}번 문제 관련'
+  new-topic: '{n}번 문제의 주제가 처음이라면'
 exams:
   mock-a: '모의고사 A: 마이그레이션, 패키징, 네트워킹'
   mock-b: '모의고사 B: 클러스터 수명 주기와 플랫폼'

@@ -62,6 +62,8 @@ export const migrationSteps = (): readonly MigrationStep[] => [
   {},
   // An open lab can be a `repair`, an attempt can be `ticked`, and a lab can have `statedItems`. Earlier releases would ignore them.
   {},
+  // A written lab can be a test, and a test saves its `lostChecks`.
+  {},
 ];
 
 export const migrateSaved = <Kind extends keyof SavedKinds>(

@@ -48,6 +48,10 @@ export function checkStatusOf({ passed, notScored, findings }: CheckResult): Che
 /** Whether a check has failed without waiting for another item. */
 export const isCrossed = (result: CheckResult): boolean => checkStatusOf(result) === 'failed' && !result.after;
 
+/** The IDs of the failed checks, including those that wait for another item. */
+export const listFailedChecks = (results: readonly CheckResult[]): string[] =>
+  results.filter((result) => checkStatusOf(result) === 'failed').map(({ id }) => id);
+
 /** Sorts failed checks as the user works on them: the crossed items in order, the constraints, and those that wait. */
 export function sortFailures(failed: readonly CheckResult[]): CheckResult[] {
   const positionOf = ({ items }: CheckResult): number => items?.[0] ?? Number.MAX_SAFE_INTEGER;

@@ -45,7 +45,7 @@ const bindingsOf = (list: string, entry: PlaceholderValue | PlaceholderValues): 
  * A lab has as many variants as its longest list has entries. Users only ever get one of these variants, so proving
  * each of them covers every combination of values that can occur.
  */
-const countVariants = (values: ValueLists = {}): number =>
+export const countVariants = (values: ValueLists = {}): number =>
   Math.max(1, ...Object.values(values).map((list) => list.length));
 
 /**

@@ -39,6 +39,8 @@ export interface LabAttempt extends SavedResult {
   mode?: 'test';
   /** `time` counts neither for the pace nor as a best time: the test was resumed after a pause. */
   untimed?: true;
+  /** The IDs of the checks that a test failed. Releases before 1.8 did not record it. */
+  lostChecks?: readonly string[];
   /** Set for a generated task. */
   shape?: string;
   startedAt: Instant;

@@ -119,6 +119,7 @@ const attempts = each(
       maxPoints: points,
       mode: { type: 'string', enum: ['test'] },
       untimed: bool,
+      lostChecks: each(line),
       ...helpFields,
       ...resultFields,
     },

@@ -29,7 +29,7 @@ export type { PracticeSuggestion } from './exams/suggestions.ts';
 export { type ExamTask, type ExamView, examWarnings } from './exams/view.ts';
 export type { FinalCheckReport } from './finalChecks/index.ts';
 export { isGeneratedLabId } from './generatedLabs.ts';
-export { canMoveOn, findPlanItemOf, findSequel, isFinalCheck, rulesOf } from './labs/attemptKinds.ts';
+export { canMoveOn, findPlanItemOf, findSequel, isAttemptAt, isFinalCheck, rulesOf } from './labs/attemptKinds.ts';
 export {
   filterLabs,
   type LabFilter,
@@ -42,6 +42,7 @@ export type { RevealedHint, RevealedSolution } from './labs/help.ts';
 export type { OpenLab } from './labs/openLab.ts';
 export type { WorkedSolution } from './labs/solution.ts';
 export type { OpenTutorial, TutorialSummary } from './labs/tutorials.ts';
+export type { LossView } from './lossView.ts';
 export type { ProgressOverview, ProgressTracker, ResultSlips } from './progress.ts';
 export type { DailyEstimate, ProgressSnapshot, SkillDetail } from './progressSnapshot.ts';
 export type { ProgressView } from './progressView.ts';

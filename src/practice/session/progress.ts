@@ -19,14 +19,17 @@ import {
   computeDrillStatistics,
   computeReadiness,
   type DrillStatistics,
+  findLesson,
   findSlipChanges,
   formatDay,
   isPending,
   type LabRecommendation,
   listAnswers,
   listTestSubjects,
+  type PlanItem,
   type ProgressChanges,
   parseDay,
+  planLesson,
   type Readiness,
   type RecurringSlip,
   resolveTestSubject,
@@ -39,6 +42,8 @@ import {
 } from '../progress/study/index.ts';
 import { listSkillDrills } from './drills/skillRound.ts';
 import { classifyAttempt, rulesOf } from './labs/attemptKinds.ts';
+import { refuseReservedLab } from './labs/selection.ts';
+import type { LossView } from './lossView.ts';
 import { formatProgressExport, parseProgressExport } from './progressExport.ts';
 import { type DailyEstimate, ProgressSnapshot } from './progressSnapshot.ts';
 import { buildProgressView, computeStreak, type ProgressView, type Streak } from './progressView.ts';
@@ -68,6 +73,7 @@ export interface ProgressOverview extends DrillStatistics {
   /** Newest first. */
   exams: readonly ExamRecord[];
   slips: readonly RecurringSlip[];
+  losses: readonly LossView[];
 }
 
 export interface ResultSlips extends SlipChanges {
@@ -92,6 +98,7 @@ export class ProgressTracker {
       history: snapshot.listHistory(),
       exams: model.progress.exams.toReversed(),
       slips: snapshot.slips,
+      losses: snapshot.losses,
       ...computeDrillStatistics(model.progress.drills),
     };
   }
@@ -156,6 +163,8 @@ export class ProgressTracker {
 
   /** Chooses the task for `cka-lab test`. */
   pickTest(request: TestRequest = {}): TestChoice {
+    if (request.subject !== undefined) refuseReservedLab(this.store, request.subject);
+
     const model = new StudyModel(this.store);
     const subject = request.subject === undefined ? undefined : resolveTestSubject(model, request.subject);
     const choice = chooseTest(model, { ...request, subject });
@@ -164,7 +173,7 @@ export class ProgressTracker {
     if (subject === undefined || subjects.includes(subject))
       throw new SessionError(`No test is available${subject ? ` for ${subject}` : ''}.`);
     throw new SessionError(
-      `No skill, family or domain is named ${JSON.stringify(subject)}.${didYouMean(subject, subjects)} Run \`cka-lab progress --json\` to list the skills and domains, or \`cka-lab labs --generated\` to list the families.`,
+      `No skill, family, domain or lab is named ${JSON.stringify(subject)}.${didYouMean(subject, [...subjects, ...this.store.labs().map(({ id }) => id)])} Run \`cka-lab readiness --json\` to list the skills and domains, \`cka-lab labs\` to list the labs, or \`cka-lab labs --generated\` to list the families.`,
     );
   }
 
@@ -174,6 +183,14 @@ export class ProgressTracker {
     const test = model.tasks.findLast((task) => task.id === id && task.kind === 'test');
     const isEvidence = model.estimate.results.some((one) => one.id === id && one.startedAt === test?.startedAt);
     return { isEvidence };
+  }
+
+  /** The tutorial that the latest result of this kind and task offers, if any. */
+  findLessonAfter(kind: 'lab' | 'test' | 'exam', id: string): PlanItem | undefined {
+    const model = new StudyModel(this.store);
+    const result = model.tasks.findLast((task) => task.id === id && task.kind === kind);
+    const lesson = result && findLesson(model, result);
+    return lesson && planLesson(lesson);
   }
 
   /** Whether tomorrow's list has this task as practice. Ask before promising that it returns. */

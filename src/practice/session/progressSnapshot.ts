@@ -17,6 +17,7 @@ import {
   listRecurringSlips,
   listSkillChanges,
   listStarGains,
+  minEstimateTasks,
   type PlanItem,
   parseDay,
   planSlipPractice,
@@ -28,6 +29,7 @@ import {
   sumStars,
   wasListDone,
 } from '../progress/study/index.ts';
+import { type LossView, listOpenLosses } from './lossView.ts';
 import { listPracticeDays } from './progressView.ts';
 
 export interface DailyEstimate {
@@ -38,6 +40,7 @@ export interface DailyEstimate {
 export interface SkillDetail {
   /** The tutorial, the lab or the test that takes the skill to its next state. */
   step: SkillStep | undefined;
+  losses: readonly LossView[];
   /** Whether the latest test lost points. */
   hasLostPoints: boolean;
   /** Whether the latest test had full points, and is recent. */
@@ -54,11 +57,13 @@ export class ProgressSnapshot {
   /** The numbers of the days with practice, in ascending order. */
   readonly practiceDays: readonly number[];
   readonly slips: readonly RecurringSlip[];
+  readonly losses: readonly LossView[];
 
   constructor(private readonly model: StudyModel) {
     this.readiness = computeReadiness(model);
     this.practiceDays = [...new Set(listPracticeDays(model))].sort((a, b) => a - b);
     this.slips = listRecurringSlips(model.progress, model.sources.day);
+    this.losses = listOpenLosses(model);
   }
 
   /** The latest exam that has tasks whose slips are still to be found. */
@@ -103,9 +108,12 @@ export class ProgressSnapshot {
     return isDone;
   }
 
-  /** The expected score at the end of an earlier day. Null if there was no estimate. */
+  /** The expected score at the end of an earlier day. Null if Home showed no estimate, because too few tasks counted. */
   expectedAfter(daysAgo: number): number | null {
-    return estimateScoreAt(this.model, findEndOfDay(this.model.sources, daysAgo))?.expected ?? null;
+    const { model } = this;
+    const end = findEndOfDay(model.sources, daysAgo);
+    const { length: count } = model.evidence.filter(({ at, withdrawn }) => at <= end && !withdrawn);
+    return count < minEstimateTasks ? null : (estimateScoreAt(model, end)?.expected ?? null);
   }
 
   /** The expected score at the end of some days since the first result, oldest first. The last one is today. */
@@ -118,14 +126,6 @@ export class ProgressSnapshot {
       return { date: formatDay(today - daysAgo), expected: this.expectedAfter(daysAgo) };
     });
     return [...earlier, { date: formatDay(today), expected: this.readiness.expected }];
-  }
-
-  /** The tasks that count toward the estimate, oldest first. `score` is from 0 to 1, or undefined for a skipped task. */
-  listEvidence(): { day: number; score: number | undefined }[] {
-    const { evidence, sources } = this.model;
-    return evidence
-      .filter(({ withdrawn }) => !withdrawn)
-      .map(({ at, examScore, isUntouched }) => ({ day: sources.day(at), score: isUntouched ? undefined : examScore }));
   }
 
   /** All skills, with the stars that they have gained today. */
@@ -157,6 +157,7 @@ export class ProgressSnapshot {
     const { state, lastTest } = this.model.progressOf(id);
     return {
       step: findNextStep(this.model, id),
+      losses: this.losses.filter(({ skills }) => skills.includes(id)),
       hasLostPoints: lastTest !== undefined && !isProven({ state }),
       hasPassedTest: state === 'proven',
     };

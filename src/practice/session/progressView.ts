@@ -23,6 +23,7 @@ import {
   type StudyModel,
 } from '../progress/study/index.ts';
 import { isGeneratedLabId } from './generatedLabs.ts';
+import { type LossView, listOpenLosses } from './lossView.ts';
 
 interface ProgressTotals {
   labs: number;
@@ -82,6 +83,7 @@ export interface ProgressView extends DrillStatistics {
   /** The IDs of the labs that are due for review. */
   due: readonly string[];
   slips: readonly RecurringSlip[];
+  losses: readonly LossView[];
   next?: LabRecommendation;
 }
 
@@ -184,6 +186,7 @@ export function buildProgressView(model: StudyModel): ProgressView {
     incidents: countIncidents(progress),
     due: labs.filter(({ id }) => isLabDue(model.labStandings.get(id), now)).map(({ id }) => id),
     slips: listRecurringSlips(progress, model.sources.day),
+    losses: listOpenLosses(model),
     ...(next ? { next } : {}),
   };
 }

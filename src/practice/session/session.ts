@@ -10,7 +10,6 @@ import { DrillRunner } from './drills/index.ts';
 import { ExamRunner } from './exams/index.ts';
 import { toRepairedTask } from './exams/repairs.ts';
 import { FinalChecks } from './finalChecks/index.ts';
-import { isGeneratedLabId } from './generatedLabs.ts';
 import { classifyAttempt, hasUnsavedWork } from './labs/attemptKinds.ts';
 import { enterLab, enterTest, refuseHelp, refuseInExam, refuseWhenBusy } from './labs/enter.ts';
 import type { LabSummary } from './labs/filter.ts';
@@ -148,11 +147,12 @@ export class Session {
     return this.opened();
   }
 
-  /** Starts a generated task or an incident as a test. `progress.pickTest` chooses one that is new to the user. */
+  /** Starts a task as a test. `progress.pickTest` chooses one that is new to the user. */
   startTest(id: string): OpenLab {
     this.refuseInExam();
-    if (!isGeneratedLabId(id)) throw new SessionError('Only a generated task or an incident can be a test.');
-    enterTest(this.store, requireLabById(this.store, id));
+    const lab = requireLabById(this.store, id);
+    if (lab.steps) throw new SessionError('A lab with steps cannot be a test.');
+    enterTest(this.store, lab);
     return this.opened();
   }
 

@@ -13,7 +13,7 @@ import { prepareInput, prepareStart, type StartRequest, StartRequests } from './
 /** Plain JSON. Resolving an item can be slow, for example computing the plan, so that is part of its preparation. */
 export type UpcomingItem =
   | { kind: 'start'; request: StartRequest }
-  | { kind: 'lab' | 'tutorial'; id: string }
+  | { kind: 'lab' | 'test' | 'tutorial'; id: string }
   /** The first drill of a round, or the task of a final check. */
   | { kind: 'round'; name: string; drawnAt: number }
   /** The first task of an exam that has not started. */
@@ -34,7 +34,7 @@ export const summarizePlanInputs = ({ opened, attempts, drills, exams, goal, wal
 function toUpcomingItem({ kind, id }: PlanItem, drawnAt: number): UpcomingItem {
   if (kind === 'drill') return { kind: 'round', name: id, drawnAt };
   if (kind === 'exam') return { kind, id, options: { drawnAt } };
-  return { kind: kind === 'tutorial' ? kind : 'lab', id };
+  return { kind: kind === 'tutorial' || kind === 'test' ? kind : 'lab', id };
 }
 
 const never = Number.POSITIVE_INFINITY;
@@ -53,6 +53,7 @@ export function prepareUpcomingItem(store: SessionStore, item: UpcomingItem): nu
   const requests = new StartRequests(store);
   if (item.kind === 'start') return prepareRequest(store, item.request);
   if (item.kind === 'lab') return prepareRequest(store, requests.ofLab(item.id));
+  if (item.kind === 'test') return prepareRequest(store, requests.ofTest(item.id));
   if (item.kind === 'examTask') return prepareRequest(store, requests.ofExamTask(item.n));
   if (item.kind === 'round' && item.name === finalCheckItem.id)
     return prepareRequest(store, requests.ofLab(pickFinalCheckTask(store)));

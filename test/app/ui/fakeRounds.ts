@@ -323,6 +323,7 @@ export function fakeProgress(labs: readonly Lab[]): ProgressTracker {
     drills: [{ drill: 'dr-2', par: 15, runs: 1, done: 1, best: 20_000 }],
     due: ['claim'],
     slips: [],
+    losses: [],
     next: {
       lab: labs[1] as Lab,
       reason: 'new',
@@ -343,6 +344,7 @@ export function fakeProgress(labs: readonly Lab[]): ProgressTracker {
     changesOf: unused.changesOf.bind(unused),
     slipsOfOpenLab: () => unused.slipsOfOpenLab(),
     slipsOfExam: (at: number) => unused.slipsOfExam(at),
+    findLessonAfter: () => undefined,
     isNewUser: false,
   };
   return fake as Partial<ProgressTracker> as ProgressTracker;

@@ -146,15 +146,46 @@ it.each([
 it('offers a test while the estimate needs more, unless the plan has one', async () => {
   const student = new Student();
   student.progress.setGoal({ experience: 'some' });
-  const readLine = async () => /Estimate: .*/.exec((await openHome(student, 80, 24)).frame())?.[0];
-  expect(await readLine()).toBe("Estimate: after 10 tests   Each task of today's exam is one");
+  const readLine = async () => /(After .*)\n.* {3}(.*)/.exec((await openHome(student, 80, 24)).frame())?.slice(1);
+  expect(await readLine()).toEqual([
+    'After 10 tests, this line estimates your exam score.',
+    "Each task of today's exam counts as a test.",
+  ]);
 
   student.takeExam('placement');
-  expect(await readLine()).toBe('Estimate: after 5 more tests   Press 5 to take one');
+  expect(await readLine()).toEqual([
+    'After 5 more tests, this line estimates your exam score.',
+    'To take a test now, press 5 and select Test.',
+  ]);
 
   student.progress.setGoal({ experience: 'exam-soon', examDate: '2026-03-12', minutes: 20 });
   for (const item of student.progress.plan().items.filter(isPending)) student.complete(item);
-  expect(await readLine()).toMatch(/^Estimate: after \d more tests {3}Next test tomorrow$/);
+  expect((await readLine())?.[1]).toBe('Your next test is tomorrow.');
+});
+
+it('lists an open loss below its skill, and starts its next step on Enter', async () => {
+  const student = new Student();
+  student.progress.setGoal({ experience: 'some' });
+  student.takeExam('placement');
+  const lab = student.test('ca-rbac-subresources', { points: 40 });
+  const selectLoss = async () => {
+    const home = await openHome(student, 80, 24);
+    const started = (['start', 'startTest'] as const).map((name) =>
+      vi.spyOn(home.deps.session, name).mockImplementation(fakeMachine().session.opened),
+    );
+    await home.type('\t');
+    while (!home.frame().includes('← Cluster Architecture →')) await home.type(keys.right);
+    await home.type('\x1b[H', keys.down);
+    const row = /▌.*/.exec(home.frame())![0].replace(/ +/g, ' ');
+    await home.type('\r');
+    return [row.replace(student.outline(lab).title, 'TITLE'), ...started.map(({ mock }) => mock.calls.flat())];
+  };
+  expect(await selectLoss()).toEqual(['▌ TITLE repair next', [lab], []]);
+
+  student.attempt(lab);
+  expect(await selectLoss()).toEqual(['▌ TITLE retest on Mar 5', [], []]);
+  student.sleep(3);
+  expect(await selectLoss()).toEqual(['▌ TITLE retest today', [], [lab]]);
 });
 
 it('has a short name for every skill that fits beside its bar', () => {

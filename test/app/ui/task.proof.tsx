@@ -33,7 +33,7 @@ it('asks for the solution only once, and adds a step only while it is open', asy
 function fakeChanges({ progress }: Session, isTest: boolean): void {
   const skill = { id: 'claims', title: 'Claims', domain: 'storage', stars: 3, gain: 1, isInvolved: true } as const;
   const estimate = { before: { expected: 61, low: 53, high: 69 }, after: { expected: 63, low: 55, high: 71 } };
-  progress.changesOf = () => ({ skills: [skill], best: 190_000, ...(isTest && { estimate }) });
+  progress.changesOf = () => ({ skills: [skill], best: 190_000, wonBack: 0, ...(isTest && { estimate }) });
   progress.describeTest = () => ({ isEvidence: true });
 }
 

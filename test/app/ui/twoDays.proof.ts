@@ -55,7 +55,7 @@ it.skipIf(!pty || process.platform === 'win32')(
     await first.press('\r', /TEST .*base:~\$/s);
     await first.press('\x1bOQ', 'Submit?');
     await first.press('\r', /Finish this task from where you stopped.*Enter {2}Finish as a lab/s);
-    await first.press(f6, /after 9 more tests.*Menu/s);
+    await first.press(f6, /After 9 more tests.*Menu/s);
     const planned = first.listItems('Today');
     expect(planned).not.toEqual([]);
 

@@ -14,7 +14,7 @@ import { writeOut } from '../../system/stdio.ts';
 import { readUserFile, readUserInput } from '../../system/userFile.ts';
 import { formatCount } from '../../ui/text/inlineText.ts';
 import { detectTextStyle } from '../text/outputStyle.ts';
-import { formatProgress, slipFields } from '../text/progressText.ts';
+import { formatProgress, lossFields, slipFields } from '../text/progressText.ts';
 import type { AddCommand } from './types.ts';
 import { createYesOption } from './yesOption.ts';
 
@@ -55,8 +55,13 @@ export const progress: AddCommand = (program) => {
       // `exam finish` does not wait for the diagnoses, which find the slips.
       if (undiagnosed && !exam.isRunning) completeStagedResult(reviews.openPendingDiagnoses(undiagnosed));
       if (!json) return writeOut(formatProgress(tracker.overview(), detectTextStyle(program.opts().lang)));
-      const { next, slips, ...view } = tracker.view();
-      const fields = { ...view, slips: slipFields(slips), next: next && { lab: next.lab.id, why: next.why } };
+      const { next, slips, losses, ...view } = tracker.view();
+      const fields = {
+        ...view,
+        slips: slipFields(slips),
+        losses: lossFields(losses),
+        next: next && { lab: next.lab.id, why: next.why },
+      };
       writeOut(`${JSON.stringify(fields, undefined, 2)}\n`);
     });
   command

@@ -1,6 +1,7 @@
-// cka-lab test and submit: start a task that is new to the user, without help, and grade it once.
+// cka-lab test and submit: start a task without help, and grade it once.
 import { joinLines } from '#lib/strings.ts';
-import { type OpenLab, rulesOf } from '#practice/session/index.ts';
+import type { TestChoice } from '#practice/progress/study/index.ts';
+import { isGeneratedLabId, type OpenLab, rulesOf } from '#practice/session/index.ts';
 import { openSession } from '../../session/diskSessionStore.ts';
 import { confirm } from '../../system/confirm.ts';
 import { formatUserMessage } from '../../system/invocation.ts';
@@ -17,12 +18,19 @@ import { createYesOption } from './yesOption.ts';
 const seenMessage = 'You have recently seen this task or one like it, so it opened as a lab and not as a test.\n';
 const repeatMessage =
   'No new task is left, and you have recently seen one like this. It can prove the skill, but does not change your estimate.\n';
+const knownMessage = 'You have recently seen this task or one like it, so this test does not change your estimate.\n';
+
+function describeRepeat({ isPractice, isRetest, task }: TestChoice): string {
+  if (isPractice) return seenMessage;
+  return isRetest || !isGeneratedLabId(task.id) ? knownMessage : repeatMessage;
+}
 
 function startTest(subject: string | undefined, { seed }: { seed?: number }): void {
   const session = openSession();
   session.refuseInExam();
   const before = session.current();
-  const { task, isEvidence, isPractice, item } = session.progress.pickTest({ subject, seed });
+  const choice = session.progress.pickTest({ subject, seed });
+  const { task, isEvidence, isPractice, item } = choice;
   if (before?.kind === 'test' && before.lab.id === task.id && seed === undefined) {
     writeOut('This test is already in progress.\n\n');
     printStartedLab(session, undefined);
@@ -32,7 +40,7 @@ function startTest(subject: string | undefined, { seed }: { seed?: number }): vo
     else session.startTest(task.id);
     if (item) writeOut(formatUserMessage(`${item.why}\n\n`));
     printStartedLab(session, before);
-    if (!isEvidence) writeOut(formatUserMessage(isPractice ? seenMessage : repeatMessage));
+    if (!isEvidence) writeOut(formatUserMessage(describeRepeat(choice)));
   }
   session.taskShown();
 }
@@ -41,7 +49,7 @@ export const test: AddCommand = (program) => {
   program
     .command('test')
     .description('test yourself on a new task, without help')
-    .argument('[subject]', 'a skill, a family of generated tasks, or a domain (default: what your plan needs)')
+    .argument('[subject]', 'a skill, a domain, a lab, or a family of generated tasks (default: what your plan needs)')
     .option('--seed <number>', 'random seed, to draw the same task as another user', parseSeed)
     .addOption(createYesOption())
     .action(startTest);

@@ -68,7 +68,7 @@ function renderTask(task: TaskReport, solution: WorkedSolution | undefined, styl
   ];
 }
 
-const subcommands = { lab: 'start', page: 'docs', drill: 'drill' } as const;
+const subcommands = { lab: 'start', tutorial: 'tutorial', page: 'docs', drill: 'drill' } as const;
 
 const commandOf = ({ kind, id }: PracticeSuggestion): string => `cka-lab ${subcommands[kind]} ${id}`;
 

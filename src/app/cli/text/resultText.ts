@@ -24,19 +24,29 @@ function describeRepair({ reviews: { repairs } }: Session, open: OpenLab, passed
   return [`${repaired} of ${total} lost tasks repaired. Run \`cka-lab exam repair\` to open task ${next.task}.`];
 }
 
+function describeLesson({ progress }: Session, kind: 'lab' | 'test', id: string): string[] {
+  const lesson = progress.findLessonAfter(kind, id);
+  return lesson ? [`If this topic is new to you, run \`cka-lab tutorial ${lesson.id}\` to learn it.`] : [];
+}
+
 /** Names the repaired and the recurring mistakes, a solve with the solution, and the next lost task. May be empty. */
 export function describeCheckResult(session: Session, open: OpenLab, passed: boolean): string {
   const { lab, helped } = open;
   const notes = describeSlips(session, passed);
   if (passed && helped)
-    notes.push(`Solved with the solution.${session.progress.returnsTomorrow(lab.id) ? ' It returns tomorrow.' : ''}`);
+    notes.push(
+      `Solved with the solution.${session.progress.returnsTomorrow(lab.id) ? ' It returns tomorrow.' : ''}`,
+      ...describeLesson(session, 'lab', lab.id),
+    );
   return [...notes, ...describeRepair(session, open, passed)].join(' ');
 }
 
 export function describeTestResult(session: Session, { lab }: OpenLab, passed: boolean): string {
   const { isEvidence } = session.progress.describeTest(lab.id);
-  const gain = passed ? sumGains(session.progress.changesOf({ kind: 'test', id: lab.id }).skills) : 0;
+  const changes = passed ? session.progress.changesOf({ kind: 'test', id: lab.id }) : undefined;
+  const gain = changes ? sumGains(changes.skills) : 0;
   return [
+    ...(changes?.wonBack ? ['You have won back the points that you lost on such a task.'] : []),
     ...describeSlips(session, passed),
     isEvidence
       ? 'This test counts toward your estimate.'
@@ -46,6 +56,7 @@ export function describeTestResult(session: Session, { lab }: OpenLab, passed: b
       ? []
       : [
           'The task continues as a lab, so you can now run `cka-lab check`, `cka-lab hint`, and `cka-lab solution`.',
+          ...describeLesson(session, 'test', lab.id),
           'If you think that the grading is wrong, run `cka-lab dispute`.',
         ]),
   ].join(' ');

@@ -12,7 +12,7 @@ import {
 import type { DailyEstimate, ProgressSnapshot } from '#practice/session/index.ts';
 import { formatMonthDay } from './dates.ts';
 import { type DayStrip, renderDayStrip } from './dayStrip.ts';
-import { markOfPoints, renderLargeNumber, renderMark } from './glyphs.ts';
+import { renderLargeNumber } from './glyphs.ts';
 import { nameVerdict } from './readiness.ts';
 import { type FigureParts, renderDifference, renderEstimateScale, renderFigure } from './scales.ts';
 import { sumGains } from './stars.ts';
@@ -28,7 +28,6 @@ export const describeExamDay = ({ daysLeft }: StudyPlan, { translations }: TextS
 
 export interface Standing {
   readiness: Readiness;
-  evidence: ReturnType<ProgressSnapshot['listEvidence']>;
   /** With today's gains. */
   skills: readonly SkillChange[];
   course?: ProgressSnapshot['coursePosition'];
@@ -42,46 +41,33 @@ export interface Standing {
 
 export const readStanding = (snapshot: ProgressSnapshot): Standing => ({
   readiness: snapshot.readiness,
-  evidence: snapshot.listEvidence(),
   skills: snapshot.listTodaysChanges(),
   course: snapshot.coursePosition,
 });
 
-/** One mark for each task, of which the newest are shown, and a dot for each that is still needed. */
-const renderMarks = ({ evidence }: Standing, { theme, width }: TextStyle): string =>
-  [
-    ...evidence.map(({ score }) =>
-      score === undefined ? theme.quiet('-') : renderMark(markOfPoints(100 * score), theme),
-    ),
-    ...Array.from({ length: minEstimateTasks - evidence.length }, () => renderMark('none', theme)),
-  ]
-    .slice(-Math.max(1, Math.floor(width / 2)))
-    .join(' ');
+/** The tasks that count toward the estimate, including the skipped ones. */
+const countEvidence = ({ unseen, skipped }: Readiness): number => unseen.tasks + skipped;
 
-/** How to earn the first star, a beginner's place in the course, or what the estimate still needs. */
-function describeNeed(standing: Standing, style: TextStyle): string {
-  const { theme, translations, width } = style;
-  const { readiness, evidence, skills, course } = standing;
-  if (sumStars(skills) + evidence.length === 0) return theme.quiet(translations.format('stars.howToEarn'));
-  if (course) return theme.quiet(translations.format('result.nextTutorial', course));
+/** What the estimate is, and what it still needs. */
+function describeWait({ readiness }: Standing, { theme, translations }: TextStyle): string {
+  const done = countEvidence(readiness);
+  const count = minEstimateTasks - done;
+  if (count > 0)
+    return theme.strong(translations.format(done === 0 ? 'estimate.afterTests' : 'estimate.afterMoreTests', { count }));
 
   const [domain] = readiness.missing.flatMap((gap) => (gap.kind === 'domains' ? gap.domains : []));
-  const need =
-    domain && evidence.length >= minEstimateTasks
-      ? translations.format('estimate.needsDomain', { domain: translations.format(`home.domains.${domain}`) })
-      : '';
-  return `${renderMarks(standing, { ...style, width: width - widthOf(need) - 2 })}  ${theme.quiet(need)}`.trim();
+  if (!domain) return theme.strong(translations.format('estimate.needsExamLevel'));
+  return theme.strong(
+    translations.format('estimate.needsDomain', { domain: translations.format(`home.domains.${domain}`) }),
+  );
 }
 
-/** How many tests the estimate needs, and when the next one comes. */
-function describeWait({ evidence, nextTest }: Standing, { theme, translations, width }: TextStyle): string {
-  const count = minEstimateTasks - evidence.length;
-  const key = evidence.length === 0 ? 'afterTests' : count > 0 ? 'afterMoreTests' : 'verdicts.early';
-  const wait = theme.strong(
-    `${translations.format('estimate.title')}: ${translations.format(`estimate.${key}`, { count })}`,
-  );
-  const when = nextTest ? `   ${theme.quiet(translations.format(`estimate.nextTest.${nextTest}`))}` : '';
-  return widthOf(wait + when) <= width ? wait + when : wait;
+/** How to earn the first star, a beginner's place in the course, or when the next test comes. */
+function describeNextStep({ readiness, skills, course, nextTest }: Standing, { translations }: TextStyle): string {
+  const isUntried = sumStars(skills) + countEvidence(readiness) === 0;
+  if (isUntried && nextTest !== 'exam') return translations.format('stars.howToEarn');
+  if (course) return translations.format('result.nextTutorial', course);
+  return nextTest ? translations.format(`estimate.nextTest.${nextTest}`) : '';
 }
 
 const formatGain = (gain: number, period: string, { theme, translations }: TextStyle): string =>
@@ -97,7 +83,7 @@ function describeEstimate(standing: Standing, style: TextStyle): FigureParts {
   const verdict = translations.format(`estimate.verdicts.${name}`);
   const range = low === null || high === null ? '' : ` ${translations.format('estimate.range', { low, high })}`;
   if (name === 'early' || expected === null || low === null || high === null)
-    return { lines: [describeWait(standing, style), describeNeed(standing, style)] };
+    return { lines: [describeWait(standing, style), theme.quiet(describeNextStep(standing, style))] };
 
   const whole = theme.strong(`${title} ${expected}${range}: ${verdict}`);
   const forms = [whole + formatGain(expected - (before ?? expected), 'thisWeek', style), whole];

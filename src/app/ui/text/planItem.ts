@@ -7,6 +7,7 @@ const outcomeMarks: Partial<Record<PlanItem['cause']['kind'], MarkName>> = {
   copied: 'partial',
   unsolved: 'failed',
   'lost-test': 'failed',
+  'missed-mistake': 'failed',
   withdrawn: 'partial',
   abandoned: 'partial',
   'in-progress': 'current',

@@ -25,13 +25,13 @@ export const formatSkillTitle = (translations: Translations, { id, title }: Titl
   translateContent(translations, `content.skills.${id}`, title);
 
 /** A custom exam has the ID of the random exam. */
-export const formatExamTitle = (translations: Translations, exam: Titled & { minutes?: number }): string =>
+export const formatExamTitle = (translations: Translations, exam: Parameters<typeof nameExam>[0]): string =>
   translateContent(
     translations,
     `content.exams.${exam.title.startsWith('Custom exam') ? 'custom' : exam.id}`,
     nameExam(exam),
     {
-      minutes: exam.minutes ?? '?',
+      minutes: exam.timeLimit ?? exam.minutes ?? '?',
     },
   );
 

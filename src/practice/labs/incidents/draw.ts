@@ -21,21 +21,22 @@ export const commonPlaceholders = ['node', 'other_node', 'tier', 'request'];
 export const supportsFault = ({ features }: IncidentApplication, { needs }: Fault): boolean =>
   needs.every((feature) => features.includes(feature));
 
+const rankOf = (key: string, name: string): number =>
+  createHash('sha256').update(`${key}/${name}`).digest().readUInt32BE();
+
 /**
  * Shuffles by giving each item its own rank, so adding an item to the catalog changes only the incidents that draw it.
  */
 function shuffle<Item>(items: readonly Item[], key: string, nameOf: (item: Item) => string): Item[] {
   return items
-    .map((item) => ({
-      item,
-      rank: createHash('sha256')
-        .update(`${key}/${nameOf(item)}`)
-        .digest()
-        .readUInt32BE(),
-    }))
+    .map((item) => ({ item, rank: rankOf(key, nameOf(item)) }))
     .sort((a, b) => a.rank - b.rank)
     .map(({ item }) => item);
 }
+
+/** Whether the fault ranks low enough that the options are likely to draw it first. It costs one hash, and a draw over a hundred. */
+export const isLikelyFirstFault = ({ faults }: IncidentCatalog, options: IncidentOptions, fault: string): boolean =>
+  rankOf(`${formatIncidentId(options)}/fault`, fault) < 2 ** 32 / faults.length;
 
 const idOf = ({ id }: { id: string }): string => id;
 

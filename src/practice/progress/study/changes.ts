@@ -3,6 +3,7 @@ import type { Instant } from '#lib/sim/index.ts';
 import type { Skill } from '../../labs/index.ts';
 import type { ScoreRange } from './estimate.ts';
 import type { StudyModel, TaskResult } from './model.ts';
+import { countWonBack } from './openLosses.ts';
 import { listMissingEvidence, minEstimateTasks } from './requirements.ts';
 import { isFailure, type PracticeResult } from './results.ts';
 import { findEndOfDay } from './sources.ts';
@@ -29,6 +30,8 @@ export interface ProgressChanges {
   best?: number;
   /** The subject is the first lab in which the user has earned full points. */
   isFirstLab?: true;
+  /** The number of open losses that the subject has closed. */
+  wonBack: number;
 }
 
 /** The results of a subject, and the time of the last one. Later results are ignored. */
@@ -96,6 +99,7 @@ export function computeChanges(model: StudyModel, subject: ChangeSubject): Progr
   const firstLab = model.history.results.find(({ kind, points }) => kind === 'lab' && points === 100);
   return {
     skills: listSkillChanges(model, subject),
+    wonBack: countWonBack(model, results.includes),
     ...(after && { estimate: { before: scoreWith(isKnownBefore), after } }),
     ...(best !== undefined && { best }),
     ...(subject.kind === 'lab' && firstLab && results.includes(firstLab) && { isFirstLab: true }),

@@ -4,6 +4,7 @@ import type { SlipKind } from '../../labs/slips.ts';
 import { isRepaired } from '../repairs.ts';
 import { listSkillChanges } from './changes.ts';
 import type { StudyModel } from './model.ts';
+import { countWonBack } from './openLosses.ts';
 import { estimateScoreAt } from './readiness.ts';
 import { minEstimateTasks } from './requirements.ts';
 import { findSlipChanges, listAnswers } from './slips.ts';
@@ -12,7 +13,7 @@ import { findSprintRecord, listSprints } from './sprints.ts';
 
 export type DayFact =
   | { kind: 'estimate'; before: number; after: number }
-  | { kind: 'repaired' | 'firstStar' | 'thirdStar'; count: number }
+  | { kind: 'wonBack' | 'repaired' | 'firstStar' | 'thirdStar'; count: number }
   | { kind: 'slip'; slip: SlipKind }
   | { kind: 'sprint'; speed: number };
 
@@ -24,6 +25,11 @@ function findEstimateRise(model: StudyModel, yesterday: number): DayFact[] {
 
   const [before, after] = [yesterday, model.now].map((at) => estimateScoreAt(model, at)?.expected);
   return before !== undefined && after !== undefined && after > before ? [{ kind: 'estimate', before, after }] : [];
+}
+
+function findWonBack(model: StudyModel, yesterday: number): DayFact[] {
+  const count = countWonBack(model, ({ at }) => at > yesterday);
+  return count > 0 ? [{ kind: 'wonBack', count }] : [];
 }
 
 /** A task that lost points in several exams counts once. */
@@ -63,7 +69,7 @@ function findNewStars(model: StudyModel): DayFact[] {
 /** The most important first. */
 export function listDayFacts(model: StudyModel): DayFact[] {
   const yesterday = findEndOfDay(model.sources, 1);
-  return [findEstimateRise, findRepairs, findClearedSlip, findNewRecord, findNewStars]
+  return [findWonBack, findEstimateRise, findRepairs, findClearedSlip, findNewRecord, findNewStars]
     .flatMap((find) => find(model, yesterday))
     .slice(0, maxFacts);
 }

@@ -3,11 +3,14 @@ import { domainWeights, type LabOutline, parseIncidentId, type Tutorial } from '
 import { isSameItem } from './dayOrder.ts';
 import { checkPlannedRound, type DoneItem, listDoneItems } from './doneItems.ts';
 import { listSkippedRounds, planMissedRound, planRotation, planTutorialRound, rankGroupRounds } from './drillRounds.ts';
+import { listDueTests, listLeadingRetests } from './dueTests.ts';
 import { planFinalCheckAfterExam } from './finalChecks.ts';
 import { listFirstTests } from './firstTests.ts';
 import { isLabReason, LabPicker, type LabRecommendation } from './labPicker.ts';
+import { type Lesson, listOpenLessons } from './lessons.ts';
 import type { MockExam } from './mockExams.ts';
 import type { StudyModel } from './model.ts';
+import { hasDueRetest, isRetestDue } from './openLosses.ts';
 import {
   findBeginnerSyllabus,
   findSmallerTutorial,
@@ -17,6 +20,7 @@ import {
   type PlanItem,
   planExamTechnique,
   planIncident,
+  planLesson,
   planSmallerSteps,
   planTutorial,
 } from './planItems.ts';
@@ -29,7 +33,7 @@ import { listRecurringSlips } from './slips.ts';
 import type { TaskOutline } from './sources.ts';
 import { sprintRound } from './sprints.ts';
 import { listUnmetGroups } from './standings.ts';
-import { explainDueTest, findTest, findTestInDomain, rankSkillsForTest } from './tests.ts';
+import { findTestInDomain, isTestDue, rankSkillsForTest } from './tests.ts';
 import { awaitSolutionExpiry } from './waiting.ts';
 
 /** The share of a day that tests can take while the core path has new labs, and afterward. */
@@ -41,9 +45,13 @@ const lastWeeksShare = { labs: 1 / 2, estimate: 3 / 2 };
 /** The search for a test that fits in the rest of a day ends below these minutes, and after this many longer tests. */
 const shortestTest = 3;
 const maxLongTests = 4;
+const typicalTest = 7;
 
 /** The shares of a day up to which groups with new drills are added, and that one round can take. */
 const drillShare = { newGroups: 1 / 6, round: 1 / 2, review: 1 / 6 };
+
+/** The share of a day that offered tutorials can take. */
+const maxLessonShare = 1 / 3;
 
 const isPractice = ({ kind }: PlanItem): boolean => kind === 'lab' || kind === 'incident';
 
@@ -52,6 +60,7 @@ export class DayList {
   readonly items: PlanItem[];
   readonly done: readonly DoneItem[];
   private readonly picker: LabPicker;
+  private readonly offers: PlanItem[] = [];
   /** The finished and planned tutorials of a beginner who has more to do. The rest of the day keeps to their topics. */
   private course: Tutorial[] | undefined;
 
@@ -109,7 +118,11 @@ export class DayList {
     };
     if (this.has(item)) return;
     this.items.push(cause.kind === 'copied-lab' ? awaitSolutionExpiry(this.model, item) : item);
-    this.picker.take(task);
+    this.picker.take(task, kind === 'test');
+  }
+
+  private listTasks(items: readonly PlanItem[] = this.items): TaskOutline[] {
+    return items.flatMap((item) => (item.domain && this.model.findOutline(item.id)) || []);
   }
 
   private fits({ minutes }: LabOutline): boolean {
@@ -130,11 +143,15 @@ export class DayList {
       model.tutorialResults.some(({ skills, at }) => skills.includes(id) && at < model.dayStart);
     const accepts = ({ skills = [] }: TaskOutline): boolean => !isBeginner || skills.every(isLearned);
     const skills = rankSkillsForTest(model).filter(
-      (skill) => !isBeginner || (isLearned(skill.id) && explainDueTest(model, skill)),
+      (skill) => !isBeginner || (isLearned(skill.id) && isTestDue(model, skill)),
     );
+    // They must leave time for a retest or a lesson.
+    const hasSetback = model.losses.open.some((loss) => isRetestDue(model, loss)) || this.listLessons().length > 0;
+    const maxMinutes = hasSetback ? this.minutes * maxTestShare.onPath - typicalTest : Number.POSITIVE_INFINITY;
+
     let count = 0;
     for (const domain of domains) {
-      if (isBeginner && count > 0) return;
+      if (count > 0 && (isBeginner || this.minutesOf('test') >= maxMinutes)) return;
       const task = findTestInDomain(model, domain, { accepts, syllabus, isAfterCourse: !isBeginner }, skills);
       if (!task || model.history.isRecent(task, model.dayStart) || (count > 0 && !this.fits(task))) continue;
       const skill = model.skills.get(task.skills?.[0] ?? '');
@@ -146,8 +163,7 @@ export class DayList {
   /** Adds tests of untested skills while they fit in a day of `minutes`. Returns false if no such skill is left. */
   addFirstTests(minutes = this.minutes, maxCount = Number.POSITIVE_INFINITY): boolean {
     const { model } = this;
-    const listPlanned = (): TaskOutline[] =>
-      this.items.flatMap((item) => (item.domain && isPending(item) && model.findOutline(item.id)) || []);
+    const listPlanned = (): TaskOutline[] => this.listTasks(this.items.filter(isPending));
     const fitsIn = (target: number): boolean => model.minutesFor(target) <= this.minutesLeft + minutes - this.minutes;
     const tests = listFirstTests(model, listPlanned);
     for (let count = 0, misses = 0; count < maxCount && misses < maxLongTests && fitsIn(shortestTest); ) {
@@ -201,7 +217,7 @@ export class DayList {
     for (const item of planCarelessLosses(this.model)) this.addExercise(item);
   }
 
-  /** Adds the tasks with an undone item as labs, and the first of them even if it is longer than the time that is left. */
+  /** Adds the tasks that lost points as labs, and the first of them even if it is longer than the time that is left. */
   addUndoneTasks(): void {
     const { picker } = this;
     for (let choice = picker.pickUndoneTask(); choice; choice = picker.pickUndoneTask()) {
@@ -288,7 +304,10 @@ export class DayList {
   }
 
   private fitsRound(round: PlanItem): boolean {
-    const share = round.reason === 'due' ? drillShare.review : drillShare.round;
+    const isReview = round.reason === 'due';
+    if (isReview && !this.picker.fitsRepetition(round.minutes)) return false;
+
+    const share = isReview ? drillShare.review : drillShare.round;
     return !this.has(round) && round.minutes <= Math.min(this.minutesLeft, this.minutes * share);
   }
 
@@ -334,40 +353,68 @@ export class DayList {
     if (easier?.reason === 'smaller' && this.fits(easier.lab)) this.addTask(easier.lab, easier.reason, easier);
   }
 
-  /** Adds what remains of the earlier list. */
+  /** Adds what remains of the earlier list. A retest leaves it if its subject was practiced or tested in between. */
   keep(earlier: readonly PlanItem[]): void {
-    for (const item of earlier.filter((one) => isPending(one) && !this.has(one)))
+    const isObsolete = (item: PlanItem): boolean =>
+      item.cause.kind === 'retest' && !this.listTasks([item]).some((task) => hasDueRetest(this.model, task));
+    for (const item of earlier.filter((one) => isPending(one) && !this.has(one) && !isObsolete(one)))
       this.items.push(this.earlierRounds.includes(item) ? checkPlannedRound(this.model, item) : item);
     this.keepToCourse();
   }
 
-  /**
-   * Adds the tests that are due. They precede the labs, which could give their answers away. If a beginner's test
-   * needs something that has not been taught, its task is a lab instead.
-   */
-  addDueTests(): void {
+  /** Adds tests up to their share of the day. The first one, and half of a later one, can exceed it. */
+  private addTests(list: typeof listDueTests): void {
     const { model, picker } = this;
-    if (this.course) return;
     const limit = this.minutes * (picker.isOnPath ? maxTestShare.onPath : maxTestShare.afterward);
-    const syllabus = findBeginnerSyllabus(model);
     const minutesWithoutTests = this.minutesLeft + this.minutesOf('test');
-    const countUsed = (): number => minutesWithoutTests - this.minutesLeft;
-    const tested = new Set<string>();
-    const accepts = ({ skills = [] }: TaskOutline): boolean => !skills.some((id) => tested.has(id));
-    for (const skill of rankSkillsForTest(model)) {
-      const explanation = explainDueTest(model, skill);
-      if (!explanation || countUsed() >= limit) return;
-      if (tested.has(skill.id) || picker.stuck.some((stuck) => stuck.skill === skill)) continue;
+    const count = this.items.length;
+    const fitsTest = (target: number): boolean => {
+      const minutes = model.minutesFor(target);
+      const used = minutesWithoutTests - this.minutesLeft;
+      const isFirst = this.items.length === count && !this.items.some(({ cause }) => cause.kind === 'retest');
+      return minutes <= this.minutesLeft && used < limit && (isFirst || used + minutes / 2 <= limit);
+    };
 
-      const test = findTest(model, { skill: skill.id, accepts, syllabus, isAfterCourse: true });
-      const task = test ?? (syllabus && findTest(model, { skill: skill.id, accepts }));
-      if (!task || (!test && model.history.isRecent(task, model.dayStart))) continue;
-      if (!this.fits(task) || (tested.size > 0 && countUsed() + model.minutesFor(task.minutes) / 2 > limit)) return;
+    const stuck = picker.stuck.map(({ skill }) => skill);
+    for (const test of list(model, { listTasks: () => this.listTasks(), fitsTest, stuck }))
+      this.addTask(test.task, test.reason, test);
+  }
 
-      if (test) this.addTask(task, 'test', explanation);
-      else this.addTask(task, 'new', explain({ kind: 'untaught-test', ...nameSkill(skill) }));
-      for (const id of task.skills ?? []) tested.add(id);
+  /** Adds the tests that are due. They precede the labs, which could give their answers away. */
+  addDueTests(): void {
+    if (!this.course) this.addTests(listDueTests);
+  }
+
+  /** If `testsFirst`, any untested skill can get a test today, and otherwise only one that is due. */
+  addLeadingRetests(testsFirst = false): void {
+    this.addTests((model, day) => listLeadingRetests(model, day, (skill) => testsFirst || isTestDue(model, skill)));
+  }
+
+  /** A beginner gets every tutorial anyway, and a user whose exam is soon has no time for them. */
+  private listLessons(): Lesson[] {
+    return (this.model.progress.goal?.experience ?? 'some') === 'some' ? listOpenLessons(this.model) : [];
+  }
+
+  /** Offers the tutorials of recent setbacks with their rounds: the first that fits, and more up to their share of the day. */
+  addLessons(): void {
+    const { model } = this;
+    for (const lesson of this.listLessons()) {
+      const item = planLesson(lesson);
+      const round = planTutorialRound(model, lesson.tutorial);
+      const used = this.minutesOf('tutorial');
+      const isInShare = used === 0 || used + item.minutes <= this.minutes * maxLessonShare;
+      if (this.has(item) || !isInShare || item.minutes + round.minutes > this.minutesLeft) continue;
+
+      const position = this.items.length;
+      this.items.push(item);
+      this.addRound(round);
+      this.offers.push(...this.items.slice(position));
     }
+  }
+
+  /** An offer has its time set aside early, but must not stand between the user and a lost task. */
+  moveOffersLast(): void {
+    this.items.sort((a, b) => Number(this.offers.includes(a)) - Number(this.offers.includes(b)));
   }
 
   /** Fills the rest of the day with labs and an incident. */

@@ -113,10 +113,12 @@ function listDoneRounds(model: StudyModel, planned: readonly PlanItem[]): DoneIt
   return [...finished, ...unplanned];
 }
 
-/** Today's final checks are one item, which is done whatever their results. */
+/** Today's final checks are one item, which has the result of the last one. */
 function listDoneFinalChecks(model: StudyModel): DoneItem[] {
   const own = model.progress.finalChecks?.filter((result) => model.wasDoneToday(result)) ?? [];
-  return own[0] ? [toDoneItem({ ...finalCheckItem, minutes: own.length * finalCheckItem.minutes }, own[0].at)] : [];
+  const item = { ...finalCheckItem, minutes: own.length * finalCheckItem.minutes };
+  const cause = { kind: own.at(-1)?.points === 100 ? 'done' : 'missed-mistake' } as const;
+  return own[0] ? [toDoneItem(item, own[0].at, cause)] : [];
 }
 
 /** The number of seeds among which a task with the same title is searched. */
@@ -182,9 +184,9 @@ export function listDoneItems(model: StudyModel, plannedRounds: readonly PlanIte
   const exams = progress.exams
     .filter((record) => model.wasDoneToday(record))
     .map((record) => {
-      const { exam: id, title, time, startedAt } = record;
+      const { exam: id, title, time, duration, startedAt } = record;
       const minutes = Math.ceil(time / 60_000);
-      return toDoneItem({ kind: 'exam', id, title, minutes }, startedAt, {
+      return toDoneItem({ kind: 'exam', id, title, minutes, timeLimit: Math.round(duration / 60_000) }, startedAt, {
         kind: listDecidedTasks(record).length === 0 ? 'abandoned' : 'done',
       });
     });

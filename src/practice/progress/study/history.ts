@@ -14,6 +14,7 @@ import { dayLength } from './memory.ts';
 import { discountRepeats, treatFutureAsNow, undatedAge } from './results.ts';
 import { isAbandoned, listDecidedTasks, type ScoredTask, scoreAttempt, scoreExamTask } from './scoring.ts';
 import type { TaskOutline } from './sources.ts';
+import { listSubjects, toFaultSubject } from './subjects.ts';
 
 /** A test, an unseen exam task, or a first attempt that an earlier release counted. */
 export interface Evidence extends ScoredTask {
@@ -34,10 +35,9 @@ export const never = Number.NEGATIVE_INFINITY;
 
 /** What makes a task new: the faults of an incident, the shape of a generated task, or else the lab itself. */
 const featuresOf = ({ id, faults, shape }: TaskOutline): readonly string[] =>
-  faults?.map((fault) => `fault ${fault}`) ?? [shape ?? id];
+  faults?.map(toFaultSubject) ?? [shape ?? id];
 
-/** A shape starts with its family and its goal. */
-const goalOf = (task: TaskOutline): string => task.shape?.split('/', 2).join('/') ?? featuresOf(task).join();
+const goalOf = (task: TaskOutline): string => listSubjects(task).join();
 
 /** An attempt starts this soon after its lab was opened, in milliseconds. */
 const openingDelay = 60_000;

@@ -11,6 +11,7 @@ export { type DayFact, listDayFacts } from './dayFacts.ts';
 export type { ScoreRange } from './estimate.ts';
 export { chooseFinalCheckTask, countRecentFinalChecks, finalCheckItem } from './finalChecks.ts';
 export type { LabRecommendation } from './labPicker.ts';
+export { findLesson } from './lessons.ts';
 export { listHeldLabs, nameExam } from './mockExams.ts';
 export { StudyModel } from './model.ts';
 export {
@@ -23,6 +24,7 @@ export {
   type TestChoice,
   type TestRequest,
 } from './nextStep.ts';
+export { isRetestDue, type OpenLoss } from './openLosses.ts';
 export {
   buildStudyCalendar,
   buildStudyPlan,
@@ -31,10 +33,11 @@ export {
   type StudyPlan,
   wasListDone,
 } from './plan.ts';
-export { findExamMinutes, isPending, isTakingCourse, type PlanItem, targetOf } from './planItems.ts';
+export { findExamMinutes, isPending, isTakingCourse, type PlanItem, planLesson, targetOf } from './planItems.ts';
 export { computeReadiness, type DomainReadiness, estimateScoreAt, type Readiness } from './readiness.ts';
 export { minEstimateTasks, passMark, placementTest, type ReadinessGap } from './requirements.ts';
 export { isFailure, isMiss } from './results.ts';
+export { findRetest } from './retests.ts';
 export { finalDays, formatDay, needsTimeWarning, parseDay } from './schedule.ts';
 export { listDecidedTasks, ranOutOfTime } from './scoring.ts';
 export { rankBySkills, rankLostTasks } from './setbacks.ts';

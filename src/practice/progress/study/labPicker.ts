@@ -1,5 +1,6 @@
 // Picks practice labs one after another, so that each domain gets its share of the time and repetition stays limited.
 
+import type { Instant } from '#lib/sim/index.ts';
 import { findFollowUp } from '../../families/followUp.ts';
 import {
   domainWeights,
@@ -15,6 +16,7 @@ import { listCoreLabs } from './corePath.ts';
 import { grades } from './memory.ts';
 import { listHeldLabs } from './mockExams.ts';
 import type { StudyModel } from './model.ts';
+import { hasDueRetest } from './openLosses.ts';
 import { type SkillStanding, sumOf } from './practiceLevel.ts';
 import { explain, nameSkill, type PlanExplanation } from './reasons.ts';
 import { placementTest } from './requirements.ts';
@@ -96,15 +98,17 @@ export class LabPicker {
     const exam = model.pastExams.at(-1);
     const labResults = model.tasks.filter(({ kind }) => kind !== 'exam');
     const sinceExam = labResults.filter(({ kind, at }) => kind === 'lab' && at > (exam?.at ?? 0));
-    this.labs = listAssignableLabs(model);
+    this.labs = listAssignableLabs(model).filter((lab) => !hasDueRetest(model, lab));
     this.path = listCoreLabs(model);
     this.history = labResults.map(({ lab }) => lab);
     for (const { kind, isRepeat, target } of model.tasks.filter((task) => model.wasDoneToday(task)))
       this.countMinutes(model.minutesFor(target), kind === 'lab' && isRepeat === true);
     this.stuck = findStuckSkills(model);
+    const isWonBack = (id: string, at: Instant): boolean =>
+      model.losses.wonBack.some(({ result, closedBy }) => result.id === id && closedBy.at > at);
     this.failed = [...model.labStandings].flatMap(([id, { last }]) => {
       const task = isFailure(last) && last.at < model.dayStart ? model.findSameTask(id) : undefined;
-      return task && this.isAssignable(task) ? [task] : [];
+      return task && this.isAssignable(task) && !isWonBack(id, last.at) ? [task] : [];
     });
     this.isAfterExam = sinceExam.length === 0;
 
@@ -159,7 +163,7 @@ export class LabPicker {
   pickForFailedSkill(): LabRecommendation | undefined {
     const { model } = this;
     const needsLab = (id = ''): boolean =>
-      model.progressOf(id).hasLostPoints && !this.picked.some((lab) => model.skillsOf(lab)[0] === id);
+      model.progressOf(id).awaitsPractice && !this.picked.some((lab) => model.skillsOf(lab)[0] === id);
     const lost = this.lostTasks.find(
       ({ task, lab }) => wasAttempted(task) && !this.isPicked(lab) && needsLab(model.skillsOf(lab)[0]),
     );
@@ -172,12 +176,15 @@ export class LabPicker {
   }
 
   /**
-   * The oldest task that has an undone item from a test or an exam, and that the user has not continued. After the first one, they
+   * The oldest task that has lost points in a test or an exam, and that the user has not continued. After the first one, they
    * must fit in the time for repetition.
    */
   pickUndoneTask(): LabRecommendation | undefined {
     const { model } = this;
-    const lab = this.failed.find((one) => model.labStandings.get(one.id)?.last.loss && !this.isPicked(one));
+    const isUndone = ({ id }: TaskOutline): boolean =>
+      model.labStandings.get(id)?.last.loss !== undefined ||
+      model.losses.open.some(({ result }) => result === model.labStandings.get(id)?.last);
+    const lab = this.failed.find((one) => isUndone(one) && !this.isPicked(one));
     if (!lab || (this.minutes.repeated > 0 && !this.canLead(lab))) return undefined;
 
     const lost = this.lostTasks.find((one) => one.lab.id === lab.id);
@@ -185,9 +192,9 @@ export class LabPicker {
   }
 
   /** Call for every task on the list, including tests. */
-  take(lab: LabOutline): void {
+  take(lab: LabOutline, isTest: boolean): void {
     this.picked.push(lab);
-    this.countMinutes(this.model.minutesFor(lab.minutes), this.isTried(lab));
+    this.countMinutes(this.model.minutesFor(lab.minutes), !isTest && this.isTried(lab));
   }
 
   countMinutes(minutes: number, isRepeat: boolean): void {
@@ -195,7 +202,14 @@ export class LabPicker {
     if (isRepeat) this.minutes.repeated += minutes;
   }
 
+  /** Whether these minutes fit in the rest of the day's time for repetition. */
+  fitsRepetition(minutes: number): boolean {
+    return this.minutes.repeated + minutes <= this.dailyMinutes * maxRepeatShare;
+  }
+
+  /** A subject whose retest is due is not practiced on the same day. */
   private isAssignable(task: TaskOutline): boolean {
+    if (hasDueRetest(this.model, task)) return false;
     return isDrawn(task) || this.labs.some(({ id }) => id === task.id);
   }
 
@@ -206,11 +220,7 @@ export class LabPicker {
   private canLead(lab: LabOutline): boolean {
     const { model } = this;
     const last = model.labStandings.get(lab.id)?.last;
-    return (
-      !last ||
-      model.wasDoneToday(last) ||
-      this.minutes.repeated + model.minutesFor(lab.minutes) <= this.dailyMinutes * maxRepeatShare
-    );
+    return !last || model.wasDoneToday(last) || this.fitsRepetition(model.minutesFor(lab.minutes));
   }
 
   private isTried({ id }: LabOutline): boolean {

@@ -8,27 +8,25 @@ import type { PracticeResult } from './results.ts';
 export function describeLoss(
   { points, lostSkills, untestedSkills }: SavedResult & { points: number },
   slips: readonly SavedSlip[] = [],
-): Pick<PracticeResult, 'loss'> {
-  if (!lostSkills) return {};
+): Pick<PracticeResult, 'loss' | 'isCareless'> {
   // A failed command, or a mistake that was only not verified, may still be a gap in knowledge.
   const careless = slips.filter(({ kind }) => kind !== 'unverified' && kind !== 'error');
-  const isExplained = careless.reduce((sum, slip) => sum + slip.points, points) >= 100;
+  const isExplained = points < 100 && careless.reduce((sum, slip) => sum + slip.points, points) >= 100;
+  const kinds = isExplained ? careless.map(({ kind }): SlipKind => kind) : [];
+
+  // A record cannot show why work was left undone, so that always counts against its skill.
+  const isCareless = isExplained && !kinds.some((kind) => slipDescriptions[kind].isOmission);
   return {
-    loss: {
-      skills: lostSkills,
-      ...(untestedSkills && { untested: untestedSkills }),
-      slips: isExplained ? careless.map(({ kind }): SlipKind => kind) : [],
-    },
+    ...(lostSkills && {
+      loss: { skills: lostSkills, ...(untestedSkills && { untested: untestedSkills }), slips: kinds },
+    }),
+    ...(isCareless && { isCareless }),
   };
 }
 
-/** A record cannot show why work was left undone, so that always counts against its skill. */
-const isCarelessLoss = ({ loss }: PracticeResult): boolean =>
-  loss !== undefined && loss.slips.length > 0 && !loss.slips.some((kind) => slipDescriptions[kind].isOmission);
-
 /** Whether the points that a result has lost, if any, count against this skill. */
 export const countsAgainst = (result: PracticeResult, skill: string): boolean =>
-  !result.loss || (result.loss.skills.includes(skill) && !isCarelessLoss(result));
+  !result.loss || (result.loss.skills.includes(skill) && !result.isCareless);
 
 export const isUntested = ({ loss }: PracticeResult, skill: string): boolean =>
   loss?.untested?.includes(skill) === true;

@@ -7,9 +7,10 @@ import { finalDays, findExamDay, formatDay } from './schedule.ts';
 import { generatedTasksOf } from './sources.ts';
 
 /** The English name of an exam. Saved results and `--json` keep the titles of earlier releases. */
-export function nameExam({ id, title, minutes }: { id: string; title: string; minutes?: number }): string {
+export function nameExam(exam: { id: string; title: string; minutes?: number; timeLimit?: number }): string {
+  const { id, title, timeLimit = exam.minutes } = exam;
   if (id === 'placement') return 'First exam';
-  return id === 'generated' && minutes !== undefined ? `${minutes}-minute exam` : title;
+  return id === 'generated' && timeLimit !== undefined ? `${timeLimit}-minute exam` : title;
 }
 
 export interface MockExam {

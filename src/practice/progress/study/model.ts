@@ -5,6 +5,7 @@ import type { ExamDomain, LabOutline } from '../../labs/index.ts';
 import { type ExamRecord, tutorialStateOf, type UserProgress } from '../index.ts';
 import { computePace, Estimate, isTimed, type SkillEvidence } from './estimate.ts';
 import { never, TaskHistory } from './history.ts';
+import { type LossHistory, traceLosses } from './openLosses.ts';
 import { computeSkillStandings, type SkillResult, type SkillStanding, secondaryShare, sumOf } from './practiceLevel.ts';
 import {
   isFailure,
@@ -48,6 +49,7 @@ export class StudyModel {
   readonly pastExams: readonly ExamRecord[];
   /** Everything that the estimate and its explanation are built from, including skipped and withdrawn tasks. */
   readonly evidence: readonly SkillEvidence[];
+  readonly losses: LossHistory;
   private readonly plannedPace: number;
   private readonly outlines: Map<string, TaskOutline | undefined>;
 
@@ -87,6 +89,7 @@ export class StudyModel {
     const results = [...this.tasks, ...this.drillResults, ...this.tutorialResults].sort((a, b) => a.at - b.at);
     this.skills = new Map(computeSkillStandings(sources.skills(), results, dayStart).map((skill) => [skill.id, skill]));
     this.labStandings = computeLabStandings(this.tasks, dayStart);
+    this.losses = traceLosses(this);
     this.estimate = this.estimateWith(({ withdrawn }) => !withdrawn);
     const timed = this.tasks.filter((task) => !task.isRepeat && isTimed(task));
     const isBeginner = progress.goal?.experience === 'new' && timed.length < beginner.tasks;
@@ -99,7 +102,8 @@ export class StudyModel {
   }
 
   progressOf(skill: string): SkillProgress {
-    return computeSkillProgress(this.skills.get(skill)?.results ?? [], (at) => this.daysSince(at));
+    const hasOpenLoss = this.losses.open.some(({ skills }) => skills.includes(skill));
+    return computeSkillProgress(this.skills.get(skill)?.results ?? [], hasOpenLoss, (at) => this.daysSince(at));
   }
 
   /** Also accepts the ID of an incident or a generated task. */

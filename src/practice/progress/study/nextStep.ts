@@ -1,11 +1,15 @@
 // What to start for one skill, or for `cka-lab test`.
 import { domains, isDomain, type LabOutline, parseIncidentId, type Syllabus } from '../../labs/index.ts';
+import { findSolutionExpiry } from '../index.ts';
 import { findLabForSkill } from './labPicker.ts';
 import type { StudyModel } from './model.ts';
+import { isRetestDue } from './openLosses.ts';
 import { buildStudyPlan } from './plan.ts';
 import { findBeginnerSyllabus, isPending, isTakingCourse, type PlanItem } from './planItems.ts';
 import { listLackingDomains } from './requirements.ts';
+import { findRetest } from './retests.ts';
 import { generatedTasksOf, isDrawn, type TaskOutline } from './sources.ts';
+import { hasSubject, sharesSubject } from './subjects.ts';
 import { findTest, findTestAmong, findTestInDomain, rankSkillsForTest, shuffleSkills } from './tests.ts';
 import { listAvailableTutorials } from './vimLessons.ts';
 
@@ -30,12 +34,17 @@ export function findNextStep(model: StudyModel, skill: string): SkillStep | unde
   const tutorial = needsTutorial
     ? listAvailableTutorials(model.sources).find(({ skills }) => skills.includes(skill))
     : undefined;
+  if (tutorial) return toStep('tutorial', tutorial);
+
+  const loss = model.losses.open.find(({ skills }) => skills.includes(skill));
+  if (loss) return loss.next === 'repair' ? toStep('lab', loss.result.lab) : toStep('test', findRetest(model, loss));
+
   const test = nextStep === 'test' ? findSkillTest(model, skill) : undefined;
-  return toStep('tutorial', tutorial) ?? toStep('test', test) ?? toStep('lab', findLabForSkill(model, skill));
+  return toStep('test', test) ?? toStep('lab', findLabForSkill(model, skill));
 }
 
 export interface TestRequest {
-  /** The ID of a skill, a family or a domain, or of a generated task or an incident. */
+  /** The ID of a skill, a family or a domain, or of a lab, a generated task or an incident. */
   subject?: string | undefined;
   seed?: number | undefined;
 }
@@ -46,6 +55,8 @@ export interface TestChoice {
   isEvidence: boolean;
   /** The user has asked for a particular task that they have just seen. */
   isPractice: boolean;
+  /** The task has the subject of an open loss. */
+  isRetest: boolean;
   /** Set if the test is on today's list. */
   item?: PlanItem;
 }
@@ -91,23 +102,41 @@ function drawTest(model: StudyModel, request: TestRequest): TaskOutline | undefi
   return (syllabus && findRequestedTest(model, request, syllabus)) ?? findRequestedTest(model, request);
 }
 
+/** The first test on today's list, or else the one with this ID. It is not the task that is open, unless that is to be retested. */
+function findPlannedTest(model: StudyModel, id: string | undefined): PlanItem | undefined {
+  const { opened } = model.progress;
+  const isOpen = (item: PlanItem): boolean =>
+    item.id === opened?.lab && (opened.mode === 'test' || item.cause.kind !== 'retest');
+  return buildStudyPlan(model).items.find(
+    (item) => item.kind === 'test' && isPending(item) && item.id === (id ?? item.id) && !isOpen(item),
+  );
+}
+
+/** The retest that is due for a skill. A seed draws the same for all users. */
+function findDueRetest(model: StudyModel, { subject = '', seed }: TestRequest): TaskOutline | undefined {
+  const loss = model.losses.open.find((one) => one.skills.includes(subject) && isRetestDue(model, one));
+  return loss && seed === undefined ? findRetest(model, loss) : undefined;
+}
+
+/** A written lab, or another task on a lost subject, can be a test although it is not new, but not on a day of its practice. */
+function canRepeatAsTest(model: StudyModel, task: TaskOutline, isRetest: boolean): boolean {
+  const isPracticedToday = model.tasks.some((one) => model.wasDoneToday(one) && sharesSubject(one.lab, task));
+  const isSolutionFresh = findSolutionExpiry(model.progress, task.id) > model.now;
+  const isOtherTask = !isDrawn(task) || (isRetest && !model.history.hasMet(task.id));
+  return isOtherTask && !isPracticedToday && !isSolutionFresh;
+}
+
 /** Without a subject or a seed, it is the first test on today's list. Undefined if nothing tests the subject. */
 export function chooseTest(model: StudyModel, request: TestRequest): TestChoice | undefined {
   const { subject, seed } = request;
-  const outline = subject === undefined ? undefined : model.findOutline(subject);
-  const named = outline && isDrawn(outline) ? outline : undefined;
-  const item =
-    named || (subject ?? seed) === undefined
-      ? buildStudyPlan(model).items.find(
-          (one) =>
-            one.kind === 'test' &&
-            isPending(one) &&
-            one.id === (subject ?? one.id) &&
-            one.id !== model.progress.opened?.lab,
-        )
-      : undefined;
-  const task = item ? model.findOutline(item.id) : (named ?? drawTest(model, request));
+  const named = subject === undefined ? undefined : model.findOutline(subject);
+  const item = named || (subject ?? seed) === undefined ? findPlannedTest(model, subject) : undefined;
+  const task = item ? model.findOutline(item.id) : (named ?? findDueRetest(model, request) ?? drawTest(model, request));
   if (!task) return undefined;
+
   const isEvidence = !model.history.isRecent(task, model.now) && task.id !== model.progress.opened?.lab;
-  return { task, isEvidence, isPractice: !isEvidence && !item && (named ?? seed) !== undefined, ...(item && { item }) };
+  const isRetest = model.losses.open.some((loss) => hasSubject(task, loss.subject));
+  const isRequested = !item && (named ?? seed) !== undefined;
+  const isPractice = !isEvidence && isRequested && !canRepeatAsTest(model, task, isRetest);
+  return { task, isEvidence, isPractice, isRetest, ...(item && { item }) };
 }

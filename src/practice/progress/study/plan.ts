@@ -87,9 +87,11 @@ const isShortOfTime = ({ experience, daysLeft, time }: StudyCalendar): boolean =
 function planTestsFirst(list: DayList): void {
   list.addTestsForEstimate();
   list.addCopiedLabs();
-  list.addLabsForFailedSkills();
   list.addUndoneTasks();
+  list.addLabsForFailedSkills();
   list.addSmallerSteps();
+  list.addLeadingRetests(true);
+  list.addLessons();
   list.addDrillRound(drillMinutesBesideTests);
   const hasUntested = list.addFirstTests();
   list.addLabsForFailedSkills(1);
@@ -104,6 +106,8 @@ function planCorePath(model: StudyModel, list: DayList, { time, minutes }: Study
   if (!hasExam && startsWithLab(model)) list.addFirstLab();
   list.addUndoneTasks();
   list.addSmallerSteps();
+  list.addLeadingRetests();
+  list.addLessons();
   list.addTutorials(listNeededTutorials(model));
   list.addDrillRound();
   list.addEasierLab();
@@ -135,6 +139,7 @@ function planDay(model: StudyModel, list: DayList, calendar: StudyCalendar): voi
   else planCorePath(model, list, calendar, mockExam !== undefined || needsPlacement);
   // In the final days, the page must not take the place of practice.
   if (isInFinalDays) list.addExamTechnique(daysLeft);
+  list.moveOffersLast();
 }
 
 /** The list is fixed for the day. New items follow only a planned exam, and a requirement that was left out again. */

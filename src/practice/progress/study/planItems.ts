@@ -16,6 +16,7 @@ import {
   worksOffline,
 } from '../../labs/index.ts';
 import { type LabRecommendation, maxBy } from './labPicker.ts';
+import { findUnfinishedTutorial, type Lesson } from './lessons.ts';
 import type { StudyModel } from './model.ts';
 import { sumOf } from './practiceLevel.ts';
 import { explain, nameSkill, type PlanExplanation } from './reasons.ts';
@@ -35,6 +36,8 @@ export interface PlanItem extends PlanExplanation {
   minutes: number;
   /** The target time of a task that is planned with more minutes than that. */
   target?: number;
+  /** The minutes that a finished exam allowed. Its `minutes` are those that it took. */
+  timeLimit?: number;
   /** The minutes that a finished task took. */
   spent?: number;
   /** `done` and `failed` are today's results. The others are still to do. */
@@ -110,9 +113,17 @@ function chooseIncident(model: StudyModel, options: IncidentOptions): TaskOutlin
   return model.findOutline(formatIncidentId({ ...options, seed }));
 }
 
+/** The incident that the user has opened for practice on an earlier day, and not solved yet. */
+function findOpenIncident(model: StudyModel): TaskOutline | undefined {
+  const { opened } = model.progress;
+  if (!opened || opened.mode || opened.solvedAt !== undefined || !parseIncidentId(opened.lab)) return undefined;
+  return (opened.startedAt ?? 0) < model.dayStart ? model.findOutline(opened.lab) : undefined;
+}
+
 /** The level follows the user's troubleshooting skills. The seed follows the day, so the incident stays the same all day. */
 export function planIncident(model: StudyModel, maxMinutes: number): PlanItem | undefined {
   const tasks = model.tasksIn('troubleshooting');
+  const open = findOpenIncident(model);
   const last = tasks.findLast(({ id, kind }) => kind !== 'test' && parseIncidentId(id));
   if (last && model.daysSince(last.at) < daysBetweenIncidents) return undefined;
   if (tasks.filter((task) => !isFailure(task)).length < solvesBeforeIncidents) return undefined;
@@ -123,14 +134,15 @@ export function planIncident(model: StudyModel, maxMinutes: number): PlanItem | 
   const fits = (minutes: number): boolean => model.minutesFor(minutes) <= maxMinutes;
 
   for (const level of ([3, 2, 1] as const).filter((one) => one <= highest && fits(incidentMinutes[one]))) {
-    const incident = chooseIncident(model, { level, seed: model.today });
+    // The list would otherwise have the twin of an incident that is open from an earlier day.
+    const incident = open ?? chooseIncident(model, { level, seed: model.today });
     if (!incident || !fits(incident.minutes)) continue;
 
     const minutes = model.minutesFor(incident.minutes);
     return {
       kind: 'incident',
       id: incident.id,
-      title: `Incident (${levelNameOf(level)} level)`,
+      title: `Incident (${levelNameOf(incident.difficulty)} level)`,
       minutes,
       ...(minutes > incident.minutes && { target: incident.minutes }),
       reason: 'diagnose',
@@ -161,14 +173,14 @@ export function planExamTechnique(model: StudyModel, daysLeft: number | null): P
   return page && { kind: 'page', id, title: page.title, minutes: pageMinutes, reason: 'rehearse', ...explanation };
 }
 
-/** For a user with some experience: the tutorial that is closest to the skill, unless they have finished it. */
-export function findSmallerTutorial(model: StudyModel, { skill }: StuckSkill): Tutorial | undefined {
-  if (model.progress.goal?.experience !== 'some') return undefined;
+/** Only a user with some experience gets a tutorial as a smaller step. */
+export const findSmallerTutorial = (model: StudyModel, { skill }: StuckSkill): Tutorial | undefined =>
+  model.progress.goal?.experience === 'some' ? findUnfinishedTutorial(model, skill.id) : undefined;
 
-  // The first tutorial of the course explains what a container is.
-  const [tutorial] = rankBySkills(listAvailableTutorials(model.sources).slice(1), [skill.id]);
-  return model.tutorialResults.some(({ id }) => id === tutorial?.id) ? undefined : tutorial;
-}
+export const planLesson = ({ tutorial, skill }: Lesson): PlanItem => ({
+  ...planTutorial(tutorial),
+  ...explain({ kind: 'offered-tutorial', ...nameSkill(skill) }),
+});
 
 /** A documentation page, unless it has been read since, and a drill for a skill on which the user is stuck. */
 export function planSmallerSteps(model: StudyModel, stuck: StuckSkill): PlanItem[] {

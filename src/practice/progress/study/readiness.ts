@@ -73,7 +73,7 @@ export interface Readiness extends ScoreEstimate, EvidenceNotes {
   skills: readonly SkillReadiness[];
   /** The IDs of the skills without evidence. */
   untested: readonly string[];
-  /** The ID of the weakest skill whose latest evidence lost points. */
+  /** The ID of the tested skill with the lowest strength. Null unless the latest evidence of some skill lost points. */
   weakest: string | null;
   /** The three skills to work on, each with the points that it can add and a lab that trains it. */
   gains: readonly { skill: string; title: string; points: number; lab: string | null }[];
@@ -160,7 +160,8 @@ export function computeReadiness(model: StudyModel): Readiness {
     ),
   );
   const hasLostPoints = ({ id }: SkillStanding): boolean => (latest.get(id) ?? 1) < 1;
-  const [weakest] = skills.filter(hasLostPoints).sort((a, b) => estimate.strengthOf(a.id) - estimate.strengthOf(b.id));
+  const tested = skills.some(hasLostPoints) ? skills.filter(({ id }) => latest.has(id)) : [];
+  const [weakest] = tested.sort((a, b) => estimate.strengthOf(a.id) - estimate.strengthOf(b.id));
   const counted = evidence.filter(({ withdrawn }) => !withdrawn);
   const worked = counted.filter(({ isSkipped }) => !isSkipped);
   const total = sumOf(counted, ({ examScore }) => examScore * 100);

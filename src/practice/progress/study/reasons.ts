@@ -17,11 +17,12 @@ type PlanCause =
   | ({ kind: 'weak-skill'; domain: ExamDomain; weight: number; strength: number } & SkillName)
   | { kind: 'missing-domain'; domain: ExamDomain }
   | ({ kind: 'missing-domain'; domain: ExamDomain } & SkillName)
-  | { kind: 'failed-lab' | 'copied-lab' | 'due-lab'; daysAgo: number }
-  | ({ kind: 'practiced-skill' | 'failed-skill' | 'due-skill'; daysAgo: number } & SkillName)
+  | { kind: 'failed-lab' | 'copied-lab' | 'due-lab' | 'retest'; daysAgo: number }
+  | ({ kind: 'practiced-skill' | 'due-skill'; daysAgo: number } & SkillName)
   /** On the day of the exam, `continues` is the number of a task that the user had begun. */
   | { kind: 'lost-points'; lost: number; weight: number; continues?: number }
   | ({ kind: 'easier-lab' | 'smaller-tutorial' | 'smaller-page' | 'smaller-drill' | 'untaught-test' } & SkillName)
+  | ({ kind: 'new-subject' | 'offered-tutorial' } & SkillName)
   | { kind: 'sprint-record'; record: number }
   | { kind: 'slip-habit'; slip: SlipKind }
   | { kind: 'tutorial'; summary: string }
@@ -32,7 +33,9 @@ type PlanCause =
   | { kind: 'unfinished-drills'; solved: number; needed: number }
   /** Today's results. `in-progress` is the open lab before it is solved, and `copied` a solve with the solution. */
   | { kind: 'done' | 'unsolved' | 'copied' | 'in-progress' | 'abandoned' | 'withdrawn' }
-  | { kind: 'lost-test'; points: number };
+  | { kind: 'lost-test'; points: number }
+  /** Today's last final check ended with a mistake in the answer. */
+  | { kind: 'missed-mistake' };
 
 const formatDaysAgo = (days: number): string => (days < 1 ? 'today' : days === 1 ? 'yesterday' : `${days} days ago`);
 
@@ -44,7 +47,8 @@ const describeSetback = ({ title }: SkillName): string => `You did not solve you
 const fixedTexts = {
   'early-review': 'No lab on your topics so far is new or due. This one is due next.',
   'new-drills': 'Short, timed tasks build the speed that the exam requires.',
-  'lookup-drill': 'In the exam, you copy examples from kubernetes.io. If you are offline, skip it at no cost.',
+  'lookup-drill':
+    'In the exam, you copy examples from kubernetes.io. If you are offline, open the drill and skip it at no cost.',
   'final-check': 'Verify a finished answer, as in the last minutes of the exam.',
   'exam-slips': 'Finished answers lost points in your last exam. Practice finding such mistakes.',
   'due-drills': 'These drills are due for review.',
@@ -59,6 +63,7 @@ const fixedTexts = {
   unsolved: 'Not solved.',
   copied: 'Solved with the solution. It returns tomorrow.',
   'in-progress': 'In progress.',
+  'missed-mistake': 'The answer that you submitted had a mistake.',
   withdrawn: 'You have withdrawn this result.',
   abandoned: 'You ended this exam at its start, so it does not count toward your estimate.',
 };
@@ -93,8 +98,12 @@ function describeCause(cause: PlanCause): string {
       return `You scored ${cause.points} of 100.`;
     case 'due-lab':
       return `You solved this lab ${formatDaysAgo(cause.daysAgo)}, and it is due for review.`;
-    case 'failed-skill':
-      return `You lost points on "${cause.title}" ${formatDaysAgo(cause.daysAgo)}, and have practiced it since.`;
+    case 'retest':
+      return `You lost points on such a task ${formatDaysAgo(cause.daysAgo)}. Solve this retest to win them back.`;
+    case 'new-subject':
+      return `This task on "${cause.title}" is new to you. As in the exam, look up what you need.`;
+    case 'offered-tutorial':
+      return `If "${cause.title}" is new to you, this tutorial teaches it. You can leave it out.`;
     case 'due-skill':
       return `You solved a test of "${cause.title}" ${formatDaysAgo(cause.daysAgo)}, and it is due again.`;
     case 'lost-points':

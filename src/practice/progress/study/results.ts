@@ -28,6 +28,8 @@ export interface PracticeResult {
   isRepeat?: boolean;
   /** The skills whose own checks failed, and the slips if they explain all lost points. Undefined if that is unknown. */
   loss?: { skills: readonly string[]; untested?: readonly string[]; slips: readonly SlipKind[] };
+  /** Slips explain all lost points, and none of them is work that was left undone. */
+  isCareless?: true;
 }
 
 export const weights = { exam: 2, practiceExam: 1.5, lab: 1, drill: 0.1, tutorial: 0.1 };
@@ -39,6 +41,9 @@ const repeatRecovery = 5 * dayLength;
 export const undatedAge = 30 * dayLength;
 
 export const isFailure = ({ grade }: PracticeResult): boolean => grade === grades.again;
+
+/** Tests and exam tasks are taken without help. */
+export const isTestResult = ({ kind }: PracticeResult): boolean => kind === 'test' || kind === 'exam';
 
 /** A run is a miss if the user gave up, had to correct an answer, or took more than twice the target time. */
 export const isMiss = ({ done, time, firstTry }: Pick<DrillRun, 'done' | 'time' | 'firstTry'>, par: number): boolean =>

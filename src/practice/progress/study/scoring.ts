@@ -1,5 +1,6 @@
 // Scores an attempt or an exam task for the plan, and decides which tasks of an exam show what the user can do.
 import type { Instant } from '#lib/sim/index.ts';
+import { listFailedChecks } from '../../labs/score.ts';
 import {
   type ExamRecord,
   hasPointsOrTime,
@@ -23,6 +24,8 @@ export interface ScoredTask extends PracticeResult {
   /** The user had seen the solution. */
   helped: boolean;
   withdrawn: boolean;
+  /** The IDs of the checks that a test or an exam task failed. Undefined if that is unknown. */
+  lostChecks?: readonly string[] | undefined;
 }
 
 /** Help costs nothing, but a task that needed it is repeated sooner. */
@@ -49,6 +52,7 @@ export function scoreAttempt(attempt: LabAttempt, lab: TaskOutline): ScoredTask 
     minutes,
     target,
     weight: weights.lab,
+    lostChecks: attempt.lostChecks,
     ...describeLoss(attempt, attempt.slips),
   };
 }
@@ -64,6 +68,7 @@ export const scoreExamTask = (
   ),
   ...describeLoss(task, listExamTaskSlips(task)),
   kind: 'exam',
+  lostChecks: task.results.length > 0 ? listFailedChecks(task.results) : undefined,
   withdrawn: task.withdrawn === true,
   lab,
   weight: practice ? weights.practiceExam : weights.exam,

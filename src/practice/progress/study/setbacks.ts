@@ -5,8 +5,8 @@ import { addTaskPoints, roundToTenth } from '../examPoints.ts';
 import { type ExamRecord, type TaskRecord, wasAttempted } from '../index.ts';
 import { listExamTaskSlips } from '../mistakes.ts';
 import type { StudyModel } from './model.ts';
-import type { SkillStanding } from './practiceLevel.ts';
-import { isFailure } from './results.ts';
+import type { SkillResult, SkillStanding } from './practiceLevel.ts';
+import { isFailure, isTestResult } from './results.ts';
 
 export interface LostTask {
   task: TaskRecord;
@@ -70,21 +70,38 @@ export interface StuckSkill {
 
 const stuckDays = 3;
 
-/** The skills whose last two tasks were both failed, the second of them recently. The latest failure comes first. */
+/** A solve that finishes a failed test or exam task follows its findings, so it does not end a run of failures. */
+const omitRepairs = (results: readonly SkillResult[]): SkillResult[] =>
+  results.filter(
+    (result, i) =>
+      result.kind !== 'lab' ||
+      isFailure(result) ||
+      !results.slice(0, i).some((one) => one.id === result.id && isTestResult(one) && isFailure(one)),
+  );
+
+/** The skill's last task, if it was a failure that followed another: the previous task, or the previous test. */
+function findSecondFailure(model: StudyModel, skill: SkillStanding): SkillResult | undefined {
+  // A test counts for the skill that lost its points, and so does the lab in which its task returns.
+  const own = new Set(skill.tasks.filter(({ skills }) => skills[0] === skill.id).map(({ id }) => id));
+  const [first, second] = omitRepairs(skill.tasks.filter(({ id }) => own.has(id))).slice(-2);
+  if (!first || !second || !isFailure(second)) return undefined;
+
+  return isFailure(first) || (isTestResult(second) && model.progressOf(skill.id).failedTests > 1) ? second : undefined;
+}
+
+/** The skills that have failed twice in a row, the second time recently. The latest failure comes first. */
 export function findStuckSkills(model: StudyModel): StuckSkill[] {
   return [...model.skills.values()]
     .flatMap((skill) => {
-      // A test counts for the skill that lost its points, and so does the lab in which its task returns.
-      const own = new Set(skill.tasks.filter(({ skills }) => skills[0] === skill.id).map(({ id }) => id));
-      const [first, second] = skill.tasks.filter(({ id }) => own.has(id)).slice(-2);
-      if (!first || !second || !isFailure(first) || !isFailure(second)) return [];
-      const age = model.daysSince(second.at);
-      const lab = age < stuckDays ? model.findSameTask(second.id) : undefined;
-      if (!lab) return [];
+      const failure = findSecondFailure(model, skill);
+      const age = failure ? model.daysSince(failure.at) : stuckDays;
+      const lab = failure && age < stuckDays ? model.findSameTask(failure.id) : undefined;
+      if (!failure || !lab) return [];
+
       const hasMovedOn = model.tasks.some(({ at }) => model.daysSince(at) > 0 && model.daysSince(at) < age);
-      const last = skill.results.at(-1);
-      const needsSmallerStep = last?.at === second.at && last.kind === second.kind && !hasMovedOn;
-      return [{ skill, lab, needsSmallerStep, at: second.at }];
+      const last = omitRepairs(skill.results).at(-1);
+      const needsSmallerStep = last?.at === failure.at && last.kind === failure.kind && !hasMovedOn;
+      return [{ skill, lab, needsSmallerStep, at: failure.at }];
     })
     .sort((a, b) => b.at - a.at);
 }

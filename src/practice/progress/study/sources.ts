@@ -2,7 +2,8 @@
 import type { Instant } from '#lib/sim/index.ts';
 import { isCoreGoal, isCoreSkill } from '../../families/core.ts';
 import { listTaskFamilies } from '../../families/families.ts';
-import { parseGeneratedId } from '../../families/id.ts';
+import { drawsGoal } from '../../families/goalSeeds.ts';
+import { type GeneratedOptions, parseGeneratedId } from '../../families/id.ts';
 import { generateTask, outlineGeneratedTask } from '../../families/index.ts';
 import {
   type DocsPage,
@@ -31,7 +32,9 @@ export interface TaskOutline extends LabOutline {
 export const isDrawn = ({ faults, shape }: TaskOutline): boolean => faults !== undefined || shape !== undefined;
 
 export interface GeneratedTaskSource {
-  families: readonly { id: string; skills: readonly string[] }[];
+  families: readonly { id: string; skills: readonly string[]; goals?: readonly { id: string }[] }[];
+  /** Faster than `outline`, for a search within one goal. A source can omit it. */
+  drawsGoal?(options: GeneratedOptions, goal: string): boolean;
   /** Undefined if the ID is not that of a generated task. */
   outline(id: string): TaskOutline | undefined;
   /** Whether a core goal has this main skill, and whether a task has a core goal. A source without any omits it. */
@@ -72,6 +75,7 @@ const builtInTasks: GeneratedTaskSource = {
       return isCoreGoal(family, goal);
     },
   },
+  drawsGoal: (options, goal) => drawsGoal(options, goal),
   outline(id) {
     const options = generatedCache.has(id) ? undefined : parseGeneratedId(id);
     if (options) generatedCache.set(id, outlineGeneratedTask(options));

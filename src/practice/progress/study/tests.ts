@@ -11,10 +11,11 @@ import {
 } from '../../labs/index.ts';
 import { never } from './history.ts';
 import type { StudyModel } from './model.ts';
+import { retestDays } from './openLosses.ts';
 import type { SkillStanding } from './practiceLevel.ts';
 import { explain, nameSkill, type PlanExplanation } from './reasons.ts';
-import { isFailure } from './results.ts';
 import { buildTask, generatedTasksOf, type TaskOutline } from './sources.ts';
+import { sharesSubject } from './subjects.ts';
 
 interface TestSearch {
   skill?: string;
@@ -44,7 +45,7 @@ export function findUnseenIncident(model: StudyModel, { seed, ...options }: Inci
   return undefined;
 }
 
-const listSubjects = ({ topic, skills = [] }: TaskOutline, { isPlacement }: TestSearch): readonly string[] =>
+const listTopics = ({ topic, skills = [] }: TaskOutline, { isPlacement }: TestSearch): readonly string[] =>
   isPlacement && topic ? [topic, ...skills] : skills;
 
 /** Tasks at exam level. An incident with one fault is at that level, and tests only a troubleshooting skill. */
@@ -74,7 +75,7 @@ function* listCandidates(model: StudyModel, search: TestSearch): Generator<TaskO
       ...(hasIncidents ? [formatIncidentId({ level: 1, seed: next })] : []),
     ];
     for (const task of ids.map((id) => model.findOutline(id)))
-      if (task && (skill === undefined || listSubjects(task, search).includes(skill)) && (accepts?.(task) ?? true))
+      if (task && (skill === undefined || listTopics(task, search).includes(skill)) && (accepts?.(task) ?? true))
         yield task;
   }
 }
@@ -111,7 +112,7 @@ export function findTest(model: StudyModel, search: TestSearch): TaskOutline | u
   const { core } = generatedTasksOf(model.sources);
   const prefersCore = !isPlacement && (skill === undefined || core?.hasSkill(skill));
   for (const task of syllabus ? listTaughtCandidates(model, search, syllabus) : listCandidates(model, search)) {
-    const main = isPlacement ? listSubjects(task, search)[0] : (task.topic ?? task.skills?.[0]);
+    const main = isPlacement ? listTopics(task, search)[0] : (task.topic ?? task.skills?.[0]);
     const position = Number(skill !== undefined && main !== skill);
     // An incident can be repaired without the skill.
     const isIncident = Number(search.prefersGenerated === true && parseIncidentId(task.id) !== undefined);
@@ -134,19 +135,27 @@ export function findTest(model: StudyModel, search: TestSearch): TaskOutline | u
   return best?.task;
 }
 
-/** The days between lost points and the next test, so that the test shows whether the lesson has lasted. */
-const retestDays = 3;
+/** A test follows practice on a later day. A skill with an open loss gets its retest instead. */
+export function isTestDue(model: StudyModel, skill: SkillStanding): boolean {
+  const { state, nextStep, lastTest, lastSolve, hasOpenLoss } = model.progressOf(skill.id);
+  if (nextStep !== 'test' || state === 'proven' || hasOpenLoss || !lastSolve) return false;
 
-/** Undefined unless the skill's next step is a test, and that is due. A test follows practice on a later day. */
-export function explainDueTest(model: StudyModel, skill: SkillStanding): PlanExplanation | undefined {
-  const { state, nextStep, lastTest, lastSolve } = model.progressOf(skill.id);
-  if (nextStep !== 'test' || state === 'proven' || !lastSolve || model.daysSince(lastSolve.at) < 1) return undefined;
-  if (!lastTest)
-    return explain({ kind: 'practiced-skill', daysAgo: model.daysSince(lastSolve.at), ...nameSkill(skill) });
-  const daysAgo = model.daysSince(lastTest.at);
-  if (daysAgo < retestDays) return undefined;
-  return explain({ kind: isFailure(lastTest) ? 'failed-skill' : 'due-skill', daysAgo, ...nameSkill(skill) });
+  return model.daysSince(lastSolve.at) >= 1 && (!lastTest || model.daysSince(lastTest.at) >= retestDays);
 }
+
+/** Why this task is the due test of the skill. It tests the user's practice only if that had the task's subject. */
+export function explainTest(model: StudyModel, skill: SkillStanding, task: TaskOutline): PlanExplanation {
+  const { state, lastTest } = model.progressOf(skill.id);
+  if (state === 'due' && lastTest)
+    return explain({ kind: 'due-skill', daysAgo: model.daysSince(lastTest.at), ...nameSkill(skill) });
+
+  const practice = model.tasks.findLast((one) => one.kind === 'lab' && sharesSubject(one.lab, task));
+  if (!practice) return explain({ kind: 'new-subject', ...nameSkill(skill) });
+  return explain({ kind: 'practiced-skill', daysAgo: model.daysSince(practice.at), ...nameSkill(skill) });
+}
+
+export const awaitsFirstCoreTest = (model: StudyModel, { id }: SkillStanding): boolean =>
+  generatedTasksOf(model.sources).core?.hasSkill(id) === true && !model.progressOf(id).lastTest;
 
 /**
  * The skills that are due for a test come first, and the proven ones last. Then come the untested skills of core goals,
@@ -154,9 +163,9 @@ export function explainDueTest(model: StudyModel, skill: SkillStanding): PlanExp
  */
 export function rankSkillsForTest(model: StudyModel): SkillStanding[] {
   const rankOf = (skill: SkillStanding): number => {
-    const { state, lastTest } = model.progressOf(skill.id);
-    const isCore = !lastTest && generatedTasksOf(model.sources).core?.hasSkill(skill.id);
-    const group = explainDueTest(model, skill) ? Number(state === 'due') : state === 'proven' ? 3 : 2;
+    const { state } = model.progressOf(skill.id);
+    const isCore = awaitsFirstCoreTest(model, skill);
+    const group = isTestDue(model, skill) ? Number(state === 'due') : state === 'proven' ? 3 : 2;
     return group * 100 - (isCore ? 50 : 0) - skill.points * (1 - model.estimate.strengthOf(skill.id));
   };
   const ranked = [...model.skills.values()].map((skill) => ({ skill, rank: rankOf(skill) }));

@@ -3,9 +3,10 @@ import { findSolutionExpiry } from '../index.ts';
 import { isSameItem } from './dayOrder.ts';
 import { listDoneItems } from './doneItems.ts';
 import type { StudyModel } from './model.ts';
+import { hasDueRetest } from './openLosses.ts';
 import type { PlanItem } from './planItems.ts';
 import { explain } from './reasons.ts';
-import { explainDueTest } from './tests.ts';
+import { isTestDue } from './tests.ts';
 
 /** These are planned for their date, so doing them a day earlier would not take them off its list. */
 const datedCauses: readonly PlanItem['cause']['kind'][] = ['warm-up', 'check-in', 'slip-habit'];
@@ -14,12 +15,13 @@ const datedCauses: readonly PlanItem['cause']['kind'][] = ['warm-up', 'check-in'
 function isEarlyTest(today: StudyModel, { id, cause }: PlanItem): boolean {
   const task = today.findOutline(id);
   const skill = 'skill' in cause ? today.skills.get(cause.skill) : undefined;
+  if (cause.kind === 'retest') return !task || !hasDueRetest(today, task);
   if (task && today.history.isRecent(task, today.now)) return true;
   if (!skill) return false;
 
   return cause.kind === 'missing-domain'
     ? skill.results.some((result) => ['lab', 'tutorial'].includes(result.kind) && today.wasDoneToday(result))
-    : explainDueTest(today, skill) === undefined;
+    : !isTestDue(today, skill);
 }
 
 /** A lab that is to be solved without its solution waits until that is no longer fresh. */

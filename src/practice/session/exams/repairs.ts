@@ -97,6 +97,12 @@ export class ExamRepairs {
     return today.flatMap(({ startedAt }) => this.list(startedAt)).findLast((one) => one.lab === lab && !one.isRepaired);
   }
 
+  /** The task with this lab that has lost points in the exam that ended at this time, unless it is repaired. */
+  findUnrepaired(lab: string, end: Instant): LostExamTask | undefined {
+    const exam = this.store.readProgress().exams.find(({ at }) => at === end);
+    return exam && this.list(exam.startedAt).find((one) => one.lab === lab && !one.isRepaired);
+  }
+
   /** What a retry of this attempt repairs. A solved or repaired task has nothing to win back, and would be a free solve. */
   findRetried({ record: { header } }: RecordedAttempt): RepairedTask | undefined {
     const { attempts } = this.store;

@@ -1,9 +1,10 @@
 // Suggests practice after an exam: the labs that lost the most points, with related documentation pages and drills.
 
-import { type Lab, type LabOutline, worksOffline } from '../../labs/index.ts';
+import { type Lab, type LabOutline, type Tutorial, worksOffline } from '../../labs/index.ts';
 import { type ExamRecord, isRepaired, type TaskRecord, wasAttempted } from '../../progress/index.ts';
 import {
   buildStudyPlan,
+  findLesson,
   listAvailableDrills,
   rankBySkills,
   rankLostTasks,
@@ -12,8 +13,8 @@ import {
 import type { ReportCause } from './advice.ts';
 
 export interface PracticeSuggestion {
-  kind: 'lab' | 'page' | 'drill';
-  /** For `cka-lab start`, `cka-lab docs` or `cka-lab drill`. */
+  kind: 'lab' | 'tutorial' | 'page' | 'drill';
+  /** For `cka-lab start`, `cka-lab tutorial`, `cka-lab docs` or `cka-lab drill`. */
   id: string;
   title: string;
   why: string;
@@ -29,7 +30,7 @@ export interface PracticeSources {
 }
 
 /** The maximum number of suggestions of each kind. */
-const most = { labs: 4, pages: 2, drills: 2 };
+const most = { labs: 4, tutorials: 2, pages: 2, drills: 2 };
 
 const lostBy = (task: TaskRecord): number => task.weight * (100 - task.points);
 
@@ -79,6 +80,11 @@ export function suggestPractice(record: ExamRecord, { model, goalOf }: PracticeS
     .filter(({ task }) => wasAttempted(task) || task.domain !== 'troubleshooting')
     .map(({ lab }) => lab);
   const numberOf = (lab: LabOutline): number => chosen.find((one) => one.lab === lab)?.task.n ?? 0;
+  const listTutorials = ({ id }: LabOutline): Tutorial[] => {
+    const result = model.tasks.find((one) => one.id === id && one.startedAt === record.startedAt);
+    const lesson = result && findLesson(model, result);
+    return lesson ? [lesson.tutorial] : [];
+  };
   return [
     ...chosen.map(
       ({ task, lab, lost }): PracticeSuggestion => ({
@@ -86,6 +92,15 @@ export function suggestPractice(record: ExamRecord, { model, goalOf }: PracticeS
         id: lab.id,
         title: lab.title,
         ...explainLoss(task, lost),
+      }),
+    ),
+    ...pickOnePerLab(own, listTutorials, most.tutorials).map(
+      ({ lab, found }): PracticeSuggestion => ({
+        kind: 'tutorial',
+        id: found.id,
+        title: found.title,
+        why: `if task ${numberOf(lab)} was new to you`,
+        cause: { kind: 'new-topic', n: numberOf(lab) },
       }),
     ),
     ...pickOnePerLab(own, (lab) => rankBySkills(pages, model.skillsOf(lab)), most.pages).map(

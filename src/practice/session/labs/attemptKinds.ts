@@ -72,6 +72,10 @@ export function findPlanItemOf({ kind, lab }: OpenLab): Pick<PlanItem, 'kind' | 
   return { kind: kind === 'test' || kind === 'afterTest' ? 'test' : lab.incident ? 'incident' : 'lab', id: lab.id };
 }
 
+/** Whether the attempt is work on the item. The retest of a written lab has the ID of the practice before it. */
+export const isAttemptAt = (open: OpenLab, { id, cause }: Pick<PlanItem, 'id' | 'cause'>): boolean =>
+  findPlanItemOf(open).id === id && (cause.kind !== 'retest' || open.kind === 'test');
+
 /** What comes next: the lost task after `repair`, even if that is unsolved, or the item of today's list after `planItem`. */
 export const findSequel = (open: OpenLab): { repair: RepairedTask } | { planItem: Pick<PlanItem, 'kind' | 'id'> } =>
   'repair' in open ? { repair: open.repair } : { planItem: findPlanItemOf(open) };

@@ -3,6 +3,7 @@ import { setSlowApiServer } from '#cluster/apiServerOutage.ts';
 import { copyClusterState } from '#cluster/copy.ts';
 import type { ClusterState } from '#cluster/index.ts';
 import {
+  drawValues,
   firstPageOf,
   givenFilesOf,
   hasValues,
@@ -20,7 +21,7 @@ import { SessionError, type SessionStore } from '../sessionStore.ts';
 import { loadOrPrepareStart } from '../starts/setup.ts';
 import { classifyAttempt, rulesOf } from './attemptKinds.ts';
 import { endAttempt } from './grading.ts';
-import { drawNextAttemptValues } from './selection.ts';
+import { chooseTestVariant, countAttempts } from './selection.ts';
 import { stepStartName } from './steps.ts';
 import { leaveTutorialCluster } from './tutorialCluster.ts';
 
@@ -74,8 +75,13 @@ export function refuseWhenBusy(store: SessionStore): void {
     );
 }
 
-export function prepareAttempt(store: SessionStore, template: Lab, kept?: PlaceholderValues): PreparedAttempt {
-  const values = kept ?? drawNextAttemptValues(store, template);
+export function prepareAttempt(
+  store: SessionStore,
+  template: Lab,
+  kept?: PlaceholderValues,
+  variant: number = countAttempts(store, template.id),
+): PreparedAttempt {
+  const values = kept ?? drawValues(template, variant);
   const lab = withValues(template, values);
   const { state, before, setup } = loadOrPrepareStart(store, { lab });
   return {
@@ -135,6 +141,6 @@ export function enterLab(store: SessionStore, template: Lab, kept?: PlaceholderV
 }
 
 export function enterTest(store: SessionStore, template: Lab): void {
-  const prepared = prepareAttempt(store, template);
+  const prepared = prepareAttempt(store, template, undefined, chooseTestVariant(store, template));
   commitAttempt(store, { ...prepared, opened: { ...prepared.opened, mode: 'test' } });
 }

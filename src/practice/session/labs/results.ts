@@ -10,6 +10,7 @@ import {
   selectRealClusterChecks,
 } from '../../labs/index.ts';
 import { describeLostSkills } from '../../labs/items/links.ts';
+import { listFailedChecks } from '../../labs/score.ts';
 import {
   classifyMistakes,
   createEmptyProgress,
@@ -96,6 +97,7 @@ export function recordScore(store: SessionStore, lab: Lab, score: LabScore, earn
       points,
       ...(faults.length > 0 && { faults }),
       ...(opened.mode && describeLostSkills(lab, score)),
+      ...(opened.mode && !passed && { lostChecks: listFailedChecks(score.results) }),
     });
     if (passed) stopTimer(opened, timer);
     const isTimed = !attempt.untimed && isPlausibleTime(timer.used, lab.minutes);

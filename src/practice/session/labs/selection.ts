@@ -2,8 +2,10 @@
 
 import { didYouMean } from '#lib/formats/editDistance.ts';
 import { printable } from '#lib/formats/printable.ts';
+import { deepEqual } from '#lib/json.ts';
 import { listTaskFamilies } from '../../families/families.ts';
 import { drawValues, type Lab, type PlaceholderValues, playedLabPrefix } from '../../labs/index.ts';
+import { countVariants } from '../../labs/values.ts';
 import {
   findReservingExam,
   isPlausibleTime,
@@ -18,17 +20,21 @@ import { generateLab, isGeneratedLabId } from '../generatedLabs.ts';
 import { SessionError, type SessionStore } from '../sessionStore.ts';
 import type { LabSummary } from './filter.ts';
 
+export function refuseReservedLab(store: SessionStore, id: string): void {
+  const exam = findReservingExam(id, store.exams(), store.readProgress());
+  if (exam)
+    throw new SessionError(
+      `The lab ${id} is reserved for the exam ${exam.id}, and becomes available after you finish that exam. Run \`cka-lab exam start ${exam.id}\` to take it.`,
+    );
+}
+
 /** The ID of an incident or of a generated task is accepted too, and generates that lab. */
 export function requireLabById(store: SessionStore, id: string): Lab {
   const generated = generateLab(store, id);
   if (generated) return generated;
   if (isGeneratedLabId(id))
     throw new SessionError('No faults match these options. Run `cka-lab incident list` to list the faults.');
-  const exam = findReservingExam(id, store.exams(), store.readProgress());
-  if (exam)
-    throw new SessionError(
-      `The lab ${id} is reserved for the exam ${exam.id}, and becomes available after you finish that exam. Run \`cka-lab exam start ${exam.id}\` to take it.`,
-    );
+  refuseReservedLab(store, id);
   const found = store.findLab(id);
   if (found) return found;
   throw new SessionError(describeUnknownLab(store, id));
@@ -58,6 +64,30 @@ export const countAttempts = (store: SessionStore, id: string): number => store.
 /** Each attempt gets different values, determined by the lab and the attempt number. */
 export const drawNextAttemptValues = (store: SessionStore, labTemplate: Lab): PlaceholderValues =>
   drawValues(labTemplate, countAttempts(store, labTemplate.id));
+
+/**
+ * The attempt number whose values a test gets. An exam draws its values by its seed, so the next number could repeat them.
+ * Values that the user has not had come first, and those of a test or an exam last.
+ */
+export function chooseTestVariant(store: SessionStore, labTemplate: Lab): number {
+  const { attempts, exams, opened } = store.readProgress();
+  const { id, values: lists = {} } = labTemplate;
+  const graded = [
+    ...exams.flatMap(({ at, tasks }) => tasks.map((task) => ({ ...task, at }))),
+    ...attempts.filter(({ mode }) => mode),
+  ];
+  const uses = [...attempts, ...(opened ? [opened] : []), ...graded.sort((a, b) => a.at - b.at)].filter(
+    ({ lab }) => lab === id,
+  );
+
+  const first = countAttempts(store, id);
+  const numbers = Array.from({ length: countVariants(lists) }, (_, i) => first + i);
+  const findLastUse = (number: number): number => {
+    const values = drawValues(labTemplate, number);
+    return uses.findLastIndex((use) => deepEqual(use.values, values));
+  };
+  return numbers.sort((a, b) => findLastUse(a) - findLastUse(b))[0] ?? first;
+}
 
 export function withPlausibleBestTime(record: LabRecord | undefined, { minutes }: Lab): LabRecord | undefined {
   if (!record) return undefined;

@@ -101,3 +101,20 @@ it('protects the practice after a test only once the user has changed something'
   await user.type('kubectl create configmap after');
   expect(session.hasUnsavedWork()).toBe(true);
 });
+
+it('credits the command of a repair only with the points that it adds', async () => {
+  const { user, openFirst } = await finishExam(create);
+  openFirst();
+  await user.type(answer);
+  expect(user.review()).toMatchObject({ startPoints: 70, points: 100 });
+});
+
+it('saves the checks that a written lab has lost as a test', async () => {
+  const user = new AttemptFixture();
+  const { id } = user.session.startTest(user.store.labs()[0]!.id).lab;
+  await user.type(create);
+  const failed = user.session.submit().results.filter(({ passed }) => !passed);
+
+  expect(failed).toHaveLength(1);
+  expect(user.store.readProgress().attempts).toMatchObject([{ lab: id, mode: 'test', lostChecks: [failed[0]!.id] }]);
+});

@@ -20,6 +20,7 @@ import { ProgressSnapshot } from '#practice/session/progressSnapshot.ts';
 import { readBuiltInCatalog } from './catalog.ts';
 import { Learner } from './learner.ts';
 import { Student } from './student.ts';
+import { followPlan, OneSkillFailer, SubjectLearner, summarizeCourse } from './subjectLearner.ts';
 
 const catalog = readBuiltInCatalog();
 
@@ -201,4 +202,42 @@ it.each([
   student.sleep();
   expect(listTutorials().map(({ cause }) => cause.kind)).toEqual(causes);
   expect(listTutorials().map((item) => item.id)).not.toContain('first');
+});
+
+it.each([
+  [1, 'some', 28],
+  [2, 'some', 42],
+  [3, 'exam-soon', 28],
+  [4, 'new', 59],
+] as const)(
+  'retests nine of ten losses within a week, and meets every skill: seed %i, %s, %i days',
+  (seed, experience, days) => {
+    const learner = new SubjectLearner(seed);
+    followPlan(learner, { experience, minutes: 60 }, days);
+
+    const { losses, retested, unmet, sameDay, subjects } = summarizeCourse(learner);
+    if (process.env.CKA_LAB_PRINT_FIGURES)
+      console.log(`${retested} of ${losses} losses retested, ${subjects} subjects met`);
+    expect(losses).toBeGreaterThan(15);
+    expect(retested / losses).toBeGreaterThanOrEqual(0.9);
+    expect({ unmet, sameDay }).toEqual({ unmet: [], sameDay: [] });
+  },
+);
+
+it('keeps marking and teaching a skill whose tests all fail, although each is repaired', () => {
+  const student = new OneSkillFailer('rbac');
+  const evenings: { failed: number; state: string; isMarked: boolean }[] = [];
+  const days = followPlan(student, { experience: 'some', minutes: 60 }, 28, () => {
+    const { failedTests, state, hasLostPoints } = new StudyModel(student.store).progressOf('rbac');
+    evenings.push({ failed: failedTests, state, isMarked: hasLostPoints });
+  });
+
+  const afterSecond = evenings.filter(({ failed }) => failed > 1);
+  expect(evenings.at(-1)!.failed).toBeGreaterThan(4);
+  expect(afterSecond.filter(({ state, isMarked }) => state === 'proven' || !isMarked)).toEqual([]);
+  const lessons = days
+    .flat()
+    .filter(({ cause }) => 'skill' in cause && cause.skill === 'rbac' && /^(smaller|offered)-/.test(cause.kind));
+  expect(new Set(lessons.map(({ kind }) => kind))).toEqual(new Set(['tutorial', 'page', 'drill']));
+  expect(summarizeCourse(student).unmet).toEqual([]);
 });

@@ -51,11 +51,9 @@ describe('a skill', () => {
     for (const skill of ['helm', 'volumes', 'jobs', 'ingress', 'kubelet']) student.test(skill);
   }
 
-  const listAbout = (student: Student, skill: string): string[] =>
+  const listRetests = (student: Student): string[] =>
     student.days.flatMap((items, day) =>
-      items
-        .filter(({ cause }) => 'skill' in cause && cause.skill === skill && 'daysAgo' in cause)
-        .map(({ id, cause }) => `${day} ${id.replace(/\d+$/, 'N')} ${cause.kind}`),
+      items.filter(({ cause }) => cause.kind === 'retest').map(({ id }) => `${day} ${id.replace(/\d+$/, 'N')}`),
     );
 
   it('is tested on the day after its lab was solved without the solution', () => {
@@ -73,7 +71,7 @@ describe('a skill', () => {
       items.flatMap(({ kind, why }) => (kind === 'test' ? why : []));
     expect([student.progress.plan(), student.progress.tomorrow()].map(listTests)).toEqual([
       [],
-      ['You practiced "Roles and bindings" today. A test shows whether you can do it without help.'],
+      ['This task on "Roles and bindings" is new to you. As in the exam, look up what you need.'],
     ]);
   });
 
@@ -84,7 +82,7 @@ describe('a skill', () => {
     const failed = student.test('rbac', { points: 40 });
     student.sleep();
     expect(student.study(4).days[0]?.find(({ id }) => id === failed)).toMatchObject({ kind: 'lab', reason: 'retry' });
-    expect(listAbout(student, 'rbac')).toEqual(['2 gen-rbac-2-N failed-skill']);
+    expect(listRetests(student)).toEqual(['2 gen-rbac-2-N']);
   });
 
   it.each([

@@ -6,7 +6,7 @@ import { formatReadiness } from '#app/cli/text/readinessText.ts';
 import { loadTranslations } from '#app/content/translations.ts';
 import type { DrillGroup } from '#practice/labs/index.ts';
 import type { StudyGoal } from '#practice/progress/index.ts';
-import { isPending } from '#practice/progress/study/index.ts';
+import { finalCheckItem, isPending, nameExam } from '#practice/progress/study/index.ts';
 import { fixedCatalog } from './catalog.ts';
 import { Student } from './student.ts';
 
@@ -244,4 +244,55 @@ describe('the exam date', () => {
     expect(() => progress.setGoal(goal)).toThrow(message);
     expect(store.readProgress().goal).toBeUndefined();
   });
+});
+
+describe('a finished or open item', () => {
+  it('keeps the name of a generated exam that ended early', () => {
+    const student = new Student();
+    student.takeExam('generated');
+    const exam = student.progress.plan().items.find(({ kind }) => kind === 'exam')!;
+    expect([nameExam(exam), exam.minutes < 120]).toEqual(['120-minute exam', true]);
+  });
+
+  it('is not marked as passed if it is a final check whose mistake remained', () => {
+    const student = new Student();
+    student.complete(finalCheckItem);
+    student.store.changeProgress(({ finalChecks }) => void Object.assign(finalChecks![0]!, { points: 60 }));
+    expect(student.progress.plan().items.find(({ id }) => id === finalCheckItem.id)?.reason).toBe('failed');
+  });
+
+  it('has no twin if it is an incident from the day before', () => {
+    const student = new Student();
+    const listIncidents = () =>
+      student.progress.plan().items.flatMap(({ kind, id }) => (kind === 'incident' ? id : []));
+    student.progress.setGoal({ experience: 'exam-soon', minutes: 120 });
+    for (const { id } of student.store
+      .labs()
+      .filter(({ domain }) => domain === 'troubleshooting')
+      .slice(0, 3))
+      student.attempt(id);
+    student.sleep();
+
+    const [lab] = listIncidents();
+    student.store.changeProgress(
+      (draft) => void Object.assign(draft, { opened: { lab, startedAt: student.now, hints: 0 } }),
+    );
+    student.sleep();
+    expect(listIncidents()).toEqual([lab]);
+  });
+});
+
+it('compares the estimate only with one that Home has shown, and names the lowest skill as the weakest', () => {
+  const student = new Student();
+  student.takeExam('placement');
+  student.sleep(2);
+  for (const skill of ['rbac', 'helm', 'ingress', 'jobs', 'volumes']) student.test(skill, { points: 20 });
+  student.sleep();
+
+  const snapshot = student.progress.snapshot();
+  expect([snapshot.expectedAfter(3), typeof snapshot.expectedAfter(1)]).toEqual([null, 'number']);
+  const tested = snapshot.readiness.skills.filter((skill) => skill.tested);
+  expect(tested.find(({ id }) => id === snapshot.readiness.weakest)?.strength).toBe(
+    Math.min(...tested.map(({ strength }) => strength)),
+  );
 });

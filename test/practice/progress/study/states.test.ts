@@ -96,7 +96,12 @@ describe('the choice of a test', () => {
       const { task, isPractice } = student.progress.pickTest({ subject, seed: 7 });
       expect(isPractice).toBe(false);
       student.attempt(task.id);
-      expect(student.progress.pickTest({ subject, seed: 7 })).toEqual({ task, isEvidence: false, isPractice: true });
+      expect(student.progress.pickTest({ subject, seed: 7 })).toEqual({
+        task,
+        isEvidence: false,
+        isPractice: true,
+        isRetest: false,
+      });
     },
   );
 
@@ -111,9 +116,9 @@ describe('the choice of a test', () => {
     expect(catalog.labs.map(({ id }) => id)).toContain(student.progress.next().lab.id);
   });
 
-  it.each(['rbca', 'ca-rbac-subresources', 'gen-rbac-4-1', ''])('rejects the subject %j', (subject) => {
+  it.each(['rbca', 'ca-rbac-subresource', 'gen-rbac-4-1', ''])('rejects the subject %j', (subject) => {
     expect(() => createStudent().progress.pickTest({ subject })).toThrow(
-      `No skill, family or domain is named "${subject}".`,
+      `No skill, family, domain or lab is named "${subject}".`,
     );
   });
 

@@ -10,7 +10,7 @@ import {
   type TaskRecord,
 } from '#practice/progress/index.ts';
 import { finalCheckItem, isPending, type PlanItem, StudyModel } from '#practice/progress/study/index.ts';
-import { outlineDrawnTask } from '#practice/progress/study/sources.ts';
+import { outlineDrawnTask, type TaskOutline } from '#practice/progress/study/sources.ts';
 import { findTest } from '#practice/progress/study/tests.ts';
 import { drawPlacementTest } from '#practice/session/exams/unseen.ts';
 import { pickFinalCheckTask } from '#practice/session/finalChecks/index.ts';
@@ -90,13 +90,13 @@ export class Student {
     });
   }
 
-  private perform({ id, domain, minutes }: LabOutline): { points: number; time: number } {
+  protected perform({ id, domain, minutes }: LabOutline): { points: number; time: number } {
     const { pace = 0.8, weakDomain, seed = 1 } = this.traits;
     const fails = domain === weakDomain && fnv32(`${seed}/${this.now}/${id}`) % 5 > 0;
     return { points: fails ? 30 : 100, time: Math.round(minutes * pace * minute) };
   }
 
-  private outline(id: string): LabOutline {
+  outline(id: string): TaskOutline {
     const task = this.store.findLab(id) ?? outlineDrawnTask(this.store, id);
     if (!task) throw new Error(`there is no task ${id}`);
     return task;
@@ -131,7 +131,9 @@ export class Student {
 
   /** `subject` is a skill, a family, a domain or the ID of a task. Returns the ID of the task. */
   test(subject?: string, result: Partial<LabAttempt> = {}): string {
-    const id = outlineDrawnTask(this.store, subject ?? '')?.id ?? this.progress.pickTest({ subject }).task.id;
+    const id =
+      (this.store.findLab(subject ?? '') ?? outlineDrawnTask(this.store, subject ?? ''))?.id ??
+      this.progress.pickTest({ subject }).task.id;
     this.attempt(id, { mode: 'test', ...result });
     return id;
   }

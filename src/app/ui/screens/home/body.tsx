@@ -159,7 +159,7 @@ export function SkillsBody({ content, selection, detail }: SkillsBodyProps) {
   const { size } = app;
   const style = app.textStyle(size.columns - 4);
   const top = ['', ...renderStanding(content.standing, style)];
-  const height = Math.min(bodyHeight(size), measureSkillList(selection.skills));
+  const height = Math.min(bodyHeight(size), measureSkillList(selection));
   const hasTop = bodyHeight(size) - height >= top.length;
   const hasBars = bodyHeight(size) - height - top.length > measureBars(selection);
 

@@ -1,4 +1,5 @@
 // The Skills panel of Home: one bar for each domain.
+import type { LossView } from '#practice/session/index.ts';
 import { useApp } from '../../frame/hooks.ts';
 import { Region } from '../../frame/layout.tsx';
 import { Panel } from '../../frame/panel.tsx';
@@ -16,7 +17,10 @@ export interface SkillSelection {
   /** The IDs of the skills that the plan has next, in its order. */
   planned: readonly string[];
   selected: RatedSkill | undefined;
-  onSelect(skill: RatedSkill): void;
+  /** The list of skills shows each open loss below its main skill. Selecting one also selects that skill. */
+  losses: readonly LossView[];
+  selectedLoss: LossView | undefined;
+  onSelect(skill: RatedSkill, loss?: LossView): void;
 }
 
 /** `gap` is the number of blank rows below the title line. A click selects the skill that the row names. */

@@ -2,15 +2,23 @@
 
 import type { SlipKind } from '#practice/labs/slips.ts';
 import { type PlanItem, targetOf } from '#practice/progress/study/index.ts';
-import { canMoveOn, isFinalCheck, type ProgressSnapshot, type SkillDetail } from '#practice/session/index.ts';
+import {
+  canMoveOn,
+  isFinalCheck,
+  type LossView,
+  type ProgressSnapshot,
+  type SkillDetail,
+} from '#practice/session/index.ts';
 import { formatLocalTime } from '../../../system/localTime.ts';
 import type { App } from '../../context.ts';
 import { formatClockDuration } from '../../text/duration.ts';
 import { type MarkName, renderMark } from '../../text/glyphs.ts';
+import { describeNextStep } from '../../text/losses.ts';
 import { outcomeMarkOf } from '../../text/planItem.ts';
+import { formatReportedTitle } from '../../text/report.ts';
 import { formatTaskTitle } from '../../text/titles.ts';
 import { startDrills } from '../drill/start.ts';
-import { openLab, openTest } from '../lab/start.ts';
+import { openLab, openRepair, openTest } from '../lab/start.ts';
 import { openTutorial } from '../sandbox/open.ts';
 import { tutorialText } from '../tutorial/text.ts';
 import { describeItem, formatItemTitle, formatShortReason } from './itemText.ts';
@@ -110,9 +118,33 @@ export function findOpenWork(app: App): HomeRow | undefined {
 
 export const markOf = (app: App, { mark }: HomeRow): string | undefined => mark && renderMark(mark, app.theme);
 
+/** A repair continues the open lab or the exam's work, if there is any. */
+function openLoss(app: App, loss: LossView): void {
+  const { repairs } = app.session.reviews;
+  const task = loss.findTask();
+  const lost = loss.next === 'repair' ? repairs.findUnrepaired(loss.lab, loss.at) : undefined;
+
+  if (!task) app.showMessage(app.translate('losses.noRetest'));
+  else if (lost) openRepair(app, lost);
+  else if (loss.next === 'repair') openLab(app, task);
+  else openTest(app, task);
+}
+
+export const toLossRow = (app: App, loss: LossView): HomeRow => ({
+  kind: app.translate(`home.kinds.${loss.next === 'repair' ? 'lab' : 'test'}`),
+  title: formatReportedTitle(loss),
+  right: describeNextStep(loss, app.deps.translations),
+  mark: 'failed',
+  isWaiting: !loss.canStart,
+  run: () => app.busy(app.translate('app.opening'), () => openLoss(app, loss)),
+});
+
 /** The exercises for a skill, in the order of its states. The labs that are still to do come first. */
-export function listSkillRows(app: App, snapshot: ProgressSnapshot, skill: string, { step }: SkillDetail) {
+export function listSkillRows(app: App, snapshot: ProgressSnapshot, skill: string, detail: SkillDetail) {
   const { session, deps } = app;
+  // An open loss has its own row, which is the next step unless the user needs the tutorial first.
+  const step = detail.losses.length > 0 && detail.step?.kind !== 'tutorial' ? undefined : detail.step;
+  const losses = detail.losses.map((loss) => ({ ...toLossRow(app, loss), isNext: !step && loss.canStart }));
   const row = (kind: string, id: string, title: string, minutes: number | undefined, run: () => void): HomeRow => ({
     ...{ kind: app.translate(`home.kinds.${kind}`), title, run },
     right: formatMinutes(app, minutes),
@@ -158,5 +190,5 @@ export function listSkillRows(app: App, snapshot: ProgressSnapshot, skill: strin
       : []),
     row('test', test?.id ?? '', app.translate('map.test'), test?.minutes, startTest),
   ];
-  return { tutorials, labs, others };
+  return { losses, tutorials, labs, others };
 }

@@ -1,6 +1,7 @@
 // The home screen: one figure, the list of the day, the slips that recur, and the skills.
 import { useMemo, useState } from 'react';
 import { type PlanItem, type RecurringSlip, rankBySkills, type StudyPlan } from '#practice/progress/study/index.ts';
+import type { LossView } from '#practice/session/index.ts';
 import type { App, AppScreen, TerminalSize } from '../../context.ts';
 import { type Action, appAction, closeAction, docsAction, enterAction } from '../../frame/actions.ts';
 import { useApp, useKeys } from '../../frame/hooks.ts';
@@ -12,6 +13,7 @@ import type { RatedSkill } from '../../text/skillBars.ts';
 import { completeInBackground } from '../results/background.ts';
 import { HomeBody, type HomeContent, SkillsBody } from './body.tsx';
 import { firstStartScreen } from './firstStart.tsx';
+import { type HomeRow, toLossRow } from './rows.ts';
 import { useSkillChoice } from './skillPanel.tsx';
 import { showSlip } from './slipPanel.tsx';
 import { isToDo, readToday } from './today.ts';
@@ -42,14 +44,20 @@ function useSlipChoice({ snapshot, plan }: HomeContent, today: DayList, isFocuse
   };
 }
 
-function listFocusActions(focus: HomeFocus, setFocus: (focus: HomeFocus) => void): Action[] {
+/** Enter starts `loss`, the selected row of the list of skills, if it is not waiting for its day. */
+function listFocusActions(focus: HomeFocus, setFocus: (focus: HomeFocus) => void, loss: HomeRow | undefined): Action[] {
   const tab = (name: string, to: HomeFocus): Action => ({ name, keys: ['tab'], priority: 8, run: () => setFocus(to) });
   const select = { ...selectAction, priority: 8 };
   if (focus === 'today') return [select, tab('map.skills', 'skills')];
   if (focus === 'detail') return [select, tab('map.today', 'today'), closeAction(() => setFocus('skills'))];
 
+  const openDetail = {
+    ...enterAction(() => setFocus('detail'), 'map.list'),
+    keys: ['enter', 'tab'],
+    keyLabel: 'Enter',
+  };
   return [
-    { ...enterAction(() => setFocus('detail'), 'map.list'), keys: ['enter', 'tab'], keyLabel: 'Enter' },
+    ...(loss && !loss.isWaiting ? [enterAction(loss.run, 'start'), tab('map.list', 'detail')] : [openDetail]),
     select,
     { name: 'map.move', keyLabel: '←→', priority: 8 },
     closeAction(() => setFocus('today')),
@@ -67,6 +75,7 @@ function Home({ content }: { content: HomeContent }) {
   const planned = useMemo(() => listPlannedSkills(content), [content]);
   const [focus, setFocus] = useState<HomeFocus>('today');
   const [chosen, setChosen] = useState<RatedSkill>();
+  const [selectedLoss, setLoss] = useState<LossView>();
   const { day, slips } = useSlipChoice(content, useDayList(plan, tomorrow, snapshot), focus === 'today');
 
   // The skills open where the user is working.
@@ -80,16 +89,17 @@ function Home({ content }: { content: HomeContent }) {
     row?.isWaiting || focus === 'skills' ? [] : [enterAction(() => row?.run(), isEarly ? 'startEarly' : 'start')];
   const actions: Action[] = [
     ...(slip ? [enterAction(() => showSlip(app, snapshot, slip))] : start),
-    ...listFocusActions(focus, setFocus),
+    ...listFocusActions(focus, setFocus, selectedLoss && toLossRow(app, selectedLoss)),
     { ...docsAction(openDocs), priority: skill || isWide(app.size) ? 6 : undefined },
     { ...appAction(app, 'quit', 5), keys: ['ctrl-c', 'ctrl-d'], priority: skill ? undefined : 5 },
   ];
 
-  const onSelect = (next: RatedSkill): void => {
+  const onSelect = (next: RatedSkill, loss?: LossView): void => {
     setChosen(next);
+    setLoss(loss);
     setFocus('skills');
   };
-  const selection = { skills, planned, selected: skill, onSelect };
+  const selection = { skills, losses: snapshot.losses, planned, selected: skill, selectedLoss, onSelect };
   const style = app.textStyle(app.size.columns);
   const note = isWide(app.size) ? [describeDay(snapshot, style), describeExamDay(plan, style)] : [];
 

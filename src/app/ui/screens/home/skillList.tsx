@@ -1,12 +1,15 @@
-// The skills of one domain by name, with their stars.
+// The skills of one domain by name, with their stars and their open losses.
+import type { LossView } from '#practice/session/index.ts';
 import { useApp, useKeys } from '../../frame/hooks.ts';
 import { Region } from '../../frame/layout.tsx';
-import { List } from '../../frame/list.tsx';
+import { List, type ListRow } from '../../frame/list.tsx';
 import { Panel, panelRows } from '../../frame/panel.tsx';
 import { firstVisibleRow } from '../../frame/scrollView.tsx';
 import { Lines } from '../../frame/text.tsx';
 import { renderStars } from '../../text/glyphs.ts';
 import { renderListRows } from '../../text/listRows.ts';
+import { describeNextStep } from '../../text/losses.ts';
+import { formatReportedTitle } from '../../text/report.ts';
 import {
   findNamedSkill,
   formatDomainStars,
@@ -14,6 +17,7 @@ import {
   type RatedSkill,
   renderLostPoints,
 } from '../../text/skillBars.ts';
+import type { TextStyle } from '../../text/textStyle.ts';
 import { formatSkillTitle } from '../../text/titles.ts';
 import { widthOf } from '../../text/width.ts';
 import type { SkillSelection } from './domainPanel.tsx';
@@ -25,13 +29,41 @@ interface SkillListProps extends SkillSelection {
   height: number;
 }
 
+interface SkillEntry {
+  skill: RatedSkill;
+  loss?: LossView;
+}
+
 const columns = ['fill', 'right', 'right'] as const;
 
-/** The rows of the panel for the largest domain. */
-export const measureSkillList = (skills: readonly RatedSkill[]): number =>
-  panelRows + Math.max(0, ...groupByDomain(skills).map((row) => row.skills.length));
+/** Each skill, followed by its open losses. */
+const listEntries = (skills: readonly RatedSkill[], losses: readonly LossView[]): SkillEntry[] =>
+  skills.flatMap((skill) => [
+    { skill },
+    ...losses.filter((loss) => loss.skills[0] === skill.id).map((loss) => ({ skill, loss })),
+  ]);
 
-export function SkillList({ skills, planned, selected, onSelect, isFocused, width, height }: SkillListProps) {
+/** The rows of the panel for the largest domain. */
+export const measureSkillList = ({ skills, losses }: SkillSelection): number =>
+  panelRows + Math.max(0, ...groupByDomain(skills).map((row) => listEntries(row.skills, losses).length));
+
+/** A loss has no stars, so its row spans their column. */
+function toRow(entry: SkillEntry, style: TextStyle): ListRow<SkillEntry> {
+  const { skill, loss } = entry;
+  const { theme, translations } = style;
+  if (loss)
+    return {
+      item: entry,
+      cells: [`  ${formatReportedTitle(loss)}`, describeNextStep(loss, translations)],
+      isSpanning: true,
+    };
+
+  const mark = skill.hasLostPoints ? renderLostPoints(style) : '';
+  return { item: entry, cells: [formatSkillTitle(translations, skill), mark, renderStars(skill.stars, theme)] };
+}
+
+export function SkillList(props: SkillListProps) {
+  const { skills, losses, planned, selected, selectedLoss, onSelect, isFocused, width, height } = props;
   const app = useApp();
   const { theme } = app;
   const style = app.textStyle(width);
@@ -49,21 +81,17 @@ export function SkillList({ skills, planned, selected, onSelect, isFocused, widt
 
   const chooser = `← ${theme.strong(app.translate(`home.domains.${own.domain}`))} →`;
   const stars = ` ${theme.quiet('──')} ${formatDomainStars(own, style)}`;
-  const rows = own.skills.map((item) => ({
-    item,
-    cells: [
-      formatSkillTitle(app.deps.translations, item),
-      item.hasLostPoints ? renderLostPoints(style) : '',
-      renderStars(item.stars, theme),
-    ],
-  }));
+  const entries = listEntries(own.skills, losses);
+  const current = entries.find(({ skill, loss }) => skill === selected && loss === selectedLoss);
+  const rows = entries.map((entry) => toRow(entry, style));
   const listHeight = height - panelRows;
-  const first = firstVisibleRow(rows.length, listHeight, own.skills.indexOf(selected));
+  const first = firstVisibleRow(rows.length, listHeight, current ? entries.indexOf(current) : 0);
+  const select = ({ skill, loss }: SkillEntry): void => onSelect(skill, loss);
 
   /** A focused list handles the clicks on its rows itself. */
   const click = ({ x, y }: { x: number; y: number }): void => {
-    const skill = y >= panelRows ? own.skills[first + y - panelRows] : undefined;
-    if (skill) onSelect(skill);
+    const entry = y >= panelRows ? entries[first + y - panelRows] : undefined;
+    if (entry) select(entry);
     else if (y === panelRows - 1) turn(x < width - widthOf(stars) - widthOf(chooser) / 2 ? -1 : 1);
   };
 
@@ -71,9 +99,9 @@ export function SkillList({ skills, planned, selected, onSelect, isFocused, widt
     <Region onClick={click} flexShrink={0}>
       <Panel title={app.translate('map.title')} note={chooser + stars} {...{ isFocused, width, height }}>
         {isFocused ? (
-          <List {...{ rows, columns, selected, onSelect }} height={listHeight} />
+          <List {...{ rows, columns }} selected={current} onSelect={select} height={listHeight} />
         ) : (
-          <Lines lines={renderListRows({ rows, columns }, width, theme, selected).slice(first, first + listHeight)} />
+          <Lines lines={renderListRows({ rows, columns }, width, theme, current).slice(first, first + listHeight)} />
         )}
       </Panel>
     </Region>

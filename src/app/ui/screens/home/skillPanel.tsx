@@ -31,7 +31,7 @@ export function useSkillChoice(snapshot: ProgressSnapshot, skill: RatedSkill | u
   const content = useMemo(() => {
     if (!skill) return undefined;
     const detail = snapshot.describeSkill(skill.id);
-    const { tutorials, labs, others } = listSkillRows(app, snapshot, skill.id, detail);
+    const { losses, tutorials, labs, others } = listSkillRows(app, snapshot, skill.id, detail);
     const expand = (): void => {
       setExpanded(skill);
       setChosen(labs[maxLabs]);
@@ -43,18 +43,25 @@ export function useSkillChoice(snapshot: ProgressSnapshot, skill: RatedSkill | u
       isFinished: true,
       run: expand,
     };
-    const all = [...tutorials, ...labs, ...others];
+    const all = [...losses, ...tutorials, ...labs, ...others];
     return {
       skill,
       detail,
       all,
-      short: labs.length > maxLabs + 1 ? [...tutorials, ...labs.slice(0, maxLabs), more, ...others] : all,
+      short: labs.length > maxLabs + 1 ? [...losses, ...tutorials, ...labs.slice(0, maxLabs), more, ...others] : all,
     };
   }, [app, snapshot, skill]);
   if (!content) return undefined;
   const rows = expanded === skill ? content.all : content.short;
   const selected = rows.find((row) => row === chosen) ?? rows.find(({ isNext }) => isNext) ?? rows[0];
   return { skill: content.skill, detail: content.detail, rows, selected, select: setChosen };
+}
+
+function nameAdvice({ losses: [loss], hasLostPoints, hasPassedTest, step }: SkillDetail): string | undefined {
+  if (loss && step?.kind !== 'tutorial') return loss.next;
+  // Once a lab has followed the lost points, the next step is a test.
+  if (hasLostPoints && step?.kind !== 'test') return 'lostPoints';
+  return hasPassedTest ? 'passed' : step?.kind;
 }
 
 interface SkillPanelProps {
@@ -74,9 +81,7 @@ export function SkillPanel({
 }: SkillPanelProps) {
   const app = useApp();
   const { theme } = app;
-  // Once a lab has followed the lost points, the next step is a test.
-  const needsLab = detail.hasLostPoints && detail.step?.kind !== 'test';
-  const advice = needsLab ? 'lostPoints' : detail.hasPassedTest ? 'passed' : detail.step?.kind;
+  const advice = nameAdvice(detail);
   const heading = advice && height > panelRows + 3 ? [theme.quiet(`  ${app.translate(`map.advice.${advice}`)}`)] : [];
   const listHeight = height - panelRows - heading.length;
   const content = rows.map((item) => ({

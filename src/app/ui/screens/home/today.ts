@@ -7,7 +7,7 @@ import {
   type PlanItem,
   type StudyPlan,
 } from '#practice/progress/study/index.ts';
-import { type ExamView, findPlanItemOf } from '#practice/session/index.ts';
+import { type ExamView, isAttemptAt } from '#practice/session/index.ts';
 import type { App } from '../../context.ts';
 import { startDrills } from '../drill/start.ts';
 import { showExamTask, startExam } from '../exam/actions.ts';
@@ -25,9 +25,8 @@ export const isDone = (item: PlanItem): boolean => !isToDo(item) && !isUnsolved(
 export function readToday(app: App): StudyPlan {
   const plan = app.session.progress.plan();
   const open = app.session.current();
-  const openId = open && findPlanItemOf(open).id;
   const items = plan.items.map((item): PlanItem => {
-    const isOpen = isPending(item) && openId === item.id && !open?.solved;
+    const isOpen = isPending(item) && open?.solved === false && isAttemptAt(open, item);
     const { opensAt: _, ...started } = item;
     return isOpen ? { ...started, cause: { kind: 'in-progress' } } : item;
   });
@@ -56,7 +55,7 @@ function openPlannedTask(app: App, item: PlanItem): void {
   const { session } = app;
   const open = session.current();
   const lost = session.reviews.repairs.findLostToday(item.id);
-  if (open?.lab.id === item.id && !(open.solved && isToDo(item)))
+  if (open && isAttemptAt(open, item) && !(open.solved && isToDo(item)))
     app.busy(app.translate('app.opening'), () => app.work('lab', item.id));
   else if (item.kind === 'test' && isToDo(item)) openTest(app, item);
   else if (lost) openRepair(app, lost);

@@ -1,7 +1,7 @@
 // The list of the day: what is done, and what is left to do. Once nothing is left, it is tomorrow's list.
 import { useMemo, useState } from 'react';
 import { maxStars, type PlanItem, type StudyPlan, targetOf } from '#practice/progress/study/index.ts';
-import { findPlanItemOf, type ProgressSnapshot } from '#practice/session/index.ts';
+import { isAttemptAt, type ProgressSnapshot } from '#practice/session/index.ts';
 import type { App } from '../../context.ts';
 import { useApp } from '../../frame/hooks.ts';
 import { List } from '../../frame/list.tsx';
@@ -56,9 +56,11 @@ export function useDayList(plan: StudyPlan, tomorrow: DayList['tomorrow'], snaps
     const current = app.session.current();
     const canContinue = (item: PlanItem): boolean =>
       isUnsolved(item) || (item.cause.kind === 'lost-test' && item.id === current?.lab.id && !current.solved);
-    const openId = open && (app.session.exam.view()?.exam ?? (current && findPlanItemOf(current).id));
+    const exam = app.session.exam.view()?.exam;
+    const isOpen = (item: PlanItem): boolean =>
+      exam ? item.id === exam : current !== undefined && isAttemptAt(current, item);
     const listed = tomorrow ?? [...plan.items.filter(isToDo), ...plan.items.filter(canContinue)];
-    const items = listed.filter(({ id }) => id !== openId);
+    const items = listed.filter((item) => !open || !isOpen(item));
     const done = tomorrow ? [] : plan.items.filter((item) => !listed.includes(item));
     const stars = snapshot.countStars(done);
     return {

@@ -11,7 +11,7 @@ import { renderSlipNotes } from '../../text/slips.ts';
 import type { TextStyle } from '../../text/textStyle.ts';
 import { completeInBackground } from '../results/background.ts';
 import { hintAt } from '../results/hints.tsx';
-import { type NextRow, nextRowAfter } from '../results/next.tsx';
+import { listLessonRows, type NextRow, nextRowAfter } from '../results/next.tsx';
 import { describeEstimateChange, describeTime } from '../results/summary.tsx';
 import { taskResultScreen } from '../results/task.tsx';
 import { disputeAction } from './dispute.ts';
@@ -50,8 +50,9 @@ function describeOutcome(app: App, outcome: LabOutcome): { verdict: string; line
       : describeTime(app, { time, best, target: lab.minutes * 60_000, isUnsolved: !score.passed });
   const gain = isTest ? describeEstimateChange(app, changes) : describeAchievement(app, outcome);
   const note = caveat ? app.translate(`result.notes.${caveat}`) : gain;
+  const wonBack = isTest && changes?.wonBack ? app.translate('result.gains.wonBack') : '';
   return {
-    verdict,
+    verdict: [verdict, wonBack].filter(Boolean).join('. '),
     lines: [pace || app.translate('check.total', { points: Math.floor(score.points) }), note],
   };
 }
@@ -102,7 +103,11 @@ export function showLabResult(app: App, outcome: LabOutcome, resume: (withSoluti
         ? undefined
         : { readFirst, reveal: (atLeast) => session.hint(deps.translations, { atLeast }) },
       attempt,
-      next: [...(score.passed ? [] : [finish]), nextRowAfter(app, open)],
+      next: [
+        ...(score.passed ? [] : [finish]),
+        nextRowAfter(app, open),
+        ...(changes ? listLessonRows(app, isTest ? 'test' : 'lab', lab.id) : []),
+      ],
       actions: [
         { name: 'lab.solution', key: 'solution', priority: 7, run: () => resume(true) },
         disputeAction(app, lab.id, () => attempt),

@@ -16,7 +16,7 @@ import { readSolution } from '../lab/solution.ts';
 import { openLab, openRepair } from '../lab/start.ts';
 import type { HelpPart } from '../work/fit.ts';
 import { type HintSource, hintAt } from './hints.tsx';
-import type { NextRow } from './next.tsx';
+import { listLessonRows, type NextRow } from './next.tsx';
 import { describeTime } from './summary.tsx';
 import { taskResultScreen } from './task.tsx';
 
@@ -111,7 +111,7 @@ export function showTaskResult(subject: ReportedTask, dispute: Action, onShown: 
       weight,
       hints: listTaskHints(subject),
       attempt: attempted ? findAttempt(subject) : undefined,
-      next: [finishAsLab(subject)],
+      next: [finishAsLab(subject), ...(attempted ? listLessonRows(app, 'exam', task.lab) : [])],
       actions: [examSolutionAction(subject), dispute, backAction(() => app.show(screen), 'back', ['left'])],
       onShown,
     }),

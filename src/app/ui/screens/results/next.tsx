@@ -77,6 +77,15 @@ function nextRepairRow(app: App, left: RepairedTask): NextRow {
   };
 }
 
+/** The tutorial that the latest result of the task offers. It must follow the row that Enter takes. */
+export function listLessonRows(app: App, kind: 'lab' | 'test' | 'exam', id: string): NextRow[] {
+  const item = app.session.progress.findLessonAfter(kind, id);
+  if (!item) return [];
+
+  const title = app.translate('result.lesson', { title: formatItemTitle(app, item) });
+  return [{ kind: item.kind, title, minutes: item.minutes, action: 'start', run: () => continueDay(app, item) }];
+}
+
 /** What follows the open lab. */
 export function nextRowAfter(app: App, open: OpenLab): NextRow {
   const sequel = findSequel(open);

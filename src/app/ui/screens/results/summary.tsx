@@ -57,5 +57,6 @@ export function describeEstimateChange(app: App, changes: ProgressChanges | unde
 /** What an exam has changed, in one line. */
 export function describeExamChanges(app: App, changes: ProgressChanges): string {
   const stars = sumGains(changes.skills) > 0 && formatStarTotal(changes.skills, app.textStyle(app.size.columns));
-  return [stars, describeEstimateChange(app, changes)].filter(Boolean).join(' · ');
+  const wonBack = changes.wonBack > 0 && app.translate('result.exam.wonBack', { count: changes.wonBack });
+  return [stars, describeEstimateChange(app, changes), wonBack].filter(Boolean).join(' · ');
 }

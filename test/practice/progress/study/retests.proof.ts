@@ -1,0 +1,265 @@
+// Follows lost points to their retest, with the built-in content. courses.proof.ts has whole courses.
+import { describe, expect, it } from 'vitest';
+import { drawIncident } from '#practice/labs/incidents/draw.ts';
+import { parseIncidentId } from '#practice/labs/index.ts';
+import { drawValues } from '#practice/labs/values.ts';
+import type { LabAttempt } from '#practice/progress/index.ts';
+import { isPending, type PlanItem, StudyModel } from '#practice/progress/study/index.ts';
+import { buildTask } from '#practice/progress/study/sources.ts';
+import { chooseTestVariant } from '#practice/session/labs/selection.ts';
+import { readBuiltInCatalog } from './catalog.ts';
+import { Student } from './student.ts';
+import { followPlan, OneSkillFailer, SubjectLearner, summarizeCourse } from './subjectLearner.ts';
+
+const catalog = readBuiltInCatalog();
+const restore = 'gen-cluster-2-42110';
+const written = catalog.exams.find(({ id }) => id === 'mock-a')!.tasks.map(({ lab }) => lab);
+
+function createStudent(minutes = 60): Student {
+  const student = new Student({}, catalog);
+  student.progress.setGoal({ experience: 'some', minutes });
+  student.takeExam('placement');
+  student.sleep();
+  return student;
+}
+
+const listPending = ({ progress }: Student): PlanItem[] => progress.plan().items.filter(isPending);
+const listRetests = (student: Student): PlanItem[] =>
+  listPending(student).filter(({ cause }) => cause.kind === 'retest');
+const listLosses = ({ progress }: Student): string[] =>
+  progress.snapshot().losses.map(({ lab, next, retestDate }) => `${lab} ${retestDate ?? next}`);
+
+/** Returns the retest that the list of skills would start. */
+function loseAndFindRetest(id: string, result: Partial<LabAttempt>) {
+  const student = new Student({}, catalog);
+  student.test(id, result);
+  student.attempt(id);
+  const [loss] = student.progress.snapshot().losses;
+  return { student, retest: student.outline(loss!.findTask()!.id) };
+}
+
+describe('an open loss', () => {
+  it('is repaired, retested on the third day, and won back', () => {
+    const student = createStudent();
+    student.test(restore, { points: 40 });
+    expect(listLosses(student)).toEqual([`${restore} repair`]);
+    student.attempt(restore);
+    expect(listLosses(student)).toEqual([`${restore} 2026-03-06`]);
+
+    student.sleep(2);
+    expect(listRetests(student)).toEqual([]);
+    student.sleep();
+    const [retest] = listRetests(student);
+    expect([retest?.title, retest?.id === restore]).toEqual([student.outline(restore).title, false]);
+    expect(student.progress.pickTest({ subject: 'etcd-backup' }).task.id).toBe(retest!.id);
+
+    student.complete(retest!);
+    expect(listLosses(student)).toEqual([]);
+    expect(student.progress.changesOf({ kind: 'test', id: retest!.id }).wonBack).toBe(1);
+    expect(student.progress.snapshot().listDayFacts()[0]).toEqual({ kind: 'wonBack', count: 1 });
+  });
+
+  it('keeps its skill from being proven by another goal', () => {
+    const student = createStudent();
+    student.test(restore, { points: 40 });
+    student.attempt(restore);
+    const backup = student.test('etcd-backup');
+
+    expect(student.outline(backup).title).not.toBe(student.outline(restore).title);
+    expect(student.progress.readiness().skills.find(({ id }) => id === 'etcd-backup')?.state).toBe('practiced');
+    expect(listLosses(student)).toHaveLength(1);
+  });
+
+  it.each<[string, Partial<LabAttempt>, number]>([
+    ['withdrawn', { points: 40, withdrawn: true }, 0],
+    ['explained by a slip', { points: 40, slips: [{ kind: 'namespace', points: 60 }] }, 0],
+    ['partly explained by a slip', { points: 40, slips: [{ kind: 'namespace', points: 20 }] }, 1],
+    ['left undone', { points: 40, slips: [{ kind: 'omitted', points: 60 }] }, 1],
+  ])('follows from points that were %s: %j gives %i', (_, result, count) => {
+    const student = createStudent();
+    student.test(restore, result);
+    expect(listLosses(student)).toHaveLength(count);
+  });
+
+  it('is not closed by a retest that loses points to a slip', () => {
+    const { student, retest } = loseAndFindRetest(restore, { points: 40 });
+    student.sleep(3);
+    student.test(retest.id, { points: 40, slips: [{ kind: 'name', points: 60 }] });
+    expect(listLosses(student)).toEqual([`${restore} 2026-03-08`]);
+  });
+
+  it('is not retested on the day of its repair, even if that was not planned', () => {
+    const student = createStudent();
+    student.test(restore, { points: 40 });
+    student.sleep(3);
+    expect(listRetests(student)).toEqual([]);
+    expect(listPending(student)).toContainEqual(expect.objectContaining({ kind: 'lab', id: restore }));
+
+    student.sleep(2);
+    expect([listRetests(student).length, listPending(student).some(({ id }) => id === restore)]).toEqual([1, false]);
+    student.attempt(restore);
+    expect(listRetests(student)).toEqual([]);
+    expect(student.progress.tomorrow().items.find(({ cause }) => cause.kind === 'retest')?.opensAt).toBe('tomorrow');
+  });
+
+  it('does not flood the plan after months', () => {
+    const student = createStudent();
+    student.takeExam('mock-a', 30);
+    student.sleep(90);
+    expect(listLosses(student).length).toBeGreaterThan(10);
+    expect(listRetests(student)).toHaveLength(1);
+  });
+});
+
+describe('a retest', () => {
+  it.each(['gen-cluster-3-681215', 'gen-workloads-3-692089', 'gen-storage-3-327474', 'gen-network-policy-2-552090'])(
+    'of %s has its goal, its level and all of its choices',
+    (id) => {
+      const { student, retest } = loseAndFindRetest(id, { points: 0 });
+      const lost = student.outline(id);
+      expect([retest.id === id, retest.difficulty]).toEqual([false, lost.difficulty]);
+      expect(retest.shape!.split('/')).toEqual(expect.arrayContaining(lost.shape!.split('/')));
+    },
+  );
+
+  it('has a new shape if the other items were solved', () => {
+    const { store } = new Student({}, catalog);
+    const listChecks = (id: string): string[] => buildTask(store, id)!.checks.map((check) => check.id);
+    const id = Array.from({ length: 200 }, (_, seed) => `gen-services-2-${seed}`).find((one) =>
+      ['session-affinity', 'metrics'].every((check) => listChecks(one).includes(check)),
+    )!;
+
+    const { student, retest } = loseAndFindRetest(id, { points: 80, lostChecks: ['session-affinity'] });
+    expect(listChecks(retest.id)).toContain('session-affinity');
+    expect(retest.shape).not.toBe(student.outline(id).shape);
+  });
+
+  it('of an incident has the fault in another setting, and its row does not name it', () => {
+    const id = 'incident-1-79582';
+    const { student, retest } = loseAndFindRetest(id, { points: 0 });
+    const [before, after] = [id, retest.id].map((one) => drawIncident(catalog.incidents, parseIncidentId(one)!)!);
+    expect(after!.faults).toEqual(before!.faults);
+    expect(after!.values.ns).not.toBe(before!.values.ns);
+
+    student.progress.setGoal({ experience: 'exam-soon', minutes: 120 });
+    student.sleep(3);
+    expect(listRetests(student).map(({ id, cause }) => [id, cause])).toEqual([
+      [retest.id, { kind: 'retest', daysAgo: 3 }],
+    ]);
+    expect(retest.id).toMatch(/^incident-1-\d+$/);
+  });
+
+  it('follows only the faults whose symptoms remained', () => {
+    const student = new Student({}, catalog);
+    const draws = Array.from({ length: 400 }, (_, seed) => drawIncident(catalog.incidents, { level: 2, seed })!);
+    const seed = draws.findIndex(({ faults }) =>
+      ['outage', 'metrics'].every((name) => faults.some(({ symptom }) => symptom === name)),
+    );
+    student.test(`incident-2-${seed}`, { points: 50, lostChecks: ['operations'] });
+
+    const lost = new StudyModel(student.store).losses.open.map(({ fault }) => fault);
+    expect(lost).toEqual([draws[seed]!.faults.find(({ symptom }) => symptom === 'metrics')!.id]);
+  });
+
+  it('of a mock exam is its written lab, with other values, and is no evidence', () => {
+    const lab = catalog.labs.find(({ id, values }) => written.includes(id) && values)!;
+    const student = createStudent();
+    student.takeExam('mock-a', { [lab.id]: 20 });
+    student.attempt(lab.id);
+    expect(student.progress.pickTest({ subject: lab.id }).isPractice).toBe(true);
+
+    const next = drawValues(lab, 1);
+    student.store.changeProgress(({ exams }) => {
+      exams.at(-1)!.tasks.find((task) => task.lab === lab.id)!.values = next;
+    });
+    expect(drawValues(lab, chooseTestVariant(student.store, lab))).not.toEqual(next);
+
+    student.sleep(3);
+    expect(listRetests(student).map(({ id }) => id)).toEqual([lab.id]);
+    expect(student.progress.pickTest({ subject: lab.id })).toMatchObject({ isPractice: false, isEvidence: false });
+  });
+
+  it('is refused for the lab of a reserved exam', () => {
+    const { id, tasks } = catalog.exams.find(({ reserved }) => reserved)!;
+    expect(() => createStudent().progress.pickTest({ subject: tasks[0]!.lab })).toThrow(
+      `is reserved for the exam ${id}`,
+    );
+  });
+});
+
+describe('a lesson', () => {
+  const listOffers = (student: Student): string[] =>
+    listPending(student).flatMap(({ id, cause }) => (cause.kind === 'offered-tutorial' ? id : []));
+  const roles = 'gen-rbac-2-755404';
+
+  it('ends the list after a test that earned nothing, until the retest', () => {
+    const student = createStudent();
+    student.test(roles, { points: 0 });
+    const lesson = student.progress.findLessonAfter('test', roles)!;
+    student.attempt(roles);
+
+    student.sleep(3);
+    expect(
+      listPending(student)
+        .slice(-2)
+        .map(({ id }) => id),
+    ).toEqual([lesson.id, `tutorial-${lesson.id}`]);
+    student.complete(listRetests(student)[0]!);
+    student.sleep();
+    expect(listOffers(student)).toEqual([]);
+  });
+
+  it('follows a solve with the solution for a week, but no partial score', () => {
+    const student = createStudent();
+    student.test(restore, { points: 40 });
+    student.attempt('ca-rbac-subresources', { helped: true });
+    expect(student.progress.findLessonAfter('test', restore)).toBeUndefined();
+
+    student.sleep(6);
+    expect(listOffers(student)).toEqual([student.progress.findLessonAfter('lab', 'ca-rbac-subresources')!.id]);
+    student.sleep();
+    expect(listOffers(student)).toEqual([]);
+  });
+});
+
+it('calls a test one of the practice only if that had its subject', () => {
+  const student = createStudent(240);
+  student.attempt('ca-rbac-subresources');
+  student.attempt('gen-cluster-2-42110');
+  for (let seed = 0; seed < 40; seed++)
+    if (student.outline(`gen-cluster-2-${seed}`).skills?.[0] === 'etcd-backup')
+      student.attempt(`gen-cluster-2-${seed}`);
+  student.sleep();
+
+  const causes = listPending(student).flatMap(({ kind, cause }) =>
+    kind === 'test' && 'skill' in cause ? [[cause.skill, cause.kind]] : [],
+  );
+  expect(Object.fromEntries(causes)).toMatchObject({ rbac: 'new-subject', 'etcd-backup': 'practiced-skill' });
+});
+
+it('retests the losses of a learner who lacks single subjects', () => {
+  const learner = new SubjectLearner(1);
+  followPlan(learner, { experience: 'some', minutes: 60 }, 28, undefined, 13);
+
+  const { losses, retested, sameDay } = summarizeCourse(learner);
+  expect(losses).toBeGreaterThan(5);
+  expect({ retested, sameDay }).toEqual({ retested: losses, sameDay: [] });
+});
+
+it('keeps the mark and adds smaller steps after two failed tests, although both were repaired', () => {
+  const student = new OneSkillFailer('rbac');
+  const isMarked = (): boolean => new StudyModel(student.store).progressOf('rbac').hasLostPoints;
+  student.progress.setGoal({ experience: 'some', minutes: 60 });
+  student.test('gen-rbac-2-755404');
+  expect(isMarked()).toBe(false);
+
+  student.sleep(3);
+  student.complete(listRetests(student)[0]!);
+  student.sleep();
+  expect(isMarked()).toBe(true);
+  expect(
+    listPending(student)
+      .filter(({ reason }) => reason === 'smaller')
+      .map(({ cause }) => cause.kind),
+  ).toContain('smaller-tutorial');
+});
