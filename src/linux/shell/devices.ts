@@ -31,7 +31,7 @@ function infiniteSource({ tasks }: Shell, next: (length: number) => string): Inp
       if (back.length > 0) return back.pop();
 
       produced += length;
-      if (produced > bulkBytes) tasks.bulkChunks += 1;
+      if (produced > bulkBytes) tasks.countBulkChunk();
       return next(length);
     },
     unread: (text) => {

@@ -1,7 +1,9 @@
 // Writes a stream to the end of a file. Every command loads the stored files, so output that only fills the disk, such as
 // that of `yes` or /dev/zero, is stored as a size.
+import { formatMebibytes } from '#lib/limits.ts';
 import { FileError, type ShellFileSystem } from './machine.ts';
 import { maxStoredFillerBytes } from './storageLimit.ts';
+import type { OutputSink } from './streams.ts';
 import type { Shell } from './types.ts';
 
 /** An endless source that has produced this much is no longer read for a password or for a few answers. */
@@ -15,10 +17,15 @@ export class FileAppender {
   /** Set while only the file's size is stored. `text` is the stream, until it exceeds `maxStoredFillerBytes`. */
   private filler: { size: number; text: string | undefined } | undefined;
   private isClosed = false;
+  private hasOnlyZeros = true;
+  /** A write has thrown, so the command has reported an error. */
+  private hasFailed = false;
 
   constructor(
     private readonly shell: Pick<Shell, 'machine' | 'tasks'>,
     private readonly path: string,
+    /** Receives the notice if contents are lost. */
+    private readonly err: OutputSink,
   ) {
     this.seenBulkChunks = shell.tasks.bulkChunks;
   }
@@ -29,6 +36,13 @@ export class FileAppender {
   }
 
   readonly append = (text: string): void => {
+    this.hasFailed = true;
+    this.write(text);
+    this.hasFailed = false;
+  };
+
+  private write(text: string): void {
+    this.hasOnlyZeros &&= !/[^\0]/.test(text);
     if (!this.filler && this.isFiller(text)) this.dropContents();
     if (!this.filler) this.store(text);
     else {
@@ -38,28 +52,36 @@ export class FileAppender {
       this.filler = { size, text: isKept ? this.filler.text + text : undefined };
     }
     this.written += text.length;
-  };
+  }
 
   /** Stores filler that has ended early enough. A file that `exec` has opened still gets text afterward. */
   readonly close = (): void => {
-    const text = this.filler?.text;
+    const { filler, files, path } = this;
     this.filler = undefined;
     this.isClosed = true;
+    if (!filler || !files.stat(path)) return;
+
     try {
-      if (text) this.files.write(this.path, this.files.read(this.path) + text);
+      if (filler.text === undefined)
+        this.reportLoss(`it has over ${formatMebibytes(maxStoredFillerBytes)} from an endless source`);
+      else files.write(path, files.read(path) + filler.text);
     } catch (error) {
-      // The file keeps its size, or has been deleted.
       if (!(error instanceof FileError)) throw error;
+      this.reportLoss(`its contents could not be written: ${error.message}`);
     }
   };
 
-  /** The source can be on another host, where only its binary data shows what it is. */
+  private reportLoss(reason: string): void {
+    if (!this.hasFailed) this.err.push(`cka-lab: only the size of ${this.path} is stored, because ${reason}\n`);
+  }
+
+  /** The source can be on another host, where only its zeros show what it is. */
   private isFiller(text: string): boolean {
     const { bulkChunks } = this.shell.tasks;
     const hasBulkSource = bulkChunks > this.seenBulkChunks;
     this.seenBulkChunks = bulkChunks;
     if (this.isClosed || this.written + text.length <= bulkBytes) return false;
-    return hasBulkSource || text.includes('\0');
+    return hasBulkSource || this.hasOnlyZeros;
   }
 
   private dropContents(): void {

@@ -27,12 +27,14 @@ interface Redirected {
 interface RedirectionState {
   descriptors: Map<number, InputSource | OutputSink>;
   close: (() => void)[];
+  /** The standard error from before the redirections. */
+  err: OutputSink;
 }
 
 function* redirect(shell: Shell, redirects: readonly Redirection[], io: ShellIo): ShellProgram<Redirected> {
   if (redirects.length === 0) return { io, changed: new Map(), close: () => {} };
   const before = new Map<number, InputSource | OutputSink>([...io.more, [0, io.input], [1, io.out], [2, io.err]]);
-  const open: RedirectionState = { descriptors: new Map(before), close: [] };
+  const open: RedirectionState = { descriptors: new Map(before), close: [], err: io.err };
   for (const one of redirects) yield* apply(shell, one, open);
   const { descriptors } = open;
   const more = new Map([...descriptors].filter(([number]) => number > 2));
@@ -190,7 +192,7 @@ function openForWriting(
   path: string,
   append: boolean,
   honorsNoclobber: boolean,
-  { descriptors, close }: RedirectionState,
+  { descriptors, close, err }: RedirectionState,
 ): OutputSink {
   if (path === '/dev/null' || path === '/dev/zero') return new CallbackSink(() => {});
   const number =
@@ -205,7 +207,7 @@ function openForWriting(
     const exists = files.stat(whole) !== undefined;
     files.write(whole, append && exists ? files.read(whole) : '');
     if (!exists && shell.umask !== 0o022) files.chmod(whole, 0o666 & ~shell.umask);
-    const appender = new FileAppender(shell, whole);
+    const appender = new FileAppender(shell, whole, err);
     close.push(appender.close);
     return new CallbackSink(appender.append, false, whole);
   });

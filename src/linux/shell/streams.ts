@@ -1,4 +1,5 @@
 // The streams between commands: pipes, files and the terminal. Reads and writes are generators because both can block.
+import { maxStoredFileBytes } from '#lib/limits.ts';
 import { spendWork, workCosts } from '#lib/sim/index.ts';
 import type { ShellProgram } from './program.ts';
 
@@ -164,6 +165,12 @@ export interface ReadLineResult {
   ended: boolean;
 }
 
+/** The longest line is as long as the largest file. */
+function extendLine(line: string, text: string): string {
+  if (line.length + text.length > maxStoredFileBytes) throw new OutOfMemory('memory exhausted');
+  return line + text;
+}
+
 export function* readLine(source: InputSource, delimiter = '\n'): ShellProgram<ReadLineResult | undefined> {
   let line = '';
   for (;;) {
@@ -171,7 +178,7 @@ export function* readLine(source: InputSource, delimiter = '\n'): ShellProgram<R
     if (text === undefined) return line === '' ? undefined : { line, ended: false };
     const end = text.indexOf(delimiter);
     if (end < 0) {
-      line += text;
+      line = extendLine(line, text);
       continue;
     }
     if (end + 1 < text.length) source.unread(text.slice(end + 1));
@@ -201,6 +208,12 @@ export class LineReader {
       const line = this.take();
       if (line !== undefined || this.isDone) return line;
       const text = yield* this.source.read();
+      // Splitting a long line again for each chunk would take quadratic time.
+      if (text !== undefined && !text.includes(this.delimiter)) {
+        this.rest = extendLine(this.rest, text);
+        continue;
+      }
+
       this.isDone = text === undefined;
       const parts =
         text === undefined ? (this.rest === '' ? [] : [this.rest]) : (this.rest + text).split(this.delimiter);

@@ -125,8 +125,8 @@ export class TaskScheduler<Call> {
    */
   readonly programs = new Map<Call, ShellTask | undefined>();
   observer: ShellObserver | undefined;
-  /** The number of chunks that endless sources have produced after their first `bulkBytes`. */
-  bulkChunks = 0;
+  /** By background job, and for the foreground: the chunks that endless sources have produced after `bulkBytes`. */
+  private readonly bulkChunksByJob = new WeakMap<ShellTask | TaskScheduler<Call>, number>();
   /** The task that is currently executing. */
   private moving: ShellTask | undefined;
 
@@ -136,6 +136,19 @@ export class TaskScheduler<Call> {
     task.parent ??= this.moving;
     this.all.add(task);
     return task;
+  }
+
+  /** The first task of the current background job. The scheduler itself stands for the foreground. */
+  private get currentJob(): ShellTask | TaskScheduler<Call> {
+    return this.moving?.lineage.findLast(({ background }) => background) ?? this;
+  }
+
+  get bulkChunks(): number {
+    return this.bulkChunksByJob.get(this.currentJob) ?? 0;
+  }
+
+  countBulkChunk(): void {
+    this.bulkChunksByJob.set(this.currentJob, this.bulkChunks + 1);
   }
 
   /** Records that a shell or a command is running in the current task. Call the returned function when it ends. */

@@ -72,3 +72,33 @@ it('limits the files of a container', async () => {
     "cp: cannot create regular file 'd': No space left on device (cka-lab stores at most 64 MiB of files per container)\ncommand terminated with exit code 1\n",
   );
 });
+
+it.each([
+  ['an archive', 'seq 800000 > n; tar cf - n > n.tar; tar tf n.tar', 'n\n'],
+  ['an archive from another host', 'seq 800000 > n; tar cf - n | ssh node01 "tee t > /dev/null; tar tf t"', 'n\n'],
+  ['text beside an endless job', '(yes > /dev/null &) ; seq 800000 > n; pkill yes; tail -n 1 n', '800000\n'],
+  ['what dd appends', 'echo a > f; echo b | dd of=f oflag=append conv=notrunc status=none; cat f', 'a\nb\n'],
+])('keeps %s', async (_, line, screen) => {
+  await expectScreen(new TerminalDriver(initialClusterState('standard')), line, screen);
+});
+
+it('says when it stores only the size of a stream that has ended', async () => {
+  await expectScreen(
+    new TerminalDriver(initialClusterState('standard')),
+    'yes | head -c 5M > /tmp/big',
+    'cka-lab: only the size of /tmp/big is stored, because it has over 4 MiB from an endless source\n',
+  );
+});
+
+it.each(['grep x', 'awk 1', 'read line'])('ends %s at a line without end', async (command) => {
+  const user = new TerminalDriver(initialClusterState('standard'));
+  await expectScreen(user, `${command} < /dev/zero`, `${command.split(' ')[0]}: memory exhausted\n`);
+});
+
+it('lets Ctrl-C end awk before it has read many records', async () => {
+  const user = new TerminalDriver(initialClusterState('standard'));
+  const screen = await user.type(`seq 9999999999 | awk 'NR == 100000 { print "too" " late"; exit }'`, {
+    interruptAfter: 0,
+  });
+  expect(screen).not.toContain('too late');
+});

@@ -85,14 +85,15 @@ const formatShortTime = (bytes: number): string => `0.000${100 + (bytes % 900)}`
 
 /** Copies input that may be endless, without holding it in memory. Returns the number of bytes that were written. */
 function* copyStream(
-  { shell, out }: CommandCall,
+  { shell, out, err }: CommandCall,
   source: InputSource,
   to: string | undefined,
   limit: number,
+  appends: boolean,
 ): ShellProgram<{ length: number; error?: FileError }> {
   const path = to === undefined || to === '/dev/null' ? undefined : shell.resolve(to);
-  if (path) shell.machine.files.write(path, '');
-  const appender = path ? new FileAppender(shell, path) : undefined;
+  if (path && !(appends && shell.machine.files.stat(path))) shell.machine.files.write(path, '');
+  const appender = path ? new FileAppender(shell, path, err) : undefined;
   const sink = to === undefined ? out : new CallbackSink((text) => appender?.append(text));
 
   let length = 0;
@@ -134,17 +135,25 @@ export const dd: ShellCommand = function* (call) {
   const from = given.get('if');
   const to = given.get('of');
   const reportOptions = { size, status: given.get('status') };
+  const keepsRest = given.get('conv')?.split(',').includes('notrunc') === true;
+  // Without `notrunc`, dd truncates the file before it appends.
+  const appends = keepsRest && given.get('oflag')?.split(',').includes('append') === true;
+  const findOffset = (path: string): number =>
+    appends ? (shell.machine.files.stat(path)?.size ?? 0) : size * number('seek', 0);
   try {
     if (to !== undefined && limit > maxStoredBytes && isEndlessDevice(from ?? '') && !to.startsWith('/dev/')) {
-      const begin = size * number('seek', 0);
-      const written = Math.max(0, shell.machine.files.fill(shell.resolve(to), begin + limit) - begin);
+      const begin = findOffset(shell.resolve(to));
+      const written = Math.max(
+        0,
+        shell.machine.files.fill(shell.resolve(to), begin + limit, appends ? 'extend' : undefined) - begin,
+      );
       if (written < limit) printToolError(call, `error writing '${to}': No space left on device`);
       printStatistics(call, written, { ...reportOptions, took: (written / 1.2e9).toFixed(4) });
       return Number(written < limit);
     }
     const source = from === undefined ? call.input : shell.open(from);
-    if (limit > maxBufferBytes && !['skip', 'seek', 'conv'].some((name) => given.has(name))) {
-      const { length, error } = yield* copyStream(call, source, to, limit);
+    if (limit > maxBufferBytes && skipped === 0 && (appends || !(given.has('seek') || given.has('conv')))) {
+      const { length, error } = yield* copyStream(call, source, to, limit, appends);
       if (error) printToolError(call, `error writing '${to ?? 'standard output'}': ${error.message}`);
       printStatistics(call, length, { ...reportOptions, took: formatShortTime(length) });
       return Number(error !== undefined);
@@ -162,10 +171,8 @@ export const dd: ShellCommand = function* (call) {
     }
     const bytes = Buffer.concat(parts).subarray(skipped, skipped + Math.min(limit, length));
     if (to === undefined) yield* write(call.out, fromBytes(bytes));
-    else if (to !== '/dev/null') {
-      const keepsRest = given.get('conv')?.includes('notrunc') === true;
-      writeAtOffset(shell.machine.files, shell.resolve(to), bytes, size * number('seek', 0), keepsRest);
-    }
+    else if (to !== '/dev/null')
+      writeAtOffset(shell.machine.files, shell.resolve(to), bytes, findOffset(shell.resolve(to)), keepsRest);
     printStatistics(call, bytes.length, { ...reportOptions, took: formatShortTime(bytes.length) });
     return 0;
   } catch (error) {

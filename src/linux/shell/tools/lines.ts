@@ -168,7 +168,7 @@ export const yes = defineTool([], function* (call, { words }) {
   let chunk = line.repeat(1000);
   for (let produced = 0; ; ) {
     produced += chunk.length;
-    if (produced > bulkBytes) call.shell.tasks.bulkChunks += 1;
+    if (produced > bulkBytes) call.shell.tasks.countBulkChunk();
     yield* write(call.out, chunk);
     if (isBulk && 2 * chunk.length <= maxYesChunk) chunk += chunk;
     // Writing to a file never blocks, so yield to the shell's scheduler explicitly.

@@ -23,7 +23,7 @@ export const tee = defineTool(['a|append', 'i|ignore-interrupts'], function* (ca
   if (paths.length < options.words.length) status = 1;
   const appenders = paths
     .filter((name) => name !== '/dev/null')
-    .map((name) => new FileAppender(shell, shell.resolve(name)));
+    .map((name) => new FileAppender(shell, shell.resolve(name), call.err));
   let stdout: OutputSink | undefined = call.out;
   for (let text = yield* call.input.read(); text !== undefined; text = yield* call.input.read()) {
     for (const { append } of appenders) append(text);

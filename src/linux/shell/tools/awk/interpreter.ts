@@ -34,6 +34,8 @@ const comparisons: Readonly<Record<string, (order: number) => boolean>> = {
 
 /** The number of loop iterations between yields to other processes. */
 const iterationsPerYield = 2_000;
+/** What that many records count toward the scheduler's steps. Splitting and matching make them slower than a loop's rounds. */
+const recordsEffort = 50;
 /** The array size limit, above which a simulated host is out of memory. */
 const maxArrayElements = 4_000_000;
 /** The call depth at which mawk's evaluation stack overflows. */
@@ -346,7 +348,9 @@ export class AwkInterpreter implements AwkEvaluator {
   private *records(): ShellProgram<ControlFlow> {
     const rules = this.program.rules.filter(({ when }) => typeof when === 'object');
     const open = new Set<unknown>();
+    let count = 0;
     for (let line = yield* this.input.next(); line !== undefined; line = yield* this.input.next()) {
+      if (++count % iterationsPerYield === 0) yield* yieldToScheduler(recordsEffort);
       this.record.set(line);
       for (const rule of rules) {
         if (!(yield* this.isChosen(rule.when as { from?: AwkExpression; to?: AwkExpression }, rule, open))) continue;
