@@ -35,6 +35,13 @@ export function isSolutionKnown(progress: UserProgress, opened: Opened): boolean
   return isSaved && isKnown && solvedAt === undefined;
 }
 
+/** When a test or an exam last lost points on the lab. Its repair must be saved as later, even if the clock has been set back. */
+function findLastLoss({ attempts, exams }: UserProgress, lab: string, ownStart: Instant): Instant {
+  const isLoss = (result: { lab: string; points: number }): boolean => result.lab === lab && result.points < 100;
+  const tests = attempts.filter((one) => one.mode === 'test' && one.startedAt !== ownStart && isLoss(one));
+  return Math.max(0, ...[...tests, ...exams.filter(({ tasks }) => tasks.some(isLoss))].map(({ at }) => at));
+}
+
 type AttemptUpdate = (attempt: LabAttempt, opened: Opened, draft: UserProgress, timer: TimerReading) => void;
 
 /** Calls `update` with the open attempt as it is now, without points. If its results are discarded, so is `draft`. */
@@ -59,7 +66,7 @@ function updateOpenAttempt(
       lab,
       ...task,
       startedAt,
-      at: until === undefined ? timer.clock.now : store.now(),
+      at: Math.max(until === undefined ? timer.clock.now : store.now(), findLastLoss(progress, lab, startedAt) + 1),
       points: 0,
       time: Math.max(0, timer.used - testTime),
       hints: opened.hints + (opened.stepHints ?? 0) + (opened.position?.earlierHints ?? 0),

@@ -26,6 +26,16 @@ async function finishExam(...lines: string[]) {
 }
 
 describe('a repair', () => {
+  it('counts after the clock has been set back', async () => {
+    const { user, session, repairs, startedAt, openFirst } = await finishExam(create);
+    user.wait(-7200);
+    openFirst();
+    await user.type(answer);
+
+    expect(session.check().passed).toBe(true);
+    expect(repairs.list(startedAt).map(({ isRepaired }) => isRepaired)).toEqual([true, false]);
+  });
+
   it('continues the work, saves only its solve, and leaves the exam alone', async () => {
     const { user, session, store, openFirst, listSaved } = await finishExam(create);
     const { exams } = store.readProgress();
