@@ -1,4 +1,4 @@
-// Runs the app's slow work, one job at a time, in a child process with a low priority. The app works without it: an item
+// Runs the app's slow work, one job at a time, in a child process. The app works without it: an item
 // that has not been prepared is prepared when it is opened.
 import { type ChildProcess, spawn } from 'node:child_process';
 import { constants, setPriority } from 'node:os';
@@ -57,6 +57,8 @@ export class BackgroundRunner {
   constructor(
     private readonly store: Pick<SessionStore, 'readProgress' | 'readExam'>,
     private readonly program?: string,
+    /** The user waits for these jobs, so their process keeps the app's priority. */
+    private readonly isUrgent = false,
   ) {}
 
   /**
@@ -95,7 +97,7 @@ export class BackgroundRunner {
 
   /** Serializes the cluster at once. The result is empty if the job has failed. */
   runTickJob(job: TickJob): Promise<TickJobResult> {
-    this.tickRunner ??= new BackgroundRunner(this.store, this.program);
+    this.tickRunner ??= new BackgroundRunner(this.store, this.program, true);
     const { tickRunner } = this;
     const message = encodeTickJob(job);
     if (job.goal === 'score') this.lastTick = message;
@@ -192,7 +194,7 @@ export class BackgroundRunner {
     this.child = child;
     this.isResting = false;
     process.on('exit', this.stop);
-    lowerPriority(child);
+    if (!this.isUrgent) lowerPriority(child);
     child.unref();
     child.channel?.unref();
     return child;

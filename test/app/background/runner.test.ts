@@ -1,6 +1,6 @@
 // Tests the queue and the life of the background process, with a small program in place of cka-lab.
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { getPriority, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { BackgroundRunner } from '#app/background/runner.ts';
@@ -16,6 +16,7 @@ const { appendFileSync, existsSync, writeFileSync } = require('node:fs');
 writeFileSync(__dirname + '/pid', String(process.pid));
 process.on('message', ({ item, target, goal }) => {
   const name = item ? item.id : (goal ?? target.script ?? 'review');
+  if (goal) writeFileSync(__dirname + '/priority-' + goal, String(require('node:os').getPriority()));
   appendFileSync(__dirname + '/log', name + ' ');
   if (name === 'crash') process.exit(1);
   while (name === 'hold' && !existsSync(__dirname + '/release')) Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 10);
@@ -68,6 +69,7 @@ it('runs the job of a tick while a preparation is still running', async () => {
   await waitForJob('hold');
   await runner.runTickJob({ attempt: 1, goal: 'score', state: initialClusterState('plain') });
   expect(read('log')).toBe('hold score');
+  expect(read('priority-score')).toBe(String(getPriority()));
 });
 
 it('repeats a request only if the progress has changed', async () => {
