@@ -131,24 +131,48 @@ function writeInput({ directory }: FileMirror, text: string): string {
   return path;
 }
 
+const inputCopyPath = '/tmp/nano-input.txt';
+
+/** Pico would take its standard input for keystrokes, so it opens a copy of the text. */
+function replaceInputWithCopy(
+  request: EditorRequest,
+  mirror: FileMirror,
+  { input = '' }: ShellEditorWait,
+  warn: (text: string) => void,
+): EditorRequest {
+  if (!request.options.includes('-')) return request;
+
+  const path = mirror.path(inputCopyPath);
+  mkdirSync(dirname(path), { recursive: true });
+  writeFileSync(path, input);
+  warn(`your nano is Pico, which cannot read standard input, so it opened a copy in ${inputCopyPath}`);
+  return {
+    ...request,
+    options: request.options.filter((option) => option !== '-'),
+    files: [inputCopyPath, ...request.files],
+  };
+}
+
 /** The caller holds the lease. */
 export function prepareLaunch(
-  request: EditorRequest,
+  typed: EditorRequest,
   mirror: FileMirror,
   wait: ShellEditorWait,
   env: ProcessEnvironment,
   warn: (text: string) => void,
 ): FullScreenLaunch {
-  const [, ...ownOptions] = splitCommand(request.command);
-  const program = findProgram(request.command, env);
-  const name = programName(request.command);
+  const [, ...ownOptions] = splitCommand(typed.command);
+  const program = findProgram(typed.command, env);
+  const name = programName(typed.command);
   const family = editorFamily(name);
+  const isGnuNano = family === 'nano' && readVersion(program, env).includes('GNU nano');
+  const request = family === 'nano' && !isGnuNano ? replaceInputWithCopy(typed, mirror, wait, warn) : typed;
   const isScriptedVim = findVimSupport(request.command, env) === 'scripted';
   if (family === 'other')
     warn(`in ${name}, absolute paths and commands that run without a shell refer to your own computer`);
   const words =
     family === 'nano'
-      ? buildNanoArguments(request, mirror, wait.cwd, readVersion(program, env).includes('GNU nano'))
+      ? buildNanoArguments(request, mirror, wait.cwd, isGnuNano)
       : [
           ...(isScriptedVim ? prepareVimStartup(mirror.directory, wait.cwd) : []),
           ...(family === 'vim' && request.requested !== name ? (impliedOptions[request.requested] ?? []) : []),

@@ -141,19 +141,20 @@ for (const editor of editors)
       expect(await run('cat ~/work/new.txt')).toEqual(['', 'base']);
     });
 
-    // Pico cannot read its standard input.
-    if (editor.name !== 'Pico')
-      it('opens the output of a command', async () => {
-        const { see, prompt, press, run } = await openSandbox(editor);
-        await press([[`kubectl get ns default -o name | ${command} -\r`, /namespace\/default/]]);
-        await press(
-          command === 'vim'
-            ? [[':w piped.txt\r', /piped.txt.* written/], [':q!\r']]
-            : [['\x0f', /write/i], ['piped.txt\r', /Wrote/], ['\x18']],
-        );
-        await see(prompt);
-        expect(await run('cat piped.txt')).toEqual(['namespace/default']);
-      });
+    it('opens the output of a command', async () => {
+      const { see, prompt, press, run } = await openSandbox(editor);
+      await press([[`printf 'metadata:\\n  name: web\\n' | ${command} -\r`, /^ {2}name: web/m]]);
+      // Pico opens a copy, and so has a name for it.
+      const path = editor.name === 'Pico' ? '/tmp/nano-input.txt' : 'piped.txt';
+      const name = editor.name === 'Pico' ? '' : path;
+      await press(
+        command === 'vim'
+          ? [[':w piped.txt\r', /piped.txt.* written/], [':q!\r']]
+          : [['\x0f', /write/i], [`${name}\r`, /Wrote/], ['\x18']],
+      );
+      await see(prompt);
+      expect(await run(`cat ${path}`)).toEqual(['metadata:', '  name: web']);
+    });
   });
 
 const realVim = editors[0] as RealEditor;
