@@ -86,15 +86,22 @@ class AppTerminal {
   }
 }
 
-/** Returns the rows that `measure` gives for a build. The other build runs at the same time, under the same load. */
-export async function compareBuilds(build, measure) {
+/** `run` measures both builds. Each gets its own commands, which depend on what its app has opened. */
+async function compareWith(build, run) {
   const { other } = build;
-  // Each build gets its own commands, which depend on what its app has opened.
   build.other = undefined;
-  const [rows, others] = await Promise.all([measure(build), other && measure(other)]);
+  const [rows, others] = await run(other);
   build.other = other;
   return rows.map((row, i) => ({ ...row, otherCpu: others?.[i].cpu, otherValue: others?.[i].value }));
 }
+
+/** Returns the rows that `measure` gives for a build. The other build runs at the same time, under the same load. */
+export const compareBuilds = (build, measure) =>
+  compareWith(build, (other) => Promise.all([measure(build), other && measure(other)]));
+
+/** Like `compareBuilds`, for a scenario whose commands block this process, and would delay the other build's times. */
+export const compareInTurn = (build, measure) =>
+  compareWith(build, async (other) => [await measure(build), other && (await measure(other))]);
 
 /** Runs `measure` with the app open, and returns its result. */
 export async function withApp(build, command, measure) {

@@ -2,7 +2,7 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import { median } from './build.mjs';
 import { startIncident } from './commands.mjs';
-import { millisecondRow as row, withApp } from './terminal.mjs';
+import { compareInTurn, millisecondRow as row, withApp } from './terminal.mjs';
 
 const labCount = 20;
 /** Much less than any task takes, in milliseconds. */
@@ -42,7 +42,9 @@ async function typeUntilSolved(terminal) {
   return { keys };
 }
 
-export async function tick(build) {
+export const tick = (build) => compareInTurn(build, measureTicks);
+
+async function measureTicks(build) {
   const labs = [];
   for (const id of drawLabs(build)) {
     build.run(`cka-lab start ${id}`);

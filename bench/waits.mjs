@@ -3,7 +3,7 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import { Build, median } from './build.mjs';
 import { solveOpenLab, startIncident } from './commands.mjs';
-import { compareBuilds, millisecondRow as row, withApp } from './terminal.mjs';
+import { compareBuilds, compareInTurn, millisecondRow as row, withApp } from './terminal.mjs';
 
 const aim = 150;
 /** Much less than any task takes, in milliseconds. */
@@ -50,7 +50,9 @@ async function finishItem(build, terminal) {
   return keys.f7;
 }
 
-export function nextItem(build) {
+export const nextItem = (build) => compareInTurn(build, measureItems);
+
+function measureItems(build) {
   for (const command of ['plan --experience some --minutes 120', 'exam start placement', 'exam finish'])
     build.run(`cka-lab ${command}`);
   return withApp(build, 'cka-lab', async (terminal) => {
