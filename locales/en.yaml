@@ -22,8 +22,11 @@ app:
   saveChanges: Save your changes?  y Yes  n No  Esc Cancel
   quitUnsaved: Quit and discard the unsaved changes in the editor?
   canceled: Canceled.
-  copied: Copied to the clipboard, if your terminal supports it.
-  selectionCopied: Copied. If pasting fails, turn off the mouse (Ctrl-G m) and select again.
+  copy:
+    copied: Copied.
+    sent: If pasting fails, turn off the mouse ({menuKey} m) and select the text.
+    failed: Not copied. Hold Shift, select the text, and use your terminal's Copy.
+  inputMethod: With the Korean input method, press Enter after the letter
   creatingCluster: Creating the cluster (first use only)...
   waitingForLock: 'Waiting for process {pid} on {host}, which is using the lab''s data...'
   mouseOn: 'The mouse is on: click, scroll, and drag to copy.'
@@ -31,7 +34,7 @@ app:
   about: About
   search: 'Search:'
   minutes: '{count} min'
-  noAction: Ctrl-G {letter} has no action on this screen.
+  noAction: '{menuKey} {letter} has no action on this screen.'
   quitExam: The timer of the exam keeps running while the app is closed. Quit anyway?
   searchKey: Press / to search
   working: 'Working...'
@@ -599,11 +602,11 @@ report:
 work:
   below: '{count} more below'
   closeBusy: Close this terminal and stop the running command?
-  exited: 'The last shell exited, so this is a new one. F6 goes back.'
+  exited: 'The last shell exited, so this is a new one. {backKey} goes back.'
   replaced: The cluster was replaced in another window, so this terminal was closed.
   sandbox: >-
     Use this cluster to experiment. Your changes are saved and are not graded. Run `ssh node01` to connect to a node. To
-    reset the cluster, press Ctrl-G r.
+    reset the cluster, press {menuKey} r.
   resetSandbox: Delete the sandbox cluster and its files, and create a new one?
   newSandbox: The sandbox has a new cluster.
   placeholdersOn: Placeholders are on. Unknown images run as a generic web server.
@@ -631,11 +634,11 @@ work:
     scroll: Scroll
     wholeTask: Whole task
     enlarge: Enlarge
-  whyAgain: Run the command, or press F3 for the next step.
+  whyAgain: Run the command, or press {hintKey} for the next step.
   above:
     one: '{count} line above'
     other: '{count} lines above'
-  keys: In the app, F2 checks your work, F3 gives a hint, F1 lists all keys, and Ctrl-G opens the menu.
+  keys: In the app, F2 checks your work, {hintKey} gives a hint, {helpKey} lists all keys, and {menuKey} opens the menu.
 
 objects:
   none: 'The objects that the task names appear here once they exist.'
@@ -662,13 +665,13 @@ steps:
   intro: Introduction
   finished: Finished
   done: You have reached the end of this scenario.
-  folded: (F3 to unfold)
+  folded: ({hintKey} to unfold)
   opening: Preparing the next step...
   skip: Skip this step? Later steps may depend on it.
   noHints: This page has no more hints.
-  setupFailed: The setup reported errors. Press F1 to see them.
-  continued: Continuing where you left off. Press Ctrl-G r to start over.
-  preflight: You can start anyway. If a step cannot pass, press Ctrl-G k to skip it.
+  setupFailed: The setup reported errors. Press {helpKey} to see them.
+  continued: Continuing where you left off. Press {menuKey} r to start over.
+  preflight: You can start anyway. If a step cannot pass, press {menuKey} k to skip it.
   course:
     note: '{count} of {total} completed'
     completed: completed
@@ -709,7 +712,7 @@ lab:
     task: 'show the whole task'
     next: 'start the recommended lab'
     why: 'explain a failure: why [KIND/NAME [-n NAMESPACE] | -- COMMAND]'
-    more: 'Press Ctrl-G for more actions. Other commands run outside the app.'
+    more: 'Press {menuKey} for more actions. Other commands run outside the app.'
     unknown: '"{name}" is not available in the app'
     noArguments: '{name} takes no arguments in the app'
     noLab: 'No lab is in progress. Run `cka-lab next` to start one.'
@@ -722,7 +725,7 @@ lab:
   restart: 'Restart "{title}" and discard your work?'
   switch: 'Discard your work in "{title}" and switch labs?'
   stop: 'End "{title}" and discard your work?'
-  unsolved: Solve this lab first, or press F6 to choose another lab.
+  unsolved: Solve this lab first, or press {backKey} to choose another lab.
   inExam: Labs are not available during an exam.
   status:
     solved: Solved
@@ -963,7 +966,7 @@ docs:
     storage: 'Storage'
     troubleshooting: 'Troubleshooting'
   saved: 'Saved to {path}.'
-  busy: The terminal is busy, so the commands were only copied to the clipboard.
+  busy: The terminal is busy, so the commands were not pasted.
   closed: Press F8 to open the pages for this task.
   match: 'match {n} of {count}'
 
@@ -1456,7 +1459,7 @@ help:
   modes: A lab ticks its items as you work, and checks, hints and the solution are free. A test has none of these, is graded once, and counts toward your estimate. Quitting the app pauses it.
   title: Keyboard shortcuts
   atPrompt: At the prompt
-  menu: On every screen, Ctrl-G opens a menu of the available actions. Function keys are optional.
+  menu: On every screen, {menuKey} opens a menu of the available actions. Function keys are optional.
   review: Beside each command are the points that it gained or lost. × marks a command that broke a check, and ! a slip or a failed command.
   home: 'Stars measure practice, and the estimate measures readiness. You do not need all stars to pass. A tutorial, or a task that you solve without its solution, earns one star for each of its skills. A solved test or exam task lifts them to three, and allows a fifth. Lost points mark a skill with × until you practice it. Your slips are the mistakes and the undone items that occurred in at least two recent tasks. Each bar has one cell for each skill of its domain. Each mark below the estimate is one task of a test or an exam: ✓ solved, ~ partly solved, × failed, - skipped, · still needed. `cka-lab progress` explains the estimate.'
   steps: >-
@@ -1481,7 +1484,7 @@ help:
   grading: Each task is graded in the state it was in when the exam ended. The results appear when grading is complete.
   drills: Enter starts the selected round, group, or drill. A drill's row shows your best time and the target time.
   drill: |
-    Your work is checked after each command, and the next goal appears as soon as you reach this one. Each drill has a new cluster, but your command history, aliases, and variables carry over. At the prompt, `hint` shows a hint, `?` shows the solution, and F6 ends the round.
+    Your work is checked after each command, and the next goal appears as soon as you reach this one. Each drill has a new cluster, but your command history, aliases, and variables carry over. At the prompt, `hint` shows a hint, `?` shows the solution, and {backKey} ends the round.
 
     After a wrong answer, the result shows your line and the right one. If a shorter command exists, `^` marks the parts that you did not type, and the timer waits until you press Enter. A drill is missed if you give up, take a hint, have to correct an answer, or take more than twice the target time. Missed drills come first in the next round.
   prompt:
@@ -1616,7 +1619,7 @@ drill:
   skipped: Skipped.
   practiced: Practiced.
   typeSolution: 'Type the solution once to continue:'
-  makeChange: Make this change in the editor to continue. In vim, F1 toggles it.
+  makeChange: Make this change in the editor to continue. In vim, {vimTaskKey} toggles it.
   returnsLater: 'The drill returns in this round if time remains.'
   returnsNextRound: The drill returns in the next round.
   notYet: Not yet.
@@ -1631,7 +1634,7 @@ drill:
     target: target
     keys: keys
     skipped: skipped
-  intro: Each drill is a short goal with a target time. Your work is checked after every command, and `k` is short for `kubectl`. If you are stuck, F3 shows a hint, and F4 gives up and shows the solution. **Press Enter to show the first goal and start the timer.**
+  intro: Each drill is a short goal with a target time. Your work is checked after every command, and `k` is short for `kubectl`. If you are stuck, {hintKey} shows a hint, and F4 gives up and shows the solution. **Press Enter to show the first goal and start the timer.**
   results: 'This round'
   previousDrill: 'Previous drill: {title}'
   wrong: Wrong.
@@ -1699,9 +1702,9 @@ dashboard:
 # The tutorial screens. The English text of each tutorial is in labs/tutorials/, whose README explains how to translate it.
 tutorial:
   type: 'Type the command after the `$` in the terminal, and press Enter:'
-  wait: 'This step completes by itself. Press Ctrl-G k to skip the wait.'
+  wait: 'This step completes by itself. Press {menuKey} k to skip the wait.'
   already: 'This step is already complete. Press Enter to continue.'
-  notYet: 'This step is not complete yet. Press Ctrl-G k to skip it.'
+  notYet: 'This step is not complete yet. Press {menuKey} k to skip it.'
   impossible: 'The tutorial requires a cluster with node01 and node02. To create one, run `cka-lab cluster new`.'
   missing: 'Not complete yet. Expected: {what}.'
   differs: 'The object already exists with different settings. Delete and recreate it:'
@@ -1709,8 +1712,8 @@ tutorial:
   confirmRestart: Delete the sandbox cluster and restart the tutorial?
   repairs: 'A change that you made in the tutorial still affects the cluster. To undo it, run the following in the sandbox terminal:'
   connect: 'This step runs on {host}. Run `ssh {host}` first.'
-  unexpectedOutput: Not complete yet. The step needs a different output. Press F3 for a hint.
-  challenge: 'Choose the commands yourself. Press F3 for a hint.'
+  unexpectedOutput: Not complete yet. The step needs a different output. Press {hintKey} for a hint.
+  challenge: 'Choose the commands yourself. Press {hintKey} for a hint.'
   task: Solve this task on your own.
   confirmRestartOwn: Restart the tutorial on a new cluster? Your sandbox is kept.
   derivedHint:
@@ -1729,10 +1732,10 @@ tutorial:
   finished:
     cleaned: The objects of this tutorial have been deleted from your sandbox cluster.
   waiting: 'Waiting for: {what}.'
-  stalled: Waiting has not helped. Get a hint (F3), or restart the step (Ctrl-G r).
-  failed: The command failed. Read its error message, or get a hint (F3).
+  stalled: Waiting has not helped. Get a hint ({hintKey}), or restart the step ({menuKey} r).
+  failed: The command failed. Read its error message, or get a hint ({hintKey}).
   otherPrograms: other
-  broken: Pod {name} cannot start. Get a hint (F3), or restart the step (Ctrl-G r).
+  broken: Pod {name} cannot start. Get a hint ({hintKey}), or restart the step ({menuKey} r).
   confirmRestore: 'Restore this step? Your edits to the tutorial''s objects and files are discarded. Your other work is kept.'
   confirmSkip: 'Skip this step? It is completed for you.'
   wholeTutorial: Whole tutorial
@@ -1835,7 +1838,7 @@ exam:
   pausing: Pausing...
   resuming: Resuming...
   canceled: The exam was canceled.
-  cannotCancel: You have attempted a task, so you can only finish the exam (Ctrl-G x).
+  cannotCancel: You have attempted a task, so you can only finish the exam ({menuKey} x).
   cannotPause: This exam does not allow pausing.
   finishedElsewhere: The exam was finished in another window.
   continuedElsewhere: The exam was continued in another window.

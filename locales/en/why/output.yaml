@@ -8,7 +8,7 @@ failure: 'This command failed: {subject}'
 symptom: 'Unhealthy: {subject}'
 others: 'Other unhealthy objects:'
 more: and {count} more
-restore: To undo a change or a deletion, use Restore step (Ctrl-G r).
+restore: To undo a change or a deletion, use Restore step ({menuKey} r).
 again: Continue on your own, or run `cka-lab why` again for the next link. `--all` shows the whole chain.
 ahead: The cluster is still changing. Some of this evidence will appear within {seconds} seconds.
 failing: I could not find the cause with certainty.

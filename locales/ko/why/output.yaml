@@ -7,7 +7,7 @@ failure: '실패한 명령: {subject}'
 symptom: '비정상: {subject}'
 others: '그 밖의 비정상 오브젝트:'
 more: 외 {count}개
-restore: 실수로 변경하거나 삭제한 것이 있다면 단계 복원(Ctrl-G r)을 이용하세요.
+restore: 실수로 변경하거나 삭제한 것이 있다면 단계 복원({menuKey} r)을 이용하세요.
 again: 직접 이어서 조사하거나, `cka-lab why`를 다시 실행해 다음 단계를 확인하세요. `--all`은 전체 과정을 보여 줍니다.
 ahead: 클러스터가 아직 변하고 있습니다. 일부 증거는 {seconds}초 안에 나타납니다.
 failing: 원인을 확실하게 찾지 못했습니다.

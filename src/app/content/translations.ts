@@ -8,6 +8,7 @@ import {
   parseMessageCatalog,
   Translations,
 } from '#practice/i18n/index.ts';
+import { listKeyNames } from '../system/keyNames.ts';
 import { createContentReader, getPrebuiltContent, packageDirectory } from './packageFolder.ts';
 import { readSources } from './scenarioDirectory.ts';
 
@@ -52,10 +53,10 @@ export function loadTranslations(requested?: string): Translations {
   const english = readMessages(defaultLanguage) as MessageCatalog;
   const wanted = requested ?? detectLanguage(process.env);
   const messages = readMessages(wanted);
-  if (messages && wanted !== defaultLanguage) return new Translations(wanted, messages, english);
+  if (messages && wanted !== defaultLanguage) return new Translations(wanted, messages, english, listKeyNames());
   if (requested !== undefined && requested !== defaultLanguage)
     throw new Error(
       `unsupported language ${JSON.stringify(requested)}. Available languages: ${availableLanguages().join(', ')}`,
     );
-  return new Translations(defaultLanguage, english);
+  return new Translations(defaultLanguage, english, {}, listKeyNames());
 }

@@ -6,6 +6,7 @@ import { CanceledError } from '#lib/sim/index.ts';
 import type { MessageParams } from '#practice/i18n/index.ts';
 import { PreparationError } from '#practice/labs/index.ts';
 import type { Session } from '#practice/session/index.ts';
+import type { CopyOutcome } from '../system/clipboard.ts';
 import type { AppDeps, AppShell, TerminalWindow } from './appDeps.ts';
 import type { App, AppScreen, PagerPage, QuestionLabels, ScreenName, TerminalSize } from './context.ts';
 import type { Action } from './frame/actions.ts';
@@ -43,7 +44,7 @@ export interface AppOptions {
   /** Draws a short notice on top of the program that currently has the terminal. */
   showNotice(text: string): void;
   /** Copies text to the clipboard. */
-  copy(text: string): void;
+  copy(text: string): CopyOutcome;
   quit(): void;
 }
 
@@ -337,8 +338,8 @@ export class AppController implements App {
     this.options.showNotice(text);
   }
 
-  copy(text: string): void {
-    this.options.copy(text);
+  copy(text: string): string {
+    return this.translate(`app.copy.${this.options.copy(text)}`);
   }
 
   quit(): void {

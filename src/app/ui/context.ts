@@ -239,6 +239,7 @@ export interface App {
    * repeated presses of its key are dropped. The message is empty for an action that is usually quick.
    */
   busy(message: string, action: () => void): void;
-  copy(text: string): void;
+  /** Copies text to the clipboard. Returns a message that says whether that worked, and otherwise what does. */
+  copy(text: string): string;
   quit(): void;
 }

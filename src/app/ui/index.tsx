@@ -30,7 +30,7 @@ export function firstFrame(deps: AppDeps): string {
     size: { columns: 80, rows: 24 },
     handOver: () => Promise.reject(new Error('there is no terminal')),
     showNotice: () => {},
-    copy: () => {},
+    copy: () => 'failed',
     quit: () => {},
   });
   let first = '';

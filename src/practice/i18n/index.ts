@@ -46,6 +46,8 @@ export class Translations {
     readonly language: string,
     private readonly sentences: MessageCatalog,
     private readonly others: MessageCatalog = {},
+    /** The values of the placeholders that any message can have, such as the names of keys. */
+    private readonly common: MessageParams = {},
   ) {}
 
   has(name: string): boolean {
@@ -59,7 +61,7 @@ export class Translations {
   format(name: string, params: MessageParams = {}): string {
     const sentence = this.find(name, Number(params.count ?? 0));
     if (sentence === undefined) throw new Error(`unknown message key ${name}`);
-    return sentence.replace(/\{(\w+)\}/g, (place, key) => String(params[key] ?? place));
+    return sentence.replace(/\{(\w+)\}/g, (place, key) => String(params[key] ?? this.common[key] ?? place));
   }
 
   /** Finds the message under `sentences` of which an English text is an instance. Undefined if the language is English. */

@@ -1,9 +1,9 @@
 // Tests the rules that apply to the actions of every screen, the help page, translations and highlighting.
 import { expect, it } from 'vitest';
 import { loadTranslations } from '#app/content/translations.ts';
+import { keyTable } from '#app/system/keyTable.ts';
 import type { ScreenName } from '#app/ui/context.ts';
 import { type Action, actionHelp } from '#app/ui/frame/actions.ts';
-import { keyTable } from '#app/ui/frame/keys.ts';
 import { renderCodeLines } from '#app/ui/text/code.ts';
 import { createTheme } from '#app/ui/text/theme.ts';
 import { findMissingWayBack, findMisusedKeys, findUnreachableActions } from './keyRules.ts';

@@ -43,6 +43,7 @@ export function openTestApp(columns: number, rows: number, more: Partial<AppDeps
     showNotice: () => {},
     copy: (text) => {
       copied = text;
+      return 'copied';
     },
     quit: () => {
       left = true;

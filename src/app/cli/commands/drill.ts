@@ -1,4 +1,5 @@
 // cka-lab drill: runs short, timed tasks in the current terminal. cka-lab drills lists them.
+
 import { CanceledError } from '#lib/sim/index.ts';
 import { defaultLanguage } from '#practice/i18n/index.ts';
 import { sprintRound } from '#practice/progress/study/index.ts';
@@ -8,6 +9,7 @@ import { loadTranslations } from '../../content/translations.ts';
 import { openUserLab } from '../../run/kubectl.ts';
 import { createDiskSessionStore, openDrillLab, openSession } from '../../session/diskSessionStore.ts';
 import { createDrillShellOpener } from '../../shell/index.ts';
+import { reachesApp } from '../../system/keyNames.ts';
 import { removeTree } from '../../system/remove.ts';
 import { isStdoutTerminal, readStdinLine, writeOut } from '../../system/stdio.ts';
 import type { InlineOutput } from '../../ui/inline/index.ts';
@@ -168,7 +170,7 @@ async function runRound(name: string, seed: number | undefined): Promise<number>
   const isInteractive = isStdoutTerminal() && process.stdin.isTTY;
   const isWaiting = isInteractive && shell.pauseForStart();
   writeOut(formatHelp(name));
-  if (isInteractive) writeOut('For a hint, press F3 or enter `hint` at the prompt.\n');
+  if (isInteractive) writeOut(`For a hint, ${reachesApp('f3') ? 'press F3 or ' : ''}enter \`hint\` at the prompt.\n`);
   writeOut(
     `${isWaiting ? 'Press Enter to show the first goal and start the timer.' : formatDrillGoal(first, detectOutputStyle(), isStdoutTerminal())}\n`,
   );

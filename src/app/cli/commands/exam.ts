@@ -1,4 +1,5 @@
 // cka-lab exam: takes a mock exam from the command line, with one subcommand per step.
+
 import { type Command, Option } from 'commander';
 import { hardExam } from '#practice/labs/index.ts';
 import {
@@ -19,6 +20,7 @@ import { openSession } from '../../session/diskSessionStore.ts';
 import { detectLabShell } from '../../system/callingShell.ts';
 import { confirm } from '../../system/confirm.ts';
 import { formatUserMessage } from '../../system/invocation.ts';
+import { nameMenuKey } from '../../system/keyNames.ts';
 import { isStderrTerminal, writeError, writeOut } from '../../system/stdio.ts';
 import { formatClockDuration } from '../../ui/text/duration.ts';
 import { formatCount } from '../../ui/text/inlineText.ts';
@@ -297,7 +299,7 @@ export const exam: AddCommand = (program) => {
     .action(() =>
       writeOut(
         openSession().exam.notepad() ||
-          'No notes yet. To take notes, press Ctrl-G in the app during an exam and select Notes.\n',
+          `No notes yet. To take notes, press ${nameMenuKey()} in the app during an exam and select Notes.\n`,
       ),
     );
   addMark(command, 'flag', 'flag or unflag a task for review', ['flagged', 'no longer flagged']);

@@ -1,7 +1,7 @@
 // A screen declares its actions once. The footer, the Ctrl-G menu, the help page and key handling derive from that list.
 import type { MessageParams, Translations } from '#practice/i18n/index.ts';
+import { type KeyMeaning, keyTable } from '../../system/keyTable.ts';
 import type { KeyPress } from '../tty/keyboard.ts';
-import { type KeyMeaning, keyTable } from './keys.ts';
 import type { SectionName } from './sections.ts';
 
 export interface Action {
@@ -105,26 +105,6 @@ export function appAction(
 /** Returns the name that `Action.keys` uses for a key. Alt with a digit is the matching function key. */
 export const shortcutOf = ({ name, text }: KeyPress): string =>
   name === 'text' ? text : name.replace(/^alt-(\d)$/, (_, digit) => `f${digit === '0' ? 10 : digit}`);
-
-const keyLabels: Readonly<Record<string, string>> = {
-  ' ': 'Space',
-  escape: 'Esc',
-  pageup: 'PgUp',
-  pagedown: 'PgDn',
-  up: '↑',
-  down: '↓',
-  left: '←',
-  right: '→',
-};
-
-/** Formats a key name for display: `ctrl-pageup` is `Ctrl-PgUp`. */
-export const formatKey = (key: string): string =>
-  key.length === 1
-    ? (keyLabels[key] ?? key)
-    : key
-        .split('-')
-        .map((part) => keyLabels[part] ?? part.charAt(0).toUpperCase() + part.slice(1))
-        .join('-');
 
 const arrowKeys: Readonly<Record<string, string>> = { '↑': 'up', '↓': 'down', '←': 'left', '→': 'right' };
 

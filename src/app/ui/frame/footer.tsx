@@ -1,5 +1,7 @@
 // The last row: the main key, the most useful other actions and the key for the menu, or else a message.
 import { Box, Spacer, Text } from 'ink';
+import { formatKey, nameKeyFor, nameMenuKey, reachesApp, shortenKeyName } from '../../system/keyNames.ts';
+import { keyTable } from '../../system/keyTable.ts';
 import type { App } from '../context.ts';
 import type { Theme } from '../text/theme.ts';
 import { widthOf } from '../text/width.ts';
@@ -8,7 +10,6 @@ import {
   actionLabel,
   directKeys,
   findWayBack,
-  formatKey,
   type InputScope,
   isFunctionKey,
   letterOf,
@@ -33,12 +34,15 @@ export const formatShortcut = (key: string, label: string, theme: Theme): string
 const formatMainShortcut = (key: string, label: string, theme: Theme): string =>
   `${theme.inverse(theme.selected(` ${key} `))} ${theme.selected(label)}`;
 
-function formatFooterKey(action: Action, acceptsText: boolean | undefined): string {
+/** Prefers Enter, and then the function key. If the terminal keeps that, the letter is next, where it works alone. */
+function nameFooterKey(action: Action, { acceptsText, startsText }: InputScope): string {
+  if (action.keyLabel) return action.keyLabel;
+
   const keys = directKeys(action, acceptsText);
-  const key = keys.find((one) => one === 'enter') ?? keys.find(isFunctionKey) ?? keys[0];
-  return (
-    action.keyLabel ?? (key === undefined ? `^G ${letterOf(action)}` : formatKey(key).replace(/^Ctrl-(?=.$)/, '^'))
-  );
+  const key = keys.find((one) => one === 'enter') ?? keys.find(isFunctionKey) ?? keys.find(reachesApp);
+  if (key === undefined) return `${nameMenuKey()} ${letterOf(action)}`;
+  if (reachesApp(key) || !action.key) return formatKey(key);
+  return acceptsText || startsText ? nameKeyFor(action.key) : keyTable[action.key].letter;
 }
 
 const totalWidth = (items: readonly FooterItem[]): number =>
@@ -54,12 +58,13 @@ function fitItems(items: readonly FooterItem[], count: number, width: number): r
 
 const maxOtherItems = 5;
 
-function listItems({ theme, deps }: App, { actions, acceptsText }: InputScope, width: number): FooterItem[] {
+function listItems({ theme, deps }: App, scope: InputScope, width: number): FooterItem[] {
+  const { actions } = scope;
   const main = actions.find(({ isMain }) => isMain);
   const back = findWayBack(actions);
   const toItem = (action: Action): FooterItem => {
     const format = action === main ? formatMainShortcut : formatShortcut;
-    const text = format(formatFooterKey(action, acceptsText), actionLabel(action, deps.translations), theme);
+    const text = format(shortenKeyName(nameFooterKey(action, scope)), actionLabel(action, deps.translations), theme);
     return { text, priority: action.priority, run: action.run };
   };
   const first = main ? [toItem(main)] : [];
@@ -105,7 +110,9 @@ export function Footer(scope: InputScope) {
   }
   // Any click closes the menu.
   if (input.menu) return <FooterRow left={[{ text: formatShortcut('Esc', app.translate('app.close'), theme) }]} />;
-  const right = [{ text: formatShortcut('^G', app.translate('app.menu'), theme), run: input.openMenu }];
+  const right = [
+    { text: formatShortcut(shortenKeyName(nameMenuKey()), app.translate('app.menu'), theme), run: input.openMenu },
+  ];
   const available = size.columns - 2 + gap - totalWidth(right);
   const message = app.message.trim().replace(/\s*\n\s*/g, '; ');
   if (message === '')

@@ -1,8 +1,9 @@
 // Routes keys and mouse events to the pending question, the menu, an action, or the current screen, in that order.
 import { getOwn } from '#lib/json.ts';
 import { printable } from '#practice/session/index.ts';
+import { detectTerminalProgram } from '../../system/terminalProgram.ts';
 import type { App, AppInput, PendingQuestion } from '../context.ts';
-import { toLatinKeys } from '../tty/hangulKeys.ts';
+import { endsWithHangul, toLatinKeys } from '../tty/hangulKeys.ts';
 import type { KeyPress } from '../tty/keyboard.ts';
 import type { CursorPosition } from '../tty/screen.ts';
 import {
@@ -28,6 +29,8 @@ export function toMoveKey(key: KeyPress): KeyPress {
 
 export const startsWord = ({ name, text }: KeyPress): boolean => name === 'text' && /^[\p{L}\d]/u.test(text);
 
+const copiesWithCtrlC = (): boolean => detectTerminalProgram() === 'windows-terminal';
+
 export class InputRouter implements AppInput {
   scope: InputScope = { actions: [] };
   question: PendingQuestion | undefined;
@@ -38,6 +41,7 @@ export class InputRouter implements AppInput {
   private strayKeyAt = Number.NEGATIVE_INFINITY;
   /** When the previous key was pressed, if it was a letter that served as a shortcut. */
   private letterAt = Number.NEGATIVE_INFINITY;
+  private isAfterHangulShortcut = false;
   /** The name of the last key that ran an action, or `click`. */
   private lastTrigger: string | undefined;
   private droppedTrigger: string | undefined;
@@ -56,24 +60,39 @@ export class InputRouter implements AppInput {
 
   press(key: KeyPress): void {
     this.flush();
+    const commitsShortcut = this.isAfterHangulShortcut && key.followsHangul;
+    this.isAfterHangulShortcut = false;
+    if (commitsShortcut) return;
+
     if (!key.position && this.selection.isStarted) {
+      const isCopyKey = key.name === 'ctrl-c' && this.selection.text !== '' && copiesWithCtrlC();
       this.selection.clear();
       this.app.changed();
+      // The selection was copied when the button was released.
+      if (isCopyKey) return;
     }
+
     if (key.position) this.point(key, key.position);
     else if (key.name !== 'text') {
       this.letterAt = Number.NEGATIVE_INFINITY;
       this.route(key);
     } else if ((this.scope.acceptsText || (this.scope.startsText && startsWord(key))) && !this.question && !this.menu)
       this.callHandlers(key);
-    else {
-      // Characters that are typed quickly arrive together, but the first one is a shortcut.
-      const [first = '', ...others] = key.text;
-      const [letter = '', ...otherLetters] = toLatinKeys(first);
-      const rest = [...otherLetters, ...others].join('');
-      this.pressLetter(letter);
-      if (rest !== '') this.app.press({ name: 'text', text: rest });
-    }
+    else this.pressCharacters(key.text);
+  }
+
+  /** Characters that are typed quickly arrive together, but the first one is a shortcut. */
+  private pressCharacters(text: string): void {
+    const [first = '', ...others] = text;
+    const [letter = '', ...otherLetters] = toLatinKeys(first);
+    this.pressLetter(letter);
+
+    // An input method sends a letter together with the key that commits it, which the user pressed without seeing a result.
+    const isComposed = letter !== first;
+    const isCommitted = isComposed && others.length === 1 && !endsWithHangul(text);
+    const rest = isComposed && this.question ? '' : [...otherLetters, ...(isCommitted ? [] : others)].join('');
+    if (rest !== '') this.app.press({ name: 'text', text: rest });
+    this.isAfterHangulShortcut = isComposed;
   }
 
   private pressLetter(text: string): void {
@@ -161,7 +180,7 @@ export class InputRouter implements AppInput {
   private pressInMenu(key: KeyPress, menu: readonly Action[]): void {
     const name = shortcutOf(key);
     this.closeMenu();
-    if (['escape', 'ctrl-c', menuKey].includes(name)) return;
+    if (['escape', 'ctrl-c', menuKey, `alt-${menuKey}`].includes(name)) return;
     // Ctrl may still be held down from Ctrl-G.
     const letter = name.replace(/^ctrl-/, '').toLowerCase();
     const action =
@@ -211,8 +230,7 @@ export class InputRouter implements AppInput {
     this.selection.selectClickedName();
     const { text } = this.selection;
     if (text === '') return;
-    app.copy(text);
-    app.showMessage(app.translate('app.selectionCopied'));
+    app.showMessage(app.copy(text));
   }
 
   answer(choice: boolean | 'other'): void {

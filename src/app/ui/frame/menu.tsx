@@ -56,11 +56,16 @@ function MenuEntries() {
   );
 }
 
-export const MenuPanel = (props: { height?: number; isBoxed?: boolean }) => (
-  <Panel title={useApp().translate('app.menu')} {...props} isModal>
-    <MenuEntries />
-  </Panel>
-);
+export function MenuPanel(props: { height?: number; isBoxed?: boolean }) {
+  const app = useApp();
+  // The Korean input method holds a letter until the next key.
+  const note = app.deps.translations.language === 'ko' ? app.translate('app.inputMethod') : '';
+  return (
+    <Panel title={app.translate('app.menu')} note={note} {...props} isModal>
+      <MenuEntries />
+    </Panel>
+  );
+}
 
 /** Covers the rows above the footer with a panel that has `rows` rows of content. */
 function Overlay({ rows, children }: { rows: number; children: ReactNode }) {

@@ -24,3 +24,5 @@ export const toLatinKeys = (text: string): string =>
   text
     .replace(/[가-힣]/g, splitSyllable)
     .replace(/[ㄱ-ㅣ]/g, (jamo) => jamoKeys[jamo.charCodeAt(0) - firstJamo] ?? jamo);
+
+export const endsWithHangul = (text: string): boolean => /[ㄱ-ㅣ가-힣]$/.test(text);

@@ -68,11 +68,11 @@ export class DocsOverlay {
 
   applyExample(page: DocsPage, { text, fence }: PagePart, shown: KeptPage): void {
     const { app, work } = this;
-    app.copy(text);
+    const outcome = app.copy(text);
     if (app.editor) {
       this.close();
       app.editor.press({ name: 'paste', text });
-    } else if (!work) app.showMessage(app.translate('app.copied'));
+    } else if (!work) app.showMessage(outcome);
     else if (!fence?.startsWith('bash'))
       app.busy('', () => {
         const path = work.terminal.writeHomeFile(manifestFileName(page, text), text);

@@ -10,7 +10,6 @@ interface UndoState {
 }
 
 const maxUndoSteps = 200;
-const indentOf = (line: string): string => /^ */.exec(line)?.[0] ?? '';
 
 export class EditState {
   reference: EditorReference | undefined;
@@ -50,7 +49,7 @@ export class EditState {
   editingActions(): Action[] {
     const press = (name: string) => () => this.press({ name, text: '' });
     return [
-      { name: 'editor.cut', keys: ['ctrl-k'], isShortcut: true, priority: 5, run: press('ctrl-k') },
+      { name: 'editor.cut', keys: ['ctrl-k', 'alt-k'], isShortcut: true, priority: 5, run: press('ctrl-k') },
       { name: 'editor.paste', keys: ['ctrl-u'], isShortcut: true, priority: 5, run: press('ctrl-u') },
       { name: 'editor.undo', keys: ['ctrl-z'], isShortcut: true, priority: 4, run: press('ctrl-z') },
       { name: 'editor.move', keyLabel: 'Home End, PgUp PgDn, Ctrl-Home Ctrl-End' },
@@ -92,7 +91,8 @@ export class EditState {
     'ctrl-end': () => this.to(Number.POSITIVE_INFINITY, Number.POSITIVE_INFINITY),
     pageup: () => this.to(this.y - this.pageHeight, this.x),
     pagedown: () => this.to(this.y + this.pageHeight, this.x),
-    enter: () => this.insert(`\n${indentOf(this.line.slice(0, this.x))}`),
+    // A paste without brackets arrives as keys, so a new line must not repeat the indentation.
+    enter: () => this.insert('\n'),
     tab: () => this.insert('  '),
     backspace: () => this.erase(-1),
     'ctrl-h': () => this.erase(-1),

@@ -1,40 +1,36 @@
 // The help page: the actions of the screen where it was opened, plus the shortcuts of bash if the screen has a prompt.
+import { formatKey, nameKeyFor, nameMenuKey, reachesApp } from '../../../system/keyNames.ts';
 import type { App, PagerPage } from '../../context.ts';
-import {
-  type Action,
-  actionHelp,
-  directKeys,
-  formatKey,
-  type InputScope,
-  letterOf,
-  spellArrows,
-} from '../../frame/actions.ts';
+import { type Action, actionHelp, directKeys, type InputScope, letterOf, spellArrows } from '../../frame/actions.ts';
 import { renderMarkdown } from '../../text/markdown.ts';
 import { hangIndent, wrapIndented, wrapText } from '../../text/textStyle.ts';
 import { fitToWidth, widthOf } from '../../text/width.ts';
 
 /** The keys of the messages under `help.prompt`, and their shortcuts. */
-const promptKeys = {
+const listPromptKeys = (): Record<string, string> => ({
   complete: 'Tab',
   history: '↑ ↓, Ctrl-P Ctrl-N',
   search: 'Ctrl-R',
-  line: 'Ctrl-A Ctrl-E, Home End',
+  line: reachesApp('ctrl-e') ? 'Ctrl-A Ctrl-E, Home End' : 'Home End',
   word: 'Alt-B Alt-F, Ctrl-← Ctrl-→',
-  cut: 'Ctrl-W Ctrl-U Ctrl-K, Ctrl-Y',
+  cut: `${['ctrl-w', 'ctrl-u', 'ctrl-k'].filter(reachesApp).map(formatKey).join(' ')}, Ctrl-Y`,
   lastWord: 'Alt-., Esc .',
   undo: 'Ctrl-_',
   interrupt: 'Ctrl-C',
   suspend: 'Ctrl-Z',
   clear: 'Ctrl-L',
   exit: 'Ctrl-D',
-  scroll: 'Ctrl-G ↑ ↓, Shift-↑ ↓, Alt-PgUp PgDn',
-};
+  scroll: `${nameMenuKey()} ↑ ↓, Shift-↑ ↓, Alt-PgUp PgDn`,
+});
 
 function describeKeys(action: Action, needsMenu: boolean): string {
   const letter = action.isInMenuOnly ? action.keys?.map(formatKey).join(' ') : letterOf(action);
-  const menu = needsMenu && letter !== undefined ? [`Ctrl-G ${letter}`] : [];
+  const menu = needsMenu && letter !== undefined ? [`${nameMenuKey()} ${letter}`] : [];
   const direct = directKeys(action, needsMenu).filter((key) => !needsMenu || key.length > 1);
-  return [...menu, ...(action.keyLabel && direct.length === 0 ? [action.keyLabel] : direct.map(formatKey))].join(', ');
+  if (action.keyLabel && direct.length === 0) return [...menu, action.keyLabel].join(', ');
+
+  const substitutes = action.key && !direct.every(reachesApp) ? [nameKeyFor(action.key)] : [];
+  return [...new Set([...menu, ...direct.filter(reachesApp).map(formatKey), ...substitutes])].join(', ');
 }
 
 type ShortcutRow = readonly [keys: string, text: string];
@@ -61,7 +57,7 @@ export function helpPage(
   const shortcuts = [...actions, ...shared]
     .filter(({ key }) => key !== 'result')
     .map((action): ShortcutRow => [describeKeys(action, acceptsText), actionHelp(action, app.deps.translations)]);
-  const prompt = Object.entries(promptKeys).map(
+  const prompt = Object.entries(listPromptKeys()).map(
     ([name, keys]): ShortcutRow => [keys, app.translate(`help.prompt.${name}`)],
   );
   const text = ['help.menu', ...about].map((key) => app.translate(key)).join('\n\n');

@@ -4,6 +4,7 @@ import type { CheckResult, LabScore } from '#practice/labs/index.ts';
 import { groupByItem } from '#practice/labs/items/results.ts';
 import { SessionError } from '#practice/session/index.ts';
 import type { AttemptReview, StagedResult } from '#practice/session/review/index.ts';
+import { nameKeyFor } from '../../../system/keyNames.ts';
 import type { App, AppScreen } from '../../context.ts';
 import { type Action, closeAction } from '../../frame/actions.ts';
 import { useApp } from '../../frame/hooks.ts';
@@ -144,7 +145,9 @@ function TaskResult({ content, review }: { content: TaskResultContent; review: A
   return (
     <Screen {...{ label, isGraded, title, actions }} about={['help.review']}>
       <Lines lines={summary} marginLeft={2} />
-      {help && <PartsPanel title={help.title} note={help.note} parts={hint} height={hintRows} moreKey="F3" />}
+      {help && (
+        <PartsPanel title={help.title} note={help.note} parts={hint} height={hintRows} moreKey={nameKeyFor('hint')} />
+      )}
       <PartsPanel {...heading} parts={checks} height={checkRows} moreKey="d" />
       {review && <CommandsPanel {...{ review, selected, weight }} onSelect={setNumber} height={commandRows} />}
       {!selected && next.panel}

@@ -1,6 +1,7 @@
 // The body of a work screen: the task and at most one panel, above a terminal that spans the window.
 import { Box, Text } from 'ink';
 import type { ReactNode } from 'react';
+import { nameMenuKey, shortenKeyName } from '../../../system/keyNames.ts';
 import type { App } from '../../context.ts';
 import { formatShortcut } from '../../frame/footer.tsx';
 import { hasFocus, useApp } from '../../frame/hooks.ts';
@@ -25,6 +26,8 @@ export interface WorkBodyProps extends WorkContent {
   /** The documentation, while it has the focus. */
   docs?: { note: string; content: ReactNode };
 }
+
+const nameInMenu = (key: string): string => shortenKeyName(`${nameMenuKey()} ${key}`);
 
 const formatKeyNote = (app: App, key: string, label: string): string =>
   formatShortcut(key, app.translate(`work.notes.${label}`), app.theme);
@@ -64,9 +67,10 @@ function TerminalPanel({ tabs, layout, panes, isPaused, status = '' }: WorkBodyP
   const isFocused = !isPaused && (panes.focus ?? 'terminal') === 'terminal';
   const count = (key: string, rows: number): string => app.theme.quiet(app.translate(key, { count: rows }));
   const note =
-    (below > 0 && joinNotes(count('work.below', below), formatKeyNote(app, panes.focus ? '↑↓' : '^G ↓', 'scroll'))) ||
-    (panes.isZoomed && formatKeyNote(app, '^G z', 'unzoom')) ||
-    (above > 0 && joinNotes(count('work.above', above), formatKeyNote(app, '^G ↑', 'scroll')));
+    (below > 0 &&
+      joinNotes(count('work.below', below), formatKeyNote(app, panes.focus ? '↑↓' : nameInMenu('↓'), 'scroll'))) ||
+    (panes.isZoomed && formatKeyNote(app, nameInMenu('z'), 'unzoom')) ||
+    (above > 0 && joinNotes(count('work.above', above), formatKeyNote(app, nameInMenu('↑'), 'scroll')));
   const room = app.size.columns - tabTitlesWidth;
   const notes = joinNotes(status, note);
   return (
@@ -103,10 +107,7 @@ function TaskRows({ layout: { task, textWidth }, panes, task: { markdown, links 
   const lines = task.lines.map((line, y) =>
     y === markedRow ? alignLeftRight(cutAtWord(line, textWidth - widthOf(marker) - 2), marker, textWidth) : line,
   );
-  const copyLink = (url: string): void => {
-    app.copy(url);
-    app.showMessage(app.translate('app.copied'));
-  };
+  const copyLink = (url: string): void => app.showMessage(app.copy(url));
 
   return (
     <Region
