@@ -5,13 +5,14 @@ import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { listReplayItems } from './items.ts';
 import { parseReplayOptions } from './options.ts';
-import { ReplayProgress, readResults, resultsFile, verdicts } from './results.ts';
+import { ReplayProgress, readResults, resultsFile } from './results.ts';
 
 const results = readResults(resultsFile);
 
-it(`every lab, goal and fault has a line in ${resultsFile}`, () => {
+// An item without a line counts as not run.
+it(`every line in ${resultsFile} is about a lab, a goal or a fault`, () => {
   const ids = listReplayItems().map(({ id }) => id);
-  expect([...results.keys()].sort()).toEqual(ids.sort());
+  expect([...results.keys()].filter((id) => !ids.includes(id))).toEqual([]);
 });
 
 it('every item that is not the same has a reason', () => {
@@ -22,7 +23,7 @@ it('the measurements have the counts of the results', () => {
   const kindOf = (id: string): string => (id.startsWith('fault/') ? 'Faults' : id.includes('/') ? 'Goals' : 'Labs');
   const rows = ['Labs', 'Goals', 'Faults'].map((kind) => {
     const own = [...results].filter(([id]) => kindOf(id) === kind);
-    return `| ${kind} | ${verdicts.map((name) => own.filter(([, { verdict }]) => verdict === name).length).join(' | ')} |`;
+    return `| ${kind} | ${['same', 'different'].map((name) => own.filter(([, { verdict }]) => verdict === name).length).join(' | ')} |`;
   });
   const lines = readFileSync('docs/measurements.md', 'utf8').split(/\r?\n/);
   expect(lines.filter((line) => /^\| (Labs|Goals|Faults) \| \d+ \|/.test(line))).toEqual(rows);

@@ -3,7 +3,7 @@ import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, statSync, writ
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 
-export const verdicts = ['same', 'different', 'not run'] as const;
+const verdicts = ['same', 'different', 'not run'] as const;
 
 export interface ReplayResult {
   verdict: (typeof verdicts)[number];
