@@ -6,7 +6,7 @@ import { maskIncidental } from '../masks.ts';
 import { describeWrongScripts } from '../practice/diagnosis/scripts.ts';
 import type { Task } from './catalog.ts';
 
-/** Two for each domain. Together they have repairs of objects, files on hosts, Helm releases and answer files. */
+/** Two for each domain, with repairs of objects, files on hosts, Helm releases and answer files, and then the cases of fixes. */
 export const tasksDiagnosedInCi: readonly string[] = [
   'ca-helm-upgrade-rollback',
   'gen-rbac/bind',
@@ -18,6 +18,11 @@ export const tasksDiagnosedInCi: readonly string[] = [
   'ts-error-lines-to-file',
   'wl-rollout-strategy',
   'gen-workloads/create-deployment',
+  // A valid word of a rule is not respelled.
+  'ca-rbac-sa-deployer',
+  // Saved output is produced again, and a typed list comes with the command that prints its names.
+  'ts-pod-restart-events',
+  'gen-packaging/discovery',
 ];
 
 export const diagnosisPathOf = (id: string): string => join(import.meta.dirname, 'diagnoses', `${id}.txt`);

@@ -43,3 +43,20 @@ it('names one command that leads through the lost tasks, and reports them as rep
   const { tasks } = JSON.parse((await computer.run('exam', 'report', '--json')).output);
   expect(tasks.map(({ repaired }: { repaired: boolean }) => repaired)).toEqual([false, false, false, true, true]);
 });
+
+it('shows the solution of an unopened task whose setup uses ssh, and names the first exam in the list of reviews', async () => {
+  const computer = new Computer();
+  const { exam, solutions } = computer.session;
+  const { tasks } = exam.start('placement', { seed: 1 });
+  const { n } = tasks.find(({ lab }) => lab.prepare.some((line) => line.includes('ssh ')))!;
+  exam.open((n % tasks.length) + 1);
+  const unopened = exam.finish().tasks.find((task) => task.n === n)!;
+
+  expect(unopened.opened).toBe(false);
+  expect(solutions.ofExamTask(unopened, undefined)?.steps.length).toBeGreaterThan(0);
+  expect((await computer.run('review', 'list')).output).toContain('First exam, task');
+});
+
+it('still offers the released flag --difficulty', async () => {
+  expect((await new Computer().run('help', 'labs')).output).toContain('--difficulty <level>');
+});

@@ -1,4 +1,5 @@
 // Tests the app's terminal in real time: waits, Ctrl-C, editors and saved state.
+
 import { chmodSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
@@ -6,8 +7,10 @@ import { afterEach, beforeEach, expect, it } from 'vitest';
 import { type LabLease, openLab } from '#app/cluster/index.ts';
 import { chooseEditor } from '#app/editor/userEditor.ts';
 import { InteractiveShell } from '#app/shell/terminal.ts';
+import { listLastFailures } from '#app/store/lastFailure.ts';
 import { newTerminal, type TerminalState } from '#practice/session/index.ts';
 import { waitUntil } from '../../until.ts';
+import { TerminalFixture } from './terminalFixture.ts';
 
 let folder: string;
 let lease: LabLease;
@@ -382,4 +385,15 @@ it("writes a file to the current user's home without overwriting a different fil
   await typed('sudo -i');
   expect(shell.writeHomeFile('web.yaml', 'c\n')).toBe('~/web.yaml on base');
   expect((await typed('cat /root/web.yaml')).text).toBe('c\n');
+});
+
+it('keeps the last failure after a command of cka-lab that lacks the name of the program', async () => {
+  const fixture = new TerminalFixture();
+  for (const line of ['kubectl get configmap b', 'why', 'hint']) await fixture.start(line).done;
+
+  const lease = fixture.openLease();
+  lease.resume();
+  const failures = listLastFailures(lease);
+  lease.suspend();
+  expect(failures[0]?.command.shown).toBe('kubectl get configmap b');
 });

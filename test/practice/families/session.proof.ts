@@ -1,4 +1,5 @@
 // Tests generated tasks as a user meets them: the choice of a new task, saving, review, and the generated exam.
+
 import { describe, expect, it } from 'vitest';
 import { readIncidentCatalog, readPages, readSkills } from '#app/content/labs.ts';
 import { listTaskFamilies } from '#practice/families/families.ts';
@@ -13,7 +14,9 @@ import { planExam } from '#practice/session/exams/plan.ts';
 import { Session } from '#practice/session/index.ts';
 import { createMemorySessionStore } from '#practice/session/memoryStore.ts';
 import { runScript } from '#practice/terminal/scripts/userScript.ts';
+import { Computer } from '../../app/ui/simulatedUser/computer.ts';
 import { initialClusterState } from '../labs/learner.ts';
+import { Candidate } from '../session/exams/candidate.ts';
 import { sumNominalMinutes } from './seeds.ts';
 
 const family = 'gen-network-policy';
@@ -201,6 +204,16 @@ describe('the hard exam', () => {
       expect(sumOf(tasks.map((task) => (task.domain === name ? task.weight : 0)))).toBe(weight);
   });
 
+  it('gives full points for the solution of a hard task on its own host', async () => {
+    const candidate = new Candidate([], 'hard', { seed: 1, incidents: readIncidentCatalog() });
+    const { exam } = candidate.session;
+    const { n, lab } = exam.running().tasks.find((task) => parseGeneratedId(task.lab.id)?.level === 3)!;
+    await candidate.solve(candidate.open(n), lab.solution);
+    candidate.leave();
+
+    expect(exam.finish().tasks.find((task) => task.n === n)?.points).toBe(100);
+  });
+
   it('refuses another time limit', () => {
     expect(() => planExam(createStore(), 'hard', 1, { minutes: 60 })).toThrow('only --seed and --practice');
   });
@@ -221,4 +234,13 @@ it('keeps the tasks of a released seed, and gives its incidents the times of the
       "gen-queries-2-364347: 5 minutes, 5 points",
     ]
   `);
+});
+
+it('listens on the UDP port that a NetworkPolicy must allow', () => {
+  const { session, store } = new Computer();
+  const { lab } = session.start('gen-network-policy-2-787171');
+  const probe = 'kubectl exec checkout -n nebula -c shell -- nc -zuv -w 2 $(kubectl get pod catalog -n nebula -o jsonpath={.status.podIP}) 8125';
+
+  expect(lab.task).toContain('UDP port `8125`');
+  expect(store.withCluster((cluster) => runScript(cluster, `${lab.solution}\n${probe}`), { skipsTime: true }).status).toBe(0);
 });

@@ -39,7 +39,6 @@ describe('a repair', () => {
   it('continues the work, saves only its solve, and leaves the exam alone', async () => {
     const { user, session, store, openFirst, listSaved } = await finishExam(create);
     const { exams } = store.readProgress();
-    const { expected } = session.progress.readiness();
     openFirst();
     session.hint();
     expect([session.opened().kind, session.check().points, listSaved()]).toEqual(['continuedRepair', 70, []]);
@@ -50,7 +49,7 @@ describe('a repair', () => {
     session.check();
     expect(listSaved()).toEqual([{ lab: 'wl-offers', points: 100, hints: 1, untimed: true }]);
     expect(session.exam.report().tasks.map(({ repaired }) => repaired)).toEqual([true, false]);
-    expect([store.readProgress().exams, session.progress.readiness().expected]).toEqual([exams, expected]);
+    expect(store.readProgress().exams).toEqual(exams);
   });
 
   it('is no free solve of a task that is solved or repaired', async () => {

@@ -137,7 +137,12 @@ export class Computer {
   }
 
   /** Runs cka-lab without a terminal. */
-  async run(...args: string[]): Promise<{ status: number; output: string }> {
+  run(...args: string[]): Promise<{ status: number; output: string }> {
+    return this.runAndAnswer(undefined, ...args);
+  }
+
+  /** With an `answer`, the user is at a terminal, and gives it to every question. */
+  async runAndAnswer(answer: string | undefined, ...args: string[]): Promise<{ status: number; output: string }> {
     let output = '';
     const write = (text: string): void => {
       output += text;
@@ -149,6 +154,12 @@ export class Computer {
       isErrorTerminal: false,
       columns: 80,
       isTyped: false,
+      ...(answer !== undefined && {
+        ask(prompt: string) {
+          write(`${prompt}${answer}\n`);
+          return answer;
+        },
+      }),
     });
     try {
       await createProgram(true).parseAsync(args, { from: 'user' });

@@ -314,3 +314,13 @@ it('names a weakest skill only if it has lost points, and puts it first among th
   const { weakest, gains } = student.progress.readiness();
   expect([weakest, gains[0]?.skill]).toEqual(['etcd-backup', 'etcd-backup']);
 });
+
+it('does not change when a lost exam task is repaired', () => {
+  const student = new Student();
+  student.takeExam('mock-a', 40);
+  const before = scoreOf(student);
+  student.attempt(student.store.readProgress().exams[0]!.tasks[0]!.lab, { untimed: true, hints: 1 });
+
+  expect(before.expected).toBeGreaterThan(0);
+  expect(scoreOf(student)).toEqual(before);
+});

@@ -41,6 +41,8 @@ it('takes the kinds of older results, except omissions', () => {
 it('takes only work without ticks as evidence that a kind is gone', () => {
   const student = studentWith([slip('name')], [slip('name')]);
   for (const lab of labs.slice(2, 14)) student.attempt(lab, { ticked: true });
+  // A continued repair saves no slips.
+  for (const lab of labs.slice(24, 36)) student.attempt(lab, { untimed: true });
   expect(listShown(student)).toEqual(['name 2']);
 
   for (const lab of labs.slice(14, 24)) student.attempt(lab, {});
