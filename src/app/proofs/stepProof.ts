@@ -2,7 +2,7 @@
 
 import { copyClusterState } from '#cluster/copy.ts';
 import { Cluster } from '#cluster/index.ts';
-import { givenFilesOf, type Lab } from '#practice/labs/index.ts';
+import { givenFilesOf, type Lab, type Tutorial } from '#practice/labs/index.ts';
 import { openLabPage } from '#practice/runner/pages.ts';
 import type { PreparedLabCluster, TerminalState } from '#practice/session/index.ts';
 import { firstPageOf, isTutorial, labAtPage, type SetupReport } from '#practice/session/labs/steps.ts';
@@ -18,6 +18,42 @@ const reportSetup = (name: string, { problems }: SetupReport): LabProofResult[] 
     expected: 'no error',
     details: [reason, ...output.split('\n').filter(Boolean)],
   }));
+
+interface TypedProgress {
+  state: PreparedLabCluster['state'];
+  terminal: TerminalState | undefined;
+}
+
+/** Types each script of a tutorial's step. Returns what the solution leaves behind. */
+function* proveTypedStep(
+  lab: Tutorial,
+  page: number,
+  name: string,
+  start: TypedProgress,
+): Generator<LabProofResult, TypedProgress> {
+  let end = start;
+  for (const script of scriptsOf(labAtPage(lab, page))) {
+    const state = copyClusterState(start.state);
+    const { result, terminal } = proveTypedScript(lab, page, { ...start, state }, script);
+    yield { ...result, name: `${name}, ${script.name}` };
+    if (script.kind === 'solution') end = { state, terminal };
+  }
+  return end;
+}
+
+/** Of a step without checks, only the solution runs. */
+function* proveGradedStep(
+  step: Lab,
+  runs: ProofRuns,
+  generated: readonly GeneratedProof[],
+  options: ProofOptions,
+): Generator<LabProofResult> {
+  const hasChecks = step.checks.length > 0;
+  for (const script of scriptsOf(step))
+    if (hasChecks || (script.kind === 'solution' && step.solution !== ''))
+      yield { ...proveScript(runs, script, options), name: script.name };
+  if (hasChecks) for (const proof of generated) yield* proof.run(runs, options);
+}
 
 /** Takes ownership of the prepared cluster. */
 export function* proveSteps(
@@ -38,8 +74,11 @@ export function* proveSteps(
     if (setup) yield* reportSetup(name, setup);
     const step = labAtPage(lab, page);
     // In a tutorial, a step can also complete by a command's output, or by waiting.
-    const isTyped = isTutorial(lab) && page <= length;
-    if (!isTyped && step.checks.length > 0 && step.solution === '') {
+    if (isTutorial(lab) && page <= length) {
+      ({ state, terminal } = yield* proveTypedStep(lab, page, name, { state, terminal }));
+      continue;
+    }
+    if (step.checks.length > 0 && step.solution === '') {
       yield {
         name,
         passed: false,
@@ -48,21 +87,10 @@ export function* proveSteps(
       };
       return;
     }
+
     const runs = new ProofRuns(step, { state, before });
-    const start = { state, terminal };
-    for (const script of scriptsOf(step)) {
-      const isSolution = script.kind === 'solution';
-      if (!isTyped && step.checks.length === 0 && !(isSolution && step.solution !== '')) continue;
-      if (isTyped) {
-        const copy = copyClusterState(start.state);
-        const typed = proveTypedScript(lab, page, { ...start, state: copy }, script);
-        yield { ...typed.result, name: `${name}, ${script.name}` };
-        if (isSolution) [state, terminal] = [copy, typed.terminal];
-      } else yield { ...proveScript(runs, script, options), name: `${name}, ${script.name}` };
-    }
-    if (!isTyped && step.checks.length > 0)
-      for (const proof of generated)
-        for (const result of proof.run(runs, options)) yield { ...result, name: `${name}, ${result.name}` };
+    for (const result of proveGradedStep(step, runs, generated, options))
+      yield { ...result, name: `${name}, ${result.name}` };
     state = runs.byName.get(solutionOf(step).name)?.cluster.state ?? state;
   }
   if (isTutorial(lab) && !lab.hasOwnCluster) yield* proveCleanup(lab, state);

@@ -76,8 +76,10 @@ export function writeOut(text: string): void {
 export const writeError = (text: string): void => (redirect ? redirect.err(text) : write(2, text));
 
 /** The width of the terminal. Undefined if standard output is not one. */
-export const outputColumns = (): number | undefined =>
-  redirect ? (redirect.isOutTerminal ? redirect.columns : undefined) : process.stdout.columns;
+export const outputColumns = (): number | undefined => {
+  if (!redirect) return process.stdout.columns;
+  return redirect.isOutTerminal ? redirect.columns : undefined;
+};
 
 /** Reads some bytes from standard input. Returns 0 at end of input. */
 function readSome(into: Buffer): number {
@@ -125,12 +127,18 @@ export function readStdinChunk(): string | undefined {
   }
 }
 
+function sequenceLengthOf(first: number): number {
+  if (first >= 0xf0) return 4;
+  if (first >= 0xe0) return 3;
+  return first >= 0xc0 ? 2 : 1;
+}
+
 /** Returns the length of the prefix that contains only complete UTF-8 characters. */
 function completeUtf8Length(bytes: Buffer): number {
   let begin = bytes.length - 1;
   while (begin > 0 && begin > bytes.length - 4 && ((bytes[begin] as number) & 0xc0) === 0x80) begin -= 1;
   const first = bytes[begin] as number;
-  const length = first >= 0xf0 ? 4 : first >= 0xe0 ? 3 : first >= 0xc0 ? 2 : 1;
+  const length = sequenceLengthOf(first);
   return begin + length > bytes.length ? begin : bytes.length;
 }
 

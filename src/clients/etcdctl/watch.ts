@@ -83,7 +83,11 @@ export const watch: CobraAction = function* (context) {
   const [key = '', end] = keys.map(toByteString);
   if (end !== undefined && flags.bool('prefix'))
     throw badArguments('`range_end` and `--prefix` are mutually exclusive');
-  const range = end ?? (flags.bool('prefix') ? (key === '' ? '\0' : getPrefixRangeEnd(key)) : undefined);
+  const findPrefixEnd = () => {
+    if (flags.bool('prefix')) return key === '' ? '\0' : getPrefixRangeEnd(key);
+    return undefined;
+  };
+  const range = end ?? findPrefixEnd();
   const request: EtcdWatchRequest = {
     key: key || '\0',
     ...(range === undefined ? {} : { range_end: range }),

@@ -29,17 +29,17 @@ type HelmContext = CobraContext<HelmCaller, Wait, WaitResult>;
 
 const formatArgumentCount = (count: number): string => `${count} argument${count === 1 ? '' : 's'}`;
 
+function describeArgumentCount(args: readonly string[], least: number, most: number): string {
+  if (most === 0) return 'accepts no arguments';
+  if (least === most) return `requires ${formatArgumentCount(most)}`;
+  if (args.length < least) return `requires at least ${formatArgumentCount(least)}`;
+  return `accepts at most ${formatArgumentCount(most)}`;
+}
+
 /** Throws a usage error if the command received too few or too many arguments. */
 function checkArgumentCount({ takes: { least, most }, path }: HelmCommand, { app, args }: HelmContext): void {
   if (args.length >= least && args.length <= most) return;
-  const requested =
-    most === 0
-      ? 'accepts no arguments'
-      : least === most
-        ? `requires ${formatArgumentCount(most)}`
-        : args.length < least
-          ? `requires at least ${formatArgumentCount(least)}`
-          : `accepts at most ${formatArgumentCount(most)}`;
+  const requested = describeArgumentCount(args, least, most);
   throw new CobraError(`"helm ${path}" ${requested}\n\nUsage:  ${synopsisOf(app, path)}`);
 }
 

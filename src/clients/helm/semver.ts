@@ -94,15 +94,9 @@ const constraintPattern = new RegExp(`(!=|>=|=>|<=|=<|~>|=|>|<|~|\\^|)\\s*(${con
 const isWildcard = (part: string | undefined): boolean => part === undefined || /^\.?[xX*]$/.test(part);
 
 function parseConstraint([, operator = '', text = '', major = '', minor, patch, pre]: RegExpMatchArray): Constraint {
-  const open = isWildcard(major) ? 'major' : isWildcard(minor) ? 'minor' : isWildcard(patch) ? 'patch' : undefined;
-  const numbers =
-    open === 'major'
-      ? '0.0.0'
-      : open === 'minor'
-        ? `${major}.0.0`
-        : open === 'patch'
-          ? `${major}${minor}.0`
-          : `${major}${minor}${patch}`;
+  const open = (['major', 'minor', 'patch'] as const)[[major, minor, patch].findIndex((part) => isWildcard(part))];
+  const lowest = { major: '0.0.0', minor: `${major}.0.0`, patch: `${major}${minor}.0` };
+  const numbers = open ? lowest[open] : `${major}${minor}${patch}`;
   try {
     return { operator, text: goQuote(text), version: parseVersion(pre ? `${numbers}-${pre}` : numbers), open };
   } catch {

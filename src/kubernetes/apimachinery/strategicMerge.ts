@@ -152,13 +152,11 @@ function mergeOrdered(
     if (!Array.isArray(order) || (live === undefined && change === undefined)) continue;
     if (Array.isArray(change)) checkOrder(change, order, child?.mergeKey);
     const removed = patch[patchDirectives.deleteFromList + field];
-    const merged = (
-      Array.isArray(change)
-        ? Array.isArray(live)
-          ? mergeLists(live, change, child)
-          : (asStored(change) as Json[])
-        : ((live ?? []) as Json[])
-    ).filter((item) => !Array.isArray(removed) || !removed.includes(item));
+    const mergeItems = (): Json[] => {
+      if (!Array.isArray(change)) return live ?? [];
+      return Array.isArray(live) ? mergeLists(live, change, child) : asStored(change);
+    };
+    const merged = mergeItems().filter((item) => !Array.isArray(removed) || !removed.includes(item));
     original[field] = orderMerged(merged, order, live ?? [], child?.mergeKey);
     done.add(field).add(patchDirectives.deleteFromList + field);
   }

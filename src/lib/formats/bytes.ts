@@ -4,27 +4,31 @@ const strict = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
 const encoder = new TextEncoder();
 const surrogateBase = 0xdc00;
 
+// After these lead bytes, the limits exclude overlong forms, surrogates and code points above U+10FFFF.
+const lowestSecondByte = new Map([
+  [0xe0, 0xa0],
+  [0xf0, 0x90],
+]);
+const highestSecondByte = new Map([
+  [0xed, 0x9f],
+  [0xf4, 0x8f],
+]);
+
+function sequenceLengthOf(lead: number): number {
+  if (lead < 0x80) return 1;
+  if (lead < 0xc2) return 0;
+  if (lead < 0xe0) return 2;
+  if (lead < 0xf0) return 3;
+  return lead < 0xf5 ? 4 : 0;
+}
+
 /** Returns the length of the UTF-8 sequence that starts at `at`, or 0 if it is invalid. */
 function sequenceAt(bytes: Buffer, at: number): number {
   const lead = bytes.readUInt8(at);
-  const length =
-    lead < 0x80
-      ? 1
-      : lead >= 0xc2 && lead < 0xe0
-        ? 2
-        : lead >= 0xe0 && lead < 0xf0
-          ? 3
-          : lead >= 0xf0 && lead < 0xf5
-            ? 4
-            : 0;
+  const length = sequenceLengthOf(lead);
   if (length < 2) return length;
-  // These limits on the second byte exclude overlong forms, surrogates and code points above U+10FFFF.
   const second = bytes[at + 1] ?? 0;
-  if (
-    second < (lead === 0xe0 ? 0xa0 : lead === 0xf0 ? 0x90 : 0x80) ||
-    second > (lead === 0xed ? 0x9f : lead === 0xf4 ? 0x8f : 0xbf)
-  )
-    return 0;
+  if (second < (lowestSecondByte.get(lead) ?? 0x80) || second > (highestSecondByte.get(lead) ?? 0xbf)) return 0;
   for (let i = 2; i < length; i++) if (((bytes[at + i] ?? 0) & 0xc0) !== 0x80) return 0;
   return length;
 }

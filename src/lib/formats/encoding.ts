@@ -30,8 +30,11 @@ export function decodeStrictly(bytes: Uint8Array): string {
 export const indexOfInvalidByte = (text: string): number => text.search(/[\udc80-\udcff]/u);
 
 /** Returns the length of a UTF-8 sequence from its leading byte, or 0 for an invalid one such as 10xxxxxx. */
-const lengthOf = (first: number): number =>
-  first >= 0xf8 || first < 0xc0 ? 0 : first >= 0xf0 ? 4 : first >= 0xe0 ? 3 : 2;
+const lengthOf = (first: number): number => {
+  if (first >= 0xf8 || first < 0xc0) return 0;
+  if (first >= 0xf0) return 4;
+  return first >= 0xe0 ? 3 : 2;
+};
 const minCodePointByLength: Readonly<Record<number, number>> = { 2: 0x80, 3: 0x800, 4: 0x10000 };
 
 /** Returns libyaml's error message for the first invalid UTF-8 byte, or undefined if there is none. */

@@ -33,6 +33,13 @@ const exponent = (text: string): string => text.replace(/e([+-])(\d)$/, 'e$10$2'
 
 const bases: Readonly<Record<string, number>> = { d: 10, x: 16, X: 16, o: 8, O: 8, b: 2 };
 
+function formatBasePrefix(verb: string, base: number, flags: { text: string }): string {
+  if (verb === 'O') return '0o';
+  if (!flags.text.includes('#')) return '';
+  if (base === 16) return `0${verb}`;
+  return base === 8 ? '0' : '';
+}
+
 function integerText(value: bigint, verb: string, flags: Flags): string | undefined {
   const base = bases[verb];
   if (verb === 'c') return String.fromCodePoint(Number(value));
@@ -41,8 +48,7 @@ function integerText(value: bigint, verb: string, flags: Flags): string | undefi
   if (base === undefined) return undefined;
   const size = (value < 0n ? -value : value).toString(base).padStart(flags.precision ?? 0, '0');
   const digits = verb === 'X' ? size.toUpperCase() : size;
-  const prefix =
-    verb === 'O' ? '0o' : !flags.text.includes('#') ? '' : base === 16 ? `0${verb}` : base === 8 ? '0' : '';
+  const prefix = formatBasePrefix(verb, base, flags);
   return `${value < 0n ? '-' : signFor(flags)}${prefix}${digits}`;
 }
 
@@ -89,8 +95,10 @@ function formatScalar(value: Json, verb: string, flags: Flags): string | undefin
   const whole = goIntegerOf(value);
   if (whole !== undefined) return integerText(whole, verb === 'v' ? 'd' : verb, flags);
   if (typeof value === 'number') return floatText(value, verb === 'v' ? 'g' : verb, flags);
-  if (typeof value === 'string')
-    return stringText(value, verb === 'v' ? (flags.text.includes('#') ? 'q' : 's') : verb, flags);
+  if (typeof value === 'string') {
+    const defaultVerb = flags.text.includes('#') ? 'q' : 's';
+    return stringText(value, verb === 'v' ? defaultVerb : verb, flags);
+  }
   return verb === 't' || verb === 'v' ? String(value) : undefined;
 }
 

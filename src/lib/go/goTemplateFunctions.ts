@@ -88,7 +88,9 @@ function compare(left: Json, right: Json): number {
     if (isNil(value) || typeof value === 'boolean' || (typeof value === 'object' && !(value instanceof GoInt)))
       throw new Error('invalid type for comparison');
   const [a, b] = comparable(left, right);
-  return typeof a === 'string' && typeof b === 'string' ? byCodePoint(a, b) : a < b ? -1 : a === b ? 0 : 1;
+  if (typeof a === 'string' && typeof b === 'string') return byCodePoint(a, b);
+  if (a < b) return -1;
+  return a === b ? 0 : 1;
 }
 
 function equalsAny(first: Json, ...others: Json[]): boolean {

@@ -47,6 +47,12 @@ function trimTrailingSpace(text: string): string {
 
 class LexError extends Error {}
 
+function classifyWord(text: string): 'keyword' | 'nil' | 'bool' | 'identifier' {
+  if (keywords.has(text)) return 'keyword';
+  if (text === 'nil') return 'nil';
+  return text === 'true' || text === 'false' ? 'bool' : 'identifier';
+}
+
 class Lexer {
   readonly tokens: GoTemplateToken[] = [];
   private at = 0;
@@ -200,16 +206,7 @@ class Lexer {
     this.takeWord();
     const text = this.input.slice(start, this.at);
     this.checkTerminator();
-    this.push(
-      keywords.has(text)
-        ? 'keyword'
-        : text === 'nil'
-          ? 'nil'
-          : text === 'true' || text === 'false'
-            ? 'bool'
-            : 'identifier',
-      start,
-    );
+    this.push(classifyWord(text), start);
   }
 
   private number(): void {

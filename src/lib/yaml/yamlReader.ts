@@ -29,7 +29,7 @@ function keyText(value: Json, member: Json): string {
     );
   if (value !== null && typeof value === 'object')
     throw new ValueError(`yaml: invalid map key: ${formatGoValue(value)}`);
-  return typeof value === 'number' ? (Number.isInteger(value) ? String(value) : goFloat(value)) : String(value);
+  return typeof value === 'number' && !Number.isInteger(value) ? goFloat(value) : String(value);
 }
 
 interface MappingKey {

@@ -26,6 +26,29 @@ class Gap {
 
 const flowEnds = ',[]{}';
 
+function scanPlainWord(cursor: YamlCursor, inFlow: boolean): string {
+  let word = '';
+  for (;;) {
+    word += cursor.takeLetters();
+    if (cursor.isSpaceOrEnd()) return word;
+    const char = cursor.at();
+    if (char === ':' && cursor.isSpaceOrEnd(1)) return word;
+    if (inFlow && (flowEnds.includes(char) || (char === '?' && cursor.isSpaceOrEnd(1)))) return word;
+    word += cursor.take();
+  }
+}
+
+/** Adds the white space at the cursor to `gap`. A tab must not stand in the first `indent` columns of a line. */
+function scanGap(cursor: YamlCursor, gap: Gap, indent: number, start: YamlCursor['mark']): void {
+  while (cursor.isBlank() || cursor.isBreak()) {
+    if (cursor.isBreak()) gap.addBreak(cursor.takeBreak());
+    else if (!gap.hasBreak) gap.blanks += cursor.take();
+    else if (cursor.column < indent && cursor.at() === '\t')
+      cursor.fail('found a tab character that violates indentation', start);
+    else cursor.skip();
+  }
+}
+
 /**
  * Scans a plain scalar. It ends at `: `, at ` #`, at a less indented line, or at a flow indicator inside a flow
  * collection.
@@ -40,29 +63,13 @@ export function scanPlainScalar(
   let gap = new Gap();
   for (;;) {
     if (cursor.isDocumentIndicator() || cursor.at() === '#') break;
-    let word = '';
-    for (;;) {
-      word += cursor.takeLetters();
-      if (cursor.isSpaceOrEnd()) break;
-      const char = cursor.at();
-      if (char === ':' && cursor.isSpaceOrEnd(1)) break;
-      if (inFlow && (flowEnds.includes(char) || (char === '?' && cursor.isSpaceOrEnd(1)))) break;
-      word += cursor.take();
-    }
+    const word = scanPlainWord(cursor, inFlow);
     if (word !== '') {
       text += gap.folded + word;
       gap = new Gap();
     }
     if (!cursor.isBlank() && !cursor.isBreak()) break;
-    while (cursor.isBlank() || cursor.isBreak()) {
-      if (cursor.isBreak()) gap.addBreak(cursor.takeBreak());
-      else {
-        if (gap.hasBreak && cursor.column < indent && cursor.at() === '\t')
-          cursor.fail('found a tab character that violates indentation', start);
-        const blank = cursor.take();
-        if (!gap.hasBreak) gap.blanks += blank;
-      }
-    }
+    scanGap(cursor, gap, indent, start);
     if (!inFlow && cursor.column < indent) break;
   }
   return { text, crossedLines: gap.hasBreak };
@@ -110,35 +117,43 @@ function scanEscape(cursor: YamlCursor, start: ReturnType<() => YamlCursor['mark
   return String.fromCodePoint(code);
 }
 
+/** Scans up to white space or the closing quote. `joins` means that the word ended with an escaped line break. */
+function scanQuotedWord(
+  cursor: YamlCursor,
+  quote: string,
+  start: YamlCursor['mark'],
+): { word: string; joins: boolean } {
+  let word = '';
+  while (!cursor.isSpaceOrEnd()) {
+    const char = cursor.at();
+    if (quote === "'" && char === "'" && cursor.at(1) === "'") {
+      word += "'";
+      cursor.skip(2);
+    } else if (char === quote) break;
+    else if (quote === "'" || char !== '\\') word += cursor.take();
+    else if (cursor.isBreak(1)) {
+      cursor.skip();
+      cursor.takeBreak();
+      return { word, joins: true };
+    } else word += scanEscape(cursor, start);
+  }
+  return { word, joins: false };
+}
+
 export function scanQuotedScalar(cursor: YamlCursor): string {
   const start = cursor.mark;
   const quote = cursor.take();
-  const isSingle = quote === "'";
   let text = '';
   for (;;) {
     if (cursor.isDocumentIndicator()) cursor.fail('found unexpected document indicator', start);
     if (cursor.isEnd) cursor.fail('found unexpected end of stream', start);
-    let joins = false;
-    while (!cursor.isSpaceOrEnd()) {
-      if (isSingle && cursor.at() === "'" && cursor.at(1) === "'") {
-        text += "'";
-        cursor.skip(2);
-      } else if (cursor.at() === quote) break;
-      else if (!isSingle && cursor.at() === '\\' && cursor.isBreak(1)) {
-        cursor.skip();
-        cursor.takeBreak();
-        joins = true;
-        break;
-      } else text += !isSingle && cursor.at() === '\\' ? scanEscape(cursor, start) : cursor.take();
-    }
+    const { word, joins } = scanQuotedWord(cursor, quote, start);
+    text += word;
     if (cursor.at() === quote) break;
+
     const gap = new Gap();
     gap.hasBreak = joins;
-    while (cursor.isBlank() || cursor.isBreak()) {
-      if (cursor.isBreak()) gap.addBreak(cursor.takeBreak());
-      else if (gap.hasBreak) cursor.skip();
-      else gap.blanks += cursor.take();
-    }
+    scanGap(cursor, gap, 0, start);
     text += joins ? gap.moreBreaks : gap.folded;
   }
   cursor.skip();

@@ -103,28 +103,34 @@ const rewriteSource = ({ source, target }: PacketAddresses, address: string, isN
   target,
 });
 
-function legsOf(
+/** The hosts that a flow crosses, and the one that drops it, if any. Undefined if it stays inside a Pod. */
+function routeOf(
   hosts: readonly HostState[],
-  { asked, server = asked, keepsClient, gate: entry = asked.ip, outcome, stoppedBy }: NetworkFlow,
+  { asked, server = asked, gate: entry = asked.ip, outcome, stoppedBy }: NetworkFlow,
   client: IpEndpoint,
-): Leg[] {
+): { pathHosts: HostState[]; gate: HostState; end: HostState | undefined; stopsAt: HostState | undefined } | undefined {
   const homeOf = (ip: string): HostState | undefined =>
     hosts.find((host) => host.facts.address === ip || routesPodIp(host, ip));
   const home = homeOf(client.ip);
-  if (!home || (isPodOn(home, client.ip) && asked.ip.startsWith('127.'))) return [];
+  if (!home || (isPodOn(home, client.ip) && asked.ip.startsWith('127.'))) return undefined;
   // The host where the Service address is translated to an endpoint (DNAT).
   const gate = hosts.find(({ facts }) => facts.address === entry) ?? home;
   const end = asked.ip.startsWith('127.') && server === asked ? home : homeOf(server.ip);
   const pathHosts = [home, gate, ...(end ? [end] : [])].filter((host, i, all) => host !== all[i - 1]);
   const isNowhere = !end && outcome === 'unreachable';
-  const stopsAt =
-    isNowhere || stoppedBy === 'Egress'
-      ? home
-      : stoppedBy === 'Service'
-        ? gate
-        : stoppedBy === 'Ingress'
-          ? end
-          : undefined;
+  const stopsAt = isNowhere ? home : stoppedBy && { Egress: home, Service: gate, Ingress: end }[stoppedBy];
+  return { pathHosts, gate, end, stopsAt };
+}
+
+function legsOf(hosts: readonly HostState[], flow: NetworkFlow, client: IpEndpoint): Leg[] {
+  const route = routeOf(hosts, flow, client);
+  if (!route) return [];
+
+  const { pathHosts, gate, end, stopsAt } = route;
+  const { asked, server = asked, keepsClient } = flow;
+  const podSideIfOn = (host: HostState, ip: string): Side | undefined =>
+    isPodOn(host, ip) ? podSide(host, ip) : undefined;
+  const lastSide = (host: HostState): Side | undefined => (end ? podSideIfOn(host, server.ip) : externalSide(host));
   const legs: Leg[] = [];
   let packet: PacketAddresses = { source: client, target: asked };
   let isEncapsulated = false;
@@ -132,28 +138,18 @@ function legsOf(
     const previous = pathHosts[i - 1];
     const next = pathHosts[i + 1];
     const before = packet;
-    const into = previous
-      ? peerSide(host, previous, isEncapsulated)
-      : isPodOn(host, client.ip)
-        ? podSide(host, client.ip)
-        : undefined;
+    const into = previous ? peerSide(host, previous, isEncapsulated) : podSideIfOn(host, client.ip);
     if (host === gate) packet = { ...packet, target: server };
     isEncapsulated =
       next !== undefined && routesPodIp(next, packet.target.ip) && interfaceAddressOf(host, tunnel.link) !== undefined;
-    const out = next
-      ? peerSide(host, next, isEncapsulated)
-      : !end
-        ? externalSide(host)
-        : isPodOn(host, server.ip)
-          ? podSide(host, server.ip)
-          : undefined;
+    const out = next ? peerSide(host, next, isEncapsulated) : lastSide(host);
     const isForwarded = into !== undefined;
     const isMasked =
       (previous ? host === gate && !keepsClient : !isEncapsulated && out?.links[0]?.name === primaryInterface) ||
       client.ip === server.ip;
     if (out && (!isForwarded || isMasked)) packet = rewriteSource(packet, out.address, isForwarded);
+    if (host === stopsAt) return into ? [...legs, { host, in: into, before, after: before }] : legs;
     legs.push({ host, in: into, out, before, after: packet });
-    if (host === stopsAt) return [...legs.slice(0, -1), ...(into ? [{ host, in: into, before, after: before }] : [])];
   }
   return legs;
 }

@@ -75,6 +75,26 @@ function listServiceValues(directives: readonly UnitDirective[], wanted: string)
 
 export const defaultStartLimit = { within: 10_000, burst: 5 } as const;
 
+/** systemd accepts the start limit in both the Unit and the Service section. */
+function applyStartLimit(definition: UnitDefinition, key: string, value: string): void {
+  if (/^StartLimitInterval(Sec)?$/.test(key))
+    definition.startLimit = { ...defaultStartLimit, ...definition.startLimit, within: parseTimespan(value) };
+  if (key === 'StartLimitBurst')
+    definition.startLimit = { ...defaultStartLimit, ...definition.startLimit, burst: Number(value) };
+}
+
+function applyServiceSetting(definition: UnitDefinition, key: string, value: string): void {
+  if (key === 'ExecStart') definition.exec = value;
+  if (key === 'Type') definition.type = value;
+  if (key === 'User') definition.user = value;
+  if (key === 'Restart') definition.restart = value;
+  if (key === 'RestartSec') definition.restartAfter = parseTimespan(value);
+  if (key === 'Environment')
+    definition.environment = value === '' ? [] : [...definition.environment, ...splitSystemdWords(value)];
+  if (key === 'EnvironmentFile')
+    definition.environmentFiles = value === '' ? [] : [...definition.environmentFiles, value];
+}
+
 /** Reads the unit's definition from the files currently on disk. An empty value resets a setting. */
 export function readUnitDefinition(host: HostState, unit: string, directories?: readonly string[]): UnitDefinition {
   const definition: UnitDefinition = {
@@ -85,26 +105,15 @@ export function readUnitDefinition(host: HostState, unit: string, directories?: 
     environment: [],
     environmentFiles: [],
   };
-  const lists = { Environment: definition.environment, EnvironmentFile: definition.environmentFiles } as const;
+
   const directives = readDirectives(host, unit, directories);
   const unsimulated = listUnsimulatedDirectives(unitFileNameOf(unit), directives);
   if (unsimulated.length > 0) definition.unsimulated = unsimulated;
   for (const [section, key, value] of directives) {
+    applyStartLimit(definition, key, value);
     if (section === 'Unit' && key === 'Description') definition.description = value;
-    if (/^StartLimitInterval(Sec)?$/.test(key))
-      definition.startLimit = { ...defaultStartLimit, ...definition.startLimit, within: parseTimespan(value) };
-    if (key === 'StartLimitBurst')
-      definition.startLimit = { ...defaultStartLimit, ...definition.startLimit, burst: Number(value) };
     if (section === 'Unit' && key === 'Documentation') definition.documentation.push(...value.split(/\s+/));
-    if (section !== 'Service') continue;
-    if (key === 'ExecStart') definition.exec = value;
-    if (key === 'Type') definition.type = value;
-    if (key === 'User') definition.user = value;
-    if (key === 'Restart') definition.restart = value;
-    if (key === 'RestartSec') definition.restartAfter = parseTimespan(value);
-    if (key !== 'Environment' && key !== 'EnvironmentFile') continue;
-    if (value === '') lists[key].length = 0;
-    else lists[key].push(...(key === 'Environment' ? splitSystemdWords(value) : [value]));
+    if (section === 'Service') applyServiceSetting(definition, key, value);
   }
   if (definition.type !== 'oneshot' && listServiceValues(directives, 'ExecStart').length > 1)
     definition.badSetting =

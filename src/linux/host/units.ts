@@ -140,8 +140,10 @@ export type UnitExit = { code: number; signal?: never } | { signal: string; code
 const cleanSignals = new Set(['HUP', 'INT', 'TERM', 'PIPE']);
 
 /** The unit's Result value: `success`, `exit-code` or `signal`. */
-export const unitResultOf = ({ code = 0, signal }: { code?: number; signal?: string } = {}): string =>
-  signal !== undefined ? (cleanSignals.has(signal) ? 'success' : 'signal') : code === 0 ? 'success' : 'exit-code';
+export const unitResultOf = ({ code = 0, signal }: { code?: number; signal?: string } = {}): string => {
+  if (signal !== undefined) return cleanSignals.has(signal) ? 'success' : 'signal';
+  return code === 0 ? 'success' : 'exit-code';
+};
 
 /** `code=exited, status=1/FAILURE`, `code=killed, status=9/KILL` */
 const formatExit = ({ code, signal }: UnitExit): string =>

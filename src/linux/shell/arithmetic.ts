@@ -28,6 +28,12 @@ const token =
 
 const maxDepth = 64;
 
+function baseOfLiteral(text: string, given: string | undefined): number {
+  if (given) return Number(given);
+  if (/^0[xX]/.test(text)) return 16;
+  return /^0\w/.test(text) ? 8 : 10;
+}
+
 class ArithmeticParser {
   private readonly tokens: string[] = [];
   /** The start offset of each token. */
@@ -168,7 +174,9 @@ class ArithmeticParser {
       return value;
     }
     const value = this.unary();
-    return operator === '-' ? -value : operator === '!' ? BigInt(value === 0n) : operator === '~' ? ~value : value;
+    if (operator === '-') return -value;
+    if (operator === '!') return BigInt(value === 0n);
+    return operator === '~' ? ~value : value;
   }
 
   private postfix(): bigint {
@@ -193,7 +201,7 @@ class ArithmeticParser {
   private number(text: string): bigint {
     const [, given, digits = ''] =
       /^(\d+)#(.+)$/.exec(text) ?? /^()0[xX](\w+)$/.exec(text) ?? /^()0?(\w+)$/.exec(text) ?? [];
-    const base = given ? Number(given) : /^0[xX]/.test(text) ? 16 : /^0\w/.test(text) ? 8 : 10;
+    const base = baseOfLiteral(text, given);
     return [...digits.toLowerCase()].reduce((value, char) => {
       const digit = Number.parseInt(char, 36);
       if (!(digit < base)) throw new ArithmeticError(`${text}: value too great for base (error token is "${text}")`);

@@ -44,7 +44,8 @@ function assignArray(shell: Shell, name: string, elements: readonly Element[], a
     variables.set(name, map);
     return;
   }
-  const list: string[] = append ? (Array.isArray(old) ? [...old] : old === undefined ? [] : [old]) : [];
+  const existing = typeof old === 'string' ? [old] : (old ?? []);
+  const list: string[] = append ? [...existing] : [];
   for (const element of elements) {
     if ('key' in element) list[Number(evaluateArithmetic(element.key, arithmeticVariablesOf(shell)))] = element.value;
     else list.push(element.value);

@@ -4,6 +4,7 @@
 import {
   type CompoundList,
   type HereDocBody,
+  type ParameterDefaultOperation,
   type ParameterExpansionPart,
   type ParsedScript,
   parse,
@@ -159,6 +160,35 @@ function* parameterPieces(shell: Shell, part: ParameterExpansionPart, inQuotes: 
   return yield* scalarPieces(shell, part, all, inQuotes);
 }
 
+/** Implements `${name@A}`. */
+function formatAssignment(name: string, value: string | undefined, flags: string): string {
+  if (value === undefined) return '';
+  return `${flags ? `declare -${flags} ` : ''}${name}=${singleQuoted(value)}`;
+}
+
+/** Implements `-`, `+`, `?` and `=`, with or without a colon. Returns a string if the result is a single value. */
+function* applyDefault(
+  shell: Shell,
+  parameter: string,
+  value: string | undefined,
+  { operator, operand }: ParameterDefaultOperation,
+  inQuotes: boolean,
+): ShellProgram<string | WordSegment[]> {
+  const isEmpty = value === undefined || (operator.startsWith(':') && value === '');
+  const sort = operator.at(-1);
+  if (sort === '+') return isEmpty ? '' : yield* wordPieces(shell, operand, inQuotes);
+  if (!isEmpty) return value;
+  if (sort !== '?' && sort !== '=') return yield* wordPieces(shell, operand, inQuotes);
+
+  const text = yield* expandToString(shell, operand);
+  if (sort === '?') {
+    const standard = operator === '?' ? 'parameter not set' : 'parameter null or not set';
+    throw new ExpansionError(`${parameter}: ${text || standard}`);
+  }
+  shell.variables.set(parameter, text);
+  return text;
+}
+
 /** Expands a parameter as a single value. With `all`, that value is the elements joined by spaces. */
 function* scalarPieces(
   shell: Shell,
@@ -179,27 +209,24 @@ function* scalarPieces(
     const marks = declareFlagsOf(shell.variables.find(parameter) ?? { value });
     const operator = yield* expandToString(shell, operation.operand);
     if (operator === 'a') return [piece(marks)];
-    if (operator === 'A')
-      return [
-        piece(value === undefined ? '' : `${marks ? `declare -${marks} ` : ''}${parameter}=${singleQuoted(value)}`),
-      ];
+    if (operator === 'A') return [piece(formatAssignment(parameter, value, marks))];
   }
   if (operation.type !== 'Default') return [piece(yield* applyParameterOperation(shell, value ?? '', operation))];
-  const empty = value === undefined || (operation.operator.startsWith(':') && value === '');
-  const sort = operation.operator.at(-1);
-  if (sort === '+') return empty ? [piece('')] : yield* wordPieces(shell, operation.operand, inQuotes);
-  if (!empty) return [piece(value ?? '')];
-  if (sort === '?')
-    throw new ExpansionError(
-      `${parameter}: ${(yield* expandToString(shell, operation.operand)) || (operation.operator === '?' ? 'parameter not set' : 'parameter null or not set')}`,
-    );
-  if (sort !== '=') return yield* wordPieces(shell, operation.operand, inQuotes);
-  const assigned = yield* expandToString(shell, operation.operand);
-  shell.variables.set(parameter, assigned);
-  return [piece(assigned)];
+  const result = yield* applyDefault(shell, parameter, value, operation, inQuotes);
+  return typeof result === 'string' ? [piece(result)] : result;
 }
 
 type ParameterOperation = Exclude<NonNullable<ParameterExpansionPart['operation']>, { type: 'Default' }>;
+
+/** Implements `${name@operator}`. */
+function* transformValue(shell: Shell, value: string, operator: string): ShellProgram<string> {
+  if (operator === 'Q') return /[\x00-\x1f\x7f]/.test(value) ? quote(value) : singleQuoted(value);
+  if (operator === 'u') return value.slice(0, 1).toUpperCase() + value.slice(1);
+  if (operator === 'U') return value.toUpperCase();
+  if (operator === 'L') return value.toLowerCase();
+  if (operator === 'E') return expandEscapes(value).text;
+  return operator === 'P' ? yield* expandText(shell, value) : value;
+}
 
 function* applyParameterOperation(shell: Shell, value: string, operation: ParameterOperation): ShellProgram<string> {
   switch (operation.type) {
@@ -219,26 +246,16 @@ function* applyParameterOperation(shell: Shell, value: string, operation: Parame
         ? Number(yield* expandArithmetic(shell, yield* expandToString(shell, operation.length)))
         : undefined;
       const start = from < 0 ? Math.max(value.length + from, 0) : from;
-      return value.slice(start, length === undefined ? undefined : length < 0 ? value.length + length : start + length);
+      if (length === undefined) return value.slice(start);
+      return value.slice(start, length < 0 ? value.length + length : start + length);
     }
     case 'CaseModification': {
       const change = (text: string): string =>
         operation.operator.startsWith('^') ? text.toUpperCase() : text.toLowerCase();
       return operation.operator.length === 2 ? change(value) : change(value.slice(0, 1)) + value.slice(1);
     }
-    case 'Transform': {
-      const operator = yield* expandToString(shell, operation.operand);
-      if (operator === 'Q') return /[\x00-\x1f\x7f]/.test(value) ? quote(value) : singleQuoted(value);
-      if (operator === 'u') return value.slice(0, 1).toUpperCase() + value.slice(1);
-      if (operator === 'P') return yield* expandText(shell, value);
-      return operator === 'U'
-        ? value.toUpperCase()
-        : operator === 'L'
-          ? value.toLowerCase()
-          : operator === 'E'
-            ? expandEscapes(value).text
-            : value;
-    }
+    case 'Transform':
+      return yield* transformValue(shell, value, yield* expandToString(shell, operation.operand));
     default:
       throw new ExpansionError('bad substitution', 1);
   }

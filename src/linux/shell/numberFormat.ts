@@ -68,8 +68,11 @@ export function padToFieldWidth(
   return sign + text.slice(sign.length).padStart(width - sign.length, '0');
 }
 
-const signOf = (isNegative: boolean, flags: string): string =>
-  isNegative ? '-' : flags.includes('+') ? '+' : flags.includes(' ') ? ' ' : '';
+export const signOf = (isNegative: boolean, flags: string): string => {
+  if (isNegative) return '-';
+  if (flags.includes('+')) return '+';
+  return flags.includes(' ') ? ' ' : '';
+};
 
 /** Formats `%f`, `%e`, `%g` and their uppercase forms. */
 export function formatPrintfFloat(value: number, spec: PrintfSpec): string {
@@ -95,7 +98,8 @@ export function formatPrintfInteger(value: bigint, spec: PrintfSpec): string {
   const signed = kind === 'd' || kind === 'i';
   const bare = signed ? value : BigInt.asUintN(64, value);
   const digits = (bare < 0n ? -bare : bare).toString(radix).padStart(precision ?? 0, '0');
-  const prefix = !flags.includes('#') || value === 0n ? '' : radix === 16 ? `0${kind}` : radix === 8 ? '0' : '';
+  const octalPrefix = radix === 8 ? '0' : '';
+  const prefix = !flags.includes('#') || value === 0n ? '' : radix === 16 ? `0${kind}` : octalPrefix;
   const text = (signed ? signOf(bare < 0n, flags) : '') + prefix + (kind === 'X' ? digits.toUpperCase() : digits);
   return padToFieldWidth(text, spec, precision === undefined);
 }

@@ -58,7 +58,8 @@ const translateBracket = (text: string): string => {
           ? ''
           : [from, ...(from === to ? [] : [to])].map(escapeRegexChar).join('-'),
   );
-  return body === '' ? (negated ? '[\\s\\S]' : '[^\\s\\S]') : `[${negated ? '^' : ''}${body}]`;
+  if (body === '') return negated ? '[\\s\\S]' : '[^\\s\\S]';
+  return `[${negated ? '^' : ''}${body}]`;
 };
 
 function groupEnd(pattern: string, from: number): number {
@@ -209,30 +210,32 @@ export function expandPaths(
     shown(base).flatMap((name) => [join(base, name), ...(isLink(join(base, name)) ? [] : below(join(base, name)))]);
   const all = pattern.split('/').filter((step, i, { length }) => step !== '' || (i > 0 && i === length - 1));
   const steps = all.filter((step, i) => !(deep && step === '**' && all[i + 1] === '**'));
+  const matchGlobstar = (base: string, i: number): string[] => {
+    if (base !== '' && !at(base)) return [];
+    // A directory named literally is listed with a trailing slash, and one matched by a pattern without.
+    if (i === steps.length - 1)
+      return [base && !steps.slice(0, i).some(hasPattern) ? `${base}/`.replace('//', '/') : base, ...below(base)];
+    // The path components after a `**` are also matched inside symlinked directories, unless the pattern starts with
+    // that `**`.
+    const isFirst = base === '' && steps[i + 1] !== '';
+    return [base, ...below(base).filter((path) => at(path) && !(isFirst && isLink(path)))];
+  };
+  const matchName = (base: string, step: string): string[] => {
+    if (!hasPattern(step)) {
+      const plain = step.replace(/\\(.)/g, '$1');
+      return plain === '.' || plain === '..' || at(base)?.includes(plain) ? [join(base, plain)] : [];
+    }
+    const fits = compileGlob(step, ignoreCase, true);
+    const names = step.startsWith('.') ? (at(base) ?? []) : shown(base);
+    return names.filter((name) => fits.test(name)).map((name) => join(base, name));
+  };
+  const matchStep = (base: string, step: string, i: number): string[] => {
+    if (step === '') return base !== '' && at(base) ? [`${base}/`.replace(/^\/\//, '/')] : [];
+    return step === '**' && deep ? matchGlobstar(base, i) : matchName(base, step);
+  };
+
   let found = [pattern.startsWith('/') ? '/' : ''];
-  steps.forEach((step, i) => {
-    found = found.flatMap((base) => {
-      if (step === '') return base !== '' && at(base) ? [`${base}/`.replace(/^\/\//, '/')] : [];
-      if (step === '**' && deep) {
-        if (base !== '' && !at(base)) return [];
-        // A directory named literally is listed with a trailing slash, and one matched by a pattern without.
-        if (i === steps.length - 1)
-          return [base && !steps.slice(0, i).some(hasPattern) ? `${base}/`.replace('//', '/') : base, ...below(base)];
-        // The path components after a `**` are also matched inside symlinked directories, unless the pattern starts
-        // with that `**`.
-        const isFirst = base === '' && steps[i + 1] !== '';
-        return [base, ...below(base).filter((path) => at(path) && !(isFirst && isLink(path)))];
-      }
-      if (!hasPattern(step)) {
-        const plain = step.replace(/\\(.)/g, '$1');
-        return plain === '.' || plain === '..' || at(base)?.includes(plain) ? [join(base, plain)] : [];
-      }
-      const fits = compileGlob(step, ignoreCase, true);
-      return (step.startsWith('.') ? (at(base) ?? []) : shown(base))
-        .filter((name) => fits.test(name))
-        .map((name) => join(base, name));
-    });
-  });
+  for (const [i, step] of steps.entries()) found = found.flatMap((base) => matchStep(base, step, i));
   return found.filter((path) => path !== '').sort();
 }
 
@@ -258,14 +261,10 @@ function range(from: string, to: string, by: string | undefined): string[] | und
   const count = Math.floor(Math.abs(b - a) / step) + 1;
   checkCount(count);
   const out: string[] = [];
-  for (let n = a; a <= b ? n <= b : n >= b; n += a <= b ? step : -step)
-    out.push(
-      numbers
-        ? n < 0
-          ? `-${String(-n).padStart(width - 1, '0')}`
-          : String(n).padStart(width, '0')
-        : String.fromCharCode(n),
-    );
+  for (let n = a; a <= b ? n <= b : n >= b; n += a <= b ? step : -step) {
+    const padded = n < 0 ? `-${String(-n).padStart(width - 1, '0')}` : String(n).padStart(width, '0');
+    out.push(numbers ? padded : String.fromCharCode(n));
+  }
   return out;
 }
 
@@ -293,6 +292,28 @@ function findClosing(text: string, from: number, open: string, close: string): n
   return undefined;
 }
 
+/** Splits the braces that open at `from` at their own commas. Returns undefined if they never close. */
+function splitBraces(text: string, from: number): { to: number; pieces: string[] } | undefined {
+  const pieces: string[] = [''];
+  for (let at = from + 1, depth = 1; at < text.length; at += 1) {
+    const end = skip(text, at);
+    const part = text.slice(at, end + 1);
+    at = end;
+    if (part === '{') depth += 1;
+    if (part === '}' && --depth === 0) return { to: at, pieces };
+    if (part === ',' && depth === 1) pieces.push('');
+    else pieces[pieces.length - 1] += part;
+  }
+  return undefined;
+}
+
+/** Braces without a comma expand only if they hold a range, such as `1..5`. */
+function listAlternatives(pieces: string[]): string[] | undefined {
+  if (pieces.length > 1) return pieces;
+  const [low, high, by] = pieces.flatMap((piece) => piece.split('..'));
+  return low !== undefined && high !== undefined ? range(low, high, by) : undefined;
+}
+
 /** Finds the first valid brace expression, and returns its position and alternatives. */
 function findBraceExpression(text: string): { from: number; to: number; pieces: string[] } | undefined {
   for (let from = 0; from < text.length; from += 1) {
@@ -301,23 +322,9 @@ function findBraceExpression(text: string): { from: number; to: number; pieces: 
       from = skipped;
       continue;
     }
-    if (text[from] !== '{') continue;
-    const pieces: string[] = [''];
-    for (let at = from + 1, depth = 1; at < text.length; at += 1) {
-      const end = skip(text, at);
-      const part = text.slice(at, end + 1);
-      at = end;
-      if (part === '{') depth += 1;
-      if (part === '}' && --depth === 0) {
-        const [low, high, by] = pieces.length === 1 ? pieces.flatMap((piece) => piece.split('..')) : [];
-        const all =
-          pieces.length > 1 ? pieces : low !== undefined && high !== undefined ? range(low, high, by) : undefined;
-        if (all) return { from, to: at, pieces: all };
-        break;
-      }
-      if (part === ',' && depth === 1) pieces.push('');
-      else pieces[pieces.length - 1] += part;
-    }
+    const braces = text[from] === '{' ? splitBraces(text, from) : undefined;
+    const pieces = braces && listAlternatives(braces.pieces);
+    if (braces && pieces) return { from, to: braces.to, pieces };
   }
   return undefined;
 }

@@ -60,23 +60,30 @@ const sinkAt = (all: Map<number, InputSource | OutputSink>, number: number): Out
   return found && 'push' in found ? found : closed;
 };
 
+/** Returns the number before the operator, or a new descriptor for `{name}>file`. */
+function resolveDescriptor(shell: Shell, { descriptor }: Redirection, open: RedirectionState): number | undefined {
+  if (!descriptor) return undefined;
+  return descriptor.type === 'FileDescriptor'
+    ? descriptor.value
+    : allocateDescriptor(shell, descriptor.name, open.descriptors);
+}
+
+function* expandHereText(
+  shell: Shell,
+  one: Extract<Redirection, { type: 'HereDoc' | 'HereString' }>,
+): ShellProgram<string> {
+  if (one.type === 'HereString') return `${one.target ? yield* expandToString(shell, one.target) : ''}\n`;
+  const whole = one.delimiter?.quoted ? one.body.text : yield* expandHereDocument(shell, one.body);
+  // A here-document terminated by end of input still gets a final newline.
+  const text = whole === '' || whole.endsWith('\n') ? whole : `${whole}\n`;
+  return one.operator === '<<-' ? text.replace(/^\t+/gm, '') : text;
+}
+
 function* apply(shell: Shell, one: Redirection, open: RedirectionState): ShellProgram<void> {
   const { descriptors } = open;
-  const number =
-    one.descriptor?.type === 'FileDescriptor'
-      ? one.descriptor.value
-      : one.descriptor
-        ? allocateDescriptor(shell, one.descriptor.name, descriptors)
-        : undefined;
-  if (one.type === 'HereDoc') {
-    const whole = one.delimiter?.quoted ? one.body.text : yield* expandHereDocument(shell, one.body);
-    // A here-document terminated by end of input still gets a final newline.
-    const text = whole === '' || whole.endsWith('\n') ? whole : `${whole}\n`;
-    descriptors.set(number ?? 0, new TextSource(one.operator === '<<-' ? text.replace(/^\t+/gm, '') : text));
-    return;
-  }
-  if (one.type === 'HereString') {
-    descriptors.set(number ?? 0, new TextSource(`${one.target ? yield* expandToString(shell, one.target) : ''}\n`));
+  const number = resolveDescriptor(shell, one, open);
+  if (one.type === 'HereDoc' || one.type === 'HereString') {
+    descriptors.set(number ?? 0, new TextSource(yield* expandHereText(shell, one)));
     return;
   }
   const target = yield* expandTarget(shell, one.target);

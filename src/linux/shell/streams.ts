@@ -215,8 +215,8 @@ export class LineReader {
       }
 
       this.isDone = text === undefined;
-      const parts =
-        text === undefined ? (this.rest === '' ? [] : [this.rest]) : (this.rest + text).split(this.delimiter);
+      const unterminated = this.rest === '' ? [] : [this.rest];
+      const parts = text === undefined ? unterminated : (this.rest + text).split(this.delimiter);
       this.rest = text === undefined ? this.rest : (parts.pop() as string);
       this.ready = parts;
       this.at = 0;

@@ -38,13 +38,8 @@ export const ipvsadm = defineSyncTool(
     // ipvsadm loads the kernel module on demand.
     loadModule(kernel, 'ip_vs');
     if (options.has('C') || options.has('S')) return 0;
-    const which = options.has('c')
-      ? 'connections'
-      : options.has('stats')
-        ? 'stats'
-        : options.has('rate')
-          ? 'rate'
-          : 'plain';
+    const counters = (['stats', 'rate'] as const).find((name) => options.has(name));
+    const which = options.has('c') ? 'connections' : (counters ?? 'plain');
     call.out.push(
       `${which === 'connections' ? '' : 'IP Virtual Server version 1.2.1 (size=4096)\n'}${headers[which]}${which === 'plain' ? virtualServers(machine) : ''}`,
     );

@@ -43,7 +43,7 @@ export function formatEntry(host: HostState, entry: JournalEntry, options: Reado
   if (whole) return whole(journalFieldsOf(host, entry), at);
   const bootedAt = (): number =>
     boot === host.facts.bootID ? host.bootedAt : (host.journal?.find((each) => each.boot === boot)?.at ?? at);
-  const source =
-    output === 'with-unit' && unit !== undefined ? (from === 'systemd' ? 'init.scope' : `${unit}.service`) : from;
+  const unitName = from === 'systemd' ? 'init.scope' : `${unit}.service`;
+  const source = output === 'with-unit' && unit !== undefined ? unitName : from;
   return `${timestamps[output]?.(at, bootedAt)}${options.has('no-hostname') ? '' : ` ${host.name}`} ${source}${pid === undefined ? '' : `[${pid}]`}: ${text}`;
 }

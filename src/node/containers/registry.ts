@@ -180,14 +180,10 @@ export function lookUpImage(text: string): RegistryImage | { name: string; error
   const known = findRepository(repository)?.repository;
   if (!known) {
     const host = textBefore(repository, '/');
+    const missingImage = host === 'docker.io' ? denied(name) : notFound(name);
     return {
       name,
-      error:
-        host in privateRegistries || publicHosts.includes(host)
-          ? host === 'docker.io'
-            ? denied(name)
-            : notFound(name)
-          : unknownHost(name, host),
+      error: host in privateRegistries || publicHosts.includes(host) ? missingImage : unknownHost(name, host),
     };
   }
   if (tag && !known.tags.test(tag)) return { name, error: notFound(name) };

@@ -84,7 +84,8 @@ export function mergeKubeletSettings(flags: ReadonlyMap<string, string>, config:
       value === '' ||
       (value === 0 && zeroIsDefault.includes(field)) ||
       (field === 'imageMinimumGCAge' && parseGoDuration(value) === 0);
-    merged[field] = text === undefined ? (isUnset ? fallback : value) : parseFlagValue(text, fallback);
+    const fromFile = isUnset ? fallback : value;
+    merged[field] = text === undefined ? fromFile : parseFlagValue(text, fallback);
   }
   const taints = flags.get('register-with-taints');
   if (taints !== undefined) merged.registerWithTaints = taints.split(',').filter(Boolean).map(parseTaint);

@@ -66,14 +66,12 @@ export class ContainerCreateError extends ContainerConfigError {
 
 export type ContainerKind = 'init' | 'sidecar' | 'main' | 'ephemeral';
 
-export const containerKindOf = (spec: PodSpec, container: Container): ContainerKind =>
-  (spec.ephemeralContainers ?? []).some((c) => c.name === container.name)
-    ? 'ephemeral'
-    : (spec.initContainers ?? []).some((c) => c.name === container.name)
-      ? container.restartPolicy === 'Always'
-        ? 'sidecar'
-        : 'init'
-      : 'main';
+export const containerKindOf = (spec: PodSpec, container: Container): ContainerKind => {
+  if ((spec.ephemeralContainers ?? []).some((c) => c.name === container.name)) return 'ephemeral';
+  if ((spec.initContainers ?? []).some((c) => c.name === container.name))
+    return container.restartPolicy === 'Always' ? 'sidecar' : 'init';
+  return 'main';
+};
 
 export const allContainers = (spec: PodSpec): Container[] => [
   ...(spec.initContainers ?? []),

@@ -32,7 +32,7 @@ import { logFatalError, logKubeletMessage } from './journal.ts';
 import { readHostKubeconfig } from './kubeconfig.ts';
 import { ensureKubeletFiles } from './rootDirectory.ts';
 import { logSettingNotices } from './settingNotices.ts';
-import { kubeletFlagsOf, readKubeletConfigFile } from './settings.ts';
+import { type KubeletConfig, type KubeletFlags, kubeletFlagsOf, readKubeletConfigFile } from './settings.ts';
 import { logKubeletServing, logKubeletStarted, logKubeletVersion } from './startLog.ts';
 import { manifestDirectory, manifestSourceExists } from './staticPods.ts';
 import { validateKubeletConfiguration } from './validation.ts';
@@ -144,6 +144,55 @@ function validateRuntimeEndpoint(host: HostState, endpoint: string): StartupErro
   );
 }
 
+function findClientCaError(host: HostState, flags: KubeletFlags, config: KubeletConfig): StartupError | undefined {
+  const ca = flags.get('client-ca-file') ?? config.authentication?.x509?.clientCAFile;
+  const error = ca && tryLoad(() => loadCABundle('client-ca-bundle', ca, (path) => readFile(host, path))).error;
+  return error ? failed(`failed to run Kubelet: ${error}`, { check: 'clientCA', path: ca }) : undefined;
+}
+
+function findKubeconfigError(host: HostState, flags: KubeletFlags, now: Instant): StartupError | undefined {
+  const kubeconfig = flags.get('kubeconfig');
+  if (!kubeconfig) return undefined;
+  const subject = { check: 'kubeconfig', path: kubeconfig } as const;
+
+  if (!isUsable(host, kubeconfig, now)) {
+    const bootstrap = flags.get('bootstrap-kubeconfig');
+    const error = bootstrap
+      ? decodeError(host, bootstrap)
+      : tryLoad(() => loadKubeconfig(kubeconfig, (path) => readFile(host, path))).error;
+    const step = bootstrap ? 'unable to load bootstrap kubeconfig' : 'invalid kubeconfig';
+    if (error) return failed(`failed to run Kubelet: ${step}: ${error}`, subject);
+  }
+
+  const mistrusted = validateKubeconfigCa(host, kubeconfig);
+  return mistrusted ? failed(mistrusted, subject) : undefined;
+}
+
+function findSettingsError(flags: KubeletFlags, config: KubeletConfig): StartupError | undefined {
+  const mode = flags.get('authorization-mode') ?? (config.authorization?.mode || 'Webhook');
+  if (mode !== 'Webhook' && mode !== 'AlwaysAllow')
+    return failed(`failed to run Kubelet: unknown authorization mode ${mode}`, {
+      check: 'config',
+      path: flags.get('config') ?? '',
+    });
+  const resourceError = resourceSettingsError(flags, config);
+  return resourceError ? failed(`failed to run Kubelet: ${resourceError}`) : undefined;
+}
+
+function findSwapError(host: HostState, flags: KubeletFlags, config: KubeletConfig): StartupError | undefined {
+  const swaps = host.kernel?.swaps ?? [];
+  const failsOnSwap = (flags.get('fail-swap-on') ?? String(config.failSwapOn ?? true)) === 'true';
+  if (swaps.length === 0 || !failsOnSwap) return undefined;
+  const table = [
+    'Filename\t\t\t\tType\t\tSize\t\tUsed\t\tPriority',
+    ...swaps.map((name) => `${name}                               file\t\t2097148\t\t0\t\t-2`),
+  ];
+  return failed(
+    `failed to run Kubelet: running with swap on is not supported, please disable swap! or set --fail-swap-on flag to false. /proc/swaps contained: [${table.join(' ')}]`,
+    { check: 'swap', path: swaps.join(', ') },
+  );
+}
+
 /** Returns undefined if the kubelet can start. */
 export function findStartupError(host: HostState, argv: readonly string[], now: Instant): StartupError | undefined {
   if (host.runtime === 'hollow') return undefined;
@@ -165,45 +214,15 @@ export function findStartupError(host: HostState, argv: readonly string[], now: 
   const invalid = validateKubeletConfiguration(argv, config, release);
   if (invalid)
     return failed(invalid.message, invalid.isInFile ? { check: 'config', path: flags.get('config') ?? '' } : undefined);
-  const ca = flags.get('client-ca-file') ?? config.authentication?.x509?.clientCAFile;
-  const caError = ca && tryLoad(() => loadCABundle('client-ca-bundle', ca, (path) => readFile(host, path))).error;
-  if (caError) return failed(`failed to run Kubelet: ${caError}`, { check: 'clientCA', path: ca });
-  const kubeconfig = flags.get('kubeconfig');
-  const bootstrap = flags.get('bootstrap-kubeconfig');
-  if (kubeconfig && !isUsable(host, kubeconfig, now)) {
-    const error = bootstrap
-      ? decodeError(host, bootstrap)
-      : tryLoad(() => loadKubeconfig(kubeconfig, (path) => readFile(host, path))).error;
-    if (error)
-      return failed(
-        `failed to run Kubelet: ${bootstrap ? 'unable to load bootstrap kubeconfig' : 'invalid kubeconfig'}: ${error}`,
-        { check: 'kubeconfig', path: kubeconfig },
-      );
-  }
-  const mistrusted = kubeconfig && validateKubeconfigCa(host, kubeconfig);
-  if (mistrusted) return failed(mistrusted, { check: 'kubeconfig', path: kubeconfig });
-  const mode = flags.get('authorization-mode') ?? (config.authorization?.mode || 'Webhook');
-  if (mode !== 'Webhook' && mode !== 'AlwaysAllow')
-    return failed(`failed to run Kubelet: unknown authorization mode ${mode}`, {
-      check: 'config',
-      path: flags.get('config') ?? '',
-    });
-  const resourceError = resourceSettingsError(flags, config);
-  if (resourceError) return failed(`failed to run Kubelet: ${resourceError}`);
-  const swaps = host.kernel?.swaps ?? [];
-  if (swaps.length > 0 && (flags.get('fail-swap-on') ?? String(config.failSwapOn ?? true)) === 'true') {
-    const table = [
-      'Filename\t\t\t\tType\t\tSize\t\tUsed\t\tPriority',
-      ...swaps.map((name) => `${name}                               file\t\t2097148\t\t0\t\t-2`),
-    ];
-    return failed(
-      `failed to run Kubelet: running with swap on is not supported, please disable swap! or set --fail-swap-on flag to false. /proc/swaps contained: [${table.join(' ')}]`,
-      { check: 'swap', path: swaps.join(', ') },
-    );
-  }
-  return validateRuntimeEndpoint(
-    host,
-    flags.get('container-runtime-endpoint') ?? (config.containerRuntimeEndpoint || defaultRuntimeEndpoint),
+  return (
+    findClientCaError(host, flags, config) ??
+    findKubeconfigError(host, flags, now) ??
+    findSettingsError(flags, config) ??
+    findSwapError(host, flags, config) ??
+    validateRuntimeEndpoint(
+      host,
+      flags.get('container-runtime-endpoint') ?? (config.containerRuntimeEndpoint || defaultRuntimeEndpoint),
+    )
   );
 }
 

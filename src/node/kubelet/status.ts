@@ -133,7 +133,7 @@ function ephemeralStatus(sync: PodSyncContext, container: Container): ContainerS
 }
 
 function phaseOf(sync: PodSyncContext): PodPhase {
-  const { record, spec, now } = sync;
+  const { record, spec } = sync;
   if (record.failed) return allContainersExited(sync) ? 'Failed' : (sync.pod.status?.phase ?? 'Running');
   if (isPodFinished(sync) && allContainersExited(sync)) {
     const all = [...(spec.initContainers ?? []).filter((c) => containerKindOf(spec, c) === 'init'), ...spec.containers];
@@ -143,11 +143,7 @@ function phaseOf(sync: PodSyncContext): PodPhase {
   const slots = mains.map((c) => getOwn(record.containers, c.name));
   if (record.stopping && allContainersExited(sync) && (isTerminated(sync) || slots.some((slot) => slot?.run)))
     return slots.every((slot) => slot?.run?.exit?.code === 0) ? 'Succeeded' : 'Failed';
-  return slots.every((slot) => slot?.run) && slots.length > 0
-    ? slots.some((slot) => isRunning(slot, now) || slot?.run)
-      ? 'Running'
-      : 'Pending'
-    : 'Pending';
+  return slots.length > 0 && slots.every((slot) => slot?.run) ? 'Running' : 'Pending';
 }
 
 interface Condition {

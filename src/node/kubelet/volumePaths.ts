@@ -81,18 +81,17 @@ export const isScratch = (sync: PodSyncContext, volume: Volume): boolean =>
   ((volume.persistentVolumeClaim !== undefined || volume.ephemeral !== undefined) &&
     hostDirectory(sync, volume) === undefined);
 
+function stripRoot(inside: string, root: string): string | undefined {
+  if (root === '') return inside;
+  if (inside === root) return '';
+  return inside.startsWith(`${root}/`) ? inside.slice(root.length + 1) : undefined;
+}
+
 /** The paths at which a file of a volume appears in a container. Empty if it is not mounted there. */
 export function containerPathsOf(sync: PodSyncContext, container: Container, volume: string, inside: string): string[] {
   return mountsIn(sync, container).flatMap(({ mount, root }) => {
     if (mount.name !== volume) return [];
-    const below =
-      root === ''
-        ? inside
-        : inside === root
-          ? ''
-          : inside.startsWith(`${root}/`)
-            ? inside.slice(root.length + 1)
-            : undefined;
+    const below = stripRoot(inside, root);
     return below === undefined ? [] : [[toPathPrefix(mount.mountPath), below].filter(Boolean).join('/')];
   });
 }

@@ -50,11 +50,8 @@ function validateConstraints(schema: JsonSchema, value: Json): string | undefine
       return `must match ${schema.pattern}${schema.description ? ` (${schema.description})` : ''}`;
   }
   const { minItems = 0 } = schema;
-  return Array.isArray(value) && value.length < minItems
-    ? minItems === 1
-      ? 'must not be empty'
-      : `must have at least ${minItems} entries`
-    : undefined;
+  if (!Array.isArray(value) || value.length >= minItems) return undefined;
+  return minItems === 1 ? 'must not be empty' : `must have at least ${minItems} entries`;
 }
 
 function validateProperties(

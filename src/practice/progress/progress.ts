@@ -352,7 +352,10 @@ export function mergeProgress(own: UserProgress, other: UserProgress): UserProgr
       own.drills,
       other.drills,
       ({ drill, at }) => `${drill} ${at}`,
-      (known, run) => ((run.done === known.done ? run.time > known.time : run.done) ? run : known),
+      (known, run) => {
+        const isLater = run.done === known.done ? run.time > known.time : run.done;
+        return isLater ? run : known;
+      },
     ),
     exams: union(
       own.exams,

@@ -44,11 +44,14 @@ function applyWordDesignator(text: string, line: string): { text: string; length
   const last = words.length - 1;
   const place = (mark: string | undefined): number => (mark === '^' ? 1 : mark === '$' ? last : Number(mark ?? 0));
   const [, first, dash, end, rest, sign] = found;
-  const [from, to] = sign
-    ? sign === '*'
-      ? [1, last]
-      : [place(sign), place(sign)]
-    : [place(first ?? (rest ? '1' : '0')), rest ? last : dash ? (end ? place(end) : last - 1) : place(first)];
+  const findRange = (): [number, number] => {
+    if (sign) return sign === '*' ? [1, last] : [place(sign), place(sign)];
+    const start = place(first ?? (rest ? '1' : '0'));
+    if (rest) return [start, last];
+    if (!dash) return [start, place(first)];
+    return [start, end ? place(end) : last - 1];
+  };
+  const [from, to] = findRange();
   if (from > last + (rest || sign === '*' ? 1 : 0) || to > last)
     throw new HistoryExpansionError(`${found[0]}: bad word specifier`);
   return { text: words.slice(from, to + 1).join(' '), length: found[0].length };

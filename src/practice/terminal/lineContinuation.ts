@@ -8,25 +8,28 @@ interface ContinuationState {
   documents: string[];
 }
 
+/** Returns the delimiter of the here-document that `text` starts with, if any. */
+function readDelimiter(text: string): string[] {
+  const document = /^<<(?!<)-?\s*(?:'([^']+)'|"([^"]+)"|\\?([^\s;&|<>()]+))/.exec(text);
+  const delimiter = document?.[1] ?? document?.[2] ?? document?.[3];
+  return delimiter === undefined ? [] : [delimiter];
+}
+
 function scanLine({ quote, documents }: ContinuationState, line: string): ContinuationState {
   if (quote === '' && documents.length > 0)
     return { quote, documents: line.trimStart() === documents[0] ? documents.slice(1) : documents };
   const more = [...documents];
   let open: Quote = quote;
+  let isInOperator = false;
   for (let i = 0; i < line.length; i += 1) {
     const char = line.charAt(i);
-    if (open !== '') {
-      if (char === '\\' && open === '"') i += 1;
-      else if (char === open) open = '';
-    } else if (char === '\\') i += 1;
+    if (char === '\\' && open !== "'") i += 1;
+    else if (char === open) open = '';
+    else if (open !== '') continue;
     else if (char === "'" || char === '"') open = char;
     else if (char === '#' && /^$|[\s;|&(]$/.test(line.slice(0, i))) break;
-    else if (char === '<') {
-      const document = /^<<(?!<)-?\s*(?:'([^']+)'|"([^"]+)"|\\?([^\s;&|<>()]+))/.exec(line.slice(i));
-      const delimiter = document?.[1] ?? document?.[2] ?? document?.[3];
-      if (delimiter !== undefined) more.push(delimiter);
-      while (line[i + 1] === '<') i += 1;
-    }
+    else if (char === '<' && !isInOperator) more.push(...readDelimiter(line.slice(i)));
+    isInOperator = char === '<';
   }
   return { quote: open, documents: more };
 }

@@ -31,7 +31,9 @@ export const docs: AddCommand = (program) => {
       const style = detectOutputStyle();
       const named = found.find(({ page }) => page.id === query);
       const selected = named ?? pickUnambiguousPage(found);
-      const shown = json ? (named ? [named] : found) : query !== '' && selected ? [selected] : [];
+      const listed = named ? [named] : found;
+      const chosen = query !== '' && selected ? [selected] : [];
+      const shown = json ? listed : chosen;
       exam.recordPages(shown.map(({ page }) => page.id));
       reviews.recordDocsVisit();
       if (named && !exam.isRunning) progress.recordPageRead(named.page.id);

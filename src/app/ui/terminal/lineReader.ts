@@ -15,6 +15,12 @@ import { IncrementalSearch } from './search.ts';
 /** Prefix keys, which wait for a second key. */
 const prefixes = new Set(['ctrl-x', 'ctrl-v', 'ctrl-q', 'ctrl-]', 'alt-ctrl-]']);
 
+function findCharacter(text: string, char: string, cursor: number, direction: number): number {
+  if (char === '') return -1;
+  if (direction > 0) return text.indexOf(char, cursor + 1);
+  return cursor === 0 ? -1 : text.lastIndexOf(char, cursor - 1);
+}
+
 export class PromptLineReader {
   line: EditedLine = emptyLine;
   private readonly history: HistoryNavigator;
@@ -161,14 +167,7 @@ export class PromptLineReader {
   /** Ctrl-] followed by a character: moves the cursor to that character. */
   private find(char: string, direction: -1 | 1): void {
     const { text, cursor } = this.line;
-    const at =
-      char === ''
-        ? -1
-        : direction > 0
-          ? text.indexOf(char, cursor + 1)
-          : cursor === 0
-            ? -1
-            : text.lastIndexOf(char, cursor - 1);
+    const at = findCharacter(text, char, cursor, direction);
     if (at >= 0) this.line = moveCursor(this.line, at);
   }
 

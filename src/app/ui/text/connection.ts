@@ -24,12 +24,17 @@ function describeHops(hops: readonly Hop[], { translations, theme }: TextStyle):
     printable(translations.format(`live.hops.${kind}`, { name }).trim());
   return hops.map(({ kind, name, host, event, params, cause }, i) => {
     const text = printable(translations.format(`live.events.${i > end ? 'unreached' : event}`, params));
+    const markOf = (): 'link' | 'failed' | 'current' | 'passed' => {
+      if (i > end) return 'link';
+      if (i === failed) return 'failed';
+      return i === 0 ? 'current' : 'passed';
+    };
     return {
       ...{ host, isReached: i <= end, isPassed: i < end },
       kind: titleOf({ kind, name: '' }),
       title: titleOf({ kind, name }),
       text: cause ? `${titleOf(cause)}: ${text}` : text,
-      mark: renderMark(i > end ? 'link' : i === failed ? 'failed' : i === 0 ? 'current' : 'passed', theme),
+      mark: renderMark(markOf(), theme),
     };
   });
 }
@@ -84,38 +89,40 @@ function renderBoxes(hops: readonly DrawnHop[], rows: number, style: TextStyle):
     ].entries())
       lines[y] += text;
   };
-  for (const [i, hop] of hops.entries()) {
-    const previous = hops[i - 1];
-    const next = hops[i + 1];
-    const [opens, closes] = [previous, next].map((other) => hop.host && other?.host !== hop.host);
+  const edge = (text: string): string => theme.quiet(text);
+  const side = `${edge('│')} `;
+  const openBox = (previous: DrawnHop | undefined): void =>
+    append(edge('╭'), side, previous ? `${renderLink(previous, 1, style)} ` : side, edge('╰─'));
+  const closeBox = (hop: DrawnHop, next: DrawnHop | undefined): void => {
+    const link = renderLink(hop, 1, style);
+    append(`${edge('╮')} `, side, next ? link + (next.host ? link : ' ') : side, `${edge('╯')} `);
+  };
+  const appendHop = (hop: DrawnHop, next: DrawnHop | undefined, opens: boolean, closes: boolean): void => {
     const label = opens ? ` ${hop.host} ` : '';
-    const width = Math.max(measureColumn(hop, rows), widthOf(label)) - (closes ? 1 : 0);
-    const edge = (text: string): string => theme.quiet(text);
-    if (opens)
-      append(edge('╭'), `${edge('│')} `, previous ? `${renderLink(previous, 1, style)} ` : `${edge('│')} `, edge('╰─'));
+    const width = Math.max(measureColumn(hop, rows), widthOf(label)) - Number(closes);
     const border = (length: number): string => (hop.host ? edge('─'.repeat(length)) : ' '.repeat(length));
-    const cells = [hop.title, ...wrapText(hop.text, measureColumn(hop, rows) - 2)].map((text) =>
+    const [title = '', ...texts] = [hop.title, ...wrapText(hop.text, measureColumn(hop, rows) - 2)].map((text) =>
       fitToWidth(text, width),
     );
-    const [title = '', ...texts] = cells;
-    const isJoined = next && !closes && (next.host === hop.host || !next.host);
-    const link = next
-      ? renderLink(hop, width - (isJoined ? 3 : 2), style) + (isJoined ? ' ' : '')
-      : ' '.repeat(width - 2);
+    const gap = next && !closes && (next.host === hop.host || !next.host) ? ' ' : '';
+    const link = next ? renderLink(hop, width - 2 - gap.length, style) + gap : ' '.repeat(width - 2);
     append(
-      theme.strong(label) + border(width + (opens ? 1 : 0) - widthOf(label)),
+      theme.strong(label) + border(width + Number(opens) - widthOf(label)),
       ' '.repeat(width),
       `${hop.mark} ${link}`,
       border(width),
       [renderTitle(hop, title, style), ...(hop.isReached ? texts : texts.map(edge))],
     );
-    if (closes)
-      append(
-        `${edge('╮')} `,
-        `${edge('│')} `,
-        next ? renderLink(hop, 1, style) + (next.host ? renderLink(hop, 1, style) : ' ') : `${edge('│')} `,
-        `${edge('╯')} `,
-      );
+  };
+
+  for (const [i, hop] of hops.entries()) {
+    const previous = hops[i - 1];
+    const next = hops[i + 1];
+    const opens = Boolean(hop.host) && previous?.host !== hop.host;
+    const closes = Boolean(hop.host) && next?.host !== hop.host;
+    if (opens) openBox(previous);
+    appendHop(hop, next, opens, closes);
+    if (closes) closeBox(hop, next);
   }
   return lines.map((line) => line.trimEnd());
 }

@@ -17,8 +17,10 @@ const maxMissing = 2;
 /** The most rounds that the trend shows. */
 const trendLength = 12;
 
-export const markOfDrill = ({ done, slips, isHinted, penalty }: DrillResult): 'passed' | 'partial' | 'failed' =>
-  done && !penalty ? (slips || isHinted ? 'partial' : 'passed') : 'failed';
+export const markOfDrill = ({ done, slips, isHinted, penalty }: DrillResult): 'passed' | 'partial' | 'failed' => {
+  if (!done || penalty) return 'failed';
+  return slips || isHinted ? 'partial' : 'passed';
+};
 
 export const describeAccuracy = (
   results: readonly DrillResult[],
@@ -60,7 +62,8 @@ export function renderTrend(values: readonly number[]): string {
 
 function describeSuccess(result: DrillResult, { theme, translations }: TextStyle): TextSpan[] {
   const { time, par, inPar, missed, isBest, keys, fewestKeys, slips, isHinted } = result;
-  const pace = missed ? 'tooSlow' : isBest ? 'best' : inPar ? 'inTarget' : 'overTarget';
+  const againstTarget = inPar ? 'inTarget' : 'overTarget';
+  const pace = missed ? 'tooSlow' : isBest ? 'best' : againstTarget;
   const remark = isHinted ? 'hinted' : slips ? 'corrected' : pace;
   const isFirstTry = markOfDrill(result) === 'passed';
   const keystrokes = translations.format(`drill.${(fewestKeys ?? keys) < keys ? 'extraKeystrokes' : 'keystrokes'}`, {

@@ -63,7 +63,8 @@ export function renderItemLine(row: ItemResult, style: TextStyle, note = formatI
 export function renderItemNumber(row: ItemResult, style: TextStyle): string {
   const { item, after } = row;
   const { theme, translations } = style;
-  const key = item ? (item.isWholeTask ? 'work.notes.task' : 'check.item') : 'check.constraints';
+  const itemKey = item?.isWholeTask ? 'work.notes.task' : 'check.item';
+  const key = item ? itemKey : 'check.constraints';
   const wait = after ? theme.quiet(` (${formatItemWait(row, style)})`) : '';
 
   return `${renderItemMark(row, theme)} ${translations.format(key, { number: item?.number ?? 0 })}${wait}`;

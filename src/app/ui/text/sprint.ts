@@ -71,8 +71,11 @@ function renderScore({ results, unplayed }: DrillRound, sprint: SprintScore, sty
 }
 
 /** Wrong answers come first, then skipped drills, and then those with a shorter command. */
-const rankByAdvice = ({ slips, penalty, solution, lacksAliasOnly }: DrillResult): number =>
-  slips ? 0 : penalty ? 1 : solution && !lacksAliasOnly ? 2 : 3;
+const rankByAdvice = ({ slips, penalty, solution, lacksAliasOnly }: DrillResult): number => {
+  if (slips) return 0;
+  if (penalty) return 1;
+  return solution && !lacksAliasOnly ? 2 : 3;
+};
 
 /** Returns the score, and all drills with their advice. */
 export function renderSprint(

@@ -25,22 +25,35 @@ function parseWhyArguments(args: readonly string[], translations: Translations):
   const options = { json: false, all: false };
   const words: string[] = [];
   let namespace: string | undefined;
-  for (const rest = [...args]; rest.length > 0; ) {
+
+  const rest = [...args];
+  const startsCommand = (arg: string | undefined): boolean =>
+    arg === '--' || (words.length === 0 && programs.has(arg ?? ''));
+  const readValue = (attached: string | undefined): string => {
+    const value = attached || rest.shift();
+    if (!value) throw usage;
+    return value;
+  };
+
+  while (rest.length > 0 && !startsCommand(rest[0])) {
     const arg = rest.shift() ?? '';
-    if (arg === '--' || (words.length === 0 && programs.has(arg))) {
-      const argv = arg === '--' ? rest : [arg, ...rest];
-      if (words.length > 0 || namespace !== undefined || !argv.join('').trim()) throw usage;
-      return { ...options, target: { argv } };
-    }
-    const [, flag, value] = /^(-n|--namespace|--lang)=?(.*)$/s.exec(arg) ?? [];
-    const given = flag && (value || rest.shift());
-    if (flag && !given) throw usage;
-    if (flag) namespace = flag === '--lang' ? namespace : given;
-    else if (arg === '--json' || arg === '--all') options[arg === '--json' ? 'json' : 'all'] = true;
+    const [, flag, attached] = /^(-n|--namespace|--lang)=?(.*)$/s.exec(arg) ?? [];
+    if (flag === '--lang') readValue(attached);
+    else if (flag) namespace = readValue(attached);
+    else if (arg === '--json') options.json = true;
+    else if (arg === '--all') options.all = true;
     else if (arg.startsWith('-')) throw usage;
     else words.push(arg);
   }
-  if (words.length === 0 && namespace === undefined) return { ...options, target: undefined };
+
+  const namesObject = words.length > 0 || namespace !== undefined;
+  if (rest.length > 0) {
+    const argv = rest.slice(Number(rest[0] === '--'));
+    if (namesObject || !argv.join('').trim()) throw usage;
+    return { ...options, target: { argv } };
+  }
+  if (!namesObject) return { ...options, target: undefined };
+
   const [type, name, extra] = words.flatMap((word) => word.split('/'));
   if (!type || !name || extra !== undefined) throw usage;
   return { ...options, target: { type, name, namespace } };

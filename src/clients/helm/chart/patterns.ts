@@ -35,6 +35,8 @@ export function compilePathPattern(pattern: string): (path: string) => boolean {
   return (path) => regexp.test(path);
 }
 
+const wildcardSources: Readonly<Record<string, string>> = { '*': '[^/]*', '?': '[^/]' };
+
 /**
  * Compiles a .Files.Glob pattern, in which `**` also matches `/` and `{a,b}` lists alternatives. A pattern with
  * unclosed braces matches everything.
@@ -58,8 +60,8 @@ export function compileFilesGlob(pattern: string): (path: string) => boolean {
     } else if (char === '}' && depth > 0) {
       source += ')';
       depth--;
-    } else
-      source += char === '*' ? '[^/]*' : char === '?' ? '[^/]' : char === ',' && depth > 0 ? '|' : escapeRegExp(char);
+    } else if (char === ',' && depth > 0) source += '|';
+    else source += wildcardSources[char] ?? escapeRegExp(char);
   }
   if (depth > 0) return () => true;
   const regexp = goRegexp(`(?s)^${source}$`);

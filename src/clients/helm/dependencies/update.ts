@@ -75,7 +75,8 @@ function resolveVersions(
     const directory = isLocalDependency(each) ? findLocalDependencyDir(call, path, each) : undefined;
     if (repository === '') return { name, repository, version };
     const own = directory && loadChart(call.environment.files, directory).metadata.version;
-    const found = directory ? (own && range.has(parseVersion(own)) ? own : undefined) : sources.newest(each);
+    const local = own && range.has(parseVersion(own)) ? own : undefined;
+    const found = directory ? local : sources.newest(each);
     if (!found) missing.push(`${goQuote(name)} (repository ${goQuote(repository)}, version ${goQuote(version)})`);
     return { name, repository, version: found ?? version };
   });

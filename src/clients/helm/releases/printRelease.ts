@@ -54,7 +54,8 @@ export function fetchReleaseResources(
     selectors.add(selector);
     try {
       const pods = cluster.pods(info.namespace, selector, accept);
-      add('v1/Pod(related)', accept === 'table' ? (pods.rows?.length ? [pods] : []) : pods.items);
+      const tables = pods.rows?.length ? [pods] : [];
+      add('v1/Pod(related)', accept === 'table' ? tables : pods.items);
     } catch (error) {
       log(call, 'WARN', 'get the relation pod is failed', { error: errorMessage(error) });
     }

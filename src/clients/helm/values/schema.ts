@@ -19,8 +19,11 @@ interface SchemaError {
 
 type Schema = Record<string, Json>;
 
-const typeOf = (value: Json): string =>
-  value === null ? 'null' : Array.isArray(value) ? 'array' : typeof value === 'bigint' ? 'number' : typeof value;
+const typeOf = (value: Json): string => {
+  if (value === null) return 'null';
+  if (Array.isArray(value)) return 'array';
+  return typeof value === 'bigint' ? 'number' : typeof value;
+};
 const typeOrder = ['null', 'boolean', 'number', 'integer', 'string', 'array', 'object'];
 const isObject = (value: Json): value is Record<string, Json> => typeOf(value) === 'object';
 const isNumber = (value: Json): value is number | bigint => typeof value === 'number' || typeof value === 'bigint';

@@ -67,15 +67,13 @@ function itemsOf(list: Json[], part: string, create: boolean): (string | number)
 function findFields(value: Json, parts: readonly string[], create: boolean): FieldRef[] {
   const [part = '', ...rest] = parts;
   const name = /^\[([^=]+)\]$/.exec(part)?.[1] ?? part;
-  const keys = Array.isArray(value)
-    ? itemsOf(value, part, create)
-    : !isObject(value)
-      ? []
-      : part === '*'
-        ? Object.keys(value)
-        : Object.hasOwn(value, name) || create
-          ? [name]
-          : [];
+  const listKeys = () => {
+    if (Array.isArray(value)) return itemsOf(value, part, create);
+    if (!isObject(value)) return [];
+    if (part === '*') return Object.keys(value);
+    return Object.hasOwn(value, name) || create ? [name] : [];
+  };
+  const keys = listKeys();
   if (rest.length === 0) return keys.map((key) => ({ holder: value, key }));
   return keys.flatMap((key) => {
     if (create && (value[key] === undefined || value[key] === null)) value[key] = emptyFor(rest[0]);

@@ -174,17 +174,17 @@ export function policyRow(
   return [policy.metadata.name, count, kind ? `${kind.apiVersion}/${kind.kind}` : '<unset>', ageOf(policy, now)];
 }
 
+function formatParamRef(ref: Json): string {
+  if (!ref) return '<unset>';
+  if (ref.name) return `${ref.namespace || '*'}/${ref.name}`;
+  return ref.selector ? formatLabels(ref.selector.matchLabels) : '<unset>';
+}
+
 export function bindingRow(
   { metadata, spec }: ValidatingAdmissionPolicyBinding | MutatingAdmissionPolicyBinding,
   now: number,
 ): TableRowCell[] {
   const ref = spec?.paramRef;
-  const params = !ref
-    ? '<unset>'
-    : ref.name
-      ? `${ref.namespace || '*'}/${ref.name}`
-      : ref.selector
-        ? formatLabels(ref.selector.matchLabels)
-        : '<unset>';
+  const params = formatParamRef(ref);
   return [metadata.name, spec?.policyName ?? '', params, ageOf({ metadata }, now)];
 }

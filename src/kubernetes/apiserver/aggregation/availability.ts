@@ -59,8 +59,12 @@ function checkAvailability({ spec }: KubeObject, context: ComponentContext): Ava
     );
   const servers = spec.group === 'metrics.k8s.io' ? listMetricsServers(named, listening.name ?? '', client) : [];
   // An EndpointSlice lists a Pod that is not ready while its controller is not working.
-  const code =
-    servers.length === 0 ? undefined : isProxyClientRejected(context) ? 401 : servers.some(isReady) ? 200 : 500;
+  const probe = (): number | undefined => {
+    if (servers.length === 0) return undefined;
+    if (isProxyClientRejected(context)) return 401;
+    return servers.some(isReady) ? 200 : 500;
+  };
+  const code = probe();
   if (code === 200) return { status: 'True', reason: 'Passed', message: 'all checks passed' };
   const address = `${service.spec.clusterIP}:${port}`;
   const url = `https://${address}/apis/${spec.group}/${spec.version}`;

@@ -156,7 +156,11 @@ export function compareKubeVersions(a: string, b: string): number {
   };
   const x = parse(a);
   const y = parse(b);
-  if (!x || !y) return x ? -1 : y ? 1 : a < b ? -1 : 1;
+  if (!x || !y) {
+    if (x) return -1;
+    if (y) return 1;
+    return a < b ? -1 : 1;
+  }
   return y[0] - x[0] || y[1] - x[1] || y[2] - x[2];
 }
 

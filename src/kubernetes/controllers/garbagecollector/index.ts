@@ -101,14 +101,12 @@ function deleteIfUnowned({ at, object }: GarbageCollectorItem, context: Componen
   }
   const hasDependents = (): boolean =>
     dependentsOf(client, object.metadata.uid ?? '', object.metadata.namespace).length > 0;
-  const policy: PropagationPolicy =
-    states.includes('waiting') && hasDependents()
-      ? 'Foreground'
-      : hasFinalizer(object, orphanFinalizer)
-        ? 'Orphan'
-        : hasFinalizer(object, foregroundFinalizer)
-          ? 'Foreground'
-          : 'Background';
+  const choosePolicy = (): PropagationPolicy => {
+    if (states.includes('waiting') && hasDependents()) return 'Foreground';
+    if (hasFinalizer(object, orphanFinalizer)) return 'Orphan';
+    return hasFinalizer(object, foregroundFinalizer) ? 'Foreground' : 'Background';
+  };
+  const policy: PropagationPolicy = choosePolicy();
   ignoreNotFound(() =>
     client.delete(at.resource, object.metadata.name, object.metadata.namespace, {
       propagationPolicy: policy,

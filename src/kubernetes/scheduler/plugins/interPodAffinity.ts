@@ -123,16 +123,15 @@ function createScorer(
     const value = getOwn(info.labels, key);
     if (value !== undefined) domainScores.set(`${key}=${value}`, (domainScores.get(`${key}=${value}`) ?? 0) + weight);
   };
-  for (const info of cycle.nodes) {
-    for (const other of info.pods) {
-      for (const { term, weight } of own) if (term.matches(other)) count(term.key, info, weight);
-      for (const term of terms(other, 'podAffinity')) if (term.matches(pod)) count(term.key, info, hardWeight);
-      for (const { term, weight } of preferences(other, 'podAffinity'))
-        if (term.matches(pod)) count(term.key, info, weight);
-      for (const { term, weight } of preferences(other, 'podAntiAffinity'))
-        if (term.matches(pod)) count(term.key, info, -weight);
-    }
-  }
+  const countPod = (other: Pod, info: NodeInfo): void => {
+    for (const { term, weight } of own) if (term.matches(other)) count(term.key, info, weight);
+    for (const term of terms(other, 'podAffinity')) if (term.matches(pod)) count(term.key, info, hardWeight);
+    for (const { term, weight } of preferences(other, 'podAffinity'))
+      if (term.matches(pod)) count(term.key, info, weight);
+    for (const { term, weight } of preferences(other, 'podAntiAffinity'))
+      if (term.matches(pod)) count(term.key, info, -weight);
+  };
+  for (const info of cycle.nodes) for (const other of info.pods) countPod(other, info);
   return (nodes) => {
     const raw = nodes.map((info) =>
       Object.keys(info.labels).reduce((sum, key) => sum + (domainScores.get(`${key}=${info.labels[key]}`) ?? 0), 0),

@@ -10,8 +10,10 @@ const ifInstalled = (names: string, source: BaseFileSource): BaseFileSource => {
   return (host) => (names.split(' ').some((name) => host.packages?.[name]) ? installed(host) : undefined);
 };
 
-const ifUnitActive = (unit: string, source: BaseFileSource) => (host: HostState) =>
-  host.units[unit]?.active === 'active' ? (typeof source === 'function' ? source(host) : source) : undefined;
+const ifUnitActive = (unit: string, source: BaseFileSource) => (host: HostState) => {
+  if (host.units[unit]?.active !== 'active') return undefined;
+  return typeof source === 'function' ? source(host) : source;
+};
 
 const containerd = {
   '/usr/bin/containerd': 44_113_480,

@@ -64,11 +64,8 @@ function printDirectoryStack({ shell, out }: CommandCall, flags: ReadonlyMap<str
 /** Parses `+1` or `-0` into an index into the list that `dirs` prints, counted from its start or end. */
 function parseStackIndex(call: CommandCall, word: string | undefined): number | undefined {
   const found = /^([+-])(\d+)$/.exec(word ?? '');
-  return found
-    ? found[1] === '+'
-      ? Number(found[2])
-      : directoryStackOf(call.shell).length - Number(found[2])
-    : undefined;
+  if (!found) return undefined;
+  return found[1] === '+' ? Number(found[2]) : directoryStackOf(call.shell).length - Number(found[2]);
 }
 
 export const pushd = syncCommand((call) => {

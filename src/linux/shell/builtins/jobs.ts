@@ -18,14 +18,11 @@ function jobOf({ shell }: CommandCall, text: string): ShellJob | undefined {
   return shell.jobs.find(({ pid }) => String(pid) === text);
 }
 
-const state = ({ task }: ShellJob): string =>
-  task.isStopped && !task.done
-    ? 'Stopped'
-    : !task.done
-      ? 'Running'
-      : task.status === 0
-        ? 'Done'
-        : (describeSignalExit(task.status as number) ?? `Exit ${task.status}`);
+const state = ({ task }: ShellJob): string => {
+  if (task.isStopped && !task.done) return 'Stopped';
+  if (!task.done) return 'Running';
+  return task.status === 0 ? 'Done' : (describeSignalExit(task.status as number) ?? `Exit ${task.status}`);
+};
 
 /** `[1]+  Done                    sleep 5` */
 function formatJobLine(shell: Shell, job: ShellJob, pid = ''): string {
@@ -183,42 +180,47 @@ function listSignals(call: CommandCall): number {
   return status;
 }
 
+/** Returns a falsy value if no process has this PID. */
+function signalPid(call: CommandCall, pid: number, signal: string): boolean | 'refused' | undefined {
+  const { machine } = call.shell;
+  const row = machine.system && readProcessTable(call).rows.find((each) => each.end && each.pid === pid);
+  return row ? signalProcess(call, row, signal) : machine.signal?.(pid, signal);
+}
+
+function signalJob(shell: Shell, job: ShellJob, signal: string): void {
+  if (signal === '0' || signal === 'CONT' || job.shell?.deliverSignal(signal)) return;
+  for (const task of new Set([job.task, ...(job.group ?? [])])) shell.tasks.signal(task, signal);
+  job.isKilled = true;
+}
+
+/** Signals a job, the shell itself or another process. Returns the error message if that fails. */
+function signalTarget(call: CommandCall, target: string, signal: string): string | undefined {
+  const { shell } = call;
+  const job = jobOf(call, target);
+  if (job) return void signalJob(shell, job, signal);
+  if (target === String(shell.pid) && shell.machine.pid === undefined) {
+    if (signal !== '0') shell.main.signals.push(signal);
+    return undefined;
+  }
+
+  const answer = /^\d+$/.test(target) && signalPid(call, Number(target), signal);
+  if (answer) return answer === 'refused' ? `(${target}) - Operation not permitted` : undefined;
+  // PID 0 means the sender's process group.
+  if (target === '0') throw new ShellExit(128 + signalNumber(signal));
+  if (target.startsWith('%')) return `${target}: no such job`;
+  return /^-?\d+$/.test(target) ? `(${target}) - No such process` : `${target}: arguments must be process or job IDs`;
+}
+
 export const kill = syncCommand((call) => {
-  const { args, shell } = call;
+  const { args } = call;
   if (args[0] === '-l' || args[0] === '-L') return listSignals(call);
   const request = parseKillArgs(call);
   if (typeof request === 'number') return request;
   const { signal, targets } = request;
   let status = 0;
   for (const target of targets) {
-    const job = jobOf(call, target);
-    if (!job && target === String(shell.pid) && shell.machine.pid === undefined) {
-      if (signal !== '0') shell.main.signals.push(signal);
-      continue;
-    }
-    const pid = !job && /^\d+$/.test(target) ? Number(target) : undefined;
-    const row =
-      pid !== undefined && shell.machine.system
-        ? readProcessTable(call).rows.find((each) => each.end && each.pid === pid)
-        : undefined;
-    const answer = row ? signalProcess(call, row, signal) : pid !== undefined && shell.machine.signal?.(pid, signal);
-    if (answer === 'refused') status = reportBuiltinError(call, `(${target}) - Operation not permitted`);
-    if (answer) continue;
-    // PID 0 means the sender's process group.
-    if (target === '0') throw new ShellExit(128 + signalNumber(signal));
-    if (!job)
-      status = reportBuiltinError(
-        call,
-        target.startsWith('%')
-          ? `${target}: no such job`
-          : /^-?\d+$/.test(target)
-            ? `(${target}) - No such process`
-            : `${target}: arguments must be process or job IDs`,
-      );
-    else if (signal !== '0' && signal !== 'CONT' && !job.shell?.deliverSignal(signal)) {
-      for (const task of new Set([job.task, ...(job.group ?? [])])) shell.tasks.signal(task, signal);
-      job.isKilled = true;
-    }
+    const problem = signalTarget(call, target, signal);
+    if (problem) status = reportBuiltinError(call, problem);
   }
   return status;
 });

@@ -19,37 +19,42 @@ function printVariables({ shell, out }: CommandCall): number {
   return 0;
 }
 
-export const set = syncCommand((call) => {
-  const { args, shell, out } = call;
-  if (args.length === 0) return printVariables(call);
-  for (let i = 0; ; i += 1) {
-    const arg = args[i];
-    if (arg === undefined) break;
-    if (arg === '-') {
-      for (const name of ['xtrace', 'verbose']) setShellOption(shell, name, false);
-      if (i + 1 < args.length) shell.args = args.slice(i + 1);
+/** Applies a word such as `-eo`, where `o` takes its name from `rest`. Returns a status if the command ends here. */
+function applyOptionLetters(call: CommandCall, word: string, rest: string[]): number | undefined {
+  const { shell } = call;
+  const on = word.startsWith('-');
+  for (const letter of word.slice(1)) {
+    if (letter === 'o' && rest.length === 0) {
+      const format = on ? row : command;
+      for (const option of setOptionNames) call.out.push(format(option, shell.options.has(option)));
       return 0;
     }
-    if (arg === '--' || !/^[-+]./.test(arg)) {
-      shell.args = args.slice(arg === '--' ? i + 1 : i);
-      return 0;
-    }
-    const on = arg.startsWith('-');
-    for (const letter of arg.slice(1)) {
-      const name = letter === 'o' ? args[++i] : optionOfLetter[letter];
-      if (letter === 'o' && name === undefined) {
-        for (const option of setOptionNames) out.push((on ? row : command)(option, shell.options.has(option)));
-        return 0;
-      }
-      if (name === undefined || !setOptionNames.includes(name))
-        return letter === 'o'
-          ? reportBuiltinError(call, `${name}: invalid option name`, 2)
-          : reportBuiltinUsageError(call, `${arg[0]}${letter}: invalid option`);
-      setShellOption(shell, name, on);
-      if (on && name === 'vi' && shell.interactive)
-        call.err.push(formatLimitNotice('vi mode', 'The prompt keeps the Emacs keys.'));
-    }
+    const name = (letter === 'o' ? rest.shift() : optionOfLetter[letter]) ?? '';
+    if (!setOptionNames.includes(name))
+      return letter === 'o'
+        ? reportBuiltinError(call, `${name}: invalid option name`, 2)
+        : reportBuiltinUsageError(call, `${word[0]}${letter}: invalid option`);
+    setShellOption(shell, name, on);
+    if (on && name === 'vi' && shell.interactive)
+      call.err.push(formatLimitNotice('vi mode', 'The prompt keeps the Emacs keys.'));
   }
+  return undefined;
+}
+
+export const set = syncCommand((call) => {
+  const { shell } = call;
+  if (call.args.length === 0) return printVariables(call);
+
+  const rest = [...call.args];
+  while (rest[0] !== '--' && /^[-+]./.test(rest[0] ?? '')) {
+    const status = applyOptionLetters(call, rest.shift() as string, rest);
+    if (status !== undefined) return status;
+  }
+
+  const [first, ...operands] = rest;
+  if (first === '-') for (const name of ['xtrace', 'verbose']) setShellOption(shell, name, false);
+  if (first === '--' || (first === '-' && operands.length > 0)) shell.args = operands;
+  else if (first !== undefined && first !== '-') shell.args = rest;
   return 0;
 });
 
@@ -59,12 +64,11 @@ export const shopt = syncCommand((call) => {
   if (unknown !== undefined) return reportBuiltinUsageError(call, `-${unknown}: invalid option`);
   const known = flags.has('o') ? setOptionNames : shoptNames;
   const turned = flags.has('s') ? true : flags.has('u') ? false : undefined;
-  const show = (name: string): string =>
-    flags.has('p')
-      ? flags.has('o')
-        ? command(name, isShellOptionOn(shell, name))
-        : `shopt -${isShellOptionOn(shell, name) ? 's' : 'u'} ${name}\n`
-      : row(name, isShellOptionOn(shell, name));
+  const show = (name: string): string => {
+    const isOn = isShellOptionOn(shell, name);
+    if (!flags.has('p')) return row(name, isOn);
+    return flags.has('o') ? command(name, isOn) : `shopt -${isOn ? 's' : 'u'} ${name}\n`;
+  };
   if (rest.length === 0) {
     for (const name of known)
       if (!flags.has('q') && (turned === undefined || isShellOptionOn(shell, name) === turned)) out.push(show(name));

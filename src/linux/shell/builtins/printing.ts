@@ -1,3 +1,4 @@
+import { signOf } from '../numberFormat.ts';
 // echo and printf.
 
 import { expandEscapes } from '../escapes.ts';
@@ -26,29 +27,30 @@ export const echo: ShellCommand = function* ({ name, args, out, shell }) {
 
 const pattern = /%([-+ #0']*)(\*|\d+)?(?:\.(\*|\d+)?)?(?:[hlLjzt]*)([a-zA-Z%])|%\(([^)]*)\)T/g;
 
-const quoteWord = (text: string): string =>
-  text === ''
-    ? "''"
-    : /^[\w@%+=:,./-]+$/.test(text)
-      ? text
-      : /[\n\t]/.test(text)
-        ? `$'${text.replaceAll('\\', '\\\\').replaceAll("'", "\\'").replaceAll('\n', '\\n').replaceAll('\t', '\\t')}'`
-        : text.replace(/[^\w@%+=:,./-]/g, '\\$&');
+const quoteWord = (text: string): string => {
+  if (text === '') return "''";
+  if (/^[\w@%+=:,./-]+$/.test(text)) return text;
+  if (/[\n\t]/.test(text))
+    return `$'${text.replaceAll('\\', '\\\\').replaceAll("'", "\\'").replaceAll('\n', '\\n').replaceAll('\t', '\\t')}'`;
+  return text.replace(/[^\w@%+=:,./-]/g, '\\$&');
+};
 
 interface Formatted {
   text: string;
   problems: string[];
 }
 
+/** A leading zero means octal. Returns NaN if the text is not an integer. */
+function readIntegerLiteral(text: string): number {
+  if (/^\s*[-+]?0\d+$/.test(text)) return Number.parseInt(text, 8);
+  return /^\s*[-+]?(0[xX][0-9a-fA-F]+|\d+)\s*$/.test(text) ? Number(text) : Number.NaN;
+}
+
 /** Parses an integer argument. An invalid one is added to `problems`. */
 function parseInteger(text: string | undefined, problems: string[]): number {
   if (text === undefined || text === '') return 0;
   if (/^["']/.test(text)) return text.codePointAt(1) ?? 0;
-  const value = /^\s*[-+]?(0[xX][0-9a-fA-F]+|\d+)\s*$/.test(text)
-    ? /^\s*[-+]?0\d+$/.test(text)
-      ? Number.parseInt(text, 8)
-      : Number(text)
-    : Number.NaN;
+  const value = readIntegerLiteral(text);
   if (Number.isNaN(value)) problems.push(`${text}: invalid number`);
   return Number.isNaN(value) ? Number.parseInt(text, 10) || 0 : value;
 }
@@ -70,8 +72,9 @@ function formatInteger(value: number, kind: string, flags: string, digits: numbe
   const magnitude = (
     value < 0 && radix !== 10 ? BigInt.asUintN(64, BigInt(value)).toString(radix) : Math.abs(value).toString(radix)
   ).padStart(digits ?? 0, '0');
-  const prefix = flags.includes('#') ? (radix === 16 ? `0${kind}` : radix === 8 ? '0' : '') : '';
-  const sign = radix !== 10 ? '' : value < 0 ? '-' : flags.includes('+') ? '+' : flags.includes(' ') ? ' ' : '';
+  const radixPrefix = radix === 16 ? `0${kind}` : radix === 8 ? '0' : '';
+  const prefix = flags.includes('#') ? radixPrefix : '';
+  const sign = radix === 10 ? signOf(value < 0, flags) : '';
   const shown = sign + prefix + (kind === 'X' ? magnitude.toUpperCase() : magnitude);
   return flags.includes('0') && !flags.includes('-') && digits === undefined
     ? sign + prefix + shown.slice((sign + prefix).length).padStart(width - (sign + prefix).length, '0')
@@ -104,6 +107,18 @@ function applyFormat(
     if ('eEfFgG'.includes(kind)) return formatFloat(Number(take() ?? 0) || 0, kind, flags, digits);
     return formatInteger(number(take()), kind, flags, digits, width);
   };
+  const formatTime = (time: string): string => {
+    const at = take();
+    return dateText(time || '%X', at === undefined || at === '-1' || at === '-2' ? now : Number(at) * 1000);
+  };
+  const readAmount = (text: string): number => (text === '*' ? number(take()) : Number(text));
+
+  /** A negative width aligns to the left. Integers are already padded with zeros. */
+  function padField(body: string, kind: string, flags: string, width: number): string {
+    if (flags.includes('-') || width < 0) return body.padEnd(Math.abs(width));
+    return body.padStart(width, flags.includes('0') && 'eEfFgG'.includes(kind) ? '0' : ' ');
+  }
+
   const text = format.replace(
     pattern,
     (
@@ -115,19 +130,14 @@ function applyFormat(
       time: string | undefined,
     ) => {
       if (stop) return '';
-      if (time !== undefined) {
-        const at = take();
-        return dateText(time || '%X', at === undefined || at === '-1' || at === '-2' ? now : Number(at) * 1000);
-      }
+      if (time !== undefined) return formatTime(time);
       if (kind === undefined) return '';
       if (kind === '%') return '%';
-      const given = width === '*' ? number(take()) : Number(width ?? 0);
+      const given = readAmount(width ?? '0');
       const implied = /\.(?=[a-zA-Z])/.test(whole) ? 0 : undefined;
-      const digits = precision === '*' ? number(take()) : precision === undefined ? implied : Number(precision);
+      const digits = precision === undefined ? implied : readAmount(precision);
       const flags = marks ?? '';
-      const body = convert(kind, flags, digits, given);
-      const zero = flags.includes('0') && 'eEfFgG'.includes(kind) && !flags.includes('-');
-      return flags.includes('-') || given < 0 ? body.padEnd(Math.abs(given)) : body.padStart(given, zero ? '0' : ' ');
+      return padField(convert(kind, flags, digits, given), kind, flags, given);
     },
   );
   return { text, problems, used, stop };

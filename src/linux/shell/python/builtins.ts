@@ -160,7 +160,10 @@ const plainFunctions: Readonly<Record<string, PySyncCall>> = {
   range,
   repr: ([value = null]) => repr(value),
   format: ([value = null, spec = '']) => applyFormatSpec(value, textOf(spec)),
-  abs: ([value = null]) => (typeof value === 'bigint' ? (value < 0n ? -value : value) : Math.abs(toNumber(value))),
+  abs: ([value = null]) => {
+    if (typeof value !== 'bigint') return Math.abs(toNumber(value));
+    return value < 0n ? -value : value;
+  },
   round: ([value = null, digits = null]) => {
     if (typeof value === 'bigint') return value;
     const rounded = Number(formatFixed(toNumber(value), Math.max(0, Number(digits))));

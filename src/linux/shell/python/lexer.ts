@@ -73,6 +73,34 @@ function parseNumber(text: string): bigint | number {
   return /^(0x[\da-f]+|0o[0-7]+|0b[01]+|\d+)$/i.test(digits) ? BigInt(digits) : Number(digits);
 }
 
+const bracketSteps: Readonly<Record<string, number>> = { '(': 1, '[': 1, '{': 1, ')': -1, ']': -1, '}': -1 };
+
+/** Updates the stack of indentation depths for a new line, and returns the tokens that open or close blocks. */
+function changeDepth(depths: number[], indentation: string, line: number): PythonToken[] {
+  const depth = indentation.replaceAll('\t', '        ').length;
+  if (depth > (depths.at(-1) as number)) {
+    depths.push(depth);
+    return [{ type: 'indent', line }];
+  }
+  const tokens: PythonToken[] = [];
+  for (; depth < (depths.at(-1) as number); depths.pop()) tokens.push({ type: 'dedent', line });
+  if (depth !== depths.at(-1)) throw new PythonSyntaxError('unindent does not match any outer indentation level', line);
+  return tokens;
+}
+
+function readToken(text: string, line: number): { token: PythonToken; length: number } {
+  if (text.startsWith('\n')) return { token: { type: 'newline', line }, length: 1 };
+  const string = readString(text, line);
+  if (string) return string;
+  const [word] = /^[\p{L}_][\p{L}\p{N}_]*/u.exec(text) ?? [];
+  if (word) return { token: { type: 'name', text: word, line }, length: word.length };
+  const [digits] = /^(?:0[xXoObB][\da-fA-F_]+|(?:\d[\d_]*\.?[\d_]*|\.\d[\d_]*)(?:[eE][-+]?\d+)?)/.exec(text) ?? [];
+  if (digits) return { token: { type: 'number', value: parseNumber(digits), line }, length: digits.length };
+  const [operator] = operators.exec(text) ?? [];
+  if (operator) return { token: { type: 'op', text: operator, line }, length: operator.length };
+  throw new PythonSyntaxError('invalid syntax', line);
+}
+
 export function tokenizePython(source: string): PythonToken[] {
   const tokens: PythonToken[] = [];
   const depths = [0];
@@ -91,43 +119,24 @@ export function tokenizePython(source: string): PythonToken[] {
         take(blank.length);
         continue;
       }
-      const depth = (/^[ \t]*/.exec(text)?.[0] ?? '').replaceAll('\t', '        ').length;
-      take(/^[ \t]*/.exec(text)?.[0].length ?? 0);
-      if (depth > (depths.at(-1) as number)) {
-        depths.push(depth);
-        tokens.push({ type: 'indent', line });
-      }
-      for (; depth < (depths.at(-1) as number); depths.pop()) tokens.push({ type: 'dedent', line });
-      if (depth !== depths.at(-1))
-        throw new PythonSyntaxError('unindent does not match any outer indentation level', line);
+      const indentation = /^[ \t]*/.exec(text)?.[0] ?? '';
+      take(indentation.length);
+      tokens.push(...changeDepth(depths, indentation, line));
+      isLineStart = false;
     }
-    isLineStart = false;
-    const space = /^(?:[ \t]+|\\\n|#.*)/.exec(text)?.[0];
-    const string = space ? undefined : readString(text, line);
-    const [word] = /^[\p{L}_][\p{L}\p{N}_]*/u.exec(text) ?? [];
-    const [digits] = /^(?:0[xXoObB][\da-fA-F_]+|(?:\d[\d_]*\.?[\d_]*|\.\d[\d_]*)(?:[eE][-+]?\d+)?)/.exec(text) ?? [];
-    const [operator] = operators.exec(text) ?? [];
-    if (space) take(space.length);
-    else if (text.startsWith('\n')) {
-      take(1);
-      if (open > 0) continue;
-      tokens.push({ type: 'newline', line: line - 1 });
-      isLineStart = true;
-    } else if (string) {
-      tokens.push(string.token);
-      take(string.length);
-    } else if (word) {
-      tokens.push({ type: 'name', text: word, line });
-      take(word.length);
-    } else if (digits) {
-      tokens.push({ type: 'number', value: parseNumber(digits), line });
-      take(digits.length);
-    } else if (operator) {
-      if (/^[([{]$/.test(operator)) open++;
-      if (/^[)\]}]$/.test(operator)) open--;
-      tokens.push({ type: 'op', text: operator, line });
-      take(operator.length);
-    } else throw new PythonSyntaxError('invalid syntax', line);
+
+    // Inside brackets, a line break is only white space.
+    const [space] = (open > 0 ? /^(?:[ \t\n]+|\\\n|#.*)/ : /^(?:[ \t]+|\\\n|#.*)/).exec(text) ?? [];
+    if (space) {
+      take(space.length);
+      continue;
+    }
+
+    const { token, length } = readToken(text, line);
+    tokens.push(token);
+    take(length);
+    if (token.type === 'op') open += bracketSteps[token.text] ?? 0;
+    isLineStart = token.type === 'newline';
   }
   if (!isLineStart) tokens.push({ type: 'newline', line });
   for (; depths.length > 1; depths.pop()) tokens.push({ type: 'dedent', line });

@@ -129,32 +129,40 @@ class Parser extends ExpressionParser {
     if (this.take('del')) return [{ t: 'delete', line, target: this.targets() }];
     if (this.take('assert'))
       return [{ t: 'assert', line, test: this.expression(), message: this.take(',') ? this.expression() : undefined }];
-    for (const t of ['global', 'nonlocal'] as const)
-      if (this.take(t)) {
-        const names = [this.name()];
-        while (this.take(',')) names.push(this.name());
-        return [{ t, line, names }];
-      }
-    for (const t of ['return', 'raise'] as const)
-      if (this.take(t)) {
-        const value = this.ends('newline', 'end') || this.is(';') ? undefined : this.tuple();
-        if (t === 'raise' && this.take('from')) this.expression();
-        return [{ t, line, value }];
-      }
-    if (this.take('import')) return this.imports(line);
-    if (this.take('from')) {
-      const module = this.path();
-      this.need('import');
-      const isOpen = this.take('(');
-      const all: PyStatement[] = [];
-      do {
-        const from = this.take('*') ? '*' : this.name();
-        all.push({ t: 'import', line, module, from, name: this.take('as') ? this.name() : from });
-      } while (this.take(',') && !this.is(')'));
-      if (isOpen) this.need(')');
-      return all;
+    if (this.take('global')) return [{ t: 'global', line, names: this.nameList() }];
+    if (this.take('nonlocal')) return [{ t: 'nonlocal', line, names: this.nameList() }];
+    if (this.take('return')) return [{ t: 'return', line, value: this.optionalTuple() }];
+    if (this.take('raise')) {
+      const value = this.optionalTuple();
+      if (this.take('from')) this.expression();
+      return [{ t: 'raise', line, value }];
     }
+    if (this.take('import')) return this.imports(line);
+    if (this.take('from')) return this.importsFrom(line);
     return [this.assignment(line)];
+  }
+
+  private nameList(): string[] {
+    const names = [this.name()];
+    while (this.take(',')) names.push(this.name());
+    return names;
+  }
+
+  private optionalTuple(): PyExpression | undefined {
+    return this.ends('newline', 'end') || this.is(';') ? undefined : this.tuple();
+  }
+
+  private importsFrom(line: number): PyStatement[] {
+    const module = this.path();
+    this.need('import');
+    const isOpen = this.take('(');
+    const all: PyStatement[] = [];
+    do {
+      const from = this.take('*') ? '*' : this.name();
+      all.push({ t: 'import', line, module, from, name: this.take('as') ? this.name() : from });
+    } while (this.take(',') && !this.is(')'));
+    if (isOpen) this.need(')');
+    return all;
   }
 
   private path(): string {

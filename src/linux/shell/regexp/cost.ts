@@ -75,9 +75,29 @@ function isUnambiguous(options: readonly RegexNode[], next: readonly CodePointRa
 export function analyzeRegexCost(whole: RegexNode): RegexCost {
   const cost: RegexCost = { loops: 0, isLongest: true, hasReference: false, hasLookaround: false };
   let mayBeLonger = false;
-  const visit = (tree: RegexNode, next: readonly CodePointRange[], rounds: number): void => {
+  type Visitor<Node> = (tree: Node, next: readonly CodePointRange[], rounds: number) => void;
+
+  const visitChoice: Visitor<RegexNode & { type: 'choice' }> = (tree, next, rounds) => {
+    if (!isUnambiguous(tree.options, next)) {
+      cost.isLongest = false;
+      if (rounds > 1) cost.loops += rounds;
+    }
+    for (const option of tree.options) visit(option, next, rounds);
+  };
+  const visitRepeat: Visitor<RegexNode & { type: 'repeat' }> = (tree, next, rounds) => {
+    const begin = firstSetOf(tree.body, next);
+    // A fixed count such as `a{2}` never backtracks, and neither does a repetition that shares no first character
+    // with the rest of the expression.
+    if (tree.least !== tree.most && overlap(begin, next)) cost.loops += tree.most === 1 ? rounds - 1 : rounds;
+    if (tree.least === 0 && tree.body.type !== 'set') mayBeLonger = true;
+    if (tree.most > 1) visit(tree.body, [...begin, ...next], rounds * tree.most);
+    else visit(tree.body, next, rounds);
+  };
+  const visit: Visitor<RegexNode> = (tree, next, rounds) => {
     if (tree.type === 'again') cost.hasReference = true;
     else if (tree.type === 'group') visit(tree.body, next, rounds);
+    else if (tree.type === 'choice') visitChoice(tree, next, rounds);
+    else if (tree.type === 'repeat') visitRepeat(tree, next, rounds);
     else if (tree.type === 'look') {
       cost.hasLookaround = true;
       visit(tree.body, [[0, maxCodePoint]], rounds);
@@ -86,19 +106,6 @@ export function analyzeRegexCost(whole: RegexNode): RegexCost {
         visit(part, after, rounds);
         return firstSetOf(part, after);
       }, next);
-    } else if (tree.type === 'choice') {
-      if (!isUnambiguous(tree.options, next)) {
-        cost.isLongest = false;
-        if (rounds > 1) cost.loops += rounds;
-      }
-      for (const option of tree.options) visit(option, next, rounds);
-    } else if (tree.type === 'repeat') {
-      const begin = firstSetOf(tree.body, next);
-      // A fixed count such as `a{2}` never backtracks, and neither does a repetition that shares no first character
-      // with the rest of the expression.
-      if (tree.least !== tree.most && overlap(begin, next)) cost.loops += tree.most === 1 ? rounds - 1 : rounds;
-      if (tree.least === 0 && tree.body.type !== 'set') mayBeLonger = true;
-      visit(tree.body, tree.most > 1 ? [...begin, ...next] : next, tree.most > 1 ? rounds * tree.most : rounds);
     }
   };
   visit(whole, [], 1);

@@ -33,12 +33,10 @@ const formatCharacterClass = (
   ranges: readonly CodePointRange[],
   negated: boolean,
   number: (point: number) => string,
-): string =>
-  ranges.length === 0
-    ? negated
-      ? '[^]'
-      : '[]'
-    : `[${negated ? '^' : ''}${ranges.map(([from, to]) => (from === to ? number(from) : `${number(from)}-${number(to)}`)).join('')}]`;
+): string => {
+  if (ranges.length === 0) return negated ? '[^]' : '[]';
+  return `[${negated ? '^' : ''}${ranges.map(([from, to]) => (from === to ? number(from) : `${number(from)}-${number(to)}`)).join('')}]`;
+};
 
 /** The syntax that differs between the target engines. */
 interface Dialect {
@@ -91,6 +89,11 @@ const re2Dialect: Dialect = {
   multiline: { '^': '(?m:^)', $: '(?m:$)' },
 };
 
+function formatQuantifier(least: number, most: number): string {
+  if (most !== Number.POSITIVE_INFINITY) return least === 0 && most === 1 ? '?' : `{${least},${most}}`;
+  return ['*', '+'][least] ?? `{${least},}`;
+}
+
 function sourceOf(tree: RegexNode, dialect: Dialect, multiline: boolean): string {
   const source = (one: RegexNode): string => sourceOf(one, dialect, multiline);
   switch (tree.type) {
@@ -110,16 +113,7 @@ function sourceOf(tree: RegexNode, dialect: Dialect, multiline: boolean): string
       return tree.options.map(source).join('|');
     case 'repeat': {
       const { least, most } = tree;
-      const bounds =
-        most === Number.POSITIVE_INFINITY
-          ? least === 0
-            ? '*'
-            : least === 1
-              ? '+'
-              : `{${least},}`
-          : least === 0 && most === 1
-            ? '?'
-            : `{${least},${most}}`;
+      const bounds = formatQuantifier(least, most);
       return `(?:${source(tree.body)})${bounds}${tree.isLazy ? '?' : ''}`;
     }
   }

@@ -203,16 +203,12 @@ export class PerlRegexParser {
     if (!found) return tree;
     const [sign, from, comma, to] = found;
     const least = from === undefined ? Number(sign === '+') : Number(from);
-    const most =
-      from === undefined
-        ? sign === '?'
-          ? 1
-          : Number.POSITIVE_INFINITY
-        : comma === ''
-          ? least
-          : to === ''
-            ? Number.POSITIVE_INFINITY
-            : Number(to);
+    const readUpperBound = (): number => {
+      if (from === undefined) return sign === '?' ? 1 : Number.POSITIVE_INFINITY;
+      if (comma === '') return least;
+      return to === '' ? Number.POSITIVE_INFINITY : Number(to);
+    };
+    const most = readUpperBound();
     const isLazy = this.accept('?');
     if (!isLazy) this.accept('+');
     return { type: 'repeat', body: tree, least, most, isLazy };

@@ -78,7 +78,7 @@ export function parseBracketExpression(
       next === undefined ? undefined : (controls[next] ?? (escapes === 'all' ? codePointOf(next) : undefined));
     const char = text.codePointAt(at);
     if (char === undefined) throw unclosed();
-    at += escaped === undefined ? (char > 0xffff ? 2 : 1) : 2;
+    at += escaped !== undefined || char > 0xffff ? 2 : 1;
     return escaped ?? char;
   };
   for (let first = true; first || text[at] !== ']'; first = false) {

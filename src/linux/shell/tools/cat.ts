@@ -34,14 +34,11 @@ function* streamFiles(
 }
 
 /** Formats a byte as `cat -v` does: `^M`, or `M-BM- ` for the bytes of a non-breaking space. */
-const formatNonprinting = (byte: number): string =>
-  byte >= 128
-    ? `M-${formatNonprinting(byte - 128)}`
-    : byte < 32
-      ? `^${String.fromCharCode(byte + 64)}`
-      : byte === 127
-        ? '^?'
-        : String.fromCharCode(byte);
+const formatNonprinting = (byte: number): string => {
+  if (byte >= 128) return `M-${formatNonprinting(byte - 128)}`;
+  if (byte < 32) return `^${String.fromCharCode(byte + 64)}`;
+  return byte === 127 ? '^?' : String.fromCharCode(byte);
+};
 
 const visible = (text: string, options: ToolOptions): string => {
   const all = options.has('A') || (options.has('e') && options.has('t'));

@@ -1,5 +1,6 @@
 // The cp, mv and rm commands. With -i they prompt before overwriting or removing a file.
 import { isEndlessDevice } from '../devices.ts';
+import type { FileInfo } from '../fileSystem.ts';
 import { type CommandCall, FileError } from '../machine.ts';
 import { readLine } from '../streams.ts';
 import type { ShellProgram } from '../tasks.ts';
@@ -24,14 +25,14 @@ function resolveTargets(call: CommandCall, options: ToolOptions): { from: string
     !into &&
     !(sources.length === 1 && last.endsWith('/') && sources.every((source) => isDirectory(call, source)))
   ) {
-    printToolError(
-      call,
-      given === undefined && sources.length === 1
-        ? call.name === 'mv'
-          ? `cannot move '${sources[0]}' to '${last}': Not a directory`
-          : `cannot create regular file '${last}': ${isDirectory(call, last.replace(/[^/]+\/*$/, '') || '.') ? 'Not a directory' : 'No such file or directory'}`
-        : `target '${last}': ${found ? 'Not a directory' : 'No such file or directory'}`,
-    );
+    const describeTarget = (): string => {
+      if (given === undefined && sources.length === 1) {
+        if (call.name === 'mv') return `cannot move '${sources[0]}' to '${last}': Not a directory`;
+        return `cannot create regular file '${last}': ${isDirectory(call, last.replace(/[^/]+\/*$/, '') || '.') ? 'Not a directory' : 'No such file or directory'}`;
+      }
+      return `target '${last}': ${found ? 'Not a directory' : 'No such file or directory'}`;
+    };
+    printToolError(call, describeTarget());
     return undefined;
   }
   return sources.map((from) => ({
@@ -78,6 +79,30 @@ function* mayReplace(
   return true;
 }
 
+function copyFile(call: CommandCall, options: ToolOptions, source: string, target: string, found: FileInfo): void {
+  const { files } = call.shell.machine;
+  const isNew = !files.stat(target);
+  const text = files.read(source);
+  if (!isNew && options.has('f') && !files.allows(target, 'w')) files.remove(target);
+
+  // The contents of large files are not stored, only their size.
+  if (isEndlessDevice(source) || found.taken !== undefined) {
+    const size = isEndlessDevice(source) ? Number.POSITIVE_INFINITY : found.size;
+    if (files.fill(target, size) < size) throw new FileError('ENOSPC');
+  } else files.write(target, text);
+
+  const keeps = options.has('a') || options.has('p');
+  if (keeps) files.touch(target, found.at);
+  const mode = keeps ? found.mode : found.mode & 0o777 & ~call.shell.umask;
+  if (keeps || (isNew && mode !== 0o644)) files.chmod(target, mode);
+  if (options.has('a'))
+    tryFileOperation(
+      { ...call, err: { ...call.err, push: () => {} } },
+      () => files.chown(target, found.owner, found.group),
+      String,
+    );
+}
+
 function copyTree(call: CommandCall, options: ToolOptions, from: string, to: string): void {
   const { files } = call.shell.machine;
   const source = call.shell.resolve(from);
@@ -95,26 +120,7 @@ function copyTree(call: CommandCall, options: ToolOptions, from: string, to: str
     return;
   }
   if (!found.directory) {
-    const isNew = !files.stat(target);
-    const text = files.read(source);
-    if (!isNew && options.has('f') && !files.allows(target, 'w')) files.remove(target);
-    // The contents of large files are not stored, only their size.
-    const size = isEndlessDevice(source)
-      ? Number.POSITIVE_INFINITY
-      : found.taken === undefined
-        ? undefined
-        : found.size;
-    if (size === undefined) files.write(target, text);
-    else if (files.fill(target, size) < size) throw new FileError('ENOSPC');
-    if (keeps) files.touch(target, found.at);
-    const mode = keeps ? found.mode : found.mode & 0o777 & ~call.shell.umask;
-    if (keeps || (isNew && mode !== 0o644)) files.chmod(target, mode);
-    if (options.has('a'))
-      tryFileOperation(
-        { ...call, err: { ...call.err, push: () => {} } },
-        () => files.chown(target, found.owner, found.group),
-        String,
-      );
+    copyFile(call, options, source, target, found);
     printVerbose();
     return;
   }
@@ -178,15 +184,16 @@ export const cp = defineTool(cpOptions, function* (call, options) {
   for (const one of all ?? []) {
     const { from, to } = one;
     const found = shell.machine.files.stat(shell.resolve(from));
-    const problem = !found
-      ? `cannot stat '${from}': No such file or directory`
-      : found.directory && !options.has('r') && !options.has('a')
-        ? `-r not specified; omitting directory '${from}'`
-        : shell.resolve(from) === shell.resolve(to)
-          ? `'${from}' and '${to}' are the same file`
-          : found.directory && shell.resolve(to).startsWith(`${shell.resolve(from)}/`)
-            ? `cannot copy a directory, '${from}', into itself, '${to}'`
-            : checkTypeConflict(call, from, to);
+    const findProblem = (): string | undefined => {
+      if (!found) return `cannot stat '${from}': No such file or directory`;
+      if (found.directory && !options.has('r') && !options.has('a'))
+        return `-r not specified; omitting directory '${from}'`;
+      if (shell.resolve(from) === shell.resolve(to)) return `'${from}' and '${to}' are the same file`;
+      if (found.directory && shell.resolve(to).startsWith(`${shell.resolve(from)}/`))
+        return `cannot copy a directory, '${from}', into itself, '${to}'`;
+      return checkTypeConflict(call, from, to);
+    };
+    const problem = findProblem();
     if (problem) {
       status = printToolError(call, problem);
       continue;
@@ -232,13 +239,13 @@ export const mv = defineTool(
       const { from, to } = one;
       const source = call.shell.resolve(from);
       const target = call.shell.resolve(to);
-      const problem = !files.stat(source, false)
-        ? `cannot stat '${from}': No such file or directory`
-        : source === target
-          ? `'${from}' and '${to}' are the same file`
-          : target.startsWith(`${source}/`)
-            ? `cannot move '${from}' to a subdirectory of itself, '${to}'`
-            : checkTypeConflict(call, from, to);
+      const findProblem = (): string | undefined => {
+        if (!files.stat(source, false)) return `cannot stat '${from}': No such file or directory`;
+        if (source === target) return `'${from}' and '${to}' are the same file`;
+        if (target.startsWith(`${source}/`)) return `cannot move '${from}' to a subdirectory of itself, '${to}'`;
+        return checkTypeConflict(call, from, to);
+      };
+      const problem = findProblem();
       if (problem) status = printToolError(call, problem);
       else if (!(yield* mayReplace(call, options, one))) continue;
       else if (
@@ -258,13 +265,9 @@ export const mv = defineTool(
 /** Returns the file type as worded in the `rm -i` prompt. */
 function describeFileType(call: CommandCall, path: string): string {
   const info = call.shell.machine.files.stat(path, false);
-  return info?.link !== undefined
-    ? 'symbolic link'
-    : info?.directory
-      ? 'directory'
-      : info?.size === 0
-        ? 'regular empty file'
-        : 'regular file';
+  if (info?.link !== undefined) return 'symbolic link';
+  if (info?.directory) return 'directory';
+  return info?.size === 0 ? 'regular empty file' : 'regular file';
 }
 
 function* removeTree(call: CommandCall, options: ToolOptions, word: string): ShellProgram<boolean> {
@@ -289,6 +292,27 @@ function* removeTree(call: CommandCall, options: ToolOptions, word: string): She
   return done;
 }
 
+function* removeOperand(call: CommandCall, options: ToolOptions, word: string): ShellProgram<number> {
+  const { files } = call.shell.machine;
+  const path = call.shell.resolve(word);
+  const found = files.stat(path, false);
+  const refuse = (reason: string): number => printToolError(call, `cannot remove '${word}': ${reason}`);
+
+  if (!found) return options.has('f') ? 0 : refuse('No such file or directory');
+  if (!found.directory && word.endsWith('/')) return options.has('f') ? 0 : refuse('Not a directory');
+  if (found.directory && !options.has('r')) {
+    if (!options.has('d')) return refuse('Is a directory');
+    if (files.names(path)?.length) return refuse('Directory not empty');
+  }
+  if (/(^|\/)\.\.?\/*$/.test(word))
+    return printToolError(call, `refusing to remove '.' or '..' directory: skipping '${word}'`);
+  if (path === '/') {
+    printToolError(call, "it is dangerous to operate recursively on '/'");
+    return printToolError(call, 'use --no-preserve-root to override this failsafe');
+  }
+  return (yield* removeTree(call, options, word)) ? 0 : 1;
+}
+
 export const rm = defineTool(
   [
     'r|R|recursive',
@@ -305,38 +329,13 @@ export const rm = defineTool(
   function* (call, options) {
     const { words } = options;
     if (words.length === 0) return options.has('f') ? 0 : reportMissingOperand(call);
-    const { files } = call.shell.machine;
-    if (
-      options.has('I') &&
-      (words.length > 3 || options.has('r')) &&
-      !(yield* confirm(
-        call,
-        `remove ${words.length} argument${words.length === 1 ? '' : 's'}${options.has('r') ? ' recursively' : ''}`,
-      ))
-    )
-      return 0;
-    let status = 0;
-    for (const word of words) {
-      const path = call.shell.resolve(word);
-      const found = files.stat(path, false);
-      if (found && !found.directory && word.endsWith('/')) {
-        if (!options.has('f')) status = printToolError(call, `cannot remove '${word}': Not a directory`);
-        continue;
-      }
-      const isFull = found?.directory && (files.names(path) ?? []).length > 0;
-      if (!found) {
-        if (!options.has('f')) status = printToolError(call, `cannot remove '${word}': No such file or directory`);
-      } else if (found.directory && !options.has('r') && !options.has('d'))
-        status = printToolError(call, `cannot remove '${word}': Is a directory`);
-      else if (isFull && !options.has('r'))
-        status = printToolError(call, `cannot remove '${word}': Directory not empty`);
-      else if (/(^|\/)\.\.?\/*$/.test(word))
-        status = printToolError(call, `refusing to remove '.' or '..' directory: skipping '${word}'`);
-      else if (path === '/') {
-        printToolError(call, "it is dangerous to operate recursively on '/'");
-        status = printToolError(call, 'use --no-preserve-root to override this failsafe');
-      } else if (!(yield* removeTree(call, options, word))) status = 1;
+    if (options.has('I') && (words.length > 3 || options.has('r'))) {
+      const count = `${words.length} argument${words.length === 1 ? '' : 's'}`;
+      if (!(yield* confirm(call, `remove ${count}${options.has('r') ? ' recursively' : ''}`))) return 0;
     }
+
+    let status = 0;
+    for (const word of words) status = (yield* removeOperand(call, options, word)) || status;
     return status;
   },
 );

@@ -99,6 +99,18 @@ const compositeFormats: Readonly<Record<string, string>> = {
   X: '%H:%M:%S',
 };
 
+function applyPadding(text: string, flags: string, width: string): string {
+  let bare = text;
+  if (flags.includes('-')) bare = text.replace(/^[0 ]+(?=.)/, '');
+  else if (flags.includes('_')) bare = text.replace(/^0+(?=.)/, (zeros) => ' '.repeat(zeros.length));
+  return bare.padStart(Number(width), /\d/.test(bare) && !flags.includes('_') ? '0' : ' ');
+}
+
+function applyCaseFlags(text: string, flags: string, letter: string): string {
+  if (flags.includes('#') && letter === 'p') return text.toLowerCase();
+  return flags.includes('^') || flags.includes('#') ? text.toUpperCase() : text;
+}
+
 /** Implements strftime with the GNU extensions `%-d`, `%_H`, `%^a`, `%3N` and `%:z`. */
 export function dateText(format: string, instant: number, zone = ''): string {
   const local = toZonedTime(instant, zone);
@@ -113,18 +125,7 @@ export function dateText(format: string, instant: number, zone = ''): string {
         if (value === undefined) return all;
         if (letter === 'N' && width !== '') return String(value).slice(0, Number(width));
         const shown = typeof value === 'number' ? padTwoDigits(value) : value;
-        const bare = flags.includes('-')
-          ? shown.replace(/^[0 ]+(?=.)/, '')
-          : flags.includes('_')
-            ? shown.replace(/^0+(?=.)/, (zeros) => ' '.repeat(zeros.length))
-            : shown;
-        const sized =
-          width === '' ? bare : bare.padStart(Number(width), /\d/.test(bare) && !flags.includes('_') ? '0' : ' ');
-        return flags.includes('#') && letter === 'p'
-          ? sized.toLowerCase()
-          : flags.includes('^') || flags.includes('#')
-            ? sized.toUpperCase()
-            : sized;
+        return applyCaseFlags(applyPadding(shown, flags, width), flags, letter);
       },
     );
   return once(format);

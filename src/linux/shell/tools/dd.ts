@@ -113,71 +113,105 @@ function* copyStream(
   return { length };
 }
 
-export const dd: ShellCommand = function* (call) {
+/** What the operands ask for. Amounts are in bytes. */
+interface CopyPlan {
+  from: string | undefined;
+  to: string | undefined;
+  limit: number;
+  skipped: number;
+  keepsRest: boolean;
+  appends: boolean;
+  /** Whether the input can be copied as it is read, from its start to the end of the output. */
+  isSequential: boolean;
+  findOffset: (path: string) => number;
+  report: { size: number; status: string | undefined };
+}
+
+function planCopy(call: CommandCall, given: ReadonlyMap<string, string>): CopyPlan {
+  const number = (name: string, otherwise: number): number => parseDdSize(given.get(name) ?? '') ?? otherwise;
+  const size = number('bs', number('ibs', 512));
+  const skipped = size * number('skip', 0);
+  const keepsRest = given.get('conv')?.split(',').includes('notrunc') === true;
+  // Without `notrunc`, dd truncates the file before it appends.
+  const appends = keepsRest && given.get('oflag')?.split(',').includes('append') === true;
+  return {
+    from: given.get('if'),
+    to: given.get('of'),
+    limit: given.has('count') ? size * number('count', 0) : Number.POSITIVE_INFINITY,
+    skipped,
+    keepsRest,
+    appends,
+    isSequential: skipped === 0 && (appends || !(given.has('seek') || given.has('conv'))),
+    findOffset: (path) => (appends ? (call.shell.machine.files.stat(path)?.size ?? 0) : size * number('seek', 0)),
+    report: { size, status: given.get('status') },
+  };
+}
+
+/** Makes a file too large to store from an endless device. Only its size is kept. */
+function fillFile(call: CommandCall, { limit, appends, findOffset, report }: CopyPlan, to: string): number {
+  const path = call.shell.resolve(to);
+  const begin = findOffset(path);
+  const written = Math.max(
+    0,
+    call.shell.machine.files.fill(path, begin + limit, appends ? 'extend' : undefined) - begin,
+  );
+  if (written < limit) printToolError(call, `error writing '${to}': No space left on device`);
+  printStatistics(call, written, { ...report, took: (written / 1.2e9).toFixed(4) });
+  return Number(written < limit);
+}
+
+function* copyBuffered(call: CommandCall, plan: CopyPlan, source: InputSource): ShellProgram<number> {
   const { shell } = call;
+  const { to, limit, skipped } = plan;
+  const parts: Uint8Array[] = [];
+  let length = 0;
+  while (length < limit + skipped) {
+    const text = yield* source.read();
+    if (text === undefined) break;
+    const bytes = toBytes(text);
+    parts.push(bytes);
+    length += bytes.length;
+    if (length > maxBufferBytes)
+      return printToolError(call, 'memory exhausted by input buffer of size 268435456 bytes (256 MiB)');
+  }
+
+  const bytes = Buffer.concat(parts).subarray(skipped, skipped + Math.min(limit, length));
+  if (to === undefined) yield* write(call.out, fromBytes(bytes));
+  else if (to !== '/dev/null')
+    writeAtOffset(shell.machine.files, shell.resolve(to), bytes, plan.findOffset(shell.resolve(to)), plan.keepsRest);
+  printStatistics(call, bytes.length, { ...plan.report, took: formatShortTime(bytes.length) });
+  return 0;
+}
+
+export const dd: ShellCommand = function* (call) {
   const given = new Map<string, string>();
   for (const arg of call.args) {
     const name = arg.split('=', 1)[0] ?? '';
-    const value = arg.includes('=') ? arg.slice(arg.indexOf('=') + 1) : undefined;
-    if (value === undefined || !names.has(name))
+    if (!arg.includes('=') || !names.has(name))
       return printToolError(call, `unrecognized operand ‘${arg}’\nTry 'dd --help' for more information.`);
-    given.set(name, value);
+    given.set(name, arg.slice(name.length + 1));
   }
-  const number = (name: string, otherwise: number): number => parseDdSize(given.get(name) ?? '') ?? otherwise;
   const wrong = ['bs', 'count', 'skip', 'seek'].find((name) => {
     const value = given.get(name);
     return value !== undefined && parseDdSize(value) === undefined;
   });
   if (wrong) return printToolError(call, `invalid number: ‘${given.get(wrong)}’`);
-  const size = number('bs', number('ibs', 512));
-  const limit = given.has('count') ? size * number('count', 0) : Number.POSITIVE_INFINITY;
-  const skipped = size * number('skip', 0);
-  const from = given.get('if');
-  const to = given.get('of');
-  const reportOptions = { size, status: given.get('status') };
-  const keepsRest = given.get('conv')?.split(',').includes('notrunc') === true;
-  // Without `notrunc`, dd truncates the file before it appends.
-  const appends = keepsRest && given.get('oflag')?.split(',').includes('append') === true;
-  const findOffset = (path: string): number =>
-    appends ? (shell.machine.files.stat(path)?.size ?? 0) : size * number('seek', 0);
+
+  const plan = planCopy(call, given);
+  const { from, to, limit } = plan;
   try {
-    if (to !== undefined && limit > maxStoredBytes && isEndlessDevice(from ?? '') && !to.startsWith('/dev/')) {
-      const begin = findOffset(shell.resolve(to));
-      const written = Math.max(
-        0,
-        shell.machine.files.fill(shell.resolve(to), begin + limit, appends ? 'extend' : undefined) - begin,
-      );
-      if (written < limit) printToolError(call, `error writing '${to}': No space left on device`);
-      printStatistics(call, written, { ...reportOptions, took: (written / 1.2e9).toFixed(4) });
-      return Number(written < limit);
-    }
-    const source = from === undefined ? call.input : shell.open(from);
-    if (limit > maxBufferBytes && skipped === 0 && (appends || !(given.has('seek') || given.has('conv')))) {
-      const { length, error } = yield* copyStream(call, source, to, limit, appends);
-      if (error) printToolError(call, `error writing '${to ?? 'standard output'}': ${error.message}`);
-      printStatistics(call, length, { ...reportOptions, took: formatShortTime(length) });
-      return Number(error !== undefined);
-    }
-    const parts: Uint8Array[] = [];
-    let length = 0;
-    while (length < limit + skipped) {
-      const text = yield* source.read();
-      if (text === undefined) break;
-      const bytes = toBytes(text);
-      parts.push(bytes);
-      length += bytes.length;
-      if (length > maxBufferBytes)
-        return printToolError(call, 'memory exhausted by input buffer of size 268435456 bytes (256 MiB)');
-    }
-    const bytes = Buffer.concat(parts).subarray(skipped, skipped + Math.min(limit, length));
-    if (to === undefined) yield* write(call.out, fromBytes(bytes));
-    else if (to !== '/dev/null')
-      writeAtOffset(shell.machine.files, shell.resolve(to), bytes, findOffset(shell.resolve(to)), keepsRest);
-    printStatistics(call, bytes.length, { ...reportOptions, took: formatShortTime(bytes.length) });
-    return 0;
+    if (to !== undefined && limit > maxStoredBytes && isEndlessDevice(from ?? '') && !to.startsWith('/dev/'))
+      return fillFile(call, plan, to);
+    const source = from === undefined ? call.input : call.shell.open(from);
+    if (limit <= maxBufferBytes || !plan.isSequential) return yield* copyBuffered(call, plan, source);
+
+    const { length, error } = yield* copyStream(call, source, to, limit, plan.appends);
+    if (error) printToolError(call, `error writing '${to ?? 'standard output'}': ${error.message}`);
+    printStatistics(call, length, { ...plan.report, took: formatShortTime(length) });
+    return Number(error !== undefined);
   } catch (error) {
     if (!(error instanceof FileError)) throw error;
-    return printToolError(call, `failed to open '${from ?? given.get('of')}': ${error.message}`);
+    return printToolError(call, `failed to open '${from ?? to}': ${error.message}`);
   }
 };
 

@@ -131,17 +131,18 @@ function* compareFiles(
   }) as [string, string];
   const contextLines = Number(options.value('U') ?? options.value('C') ?? options.value('NUMBER') ?? 3);
   const isUnified = options.has('u') || options.has('U');
-  const text = options.has('y')
-    ? formatSideBySideDiff(...lines, changes, {
+  const formatChanges = (): string => {
+    if (options.has('y'))
+      return formatSideBySideDiff(...lines, changes, {
         width: Number(options.value('W') ?? 130),
         onlyChanges: options.has('suppress-common-lines'),
         leftOnly: options.has('left-column'),
-      })
-    : isUnified
-      ? formatUnifiedDiff(...lines, changes, titles, contextLines)
-      : options.has('c') || options.has('C')
-        ? formatContextDiff(...lines, changes, titles, contextLines)
-        : formatNormalDiff(...lines, changes);
+      });
+    if (isUnified) return formatUnifiedDiff(...lines, changes, titles, contextLines);
+    if (options.has('c') || options.has('C')) return formatContextDiff(...lines, changes, titles, contextLines);
+    return formatNormalDiff(...lines, changes);
+  };
+  const text = formatChanges();
   yield* write(
     call.out,
     options.has('color') && (options.value('color') === 'always' || call.out.terminal) ? colorize(text) : text,

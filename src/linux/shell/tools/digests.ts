@@ -56,11 +56,29 @@ export const base32Tool = createCodecCommand({
 
 const hexOf = (algorithm: string, text: string): string => createHash(algorithm).update(toBytes(text)).digest('hex');
 
+/** Verifies the file of one line, in the GNU or the BSD format, and prints the result. */
+function* verifyLine(
+  call: CommandCall,
+  options: ToolOptions,
+  algorithm: string,
+  line: RegExpExecArray | null,
+): ShellProgram<'OK' | 'FAILED' | 'FAILED open or read' | 'malformed' | 'ignored'> {
+  const [, first, second] = line ?? [];
+  if (first === undefined || second === undefined) return 'malformed';
+  const [digest, name] = /^[0-9a-fA-F]{32,}$/.test(first) ? [first, second] : [second, first];
+  if (options.has('ignore-missing') && !call.shell.machine.files.stat(call.shell.resolve(name))) return 'ignored';
+
+  const [file] = yield* readInputFiles(call, [name]);
+  const isRight = file !== undefined && hexOf(algorithm, file.text) === digest.toLowerCase();
+  const failure = file ? 'FAILED' : 'FAILED open or read';
+  const result = isRight ? 'OK' : failure;
+  if (!options.has('status') && !(options.has('quiet') && isRight)) call.out.push(`${name}: ${result}\n`);
+  return result;
+}
+
 /** Implements `-c`: each input line gives a digest and a file name. */
 function* verifyChecksums(call: CommandCall, options: ToolOptions, algorithm: string): ShellProgram<number> {
-  let wrong = 0;
-  let malformed = 0;
-  let unreadable = 0;
+  const counts = { OK: 0, FAILED: 0, 'FAILED open or read': 0, malformed: 0, ignored: 0 };
   const lists = yield* readInputFiles(
     call,
     options.words,
@@ -76,25 +94,12 @@ function* verifyChecksums(call: CommandCall, options: ToolOptions, algorithm: st
         call,
         `${list === '-' ? "'standard input'" : list}: no properly formatted checksum lines found`,
       );
-    for (const line of lines) {
-      const [, first, second] = line ?? [];
-      if (first === undefined || second === undefined) {
-        malformed += 1;
-        continue;
-      }
-      const [digest, name] = /^[0-9a-fA-F]{32,}$/.test(first) ? [first, second] : [second, first];
-      if (options.has('ignore-missing') && !call.shell.machine.files.stat(call.shell.resolve(name))) continue;
-      const [file] = yield* readInputFiles(call, [name]);
-      const isRight = file !== undefined && hexOf(algorithm, file.text) === digest.toLowerCase();
-      if (!file) unreadable += 1;
-      else if (!isRight) wrong += 1;
-      if (!options.has('status') && !(options.has('quiet') && isRight))
-        call.out.push(`${name}: ${isRight ? 'OK' : file ? 'FAILED' : 'FAILED open or read'}\n`);
-    }
+    for (const line of lines) counts[yield* verifyLine(call, options, algorithm, line)] += 1;
   }
   const warn = (count: number, one: string, many: string): void => {
     if (count > 0 && !options.has('status')) printToolError(call, `WARNING: ${count} ${count === 1 ? one : many}`);
   };
+  const { malformed, FAILED: wrong, 'FAILED open or read': unreadable } = counts;
   warn(malformed, 'line is improperly formatted', 'lines are improperly formatted');
   warn(unreadable, 'listed file could not be read', 'listed files could not be read');
   warn(wrong, 'computed checksum did NOT match', 'computed checksums did NOT match');

@@ -103,22 +103,29 @@ function validateOptions(call: CommandCall, options: ToolOptions): number | unde
   return undefined;
 }
 
+function findUnit(options: ToolOptions): number {
+  const blockSize = options.value('B');
+  if (blockSize !== undefined) return parseSize(blockSize) as number;
+  if (options.has('m')) return 1_048_576;
+  return options.has('b') ? 1 : 1024;
+}
+
+/** Returns the entries that the depth, `-a` and the threshold select, each with the size to print. */
+function selectEntries(entries: readonly UsageEntry[], options: ToolOptions): { shown: string; size: number }[] {
+  const deepest = options.has('s') ? 0 : Number(options.value('d') ?? Number.POSITIVE_INFINITY);
+  const threshold = parseSize(options.value('t') ?? '0') as number;
+  return entries
+    .filter(({ depth, directory }) => depth <= deepest && (directory || depth === 0 || options.has('a')))
+    .map(({ shown, bytes, own }) => ({ shown, size: options.has('S') ? own : bytes }))
+    .filter(({ size }) => (threshold < 0 ? size <= -threshold : size >= threshold));
+}
+
 export const du = defineSyncTool(optionSpecs, (call, options) => {
   const wrong = validateOptions(call, options);
   if (wrong !== undefined) return wrong;
-  const blockSize = options.value('B');
-  const unit =
-    blockSize !== undefined
-      ? (parseSize(blockSize) as number)
-      : options.has('m')
-        ? 1_048_576
-        : options.has('b')
-          ? 1
-          : 1024;
+  const unit = findUnit(options);
   const amount = (bytes: number): string =>
     options.has('h') ? formatHumanSize(bytes) : String(Math.ceil(bytes / unit));
-  const deepest = options.has('s') ? 0 : Number(options.value('d') ?? Number.POSITIVE_INFINITY);
-  const threshold = parseSize(options.value('t') ?? '0') as number;
   const patterns = options.values('exclude').map((pattern) => compileGlob(pattern));
   const otherMounts = new Set(options.has('x') ? call.shell.machine.system?.mounts().map(({ path }) => path) : []);
   const settings = {
@@ -138,14 +145,7 @@ export const du = defineSyncTool(optionSpecs, (call, options) => {
     const all = measureTree(call, path, word, settings);
     total += all.at(-1)?.bytes ?? 0;
     if (all.some(({ isClosed }) => isClosed)) status = 1;
-    for (const { shown, bytes, own, depth, directory } of all) {
-      const size = options.has('S') ? own : bytes;
-      const isWanted =
-        depth <= deepest &&
-        (directory || depth === 0 || options.has('a')) &&
-        (threshold < 0 ? size <= -threshold : size >= threshold);
-      if (isWanted) call.out.push(`${amount(size)}\t${shown}${end}`);
-    }
+    for (const { shown, size } of selectEntries(all, options)) call.out.push(`${amount(size)}\t${shown}${end}`);
   }
   if (options.has('c')) call.out.push(`${amount(total)}\ttotal${end}`);
   return status;

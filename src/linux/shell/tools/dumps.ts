@@ -181,14 +181,11 @@ export const od = defineTool(
     const bytes = selectBytes(all, options, 'j', 'N');
     const from = parseSize(options.value('j')) ?? 0;
     const radix = options.value('A') ?? 'o';
-    const address = (at: number): string =>
-      radix === 'n'
-        ? ''
-        : radix === 'x'
-          ? hex(at, 6)
-          : radix === 'd'
-            ? String(at).padStart(7, '0')
-            : at.toString(8).padStart(7, '0');
+    const address = (at: number): string => {
+      if (radix === 'n') return '';
+      if (radix === 'x') return hex(at, 6);
+      return radix === 'd' ? String(at).padStart(7, '0') : at.toString(8).padStart(7, '0');
+    };
     const width = Number(options.value('w') || (options.has('w') ? 32 : 16));
     // Columns per byte, so that formats of different sizes line up.
     const least = Math.max(...formats.map(({ size, width: cell }) => cell / size));

@@ -11,6 +11,14 @@ class ExprError extends Error {}
 
 const isInteger = (text: string): boolean => /^-?\d+$/.test(text);
 
+const arithmetic: Readonly<Record<string, (x: bigint, y: bigint) => bigint>> = {
+  '+': (x, y) => x + y,
+  '-': (x, y) => x - y,
+  '*': (x, y) => x * y,
+  '/': (x, y) => x / y,
+  '%': (x, y) => x % y,
+};
+
 class Expr {
   private at = 0;
 
@@ -44,27 +52,17 @@ class Expr {
 
   private apply(operator: string, a: string, b: string): string {
     const isNullOrZero = (text: string): boolean => text === '' || /^-?0+$/.test(text);
-    if (operator === '|') return isNullOrZero(a) ? (isNullOrZero(b) ? '0' : b) : a;
+    if (operator === '|') return [a, b].find((text) => !isNullOrZero(text)) ?? '0';
     if (operator === '&') return isNullOrZero(a) || isNullOrZero(b) ? '0' : a;
     if (operator === ':') return this.match(a, b);
-    if ('+-*/%'.includes(operator)) {
+    const calculate = arithmetic[operator];
+    if (calculate) {
       if (!isInteger(a) || !isInteger(b)) throw new ExprError('non-integer argument');
-      const x = BigInt(a);
-      const y = BigInt(b);
-      if (y === 0n && '/%'.includes(operator)) throw new ExprError('division by zero');
-      return String(
-        operator === '+'
-          ? x + y
-          : operator === '-'
-            ? x - y
-            : operator === '*'
-              ? x * y
-              : operator === '/'
-                ? x / y
-                : x % y,
-      );
+      if (BigInt(b) === 0n && '/%'.includes(operator)) throw new ExprError('division by zero');
+      return String(calculate(BigInt(a), BigInt(b)));
     }
-    const order = isInteger(a) && isInteger(b) ? Number(BigInt(a) - BigInt(b)) : a < b ? -1 : a > b ? 1 : 0;
+
+    const order = isInteger(a) && isInteger(b) ? Number(BigInt(a) - BigInt(b)) : Number(a > b) - Number(a < b);
     const holds = {
       '<': order < 0,
       '<=': order <= 0,

@@ -53,15 +53,13 @@ export const file: ShellCommand = defineSyncTool(
       const info = files.stat(path, options.has('L'));
       let kind: string;
       try {
-        kind = !info
-          ? `cannot open \`${word}' (No such file or directory)`
-          : info.link !== undefined
-            ? `symbolic link to ${info.link}`
-            : info.directory
-              ? 'directory'
-              : info.special
-                ? specialKind(info)
-                : detectFileType(files.read(path));
+        const describe = (): string => {
+          if (!info) return `cannot open \`${word}' (No such file or directory)`;
+          if (info.link !== undefined) return `symbolic link to ${info.link}`;
+          if (info.directory) return 'directory';
+          return info.special ? specialKind(info) : detectFileType(files.read(path));
+        };
+        kind = describe();
       } catch (error) {
         if (!(error instanceof FileError)) throw error;
         kind = `regular file, no read permission`;

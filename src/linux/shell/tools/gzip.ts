@@ -1,10 +1,12 @@
 // gzip, gunzip, zcat, zgrep and zless.
 import { gunzipSync, gzipSync } from 'node:zlib';
 import { byteLength, fromBytes, toBytes } from '../bytes.ts';
+import type { FileInfo } from '../fileSystem.ts';
 import { type CommandCall, deriveCall, FileError, type ShellCommand } from '../machine.ts';
 import { readAll, readLine, TextSource, write } from '../streams.ts';
 import type { ShellProgram } from '../tasks.ts';
 import { grep } from './grep/index.ts';
+import type { ToolOptions } from './options.ts';
 import { printToolError } from './options.ts';
 import { defineTool } from './tool.ts';
 
@@ -70,6 +72,26 @@ const reportMissingFile = (call: CommandCall, name: string, suffix: string, deco
 const formatVerboseLine = (given: string, target: string, before: number, after: number, isKept: boolean): string =>
   `${given}:\t ${(100 - (100 * after) / Math.max(1, before)).toFixed(1)}% -- ${isKept ? 'created' : 'replaced with'} ${target}\n`;
 
+const listHeader = '         compressed        uncompressed  ratio uncompressed_name\n';
+
+/** Writes the converted text in place of the file. Returns false if the user declines to overwrite the target. */
+function* replaceFile(
+  call: CommandCall,
+  options: ToolOptions,
+  { given, found, target, text }: { given: string; found: FileInfo; target: string; text: string },
+): ShellProgram<boolean> {
+  const { shell } = call;
+  const { files } = shell.machine;
+  const needsConfirmation = files.stat(shell.resolve(target)) && !options.has('f');
+  if (needsConfirmation && !(yield* confirmOverwrite(call, target))) return false;
+
+  files.write(shell.resolve(target), text);
+  files.touch(shell.resolve(target), found.at);
+  if (!options.has('k')) files.remove(shell.resolve(given));
+  if (options.has('v')) call.err.push(formatVerboseLine(given, target, found.size, text.length, options.has('k')));
+  return true;
+}
+
 export const gzip: ShellCommand = defineTool(optionSpec, function* (call, options) {
   const { shell, name: program } = call;
   const { files } = shell.machine;
@@ -85,46 +107,32 @@ export const gzip: ShellCommand = defineTool(optionSpec, function* (call, option
     if (out === undefined && !options.has('f')) status = reportGzipError(call, `${name}: not in gzip format`);
     return out ?? (options.has('f') ? text : undefined);
   };
+  function* convertFile(given: string, found: FileInfo): ShellProgram<void> {
+    const target = decompresses ? given.replace(/\.tgz$/, '.tar').replace(/\.gz$/, '') : given + suffix;
+    if (!writesToStdout && target === given) {
+      status = reportGzipError(call, `${given}: unknown suffix -- ignored`, 2);
+      return;
+    }
+
+    const text = convert(files.read(shell.resolve(given)), given);
+    if (text === undefined || options.has('t')) return;
+    if (options.has('l')) {
+      call.out.push((isListed ? '' : listHeader) + formatListRow(given, target, found.size, byteLength(text)));
+      isListed = true;
+    } else if (writesToStdout) yield* write(call.out, text);
+    else if (!(yield* replaceFile(call, options, { given, found, target, text }))) status = 2;
+  }
+
   for (const name of options.words.length > 0 ? options.words : ['-']) {
     if (name === '-') {
       yield* write(call.out, convert(yield* readAll(call.input), 'stdin') ?? '');
       continue;
     }
     const given = resolveInputName(call, name, suffix, decompresses);
-    const path = shell.resolve(given);
-    const found = files.stat(path);
-    if (!found || found.directory) {
-      status = found
-        ? reportGzipError(call, `${name} is a directory -- ignored`, 2)
-        : reportMissingFile(call, name, suffix, decompresses);
-      continue;
-    }
-    const target = decompresses ? given.replace(/\.tgz$/, '.tar').replace(/\.gz$/, '') : given + suffix;
-    if (!writesToStdout && target === given) {
-      status = reportGzipError(call, `${given}: unknown suffix -- ignored`, 2);
-      continue;
-    }
-    const text = convert(files.read(path), given);
-    if (text === undefined || options.has('t')) continue;
-    if (options.has('l')) {
-      call.out.push(
-        `${isListed ? '' : '         compressed        uncompressed  ratio uncompressed_name\n'}${formatListRow(given, target, found.size, byteLength(text))}`,
-      );
-      isListed = true;
-      continue;
-    }
-    const needsConfirmation = !writesToStdout && files.stat(shell.resolve(target)) && !options.has('f');
-    if (needsConfirmation && !(yield* confirmOverwrite(call, target))) {
-      status = 2;
-      continue;
-    }
-    if (writesToStdout) yield* write(call.out, text);
-    else {
-      files.write(shell.resolve(target), text);
-      files.touch(shell.resolve(target), found.at);
-      if (!options.has('k')) files.remove(path);
-      if (options.has('v')) call.err.push(formatVerboseLine(given, target, found.size, text.length, options.has('k')));
-    }
+    const found = files.stat(shell.resolve(given));
+    if (!found) status = reportMissingFile(call, name, suffix, decompresses);
+    else if (found.directory) status = reportGzipError(call, `${name} is a directory -- ignored`, 2);
+    else yield* convertFile(given, found);
   }
   return status;
 });

@@ -99,55 +99,46 @@ export const join = defineTool(optionSpecs, function* (call, options) {
   const [a, b] = createSides(files, options);
   const formatRow = createRowFormatter(a, b, options);
   const out: string[] = [];
-  const print = (left: Row | undefined, right: Row | undefined): void => {
-    out.push(formatRow(left, right));
+  let hasUnpaired = false;
+  const advance = (side: Side): void => {
+    side.at += 1;
+    // By default, the sort order is checked only after the first unpaired line.
+    const checksOrder = (hasUnpaired || options.has('check-order')) && !options.has('nocheck-order');
+    if (!checksOrder || side.isUnsorted || !side.row || side.key(side.at - 1) <= side.key()) return;
+    side.isUnsorted = true;
+    const file = side === a ? 0 : 1;
+    printToolError(call, `${options.words[file]}:${side.at + 1}: is not sorted: ${files[file][side.at]}`);
   };
-  const printsUnpaired = (side: Side): boolean =>
-    [...options.values('a'), ...options.values('v')].includes(side === a ? '1' : '2');
-  // By default, the sort order is checked only after the first unpaired line.
-  let checksOrder = options.has('check-order');
-  const advance = (side: Side, count = 1): void => {
-    for (let i = 0; i < count; i += 1) {
-      side.at += 1;
-      if (
-        !checksOrder ||
-        options.has('nocheck-order') ||
-        side.isUnsorted ||
-        !side.row ||
-        side.key(side.at - 1) <= side.key()
-      )
-        continue;
-      side.isUnsorted = true;
-      const file = side === a ? 0 : 1;
-      printToolError(call, `${options.words[file]}:${side.at + 1}: is not sorted: ${files[file][side.at]}`);
-    }
+  const printPairs = (own: readonly Row[], other: readonly Row[]): void => {
+    if (options.has('v')) return;
+    for (const one of own) for (const partner of other) out.push(formatRow(one, partner));
   };
+  const passUnpaired = (side: Side): void => {
+    const isPrinted = [...options.values('a'), ...options.values('v')].includes(side === a ? '1' : '2');
+    if (isPrinted) out.push(side === a ? formatRow(side.row, undefined) : formatRow(undefined, side.row));
+    hasUnpaired = true;
+    advance(side);
+  };
+
   if (options.has('header') && a.row && b.row) {
-    print(a.row, b.row);
+    out.push(formatRow(a.row, b.row));
     a.at += 1;
     b.at += 1;
   }
   while (a.row && b.row) {
-    const left = a.key();
-    const right = b.key();
-    if (left === right) {
-      const own = a.run();
-      const other = b.run();
-      if (!options.has('v')) for (const one of own) for (const partner of other) print(one, partner);
-      advance(a, own.length);
-      advance(b, other.length);
+    if (a.key() !== b.key()) {
+      passUnpaired(a.key() < b.key() ? a : b);
       continue;
     }
-    const unpaired = left < right ? a : b;
-    if (printsUnpaired(unpaired)) print(unpaired === a ? a.row : undefined, unpaired === b ? b.row : undefined);
-    checksOrder = true;
-    advance(unpaired);
+    const own = a.run();
+    const other = b.run();
+    printPairs(own, other);
+    for (const _ of own) advance(a);
+    for (const _ of other) advance(b);
   }
-  for (const side of [a, b]) {
-    if (side.row) checksOrder = true;
-    for (; side.row; advance(side))
-      if (printsUnpaired(side)) print(side === a ? side.row : undefined, side === b ? side.row : undefined);
-  }
+  while (a.row) passUnpaired(a);
+  while (b.row) passUnpaired(b);
+
   yield* write(call.out, out.join(''));
   return a.isUnsorted || b.isUnsorted ? printToolError(call, 'input is not in sorted order') : 0;
 });

@@ -111,6 +111,16 @@ export const uniq = defineTool(uniqOptions, function* (call, options) {
 
 const decimals = (text: string): number => (text.split('.')[1] ?? '').length;
 
+function findSeqFormatProblem(format: string): string | undefined {
+  if (/^(?:[^%]|%%)*%[-+ #0']*\d*(?:\.\d*)?[aefgAEFG](?:[^%]|%%)*$/.test(format)) return undefined;
+  if (!format.replaceAll('%%', '').includes('%')) return 'no % directive';
+  return `unknown %${/%[^%a-zA-Z]*([a-zA-Z])/.exec(format)?.[1] ?? ''} directive`;
+}
+
+function padWithZeros(text: string, width: number): string {
+  return text.startsWith('-') ? `-${text.slice(1).padStart(width - 1, '0')}` : text.padStart(width, '0');
+}
+
 export const seq = defineTool(
   ['s|separator=', 'w|equal-width', 'f|format=', 'NEGATIVE'],
   function* (call, options) {
@@ -120,17 +130,12 @@ export const seq = defineTool(
     const wrong = words.find((word) => !/^[-+]?\d*\.?\d+(?:[eE][-+]?\d+)?$/.test(word));
     if (wrong !== undefined) return reportUsageError(call, `invalid floating point argument: ‘${wrong}’`);
     const format = options.value('f');
-    if (format !== undefined && !/^(?:[^%]|%%)*%[-+ #0']*\d*(?:\.\d*)?[aefgAEFG](?:[^%]|%%)*$/.test(format))
-      return printToolError(
-        call,
-        `format ‘${format}’ has ${format.replaceAll('%%', '').includes('%') ? `unknown %${/%[^%a-zA-Z]*([a-zA-Z])/.exec(format)?.[1] ?? ''} directive` : 'no % directive'}`,
-      );
-    const [from = '1', step = '1', to] =
-      words.length === 1
-        ? [undefined, undefined, words[0]]
-        : words.length === 2
-          ? [words[0], undefined, words[1]]
-          : words;
+    const problem = format === undefined ? undefined : findSeqFormatProblem(format);
+    if (problem) return printToolError(call, `format ‘${format}’ has ${problem}`);
+
+    const from = (words.length > 1 && words[0]) || '1';
+    const step = (words.length > 2 && words[1]) || '1';
+    const to = words.at(-1);
     const first = Number(from);
     const by = Number(step);
     const last = Number(to);
@@ -139,17 +144,14 @@ export const seq = defineTool(
     const width = options.has('w') ? Math.max(first.toFixed(digits).length, last.toFixed(digits).length) : 0;
     const separator = options.value('s') ?? '\n';
     const printer = new BufferedWriter(call.out);
-    const shape =
-      format === undefined ? undefined : (number: number): string => formatAwkPrintf(format, [number], '%g');
-    for (let i = 0; by > 0 ? first + i * by <= last + 1e-9 : first + i * by >= last - 1e-9; i += 1) {
-      const text =
-        shape?.(first + i * by) ?? (digits === 0 ? String(first + i * by) : (first + i * by).toFixed(digits));
-      const padded =
-        width === 0
-          ? text
-          : text.startsWith('-')
-            ? `-${text.slice(1).padStart(width - 1, '0')}`
-            : text.padStart(width, '0');
+    const formatNumber = (number: number): string => {
+      if (format !== undefined) return formatAwkPrintf(format, [number], '%g');
+      return digits === 0 ? String(number) : number.toFixed(digits);
+    };
+    const isInRange = (number: number): boolean => (by > 0 ? number <= last + 1e-9 : number >= last - 1e-9);
+
+    for (let i = 0; isInRange(first + i * by); i += 1) {
+      const padded = padWithZeros(formatNumber(first + i * by), width);
       if (printer.add(i > 0 ? separator + padded : padded)) yield* printer.flush();
     }
     if (by > 0 ? first <= last : first >= last) printer.add('\n');

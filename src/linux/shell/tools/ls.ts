@@ -35,7 +35,12 @@ export function formatFileMode({
   const text = marks
     .map(([shift, bit, mark]) => withMark(letters(mode >> shift), mode & bit ? mark : undefined))
     .join('');
-  return (link !== undefined ? 'l' : directory ? 'd' : special ? letterOf[special] : '-') + text;
+  const typeLetter = (): string => {
+    if (link !== undefined) return 'l';
+    if (directory) return 'd';
+    return special ? letterOf[special] : '-';
+  };
+  return typeLetter() + text;
 }
 
 const halfYear = 182 * 24 * 3600_000;
@@ -159,18 +164,12 @@ function printEntries(call: CommandCall, options: ToolOptions, entries: readonly
   const marked = ({ name, info }: LsEntry): string => {
     const shown = options.has('Q') ? `"${name}"` : name;
     if (!options.has('F') && !options.has('p')) return shown;
-    return (
-      shown +
-      (info.link !== undefined
-        ? options.has('F') && !isWhole
-          ? '@'
-          : ''
-        : info.directory
-          ? '/'
-          : options.has('F') && info.mode & 0o111
-            ? '*'
-            : '')
-    );
+    const indicator = (): string => {
+      if (info.link !== undefined) return options.has('F') && !isWhole ? '@' : '';
+      if (info.directory) return '/';
+      return options.has('F') && info.mode & 0o111 ? '*' : '';
+    };
+    return shown + indicator();
   };
   if (!isWhole) {
     out.push(
@@ -206,8 +205,11 @@ const hasLanguageLocale = ({ env }: CommandCall): boolean =>
 function sortEntries(call: CommandCall, entries: LsEntry[], options: ToolOptions): LsEntry[] {
   const usesLocaleOrder = hasLanguageLocale(call);
   const key = (name: string): string => (usesLocaleOrder ? name.replace(/^\.+/, '').toLowerCase() : name);
-  const byName = (a: LsEntry, b: LsEntry): number =>
-    key(a.name) < key(b.name) ? -1 : key(a.name) > key(b.name) ? 1 : a.name < b.name ? -1 : 1;
+  const byName = (a: LsEntry, b: LsEntry): number => {
+    if (key(a.name) < key(b.name)) return -1;
+    if (key(a.name) > key(b.name)) return 1;
+    return a.name < b.name ? -1 : 1;
+  };
   const by = options.value('sort');
   if (options.has('U') || by === 'none') return entries;
   entries.sort(byName);

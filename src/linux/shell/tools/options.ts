@@ -47,6 +47,35 @@ export function compileOptionSpecs(specs: readonly string[]): ToolOptionTable {
   return known;
 }
 
+/** Adds the long option at `args[i]`, which may be abbreviated, to `found`. Returns the index of the last argument used. */
+function parseLongOption(
+  args: readonly string[],
+  i: number,
+  known: ToolOptionTable,
+  found: [string, string][],
+): number {
+  const arg = args[i] ?? '';
+  const long = arg.slice(2).split('=', 1)[0] ?? '';
+  const value = arg.includes('=') ? arg.slice(arg.indexOf('=') + 1) : undefined;
+
+  const alike = known.has(long) ? [] : [...known].filter(([name]) => name.length > 1 && name.startsWith(long));
+  if (new Set(alike.map(([, option]) => option)).size > 1)
+    throw new OptionError(
+      `option '${arg}' is ambiguous; possibilities:${alike.map(([name]) => ` '--${name}'`).join('')}`,
+    );
+  const fitting = known.get(long) ?? alike[0]?.[1];
+  if (!fitting) throw new OptionError(`unrecognized option '${arg}'`);
+  if (!fitting.isSimulated) throw new UnsimulatedOptionError(`--${alike[0]?.[0] ?? long}`);
+  if (fitting.value === '' && value !== undefined)
+    throw new OptionError(`option '--${long}' doesn't allow an argument`);
+
+  const takesNext = value === undefined && fitting.value === '=';
+  const argument = takesNext ? args[i + 1] : (value ?? '');
+  if (argument === undefined) throw new OptionError(`option '--${long}' requires an argument`);
+  found.push([fitting.name, argument]);
+  return takesNext ? i + 1 : i;
+}
+
 /** With `inOrder`, the first operand ends option parsing. */
 export function parseToolOptions(args: readonly string[], known: ToolOptionTable, inOrder = false): ToolOptions {
   const found: [string, string][] = [];
@@ -58,23 +87,8 @@ export function parseToolOptions(args: readonly string[], known: ToolOptionTable
       words.push(...args.slice(arg === '--' ? i + 1 : i));
       break;
     }
-    if (arg.startsWith('--')) {
-      const long = arg.slice(2).split('=', 1)[0] ?? '';
-      const value = arg.includes('=') ? arg.slice(arg.indexOf('=') + 1) : undefined;
-      const alike = known.has(long) ? [] : [...known].filter(([name]) => name.length > 1 && name.startsWith(long));
-      if (new Set(alike.map(([, option]) => option)).size > 1)
-        throw new OptionError(
-          `option '${arg}' is ambiguous; possibilities:${alike.map(([name]) => ` '--${name}'`).join('')}`,
-        );
-      const fitting = known.get(long) ?? alike[0]?.[1];
-      if (!fitting) throw new OptionError(`unrecognized option '${arg}'`);
-      if (!fitting.isSimulated) throw new UnsimulatedOptionError(`--${alike[0]?.[0] ?? long}`);
-      if (fitting.value === '' && value !== undefined)
-        throw new OptionError(`option '--${long}' doesn't allow an argument`);
-      const argument = value ?? (fitting.value === '=' ? args[++i] : '');
-      if (argument === undefined) throw new OptionError(`option '--${long}' requires an argument`);
-      found.push([fitting.name, argument]);
-    } else if (/^-./.test(arg) && !(known.has('NEGATIVE') && /^-[.\d]/.test(arg)))
+    if (arg.startsWith('--')) i = parseLongOption(args, i, known, found);
+    else if (/^-./.test(arg) && !(known.has('NEGATIVE') && /^-[.\d]/.test(arg)))
       i = parseShortOptions(args, i, known, found);
     else words.push(arg);
   }

@@ -22,14 +22,11 @@ const parseHumanSize = (text: string): number =>
   1024 ** Math.max(0, units.indexOf((/^\s*-?\d*\.?\d*([a-zA-Z])/.exec(text)?.[1] ?? ' ').toUpperCase()));
 
 /** The sort weight of a character in a version: a tilde sorts first, and letters sort before other symbols. */
-const weight = (char: string | undefined): number =>
-  char === undefined || /\d/.test(char)
-    ? 0
-    : char === '~'
-      ? -1
-      : /[A-Za-z]/.test(char)
-        ? char.charCodeAt(0)
-        : char.charCodeAt(0) + 256;
+const weight = (char: string | undefined): number => {
+  if (char === undefined || /\d/.test(char)) return 0;
+  if (char === '~') return -1;
+  return /[A-Za-z]/.test(char) ? char.charCodeAt(0) : char.charCodeAt(0) + 256;
+};
 
 /** Compares runs of digits numerically and other characters by their weight. */
 export const compareVersionStrings: Compare = (a, b) => {
@@ -59,16 +56,16 @@ function createComparator(flags: string): Compare {
   const has = (flag: string): boolean => flags.includes(flag);
   const foldCase = (text: string): string => (has('f') ? text.toUpperCase() : text);
   const kept = (text: string): string => (has('d') ? text.replace(/[^\w\s]/g, '') : has('b') ? text.trimStart() : text);
-  const order: Compare = has('h')
-    ? (a, b) => parseHumanSize(a) - parseHumanSize(b)
-    : has('n') || has('g')
-      ? (a, b) =>
-          has('g') ? parseGeneralNumber(a) - parseGeneralNumber(b) : parseLeadingNumber(a) - parseLeadingNumber(b)
-      : has('V')
-        ? compareVersionStrings
-        : has('M')
-          ? (a, b) => parseMonth(a) - parseMonth(b)
-          : (a, b) => compareBytes(foldCase(kept(a)), foldCase(kept(b)));
+  const chooseOrder = (): Compare => {
+    if (has('h')) return (a, b) => parseHumanSize(a) - parseHumanSize(b);
+    if (has('n') || has('g'))
+      return (a, b) =>
+        has('g') ? parseGeneralNumber(a) - parseGeneralNumber(b) : parseLeadingNumber(a) - parseLeadingNumber(b);
+    if (has('V')) return compareVersionStrings;
+    if (has('M')) return (a, b) => parseMonth(a) - parseMonth(b);
+    return (a, b) => compareBytes(foldCase(kept(a)), foldCase(kept(b)));
+  };
+  const order: Compare = chooseOrder();
   return has('r') ? (a, b) => -order(a, b) : order;
 }
 
@@ -107,10 +104,8 @@ function extractKey({ from, to, flags }: Key, line: string, separator: string | 
   if (!begin) return '';
   const end = to && fields[to.field - 1];
   const blanks = flags.includes('b') ? (/^\s*/.exec(line.slice(begin.from))?.[0].length ?? 0) : 0;
-  return line.slice(
-    begin.from + blanks + from.char - 1,
-    end ? (to.char === 0 ? end.to : end.from + to.char) : undefined,
-  );
+  const endAt = end && (to.char === 0 ? end.to : end.from + to.char);
+  return line.slice(begin.from + blanks + from.char - 1, endAt);
 }
 
 const optionSpec = [
@@ -166,15 +161,12 @@ export const sort = defineTool(
     const keys = given.map((text) => parseKey(text, flags));
     const separator = options.value('t')?.replace(/^\\0$/, '\0');
     const orders = ['g', 'h', 'n', 'M', 'V', 'R', 'd'].filter((name) => options.has(name));
-    const wrong =
-      keys.find((key) => typeof key === 'string') ??
-      (separator === ''
-        ? 'empty tab'
-        : separator && separator.length > 1
-          ? `multi-character tab ‘${separator}’`
-          : orders.length > 1
-            ? `options '-${orders.join('')}' are incompatible`
-            : undefined);
+    const findConflict = (): string | undefined => {
+      if (separator === '') return 'empty tab';
+      if (separator && separator.length > 1) return `multi-character tab ‘${separator}’`;
+      return orders.length > 1 ? `options '-${orders.join('')}' are incompatible` : undefined;
+    };
+    const wrong = keys.find((key) => typeof key === 'string') ?? findConflict();
     if (wrong !== undefined) return printToolError(call, `${wrong}`, 2);
     const ordered = keys
       .filter((key) => typeof key !== 'string')

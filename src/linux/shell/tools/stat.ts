@@ -30,16 +30,12 @@ const fields: Readonly<Record<string, Field>> = {
   D: () => '801',
   f: ({ info }) =>
     ((info.link !== undefined ? 0o120000 : info.directory ? 0o040000 : 0o100000) | info.mode).toString(16),
-  F: ({ info }) =>
-    info.link !== undefined
-      ? 'symbolic link'
-      : info.directory
-        ? 'directory'
-        : info.special
-          ? specialText(info)
-          : info.size === 0
-            ? 'regular empty file'
-            : 'regular file',
+  F: ({ info }) => {
+    if (info.link !== undefined) return 'symbolic link';
+    if (info.directory) return 'directory';
+    if (info.special) return specialText(info);
+    return info.size === 0 ? 'regular empty file' : 'regular file';
+  },
   g: ({ info }, { shell }) => accountIdOf(shell.machine.files, '/etc/group', info.group),
   G: ({ info }) => info.group,
   h: linkCount,
@@ -151,13 +147,12 @@ export const stat = defineSyncTool(
               ? '%'
               : padField(specifiers[letter]?.(entry, call) ?? '?', letter, flags, Number(width), precision),
         );
-      call.out.push(
-        printed === undefined
-          ? format === undefined
-            ? formatDefaultOutput(entry, call)
-            : `${filled(format)}\n`
-          : filled(expandEscapes(printed).text),
-      );
+      const render = (): string => {
+        if (printed === undefined)
+          return format === undefined ? formatDefaultOutput(entry, call) : `${filled(format)}\n`;
+        return filled(expandEscapes(printed).text);
+      };
+      call.out.push(render());
     }
     return status;
   },

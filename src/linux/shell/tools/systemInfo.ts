@@ -1,3 +1,4 @@
+import type { ToolOptions } from './options.ts';
 // Commands that report on the host and the user: hostname, whoami, id, groups, uname, date, which, whereis, tty, clear.
 
 import { getOwn } from '#lib/json.ts';
@@ -136,6 +137,34 @@ function setDate(call: CommandCall, text: string, now: number, zone: string): nu
   return isContainer ? 0 : status;
 }
 
+/** Returns the exit status if the operands are invalid, or try to set the date. */
+function validateDateOperands(call: CommandCall, options: ToolOptions): number | undefined {
+  const [operand, extra] = options.words;
+  if (extra !== undefined) return reportExtraOperand(call, extra);
+  const precision = options.value('I');
+  if (precision && !/^[hmsdn]/.test(precision))
+    return reportUsageError(
+      call,
+      `invalid argument ‘${precision}’ for ‘--iso-8601’\nValid arguments are:\n  - ‘hours’\n  - ‘minutes’\n  - ‘date’\n  - ‘seconds’\n  - ‘ns’`,
+    );
+
+  if (operand === undefined || operand.startsWith('+')) return undefined;
+  if (/^\d{8,12}(\.\d\d)?$/.test(operand) && systemOf(call).may('SYS_TIME')) return reportUnsimulated(call, 'MMDDhhmm');
+  return printToolError(
+    call,
+    /^\d+$/.test(operand) ? 'cannot set date: Operation not permitted' : `invalid date ‘${operand}’`,
+  );
+}
+
+function chooseDateFormat(options: ToolOptions): string {
+  const [operand] = options.words;
+  if (operand !== undefined) return operand.slice(1);
+  if (options.has('R')) return '%a, %d %b %Y %T %z';
+  if (options.has('I')) return isoFormats[options.value('I')?.[0] ?? ''] ?? '%F';
+  const rfc = options.has('rfc-3339') ? getOwn(rfcFormats, options.value('rfc-3339')?.[0] ?? '') : undefined;
+  return rfc ?? '%a %b %e %T %Z %Y';
+}
+
 export const date = defineSyncTool(
   [
     'u|utc|universal',
@@ -160,26 +189,10 @@ export const date = defineSyncTool(
     const file = options.value('f');
     if (newDate !== undefined) return setDate(call, newDate, now, zone);
     const lines = file !== undefined ? shell.readFile(file).replace(/\n$/, '').split('\n') : [given];
-    const own = options.words.find((word) => word.startsWith('+'))?.slice(1);
-    const other = options.words.find((word) => !word.startsWith('+'));
-    const extra = options.words[1];
-    if (extra !== undefined) return reportExtraOperand(call, extra);
-    const precision = options.value('I');
-    if (precision && !/^[hmsdn]/.test(precision))
-      return reportUsageError(
-        call,
-        `invalid argument ‘${options.value('I')}’ for ‘--iso-8601’\nValid arguments are:\n  - ‘hours’\n  - ‘minutes’\n  - ‘date’\n  - ‘seconds’\n  - ‘ns’`,
-      );
-    if (/^\d{8,12}(\.\d\d)?$/.test(other ?? '') && systemOf(call).may('SYS_TIME'))
-      return reportUnsimulated(call, 'MMDDhhmm');
-    if (other !== undefined)
-      return printToolError(
-        call,
-        /^\d+$/.test(other) ? 'cannot set date: Operation not permitted' : `invalid date ‘${other}’`,
-      );
-    const iso = options.has('I') ? (isoFormats[options.value('I')?.[0] ?? ''] ?? '%F') : undefined;
-    const rfc = options.has('rfc-3339') ? getOwn(rfcFormats, options.value('rfc-3339')?.[0] ?? '') : undefined;
-    const format = own ?? (options.has('R') ? '%a, %d %b %Y %T %z' : (iso ?? rfc ?? '%a %b %e %T %Z %Y'));
+    const refusal = validateDateOperands(call, options);
+    if (refusal !== undefined) return refusal;
+
+    const format = chooseDateFormat(options);
     let status = 0;
     for (const words of lines) {
       const at = words === undefined ? (like?.at ?? now) : parseDateString(words, now, zone);

@@ -1,3 +1,4 @@
+import { getOwn } from '#lib/json.ts';
 // Commands that combine, reformat or split lines: paste, comm, nl, fold, expand, unexpand, split, shuf.
 import { seededInt } from '#lib/sim/index.ts';
 import { joinLines } from '#lib/strings.ts';
@@ -33,7 +34,8 @@ export const paste = defineTool(['d|delimiters=', 's|serial', 'z|zero-terminated
   const columns: string[][] = [];
   for (const name of names) {
     if (name === '-') {
-      const own = options.has('s') ? (dash === 0 ? input : []) : input.filter((_, i) => i % dashes === dash);
+      const serialLines = dash === 0 ? input : [];
+      const own = options.has('s') ? serialLines : input.filter((_, i) => i % dashes === dash);
       dash += 1;
       columns.push(own);
       continue;
@@ -104,6 +106,12 @@ export const comm = defineTool(
   },
 );
 
+const numberFormats: Readonly<Record<string, (digits: string, width: number) => string>> = {
+  ln: (digits, width) => digits.padEnd(width),
+  rn: (digits, width) => digits.padStart(width),
+  rz: (digits, width) => digits.padStart(width, '0'),
+};
+
 export const nl = defineTool(
   [
     'b|body-numbering=',
@@ -121,30 +129,25 @@ export const nl = defineTool(
     const style = options.value('b') ?? 't';
     const mark = options.value('s') ?? '\t';
     const format = options.value('n') ?? 'rn';
-    if (!/^(?:[atn]$|p)/.test(style)) return reportUsageError(call, `invalid body numbering style: ‘${style}’`);
     const first = Number(options.value('v') ?? 1);
     const step = Number(options.value('i') ?? 1);
     const width = Number(options.value('w') ?? 6);
+    if (!/^(?:[atn]$|p)/.test(style)) return reportUsageError(call, `invalid body numbering style: ‘${style}’`);
     if (!Number.isInteger(first)) return printToolError(call, `invalid starting line number: ‘${options.value('v')}’`);
     if (!Number.isInteger(step)) return printToolError(call, `invalid line number increment: ‘${options.value('i')}’`);
-    if (!(width > 0))
-      return printToolError(
-        call,
-        `invalid line number field width: ‘${options.value('w')}’${width <= 0 ? ': Numerical result out of range' : ''}`,
-      );
-    if (!['ln', 'rn', 'rz'].includes(format))
-      return reportUsageError(call, `invalid line numbering format: ‘${format}’`);
+    const reason = width <= 0 ? ': Numerical result out of range' : '';
+    if (!(width > 0)) return printToolError(call, `invalid line number field width: ‘${options.value('w')}’${reason}`);
+    const pad = getOwn(numberFormats, format);
+    if (!pad) return reportUsageError(call, `invalid line numbering format: ‘${format}’`);
     const fits = style.startsWith('p') ? compilePosixRegex(style.slice(1), { extended: false }) : undefined;
     let number = first;
     const all = yield* readInputFiles(call, options.words);
-    for (const { text } of all)
-      for (const line of splitIntoLines(text)) {
-        const counts = style === 'a' || (style === 't' && line !== '') || fits?.test(line) === true;
-        const cell =
-          format === 'ln' ? String(number).padEnd(width) : String(number).padStart(width, format === 'rz' ? '0' : ' ');
-        yield* write(call.out, counts ? `${cell}${mark}${line}\n` : `${' '.repeat(width + mark.length)}${line}\n`);
-        if (counts) number += step;
-      }
+    for (const line of all.flatMap(({ text }) => splitIntoLines(text))) {
+      const counts = style === 'a' || (style === 't' && line !== '') || fits?.test(line) === true;
+      const margin = counts ? pad(String(number), width) + mark : ' '.repeat(width + mark.length);
+      yield* write(call.out, `${margin}${line}\n`);
+      if (counts) number += step;
+    }
     return all.length < Math.max(options.words.length, 1) ? 1 : 0;
   },
 );

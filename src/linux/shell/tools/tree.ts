@@ -1,3 +1,4 @@
+import type { FileInfo } from '../fileSystem.ts';
 // The `tree` command: lists the contents of directories as a tree.
 import type { ShellCommand } from '../machine.ts';
 import { defineSyncTool } from './tool.ts';
@@ -10,6 +11,13 @@ export const tree: ShellCommand = defineSyncTool(
     let directories = 0;
     let others = 0;
     const out: string[] = [];
+    const formatEntry = (branch: string, name: string, path: string, info: FileInfo | undefined): string =>
+      [
+        options.has('i') ? '' : branch,
+        options.has('f') ? path : name,
+        options.has('F') && info?.directory ? '/' : '',
+        info?.link === undefined ? '' : ` -> ${info.link}`,
+      ].join('');
     const below = (path: string, shown: string, prefix: string, depth: number): void => {
       if (depth >= deepest) return;
       const names = (files.names(path) ?? []).filter(
@@ -18,20 +26,13 @@ export const tree: ShellCommand = defineSyncTool(
           (!options.has('d') || files.stat(`${path}/${name}`)?.directory),
       );
       names.forEach((name, i) => {
-        const info = files.stat(`${path === '/' ? '' : path}/${name}`, false);
-        const isLast = i === names.length - 1;
-        const link = info?.link === undefined ? '' : ` -> ${info.link}`;
-        out.push(
-          `${options.has('i') ? '' : prefix + (isLast ? '└── ' : '├── ')}${options.has('f') ? `${shown}/${name}` : name}${options.has('F') && info?.directory ? '/' : ''}${link}`,
-        );
-        if (info?.directory && !link) {
+        const child = `${path === '/' ? '' : path}/${name}`;
+        const info = files.stat(child, false);
+        const [branch, trunk] = i === names.length - 1 ? ['└── ', '    '] : ['├── ', '│\u00a0\u00a0 '];
+        out.push(formatEntry(prefix + branch, name, `${shown}/${name}`, info));
+        if (info?.directory && info.link === undefined) {
           directories += 1;
-          below(
-            `${path === '/' ? '' : path}/${name}`,
-            `${shown}/${name}`,
-            `${prefix}${isLast ? '    ' : '│\u00a0\u00a0 '}`,
-            depth + 1,
-          );
+          below(child, `${shown}/${name}`, prefix + trunk, depth + 1);
         } else others += 1;
       });
     };

@@ -52,13 +52,13 @@ export const wc: ShellCommand = defineTool(
     // The column width is the number of digits in the total byte count, or 7 if the size is not known in advance.
     const single = wanted.length === 1 && rows.length === 1;
     const bytes = all.reduce((sum, { counts }) => sum + counts.c, 0);
-    const width = single
-      ? 1
-      : call.shell.machine.tools === 'busybox'
-        ? 9
-        : (options.words.length === 0 && !call.input.isFile) || options.words.includes('-') || hasDirectory
-          ? 7
-          : String(bytes).length;
+    const chooseWidth = (): number => {
+      if (single) return 1;
+      if (call.shell.machine.tools === 'busybox') return 9;
+      if ((options.words.length === 0 && !call.input.isFile) || options.words.includes('-') || hasDirectory) return 7;
+      return String(bytes).length;
+    };
+    const width = chooseWidth();
     for (const { name, counts } of rows)
       call.out.push(
         `${wanted.map((key) => String(counts[key]).padStart(width)).join(' ')}${options.words.length > 0 ? ` ${name}` : ''}\n`,

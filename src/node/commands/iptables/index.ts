@@ -137,20 +137,12 @@ function formatListedRule(
   }: IptablesRule,
   options: ToolOptions,
 ): string {
-  const place = (address: string | undefined): string =>
-    address === undefined
-      ? options.has('n')
-        ? '0.0.0.0/0'
-        : 'anywhere'
-      : address.replace(/^! /, '!').replace(/\/32$/, '');
-  const shown =
-    protocol === undefined
-      ? options.has('n')
-        ? '0'
-        : 'all'
-      : options.has('n')
-        ? (getOwn(protocolNumbers, protocol) ?? protocol)
-        : protocol;
+  const place = (address: string | undefined): string => {
+    if (address === undefined) return options.has('n') ? '0.0.0.0/0' : 'anywhere';
+    return address.replace(/^! /, '!').replace(/\/32$/, '');
+  };
+  const protocolNumber = protocol === undefined ? '0' : (getOwn(protocolNumbers, protocol) ?? protocol);
+  const shown = options.has('n') ? protocolNumber : (protocol ?? 'all');
   const more = [
     ...first.map(([, text]) => text),
     ...(comment === undefined ? [] : [`/* ${comment} */`]),

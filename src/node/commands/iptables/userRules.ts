@@ -50,6 +50,22 @@ const otherRealModules =
 const normalizeCidr = (address: string): string =>
   address.includes('/') ? address.replace(/^0\.0\.0\.0\/0$/, '') : `${address}/32`;
 
+function validateModule(name: string | undefined): void {
+  if (otherRealModules.test(name ?? '')) throw new UnsimulatedOptionError(`-m ${name}`);
+  if (!modules.has(name ?? '')) throw new RuleError(`Couldn't load match \`${name}':No such file or directory\n`);
+}
+
+function setRuleField(rule: FilterRule, word: string, value: string | undefined, isNegated: boolean): void {
+  const field = getOwn(options, word);
+  if (!field && word.startsWith('-') && isOptionOf('iptables', word)) throw new UnsimulatedOptionError(word);
+  if (!field || (/port$/i.test(field) && rule.protocol === undefined))
+    throw new RuleError(word.startsWith('-') ? `unknown option "${word}"` : `Bad argument \`${word}'`);
+  if (value === undefined) throw new RuleError(`option "${word}" requires an argument`);
+
+  const known = field === 'source' || field === 'destination' ? normalizeCidr(value) : value;
+  if (known !== '') rule[field] = `${isNegated ? '! ' : ''}${known}`;
+}
+
 export function parseFilterRule(chain: string, words: readonly string[]): FilterRule {
   const rule: FilterRule = { chain };
   for (let i = 0; i < words.length; i += 1) {
@@ -58,18 +74,8 @@ export function parseFilterRule(chain: string, words: readonly string[]): Filter
     const word = words[i] ?? '';
     const value = words[i + 1];
     i += 1;
-    if (word === '-m' || word === '--match') {
-      if (otherRealModules.test(value ?? '')) throw new UnsimulatedOptionError(`-m ${value}`);
-      if (!modules.has(value ?? '')) throw new RuleError(`Couldn't load match \`${value}':No such file or directory\n`);
-      continue;
-    }
-    const field = getOwn(options, word);
-    if (!field && word.startsWith('-') && isOptionOf('iptables', word)) throw new UnsimulatedOptionError(word);
-    if (!field || (/port$/i.test(field) && rule.protocol === undefined))
-      throw new RuleError(word.startsWith('-') ? `unknown option "${word}"` : `Bad argument \`${word}'`);
-    if (value === undefined) throw new RuleError(`option "${word}" requires an argument`);
-    const known = field === 'source' || field === 'destination' ? normalizeCidr(value) : value;
-    if (known !== '') rule[field] = `${isNegated ? '! ' : ''}${known}`;
+    if (word === '-m' || word === '--match') validateModule(value);
+    else setRuleField(rule, word, value, isNegated);
   }
   if (rule.target === 'REJECT') rule.rejectWith ??= 'icmp-port-unreachable';
   return rule;

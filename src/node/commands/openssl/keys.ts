@@ -70,6 +70,21 @@ function parseKey(text: string, path: string, isPublic: boolean): KeyObject {
   }
 }
 
+function formatKeyHeading(key: KeyObject, isEcCommand: boolean): string {
+  const bits = isEcCommand ? 0 : modulusOf(key).length * 8;
+  if (key.type !== 'private') return `Public-Key: (${bits} bit)`;
+  return isEcCommand ? 'Private-Key: (256 bit)' : `Private-Key: (${bits} bit, 2 primes)`;
+}
+
+function exportKey(key: KeyObject, isPublic: boolean, isTraditional: boolean): string {
+  if (isPublic) {
+    const publicKey = key.type === 'private' ? createPublicKey(key) : key;
+    return publicKey.export({ format: 'pem', type: 'spki' }).toString();
+  }
+  const traditionalType = key.asymmetricKeyType === 'ec' ? 'sec1' : 'pkcs1';
+  return key.export({ format: 'pem', type: isTraditional ? traditionalType : 'pkcs8' }).toString();
+}
+
 /** Implements the rsa, ec and pkey commands. */
 export function* runKeyCommand(call: CommandCall): ShellProgram<void> {
   const options = parseOpensslOptions(
@@ -86,24 +101,13 @@ export function* runKeyCommand(call: CommandCall): ShellProgram<void> {
   const kind = call.args[0];
   if (kind !== 'pkey' && found.asymmetricKeyType !== kind) throw new OpensslError(`Not an ${kind?.toUpperCase()} key`);
   let out = '';
-  if (options.has('text')) {
-    const modulus = kind === 'ec' ? Buffer.alloc(0) : modulusOf(found);
-    out += `${found.type === 'private' ? `Private-Key: (${kind === 'ec' ? 256 : modulus.length * 8} bit${kind === 'ec' ? '' : ', 2 primes'})` : `Public-Key: (${modulus.length * 8} bit)`}\n`;
-  }
+  if (options.has('text')) out += `${formatKeyHeading(found, kind === 'ec')}\n`;
   if (options.has('modulus')) out += `Modulus=${modulusOf(found).toString('hex').toUpperCase()}\n`;
   if (options.has('check')) out += kind === 'rsa' ? 'RSA key ok\n' : 'Key is valid\n';
   if (!options.has('noout')) {
     if (kind !== 'pkey') call.err.push(`writing ${kind?.toUpperCase()} key\n`);
     const isPublic = options.has('pubout') || options.has('pubin');
-    const form = isPublic
-      ? 'spki'
-      : options.has('traditional') || kind === 'ec'
-        ? found.asymmetricKeyType === 'ec'
-          ? 'sec1'
-          : 'pkcs1'
-        : 'pkcs8';
-    const shown = isPublic && found.type === 'private' ? createPublicKey(found) : found;
-    out += toOutputFormat(shown.export({ format: 'pem', type: form as 'spki' }).toString(), options);
+    out += toOutputFormat(exportKey(found, isPublic, options.has('traditional') || kind === 'ec'), options);
   }
   yield* writeOpensslOutput(call, options.value('out'), out);
 }

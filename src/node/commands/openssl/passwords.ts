@@ -115,9 +115,7 @@ export function* passwd(call: CommandCall): ShellProgram<void> {
         ? shaCrypt(password, salt.slice(0, 16), options.has('6') ? '6' : '5')
         : md5Crypt(password, options.has('apr1') ? '$apr1$' : '$1$', salt.slice(0, 8));
     const isListed = options.has('table') && !options.has('quiet');
-    yield* write(
-      call.out,
-      `${(isListed ? (options.has('reverse') ? [text, word] : [word, text]) : [text]).join('\t')}\n`,
-    );
+    const pair = options.has('reverse') ? [text, word] : [word, text];
+    yield* write(call.out, `${(isListed ? pair : [text]).join('\t')}\n`);
   }
 }

@@ -36,9 +36,11 @@ export function searchFiles(call: CommandCall, words: readonly string[]): number
     const pattern = /^[*?/]/.test(word) ? word : `*${word}*`;
     // /bin and /sbin are the same directory as /usr/bin here, so a command is found under each of them.
     const source = pattern
-      .replace(/^(\/usr)?\/s?bin\/|[.+^${}()|[\]\\]|\*+|\?/g, (text) =>
-        text.startsWith('/') ? '/usr/s?bin/' : text.startsWith('*') ? '.*' : text === '?' ? '.' : `\\${text}`,
-      )
+      .replace(/^(\/usr)?\/s?bin\/|[.+^${}()|[\]\\]|\*+|\?/g, (text) => {
+        if (text.startsWith('/')) return '/usr/s?bin/';
+        if (text.startsWith('*')) return '.*';
+        return text === '?' ? '.' : `\\${text}`;
+      })
       .replace(/(?<=.)\/$/, '');
     const found = [...owners].filter(([path]) => new RegExp(`^${source}$`).test(path));
     const shown = (path: string): string => (/^(\/usr)?\/s?bin\/[^*?]+$/.test(word) ? word : path);

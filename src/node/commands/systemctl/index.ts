@@ -88,13 +88,16 @@ const knownOptions = new Set([
   'reverse',
 ]);
 
+interface OptionProblem {
+  unknown?: string;
+  option?: string;
+}
+
 /** Options may appear anywhere among the arguments. */
 function parseArgs(args: readonly string[]): {
   words: string[];
   options: Map<string, string>;
-  unknown?: string;
-  option?: string;
-} {
+} & OptionProblem {
   const words: string[] = [];
   const options = new Map<string, string>();
   // Properties, types and states may be named one by one.
@@ -103,32 +106,35 @@ function parseArgs(args: readonly string[]): {
       name,
       ['property', 'type', 'state'].includes(name) && options.has(name) ? `${options.get(name)},${value}` : value,
     );
-  for (let i = 0; ; i += 1) {
-    const arg = args[i];
-    if (arg === undefined) break;
-    const [, long, value] = /^--([a-z-]+)(?:=(.*))?$/s.exec(arg) ?? [];
-    const letters = /^-([A-Za-z].*)$/.exec(arg)?.[1];
-    if (long !== undefined) {
-      if (!knownOptions.has(long))
-        return { words, options, unknown: `unrecognized option '${arg}'`, option: `--${long}` };
-      const argument = value ?? (optionsWithValue.has(long) ? args[++i] : '');
-      if (argument === undefined) return { words, options, unknown: `option '--${long}' requires an argument` };
-      set(long, argument);
-    } else if (letters !== undefined) {
-      for (let at = 0; at < letters.length; at += 1) {
-        const name = shortOptions[letters.charAt(at)];
-        if (name === undefined)
-          return { words, options, unknown: `invalid option -- '${letters[at]}'`, option: `-${letters[at]}` };
-        if (optionsWithValue.has(name)) {
-          const argument = letters.slice(at + 1) || args[++i];
-          if (argument === undefined)
-            return { words, options, unknown: `option requires an argument -- '${letters[at]}'` };
-          set(name, argument);
-          break;
-        }
-        options.set(name, '');
+  const rest = [...args];
+  const parseLong = (arg: string, name: string, value: string | undefined): OptionProblem | undefined => {
+    if (!knownOptions.has(name)) return { unknown: `unrecognized option '${arg}'`, option: `--${name}` };
+    const argument = value ?? (optionsWithValue.has(name) ? rest.shift() : '');
+    if (argument === undefined) return { unknown: `option '--${name}' requires an argument` };
+    return void set(name, argument);
+  };
+  const parseShort = (letters: string): OptionProblem | undefined => {
+    for (let at = 0; at < letters.length; at += 1) {
+      const letter = letters.charAt(at);
+      const name = shortOptions[letter];
+      if (name === undefined) return { unknown: `invalid option -- '${letter}'`, option: `-${letter}` };
+      if (optionsWithValue.has(name)) {
+        const argument = letters.slice(at + 1) || rest.shift();
+        if (argument === undefined) return { unknown: `option requires an argument -- '${letter}'` };
+        return void set(name, argument);
       }
-    } else words.push(arg);
+      options.set(name, '');
+    }
+    return undefined;
+  };
+
+  for (let arg = rest.shift(); arg !== undefined; arg = rest.shift()) {
+    const [, long, value] = /^--([a-z-]+)(?:=(.*))?$/s.exec(arg) ?? [];
+    let problem: OptionProblem | undefined;
+    if (long !== undefined) problem = parseLong(arg, long, value);
+    else if (/^-[A-Za-z].*$/.test(arg)) problem = parseShort(arg.slice(1));
+    else words.push(arg);
+    if (problem) return { words, options, ...problem };
   }
   return { words, options };
 }

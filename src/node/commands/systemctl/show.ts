@@ -34,12 +34,13 @@ function mainProcessProperties(host: HostState, key: string, unit: SystemdUnit |
   const last = runs ? undefined : unit?.last;
   const from = runs ? unit.since : last?.from;
   const pid = runs ? mainPid(host, key) : last && (last.pid ?? fallbackPidOf(host, key, last.from));
+  const exitKind = last?.signal === undefined ? '1' : '2';
   return {
     ExecMainStartTimestamp: formatTimestamp(from),
     ExecMainExitTimestamp: formatTimestamp(last?.until),
     ExecMainPID: String(pid ?? 0),
-    ExecMainCode: last ? (last.signal === undefined ? '1' : '2') : '0',
-    ExecMainStatus: String(last ? (last.signal === undefined ? (last.code ?? 0) : signalNumber(last.signal)) : 0),
+    ExecMainCode: last ? exitKind : '0',
+    ExecMainStatus: String(last?.signal === undefined ? (last?.code ?? 0) : signalNumber(last.signal)),
   };
 }
 
@@ -95,6 +96,11 @@ function properties(context: SystemctlContext, name: string): Record<string, str
   const unit = getOwn(host.units, key);
   const { description, documentation } = loadedDefinition(context, key);
   const wanted = wantedBy(host, key);
+  const describeLoadState = (): string => {
+    if (state === undefined) return 'not-found';
+    if (state === 'masked') return 'masked';
+    return hasBadSetting(host, key) ? 'bad-setting' : 'loaded';
+  };
   return {
     ...serviceProperties(context, key),
     Id: unitFileNameOf(key),
@@ -102,14 +108,7 @@ function properties(context: SystemctlContext, name: string): Record<string, str
     ...(wanted.length > 0 ? { WantedBy: wanted.join(' ') } : {}),
     ...(documentation.length > 0 ? { Documentation: documentation.join(' ') } : {}),
     Description: description,
-    LoadState:
-      state === undefined
-        ? 'not-found'
-        : state === 'masked'
-          ? 'masked'
-          : hasBadSetting(host, key)
-            ? 'bad-setting'
-            : 'loaded',
+    LoadState: describeLoadState(),
     ActiveState: activeStateOf(host, key),
     SubState: subStateOf(host, key),
     FragmentPath: fragmentPathOf(host, key) ?? '',

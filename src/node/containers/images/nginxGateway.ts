@@ -163,8 +163,10 @@ const nginx: ProgramFactory = (start) => {
       { pid: 8, command: 'nginx: master process /usr/sbin/nginx -g daemon off;' },
       { pid: 20, command: 'nginx-agent' },
     ],
-    respond: (port, path, at, request) =>
-      port === 8081 ? (configuration ? ok : { status: 503, body: '' }) : proxy.respond(port, path, at, request),
+    respond: (port, path, at, request) => {
+      if (port === 8081) return configuration ? ok : { status: 503, body: '' };
+      return proxy.respond(port, path, at, request);
+    },
     converse: proxy.converse,
   });
   return { ...program, asksNetwork: true };

@@ -20,7 +20,8 @@ export function* sendProtocolRequest(
   const world = worldOf(call);
   const isLocal = host === 'localhost' || host.startsWith('/');
   const found = isLocal ? '127.0.0.1' : yield* resolveHostname(call, host);
-  const address = typeof found === 'string' ? (isLocal ? found : undefined) : found.addresses[0];
+  const localAddress = isLocal && typeof found === 'string' ? found : undefined;
+  const address = typeof found === 'string' ? localAddress : found.addresses[0];
   if (address === undefined) return { why: 'unknown' };
   world.sent(host, port);
   const connection = world.network()?.connect(address, port, world.clock) ?? { outcome: 'refused' as const };

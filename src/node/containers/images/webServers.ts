@@ -137,11 +137,10 @@ export const testWebserver = defineServerImage({
   idle: [0.1, 2.2],
   answer({ start, path, at }) {
     const body = readFileAt(start, path, at);
-    return body === undefined
-      ? path === '/'
-        ? '<pre>\n<a href="test-webserver">test-webserver</a>\n</pre>\n'
-        : { status: 404, body: '404 page not found\n' }
-      : body;
+    if (body !== undefined) return body;
+    return path === '/'
+      ? '<pre>\n<a href="test-webserver">test-webserver</a>\n</pre>\n'
+      : { status: 404, body: '404 page not found\n' };
   },
 });
 

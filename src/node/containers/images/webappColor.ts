@@ -52,14 +52,12 @@ const run: ProgramFactory = (start) => {
       ' * Serving Flask app "app" (lazy loading)',
       { text: ' * Running on http://0.0.0.0:8080/ (Press CTRL+C to quit)', stream: 'stderr' },
     ],
-    answer: ({ path }) =>
-      path === '/'
-        ? page
-        : path === '/color'
-          ? color
-          : path === '/read_file'
-            ? { status: 500, body: '' }
-            : { status: 404, body: '<!doctype html>\n<title>404 Not Found</title>\n<h1>Not Found</h1>\n' },
+    answer: ({ path }) => {
+      if (path === '/') return page;
+      if (path === '/color') return color;
+      if (path === '/read_file') return { status: 500, body: '' };
+      return { status: 404, body: '<!doctype html>\n<title>404 Not Found</title>\n<h1>Not Found</h1>\n' };
+    },
   })(start);
 };
 

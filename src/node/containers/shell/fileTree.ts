@@ -43,6 +43,23 @@ function toContents(text: string): FileEntry {
   return link === undefined ? { text } : { text: '', link };
 }
 
+function entryOfProcessFile({ mode, directory, text, link }: NonNullable<ReturnType<typeof processFileAt>>): FileEntry {
+  if (directory) return { mode, uid: 0, directory: true };
+  return { mode, uid: 0, text, ...(link === undefined ? {} : { link }) };
+}
+
+/** Returns undefined if the change removed the file. */
+function entryOfChange({ text, directory, mode, uid, size, at }: FileChange): FileEntry | undefined {
+  if (!directory && text === undefined) return undefined;
+  return {
+    ...(directory ? { directory } : toContents(text ?? '')),
+    ...(mode === undefined ? {} : { mode }),
+    ...(uid === undefined ? {} : { uid }),
+    ...(size === undefined ? {} : { size }),
+    at,
+  };
+}
+
 export class ContainerFileTree {
   protected readonly own = new Map<string, FileChange>();
   private readonly mounts: readonly ContainerProgramMount[];
@@ -93,7 +110,8 @@ export class ContainerFileTree {
     const other = this.externalChanges()
       .get(path)
       ?.findLast(({ at }) => at <= this.now());
-    return own && other ? (own.at >= other.at ? own : other) : (own ?? other);
+    if (own && other) return own.at >= other.at ? own : other;
+    return own ?? other;
   }
 
   /** Resolves /proc/self and /proc/mounts for the calling process. */
@@ -175,26 +193,9 @@ export class ContainerFileTree {
     const rooted = this.underOwnRoot(path);
     if (rooted) return rooted === '/' ? { directory: true, link: '/' } : this.peek(rooted);
     const procEntry = path.startsWith('/proc/') && this.proc ? processFileAt(this.proc(), path) : undefined;
-    if (procEntry)
-      return {
-        mode: procEntry.mode,
-        uid: 0,
-        ...(procEntry.directory
-          ? { directory: true }
-          : { text: procEntry.text, ...(procEntry.link === undefined ? {} : { link: procEntry.link }) }),
-      };
+    if (procEntry) return entryOfProcessFile(procEntry);
     const change = this.changed(path);
-    if (change) {
-      const { text, directory, mode, uid, size, at } = change;
-      if (!directory && text === undefined) return undefined;
-      return {
-        ...(directory ? { directory } : toContents(text ?? '')),
-        ...(mode === undefined ? {} : { mode }),
-        ...(uid === undefined ? {} : { uid }),
-        ...(size === undefined ? {} : { size }),
-        at,
-      };
-    }
+    if (change) return entryOfChange(change);
     const text = this.start.file(path) ?? readDevice(path, this.now());
     const mode = text === undefined ? undefined : this.start.mode?.(path);
     if (text !== undefined) return { ...toContents(text), ...(mode === undefined ? {} : { mode }) };

@@ -312,8 +312,9 @@ function buildUpgradeTask(spec: UpgradeSpec): TaskContent {
     tolerations: [{ key: 'node-role.kubernetes.io/control-plane', operator: 'Exists' as const }],
     nodeSelector: { 'kubernetes.io/hostname': node },
   };
+  const controlPlaneProfile = isMinor ? 'old' : 'solo';
   return composeTask([subtask], {
-    profile: isMain ? (isMinor ? 'old' : 'solo') : 'standard',
+    profile: isMain ? controlPlaneProfile : 'standard',
     host: node,
     context: [
       isMain

@@ -33,6 +33,7 @@ function createPod(
     resources: has('qos') ? { limits } : { limits, requests: { cpu: '10m' } },
   };
   const sidecar = { ...idleContainer('agent'), image: pod.matches ? 'busybox:1.37' : 'busybox:1.36' };
+  const otherEnvironment = i % 2 ? 'staging' : 'test';
   return podManifest(
     pod.name,
     namespaces[pod.isElsewhere ? 1 : 0],
@@ -43,7 +44,7 @@ function createPod(
     },
     {
       team: pod.isInTeam ? team : 'shared',
-      env: has('values') ? (i % 2 ? 'staging' : 'test') : 'prod',
+      env: has('values') ? otherEnvironment : 'prod',
       ...(!has('no-label') && { owner: i % 2 ? 'ops' : 'dev' }),
     },
   );
@@ -138,6 +139,9 @@ function buildSelectTask(spec: SelectSpec): TaskContent {
     .filter((pod) => pod.isInTeam && pod.matches && (isClusterWide || !pod.isElsewhere))
     .map(({ name }) => name);
   const find = `Among the Pods with the label ${code(`team=${team}`)} in ${isClusterWide ? 'all namespaces' : `namespace ${code(namespaces[0])}`}, find those ${text}.`;
+  const countNote = isCount
+    ? '${value} of them match.'
+    : 'With so few Pods, copying the names is faster than a pipeline.';
   const subtask = askForFile({
     ...(isCount
       ? {
@@ -158,11 +162,7 @@ function buildSelectTask(spec: SelectSpec): TaskContent {
     why: 'A query that is too wide or too narrow makes the next command act on the wrong Pods.',
     inspect: inspectTeam(spec),
     isCopied: column !== undefined,
-    note: column
-      ? isCount
-        ? '${value} of them match.'
-        : 'With so few Pods, copying the names is faster than a pipeline.'
-      : `${note} The last two flags print only the names.`,
+    note: column ? countNote : `${note} The last two flags print only the names.`,
     run: formatQuery(spec, {}),
     wrong: [
       taskScript('any-team', 'You ignored the label `team`.', formatQuery(spec, { byTeam: false })),

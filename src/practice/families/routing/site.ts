@@ -82,8 +82,13 @@ export const hostsOf = ({ rules }: Site): string[] => [...new Set(rules.map(({ h
 export const backendsOf = ({ rules, defaultBackend }: Site): Backend[] =>
   presentItems([...rules.flatMap(({ backend, canary }) => [backend, canary?.backend]), defaultBackend]);
 
-export const shapeOfRule = ({ isExact, condition, canary, rewrite, path }: Rule): string =>
-  condition?.type ?? (canary ? 'split' : rewrite ? 'rewrite' : isExact ? 'exact' : path === '/' ? 'host' : 'prefix');
+export function shapeOfRule({ isExact, condition, canary, rewrite, path }: Rule): string {
+  if (condition) return condition.type;
+  if (canary) return 'split';
+  if (rewrite) return 'rewrite';
+  if (isExact) return 'exact';
+  return path === '/' ? 'host' : 'prefix';
+}
 
 /** Two rules of the same form need the same fields, so they count once. */
 export const shapeOfSite = ({ rules, secret, defaultBackend, parent }: Site): string[] =>

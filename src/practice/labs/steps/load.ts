@@ -127,33 +127,43 @@ function findPatternProblem(pattern: string): string | undefined {
   }
 }
 
+type Report = (message: string, ...path: SchemaValuePath) => void;
+
+function validateStepFields(step: Json, report: Report): void {
+  const { checks, output = [], hints, challenge, solution, prepare = [], prediction } = step;
+  if (!checks && output.length === 0) report('a step needs `checks` or `output`');
+  if (hints && challenge) report('a challenge cannot have `hints`', 'hints');
+  if ((hints || challenge) && !solution) report('a step that hides its commands needs a `solution`');
+
+  for (const [j, line] of prepare.entries())
+    if (/^(sleep|rest|settle)\b/.test(line)) report('the setup of a tutorial step cannot wait', 'prepare', j);
+  for (const [j, pattern] of output.entries()) {
+    const problem = findPatternProblem(pattern);
+    if (problem) report(problem, 'output', j);
+  }
+
+  const problem = prediction && findPredictionProblem(prediction);
+  if (problem) report(problem, 'prediction', 'choices');
+}
+
+function validateStepChecks(checks: Json, expectations: Json, report: Report): void {
+  const kinds = `must be one of ${readOnlyCheckKinds.join(', ')}, because tutorials run in the user's sandbox`;
+  for (const [j, check] of withCheckDefaults(checks).entries()) {
+    if (!readOnlyCheckKinds.includes(check.kind)) report(kinds, 'checks', j, 'kind');
+    for (const name of listExpectations(check))
+      if (!Object.hasOwn(expectations, name)) report(`"${name}" is missing from \`expectations\``, 'checks', j);
+  }
+}
+
 /** Validates that a tutorial's steps can complete, and that they leave the sandbox and its clock alone. */
 export function validateTutorialSteps(tutorial: Json): SchemaViolation[] {
   const { steps, expectations = {} } = tutorial;
   const errors = validateTutorialFields(tutorial);
-  for (const [
-    i,
-    { id, checks, output = [], hints, challenge, solution, prepare = [], prediction },
-  ] of steps.entries()) {
-    const report = (message: string, ...path: SchemaValuePath) => errors.push({ path: ['steps', i, ...path], message });
-    if (steps.findIndex((step: Json) => step.id === id) !== i) report(`duplicate step id "${id}"`, 'id');
-    if (!checks && output.length === 0) report('a step needs `checks` or `output`');
-    if (hints && challenge) report('a challenge cannot have `hints`', 'hints');
-    if ((hints || challenge) && !solution) report('a step that hides its commands needs a `solution`');
-    for (const [j, line] of prepare.entries())
-      if (/^(sleep|rest|settle)\b/.test(line)) report('the setup of a tutorial step cannot wait', 'prepare', j);
-    for (const [j, pattern] of output.entries()) {
-      const problem = findPatternProblem(pattern);
-      if (problem) report(problem, 'output', j);
-    }
-    const problem = prediction && findPredictionProblem(prediction);
-    if (problem) report(problem, 'prediction', 'choices');
-    for (const [j, check] of withCheckDefaults(checks).entries()) {
-      const kinds = `must be one of ${readOnlyCheckKinds.join(', ')}, because tutorials run in the user's sandbox`;
-      if (!readOnlyCheckKinds.includes(check.kind)) report(kinds, 'checks', j, 'kind');
-      for (const name of listExpectations(check))
-        if (!Object.hasOwn(expectations, name)) report(`"${name}" is missing from \`expectations\``, 'checks', j);
-    }
+  for (const [i, step] of steps.entries()) {
+    const report: Report = (message, ...path) => errors.push({ path: ['steps', i, ...path], message });
+    if (steps.findIndex((other: Json) => other.id === step.id) !== i) report(`duplicate step id "${step.id}"`, 'id');
+    validateStepFields(step, report);
+    validateStepChecks(step.checks, expectations, report);
   }
   return errors;
 }

@@ -72,7 +72,8 @@ function findTarget(command: TypedCommand, { flag, skipped = 0 }: NameSyntax): T
   const operands = listPositionals(command).slice(verb.split(' ').length + skipped);
   const joined = args.findIndex((arg) => arg.startsWith(`${flag}=`));
   const prefix = joined < 0 ? '' : `${flag}=`;
-  const index = flag ? (prefix ? joined : args.indexOf(flag) + 1) : operands[0];
+  const valueIndex = prefix ? joined : args.indexOf(flag ?? '') + 1;
+  const index = flag ? valueIndex : operands[0];
   const word = index ? args[index]?.slice(prefix.length) : undefined;
 
   return index && word ? { index, prefix, word, next: operands.find((each) => each > index) } : undefined;

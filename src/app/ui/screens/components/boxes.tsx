@@ -162,7 +162,10 @@ export function renderBusLine(
   const [first, last] = acting === undefined ? [1, 0] : [Math.min(stem, acting), Math.max(stem, acting)];
   const along = (a: number, b: number): number => (a < from || b > to ? 0 : a >= first && b <= last ? 2 : 1);
   const down = (x: number): number => (x === acting ? 2 : ends.includes(x) ? 1 : 0);
-  const up = (x: number): number => (x === stem ? (acting === undefined ? 1 : 2) : 0);
+  const up = (x: number): number => {
+    if (x !== stem) return 0;
+    return acting === undefined ? 1 : 2;
+  };
   return Array.from(
     { length: width },
     (_, x) => joints[`${up(x)}${along(x, x + 1)}${down(x)}${along(x - 1, x)}`] ?? ' ',

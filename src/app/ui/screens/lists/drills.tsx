@@ -18,6 +18,12 @@ import { openFinalCheck } from '../lab/start.ts';
 import { listSectionFooter } from './actions.ts';
 import { listRows } from './drillRows.ts';
 
+function statusOf(drill: { runs: number; missed?: unknown; isDue?: boolean }): 'new' | 'missed' | 'due' | 'done' {
+  if (drill.runs === 0) return 'new';
+  if (drill.missed) return 'missed';
+  return drill.isDue ? 'due' : 'done';
+}
+
 function describeSelection(
   app: App,
   offers: readonly DrillSummary[],
@@ -26,7 +32,7 @@ function describeSelection(
 ): ItemDetails {
   const drill = offers.find(({ id }) => id === selected);
   if (drill) {
-    const status = drill.runs === 0 ? 'new' : drill.missed ? 'missed' : drill.isDue ? 'due' : 'done';
+    const status = statusOf(drill);
     const note = app.translate(`drills.status.${status}`);
     return { title: drill.title, note, render: (width) => renderMarkdown(drill.goal, width, app.theme) };
   }

@@ -111,13 +111,8 @@ function summarize(app: App, { name, results, totals, earlier, unplayed }: Drill
   const times = earlier.flatMap((one) =>
     one.done === totals.done && one.attempted === one.done ? (one.time ?? []) : [],
   );
-  const mark = isComplete
-    ? 'passed'
-    : totals.done > 0
-      ? 'partial'
-      : results.some(({ isPracticed }) => isPracticed)
-        ? 'none'
-        : 'failed';
+  const markWithoutSuccess = results.some(({ isPracticed }) => isPracticed) ? 'none' : 'failed';
+  const mark = isComplete ? 'passed' : totals.done > 0 ? 'partial' : markWithoutSuccess;
   const best = isComplete && isRepeatable && times.length > 0 ? Math.min(...times) : undefined;
   const verdict = app.translate(`result.round.${mark}`, {
     done: totals.done,

@@ -69,17 +69,14 @@ export function createDateFunctions({ now, zone }: TemplateFunctionDeps): Readon
         (typeof value === 'bigint' ? Number(value) : /^[+-]?\d+$/.test(value) ? Number(value) : 0) * 1000,
       ),
     ),
-    durationRound: goFunction('any', (value) =>
-      formatRoundedDuration(
-        isTime(value)
-          ? now() - value.at
-          : typeof value === 'bigint'
-            ? Number(value / 1_000_000n)
-            : typeof value === 'string'
-              ? tryOr(() => parseGoDuration(value), 0)
-              : 0,
-      ),
-    ),
+    durationRound: goFunction('any', (value) => {
+      const toMilliseconds = (): number => {
+        if (isTime(value)) return now() - value.at;
+        if (typeof value === 'bigint') return Number(value / 1_000_000n);
+        return typeof value === 'string' ? tryOr(() => parseGoDuration(value), 0) : 0;
+      };
+      return formatRoundedDuration(toMilliseconds());
+    }),
     htmlDate: goFunction('any', (value) => dateIn('2006-01-02', value, zone)),
     htmlDateInZone: goFunction('any string', (value, zoneName) => dateIn('2006-01-02', value, zoneName)),
     now: goFunction('', () => goTime(now(), zone)),

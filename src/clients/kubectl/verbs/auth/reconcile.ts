@@ -69,7 +69,8 @@ function reconcileOne(call: KubectlCall, info: ResourceInfo, printer: ResourcePr
   if (code >= 400 && code !== 404) throw new ApiError(body);
   const { object, report, recreate } = changeOf(call, desired, current);
   const changes = report.filter(([, lines]) => lines.length > 0);
-  const operation = !current ? 'create' : recreate ? 'recreate' : changes.length > 0 ? 'update' : '';
+  const update = changes.length > 0 ? 'update' : '';
+  const operation = !current ? 'create' : recreate ? 'recreate' : update;
   printer.print(
     operation && getDryRunStrategy(call) === 'none' ? send(call, info, operation, object) : object,
     call.environment.stdout,

@@ -126,13 +126,12 @@ export function withCanary(
     to(canary, { [key]: [{ name, value: 'always' }] }),
     to(main, { [key]: [{ name, value: 'never' }] }),
   ];
-  const byHeader = header
-    ? value
-      ? [to(canary, { headers: [{ name: header, value }] })]
-      : pattern
-        ? [to(canary, { headers: [{ name: header, value: pattern, isPattern: true }] })]
-        : either('headers', header)
-    : [];
+  const routeByHeader = (name: string) => {
+    if (value) return [to(canary, { headers: [{ name, value }] })];
+    if (pattern) return [to(canary, { headers: [{ name, value: pattern, isPattern: true }] })];
+    return either('headers', name);
+  };
+  const byHeader = header ? routeByHeader(header) : [];
   const weight = ingressAnnotations.number('canary-weight', 0);
   const total = ingressAnnotations.number('canary-weight-total', 100);
   const shares = [

@@ -56,7 +56,8 @@ export function embeddedErrors(path: string, value: Json, schema: StructuralSche
     .sort()
     .flatMap((field) => {
       const child = fieldSchema(schema, field);
-      const at = getOwn(schema.properties, field) ? (path ? `${path}.${field}` : field) : `${path}[${field}]`;
+      const propertyPath = path ? `${path}.${field}` : field;
+      const at = getOwn(schema.properties, field) ? propertyPath : `${path}[${field}]`;
       return child ? embeddedErrors(at, value[field], child) : [];
     });
   return [...own, ...inner];

@@ -247,7 +247,8 @@ export function duplicateErrors(path: string, value: Json, schema: StructuralSch
     .sort()
     .flatMap((field) => {
       const child = fieldSchema(schema, field);
-      const at = getOwn(schema.properties, field) ? (path ? `${path}.${field}` : field) : `${path}[${field}]`;
+      const propertyPath = path ? `${path}.${field}` : field;
+      const at = getOwn(schema.properties, field) ? propertyPath : `${path}[${field}]`;
       return child ? duplicateErrors(at, value[field], child) : [];
     });
 }

@@ -40,11 +40,10 @@ function setErrors(at: FieldPath, { items }: Json): FieldError[] {
 function listTypeErrors(at: FieldPath, schema: Json): FieldError[] {
   const listType: string | undefined = schema['x-kubernetes-list-type'];
   if (listType === undefined) return [];
+  const validateArray = () => (listType === 'set' ? setErrors(at, schema) : []);
   const errors =
     schema.type === 'array'
-      ? listType === 'set'
-        ? setErrors(at, schema)
-        : []
+      ? validateArray()
       : [mustBe(at, schema.type, 'must be array if x-kubernetes-list-type is specified')];
   return listTypes.includes(listType)
     ? errors

@@ -10,7 +10,8 @@ const rolePrefix = 'node-role.kubernetes.io/';
 
 function statusText(node: Node): string {
   const ready = (node.status?.conditions ?? []).find((c) => c.type === 'Ready');
-  const status = [ready ? (ready.status === 'True' ? 'Ready' : 'NotReady') : 'Unknown'];
+  const readiness = ready?.status === 'True' ? 'Ready' : 'NotReady';
+  const status = [ready ? readiness : 'Unknown'];
   if (node.spec?.unschedulable) status.push('SchedulingDisabled');
   return status.join(',');
 }

@@ -28,9 +28,10 @@ function compile(pattern: string, flags: bigint, suffix = ''): CompiledRegex {
   const has = (letter: 'I' | 'M' | 'S'): boolean =>
     (flags & flagValues[letter]) > 0n || inline.includes(letter.toLowerCase());
   // Without MULTILINE, `$` also matches before a final newline.
-  const source = body.replace(/\\.|\[\^?\]?(?:\\.|[^\]])*\]|[$.]/gs, (part) =>
-    part === '$' && !has('M') ? '(?=\\n?$)' : part === '.' ? (has('S') ? '[\\s\\S]' : '[^\\n]') : part,
-  );
+  const source = body.replace(/\\.|\[\^?\]?(?:\\.|[^\]])*\]|[$.]/gs, (part) => {
+    if (part === '.') return has('S') ? '[\\s\\S]' : '[^\\n]';
+    return part === '$' && !has('M') ? '(?=\\n?$)' : part;
+  });
   try {
     return compilePerlRegex(`(?:${source})${suffix}`, { ignoreCase: has('I'), multiline: has('M') });
   } catch (error) {

@@ -30,6 +30,12 @@ function resolvePlainScalar(text: string): PyValue {
   return /^([-+]?\d+\.\d*|\.\d+)([eE][-+]\d+)?$/.test(text) ? Number(text) : text;
 }
 
+/** Implements the merge key `<<`, whose value is a mapping or a list of them. Existing keys win. */
+function mergeInto(dict: PyDict, value: PyValue): void {
+  const mappings = (Array.isArray(value) ? value : [value]).filter((each) => each instanceof PyDict);
+  for (const mapping of mappings) for (const [name, each] of mapping) if (!dict.has(name)) dict.set(name, each);
+}
+
 /** Aliases share their value, as in PyYAML, so that nested aliases cannot multiply the data. */
 function convertNode(node: unknown, document: Document, seen: Map<unknown, PyValue>): PyValue {
   if (isAlias(node))
@@ -49,10 +55,8 @@ function convertNode(node: unknown, document: Document, seen: Map<unknown, PyVal
   for (const pair of node.items) {
     const key = convert(pair.key);
     const value = convert(pair.value);
-    if (key !== '<<') dict.set(key, value);
-    else
-      for (const merged of Array.isArray(value) ? value : [value])
-        for (const [name, each] of merged instanceof PyDict ? merged : []) if (!dict.has(name)) dict.set(name, each);
+    if (key === '<<') mergeInto(dict, value);
+    else dict.set(key, value);
   }
   return dict;
 }

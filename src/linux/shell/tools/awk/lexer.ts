@@ -75,6 +75,12 @@ const endsValue = ({ kind, text }: AwkToken): boolean =>
   (kind === 'builtin' && text === 'length') ||
   [')', ']', '$', '++', '--'].includes(text);
 
+function classifyName(name: string, nextChar: string | undefined): AwkToken['kind'] {
+  if (keywords.has(name)) return 'keyword';
+  if (builtinNames.has(name)) return 'builtin';
+  return nextChar === '(' ? 'call' : 'name';
+}
+
 export function tokenizeAwk(text: string): AwkToken[] {
   const out: AwkToken[] = [];
   let at = 0;
@@ -88,37 +94,37 @@ export function tokenizeAwk(text: string): AwkToken[] {
   const add = (kind: AwkToken['kind'], shown: string): void => {
     out.push({ kind, text: shown, line });
   };
+  const takeLiteral = (delimiter: string): string => {
+    const literal = readLiteral(text, at, delimiter, line);
+    at += literalLength(text, at, delimiter);
+    return literal;
+  };
+  const readToken = (char: string): [AwkToken['kind'], string] => {
+    const before = out.at(-1);
+    if (char === '"') return ['string', expandAwkEscapes(takeLiteral('"'))];
+    if (char === '/' && !(before && endsValue(before))) {
+      const source = takeLiteral('/').replaceAll('\\/', '/');
+      compileAwkRegex(source, `line ${line}`);
+      return ['pattern', source];
+    }
+    const number = take(numeral);
+    if (number !== undefined) return ['number', number];
+    const name = take(word);
+    if (name !== undefined) return [classifyName(name, text[at]), name];
+    const found = take(operator);
+    if (found === undefined) throw new AwkError(`line ${line}: unexpected character '${char}'`);
+    return ['operator', found];
+  };
+
   for (;;) {
     line += (take(blank) ?? '').split('\n').length - 1;
     const char = text[at];
     if (char === undefined) break;
-    const before = out.at(-1);
     if (char === '\n') {
       at += 1;
       add('newline', '\n');
       line += 1;
-    } else if (char === '"') add('string', expandAwkEscapes(readLiteral(text, at, '"', line)));
-    else if (char === '/' && !(before && endsValue(before))) {
-      const source = readLiteral(text, at, '/', line).replaceAll('\\/', '/');
-      compileAwkRegex(source, `line ${line}`);
-      add('pattern', source);
-    } else {
-      const number = take(numeral);
-      const name = number === undefined ? take(word) : undefined;
-      if (number !== undefined) add('number', number);
-      else if (name !== undefined)
-        add(
-          keywords.has(name) ? 'keyword' : builtinNames.has(name) ? 'builtin' : text[at] === '(' ? 'call' : 'name',
-          name,
-        );
-      else {
-        const found = take(operator);
-        if (found === undefined) throw new AwkError(`line ${line}: unexpected character '${char}'`);
-        add('operator', found);
-      }
-      continue;
-    }
-    if (char !== '\n') at += literalLength(text, at, char);
+    } else add(...readToken(char));
   }
   add('end', '');
   return out;

@@ -84,8 +84,11 @@ function permissions(text: string): FindPredicate {
         : (mode & 0o7777) === wanted;
 }
 
-export const fileTypeLetter = ({ info, path }: FindEntry): string =>
-  info.link !== undefined ? 'l' : info.directory ? 'd' : path.startsWith('/dev/') ? 'c' : 'f';
+export const fileTypeLetter = ({ info, path }: FindEntry): string => {
+  if (info.link !== undefined) return 'l';
+  if (info.directory) return 'd';
+  return path.startsWith('/dev/') ? 'c' : 'f';
+};
 
 function type(text: string): FindPredicate {
   const wanted = text.split(',');

@@ -53,6 +53,18 @@ function* walkFiles(call: CommandCall, options: ToolOptions, word: string, depth
   }
 }
 
+function* searchFile(search: GrepSearch, name: string): ShellProgram<'matched' | 'unmatched' | 'skipped' | 'failed'> {
+  const { call, options } = search;
+  try {
+    return (yield* new GrepFileSearcher(search, name).run(call.shell.open(name))) ? 'matched' : 'unmatched';
+  } catch (error) {
+    if (!(error instanceof FileError)) throw error;
+    if (error.code === 'EISDIR' && options.value('d') === 'skip') return 'skipped';
+    if (!options.has('s')) printToolError(call, `${name}: ${error.message}`);
+    return 'failed';
+  }
+}
+
 function* searchAll(search: GrepSearch, words: readonly string[]): ShellProgram<number> {
   const { call, options } = search;
   const isRecursive = options.has('r') || options.has('R') || options.value('d') === 'recurse';
@@ -65,18 +77,13 @@ function* searchAll(search: GrepSearch, words: readonly string[]): ShellProgram<
       continue;
     }
     for (const name of isRecursive ? walkFiles(call, options, word) : [word]) {
-      try {
-        any = (yield* new GrepFileSearcher(search, name).run(call.shell.open(name))) || any;
-      } catch (error) {
-        if (!(error instanceof FileError)) throw error;
-        if (error.code === 'EISDIR' && options.value('d') === 'skip') continue;
-        failed = true;
-        if (!options.has('s')) printToolError(call, `${name}: ${error.message}`);
-      }
-      if (any && options.has('q')) return 0;
+      const result = yield* searchFile(search, name);
+      any ||= result === 'matched';
+      failed ||= result === 'failed';
+      if (any && options.has('q') && result !== 'skipped') return 0;
     }
   }
-  return failed ? 2 : any ? 0 : 1;
+  return failed ? 2 : Number(!any);
 }
 
 const optionSpecs = [

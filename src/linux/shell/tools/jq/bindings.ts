@@ -80,20 +80,23 @@ export function* evaluateReduction(
   item: JqItem,
   scope: JqScope,
 ): JqOutputs {
+  function* bindEach(): Generator<JqScope> {
+    for (const source of jq.values(node.source, item, scope))
+      for (const variables of matchPattern(jq, node.pattern, source, item, scope)) yield { parent: scope, variables };
+  }
+  /** Yields the outputs of `foreach` for one binding, and returns the new state. */
+  function* runStep(before: JqItem, inner: JqScope): Generator<JqItem, JqItem | undefined> {
+    let state = node.type === 'foreach' ? before : undefined;
+    for (const next of jq.run(node.step, before, inner)) {
+      state = next;
+      if (node.type === 'foreach') yield* node.shown ? jq.run(node.shown, next, inner) : [next];
+    }
+    return state;
+  }
+
   for (const first of jq.run(node.first, item, scope)) {
     let state: JqItem | undefined = first;
-    for (const source of jq.values(node.source, item, scope)) {
-      for (const variables of matchPattern(jq, node.pattern, source, item, scope)) {
-        const inner: JqScope = { parent: scope, variables };
-        const before: JqItem = state ?? { value: null, path: item.path && [] };
-        state = undefined;
-        for (const next of jq.run(node.step, before, inner)) {
-          state = next;
-          if (node.type === 'foreach') yield* node.shown ? jq.run(node.shown, next, inner) : [next];
-        }
-        if (node.type === 'foreach') state ??= before;
-      }
-    }
+    for (const inner of bindEach()) state = yield* runStep(state ?? { value: null, path: item.path && [] }, inner);
     if (node.type === 'reduce') yield state ?? { value: null, path: undefined };
   }
 }

@@ -14,13 +14,9 @@ function formatRow(value: JqValue, name: 'csv' | 'tsv', quote: (text: string) =>
     .map((cell) => {
       if (isArray(cell) || isObject(cell))
         throw new JqError(`${typeOf(cell)} (${formatTruncatedJson(cell)}) is not valid in a csv row`);
-      return cell === null
-        ? ''
-        : typeof cell === 'string'
-          ? quote(cell)
-          : isNumber(cell)
-            ? formatJqNumber(cell)
-            : String(cell);
+      if (cell === null) return '';
+      if (typeof cell === 'string') return quote(cell);
+      return isNumber(cell) ? formatJqNumber(cell) : String(cell);
     })
     .join(separator);
 }

@@ -184,14 +184,11 @@ const quoteString = (text: string, isAscii: boolean): string => {
 };
 
 /** Returns the ANSI color for a value's type. Object keys use `keyColor`. */
-const colorOf = (value: JqValue): string =>
-  value === null
-    ? '0;90'
-    : typeof value === 'boolean' || isNumber(value)
-      ? '0;39'
-      : typeof value === 'string'
-        ? '0;32'
-        : '1;39';
+const colorOf = (value: JqValue): string => {
+  if (value === null) return '0;90';
+  if (typeof value === 'boolean' || isNumber(value)) return '0;39';
+  return typeof value === 'string' ? '0;32' : '1;39';
+};
 const keyColor = '1;34';
 
 export function formatJqJson(value: JqValue, style: JqOutputStyle = { indent: '' }, margin = '\n'): string {

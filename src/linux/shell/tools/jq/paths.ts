@@ -34,45 +34,51 @@ export function findSubarrayIndexes(list: readonly JqValue[], part: readonly JqV
   return list.flatMap((_, i) => (compare(list.slice(i, i + part.length), part) === 0 ? [i] : []));
 }
 
-export function getIn(value: JqValue, ...path: JqPath): JqValue {
-  let at = value;
-  for (const key of path) {
-    if (isObject(at) && typeof key === 'string') at = at.get(key) ?? null;
-    else if (isArray(at) && isNumber(key)) {
-      const i = Math.floor(numberOf(key));
-      at = at[i < 0 ? i + at.length : i] ?? null;
-    } else if (isObject(key) && (isArray(at) || typeof at === 'string')) {
-      const [from, to] = sliceBounds(key, isArray(at) ? at.length : [...at].length);
-      at = isArray(at) ? at.slice(from, to) : [...at].slice(from, to).join('');
-    } else if (at === null && (typeof key === 'string' || isNumber(key) || isObject(key) || key === null)) at = null;
-    else if (isArray(at) && isArray(key)) at = findSubarrayIndexes(at, key);
-    else throw indexError(at, key);
+function getChild(value: JqValue, key: JqPath[number]): JqValue {
+  if (isObject(value) && typeof key === 'string') return value.get(key) ?? null;
+  if (isArray(value) && isNumber(key)) {
+    const i = Math.floor(numberOf(key));
+    return value[i < 0 ? i + value.length : i] ?? null;
   }
-  return at;
+  if (isArray(value) && isArray(key)) return findSubarrayIndexes(value, key);
+  if (isArray(value) && isObject(key)) return value.slice(...sliceBounds(key, value.length));
+  if (typeof value === 'string' && isObject(key)) {
+    const characters = [...value];
+    return characters.slice(...sliceBounds(key, characters.length)).join('');
+  }
+  if (value === null && (typeof key === 'string' || isNumber(key) || isObject(key) || key === null)) return null;
+  throw indexError(value, key);
+}
+
+export function getIn(value: JqValue, ...path: JqPath): JqValue {
+  return path.reduce<JqValue>(getChild, value);
 }
 
 const largestIndex = 536_870_911;
 
+/** Returns a copy with one element changed. An index past the end pads the array with nulls. */
+function setElement(array: readonly JqValue[], index: number, change: (element: JqValue) => JqValue): JqValue[] {
+  const i = Math.floor(index);
+  const at = i < 0 ? i + array.length : i;
+  if (at < 0) throw new JqError('Out of bounds negative array index');
+  if (at > largestIndex) throw new JqError('Array index too large');
+
+  const list = [...array];
+  while (list.length < at) list.push(null);
+  list[at] = change(list[at] ?? null);
+  return list;
+}
+
 export function setIn(value: JqValue, path: JqPath, next: JqValue): JqValue {
   const [key, ...rest] = path;
   if (key === undefined) return next;
-  if (typeof key === 'string' && (isObject(value) || value === null))
-    return new Map(isObject(value) ? value : []).set(
-      key,
-      setIn(isObject(value) ? (value.get(key) ?? null) : null, rest, next),
-    );
-  if (isNumber(key) && (isArray(value) || value === null)) {
-    const list = isArray(value) ? [...value] : [];
-    const i = Math.floor(numberOf(key));
-    const at = i < 0 ? i + list.length : i;
-    if (at < 0) throw new JqError('Out of bounds negative array index');
-    if (at > largestIndex) throw new JqError('Array index too large');
-    while (list.length < at) list.push(null);
-    list[at] = setIn(list[at] ?? null, rest, next);
-    return list;
-  }
-  if (isObject(key) && (isArray(value) || value === null)) {
-    const list = isArray(value) ? value : [];
+  // Null acts as an empty object or array.
+  const object = value ?? new Map<string, JqValue>();
+  if (typeof key === 'string' && isObject(object))
+    return new Map(object).set(key, setIn(object.get(key) ?? null, rest, next));
+  const list = value ?? [];
+  if (isNumber(key) && isArray(list)) return setElement(list, numberOf(key), (element) => setIn(element, rest, next));
+  if (isObject(key) && isArray(list)) {
     const [from, to] = sliceBounds(key, list.length);
     const part = setIn(list.slice(from, to), rest, next);
     if (!isArray(part)) throw new JqError('A slice of an array can only be assigned another array');

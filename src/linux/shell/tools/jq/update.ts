@@ -29,17 +29,12 @@ export function* evaluateAssignment(
     let whole = item.value;
     for (const path of [...jq.paths(target, item.value)]) {
       const before = operator === '' ? null : getIn(whole, ...path);
-      whole = setIn(
-        whole,
-        path,
-        operator === ''
-          ? value
-          : operator === '//'
-            ? isTrue(before)
-              ? before
-              : value
-            : jq.operate(operator, before, value),
-      );
+      const combine = (): JqValue => {
+        if (operator === '') return value;
+        if (operator === '//') return isTrue(before) ? before : value;
+        return jq.operate(operator, before, value);
+      };
+      whole = setIn(whole, path, combine());
     }
     yield whole;
   }

@@ -25,16 +25,12 @@ export const isNumber = (value: JqValue): value is number | JqNumberLiteral =>
 export const numberOf = (value: number | JqNumberLiteral): number => (typeof value === 'number' ? value : value.number);
 export const isTrue = (value: JqValue): boolean => value !== null && value !== false;
 
-export const typeOf = (value: JqValue): string =>
-  value === null
-    ? 'null'
-    : isNumber(value)
-      ? 'number'
-      : isArray(value)
-        ? 'array'
-        : isObject(value)
-          ? 'object'
-          : typeof value;
+export const typeOf = (value: JqValue): string => {
+  if (value === null) return 'null';
+  if (isNumber(value)) return 'number';
+  if (isArray(value)) return 'array';
+  return isObject(value) ? 'object' : typeof value;
+};
 
 /** Parses a number, preserving its literal form if JavaScript would format it differently: `1.10`, `1E+30`. */
 export function parseNumberLiteral(text: string): number | JqNumberLiteral {
@@ -85,34 +81,32 @@ const compareStrings = (a: string, b: string): number => {
 
 export const sortedKeys = (value: ReadonlyMap<string, JqValue>): string[] => [...value.keys()].sort(compareStrings);
 
+/** NaN sorts before every number, including itself. */
+function compareNumbers(a: number, b: number): number {
+  if (a < b || Number.isNaN(a)) return -1;
+  return a === b ? 0 : 1;
+}
+
+function compareArrays(a: readonly JqValue[], b: readonly JqValue[]): number {
+  for (let i = 0; i < Math.min(a.length, b.length); i += 1) {
+    const order = compare(a[i] as JqValue, b[i] as JqValue);
+    if (order !== 0) return order;
+  }
+  return a.length - b.length;
+}
+
 /** The total order of jq values: null, false, true, numbers, strings, arrays, objects. */
 export function compare(a: JqValue, b: JqValue): number {
   const order = rank(a) - rank(b);
   if (order !== 0) return order;
-  if (isNumber(a) && isNumber(b))
-    return numberOf(a) < numberOf(b) || Number.isNaN(numberOf(a)) ? -1 : numberOf(a) === numberOf(b) ? 0 : 1;
+  if (isNumber(a) && isNumber(b)) return compareNumbers(numberOf(a), numberOf(b));
   if (typeof a === 'string' && typeof b === 'string') return compareStrings(a, b);
-  if (isArray(a) && isArray(b)) {
-    for (let i = 0; ; i += 1) {
-      const left = a[i];
-      const right = b[i];
-      if (left === undefined || right === undefined) break;
-      const one = compare(left, right);
-      if (one !== 0) return one;
-    }
-    return a.length - b.length;
-  }
-  if (isObject(a) && isObject(b)) {
-    const left = sortedKeys(a);
-    const right = sortedKeys(b);
-    const keys = compare(left, right);
-    if (keys !== 0) return keys;
-    for (const key of left) {
-      const one = compare(a.get(key) as JqValue, b.get(key) as JqValue);
-      if (one !== 0) return one;
-    }
-  }
-  return 0;
+  if (isArray(a) && isArray(b)) return compareArrays(a, b);
+  if (!isObject(a) || !isObject(b)) return 0;
+
+  const keys = sortedKeys(a);
+  const valuesOf = (object: typeof a): JqValue[] => keys.map((key) => object.get(key) as JqValue);
+  return compareArrays(keys, sortedKeys(b)) || compareArrays(valuesOf(a), valuesOf(b));
 }
 
 /** The character that each letter after a backslash stands for in a string. */

@@ -225,7 +225,8 @@ export const host: ShellCommand = function* (call) {
   const server = yield* resolveDnsServer(call, given);
   if (!server) return 1;
   const isReverse = isIPv4Literal(name);
-  const wanted = typed < 0 ? (isReverse ? ['PTR'] : ['A', 'AAAA', 'MX']) : [(args[typed + 1] ?? 'A').toUpperCase()];
+  const defaultTypes = isReverse ? ['PTR'] : ['A', 'AAAA', 'MX'];
+  const wanted = typed < 0 ? defaultTypes : [(args[typed + 1] ?? 'A').toUpperCase()];
   const found = yield* searchDnsNames(
     call,
     server,

@@ -43,7 +43,8 @@ function formatLink(link: NetworkLink, index: number, objectType: 'addr' | 'link
   const lines = [head, ...(only4 ? [] : [`    link/ether ${hardware} brd ff:ff:ff:ff:ff:ff${namespace}`])];
   if (objectType === 'link') return lines;
   if (inet) lines.push(`    inet ${inet} scope global ${name}`, forever);
-  return only4 ? (inet ? lines : []) : [...lines, `    inet6 ${linkLocal(hardware)} scope link `, forever];
+  if (only4) return inet ? lines : [];
+  return [...lines, `    inet6 ${linkLocal(hardware)} scope link `, forever];
 }
 
 function loopback(objectType: 'addr' | 'link', only4: boolean): string[] {

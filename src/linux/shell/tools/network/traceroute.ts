@@ -33,12 +33,9 @@ export const traceroute = defineTool(
      * The number of the final hop, derived from the reply's TTL. Hops between the gateway and the destination do not
      * respond.
      */
-    const last =
-      echo.outcome === 'answer'
-        ? gateway === undefined
-          ? 1
-          : Math.max(2, ttl - echo.ttl + 1)
-        : Number.POSITIVE_INFINITY;
+    const isAnswered = echo.outcome === 'answer';
+    const hops = isAnswered && gateway !== undefined ? Math.max(2, ttl - echo.ttl + 1) : 1;
+    const last = isAnswered ? hops : Number.POSITIVE_INFINITY;
     call.out.push(
       `traceroute to ${name} (${address}), ${maxHops} hops max, ${machine.tools === 'busybox' ? 46 : 60} byte packets\n`,
     );

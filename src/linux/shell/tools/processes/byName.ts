@@ -2,6 +2,7 @@
 import { type CommandCall, deriveCall } from '../../machine.ts';
 import { extractSignalOption, signalName } from '../../signals.ts';
 import type { VisibleProcess } from '../../systemTypes.ts';
+import type { ToolOptions } from '../options.ts';
 import { printToolError } from '../options.ts';
 import { defineSyncTool } from '../tool.ts';
 import { readProcessTable, signalProcess } from './table.ts';
@@ -32,6 +33,26 @@ export const pidof = defineSyncTool(
 
 const usage = 'Usage: killall [OPTION]... [--] NAME...\n       killall -l, --list\n       killall -V, --version\n';
 
+function killByName(call: CommandCall, options: ToolOptions, name: string, signal: string): number {
+  const rows = findProcessesByName(call, name).filter(({ user }) => !options.has('u') || user === options.value('u'));
+  if (rows.length === 0) {
+    const isBusybox = call.shell.machine.tools === 'busybox';
+    if (!options.has('q'))
+      call.err.push(isBusybox ? `killall: ${name}: no process killed\n` : `${name}: no process found\n`);
+    return 1;
+  }
+
+  let status = 0;
+  for (const row of rows) {
+    const { pid, comm } = row;
+    if (signalProcess(call, row, signal) === 'refused') {
+      call.err.push(`${comm}(${pid}): Operation not permitted\n`);
+      status = 1;
+    } else if (options.has('v')) call.err.push(`Killed ${comm}(${pid}) with signal ${signal}\n`);
+  }
+  return status;
+}
+
 const killAll = (signal: string): typeof pidof =>
   defineSyncTool(
     [
@@ -57,27 +78,7 @@ const killAll = (signal: string): typeof pidof =>
         return 1;
       }
       let status = 0;
-      for (const name of options.words) {
-        const rows = findProcessesByName(call, name).filter(
-          ({ user }) => !options.has('u') || user === options.value('u'),
-        );
-        if (rows.length === 0) {
-          if (!options.has('q'))
-            call.err.push(
-              call.shell.machine.tools === 'busybox'
-                ? `killall: ${name}: no process killed\n`
-                : `${name}: no process found\n`,
-            );
-          status = 1;
-        }
-        for (const row of rows) {
-          const { pid, comm } = row;
-          if (signalProcess(call, row, given) === 'refused') {
-            call.err.push(`${comm}(${pid}): Operation not permitted\n`);
-            status = 1;
-          } else if (options.has('v')) call.err.push(`Killed ${comm}(${pid}) with signal ${given}\n`);
-        }
-      }
+      for (const name of options.words) status = killByName(call, options, name, given) || status;
       return status;
     },
   );

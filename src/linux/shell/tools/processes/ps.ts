@@ -139,13 +139,10 @@ function asForest(rows: readonly VisibleProcess[]): { row: VisibleProcess; lines
 /** Joins cells into a row. A text column at the end is not padded. */
 const formatRow = (cells: readonly string[], shown: readonly OutputColumn[]): string =>
   cells
-    .map((cell, i) =>
-      shown[i]?.isText
-        ? i === cells.length - 1
-          ? cell
-          : cell.padEnd(shown[i]?.width ?? 0)
-        : cell.padStart(shown[i]?.width ?? 0),
-    )
+    .map((cell, i) => {
+      if (shown[i]?.isText) return i === cells.length - 1 ? cell : cell.padEnd(shown[i]?.width ?? 0);
+      return cell.padStart(shown[i]?.width ?? 0);
+    })
     .join(' ');
 
 function linesOf(options: PsOptions, table: ProcessTable, chosen: readonly VisibleProcess[]): string[] {

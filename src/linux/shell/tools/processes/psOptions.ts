@@ -180,30 +180,28 @@ function parseArguments(args: readonly string[], forcesBsd: boolean): PsOptions 
     if (value === undefined || value === '') throw new PsError(`${what} must follow ${flag}`);
     return value;
   };
+  /** Applies an option that takes a value, and returns false for any other letter. */
+  const applyValueOption = (letter: string, after: string, dash: string): boolean => {
+    const by = listsOf[letter];
+    if (letter === 'o' || (letter === 'O' && dash)) {
+      const list = valueAfter(after, 'format specification', `${dash}${letter}`);
+      options.columns.push(...parseColumnSpecs(letter === 'O' ? `pid,${list},s,tname,time,args` : list));
+    } else if (letter === 'k' && !dash)
+      options.sort.push(...splitList(valueAfter(after, 'long sort specification', "'k'")));
+    else if (by && (dash || 'pqUt'.includes(letter)))
+      options.chosen.push({ by, list: splitList(valueAfter(after, `list of ${nameOfList[by]}`, `${dash}${letter}`)) });
+    else return false;
+    return true;
+  };
   const letters = (word: string, dash: string, known: typeof flags): void => {
     options.isBsd ||= !dash;
     for (let at = 0; at < word.length; at += 1) {
       const letter = word.charAt(at);
-      const after = word.slice(at + 1);
-      if (letter === 'o' || (letter === 'O' && dash)) {
-        const list = valueAfter(after, 'format specification', `${dash}${letter}`);
-        options.columns.push(...parseColumnSpecs(letter === 'O' ? `pid,${list},s,tname,time,args` : list));
-      } else if (letter === 'k' && !dash)
-        options.sort.push(...splitList(valueAfter(after, 'long sort specification', "'k'")));
-      else if (listsOf[letter] && (dash || 'pqUt'.includes(letter))) {
-        const by = listsOf[letter];
-        options.chosen.push({
-          by,
-          list: splitList(valueAfter(after, `list of ${nameOfList[by]}`, `${dash}${letter}`)),
-        });
-      } else if (known[letter]) {
-        Object.assign(options, known[letter], { formats: [...options.formats, ...(known[letter].formats ?? [])] });
-        continue;
-      } else if (letter === 'w') {
-        options.wide += 1;
-        continue;
-      } else throw new PsError(dash ? 'unsupported SysV option' : 'unsupported option (BSD syntax)', dash + letter);
-      return;
+      if (applyValueOption(letter, word.slice(at + 1), dash)) return;
+      const flag = known[letter];
+      if (flag) Object.assign(options, flag, { formats: [...options.formats, ...(flag.formats ?? [])] });
+      else if (letter === 'w') options.wide += 1;
+      else throw new PsError(dash ? 'unsupported SysV option' : 'unsupported option (BSD syntax)', dash + letter);
     }
   };
   for (let arg = rest.shift(); arg !== undefined; arg = rest.shift()) {

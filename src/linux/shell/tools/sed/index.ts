@@ -130,14 +130,10 @@ function loadScript(
   return { text: options.words[0] as string, source: '-e expression #1, char', words: options.words.slice(1) };
 }
 
-const formatScriptError = (source: string, { at, message }: SedError): string =>
-  at === undefined
-    ? /^can't find/.test(message)
-      ? message
-      : `${source} 0: ${message}`
-    : source.startsWith('file')
-      ? `${source} ${message}`
-      : `${source} ${at}: ${message}`;
+const formatScriptError = (source: string, { at, message }: SedError): string => {
+  if (at === undefined) return /^can't find/.test(message) ? message : `${source} 0: ${message}`;
+  return source.startsWith('file') ? `${source} ${message}` : `${source} ${at}: ${message}`;
+};
 
 const optionSpecs = [
   'n|quiet|silent',

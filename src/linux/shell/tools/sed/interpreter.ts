@@ -160,14 +160,13 @@ export class SedInterpreter {
 
   /** Starts a range on its first line. An end pattern is tested only from the next line on, except with `0,/re/`. */
   private *begins(one: SedInstruction, to: SedAddress, testsCurrentLine: boolean): ShellProgram<boolean> {
-    const end =
-      to.type === 'line'
-        ? to.number
-        : to.type === 'more'
-          ? this.number + to.lines
-          : to.type === 'multiple'
-            ? Math.ceil(this.number / (to.of || 1)) * (to.of || 1)
-            : Number.POSITIVE_INFINITY;
+    const findLastLine = (): number => {
+      if (to.type === 'line') return to.number;
+      if (to.type === 'more') return this.number + to.lines;
+      if (to.type === 'multiple') return Math.ceil(this.number / (to.of || 1)) * (to.of || 1);
+      return Number.POSITIVE_INFINITY;
+    };
+    const end = findLastLine();
     const isOver = testsCurrentLine
       ? yield* this.fits(to)
       : to.type === 'last'

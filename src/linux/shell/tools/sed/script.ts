@@ -40,6 +40,12 @@ const oneAddress = new Set(['=', 'a', 'i', 'q', 'Q', 'r']);
 const withFile = new Set(['r', 'R', 'w', 'W']);
 const plainCommands = new Set(['d', 'D', 'p', 'P', 'n', 'N', 'g', 'G', 'h', 'H', 'x', '=', 'F', 'z']);
 
+/** In `s|a\|b|x|`, the escaped bar is a literal, not an alternation. */
+function toLiteralPattern(char: string): string {
+  if (char === '^') return '[\\^]';
+  return /[.*[\]$+?(){}|]/.test(char) ? `[${char}]` : char;
+}
+
 class SedScriptParser {
   private at = 0;
   readonly out: SedInstruction[] = [];
@@ -203,10 +209,8 @@ class SedScriptParser {
         this.at += 1;
         const next = this.text[this.at];
         if (next === undefined) return undefined;
-        // In `s|a\|b|x|`, the escaped bar is a literal, not an alternation.
-        if (next === delimiter)
-          out += isPattern && /[.*[\]^$+?(){}|]/.test(next) ? `[${next === '^' ? '\\^' : next}]` : next;
-        else out += `\\${next}`;
+        if (next !== delimiter) out += `\\${next}`;
+        else out += isPattern ? toLiteralPattern(next) : next;
       } else if (char === '\n' && isPattern && delimiter !== '\n') return undefined;
       else out += char;
     }

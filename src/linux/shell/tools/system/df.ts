@@ -153,17 +153,16 @@ function busyboxRow({ source, type, path, size, used, available }: SizedMount, o
   return `${name}${options.has('T') ? ` ${type.padEnd(10)}` : ''} ${shown(size)} ${shown(used)} ${shown(available)} ${String(percent).padStart(3)}% ${path}\n`;
 }
 
+const sizeHeaders = [
+  ['h', '     Size'],
+  ['i', '   Inodes'],
+  ['m', '1M-blocks'],
+  ['P', '1024-blocks'],
+] as const;
+
 const busybox = defineSyncTool(['k', 'P', 'h', 'm', 'T', 'a', 'i', 't=', '!B='], (call, options) => {
   const { chosen, status } = selectMounts(call, options, "can't find mount point");
-  const unit = options.has('h')
-    ? '     Size'
-    : options.has('i')
-      ? '   Inodes'
-      : options.has('m')
-        ? '1M-blocks'
-        : options.has('P')
-          ? '1024-blocks'
-          : '1K-blocks';
+  const unit = sizeHeaders.find(([option]) => options.has(option))?.[1] ?? '1K-blocks';
   call.out.push(
     `Filesystem           ${options.has('T') ? 'Type       ' : ''}${unit.padEnd(15)}Used Available ${options.has('P') ? 'Capacity' : 'Use%'} Mounted on\n`,
   );

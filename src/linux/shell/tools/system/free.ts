@@ -19,6 +19,12 @@ function short(kib: number): string {
   return `${count < 10 ? count.toFixed(1) : Math.round(count)}${name}`;
 }
 
+const kibibytesPerUnit = [
+  ['g', 1024 ** 2],
+  ['m', 1024],
+  ['b', 1 / 1024],
+] as const;
+
 /** `first` is the position where the first numeric column ends; procps uses one character more than BusyBox. */
 function printMemoryTable(
   call: CommandCall,
@@ -26,7 +32,7 @@ function printMemoryTable(
   { first, short: shorten }: { first: number; short(kib: number): string },
 ): number {
   const { total, taken, free: left, shared, cached, available, swap } = systemOf(call).kernel.memory;
-  const unit = options.has('g') ? 1024 ** 2 : options.has('m') ? 1024 : options.has('b') ? 1 / 1024 : 1;
+  const unit = kibibytesPerUnit.find(([option]) => options.has(option))?.[1] ?? 1;
   const shown = (kib: number): string => (options.has('h') ? shorten(kib) : String(Math.floor(kib / unit)));
   const row = (name: string, cells: readonly string[]): string =>
     `${name}${cells.map((cell, i) => cell.padStart(i === 0 ? first - name.length : 12)).join('')}\n`;

@@ -124,16 +124,14 @@ export const umount: ShellCommand = defineSyncTool(
     for (const word of options.words) {
       const path = call.shell.resolve(word);
       const found = mounts().findLast((one) => one.path === path || one.source === word);
-      const reason =
-        found === undefined
-          ? call.shell.machine.files.stat(path)
-            ? 'not mounted.'
-            : 'no mount point specified.'
-          : !may('SYS_ADMIN')
-            ? 'must be superuser to unmount.'
-            : !`${call.shell.cwd}/`.startsWith(`${found.path}/`) && mounting?.unmount(found.path)
-              ? undefined
-              : 'target is busy.';
+      const tryUnmount = (): string | undefined => {
+        if (found === undefined)
+          return call.shell.machine.files.stat(path) ? 'not mounted.' : 'no mount point specified.';
+        if (!may('SYS_ADMIN')) return 'must be superuser to unmount.';
+        if (!`${call.shell.cwd}/`.startsWith(`${found.path}/`) && mounting?.unmount(found.path)) return undefined;
+        return 'target is busy.';
+      };
+      const reason = tryUnmount();
       if (reason !== undefined) status = printToolError(call, `${word}: ${reason}`, 32);
     }
     return status;

@@ -135,14 +135,13 @@ function formatUdp(packet: IpPacket, printOptions: PacketPrintOptions): string {
   const length = ip.end - ip.transport - 8;
   if (printOptions.isQuick) return `UDP, length ${length}`;
   const { declaredLength, right } = readChecksums(packet);
-  const sum =
-    printOptions.verbose < 2 || ip.end > bytes.length
-      ? ''
-      : declaredLength === 0
-        ? '[no cksum] '
-        : declaredLength === right
-          ? '[udp sum ok] '
-          : `[bad udp cksum ${formatChecksum(declaredLength)} -> ${formatChecksum(right)}!] `;
+  const describeChecksum = (): string => {
+    if (printOptions.verbose < 2 || ip.end > bytes.length) return '';
+    if (declaredLength === 0) return '[no cksum] ';
+    if (declaredLength === right) return '[udp sum ok] ';
+    return `[bad udp cksum ${formatChecksum(declaredLength)} -> ${formatChecksum(right)}!] `;
+  };
+  const sum = describeChecksum();
   if (ip.ports?.includes(53)) return `${sum}${formatDnsDatagram(data, length, printOptions.verbose)}`;
   if (!ip.ports?.includes(tunnelPort)) return `${sum}UDP, length ${length}`;
   if (data.length < 8) return `${sum} [|otv]`;
@@ -184,14 +183,13 @@ function formatIpPacket(bytes: Buffer, printOptions: PacketPrintOptions): string
   const packet = { bytes, ip };
   if (bytes.length < ip.transport + (minHeaderLengths[ip.protocol] ?? 0))
     return `${head}${source} > ${target}:${ip.protocol === ipProtocolNumbers.tcp && !ip.ports ? ' [|tcp]' : `  [|${protocolNames[ip.protocol]?.toLowerCase()}]`}`;
-  const text =
-    ip.protocol === ipProtocolNumbers.tcp
-      ? formatTcp(packet, printOptions)
-      : ip.protocol === ipProtocolNumbers.udp
-        ? formatUdp(packet, printOptions)
-        : ip.protocol === ipProtocolNumbers.icmp
-          ? formatIcmp(packet, printOptions)
-          : `ip-proto-${ip.protocol}`;
+  const formatPayload = (): string => {
+    if (ip.protocol === ipProtocolNumbers.tcp) return formatTcp(packet, printOptions);
+    if (ip.protocol === ipProtocolNumbers.udp) return formatUdp(packet, printOptions);
+    if (ip.protocol === ipProtocolNumbers.icmp) return formatIcmp(packet, printOptions);
+    return `ip-proto-${ip.protocol}`;
+  };
+  const text = formatPayload();
   return `${head}${source} > ${target}: ${text}`;
 }
 

@@ -107,6 +107,21 @@ function describeRejection(check: ServerCertificateCheck | undefined, name: stri
   return check.problem ? { reason: 'badCertificate', problem: check.problem.words } : { reason: 'wrongName', name };
 }
 
+/** Waits as long as the server takes, or until the deadline. Returns true if the deadline came first. */
+function* waitForAnswer(
+  call: CommandCall,
+  { took }: WebResponse,
+  deadline: number | undefined,
+  abort: () => void,
+): ShellProgram<boolean> {
+  if (!took) return false;
+  const doneAt = call.shell.machine.now() + took;
+  const isLate = deadline !== undefined && doneAt > deadline;
+  if (isLate) abort();
+  yield { for: 'instant', at: isLate ? deadline : doneAt };
+  return isLate;
+}
+
 export function* fetchHttpUrl(
   call: CommandCall,
   url: ParsedHttpUrl,
@@ -144,12 +159,8 @@ export function* fetchHttpUrl(
       { authorities: authorities ?? call.shell.machine.trustedAuthorities?.() ?? '', name: url.host },
       call.shell.machine.now(),
     );
-  const isTrusted =
-    trusts ||
-    (shown
-      ? !shown.problem && !shown.isForOthers
-      : !url.tls || authorities !== undefined || !isPrivateAddress(address));
-  if (!isTrusted)
+  const isTrustedUnseen = !url.tls || authorities !== undefined || !isPrivateAddress(address);
+  if (!trusts && !(shown ? !shown.problem && !shown.isForOthers : isTrustedUnseen))
     return abort(describeRejection(shown, url.host), { sort: 'untrusted', address, ...(shown ? { shown } : {}) });
   const answer = reached.respond({
     ...request,
@@ -160,10 +171,7 @@ export function* fetchHttpUrl(
     client: network.address,
   });
   if (answer.status === 0) return { sort: 'mute', address };
-  const doneAt = call.shell.machine.now() + (answer.took ?? 0);
-  const isLate = Boolean(answer.took) && deadline !== undefined && doneAt > deadline;
-  if (isLate) reached.abort?.({ reason: 'late' });
-  if (answer.took) yield { for: 'instant', at: isLate ? deadline : doneAt };
+  const isLate = yield* waitForAnswer(call, answer, deadline, () => reached.abort?.({ reason: 'late' }));
   return { sort: 'answer', address, answer, tlsVersion, ...(shown ? { shown } : {}), ...(isLate ? { isLate } : {}) };
 }
 

@@ -169,8 +169,9 @@ function* download(call: CommandCall, options: ToolOptions, text: string): Shell
   );
   const authorities = readCaFile(call, options.value('ca-certificate'));
   if (options.has('spider')) log('Spider mode enabled. Check if remote file exists.\n');
+  const methodWithoutBody = options.has('spider') ? 'HEAD' : 'GET';
   const request: HttpFetchOptions = {
-    method: body === undefined ? (options.has('spider') ? 'HEAD' : 'GET') : 'POST',
+    method: body === undefined ? methodWithoutBody : 'POST',
     headers: { 'User-Agent': options.value('U') ?? 'Wget/1.21.4', Accept: '*/*', ...headers },
     timeoutMs: options.has('T') ? Number(options.value('T')) * 1000 : undefined,
     trusts: options.has('no-check-certificate'),

@@ -65,14 +65,12 @@ def explode(f): .;
 
 const tags: Readonly<Record<string, string>> = { null: '!!null', boolean: '!!bool', string: '!!str' };
 
-const tagOf = (value: JqValue): string =>
-  isArray(value)
-    ? '!!seq'
-    : isObject(value)
-      ? '!!map'
-      : value === null
-        ? '!!null'
-        : (tags[typeof value] ?? (Number.isInteger(Number(value)) ? '!!int' : '!!float'));
+const tagOf = (value: JqValue): string => {
+  if (isArray(value)) return '!!seq';
+  if (isObject(value)) return '!!map';
+  if (value === null) return '!!null';
+  return tags[typeof value] ?? (Number.isInteger(Number(value)) ? '!!int' : '!!float');
+};
 
 const sortedDeep = (value: JqValue): JqValue =>
   isObject(value)

@@ -244,15 +244,36 @@ function* readInput(call: CommandCall, name: string): ShellProgram<string> {
   }
 }
 
-function* run(call: CommandCall, options: ToolOptions): ShellProgram<number> {
+/** Splits the operands into the subcommand, the expression and the names of the files. */
+function parseOperands(
+  call: CommandCall,
+  options: ToolOptions,
+): { isEvalAll: boolean; program: string; words: string[] } {
   const words = [...options.words];
   const isEvalAll = ['ea', 'eval-all'].includes(words[0] ?? '');
   if (isEvalAll || ['e', 'eval'].includes(words[0] ?? '')) words.shift();
+
   const isFile = (word: string | undefined): boolean =>
     word !== undefined && call.shell.machine.files.stat(call.shell.resolve(word))?.directory === false;
   const fromFile = options.value('from-file');
   const given = options.value('expression') ?? (fromFile === undefined ? undefined : call.shell.readFile(fromFile));
   const program = given ?? (isFile(words[0]) || words.length === 0 ? '.' : (words.shift() as string));
+  return { isEvalAll, program, words };
+}
+
+function* readDocuments(call: CommandCall, options: ToolOptions, names: readonly string[]): ShellProgram<Input[]> {
+  const givenFormat = (options.value('p') ?? '').replace(/^=/, '').replace(/^j$/, 'json');
+  const inputs: Input[] = [];
+  for (const [i, name] of names.entries()) {
+    const format = givenFormat || (name.endsWith('.json') ? 'json' : 'yaml');
+    for (const input of parseInputs(yield* readInput(call, name), name, i, format))
+      inputs.push({ ...input, isJson: input.isJson === true && !options.has('p') });
+  }
+  return inputs;
+}
+
+function* run(call: CommandCall, options: ToolOptions): ShellProgram<number> {
+  const { isEvalAll, program, words } = parseOperands(call, options);
   rejectUnsupportedKeywords(program);
   const evaluator = new YqEvaluator(call, options);
   evaluator.read(isEvalAll ? rewriteForEvalAll(program) : program);
@@ -269,20 +290,7 @@ function* run(call: CommandCall, options: ToolOptions): ShellProgram<number> {
   }
   if (options.has('i') && words.length === 0)
     throw new YqError('write in place flag only applicable when giving an expression and at least one file');
-  const inputs: Input[] = [];
-  for (const [i, name] of (words.length > 0 ? words : ['-']).entries())
-    inputs.push(
-      ...parseInputs(
-        yield* readInput(call, name),
-        name,
-        i,
-        (options.value('p') ?? '').replace(/^=/, '').replace(/^j$/, 'json') ||
-          (name.endsWith('.json') ? 'json' : 'yaml'),
-      ).map((input) => ({
-        ...input,
-        isJson: input.isJson === true && !options.has('p'),
-      })),
-    );
+  const inputs = yield* readDocuments(call, options, words.length > 0 ? words : ['-']);
   const apart = options.value('s');
   if (apart !== undefined) {
     for (const [i, input] of inputs.entries()) evaluator.writeSplitFile(apart, program, input, i);

@@ -259,11 +259,10 @@ const validateApiEndpoint = ({ advertiseAddress, bindPort }: KubeadmApiEndpoint,
 function validateCertificateKey(key: string | undefined, at: string): FieldError[] {
   if (!key) return [];
   const odd = /[^0-9a-fA-F]/.exec(key)?.[0];
+  const lengthError = key.length % 2 ? 'encoding/hex: odd length hex string' : undefined;
   const decodeError =
     odd === undefined
-      ? key.length % 2
-        ? 'encoding/hex: odd length hex string'
-        : undefined
+      ? lengthError
       : `encoding/hex: invalid byte: U+00${odd.charCodeAt(0).toString(16).toUpperCase()} '${odd}'`;
   if (decodeError) return [invalidValue(at, key, `certificate key decoding error: ${decodeError}`)];
   return errorIf(key.length !== 64, () =>

@@ -92,6 +92,14 @@ export interface NginxParseHooks {
   include(directive: NginxDirective, within: string): readonly NginxDirective[];
 }
 
+/** A directive must end with `;` or `{`, a block with `}`, and the file outside any block. */
+function findTerminatorProblem({ sort }: Token, hasWords: boolean, isOutermost: boolean): string | undefined {
+  if (sort === 'end' && hasWords) return 'unexpected end of file, expecting ";" or "}"';
+  if (sort === 'end') return isOutermost ? undefined : 'unexpected end of file, expecting "}"';
+  if (sort === '}') return hasWords || isOutermost ? 'unexpected "}"' : undefined;
+  return hasWords ? undefined : `unexpected "${sort}"`;
+}
+
 /** Parses a file. `within` names the enclosing block. */
 export function parseNginxConfig(
   text: string,
@@ -108,32 +116,27 @@ export function parseNginxConfig(
     return token as Token;
   }
 
+  /** Reads the words of one directive, and the token that ends them. */
+  function readWords(): { words: string[]; startLine: number; last: Token } {
+    const words: string[] = [];
+    let last = next();
+    const startLine = last.line;
+    for (; last.sort === 'word'; last = next()) words.push(last.text);
+    return { words, startLine, last };
+  }
+
   function block(name: string, isOutermost: boolean): NginxDirective[] {
     const found: NginxDirective[] = [];
-    let words: string[] = [];
-    let startLine = 1;
-    for (let token = next(); ; token = next()) {
-      const at = { file, line: token.line };
-      if (token.sort === 'word') {
-        if (words.length === 0) startLine = token.line;
-        words.push(token.text);
-        continue;
-      }
-      if (token.sort === 'end') {
-        if (words.length > 0) throw new NginxConfigurationError('unexpected end of file, expecting ";" or "}"', at);
-        if (!isOutermost) throw new NginxConfigurationError('unexpected end of file, expecting "}"', at);
-        return found;
-      }
-      if (token.sort === '}') {
-        if (words.length > 0 || isOutermost) throw new NginxConfigurationError('unexpected "}"', at);
-        return found;
-      }
+    for (;;) {
+      const { words, startLine, last } = readWords();
+      const problem = findTerminatorProblem(last, words.length > 0, isOutermost);
+      if (problem) throw new NginxConfigurationError(problem, { file, line: last.line });
       const [head, ...args] = words;
-      if (head === undefined) throw new NginxConfigurationError(`unexpected "${token.sort}"`, at);
-      words = [];
-      const directive: NginxDirective = { name: head, args, file, line: isTable(name) ? startLine : token.line };
-      if (!isTable(name)) check(directive, name, token.sort === '{');
-      if (token.sort === '{') found.push({ ...directive, block: block(head, false) });
+      if (head === undefined) return found;
+
+      const directive: NginxDirective = { name: head, args, file, line: isTable(name) ? startLine : last.line };
+      if (!isTable(name)) check(directive, name, last.sort === '{');
+      if (last.sort === '{') found.push({ ...directive, block: block(head, false) });
       else if (head === 'include' && args.length === 1) found.push(...include(directive, name));
       else found.push(directive);
     }

@@ -56,7 +56,8 @@ function withValue<S extends ValueType>(
 
 function getString({ store }: RedisCommandContext, key: string): string | null | undefined {
   const entry = store.get(key);
-  return entry ? ('text' in entry.value ? entry.value.text : undefined) : null;
+  if (!entry) return null;
+  return 'text' in entry.value ? entry.value.text : undefined;
 }
 
 function putString({ store }: RedisCommandContext, key: string, text: string): void {

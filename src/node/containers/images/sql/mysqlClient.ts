@@ -97,8 +97,10 @@ const defineClient = (program: (call: CommandCall, options: ToolOptions) => Shel
     return yield* program(call, options);
   };
 
-const formatValue = (value: SqlValue): string =>
-  value === null ? 'NULL' : value === true ? '1' : value === false ? '0' : String(value);
+const formatValue = (value: SqlValue): string => {
+  if (value === null) return 'NULL';
+  return String(typeof value === 'boolean' ? Number(value) : value);
+};
 
 function formatTable(
   columns: readonly string[],
@@ -132,6 +134,18 @@ const warnAboutPassword = (call: CommandCall, { password }: Settings): void => {
     call.err.push(`${call.name}: [Warning] Using a password on the command line interface can be insecure.\n`);
 };
 
+/** The line after a statement's result. `rowCount` is undefined if the statement returns no table. */
+function formatSummary(rowCount: number | undefined, tag: string): string {
+  if (rowCount === undefined)
+    return `Query OK, ${formatRowCount(Number(/\d+$/.exec(tag)?.[0] ?? 0))} affected (0.01 sec)\n\n`;
+  return rowCount > 0 ? `${formatRowCount(rowCount)} in set (0.00 sec)\n\n` : '';
+}
+
+function formatAccessDenied(call: CommandCall, { host, user, password }: Settings): string {
+  const from = host === undefined ? 'localhost' : worldOf(call).start.ip;
+  return `ERROR 1045 (28000): Access denied for user '${user}'@'${from}' (using password: ${password === undefined ? 'NO' : 'YES'})\n`;
+}
+
 export const mysqlClient = defineClient(function* (call, options) {
   const settings = resolveSettings(options, call.env, call.out.terminal);
   const { host, port, user, password, words, database } = settings;
@@ -152,11 +166,10 @@ export const mysqlClient = defineClient(function* (call, options) {
   }
   const greeting = JSON.parse(reply.answer.body) as SqlResponse;
   if ('refused' in greeting) {
-    const from = host === undefined ? 'localhost' : worldOf(call).start.ip;
     call.err.push(
       greeting.refused === 'database'
         ? `ERROR 1049 (42000): Unknown database '${headers.database}'\n`
-        : `ERROR 1045 (28000): Access denied for user '${user}'@'${from}' (using password: ${password === undefined ? 'NO' : 'YES'})\n`,
+        : formatAccessDenied(call, settings),
     );
     return 1;
   }
@@ -169,14 +182,7 @@ export const mysqlClient = defineClient(function* (call, options) {
     }
     const { columns, rows = [], tag } = outcome.result;
     if (columns) call.out.push(formatTable(columns, rows, settings));
-    if (isInteractive)
-      call.out.push(
-        columns
-          ? rows.length > 0
-            ? `${formatRowCount(rows.length)} in set (0.00 sec)\n\n`
-            : ''
-          : `Query OK, ${formatRowCount(Number(/\d+$/.exec(tag)?.[0] ?? 0))} affected (0.01 sec)\n\n`,
-      );
+    if (isInteractive) call.out.push(formatSummary(columns && rows.length, tag));
   }
   return 0;
 });

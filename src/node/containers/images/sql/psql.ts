@@ -86,8 +86,10 @@ function resolveSettings(options: ToolOptions, env: CommandCall['env']): Setting
   };
 }
 
-const formatValue = (value: SqlValue): string =>
-  value === null ? '' : value === true ? 't' : value === false ? 'f' : String(value);
+const formatValue = (value: SqlValue): string => {
+  if (typeof value === 'boolean') return value ? 't' : 'f';
+  return String(value ?? '');
+};
 
 function formatTable(
   columns: readonly string[],

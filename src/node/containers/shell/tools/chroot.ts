@@ -13,14 +13,12 @@ export const chroot: ShellCommand = function* (call) {
       : failWithMessage(call, 'Usage: chroot NEWROOT [PROG ARGS]');
   const root = call.shell.resolve(directory);
   const found = world.files.stat(root);
-  const reason =
-    world.programUser.uid !== 0
-      ? 'Operation not permitted'
-      : !found
-        ? 'No such file or directory'
-        : found.directory
-          ? undefined
-          : 'Not a directory';
+  const findProblem = (): string | undefined => {
+    if (world.programUser.uid !== 0) return 'Operation not permitted';
+    if (!found) return 'No such file or directory';
+    return found.directory ? undefined : 'Not a directory';
+  };
+  const reason = findProblem();
   if (reason)
     return failWithMessage(
       call,

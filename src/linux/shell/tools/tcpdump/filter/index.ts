@@ -147,7 +147,8 @@ class Parser {
     if (!isSide(first)) return undefined;
     const isJoined = (join === 'or' || join === 'and') && isSide(other);
     this.words.splice(0, isJoined ? 3 : 1);
-    return isJoined ? (join === 'or' ? 'either' : 'both') : first;
+    if (!isJoined) return first;
+    return join === 'or' ? 'either' : 'both';
   }
 
   private primitive(): CaptureFilter {

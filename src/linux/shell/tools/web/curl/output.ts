@@ -129,6 +129,7 @@ function variablesOf(
   const code = String(answer?.status ?? 0).padStart(3, '0');
   const next = answer && getRedirectTarget(url, answer);
   const times = ['total', 'connect', 'pretransfer', 'starttransfer'].map((name) => [`time_${name}`, seconds]);
+  const httpVersion = heads.startsWith('HTTP/1.0') ? '1' : '1.1';
   return {
     ...Object.fromEntries(times),
     time_namelookup: '0.000000',
@@ -140,7 +141,7 @@ function variablesOf(
     exitcode: failure?.code ?? 0,
     http_code: code,
     response_code: code,
-    http_version: answer ? (heads.startsWith('HTTP/1.0') ? '1' : '1.1') : '0',
+    http_version: answer ? httpVersion : '0',
     method,
     num_connects: answer ? 1 : 0,
     num_redirects: redirects,

@@ -146,7 +146,8 @@ function parseResolve(text: string): [string, string] {
 function offeredVersions(options: ToolOptions): string[] {
   const chosen = options.all.findLast(([name]) => name === '1' || name.startsWith('tlsv1.'))?.[0];
   const max = options.value('tls-max')?.replace('default', '1.3') ?? '1.3';
-  const min = chosen === undefined ? (max < '1.2' ? '1.0' : '1.2') : chosen.slice('tlsv'.length) || '1.0';
+  const defaultMin = max < '1.2' ? '1.0' : '1.2';
+  const min = chosen === undefined ? defaultMin : chosen.slice('tlsv'.length) || '1.0';
   if (min > max) throw new Failure(35, 'CURL_SSLVERSION_MAX incompatible with CURL_SSLVERSION');
   return tlsVersions.filter((version) => version >= min && version <= max);
 }

@@ -16,8 +16,10 @@ interface Rule {
 }
 
 /** Returns the response class that the `class` option filters on. */
-const classOf = ({ status, answers }: CoreDnsReply): string =>
-  status === 'NOERROR' ? (answers.length > 0 ? 'success' : 'denial') : status === 'NXDOMAIN' ? 'denial' : 'error';
+const classOf = ({ status, answers }: CoreDnsReply): string => {
+  if (status === 'NOERROR') return answers.length > 0 ? 'success' : 'denial';
+  return status === 'NXDOMAIN' ? 'denial' : 'error';
+};
 
 const placeholders: Readonly<
   Record<string, (request: CoreDnsRequest, reply: CoreDnsReply) => string | number | boolean>
