@@ -395,5 +395,5 @@ it('keeps the last failure after a command of cka-lab that lacks the name of the
   lease.resume();
   const failures = listLastFailures(lease);
   lease.suspend();
-  expect(failures[0]?.command.shown).toBe('kubectl get configmap b');
+  expect(failures[0]?.command).toMatchObject({ shown: 'kubectl get configmap b' });
 });
