@@ -43,7 +43,11 @@ export class FollowingShell extends ExamShell implements CliProgramHost {
   ) {
     const { exam } = new Session(createDiskSessionStore(undefined, lease));
     super({
-      ...{ lease, state, exam: exam.terminal, save: () => {}, allowsSeveralTasks: true },
+      lease,
+      state,
+      exam: exam.terminal,
+      save: () => {},
+      allowsSeveralTasks: true,
       connectTask: (...args) => this.askAndConnect(...args),
       access: {
         programs: { 'cka-lab': createCliProgram(() => this) },

@@ -37,17 +37,15 @@ function* readSection({ call, flags }: CobraContext, title: string): ShellProgra
 }
 
 const targets: Readonly<Record<string, EtcdCompare['target']>> = {
-  ...{
-    ver: 'VERSION',
-    version: 'VERSION',
-    c: 'CREATE',
-    create: 'CREATE',
-    m: 'MOD',
-    mod: 'MOD',
-    val: 'VALUE',
-    value: 'VALUE',
-    lease: 'LEASE',
-  },
+  ver: 'VERSION',
+  version: 'VERSION',
+  c: 'CREATE',
+  create: 'CREATE',
+  m: 'MOD',
+  mod: 'MOD',
+  val: 'VALUE',
+  value: 'VALUE',
+  lease: 'LEASE',
 };
 
 /** Parses a comparison such as `mod("key") > "0"`. */

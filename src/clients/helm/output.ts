@@ -71,9 +71,10 @@ export function createColorizer({
   return (text, color) => (color ? `\x1b[${ansiCodes[color][0]}m${text}\x1b[${ansiCodes[color][1]}m` : text);
 }
 
+// biome-ignore format: a table with one group on each line
 const statusColors: Readonly<Record<string, keyof typeof ansiCodes>> = {
-  ...{ deployed: 'green', failed: 'red', unknown: 'red', uninstalling: 'yellow' },
-  ...{ 'pending-install': 'yellow', 'pending-upgrade': 'yellow', 'pending-rollback': 'yellow' },
+  deployed: 'green', failed: 'red', unknown: 'red', uninstalling: 'yellow',
+  'pending-install': 'yellow', 'pending-upgrade': 'yellow', 'pending-rollback': 'yellow',
 };
 
 export const colorizeStatus = (colorize: HelmColorizer, status: string): string =>

@@ -1,26 +1,12 @@
 // Formats kubectl's klog lines: verbose output for -v, and errors.
 import { formatKlogHeader, type KlogSeverity } from '#lib/go/klog.ts';
 
+// biome-ignore format: a table with one group on each line
 const reasons: Readonly<Record<number, string>> = {
-  ...{
-    200: 'OK',
-    201: 'Created',
-    202: 'Accepted',
-    400: 'Bad Request',
-    401: 'Unauthorized',
-    403: 'Forbidden',
-    404: 'Not Found',
-    405: 'Method Not Allowed',
-  },
-  ...{
-    409: 'Conflict',
-    410: 'Gone',
-    415: 'Unsupported Media Type',
-    422: 'Unprocessable Entity',
-    429: 'Too Many Requests',
-    500: 'Internal Server Error',
-    503: 'Service Unavailable',
-  },
+  200: 'OK', 201: 'Created', 202: 'Accepted', 400: 'Bad Request', 401: 'Unauthorized', 403: 'Forbidden',
+  404: 'Not Found', 405: 'Method Not Allowed',
+  409: 'Conflict', 410: 'Gone', 415: 'Unsupported Media Type', 422: 'Unprocessable Entity', 429: 'Too Many Requests',
+  500: 'Internal Server Error', 503: 'Service Unavailable',
 };
 
 /** `200 OK` */

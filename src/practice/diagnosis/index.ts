@@ -145,7 +145,15 @@ export function diagnose(
     if (!statement || !hasStarted) return { diagnosis: undefined, hasStarted, isComplete };
     const { kind, key, where, what, step, isHidden = false, subjects = [], others = 0, concept, evidence } = statement;
     const diagnosis: Diagnosis = {
-      ...{ kind, checks, where, what, isHidden, subjects, others, concept, evidence },
+      kind,
+      checks,
+      where,
+      what,
+      isHidden,
+      subjects,
+      others,
+      concept,
+      evidence,
       ...(statement.unexplained && { unexplained: statement.unexplained }),
       key: String(fnv32(key)),
       ...(statement.slip && { slip: statement.slip }),

@@ -79,7 +79,9 @@ export function ListScreen<Item>(props: ListScreenProps<Item>) {
       : undefined;
   return (
     <Screen
-      {...{ section, label, about }}
+      section={section}
+      label={label}
+      about={about}
       title={label ? title : 'cka-lab'}
       actions={search.withActions([open, selectAction, ...actions(selected)])}
       acceptsText={search.isTyping}

@@ -93,7 +93,13 @@ export function Panel({ title, note, isModal, isTerminal, isBoxed, height, fills
       paddingTop={above}
       {...(height === undefined ? grows : { height })}
     >
-      <TitleLine {...{ title, note, width, isFocused }} ends={isBoxed ? ['╭─', '─╮'] : [end, end]} />
+      <TitleLine
+        title={title}
+        note={note}
+        width={width}
+        isFocused={isFocused}
+        ends={isBoxed ? ['╭─', '─╮'] : [end, end]}
+      />
       <Box flexDirection="column" marginTop={below} {...grows} {...box}>
         <Column width={width - (isBoxed ? boxInset.columns : 0)} {...grows} {...(isSized && { overflowY: 'hidden' })}>
           {children}

@@ -163,24 +163,12 @@ const keys: Readonly<Record<string, Edit>> = {
   'ctrl-_': undoLastEdit,
 };
 
+// biome-ignore format: a table with one group on each line
 const keyAliases: Readonly<Record<string, string>> = {
-  ...{
-    'ctrl-a': 'home',
-    'ctrl-e': 'end',
-    'ctrl-b': 'left',
-    'ctrl-f': 'right',
-    'ctrl-d': 'delete',
-    'ctrl-h': 'backspace',
-  },
-  ...{
-    'ctrl-left': 'alt-b',
-    'ctrl-right': 'alt-f',
-    'alt-left': 'alt-b',
-    'alt-right': 'alt-f',
-    'alt-ctrl-h': 'alt-backspace',
-    'ctrl-delete': 'alt-d',
-  },
-  ...{ 'ctrl-x ctrl-u': 'ctrl-_', 'ctrl-x backspace': 'ctrl-u' },
+  'ctrl-a': 'home', 'ctrl-e': 'end', 'ctrl-b': 'left', 'ctrl-f': 'right', 'ctrl-d': 'delete', 'ctrl-h': 'backspace',
+  'ctrl-left': 'alt-b', 'ctrl-right': 'alt-f', 'alt-left': 'alt-b', 'alt-right': 'alt-f',
+  'alt-ctrl-h': 'alt-backspace', 'ctrl-delete': 'alt-d',
+  'ctrl-x ctrl-u': 'ctrl-_', 'ctrl-x backspace': 'ctrl-u',
 };
 
 /** Returns undefined if the key is not an editing key. */

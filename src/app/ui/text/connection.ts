@@ -30,7 +30,9 @@ function describeHops(hops: readonly Hop[], { translations, theme }: TextStyle):
       return i === 0 ? 'current' : 'passed';
     };
     return {
-      ...{ host, isReached: i <= end, isPassed: i < end },
+      host,
+      isReached: i <= end,
+      isPassed: i < end,
       kind: titleOf({ kind, name: '' }),
       title: titleOf({ kind, name }),
       text: cause ? `${titleOf(cause)}: ${text}` : text,

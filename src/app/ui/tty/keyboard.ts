@@ -28,22 +28,11 @@ const keysByFinalByte: Readonly<Record<string, string>> = {
   S: 'f4',
   Z: 'shift-tab',
 };
+// biome-ignore format: a table with one group on each line
 const keysByNumber: Readonly<Record<string, string>> = {
-  ...{ 1: 'home', 2: 'insert', 3: 'delete', 4: 'end', 5: 'pageup', 6: 'pagedown', 7: 'home', 8: 'end' },
-  ...{
-    11: 'f1',
-    12: 'f2',
-    13: 'f3',
-    14: 'f4',
-    15: 'f5',
-    17: 'f6',
-    18: 'f7',
-    19: 'f8',
-    20: 'f9',
-    21: 'f10',
-    23: 'f11',
-    24: 'f12',
-  },
+  1: 'home', 2: 'insert', 3: 'delete', 4: 'end', 5: 'pageup', 6: 'pagedown', 7: 'home', 8: 'end',
+  11: 'f1', 12: 'f2', 13: 'f3', 14: 'f4', 15: 'f5', 17: 'f6', 18: 'f7', 19: 'f8', 20: 'f9', 21: 'f10', 23: 'f11',
+  24: 'f12',
 };
 const controlKeys: Readonly<Record<string, string>> = {
   '\r': 'enter',

@@ -26,8 +26,13 @@ const webServer = ({ name, main, values, templates, ...rest }: BitnamiChart): Ch
       ...values,
       autoscaling: { enabled: false, minReplicas: 1, maxReplicas: 11, targetCPU: 50 },
       ingress: {
-        ...{ enabled: false, hostname: `${name}.local`, ingressClassName: '', annotations: {} },
-        ...{ path: '/', pathType: 'ImplementationSpecific', tls: false },
+        enabled: false,
+        hostname: `${name}.local`,
+        ingressClassName: '',
+        annotations: {},
+        path: '/',
+        pathType: 'ImplementationSpecific',
+        tls: false,
       },
     },
     templates: {

@@ -41,7 +41,12 @@ function partValues(part: ChartComponent): Json {
     ...(part.extraEnvKey ? { [part.extraEnvKey]: [] } : {}),
     ...(part.args ? { extraArgs: [] } : {}),
     ...serviceValues(part),
-    ...{ resources: {}, nodeSelector: {}, tolerations: [], affinity: {}, podAnnotations: {}, podLabels: {} },
+    resources: {},
+    nodeSelector: {},
+    tolerations: [],
+    affinity: {},
+    podAnnotations: {},
+    podLabels: {},
     ...part.values,
   };
 }

@@ -231,7 +231,10 @@ export const metricsServer: ChartSource = {
       '--metric-resolution=15s',
     ],
     args: [],
-    ...{ resources: {}, nodeSelector: {}, tolerations: [], affinity: {} },
+    resources: {},
+    nodeSelector: {},
+    tolerations: [],
+    affinity: {},
     apiService: { create: true, insecureSkipTLSVerify: true },
   },
   templates: {

@@ -152,7 +152,12 @@ export const traefik: ChartSource = {
       websecure: entryPoint(8443, 443, true),
     },
     service: { enabled: true, type: 'LoadBalancer', annotations: {}, spec: {} },
-    ...{ additionalArguments: [], hostNetwork: false, resources: {}, nodeSelector: {}, tolerations: [], affinity: {} },
+    additionalArguments: [],
+    hostNetwork: false,
+    resources: {},
+    nodeSelector: {},
+    tolerations: [],
+    affinity: {},
   },
   templates: { 'deployment.yaml': workload, 'service.yaml': service, 'ingressclass.yaml': ingressClass },
 };

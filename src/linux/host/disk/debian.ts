@@ -35,16 +35,14 @@ netgroup:       nis
 `;
 
 const services: Readonly<Record<string, string>> = {
-  ...{
-    ssh: '22/tcp',
-    smtp: '25/tcp',
-    domain: '53/tcp',
-    http: '80/tcp',
-    ntp: '123/udp',
-    https: '443/tcp',
-    mysql: '3306/tcp',
-    postgresql: '5432/tcp',
-  },
+  ssh: '22/tcp',
+  smtp: '25/tcp',
+  domain: '53/tcp',
+  http: '80/tcp',
+  ntp: '123/udp',
+  https: '443/tcp',
+  mysql: '3306/tcp',
+  postgresql: '5432/tcp',
 };
 
 const sshd = `Include /etc/ssh/sshd_config.d/*.conf

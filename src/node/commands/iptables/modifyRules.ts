@@ -8,9 +8,10 @@ import type { IptablesTable } from './rules.ts';
 import { parseFilterRule, RuleError } from './userRules.ts';
 
 export const iptablesVersion = 'iptables v1.8.9 (nf_tables)';
+// biome-ignore format: a table with one group on each line
 const longNames: Readonly<Record<string, string>> = {
-  ...{ '--append': '-A', '--insert': '-I', '--delete': '-D', '--replace': '-R', '--check': '-C' },
-  ...{ '--flush': '-F', '--policy': '-P', '--new-chain': '-N', '--delete-chain': '-X', '--zero': '-Z' },
+  '--append': '-A', '--insert': '-I', '--delete': '-D', '--replace': '-R', '--check': '-C',
+  '--flush': '-F', '--policy': '-P', '--new-chain': '-N', '--delete-chain': '-X', '--zero': '-Z',
 };
 const verbs = ['-A', '-I', '-D', '-R', '-C', '-F', '-P', '-N', '-X', '-Z'];
 

@@ -8,40 +8,16 @@ import type { IptablesRule } from './rules.ts';
 /** An error in a rule's arguments; `message` is the complete error text. */
 export class RuleError extends Error {}
 
+// biome-ignore format: a table with one group on each line
 const options: Readonly<Record<string, Exclude<keyof FilterRule, 'counter'>>> = {
-  ...{
-    '-s': 'source',
-    '--source': 'source',
-    '--src': 'source',
-    '-d': 'destination',
-    '--destination': 'destination',
-    '--dst': 'destination',
-  },
-  ...{
-    '-i': 'in',
-    '--in-interface': 'in',
-    '-o': 'out',
-    '--out-interface': 'out',
-    '-p': 'protocol',
-    '--protocol': 'protocol',
-    '--proto': 'protocol',
-  },
-  ...{
-    '--dport': 'port',
-    '--destination-port': 'port',
-    '--dports': 'port',
-    '--sport': 'sourcePort',
-    '--source-port': 'sourcePort',
-    '--sports': 'sourcePort',
-  },
-  ...{
-    '--ctstate': 'states',
-    '--state': 'states',
-    '--comment': 'comment',
-    '-j': 'target',
-    '--jump': 'target',
-    '--reject-with': 'rejectWith',
-  },
+  '-s': 'source', '--source': 'source', '--src': 'source', '-d': 'destination', '--destination': 'destination',
+  '--dst': 'destination',
+  '-i': 'in', '--in-interface': 'in', '-o': 'out', '--out-interface': 'out', '-p': 'protocol',
+  '--protocol': 'protocol', '--proto': 'protocol',
+  '--dport': 'port', '--destination-port': 'port', '--dports': 'port', '--sport': 'sourcePort',
+  '--source-port': 'sourcePort', '--sports': 'sourcePort',
+  '--ctstate': 'states', '--state': 'states', '--comment': 'comment', '-j': 'target', '--jump': 'target',
+  '--reject-with': 'rejectWith',
 };
 const modules = new Set(['comment', 'conntrack', 'multiport', 'state', 'tcp', 'udp', 'icmp']);
 const otherRealModules =

@@ -157,12 +157,13 @@ function showPackages(call: CommandCall, words: readonly string[]): number {
   for (const name of names) {
     const { version = '', held = false } = packages[name] ?? {};
     const fields: Readonly<Record<string, string>> = {
-      ...{ Package: name, 'binary:Package': name, Version: version, Architecture: 'amd64' },
-      ...{
-        Status: `${held ? 'hold' : 'install'} ok installed`,
-        'db:Status-Abbrev': `${held ? 'h' : 'i'}i `,
-        'binary:Summary': getOwn(packageDescriptions, name) ?? name,
-      },
+      Package: name,
+      'binary:Package': name,
+      Version: version,
+      Architecture: 'amd64',
+      Status: `${held ? 'hold' : 'install'} ok installed`,
+      'db:Status-Abbrev': `${held ? 'h' : 'i'}i `,
+      'binary:Summary': getOwn(packageDescriptions, name) ?? name,
     };
     const ends: Readonly<Record<string, string>> = { n: '\n', t: '\t', r: '\r' };
     call.out.push(

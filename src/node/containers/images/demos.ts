@@ -124,10 +124,17 @@ export const podinfo = defineServerImage({
     const status = Number(/^\/status\/(\d+)$/.exec(path)?.[1] ?? 0);
     if (status) return { status, body: JSON.stringify({ status }, undefined, 2) };
     const info = {
-      ...{ hostname: start.hostname, version, revision: '', color: start.env.PODINFO_UI_COLOR ?? '#34577c' },
+      hostname: start.hostname,
+      version,
+      revision: '',
+      color: start.env.PODINFO_UI_COLOR ?? '#34577c',
       logo: 'https://raw.githubusercontent.com/stefanprodan/podinfo/gh-pages/cuddle_clap.gif',
       message: start.env.PODINFO_UI_MESSAGE ?? `greetings from podinfo v${version}`,
-      ...{ goos: 'linux', goarch: 'amd64', runtime: 'go1.25.1', num_goroutine: '8', num_cpu: '2' },
+      goos: 'linux',
+      goarch: 'amd64',
+      runtime: 'go1.25.1',
+      num_goroutine: '8',
+      num_cpu: '2',
     };
     return path === '/' || path === '/api/info'
       ? JSON.stringify(info, undefined, 2)

@@ -6,26 +6,12 @@ import { listDirectoryAt, readFileAt } from '../shell/files.ts';
 export const isDirectory = (start: ContainerStartContext, path: string, at: number): boolean =>
   (path.endsWith('/') || readFileAt(start, path, at) === undefined) && listDirectoryAt(start, path, at) !== undefined;
 
+// biome-ignore format: a table with one group on each line
 const mimeTypes: Readonly<Record<string, string>> = {
-  ...{
-    html: 'text/html',
-    htm: 'text/html',
-    css: 'text/css',
-    xml: 'text/xml',
-    txt: 'text/plain',
-    js: 'application/javascript',
-    json: 'application/json',
-    pdf: 'application/pdf',
-  },
-  ...{
-    gif: 'image/gif',
-    jpg: 'image/jpeg',
-    jpeg: 'image/jpeg',
-    png: 'image/png',
-    svg: 'image/svg+xml',
-    ico: 'image/x-icon',
-    zip: 'application/zip',
-  },
+  html: 'text/html', htm: 'text/html', css: 'text/css', xml: 'text/xml', txt: 'text/plain',
+  js: 'application/javascript', json: 'application/json', pdf: 'application/pdf',
+  gif: 'image/gif', jpg: 'image/jpeg', jpeg: 'image/jpeg', png: 'image/png', svg: 'image/svg+xml', ico: 'image/x-icon',
+  zip: 'application/zip',
 };
 
 /** Returns the MIME type for a file's extension. */

@@ -32,25 +32,12 @@ const readyScript = {
   mode: 0o755,
 };
 
+// biome-ignore format: a table with one group on each line
 const defaults = {
-  ...{
-    servers: '1',
-    data_dir: '/var/lib/zookeeper/data',
-    data_log_dir: '/var/lib/zookeeper/log',
-    client_port: '2181',
-    server_port: '2888',
-    election_port: '3888',
-    tick_time: '2000',
-  },
-  ...{
-    init_limit: '10',
-    sync_limit: '5',
-    max_client_cnxns: '60',
-    min_session_timeout: ' 4000',
-    max_session_timeout: ' 40000',
-    snap_retain_count: '3',
-    purge_interval: '0',
-  },
+  servers: '1', data_dir: '/var/lib/zookeeper/data', data_log_dir: '/var/lib/zookeeper/log', client_port: '2181',
+  server_port: '2888', election_port: '3888', tick_time: '2000',
+  init_limit: '10', sync_limit: '5', max_client_cnxns: '60', min_session_timeout: ' 4000',
+  max_session_timeout: ' 40000', snap_retain_count: '3', purge_interval: '0',
 };
 
 function handleRequest(
@@ -113,7 +100,10 @@ const run: ProgramFactory = (start) => {
   ];
   return {
     ...createServingProgram(start, {
-      ...{ ports, mute: ports, startsIn: 1500, stopCode: 143 },
+      ports,
+      mute: ports,
+      startsIn: 1500,
+      stopCode: 143,
       processes: [
         {
           pid: 1,

@@ -15,13 +15,14 @@ export interface ComponentAction {
 const commandGap = 2000;
 
 /** The keys in `live.verbs` by step kind. Other kinds only report a status, and are not actions. */
+// biome-ignore format: a table with one group on each line
 const verbs: Readonly<Record<string, string>> = {
-  ...{ created: 'create', replicaset: 'create', pod: 'create', job: 'create', made: 'create', furnished: 'create' },
-  ...{ deleted: 'delete', fewer: 'delete', garbage: 'delete', removed: 'delete', evicted: 'evict', preempt: 'evict' },
-  ...{ starting: 'start', mirror: 'start', stopped: 'stop', gone: 'stop', restarted: 'restart', changed: 'update' },
-  ...{ scaled: 'scale', resized: 'scale', bind: 'bind', unschedulable: 'unschedulable', failing: 'failing' },
-  ...{ ended: 'ended', endpoints: 'endpoints', volume: 'volume', cordon: 'cordon', refused: 'request' },
-  ...{ nodeLost: 'nodeLost', nodeReady: 'nodeReady', joined: 'create', unready: 'unready' },
+  created: 'create', replicaset: 'create', pod: 'create', job: 'create', made: 'create', furnished: 'create',
+  deleted: 'delete', fewer: 'delete', garbage: 'delete', removed: 'delete', evicted: 'evict', preempt: 'evict',
+  starting: 'start', mirror: 'start', stopped: 'stop', gone: 'stop', restarted: 'restart', changed: 'update',
+  scaled: 'scale', resized: 'scale', bind: 'bind', unschedulable: 'unschedulable', failing: 'failing',
+  ended: 'ended', endpoints: 'endpoints', volume: 'volume', cordon: 'cordon', refused: 'request',
+  nodeLost: 'nodeLost', nodeReady: 'nodeReady', joined: 'create', unready: 'unready',
 };
 
 const ranks: Readonly<Record<string, number>> = { Pod: 0, Node: 0, ReplicaSet: 2, EndpointSlice: 3 };

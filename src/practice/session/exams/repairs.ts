@@ -56,7 +56,13 @@ export class ExamRepairs {
     return listLossesFirst(addTaskPoints(record.tasks).filter(({ points }) => points < 100)).map((task) => {
       const { n, lab, title, minutes, weight, earned, withdrawn } = task;
       return {
-        ...{ exam, examNumber: index + 1, task: n, lab, title, minutes, weight },
+        exam,
+        examNumber: index + 1,
+        task: n,
+        lab,
+        title,
+        minutes,
+        weight,
         lost: roundToTenth(weight - earned),
         isAttempted: wasAttempted(task),
         isRepaired: isRepaired(progress, record, task),

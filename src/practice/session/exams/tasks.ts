@@ -241,18 +241,20 @@ export class ExamTasks {
     const { title, seed, practice, part, startedAt, pass, notes, notepad } = exam;
     const at = Math.min(examEndTime(exam, now), store.now());
     const record: ExamRecord = {
-      ...{
-        exam: exam.exam,
-        title,
-        seed,
-        practice,
-        ...(part ? { part } : {}),
-        startedAt,
-        at,
-        time: Math.min(duration, elapsedExamTime(exam, now)),
-        duration,
-      },
-      ...{ score: Math.round(score * 10) / 10, pass, tasks, notes, ...(notepad ? { notepad } : {}) },
+      exam: exam.exam,
+      title,
+      seed,
+      practice,
+      ...(part ? { part } : {}),
+      startedAt,
+      at,
+      time: Math.min(duration, elapsedExamTime(exam, now)),
+      duration,
+      score: Math.round(score * 10) / 10,
+      pass,
+      tasks,
+      notes,
+      ...(notepad ? { notepad } : {}),
       ...(deadline !== undefined &&
         finalStates.some(({ state }) => hasLateWork(store, exam, state)) && { hasLateWork: true }),
     };

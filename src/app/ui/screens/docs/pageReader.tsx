@@ -139,5 +139,5 @@ export function PageReader({ docs, found, list, actions }: PageReaderProps) {
   const position = { n: matchIndex + 1, count: matches.length };
   const note = matches.length > 0 ? app.translate('docs.match', position) : scroll.position;
   const page = <ScrollView lines={marked} scroll={scroll} />;
-  return <DocsFrame {...{ docs, note, list, page }} actions={[...own, ...actions]} />;
+  return <DocsFrame docs={docs} note={note} list={list} page={page} actions={[...own, ...actions]} />;
 }

@@ -74,13 +74,14 @@ export function Docs({ docs }: { docs: DocsOverlay }) {
       { name: 'pages.all', keys: ['left', 'backspace'], priority: 6, run: () => read(undefined) },
       docs.work ? { ...close, keys: ['ctrl-c'], priority: undefined } : close,
     ];
-    return <PageReader key={reading.page.id} {...{ docs, list, actions }} found={reading} />;
+    return <PageReader key={reading.page.id} docs={docs} list={list} actions={actions} found={reading} />;
   }
   const open = { ...enterAction(() => read(selected), 'pages.open'), keys: ['enter', 'right'] };
   const hasPreview = selected && measureDocs(app, docs).listWidth > 0;
   return (
     <DocsFrame
-      {...{ docs, list }}
+      docs={docs}
+      list={list}
       page={hasPreview ? <PagePreview docs={docs} found={selected} /> : undefined}
       actions={search.withActions([...(selected && !search.isTyping ? [open] : []), selectAction, close])}
       acceptsText={search.isTyping}

@@ -191,7 +191,8 @@ function Round({ context, initial }: { context: RoundContext; initial: { drill: 
   const title = round.name === drill.id && !drill.result ? '' : translateRoundTitle(round, app.deps.translations);
   return (
     <WorkScreen
-      {...{ terminals, panes }}
+      terminals={terminals}
+      panes={panes}
       label={app.translate(round.sprint ? 'work.labels.sprint' : 'work.labels.drills')}
       title={round.sprint ? renderSprintMarks(round, app.theme) : title}
       note={() => formatStatus(app, drill, round)}
@@ -221,7 +222,9 @@ export function drillScreen(app: App): AppScreen {
   };
   const { changed, handOver } = app;
   const terminal = new Terminal({
-    ...{ shell, changed, handOver },
+    shell,
+    changed,
+    handOver,
     edit: (name, text, requested) => app.edit(name, text, terminals.tabs.reference(), requested),
     onExit: () => (shell.reopen() ? app.showMessage(app.translate('work.exited')) : finish()),
     onCommand: (...args) => terminals.handlers.onCommand?.(...args),

@@ -72,7 +72,8 @@ function ExamTaskScreen({ terminals }: { terminals: WorkTerminals }) {
   if (!current || !view) return null;
   return (
     <WorkScreen
-      {...{ terminals, panes }}
+      terminals={terminals}
+      panes={panes}
       label={app.translate('work.labels.exam')}
       title={formatTaskHeading(current, view.tasks, app.deps.translations)}
       task={describeTask(app, current, terminals.tabs.current.remoteHost)}

@@ -137,7 +137,7 @@ export function HomeBody({ content, day, slips, selection }: BodyProps) {
     <>
       <Lines lines={isWide(size) ? top : addDaysLeft(top, day.plan, style)} marginLeft={2} />
       <Box columnGap={3} flexShrink={0}>
-        <TodayPanel {...{ day, width, height }} isFocused={!slips.selected} />
+        <TodayPanel day={day} width={width} height={height} isFocused={!slips.selected} />
         {trend.length > 0 && (
           <Panel title={app.translate('estimate.trend')} width={trendWidth} gaps={[1, 1]}>
             <Lines lines={trend} />

@@ -95,7 +95,11 @@ export function findOpenWork(app: App): HomeRow | undefined {
   const exam = app.session.exam.view();
   const open = app.session.current();
   const row = (kind: string, title: string, right: string, run: () => void): HomeRow => ({
-    ...{ kind: app.translate(`home.kinds.${kind}`), title, right, mark: 'current', isNext: true },
+    kind: app.translate(`home.kinds.${kind}`),
+    title,
+    right,
+    mark: 'current',
+    isNext: true,
     about: app.translate('home.causes.in-progress'),
     run: () => app.busy(app.translate('app.opening'), run),
   });
@@ -146,7 +150,9 @@ export function listSkillRows(app: App, snapshot: ProgressSnapshot, skill: strin
   const step = detail.losses.length > 0 && detail.step?.kind !== 'tutorial' ? undefined : detail.step;
   const losses = detail.losses.map((loss) => ({ ...toLossRow(app, loss), isNext: !step && loss.canStart }));
   const row = (kind: string, id: string, title: string, minutes: number | undefined, run: () => void): HomeRow => ({
-    ...{ kind: app.translate(`home.kinds.${kind}`), title, run },
+    kind: app.translate(`home.kinds.${kind}`),
+    title,
+    run,
     right: formatMinutes(app, minutes),
     isNext: step?.kind === kind && step.id === id,
   });

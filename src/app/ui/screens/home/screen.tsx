@@ -112,7 +112,7 @@ function Home({ content }: { content: HomeContent }) {
           detail={{ choice, isFocused: focus === 'detail', onFocus: () => setFocus('detail') }}
         />
       ) : (
-        <HomeBody {...{ content, day, slips, selection }} />
+        <HomeBody content={content} day={day} slips={slips} selection={selection} />
       )}
     </Screen>
   );

@@ -97,9 +97,15 @@ export function SkillList(props: SkillListProps) {
 
   return (
     <Region onClick={click} flexShrink={0}>
-      <Panel title={app.translate('map.title')} note={chooser + stars} {...{ isFocused, width, height }}>
+      <Panel
+        title={app.translate('map.title')}
+        note={chooser + stars}
+        isFocused={isFocused}
+        width={width}
+        height={height}
+      >
         {isFocused ? (
-          <List {...{ rows, columns }} selected={current} onSelect={select} height={listHeight} />
+          <List rows={rows} columns={columns} selected={current} onSelect={select} height={listHeight} />
         ) : (
           <Lines lines={renderListRows({ rows, columns }, width, theme, current).slice(first, first + listHeight)} />
         )}

@@ -100,7 +100,13 @@ export function SkillPanel({
   const note =
     renderStars(skill.stars, theme) + (skill.hasLostPoints ? `  ${renderLostPoints(app.textStyle(width))}` : '');
   return (
-    <Panel title={formatSkillTitle(app.deps.translations, skill)} {...{ note, isFocused, width, height }}>
+    <Panel
+      title={formatSkillTitle(app.deps.translations, skill)}
+      note={note}
+      isFocused={isFocused}
+      width={width}
+      height={height}
+    >
       <Lines lines={heading} />
       {isFocused ? (
         <List rows={content} selected={selected} onSelect={select} height={listHeight} />

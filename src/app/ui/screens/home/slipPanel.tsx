@@ -98,7 +98,10 @@ export function SlipPanel({ slips, selected, onSelect, showsHabits, gap }: SlipP
   return (
     <Panel title={app.translate('slips.title')} isFocused={isFocused} gaps={[1, gap]}>
       <List
-        {...{ rows, selected, onSelect, isFocused }}
+        rows={rows}
+        selected={selected}
+        onSelect={onSelect}
+        isFocused={isFocused}
         columns={['left', 'right', 'fill']}
         height={rows.length}
         isContinued

@@ -194,7 +194,9 @@ export function TodayPanel({ day, isFocused, width, height }: TodayProps) {
       title={title}
       note={fitsReason ? `${app.theme.quiet(reason)}  ${note}` : note}
       gaps={[1, gap]}
-      {...{ isFocused, width, height }}
+      isFocused={isFocused}
+      width={width}
+      height={height}
     >
       <Lines
         lines={renderListRows(
@@ -204,7 +206,9 @@ export function TodayPanel({ day, isFocused, width, height }: TodayProps) {
         )}
       />
       <List
-        {...{ selected, isFocused, columns }}
+        selected={selected}
+        isFocused={isFocused}
+        columns={columns}
         onSelect={select}
         rows={toListRows(app, day, width, hasReasons)}
         height={listHeight}

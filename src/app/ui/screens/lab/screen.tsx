@@ -264,7 +264,7 @@ function LabScreen({ initial, terminals, grader }: { initial: OpenLab; terminals
   const outcome = useRef<LabOutcome>(undefined);
   const request = hidesConnection(open) ? undefined : terminals.requests?.latest;
   const viewLive = (rows: number) =>
-    request ? <ConnectionPicture {...{ request, rows }} /> : <TaskObjects lab={initial.lab} rows={rows} />;
+    request ? <ConnectionPicture request={request} rows={rows} /> : <TaskObjects lab={initial.lab} rows={rows} />;
   const context = { app, open, panes, outcome, grader, request };
   const { marks, bar, status } = useTicks(context, outcome.current);
   const task = describeTask(app, open, marks);
@@ -272,7 +272,11 @@ function LabScreen({ initial, terminals, grader }: { initial: OpenLab; terminals
   const leave = (): void => app.returnToOrigin();
   return (
     <WorkScreen
-      {...{ terminals, panes, task, clock, status }}
+      terminals={terminals}
+      panes={panes}
+      task={task}
+      clock={clock}
+      status={status}
       label={app.translate(`work.labels.${isTest ? open.kind : 'lab'}`)}
       isGraded={isTest}
       title={lab.title}

@@ -149,7 +149,7 @@ export function CommandsPanel({ review, selected, onSelect, weight, height }: Co
       height={height}
     >
       {selected ? (
-        <List {...{ rows, columns, onSelect }} selected={selected.number} height={count} />
+        <List rows={rows} columns={columns} onSelect={onSelect} selected={selected.number} height={count} />
       ) : (
         <Lines lines={renderListRows({ rows, columns }, style.width, style.theme).slice(-count)} />
       )}

@@ -119,7 +119,8 @@ export function useNextPanel(rows: readonly NextRow[], isFocused = true) {
       <List
         rows={content}
         columns={['kind', 'fill', 'left', 'right']}
-        {...{ selected, isFocused }}
+        selected={selected}
+        isFocused={isFocused}
         onSelect={setSelected}
         height={rows.length}
       />

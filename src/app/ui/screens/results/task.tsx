@@ -143,13 +143,15 @@ function TaskResult({ content, review }: { content: TaskResultContent; review: A
           ...content.actions.slice(1),
         ];
   return (
-    <Screen {...{ label, isGraded, title, actions }} about={['help.review']}>
+    <Screen label={label} isGraded={isGraded} title={title} actions={actions} about={['help.review']}>
       <Lines lines={summary} marginLeft={2} />
       {help && (
         <PartsPanel title={help.title} note={help.note} parts={hint} height={hintRows} moreKey={nameKeyFor('hint')} />
       )}
       <PartsPanel {...heading} parts={checks} height={checkRows} moreKey="d" />
-      {review && <CommandsPanel {...{ review, selected, weight }} onSelect={setNumber} height={commandRows} />}
+      {review && (
+        <CommandsPanel review={review} selected={selected} weight={weight} onSelect={setNumber} height={commandRows} />
+      )}
       {!selected && next.panel}
     </Screen>
   );

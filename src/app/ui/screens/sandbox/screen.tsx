@@ -27,7 +27,8 @@ function Sandbox({ terminals }: { terminals: WorkTerminals }) {
   const markdown = app.translate('work.sandbox');
   return (
     <WorkScreen
-      {...{ terminals, panes }}
+      terminals={terminals}
+      panes={panes}
       label={app.translate('work.labels.sandbox')}
       title=""
       task={{

@@ -210,7 +210,9 @@ function Scenario({ initial, terminals, isNew }: { initial: OpenScenario; termin
   const previous: Action = { name: 'steps.previous', key: 'previous', priority: 5, run: view(viewed - 1) };
   return (
     <WorkScreen
-      {...{ terminals, panes, task }}
+      terminals={terminals}
+      panes={panes}
+      task={task}
       label={app.translate('work.labels.scenario')}
       title={lab.title}
       note={() => formatPosition(app, steps, viewed)}

@@ -244,7 +244,10 @@ function TutorialScreen({ initial, terminals, startedAt }: TutorialProps) {
   const picture = useStepPicture(step, task, panes);
   return (
     <WorkScreen
-      {...{ terminals, task, onCommand, ...picture }}
+      terminals={terminals}
+      task={task}
+      onCommand={onCommand}
+      {...picture}
       onKey={prediction.onKey}
       label={app.translate('work.labels.tutorial')}
       title={tutorialText(app.deps.translations, lab, 'title')}

@@ -169,7 +169,9 @@ export function measureWork(
   const borrowsRows = chosen === 'help' && panes.help?.borrowsRows;
   const demand = {
     requirement: failing?.blocks[failing.index]?.length ?? (borrowsRows ? countCompactRows(text) : 0),
-    ...{ rows: body, usedRows, isTaskWhole: Boolean(panes.isTaskWhole) && !hasDocsFocus },
+    rows: body,
+    usedRows,
+    isTaskWhole: Boolean(panes.isTaskWhole) && !hasDocsFocus,
     task: panes.isZoomed ? { all: 0, essential: 0 } : { all: joinTask(text).length, essential: countCompactRows(text) },
     panel: chosen && measurePanel(app, chosen, content, textWidth, parts),
     share: hasDocsFocus ? 25 : panes.share,
@@ -182,7 +184,10 @@ export function measureWork(
   const contentRows = panel === 'menu' && !hasBoxes ? (demand.panel?.all ?? 0) : rows.panel;
   const stackedHeight = (rows.task && rows.task + 1) + (panel ? contentRows + panelRows : 0);
   return {
-    ...{ hasBoxes, textWidth, panel, parts },
+    hasBoxes,
+    textWidth,
+    panel,
+    parts,
     task: revealItem(scrollTask(text, rows.task, panes, failing), text, panes),
     content: scrollPanel(panel, panes, parts, textWidth, contentRows),
     lowerHeight: body - (hasBoxes ? rows.task + boxInset.rows + 1 : stackedHeight),

@@ -97,7 +97,11 @@ function openDocs(app: App, props: WorkScreenProps, workActions: readonly Action
     measure: () => ({ width: app.size.columns - 2, height: measure().lowerHeight - panelRows }),
     view: (scope, docsNote, content) => (
       <Screen
-        {...{ ...scope, label, isGraded, title, readTimer }}
+        {...scope}
+        label={label}
+        isGraded={isGraded}
+        title={title}
+        readTimer={readTimer}
         actions={addWorkActions(scope.actions, workActions)}
         note={note?.()}
       >
@@ -171,7 +175,13 @@ export function WorkScreen(props: WorkScreenProps) {
   ];
   return (
     <Screen
-      {...{ label, isGraded, title, actions, about, notices, claims }}
+      label={label}
+      isGraded={isGraded}
+      title={title}
+      actions={actions}
+      about={about}
+      notices={notices}
+      claims={claims}
       note={props.note?.()}
       readTimer={props.readTimer}
       acceptsText

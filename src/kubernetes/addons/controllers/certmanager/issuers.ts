@@ -91,7 +91,10 @@ function signRequest(
     notAfter: context.now + duration,
     isCA: spec.isCA === true,
     usages: spec.usages ?? ['digital signature', 'key encipherment'],
-    ...{ dnsNames, ips, publicKey, signKey: key.privateKey },
+    dnsNames,
+    ips,
+    publicKey,
+    signKey: key.privateKey,
   });
   if (caCertificate === undefined) return { certificate, ca: certificate };
   const root = decodeBase64(secret?.data?.['ca.crt']) || caCertificate;

@@ -7,10 +7,11 @@ import { FilterError, isNumberToken } from './tokenizer.ts';
 /** Evaluates to undefined if the packet lacks the referenced layer. */
 export type PacketExpression = (layers: PacketLayers, length: number) => number | undefined;
 
+// biome-ignore format: a table with one group on each line
 const namedConstants: Readonly<Record<string, number>> = {
-  ...{ tcpflags: 13, icmptype: 0, icmpcode: 1 },
-  ...{ 'tcp-fin': 1, 'tcp-syn': 2, 'tcp-rst': 4, 'tcp-push': 8, 'tcp-ack': 16, 'tcp-urg': 32 },
-  ...{ 'icmp-echoreply': 0, 'icmp-unreach': 3, 'icmp-redirect': 5, 'icmp-echo': 8, 'icmp-timxceed': 11 },
+  tcpflags: 13, icmptype: 0, icmpcode: 1,
+  'tcp-fin': 1, 'tcp-syn': 2, 'tcp-rst': 4, 'tcp-push': 8, 'tcp-ack': 16, 'tcp-urg': 32,
+  'icmp-echoreply': 0, 'icmp-unreach': 3, 'icmp-redirect': 5, 'icmp-echo': 8, 'icmp-timxceed': 11,
 };
 
 const layers = ['ether', 'ip', 'tcp', 'udp', 'icmp'];
