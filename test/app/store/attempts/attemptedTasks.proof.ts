@@ -5,7 +5,7 @@ import { formatExamReport } from '#app/cli/text/reportText.ts';
 import { loadTranslations } from '#app/content/translations.ts';
 import { ranOutOfTime, StudyModel } from '#practice/progress/study/index.ts';
 import { AttemptFixture } from './fixture.ts';
-import { reviewLabs } from './reviewLab.ts';
+import { reviewExam, reviewLabs } from './reviewLab.ts';
 
 /** Types the lines for task `n`, whose host replaces `HOST`. */
 async function work(n: number, ...lines: string[]) {
@@ -73,7 +73,10 @@ it('counts a task as seen once its solution was displayed', async () => {
 });
 
 it('does not count the time after the user has left as work on the displayed task', async () => {
-  const { fixture, exam } = await work(1, 'ssh HOST', 'k create cm offers -n shop');
+  const fixture = new AttemptFixture(reviewLabs, { ...reviewExam, minutes: 120 });
+  const { exam } = fixture.session;
+  exam.start('mock-x');
+  await fixture.type(`ssh ${exam.open(1).hosts[0]}`, 'k create cm offers -n shop');
   fixture.wait(3 * 3600);
 
   const report = exam.finish();

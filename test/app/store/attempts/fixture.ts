@@ -17,7 +17,7 @@ export class AttemptFixture {
   readonly session: Session;
   private shell: InteractiveShell | undefined;
 
-  constructor(labs: readonly Lab[] = reviewLabs) {
+  constructor(labs: readonly Lab[] = reviewLabs, exam = reviewExam) {
     // The clock runs, because commands wait in real time, and starts when the test clusters were created.
     const now = new Cluster(initialClusterState('plain')).now;
     vi.useFakeTimers({ toFake: ['Date'], now, shouldAdvanceTime: true });
@@ -29,7 +29,7 @@ export class AttemptFixture {
       labs: () => labs,
       findLab: (id) => labs.find((lab) => lab.id === id),
       labInUse: (id) => labs.find((lab) => lab.id === id) ?? store.labInUse(id),
-      exams: () => [reviewExam],
+      exams: () => [exam],
       createCluster: initialClusterState,
     };
     this.session = new Session(this.store);
