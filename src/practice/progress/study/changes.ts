@@ -2,12 +2,13 @@
 import type { Instant } from '#lib/sim/index.ts';
 import type { Skill } from '../../labs/index.ts';
 import type { ScoreRange } from './estimate.ts';
-import type { StudyModel, TaskResult } from './model.ts';
+import type { StudyModel } from './model.ts';
 import { countWonBack } from './openLosses.ts';
 import { listMissingEvidence, minEstimateTasks } from './requirements.ts';
 import { isFailure, type PracticeResult } from './results.ts';
 import { findEndOfDay } from './sources.ts';
 import { listStarGains, sumStars } from './stars.ts';
+import type { TaskResult } from './timeline.ts';
 
 /** The latest result of a task or a tutorial, the exam that ended at a time, or today. */
 export type ChangeSubject =

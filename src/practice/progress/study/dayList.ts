@@ -27,13 +27,13 @@ import {
 import { sumOf } from './practiceLevel.ts';
 import { explain, nameSkill, type PlanExplanation } from './reasons.ts';
 import { listLackingDomains, minEstimateTasks, placementTest } from './requirements.ts';
-import { listCopiedLabs } from './setbacks.ts';
 import { planCarelessLosses, planSlipPractice } from './slipPractice.ts';
 import { listRecurringSlips } from './slips.ts';
 import type { TaskOutline } from './sources.ts';
 import { sprintRound } from './sprints.ts';
 import { listUnmetGroups } from './standings.ts';
 import { findTestInDomain, isTestDue, rankSkillsForTest } from './tests.ts';
+import { listCopiedLabs } from './timeline.ts';
 import { awaitSolutionExpiry } from './waiting.ts';
 
 /** The share of a day that tests can take while the core path has new labs, and afterward. */

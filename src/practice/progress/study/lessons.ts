@@ -1,11 +1,12 @@
 // Offers a skill's tutorial after a result which suggests that its topic is new to the user.
 import type { Tutorial } from '../../labs/index.ts';
 import { countsAgainst } from './losses.ts';
-import type { StudyModel, TaskResult } from './model.ts';
+import type { StudyModel } from './model.ts';
 import type { SkillStanding } from './practiceLevel.ts';
 import { isFailure, isTestResult } from './results.ts';
 import { rankBySkills } from './setbacks.ts';
 import { sharesSubject } from './subjects.ts';
+import type { TaskResult } from './timeline.ts';
 import { listAvailableTutorials } from './vimLessons.ts';
 
 export interface Lesson {

@@ -15,12 +15,10 @@ import {
   treatFutureAsNow,
   undatedAge,
 } from './results.ts';
-import type { ScoredTask } from './scoring.ts';
 import { computeSkillProgress, type SkillProgress } from './skillStates.ts';
 import { findEndOfDay, isDrawn, outlineDrawnTask, type StudySources, type TaskOutline } from './sources.ts';
 import { computeLabStandings, type LabStanding } from './standings.ts';
-
-export interface TaskResult extends SkillResult, ScoredTask {}
+import type { TaskResult, TaskTimeline } from './timeline.ts';
 
 /** Solving a task that is easier than the exam counts this much as practice. */
 const warmUpShare = 0.5;
@@ -31,7 +29,7 @@ const beginner = { pace: 2, tasks: 10 };
 /** The plan budgets tasks at the pace of this many recent ones. */
 const paceWindow = 40;
 
-export class StudyModel {
+export class StudyModel implements TaskTimeline {
   readonly now: Instant;
   readonly today: number;
   /** Results fade from one day to the next, so that a day's plan is the same at every hour. */

@@ -1,11 +1,10 @@
 // The subjects on which the user has lost points in a test or an exam, and those that they have won back. README.md has the rules.
 import { symptoms } from '../../labs/incidents/symptoms.ts';
 import type { Fault } from '../../labs/incidents/types.ts';
-import type { StudyModel, TaskResult } from './model.ts';
 import { isFailure, isTestResult } from './results.ts';
-import { listCopiedLabs } from './setbacks.ts';
 import { generatedTasksOf, type TaskOutline } from './sources.ts';
 import { goalOfShape, hasSubject, listSubjects, toFaultSubject } from './subjects.ts';
+import { listCopiedLabs, type TaskResult, type TaskTimeline } from './timeline.ts';
 
 interface Loss {
   subject: string;
@@ -41,14 +40,14 @@ export const retestDays = 3;
 const repairDays = 5;
 
 /** A fault whose symptom was cured is not lost. If all were, the points went to a workaround, which can be that of any fault. */
-function listLostFaults({ sources }: StudyModel, { lab, lostChecks }: TaskResult): Fault[] {
+function listLostFaults({ sources }: TaskTimeline, { lab, lostChecks }: TaskResult): Fault[] {
   const faults = sources.incidents().faults.filter(({ id }) => lab.faults?.includes(id));
   const uncured = faults.filter(({ symptom }) => lostChecks?.includes(symptoms[symptom].aspect));
   return uncured.length > 0 ? uncured : faults;
 }
 
 /** Whether this release can still test the subject of a written lab or a generated task. */
-function canRetest(model: StudyModel, { id, lab: { shape } }: TaskResult): boolean {
+function canRetest(model: TaskTimeline, { id, lab: { shape } }: TaskResult): boolean {
   if (shape === undefined) return model.findSameTask(id) !== undefined;
 
   const [family, goal] = goalOfShape(shape).split('/');
@@ -56,7 +55,7 @@ function canRetest(model: StudyModel, { id, lab: { shape } }: TaskResult): boole
   return families.some(({ id: own, goals }) => own === family && (goals?.some((one) => one.id === goal) ?? true));
 }
 
-function listLosses(model: StudyModel, result: TaskResult): Loss[] {
+function listLosses(model: TaskTimeline, result: TaskResult): Loss[] {
   if (result.lab.faults)
     return listLostFaults(model, result).map(({ id, skills }) => ({
       subject: toFaultSubject(id),
@@ -69,7 +68,7 @@ function listLosses(model: StudyModel, result: TaskResult): Loss[] {
   return canRetest(model, result) ? listSubjects(result.lab).map((subject) => ({ subject, result, skills })) : [];
 }
 
-function scheduleRetest(model: StudyModel, loss: Loss): OpenLoss {
+function scheduleRetest(model: TaskTimeline, loss: Loss): OpenLoss {
   const { subject, result } = loss;
   const { sources, tasks, today } = model;
   const later = tasks.slice(tasks.indexOf(result) + 1).filter(({ lab }) => hasSubject(lab, subject));
@@ -89,7 +88,7 @@ function scheduleRetest(model: StudyModel, loss: Loss): OpenLoss {
 }
 
 /** A result whose lost points were only slips neither opens a loss nor closes one. */
-export function traceLosses(model: StudyModel): LossHistory {
+export function traceLosses(model: TaskTimeline): LossHistory {
   const open = new Map<string, Loss>();
   const wonBack: WonBackLoss[] = [];
 
@@ -111,12 +110,12 @@ export function traceLosses(model: StudyModel): LossHistory {
   return { open: losses.map((loss) => scheduleRetest(model, loss)), wonBack };
 }
 
-export const isRetestDue = ({ today }: StudyModel, { retestDay }: OpenLoss): boolean => retestDay <= today;
+export const isRetestDue = ({ today }: TaskTimeline, { retestDay }: OpenLoss): boolean => retestDay <= today;
 
 /** Whether a test of the task would be the retest of a loss, and that is due. */
-export const hasDueRetest = (model: StudyModel, task: TaskOutline): boolean =>
+export const hasDueRetest = (model: TaskTimeline & { losses: LossHistory }, task: TaskOutline): boolean =>
   model.losses.open.some((loss) => isRetestDue(model, loss) && hasSubject(task, loss.subject));
 
 /** The number of losses that these results have closed. */
-export const countWonBack = ({ losses }: StudyModel, includes: (result: TaskResult) => boolean): number =>
+export const countWonBack = ({ losses }: { losses: LossHistory }, includes: (result: TaskResult) => boolean): number =>
   losses.wonBack.filter(({ closedBy }) => includes(closedBy)).length;

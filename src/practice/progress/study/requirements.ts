@@ -3,9 +3,10 @@ import { domainWeights, type ExamDomain } from '../../labs/index.ts';
 import { examDomains } from '../../labs/lab.ts';
 import { type ExamRecord, isHardExam, type TaskRecord } from '../index.ts';
 import type { Estimate } from './estimate.ts';
-import type { StudyModel, TaskResult } from './model.ts';
+import type { StudyModel } from './model.ts';
 import { sumOf } from './practiceLevel.ts';
 import { isAbandoned, ranOutOfTime } from './scoring.ts';
+import type { TaskResult } from './timeline.ts';
 
 export const passMark = 66;
 

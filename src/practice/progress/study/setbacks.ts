@@ -47,17 +47,6 @@ export function rankBySkills<Item extends { skills?: readonly string[] }>(
   return items.filter((item) => matchOf(item) > 0).sort((a, b) => matchOf(b) - matchOf(a));
 }
 
-/** The labs that were solved with the solution on the user's last day with a task. They return whatever time is left. */
-export function listCopiedLabs(model: StudyModel): LabOutline[] {
-  const earlier = model.tasks.filter(({ at }) => at < model.dayStart);
-  const lastDay = model.daysSince(earlier.at(-1)?.at ?? model.now);
-  const first = earlier.findLastIndex(({ at }) => model.daysSince(at) > lastDay) + 1;
-  const latest = new Map(earlier.slice(first).map((task) => [task.id, task]));
-  return [...latest.values()].flatMap(
-    ({ id, points, helped }) => (helped && points === 100 && model.findSameTask(id)) || [],
-  );
-}
-
 export interface StuckSkill {
   skill: SkillStanding;
   /** The lab of the second failure. */
