@@ -171,7 +171,7 @@ it('lists an open loss below its skill, and starts its next step on Enter', asyn
   const selectLoss = async () => {
     const home = await openHome(student, 80, 24);
     const started = (['start', 'startTest'] as const).map((name) =>
-      vi.spyOn(home.deps.session, name).mockImplementation(fakeMachine().session.opened),
+      vi.spyOn(home.deps.session, name).mockImplementation(fakeMachine().session.opened).mockClear(),
     );
     await home.type('\t');
     while (!home.frame().includes('← Cluster Architecture →')) await home.type(keys.right);

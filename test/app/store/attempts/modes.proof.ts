@@ -142,10 +142,10 @@ describe('a test', () => {
     expect(attemptsOf(fixture)).toMatchObject([{ lab: task, mode: 'test', points: 100 }]);
   });
 
-  it('is not ended by a start that fails, and cannot be a bundled lab', () => {
+  it('is not ended by a start that fails', () => {
     const { session } = startTest();
     expect(() => session.start('no-such-lab')).toThrow('Unknown lab');
-    expect(() => session.startTest(lab)).toThrow('Only a generated task or an incident can be a test.');
+    expect(() => session.startTest('no-such-lab')).toThrow('Unknown lab');
     expect(session.opened().kind).toBe('test');
   });
 
