@@ -47,7 +47,7 @@ export class OneSkillFailer extends Student {
   }
 
   override attempt(id: string, result: Partial<LabAttempt> = {}): void {
-    const fails = result.mode === 'test' && this.outline(id).skills?.[0] === this.skill;
+    const fails = result.mode === 'test' && this.outline(id).skills?.includes(this.skill);
     super.attempt(id, { ...result, ...(fails && { points: 0, lostSkills: [this.skill] }) });
     if (fails) super.attempt(id, { hints: 2 });
   }
@@ -55,7 +55,7 @@ export class OneSkillFailer extends Student {
   override takeExam(exam: string): void {
     super.takeExam(exam);
     this.store.changeProgress(({ exams }) => {
-      for (const task of exams.at(-1)!.tasks) if (this.outline(task.lab).skills?.[0] === this.skill) task.points = 0;
+      for (const task of exams.at(-1)!.tasks) if (this.outline(task.lab).skills?.includes(this.skill)) task.points = 0;
     });
   }
 }
