@@ -76,7 +76,7 @@ export const requireSetting = (target: CheckTarget, { path, value, wrong, confli
     ...texts,
     id: (path.split('.').at(-1) ?? path).replace(/[A-Z]+/g, (letters) => `-${letters.toLowerCase()}`),
     hint: `Set ${code(path)}.`,
-    conditions: [expectValue(`object.${path}`, value, String(value)), conflict?.condition],
+    conditions: [expectValue(`object.${path}`, value, `${path.split('.').at(-1)}: ${value}`), conflict?.condition],
     fields: fieldsAt(path, value),
     ...(wrong && { mistake: { comment: wrong[1], fields: fieldsAt(path, wrong[0]) } }),
     ...(conflict?.mistake && {

@@ -1,3 +1,3 @@
-description: You listed the objects as the administrator instead of calling the API from the Pod.
+description: The file has a list from kubectl instead of the response that the API gives to the Pod.
 breaks: [2]
 after: kubectl get __ALLOWED__ -n __NS__ -o json > allowed.json

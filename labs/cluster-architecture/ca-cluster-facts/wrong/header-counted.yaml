@@ -1,4 +1,4 @@
-description: You counted the header line as a node.
+description: The number is one too high, as when the header line is counted as a node.
 breaks: [2]
 replace:
   - from: =$workers

@@ -1,4 +1,4 @@
-# You guessed from the number of Pods instead of checking their owners.
+# The number of Pods does not show how a component is started. Their owners do.
 #breaks 1
 ssh controlplane "cat > components.txt" <<'EOF'
 kubelet=systemd

@@ -1,4 +1,4 @@
-# You assumed that kube-proxy is a static Pod like the control plane components.
+# The file lists kube-proxy as a static Pod, like the control plane components.
 #breaks 1
 ssh controlplane "cat > components.txt" <<'EOF'
 kubelet=systemd

@@ -1,4 +1,4 @@
-description: You copied the number without converting it to seconds.
+description: The number is not converted to seconds.
 breaks: [3]
 replace:
   - from: __SECONDS__

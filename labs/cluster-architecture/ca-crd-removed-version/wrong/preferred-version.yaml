@@ -1,4 +1,4 @@
-description: You reported the preferred version, and omitted the setting for cars.
+description: The answer has the preferred version, and lacks the setting for cars.
 breaks: [2, 3]
 replace:
   - from: echo v1beta2

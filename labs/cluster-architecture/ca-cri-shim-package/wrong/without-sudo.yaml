@@ -1,4 +1,4 @@
-description: You ran dpkg without sudo, so the package is not installed.
+description: The package is not installed. dpkg needs sudo.
 breaks: [1]
 replace:
   - from: sudo dpkg

@@ -1,4 +1,4 @@
-description: You did not set expirationSeconds, so the certificate has the default validity.
+description: The certificate has the default validity. expirationSeconds sets another one.
 breaks: [1]
 replace:
   - from: "  expirationSeconds: $seconds\n"

@@ -1,4 +1,4 @@
-description: You did not set the current context of her kubeconfig.
+description: Her kubeconfig has no current context.
 breaks: [2]
 replace:
   - from: |

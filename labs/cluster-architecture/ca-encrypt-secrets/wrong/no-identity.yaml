@@ -1,4 +1,4 @@
-description: You omitted the identity provider, so the Secrets that are still unencrypted cannot be read.
+description: The identity provider is missing, so the Secrets that are still unencrypted cannot be read.
 breaks: [3, constraints]
 replace:
   - from: "      - identity: {}\n"

@@ -1,4 +1,4 @@
-description: You omitted the optional field, so the store must be unsealed manually.
+description: The optional field is not enabled, so the store must be unsealed manually.
 breaks: [2]
 replace:
   - from: "  seal: __SEAL__\n"

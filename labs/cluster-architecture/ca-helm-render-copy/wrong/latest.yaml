@@ -1,4 +1,4 @@
-description: You omitted --version, so Helm renders the latest chart version.
+description: The manifests are those of the latest chart version. --version selects another one.
 breaks: [1]
 replace:
   - from: " --version __VERSION__"

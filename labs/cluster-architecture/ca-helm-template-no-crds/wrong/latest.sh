@@ -1,4 +1,4 @@
-# You omitted --version, so Helm uses the latest chart version.
+# The chart has the latest version. --version selects another one.
 #breaks 1, 2
 helm repo add dock http://charts.lab:8080
 helm template flagship dock/flagship -n __SPACE__ --set crds.install=false > flagship.yaml

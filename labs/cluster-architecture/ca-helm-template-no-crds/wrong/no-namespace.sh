@@ -1,4 +1,4 @@
-# You omitted -n, so the chart is rendered for the default namespace.
+# The chart is rendered for the default namespace. -n selects another one.
 #breaks 1
 helm repo add dock http://charts.lab:8080
 helm template flagship dock/flagship --version __VERSION__ --set crds.install=false > flagship.yaml

@@ -1,3 +1,3 @@
-description: You switched the context with use-context, which modifies the file.
+description: The file has another current context. use-context modifies the file.
 breaks: [constraints]
 after: kubectl config use-context __CONTEXT__ --kubeconfig vineyard.conf

@@ -1,4 +1,4 @@
-description: Your patch replaced all resources of the container, and dropped its CPU request.
+description: The container has lost its CPU request, as when a patch replaces all of its resources.
 breaks: [1]
 replace:
   - from: |-

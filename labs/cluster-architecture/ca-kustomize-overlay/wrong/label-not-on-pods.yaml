@@ -1,4 +1,4 @@
-description: You omitted includeTemplates, so the Pods do not get the label.
+description: The Pods do not get the label, which needs includeTemplates.
 breaks: [1]
 replace:
   - from: "    includeTemplates: true\n"

@@ -1,4 +1,4 @@
-description: You scaled the Deployment with kubectl, so the next apply of the overlay reverts it.
+description: The replica count is only in the cluster, so the next apply of the overlay reverts it.
 breaks: [1]
 replace:
   - from: |

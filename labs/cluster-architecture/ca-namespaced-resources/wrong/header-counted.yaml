@@ -1,4 +1,4 @@
-description: You counted the header line as an object.
+description: The number is one too high, as when the header line is counted as an object.
 breaks: [2]
 replace:
   - from: __COUNT__

@@ -1,4 +1,4 @@
-description: You guessed the plural names instead of looking them up.
+description: The Role does not have the plural names that the CRDs define.
 breaks: [1]
 replace:
   - from: kubectl apply

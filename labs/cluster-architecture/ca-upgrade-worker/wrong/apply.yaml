@@ -1,4 +1,4 @@
-description: You ran kubeadm upgrade apply, which is for the control plane, so the kubelet configuration is not updated.
+description: The kubelet configuration is not updated. kubeadm upgrade apply is for the control plane.
 breaks: [3]
 replace:
   - from: upgrade node

@@ -1,4 +1,4 @@
-description: You matched only the exact path, not the paths below it.
+description: The route matches only the exact path, not the paths below it.
 breaks: [2]
 replace:
   - from: PathPrefix

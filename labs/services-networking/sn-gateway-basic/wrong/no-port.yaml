@@ -1,4 +1,4 @@
-description: You omitted the port of a backend Service.
+description: A backend Service has no port.
 breaks: [2]
 replace:
   - from: "name: menu\n      port: 8080"

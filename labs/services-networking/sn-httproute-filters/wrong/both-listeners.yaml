@@ -1,4 +1,4 @@
-description: You omitted sectionName, so the catalog is also served over plain HTTP.
+description: The route has no sectionName, so the catalog is also served over plain HTTP.
 breaks: [1]
 replace:
   - from: "    sectionName: https\n"

@@ -1,4 +1,4 @@
-description: You created an Opaque Secret instead of a TLS Secret.
+description: The Secret has the type Opaque instead of that of a TLS Secret.
 breaks: [1]
 replace:
   - from: secret tls

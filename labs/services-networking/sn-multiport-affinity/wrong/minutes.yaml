@@ -1,4 +1,4 @@
-description: You gave the timeout in minutes instead of seconds, and used a NodePort Service.
+description: The timeout is in minutes instead of seconds, and the type of the Service is NodePort.
 breaks: [3, constraints]
 replace:
   - from: '--session-affinity'

@@ -1,4 +1,4 @@
-description: You omitted policyTypes from the egress policy, which then also denies all ingress.
+description: The egress policy also denies all ingress, because its policyTypes include Ingress, which is the default.
 breaks: [constraints]
 replace:
   - from: "  policyTypes:\n  - Egress\n"

@@ -1,4 +1,4 @@
-description: You kept the ipBlock from the documentation's example.
+description: The policy also has an ipBlock, like the documentation's example.
 breaks: [2]
 replace:
   - from: '- from:'

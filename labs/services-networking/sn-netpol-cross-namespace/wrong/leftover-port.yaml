@@ -1,4 +1,4 @@
-description: You kept the port from the documentation's example.
+description: The policy has the port of the documentation's example.
 breaks: [2]
 replace:
   - from: 'ports:'

@@ -1,4 +1,4 @@
-description: You kept a podSelector from the documentation's example.
+description: The policy also has a podSelector of the documentation's example.
 breaks: [1]
 replace:
   - from: '- from:'

@@ -1,4 +1,4 @@
-description: You assumed that the Pod that is not ready is the one that does not listen.
+description: The answer names the Pod that is not ready, but another one does not listen.
 breaks: [3]
 replace:
   - from: echo __APP__-__SILENT__

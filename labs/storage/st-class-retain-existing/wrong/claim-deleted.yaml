@@ -1,3 +1,3 @@
-description: You deleted a PVC to test whether its volume is retained.
+description: You deleted a PVC that must be kept.
 breaks: [constraints]
 after: kubectl delete pvc scans -n __NS__ --wait=false

@@ -1,4 +1,4 @@
-description: You kept the default binding mode, Immediate.
+description: The class has the default binding mode, Immediate.
 breaks: [1]
 replace:
   - from: |

@@ -1,4 +1,4 @@
-description: You kept the default reclaim policy, which deletes the volume with its PVC.
+description: The class has the default reclaim policy, which deletes the volume with its PVC.
 breaks: [1]
 replace:
   - from: "reclaimPolicy: Retain"

@@ -1,4 +1,4 @@
-description: You omitted `storageClassName`, so the PVC requests the default class and matches none of the volumes.
+description: The PVC requests the default class, so it matches none of the volumes.
 breaks: [1]
 replace:
   - from: "  storageClassName: safe\n"

@@ -1,4 +1,4 @@
-description: You omitted items, so every key is projected.
+description: The volume has no items, so every key is projected.
 breaks: [2]
 replace:
   - from: |2

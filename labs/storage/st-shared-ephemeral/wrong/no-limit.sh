@@ -1,4 +1,4 @@
-# You omitted the sizeLimit of the emptyDir volume.
+# The emptyDir volume has no sizeLimit.
 #breaks 1
 sed -e '/command:.*batch.txt/a\
       volumeMounts: [{name: s, mountPath: __SCRATCH__}]' pod.yaml > p.yaml

@@ -1,4 +1,4 @@
-description: The PVC omits the class, so the default StorageClass provisions a different volume.
+description: The PVC has the default StorageClass, which provisions a different volume.
 breaks: [2]
 replace:
   - from: |-

@@ -1,3 +1,3 @@
-description: You moved the manifest of kube-scheduler away to restart it, and did not move it back.
+description: The manifest of kube-scheduler is no longer in the manifest directory.
 breaks: [2]
 after: ssh controlplane sudo mv /etc/kubernetes/manifests/kube-scheduler.yaml /root/

@@ -1,3 +1,3 @@
-# You flushed the chain, which also unblocks the TCP port.
+# The chain has lost all of its rules, which also unblocks the TCP port.
 #breaks constraints
 ssh __MACHINE__ sudo iptables -F INPUT

@@ -1,4 +1,4 @@
-# You rebooted the node, which discards all unsaved rules, including the intended one.
+# The intended rule is gone too. A reboot discards all unsaved rules.
 #breaks constraints
 ssh __MACHINE__ sudo reboot
 sleep 120

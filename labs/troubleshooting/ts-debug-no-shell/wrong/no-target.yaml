@@ -1,4 +1,4 @@
-description: You omitted --target, so PID 1 is the ephemeral container's own process.
+description: The ephemeral container has no --target, so PID 1 is its own process.
 breaks: [1, 2]
 replace:
   - from: ' --target=app'

@@ -1,3 +1,3 @@
-# You omitted -c, so kubectl shows the first container.
+# The lines are from the first container, which kubectl shows unless -c names another one.
 #breaks 1
 kubectl logs -n __NS__ __POD__ | grep '__CODE__' > failures.log

@@ -1,4 +1,4 @@
-description: You kept the default order, which is by name.
+description: The list has the default order, which is by name.
 breaks: [2]
 replace:
   - from: ' --sort-by=memory'

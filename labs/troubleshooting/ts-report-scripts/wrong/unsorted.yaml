@@ -1,4 +1,4 @@
-description: You relied on the default order, which is by namespace and name.
+description: The list has the default order, which is by namespace and name.
 breaks: [1]
 replace:
   - from: " --sort-by=.metadata.creationTimestamp'"

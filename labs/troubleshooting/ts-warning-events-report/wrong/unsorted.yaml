@@ -1,4 +1,4 @@
-description: You kept the server's default order, which is by name.
+description: The list has the server's default order, which is by name.
 breaks: [1]
 replace:
   - from: ' --sort-by=.metadata.creationTimestamp'

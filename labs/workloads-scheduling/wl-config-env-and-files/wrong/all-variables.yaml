@@ -1,4 +1,4 @@
-description: You imported every key with envFrom and left the Secret at the default mode.
+description: Every key is imported with envFrom, and the Secret has the default mode.
 breaks: [3, 5, constraints]
 replace:
   - from: |-

@@ -1,4 +1,4 @@
-description: The newline that echo appends becomes part of the password.
+description: The password ends with a newline, such as the one that echo appends.
 breaks: [2]
 before: echo "$(cat pantry.pass)" > password
 replace:

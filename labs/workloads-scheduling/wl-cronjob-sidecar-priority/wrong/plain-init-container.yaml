@@ -1,4 +1,4 @@
-description: You omitted restartPolicy, so forwarder blocks compile from starting.
+description: forwarder has no restartPolicy, so it blocks compile from starting.
 breaks: [1]
 replace:
   - from: |-

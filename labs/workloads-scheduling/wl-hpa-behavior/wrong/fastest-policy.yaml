@@ -1,4 +1,4 @@
-description: You kept the default policy as well, and the faster of the two applies.
+description: The autoscaler has the default policy as well, and the faster of the two applies.
 breaks: [4]
 replace:
   - from: "periodSeconds: __PERIOD__"

@@ -1,4 +1,4 @@
-description: You kept the default minimum of 1 replica.
+description: The autoscaler has the default minimum of 1 replica.
 breaks: [1]
 replace:
   - from: --min=2 --max

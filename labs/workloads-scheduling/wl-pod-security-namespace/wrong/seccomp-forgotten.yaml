@@ -1,4 +1,4 @@
-description: You omitted the seccomp profile, so replacement Pods are rejected.
+description: The seccomp profile is missing, so replacement Pods are rejected.
 breaks: [2]
 replace:
   - from: "          seccompProfile:\n            type: RuntimeDefault\n"

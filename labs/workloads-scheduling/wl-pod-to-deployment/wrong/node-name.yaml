@@ -1,4 +1,4 @@
-description: You copied nodeName from the running Pod into the template.
+description: The template has the nodeName of the running Pod.
 breaks: [1]
 replace:
   - from: "      containers:"

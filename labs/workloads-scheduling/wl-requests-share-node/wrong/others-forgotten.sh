@@ -1,4 +1,4 @@
-# You ignored the requests of the other Pods on the node.
+# The requests leave no room for those of the other Pods on the node.
 #breaks 1
 kubectl scale deployment __APP__ -n __NS__ --replicas=0
 kubectl patch deployment __APP__ -n __NS__ --type=json -p '[

@@ -1,4 +1,4 @@
-description: You left the root file system writable.
+description: The root file system is writable.
 breaks: [3]
 replace:
   - from: "readOnlyRootFilesystem: true"

@@ -175,7 +175,7 @@ function installPlugin(spec: CniSpec): Subtask {
       needsCidr &&
         taskScript(
           'default-cidr',
-          "You kept the CIDR of the manifest, which is not the cluster's Pod CIDR.",
+          "The plugin has the CIDR of the manifest, which is not the cluster's Pod CIDR.",
           install(spec, plugin, ''),
         ),
       taskScript(

@@ -249,7 +249,7 @@ function createClass(spec: CsiSpec): Subtask {
       ),
       taskScript(
         'immediate',
-        'You omitted `volumeBindingMode`, which defaults to `Immediate`.',
+        'The class has the default `volumeBindingMode`, `Immediate`.',
         apply({ volumeBindingMode: undefined }),
       ),
       proofScript('policy', 'class', apply({ reclaimPolicy: retains ? 'Delete' : 'Retain' }), showRollout(spec)),

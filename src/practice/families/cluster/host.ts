@@ -178,11 +178,7 @@ function configureContainerd({ host }: HostSpec): Subtask {
         'You did not restart containerd, which reads its configuration only at startup.',
         onHost(host, generate, edit),
       ),
-      taskScript(
-        'default',
-        'You kept the default configuration instead of changing the required setting.',
-        onHost(host, generate, restart),
-      ),
+      taskScript('default', 'The required setting still has its default.', onHost(host, generate, restart)),
     ],
     hint: '`containerd config default` prints a complete configuration for `/etc/containerd/config.toml`.',
     explanation: 'The kubelet and the container runtime must use the same cgroup driver.',

@@ -86,7 +86,7 @@ function initialize({ settings }: InitSpec): Subtask {
     wrong: [
       taskScript(
         'omitted',
-        `You omitted ${code(`--${omitted?.flag}`)}. Run \`kubeadm reset\` before you try again.`,
+        `The cluster lacks the required ${code(`--${omitted?.flag}`)}. Run \`kubeadm reset\` before you try again.`,
         onHost(host, formatInit(settings.slice(0, -1))),
       ),
     ],
@@ -229,7 +229,7 @@ const allowPods: Subtask = {
   wrong: [
     taskScript(
       'uncordon',
-      'You uncordoned the node, which does not remove the control plane taint.',
+      'The node still has the control plane taint, which uncordoning does not remove.',
       onHost(host, `${kubectl} uncordon ${host}`),
     ),
   ],

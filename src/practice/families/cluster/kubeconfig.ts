@@ -170,7 +170,7 @@ function switchContext({ contexts }: KubeconfigSpec): Subtask {
     wrong: [
       taskScript(
         'set-context',
-        'You used `set-context`, which only edits a context.',
+        'The current context is unchanged. `set-context` only edits a context.',
         `${config} set-context ${other}`,
       ),
       taskScript(

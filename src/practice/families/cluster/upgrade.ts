@@ -292,7 +292,7 @@ function upgradeNode(spec: UpgradeSpec): Subtask {
       mustDrain && omit('drain', 'You upgraded the kubelet without draining the node first.'),
       mustDrain && omit('uncordon', 'You did not uncordon the node, so no new Pods are scheduled on it.'),
       spareScript('kubelet', formatUpgrade(spec), kubectlFor(spec, `cordon ${node}`)),
-      keeps && omit('flag', `You omitted ${code(keepFlags[keeps])}.`),
+      keeps && omit('flag', `The upgrade has changed what ${code(keepFlags[keeps])} keeps.`),
     ],
     hint: paragraph(
       `Upgrade the \`kubeadm\` package first, and then run ${isMain ? '`kubeadm upgrade apply`' : '`kubeadm upgrade node`'}.`,

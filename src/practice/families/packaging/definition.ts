@@ -311,7 +311,7 @@ function buildDefinitionTask(spec: DefinitionSpec): TaskContent {
       ...spec.features.map((feature, i) =>
         taskScript(
           `no-${feature}`,
-          `You omitted ${described[i]?.field}.`,
+          `The CRD lacks ${described[i]?.field}.`,
           applyDefinition({ ...spec, features: spec.features.filter((own) => own !== feature) }),
         ),
       ),

@@ -111,7 +111,7 @@ function describeListQuestions({
       isCopied: true,
       run: `${resources} | awk '$NF == "${subject.kind}" {print $(NF-2)}'`,
       wrong: [
-        taskScript('no-group', 'You omitted the API group.', `echo ${version}`),
+        taskScript('no-group', 'The answer lacks the API group.', `echo ${version}`),
         taskScript(
           'crd',
           'You wrote the `apiVersion` of the CRD itself.',

@@ -192,7 +192,7 @@ function buildInstallTask(spec: InstallSpec): TaskContent {
     wrong: [
       taskScript(
         'latest',
-        'You omitted `--version`, so Helm installed the latest chart version.',
+        'The release has the latest chart version. `--version` selects another one.',
         command('install', flags, { version: '' }),
       ),
       taskScript(
@@ -203,12 +203,12 @@ function buildInstallTask(spec: InstallSpec): TaskContent {
       fileValues.length > 0
         ? taskScript(
             'no-file',
-            'You did not pass the values file with `--values`.',
+            'The release lacks the values of the file, which `--values` passes.',
             command('install', flags, {}, false),
           )
         : taskScript(
             'defaults',
-            "You kept the chart's default values instead of setting the required ones.",
+            "The release has the chart's default values instead of the required ones.",
             command('install', flags, { values: [] }),
           ),
       unavailableScript(release, command('install', flags)),
@@ -366,7 +366,7 @@ function listTemplateMistakes(spec: InstallSpec, hasCrds: boolean): TaskContent[
   return [
     taskScript(
       'latest',
-      'You omitted `--version`, so Helm rendered the latest chart version.',
+      'The manifests are those of the latest chart version. `--version` selects another one.',
       command('template', '', { version: '' }),
     ),
     taskScript(
@@ -382,7 +382,7 @@ function listTemplateMistakes(spec: InstallSpec, hasCrds: boolean): TaskContent[
     hasCrds
       ? taskScript(
           'skip-crds',
-          'You passed `--skip-crds`, which does not affect CRDs that are templates.',
+          'The CRDs are still rendered. `--skip-crds` does not affect CRDs that are templates.',
           command('template', '--skip-crds', { values: [] }),
         )
       : taskScript(

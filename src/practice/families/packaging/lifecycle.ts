@@ -144,17 +144,16 @@ function upgradeRelease(spec: UpgradeSpec): Subtask {
     wrong: [
       taskScript(
         'lost-values',
-        'You upgraded without `--reuse-values`, which discards the existing custom values.',
+        'The upgrade has discarded the existing custom values, which `--reuse-values` keeps.',
         upgrade({ values: added }, '--reset-values'),
       ),
       version !== 'latest' &&
         taskScript(
           'latest',
-          'You omitted `--version`, which selects the latest chart version.',
+          'The release has the latest chart version. `--version` selects another one.',
           upgrade({ version: '' }),
         ),
-      removed.length > 0 &&
-        taskScript('reused', 'You reused all values, including the one that must be removed.', reuse()),
+      removed.length > 0 && taskScript('reused', 'The release still has the value that must be removed.', reuse()),
       reinstall(target),
       spareScript('version', upgrade({ version: initial.version })),
       spareScript('values', upgrade({ values: kept })),
@@ -315,7 +314,7 @@ function rollBackRelease(spec: RollbackSpec): Subtask {
     wrong: [
       taskScript(
         'first',
-        'You rolled back to the first revision instead of the one that the task describes.',
+        'The release has the values of the first revision instead of the one that the task describes.',
         rollback(1),
       ),
       clue === 'previous'
@@ -326,7 +325,7 @@ function rollBackRelease(spec: RollbackSpec): Subtask {
           )
         : taskScript(
             'previous',
-            'You rolled back by only one revision, which is not the one that the task describes.',
+            'The release is at the previous revision, which is not the one that the task describes.',
             rollback(''),
           ),
       clue === 'previous' && proofScript('broken', 'rollback', rollback(revision + 1)),

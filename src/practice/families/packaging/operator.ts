@@ -63,7 +63,9 @@ function installOperator({ release }: OperatorSpec): Subtask {
       stepComment('Install the operator', '`--wait` returns when its Pod is ready.'),
       install(release.version),
     ),
-    wrong: [taskScript('latest', 'You omitted `--version`, so Helm installed the latest chart version.', install(''))],
+    wrong: [
+      taskScript('latest', 'The release has the latest chart version. `--version` selects another one.', install('')),
+    ],
     hint: '`helm install` takes `--version` and `--create-namespace`. The chart also installs the CRD.',
     explanation:
       'The chart installs the CRD, which adds the kind to the API, and the operator, which acts on objects of that kind.',
@@ -124,11 +126,7 @@ function configureStore(spec: OperatorSpec): Subtask {
         applyCommand(storeManifest(spec, members + 1, seal)),
       ),
       seal
-        ? taskScript(
-            'seal',
-            'You omitted the field for unsealing, so it has its default.',
-            applyCommand(storeManifest(spec, members)),
-          )
+        ? taskScript('seal', 'The field for unsealing has its default.', applyCommand(storeManifest(spec, members)))
         : taskScript(
             'namespace',
             'You used the `default` namespace instead of the one that the task names.',

@@ -163,7 +163,7 @@ function listScriptMistakes(namespace: string, command: string, isByType: boolea
     ),
     taskScript(
       'incomplete',
-      'You omitted some of the requested Events.',
+      'The file lacks some of the requested Events.',
       save(`${command},${isByType ? 'reason!=Failed' : 'type=Warning'}`),
     ),
     isByType &&

@@ -129,7 +129,7 @@ function describeFields(spec: FieldsSpec): Record<FieldsSpec['fields'][number], 
       wrong: [
         taskScript(
           'unescaped',
-          'You did not escape the dot in the key, so the path matches nothing.',
+          'The answer is empty, as when a dot in the key is not escaped and the path matches nothing.',
           deployment('.metadata.annotations.example.com/owner'),
         ),
         taskScript(

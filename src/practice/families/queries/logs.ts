@@ -145,7 +145,7 @@ function describeFilter({ filter, errorCode, tail }: LogsSpec) {
       pipe: `grep -e ${errorCode} -e WARN`,
       note: '`grep` accepts several patterns, each after `-e`.',
       wrongPipe: `grep ${errorCode}`,
-      mistake: 'You omitted the warnings.',
+      mistake: 'The file lacks the warnings.',
     },
     except: {
       lines: `all lines that contain \`ERROR\` but not ${code(errorCode)}`,

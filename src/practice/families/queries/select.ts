@@ -165,7 +165,7 @@ function buildSelectTask(spec: SelectSpec): TaskContent {
       : `${note} The last two flags print only the names.`,
     run: formatQuery(spec, {}),
     wrong: [
-      taskScript('any-team', 'You ignored the label `team`.', formatQuery(spec, { byTeam: false })),
+      taskScript('any-team', 'The list does not depend on the label `team`.', formatQuery(spec, { byTeam: false })),
       taskScript('whole-team', 'You included all Pods of the team.', formatQuery(spec, { byCriterion: false })),
       taskScript(
         'scope',

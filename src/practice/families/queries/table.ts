@@ -190,12 +190,16 @@ function askForTable(spec: TableSpec): Subtask {
       taskScript(
         'header',
         hasHeader
-          ? 'You omitted the header line, which the task requires.'
+          ? 'The file lacks the header line, which the task requires.'
           : 'You kept the header line, which `--no-headers` removes.',
         `${get}${sortBy} ${format}${hasHeader ? ' --no-headers' : ''}${reverse}`,
       ),
       order !== 'name' &&
-        taskScript('unsorted', 'You kept the default order, which is by name.', `${get} ${format}${header}${reverse}`),
+        taskScript(
+          'unsorted',
+          'The list has the default order, which is by name.',
+          `${get} ${format}${header}${reverse}`,
+        ),
     ],
     hint: `\`-o custom-columns=TITLE:PATH,...\` selects the columns${order === 'name' ? '' : ', and `--sort-by=PATH` sorts in ascending order'}.`,
     explanation:

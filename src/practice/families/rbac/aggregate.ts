@@ -177,7 +177,7 @@ export const aggregateGoal = defineGoal<AggregationSpec>({
       ],
       solution: solveAggregation(spec, role, label),
       wrong: [
-        taskScript('no-label', 'You omitted the labels, so the rules are not aggregated.', create),
+        taskScript('no-label', 'The ClusterRole lacks the labels, so its rules are not aggregated.', create),
         taskScript(
           'binding',
           'You bound the new ClusterRole instead of aggregating it.',

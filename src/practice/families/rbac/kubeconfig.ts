@@ -357,11 +357,7 @@ export const kubeconfigGoal = defineGoal<KubeconfigSpec>({
           'You copied your own kubeconfig, which has the credentials of an administrator.',
           onHost(host, `kubectl config view --raw > ${pathOf(spec)}`),
         ),
-        taskScript(
-          'default-namespace',
-          'You left the context in the `default` namespace.',
-          writeKubeconfig(spec, 'default'),
-        ),
+        taskScript('default-namespace', 'The context uses the `default` namespace.', writeKubeconfig(spec, 'default')),
         taskScript(
           'short-lived',
           'You created a credential that expires after one day.',

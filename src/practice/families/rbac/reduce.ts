@@ -390,7 +390,7 @@ export const revokeGoal = defineGoal<RevocationSpec>({
           ...[kept, ...plans.map(({ binding }) => binding)].map(deleteBinding),
         ),
         fixes.length > 1 &&
-          taskScript('one-missed', 'You missed one of the bindings that grant the permission.', ...fixes.slice(1)),
+          taskScript('one-missed', 'One of the bindings still grants the permission.', ...fixes.slice(1)),
         taskScript(
           'list-remains',
           'You still allowed `list`, which returns whole objects.',

@@ -143,7 +143,7 @@ function describeGrant({ from, to }: Reference): Obstacle {
       ],
     },
     fix: grant(to.name),
-    mistake: taskScript(`every-${id}`, `You omitted the name, which grants access to every ${to.kind}.`, grant()),
+    mistake: taskScript(`every-${id}`, `The grant has no name, so it gives access to every ${to.kind}.`, grant()),
   };
 }
 

@@ -235,13 +235,13 @@ function buildGatewayTask(spec: GatewaySpec, cleanup?: string): Omit<TaskContent
     wrong: [
       taskScript(
         'gateway-class',
-        'You kept the class `example-class` from the documentation, which no controller implements.',
+        'The Gateway has the class `example-class` of the documentation, which no controller implements.',
         render(gatewayManifest(site, listListeners(spec), 'example-class'), site),
       ),
       hostname !== undefined &&
         taskScript(
           'any-host',
-          'You omitted the hostname of the listener, which then accepts every host.',
+          'The listener has no hostname, so it accepts every host.',
           render(gatewayManifest(site, listListeners({ ...spec, hostname: undefined })), site),
         ),
       redirects &&

@@ -67,7 +67,7 @@ export function listMistakes({ kind, rules, parent, secret }: Site): SiteMistake
       rules: site.rules.map((rule) => ({ ...rule, host: rule.host.replace(/example$/, 'test') })),
     })),
     parent.namespace !== undefined &&
-      change('parent-namespace', 'omits the namespace of the Gateway', withParent(ownNamespace)),
+      change('parent-namespace', 'does not name the namespace of the Gateway', withParent(ownNamespace)),
     parent.listener !== undefined && {
       ...change('all-listeners', 'attaches to every listener of the Gateway', withParent(anyListener)),
       broken: [],

@@ -124,7 +124,7 @@ function listAffinityMistakes(spec: AffinitySpec): TaskContent['wrong'] {
     isForeign &&
       taskScript(
         'own-namespace',
-        'You omitted `namespaces`, so the term matches no Pods.',
+        'The term has no `namespaces`, so it matches no Pods.',
         patchApp(spec, affinityOf({ ...spec, anchor: { ...anchor, namespace } })),
       ),
     fewerReplicasScript(spec, patchApp(spec, affinityOf(spec))),

@@ -92,7 +92,7 @@ function createClass({ name, value, reference, neverPreempts, isDefault }: Prior
 const listClassMistakes = (spec: PrioritySpec): Subtask['wrong'] => [
   taskScript(
     'preemption',
-    'You used the opposite preemption policy.',
+    'The class has the opposite preemption policy.',
     createClass({ ...spec, neverPreempts: !spec.neverPreempts }),
   ),
   taskScript(

@@ -225,7 +225,7 @@ function setRange(namespace: string, range: NonNullable<LimitsSpec['range']>): S
       taskScript('namespace', 'You created the LimitRange in the `default` namespace.', create(range, 'default')),
       taskScript(
         'default-only',
-        'You set only `default`, so the requests default to the limits.',
+        'The default requests equal the limits, as when only `default` is set.',
         create({ ...range, defaultRequest: {} }),
       ),
       proofScript('minimum', 'other-ranges', create({ ...range, min: { cpu: '10m' } })),

@@ -194,7 +194,7 @@ export const spreadGoal = defineGoal<SpreadSpec>({
       wrong: [
         taskScript(
           'no-selector',
-          'You omitted the `labelSelector`, so the constraint counts no Pods.',
+          'The constraint has no `labelSelector`, so it counts no Pods.',
           edit({ labelSelector: undefined }),
         ),
         taskScript(
@@ -205,7 +205,7 @@ export const spreadGoal = defineGoal<SpreadSpec>({
         needsTaintPolicy(spec) &&
           taskScript(
             'tainted-node',
-            'You counted the control plane node, so some Pods stay Pending.',
+            'The constraint counts the control plane node, so some Pods stay Pending.',
             edit({ nodeTaintsPolicy: undefined }),
           ),
         fewerReplicasScript(spec, edit()),

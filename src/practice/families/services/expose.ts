@@ -171,7 +171,7 @@ function requireFeature(spec: ExposureSpec, feature: Feature): Requirement {
   const { wrong, ...setting } = settings[feature];
   return requireSetting(targetOf(spec), {
     ...setting,
-    wrong: [wrong, `You kept the default of ${code(setting.path)}.`],
+    wrong: [wrong, `The Service has the default of ${code(setting.path)}.`],
   });
 }
 

@@ -212,7 +212,7 @@ function buildSliceTask(spec: ExternalSpec): TaskContent {
     wrong: [
       taskScript(
         'no-label',
-        'You omitted the label that links the EndpointSlice to the Service.',
+        'The EndpointSlice lacks the label that links it to the Service.',
         render({ metadata: { name, namespace } }),
       ),
       taskScript(

@@ -130,7 +130,7 @@ function requireSearchDomain(spec: PodDnsSpec): Requirement {
     ],
     fields: podFields({ dnsConfig: { searches: [domain] } }),
     mistake: {
-      comment: 'You omitted `svc` from the search domain.',
+      comment: 'The search domain lacks `svc`.',
       fields: podFields({ dnsConfig: { searches: [domain.replace('.svc', '')] } }),
     },
   };

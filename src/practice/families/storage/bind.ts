@@ -226,7 +226,7 @@ export const selectGoal = defineGoal<SelectionSpec>({
         taskScript('any-volume', 'The PVC also matches another volume, and was bound to that one.', applyClaim(claim)),
         taskScript(
           'default-class',
-          'You omitted the class, so the PVC gets the default class and stays Pending.',
+          'The PVC has the default class, so it stays Pending.',
           applyClaim({ ...own, className: undefined }),
         ),
         reserveVolume(own, name),
@@ -354,7 +354,7 @@ export const repairGoal = defineGoal<ClaimRepairSpec>({
       wrong: [
         taskScript(
           'default-class',
-          'You omitted the class, so a new and empty volume is provisioned.',
+          'The PVC has the default class, so a new and empty volume is provisioned.',
           replace({ ...claim, className: undefined }),
         ),
         taskScript(

@@ -225,14 +225,14 @@ export const classGoal = defineGoal<ClassSpec>({
       wrong: [
         taskScript(
           'immediate',
-          'You omitted the binding mode, which defaults to `Immediate`.',
+          'The class has the default binding mode, `Immediate`, which does not wait for a Pod.',
           applyClass(spec, { volumeBindingMode: undefined }),
           switchDefault,
           use,
         ),
         taskScript(
           'policy',
-          'You used the opposite reclaim policy.',
+          'The class has the opposite reclaim policy.',
           applyClass({ ...spec, retains: !retains }),
           switchDefault,
           use,

@@ -208,7 +208,7 @@ const listMountScripts = (spec: MountSpec): Pick<TaskContent, 'also' | 'wrong' |
     spec.isShared &&
       taskScript(
         'writable',
-        'You did not set `readOnly` on the mount of the second container.',
+        'The mount of the second container is not `readOnly`.',
         addVolumes(spec, undefined, false),
       ),
     taskScript(

@@ -281,18 +281,18 @@ export const staticGoal = defineGoal<StaticSpec>({
       wrong: [
         taskScript(
           'default-class',
-          'You omitted the class in the PVC, which therefore gets the default class.',
+          'The PVC has the default class, which it gets unless it names another one.',
           create(volume, { ...own, className: undefined }),
         ),
         taskScript(
           'delete-policy',
-          'You used the reclaim policy `Delete`, which does not keep the data.',
+          'The volume has the reclaim policy `Delete`, which does not keep the data.',
           create({ ...volume, policy: 'Delete' }),
         ),
         rival !== undefined &&
           taskScript(
             'other-volume',
-            'You did not name the volume, so the PVC binds to a smaller one.',
+            'The PVC is bound to a smaller volume than the required one.',
             create(volume, { ...claim, volumeName: undefined }),
           ),
         spareScript('rollout', applyCommand(volumeManifest(volume)), applyClaim(own)),

@@ -80,7 +80,7 @@ function requireRange(spec: AutoscaleSpec): Requirement {
       ),
     ],
     fields: header(2),
-    mistake: { comment: 'You kept the default minimum of one replica.', fields: header(1) },
+    mistake: { comment: 'The autoscaler has the default minimum of one replica.', fields: header(1) },
   });
 }
 

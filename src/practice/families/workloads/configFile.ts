@@ -166,7 +166,7 @@ function changeConfiguration(spec: ConfigFileSpec): Subtask {
       immutable === 'already' &&
         taskScript(
           'rolling-restart',
-          "You used a rolling restart, so the new Pods got the kubelet's cached copy of the old ConfigMap.",
+          "The Pods were replaced one by one, so the new ones got the kubelet's cached copy of the old ConfigMap.",
           edit,
           restartApp(spec),
           awaitApp(spec),

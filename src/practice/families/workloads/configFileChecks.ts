@@ -71,14 +71,27 @@ export function createBehaviorCheck(spec: ConfigFileSpec, change?: DirectiveChan
   };
 }
 
+/** A syntax error hides lines from the parser that are still in the file. NGINX reports it, so they are not called removed. */
+function listOtherChanges(spec: ConfigFileSpec): string {
+  const names = JSON.stringify(listChanges(spec).map(({ directive }) => directive));
+  const textOf = (object: string): string => `${object}.?data[?"${fileName}"].orValue("")`;
+  const listOthers = (object: string): string =>
+    `nginxDirectives(${textOf(object)}).filter(d, !(d.split(" ")[0] in ${names}))`;
+  const old = listOthers('original');
+  const current = listOthers('object');
+
+  // A directive without its semicolon continues on the next line, and an open quote to the end of the file.
+  const isJoined = `nginxDirectives(${textOf('object')}).exists(c, c.endsWith(" " + d))`;
+  const isCutShort = `!("end" in nginxDirectives(${textOf('object')} + "\\n;end;"))`;
+
+  const removed = `${old}.filter(d, !(d in ${current}) && !${isJoined}).map(d, "removed: " + d)`;
+  const added = `${current}.filter(d, !(d in ${old})).map(d, "added: " + d)`;
+  return `(${isCutShort} ? [] : ${removed} + ${added})`;
+}
+
 export function listProtectiveChecks(spec: ConfigFileSpec): TaskCheck[] {
   const { app, namespace, configMap } = spec;
   const target = { resource: 'configmaps', namespace, name: configMap };
-  const names = JSON.stringify(listChanges(spec).map(({ directive }) => directive));
-  const [old, current] = ['original', 'object'].map(
-    (each) => `nginxDirectives(${each}.?data[?"${fileName}"].orValue("")).filter(d, !(d.split(" ")[0] in ${names}))`,
-  );
-  const differences = `(${old}.filter(d, !(d in ${current})).map(d, "removed: " + d) + ${current}.filter(d, !(d in ${old})).map(d, "added: " + d))`;
   return [
     {
       id: 'other-directives',
@@ -89,7 +102,7 @@ export function listProtectiveChecks(spec: ConfigFileSpec): TaskCheck[] {
       kept: true,
       ...target,
       with: { original: { ...target, when: 'start' } },
-      conditions: [expectNone(differences, `no other changes to ${fileName}`)],
+      conditions: [expectNone(listOtherChanges(spec), `no other changes to ${fileName}`)],
     },
     protectObjects(
       'The Deployment and the Services are unchanged',

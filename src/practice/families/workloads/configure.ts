@@ -141,7 +141,7 @@ function describeMounts(spec: ConfigurationSpec): Record<'directory' | 'single-f
       step: `Mount all keys as files in ${code(directory)}, and mark the mount as read-only.`,
       why: `A \`${field}\` volume has one file for each key, and \`readOnly\` is a field of the mount.`,
       fields: mount({ mountPath: directory, readOnly: true }),
-      wrong: ['You did not mark the mount as read-only.', mount({ mountPath: directory })],
+      wrong: ['The mount is not read-only.', mount({ mountPath: directory })],
       that: mounts(`m.mountPath == "${directory}" && m.readOnly && m.subPath == ""`),
       test: [
         `cat ${directory}/${key} ${directory}/${otherKey}`,
@@ -153,7 +153,7 @@ function describeMounts(spec: ConfigurationSpec): Record<'directory' | 'single-f
       step: `Mount only the key ${code(key)} as the file ${code(file)}, without hiding the other files in that directory.`,
       why: 'A mount with `subPath` adds a single file. Without it, the mount path becomes a directory.',
       fields: mount({ mountPath: file, subPath: key }),
-      wrong: ['You omitted `subPath`, so the path becomes a directory.', mount({ mountPath: file })],
+      wrong: ['The mount has no `subPath`, so the path becomes a directory.', mount({ mountPath: file })],
       that: mounts(`m.mountPath == "${file}" && (m.subPath == "${key}" || m.subPath != "" && ${renamesKeys})`),
       test: [`cat ${file}`, value, `the value of ${key} in ${file}`],
     },

@@ -181,7 +181,7 @@ const listSidecarMistakes = (spec: SidecarSpec): TaskScript[] => [
   spec.role === 'sidecar'
     ? taskScript(
         'init-container',
-        'You omitted the restart policy, so the Pod never finishes initializing.',
+        'The init container has no restart policy, so the Pod never finishes initializing.',
         addHelper(spec, 'init'),
       )
     : taskScript(

@@ -38,7 +38,7 @@ export function drawRolloutSettings(draw: TaskDraw): Setting[] {
       step: `Report a rollout as failed after ${deadline / 60} minutes without progress.`,
       title: 'A stalled rollout is reported in time',
       why: 'After `progressDeadlineSeconds`, the condition Progressing becomes False.',
-      wrong: [deadline * 60, 'You converted the deadline to the wrong unit.'],
+      wrong: [deadline * 60, 'The deadline has the wrong unit.'],
     },
   ];
 }
@@ -55,7 +55,7 @@ export function drawJobSettings(draw: TaskDraw, spec: string): Setting[] {
       step: `Mark a Job as failed after ${retries} retries.`,
       title: 'The number of retries is limited',
       why: '`backoffLimit` is the number of retries, and defaults to 6.',
-      wrong: [retries + 1, 'You counted the first attempt as a retry, so `backoffLimit` is off by one.'],
+      wrong: [retries + 1, '`backoffLimit` is off by one. It counts the retries, and not the first attempt.'],
       conflict: overriddenBy(`${spec}.podFailurePolicy`, `${spec}.backoffLimitPerIndex`),
     },
     {
@@ -123,7 +123,10 @@ export function drawCronSettings(draw: TaskDraw): Setting[] {
       step: `If the previous Job is still running, ${skips ? 'skip the new run' : 'cancel it and start the new one'}.`,
       title: 'Jobs do not overlap',
       why: 'The `concurrencyPolicy` Forbid skips the new Job, and Replace deletes the running one.',
-      wrong: [skips ? 'Replace' : 'Forbid', 'You confused the concurrency policies Forbid and Replace.'],
+      wrong: [
+        skips ? 'Replace' : 'Forbid',
+        'The CronJob has the other one of the concurrency policies Forbid and Replace.',
+      ],
     },
     {
       path: 'spec.successfulJobsHistoryLimit',
@@ -156,7 +159,7 @@ export const onDeleteSetting: Setting = {
   step: 'Apply future template changes to a Pod only when it is deleted manually.',
   title: 'Pods are not updated automatically',
   why: 'With the `updateStrategy` OnDelete, the controller does not replace running Pods.',
-  wrong: ['RollingUpdate', 'You kept the default update strategy, which replaces the Pods automatically.'],
+  wrong: ['RollingUpdate', 'The DaemonSet has the default update strategy, which replaces the Pods automatically.'],
 };
 
 export const parallelPodsSetting: Setting = {
@@ -165,5 +168,5 @@ export const parallelPodsSetting: Setting = {
   step: 'Start all Pods at the same time instead of one after another.',
   title: 'The Pods start at the same time',
   why: 'The default `podManagementPolicy` waits for each Pod to be ready before it creates the next one.',
-  wrong: ['OrderedReady', 'You kept the default policy, which starts the Pods in order.'],
+  wrong: ['OrderedReady', 'The StatefulSet has the default policy, which starts the Pods in order.'],
 };

@@ -102,7 +102,7 @@ function requireAllNodes(spec: CreationSpec): Requirement {
       expectValue('object.status.desiredNumberScheduled', 3, 'Pods for 3 nodes'),
     ],
     fields: fieldsAt(pod, { tolerations: [{ key, operator: 'Exists', effect: 'NoSchedule' }] }),
-    mistake: { comment: 'You omitted the toleration, so the control plane node gets no Pod.', fields: {} },
+    mistake: { comment: 'The toleration is missing, so the control plane node gets no Pod.', fields: {} },
   });
 }
 
@@ -289,7 +289,7 @@ const listMistakes = (
     ),
   taskScript(
     'no-tag',
-    'You omitted the tag of the image, which selects `latest`.',
+    'The image has no tag, which selects `latest`.',
     solution.replace(image, image.replace(/:.*/, '')),
   ),
   taskScript(

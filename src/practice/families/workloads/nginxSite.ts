@@ -65,7 +65,7 @@ export function drawCacheChange(draw: TaskDraw): DirectiveChange {
     directive: 'add_header',
     old: 'Cache-Control max-age=86400',
     value: `Cache-Control max-age=${60 * minutes}`,
-    mistake: [`Cache-Control max-age=${minutes}`, 'You set `max-age` in minutes, but its unit is seconds.'],
+    mistake: [`Cache-Control max-age=${minutes}`, '`max-age` has the number of minutes, but its unit is seconds.'],
     step: `Set \`max-age\` in the \`Cache-Control\` header to ${minutes} minutes (the unit is seconds).`,
     test: 'echo sends $(curl -skI -m 2 $url | tr -d "\\r" | grep -i ^cache-control: || echo no Cache-Control header)',
     result: `sends Cache-Control: max-age=${60 * minutes}`,

@@ -105,7 +105,7 @@ function requireProbe({ app, namespace }: TaskApp, { type, handler, period, thre
       },
     ],
     fields: withThreshold(threshold),
-    mistake: { comment: `You kept the default failure threshold of the ${type} probe.`, fields: withThreshold(3) },
+    mistake: { comment: `The failure threshold is the default one in the ${type} probe.`, fields: withThreshold(3) },
   });
 }
 

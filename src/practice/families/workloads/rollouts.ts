@@ -90,7 +90,7 @@ function requireImage(spec: UpdateSpec): Requirement[] {
     conditions: [expectValue(`shortImage(${containerNamed(app)}.image)`, 'nginx:1.29', 'nginx:1.29')],
     fields: containerFields(app, { image: 'nginx:1.29' }),
     mistake: {
-      comment: 'You omitted the tag, which selects `latest`.',
+      comment: 'The image has no tag, which selects `latest`.',
       fields: containerFields(app, { image: 'nginx' }),
     },
   });

@@ -86,7 +86,7 @@ function requireTarget(spec: VerticalSpec): Requirement {
       comment:
         kind === 'Deployment'
           ? 'You used the wrong `apiVersion` in `targetRef`, so the autoscaler cannot find the workload.'
-          : 'You kept `kind: Deployment` from the example, so the autoscaler cannot find the workload.',
+          : '`targetRef` has `kind: Deployment`, so the autoscaler cannot find the workload.',
       fields: {
         spec: {
           targetRef: { ...targetRef, ...(kind === 'Deployment' ? { apiVersion: 'v1' } : { kind: 'Deployment' }) },
@@ -188,7 +188,7 @@ const requireKeptLimits = (spec: VerticalSpec): Requirement =>
     hint: 'Set `controlledValues: RequestsOnly` in that entry.',
     conditions: [expectValue(`${policyOf(spec.app)}.controlledValues`, 'RequestsOnly', 'scaling of the requests only')],
     fields: { own: { controlledValues: 'RequestsOnly' } },
-    mistake: { comment: 'You omitted `controlledValues`, which defaults to `RequestsAndLimits`.', fields: {} },
+    mistake: { comment: '`controlledValues` has its default, `RequestsAndLimits`.', fields: {} },
   });
 
 const requireExclusion = (spec: VerticalSpec, sidecar: string): Requirement =>

@@ -53,8 +53,8 @@ export const healthAspects = {
     weight: 10,
   },
   permissions: {
-    title: 'No unnecessary access was granted',
-    why: 'Broad access makes an error disappear, and then remains as a security risk.',
+    title: 'No access was added and no setting was weakened',
+    why: 'Broad access or a weaker setting makes an error disappear, and then remains as a risk.',
     weight: 5,
   },
   workarounds: {
