@@ -568,6 +568,7 @@ report:
     failed: failed
     not scored: not scored
   columns:
+    docs: Docs
     domain: Domain
     points: Points
     share: Share
@@ -708,6 +709,11 @@ lab:
     hint: 'show the next hint'
     task: 'show the whole task'
     next: 'start the recommended lab'
+    reset: 'start the lab again'
+    review: 'show the result, or go back: review [--retry COMMAND_NUMBER]'
+    reviewUsage: 'in the app, run `cka-lab review`, or `cka-lab review --retry NUMBER`'
+    outside: Run this outside the app.
+    onlyInLab: '{name} is not available on this screen'
     why: 'explain a failure: why [KIND/NAME [-n NAMESPACE] | -- COMMAND]'
     more: 'Press Ctrl-G for more actions. Other commands run outside the app.'
     unknown: '"{name}" is not available in the app'
@@ -1450,6 +1456,9 @@ actions:
       label: Next hint
     whole:
       label: Whole hint
+    goBack:
+      label: Go back
+      help: Return to the state that the hint names
 
 # The help page.
 help:

@@ -521,6 +521,7 @@ report:
     failed: 실패
     not scored: 채점 안 됨
   columns:
+    docs: 문서
     domain: 영역
     points: 점수
     share: 득점률
@@ -632,6 +633,11 @@ lab:
     hint: '다음 힌트 보기'
     task: '문제 전체 보기'
     next: '추천 랩 시작'
+    reset: '랩을 다시 시작합니다'
+    review: '결과를 보거나 되돌아갑니다: review [--retry COMMAND_NUMBER]'
+    reviewUsage: '앱에서는 `cka-lab review` 또는 `cka-lab review --retry NUMBER` 명령을 실행하세요'
+    outside: 이 명령은 앱 밖에서 실행하세요.
+    onlyInLab: '이 화면에서는 {name} 명령을 사용할 수 없습니다'
     why: '장애 원인 설명: why [KIND/NAME [-n NAMESPACE] | -- COMMAND]'
     more: '다른 동작은 Ctrl-G 키를 누르세요. 그 밖의 명령은 앱 밖에서 실행합니다.'
     unknown: '앱에서는 "{name}" 명령을 사용할 수 없습니다'
@@ -1378,6 +1384,9 @@ actions:
       label: 다음 힌트
     whole:
       label: 힌트 전체
+    goBack:
+      label: 되돌아가기
+      help: 힌트가 가리키는 상태로 되돌아갑니다
 
 help:
   modes: 랩에서는 완료한 항목이 바로 표시되고 채점, 힌트, 풀이를 자유롭게 쓸 수 있습니다. 테스트에는 이런 도움이 없고, 한 번만 채점되며, 예상 점수에 반영됩니다. 앱을 종료하면 일시 정지됩니다.

@@ -42,6 +42,7 @@ state:
   nowCordoned: '{name} is cordoned'
   notCordoned: '{name} is not cordoned'
   line: '{subject} has the line {line}'
+  lines: '{subject} has the lines {lines}'
   noLine: '{subject} lacks a line'
   noLineWith: '{subject} lacks a line with {key}'
   indentation: '{subject} has the line {line} at another indentation'
@@ -158,6 +159,7 @@ lesson:
   enable: '`systemctl enable` starts a unit only at the next boot, unless you add `--now`.'
   daemonReload: A restart uses a changed unit file only after `systemctl daemon-reload`.
   environment: A container gets its environment variables when it starts, and most programs read their files only then.
+  staticPodPath: The kubelet reads static Pods only from the `staticPodPath` in its configuration, `/var/lib/kubelet/config.yaml`.
   manifestCopy: The kubelet reads every file in this directory whose name does not start with a dot, so keep backups elsewhere.
   standardError: '`crictl logs` prints a container''s errors to standard error, which a pipe or `>` captures only with `2>&1`.'
 repair:
@@ -185,7 +187,12 @@ check:
 hint:
   where: where to look
   what: what differs
+  rule: the rule
   repair: the repair
+  passage: In Docs, read "{passage}".
+  passageOn: In Docs, read about {term} in "{passage}".
+  openPassage: Press {key} to open it.
+  goBack: Press {key} to go back.
   look: Look at {place}.
   find: Find what is wrong there, with a command of your own.
   findCause: Follow the failure from there, with a command of your own.

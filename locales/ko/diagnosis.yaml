@@ -41,6 +41,7 @@ state:
   nowCordoned: '{name} 노드가 cordon 상태입니다'
   notCordoned: '{name} 노드가 cordon 상태가 아닙니다'
   line: '{subject}에 {line} 줄이 있습니다'
+  lines: '{subject}에 {lines} 줄이 있습니다'
   noLine: '{subject}에 빠진 줄이 있습니다'
   noLineWith: '{subject}에 {key} 줄이 빠져 있습니다'
   indentation: '{subject}에서 {line} 줄의 들여쓰기가 다릅니다'
@@ -155,6 +156,7 @@ lesson:
   enable: '`systemctl enable`은 `--now`를 붙이지 않으면 다음 부팅 때에야 유닛을 시작합니다.'
   daemonReload: 변경한 유닛 파일은 `systemctl daemon-reload`를 실행한 뒤에 재시작해야 적용됩니다.
   environment: 컨테이너의 환경 변수는 시작할 때 정해지며, 대부분의 프로그램은 파일도 그때만 읽습니다.
+  staticPodPath: kubelet은 설정 파일 `/var/lib/kubelet/config.yaml`의 `staticPodPath`에서만 스태틱 Pod를 읽습니다.
   manifestCopy: kubelet은 이 디렉터리에서 이름이 점으로 시작하지 않는 파일을 모두 읽으므로, 백업은 다른 곳에 두세요.
   standardError: '`crictl logs`는 컨테이너의 오류를 표준 오류로 출력하므로, 파이프나 `>`로 받으려면 `2>&1`이 필요합니다.'
 repair:
@@ -176,6 +178,11 @@ hint:
   where: 살펴볼 곳
   what: 다른 점
   repair: 수정 방법
+  rule: 규칙
+  passage: 문서에서 "{passage}" 부분을 읽어 보세요.
+  passageOn: 문서의 "{passage}" 부분에서 {term} 설명을 읽어 보세요.
+  openPassage: '{key} 키를 누르면 열립니다.'
+  goBack: '{key} 키를 누르면 되돌아갑니다.'
   look: '{place} 부분을 살펴보세요.'
   find: 직접 명령을 실행하여 무엇이 잘못되었는지 찾아보세요.
   findCause: 여기서부터 직접 명령을 실행하여 장애를 추적해 보세요.

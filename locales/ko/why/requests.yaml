@@ -21,6 +21,6 @@ noResource: 'kustomization에 나열된 {path} 경로가 없습니다. 경로는
 patchOmitsNamespace: '패치가 네임스페이스 없이 {kind} {name} 오브젝트를 지정하는데 일치하는 리소스가 없습니다. 대상에 metadata.namespace가 있으면 패치에도 필요합니다. apiVersion, kind, 이름도 일치해야 합니다.'
 patchTarget: '패치가 {namespace} 네임스페이스의 {kind} {name} 오브젝트를 지정하는데 일치하는 리소스가 없습니다. apiVersion, kind, 이름, 네임스페이스가 모두 일치해야 합니다.'
 masterTaint: 'kubeadm은 더 이상 node-role.kubernetes.io/master 테인트를 설정하지 않습니다. 대신 node-role.kubernetes.io/control-plane을 사용하세요.'
-gatewayProfile: 'Gateway API와 컨트롤러를 설치하거나, 둘 다 갖춘 클러스터로 샌드박스를 교체하세요: `cka-lab cluster new --profile gw --kubernetes current`.'
+gatewayProfile: 'Gateway API와 컨트롤러를 설치하거나, 둘 다 갖춘 클러스터로 샌드박스를 교체하세요. 앱 밖에서 `cka-lab cluster new --profile gw --kubernetes current` 명령을 실행하면 됩니다.'
 preflight: '다음 사전 점검이 실패하여 kubeadm이 중단됩니다: {checks}.'
 host: '{host} 호스트'

@@ -1,7 +1,6 @@
 // The app's state: the current screen, its overlays, prompts and messages, and redraw scheduling. appView.tsx
 // renders it.
 
-import { errorMessage } from '#lib/errors.ts';
 import { CanceledError } from '#lib/sim/index.ts';
 import type { MessageParams } from '#practice/i18n/index.ts';
 import { PreparationError } from '#practice/labs/index.ts';
@@ -23,9 +22,9 @@ import { createSetupErrorPage } from './screens/pager/setupError.ts';
 import { openSandbox } from './screens/sandbox/open.ts';
 import type { SettingsField } from './screens/settings/form.ts';
 import { createSettings } from './screens/settings/screen.tsx';
+import { describeError } from './text/promptCommands.ts';
 import type { TextStyle } from './text/textStyle.ts';
 import type { Theme } from './text/theme.ts';
-import { translateSentence } from './text/titles.ts';
 import type { KeyPress } from './tty/keyboard.ts';
 import type { CursorPosition } from './tty/screen.ts';
 import { UpcomingItems } from './upcoming.ts';
@@ -392,7 +391,7 @@ export class AppController implements App {
         this.runAction(action, message === '' ? undefined : '');
       } catch (error) {
         if (error instanceof PreparationError) this.read(createSetupErrorPage(error, this.deps.translations));
-        else this.message = translateSentence(this.deps.translations, errorMessage(error));
+        else this.message = describeError(this.deps.translations, error);
       }
       this.changed();
     });

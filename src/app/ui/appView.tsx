@@ -31,7 +31,7 @@ const listScreens = (screen: AppScreen | undefined): AppLayer[] =>
 function listLayers(app: AppController): AppLayer[] {
   const { screen, working, origin, page, editor, docs, settings, help, toggleHelp, closePage } = app;
   const screens = listScreens(screen);
-  const docsLayer = { owner: docs, view: () => <Docs key={docs.taskKey} docs={docs} /> };
+  const docsLayer = { owner: docs, view: () => <Docs key={`${docs.taskKey} ${docs.jumps}`} docs={docs} /> };
   return [
     // The documentation reopens where the user left it.
     ...(docs.wasOpened && !docs.isOpen ? [docsLayer] : []),

@@ -2,6 +2,7 @@
 import type { ReactNode } from 'react';
 import type { MessageParams } from '#practice/i18n/index.ts';
 import type { DocsPage, Lab } from '#practice/labs/index.ts';
+import type { DocsPassage } from '#practice/labs/pages/passages.ts';
 import type { ExamTask, ExamView, Session } from '#practice/session/index.ts';
 import type { UpcomingItem } from '#practice/session/upcoming.ts';
 import type { EditorReference } from '../system/terminalWindow.ts';
@@ -168,8 +169,8 @@ export interface App {
   readonly screen: AppScreen;
   /** The screen with the open terminals, which may be behind another one. */
   readonly working: { readonly screen: AppScreen } | undefined;
-  /** The documentation overlay. It opens at `page` if given, and otherwise at the pages for the current task. */
-  readonly docs: { open(target?: DocsTarget, page?: DocsPage): void };
+  /** The documentation overlay. It opens at `place` if given, and otherwise at the pages for the current task. */
+  readonly docs: { open(target?: DocsTarget, place?: DocsPage | DocsPassage): void };
   /** The built-in editor, while it is open. */
   readonly editor: { press(key: KeyPress): void } | undefined;
   readonly input: AppInput;

@@ -21,8 +21,9 @@ import { compareWith } from './search/comparison.ts';
 import { RepairSearch } from './search/index.ts';
 import { findLostCheck } from './search/losses.ts';
 import { nameRequirement } from './text/requirements.ts';
+import { type TaskDocs, teach } from './text/teaching.ts';
 import { withInputs } from './trial.ts';
-import type { DiagnosedTask, Diagnosis, DiagnosisResult, Work } from './types.ts';
+import type { DiagnosedTask, Diagnosis, DiagnosisResult, RepairStep, Work } from './types.ts';
 import { waitFor } from './typing.ts';
 import { type TypedRepair, tryWithinBudget, Verifier, waits } from './verifier.ts';
 
@@ -35,6 +36,8 @@ export interface DiagnosisOptions {
   includesStart?: boolean;
   /** The run of the solution, if the caller has one. */
   solution?: ScriptRun;
+  /** Without them, the diagnosis names no passage. */
+  docs?: TaskDocs;
 }
 
 type Failures = readonly [CheckResult, ...CheckResult[]];
@@ -83,21 +86,24 @@ function explainFailures(
   return { ...statement, what, typeRepair };
 }
 
-function explainWithSolution(
-  verifier: Verifier,
+function createBlameContext(
+  { task }: Verifier,
   work: Work,
   results: Failures,
   options: DiagnosisOptions,
-): Statement | undefined {
-  const { task } = verifier;
+): BlameContext {
   const solution = options.solution ?? recordReference(task, task.lab.solution);
   const comparison = compareWith(task, work.state, results, solution);
-  const context = { task, work, comparison, attempts: new Attempts(task, work, solution) };
-  const statement = explainFailures(verifier, context, results, options.isQuick);
-  if (!statement?.isPermanent) return statement;
+  return { task, work, comparison, attempts: new Attempts(task, work, solution) };
+}
 
-  const typeRepair = () => statement.typeRepair?.() ?? adviseRetry(task, work, statement.step, solution);
-  return { ...statement, typeRepair };
+/** A mistake without a repair ends with the offer to go back. A lab with steps has no record to go back in. */
+function typeRepairOrRetry(task: DiagnosedTask, work: Work, statement: Statement, solution?: ScriptRun): RepairStep[] {
+  const { kind, isPermanent, step, typeRepair } = statement;
+  const typed = typeRepair?.();
+  if (typed || task.lab.steps || !(isPermanent || kind === 'mistake')) return listRepairSteps(typed);
+
+  return listRepairSteps(adviseRetry(task, work, step, solution));
 }
 
 function hasChanges(task: DiagnosedTask, { state }: Work): boolean {
@@ -135,11 +141,13 @@ export function diagnose(
   const checks = failed.map(({ id }) => id);
   const verifier = Verifier.of(task, work.state, new WorkBudget(options.maxWork), failures);
   return runCancelable(() => {
-    const statement =
-      lab.incident || lab.steps || lab.solution.trim() === ''
-        ? (tryWithinBudget(() => explainUnapplied(verifier, work)) ??
-          explainOwnChanges(verifier, work, failures, options.isQuick))
-        : explainWithSolution(verifier, work, failures, options);
+    const usesSolution = !lab.incident && !lab.steps && lab.solution.trim() !== '';
+    const context = usesSolution ? createBlameContext(verifier, work, failures, options) : undefined;
+    const comparison = context?.comparison;
+    const statement = context
+      ? explainFailures(verifier, context, failures, options.isQuick)
+      : (tryWithinBudget(() => explainUnapplied(verifier, work)) ??
+        explainOwnChanges(verifier, work, failures, options.isQuick));
     const isComplete = !verifier.hasStoppedEarly;
     const hasStarted = isChanged || (statement?.step ?? statement?.slip) !== undefined;
     if (!statement || !hasStarted) return { diagnosis: undefined, hasStarted, isComplete };
@@ -151,7 +159,8 @@ export function diagnose(
       ...(statement.slip && { slip: statement.slip }),
       ...(statement.gain && { gain: statement.gain }),
       command: step && work.steps.indexOf(step) + 1,
-      repair: options.isQuick ? [] : listRepairSteps(statement.typeRepair?.()),
+      repair: options.isQuick ? [] : typeRepairOrRetry(task, work, statement, comparison?.reference),
+      ...teach({ task, state: work.state, results: failures, docs: options.docs, comparison }, statement),
     };
     return { diagnosis, hasStarted, isComplete };
   });

@@ -3,6 +3,7 @@
 import type { ClusterState } from '#cluster/index.ts';
 import type { CommandEffects } from '#lib/effects.ts';
 import type { Lab, LabScore, LabSnapshot } from '../labs/index.ts';
+import type { DocsPassage } from '../labs/pages/passages.ts';
 import type { SlipKind, SlipSentence } from '../labs/slips.ts';
 import type { Cause } from '../why/types.ts';
 
@@ -77,6 +78,15 @@ export interface DiagnosedSlip {
   check: string | undefined;
 }
 
+/** What the hints teach if the task does not state the right value, name or place. The texts are the author's Markdown. */
+export interface KnowledgeGap {
+  /** The rule, or the way to find out. It does not have the answer. */
+  rule: readonly string[];
+  /** May have the answer. */
+  details: readonly string[];
+  passage: DocsPassage | undefined;
+}
+
 export interface Diagnosis {
   /** `unfinished` work has no mistake so far. A `probable` diagnosis has no proof, and only observes. */
   kind: 'mistake' | 'unfinished' | 'irreversible' | 'probable';
@@ -104,6 +114,10 @@ export interface Diagnosis {
   evidence: Evidence | undefined;
   /** Set if the mistake is a careless one. */
   slip?: DiagnosedSlip | undefined;
+  /** Set if the task does not state the answer. The loss is then no slip. */
+  gap?: KnowledgeGap | undefined;
+  /** Where Docs explains what each failed check needs, by its ID. */
+  passages?: Readonly<Record<string, DocsPassage>>;
   /** The points that the repair of this mistake alone gains, if they have been measured. */
   gain?: number | undefined;
 }

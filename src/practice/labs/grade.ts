@@ -15,10 +15,11 @@ import { findLabHost, type LabCluster, resolveLabHostname } from './labCluster.t
 import { canGradeOnRealCluster, selectRealClusterChecks } from './realClusterChecks.ts';
 import { type CheckResult, computeScore, type LabScore, withScoreLimit } from './score.ts';
 import type { LabSnapshot } from './snapshot.ts';
+import { withoutUnstatedSlip } from './stated.ts';
 
 /** `world` must be a copy for grading only. `readUserFile` reads from the user's working directory. */
 export function gradeLab(
-  lab: Pick<Lab, 'checks' | 'files'>,
+  lab: Pick<Lab, 'checks' | 'files' | 'task' | 'namespace'>,
   world: LabCluster,
   before: LabSnapshot,
   readUserFile: (path: string) => string | undefined,
@@ -48,7 +49,7 @@ export function gradeLab(
   for (const spec of lab.checks) if (isWaiting(spec) && canGradeOnRealCluster(spec)) run(spec);
   const found = [...logs].map(([spec, log]) => ({
     spec,
-    findings: catchApiErrors(spec, () => run(spec)),
+    findings: catchApiErrors(spec, () => run(spec)).map((finding) => withoutUnstatedSlip(lab, spec, finding)),
     inputs: log.summarize(),
   }));
   return computeScore(
@@ -104,7 +105,9 @@ export function gradeOnRealCluster(
   // Checks that do not wait run last, so that they see any state that became true in the meantime.
   const found = specs.map((spec) => ({
     spec,
-    findings: followed.get(spec) ?? catchApiErrors(spec, () => getCheckKind(spec.kind).run(spec, context)),
+    findings: (followed.get(spec) ?? catchApiErrors(spec, () => getCheckKind(spec.kind).run(spec, context))).map(
+      (finding) => withoutUnstatedSlip(lab, spec, finding),
+    ),
   }));
   return computeScore(toCheckResults(found, context), left);
 }

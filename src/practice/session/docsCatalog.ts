@@ -1,5 +1,6 @@
 // Lists and searches the documentation pages, and finds the pages related to a lab.
 
+import type { TaskDocs } from '../diagnosis/text/teaching.ts';
 import { parseGeneratedId } from '../families/id.ts';
 import { type DocsLink, type DocsPage, type FoundPage, type Lab, relatedPagesFor, searchPages } from '../labs/index.ts';
 import type { SessionStore } from './sessionStore.ts';
@@ -27,6 +28,11 @@ export class DocsCatalog {
   forTask(lab: LabTopics): DocsPage[] {
     const pages = lab.pages ? [] : this.forSkills(lab.skills);
     return this.withSeeAlso(pages.length > 0 ? pages : relatedPagesFor(lab, this.all()));
+  }
+
+  /** The pages in which a diagnosis looks for a passage. Those of an incident's skills would reveal its other faults. */
+  forDiagnosis(lab: Lab): TaskDocs {
+    return { all: this.all(), related: lab.incident ? [] : this.forTask(lab) };
   }
 
   /** Returns the pages that cite the same documentation as these links, or else the best match for each title. */

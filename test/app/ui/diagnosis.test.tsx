@@ -1,5 +1,9 @@
 // Tests the diagnosis on the work screen: it follows the verdict, and a hint marks the evidence that the user finds.
 import { expect, it, vi } from 'vitest';
+import { readPages } from '#app/content/labs.ts';
+import { createLabCommandHandler, sandboxCommands } from '#app/ui/screens/lab/commands.ts';
+import { phrase } from '#practice/diagnosis/phrases.ts';
+import type { DocsPage } from '#practice/labs/index.ts';
 import { listDiagnosisHints } from '#practice/session/hints/text.ts';
 import type { ReviewJob, ReviewJobResult } from '#practice/session/review/index.ts';
 import { sampleDiagnosis } from '../../practice/diagnosis/sample.ts';
@@ -48,4 +52,50 @@ it("marks the line of the user's output that a hint has asked for", async () => 
   expect(frame()).toMatchSnapshot('found');
   await type(keys.f3, keys.f3);
   expect(frame()).toMatchSnapshot('repair');
+});
+
+it('opens Docs at the passage of a hint', async () => {
+  const { deps, frame, type } = await openLab();
+  const page = readPages().find(({ id }) => id === 'storage-classes') as DocsPage;
+  const section = { id: 'common-mistakes', heading: 'Common mistakes' };
+  const passage = { page, section, term: 'volumeBindingMode' };
+  vi.spyOn(deps.session.pages, 'all').mockReturnValue([page]);
+  vi.spyOn(deps.session, 'hint').mockReturnValue({ topic: 'rule', text: 'A rule.', passage, number: 1, of: 2 });
+
+  await type(keys.f3);
+  expect(frame()).toMatchSnapshot('the rule');
+  await type(keys.f8);
+  expect(frame()).toMatch(/Common mistakes[\s\S]*volumeBindingMode are/);
+  expect(frame()).not.toContain('A StorageClass defines');
+});
+
+it('goes back from a hint with one key', async () => {
+  const { deps, frame, type } = await openLab();
+  const step = { text: phrase('repair.reset'), command: 'cka-lab review --retry 4', retry: 4 };
+  vi.spyOn(deps.session, 'hint').mockReturnValue({ topic: 'repair', text: '', repair: [step], number: 1, of: 1 });
+  vi.spyOn(deps.session.reviews, 'findCurrent').mockReturnValue(7);
+  vi.spyOn(deps.session.reviews, 'recordPresence').mockReturnValue();
+  vi.spyOn(deps.session.reviews, 'validateRetry').mockReturnValue();
+  const retry = vi.spyOn(deps.session.reviews, 'retry').mockReturnValue();
+
+  await type(keys.f3);
+  expect(frame()).toMatch(/Press Shift-Tab to go back\.[\s\S]* Shift-Tab Go back /);
+  await type('\x1b[Z');
+  expect(retry.mock.calls.map((call) => call.slice(0, 2))).toEqual([[7, 4]]);
+});
+
+it('accepts the commands that go back at the prompt', async () => {
+  const { app } = await openLab();
+  const review = vi.fn(() => ({ status: 0 }));
+  const reset = vi.fn(() => ({ status: 0 }));
+  const handle = createLabCommandHandler(app, { ...sandboxCommands(app), review, reset });
+  const run = (line: string) => handle(line.split(' '), true, undefined, 80);
+
+  expect(['review --retry 4', 'review', 'reset'].map(run)).toEqual([{ status: 0 }, { status: 0 }, { status: 0 }]);
+  expect(review.mock.calls).toEqual([[4], [undefined]]);
+  expect(reset).toHaveBeenCalledOnce();
+  expect(run('review --retry x')).toEqual({
+    status: 1,
+    stderr: 'cka-lab: in the app, run `cka-lab review`, or `cka-lab review --retry NUMBER`\n',
+  });
 });

@@ -6,6 +6,7 @@ import { expect, it } from 'vitest';
 import { parseAst } from 'vitest/node';
 import { readDrills, readExams, readIncidentCatalog, readPages, readSkills } from '#app/content/labs.ts';
 import { loadTranslations } from '#app/content/translations.ts';
+import { describeError, namesOutsideCommand } from '#app/ui/text/promptCommands.ts';
 import { translateSentence } from '#app/ui/text/titles.ts';
 import { listTaskFamilies } from '#practice/families/families.ts';
 import { parseMessageCatalog } from '#practice/i18n/index.ts';
@@ -223,4 +224,27 @@ it('translates a saved sentence with its values, and keeps any other text', () =
     'A note from an earlier version.',
   ]);
   expect(texts.map((text) => translateSentence(loadTranslations('en'), text))).toEqual(texts);
+});
+
+/** The command line prints these, a screen without a prompt shows them, or they are errors, which get a note. */
+const notAtPrompt =
+  /^(report\.(showSolutions|repairTasks|findMistakes)|walkthrough\.ownShell|why\.output\.realCluster|help\.(home|notes)|sentences\..*|tutorial\.impossible)$/;
+
+it('names only commands that the prompt accepts, or says where to run them', () => {
+  const files = readdirSync(join(root, 'locales/en'), { recursive: true, encoding: 'utf8' });
+  const paths = ['en.yaml', ...files.filter((name) => name.endsWith('.yaml')).map((name) => `en/${name}`)];
+  const messages = paths.flatMap((path) => {
+    const prefix = path.includes('why') ? path.slice(3, -5).replace(/[/\\]/g, '.') : undefined;
+    return Object.entries(parseMessageCatalog(readFileSync(join(root, 'locales', path), 'utf8'), prefix));
+  });
+
+  const refused = messages.filter(([, text]) => namesOutsideCommand(text) && !/outside the app/i.test(text));
+  expect(refused.map(([key]) => key).filter((key) => !notAtPrompt.test(key))).toEqual([]);
+});
+
+it('says that the command of an error works outside the app', () => {
+  const describe = (text: string): string => describeError(loadTranslations('en'), new Error(text));
+
+  expect(describe('Run `cka-lab stop` first.')).toBe('Run `cka-lab stop` first. Run this outside the app.');
+  expect(describe('Run `cka-lab reset` first.')).toBe('Run `cka-lab reset` first.');
 });

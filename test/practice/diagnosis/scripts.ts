@@ -1,4 +1,5 @@
 // Diagnoses the work of a script, as if a user had typed its commands.
+import { readPages } from '#app/content/labs.ts';
 import { loadTranslations } from '#app/content/translations.ts';
 import { listCheckNotes } from '#app/ui/text/diagnosis.ts';
 import { diagnose } from '#practice/diagnosis/index.ts';
@@ -13,13 +14,16 @@ import {
 } from '#practice/diagnosis/scripts.ts';
 import { listFailures } from '#practice/diagnosis/trial.ts';
 import type { DiagnosedTask, Diagnosis, Phrase, RepairStep, Work } from '#practice/diagnosis/types.ts';
-import type { Lab } from '#practice/labs/index.ts';
+import type { CheckResult, Lab } from '#practice/labs/index.ts';
+import { DocsCatalog } from '#practice/session/docsCatalog.ts';
 import { formatRepairMarkdown } from '#practice/session/hints/text.ts';
 import { maxDiagnosisWork } from '#practice/session/review/diagnosis.ts';
 import { prepareLabCached } from '../labs/learner.ts';
 
 export interface ScriptDiagnosis {
   diagnosis: Diagnosis | undefined;
+  /** Those of the failed checks. */
+  results: readonly CheckResult[];
   /** The first lines that a user would read. */
   text: string;
 }
@@ -79,9 +83,10 @@ export class ScriptedTask {
     const { diagnosis } = diagnose(task, work, results, {
       maxWork: maxDiagnosisWork.patient,
       solution,
+      docs: new DocsCatalog({ pages: readPages }).forDiagnosis(task.lab),
       isQuick: !hasRepair,
     });
-    return { diagnosis, text: formatPhrases(listPhrases(diagnosis), loadTranslations('en')) };
+    return { diagnosis, results, text: formatPhrases(listPhrases(diagnosis), loadTranslations('en')) };
   }
 }
 
@@ -98,15 +103,30 @@ function formatStep({ text, command, edit = [] }: RepairStep): string[] {
   ];
 }
 
-/** Returns what a user reads for the first `count` scripts, or for all: the sentences of the diagnosis, and the repair. */
-export function describeWrongScripts(lab: Lab): string {
+export interface DiagnosedScript {
+  name: string;
+  task: DiagnosedTask;
+  work: Work;
+  /** Those of the failed checks. */
+  results: readonly CheckResult[];
+  diagnosis: Diagnosis;
+}
+
+/** Returns what a user reads for each script: the sentences of the diagnosis, and the repair. */
+export function describeWrongScripts(lab: Lab, visit?: (script: DiagnosedScript) => void): string {
   // The search for the author's sentence would only run each script a second time.
   const scripted = new ScriptedTask({ ...lab, wrong: {} }, prepareLabCached(lab));
   const lines = Object.entries(lab.wrong).flatMap(([name, script]) => {
-    const { diagnosis, text } = scripted.diagnoseWork(recordScript(scripted.task, script));
+    const work = recordScript(scripted.task, script);
+    const { diagnosis, text, results } = scripted.diagnoseWork(work);
     if (!diagnosis) return `${name}: none`;
-    const { isHidden, kind, repair } = diagnosis;
-    const notes = listCheckNotes({ diagnosis }, loadTranslations('en'));
+
+    visit?.({ name, task: scripted.task, work, results, diagnosis });
+    const { isHidden, kind, repair, gap } = diagnosis;
+    const notes = [
+      ...(gap ? ['(not stated in the task)'] : []),
+      ...listCheckNotes({ diagnosis }, loadTranslations('en')),
+    ];
     const steps = [...notes, ...repair.flatMap(formatStep)].map((line) => `  ${line}`.trimEnd());
     return [`${name}: ${isHidden ? 'hidden ' : ''}${kind}: ${text}`, ...steps];
   });

@@ -308,3 +308,18 @@ one-time task:
   read: kubectl get configmap web -o name; kubectl get events --field-selector reason=ScalingReplicaSet -o name
   mistakes:
     a trace that stays: kubectl create deployment other --image=nginx:1.29
+
+Static Pod:
+  solution: |
+    ssh node01 'sudo mkdir /srv/pods; echo "{kind: Pod, metadata: {name: web}}" | sudo tee /srv/pods/web.yaml'
+  read: ssh node01 cat /srv/pods/web.yaml
+  mistakes:
+    the default directory: [tee /srv/pods, tee /etc/kubernetes/manifests]
+
+Settings:
+  prepare:
+    - ssh node01 'printf "size 3\nshape round\n" | sudo tee /etc/web.conf'
+  solution: ssh node01 'echo "color red" | sudo tee -a /etc/web.conf'
+  read: ssh node01 cat /etc/web.conf
+  mistakes:
+    two other lines: ['echo "color red"', 'printf "tint blue\nshade dark\n"']

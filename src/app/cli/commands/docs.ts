@@ -1,5 +1,7 @@
 // cka-lab docs: lists, searches or prints the same documentation pages as the app.
-import type { FoundPage } from '#practice/labs/index.ts';
+import type { DocsPage, FoundPage } from '#practice/labs/index.ts';
+import { listSections } from '#practice/labs/pages/passages.ts';
+import { SessionError } from '#practice/session/index.ts';
 import { openSession } from '../../session/diskSessionStore.ts';
 import { formatUserMessage, substituteInvocation } from '../../system/invocation.ts';
 import { writeOut } from '../../system/stdio.ts';
@@ -18,25 +20,39 @@ const pickUnambiguousPage = ([first, second]: readonly FoundPage[]): FoundPage |
 /** The keywords are called `words` in `--json`, which is a stable interface. */
 const pageFields = ({ page: { keywords, ...fields } }: FoundPage) => ({ ...fields, words: keywords });
 
+function selectSection(page: DocsPage, name: string): DocsPage {
+  const sections = listSections(page);
+  const section = sections.find(({ id }) => id === name);
+  if (section) return { ...page, text: section.text };
+
+  const names = sections.map(({ id }) => id).join(', ');
+  throw new SessionError(`The page ${page.id} has no section ${JSON.stringify(name)}. Its sections are: ${names}.`);
+}
+
 export const docs: AddCommand = (program) => {
   program
     .command('docs')
     .description('list, search, or read the documentation')
     .argument('[words...]', 'a page ID or search terms')
     .option('--json', 'print the matching pages as JSON, best match first')
-    .action((words: string[], { json }: { json?: boolean }) => {
+    .option('--section <name>', 'print only this section of the page')
+    .action((words: string[], { json, section }: { json?: boolean; section?: string }) => {
       const { pages, exam, progress, reviews } = openSession();
       const query = words.join(' ');
       const found = pages.search(query);
       const style = detectOutputStyle();
       const named = found.find(({ page }) => page.id === query);
       const selected = named ?? pickUnambiguousPage(found);
+      if (section !== undefined && (json || query === '' || !selected))
+        throw new SessionError('--section needs the ID of one page, and cannot be used with --json.');
       const shown = json ? (named ? [named] : found) : query !== '' && selected ? [selected] : [];
       exam.recordPages(shown.map(({ page }) => page.id));
       reviews.recordDocsVisit();
-      if (named && !exam.isRunning) progress.recordPageRead(named.page.id);
+      if (named && section === undefined && !exam.isRunning) progress.recordPageRead(named.page.id);
       if (json) writeOut(toJson(shown.map(pageFields)));
       else if (query === '') writeOut(formatPageList(pages.all(), style));
+      else if (selected && section !== undefined)
+        writeOut(formatDocsPage(selectSection(selected.page, section), style));
       else if (selected)
         writeOut(formatDocsPage(selected.page, style) + (named ? '' : formatOtherMatches(found.slice(1))));
       else if (found.length > 0)

@@ -1,7 +1,9 @@
 // cka-lab hint: prints the next hint for the current lab.
+
+import { formatPassageCommand } from '#practice/session/hints/text.ts';
 import { openActiveSession } from '../../remote/labs.ts';
 import { writeOut } from '../../system/stdio.ts';
-import { renderRepairStep } from '../../ui/text/diagnosis.ts';
+import { renderPassage, renderRepairStep } from '../../ui/text/diagnosis.ts';
 import { formatHintTitle } from '../../ui/text/task.ts';
 import { findAvoidedDirectory, renderLabMarkdown } from '../text/localPaths.ts';
 import { detectOutputStyle, inEnglish } from '../text/outputStyle.ts';
@@ -14,7 +16,7 @@ export const hint: AddCommand = (program) => {
     .action(() => {
       const session = openActiveSession();
       session.leaveIntro();
-      const { text, number, of, topic, repair = [] } = session.hint();
+      const { text, number, of, topic, passage, repair = [] } = session.hint();
       const style = inEnglish(detectOutputStyle());
       const { theme, translations } = style;
       const { lab } = session.opened();
@@ -24,6 +26,8 @@ export const hint: AddCommand = (program) => {
       const lines = [
         theme.title(formatHintTitle(number, of, translations, topic)),
         ...(text ? renderLabMarkdown(text, lab, style) : []),
+        ...(passage ? renderPassage(passage, style) : []),
+        ...(passage ? renderRepairStep({ command: formatPassageCommand(passage) }, style) : []),
         ...[...login, ...repair].flatMap((step) => renderRepairStep(step, style)),
       ];
       writeOut(`${lines.join('\n')}\n`);

@@ -3,6 +3,8 @@
 import { formatDiagnosis, formatPhrase, formatPhrases } from '#practice/diagnosis/phrases.ts';
 import type { CheckDiagnosis, Diagnosis, RepairStep } from '#practice/diagnosis/types.ts';
 import type { Translations } from '#practice/i18n/index.ts';
+import type { DocsPassage } from '#practice/labs/pages/passages.ts';
+import { describePassage } from '#practice/session/hints/text.ts';
 import { printable } from '#practice/session/index.ts';
 import { renderCommand } from './commands.ts';
 import { renderEditDiff } from './editDiff.ts';
@@ -50,6 +52,9 @@ export const renderRepairStep = ({ text, command, edit = [] }: RepairStep, style
   ...(command === undefined ? [] : renderCommand(printable(command), style)),
   ...renderEditDiff(edit, style),
 ];
+
+export const renderPassage = (passage: DocsPassage, style: TextStyle, suffix = ''): string[] =>
+  renderText(`${describePassage(passage, style.translations)} ${suffix}`.trim(), style);
 
 /** The repair of unfinished work is a part of the solution, which a report shows only on request. */
 export function renderRepair(diagnosis: Diagnosis | undefined, style: TextStyle): string[] {

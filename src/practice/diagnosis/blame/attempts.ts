@@ -8,6 +8,7 @@ import { listPipelines } from '#linux/shell/syntaxTree.ts';
 import { isReadOnly } from '../../walkthrough/readOnly.ts';
 import { type Difference, isExtra, isSameSubject, keyOf, pathOf } from '../compare/difference.ts';
 import { parseObjectId } from '../compare/objects.ts';
+import { subtract } from '../compare/values.ts';
 import { baseNameOf, isScratchFile } from '../files.ts';
 import type { ScriptRun, ScriptStep } from '../scripts.ts';
 import type { DiagnosedTask, Work, WorkStep } from '../types.ts';
@@ -109,6 +110,17 @@ const minResemblance = { intent: 0.7, repetition: 0.75 };
 
 const isSimilar = (a = '', b = ''): boolean => a === b || isTypo(a, b);
 
+/** Whether `later` runs the program that failed in `step` again, on the same host, with all its arguments and more. */
+function repeatsWithMoreFlags(step: WorkStep, later: WorkStep): boolean {
+  const failed = step.effects?.error?.program;
+  if (!failed) return false;
+
+  const listArguments = ({ argv }: ProgramRun): string[] => argv.flatMap((word) => word.split('='));
+  const isRepeated = (run: ProgramRun): boolean =>
+    (isClient(run) || run.host === failed.host) && subtract(listArguments(failed), listArguments(run)).length === 0;
+  return !isPlainDryRun(later) && (later.effects?.programs.some(isRepeated) ?? false);
+}
+
 /** Whether kubectl's verb could have made this edit. */
 export function canMake(verb: string, edit: Difference): boolean {
   if (edit.type === 'object')
@@ -169,6 +181,7 @@ export class Attempts {
     const first = this.intents.get(step)?.command;
     const second = this.intents.get(later)?.command;
     if (first && second) return first === second;
+    if (repeatsWithMoreFlags(step, later)) return true;
     const [name, laterName] = [step, later].map((each) => listWrites(each)[0]?.targets[0]?.name);
     return (
       isSimilar(name ?? laterName, laterName ?? name) && measureResemblance(step, later) >= minResemblance.repetition

@@ -12,7 +12,7 @@ import {
 } from '../compare/difference.ts';
 import { listStateDifferences } from '../compare/index.ts';
 import { objectsOf } from '../compare/objects.ts';
-import { baseNameOf, directoryOf, isAnswerFile } from '../files.ts';
+import { baseNameOf, directoryOf, isAnswerFile, isScratchFile } from '../files.ts';
 import { isInGivenFile } from '../inputs.ts';
 import type { ScriptStep } from '../scripts.ts';
 import type { Comparison } from '../search/comparison.ts';
@@ -128,9 +128,12 @@ function traceMisplaced(
     isSameSubject(edit, own) && edit.type === 'field' && keyOf(edit) === keyOf(own)
       ? isMissing(edit) || isExtra(own)
       : isMissing(edit) && isExtra(own);
-  const candidates = differences.filter(
+  const matches = differences.filter(
     (own) => (isPending(edit) || isMoved(own)) && isMisplaced(edit, own) && !isPending(own),
   );
+  // A draft in a home directory is harmless, if the user has also put the file where a program may read it.
+  const installed = matches.filter(({ host, subject }) => !host || !isScratchFile(task, host, subject, work.state));
+  const candidates = installed.length > 0 ? installed : matches;
   const namesakes = candidates.filter(({ host, subject }) => host && baseNameOf(subject) === baseNameOf(edit.subject));
   // A file on another host may be only the draft that the user has copied.
   const actual = [...namesakes, ...candidates].find(({ host }) => host === edit.host) ?? namesakes[0] ?? candidates[0];

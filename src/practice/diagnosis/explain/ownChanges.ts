@@ -34,6 +34,7 @@ import type { Phrase, Work } from '../types.ts';
 import { type Necessary, type ProvenRepair, type TypedRepair, tryWithinBudget, type Verifier } from '../verifier.ts';
 import { findFailureChain } from '../why/failure.ts';
 import { splitWords } from '../words.ts';
+import { findUnstatedAnswer } from './gaps.ts';
 import { findSlip } from './slipKinds.ts';
 import type { Statement } from './statement.ts';
 
@@ -80,6 +81,13 @@ function explainChange(
   };
 }
 
+function classifyChange(verifier: Verifier, work: Work, necessary: Necessary): Pick<Statement, 'slip' | 'unstated'> {
+  const origin = traceWriter(work, necessary.edit);
+  const needed = { necessary, edit: necessary.edit };
+  const unstated = findUnstatedAnswer(verifier, origin, needed);
+  return unstated ? { unstated } : { slip: findSlip(verifier, work, origin, needed) };
+}
+
 function explainProof(
   verifier: Verifier,
   work: Work,
@@ -90,7 +98,7 @@ function explainProof(
   if (!proof || !necessary) return undefined;
   const context = { task: verifier.task, work, script: undefined, recreated: proof.trial.recreated };
   return {
-    slip: findSlip(verifier, work, traceWriter(work, necessary.edit), { necessary, edit: necessary.edit }),
+    ...classifyChange(verifier, work, necessary),
     gain: verifier.measureGain(proof),
     ...explainChange(verifier, work, necessary.edit, describe(necessary)),
     typeRepair: () => typeRepair(verifier, context, { groups: [proof.edits] }),
@@ -118,7 +126,8 @@ function explainTouchedFault(
   const own = proof.necessary.find(({ edit }) => !isRestart(edit) && changes.some((each) => isOwnValue(edit, each)));
   if (own) {
     const verdict = describeVerdict(judgeEdit(verifier, own, own.edit, true));
-    return { ...explainChange(verifier, work, own.edit, [verdict]), typeRepair: type };
+    const { unstated } = classifyChange(verifier, work, own);
+    return { ...explainChange(verifier, work, own.edit, [verdict]), unstated, typeRepair: type };
   }
   const origin = traceWriter(work, change);
   if (!origin?.step) return undefined;
@@ -199,8 +208,8 @@ export function explainOwnChanges(
   if (proven || !changes.some(isPart) || (isQuick && !verifier.mayContinue())) return proven;
   const { cause } = findFailureChain(verifier.state, verifier.task.lab, results) ?? {};
   const change = cause && changes.find((each) => endsAt(cause, each));
-  return (
-    change &&
-    explainChange(verifier, work, change, [phrase('verdict.traced', { state: describeState(verifier, change) })])
-  );
+  if (!change) return undefined;
+
+  const verdict = phrase('verdict.traced', { state: describeState(verifier, change) });
+  return { ...explainChange(verifier, work, change, [verdict]), unstated: { edit: change, values: [] } };
 }

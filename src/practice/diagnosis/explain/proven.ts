@@ -51,6 +51,7 @@ import {
 import { creationOrderOf } from '../trial.ts';
 import type { Phrase, WorkStep } from '../types.ts';
 import { isOneChange, type Necessary, type TypedRepair, tryWithinBudget, type Verifier } from '../verifier.ts';
+import { findUnstatedAnswer } from './gaps.ts';
 import { findSlip } from './slipKinds.ts';
 import type { Statement } from './statement.ts';
 
@@ -243,12 +244,15 @@ export function explainRepair(verifier: Verifier, context: BlameContext, repair:
   const crossed = verifier.results.filter(isCrossed);
   const requirement = crossed.find(({ id }) => id === first?.necessary.check.id) ?? crossed[0] ?? { title: '' };
   const next: Phrase = { ...citeRequirement(context.task, 'next', requirement), role: 'heading' };
-  const slip = findSlip(verifier, context.work, linked, first);
+  const unstated = findUnstatedAnswer(verifier, linked, first);
+  const slip = unstated ? undefined : findSlip(verifier, context.work, linked, first);
   const statement: Statement = {
     kind: isWrong ? 'mistake' : 'unfinished',
     key: `${first ? signatureOf(first.edit) : repair.proof.lines.join()} ${isWrong}`,
     isHidden,
     slip,
+    unstated,
+    commands: repair.commands,
     step: origin.kind === 'wrote' && origin.isIndirect ? undefined : origin.step,
     subjects: traced.map(({ edit }) => edit.subject),
     isPermanent: repair.proof.edits.some((edit) => needsLostData(context.task, verifier.state, edit)),

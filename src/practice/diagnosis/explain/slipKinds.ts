@@ -1,4 +1,4 @@
-// Decides whether a proved mistake is a slip, and of which kind. A mistake that may be a gap in knowledge is none.
+// Finds the kind of slip for a proved mistake whose answer the task states.
 import { type SlipKind, type SlipSentence, slipSentence } from '../../labs/slips.ts';
 import { hasError } from '../blame/attempts.ts';
 import type { Origin } from '../blame/index.ts';
@@ -21,7 +21,7 @@ interface SlipFacts {
 }
 
 /** An edit that the repair needs. `edit` is the part of it that matters. */
-interface NeededEdit {
+export interface NeededEdit {
   necessary: Necessary;
   edit: Difference;
 }

@@ -1,7 +1,9 @@
 // What a diagnosis says, before its repair has been typed.
 import type { ProvenRetry } from '../repair/retry.ts';
+import type { ScriptStep } from '../scripts.ts';
 import type { Diagnosis, WorkStep } from '../types.ts';
 import type { TypedRepair } from '../verifier.ts';
+import type { UnstatedAnswer } from './gaps.ts';
 
 export interface Statement
   extends Pick<Diagnosis, 'kind' | 'key' | 'where' | 'what'>,
@@ -11,6 +13,10 @@ export interface Statement
   /** The mistake cannot be undone, unless `typeRepair` finds a way. */
   isPermanent?: boolean;
   slip?: Diagnosis['slip'];
+  /** Set if the task does not state the answer. There is no `slip` then. */
+  unstated?: UnstatedAnswer | undefined;
+  /** The commands of the solution that the repair runs. */
+  commands?: readonly ScriptStep[];
   gain?: Diagnosis['gain'];
   /** Slow. Returns undefined if no steps pass their trial. */
   typeRepair?(): TypedRepair | ProvenRetry | undefined;

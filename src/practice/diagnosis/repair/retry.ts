@@ -5,7 +5,7 @@ import { isRestart } from '../compare/difference.ts';
 import { listStateDifferences } from '../compare/index.ts';
 import { isOwnedByHelm } from '../damage.ts';
 import { phrase } from '../phrases.ts';
-import { forkCluster, type ScriptRun } from '../scripts.ts';
+import { forkCluster, recordReference, type ScriptRun } from '../scripts.ts';
 import { findCommands } from '../search/commands.ts';
 import { compareWith } from '../search/comparison.ts';
 import { RepairSearch } from '../search/index.ts';
@@ -47,7 +47,7 @@ export function leadsToSolution(
   );
 }
 
-function isSolvableBefore(task: DiagnosedTask, { steps }: Work, index: number, solution: ScriptRun): boolean {
+function isSolvableBefore(task: DiagnosedTask, { steps }: Work, index: number, solution?: ScriptRun): boolean {
   const state = steps
     .slice(index)
     .find((step) => step.loadBefore())
@@ -55,8 +55,9 @@ function isSolvableBefore(task: DiagnosedTask, { steps }: Work, index: number, s
   if (!state) return false;
   if (index === 0 && listStateDifferences(task, state, task.start).every(isRestart)) return true;
   const work = { steps: steps.slice(0, index), state };
-  const comparison = compareWith(task, state, [], solution);
-  const context = { task, work, comparison, attempts: new Attempts(task, work, solution) };
+  const reference = solution ?? recordReference(task, task.lab.solution);
+  const comparison = compareWith(task, state, [], reference);
+  const context = { task, work, comparison, attempts: new Attempts(task, work, reference) };
   const verifier = Verifier.of(task, state, new WorkBudget(maxSearchWork));
   return tryWithinBudget(() => findCommands(verifier, context)) !== undefined;
 }
@@ -66,7 +67,7 @@ export function adviseRetry(
   task: DiagnosedTask,
   work: Work,
   step: WorkStep | undefined,
-  solution: ScriptRun,
+  solution: ScriptRun | undefined,
 ): ProvenRetry {
   const named = step ? work.steps.indexOf(step) : -1;
   const index = [named, 0].find((each) => each >= 0 && isSolvableBefore(task, work, each, solution));

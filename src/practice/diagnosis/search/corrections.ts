@@ -152,6 +152,36 @@ function matchReferent(value: FieldDifference, state: ClusterState): FieldDiffer
   return edits.some(({ length }) => length === 0) ? [] : edits.flat();
 }
 
+const parseSetting = (line: string): string[] => /^[\s-]*([\w.-]+)\s*[=:]\s*(\S.*)/.exec(line)?.slice(1) ?? [];
+
+const oppositeValues = new Map([
+  ['true', 'false'],
+  ['false', 'true'],
+]);
+
+/**
+ * A file that was replaced as a whole differs in many lines, so a setting that a failed check names is tried first. A
+ * switch is turned, and any other setting gets the value that it had.
+ */
+function correctNamedSettings({ state, results }: Verifier, written: readonly Difference[]): PartDifference[] {
+  const hunks = written.filter((each) => each.type === 'lines');
+  if (hunks.flatMap(({ mine }) => mine).length < 2) return [];
+
+  const named = splitWords(results.flatMap(({ findings }) => findings.map(({ expected, found }) => [expected, found])));
+  const others = hunks.flatMap(({ reference }) => reference.map(parseSetting));
+  return hunks
+    .filter(({ mine, reference }) => mine.length > 1 || reference.length === 0)
+    .flatMap((hunk) => listWrittenValues(state, hunk))
+    .filter((each) => each.type === 'lines')
+    .flatMap((edit) => {
+      const [line = ''] = edit.mine;
+      const [key = '', value = ''] = parseSetting(line);
+      const other = oppositeValues.get(value) ?? others.find(([each]) => each === key)?.[1] ?? value;
+      const reference = [line.slice(0, line.length - value.length) + other];
+      return named.includes(key) && other !== value ? { ...edit, reference } : [];
+    });
+}
+
 /** Returns alternative repairs. The same slip in several places is one of them. */
 function toAlternatives(edits: readonly PartDifference[]): PartDifference[][] {
   const distinct = new Map(edits.map((edit) => [JSON.stringify(edit), edit]));
@@ -165,10 +195,12 @@ const listValues = (state: ClusterState, written: readonly Difference[]): PartDi
   written.flatMap((each) => listWrittenValues(state, each)).slice(0, maxValues);
 
 /** Corrects what looks like a slip in the differences that the user has caused. */
-export function listSlipCorrections({ task, state }: Verifier, written: readonly Difference[]): PartDifference[][] {
+export function listSlipCorrections(verifier: Verifier, written: readonly Difference[]): PartDifference[][] {
+  const { task, state } = verifier;
   const values = listValues(state, written);
   const fields = values.filter((each) => each.type === 'field');
   return toAlternatives([
+    ...correctNamedSettings(verifier, written),
     ...fields.flatMap((value) => matchReferent(value, state)),
     ...fields.flatMap(mergeEntries),
     ...correctTypos(task, values),

@@ -79,6 +79,14 @@ const traps: Readonly<Record<string, Trap>> = {
   enable: [/^restart /, ({ origin }) => origin.kind === 'reconfigured' && isEnablement(origin.configuration)],
   daemonReload: [/^restart /, followsChangeOf(/\/systemd\//)],
   environment: [/^restart /, followsChangeOf(/^(ConfigMap|Secret)\//)],
+  staticPodPath: [
+    /^file /,
+    ({ edit, origin }) =>
+      origin.kind === 'misplaced' &&
+      origin.actual.host === edit.host &&
+      origin.actual.subject.startsWith('/etc/kubernetes/manifests/') &&
+      !edit.subject.startsWith('/etc/kubernetes/'),
+  ],
   manifestCopy: [/^file \/etc\/kubernetes\/manifests\//, ({ edit }) => isExtra(edit)],
   standardError: [
     /^file /,

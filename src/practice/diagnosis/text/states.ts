@@ -26,6 +26,8 @@ import { describeAnswer } from './answers.ts';
 import { formatPath, labelOf, namePlace, nameSubject } from './places.ts';
 
 const maxValueLength = 100;
+const maxQuotedLines = 3;
+const maxEditedLines = 30;
 
 /** Uses YAML's flow style, and makes visible what a reader would overlook, such as a final newline. */
 export function formatValue(value: unknown): string {
@@ -124,10 +126,24 @@ function describeField(view: GradedState, difference: FieldDifference): Phrase {
 export const listOwnLines = ({ mine, reference }: LinesDifference): string[] =>
   subtract(mine, reference).filter((line) => line.trim() !== '');
 
+/** In a file that was replaced as a whole, the lines of one difference need not have anything to do with each other. */
+function isRewritten({ task, state }: GradedState, difference: LinesDifference): boolean {
+  const [now = [], before = []] = [state, task.start].map((each) => findFile(each, difference)?.text.split('\n'));
+  return subtract(now, before).length > maxEditedLines;
+}
+
 function describeLines(view: GradedState, difference: LinesDifference): Phrase {
   const { mine, reference } = difference;
-  const [line] = listOwnLines(difference);
+  const isShifted = (own: string): boolean => reference.some((other) => other.trim() === own.trim());
+  const [line, ...others] = listOwnLines(difference);
   const subject = namePlace(view, difference);
+  // Only the lines together have been tested, so none of them is quoted alone.
+  if (line !== undefined && others.length > 0 && ![line, ...others].every(isShifted)) {
+    if (others.length >= maxQuotedLines || isRewritten(view, difference))
+      return phrase('state.newContent', { subject });
+    const lines = [line, ...others].map((each) => asCode(each, maxValueLength)).join(', ');
+    return phrase('state.lines', { subject, lines }, 'value');
+  }
   if (line === undefined) {
     const key = /^[\s-]*?((?:--)?[a-zA-Z][\w./-]*)(?:[=: ]|$)/.exec(subtract(reference, mine)[0] ?? '')?.[1];
     return phrase(key ? 'state.noLineWith' : 'state.noLine', { subject, key: asCode(key ?? '') });
@@ -138,8 +154,7 @@ function describeLines(view: GradedState, difference: LinesDifference): Phrase {
   const section = text && /^@@ (?:spec\.)?(.+)/.exec(diffEdit(text, applyLines(text, [difference]))[0] ?? '')?.[1];
   const code = asCode(line, maxValueLength);
   const params = { subject, line: section ? phrase('subject.setting', { code, section: asCode(section, 120) }) : code };
-  const isShifted = reference.some((other) => other.trim() === line.trim());
-  return isShifted ? phrase('state.indentation', params) : phrase('state.line', params, 'value');
+  return isShifted(line) ? phrase('state.indentation', params) : phrase('state.line', params, 'value');
 }
 
 /** For an object, a release or a file that only one side has. */

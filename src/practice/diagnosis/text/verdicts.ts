@@ -6,7 +6,7 @@ import type { Origin } from '../blame/index.ts';
 import { type Difference, isMissing, isPart, keyOf, pathOf } from '../compare/difference.ts';
 import { readDocument } from '../compare/index.ts';
 import { parseObjectId } from '../compare/objects.ts';
-import { subtract, valueAt } from '../compare/values.ts';
+import { compareValues, subtract, valueAt } from '../compare/values.ts';
 import { isAnswerFile } from '../files.ts';
 import { type GradedState, isRequired } from '../inputs.ts';
 import { asCode, phrase } from '../phrases.ts';
@@ -18,7 +18,7 @@ import { formatPath, nameSubject } from './places.ts';
 import { citeRequirement } from './requirements.ts';
 import { describeState, findReleaseChange } from './states.ts';
 
-const splitSettings = (lines: readonly unknown[]): string[] => lines.join(' ').split(/[\s=,;"']+/);
+export const splitSettings = (lines: readonly unknown[]): string[] => lines.join(' ').split(/[\s=,;"']+/);
 
 /** Returns the value that an edit writes, if it is a single one. */
 function findNewValue(edit: Difference): unknown {
@@ -54,6 +54,15 @@ function findTypo(edit: Difference): string | undefined {
   return isOneWord && wanted.some((other) => isTypo(word, other)) ? word : undefined;
 }
 
+/** A release is tested as a whole, so with several changes, the one that is described may not be what its check fails on. */
+function hasUntestedChanges({ results }: GradedState, edit: Difference): boolean {
+  if (edit.type !== 'release' || !edit.mine || !edit.reference) return false;
+
+  const changes = compareValues(edit.mine, edit.reference).filter(({ path }) => path[0] !== 'revision');
+  const items = new Set(results.map(({ id, items }) => items?.join() ?? id));
+  return changes.filter(({ mine }) => mine !== undefined).length > 1 || (changes.length > 1 && items.size > 1);
+}
+
 /** What is wrong with a place. Its sentence and its slip are both derived from this. */
 type Verdict = { state: Phrase } & (
   | { kind: 'stated'; value: string }
@@ -69,6 +78,7 @@ export function judgeEdit(view: GradedState, { check }: Necessary, shown: Differ
   const typo = isOwn && findTypo(shown);
   if (value && state.role !== 'change') return { kind: 'stated', state, value };
   if (typo) return { kind: 'typo', state, word: asCode(typo) };
+  if (hasUntestedChanges(view, shown)) return { kind: 'none', state };
   // The check can be one that passes now, and that only the rest of the repair would break.
   const failed = isOwn && view.results.find(({ id }) => id === check.id);
   if (failed) return { kind: 'fails', state, sentence: citeRequirement(view.task, 'fails', failed, { state }) };

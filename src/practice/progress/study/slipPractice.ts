@@ -5,7 +5,7 @@ import { finalCheckItem } from './finalChecks.ts';
 import type { StudyModel } from './model.ts';
 import type { PlanItem } from './planItems.ts';
 import { explain } from './reasons.ts';
-import type { RecurringSlip } from './slips.ts';
+import { listAllRecurring, listAnswers, type RecurringSlip } from './slips.ts';
 
 export const slipRound = { length: 6, minutes: 3 };
 
@@ -62,13 +62,20 @@ function planExercise(model: StudyModel, kind: SlipKind, tasks: readonly string[
 /** The exercise of a slip that has cost points stays in the plan for this many days. */
 const followUpDays = 7;
 
-/** The exercises for the tasks whose lost points were only slips, until the user has done them. */
+/**
+ * The exercises for the tasks whose lost points were only slips, until the user has done them. A slip that has occurred
+ * once is no habit yet, but an undone item gets its final check at once.
+ */
 export function planCarelessLosses(model: StudyModel): PlanItem[] {
   const { finalChecks = [], drills } = model.progress;
   const losses = model.tasks
     .filter((task) => task.loss?.slips.length && model.daysSince(task.at) <= followUpDays)
     .reverse();
-  return [...new Set(losses.flatMap(({ loss }) => loss?.slips ?? []))].flatMap((kind) => {
+  const kinds = [...new Set(losses.flatMap(({ loss }) => loss?.slips ?? []))];
+  const recurring = kinds.length > 0 ? listAllRecurring(listAnswers(model.progress, model.sources.day)) : [];
+  const needsExercise = (kind: SlipKind): boolean => kind === 'omitted' || recurring.some((slip) => slip.kind === kind);
+
+  return kinds.filter(needsExercise).flatMap((kind) => {
     const own = losses.filter(({ loss }) => loss?.slips.includes(kind));
     const item = planExercise(
       model,

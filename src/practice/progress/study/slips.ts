@@ -105,7 +105,7 @@ function traceKind(answers: readonly Answer[], kind: SlipKind): RecurringSlip {
   return { kind, count: examples.length, answers: span, points: sumOf(examples, ({ points }) => points), examples };
 }
 
-const listAllRecurring = (answers: readonly Answer[]): RecurringSlip[] =>
+export const listAllRecurring = (answers: readonly Answer[]): RecurringSlip[] =>
   listSlipKinds()
     .map((kind) => traceKind(answers, kind))
     .filter(({ count }) => count >= minCount);

@@ -24,6 +24,7 @@ import { SessionError, type SessionStore } from '../sessionStore.ts';
 import { createDrillInput, type StartRequest } from '../starts/index.ts';
 import { loadOrPrepareStart } from '../starts/setup.ts';
 import { AnswerHistory } from './accuracy/index.ts';
+import { keepDrafts } from './drafts.ts';
 import { fillDrill, summarizeDrill } from './offers.ts';
 import { buildDrillResult, buildDrillRun, summarizeRound } from './results.ts';
 import {
@@ -38,7 +39,7 @@ import {
 } from './rounds.ts';
 import type { QueuedDrill, RunningDrill, RunningRound } from './running.ts';
 import { planSkillRound } from './skillRound.ts';
-import { addCorrection, chooseAdvice, planSlipRound, saveDrillSlip } from './slips.ts';
+import { addCorrection, chooseAdvice, isSlip, planSlipRound, saveDrillSlip } from './slips.ts';
 import type { DrillHint, DrillRound, DrillSummary, DrillView } from './types.ts';
 
 interface LineGrade {
@@ -181,8 +182,8 @@ export class DrillRunner {
   }
 
   /**
-   * Counts the run as a miss, reveals the solution, and resets the cluster so that the solution works. Giving up again
-   * skips typing the solution, and so does a sprint.
+   * Counts the run as a miss, reveals the solution, and resets the cluster so that the solution works. The user's drafts
+   * stay. Giving up again skips typing the solution, and so does a sprint.
    */
   giveUp(): DrillView {
     const { round, running } = this.requireDrill();
@@ -362,8 +363,13 @@ export class DrillRunner {
   }
 
   private resetCluster(running: RunningDrill): void {
-    const { state, before, unmet = [] } = loadOrPrepareStart(this.store, { lab: running.lab, isDrill: true });
-    running.answers.restart({ lab: running.lab, before, start: state });
+    const { lab } = running;
+    const { state: start, before, unmet = [] } = loadOrPrepareStart(this.store, { lab, isDrill: true });
+    const state = this.store.drillSlot.withCluster((work) =>
+      runCancelable(() => keepDrafts({ lab, before, start }, work.state)),
+    );
+
+    running.answers.restart({ lab, before, start: state });
     this.store.drillSlot.enter(state);
     Object.assign(running, { before, unmet, isWrong: false, isIncomplete: false });
   }
@@ -375,7 +381,7 @@ export class DrillRunner {
       const isWrong = runCancelable(() => answers.add(line, effects, cluster.state, score));
       const slip = isWrong ? (answers.slips.find((each) => each.line === line) ?? answers.slips.at(-1)) : undefined;
       const saved = slip && saveDrillSlip(slip, effects, cluster.state);
-      if (saved) running.slips = mergeSlips(running.slips, [saved]);
+      if (saved && isSlip(lab, slip.mistake)) running.slips = mergeSlips(running.slips, [saved]);
       running.advice = slip && saved && chooseAdvice(running.drill, slip.mistake, saved);
       return { passed: score.passed, unmet: listUnmetRequirements(lab.checks, score), isWrong };
     });

@@ -2,7 +2,7 @@
 import type { ClusterState } from '#cluster/index.ts';
 import type { CommandEffects } from '#lib/effects.ts';
 import { fnv32 } from '#lib/sim/index.ts';
-import type { Drill } from '../../labs/index.ts';
+import type { Drill, Lab } from '../../labs/index.ts';
 import {
   parseSlipRound,
   type SavedSlip,
@@ -11,6 +11,7 @@ import {
   slipDescriptions,
   slipSentence,
 } from '../../labs/slips.ts';
+import { statesValue } from '../../labs/stated.ts';
 import { listAvailableDrills, listSlipDrills, slipRound } from '../../progress/study/index.ts';
 import { maskSlipCommand, toSavedSlip } from '../../review/savedSlips.ts';
 import { createMaskOfStates } from '../review/userChanges.ts';
@@ -57,6 +58,10 @@ function describeMistake({ kind, subject, field, found, expected }: DrillMistake
     ? slipSentence('used', { found, expected })
     : slipSentence('field', { subject, field, found, expected });
 }
+
+/** A value or a place that the goal does not state is something to learn, and no slip. */
+export const isSlip = (lab: Lab, { expected }: DrillMistake): boolean =>
+  expected === undefined || expected === 'default' || statesValue(lab, expected);
 
 /** A slip in a drill costs no points. `state` is the one after the line. */
 export const saveDrillSlip = ({ line, mistake }: DrillSlip, effects: CommandEffects, state: ClusterState): SavedSlip =>

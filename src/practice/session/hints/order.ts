@@ -1,7 +1,7 @@
 // The one order of hints: what is known about the user's work, the task's own hints, and then the repair.
 import { hidesFault } from '../../diagnosis/hidden.ts';
 import { formatPhrases, reduceToFailure } from '../../diagnosis/phrases.ts';
-import type { Diagnosis } from '../../diagnosis/types.ts';
+import type { Diagnosis, KnowledgeGap } from '../../diagnosis/types.ts';
 import type { Translations } from '../../i18n/index.ts';
 import { type CheckResult, checkStatusOf, type Lab } from '../../labs/index.ts';
 import type { Opened } from '../../progress/index.ts';
@@ -61,7 +61,8 @@ function describeRejection({ what }: Diagnosis, words: Translations): Hint | und
 
 /** An observation has no cause of its own, and a mistake may have no typed repair. The chain of `why` adds to either. */
 function findLastHint(context: HintContext, { kind, repair }: Diagnosis): Hint | undefined {
-  const cause = kind === 'probable' || repair.length === 0 ? findCauseHint(context) : undefined;
+  const hasNoRepair = kind !== 'irreversible' && repair.every(({ retry }) => retry !== undefined);
+  const cause = kind === 'probable' || hasNoRepair ? findCauseHint(context) : undefined;
   return repair.length > 0 ? { text: '', ...cause, topic: 'repair', repair } : cause;
 }
 
@@ -74,10 +75,34 @@ function needsOwnHints(lab: Lab, { kind, what, repair, slip, command: blamed }: 
   return kind !== 'mistake' && blamed === undefined && !what.some(({ role }) => role === 'failure');
 }
 
+/** If the task has no words for the rule, the first link of the chain of `why` shows the way, or else the place does. */
+function describeRule(context: HintContext, diagnosis: Diagnosis, { rule }: KnowledgeGap): string {
+  if (rule.length > 0) return joinParagraphs(rule);
+
+  const [link] = context.findChain()?.hints.slice(0, -1) ?? [];
+  const [where] = listDiagnosisHints(diagnosis, context.words).hints;
+  return (link ?? where)?.text ?? '';
+}
+
+/** For an answer that the task does not state: the rule and where to read it, the task's further hints, and the repair. */
+function orderTeachingHints(context: HintContext, diagnosis: Diagnosis, gap: KnowledgeGap): HintSeries {
+  const { lab, opened, words } = context;
+  const { key } = diagnosis;
+  const [, differs] = listDiagnosisHints(diagnosis, words).hints;
+
+  const news = opened.diagnosisShown !== key && differs?.text;
+  const text = joinParagraphs([news, describeRule(context, diagnosis, gap)]);
+  const details = gap.details.length > 0 ? [{ text: joinParagraphs(gap.details) }] : [];
+  const hints = orderHints({ topic: 'rule', text, passage: gap.passage }, details, findLastHint(context, diagnosis));
+  return { key, hints, isOwn: details.length === 0 || !hidesFault(lab) };
+}
+
 /** For a diagnosis that reveals no hidden fault. */
 export function orderDiagnosisHints(context: HintContext, diagnosis: Diagnosis): HintSeries {
   const { lab, opened, words } = context;
-  const { key, kind, what, repair, command } = diagnosis;
+  const { key, kind, what, repair, command, gap } = diagnosis;
+  if (gap && (kind === 'mistake' || !needsOwnHints(lab, diagnosis))) return orderTeachingHints(context, diagnosis, gap);
+
   const [where, differs, fallback] = listDiagnosisHints(diagnosis, words).hints;
   const last = findLastHint(context, diagnosis);
   const own = needsOwnHints(lab, diagnosis)
@@ -114,5 +139,8 @@ export function orderHiddenHints(context: HintContext, diagnosis: Diagnosis, lea
     ),
   );
   const last: Hint = { text: findLastHint(context, diagnosis)?.text || fault, topic: 'repair', repair };
-  return { key: isKnown ? `${key} known` : key, hints: orderHints(rejection, leads.slice(0, maxHints - 1), last) };
+  // After a check, a task with a single hint has no lead left.
+  const rule = diagnosis.kind === 'mistake' ? (diagnosis.gap?.rule ?? []).map((text) => ({ text })) : [];
+  const middle = (leads.length > 0 ? leads : rule).slice(0, maxHints - 1);
+  return { key: isKnown ? `${key} known` : key, hints: orderHints(rejection, middle, last) };
 }

@@ -1,8 +1,9 @@
 // The three hints for the present state: where to look, what differs, and the repair.
 import { printable } from '#lib/formats/printable.ts';
-import { formatDiagnosis, formatPhrase, formatPhrases, phrase } from '../../diagnosis/phrases.ts';
+import { asCode, formatDiagnosis, formatPhrase, formatPhrases, phrase } from '../../diagnosis/phrases.ts';
 import type { Diagnosis, Evidence, RepairStep } from '../../diagnosis/types.ts';
 import type { Translations } from '../../i18n/index.ts';
+import type { DocsPassage } from '../../labs/pages/passages.ts';
 
 const hintTopics = ['where', 'what', 'repair'] as const;
 
@@ -10,13 +11,15 @@ export interface Hint {
   /** Markdown. */
   text: string;
   /** Undefined for a lab's own hints. */
-  topic?: (typeof hintTopics)[number];
+  topic?: (typeof hintTopics)[number] | 'rule';
   /** Set for a lab's own hints: the IDs of the checks that it helps with. Empty if it is about the whole task. */
   checks?: readonly string[];
   /** Follows the text. */
   repair?: readonly RepairStep[];
   /** Set if the hint asks the user to find this. */
   evidence?: Evidence;
+  /** Where Docs explains the rule. It follows the text. */
+  passage?: DocsPassage | undefined;
 }
 
 /** The count of hints restarts with each new key. */
@@ -49,9 +52,25 @@ export const formatRepairMarkdown = (repair: readonly RepairStep[], words: Trans
     ]),
   );
 
+/** Such as "StorageClasses > Common mistakes". The pages are in English. */
+const namePassage = ({ page, section }: DocsPassage): string =>
+  [page.title, section.heading].filter(Boolean).join(' > ');
+
+export const namePassageWithTerm = (passage: DocsPassage): string =>
+  [namePassage(passage), passage.term].filter(Boolean).join(': ');
+
+/** Returns a sentence, which may have inline code. */
+export function describePassage(passage: DocsPassage, words: Translations): string {
+  const { term } = passage;
+  return words.format(`diagnosis.hint.${term ? 'passageOn' : 'passage'}`, {
+    passage: namePassage(passage),
+    term: asCode(term ?? ''),
+  });
+}
+
 /** Returns the whole hint as Markdown. */
-export const formatHint = ({ text, repair = [] }: Hint, words: Translations): string =>
-  joinParagraphs([text, formatRepairMarkdown(repair, words)]);
+export const formatHint = ({ text, passage, repair = [] }: Hint, words: Translations): string =>
+  joinParagraphs([text, passage && describePassage(passage, words), formatRepairMarkdown(repair, words)]);
 
 export const withTopics = (key: string, hints: readonly Hint[]): HintSeries => ({
   key,
@@ -71,3 +90,19 @@ export function listDiagnosisHints(diagnosis: Diagnosis, words: Translations): H
   ]);
   return { ...series, isOwn: true };
 }
+
+/** The hints of a result, which opens at what differs. For a gap in knowledge, that hint also has the rule. */
+export function listResultHints(diagnosis: Diagnosis, words: Translations): HintSeries {
+  const { gap } = diagnosis;
+  const series = listDiagnosisHints(diagnosis, words);
+  const addRule = (hint: Hint): Hint =>
+    gap && hint.topic === 'what'
+      ? { ...hint, text: joinParagraphs([hint.text, ...gap.rule]), passage: gap.passage }
+      : hint;
+
+  return { ...series, hints: series.hints.map(addRule) };
+}
+
+/** For the command line. */
+export const formatPassageCommand = ({ page, section }: DocsPassage): string =>
+  `cka-lab docs ${page.id} --section ${section.id}`;

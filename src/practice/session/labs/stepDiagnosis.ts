@@ -4,6 +4,7 @@ import { copyClusterState } from '#cluster/copy.ts';
 import { diagnose } from '../../diagnosis/index.ts';
 import type { DiagnosisResult } from '../../diagnosis/types.ts';
 import { type CheckResult, labAtPage } from '../../labs/index.ts';
+import { DocsCatalog } from '../docsCatalog.ts';
 import { guardDiagnosis, optionsOfBudget } from '../review/diagnosis.ts';
 import type { SessionStore } from '../sessionStore.ts';
 import { fillOpenedLab } from './selection.ts';
@@ -23,6 +24,7 @@ export function diagnoseOpenStep(
     const start = store.loadSuspended(stepStartName);
     if (!start) return undefined;
     const state = store.withCluster((cluster) => copyClusterState(cluster.state));
-    return diagnose({ lab, before: opened.before, start }, { steps: [], state }, results, optionsOfBudget(maxWork));
+    const options = { ...optionsOfBudget(maxWork), docs: new DocsCatalog(store).forDiagnosis(lab) };
+    return diagnose({ lab, before: opened.before, start }, { steps: [], state }, results, options);
   });
 }

@@ -20,6 +20,7 @@ import { isFailureStatus } from '../../review/slips.ts';
 import { createAttemptClock } from '../../review/time.ts';
 import { isReadOnly } from '../../walkthrough/readOnly.ts';
 import type { Cause } from '../../why/types.ts';
+import { DocsCatalog } from '../docsCatalog.ts';
 import { SessionError, type SessionStore } from '../sessionStore.ts';
 import { loadOrPrepareStart } from '../starts/setup.ts';
 import { findRecordedCause } from '../why/recordedFailure.ts';
@@ -177,9 +178,11 @@ export function diagnoseAttempt(
   if (known) return known;
   const found = guardDiagnosis(() => {
     const work = loadWork(store, attempt);
-    return (
-      work && diagnose(work.task, { steps: listWorkSteps(attempt, work.state), state: work.state }, results, options)
-    );
+    if (!work) return undefined;
+
+    const steps = listWorkSteps(attempt, work.state);
+    const docs = new DocsCatalog(store).forDiagnosis(attempt.lab);
+    return diagnose(work.task, { steps, state: work.state }, results, { ...options, docs });
   });
   const addSlips = (): DiagnosisResult => {
     const work = keepsChain(attempt) ? loadWork(store, attempt) : undefined;

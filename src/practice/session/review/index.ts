@@ -21,7 +21,7 @@ import {
 } from './diagnosis.ts';
 import { Disputes } from './disputes.ts';
 import { RecordedAttempt } from './grading.ts';
-import { prepareRetry } from './retry.ts';
+import { loadStateBefore, prepareRetry } from './retry.ts';
 import { saveExamSlips, trackOpenSlips } from './slipRecording.ts';
 import {
   completeStagedResult,
@@ -278,6 +278,11 @@ export class AttemptReviews {
   retry(id: number, command: number, heading?: string): void {
     const attempt = new RecordedAttempt(this.store, this.attemptStore, id);
     commitAttempt(this.store, prepareRetry(attempt, command, this.repairs.findRetried(attempt), heading));
+  }
+
+  /** Throws if `retry` would, and changes nothing. */
+  validateRetry(id: number, command: number): void {
+    loadStateBefore(new RecordedAttempt(this.store, this.attemptStore, id), command);
   }
 
   remove(id: number): void {

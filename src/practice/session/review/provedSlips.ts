@@ -58,6 +58,10 @@ function listCheckedSlips(attempt: RecordedAttempt, results: readonly CheckResul
   );
 }
 
+/** The constraints state what has to stay as it is, even if the same command also shows a gap in knowledge. */
+const isPartOfGap = ({ kind, command }: ProvedSlip, diagnosis: Diagnosis | undefined): boolean =>
+  diagnosis?.gap !== undefined && command === diagnosis.command && kind !== 'changed' && kind !== 'anew';
+
 const describeMistake = ({ kind, what, slip }: Diagnosis): SlipSentence | undefined => {
   const verdict = kind === 'mistake' ? what.find(({ role }) => role !== 'heading') : undefined;
   return slip?.sentence ?? (verdict && toSlipSentence(verdict));
@@ -70,7 +74,9 @@ function findDiagnosedSlip(
   results: readonly CheckResult[],
   isGradedOnce: boolean,
 ): ProvedSlip | undefined {
-  const { slip, kind, command, gain = 0 } = diagnosis;
+  const { slip, gap, kind, command, gain = 0 } = diagnosis;
+  if (gap) return undefined;
+
   const failed = results.filter((result) => checkStatusOf(result) === 'failed');
   const { weight = 0 } = failed.find(({ id }) => id === slip?.check) ?? failed[0] ?? {};
   // A repair gains nothing by itself if another mistake fails the same check.
@@ -108,16 +114,18 @@ export function proveSlips(
 ): Pick<SavedDiagnosis, 'slips' | 'mistake'> {
   const diagnosis = found?.isHidden ? undefined : found;
   const own = diagnosis && findDiagnosedSlip(attempt, diagnosis, results, isGradedOnce);
-  const checked = listCheckedSlips(attempt, results, own?.kind).map((slip) =>
-    slip.command === diagnosis?.command ? { ...slip, points: Math.max(slip.points, diagnosis.gain ?? 0) } : slip,
-  );
+  const checked = listCheckedSlips(attempt, results, own?.kind)
+    .filter((slip) => !isPartOfGap(slip, found))
+    .map((slip) =>
+      slip.command === diagnosis?.command ? { ...slip, points: Math.max(slip.points, diagnosis.gain ?? 0) } : slip,
+    );
   const isGeneral = own?.kind === 'value' || own?.kind === 'unverified';
   const made = (isGeneral ? [...checked, own] : [own, ...checked])
     .flatMap((slip) => slip ?? [])
     .filter((slip, i, all) => all.findIndex(({ command }) => command === slip.command) === i);
   const certain = made.filter((slip) => !mayBeGap(attempt.timeline, slip));
-  // An undone item is a fact, whatever its reason. Any other slip describes it more exactly.
-  const isLeftOut = omitted && certain.every(({ kind }) => kind === 'unverified');
+  // Any other slip describes an undone item more exactly.
+  const isLeftOut = omitted && !found?.gap && certain.every(({ kind }) => kind === 'unverified');
   const proved = isLeftOut ? [describeOmission(omitted, results)] : certain;
 
   const mistake = diagnosis && describeMistake(diagnosis);

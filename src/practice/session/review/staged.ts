@@ -1,6 +1,6 @@
 // Results that can be shown at once and are completed by slow jobs, which may run in another process.
 import { runCancelable } from '#lib/sim/index.ts';
-import { withoutAnswer } from '../../diagnosis/phrases.ts';
+import { addressRetry, withoutAnswer } from '../../diagnosis/phrases.ts';
 import type { CheckResult, Lab } from '../../labs/index.ts';
 import type { TaskRecord } from '../../progress/index.ts';
 import { traceFaults } from '../../review/chains.ts';
@@ -148,10 +148,11 @@ export function stageExamDiagnoses(
     onDone(task.n, undefined);
     return nextJob();
   };
-  const accept = ({ results }: ReviewJob, { diagnosis }: ReviewJobResult): void => {
+  const accept = ({ attempt, results }: ReviewJob, { diagnosis }: ReviewJobResult): void => {
     // A job runs twice if its screen was left and shown again in the meantime.
     const [task] = pending[0]?.results === results ? pending.splice(0, 1) : [];
-    if (task && diagnosis) found.set(task.n, diagnosis);
+    if (task && diagnosis)
+      found.set(task.n, { ...diagnosis, diagnosis: addressRetry(diagnosis.diagnosis, attempt, task.lab) });
     if (task) onDone(task.n, diagnosis);
   };
   return { read: () => found, nextJob, run: (job) => runReviewJob(store, job), accept, acceptLate: accept };
@@ -197,10 +198,11 @@ export class StagedReview implements StagedResult<AttemptReview> {
     const left = attempt.listUngraded().length;
     const grading = left > 0 ? { n: stateCount - left + 1, of: stateCount } : undefined;
     const review = buildReview(attempt, { hidesSolution: this.hidesSolution, shorter: this.shorter ?? [], grading });
+    const diagnosis = addressRetry(this.diagnosis?.diagnosis, attempt.id, attempt.lab.id);
     this.review = {
       ...review,
       ...(this.visibility.isSecret && { isSecret: true }),
-      diagnosis: this.hidesSolution ? withoutAnswer(this.diagnosis?.diagnosis) : this.diagnosis?.diagnosis,
+      diagnosis: this.hidesSolution ? withoutAnswer(diagnosis) : diagnosis,
       chain: (!this.hidesSolution && this.diagnosis?.chain) || null,
       sideEffects: this.sideEffects ?? [],
       faults: review.faults.map((fault, i) => ({ ...fault, chain: this.chains?.[i] ?? null })),

@@ -244,7 +244,9 @@ it('has three hints for each mistake, and lists them and `why` in the review', a
     3 of 3: \`\`\`
     kubectl create configmap offers -n shop
     \`\`\`
-    1 of 3: Look at \`answer.txt\`. Find what is wrong there, with a command of your own."
+    1 of 2: \`answer.txt\` contains \`undone\`, which fails the check "The answer is written". This comes from your \`echo undone > answer.txt\` at 0:10.
+
+    Use kubectl create."
   `);
 
   const store = { ...createDiskSessionStore(fixture.home, fixture.terminal.openLease()), labInUse: () => lab };
@@ -265,7 +267,10 @@ it('has three hints for each mistake, and lists them and `why` in the review', a
     • 0:00: a hint, after command 2.
         kubectl create configmap offers -n shop
     • 0:00: a hint, after command 4.
-      Look at \`answer.txt\`. Find what is wrong there, with a command of your own.
+      \`answer.txt\` contains \`undone\`, which fails the check "The answer is written". This comes from
+      your \`echo undone > answer.txt\` at 0:00.
+
+      Use kubectl create.
     • 0:00: why, after command 4.
       \`answer.txt\` contains \`undone\`, which fails the check "The answer is written". This comes from
       your \`echo undone > answer.txt\` at 0:00.
@@ -357,15 +362,37 @@ it('gives the chain of `why` as the last hint for a mistake without a repair', a
   fixture.wait(30);
   const hints = [1, 2, 3].map(() => readHint(fixture));
   expect(hints.join('\n').replace(/\d:\d\d/g, '0:00')).toMatchInlineSnapshot(`
-    "1 of 3: \`containers.image\` of Pod web in namespace default was changed from \`nginx:1.999\` to \`nginx:nope\`, and the present failure leads back to this value. You set it at 0:00, with \`kubectl set image pod web web=nginx:nope\`.
-    2 of 3: Use kubectl create.
-    3 of 3: Container web of Pod web does not start because the kubelet cannot get the image nginx:nope. See for yourself:
+    "1 of 2: \`containers.image\` of Pod web in namespace default was changed from \`nginx:1.999\` to \`nginx:nope\`, and the present failure leads back to this value. You set it at 0:00, with \`kubectl set image pod web web=nginx:nope\`.
+
+    Use kubectl create.
+
+    In Docs, read about \`image\` in "Static Pods".
+    2 of 2: Container web of Pod web does not start because the kubelet cannot get the image nginx:nope. See for yourself:
 
     \`\`\`
     kubectl describe pod web -n default
     \`\`\`
 
-    The image nginx:nope does not exist: its repository has no such tag. Look at pod/web -n default, spec.containers\\[0\\].image."
+    The image nginx:nope does not exist: its repository has no such tag. Look at pod/web -n default, spec.containers\\[0\\].image.
+
+    Continue from the state before your \`kubectl set image pod web web=nginx:nope\` at 0:00. The task can be solved from there.
+
+    \`\`\`
+    cka-lab review --retry 1
+    \`\`\`
+    2 of 2: Container web of Pod web does not start because the kubelet cannot get the image nginx:nope. See for yourself:
+
+    \`\`\`
+    kubectl describe pod web -n default
+    \`\`\`
+
+    The image nginx:nope does not exist: its repository has no such tag. Look at pod/web -n default, spec.containers\\[0\\].image.
+
+    Continue from the state before your \`kubectl set image pod web web=nginx:nope\` at 0:00. The task can be solved from there.
+
+    \`\`\`
+    cka-lab review --retry 1
+    \`\`\`"
   `);
 });
 

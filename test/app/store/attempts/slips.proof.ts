@@ -47,7 +47,7 @@ const secret = withCheck(
   hasData('secrets', 'object.data.code == "b3BlbnNlc2FtZQ=="'),
 );
 const bind = 'kubectl create rolebinding ana -n shop --user=ana --clusterrole';
-const reader = withCheck('Let the user `ana` read Pods in namespace `shop`.', `${bind}=view`, {
+const reader = withCheck('Let the user `ana` read Pods in namespace `shop`, with `view`.', `${bind}=view`, {
   kind: 'authz',
   user: 'ana',
   allow: [{ verbs: ['get'], resources: ['pods'], namespace: 'shop' }],
@@ -91,7 +91,7 @@ const work = {
   allowed: { lab: reader, lines: [`${bind}=edit`] },
   unapplied: { lab: offers, lines: [`${create} --dry-run=client -o yaml > cm.yaml`, answer] },
   error: { lab: offers, lines: [`${create} --from-literal`, answer] },
-  unverified: { lab: unstated, lines: ['k create cm offers -n shop --from-literal=size=small'], isTest: true },
+  unverified: { lab: stated, lines: [create], isTest: true },
   omitted: { lab: itemized, lines: [createSize], isTest: true },
 } satisfies Partial<Record<SlipKind, Work>>;
 
@@ -299,4 +299,10 @@ it('finds an item that was left out in an exam, unless its task is flagged', asy
     [70, ['omitted']],
     [70, []],
   ]);
+});
+
+it('saves no slip for a value that the task does not state, even if the answer was not verified', async () => {
+  const learner = new Learner();
+  await learner.answer({ lab: unstated, lines: [`${create} --from-literal=size=small`], isTest: true });
+  expect(learner.saved).toEqual([]);
 });

@@ -9,7 +9,7 @@ const world = clusterAfter(['kubectl create configmap settings --from-literal=mo
 function listInputs(...fields: object[]): string[][] {
   const checks = fields.map((each, i) => ({ id: `check-${i}`, kind: 'object', title: 'x', weight: 10, ...each }));
   const files = { 'test.sh': 'test -f /tmp/done || kubectl get secret token -n shop' };
-  const { results } = gradeLab({ checks, files }, world.fork(), { objects: {}, files: {} }, () => undefined);
+  const { results } = gradeLab({ task: '', checks, files }, world.fork(), { objects: {}, files: {} }, () => undefined);
   return results.map(({ inputs }) =>
     Object.values({ ...inputs })
       .flat()

@@ -16,7 +16,7 @@ function gradeTogether(start: LabCluster, ...fields: object[]): { findings: stri
     return graded.fork();
   };
   const checks = fields.map((each, i) => ({ id: `check-${i}`, kind: 'converge', title: 'x', weight: 10, ...each }));
-  const { results } = gradeLab({ checks, files: {} }, counting, { objects: {}, files: {} }, () => undefined);
+  const { results } = gradeLab({ task: '', checks, files: {} }, counting, { objects: {}, files: {} }, () => undefined);
   return { findings: results.map(({ findings }) => findings.map((one) => `${one.expected} | ${one.found}`)), copies };
 }
 

@@ -122,3 +122,16 @@ it('gives the record as the reason for a sprint', () => {
   });
   expect(planSprint(new StudyModel(student.store))?.cause).toEqual({ kind: 'sprint-record', record: 200 });
 });
+
+it('plans drills for a slip that has cost points only once it has occurred twice', () => {
+  const student = new Student();
+  const loseToSlip = (skill: string): string[] => {
+    student.test(skill, { points: 0, slips: [slip('name', 100)], lostSkills: [skill] });
+    student.sleep();
+    return student.progress.plan().items.flatMap(({ id, cause }) => (cause.kind === 'slip-habit' ? id : []));
+  };
+  student.progress.setGoal({ experience: 'some', minutes: 60 });
+
+  expect(loseToSlip('rbac')).toEqual([]);
+  expect(loseToSlip('services')).toEqual(['slip-name']);
+});

@@ -374,3 +374,35 @@ it('relates drills to a lab by its subject, not by a common verb', () => {
     'dr-curl-host',
   ]);
 });
+
+const readHomeFile = (name: string): string | undefined =>
+  store.drillSlot.withCluster(({ state }) => state.base.files[`/home/candidate/${name}`]?.text);
+
+it("keeps the user's draft when it shows the solution", () => {
+  session.drills.start('dr-generate-emptydir');
+  type('echo draft > p.yaml');
+  session.drills.giveUp();
+
+  expect(readHomeFile('p.yaml')).toBe('draft\n');
+});
+
+it("renames a draft that is in the solution's way", () => {
+  session.drills.start('dr-lookup-kustomization');
+  type('echo draft > pod.yaml');
+  session.drills.giveUp();
+
+  expect(readHomeFile('pod.yaml.draft')).toBe('draft\n');
+  expect(readHomeFile('pod.yaml')).toMatch(/^apiVersion: v1\n/);
+});
+
+it('does not correct a name to the one that Kustomize generates', () => {
+  session.drills.start('dr-lookup-kustomization');
+  const [, , name, literal] = namesInGoal();
+  type(
+    `echo '{resources: [pod.yaml], configMapGenerator: [{name: ${name}, literals: [${literal}]}]}' > kustomization.yaml`,
+  );
+  type('k apply -k .');
+
+  const [slip] = session.drills.giveUp().result?.slips ?? [];
+  expect(slip?.mistake).toEqual({ kind: 'value', subject: expect.any(String) });
+});

@@ -5,11 +5,11 @@ import { copyClusterState } from '#cluster/copy.ts';
 import { diagnose } from '#practice/diagnosis/index.ts';
 import { forkCluster } from '#practice/diagnosis/scripts.ts';
 import { listFailures } from '#practice/diagnosis/trial.ts';
-import type { DiagnosisResult, Work } from '#practice/diagnosis/types.ts';
+import type { Diagnosis, DiagnosisResult, Work } from '#practice/diagnosis/types.ts';
 import type { CheckResult, Lab } from '#practice/labs/index.ts';
 import type { Opened } from '#practice/progress/index.ts';
 import type { PreparedLabCluster } from '#practice/runner/prepare.ts';
-import { formatHint } from '#practice/session/hints/text.ts';
+import { formatHint, type Hint } from '#practice/session/hints/text.ts';
 import { chooseHints } from '#practice/session/labs/hintSeries.ts';
 import { createMemorySessionStore } from '#practice/session/memoryStore.ts';
 import { maxDiagnosisWork } from '#practice/session/review/diagnosis.ts';
@@ -18,20 +18,28 @@ import { initialClusterState } from '../../labs/learner.ts';
 
 type Diagnoser = (results: readonly CheckResult[]) => DiagnosisResult;
 
-/** Returns each hint as Markdown. Without `diagnoseOpenLab`, the user has not changed anything. */
-function readHints(lab: Lab, { state, before }: PreparedLabCluster, diagnoseOpenLab?: Diagnoser): string[] {
-  const words = loadTranslations('en');
+/** Without `diagnoseOpenLab`, the user has not changed anything. `shown` is the diagnosis that a check has just shown. */
+export function listHints(
+  lab: Lab,
+  { state, before }: Pick<PreparedLabCluster, 'state' | 'before'>,
+  diagnoseOpenLab?: Diagnoser,
+  shown?: Diagnosis,
+): readonly Hint[] {
   const store = createMemorySessionStore([], initialClusterState, () => state.sim.now);
   store.enter(copyClusterState(state));
   const reviews = {
     mayHaveStarted: () => diagnoseOpenLab !== undefined,
-    isChecked: () => false,
+    isChecked: () => shown !== undefined,
     diagnoseOpenLab: diagnoseOpenLab ?? (() => expect.unreachable()),
   };
 
-  const series = chooseHints(store, reviews, lab, { before } as Opened, words);
-  return series?.hints.map((hint) => formatHint(hint, words)) ?? [];
+  const opened = { before, diagnosisShown: shown?.key } as Opened;
+  return chooseHints(store, reviews, lab, opened, loadTranslations('en'))?.hints ?? [];
 }
+
+/** Returns each hint as Markdown. */
+const readHints = (lab: Lab, start: PreparedLabCluster, diagnoseOpenLab?: Diagnoser): string[] =>
+  listHints(lab, start, diagnoseOpenLab).map((hint) => formatHint(hint, loadTranslations('en')));
 
 const commandBlock = /^(`{3,})\w*\n([\s\S]*?)\n\1$/gm;
 

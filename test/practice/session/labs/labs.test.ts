@@ -15,7 +15,7 @@ const lab: Lab = {
   difficulty: 1,
   minutes: 3,
   profile: 'standard',
-  task: 'Do it.',
+  task: 'Create `web-front` in `shop`.',
   hints: ['First.', 'Second.'],
   prepare: ['kubectl create namespace shop', 'kubectl create configmap prices -n shop --from-literal=apple=3'],
   given: ['list.txt'],

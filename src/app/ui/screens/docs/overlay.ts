@@ -1,7 +1,13 @@
 // Opens and closes the documentation, and hands its examples to the editor or the terminal underneath.
 import { type DocsPage, type FoundPage, manifestFileName, type PagePart } from '#practice/labs/index.ts';
+import type { DocsPassage } from '#practice/labs/pages/passages.ts';
 import { rulesOf } from '#practice/session/index.ts';
 import type { App, DocsTarget, KeptPage } from '../../context.ts';
+
+export interface OpenPage extends FoundPage {
+  /** The page opens here instead of at the matches of `words`. */
+  passage?: DocsPassage;
+}
 
 export class DocsOverlay {
   isOpen = false;
@@ -9,7 +15,9 @@ export class DocsOverlay {
   /** The working view underneath, whose terminal receives copied examples. */
   work: DocsTarget | undefined;
   /** The page that has the focus. */
-  reading: FoundPage | undefined;
+  reading: OpenPage | undefined;
+  /** How often it has opened at a passage. Each time, it forgets its position and its search. */
+  jumps = 0;
   /** The pages for the current task. */
   related: readonly DocsPage[] = [];
   /** Identifies the task. The documentation keeps its position only while this stays the same. */
@@ -20,8 +28,8 @@ export class DocsOverlay {
 
   constructor(private readonly app: App) {}
 
-  /** Opens at `page` if given. Otherwise, opens where the user left off, or for a new task at the list. */
-  open(work?: DocsTarget, page?: DocsPage): void {
+  /** Opens at `place` if given. Otherwise, opens where the user left off, or for a new task at the list. */
+  open(work?: DocsTarget, place?: DocsPage | DocsPassage): void {
     const { screen, exam, session } = this.app;
     this.related = screen.listPages?.() ?? [];
     const open = screen.isOfLab ? session.current() : undefined;
@@ -34,7 +42,14 @@ export class DocsOverlay {
     this.isOpen = true;
     this.wasOpened = true;
     this.work = work;
-    if (page) this.reading = { page, words: [] };
+    if (place && 'section' in place) this.openPassage(place);
+    else if (place) this.reading = { page: place, words: [] };
+  }
+
+  private openPassage(passage: DocsPassage): void {
+    const page = this.app.session.pages.all().find(({ id }) => id === passage.page.id);
+    this.reading = page && { page, words: [], passage };
+    this.jumps += 1;
   }
 
   readonly close = (): void => {

@@ -1,12 +1,7 @@
 // An open documentation page, with a selected example and the matches of the search.
 import { type ReactNode, useLayoutEffect, useMemo, useState } from 'react';
-import {
-  bestMatchingLines,
-  codeBlockLines,
-  type FoundPage,
-  type PagePart,
-  splitPageParts,
-} from '#practice/labs/index.ts';
+import { bestMatchingLines, codeBlockLines, type PagePart, splitPageParts } from '#practice/labs/index.ts';
+import { type DocsPassage, listSections } from '#practice/labs/pages/passages.ts';
 import type { App, KeptPage } from '../../context.ts';
 import { type Action, closeAction } from '../../frame/actions.ts';
 import { useApp } from '../../frame/hooks.ts';
@@ -20,7 +15,7 @@ import type { TextStyle } from '../../text/textStyle.ts';
 import { formatPageTitle } from '../../text/titles.ts';
 import { fitToWidth, stripStyles } from '../../text/width.ts';
 import { DocsFrame, measureDocs } from './frame.tsx';
-import type { DocsOverlay } from './overlay.ts';
+import type { DocsOverlay, OpenPage } from './overlay.ts';
 
 /** A fenced code block and its line range. */
 interface CodeExample {
@@ -32,26 +27,48 @@ interface CodeExample {
 /** The number of lines shown above a line that was jumped to. */
 const contextLines = 3;
 
-function renderPage({ page, words }: FoundPage, style: TextStyle) {
+/** Returns the indexes of the lines of a passage that have its term, or else that of its heading. */
+function findPassageLines(
+  lines: readonly string[],
+  headings: readonly number[],
+  index: number,
+  { term }: DocsPassage,
+): number[] {
+  const first = headings[index] ?? 0;
+  const own = [...lines.keys()].slice(first, headings[index + 1]);
+  const matches = own.filter((y) => term !== undefined && lines[y]?.includes(term));
+  return matches.length > 0 ? matches : [first];
+}
+
+function renderPage({ page, words, passage }: OpenPage, style: TextStyle) {
   const { width } = style;
   const theme = { ...style.theme, hasBoldNames: true };
   const lines: string[] = [...renderMarkdown(`# ${formatPageTitle(style.translations, page)}`, width, theme), ''];
   const examples: CodeExample[] = [];
-  for (const part of splitPageParts(page)) {
+  const sections = listSections(page);
+  const headings = [0];
+  for (const part of sections.flatMap(splitPageParts)) {
     const first = lines.length;
+    if (part.fence === undefined && part.text.startsWith('## ')) headings.push(first);
     if (part.fence === undefined) lines.push(...renderMarkdown(part.text, width, theme));
     else lines.push(...renderCodeLines(codeBlockLines(part), width, theme, languageOfFence(part.fence)));
     if (/^(yaml|bash)/.test(part.fence ?? '')) examples.push({ part, first, last: lines.length - 1 });
     lines.push('');
   }
   lines.push(...docsLinkLines(page.docs, style).slice(1));
+  if (passage) {
+    const index = sections.findIndex(({ id }) => id === passage.section.id);
+    const matches = findPassageLines(lines.map(stripStyles), headings, index, passage);
+    return { lines, examples, matches, heading: headings[index] };
+  }
+
   // A page that is found by its title opens at its start.
   const others = words.filter((word) => !page.title.toLowerCase().includes(word.toLowerCase()));
   return { lines, examples, matches: bestMatchingLines(lines.map(stripStyles), others.length > 0 ? words : []) };
 }
 
 /** The page is rendered once for each width, and not for each keystroke in the terminal. */
-function keepPage(app: App, found: FoundPage, first: number, example: number): KeptPage {
+function keepPage(app: App, found: OpenPage, first: number, example: number): KeptPage {
   let rendered: ({ width: number } & ReturnType<typeof renderPage>) | undefined;
   const render = (width: number) => {
     if (rendered?.width !== width) rendered = { width, ...renderPage(found, app.textStyle(width)) };
@@ -60,16 +77,21 @@ function keepPage(app: App, found: FoundPage, first: number, example: number): K
   return { first, lines: (width) => render(width).lines, findExample: (width) => render(width).examples[example] };
 }
 
-/** Renders a page, and returns it with the line at which it opens: just above its first match. */
-function usePage(docs: DocsOverlay, found: FoundPage) {
+/** Renders a page, and returns it with the line at which it opens: just above its first match, or the heading of its passage if that match is then in view. */
+function usePage(docs: DocsOverlay, found: OpenPage) {
   const app = useApp();
   const { width, height } = measureDocs(app, docs);
   const page = useMemo(() => renderPage(found, app.textStyle(width)), [app, found, width]);
-  return { ...page, width, height, start: Math.max(0, (page.matches[0] ?? 0) - contextLines) };
+  const {
+    matches: [match = 0],
+    heading = -height,
+  } = page;
+  const start = match - heading < height - contextLines ? heading : match - contextLines;
+  return { ...page, width, height, start: Math.max(0, start) };
 }
 
 /** The page that is selected in the list. */
-export function PagePreview({ docs, found }: { docs: DocsOverlay; found: FoundPage }) {
+export function PagePreview({ docs, found }: { docs: DocsOverlay; found: OpenPage }) {
   const { lines, start, height } = usePage(docs, found);
   return <Lines lines={lines.slice(start)} height={height} />;
 }
@@ -85,7 +107,7 @@ const nextMatchAction = (run: () => void): Action => ({
 
 interface PageReaderProps {
   docs: DocsOverlay;
-  found: FoundPage;
+  found: OpenPage;
   list: ReactNode;
   /** They follow the page's own. */
   actions: Action[];

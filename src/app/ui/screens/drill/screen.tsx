@@ -1,6 +1,5 @@
 // A round of drills: the goal, the last verdict and the terminal.
 import { useLayoutEffect } from 'react';
-import { errorMessage } from '#lib/errors.ts';
 import type { DrillHint, DrillRound, DrillView } from '#practice/session/index.ts';
 import type { App, AppScreen } from '../../context.ts';
 import { type Action, enterAction } from '../../frame/actions.ts';
@@ -18,6 +17,7 @@ import {
 } from '../../text/drillFeedback.ts';
 import { formatClockDuration } from '../../text/duration.ts';
 import { renderBar } from '../../text/glyphs.ts';
+import { describeError } from '../../text/promptCommands.ts';
 import { formatSprintPace, renderSprintMarks } from '../../text/sprint.ts';
 import { formatDrillTitle } from '../../text/titles.ts';
 import { roundResultScreen } from '../results/round.tsx';
@@ -44,7 +44,7 @@ function runReportingErrors(app: App, action: () => void): void {
   try {
     app.runAction(action);
   } catch (error) {
-    app.showMessage(errorMessage(error));
+    app.showMessage(describeError(app.deps.translations, error));
   }
 }
 

@@ -1,28 +1,27 @@
-// `cka-lab check`, `submit`, `why`, `hint`, `task` and `next` at the app's prompt.
-import { errorMessage } from '#lib/errors.ts';
+// `cka-lab check`, `submit`, `why`, `hint`, `task`, `next`, `review` and `reset` at the app's prompt.
 import type { LabCommandHandler, LabCommandResult } from '../../appDeps.ts';
 import type { App } from '../../context.ts';
-import { translateSentence } from '../../text/titles.ts';
+import { describeError, isPromptCommand, type PromptCommand, promptCommands } from '../../text/promptCommands.ts';
 import { describeItem } from '../home/itemText.ts';
 import { startLab } from './start.ts';
 import { whyCommand } from './why.ts';
 
-const commandNames = ['check', 'submit', 'hint', 'task', 'next'] as const;
-
-type CommandName = (typeof commandNames)[number];
-
 type LabCommand = (isTerminal: boolean) => LabCommandResult;
 
-/** Only a test has `submit`. */
-export type LabCommands = Readonly<Record<Exclude<CommandName, 'submit'>, LabCommand> & { submit?: LabCommand }>;
+export interface LabCommands
+  extends Readonly<Record<Exclude<PromptCommand, 'submit' | 'reset' | 'review' | 'why'>, LabCommand>> {
+  /** Only a test has it. */
+  readonly submit?: LabCommand;
+  readonly reset?: LabCommand;
+  /** Shows the result, or goes back to the state before a command. Only a recorded lab has it. */
+  readonly review?: (command: number | undefined) => LabCommandResult;
+}
 
 const formatUsage = (app: App): string => `${app.translate('lab.commands.usage')}
 
-${[...commandNames, 'why'].map((name) => `  ${name.padEnd(8)}${app.translate(`lab.commands.${name}`)}\n`).join('')}
+${promptCommands.map((name) => `  ${name.padEnd(8)}${app.translate(`lab.commands.${name}`)}\n`).join('')}
 ${app.translate('lab.commands.more')}
 `;
-
-const isCommandName = (name: string): name is CommandName => commandNames.some((known) => known === name);
 
 export const createLabCommandHandler =
   (app: App, commands: LabCommands): LabCommandHandler =>
@@ -30,7 +29,7 @@ export const createLabCommandHandler =
     const [name = 'help', ...rest] = args;
     // In Cobra's protocol, directive 4 turns off the completion of files.
     if (name === '__complete')
-      return { status: 0, stdout: [...(args.length === 2 ? [...commandNames, 'why'] : []), ':4\n'].join('\n') };
+      return { status: 0, stdout: [...(args.length === 2 ? promptCommands : []), ':4\n'].join('\n') };
     const usage = formatUsage(app);
     const fail = (key: string, more = ''): LabCommandResult => ({
       status: 1,
@@ -40,18 +39,27 @@ export const createLabCommandHandler =
       try {
         return app.runAction(action);
       } catch (error) {
-        return { status: 1, stderr: `cka-lab: ${translateSentence(app.deps.translations, errorMessage(error))}\n` };
+        return { status: 1, stderr: `cka-lab: ${describeError(app.deps.translations, error)}\n` };
       }
     };
-    if (name === 'why') return attempt(() => whyCommand(app, args.slice(1), isTerminal, shell, columns));
-    if (name === 'help' || args.includes('--help') || args.includes('-h')) return { status: 0, stdout: usage };
-    if (!isCommandName(name)) return fail('lab.commands.unknown', usage);
+    const isHelp = name === 'help' || args.includes('--help') || args.includes('-h');
+    if (isHelp && name !== 'why') return { status: 0, stdout: usage };
+    if (!isPromptCommand(name)) return fail('lab.commands.unknown', usage);
+    if (name === 'why') return attempt(() => whyCommand(app, rest, isTerminal, shell, columns));
+
+    if (name === 'review') {
+      const { review } = commands;
+      const [matched, command] = /^(?:--retry[ =]([1-9]\d{0,5}))?$/.exec(rest.join(' ')) ?? [];
+      if (matched === undefined) return fail('lab.commands.reviewUsage');
+      return review ? attempt(() => review(command ? Number(command) : undefined)) : fail('lab.commands.onlyInLab');
+    }
 
     // `--verbose` prints what a pipe would get.
     const isVerbose = (name === 'check' || name === 'submit') && rest[0] === '--verbose';
     if (rest.length > Number(isVerbose)) return fail('lab.commands.noArguments');
     const command = commands[name];
-    return command ? attempt(() => command(isTerminal && !isVerbose)) : fail('test.none');
+    if (!command) return fail(name === 'submit' ? 'test.none' : 'lab.commands.onlyInLab');
+    return attempt(() => command(isTerminal && !isVerbose));
   };
 
 /** The commands in the sandbox and the tutorial, where no lab is open. */

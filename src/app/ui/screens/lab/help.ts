@@ -1,9 +1,12 @@
 // The help panels of a lab: the last check, and the hints.
 
-import { formatDiagnosis } from '#practice/diagnosis/phrases.ts';
+import { findItemPassage, formatDiagnosis } from '#practice/diagnosis/phrases.ts';
+import type { RepairStep } from '#practice/diagnosis/types.ts';
 import { type CheckResult, checkStatusOf, type LabScore } from '#practice/labs/index.ts';
 import { groupByItem, type ItemResult } from '#practice/labs/items/results.ts';
+import type { DocsPassage } from '#practice/labs/pages/passages.ts';
 import { findEvidenceLine } from '#practice/session/hints/evidence.ts';
+import { namePassageWithTerm } from '#practice/session/hints/text.ts';
 import {
   type CheckDiagnosis,
   type Diagnosis,
@@ -13,14 +16,16 @@ import {
 } from '#practice/session/index.ts';
 import type { StagedResult } from '#practice/session/review/index.ts';
 import type { App } from '../../context.ts';
-import { listCheckNotes, renderRepairStep } from '../../text/diagnosis.ts';
+import { formatKey } from '../../frame/actions.ts';
+import { type KeyMeaning, keyTable } from '../../frame/keys.ts';
+import { listCheckNotes, renderPassage, renderRepairStep } from '../../text/diagnosis.ts';
 import { type MarkName, renderMark, renderSegments } from '../../text/glyphs.ts';
 import { splitInlineCode } from '../../text/inlineCode.ts';
 import { renderItemNumber, renderItemRow } from '../../text/items.ts';
 import { hangIndent, type TextStyle, wrapText } from '../../text/textStyle.ts';
 import { alignLeftRight } from '../../text/width.ts';
 import { wrapSpans } from '../../text/wrap.ts';
-import { listShownResults, maxFindings, mergeRepeatedFindings } from '../pager/checks.ts';
+import { listShownResults, maxFindings, mergeRepeatedFindings, renderLabeled } from '../pager/checks.ts';
 import {
   isRepeatedFailure,
   listItemFailures,
@@ -41,12 +46,23 @@ interface CheckListOptions {
   /** A diagnosis says more than what a check has expected and found. */
   isDiagnosed: boolean;
   hasPoints?: boolean;
+  /** Set to name the passage of Docs for each lost item. */
+  diagnosis?: Diagnosis | undefined;
+}
+
+function renderItemPassage(
+  diagnosis: Diagnosis | undefined,
+  results: readonly CheckResult[],
+  style: TextStyle,
+): string[] {
+  const passage = findItemPassage(diagnosis, results);
+  return passage ? renderLabeled('report.columns.docs', namePassageWithTerm(passage), style) : [];
 }
 
 /** Lists the failed checks, and counts the others. If none has failed, it lists all. */
 export function renderChecks(
   results: readonly CheckResult[],
-  { isDiagnosed, hasPoints }: CheckListOptions,
+  { isDiagnosed, hasPoints, diagnosis }: CheckListOptions,
   style: TextStyle,
 ): HelpPart[] {
   const { theme, width, translations } = style;
@@ -78,6 +94,7 @@ export function renderChecks(
       return [
         { lines: renderRow('failed', result.title, [result]), rank: i === 0 ? 0 : 3 },
         ...(isDiagnosed ? [] : details),
+        { lines: renderItemPassage(diagnosis, [result], style), rank: optionalRank },
       ];
     }),
     { lines: renderRepeatedFailures(failed.length - listed.length, style), rank: 3 },
@@ -98,7 +115,7 @@ export function renderChecks(
 /** Lists the task's items, and the findings of the failed ones. `total` is what the whole task is worth. */
 export function renderItems(
   rows: readonly ItemResult[],
-  { concealed = {}, total, isDiagnosed }: Pick<LabScore, 'concealed'> & CheckListOptions & { total: number },
+  { concealed = {}, total, isDiagnosed, diagnosis }: Pick<LabScore, 'concealed'> & CheckListOptions & { total: number },
   style: TextStyle,
 ): HelpPart[] {
   const inner = { ...style, width: style.width - 3 };
@@ -111,7 +128,8 @@ export function renderItems(
       rank: row === first && i === 0 && !isDiagnosed ? 1 : optionalRank,
     }));
     const rank = row === first ? 0 : row.status === 'failed' ? 2 : 3;
-    return [{ lines: renderItemRow(row, style, total), rank }, ...details];
+    const passage = renderItemPassage(diagnosis, row.results, inner).map((line) => `   ${line}`);
+    return [{ lines: renderItemRow(row, style, total), rank }, ...details, { lines: passage, rank: optionalRank }];
   });
 }
 
@@ -213,15 +231,32 @@ function renderFound(line: string, { width, theme, translations }: TextStyle): s
   return hangIndent(`${renderMark('pointer', theme)} `, rows);
 }
 
+const nameKey = (meaning: KeyMeaning): string => formatKey(keyTable[meaning].key ?? '');
+
+function renderPassageOffer(passage: DocsPassage, style: TextStyle): string[] {
+  const offer = style.translations.format('diagnosis.hint.openPassage', { key: nameKey('docs') });
+  return hangIndent('  ', renderPassage(passage, { ...style, width: style.width - 2 }, offer));
+}
+
+/** A key goes back, in place of the command that does so outside the app. */
+function renderHintStep({ command, ...step }: RepairStep, style: TextStyle): HelpPart {
+  if (step.retry === undefined)
+    return { lines: renderRepairStep({ ...step, ...(command && { command }) }, style), ...(command && { command }) };
+
+  const offer = style.translations.format('diagnosis.hint.goBack', { key: nameKey('insert') });
+  return { lines: [...renderRepairStep(step, style), ...wrapText(offer, style.width)] };
+}
+
 /** The name of the action that shows the next hint, if there is one. */
 function nameNextHint({ number, of, topic }: RevealedHint): string | undefined {
   if (number >= of) return undefined;
-  return topic ? `hints.after.${number === of - 1 ? 'what' : topic}` : 'hints.next';
+  if (topic && number === of - 1) return 'hints.after.what';
+  return topic && topic !== 'rule' ? `hints.after.${topic}` : 'hints.next';
 }
 
 /** If the hint asks for evidence, the panel says when the user's output has shown it. `earlier` hints follow it. */
 export function hintHelp(app: App, hint: RevealedHint, earlier: readonly string[] = []): HelpContent {
-  const { text, number, of, topic, repair = [], evidence } = hint;
+  const { text, number, of, topic, repair = [], evidence, passage } = hint;
   const name = app.translate('actions.lab.hint.label');
   const renderHint = (markdown: string, mark: MarkName, style: TextStyle): string[] =>
     hangIndent(`${renderMark(mark, style.theme)} `, [...renderProse(markdown, { ...style, width: style.width - 2 })]);
@@ -230,6 +265,8 @@ export function hintHelp(app: App, hint: RevealedHint, earlier: readonly string[
     title: topic ? `${name}: ${app.translate(`diagnosis.hint.${topic}`)}` : name,
     note: `${renderSegments(number, of, 20, app.theme)} ${number}${app.theme.quiet(`/${of}`)}`,
     series: { key: 'hint', action: nameNextHint(hint) },
+    passage,
+    retry: repair.find(({ retry }) => retry !== undefined)?.retry,
     namesFailure: true,
     readVersion: () => found,
     onOutput(command, output) {
@@ -244,10 +281,8 @@ export function hintHelp(app: App, hint: RevealedHint, earlier: readonly string[
             ? renderHint(text, topic && topic !== 'where' ? 'cause' : 'link', style)
             : renderFound(found, style),
       },
-      ...repair.map((step) => ({
-        lines: renderRepairStep(step, style),
-        ...(step.command && { command: step.command }),
-      })),
+      ...(passage ? [{ lines: renderPassageOffer(passage, style) }] : []),
+      ...repair.map((step) => renderHintStep(step, style)),
       ...earlier.toReversed().map((one) => ({ lines: ['', ...renderHint(one, 'none', style)], rank: optionalRank })),
     ],
   };

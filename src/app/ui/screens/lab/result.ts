@@ -1,7 +1,7 @@
 // The result of the open lab, or of the test that has become it.
 
 import type { ProgressChanges } from '#practice/progress/study/index.ts';
-import { listDiagnosisHints } from '#practice/session/hints/text.ts';
+import { listResultHints } from '#practice/session/hints/text.ts';
 import { type ResultSlips, rulesOf } from '#practice/session/index.ts';
 import type { App } from '../../context.ts';
 import { closeAction, homeAction } from '../../frame/actions.ts';
@@ -16,6 +16,7 @@ import { describeEstimateChange, describeTime } from '../results/summary.tsx';
 import { taskResultScreen } from '../results/task.tsx';
 import { disputeAction } from './dispute.ts';
 import { renderPendingDiagnosis, type ShownCheck } from './help.ts';
+import { goBackInOpenLab } from './start.ts';
 
 export interface LabOutcome extends ShownCheck {
   isTest: boolean;
@@ -79,7 +80,7 @@ export function showLabResult(app: App, outcome: LabOutcome, resume: (withSoluti
   };
   const readFirst = () => {
     const found = diagnosis.read().diagnosis;
-    return found && hintAt(listDiagnosisHints(found, deps.translations), 2);
+    return found && hintAt(listResultHints(found, deps.translations), 2);
   };
   app.show(
     taskResultScreen(app, {
@@ -100,7 +101,11 @@ export function showLabResult(app: App, outcome: LabOutcome, resume: (withSoluti
       hasPoints: isTest,
       hints: score.passed
         ? undefined
-        : { readFirst, reveal: (atLeast) => session.hint(deps.translations, { atLeast }) },
+        : {
+            readFirst,
+            reveal: (atLeast) => session.hint(deps.translations, { atLeast }),
+            goBack: (command) => goBackInOpenLab(app, command),
+          },
       attempt,
       next: [...(score.passed ? [] : [finish]), nextRowAfter(app, open)],
       actions: [

@@ -35,7 +35,7 @@ import { LiveGrader } from './liveGrader.ts';
 import { TaskObjects } from './objects.tsx';
 import { type LabOutcome, showLabResult } from './result.ts';
 import { revealSolutionStep, solutionAction } from './solution.ts';
-import { resetAction, stopAction } from './start.ts';
+import { goBackInOpenLab, listGoBackActions, resetAction, stopAction } from './start.ts';
 import { followCheck, followHint, useTicks } from './ticks.ts';
 
 /** How often the timer is read, in seconds. It stops when the user is away. */
@@ -200,6 +200,7 @@ function listLabActions(context: LabContext): Action[] {
       priority: solved ? undefined : 8,
       run: () => app.busy(app.translate('lab.findingHint'), () => hint(context)),
     },
+    ...listGoBackActions(panes.help?.retry, (command) => goBackInOpenLab(app, command)),
     solutionAction(app, panes),
     {
       name: 'lab.result',
@@ -241,6 +242,16 @@ function listCommands(context: LabContext, task: TaskText): LabCommands {
       return { status: 0, stdout: `${title}\n${isTerminal ? '' : `${text.trimEnd()}\n`}` };
     }),
     task: createTaskCommand(app, panes, task),
+    review: (command) =>
+      inMode('practice', () => {
+        if (command === undefined) openResult(context);
+        else goBackInOpenLab(app, command);
+        return { status: 0 };
+      })(true),
+    reset() {
+      goBackInOpenLab(app, 0);
+      return { status: 0 };
+    },
     next: inMode('practice', () => {
       // An earlier command of the same line may have solved the lab.
       const latest = app.session.opened();

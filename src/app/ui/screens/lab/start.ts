@@ -15,14 +15,44 @@ export function enterLab(app: App, { title }: Pick<Lab, 'title'>, prepare: () =>
   });
 }
 
-export function resetAction(app: App, lab: Lab, priority?: number): Action {
-  const reset = (): void => enterLab(app, lab, () => app.session.reset());
-  return {
-    name: 'lab.reset',
-    key: 'restart',
-    priority,
-    run: () => app.confirmDiscard(app.translate('lab.reset'), reset),
-  };
+function resetLab(app: App, lab: Lab): void {
+  app.confirmDiscard(app.translate('lab.reset'), () => enterLab(app, lab, () => app.session.reset()));
+}
+
+export const resetAction = (app: App, lab: Lab, priority?: number): Action => ({
+  name: 'lab.reset',
+  key: 'restart',
+  priority,
+  run: () => resetLab(app, lab),
+});
+
+/**
+ * Continues an attempt from the state before a command, or with 0 starts its lab again. Leaving the open attempt for an
+ * earlier state of itself needs no confirmation, because its record stays.
+ */
+export function goBack(app: App, lab: Pick<Lab, 'id' | 'title'>, attempt: number | undefined, command: number): void {
+  const { reviews } = app.session;
+  if (attempt === undefined || command === 0) {
+    startLab(app, lab);
+    return;
+  }
+
+  // The terminals must stay open if the number is wrong.
+  reviews.validateRetry(attempt, command);
+  const retry = (): void => reviews.retry(attempt, command, app.translate('review.earlierCommands'));
+  if (attempt === reviews.findCurrent()) enterLab(app, lab, retry);
+  else startLab(app, lab, retry);
+}
+
+export function goBackInOpenLab(app: App, command: number): void {
+  const { lab } = app.session.opened();
+  if (command === 0) resetLab(app, lab);
+  else goBack(app, lab, app.session.reviews.findCurrent(), command);
+}
+
+/** Takes the key that inserts the commands of any other repair. */
+export function listGoBackActions(command: number | undefined, run: (command: number) => void): Action[] {
+  return command === undefined ? [] : [{ name: 'hints.goBack', key: 'insert', priority: 10, run: () => run(command) }];
 }
 
 export const hasUnsavedWork = ({ session }: App, open: OpenLab | undefined): open is OpenLab & { solved: false } =>

@@ -1,5 +1,7 @@
 // The exam report: the score, the tasks that lost points first, and the hint for the selected one.
+
 import { useMemo, useState } from 'react';
+import { findItemPassage } from '#practice/diagnosis/phrases.ts';
 import { isHardExam, listLossesFirst } from '#practice/progress/index.ts';
 import { type ProgressChanges, placementTest } from '#practice/progress/study/index.ts';
 import type { SavedDiagnosis } from '#practice/review/record.ts';
@@ -185,8 +187,10 @@ function listTaskActions(subject: ReportedTask, onDispute: () => void, onShown: 
     },
   };
   const openDocs = (): void => {
+    const { diagnosis } = readTask();
+    const passage = diagnosis?.gap?.passage ?? findItemPassage(diagnosis, results);
     const found = app.session.labs().find((one) => one.lab.id === lab)?.lab;
-    app.docs.open(undefined, found && app.session.pages.for(found)[0]);
+    app.docs.open(undefined, passage ?? (found && app.session.pages.for(found)[0]));
   };
   return [
     { ...selectAction, priority: 4 },
@@ -258,7 +262,7 @@ function ExamResult({ initial, readMistakes, onShown, back, notice }: ExamResult
   const actions = [
     isAtEnd ? enterAction(() => app.navigate('home'), 'home') : enterAction(finish.run, finish.action),
     ...listTaskActions(subject, dispute, onShown),
-    ...hintActions,
+    ...hintActions.filter(({ key }) => key !== 'docs'),
     examSolutionAction(subject),
     ...listReportActions(app, report),
     back,

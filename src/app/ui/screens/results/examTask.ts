@@ -2,7 +2,7 @@
 
 import { groupByItem } from '#practice/labs/items/results.ts';
 import { listChainHints } from '#practice/session/hints/chain.ts';
-import { listDiagnosisHints } from '#practice/session/hints/text.ts';
+import { listResultHints } from '#practice/session/hints/text.ts';
 import type { ExamReport, RevealedHint, TaskReport } from '#practice/session/index.ts';
 import type { App } from '../../context.ts';
 import { type Action, backAction } from '../../frame/actions.ts';
@@ -13,7 +13,7 @@ import { type TextStyle, wrapText } from '../../text/textStyle.ts';
 import { describeWrongHost } from '../../text/wrongHost.ts';
 import { renderChecks, renderItems } from '../lab/help.ts';
 import { readSolution } from '../lab/solution.ts';
-import { openLab, openRepair } from '../lab/start.ts';
+import { goBack, openLab, openRepair } from '../lab/start.ts';
 import type { HelpPart } from '../work/fit.ts';
 import { type HintSource, hintAt } from './hints.tsx';
 import type { NextRow } from './next.tsx';
@@ -34,25 +34,32 @@ export const renderWrongHost = ({ deps, size }: App, task: TaskReport): HelpPart
   task.wrongHost ? [{ lines: [...wrapText(describeWrongHost(task, deps.translations), size.columns - 2), ''] }] : [];
 
 export function renderTaskGrading(task: TaskReport, isDiagnosed: boolean, style: TextStyle): HelpPart[] {
+  const { diagnosis } = task;
   const items = groupByItem(task.text, task.results);
   return items
-    ? renderItems(items, { total: task.weight, isDiagnosed }, style)
-    : renderChecks(task.results, { isDiagnosed }, style);
+    ? renderItems(items, { total: task.weight, isDiagnosed, diagnosis }, style)
+    : renderChecks(task.results, { isDiagnosed, diagnosis }, style);
 }
 
-export function listTaskHints({ app, readTask }: ReportedTask): HintSource | undefined {
+export function listTaskHints(subject: ReportedTask): HintSource | undefined {
+  const { app, readTask } = subject;
   const { translations } = app.deps;
   // The result begins with the hint before the repair.
   const reveal = (number?: number): RevealedHint | undefined => {
     const { diagnosis, chain, hosts: [host = 'base'] = [] } = readTask();
     const series = diagnosis
-      ? listDiagnosisHints(diagnosis, translations)
+      ? listResultHints(diagnosis, translations)
       : chain && listChainHints(chain, host, translations);
     return series && hintAt(series, number ?? Math.max(1, series.hints.length - 1));
   };
 
-  const { opened, attempted, points } = readTask();
-  return opened && points < 100 ? { readFirst: () => (attempted ? reveal() : undefined), reveal } : undefined;
+  const { opened, attempted, points, lab, title } = readTask();
+  if (!opened || points >= 100) return undefined;
+  return {
+    readFirst: () => (attempted ? reveal() : undefined),
+    reveal,
+    goBack: (command) => goBack(app, { id: lab, title }, findAttempt(subject), command),
+  };
 }
 
 /** A task that is solved or repaired starts anew, unless it is in progress. */
@@ -107,6 +114,7 @@ export function showTaskResult(subject: ReportedTask, dispute: Action, onShown: 
       // The findings would reveal the faults of a task that the user may still want to solve.
       results: attempted ? task.results : [],
       renderPreface: () => renderWrongHost(app, task),
+      readDiagnosis: () => subject.readTask().diagnosis,
       hasPoints: false,
       weight,
       hints: listTaskHints(subject),

@@ -4,11 +4,12 @@ import type { CheckResult } from '#practice/labs/index.ts';
 import type { HintSeries } from '#practice/session/hints/text.ts';
 import type { RevealedHint } from '#practice/session/index.ts';
 import type { App } from '../../context.ts';
-import type { Action } from '../../frame/actions.ts';
+import { type Action, docsAction } from '../../frame/actions.ts';
 import { useApp } from '../../frame/hooks.ts';
 import { Panel, panelRows } from '../../frame/panel.tsx';
 import { Lines } from '../../frame/text.tsx';
 import { hintHelp } from '../lab/help.ts';
+import { listGoBackActions } from '../lab/start.ts';
 import { renderCheckResult } from '../pager/checks.ts';
 import { fitParts, type HelpPart, joinParts } from '../work/fit.ts';
 
@@ -16,6 +17,8 @@ export interface HintSource {
   /** Undefined until the mistake is found, or if only a hint may reveal it. */
   readFirst(): RevealedHint | undefined;
   reveal(atLeast: number): RevealedHint | undefined;
+  /** Returns to the state before the command with this number, or with 0 to the start. */
+  goBack(command: number): void;
 }
 
 export function hintAt({ hints }: HintSeries, number: number): RevealedHint | undefined {
@@ -41,7 +44,9 @@ export function useResultHint(source: HintSource | undefined, subject = 0) {
   const action: Action = name
     ? { name, key: 'hint', priority: 8, run: reveal }
     : { name: 'hints.whole', key: 'hint', run: read };
-  return { help, actions: source ? [action] : [] };
+  const passage = help?.passage;
+  const docs = passage ? [{ ...docsAction(() => app.docs.open(undefined, passage)), priority: 7 }] : [];
+  return { help, actions: source ? [action, ...docs, ...listGoBackActions(help?.retry, source.goBack)] : [] };
 }
 
 /** Opens a page with the points and all findings of each check. */

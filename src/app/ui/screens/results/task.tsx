@@ -2,6 +2,7 @@
 import { useState } from 'react';
 import type { CheckResult, LabScore } from '#practice/labs/index.ts';
 import { groupByItem } from '#practice/labs/items/results.ts';
+import type { Diagnosis } from '#practice/session/index.ts';
 import { SessionError } from '#practice/session/index.ts';
 import type { AttemptReview, StagedResult } from '#practice/session/review/index.ts';
 import type { App, AppScreen } from '../../context.ts';
@@ -38,6 +39,8 @@ interface TaskResultContent {
   renderNotes?(style: TextStyle): string[];
   /** Returns what precedes the checks. */
   renderPreface?(): HelpPart[];
+  /** Set to name the passage of Docs for each lost item. */
+  readDiagnosis?(): Diagnosis | undefined;
   hasPoints: boolean;
   /** Undefined if the task is solved. */
   hints: HintSource | undefined;
@@ -85,9 +88,10 @@ function describeGrading(app: App, content: TaskResultContent, shown: readonly C
   const { task, results, checked, hasPoints, weight = 100 } = content;
   const style = app.textStyle(app.size.columns - 2);
   const items = groupByItem(task, results);
+  const diagnosis = content.readDiagnosis?.();
   const rows = items
-    ? renderItems(items, { ...checked, total: weight, isDiagnosed }, style)
-    : renderChecks(shown, { isDiagnosed, hasPoints }, style);
+    ? renderItems(items, { ...checked, total: weight, isDiagnosed, diagnosis }, style)
+    : renderChecks(shown, { isDiagnosed, hasPoints, diagnosis }, style);
   return {
     title: app.translate(items ? 'work.notes.task' : 'check.heading'),
     note: items ? '' : formatCheckCount(app, results),

@@ -1,5 +1,6 @@
 // What is open above the terminal, and how far it is scrolled.
 import { useState } from 'react';
+import type { DocsPassage } from '#practice/labs/pages/passages.ts';
 import type { KeptPage } from '../../context.ts';
 import type { TextStyle } from '../../text/textStyle.ts';
 import type { HelpPart } from './fit.ts';
@@ -10,6 +11,10 @@ export interface HelpContent {
   note?: string;
   /** The key that shows more, with the name of its action. It has none once everything is shown. */
   series?: { key: 'hint' | 'solution'; action: string | undefined };
+  /** Docs opens at this passage while the panel is shown. */
+  passage?: DocsPassage | undefined;
+  /** The panel offers to go back to the state before the command with this number, or with 0 to the start. */
+  retry?: number | undefined;
   /** Whether it is about a failing requirement, which a shortened task then keeps. */
   namesFailure?: boolean;
   /** Its essential lines may take rows from the terminal, as those about a failure do. */

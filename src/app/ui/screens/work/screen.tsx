@@ -88,23 +88,26 @@ function openDocs(app: App, props: WorkScreenProps, workActions: readonly Action
   const { panes, terminals, label, isGraded, title, note, readTimer } = props;
   const { tabs } = terminals;
   const measure = (): WorkLayout => measureWork(app, props, app.size.rows, [], true);
-  app.docs.open({
-    terminal: tabs.current,
-    keepPage(page) {
-      panes.showHelp(undefined);
-      panes.change({ page });
+  app.docs.open(
+    {
+      terminal: tabs.current,
+      keepPage(page) {
+        panes.showHelp(undefined);
+        panes.change({ page });
+      },
+      measure: () => ({ width: app.size.columns - 2, height: measure().lowerHeight - panelRows }),
+      view: (scope, docsNote, content) => (
+        <Screen
+          {...{ ...scope, label, isGraded, title, readTimer }}
+          actions={addWorkActions(scope.actions, workActions)}
+          note={note?.()}
+        >
+          <WorkBody {...props} tabs={tabs} layout={measure()} docs={{ note: docsNote, content }} />
+        </Screen>
+      ),
     },
-    measure: () => ({ width: app.size.columns - 2, height: measure().lowerHeight - panelRows }),
-    view: (scope, docsNote, content) => (
-      <Screen
-        {...{ ...scope, label, isGraded, title, readTimer }}
-        actions={addWorkActions(scope.actions, workActions)}
-        note={note?.()}
-      >
-        <WorkBody {...props} tabs={tabs} layout={measure()} docs={{ note: docsNote, content }} />
-      </Screen>
-    ),
-  });
+    panes.help?.passage,
+  );
 }
 
 /** From 120 columns, an editor shows the task beside the file. */
@@ -157,11 +160,12 @@ export function WorkScreen(props: WorkScreenProps) {
     return rendersItself;
   });
   const hasOwnInsert = isPaused || props.actions.some(({ key }) => key === 'insert');
+  const docsPriority = panes.help?.passage ? 10 : 4;
   // The menu names the ways to get help first, then the panes, and then the ways to leave.
   const isLeaving = ({ key }: Action): boolean => key === 'restart' || key === 'finish' || key === 'back';
   const actions: Action[] = [
     ...own.filter((action) => !isLeaving(action) && action.key !== 'live'),
-    { ...docsAction(() => openDocs(app, props, actions)), priority: hasNext ? undefined : 4 },
+    { ...docsAction(() => openDocs(app, props, actions)), priority: hasNext ? undefined : docsPriority },
     ...own.filter(({ key }) => key === 'live'),
     ...listScrollActions({ panes, layout, terminal }),
     ...paneActions(app, panes, layout),

@@ -7,9 +7,18 @@ import { findRightLine } from './correction.ts';
 import { findReplacedAnswer } from './fileMistakes.ts';
 import { findMistake, findRetractedLine, findSurplusChange, isUnsolvable } from './rule.ts';
 import { hasRunChangingCommand, hasWritten, listAcceptedWrites, listWrittenFiles } from './steps.ts';
-import type { AnswerStep, DrillSlip, DrillTask } from './types.ts';
+import type { AnswerStep, DrillMistake, DrillSlip, DrillTask } from './types.ts';
 
 export type { DrillSlip } from './types.ts';
+
+/** A tool can derive a name from one in the goal, as Kustomize adds a hash. The user never types it, so it is not shown. */
+function withoutGeneratedValues({ lab }: DrillTask, mistake: DrillMistake): DrillMistake {
+  const { kind, subject, expected = '' } = mistake;
+  const stem = /^(.+)-[a-z0-9]{5,}$/.exec(expected)?.[1];
+  const isGenerated =
+    stem !== undefined && lab.task.includes(stem) && !`${lab.task} ${lab.solution}`.includes(expected);
+  return isGenerated ? { kind: kind === 'name' ? 'value' : kind, subject } : mistake;
+}
 
 export class AnswerHistory {
   /** In the order in which they were typed. The drill is right the first time if there are none. */
@@ -46,7 +55,7 @@ export class AnswerHistory {
     const looksBack = !mistake && slips.length === 0;
     const replaced = looksBack && findReplacedAnswer(task, step, earlier);
     const retracted = looksBack && !replaced && !passed && findRetractedLine(task, step, earlier);
-    const slip = mistake ? { line, mistake } : replaced || retracted;
+    const slip = mistake ? { line, mistake: withoutGeneratedValues(task, mistake) } : replaced || retracted;
     this.hasRetracted = Boolean(retracted);
     this.steps.push(step);
     if (slip && !slips.some((known) => known.line === slip.line)) slips.push(slip);

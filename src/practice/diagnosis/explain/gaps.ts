@@ -1,0 +1,136 @@
+// Decides whether the task states what a repair writes. If it does not, the mistake is a gap in knowledge, and no slip.
+import { workHostOf } from '#cluster/state.ts';
+import { normalizeLines } from '../../labs/checks/file.ts';
+import { protects } from '../../labs/grade.ts';
+import { taskHosts } from '../../labs/index.ts';
+import { statesNamespace, statesPath, statesValue } from '../../labs/stated.ts';
+import type { Origin } from '../blame/index.ts';
+import { type Difference, isMissing, isPart, isSameSubject, keyOf, pathOf } from '../compare/difference.ts';
+import { parseObjectId } from '../compare/objects.ts';
+import { listScalars, subtract } from '../compare/values.ts';
+import { baseNameOf, directoryOf, isAnswerFile, shortenPath } from '../files.ts';
+import { hidesFault } from '../hidden.ts';
+import { type GradedState, hasFreeName } from '../inputs.ts';
+import { findOtherNamespace } from '../text/origins.ts';
+import { findReleaseChange } from '../text/states.ts';
+import { judgeEdit, splitSettings } from '../text/verdicts.ts';
+import type { NeededEdit } from './slipKinds.ts';
+
+/** What the user has to know or find out. */
+export interface UnstatedAnswer {
+  /** Undefined if the repair is only a command. */
+  edit: Difference | undefined;
+  /** The ID of a check that needs the edit. */
+  check?: string | undefined;
+  /** The right values, as far as they are known. The first hint must not have them. */
+  values: readonly string[];
+}
+
+/** Undefined if the task states the answer. The list is empty if the answer is no value, but a removal or a command. */
+type UnstatedValues = string[] | undefined;
+
+const unlessEmpty = (values: string[]): UnstatedValues => (values.length > 0 ? values : undefined);
+
+function statesHost({ task: { lab }, state }: GradedState, host: string): boolean {
+  const isDescribed = host === state.hosts[0]?.name && /control plane/i.test(lab.task);
+  return isDescribed || host === workHostOf(state).name || taskHosts(lab).includes(host) || statesValue(lab, host);
+}
+
+function listUnstatedFileParts(view: GradedState, edit: Difference, actual: Difference | undefined): string[] {
+  const { lab } = view.task;
+  const { host = '', subject } = edit;
+  const hosts = host === actual?.host || statesHost(view, host) ? [] : [host];
+  if (subject === actual?.subject || statesPath(lab, shortenPath(view.state, edit))) return hosts;
+
+  const parts = [(path: string) => directoryOf(path).slice(0, -1), baseNameOf];
+  const differing = parts.filter((partOf) => partOf(subject) !== partOf(actual?.subject ?? ''));
+  return [...hosts, ...differing.map((partOf) => partOf(subject)).filter((part) => !statesValue(lab, part))];
+}
+
+/** Returns the parts of a place that the task leaves open. With `actual`, only those in which the user's place differs. */
+function listUnstatedPlace(view: GradedState, edit: Difference, actual?: Difference): string[] {
+  const { lab } = view.task;
+  if (actual && isSameSubject(edit, actual)) return statesValue(lab, keyOf(edit)) ? [] : [keyOf(edit)];
+  if (edit.host !== undefined) return listUnstatedFileParts(view, edit, actual);
+
+  const { kind, name, namespace = '' } = parseObjectId(edit.subject);
+  const found = actual && parseObjectId(actual.subject);
+  const isKindKnown = !found || found.kind === kind || statesValue(lab, kind);
+  const isNameKnown = found?.name === name || statesValue(lab, name) || hasFreeName(view, edit);
+  const isNamespaceKnown = namespace === '' || found?.namespace === namespace || statesNamespace(lab, namespace);
+  return [...(isKindKnown ? [] : [kind]), ...(isNameKnown ? [] : [name]), ...(isNamespaceKnown ? [] : [namespace])];
+}
+
+/** Returns the values of one side of an edit. A label counts only together with its key. */
+function listValues(edit: Difference, side: 'mine' | 'reference'): string[] {
+  if (edit.type === 'lines') return splitSettings(edit[side]).filter((word) => /\w/.test(word));
+  if (edit.type === 'package') return edit[side] ? [edit[side].version.replace(/-[\d.]+$/, '')] : [];
+
+  const change = edit.type === 'release' ? findReleaseChange(edit) : edit;
+  if (change?.type !== 'field' && change?.type !== 'kernel') return [];
+  if (change[side] === undefined) return [];
+  const isLabel = side === 'reference' && /^(selector|matchLabels)$/.test(String(pathOf(edit).at(-2)));
+  return [...listScalars(change[side]), ...(isLabel ? [keyOf(edit)] : [])];
+}
+
+export const listNewValues = (edit: Difference): string[] =>
+  subtract(listValues(edit, 'reference'), listValues(edit, 'mine'));
+
+function listUnstatedValues(view: GradedState, { necessary, edit }: NeededEdit): UnstatedValues {
+  const { lab } = view.task;
+  if (judgeEdit(view, necessary, edit, true).kind === 'stated') return undefined;
+
+  const isUnstated = (value: string): boolean => !statesValue(lab, value);
+  const added = listNewValues(edit);
+  if (added.length > 0) return unlessEmpty(added.filter(isUnstated));
+
+  // A list with a surplus entry differs from the task if the task has all of its other entries.
+  const kept = listValues(edit, 'reference');
+  const isShortened = edit.type === 'field' && kept.length > 0 && kept.length < listValues(edit, 'mine').length;
+  return isShortened && !kept.some(isUnstated) ? undefined : [];
+}
+
+function listUnstatedContent(view: GradedState, origin: Origin | undefined, needed: NeededEdit): UnstatedValues {
+  const { task } = view;
+  const { necessary, edit } = needed;
+  const check = task.lab.checks.find(({ id }) => id === necessary.check.id);
+  // The constraints say what to leave as it is.
+  if (check && protects(check) && !hidesFault(task.lab)) return undefined;
+  if (edit.type === 'bootstrap') return edit.mistake.startsWith('--') ? undefined : [];
+
+  // The task may list the possible answers, but the user has to find the right one.
+  if (edit.type === 'lines' && isAnswerFile(task, edit)) return listNewValues(edit);
+  if (edit.type === 'file' && edit.mine && isAnswerFile(task, edit)) {
+    const isUnwritten = edit.mine.text.trim() === '' && origin?.kind !== 'failed';
+    return isUnwritten ? undefined : normalizeLines(edit.reference?.text ?? '');
+  }
+
+  const isCreation = isMissing(edit) && ['object', 'release', 'file'].includes(edit.type);
+  return isCreation ? unlessEmpty(listUnstatedPlace(view, edit)) : listUnstatedValues(view, needed);
+}
+
+function listUnstated(view: GradedState, origin: Origin | undefined, needed: NeededEdit | undefined): UnstatedValues {
+  // The user has written the right thing, and has only not put it into effect.
+  if (origin?.kind === 'dryRun' || origin?.kind === 'reconfigured') return undefined;
+  if (origin?.kind === 'misplaced' && needed) return unlessEmpty(listUnstatedPlace(view, needed.edit, origin.actual));
+
+  const namespace = origin?.kind === 'failed' ? findOtherNamespace(origin.step, needed?.edit)?.wanted : undefined;
+  if (namespace) return statesNamespace(view.task.lab, namespace) ? undefined : [namespace];
+  // A lab with steps has no record, and so no origin.
+  if (!origin || origin.kind === 'wrote' || origin.kind === 'failed')
+    return needed ? listUnstatedContent(view, origin, needed) : [];
+
+  // Work that has not begun can only be judged by a single value that it needs.
+  const isSetting = needed && isPart(needed.edit) && listNewValues(needed.edit).length === 1;
+  return isSetting ? listUnstatedValues(view, needed) : undefined;
+}
+
+/** Returns undefined if the task states the right value, name or place. */
+export function findUnstatedAnswer(
+  view: GradedState,
+  origin: Origin | undefined,
+  needed: NeededEdit | undefined,
+): UnstatedAnswer | undefined {
+  const values = listUnstated(view, origin, needed);
+  return values && { edit: needed?.edit, check: needed?.necessary.check.id, values };
+}

@@ -1,0 +1,105 @@
+// Tests that a diagnosis claims only what it has tested, in tasks in which more than one thing differs.
+import { expect, it } from 'vitest';
+import { describeScripts } from '#practice/diagnosis/knownMistakes.ts';
+import { forkCluster, recordLines } from '#practice/diagnosis/scripts.ts';
+import { listFailures } from '#practice/diagnosis/trial.ts';
+import { parseGeneratedId } from '#practice/families/id.ts';
+import { generateTask } from '#practice/families/index.ts';
+import type { Lab } from '#practice/labs/index.ts';
+import { reviewLabs } from '../../app/store/attempts/reviewLab.ts';
+import { fillFirstValues, getTask, listScriptedTaskIds } from '../../tasks/catalog.ts';
+import { ScriptedTask } from './scripts.ts';
+
+const openTask = (id: string): ScriptedTask => new ScriptedTask(fillFirstValues(generateTask(parseGeneratedId(id)!)));
+
+const withoutTimes = (text: string): string => text.replace(/\d:\d\d/g, '0:00');
+
+it('blames the copy that was meant for the kubelet, and teaches where the kubelet looks', () => {
+  const { diagnosis, text } = openTask('gen-cluster-2-755408').diagnoseScript(
+    [
+      'kubectl run frontend --image=nginx:1.29 --env MODE=edge --dry-run=client -o yaml > f.yaml',
+      'scp f.yaml node02:',
+      'ssh node02 sudo cp f.yaml /etc/kubernetes/manifests/',
+    ].join('\n'),
+  );
+
+  expect(withoutTimes(text)).toMatchInlineSnapshot(
+    `"\`/srv/kubelet/static/frontend.yaml\` on node02 does not exist. You created \`/etc/kubernetes/manifests/f.yaml\` on node02 instead, at 0:00, with \`sudo cp f.yaml /etc/kubernetes/manifests/\`. The kubelet reads static Pods only from the \`staticPodPath\` in its configuration, \`/var/lib/kubelet/config.yaml\`."`,
+  );
+  expect([diagnosis?.slip, diagnosis?.gap?.passage?.page.id]).toEqual([undefined, 'static-pods']);
+});
+
+it('does not blame a command that was repeated with more flags', () => {
+  const script = 'kubectl drain node01\nkubectl drain node01 --ignore-daemonsets --delete-emptydir-data';
+  expect(openTask('gen-cluster-2-755453').diagnoseScript(script).text).toMatchInlineSnapshot(
+    `"Continue with item 2. node02 is still cordoned."`,
+  );
+});
+
+it('names no item for one of several values of a release', () => {
+  const { text } = openTask('gen-packaging-3-849452').diagnoseScript(
+    'helm -n tundra upgrade ratings kiosk --repo http://charts.lab:8080 --version 0.8.0 --reuse-values --set serviceType=NodePort --set limits.memory=null',
+  );
+  expect(withoutTimes(text)).toMatchInlineSnapshot(
+    `"Helm release ratings has \`limits: {memory: null}\` under \`values\`. You set it at 0:00, with \`helm … --set limits.memory=null\`."`,
+  );
+});
+
+it.each(['s/TLSv1.3;/TLSv1.3 TLSv1.2/', 's/TLSv1.3;/"TLSv1.3;/'])(
+  'does not call a line removed that a syntax error hides: %s',
+  (edit) => {
+    const { task } = openTask('gen-workloads-3-692089');
+    const { state } = recordLines(task, [
+      `kubectl -n quartz get cm catalog-config -o yaml | sed '${edit}' > cm.yaml`,
+      'kubectl replace --force -f cm.yaml',
+    ]);
+    const checks = task.lab.checks.filter(({ id }) => id === 'other-directives');
+
+    expect(checks).toHaveLength(1);
+    expect(listFailures(task, forkCluster(state), checks)).toEqual([]);
+  },
+);
+
+function createFileTask(fields: Partial<Lab>, that: string, expected: string): ScriptedTask {
+  const target = { host: 'node01', path: '/etc/web.conf', as: 'text', conditions: [{ that, expect: expected }] };
+  const checks = [{ id: 'web', kind: 'file', title: 'It is configured', weight: 100, ...target }];
+  return new ScriptedTask({ ...(reviewLabs[0] as Lab), profile: 'standard', checks, ...fields });
+}
+
+const writeSettings = (lines: string): string => `ssh node01 'printf "${lines}\\n" | sudo tee /etc/web.conf'`;
+
+it('finds the setting that a check names in a file that was replaced', () => {
+  const scripted = createFileTask(
+    { solution: '', prepare: [writeSettings('[web]')] },
+    'value.contains("Shared = true")',
+    'Shared is enabled',
+  );
+  const { diagnosis, text } = scripted.diagnoseScript(writeSettings('[a]\\nx = 1\\ny = 2\\n  Shared = false\\nz = 3'));
+
+  expect(withoutTimes(text)).toMatchInlineSnapshot(
+    `"\`/etc/web.conf\` on node01 has the line \`Shared = false\`, which fails the check "It is configured". You set it at 0:00, with \`tee\`."`,
+  );
+  expect(diagnosis?.repair[0]?.edit?.filter((line) => /^[-+]/.test(line))).toEqual([
+    '-  Shared = false',
+    '+  Shared = true',
+  ]);
+});
+
+it('offers to go back if a mistake has no repair', () => {
+  const { diagnosis } = new ScriptedTask(getTask('ts-cross-node-traffic').load(0)).diagnoseScript(
+    'ssh node01 sudo iptables -F INPUT\nssh node02 sudo iptables -F INPUT',
+  );
+  expect(diagnosis?.repair.map(({ command }) => command)).toEqual([
+    expect.stringMatching(/^cka-lab review --retry \d$/),
+  ]);
+});
+
+it('describes no mistake as an omission or a thought, because a typed value leaves the same state', () => {
+  const sentences = listScriptedTaskIds()
+    .flatMap((id) => describeScripts(getTask(id).load(0).wrong))
+    .map(({ description }) => description);
+  const claim =
+    /^You (omitted|left out|forgot|kept the default|did not set|guessed|assumed|mistook|overlooked|confused)\b/;
+
+  expect(sentences.filter((sentence) => claim.test(sentence))).toEqual([]);
+});
