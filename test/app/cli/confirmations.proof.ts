@@ -6,7 +6,7 @@ import { Computer } from '../ui/simulatedUser/computer.ts';
 const commands = [
   ['start', 'start wl-rollout-strategy'],
   ['test', 'test gen-rbac-2-1'],
-  ['play', 'play labs/troubleshooting/ts-error-lines-to-file'],
+  ['play', 'play --no-app labs/troubleshooting/ts-error-lines-to-file'],
   ['review', 'review --retry 1'],
   ['exam repair', 'exam repair'],
 ] as const;

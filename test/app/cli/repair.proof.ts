@@ -44,16 +44,15 @@ it('names one command that leads through the lost tasks, and reports them as rep
   expect(tasks.map(({ repaired }: { repaired: boolean }) => repaired)).toEqual([false, false, false, true, true]);
 });
 
-it('shows the solution of an unopened task whose setup uses ssh, and names the first exam in the list of reviews', async () => {
+it('shows the solutions of unopened tasks, whose setup can use ssh, and names the first exam in the list of reviews', async () => {
   const computer = new Computer();
   const { exam, solutions } = computer.session;
-  const { tasks } = exam.start('placement', { seed: 1 });
-  const { n } = tasks.find(({ lab }) => lab.prepare.some((line) => line.includes('ssh ')))!;
-  exam.open((n % tasks.length) + 1);
-  const unopened = exam.finish().tasks.find((task) => task.n === n)!;
+  exam.start('placement', { seed: 1 });
+  exam.open(5);
+  const unopened = exam.finish().tasks.filter(({ opened }) => !opened);
 
-  expect(unopened.opened).toBe(false);
-  expect(solutions.ofExamTask(unopened, undefined)?.steps.length).toBeGreaterThan(0);
+  const hasSteps = unopened.map((task) => solutions.ofExamTask(task, undefined)!.steps.length > 0);
+  expect(hasSteps).toEqual([true, true, true, true]);
   expect((await computer.run('review', 'list')).output).toContain('First exam, task');
 });
 

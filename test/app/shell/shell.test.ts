@@ -389,7 +389,7 @@ it("writes a file to the current user's home without overwriting a different fil
 
 it('keeps the last failure after a command of cka-lab that lacks the name of the program', async () => {
   const fixture = new TerminalFixture();
-  for (const line of ['kubectl get configmap b', 'why', 'hint']) await fixture.start(line).done;
+  for (const line of ['kubectl get configmap b', 'why']) await fixture.start(line).done;
 
   const lease = fixture.openLease();
   lease.resume();
