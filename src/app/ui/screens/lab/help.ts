@@ -15,9 +15,8 @@ import {
   type RevealedHint,
 } from '#practice/session/index.ts';
 import type { StagedResult } from '#practice/session/review/index.ts';
+import { nameKeyFor } from '../../../system/keyNames.ts';
 import type { App } from '../../context.ts';
-import { formatKey } from '../../frame/actions.ts';
-import { type KeyMeaning, keyTable } from '../../frame/keys.ts';
 import { listCheckNotes, renderPassage, renderRepairStep } from '../../text/diagnosis.ts';
 import { type MarkName, renderMark, renderSegments } from '../../text/glyphs.ts';
 import { splitInlineCode } from '../../text/inlineCode.ts';
@@ -231,10 +230,8 @@ function renderFound(line: string, { width, theme, translations }: TextStyle): s
   return hangIndent(`${renderMark('pointer', theme)} `, rows);
 }
 
-const nameKey = (meaning: KeyMeaning): string => formatKey(keyTable[meaning].key ?? '');
-
 function renderPassageOffer(passage: DocsPassage, style: TextStyle): string[] {
-  const offer = style.translations.format('diagnosis.hint.openPassage', { key: nameKey('docs') });
+  const offer = style.translations.format('diagnosis.hint.openPassage', { key: nameKeyFor('docs') });
   return hangIndent('  ', renderPassage(passage, { ...style, width: style.width - 2 }, offer));
 }
 
@@ -243,7 +240,7 @@ function renderHintStep({ command, ...step }: RepairStep, style: TextStyle): Hel
   if (step.retry === undefined)
     return { lines: renderRepairStep({ ...step, ...(command && { command }) }, style), ...(command && { command }) };
 
-  const offer = style.translations.format('diagnosis.hint.goBack', { key: nameKey('insert') });
+  const offer = style.translations.format('diagnosis.hint.goBack', { key: nameKeyFor('insert') });
   return { lines: [...renderRepairStep(step, style), ...wrapText(offer, style.width)] };
 }
 
