@@ -20,7 +20,7 @@ import {
   observedClientIp,
   readFile,
 } from '#linux/host/index.ts';
-import { resolveContainerHostname } from '#node/containers/index.ts';
+import { resolveInGo } from '#node/containers/index.ts';
 import type { ClusterListeners } from './listeners.ts';
 import { findRunningInstance } from './profiles/programs.ts';
 import { RequestTracer } from './requestTrace/tracer.ts';
@@ -71,12 +71,7 @@ export function apiServerNetworking(
       const servers = (host && readFile(host, '/run/systemd/resolve/resolv.conf')) ?? '';
       const file = (path: string): string | undefined =>
         path === '/etc/resolv.conf' ? servers : host && readFile(host, path);
-      const ip = resolveContainerHostname(
-        { file, network: reach(host), ip: host?.facts.address ?? '' },
-        name,
-        state.sim.now,
-      );
-      return ip === undefined ? { dnsServer: /^nameserver\s+(\S+)/m.exec(servers)?.[1] ?? '127.0.0.1' } : { ip };
+      return resolveInGo({ file, network: reach(host), ip: host?.facts.address ?? '' }, name, state.sim.now);
     },
   };
 }

@@ -157,10 +157,10 @@ function* dial(client: EtcdctlClient, endpoint: string): ShellProgram<DialResult
   const { call } = client.context;
   const { scheme, host, port } = parseEndpoint(endpoint);
   const network = networkEnvironmentOf(call);
-  const address = yield* network.lookUp(call, host);
+  const { address, isTemporary } = yield* network.lookUp(call, host);
   if (address === undefined)
     return {
-      dialError: `transport: Error while dialing: dial tcp: lookup ${host}: no such host`,
+      dialError: `transport: Error while dialing: dial tcp: lookup ${host}: ${isTemporary ? 'server misbehaving' : 'no such host'}`,
       reason: 'unreachable',
     };
   const reached = network.connect(call, { host, address, port });

@@ -74,8 +74,8 @@ export interface KubectlEnvironment {
   width?: number;
   /** Connects to the API server at `https://host:port`. Returns undefined if no server is listening there. */
   connect(server: string): Transport | undefined;
-  /** Whether a hostname resolves, for environments with name resolution beyond /etc/hosts. */
-  canResolve?(name: string): boolean;
+  /** Resolves a hostname, in environments with name resolution beyond /etc/hosts. `error` is that of Go's resolver. */
+  resolve?(name: string): { ip: string } | { error: string };
   /** Fetches a URL, as for `-f https://...`. Returns undefined if the server is unreachable. */
   fetch?(url: string): Download | undefined;
   /** Queues a `cka-lab:` line, which is printed when the command exits. Provided by `withLimitNotices`. */

@@ -141,7 +141,7 @@ export interface ApiServerDeps {
   /** Opens a connection from the API server's host. */
   connect?(ip: string, port: number): Connection;
   /** Resolves a hostname from the API server's host. On failure, returns the DNS server that was queried. */
-  lookUp?(name: string): { ip: string } | { dnsServer: string };
+  lookUp?(name: string): { ip: string } | { error: string };
   /** Called for errors in the simulator itself, so that tests can surface them. */
   onInternalError?(error: unknown): void;
 }

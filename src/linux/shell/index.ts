@@ -34,9 +34,12 @@ export type {
 } from './program.ts';
 export { type CompiledRegex, compilePerlRegex, isPatternError } from './regexp/index.ts';
 export {
+  formatGoLookupError,
   inHosts,
   isIPv4Literal,
+  type LookupFailure,
   listSearchNames,
+  lookUpAddress,
   parseResolvConf,
   queryDnsServer,
   queryDnsServers,
@@ -67,6 +70,7 @@ export { dateText } from './tools/dates.ts';
 export { helpTextOf } from './tools/help/index.ts';
 export { tools } from './tools/index.ts';
 export { dnsResponseLength, questionLength } from './tools/names/lengths.ts';
+export { unknownHostMessage } from './tools/network/connectFailures.ts';
 export {
   compileOptionSpecs,
   OptionError,

@@ -14,6 +14,13 @@ export type ConnectResult =
       abort?: PortListener['abort'];
     };
 
+/** The result of getaddrinfo. */
+export interface AddressLookup {
+  address?: string | undefined;
+  /** No DNS server has said whether the name exists (EAI_AGAIN). */
+  isTemporary?: boolean | undefined;
+}
+
 /** The result of a ping: a reply with its remaining TTL, no reply, or an unreachable error. */
 export type PingResult = { outcome: 'answer'; ttl: number } | { outcome: 'silence' | 'unreachable' };
 

@@ -5,7 +5,7 @@ import type { WebRequest } from '#lib/wire/index.ts';
 import { parseHostsFile } from '../host/hostsFile.ts';
 import { type CommandCall, type ShellMachine, tryReadFile } from './machine.ts';
 import { networkEnvironmentOf } from './networkEnvironment.ts';
-import type { ConnectResult } from './networkTypes.ts';
+import type { AddressLookup, ConnectResult } from './networkTypes.ts';
 import type { ShellProgram } from './tasks.ts';
 
 export interface ResolverConfig {
@@ -111,12 +111,14 @@ export interface ResolvedHost {
   addresses: string[];
 }
 
+/** Only `notFound` (NXDOMAIN) says that the name does not exist. `serverFailure` is SERVFAIL. */
+export type LookupFailure = 'notFound' | 'serverFailure' | DnsQueryFailure;
+
 /** The result of querying all candidate names, and the time that the servers took. */
 export interface NameResolutionResult {
   host?: ResolvedHost;
   took: number;
-  /** The lookup failed without determining whether the name exists. */
-  isUnsure: boolean;
+  failure?: LookupFailure;
 }
 
 const bare = (name: string): string => name.replace(/\.$/, '');
@@ -135,16 +137,17 @@ export function resolveSearchNames(
   sendQuery: (name: string) => DnsMessage[] | DnsQueryFailure,
 ): NameResolutionResult {
   let took = 0;
-  let isUnsure = false;
+  let failure: LookupFailure = 'notFound';
   for (const name of names) {
     const messages = sendQuery(name);
-    if (typeof messages === 'string') return { took: messages === 'timeout' ? dnsTimeouts.whole : 0, isUnsure: true };
+    if (typeof messages === 'string')
+      return { took: messages === 'timeout' ? dnsTimeouts.whole : 0, failure: messages };
     took += Math.max(...messages.map((message) => message.took ?? 0));
     const host = extractHost(messages, name);
-    if (host) return { host, took, isUnsure: false };
-    if (messages.some(({ status }) => status === 'SERVFAIL')) isUnsure = true;
+    if (host) return { host, took };
+    if (messages.some(({ status }) => status === 'SERVFAIL')) failure = 'serverFailure';
   }
-  return { took, isUnsure };
+  return { took, failure };
 }
 
 /** Looks up a name in the contents of a hosts file. */
@@ -170,10 +173,29 @@ export function* resolveHostname(
   const connections = resolver.servers.map((server) =>
     network.connect(call, { host: server, address: server, port: 53, protocol: 'UDP' }),
   );
-  const { host, took, isUnsure } = resolveSearchNames(listSearchNames(name, resolver), (each) =>
+  const { host, took, failure } = resolveSearchNames(listSearchNames(name, resolver), (each) =>
     queryDnsServers(connections, { name: each, types: ['A', 'AAAA'] }, { client: network.address }),
   );
   if (took > 0) yield { for: 'instant', at: machine.now() + Math.min(took, timeoutMs) };
   if (took > timeoutMs) return 'silent';
-  return host ?? (isUnsure ? 'silent' : 'unknown');
+  return host ?? (failure === 'notFound' ? 'unknown' : 'silent');
+}
+
+/** Like `resolveHostname`, for a program that uses only the first address. */
+export function* lookUpAddress(call: CommandCall, name: string, timeoutMs?: number): ShellProgram<AddressLookup> {
+  const found = yield* resolveHostname(call, name, timeoutMs);
+  return typeof found === 'string' ? { isTemporary: found === 'silent' } : { address: found.addresses[0] };
+}
+
+/** Returns the error of Go's resolver. `source` is the client's address and port. */
+export function formatGoLookupError(name: string, failure: LookupFailure, server: string, source: string): string {
+  const exchange = `read udp ${source}->${server}:53`;
+  const reason = {
+    notFound: 'no such host',
+    serverFailure: 'server misbehaving',
+    refused: `${exchange}: read: connection refused`,
+    unreachable: `${exchange}: read: no route to host`,
+    timeout: `${exchange}: i/o timeout`,
+  }[failure];
+  return `lookup ${name} on ${server}:53: ${reason}`;
 }

@@ -8,7 +8,7 @@ import type { IcmpEcho, NetworkFlow } from '#lib/wire/flow.ts';
 import type { KernelInfo, MountEntry, NeighborEntry, NetworkLink, NetworkRoute } from '../host/index.ts';
 import type { LoopCheckpoint, ResumableLoop } from './checkpointTypes.ts';
 import type { ShellFileSystem } from './fileSystem.ts';
-import type { CaptureHandle, ConnectResult, PingResult } from './networkTypes.ts';
+import type { AddressLookup, CaptureHandle, ConnectResult, PingResult } from './networkTypes.ts';
 import type { DriverProgram, ShellProgram } from './program.ts';
 import type { InputSource, OutputSink } from './streams.ts';
 import type { MountOperations, OpenSocket, ProcessCredentials, VisibleProcess } from './systemTypes.ts';
@@ -330,8 +330,7 @@ export interface NetworkEnvironment {
   routes(): readonly NetworkRoute[];
   /** The neighbor (ARP) table. Not available in containers. */
   neighbors?(): readonly NeighborEntry[];
-  /** Resolves a name to an address; undefined if the name is unknown or the lookup times out. */
-  lookUp(call: CommandCall, name: string, longest?: number): ShellProgram<string | undefined>;
+  lookUp(call: CommandCall, name: string, longest?: number): ShellProgram<AddressLookup>;
   connect(
     call: CommandCall,
     to: { host: string; address: string; port: number; protocol?: 'TCP' | 'UDP' },

@@ -11,9 +11,9 @@ import { type ListeningSocket, linksOf, listNeighbors, processesOf, routesOf } f
 import {
   type CommandCall,
   inHosts,
+  lookUpAddress,
   type NetworkEnvironment,
   type PingResult,
-  resolveHostname,
   serializeHttpRequest,
   toConnectResult,
 } from '#linux/shell/index.ts';
@@ -249,11 +249,8 @@ export function createHostNetworkEnvironment(machine: HostMachine): NetworkEnvir
     again: (flow) => environment.network().wires()?.record(flow),
     capture: () => startPacketCapture(machine),
     listen: listenUntilKilled,
-    *lookUp(call, name, longest) {
-      // `::1` also refers to this host.
-      const found = yield* resolveHostname(call, name === '[::1]' ? 'localhost' : name, longest);
-      return typeof found === 'string' ? undefined : found.addresses[0];
-    },
+    // `::1` also refers to this host.
+    lookUp: (call, name, longest) => lookUpAddress(call, name === '[::1]' ? 'localhost' : name, longest),
     connect(call, to) {
       const { address: ip, port, protocol = 'TCP' } = to;
       const found = connectDirectly(call, machine, to);

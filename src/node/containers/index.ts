@@ -20,7 +20,7 @@ export { createKubectlEnvironment } from './images/kubectl/environment.ts';
 export { listNginxStatements } from './images/nginx/syntax.ts';
 export { describePlaceholder } from './images/placeholder.ts';
 export { mongosh } from './mongosh.ts';
-export { resolveContainerHostname } from './nameResolution.ts';
+export { resolveContainerHostname, resolveInGo } from './nameResolution.ts';
 export { startProgram } from './prediction.ts';
 export type {
   ContainerProgram,

@@ -21,8 +21,8 @@ function* connect(call: CommandCall, options: ToolOptions): ShellProgram<string 
   const [host = '', hostPort] = (options.value('host') ?? urlHost ?? '127.0.0.1').split(':');
   const port = Number(options.value('port') ?? hostPort ?? urlPort ?? 27017);
   const network = networkEnvironmentOf(call);
-  const address = yield* network.lookUp(call, host);
-  if (address === undefined) return `getaddrinfo ENOTFOUND ${host}`;
+  const { address, isTemporary } = yield* network.lookUp(call, host);
+  if (address === undefined) return `getaddrinfo ${isTemporary ? 'EAI_AGAIN' : 'ENOTFOUND'} ${host}`;
   const { outcome } = network.connect(call, { host, address, port });
   return outcome === 'open'
     ? undefined

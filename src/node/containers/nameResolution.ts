@@ -1,9 +1,11 @@
 // Synchronous name resolution for servers in containers, without a shell.
 
-import type { Instant } from '#lib/sim/index.ts';
+import { type Instant, seededInt } from '#lib/sim/index.ts';
 import {
+  formatGoLookupError,
   inHosts,
   isIPv4Literal,
+  type LookupFailure,
   listSearchNames,
   parseResolvConf,
   queryDnsServers,
@@ -20,40 +22,60 @@ type ResolverContext = Pick<ContainerStartContext, 'file' | 'network' | 'ip'>;
  */
 export const dnsPathPrefix = 'dns:';
 
+interface NameLookup {
+  address?: string | undefined;
+  /** Set if there is no address. */
+  failure?: LookupFailure | undefined;
+}
+
 /** Resolves a fully qualified name, using the DNS servers of /etc/resolv.conf by default. */
 export function resolveFqdn(
   start: ResolverContext,
   name: string,
   at: Instant,
   servers = parseResolvConf(start.file('/etc/resolv.conf')).servers,
-): string | undefined {
+): NameLookup {
   const { network, ip } = start;
   const connections = network ? servers.map((server) => toConnectResult(network.connect(server, 53, at, 'UDP'))) : [];
-  return resolveSearchNames([name.replace(/\.?$/, '.')], (each) =>
+  const { host, failure } = resolveSearchNames([name.replace(/\.?$/, '.')], (each) =>
     queryDnsServers(connections, { name: each, types: ['A', 'AAAA'] }, { client: ip }),
-  ).host?.addresses[0];
+  );
+  return { address: host?.addresses[0], failure };
 }
 
 function resolveWithSearchList(
   start: ResolverContext,
   name: string,
-  resolveCandidate: (candidate: string) => string | undefined,
-): string | undefined {
-  if (isIPv4Literal(name)) return name;
+  resolveCandidate: (candidate: string) => NameLookup,
+): NameLookup {
+  if (isIPv4Literal(name)) return { address: name };
   const known =
     inHosts(start.file('/etc/hosts'), name)?.addresses[0] ?? (name === 'localhost' ? '127.0.0.1' : undefined);
-  if (known !== undefined) return known;
+  if (known !== undefined) return { address: known };
+
+  let failure: LookupFailure | undefined;
   for (const candidate of listSearchNames(name, parseResolvConf(start.file('/etc/resolv.conf')))) {
-    const address = resolveCandidate(candidate);
-    if (address !== undefined) return address;
+    const found = resolveCandidate(candidate);
+    if (found.address !== undefined) return found;
+    if (found.failure !== 'notFound') failure ??= found.failure;
   }
-  return undefined;
+  return { failure: failure ?? 'notFound' };
 }
 
 /** Resolves a hostname like the C library: /etc/hosts first, then DNS with the search domains. */
 export const resolveContainerHostname = (start: ResolverContext, name: string, at: Instant): string | undefined =>
-  resolveWithSearchList(start, name, (each) => resolveFqdn(start, each, at));
+  resolveWithSearchList(start, name, (each) => resolveFqdn(start, each, at)).address;
+
+/** Like `resolveContainerHostname`, with the error that a program written in Go prints. */
+export function resolveInGo(start: ResolverContext, name: string, at: Instant): { ip: string } | { error: string } {
+  const { address, failure = 'notFound' } = resolveWithSearchList(start, name, (each) => resolveFqdn(start, each, at));
+  if (address !== undefined) return { ip: address };
+
+  const server = parseResolvConf(start.file('/etc/resolv.conf')).servers.at(-1) ?? '';
+  const source = `${start.ip}:${32_768 + seededInt(28_232, 'port', start.ip, at)}`;
+  return { error: formatGoLookupError(name, failure, server, source) };
+}
 
 /** Returns the address that a hostname had when the server started. It is not resolved again. */
 export const resolveAtStartup = (start: ResolverContext, name: string): string | undefined =>
-  resolveWithSearchList(start, name, (each) => start.file(dnsPathPrefix + each.slice(0, -1)));
+  resolveWithSearchList(start, name, (each) => ({ address: start.file(dnsPathPrefix + each.slice(0, -1)) })).address;

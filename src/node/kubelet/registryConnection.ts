@@ -84,7 +84,8 @@ function findProxy({ runtimeProxy }: HostState, registry: string): URL | undefin
 function findProxyError(client: RegistryClient, { hostname, port, protocol }: URL): string | undefined {
   const ip = resolveName(client, hostname);
   const server = serversIn(client.host, '/etc/resolv.conf').at(-1);
-  if (ip === undefined) return `proxyconnect tcp: dial tcp: lookup ${hostname} on ${server}:53: no such host`;
+  if (ip === undefined)
+    return `proxyconnect tcp: ${findLookupError(client, hostname) ?? `dial tcp: lookup ${hostname} on ${server}:53: no such host`}`;
   const number = Number(port || (protocol === 'https:' ? 443 : 80));
   const { outcome } = client.network.connect(ip, number, client.now);
   return outcome === 'open' ? undefined : `proxyconnect tcp: dial tcp ${ip}:${number}: ${dialErrorMessages[outcome]}`;

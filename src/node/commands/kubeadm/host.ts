@@ -26,8 +26,8 @@ export function tryReadHostFile(call: CommandCall, path: string): string | undef
 }
 
 /** Go's error message for a failed DNS lookup. */
-export const formatNoSuchHost = (call: CommandCall, name: string): string =>
-  `lookup ${name} on ${parseResolvConf(tryReadHostFile(call, '/etc/resolv.conf')).servers[0]}:53: no such host`;
+export const formatNoSuchHost = (call: CommandCall, name: string, isTemporary = false): string =>
+  `lookup ${name} on ${parseResolvConf(tryReadHostFile(call, '/etc/resolv.conf')).servers[0]}:53: ${isTemporary ? 'server misbehaving' : 'no such host'}`;
 
 /** Writes a file, creating its parent directories. */
 export function writeFileWithParents(call: CommandCall, path: string, text: string, mode = 0o600): void {

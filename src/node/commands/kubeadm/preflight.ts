@@ -147,9 +147,13 @@ const swap: PreflightCheck = {
 const hostname = (name: string): PreflightCheck => ({
   name: 'Hostname',
   *check(call) {
-    if ((yield* networkEnvironmentOf(call).lookUp(call, name)) !== undefined) return {};
+    const { address, isTemporary } = yield* networkEnvironmentOf(call).lookUp(call, name);
+    if (address !== undefined) return {};
     return {
-      warnings: [`hostname "${name}" could not be reached`, `hostname "${name}": ${formatNoSuchHost(call, name)}`],
+      warnings: [
+        `hostname "${name}" could not be reached`,
+        `hostname "${name}": ${formatNoSuchHost(call, name, isTemporary)}`,
+      ],
     };
   },
 });

@@ -27,7 +27,7 @@ function* fetchUrl(call: CommandCall, url: string): ShellProgram<{ text: string 
     return found.answer.status === 200
       ? { text: found.answer.body.trim() }
       : { error: `unable to fetch file. URL: ${goQuote(url)}, status: ${found.answer.status}` };
-  if (found.sort === 'unresolved') return failed(`dial tcp: ${formatNoSuchHost(call, parsed.host)}`);
+  if (found.sort === 'unresolved') return failed(`dial tcp: ${formatNoSuchHost(call, parsed.host, found.isTemporary)}`);
   return failed(
     `dial tcp ${found.address}:${parsed.port}: ${found.sort === 'failed' && found.why === 'refused' ? 'connect: connection refused' : 'i/o timeout'}`,
   );

@@ -7,6 +7,7 @@ import {
   networkEnvironmentOf,
   type ShellProgram,
   tlsAlerts,
+  unknownHostMessage,
   write,
 } from '#linux/shell/index.ts';
 import { parseOpensslOptions, readOpensslInput } from './common.ts';
@@ -60,10 +61,10 @@ export function* sClient(call: CommandCall): ShellProgram<number> {
     `${options.value('host') ?? 'localhost'}:${options.value('port') ?? 4433}`;
   const [, host = '', port = '443'] = /^\[?([^\]]*?)\]?(?::(\d+))?$/.exec(to) ?? [];
   const network = networkEnvironmentOf(call);
-  const address = yield* network.lookUp(call, host);
+  const { address, isTemporary } = yield* network.lookUp(call, host);
   if (address === undefined)
     throw new OpensslError(
-      `${'0'.repeat(16)}:error:10080002:BIO routines:BIO_lookup_ex:system lib:../crypto/bio/bio_addr.c:758:Name or service not known\nconnect:errno=22`,
+      `${'0'.repeat(16)}:error:10080002:BIO routines:BIO_lookup_ex:system lib:../crypto/bio/bio_addr.c:758:${unknownHostMessage(call, host, isTemporary)}\nconnect:errno=22`,
     );
   const reached = network.connect(call, { host, address, port: Number(port) });
   if (reached.outcome !== 'open')

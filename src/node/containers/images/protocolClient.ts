@@ -1,11 +1,13 @@
 // Sends requests from database clients to their servers, over protocols other than HTTP.
-import { type CommandCall, resolveHostname, type ShellProgram } from '#linux/shell/index.ts';
+import { type CommandCall, lookUpAddress, type ShellProgram, unknownHostMessage } from '#linux/shell/index.ts';
 import type { ContainerResponse } from '../program.ts';
 import { sleepFor, worldOf } from '../shell/tools/common.ts';
 
 export type ProtocolReply =
   | { answer: ContainerResponse; address: string }
-  | { why: 'refused' | 'timeout' | 'unreachable' | 'unknown' | 'other'; address?: string };
+  /** `message` is that of the C library. */
+  | { why: 'unknown'; isTemporary: boolean; message: string; address?: undefined }
+  | { why: 'refused' | 'timeout' | 'unreachable' | 'other'; address?: string };
 
 /** The connection timeout in ms. */
 const connectTimeoutMs = 130_000;
@@ -19,9 +21,10 @@ export function* sendProtocolRequest(
 ): ShellProgram<ProtocolReply> {
   const world = worldOf(call);
   const isLocal = host === 'localhost' || host.startsWith('/');
-  const found = isLocal ? '127.0.0.1' : yield* resolveHostname(call, host);
-  const address = typeof found === 'string' ? (isLocal ? found : undefined) : found.addresses[0];
-  if (address === undefined) return { why: 'unknown' };
+  const { address, isTemporary = false } = isLocal ? { address: '127.0.0.1' } : yield* lookUpAddress(call, host);
+  if (address === undefined)
+    return { why: 'unknown', isTemporary, message: unknownHostMessage(call, host, isTemporary) };
+
   world.sent(host, port);
   const connection = world.network()?.connect(address, port, world.clock) ?? { outcome: 'refused' as const };
   if (connection.outcome === 'timeout') yield* sleepFor(call, connectTimeoutMs);

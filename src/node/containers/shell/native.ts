@@ -45,7 +45,7 @@ export function startNativeProgram(
   const { readAt } = start.past ?? {};
   // Addresses resolved at startup are snapshotted like file contents.
   const address = (path: string): string | undefined =>
-    resolveFqdn(start, path.slice(dnsPathPrefix.length), readAt ?? start.at);
+    resolveFqdn(start, path.slice(dnsPathPrefix.length), readAt ?? start.at).address;
   const file = (path: string): string | undefined =>
     path.startsWith(dnsPathPrefix)
       ? address(path)

@@ -2,7 +2,7 @@
 
 import type { Instant } from '#lib/sim/index.ts';
 import type { CapturedExchange } from '#linux/host/index.ts';
-import { type CaptureHandle, type NetworkEnvironment, resolveHostname, toConnectResult } from '#linux/shell/index.ts';
+import { type CaptureHandle, lookUpAddress, type NetworkEnvironment, toConnectResult } from '#linux/shell/index.ts';
 import { blockForever } from './tools/common.ts';
 import type { ContainerWorld } from './world.ts';
 
@@ -51,10 +51,7 @@ export const createContainerNetworkEnvironment = (world: ContainerWorld): Networ
   hasOldNslookup: world.inside.oldNslookup,
   links: () => world.start.links?.() ?? [],
   routes: () => world.start.routes?.() ?? [],
-  *lookUp(call, name, longest) {
-    const found = yield* resolveHostname(call, name, longest);
-    return typeof found === 'string' ? undefined : found.addresses[0];
-  },
+  lookUp: lookUpAddress,
   connect(_, { host, address, port, protocol }) {
     if (protocol === 'UDP') world.sentDatagram();
     else world.sent(host, port);

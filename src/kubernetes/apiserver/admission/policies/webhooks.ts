@@ -37,7 +37,7 @@ function connectToWebhook(
   const { hostname, port } = new URL(origin);
   const host = service ? (known?.spec.clusterIP as string) : hostname;
   const named = options.lookUp?.(host) ?? { ip: host };
-  if ('dnsServer' in named) return `dial tcp: lookup ${host} on ${named.dnsServer}:53: no such host`;
+  if ('error' in named) return `dial tcp: ${named.error}`;
   const { ip } = named;
   const found = options.connect?.(ip, Number(port || 443)) ?? { outcome: 'refused' as const };
   return found.outcome === 'open'

@@ -1,5 +1,7 @@
 // Python's socket and urllib modules: name resolution, GET requests and URL quoting.
-import { resolveHostname } from '../../resolver.ts';
+import type { CommandCall } from '../../machine.ts';
+import { lookUpAddress } from '../../resolver.ts';
+import { unknownHostMessage } from '../../tools/network/connectFailures.ts';
 import { fetchHttpUrl, httpReasonPhrase, parseUrl } from '../../tools/web/request.ts';
 import type { PythonProcess } from '../process.ts';
 import {
@@ -15,27 +17,31 @@ import {
 
 const urlError = 'urllib.error.URLError';
 const httpError = 'urllib.error.HTTPError';
-const unknownName = '[Errno -2] Name or service not known';
+
+const formatLookupError = (call: CommandCall, name: string, isTemporary = false): string =>
+  `[Errno ${isTemporary ? -3 : -2}] ${unknownHostMessage(call, name, isTemporary)}`;
 
 export const createSocketModule = ({ call }: PythonProcess): PyModule =>
   createModule('socket', {
     gaierror: getExceptionClass('socket.gaierror'),
     gethostname: () => call.shell.machine.hostname,
     gethostbyname: new PyFunction('gethostbyname', function* ([name]) {
-      const found = yield* resolveHostname(call, textOf(name));
-      return typeof found === 'string' ? raise('socket.gaierror', unknownName) : (found.addresses[0] ?? null);
+      const { address, isTemporary } = yield* lookUpAddress(call, textOf(name));
+      return address ?? raise('socket.gaierror', formatLookupError(call, textOf(name), isTemporary));
     }),
   });
 
 const createUrlopen = ({ call, installation }: PythonProcess): PyFunction =>
   new PyFunction('urlopen', function* ([address]) {
-    const found = yield* fetchHttpUrl(call, parseUrl(textOf(address)), {
+    const url = parseUrl(textOf(address));
+    const found = yield* fetchHttpUrl(call, url, {
       method: 'GET',
       headers: { 'User-Agent': `Python-urllib/${installation.version.replace(/\.\d+$/, '')}` },
       timeoutMs: undefined,
       trusts: false,
     });
-    if (found.sort === 'unresolved') return raise(urlError, `<urlopen error ${unknownName}>`);
+    if (found.sort === 'unresolved')
+      return raise(urlError, `<urlopen error ${formatLookupError(call, url.host, found.isTemporary)}>`);
     if (found.sort !== 'answer') return raise(urlError, '<urlopen error [Errno 111] Connection refused>');
     const { status, body } = found.answer;
     const code = BigInt(status);

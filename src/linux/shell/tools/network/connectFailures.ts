@@ -56,9 +56,12 @@ export const isMusl = ({ shell }: CommandCall): boolean => shell.machine.tools =
 /**
  * Returns the C library's error for an unresolvable name. A host's stub resolver does not forward names without a dot.
  */
-export function unknownHostMessage(call: CommandCall, name: string): string {
-  if (isMusl(call)) return 'Name does not resolve';
+export function unknownHostMessage(call: CommandCall, name: string, isTemporary = false): string {
+  if (isMusl(call)) return isTemporary ? 'Try again' : 'Name does not resolve';
+
   const { files } = call.shell.machine;
   const isStub = !files.stat('/etc/resolv.conf') || files.read('/etc/resolv.conf').includes('127.0.0.53');
-  return isStub && !name.includes('.') ? 'Temporary failure in name resolution' : 'Name or service not known';
+  return isTemporary || (isStub && !name.includes('.'))
+    ? 'Temporary failure in name resolution'
+    : 'Name or service not known';
 }

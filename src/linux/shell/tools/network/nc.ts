@@ -130,11 +130,11 @@ const openBsd = defineTool(
       return /^\d+$/.test(own) ? yield* networkEnvironmentOf(call).listen(call, Number(own)) : usage(call);
     const [host, ports = ''] = options.words;
     if (host === undefined || !/^\d+(-\d+)?$/.test(ports)) return usage(call);
-    const address = yield* networkEnvironmentOf(call).lookUp(call, host);
+    const { address, isTemporary } = yield* networkEnvironmentOf(call).lookUp(call, host);
     if (address === undefined)
       return printToolError(
         call,
-        `getaddrinfo for host "${host}" port ${ports.split('-')[0]}: ${unknownHostMessage(call, host)}`,
+        `getaddrinfo for host "${host}" port ${ports.split('-')[0]}: ${unknownHostMessage(call, host, isTemporary)}`,
       );
     return yield* probePorts(call, ports, { host, address, options }, openBsdReporter);
   },
@@ -160,7 +160,7 @@ const busybox = defineTool(
         Number(options.value('p') ?? options.words.findLast((word) => /^\d+$/.test(word)) ?? 0),
       );
     const [host = '', ports = '0'] = options.words;
-    const address = yield* networkEnvironmentOf(call).lookUp(call, host);
+    const { address } = yield* networkEnvironmentOf(call).lookUp(call, host);
     if (address === undefined) return printToolError(call, `bad address '${host}'`);
     return yield* probePorts(call, ports, { host, address, options }, busyboxReporter);
   },

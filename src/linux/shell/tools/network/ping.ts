@@ -86,8 +86,8 @@ const iputils = defineTool(['c=', 'W=', 'w=', 'i=', '!s=', '!I=', 'n', 'q', '4']
   const [host] = options.words;
   if (host === undefined) return printToolError(call, 'usage error: Destination address required');
   const network = networkEnvironmentOf(call);
-  const address = yield* network.lookUp(call, host);
-  if (address === undefined) return printToolError(call, `${host}: ${unknownHostMessage(call, host)}`, 2);
+  const { address, isTemporary } = yield* network.lookUp(call, host);
+  if (address === undefined) return printToolError(call, `${host}: ${unknownHostMessage(call, host, isTemporary)}`, 2);
   call.out.push(`PING ${host} (${address}) 56(84) bytes of data.\n`);
   return yield* send(
     call,
@@ -120,7 +120,7 @@ const busybox = defineTool(
   ['c=', 'W=', 'w=', 'i=', '!s=', '!I=', '!t=', 'A', 'q', '4', '6'],
   function* (call, options) {
     const [host = ''] = options.words;
-    const address = yield* networkEnvironmentOf(call).lookUp(call, host);
+    const { address } = yield* networkEnvironmentOf(call).lookUp(call, host);
     if (address === undefined) return printToolError(call, `bad address '${host}'`);
     call.out.push(`PING ${host} (${address}): 56 data bytes\n`);
     return yield* send(call, options, address, createBusyboxReporter(host, address));

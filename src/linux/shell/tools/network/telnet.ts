@@ -13,9 +13,9 @@ const print = ({ out }: CommandCall, lines: readonly string[]): number => {
 const gnu = defineTool(['a', 'l=', '4', '6', 'K', 'E', 'e='], function* (call, { words: [host, port = '23'] }) {
   if (host === undefined) return printToolError(call, 'no host specified');
   const network = networkEnvironmentOf(call);
-  const address = yield* network.lookUp(call, host);
+  const { address, isTemporary } = yield* network.lookUp(call, host);
   if (address === undefined)
-    return printToolError(call, `could not resolve ${host}/${port}: ${unknownHostMessage(call, host)}`);
+    return printToolError(call, `could not resolve ${host}/${port}: ${unknownHostMessage(call, host, isTemporary)}`);
   print(call, [`Trying ${address}...`]);
   const reached = network.connect(call, { host, address, port: Number(port) });
   yield* waitForConnectFailure(call, reached, undefined);
@@ -29,7 +29,7 @@ const gnu = defineTool(['a', 'l=', '4', '6', 'K', 'E', 'e='], function* (call, {
 
 const busybox = defineTool(['a', 'l='], function* (call, { words: [host = '', port = '23'] }) {
   const network = networkEnvironmentOf(call);
-  const address = yield* network.lookUp(call, host);
+  const { address } = yield* network.lookUp(call, host);
   if (address === undefined) return printToolError(call, `bad address '${host}'`);
   const reached = network.connect(call, { host, address, port: Number(port) });
   yield* waitForConnectFailure(call, reached, undefined);

@@ -1,7 +1,9 @@
 // traceroute: prints the hops on the route to an address.
+
 import { seededInt } from '#lib/sim/index.ts';
 import { networkEnvironmentOf } from '../../networkEnvironment.ts';
 import { defineTool } from '../tool.ts';
+import { unknownHostMessage } from './connectFailures.ts';
 import { findBestRoute } from './ip.ts';
 
 /** The initial TTL of a packet. Each hop decrements it by one. */
@@ -16,10 +18,10 @@ export const traceroute = defineTool(
       return 2;
     }
     const network = networkEnvironmentOf(call);
-    const address = yield* network.lookUp(call, name);
+    const { address, isTemporary } = yield* network.lookUp(call, name);
     if (address === undefined) {
       call.err.push(
-        `${name}: Name or service not known\nCannot handle "host" cmdline arg \`${name}' on position 1 (argc ${call.args.length})\n`,
+        `${name}: ${unknownHostMessage(call, name, isTemporary)}\nCannot handle "host" cmdline arg \`${name}' on position 1 (argc ${call.args.length})\n`,
       );
       return 2;
     }

@@ -57,7 +57,7 @@ export function getRedirectTarget(
 }
 
 export type HttpFetchResult =
-  | { sort: 'unresolved' }
+  | { sort: 'unresolved'; isTemporary?: boolean | undefined }
   | { sort: 'failed'; address: string; why: ConnectFailureText }
   /** `mute`: the server uses another protocol, or has sent an alert. `untrusted`: the host does not trust the server's certificate. */
   | { sort: 'mute'; address: string; alert?: TlsAlert }
@@ -113,11 +113,11 @@ export function* fetchHttpUrl(
   { timeoutMs, forNames, trusts, authorities, known, peer = url, tlsVersions, deadline, ...request }: HttpFetchOptions,
 ): ShellProgram<HttpFetchResult> {
   const network = networkEnvironmentOf(call);
-  const address =
-    known?.get(`${peer.host}:${peer.port}`) ??
-    known?.get(`*:${peer.port}`) ??
-    (yield* network.lookUp(call, peer.host, forNames));
-  if (address === undefined) return { sort: 'unresolved' };
+  const pinned = known?.get(`${peer.host}:${peer.port}`) ?? known?.get(`*:${peer.port}`);
+  const { address, isTemporary } =
+    pinned === undefined ? yield* network.lookUp(call, peer.host, forNames) : { address: pinned };
+  if (address === undefined) return { sort: 'unresolved', isTemporary };
+
   const reached = network.connect(call, { host: peer.host, address, port: peer.port });
   if (network.startupDelayMs) yield { for: 'instant', at: call.shell.machine.now() + network.startupDelayMs };
   if (reached.outcome !== 'open') {

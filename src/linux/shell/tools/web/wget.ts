@@ -2,7 +2,7 @@
 import { type CommandCall, FileError, type ShellCommand } from '../../machine.ts';
 import { isIPv4Literal } from '../../resolver.ts';
 import type { ShellProgram } from '../../tasks.ts';
-import { connectErrorMessages } from '../network/connectFailures.ts';
+import { connectErrorMessages, unknownHostMessage } from '../network/connectFailures.ts';
 import type { ToolOptions } from '../options.ts';
 import { defineTool, gnuOrBusybox } from '../tool.ts';
 import { busyboxWget } from './busyboxWget.ts';
@@ -69,10 +69,15 @@ function formatCertificateErrors({ host }: ParsedHttpUrl, shown: ServerCertifica
 }
 
 /** Formats the log of name resolution and connection, including any failure. */
-function formatConnectionLog(url: ParsedHttpUrl, result: HttpFetchResult, showsHeaders: boolean): string {
+function formatConnectionLog(
+  call: CommandCall,
+  url: ParsedHttpUrl,
+  result: HttpFetchResult,
+  showsHeaders: boolean,
+): string {
   const resolving = isIPv4Literal(url.host) ? '' : `Resolving ${url.host} (${url.host})... `;
   if (result.sort === 'unresolved')
-    return `${resolving}failed: Name or service not known.\nwget: unable to resolve host address \u2018${url.host}\u2019\n`;
+    return `${resolving}failed: ${unknownHostMessage(call, url.host, result.isTemporary)}.\nwget: unable to resolve host address \u2018${url.host}\u2019\n`;
   const place = isIPv4Literal(url.host)
     ? `${url.host}:${url.port}`
     : `${url.host} (${url.host})|${result.address}|:${url.port}`;
@@ -136,7 +141,7 @@ function* fetchWithRedirects(
 ): ShellProgram<HttpFetchResult> {
   log(`--${stamp(call.shell.machine.now())}--  ${formatHttpUrl(url)}\n`);
   const result = yield* fetchHttpUrl(call, url, request);
-  log(formatConnectionLog(url, result, showsHeaders));
+  log(formatConnectionLog(call, url, result, showsHeaders));
   // -q does not hide the headers.
   if (showsHeaders && result.sort === 'answer')
     call.err.push(formatServerResponse(result.answer, call.shell.machine.now()));

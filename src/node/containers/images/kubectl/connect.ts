@@ -1,6 +1,6 @@
 // Connects programs in containers to the API server.
 import { ApiClient, type Client, type Transport } from '#kubernetes/client/index.ts';
-import { resolveContainerHostname } from '../../nameResolution.ts';
+import { resolveInGo } from '../../nameResolution.ts';
 import type { ContainerWorld } from '../../shell/world.ts';
 import { createNetworkTransport } from './transport.ts';
 
@@ -8,12 +8,13 @@ import { createNetworkTransport } from './transport.ts';
 type ContainerClientContext = Pick<ContainerWorld, 'start' | 'clock' | 'textOf' | 'network'>;
 
 /** Resolves a hostname using the container's files and DNS servers. */
-export const resolveFromContainer = (world: ContainerClientContext, name: string): string | undefined =>
-  resolveContainerHostname({ ...world.start, file: (path) => world.textOf(path) }, name, world.clock);
+export const resolveFromContainer = (world: ContainerClientContext, name: string): ReturnType<typeof resolveInGo> =>
+  resolveInGo({ ...world.start, file: (path) => world.textOf(path) }, name, world.clock);
 
 export function connectFromContainer(world: ContainerClientContext, server: string): Transport | undefined {
   const [, host = '', port = '443'] = /^https?:\/\/([^/:]+)(?::(\d+))?/.exec(server) ?? [];
-  const address = resolveFromContainer(world, host);
+  const found = resolveFromContainer(world, host);
+  const address = 'ip' in found && found.ip;
   const connect = () =>
     (address && world.network()?.connect(address, Number(port), world.clock)) || { outcome: 'refused' as const };
   return connect().outcome === 'open' ? createNetworkTransport(`${host}:${port}`, world.start.ip, connect) : undefined;

@@ -27,7 +27,7 @@ function* runInContainer(call: CommandCall, run: Run, path: string): ShellProgra
     version: /:v?(1\.\d+\.\d+)$/.exec(world.start.image)?.[1]?.replace(/^/, 'v'),
     width: world.columns,
     connect: (server) => connectFromContainer(world, server),
-    canResolve: (name) => resolveFromContainer(world, name) !== undefined,
+    resolve: (name) => resolveFromContainer(world, name),
     now: () => world.clock,
   });
   for (let step = program.next(); ; ) {

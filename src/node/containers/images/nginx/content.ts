@@ -1,5 +1,6 @@
 // nginx's access checks and content handlers (static files and proxying), used when no `return` directive applies.
 import { inNetwork } from '#lib/formats/ip.ts';
+import type { LookupFailure } from '#linux/shell/index.ts';
 import { resolveAtStartup, resolveFqdn } from '../../nameResolution.ts';
 import type { ContainerResponse } from '../../program.ts';
 import { headerOf } from '../../serving.ts';
@@ -139,6 +140,12 @@ function parseProxyTarget({ configuration, start }: NginxRequestContext, url: st
   return { servers, path, tls: scheme === 'https' };
 }
 
+/** Without a response, nginx waits for its timeout, even if the port is closed. */
+const resolverStatuses: Partial<Record<LookupFailure, string>> = {
+  notFound: '3: Host not found',
+  serverFailure: '2: Server failure',
+};
+
 /** Hostnames from variables are looked up verbatim through `resolver`; others use the system resolver. */
 function resolveBackend(exchange: NginxRequestContext, host: string, isVariable: boolean): string | undefined {
   const { start, at, errors } = exchange;
@@ -149,9 +156,15 @@ function resolveBackend(exchange: NginxRequestContext, host: string, isVariable:
     return undefined;
   }
   const resolver = resolveAtStartup(start, server.replace(/:\d+$/, ''));
-  const found = resolver && resolveFqdn(start, host, at, [resolver]);
-  if (!found) errors.push(`${host} could not be resolved (3: Host not found)`);
-  return found;
+  const { address, failure = 'notFound' } = resolveFqdn(start, host, at, resolver ? [resolver] : []);
+  if (address !== undefined) return address;
+
+  if (failure === 'refused')
+    exchange.resolverErrors.push(
+      `recv() failed (111: Connection refused) while resolving, resolver: ${resolver ?? server}:53`,
+    );
+  errors.push(`${host} could not be resolved (${resolverStatuses[failure] ?? '110: Operation timed out'})`);
+  return undefined;
 }
 
 function buildProxyHeaders(exchange: NginxRequestContext, authority: string): Record<string, string> {

@@ -173,11 +173,14 @@ function buildLogLines(exchange: NginxRequestContext): Pick<ContainerResponse, '
   const [errorPath = defaultErrorLog, least = 'error'] =
     getSetting({ levels: [...exchange.levels, configuration.main] }, 'error_log') ?? [];
   const about = `client: ${request.client}, server: ${server.names[0]}, request: "${request.method} ${request.path} ${request.protocol ?? 'HTTP/1.1'}"`;
-  const problems = levels.indexOf(least) > levels.indexOf('error') ? [] : errors;
-  const lines = problems.map((problem) => {
+  const prefix = `${formatGoLogTime(at)} [error] 29#29:`;
+  const requestLines = errors.map((problem) => {
     const [what, upstream] = problem.split(/@(?=upstream: )/);
-    return `${formatGoLogTime(at)} [error] 29#29: *${getConnectionNumber(start.at, at)} ${what}, ${about}${upstream ? `, ${upstream}` : ''}, host: "${request.headers.Host ?? ''}"`;
+    return `${prefix} *${getConnectionNumber(start.at, at)} ${what}, ${about}${upstream ? `, ${upstream}` : ''}, host: "${request.headers.Host ?? ''}"`;
   });
+  const isSilent = levels.indexOf(least) > levels.indexOf('error');
+  const lines = isSilent ? [] : [...exchange.resolverErrors.map((error) => `${prefix} ${error}`), ...requestLines];
+
   const logs = getSettingList(exchange, 'access_log');
   const accessed = (logs.length > 0 ? logs.map(({ args }) => args) : [[defaultAccessLog]]).map(
     ([path = '', format]) => {
@@ -224,6 +227,7 @@ export function handleNginxRequest(
     captures: [],
     levels: [server.block, configuration.http],
     errors: [],
+    resolverErrors: [],
   };
   const found = withHeaders(exchange, buildResponse(exchange));
   exchange.status = found.status;

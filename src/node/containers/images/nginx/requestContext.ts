@@ -24,6 +24,8 @@ export interface NginxRequestContext {
   levels: readonly (readonly NginxDirective[])[];
   /** Lines for the error log. */
   errors: string[];
+  /** The errors of the resolver's own connection, which are logged without the request. */
+  resolverErrors: string[];
   missingFile?: string;
   /** The outcome, for the access log. */
   status?: number;

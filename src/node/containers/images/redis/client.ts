@@ -18,7 +18,6 @@ const reasons = {
   refused: 'Connection refused',
   timeout: 'Connection timed out',
   unreachable: 'No route to host',
-  unknown: 'Name or service not known',
   other: 'Protocol error',
 } as const;
 
@@ -91,7 +90,9 @@ function* sendCommand(call: CommandCall, options: RedisCliOptions, words: readon
     ...(password === undefined ? {} : { headers: { password } }),
   });
   if ('why' in reply) {
-    call.err.push(`Could not connect to Redis at ${host}:${port}: ${reasons[reply.why]}\n`);
+    call.err.push(
+      `Could not connect to Redis at ${host}:${port}: ${reply.why === 'unknown' ? reply.message : reasons[reply.why]}\n`,
+    );
     return 1;
   }
   const found = JSON.parse(reply.answer.body) as RedisReply;

@@ -121,7 +121,8 @@ function formatTable(
 function formatConnectionError(reply: Extract<ProtocolReply, { why: string }>, { host, port }: Settings): string {
   if (host === undefined)
     return "ERROR 2002 (HY000): Can't connect to local MySQL server through socket '/var/run/mysqld/mysqld.sock' (2)";
-  if (reply.why === 'unknown') return `ERROR 2005 (HY000): Unknown MySQL server host '${host}' (-2)`;
+  if (reply.why === 'unknown')
+    return `ERROR 2005 (HY000): Unknown MySQL server host '${host}' (${reply.isTemporary ? -3 : -2})`;
   if (reply.why === 'other')
     return "ERROR 2013 (HY000): Lost connection to MySQL server at 'reading initial communication packet', system error: 0";
   return `ERROR 2003 (HY000): Can't connect to MySQL server on '${host}:${port}' (${{ refused: 111, timeout: 110, unreachable: 113 }[reply.why]})`;

@@ -123,7 +123,7 @@ function formatTable(
 function formatConnectionError(reply: Extract<ProtocolReply, { why: string }>, { host, port }: Settings): string {
   const socket = '"/var/run/postgresql/.s.PGSQL.5432"';
   if (reply.why === 'unknown')
-    return `psql: error: could not translate host name "${host}" to address: Name or service not known`;
+    return `psql: error: could not translate host name "${host}" to address: ${reply.message}`;
   if (host === undefined)
     return `psql: error: connection to server on socket ${socket} failed: No such file or directory\n\tIs the server running locally and accepting connections on that socket?`;
   const reason = {
