@@ -306,7 +306,11 @@ class ClusterNetworkClient implements NetworkClient {
     const host = this.hostNameAt(ip);
     if (host !== undefined) return { found: connectToListener(ip, port, this.deps.onNode(host, port, at)) };
     if (!isPublicAddress(ip)) return { found: { outcome: 'unreachable' } };
-    const listener = findExternalListener(port, this.deps.pages ?? (() => undefined));
+    const listener = findExternalListener(port, {
+      pages: this.deps.pages ?? (() => undefined),
+      isAliasTarget: (name) =>
+        this.view.services().some(({ spec }) => spec.externalName?.replace(/\.?$/, '.') === name),
+    });
     return { found: listener ? { outcome: 'open', ip, port, listener } : { outcome: 'timeout' } };
   }
 }

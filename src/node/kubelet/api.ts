@@ -1,7 +1,7 @@
 // The kubelet API that the API server calls: logs, exec, attach, port forwarding and resource usage.
 
 import { keyOf } from '#kubernetes/apimachinery/object.ts';
-import { type ApiError, genericServerError } from '#kubernetes/apimachinery/status.ts';
+import { type ApiError, createApiError, genericServerError } from '#kubernetes/apimachinery/status.ts';
 import type { Pod } from '#kubernetes/apis/types.ts';
 import { unreachableClient } from '#kubernetes/client/connectionRefused.ts';
 import type { Client } from '#kubernetes/client/index.ts';
@@ -22,6 +22,7 @@ import {
 import { forwardToPodPort, sendHttpToPod } from './forward.ts';
 import { containerLogs } from './logs.ts';
 import { type QueryLookup, serveNodeLogs } from './nodeLogs.ts';
+import { findRuntimeError } from './ongoingFaults.ts';
 import {
   createPodSyncContext,
   type KubeletContext,
@@ -101,6 +102,9 @@ export function createKubeletApi(found: HostState | undefined, deps: KubeletApiD
   const openStream = (pod: Pod): HostState => {
     const host = connectToKubelet(found, addressOf(pod), { ...deps, caller }, 'error dialing backend');
     throwIfDenied(caller && streamAuthError(host, caller, now));
+
+    const runtimeError = findRuntimeError(host);
+    if (runtimeError) throw createApiError(500, 'InternalError', `unable to upgrade connection: ${runtimeError}`);
     return host;
   };
   return {

@@ -13,6 +13,7 @@ import {
   readFile,
 } from '#linux/host/index.ts';
 import type { ProgramReplayState } from '../containers/index.ts';
+import { isCriAvailable } from '../runtime/index.ts';
 import { catchUpPod } from './catchUp.ts';
 import { createPodSyncContext, type KubeletContext } from './podSyncContext.ts';
 
@@ -70,7 +71,8 @@ export function containerLogs(
   const run = runOf(pod, record, container, query('previous') === 'true');
   if (!record || !run || host.runtime === 'hollow' || run.startedAt === 0) return '';
   catchUpPod(createPodSyncContext(host, pod, record, context));
-  const file = readFile(host, run.log ?? '');
+  // The kubelet gets the path of the log from the runtime.
+  const file = isCriAvailable(host) ? readFile(host, run.log ?? '') : undefined;
   if (file === undefined) return `unable to retrieve container logs for containerd://${run.id}`;
   const stamped = query('timestamps') === 'true';
   const text = select(parseContainerLog(file), query, context.now)

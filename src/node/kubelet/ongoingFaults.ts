@@ -13,12 +13,19 @@ const runtimeCheckIntervalMs = 5_000;
 const missingSocketError =
   'rpc error: code = Unavailable desc = connection error: desc = "transport: Error while dialing: dial unix /run/containerd/containerd.sock: connect: no such file or directory"';
 
+/** Returns the error of every CRI call, or undefined if the runtime is available. */
+export function findRuntimeError(host: HostState): string | undefined {
+  if (host.runtime === 'hollow' || isCriAvailable(host)) return undefined;
+  return isActive(host, 'containerd') ? formatUnknownServiceError() : missingSocketError;
+}
+
 /** Logs that the runtime or its network is not ready. Returns when to check again if so. */
 export function logRuntimeFaults(host: HostState, now: Instant): RequeueAt {
   if (host.runtime === 'hollow') return undefined;
-  if (!isCriAvailable(host)) {
+  const err = findRuntimeError(host);
+  if (err) {
     logOngoingFault(host, now, runtimeCheckIntervalMs, 'E', 'log.go:32', 'Status from runtime service failed', {
-      err: isActive(host, 'containerd') ? formatUnknownServiceError() : missingSocketError,
+      err,
     });
     logOngoingFault(host, now, runtimeCheckIntervalMs, 'E', 'kubelet.go:2661', 'Skipping pod synchronization', {
       err: 'container runtime is down',

@@ -15,7 +15,7 @@ import { resourceOfKind } from '../shared/resources.ts';
 import { getOrCreateHistory, type HpaHistory, type HpaHistoryByKey, recordScaleEvent } from './history.ts';
 import { normalizeDesiredReplicas } from './limits.ts';
 import { type HpaScaleTarget, MetricError, proposeReplicas, type ReplicaProposal } from './metrics.ts';
-import { findScaleTarget } from './scaleTarget.ts';
+import { findScaleTarget, listRivalAutoscalers } from './scaleTarget.ts';
 
 const source = 'horizontal-pod-autoscaler';
 const resource = 'horizontalpodautoscalers.autoscaling';
@@ -132,6 +132,8 @@ class HpaSync {
   }
 
   private follow(target: KubeObject, current: number, history: HpaHistory): void {
+    if (this.isAmbiguous(target)) return;
+
     const highest = this.highest(target, current);
     if (!highest) return;
     this.condition(
@@ -158,6 +160,20 @@ class HpaSync {
         replicas > current ? `${highest.name} above target` : 'All metrics below target',
         history,
       );
+  }
+
+  /** An HPA does not scale while another one selects any of its Pods. */
+  private isAmbiguous(target: KubeObject): boolean {
+    const rivals = listRivalAutoscalers(this.context.client, this.hpa);
+    if (rivals.length === 0) return false;
+
+    const selector = formatSelector(fromLabelSelector(target.spec.selector));
+    const keys = [this.hpa, ...rivals].map(keyOf).sort().join(' ');
+    const message = `pods by selector ${selector} are controlled by multiple HPAs: [${keys}]`;
+    this.condition('ScalingActive', false, 'AmbiguousSelector', message);
+    this.recordEvent('Warning', 'AmbiguousSelector', message);
+    this.recordEvent('Warning', 'FailedComputeMetricsReplicas', message);
+    return true;
   }
 
   private targetOf(object: KubeObject, replicas: number): HpaScaleTarget {
