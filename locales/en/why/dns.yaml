@@ -32,3 +32,4 @@ notSearched: The client looked up {name} without the search domain that complete
 answered: DNS works, and the client received an answer for {full}. It also tried other search domains, as in {missing}, and reported those as errors. Use the full name to avoid them.
 loop: The forward plugin in the Corefile sends queries back to CoreDNS itself, so the loop plugin stops it.
 servicesWithoutNames: "Namespace {namespace} has no Services."
+routeHost: An HTTPRoute does not create a DNS record for {name}. On {host}, add it to /etc/hosts, or send it as the Host header to the address of the Gateway.

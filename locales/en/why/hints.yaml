@@ -7,3 +7,4 @@ cause: '{text} Look at {where}.'
 requirement: 'The first requirement that is not met is "{title}". Expected: {expected}. Found: {found}.'
 onlyNewPods: The running Pods work, but the Pods that would replace them do not.
 immutable: An update of an existing {kind} cannot change the field {field}.
+workaround: Your change hides a symptom, but its cause remains.

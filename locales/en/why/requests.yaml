@@ -21,6 +21,7 @@ noKustomization: 'The directory {path} has no kustomization.yaml. Kustomize need
 noResource: 'A kustomization lists {path}, which does not exist. Its paths are relative to its own directory.'
 patchOmitsNamespace: 'A patch names {kind} {name} without a namespace, and no resource matches it. If the target has metadata.namespace, the patch needs it too. The apiVersion, kind and name must also match.'
 patchTarget: 'A patch names {kind} {name} in namespace {namespace}, and no resource matches it. The apiVersion, kind, name and namespace must all match.'
+conflictingVariable: etcdctl rejects a flag if the environment variable for the same setting is also set. Run `unset {name}`, or omit the flag.
 masterTaint: 'kubeadm no longer sets the taint node-role.kubernetes.io/master. Use node-role.kubernetes.io/control-plane instead.'
 gatewayProfile: 'Install the Gateway API and a controller, or replace the sandbox with a cluster that has both: `cka-lab cluster new --profile gw --kubernetes current`.'
 preflight: 'kubeadm stops because these preflight checks fail: {checks}.'

@@ -59,3 +59,18 @@ otherVersion: A {kind} has the field {field} in {version}, but not in {used}.
 needsRoot: The command needs root permissions. With sudo, it succeeds.
 releaseNamespace: The release {name} is in namespace {namespace}, and Helm looks in only one namespace.
 staleVersion: '{name} has changed since you saved {file}, so the resourceVersion in the file is stale. Without that line, the command succeeds, but it can overwrite the newer change.'
+kustomize: A kustomization is not a manifest. Pass the directory that contains it, with -k.
+kustomizationField: A kustomization has no field {name} at this level. Check its spelling and its indentation.
+patchPath: 'An item of patches is a map, not a file name. Write `- path: {file}`.'
+patchTarget: The patch applies to the object in {file}.
+patchObject: The patch applies to {object}.
+patchContainer: 'The patch names container {name}, which {object} does not have. Containers are merged by name, so the patch adds one without an image. Use one of these names: {names}.'
+patchMissingPath: The path {path} of the patch needs {missing}, which {object} does not have. An `add` operation creates only the last part of its path, and `replace` and `remove` need the whole path.
+patchType:
+  json: This patch is a list of operations, so it needs --type=json.
+  notJson: With --type=json, a patch is a list of operations, but this one is a part of an object.
+  merge: A custom resource does not support the default patch type, a strategic merge. Use --type=merge, with which a list in the patch replaces the whole list.
+  strategic: With --type=merge, a list in the patch replaces the whole list. The default type merges the items by their key, such as the name of a container.
+onControlPlane: '{host} has no file {path}, but the control plane node {node} has it.'
+wrongHost: The command ran on {host}, which is not a control plane node. Log in with `ssh {node}` from the base host, and run it there.
+upgradeNode: To upgrade a worker node, run `sudo kubeadm upgrade node` on it instead.

@@ -32,3 +32,4 @@ notSearched: 클라이언트가 필요한 검색 도메인을 붙이지 않고 {
 answered: DNS는 정상이며 클라이언트는 {full}에 대한 응답을 받았습니다. {missing} 등 다른 검색 도메인도 시도했고 그 결과를 오류로 보고했습니다. 전체 이름을 사용하면 이 오류가 발생하지 않습니다.
 loop: Corefile의 forward 플러그인이 쿼리를 CoreDNS 자신에게 보내므로 loop 플러그인이 CoreDNS를 종료합니다.
 servicesWithoutNames: "네임스페이스 {namespace}에는 Service가 없습니다."
+routeHost: HTTPRoute는 {name}의 DNS 레코드를 만들지 않습니다. {host}의 /etc/hosts에 추가하거나 Gateway의 주소에 Host 헤더로 보내세요.

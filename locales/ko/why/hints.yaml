@@ -6,3 +6,4 @@ cause: '{text} 확인할 곳: {where}.'
 requirement: '아직 충족하지 못한 첫 요구 사항은 "{title}"입니다. 기댓값: {expected}. 실제 값: {found}.'
 onlyNewPods: 실행 중인 파드는 동작하지만, 이를 대체할 새 파드는 동작하지 않습니다.
 immutable: 이미 있는 {kind}의 {field} 필드는 업데이트로 변경할 수 없습니다.
+workaround: 변경한 내용이 증상을 가렸지만 원인은 남아 있습니다.

@@ -58,3 +58,18 @@ otherVersion: '{kind}의 {field} 필드는 {version}에는 있지만 {used}에�
 needsRoot: 이 명령에는 root 권한이 필요합니다. sudo로 실행하면 성공합니다.
 releaseNamespace: '{name} 릴리스는 {namespace} 네임스페이스에 있으며, Helm은 한 네임스페이스에서만 찾습니다.'
 staleVersion: '{file} 파일을 저장한 뒤 {name}이(가) 변경되어 파일의 resourceVersion이 오래되었습니다. 그 줄을 지우면 명령이 성공하지만, 이후의 변경을 덮어쓸 수 있습니다.'
+kustomize: kustomization은 매니페스트가 아닙니다. 이 파일이 있는 디렉터리를 -k로 전달하세요.
+kustomizationField: kustomization의 이 수준에는 {name} 필드가 없습니다. 철자와 들여쓰기를 확인하세요.
+patchPath: 'patches의 항목은 파일 이름이 아니라 맵입니다. `- path: {file}`(으)로 쓰세요.'
+patchTarget: 패치는 {file}의 오브젝트에 적용됩니다.
+patchObject: 패치는 {object}에 적용됩니다.
+patchContainer: '패치에 적힌 {name} 컨테이너가 {object}에 없습니다. 컨테이너는 이름으로 병합되므로 이미지가 없는 컨테이너가 추가됩니다. 다음 이름 중 하나를 사용하세요: {names}.'
+patchMissingPath: 패치의 경로 {path}에는 {missing}이(가) 필요하지만 {object}에는 없습니다. `add` 연산은 경로의 마지막 부분만 만들고, `replace`와 `remove`에는 전체 경로가 있어야 합니다.
+patchType:
+  json: 이 패치는 연산의 목록이므로 --type=json이 필요합니다.
+  notJson: --type=json의 패치는 연산의 목록이어야 하지만 이 패치는 오브젝트의 일부입니다.
+  merge: 커스텀 리소스는 기본 패치 유형인 전략적 병합을 지원하지 않습니다. --type=merge를 사용하세요. 이때 패치의 목록은 전체 목록을 대체합니다.
+  strategic: --type=merge에서는 패치의 목록이 전체 목록을 대체합니다. 기본 유형은 컨테이너 이름 같은 키로 항목을 병합합니다.
+onControlPlane: '{host}에는 {path} 파일이 없지만 컨트롤 플레인 노드 {node}에는 있습니다.'
+wrongHost: 명령이 컨트롤 플레인 노드가 아닌 {host}에서 실행되었습니다. 기본 호스트에서 `ssh {node}`(으)로 로그인한 뒤 실행하세요.
+upgradeNode: 워커 노드를 업그레이드하려면 그 노드에서 `sudo kubeadm upgrade node`를 실행하세요.

@@ -5,7 +5,7 @@ import { locateInput } from './requests.ts';
 import { sentence, step } from './steps.ts';
 import type { Answer, Cause, CommandTrace, WhyContext } from './types.ts';
 
-/** Errors that kubectl finds by itself, with the sentence for each, and a command that lists what exists. */
+/** Errors that a client finds by itself, with the sentence for each, and a command that lists what exists. */
 const clientErrors: readonly (readonly [pattern: RegExp, key: string, list?: string])[] = [
   [/no matches for kind "(?<kind>.+?)" in version "(?<version>.+?)"/, 'noKind', 'kubectl api-resources'],
   [/doesn't have a resource type "(?<type>.+?)"/, 'noType', 'kubectl api-resources'],
@@ -14,6 +14,7 @@ const clientErrors: readonly (readonly [pattern: RegExp, key: string, list?: str
   [/accumulating resources.*lstat (?<path>\S+): no such file/, 'noResource'],
   [/no matches for Id (?<kind>\w+)\.\S*?\/(?<name>\S+)\.\[noNs\];/, 'patchOmitsNamespace'],
   [/no matches for Id (?<kind>\w+)\.\S*?\/(?<name>\S+)\.(?<namespace>[\w-]+);/, 'patchTarget'],
+  [/conflicting environment variable.*?(?<name>ETCDCTL_\w+)/, 'conflictingVariable'],
   [/taint "node-role\.kubernetes\.io\/master\S*" not found/, 'masterTaint'],
 ];
 

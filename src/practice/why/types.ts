@@ -4,7 +4,7 @@ import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
 import type { PersistentVolumeClaim, Pod, Service } from '#kubernetes/apis/types.ts';
 import type { AuthorizationAttributes } from '#kubernetes/apiserver/authorization/types.ts';
 import type { ApiRequest, ApiResponse, Client } from '#kubernetes/client/index.ts';
-import type { CommandEffects } from '#lib/effects.ts';
+import type { CommandEffects, FileAccess } from '#lib/effects.ts';
 import type { NetworkFlow } from '#lib/wire/flow.ts';
 
 /** A message of `locales/LANGUAGE/why/TOPIC.yaml`. Its key is `TOPIC.NAME`. */
@@ -76,6 +76,8 @@ export interface CommandTrace {
   denials: readonly AuthorizationAttributes[];
   /** The programs that it ran, and the first that failed. */
   effects?: Pick<CommandEffects, 'programs' | 'kubectl' | 'error' | 'writes' | 'dialError'>;
+  /** The files of hosts that it has read or tested for, whether or not they exist. */
+  lookups?: readonly FileAccess[];
   /** Set if the command ran in the user's own shell, with this file instead of the kubeconfig of `host`. */
   kubeconfig?: { path: string; text: string | undefined } | undefined;
   /** Set for a command that the user has typed. */

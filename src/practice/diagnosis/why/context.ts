@@ -6,7 +6,7 @@ import type { Cluster, ClusterState } from '#cluster/index.ts';
 import { workHostOf } from '#cluster/state.ts';
 import { observeTraffic } from '#cluster/trafficLog.ts';
 import type { ApiRequest, ApiResponse } from '#kubernetes/client/index.ts';
-import { EffectLog } from '#lib/effects.ts';
+import { EffectLog, type FileAccess } from '#lib/effects.ts';
 import { quoteWord } from '#lib/formats/stringFormat.ts';
 import { maxScriptWork } from '#lib/limits.ts';
 import { WorkBudget } from '#lib/sim/index.ts';
@@ -76,6 +76,16 @@ export const commandInShell = (shell: SavedShell, line: string, input?: string):
   },
 });
 
+const maxLookups = 1_000;
+
+class LookupLog extends EffectLog {
+  readonly lookups: FileAccess[] = [];
+
+  override noteLookup(file: FileAccess): void {
+    if (this.lookups.length < maxLookups) this.lookups.push(file);
+  }
+}
+
 type Serve = (request: ApiRequest) => ApiResponse;
 
 /** Makes a write succeed again if it fails only because the command's first run has made it. */
@@ -99,7 +109,7 @@ export function traceCommand(cluster: Cluster, command: UserCommand): CommandTra
   const { line, host, input = '', recordedOutput, kubeconfig } = command;
   const requests: CommandTrace['requests'][number][] = [];
   const denials: CommandTrace['denials'][number][] = [];
-  const effects = new EffectLog();
+  const effects = new LookupLog();
   let output = '';
   let status: number | undefined;
   let isExternal = false;
@@ -142,6 +152,7 @@ export function traceCommand(cluster: Cluster, command: UserCommand): CommandTra
     requests,
     denials,
     effects: effects.summarize(status),
+    lookups: effects.lookups,
     kubeconfig,
   };
 }

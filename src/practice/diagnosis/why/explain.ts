@@ -14,7 +14,7 @@ import { explainMissingMirrorPod } from '../../why/hosts/missingMirror.ts';
 import { listRefusalSymptoms } from '../../why/hosts/refusals.ts';
 import { listHostSymptoms } from '../../why/hosts/symptoms.ts';
 import { followChain } from '../../why/index.ts';
-import { inCommand } from '../../why/input/command.ts';
+import { inCommand } from '../../why/input/proposals.ts';
 import { findRemovedUsage } from '../../why/input/removed.ts';
 import { retryAsRoot, retryInReleaseNamespace } from '../../why/input/retries.ts';
 import { explainObjectLimit, findCommandLimit, isLimitCause } from '../../why/limits.ts';

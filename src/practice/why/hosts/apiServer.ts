@@ -40,7 +40,7 @@ const overridingFlags = [
 
 /** Finds the host on which a command ran kubectl, and the kubeconfig that it used there. */
 function findKubeconfig(
-  { host: name, command }: CommandTrace,
+  { host: name, command, lookups }: CommandTrace,
   { cluster: { state } }: WhyContext,
 ): { host: HostState; path: string; isRemote: boolean; isOverridden: boolean } {
   const commands = listTracedCommands(command);
@@ -56,6 +56,7 @@ function findKubeconfig(
       commands.flatMap((each) => each.words),
       'KUBECONFIG',
     ) ||
+    lookups?.findLast(({ path }) => path.endsWith('/.kube/config'))?.path ||
     '~/.kube/config';
 
   return {

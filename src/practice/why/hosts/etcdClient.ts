@@ -1,7 +1,7 @@
 // Explains why etcdctl could not connect to etcd.
 import { findRunningInstance } from '#cluster/profiles/programs.ts';
 import type { EtcdDialError } from '#lib/effects.ts';
-import { inCommand } from '../input/command.ts';
+import { inCommand } from '../input/proposals.ts';
 import { sentence, step } from '../steps.ts';
 import type { Answer, CommandTrace, WhyContext } from '../types.ts';
 

@@ -8,9 +8,11 @@ import { findTypo } from '#lib/formats/editDistance.ts';
 import { quoteWord } from '#lib/formats/stringFormat.ts';
 import { findSimpleCommands, type SimpleCommand } from '#linux/shell/syntaxTree.ts';
 import { sentence } from '../steps.ts';
-import type { Answer, CommandTrace, Location, Sentence, UserShell, WhyContext } from '../types.ts';
+import type { Answer, CommandTrace, Sentence, UserShell, WhyContext } from '../types.ts';
+import { findKustomization, normalizeFileFlags } from './files.ts';
 import { nameFormError, proposeNameForm } from './nameForms.ts';
-import { listPositionals, type Proposal, propose, splice, type TypedCommand } from './proposals.ts';
+import { proposePatchType } from './patches.ts';
+import { inCommand, listPositionals, type Proposal, propose, splice, type TypedCommand } from './proposals.ts';
 
 interface CorrectionRule {
   error: RegExp;
@@ -103,6 +105,19 @@ const proposeFileFlag = (command: TypedCommand): Proposal[] =>
   listPositionals(command)
     .filter((index) => /\.(ya?ml|json)$/.test(command.args[index] ?? ''))
     .map((index) => propose(splice(command.args, index, 0, '-f'), 'fileFlag'));
+
+/** A kustomization needs `-k` and its directory. */
+function proposeKustomize({ args: typed, shell }: TypedCommand): Proposal[] {
+  const args = normalizeFileFlags(typed);
+  const index = args.findIndex((arg) => arg === '-f' || arg === '-k');
+  const path = args[index + 1];
+  if (index < 0 || path === undefined) return [];
+
+  const directory = path.replace(/(^|\/)(kustomization\.ya?ml|Kustomization)$/, '') || '.';
+  const isCorrect = args[index] === '-k' && directory === path;
+  if (isCorrect || path === '-' || !findKustomization(directory, shell)) return [];
+  return [propose(splice(args, index, 2, '-k', directory), 'kustomize')];
+}
 
 function proposeFile(command: TypedCommand): Proposal[] {
   const { word, shell } = command;
@@ -202,6 +217,9 @@ const rules: readonly CorrectionRule[] = [
   { error: /have a resource type "(.+?)"/, propose: proposeType, isProven: true },
   { error: /field "(\w+)" does not exist/, propose: proposeField, isProven: true },
   { error: /for the output format "(\w+)"/, propose: proposeFormat, isProven: true },
+  { error: /no matches for kind "Kustomization"|must be a directory/, propose: proposeKustomize, isProven: true },
+  { error: /^error|is invalid/im, propose: proposeKustomize },
+  { error: /^error|is invalid/im, propose: proposePatchType },
   { error: /unable to find container|image update is required|\(NotFound\)/, propose: proposeContainer },
   {
     error: /key=value|at least one|unknown flag: \S+:|invalid (label|env)|label spec|exactly one NAME|\(NotFound\)/,
@@ -217,8 +235,6 @@ function findVerb(args: readonly string[], { cluster }: WhyContext): Pick<TypedC
     return { verb: '', flags: new FlagSet(rootCommand) };
   }
 }
-
-export const inCommand: Location = { text: sentence('slips.command'), part: 'input' };
 
 const isKubectl = (word: string): boolean => word === 'kubectl' || word === 'k';
 

@@ -1,35 +1,74 @@
 // One document of a manifest: what kubectl and the API server reject in it, and which line has which field.
+
+import { schemaErrors } from '#kubernetes/apis/apiextensions/customresource/validation.ts';
 import { decode } from '#kubernetes/apis/decode.ts';
+import { formatGroupVersion, type ResourceDefinition } from '#kubernetes/apis/resources.ts';
 import { type OpenApiSchema, referenceTo, resolveSchemaRef, typeOfKind } from '#kubernetes/apis/schema.ts';
 import { errorMessage } from '#lib/errors.ts';
-import { getOwn, type Json } from '#lib/json.ts';
+import { deepCopy, getOwn, type Json } from '#lib/json.ts';
 import { parseYaml } from '#lib/yaml/yaml.ts';
 import { YamlError } from '#lib/yaml/yamlCursor.ts';
-import type { Release } from '#releases/index.ts';
+import type { WhyContext } from '../types.ts';
 
 export interface CheckedDocument {
   value?: Json;
-  /** Undefined unless the kind is built in. */
+  /** Undefined unless the API server serves the kind. */
   schema?: OpenApiSchema;
   /** The message of the parser or of the decoder. */
   error?: string | undefined;
   /** The index of the line at which the parser stopped. */
   stoppedAt?: number;
+  /** The first field of a custom resource that has the wrong type. */
+  mistypedField?: string | undefined;
+  /** It has no error, and all required fields. */
+  isValid?: boolean;
 }
 
-export function checkDocument(lines: readonly string[], release: Release): CheckedDocument {
-  let value: Json;
+export type DocumentChecker = (lines: readonly string[]) => CheckedDocument;
+
+export function parseDocument(lines: readonly string[]): CheckedDocument {
   try {
-    value = parseYaml(lines.join('\n'));
+    return { value: parseYaml(lines.join('\n')) };
   } catch (error) {
     return { error: errorMessage(error), ...(error instanceof YamlError && { stoppedAt: error.at.line }) };
   }
+}
+
+function checkBuiltInObject(value: Json, type: string, schema: OpenApiSchema): CheckedDocument {
+  const [error] = decode(value, type, schema).strict;
+  const isComplete = (node: DocumentNode): boolean =>
+    (node.schema.required ?? []).every((key) => node.value[key] !== undefined);
+  return { error, isValid: !error && Boolean(value.metadata?.name) && listNodes(value, schema).every(isComplete) };
+}
+
+/** The decoder of a custom resource only finds unknown fields. Its types are checked with the rest of the schema. */
+function checkCustomObject(value: Json, { read, logic, schema }: ResourceDefinition): CheckedDocument {
+  const { value: object = value, strict = [] } = read?.(deepCopy(value)) ?? {};
+  logic.applyDefaults?.(object);
+  const errors = schemaErrors('', object, schema, undefined);
+  const mistyped = errors.find(({ type }) => type === 'FieldValueTypeInvalid');
+
+  const error = strict[0] ?? mistyped?.detail;
+  const isComplete = Boolean(value.metadata?.name) && errors.every(({ type }) => type !== 'FieldValueRequired');
+  return { error, mistypedField: mistyped?.field, isValid: !error && isComplete };
+}
+
+export function checkDocument(lines: readonly string[], { cluster: { server } }: WhyContext): CheckedDocument {
+  const parsed = parseDocument(lines);
+  if (parsed.error !== undefined) return parsed;
+
+  const { value } = parsed;
   const [version = '', group = ''] = String(value?.apiVersion).split('/').reverse();
-  const type = typeOfKind(group, version, String(value?.kind), release);
-  if (!type) return { value };
-  const { schema } = resolveSchemaRef(referenceTo(type, release));
+  const type = typeOfKind(group, version, String(value?.kind), server.release());
+  const custom = server
+    .resources()
+    .find((each) => each.isCustom && each.kind === value?.kind && formatGroupVersion(each) === value.apiVersion);
+  const schema = type ? resolveSchemaRef(referenceTo(type, server.release())).schema : custom?.schema;
+  if (!schema) return { value };
+
   try {
-    return { value, schema, error: decode(value, type, schema).strict[0] };
+    const checked = custom ? checkCustomObject(value, custom) : checkBuiltInObject(value, type ?? '', schema);
+    return { value, schema, ...checked };
   } catch (error) {
     return { value, schema, error: errorMessage(error) };
   }

@@ -1,9 +1,8 @@
 // Searches for the one small edit that makes a document of a manifest valid.
 import { deepEqual, type Json } from '#lib/json.ts';
-import type { Release } from '#releases/index.ts';
 import { sentence } from '../steps.ts';
 import type { Sentence } from '../types.ts';
-import { checkDocument, listLinePaths, listNodes } from './document.ts';
+import { type DocumentChecker, listLinePaths } from './document.ts';
 
 export interface LineEdit {
   /** The index of the first changed line. */
@@ -76,20 +75,16 @@ function hasEveryKey(lines: readonly string[], value: Json): boolean {
   return keys.every((key) => text.split(`${key}:`).length > keys.filter((each) => each === key).length);
 }
 
-/** Returns the object if it is valid, has all required fields, and has lost no content. */
-function readValidObject(lines: readonly string[], release: Release): Json {
-  const { value, schema, error } = checkDocument(lines, release);
-  const isComplete = (): boolean =>
-    listNodes(value, schema).every((node) =>
-      (node.schema.required ?? []).every((key) => node.value[key] !== undefined),
-    );
-  return schema && !error && value.metadata?.name && isComplete() && hasEveryKey(lines, value) ? value : undefined;
+/** Returns the object if it is valid, and has lost no content. */
+function readValidObject(lines: readonly string[], check: DocumentChecker): Json {
+  const { value, isValid } = check(lines);
+  return isValid && hasEveryKey(lines, value) ? value : undefined;
 }
 
 /** Returns undefined if equally likely edits lead to different objects. */
-export function chooseEdit(edits: readonly LineEdit[], release: Release): LineEdit | undefined {
+export function chooseEdit(edits: readonly LineEdit[], check: DocumentChecker): LineEdit | undefined {
   const [best, ...others] = edits
-    .map((edit) => ({ edit, object: readValidObject(edit.lines, release) }))
+    .map((edit) => ({ edit, object: readValidObject(edit.lines, check) }))
     .filter(({ object }) => object)
     .sort((a, b) => a.edit.cost - b.edit.cost);
   const isAmbiguous = others.some(

@@ -10,17 +10,11 @@ import { findSimpleCommands } from '#linux/shell/syntaxTree.ts';
 import { joinSentences, quoteMessage } from '../objects.ts';
 import { sentence, step } from '../steps.ts';
 import type { Answer, CommandTrace, Location, Sentence, WhyContext } from '../types.ts';
-import { type CheckedDocument, checkDocument, findFieldLine, joinField, listLinePaths, listNodes } from './document.ts';
+import { findFieldLine, joinField, listLinePaths, listNodes } from './document.ts';
 import { chooseEdit, type LineEdit, listEditsNear } from './edits.ts';
+import { locateLine, type ManifestDocument, normalizeFileFlags, readDocuments, readManifests } from './files.ts';
 
-interface ManifestDocument extends CheckedDocument {
-  file: string;
-  lines: readonly string[];
-  /** The number of lines before it in the file. kubectl counts lines from the start of each document. */
-  offset: number;
-}
-
-interface Diagnosis {
+export interface Diagnosis {
   text: Sentence;
   index: number | undefined;
   /** The edits that may repair it. */
@@ -29,40 +23,7 @@ interface Diagnosis {
   corrected?: readonly string[];
 }
 
-const maxManifestLength = 64 * 1024;
-
-function readDocuments(file: string, text: string | undefined, { cluster }: WhyContext): ManifestDocument[] {
-  if (text === undefined || text.length > maxManifestLength) return [];
-  const all = text.split(/\r?\n/);
-  const starts = [0, ...all.flatMap((line, index) => (line.startsWith('---') ? [index + 1] : []))];
-  return starts.map((offset, i) => {
-    const lines = all.slice(offset, (starts[i + 1] ?? all.length + 1) - 1);
-    return { file, lines, offset, ...checkDocument(lines, cluster.server.release()) };
-  });
-}
-
-/** Writes each spelling of the flag as `-f FILE`. */
-const normalizeFileFlags = (words: readonly string[]): string[] =>
-  words.flatMap((word) => {
-    const [flag, file] = /^(?:-f|--filename)(?:=(.+))?$/.exec(word) ?? [];
-    return flag ? ['-f', file ?? []].flat() : word;
-  });
-
-/** Reads the files that the command passes with `-f`. */
-const readManifests = ({ command, shell }: CommandTrace, context: WhyContext): ManifestDocument[] =>
-  findSimpleCommands(command)
-    .flatMap(({ words }) => normalizeFileFlags(words).filter((word, i, all) => all[i - 1] === '-f' && word !== '-'))
-    .flatMap((file) => readDocuments(file, shell?.readFile(file), context));
-
-const locateLine = ({ file, offset }: ManifestDocument, index: number | undefined): Location => ({
-  part: 'input',
-  text:
-    index === undefined
-      ? sentence('slips.inFile', { file })
-      : sentence('slips.atLine', { file, line: offset + index + 1 }),
-});
-
-function diagnoseSyntax({ lines, offset, error = '', stoppedAt = 0 }: ManifestDocument): Diagnosis {
+export function diagnoseSyntax({ lines, offset, error = '', stoppedAt = 0 }: ManifestDocument): Diagnosis {
   const index = Math.min(
     stoppedAt,
     lines.findLastIndex((line) => line.trim()),
@@ -102,16 +63,16 @@ function diagnoseUnknownField({ lines, value, schema }: ManifestDocument, field:
 
 const typeNames: Readonly<Record<string, string>> = { integer: 'number', boolean: 'bool' };
 
-function diagnoseType({ lines, value, schema, error = '' }: ManifestDocument): Diagnosis | undefined {
+function diagnoseType({ lines, value, schema, mistypedField, error = '' }: ManifestDocument): Diagnosis | undefined {
   // The decoder's path has no list indexes and no map keys.
   const [, found, path = ''] = /cannot unmarshal (\w+) .*?field \w+\.(\S+)/.exec(error) ?? [];
   const typeOf = (type = ''): string => typeNames[type] ?? type;
   const node = listNodes(value, schema).find(
     (each) =>
-      each.path.replace(/\[\d+\]/g, '').startsWith(path) &&
-      jsonKind(each.value) === found &&
-      typeOf(each.schema.type) !== found &&
-      each.schema.type !== undefined,
+      each.schema.type !== undefined &&
+      typeOf(each.schema.type) !== jsonKind(each.value) &&
+      (each.path === mistypedField ||
+        (each.path.replace(/\[\d+\]/g, '').startsWith(path) && jsonKind(each.value) === found)),
   );
   if (!node) return undefined;
   const index = findFieldLine(lines, node.path);
@@ -137,26 +98,27 @@ function diagnoseKind({ lines, value }: ManifestDocument, { cluster }: WhyContex
   const kinds = resources.map((each) => each.kind);
   const edits = resources
     .filter((each) => each.kind === (kinds.includes(kind) ? kind : findTypo(kind, kinds)))
-    .flatMap(({ kind, group, version }) => [`kind: ${kind}`, `apiVersion: ${group && `${group}/`}${version}`])
-    .flatMap((line) => {
+    .flatMap((each) => [`kind: ${each.kind}`, `apiVersion: ${formatGroupVersion(each)}`])
+    // The preferred version of a kind comes first.
+    .flatMap((line, cost) => {
       const [key = ''] = line.split(':');
       const index = lines.findIndex((each) => each.startsWith(key) || findTypo(each.replace(/:.*/, ''), [key]));
       const text = sentence('slips.header', { line });
-      return [{ index, lines: lines.map((each, i) => (i === index ? line : each)), text, cost: 0 }];
+      return [{ index, lines: lines.map((each, i) => (i === index ? line : each)), text, cost }];
     });
   return { text: sentence('slips.noKind'), index: undefined, edits };
 }
 
 /** `kubectl explain` shows the preferred version of a kind, whose fields can differ from those of the manifest's. */
 function diagnoseVersion(
-  { lines, value }: ManifestDocument,
+  { lines, value, check }: ManifestDocument,
   field: string,
   { cluster }: WhyContext,
 ): Diagnosis | undefined {
   const index = findFieldLine(lines, 'apiVersion');
   for (const resource of cluster.server.resources().filter(({ kind }) => kind === value.kind)) {
     const version = formatGroupVersion(resource);
-    const { schema } = checkDocument([JSON.stringify({ ...value, apiVersion: version })], cluster.server.release());
+    const { schema } = check([JSON.stringify({ ...value, apiVersion: version })]);
     if (!listNodes(value, schema).some(({ path }) => path === field)) continue;
     const line = `apiVersion: ${version}`;
     return {
@@ -171,22 +133,20 @@ function diagnoseVersion(
   return undefined;
 }
 
-function diagnose(document: ManifestDocument, context: WhyContext): Diagnosis | undefined {
-  const { error, stoppedAt } = document;
+export function diagnoseManifest(document: ManifestDocument, context: WhyContext): Diagnosis | undefined {
+  const { error, stoppedAt, mistypedField } = document;
   if (error === undefined) return undefined;
   if (stoppedAt !== undefined) return diagnoseSyntax(document);
   const unknown = /^unknown field "(.+)"$/.exec(error)?.[1];
-  if (unknown) return diagnoseVersion(document, unknown, context) ?? diagnoseUnknownField(document, unknown);
+  // The API server also rejects each field in a map that should be a list.
+  const isInMistypedField = mistypedField !== undefined && unknown?.startsWith(mistypedField);
+  if (unknown && !isInMistypedField)
+    return diagnoseVersion(document, unknown, context) ?? diagnoseUnknownField(document, unknown);
   return diagnoseType(document) ?? diagnoseQuantity(document);
 }
 
-function explainDiagnosis(
-  document: ManifestDocument,
-  found: Diagnosis,
-  { cluster }: WhyContext,
-  host?: string,
-): Answer {
-  const edit = chooseEdit(found.edits ?? [], cluster.server.release());
+export function explainDiagnosis(document: ManifestDocument, found: Diagnosis, host?: string): Answer {
+  const edit = chooseEdit(found.edits ?? [], document.check);
   const index = edit?.index ?? found.index;
   const line = document.lines[index ?? 0] ?? '';
   const summary = edit ? found.text : sentence('slips.rejected', { file: document.file });
@@ -204,8 +164,8 @@ function explainDiagnosis(
 /** Explains the first mistake in a file that no command has read. */
 export function findFileError(file: string, text: string | undefined, context: WhyContext): Answer | undefined {
   const document = readDocuments(file, text, context).find(({ error }) => error);
-  const diagnosis = document && diagnose(document, context);
-  return diagnosis && explainDiagnosis(document, diagnosis, context);
+  const diagnosis = document && diagnoseManifest(document, context);
+  return diagnosis && explainDiagnosis(document, diagnosis);
 }
 
 /** Returns a manifest without its first mistake, if that has one certain repair. */
@@ -213,8 +173,8 @@ export function correctManifest(text: string, context: WhyContext): string | und
   const document = readDocuments('', text, context).find(({ error }) => error);
   if (!document) return undefined;
 
-  const { edits = [], corrected } = diagnose(document, context) ?? {};
-  const lines = corrected ?? chooseEdit(edits, context.cluster.server.release())?.lines;
+  const { edits = [], corrected } = diagnoseManifest(document, context) ?? {};
+  const lines = corrected ?? chooseEdit(edits, document.check)?.lines;
   return (
     lines &&
     text
@@ -239,13 +199,12 @@ export function findManifestError(trace: CommandTrace, context: WhyContext): Ans
     const { error, schema, value, stoppedAt } = document;
     // The patch of `kubectl apply` fails with other words than the decoder.
     const isPrinted = output.includes(error ?? '') || (stoppedAt === undefined && /unmarshal|patch/.test(output));
-    const diagnosis = diagnoseMessage(document) ?? (isPrinted ? diagnose(document, context) : undefined);
-    if (diagnosis) return explainDiagnosis(document, diagnosis, context, trace.host);
+    const diagnosis = diagnoseMessage(document) ?? (isPrinted ? diagnoseManifest(document, context) : undefined);
+    if (diagnosis) return explainDiagnosis(document, diagnosis, trace.host);
     if (schema || !value || !/no (matches for )?kind "|(apiVersion|kind) not set|'Kind' is missing/.test(output))
       continue;
     const kind = diagnoseKind(document, context);
-    if (chooseEdit(kind.edits ?? [], context.cluster.server.release()))
-      return explainDiagnosis(document, kind, context, trace.host);
+    if (chooseEdit(kind.edits ?? [], document.check)) return explainDiagnosis(document, kind, trace.host);
   }
   return undefined;
 }

@@ -3,7 +3,9 @@
 import type { FlagSet } from '#clients/kubectl/grammar/flagTypes.ts';
 import { firstPositionalIndex } from '#clients/kubectl/grammar/positionals.ts';
 import { sentence } from '../steps.ts';
-import type { CommandTrace, Sentence, UserShell, WhyContext } from '../types.ts';
+import type { CommandTrace, Location, Sentence, UserShell, WhyContext } from '../types.ts';
+
+export const inCommand: Location = { text: sentence('slips.command'), part: 'input' };
 
 export interface TypedCommand {
   /** The words after `kubectl`. */

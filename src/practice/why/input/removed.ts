@@ -2,7 +2,7 @@
 import type { ProgramRun } from '#lib/effects.ts';
 import { sentence } from '../steps.ts';
 import type { Cause, CommandTrace } from '../types.ts';
-import { inCommand } from './command.ts';
+import { inCommand } from './proposals.ts';
 
 /** Maps each usage to its replacement. Without one, the flag or the command is no longer needed. */
 export const removedUsages: Readonly<Record<string, string>> = {

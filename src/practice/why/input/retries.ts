@@ -5,7 +5,7 @@ import { quoteWord } from '#lib/formats/stringFormat.ts';
 import { dependsOnShell, findSimpleCommands, type SimpleCommand } from '#linux/shell/syntaxTree.ts';
 import { sentence } from '../steps.ts';
 import type { Cause, CommandTrace, UserShell, WhyContext } from '../types.ts';
-import { inCommand } from './command.ts';
+import { inCommand } from './proposals.ts';
 
 function succeeds(shell: UserShell, line: string): boolean {
   const { status, effects } = shell.run(line);
@@ -38,6 +38,16 @@ function listRedirectedLines(line: string, commands: readonly SimpleCommand[]): 
   });
 }
 
+/** sudo also drops the user's variables. If the error stays when it keeps them, one of them is the cause. */
+function isCuredByEnvironment(shell: UserShell, line: string, error: string | undefined): boolean {
+  if (isPermissionError(error)) return false;
+
+  // Times and process IDs differ in the next run.
+  const mask = (text = ''): string => text.replace(/\d+/g, '');
+  const { effects } = shell.run(line.replaceAll('sudo ', 'sudo -E '));
+  return effects?.error !== undefined && mask(effects.error.text) === mask(error);
+}
+
 export function retryAsRoot(
   { command, effects, output, kubeconfig }: CommandTrace,
   shell: UserShell,
@@ -54,10 +64,15 @@ export function retryAsRoot(
     ...listRedirectedLines(command, commands),
   ];
   const fix = lines.find((line) => succeeds(shell, line));
+  if (!fix || shell.run('id -u').output.trim() === '0') return undefined;
+  if (isCuredByEnvironment(shell, fix, effects?.error?.text)) return undefined;
+
   // A directory that another shell has entered is of no use.
-  return fix
-    ? { text: sentence('slips.needsRoot'), where: [inCommand], fix: commands[0]?.words[0] === 'cd' ? 'sudo -i' : fix }
-    : undefined;
+  return {
+    text: sentence('slips.needsRoot'),
+    where: [inCommand],
+    fix: commands[0]?.words[0] === 'cd' ? 'sudo -i' : fix,
+  };
 }
 
 function setHelmNamespace({ words, values, replace }: SimpleCommand, namespace: string): string {

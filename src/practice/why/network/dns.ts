@@ -244,7 +244,7 @@ function explainWrongName(
   };
 }
 
-function explainHostLookup(name: string, host: HostState, { client }: WhyContext): Answer {
+function explainHostLookup(name: string, host: HostState, { client, cluster }: WhyContext): Answer {
   const params = { name, host: host.name };
   const steps = [
     step(
@@ -261,14 +261,18 @@ function explainHostLookup(name: string, host: HostState, { client }: WhyContext
       .some(({ metadata }) => metadata.name === label && (namespace ?? metadata.namespace) === metadata.namespace)
   )
     return { steps, cause: { text: sentence('dns.serviceOnHost', params), where: [locateInClient('clientHost')] } };
-  const isRouted = client
+
+  const isInIngress = client
     .list('ingresses.networking.k8s.io')
     .some(({ spec }) => spec.rules?.some((rule) => rule.host === name));
-  return isRouted
+  const routes = 'httproutes.gateway.networking.k8s.io';
+  const isInRoute =
+    cluster.server.resourceNamed(routes) && client.list(routes).some(({ spec }) => spec.hostnames?.includes(name));
+  return isInIngress || isInRoute
     ? {
         steps,
         cause: {
-          text: sentence('dns.ingressHost', params),
+          text: sentence(isInIngress ? 'dns.ingressHost' : 'dns.routeHost', params),
           where: [{ host: host.name, path: '/etc/hosts' }, locateInClient('clientRequest')],
         },
       }

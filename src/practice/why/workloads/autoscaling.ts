@@ -1,5 +1,6 @@
 // Why a HorizontalPodAutoscaler does not scale, and why an aggregated API such as the metrics API is unavailable.
 import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
+import { listRivalAutoscalers } from '#kubernetes/controllers/horizontalpodautoscaler/scaleTarget.ts';
 import { resourceOfKind } from '#kubernetes/controllers/shared/resources.ts';
 import {
   type Condition,
@@ -41,8 +42,25 @@ export const explainAutoscaler: Explainer<'autoscaler'> = ({ object }, context) 
     object,
     reason,
   );
-  return withSteps([first], explainTarget(object, message, context));
+  return withSteps(
+    [first],
+    reason === 'AmbiguousSelector' ? explainRivals(object, context) : explainTarget(object, message, context),
+  );
 };
+
+function explainRivals({ metadata }: KubeObject, { client }: WhyContext): Answer {
+  const hpa = client.get('horizontalpodautoscalers.autoscaling', metadata.name, metadata.namespace);
+  const all = [hpa, ...listRivalAutoscalers(client, hpa)];
+  if (all.length === 1) return { steps: [], state: 'starting' };
+
+  const text = sentence('autoscaling.rivals', {
+    names: all
+      .map((each) => each.metadata.name)
+      .sort()
+      .join(', '),
+  });
+  return { steps: [], cause: { text, where: all.map((each) => locate(each, 'spec.scaleTargetRef')) } };
+}
 
 function explainTarget(hpa: KubeObject, message: string, context: WhyContext): Answer {
   const { client } = context;

@@ -3,6 +3,7 @@ import { findNewest, type KubeObject } from '#kubernetes/apimachinery/object.ts'
 import type { Pod } from '#kubernetes/apis/types.ts';
 import { isControlledBy } from '#kubernetes/controllers/shared/owners.ts';
 import { isActive } from '#kubernetes/controllers/shared/pods.ts';
+import { tryOr } from '#lib/errors.ts';
 import { deepEqual } from '#lib/json.ts';
 import {
   containerField,
@@ -36,9 +37,56 @@ function findLatestRun(cronJob: KubeObject, context: WhyContext): KubeObject | u
   return findNewest(jobs);
 }
 
+/** How long a new Job may take to complete, and how often it is looked at, in milliseconds. */
+const trialRun = { duration: 120_000, interval: 20_000 };
+
+function runTrialJob({ metadata: { name, namespace }, spec }: KubeObject, context: WhyContext): boolean {
+  const { client, cluster } = context.fork();
+  const metadata = { ...spec.jobTemplate.metadata, generateName: `${name}-`, namespace };
+  const job = tryOr(
+    () => client.create('jobs.batch', { apiVersion: 'batch/v1', kind: 'Job', metadata, spec: spec.jobTemplate.spec }),
+    undefined,
+  );
+
+  const end = cluster.now + trialRun.duration;
+  while (job && cluster.now < end) {
+    cluster.advance(cluster.now + trialRun.interval);
+    const current = cluster.transport && client.find('jobs.batch', job.metadata.name, namespace);
+    if (!current || current.status?.failed) return false;
+    if (hasCondition(current, 'Complete')) return true;
+  }
+  return false;
+}
+
+const trialResults = new WeakMap<WhyContext, Map<string, boolean>>();
+
+/** A failed Job stays until its CronJob's next run, even if the cause is gone. So a new one runs on a copy. */
+function isPastFailure(job: KubeObject, cronJob: KubeObject, context: WhyContext): boolean {
+  if (!hasCondition(job, 'Failed')) return false;
+
+  const results = trialResults.get(context) ?? new Map<string, boolean>();
+  trialResults.set(context, results);
+  const { uid = '' } = cronJob.metadata;
+  if (!results.has(uid)) results.set(uid, runTrialJob(cronJob, context));
+  return results.get(uid) === true;
+}
+
+function explainPastFailure(job: KubeObject, cronJob: KubeObject): Answer {
+  const { name, namespace } = job.metadata;
+  const text = sentence('workloads.pastFailure', { job: name, object: nameOf(cronJob) });
+  return { steps: [step(text, `kubectl get jobs${namespaceFlag(namespace)}`, name)], state: 'healthy' };
+}
+
 export function isCronJobHealthy(cronJob: KubeObject, context: WhyContext): boolean {
   const job = findLatestRun(cronJob, context);
-  return !cronJob.spec.suspend && (!job || isJobHealthy(job, context));
+  return !cronJob.spec.suspend && (!job || isJobHealthy(job, context) || isPastFailure(job, cronJob, context));
+}
+
+function hasCurrentTemplate({ spec }: KubeObject, cronJob: KubeObject): boolean {
+  const wanted = cronJob.spec.jobTemplate.spec;
+  return (
+    deepEqual(wanted.template.spec, spec.template.spec) && wanted.activeDeadlineSeconds === spec.activeDeadlineSeconds
+  );
 }
 
 function explainSuspension(object: KubeObject): Answer {
@@ -50,10 +98,9 @@ export function explainCronJob(cronJob: KubeObject, context: WhyContext): Answer
   if (cronJob.spec.suspend) return explainSuspension(cronJob);
   const job = findLatestRun(cronJob, context);
   if (!job || isJobHealthy(job, context)) return { steps: [], state: 'healthy' };
-  const wanted = cronJob.spec.jobTemplate.spec;
-  const isCurrent =
-    deepEqual(wanted.template.spec, job.spec.template.spec) &&
-    wanted.activeDeadlineSeconds === job.spec.activeDeadlineSeconds;
+  if (isPastFailure(job, cronJob, context)) return explainPastFailure(job, cronJob);
+
+  const isCurrent = hasCurrentTemplate(job, cronJob);
   const text = sentence(isCurrent ? 'workloads.latestJob' : 'workloads.changedTemplate', {
     object: nameOf(cronJob),
     job: job.metadata.name,
@@ -68,6 +115,11 @@ export function explainCronJob(cronJob: KubeObject, context: WhyContext): Answer
 export function explainJob(job: KubeObject, context: WhyContext): Answer {
   if (isJobHealthy(job, context)) return { steps: [], state: 'healthy' };
   if (job.spec.suspend) return explainSuspension(job);
+
+  const owner = findTopOwner(job, context.client);
+  const isCurrent = owner.kind === 'CronJob' && hasCurrentTemplate(job, owner);
+  if (isCurrent && isPastFailure(job, owner, context)) return explainPastFailure(job, owner);
+
   const object = nameOf(job);
   const reason = findCondition(job, 'Failed')?.reason;
   const first = reason
@@ -87,7 +139,6 @@ export function explainJob(job: KubeObject, context: WhyContext): Answer {
       next: reason ? undefined : { about: 'component', name: 'kube-controller-manager', controller: 'job-controller' },
     };
   // The deleted Pods may have been slow for any reason.
-  const owner = findTopOwner(job, context.client);
   const text = sentence('workloads.deadline', { object, seconds: job.spec.activeDeadlineSeconds });
   const field = `spec.${owner.spec.jobTemplate ? 'jobTemplate.spec.' : ''}activeDeadlineSeconds`;
   return { steps: [first], cause: { text, where: [locate(owner, field), locatePodField(job, '*', context)] } };
