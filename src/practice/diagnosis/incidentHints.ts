@@ -1,12 +1,24 @@
 // Finds the fault of an incident that its hints follow: the lowest one whose evidence is still visible.
 
 import { openClusterCopy } from '#cluster/fork.ts';
-import type { Cluster } from '#cluster/index.ts';
+import { Cluster, type ClusterState } from '#cluster/index.ts';
+import { workHostOf } from '#cluster/state.ts';
 import { isPodTerminal } from '#kubernetes/apis/core/pod/phase.ts';
 import { withApi } from '../labs/incidents/health/observe.ts';
-import { type IncidentPlan, matchesOutput, type PlannedFault } from '../labs/index.ts';
+import {
+  type CheckResult,
+  type IncidentPlan,
+  type Lab,
+  type LabSnapshot,
+  matchesOutput,
+  type PlannedFault,
+} from '../labs/index.ts';
+import { scoreLab } from '../runner/score.ts';
 import { runScriptOnHost } from '../runner/scripts/run.ts';
+import { candidateHome } from '../runner/userFiles.ts';
 import { createLabWorld } from '../runner/world.ts';
+import { EndlessWait } from '../terminal/scripts/driver.ts';
+import { runScript } from '../terminal/scripts/userScript.ts';
 
 /** How long a repair that was just made may take to bring back the API server. */
 const apiRecoveryMs = 90_000;
@@ -38,4 +50,34 @@ export function findOpenFault(cluster: Cluster, plan: IncidentPlan, host = 'base
     copy.advance(copy.now + longestBackoffMs);
   }
   return findVisibleFault(copy, plan, host);
+}
+
+/** Returns false if the repair does not finish. */
+export function repairFault(state: ClusterState, { repair }: PlannedFault): boolean {
+  try {
+    runScript(new Cluster(state, false), repair, {
+      shells: [{ host: workHostOf(state).name, user: 'candidate', cwd: candidateHome }],
+    });
+    return true;
+  } catch (error) {
+    if (!(error instanceof EndlessWait)) throw error;
+    return false;
+  }
+}
+
+/** Returns the fault that a workaround hides: the one whose own repair removes the first finding of a failed check. */
+export function findHiddenFault(
+  state: ClusterState,
+  lab: Lab,
+  before: LabSnapshot,
+  failed: CheckResult,
+): PlannedFault | undefined {
+  const checks = lab.checks.filter(({ id }) => id === failed.id);
+  return lab.incident?.faults.find((fault) => {
+    const copy = openClusterCopy(state);
+    if (!repairFault(copy.state, fault)) return false;
+
+    const { results } = scoreLab({ ...lab, checks }, openClusterCopy(copy.state), before, () => undefined);
+    return results.every(({ findings }) => findings.every(({ expected }) => expected !== failed.findings[0]?.expected));
+  });
 }

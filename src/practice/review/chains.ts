@@ -1,26 +1,11 @@
 // The shortest way to find each fault of an incident: the chain of `why`, once the faults before it are repaired.
-import { Cluster, type ClusterState } from '#cluster/index.ts';
+import type { ClusterState } from '#cluster/index.ts';
 import { workHostOf } from '#cluster/state.ts';
 import { deepEqual } from '#lib/json.ts';
+import { repairFault } from '../diagnosis/incidentHints.ts';
 import { explainReportedSymptom, followSymptom } from '../diagnosis/why/symptom.ts';
 import type { PlannedFault } from '../labs/index.ts';
-import { candidateHome } from '../runner/userFiles.ts';
-import { EndlessWait } from '../terminal/scripts/driver.ts';
-import { runScript } from '../terminal/scripts/userScript.ts';
 import type { FaultChain } from './record.ts';
-
-/** Returns false if the repair does not finish. */
-function repairFault(state: ClusterState, { repair }: PlannedFault): boolean {
-  try {
-    runScript(new Cluster(state, false), repair, {
-      shells: [{ host: workHostOf(state).name, user: 'candidate', cwd: candidateHome }],
-    });
-    return true;
-  } catch (error) {
-    if (!(error instanceof EndlessWait)) throw error;
-    return false;
-  }
-}
 
 /** `state` is the start of the incident, and is modified. A fault has no chain if its symptom leads to another fault. */
 export function traceFaults(state: ClusterState, faults: readonly PlannedFault[]): (FaultChain | null)[] {

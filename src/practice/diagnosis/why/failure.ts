@@ -3,6 +3,7 @@ import type { ClusterState } from '#cluster/index.ts';
 import { Cluster } from '#cluster/index.ts';
 import { workHostOf } from '#cluster/state.ts';
 import { runCancelable } from '#lib/sim/index.ts';
+import { isSymptomAspect } from '../../labs/incidents/health/examination.ts';
 import { type CheckResult, isCrossed, type Lab } from '../../labs/index.ts';
 import { namespaceFlag, sentence, step } from '../../why/steps.ts';
 import type { Chain } from '../../why/types.ts';
@@ -29,9 +30,21 @@ function explainTrialRestart(state: ClusterState, { namespace }: Lab): Chain | u
   );
 }
 
+function createsObjects(state: ClusterState, command: string): boolean {
+  const { requests } = traceCommand(copyCluster(state), commandOnHost('base', command));
+  return requests.some(({ response }) => response.code === 201 && response.body?.kind === 'Pod');
+}
+
 function explainFailure(state: ClusterState, lab: Lab, results: readonly CheckResult[]): Chain | undefined {
   if (lab.incident) {
+    // Once the symptoms are gone, whatever is unhealthy is unrelated to the checks that fail.
+    const failed = results.filter(({ passed }) => !passed);
+    if (failed.length > 0 && !failed.some(({ id }) => isSymptomAspect(id))) return undefined;
+
     const fault = findOpenFault(new Cluster(state, false), lab.incident, workHostOf(state).name);
+    // Such a chain would name test objects that exist only in a copy, and follow whichever path the test took.
+    if (fault?.symptom && createsObjects(state, fault.symptom)) return undefined;
+
     const chain = followSymptom(state, fault?.symptom);
     // A hint does not tell the user to wait, so its evidence must be visible now.
     if (chain.cause) return { ...chain, steps: verifySteps(state, chain.steps) };

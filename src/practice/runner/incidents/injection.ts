@@ -1,7 +1,7 @@
-// Injects the faults of an incident into a healthy cluster, and removes the traces that would point at them.
+// Injects the faults of an incident into a healthy cluster, and removes the traces of the lab's own API requests.
 import { Cluster, type ClusterState } from '#cluster/index.ts';
 import { skipClusterTime } from '#cluster/sleep.ts';
-import { allMachines, workHostOf } from '#cluster/state.ts';
+import { workHostOf } from '#cluster/state.ts';
 import { deepCopy, type Json } from '#lib/json.ts';
 import { EventQueue, type Instant } from '#lib/sim/index.ts';
 import {
@@ -38,20 +38,11 @@ const changeReasons = new Set(['Killing', 'ScalingReplicaSet', 'SuccessfulDelete
 /** The kinds whose Pods, status or Events show when they were created, so that an earlier date would contradict them. */
 const datedKinds = new Set(['DaemonSet', 'Deployment', 'Job', 'PersistentVolumeClaim', 'Pod', 'StatefulSet']);
 
-/** Runs a step. The files that it writes keep their modification times. */
 function runInjectionStep(cluster: Cluster, step: InjectionStep): void {
   const workHost = workHostOf(cluster.state);
   const { host, run } = typeof step === 'string' ? { host: workHost.name, run: step } : step;
-  const target = allMachines(cluster.state).find(({ name }) => name === host) ?? workHost;
-  const before = { ...target.files };
   const { status, stderr } = runScriptOnHost(cluster, host, `set -e\n${run}`);
   if (status !== 0) throw new PreparationError(run.trim(), stderr.trim());
-  for (const [path, file] of Object.entries(target.files)) {
-    const original = before[path]?.at;
-    if (file.at === original) continue;
-    const { at: _, ...undated } = file;
-    target.files[path] = original === undefined ? undated : { ...undated, at: original };
-  }
 }
 
 function mergeFieldSets(into: Json, from: Json): void {

@@ -3,7 +3,7 @@ import { openClusterCopy } from '#cluster/fork.ts';
 import { workHostOf } from '#cluster/state.ts';
 import { runCancelable } from '#lib/sim/index.ts';
 import { hidesFault } from '../../diagnosis/hidden.ts';
-import { findOpenFault } from '../../diagnosis/incidentHints.ts';
+import { findHiddenFault, findOpenFault } from '../../diagnosis/incidentHints.ts';
 import { findFailureChain } from '../../diagnosis/why/failure.ts';
 import type { Translations } from '../../i18n/index.ts';
 import { type CheckResult, type IncidentPlan, isCrossed, type Lab, sortFailures } from '../../labs/index.ts';
@@ -59,6 +59,19 @@ function listRebootHints(
   return fault && toSeries(`reboot ${fault.id}`, fault.hints.slice(-1));
 }
 
+/** The evidence of a fault behind a workaround is gone, so the failed check leads to it. */
+function listWorkaroundHints(
+  store: SessionStore,
+  { lab, opened, words }: { lab: Lab; opened: Opened; words: Translations },
+  failed: CheckResult,
+): HintSeries | undefined {
+  const fault = store.withCluster(({ state }) =>
+    runCancelable(() => findHiddenFault(state, lab, opened.before, failed)),
+  );
+  const lead = `${describeRequirement(failed, words).text} ${words.format('why.hints.workaround')}`;
+  return fault && toSeries(`workaround ${fault.id}`, [lead, ...fault.hints.slice(-1)]);
+}
+
 function describeRequirement({ title, findings: [finding] }: CheckResult, words: Translations): Hint {
   const { expected = '', found = '' } = finding ?? {};
   return { text: escapeText(words.format('why.hints.requirement', { title, expected, found })) };
@@ -107,7 +120,12 @@ export function chooseHints(
     key: `check ${failed.id}`,
     hints: [...requirement, { text: words.format(key) }],
   });
-  if (lab.incident) return followIncident(lab.incident) ?? advise('diagnosis.hint.sideEffects');
+  if (lab.incident)
+    return (
+      followIncident(lab.incident) ??
+      listWorkaroundHints(store, context, failed) ??
+      advise('diagnosis.hint.sideEffects')
+    );
   // A restart is no change, but it can remove a symptom.
   if (!hasStarted && !results.some(({ passed }) => passed)) return initial;
 

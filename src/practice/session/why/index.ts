@@ -23,7 +23,7 @@ import { refuseHelp } from '../labs/enter.ts';
 import { recordForReview } from '../labs/help.ts';
 import type { SessionStore } from '../sessionStore.ts';
 import { findOpenDiagnosis } from './diagnosis.ts';
-import { explainOpenTask, findOpenTutorialStep, isRelatedToCheck } from './requirement.ts';
+import { explainOpenTask, explainWorkaround, findOpenTutorialStep, isRelatedToCheck } from './requirement.ts';
 import { explainUserCommand } from './userCommand.ts';
 
 export type WhyTarget =
@@ -103,7 +103,8 @@ function addOpenTask(
 ): ChosenExplanation {
   const isFailing = symptoms.state === 'failing';
   const showSymptoms = (): ChosenExplanation => ({ ...verifyChain(cluster.state, symptoms), origin: 'symptom' });
-  const found = isFailing && isInTroubleshooting(store) ? undefined : explainOpenTask(store, cluster);
+  const found =
+    isFailing && isInTroubleshooting(store) ? explainWorkaround(store, cluster) : explainOpenTask(store, cluster);
   if (!found) return showSymptoms();
   const { check, ...task } = found;
   if (symptoms.state === 'healthy' || task.state === 'starting') return isInTask || !isFailing ? task : showSymptoms();

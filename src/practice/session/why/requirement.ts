@@ -1,6 +1,8 @@
 // Explains the first failing check of the open lab or tutorial step.
 import type { Cluster, ClusterState } from '#cluster/index.ts';
+import { workHostOf } from '#cluster/state.ts';
 import { quoteWord } from '#lib/formats/stringFormat.ts';
+import { findVisibleFault } from '../../diagnosis/incidentHints.ts';
 import { mayHaveCause } from '../../diagnosis/why/awaited.ts';
 import { createCheckContext, explainCheck } from '../../diagnosis/why/checks.ts';
 import { copyCluster, createWhyContext } from '../../diagnosis/why/context.ts';
@@ -11,6 +13,7 @@ import type { ConvergeSpec } from '../../labs/checks/converge.ts';
 import type { FileSpec } from '../../labs/checks/file.ts';
 import type { CheckSpec, Finding } from '../../labs/checks/kind.ts';
 import { type CheckTarget, kindOfResource } from '../../labs/checks/target.ts';
+import { isSymptomAspect } from '../../labs/incidents/health/examination.ts';
 import {
   type CheckResult,
   isCrossed,
@@ -237,4 +240,15 @@ export function explainOpenTask(store: SessionStore, cluster: Cluster): TaskExpl
   }
   const open = findOpenTutorialStep(store);
   return open && explainTutorial(store, cluster, open);
+}
+
+/** Explains the failed check of an incident whose symptoms are gone. What is still unhealthy is then unrelated. */
+export function explainWorkaround(store: SessionStore, cluster: Cluster): TaskExplanation | undefined {
+  const { opened } = store.readProgress();
+  const template = opened && store.labInUse(opened.lab);
+  const plan = template && fillOpenedLab(template, opened).incident;
+  if (!plan || findVisibleFault(copyCluster(cluster.state), plan, workHostOf(cluster.state).name)) return undefined;
+
+  const found = explainOpenTask(store, cluster);
+  return found?.check && !isSymptomAspect(found.check.id) ? found : undefined;
 }

@@ -158,7 +158,7 @@ const rebootPrerequisites: readonly StagedAspect[] = ['nodes', 'application', 'r
 
 const symptomAspects: readonly StagedAspect[] = [...rebootPrerequisites, 'jobs', 'operations'];
 
-export const isSymptomAspect = (aspect: HealthAspect): boolean => symptomAspects.some((each) => each === aspect);
+export const isSymptomAspect = (aspect: string): boolean => symptomAspects.some((each) => each === aspect);
 
 export class HealthExamination {
   private readonly results = new Map<ExaminationStage, HealthFindings>();

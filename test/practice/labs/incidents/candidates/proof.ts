@@ -50,6 +50,11 @@ function proposeRepairs({ healthy, broken }: FaultSetup): CandidateRepair[] {
   );
 }
 
+export const listWrongCandidates = (setup: FaultSetup): string[] =>
+  proposeRepairs(setup)
+    .filter(({ kind }) => (setup.fault.candidates[kind] ?? verdictsByKind[kind])?.wrong)
+    .map(({ script }) => script);
+
 /** Returns undefined if the symptom remains. Most candidates are ruled out by the ticket's commands, without grading. */
 function gradeCandidate(
   { fault, lab, values, broken }: FaultSetup,

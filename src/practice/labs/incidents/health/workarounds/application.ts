@@ -56,11 +56,14 @@ function compareObject(
   };
   const name = [...new Set([...broken.keys(), ...current.keys(), ...healthy.keys()])].find((each) => !isAllowed(each));
   if (name === undefined) return [];
-  const expected = healthy.get(name) ?? broken.get(name);
+
+  // The value that a fault left may be the fault itself, so it is never quoted.
+  const before = healthy.get(name);
+  const restored = before ? `in ${title}, the ${name} is ${before}` : `${title} has no ${name}`;
   const found = current.get(name);
   return [
     {
-      expected: toExcerpt(expected ? `in ${title}, the ${name} is ${expected}` : `${title} has no ${name}`),
+      expected: toExcerpt(matchesRule(mustKeep, title, name) ? `${title} keeps the ${name}` : restored),
       found: found === undefined ? 'it was removed' : toExcerpt(`it is ${found}`),
     },
   ];
