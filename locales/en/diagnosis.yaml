@@ -25,6 +25,7 @@ state:
   missingFile: A suitable file is missing in {subject}
   notEnabled: '{subject} is not enabled'
   exists: '{subject} exists'
+  patchFile: '{subject} applies the patch in {file}'
   orphaned: '{subject} no longer belongs to its controller'
   unselected: '{subject} no longer matches the selector of its controller'
   remains: '{subject} still exists'
@@ -87,6 +88,7 @@ verdict:
   mergedRule: '{subject} has one rule for permissions that need separate rules.'
   swapped: '{subject} has {first} and {second}, and these two values are swapped.'
   partial: '{step} changed {subject}, but that is only a part of the repair, so the check "{title}" still fails.'
+  moduleNotAtBoot: '{step} loaded the module {name} on {host}, but it is not loaded at boot, so the check "{title}" still fails.'
   undo: Undoing this makes the check "{title}" pass.
   traced: '{state}, and the present failure leads back to this value.'
   namespace: '{subject} is in namespace {found}, but it belongs in {wanted}.'
@@ -133,6 +135,7 @@ origin:
 # The rules behind common traps. text/lessons.ts selects them.
 lesson:
   octalMode: 'A file mode is octal only with a leading zero: YAML reads `0440` as 288, and `440` as another mode.'
+  quotedTag: '`newTag` must be a string, and YAML reads a tag such as 1.27 as a number unless it is in quotes.'
   peers: Selectors in one entry must all match (AND). Each dash starts another entry, and any one entry is enough (OR).
   dash: In YAML, each dash starts a new entry of the list.
   policyTypes: A policy restricts only the directions in `policyTypes`, and allows nothing in a listed direction that has no rules.

@@ -24,6 +24,7 @@ state:
   missingFile: '{subject} 디렉터리에 알맞은 파일이 없습니다'
   notEnabled: '{subject} 유닛이 활성화(enable)되어 있지 않습니다'
   exists: '{subject}이(가) 있습니다'
+  patchFile: '{subject}이(가) {file}의 패치를 적용합니다'
   orphaned: '{subject}이(가) 더 이상 컨트롤러에 속하지 않습니다'
   unselected: '{subject}이(가) 더 이상 컨트롤러의 셀렉터와 일치하지 않습니다'
   remains: '{subject}이(가) 아직 있습니다'
@@ -85,6 +86,7 @@ verdict:
   fails: '{state}. 이 상태로는 "{title}" 검사를 통과하지 못합니다.'
   mergedRule: '{subject}에서 별도의 규칙이 필요한 권한들이 하나의 규칙에 들어 있습니다.'
   swapped: '{subject}에 {first} 설정과 {second} 설정이 있는데, 두 값이 서로 바뀌었습니다.'
+  moduleNotAtBoot: '{step}(으)로 {host}에 {name} 모듈을 로드했지만, 부팅할 때는 로드되지 않아 "{title}" 검사가 아직 실패합니다.'
   partial: '{step}(으)로 {subject}을(를) 변경했지만, 필요한 수정의 일부일 뿐이어서 "{title}" 검사가 아직 실패합니다.'
   undo: 이 변경을 되돌리면 "{title}" 검사를 통과합니다.
   traced: '{state}. 현재 장애를 추적하면 이 값에 이릅니다.'
@@ -130,6 +132,7 @@ origin:
   unapplied: '{file} 파일에는 이 변경이 있지만, 그 내용을 아직 적용하지 않았습니다.'
 lesson:
   octalMode: 파일 모드는 앞에 0을 붙여야 8진수가 됩니다. YAML은 `0440`을 288로 읽고, `440`은 다른 모드로 읽습니다.
+  quotedTag: '`newTag`는 문자열이어야 하며, YAML은 1.27 같은 태그를 따옴표가 없으면 숫자로 읽습니다.'
   peers: 한 항목 안의 셀렉터는 모두 일치해야 합니다(AND). 대시마다 새 항목이 시작되며, 항목은 하나만 일치해도 됩니다(OR).
   dash: YAML에서는 대시마다 목록의 새 항목이 시작됩니다.
   policyTypes: 정책은 `policyTypes`에 있는 방향만 제한하며, 규칙 없이 나열된 방향에서는 아무것도 허용하지 않습니다.

@@ -59,6 +59,16 @@ it('says that a repair is only partial', () => {
   expectMasked(formatDiagnosis(diagnosis)).toMatchSnapshot();
 });
 
+it('names a module that is not loaded at boot, and not a parameter that came with it', () => {
+  const script = 'for node in node01 node02; do ssh $node sudo modprobe br_netfilter; done';
+  expectMasked(diagnoseIncident('bridge-module', script)).toMatchSnapshot();
+});
+
+it('does not call a unit that came up by itself a part of the repair', () => {
+  const script = "for node in node01 node02; do ssh $node 'cd /etc/kubernetes/pki; sudo cp ca.crt ca.pem'; done";
+  expect(diagnoseIncident('kubelet-client-ca', script)).not.toContain('verdict.partial');
+});
+
 it('says nothing about a complete repair of one of several faults', () => {
   const lab = createIncident({ level: 3, seed: 9607 });
   const [{ repair = '' } = {}] = lab.incident.faults;

@@ -1,13 +1,14 @@
 // Produces the sentences of the diagnosis from mistakes in tiny tasks, and requires a case for every sentence.
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
+import { readLab } from '#app/content/labs.ts';
 import { loadTranslations } from '#app/content/translations.ts';
 import { singleQuoted } from '#lib/formats/stringFormat.ts';
 import { parseYaml } from '#lib/yaml/yaml.ts';
 import { formatPhrases } from '#practice/diagnosis/phrases.ts';
 import { forkCluster, recordLines, splitScript } from '#practice/diagnosis/scripts.ts';
 import { parseMessageCatalog } from '#practice/i18n/index.ts';
-import type { Lab } from '#practice/labs/index.ts';
+import { type Lab, withValues } from '#practice/labs/index.ts';
 import { runScript } from '#practice/terminal/scripts/userScript.ts';
 import { reviewLabs } from '../../app/store/attempts/reviewLab.ts';
 import { expectMasked } from '../../masks.ts';
@@ -104,6 +105,49 @@ it('quotes the title of a broken check that has no item', () => {
   const { diagnosis } = scripted.diagnoseScript('kubectl scale deployment web --replicas=1');
   expect(formatDiagnosis(diagnosis)).toMatchSnapshot();
 });
+
+function diagnoseOverlay({ tag = '"1.29"', target = 'press', container = 'press', limit = '96Mi' }): string {
+  const values = { space: 'prod-line', prefix: 'p-', replicas: 3, tag: '1.29', limit: '96Mi' };
+  const template = readLab('ca-kustomize-overlay') as Lab;
+  const script = `mkdir overlays/prod
+cat > overlays/prod/kustomization.yaml <<'EOF'
+namespace: prod-line
+namePrefix: p-
+resources: [../../base]
+labels: [{pairs: {tier: prod}, includeTemplates: true}]
+replicas: [{name: press, count: 3}]
+images:
+- name: nginx
+  newTag: ${tag}
+patches:
+- path: memory.yaml
+EOF
+cat > overlays/prod/memory.yaml <<'EOF'
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: ${target}}
+spec:
+  template:
+    spec:
+      containers:
+      - name: ${container}
+        resources: {limits: {memory: ${limit}}}
+EOF
+kubectl apply -k overlays/prod`;
+  return formatDiagnosis(new ScriptedTask(withValues(template, values)).diagnoseScript(script).diagnosis);
+}
+
+it('blames the patch file of an overlay for the name of its container', () => {
+  expectMasked(diagnoseOverlay({ container: 'nginx' })).toMatchSnapshot();
+});
+
+it.each([{ tag: '1.29' }, { limit: '69Mi' }, { target: 'p-press' }])(
+  'blames no correct line of an overlay with %o',
+  { tags: ['nightly'] },
+  (mistake) => {
+    expectMasked(diagnoseOverlay(mistake)).toMatchSnapshot();
+  },
+);
 
 it('has a case for every sentence', () => {
   const snapshots = ['sentences', 'routes', 'ownChanges'].map((name) =>

@@ -66,6 +66,9 @@ export const isRestart = (difference: Difference): difference is Restart => diff
 export const isPart = (difference: Difference): difference is PartDifference =>
   difference.type === 'field' || difference.type === 'lines';
 
+export const isModule = (difference: Difference): boolean =>
+  difference.type === 'kernel' && difference.path[0] === 'modules';
+
 export const pathOf = (difference: Difference): FieldPath => ('path' in difference ? difference.path : []);
 
 /** The name of the field, or of the list that has the entry. */

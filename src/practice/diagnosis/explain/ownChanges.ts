@@ -30,7 +30,7 @@ import { findEvidence } from '../text/patterns.ts';
 import { namePlace } from '../text/places.ts';
 import { describeState } from '../text/states.ts';
 import { describePartialRepair, describeUndoing, describeVerdict, judgeEdit } from '../text/verdicts.ts';
-import type { Phrase, Work } from '../types.ts';
+import type { Phrase, Work, WorkStep } from '../types.ts';
 import { type Necessary, type ProvenRepair, type TypedRepair, tryWithinBudget, type Verifier } from '../verifier.ts';
 import { findFailureChain } from '../why/failure.ts';
 import { splitWords } from '../words.ts';
@@ -97,6 +97,10 @@ function explainProof(
   };
 }
 
+/** A failing unit keeps restarting, so it can come up after any change. */
+const isSideEffect = (change: Difference, { effects }: WorkStep): boolean =>
+  change.type === 'unit' && effects?.programs.some(({ argv }) => /^(systemctl|service)$/.test(argv[0] ?? '')) === false;
+
 /** The user's value is wrong if the repair needs to replace it. Otherwise, their change has only begun the repair. */
 function explainTouchedFault(
   verifier: Verifier,
@@ -121,7 +125,7 @@ function explainTouchedFault(
     return { ...explainChange(verifier, work, own.edit, [verdict]), typeRepair: type };
   }
   const origin = traceWriter(work, change);
-  if (!origin?.step) return undefined;
+  if (!origin?.step || isSideEffect(change, origin.step)) return undefined;
   const rest = proof.edits.every(isRestart) ? [describeVerdict(judgeEdit(verifier, first, first.edit, false))] : [];
   return {
     kind: 'unfinished',

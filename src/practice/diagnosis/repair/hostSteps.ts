@@ -49,7 +49,9 @@ export function replaceValues(text: string, edits: readonly PartDifference[]): s
     const twins = edits.filter((other) => keyOf(other) === keyOf(edit) && isSameChange(edit, other));
     if (text.match(pattern)?.length !== twins.length) return undefined;
     const isMode = /^(defaultMode|mode)$/.test(keyOf(edit)) && typeof to === 'number';
-    result = result.replace(pattern, isMode ? `0${to.toString(8)}` : String(to));
+    const needsQuotes = typeof from === 'number' && typeof to === 'string' && /^[\d.]+$/.test(to);
+    const plain = isMode ? `0${to.toString(8)}` : String(to);
+    result = result.replace(pattern, needsQuotes ? `"${to}"` : plain);
   }
   return result;
 }

@@ -1,7 +1,7 @@
 // Proposes the rest of the repair of an incident's fault, once the user has written to a place that the fault changed.
 import type { ClusterState } from '#cluster/index.ts';
 import type { PlannedFault } from '../../labs/index.ts';
-import { type Difference, isRestart, isSameSubject, pathOf } from '../compare/difference.ts';
+import { type Difference, isModule, isRestart, isSameSubject, pathOf } from '../compare/difference.ts';
 import { listStateDifferences } from '../compare/index.ts';
 import { baseNameOf } from '../files.ts';
 import { recordReference, type ScriptRun, splitScript } from '../scripts.ts';
@@ -57,7 +57,9 @@ export function listTouchedFaults(
     const [broken, repaired] = findStatesAround(script, fault) ?? [];
     if (!broken || !repaired) return [];
     const repairs = listStateDifferences(task, broken, repaired);
-    const change = changes.find((each) => repairs.some((repair) => !isRestart(repair) && touches(each, repair)));
+    const touching = changes.filter((each) => repairs.some((repair) => !isRestart(repair) && touches(each, repair)));
+    // A kernel module brings its own parameters.
+    const change = touching.find(isModule) ?? touching[0];
     const edits = listStateDifferences(task, state, repaired).filter((edit) =>
       repairs.some((repair) => isSameField(edit, repair)),
     );

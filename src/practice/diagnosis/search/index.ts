@@ -11,6 +11,7 @@ import { isWrittenByTool, listLines, listUndoings, type Repair, searchCommands }
 import { type Comparison, compareWith } from './comparison.ts';
 import { listSlipCorrections, listSwaps, listTaskCorrections, tryCorrections } from './corrections.ts';
 import { searchEdits } from './edits.ts';
+import { listPatchCorrections } from './patches.ts';
 import { listActions } from './preparation.ts';
 import { listStaleReaders } from './restarts.ts';
 
@@ -102,6 +103,19 @@ export class RepairSearch {
     return proof && { proof, commands, comparison: context.comparison };
   }
 
+  /** The solution has no patch file, so a comparison would blame the line of the kustomization that lists it. */
+  private withOwnPatch(): FoundRepair | undefined {
+    const { verifier, context } = this;
+    const { reference } = context.comparison;
+    for (const edits of listPatchCorrections(verifier, reference)) {
+      const commands = listActions(context.task, reference).slice(-1);
+      const proof = verifier.proveGain(edits, listLines(context, commands));
+      const differences = [...context.comparison.differences, ...edits];
+      if (proof?.necessary.length) return { proof, commands, comparison: { ...context.comparison, differences } };
+    }
+    return undefined;
+  }
+
   private withSolutionValues(): FoundRepair | undefined {
     const { verifier, context } = this;
     const found = this.withEdits(searchEdits(verifier, context.comparison));
@@ -144,7 +158,8 @@ export class RepairSearch {
     const isToolWork = differences.some(
       (each) => each.type === 'release' || each.type === 'bootstrap' || (each.type === 'package' && isPending(each)),
     );
-    const direct = (isToolWork ? this.withCommands() : undefined) ?? this.correct(listSlipCorrections);
+    const direct =
+      (isToolWork ? this.withCommands() : undefined) ?? this.withOwnPatch() ?? this.correct(listSlipCorrections);
     if (direct) return direct;
 
     // The first crossed item gets the budget first, so that more failures cannot hide its mistake.

@@ -52,6 +52,7 @@ const isInDefault = ({ edit, origin }: TrapFacts): boolean =>
 /** The first row that applies is used. */
 const traps: Readonly<Record<string, Trap>> = {
   octalMode: [/\.(defaultMode|mode)$/, ({ mine, reference }) => Number.parseInt(mine, 8) === Number(reference)],
+  quotedTag: [/ images\.newTag$/, ({ edit }) => edit.type === 'field' && typeof edit.mine === 'number'],
   peers: [/ NetworkPolicy .*\.(from|to)$/, isMerged],
   dash: [/^field /, (facts) => isMerged(facts) && facts.mine.startsWith('[{')],
   policyTypes: [/ NetworkPolicy spec\.policyTypes$/],

@@ -211,12 +211,19 @@ function describeFirewall(mine: unknown, host: string): Phrase {
   return phrase('state.rule', { host, rule: asCode(words.join(' '), maxValueLength) }, 'value');
 }
 
+/** An entry that only lists a patch file is correct. The mistake is in that file. */
+function describePatchFile({ path, mine }: FieldDifference, subject: Phrase): Phrase | undefined {
+  const [entry, another] = path[0] === 'patches' && path.length <= 2 ? [mine].flat() : [];
+  const file = another === undefined ? valueAt(entry, ['path']) : undefined;
+  return typeof file === 'string' ? phrase('state.patchFile', { subject, file: asCode(file) }) : undefined;
+}
+
 export function describeState(view: GradedState, difference: Difference): Phrase {
   const subject = nameSubject(view, difference);
   const { host = '' } = difference;
   switch (difference.type) {
     case 'field':
-      return describeField(view, difference);
+      return describePatchFile(difference, subject) ?? describeField(view, difference);
     case 'lines':
       return describeLines(view, difference);
     case 'file':

@@ -3,7 +3,7 @@
 import { isTypo } from '#lib/formats/editDistance.ts';
 import { printable } from '#lib/formats/printable.ts';
 import type { Origin } from '../blame/index.ts';
-import { type Difference, isMissing, isPart, keyOf, pathOf } from '../compare/difference.ts';
+import { type Difference, isMissing, isModule, isPart, keyOf, pathOf } from '../compare/difference.ts';
 import { readDocument } from '../compare/index.ts';
 import { parseObjectId } from '../compare/objects.ts';
 import { subtract, valueAt } from '../compare/values.ts';
@@ -94,11 +94,21 @@ export function describeSwap(view: GradedState, { edit }: Necessary, { edit: oth
 /** A further edit is necessary after the user's `change` of a faulty place. Only the hints name it. */
 export function describePartialRepair(
   view: GradedState,
-  { check }: Necessary,
+  { check, edit }: Necessary,
   change: Difference,
   { step }: Origin & { step: WorkStep },
 ): Phrase {
   const params = { subject: nameSubject(view, change), title: printable(check.title) };
+  const isBootList = edit.type === 'lines' && edit.subject.startsWith('/etc/modules');
+  const [name] = isModule(change) && isBootList ? edit.reference : [];
+  if (name !== undefined)
+    return phrase('verdict.moduleNotAtBoot', {
+      step: nameStep(step),
+      name: asCode(name),
+      host: change.host ?? '',
+      title: params.title,
+    });
+
   return phrase('verdict.partial', { ...params, step: nameStep(step) });
 }
 
