@@ -1,4 +1,5 @@
-// Finds what a candidate must look up to solve a task: the fields, labels and annotations that nothing else shows.
+// Finds what a candidate must look up to solve a task: the fields, labels, annotations, flags and subcommands that
+// nothing else shows.
 import type { DocsPage, Lab } from '#practice/labs/index.ts';
 import { extractFields } from '#practice/labs/steps/fields.ts';
 import { selectChanges } from '#practice/labs/steps/syllabus.ts';
@@ -43,6 +44,34 @@ export function listNeededTerms({ task, solution, files, prepare, hostFiles = []
   return [...new Set(listTerms(changes))].filter(
     (term) => !existing.has(term) && !others.includes(term) && !showsInCode(task, term),
   );
+}
+
+const flag = /(?<![\w-])--[a-z][a-z-]+/g;
+
+/** The flags of the other verbs stand for fields, which `listNeededTerms` covers. */
+const kubectlWithoutFields = /\bkubectl .*\b(config|explain|debug|drain|logs|top|api-resources)\b/;
+
+/** `sed` writes the flags of components. */
+const programWithFlags = /\b(kubeadm|helm|etcdctl|etcdutl|crictl|sed) /;
+
+const subcommand =
+  /(?<=^|sudo |["'(]\s*)(kubeadm (init phase [a-z-]+|(certs|config|kubeconfig|token|upgrade) [a-z-]+|init|join|reset)|(helm|crictl) [a-z]+)\b/g;
+
+/** Lists the flags and subcommands that a solution uses, and that its task only describes. */
+export function listNeededOptions({ task, solution, files, prepare, hostFiles = [] }: TaskTexts): string[] {
+  const commands = selectChanges(solution)
+    .replace(/^\s*#.*$/gm, '')
+    .split(/\n|&&| \| /)
+    .map((command) => command.trim())
+    .filter((command) => programWithFlags.test(command) || kubectlWithoutFields.test(command));
+  const used = commands.flatMap((command) => [...(command.match(subcommand) ?? []), ...(command.match(flag) ?? [])]);
+
+  // The flags that `sed` corrects or removes are visible in the broken file.
+  const setup = [...Object.values(files), ...prepare, JSON.stringify(hostFiles)].join('\n');
+  const isVisible = (term: string): boolean =>
+    setup.includes(term) && commands.some((command) => /\bsed /.test(command) && command.includes(term));
+
+  return [...new Set(used)].filter((term) => !isVisible(term) && !showsInCode(task, term.replace(/^--/, '(--)?')));
 }
 
 export const listUnexplained = (terms: readonly string[], pages: readonly DocsPage[]): string[] =>

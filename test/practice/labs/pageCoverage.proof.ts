@@ -6,7 +6,7 @@ import { generateTask } from '#practice/families/index.ts';
 import type { Lab } from '#practice/labs/index.ts';
 import { DocsCatalog } from '#practice/session/docsCatalog.ts';
 import { tasksOfShapes } from '../families/seeds.ts';
-import { listNeededTerms, listUnexplained } from './neededTerms.ts';
+import { listNeededOptions, listNeededTerms, listUnexplained } from './neededTerms.ts';
 
 const docs = new DocsCatalog({ pages: readPages });
 
@@ -14,7 +14,7 @@ const docs = new DocsCatalog({ pages: readPages });
 const customFields = ['members', 'seal'];
 
 function listGaps(lab: Lab): string[] {
-  const terms = listNeededTerms(lab).filter((term) => !customFields.includes(term));
+  const terms = [...listNeededTerms(lab), ...listNeededOptions(lab)].filter((term) => !customFields.includes(term));
   const offers = { practice: docs.forTask(lab), exam: docs.linkedBy(lab.docs ?? []) };
 
   return Object.entries(offers).flatMap(([mode, pages]) =>
@@ -35,6 +35,24 @@ it('finds the terms that a solution writes, unless the task or the setup shows t
     'type',
     'minReadySeconds',
     'storageclass.kubernetes.io/is-default-class',
+  ]);
+});
+
+it('finds the flags and subcommands that a task only describes', () => {
+  const solution = [
+    'ssh node01 sudo kubeadm init phase certs apiserver --apiserver-cert-extra-sans=api.lab',
+    `sudo sed -i 's/--profiling=true/--event-ttl=2h/' kube-apiserver.yaml`,
+    'kubectl expose deployment web --target-port=80',
+    'helm uninstall web --keep-history --wait',
+  ].join('\n');
+  const lab = { task: 'Use `--wait`.', files: { 'a.yaml': '- --profiling=true' }, prepare: [] };
+
+  expect(listNeededOptions({ ...lab, solution })).toEqual([
+    'kubeadm init phase certs',
+    '--apiserver-cert-extra-sans',
+    '--event-ttl',
+    'helm uninstall',
+    '--keep-history',
   ]);
 });
 

@@ -139,8 +139,17 @@ describe('search', () => {
     expect([first?.page.id, first?.line]).toEqual([id, expect.stringMatching(line)]);
   });
 
-  it('requires all search terms to match', () => {
-    expect(searchPages(pages, 'netpol zeppelin')).toEqual([]);
+  it.each([
+    ['preserve source ip', 'services'],
+    ['top pod containers', 'usage'],
+    ['netpol zeppelin', 'network-policies'],
+    ['do not renew the certificates in an upgrade', 'kubeadm-upgrade'],
+  ])('is not misled by one word of "%s"', (query, id) => {
+    expect(searchPages(pages, query)[0]?.page.id).toBe(id);
+  });
+
+  it('finds nothing for unknown words, and everything for no words', () => {
+    expect(searchPages(pages, 'blimp zeppelin')).toEqual([]);
     expect(searchPages(pages, ' ')).toHaveLength(pages.length);
   });
 });

@@ -1,5 +1,5 @@
-// Searches the documentation. Matches rank by location: titles first, then kinds, headings and body text. Terms that
-// occur in one passage rank higher than scattered ones.
+// Searches the documentation. One term ranks by location: titles first, then kinds, headings and body text. In a phrase,
+// rare terms weigh more, and terms that occur in one passage rank higher than scattered ones.
 
 import { editDistance } from '#lib/formats/editDistance.ts';
 import { escapeRegExp } from '#lib/strings.ts';
@@ -21,64 +21,149 @@ export const normalizeText = (text: string): string =>
     .replace(/ies\b/g, 'y')
     .replace(/(?<=[a-z]{3})s\b/g, '');
 
-/** A pattern that matches `word` at the start of a word. */
-const wordPrefixPattern = (word: string): RegExp => new RegExp(`(?<![a-z0-9])${escapeRegExp(word)}`);
+/** A phrase from a task has verbs in other forms than a page: `provisioned` must match `provisions`. */
+const toStem = (word: string): string => word.replace(/(?<=^[a-z]{4,})(ed|ing)$|(?<=^[a-z]{4,})e$/, '');
+
+/** Matches a term in a normalized text. */
+type TermPattern = (word: string) => RegExp;
+
+const asPrefix: TermPattern = (word) => new RegExp(`(?<![a-z0-9])${escapeRegExp(word)}`);
+
+/** A short stem would be the start of unrelated words, as `top` is of `topology`. */
+const asWord: TermPattern = (word) =>
+  word.length > 4 ? asPrefix(word) : new RegExp(`${asPrefix(word).source}(?:e|s|es|[a-z]?ed|[a-z]?ing)?(?![a-z0-9])`);
+
+/** Also has the parts of names such as `PriorityClass`, which a task spells as separate words. */
+const normalizeWithParts = (text: string): string =>
+  normalizeText(
+    [
+      text,
+      ...(text.match(/\b[A-Za-z]*[a-z][A-Z]\w+/g) ?? []).map((name) => name.replace(/(?<=[a-z])(?=[A-Z])/g, ' ')),
+    ].join(' '),
+  );
 
 interface NormalizedPage {
+  title: string;
+  keywords: string;
+  headings: string;
+  linkTitles: string;
   text: string;
-  /** Paragraphs, list items and table rows. */
+  /** Paragraphs, list items and table rows, each with the heading of its section. */
   passages: readonly string[];
   vocabulary: ReadonlySet<string>;
 }
 
 const normalizedPages = new WeakMap<DocsPage, NormalizedPage>();
 
+function listPassages(text: string): string[] {
+  return text.split(/^(?=## )/m).flatMap((section) => {
+    const heading = /^## .*/.exec(section)?.[0] ?? '';
+    return section.split(/\n(?=[\n|-])/).map((passage) => normalizeWithParts(`${heading} ${passage}`));
+  });
+}
+
 /** Returns the cached normalized form of a page. Pages never change and are searched on every keystroke. */
 function normalizePage(page: DocsPage): NormalizedPage {
   const known = normalizedPages.get(page);
   if (known) return known;
-  const text = normalizeText(page.text);
+
+  const { id, title, keywords, text, docs = [] } = page;
   const made = {
-    text,
-    passages: text.split(/\n(?=[\n|-])/),
-    vocabulary: new Set(normalizeText([page.title, ...page.keywords, page.text].join(' ')).match(/[a-z][a-z-]{2,}/g)),
+    title: normalizeText(`${title} ${id}`),
+    keywords: normalizeText(keywords.join(' ')),
+    headings: normalizeText(text.match(/^#.*/gm)?.join(' ') ?? ''),
+    linkTitles: normalizeText(docs.map((link) => link.title).join(' ')),
+    text: normalizeWithParts(text),
+    passages: listPassages(text),
+    vocabulary: new Set(normalizeText([title, ...keywords, text].join(' ')).match(/[a-z][a-z-]{2,}/g)),
   };
   normalizedPages.set(page, made);
   return made;
 }
 
-/** The score of a term by where it occurs, best first. A term that does not occur scores 0. */
-const scoringRules: readonly [worth: number, has: (page: DocsPage, word: string) => boolean][] = [
-  [120, ({ title, id }, word) => normalizeText(title) === word || normalizeText(id) === word],
-  [100, ({ title, id }, word) => wordPrefixPattern(word).test(normalizeText(`${title} ${id}`))],
-  [
-    90,
-    ({ title, keywords }, word) =>
-      normalizeText(title).replaceAll(' ', '').includes(word) ||
-      wordPrefixPattern(word).test(normalizeText(keywords.join(' '))),
-  ],
-  [60, ({ text }, word) => new RegExp(`^kind: ${escapeRegExp(word)}s?$`, 'im').test(text)],
-  [40, ({ text }, word) => new RegExp(`^#.*${escapeRegExp(word)}`, 'im').test(text)],
-  [30, ({ docs = [] }, word) => wordPrefixPattern(word).test(normalizeText(docs.map(({ title }) => title).join(' ')))],
-  [20, (page, word) => wordPrefixPattern(word).test(normalizePage(page).text)],
-  [10, (page, word) => page.text.toLowerCase().includes(word) || normalizePage(page).text.includes(word)],
-];
+/** The score of a query with one term, by where it occurs. It may be incomplete, so it can be a part of a word. */
+function scoreOnlyTerm(page: DocsPage, word: string): number {
+  const { title, keywords, headings, linkTitles, text } = normalizePage(page);
+  const prefix = asPrefix(word);
+  const places: readonly [worth: number, has: boolean][] = [
+    [120, normalizeText(page.title) === word || normalizeText(page.id) === word],
+    [100, prefix.test(title)],
+    [90, normalizeText(page.title).replaceAll(' ', '').includes(word) || prefix.test(keywords)],
+    [60, new RegExp(`^kind: ${escapeRegExp(word)}s?$`, 'im').test(page.text)],
+    [40, headings.includes(word)],
+    [30, prefix.test(linkTitles)],
+    [20, prefix.test(text)],
+    [10, page.text.toLowerCase().includes(word) || text.includes(word)],
+  ];
+  const [worth = 0] = places.find(([, has]) => has) ?? [];
 
-/** A page's score for one term. Frequent occurrences raise it, since the page is then likely about that term. */
-function scoreTerm(page: DocsPage, word: string): number {
-  const worth = scoringRules.find(([, has]) => has(page, word))?.[0] ?? 0;
+  // A page that repeats a term is likely about it.
   return worth === 0 ? 0 : worth + Math.min(9, page.text.toLowerCase().split(word).length - 1);
 }
 
-/** What each term adds in the passage that has the most of them. Several terms usually describe one thing. */
-const passageWorth = 40;
+/** How much a page is about one term of a phrase. */
+function rateTopic(page: DocsPage, pattern: RegExp): number {
+  const { title, keywords, headings, linkTitles, text } = normalizePage(page);
+  const count = text.split(pattern).length - 1;
+  const places: readonly [worth: number, text: string][] = [
+    // A page with a title of one word, such as Helm, has all that Docs says on it.
+    [2.5, page.title.includes(' ') ? '' : title],
+    [1.2, title],
+    [0.9, keywords],
+    [0.5, headings],
+    [0.3, linkTitles],
+  ];
+  const [worth = 0] = places.find(([, place]) => pattern.test(place)) ?? [];
+  return worth + (0.8 * count) / (count + 2);
+}
 
-function scorePassage(page: DocsPage, words: readonly string[]): number {
-  if (words.length < 2) return 0;
+interface PageScore {
+  page: DocsPage;
+  total: number;
+  /** The title or the keywords have every term. */
+  isNamed: boolean;
+}
 
-  const patterns = words.map(wordPrefixPattern);
-  const counts = normalizePage(page).passages.map((text) => patterns.filter((pattern) => pattern.test(text)).length);
-  return passageWorth * Math.max(...counts);
+const rankByTerm = (pages: readonly DocsPage[], word: string): PageScore[] =>
+  pages
+    .map((page) => ({ page, total: scoreOnlyTerm(page, word) }))
+    .flatMap((score) => (score.total > 0 ? { ...score, isNamed: score.total >= 90 } : []));
+
+/** What a term adds in the passage that has the most of them. Several terms usually describe one thing. */
+const passageWorth = 1.5;
+
+/** A page that lacks a term is listed only if it has this share of the best score, and is among the first. */
+const minPartialShare = 0.4;
+const maxPartialRank = 5;
+
+/** A term weighs more if fewer pages have it. One that is no word may be incomplete. */
+function rankByPhrase(pages: readonly DocsPage[], words: readonly string[]): PageScore[] {
+  const terms = words.map((word) => {
+    const isWord = pages.some((page) => rateTopic(page, asWord(word)) > 0);
+    const pattern = isWord ? asWord(word) : asPrefix(word);
+    const topics = pages.map((page) => rateTopic(page, pattern));
+    return { pattern, topics, weight: Math.log(1 + pages.length / (2 + topics.filter(Boolean).length)) };
+  });
+  const sumWeights = (rate: (term: (typeof terms)[number]) => number): number =>
+    terms.reduce((sum, term) => sum + term.weight * rate(term), 0);
+
+  const scores = pages.map((page, i) => {
+    const { title, keywords, passages } = normalizePage(page);
+    const found = terms.filter(({ topics }) => topics[i]).length;
+    const inPassage = Math.max(
+      ...passages.map((passage) => sumWeights(({ pattern }) => Number(pattern.test(passage)))),
+    );
+    const total =
+      (sumWeights(({ topics }) => topics[i] ?? 0) + passageWorth * inPassage) * Math.sqrt(found / terms.length);
+    return { page, total, found, isNamed: terms.every(({ pattern }) => pattern.test(`${title} ${keywords}`)) };
+  });
+
+  const least = minPartialShare * Math.max(...scores.map(({ total }) => total));
+  return scores
+    .sort((a, b) => b.total - a.total)
+    .filter(
+      ({ found, total }, rank) => found === terms.length || (found > 0 && total >= least && rank < maxPartialRank),
+    );
 }
 
 /** The number of search terms that a string contains. */
@@ -100,15 +185,16 @@ const parseQuery = (query: string): string[] =>
     .filter(Boolean)
     .map(normalizeText);
 
-/** A phrase from a task has verbs in other forms than a page: `provisioned` must match `provisions`. */
-const toStem = (word: string): string => word.replace(/(?<=^[a-z]{5,})(ed|ing)$/, '');
+const fillerWords = new Set(
+  'a an and are as at be by do for from how in into is it its of on or that the their this to when with'.split(' '),
+);
 
 /**
  * Corrects a term that occurs in no page to the closest word with the same first letter. Returns it unchanged if no
  * word is close.
  */
 function correctTypo(pages: readonly DocsPage[], word: string): string {
-  if (word.length < 4 || pages.some((page) => scoreTerm(page, word) > 0)) return word;
+  if (word.length < 4 || pages.some((page) => scoreOnlyTerm(page, word) > 0)) return word;
   const known = new Set(pages.flatMap((page) => [...normalizePage(page).vocabulary]));
   const candidates = [...known]
     .filter(([first]) => first === word[0])
@@ -129,28 +215,20 @@ const plainLinesOf = (page: DocsPage): string[] =>
     text.split('\n').map((line) => (fence === undefined ? stripMarkdown(line) : line)),
   );
 
-/**
- * The pages that contain all terms, best match first. If none does, a third of the terms may be missing, as when the
- * query is a title from kubernetes.io. An empty query returns all pages in their original order.
- */
+/** Returns the matching pages, best match first. An empty query returns all pages in their original order. */
 export function searchPages(pages: readonly DocsPage[], query: string): FoundPage[] {
-  const terms = parseQuery(translateKoreanTerms(query)).map((word) => correctTypo(pages, word));
-  const words = terms.length > 1 ? terms.map(toStem) : terms;
-  const scored = pages.map((page) => ({ page, worth: words.map((word) => scoreTerm(page, word)) }));
-  const complete = scored.filter(({ worth }) => !worth.includes(0));
-  const found =
-    complete.length > 0
-      ? complete
-      : scored.filter(({ worth }) => worth.filter((one) => one === 0).length <= words.length / 3);
-  return found
-    .map(({ page, worth }) => ({
-      page,
-      worth,
-      total: worth.reduce((sum, one) => sum + one, scorePassage(page, words)),
-    }))
+  const typed = parseQuery(translateKoreanTerms(query));
+  const significant = typed.filter((word) => !fillerWords.has(word));
+  const terms = significant.length > 0 ? significant : typed;
+  const words = (terms.length > 1 ? terms.map(toStem) : terms).map((word) => correctTypo(pages, word));
+  const [first] = words;
+  if (first === undefined) return pages.map((page) => ({ page, words: [] }));
+
+  return (terms.length > 1 ? rankByPhrase(pages, words) : rankByTerm(pages, first))
     .sort((a, b) => b.total - a.total)
-    .map(({ page, worth }) => {
-      if (worth.every((one) => one >= 90)) return { page, words };
+    .map(({ page, isNamed }) => {
+      if (isNamed) return { page, words };
+
       const lines = plainLinesOf(page);
       const [best] = bestMatchingLines(lines, words);
       return { page, line: best === undefined ? '' : (lines[best]?.trim() ?? ''), words };

@@ -29,6 +29,10 @@ function describeFlags(): Record<string, string> {
   const all = `Comma-delimited list of admission plugins: ${admissionPlugins.join(', ')}. The order of plugins in this flag does not matter.`;
   return {
     'authorization-mode': `Ordered list of plug-ins to do authorization on secure port. Comma-delimited list of: ${modes.join(',')}.`,
+    'default-unreachable-toleration-seconds':
+      'Indicates the tolerationSeconds of the toleration for unreachable:NoExecute that is added by default to every pod that does not already have such a toleration.',
+    'event-ttl': 'Amount of time to retain events.',
+    'service-node-port-range': 'A port range to reserve for services with NodePort visibility.',
     'disable-admission-plugins': `admission plugins that should be disabled although they are in the default enabled plugins list (${defaults}). ${all}`,
     'enable-admission-plugins': `admission plugins that should be enabled in addition to default enabled ones (${defaults}). ${all}`,
   };

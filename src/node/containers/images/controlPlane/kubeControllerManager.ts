@@ -82,6 +82,13 @@ function validateClusterCidr(flags: DeclaredFlags<'kube-controller-manager'>): s
 }
 
 export const kubeControllerManager = controlPlaneImage('kube-controller-manager', { megabytes: 23.1 }, [16, 54], {
+  describeFlags: () => ({
+    'cluster-signing-duration': 'The max length of duration signed certificates will be given.',
+    'node-monitor-grace-period':
+      'Amount of time which we allow running Node to be unresponsive before marking it unhealthy.',
+    'terminated-pod-gc-threshold':
+      'Number of terminated pods that can exist before the terminated pod garbage collector starts deleting terminated pods.',
+  }),
   flags: [
     commonFlagNames,
     secureServingFlagNames,
