@@ -1792,7 +1792,7 @@ exam:
       one: 'ONLY {count} MINUTE LEFT'
       other: 'ONLY {count} MINUTES LEFT'
     over: TIME IS UP
-  tooMuchWork: The tasks need more time than you have, so choose what to skip.
+  tooMuchWork: The tasks need more time than you have, so choose what to skip. Use kubernetes.io in a browser instead of Docs, because finding things there is part of the real exam.
   intro: Each task has its own cluster. Your work is graded when you finish, and the passing score is 66.
   list:
     custom: Custom exam

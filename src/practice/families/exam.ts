@@ -1,5 +1,5 @@
-// Draws an exam from generated tasks and incidents, with the curriculum's weights. At least half of the generated
-// tasks have a core goal.
+// Draws an exam from generated tasks and incidents, with the curriculum's weights. Until the user has met them
+// twice, at least half of the generated tasks have a core goal.
 
 import type { ExamPlan, PlannedTask } from '../labs/exams/plan.ts';
 import { examMinutes, toPercentages, totalMinutes } from '../labs/exams/random.ts';
@@ -160,6 +160,15 @@ function canJoin(candidate: Candidate, others: readonly Candidate[], { maxIncide
   return !isTooMany && !others.includes(candidate);
 }
 
+/** How often the user may have met a core goal before a new goal of its domain takes its slot. */
+const maxCoreMeetings = 2;
+
+/** A domain can have so few core goals that every exam would repeat them. */
+function rankKind({ kind, familiarity }: Candidate, wanted: Slot['kind']): number {
+  if (kind === wanted) return kind === 'core' && familiarity >= maxCoreMeetings ? 2 : 0;
+  return wanted === 'core' && kind === 'other' && familiarity === 0 ? 1 : 3;
+}
+
 /** The core goals are chosen first. The other tasks then come from the families that their domain has used least. */
 function chooseTasks(
   candidates: readonly Candidate[],
@@ -178,7 +187,7 @@ function chooseTasks(
   for (const { domain, kind } of slots.toSorted((a, b) => Number(b.kind === 'core') - Number(a.kind === 'core'))) {
     const free = candidates.filter((candidate) => candidate.domain === domain && canJoin(candidate, chosen, design));
     const next = findLowest(free, (one) => [
-      Number(one.kind !== kind),
+      rankKind(one, kind),
       kind === 'core' ? 0 : 2 * countUses(one) + Number(one.family?.domain !== domain),
       countRepeats(one, chosen),
       one.familiarity,

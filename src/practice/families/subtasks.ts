@@ -64,7 +64,7 @@ function listMistakes({ steps, checks, wrong, breaks }: Subtask): TaskScript[] {
 
 /** The shared hints and links precede those of the subtasks. */
 export function composeTask(items: OptionalItems<Subtask>, shared: SharedContent): TaskContent {
-  const { context = [], lead, constraints = [], checks = [], mistakes = [], violations, ...rest } = shared;
+  const { context = [], lead, note, constraints = [], checks = [], mistakes = [], violations, ...rest } = shared;
   const { inspect, verify = verifyResult, ...fields } = rest;
   const subtasks = presentItems(items);
   const changes = script(...subtasks.map(({ run }) => run));
@@ -87,6 +87,7 @@ export function composeTask(items: OptionalItems<Subtask>, shared: SharedContent
       context,
       ...(lead && { lead }),
       steps: subtasks.flatMap((subtask) => linkSteps(subtask.steps, subtask.checks)),
+      note,
       constraints,
     },
     docs: [...(shared.docs ?? []), ...subtasks.flatMap(({ docs = [] }) => docs)],

@@ -44,16 +44,17 @@ export interface TaskText {
   /** Imperatives. They are numbered if there are several. */
   steps: OptionalItems<TaskStep>;
   /** A remark that refers to the steps, and so follows them. */
-  note?: string;
+  note?: string | false | undefined;
   /** Sentences that start with "Do not". */
   constraints?: OptionalItems<string>;
 }
 
+const formatItem = (step: string, i: number): string => `${i + 1}. ${step.replaceAll('\n', '\n   ')}`;
+
 export function formatTaskText({ context = [], lead, steps, note, constraints = [] }: TaskText): string {
   const facts = paragraph(...context);
   const items = presentItems(steps).map((step) => (typeof step === 'string' ? step : step.text));
-  const body =
-    items.length === 1 ? [paragraph(lead, ...items)] : [lead, items.map((step, i) => `${i + 1}. ${step}`).join('\n')];
+  const body = items.length === 1 ? [paragraph(lead, ...items)] : [lead, items.map(formatItem).join('\n')];
   const blocks = [facts && '**Context**', facts, '**Task**', ...body, paragraph(note, ...constraints)];
   return `${blocks.filter(Boolean).join('\n\n')}\n`;
 }

@@ -252,15 +252,15 @@ function upgradeNode(spec: UpgradeSpec): Subtask {
     id: 'upgrade',
     steps: [
       isMain && gradedBy(`Using kubeadm, upgrade the control plane to ${code(`v${version}`)}.`, 'components'),
-      gradedBy(
-        `Upgrade \`kubeadm\`, \`kubelet\` and \`kubectl\` on ${code(node)} to ${isMain ? 'the same version' : code(version)}, and ensure that the packages are held afterward.`,
-        'packages',
-      ),
       mustDrain &&
         gradedBy(
           `Drain the node before you upgrade its kubelet.${mayLoseLocalData(spec) ? ' Losing `emptyDir` data is acceptable.' : ''}`,
           'drained',
         ),
+      gradedBy(
+        `Upgrade \`kubeadm\`, \`kubelet\` and \`kubectl\` on ${code(node)} to ${isMain ? 'the same version' : code(version)}, and ensure that the packages are held afterward.`,
+        'packages',
+      ),
       `Ensure that the node is \`Ready\` and not cordoned, and runs the new kubelet${isMain ? '' : " with the cluster's current kubelet configuration"}.`,
     ],
     checks: listUpgradeChecks(spec),

@@ -23,15 +23,7 @@ import {
   policyDocs,
 } from './content.ts';
 import { bothTypesMistake, listMistakes, type PolicyMistake } from './mistakes.ts';
-import {
-  describePeer,
-  describeRules,
-  describeSelection,
-  flowsOf,
-  oppositeOf,
-  type Peer,
-  type Policy,
-} from './policy.ts';
+import { describePeer, describeSelection, flowsOf, listRules, oppositeOf, type Peer, type Policy } from './policy.ts';
 import { addRule, drawDnsRule, drawEmptyPolicy, drawPeer, drawPolicy, drawPort } from './rules.ts';
 import {
   editPolicy,
@@ -112,18 +104,18 @@ export const extendGoal = defineGoal<ExtensionSpec>({
   build({ existing, extended, addition, mayEdit }) {
     const { name, direction } = existing;
     const answer = mayEdit ? extended : addition;
-    const traffic = describeRules(addition);
+    const traffic = listRules(addition);
     return {
       ...describeEnvironment([existing], [extended]),
       task: {
         context: [
           `The NetworkPolicy ${code(name)} restricts the ${direction} traffic of ${describeSelection(existing)}.`,
-          noteUnreachableRanges(extended),
         ],
+        note: noteUnreachableRanges(extended),
         steps: [
           mayEdit
-            ? `Change the policy so that it also allows ${traffic}.`
-            : `Create a NetworkPolicy named ${code(addition.name)} for the same Pods that allows ${traffic}.`,
+            ? `Change the policy so that it also allows ${traffic}`
+            : `Create a NetworkPolicy named ${code(addition.name)} for the same Pods that allows ${traffic}`,
         ],
         constraints: [
           'Do not allow or block any other traffic.',
@@ -223,10 +215,8 @@ export const repairGoal = defineGoal<RepairSpec>({
       ...describeEnvironment([broken], [policy]),
       hidesFault: true,
       task: {
-        context: [
-          `The NetworkPolicy ${code(name)} for ${describeSelection(policy)} does not work as intended.`,
-          noteUnreachableRanges(policy),
-        ],
+        context: [`The NetworkPolicy ${code(name)} for ${describeSelection(policy)} does not work as intended.`],
+        note: noteUnreachableRanges(policy),
         lead: 'Fix the policy so that it meets these requirements:',
         steps: [
           ...allowSteps(policy),
@@ -377,10 +367,8 @@ export const revokeGoal = defineGoal<RevocationSpec>({
     return {
       ...describeEnvironment(initial, initial),
       task: {
-        context: [
-          `The ${policy.direction} traffic of ${describeSelection(policy)} is restricted.`,
-          noteUnreachableRanges(policy),
-        ],
+        context: [`The ${policy.direction} traffic of ${describeSelection(policy)} is restricted.`],
+        note: noteUnreachableRanges(policy),
         steps: [
           `Change the NetworkPolicies in ${code(policy.namespace)} so that ${client} can no longer connect to ${server} on any port.`,
         ],

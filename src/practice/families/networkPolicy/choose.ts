@@ -18,7 +18,7 @@ import {
   outlinePolicy,
 } from './content.ts';
 import { bothTypesMistake, listMistakes, type PolicyMistake } from './mistakes.ts';
-import { describeRules, type Policy, policyManifest } from './policy.ts';
+import { listRules, type Policy, policyManifest } from './policy.ts';
 import { defaultDenyOf, drawPolicy } from './rules.ts';
 import { findTargetPorts, listPolicies, verifyTraffic } from './steps.ts';
 
@@ -91,9 +91,9 @@ export const chooseGoal = defineGoal<ChoiceSpec>({
         context: [
           `All ${direction} traffic is denied by default in namespace ${code(namespace)}.`,
           `${codeList(given.map((file) => `~/${file}`))} are drafts of a NetworkPolicy for its Pods labeled ${code(`app=${correct.app}`)}.`,
-          noteUnreachableRanges(correct),
         ],
-        steps: [`Apply exactly one of the drafts. It must allow ${describeRules(correct)}, and nothing else.`],
+        note: noteUnreachableRanges(correct),
+        steps: [`Apply exactly one of the drafts. It must allow only ${listRules(correct)}`],
         constraints: [
           'Do not allow or block any other traffic.',
           'Do not modify the files, the Pods or the existing NetworkPolicy.',

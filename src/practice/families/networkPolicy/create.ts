@@ -27,9 +27,9 @@ import {
   type Direction,
   describePorts,
   describeRule,
-  describeRules,
   describeSelection,
   flowsOf,
+  listRules,
   oppositeOf,
   type Policy,
   policyTypesOf,
@@ -63,7 +63,7 @@ export const restrictGoal = (direction: Direction): TaskGoal =>
       return {
         ...describeEnvironment([], [policy]),
         task: {
-          context: [noteUnreachableRanges(policy)],
+          note: noteUnreachableRanges(policy),
           steps: [
             gradedBy(`Create a NetworkPolicy named ${code(name)} for ${describeSelection(policy)}.`, 'policy-*'),
             ...allowSteps(policy),
@@ -215,7 +215,7 @@ export const isolateGoal = defineGoal<IsolationSpec>({
     const directions = deny.hasBothTypes ? 'ingress and egress' : deny.direction;
     const last = exceptions.at(-1);
     const except = (policy: Policy): string =>
-      `Create a NetworkPolicy named ${code(policy.name)} for ${describeSelection(policy)} that allows ${describeRules(policy)}.`;
+      `Create a NetworkPolicy named ${code(policy.name)} for ${describeSelection(policy)} that allows ${listRules(policy)}`;
     return {
       ...describeEnvironment([], all),
       task: {

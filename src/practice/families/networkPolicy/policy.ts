@@ -122,8 +122,13 @@ export function describeRule(rule: Rule, direction: Direction): string {
   return `${describePorts(rule)} ${peers.map((peer) => `${peerField[direction]} ${describePeer(peer)}`).join(', and ')}`;
 }
 
-export const describeRules = ({ rules, direction }: Policy): string =>
-  rules.map((rule) => describeRule(rule, direction)).join(', and ');
+/** Ends a sentence with the traffic that a policy allows. Several sources or destinations become a list. */
+export function listRules({ rules, direction }: Policy): string {
+  const parts = rules
+    .flatMap((rule) => (rule.peers.length > 1 ? rule.peers.map((peer) => ({ ...rule, peers: [peer] })) : rule))
+    .map((rule) => describeRule(rule, direction));
+  return parts.length === 1 ? `${parts[0]}.` : `this traffic:${parts.map((part) => `\n- ${part}`).join('')}`;
+}
 
 /** For example "the Pods labeled `app=web` in namespace `mesa`". */
 export const describeSelection = ({ app, namespace }: Policy): string =>

@@ -83,7 +83,7 @@ function describeStaticTask(spec: StaticSpec) {
       ? `a single access mode that lets many nodes mount it ${modeEffects[claim.mode]}`
       : `the access mode ${code(claim.mode)}`;
   return {
-    context: [type === 'nfs' && 'The nodes have no NFS client yet, so Pods cannot mount NFS volumes.'],
+    note: type === 'nfs' && 'The nodes have no NFS client yet, so Pods cannot mount NFS volumes.',
     steps: [
       gradedBy(
         `Create a PersistentVolume named ${code(volume.name)} for ${sources[type]}. ` +
