@@ -112,5 +112,6 @@ crictl stop $(crictl ps -q --name kube-apiserver)`,
     'ssh controlplane kubectl get nodes',
   ],
   'a context with an undefined cluster': ['kubectl config set-context --current --cluster=prod', 'kubectl get nodes'],
+  'a deleted kubeconfig': ['rm ~/.kube/config', 'kubectl get pods'],
   'a node without a kubeconfig': ['true', 'ssh node01 kubectl get pods'],
 };

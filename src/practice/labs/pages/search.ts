@@ -48,7 +48,7 @@ interface NormalizedPage {
   headings: string;
   linkTitles: string;
   text: string;
-  /** Paragraphs, list items and table rows, each with the heading of its section. */
+  /** Paragraphs, list items and table rows, each with the heading of its section. A keyword counts as one too. */
   passages: readonly string[];
   vocabulary: ReadonlySet<string>;
 }
@@ -74,7 +74,7 @@ function normalizePage(page: DocsPage): NormalizedPage {
     headings: normalizeText(text.match(/^#.*/gm)?.join(' ') ?? ''),
     linkTitles: normalizeText(docs.map((link) => link.title).join(' ')),
     text: normalizeWithParts(text),
-    passages: listPassages(text),
+    passages: [...listPassages(text), ...keywords.map(normalizeText)],
     vocabulary: new Set(normalizeText([title, ...keywords, text].join(' ')).match(/[a-z][a-z-]{2,}/g)),
   };
   normalizedPages.set(page, made);
