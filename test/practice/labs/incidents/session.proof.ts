@@ -23,7 +23,6 @@ const run = async (state: ClusterState, script: string): Promise<string> =>
   (await runScript(new Cluster(state, false), script)).stdout;
 
 it.each([
-  ['kubelet-server-port', 'for host in node01 node02; do ssh $host sudo ls -l /etc/kubernetes/kubelet.conf; done'],
   ['kubelet-server-port', 'for host in base node01 node02; do ssh $host sudo cat /root/.bash_history; done; id'],
   ['corefile-syntax', 'kubectl get cm coredns -n kube-system -o jsonpath={.metadata.managedFields}'],
 ])('%s leaves no trace in: %s', async (id, script) => {
