@@ -8,3 +8,4 @@ requirement: 'The first requirement that is not met is "{title}". Expected: {exp
 onlyNewPods: The running Pods work, but the Pods that would replace them do not.
 immutable: An update of an existing {kind} cannot change the field {field}.
 workaround: Your change hides a symptom, but its cause remains.
+restore: Undo that part of your change. If a symptom then returns, its cause is still there.

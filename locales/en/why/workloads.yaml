@@ -19,4 +19,4 @@ changedTemplate: The template of {object} has changed since its Job {job} was cr
 revisions: "The Pods of revision {previous} of {object} are healthy, and revision {current} has a different template."
 breakingChange: "The Pods fail since revision {current} changed {field} from {before} to {after}, and work without that change."
 breakingChanges: "The Pods work with the template of revision {previous}, but undoing only one of the changes of revision {current} is not enough."
-pastFailure: Job {job} failed earlier, but its cause is gone. A new Job of {object} would complete.
+pastFailure: Job {job} did not complete, but the cause is gone. A new Job of {object} would complete.

@@ -18,4 +18,4 @@ changedTemplate: '{job} 잡이 생성된 뒤 {object}의 템플릿이 변경되�
 revisions: "{object}의 리비전 {previous} 파드는 정상이며, 리비전 {current}은(는) 템플릿이 다릅니다."
 breakingChange: "리비전 {current}에서 {field}을(를) {before}에서 {after}(으)로 바꾼 뒤로 파드가 실패하며, 이 변경이 없으면 정상 동작합니다."
 breakingChanges: "리비전 {previous}의 템플릿으로는 파드가 정상 동작하지만, 리비전 {current}의 변경 중 하나만 되돌려서는 충분하지 않습니다."
-pastFailure: Job {job}은(는) 이전에 실패했지만 그 원인은 사라졌습니다. {object}의 새 Job은 완료됩니다.
+pastFailure: Job {job}은(는) 완료되지 않았지만 그 원인은 사라졌습니다. {object}의 새 Job은 완료됩니다.

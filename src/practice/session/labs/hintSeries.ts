@@ -59,6 +59,8 @@ function listRebootHints(
   return fault && toSeries(`reboot ${fault.id}`, fault.hints.slice(-1));
 }
 
+const revertibleAspects = ['safeguards', 'permissions', 'workarounds'];
+
 /** The evidence of a fault behind a workaround is gone, so the failed check leads to it. */
 function listWorkaroundHints(
   store: SessionStore,
@@ -68,8 +70,17 @@ function listWorkaroundHints(
   const fault = store.withCluster(({ state }) =>
     runCancelable(() => findHiddenFault(state, lab, opened.before, failed)),
   );
-  const lead = `${describeRequirement(failed, words).text} ${words.format('why.hints.workaround')}`;
-  return fault && toSeries(`workaround ${fault.id}`, [lead, ...fault.hints.slice(-1)]);
+  const requirement = describeRequirement(failed, words).text;
+  if (fault) {
+    const lead = `${requirement} ${words.format('why.hints.workaround')}`;
+    return toSeries(`workaround ${fault.id}`, [lead, ...fault.hints.slice(-1)]);
+  }
+
+  // No repair brings back what a workaround has removed. With several faults, it is not known which one that hides.
+  if (!revertibleAspects.includes(failed.id)) return undefined;
+  const [only, other] = lab.incident?.faults ?? [];
+  const next = only && !other ? only.hints.slice(-1) : [words.format('diagnosis.hint.sideEffects')];
+  return toSeries(`restore ${failed.id}`, [`${requirement} ${words.format('why.hints.restore')}`, ...next]);
 }
 
 function describeRequirement({ title, findings: [finding] }: CheckResult, words: Translations): Hint {

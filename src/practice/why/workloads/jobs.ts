@@ -62,7 +62,9 @@ const trialResults = new WeakMap<WhyContext, Map<string, boolean>>();
 
 /** A failed Job stays until its CronJob's next run, even if the cause is gone. So a new one runs on a copy. */
 function isPastFailure(job: KubeObject, cronJob: KubeObject, context: WhyContext): boolean {
-  if (!hasCondition(job, 'Failed')) return false;
+  // A Job that hangs matters until it ends if it blocks the next one.
+  const isSuperseded = !hasCurrentTemplate(job, cronJob) && cronJob.spec.concurrencyPolicy !== 'Forbid';
+  if (!hasCondition(job, 'Failed') && !isSuperseded) return false;
 
   const results = trialResults.get(context) ?? new Map<string, boolean>();
   trialResults.set(context, results);
