@@ -43,7 +43,6 @@ export {
   parseResolvConf,
   queryDnsServer,
   queryDnsServers,
-  resolveHostname,
   resolveSearchNames,
   reverseLookupName,
 } from './resolver.ts';

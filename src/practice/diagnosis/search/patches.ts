@@ -1,6 +1,6 @@
 // Proposes the solution's values for the fields of the user's own patch files. The solution may have no such file.
 
-import { type Json } from '#lib/json.ts';
+import type { Json } from '#lib/json.ts';
 import { type Difference, type FieldDifference, isExtra } from '../compare/difference.ts';
 import { listStateDifferences } from '../compare/index.ts';
 import { objectsOf } from '../compare/objects.ts';
