@@ -239,8 +239,11 @@ it('keeps the tasks of a released seed, and gives its incidents the times of the
 it('listens on the UDP port that a NetworkPolicy must allow', () => {
   const { session, store } = new Computer();
   const { lab } = session.start('gen-network-policy-2-787171');
-  const probe = 'kubectl exec checkout -n nebula -c shell -- nc -zuv -w 2 $(kubectl get pod catalog -n nebula -o jsonpath={.status.podIP}) 8125';
+  const probe =
+    'kubectl exec checkout -n nebula -c shell -- nc -zuv -w 2 $(kubectl get pod catalog -n nebula -o jsonpath={.status.podIP}) 8125';
 
   expect(lab.task).toContain('UDP port `8125`');
-  expect(store.withCluster((cluster) => runScript(cluster, `${lab.solution}\n${probe}`), { skipsTime: true }).status).toBe(0);
+  expect(
+    store.withCluster((cluster) => runScript(cluster, `${lab.solution}\n${probe}`), { skipsTime: true }).status,
+  ).toBe(0);
 });
