@@ -29,7 +29,7 @@ export type { PracticeSuggestion } from './exams/suggestions.ts';
 export { type ExamTask, type ExamView, examWarnings } from './exams/view.ts';
 export type { FinalCheckReport } from './finalChecks/index.ts';
 export { isGeneratedLabId } from './generatedLabs.ts';
-export { canMoveOn, findPlanItemOf, findSequel, isAttemptAt, isFinalCheck, rulesOf } from './labs/attemptKinds.ts';
+export { canMoveOn, findSequel, isAttemptAt, isFinalCheck, rulesOf } from './labs/attemptKinds.ts';
 export {
   filterLabs,
   type LabFilter,

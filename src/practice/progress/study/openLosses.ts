@@ -22,7 +22,7 @@ export interface OpenLoss extends Loss {
   retestDay: number;
 }
 
-export interface WonBackLoss extends Loss {
+interface WonBackLoss extends Loss {
   /** The solved test or exam task. */
   closedBy: TaskResult;
 }

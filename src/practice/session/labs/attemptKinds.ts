@@ -67,7 +67,7 @@ export function hasUnsavedWork(store: SessionStore, open: OpenLab, mayHaveStarte
 export const canMoveOn = (open: OpenLab): boolean => open.solved || rulesOf(open).begins === 'afterSubmission';
 
 /** The item of today's list that the attempt belongs to. */
-export function findPlanItemOf({ kind, lab }: OpenLab): Pick<PlanItem, 'kind' | 'id'> {
+function findPlanItemOf({ kind, lab }: OpenLab): Pick<PlanItem, 'kind' | 'id'> {
   if (kind === 'finalCheck') return { kind: 'drill', id: finalCheckItem.id };
   return { kind: kind === 'test' || kind === 'afterTest' ? 'test' : lab.incident ? 'incident' : 'lab', id: lab.id };
 }
