@@ -29,6 +29,17 @@ function selectSection(page: DocsPage, name: string): DocsPage {
   throw new SessionError(`The page ${page.id} has no section ${JSON.stringify(name)}. Its sections are: ${names}.`);
 }
 
+function printMatches(query: string, ...[found, style]: Parameters<typeof formatSearchResults>): void {
+  if (found.length > 0) {
+    writeOut(
+      `${formatSearchResults(found, style)}\n${substituteInvocation('Run `cka-lab docs PAGE` to read a page.')}\n`,
+    );
+    return;
+  }
+  writeOut(formatUserMessage(`No page matches "${query}". Run \`cka-lab docs\` to list all pages.\n`));
+  process.exitCode = 1;
+}
+
 export const docs: AddCommand = (program) => {
   program
     .command('docs')
@@ -53,17 +64,8 @@ export const docs: AddCommand = (program) => {
       if (named && section === undefined && !exam.isRunning) progress.recordPageRead(named.page.id);
       if (json) writeOut(toJson(shown.map(pageFields)));
       else if (query === '') writeOut(formatPageList(pages.all(), style));
-      else if (selected && section !== undefined)
-        writeOut(formatDocsPage(selectSection(selected.page, section), style));
-      else if (selected)
-        writeOut(formatDocsPage(selected.page, style) + (named ? '' : formatOtherMatches(found.slice(1))));
-      else if (found.length > 0)
-        writeOut(
-          `${formatSearchResults(found, style)}\n${substituteInvocation('Run `cka-lab docs PAGE` to read a page.')}\n`,
-        );
-      else {
-        writeOut(formatUserMessage(`No page matches "${query}". Run \`cka-lab docs\` to list all pages.\n`));
-        process.exitCode = 1;
-      }
+      else if (!selected) printMatches(query, found, style);
+      else if (section !== undefined) writeOut(formatDocsPage(selectSection(selected.page, section), style));
+      else writeOut(formatDocsPage(selected.page, style) + (named ? '' : formatOtherMatches(found.slice(1))));
     });
 };

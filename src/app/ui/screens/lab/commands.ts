@@ -23,13 +23,17 @@ ${promptCommands.map((name) => `  ${name.padEnd(8)}${app.translate(`lab.commands
 ${app.translate('lab.commands.more')}
 `;
 
+/** In Cobra's protocol, directive 4 turns off the completion of files. */
+const listCompletions = (words: readonly string[]): LabCommandResult => ({
+  status: 0,
+  stdout: [...(words.length === 1 ? promptCommands : []), ':4\n'].join('\n'),
+});
+
 export const createLabCommandHandler =
   (app: App, commands: LabCommands): LabCommandHandler =>
   (args, isTerminal, shell, columns) => {
     const [name = 'help', ...rest] = args;
-    // In Cobra's protocol, directive 4 turns off the completion of files.
-    if (name === '__complete')
-      return { status: 0, stdout: [...(args.length === 2 ? promptCommands : []), ':4\n'].join('\n') };
+    if (name === '__complete') return listCompletions(rest);
     const usage = formatUsage(app);
     const fail = (key: string, more = ''): LabCommandResult => ({
       status: 1,
@@ -42,17 +46,18 @@ export const createLabCommandHandler =
         return { status: 1, stderr: `cka-lab: ${describeError(app.deps.translations, error)}\n` };
       }
     };
+    const runReview = ({ review }: LabCommands): LabCommandResult => {
+      const [matched, command] = /^(?:--retry[ =]([1-9]\d{0,5}))?$/.exec(rest.join(' ')) ?? [];
+      if (matched === undefined) return fail('lab.commands.reviewUsage');
+      return review ? attempt(() => review(command ? Number(command) : undefined)) : fail('lab.commands.onlyInLab');
+    };
+
     const isHelp = name === 'help' || args.includes('--help') || args.includes('-h');
     if (isHelp && name !== 'why') return { status: 0, stdout: usage };
     if (!isPromptCommand(name)) return fail('lab.commands.unknown', usage);
     if (name === 'why') return attempt(() => whyCommand(app, rest, isTerminal, shell, columns));
 
-    if (name === 'review') {
-      const { review } = commands;
-      const [matched, command] = /^(?:--retry[ =]([1-9]\d{0,5}))?$/.exec(rest.join(' ')) ?? [];
-      if (matched === undefined) return fail('lab.commands.reviewUsage');
-      return review ? attempt(() => review(command ? Number(command) : undefined)) : fail('lab.commands.onlyInLab');
-    }
+    if (name === 'review') return runReview(commands);
 
     // `--verbose` prints what a pipe would get.
     const isVerbose = (name === 'check' || name === 'submit') && rest[0] === '--verbose';
