@@ -109,18 +109,22 @@ function dial(
 ): HostState | string {
   const named = resolveServer(server, from, hosts);
   if (!parseIpAddress(named.ip)) return `dial tcp: lookup ${named.ip} on 127.0.0.53:53: no such host`;
+
   const fail = (failure: keyof typeof dialErrorMessages): string =>
     `dial tcp ${named.address}: ${dialErrorMessages[failure]}`;
   const routed = named.host ? undefined : route?.(named.ip, Number(named.port));
   if (routed && 'failure' in routed) return fail(routed.failure);
+
   const { host, port } = resolveBackend(routed ? `https://${routed.endpoint}` : server, from, hosts);
   if (!host) return fail('timeout');
   if (host.awayUntil !== undefined) return fail('unreachable');
+
   const blocked =
     named.host &&
     hosts.some(({ kernel }) => kernel?.filter) &&
     findConnectionFailure(hosts, from.facts.address, { ip: named.host.facts.address, port: Number(named.port) }, now);
   if (blocked) return fail(blocked);
+
   return findCommandLine(host, 'kube-apiserver') && port === portOn(host) ? host : fail('refused');
 }
 
@@ -218,10 +222,12 @@ export function findApiConnectionError(
   const failure = access && findTransportError(client, access, hosts, server.options.now());
   if (access && failure)
     return { ...failure, requests: mapRequests((each) => formatRequestError(access.server, each, failure.cause)) };
+
   // A client without an address gets a refused connection from each request instead.
   if (servingHosts(hosts).length === 0) return undefined;
   const user = authenticateClient(client, server);
   if (!user) return { layer: 'authentication', cause: 'Unauthorized', requests: mapRequests(() => 'Unauthorized') };
+
   const requests = client.skipsAuthorization ? {} : mapRequests((request) => findDenial(server, user, request));
   const [cause] = Object.values(requests);
   return cause === undefined ? undefined : { layer: 'authorization', cause, requests };

@@ -75,10 +75,12 @@ function registerApiServer(host: HostState, run: string | undefined, { etcd, cli
     metadata: { name: '' },
     subsets: [{ addresses: [{ ip }] }],
   });
+
   // In the `plain` profile, the API server has no container and APIServerIdentity is off, so it needs no Lease.
   if (run === undefined) return;
   const name = apiServerIdentityName(host.name);
   if (client.find(leasesResource, name, namespace)) client.delete(leasesResource, name, namespace);
+
   const labels = { 'apiserver.kubernetes.io/identity': 'kube-apiserver', 'kubernetes.io/hostname': host.name };
   const spec = {
     holderIdentity: `${name}_${seededUuid('apiserver', run)}`,

@@ -107,18 +107,22 @@ export function renewExpiredCertificates(
     })
   )
     return undefined;
+
   const renewed = createCertificateReplacer(pki, createProfilePki(seed, until, profile, hostnames), hasExpired);
   if (!renewed) return undefined;
+
   state.pki = {
     ...pki,
     ca: renewed(pki.ca),
     files: mapValues(pki.files, (text) => renewed(text)),
   };
+
   for (const host of allMachines(state)) {
     for (const [path, file] of Object.entries(host.files)) {
       const text = renewed(file.text);
       if (text !== file.text) host.files[path] = { ...file, text, at: until };
     }
   }
+
   return renewed;
 }

@@ -150,16 +150,19 @@ export class ComponentManager {
     // The controller relists when its program reconnects.
     if (this.state.apiClients?.retryAt !== undefined && isControllerDisconnected(part, this.state.hosts))
       return undefined;
+
     const context = this.contextIn(part);
     if (program === 'local-path-provisioner')
       return logProvisionerDenial(this.state.hosts, key, context.now, () => component.reconcile(key, context));
     if (!isRateLimited(program)) return component.reconcile(key, context);
+
     const { limiter, simulation } = this.deps;
     context.shouldYield = () => {
       if (!mayThrottle || !limiter.isExhausted(component.name)) return false;
       simulation.enqueue(component.name, key);
       return true;
     };
+
     this.chargeWrite = () =>
       limiter.charge(component.name, () => requestRateOf(program, component.name, context.flags));
     const leader = { program, hosts: this.state.hosts, server: this.deps.server };

@@ -150,6 +150,7 @@ export function createClusterComponents(
     const watches = groupBy(component.watches, (watch) => watch.resource);
     parts.set(component.name, { component, program, context, watches });
   };
+
   // Controllers write as their individual ServiceAccounts, while their informers use the controller manager's
   // credential.
   for (const controller of [...controllers, horizontalPodAutoscaler(autoscalers)])
@@ -159,9 +160,11 @@ export function createClusterComponents(
       'kube-controller-manager',
       leaderCredentialOf('kube-controller-manager', hosts),
     );
+
   for (const controller of listApiServerControllers(deps.server)) add(controller, 'kube-apiserver', 'kube-apiserver');
   add(localPathProvisioner, 'local-path-provisioner', 'local-path-provisioner');
   for (const component of [...installableComponents, additionalScheduler]) add(component, 'containers', component.name);
+
   const credential = leaderCredentialOf('kube-scheduler', hosts);
   add({ ...createScheduler(), credential }, 'kube-scheduler', 'kube-scheduler', credential);
   add(createLeaderElector({ ...deps, hosts }), 'machine', 'leader-election');
@@ -170,6 +173,7 @@ export function createClusterComponents(
     const cache = new ApiClient(deps.server, kubeletCacheCredential(nodeNameOf(host)), 'kubelet');
     add(kubelet(host, networkFor, cache), { kubelet: host }, 'kubelet');
   }
+
   return parts;
 }
 

@@ -17,12 +17,14 @@ export function connectToApiServer(cluster: Cluster, origin: string, hops = 0): 
   if (!URL.canParse(origin) || hops > maxLoadBalancerHops) return undefined;
   const { protocol, hostname, port } = new URL(origin);
   if (protocol !== 'https:') return undefined;
+
   const at = Number(port || 443);
   const matchingHosts = cluster.state.hosts.filter(({ name, facts }) =>
     [name, facts.address, 'localhost', '127.0.0.1', 'kubernetes'].includes(hostname),
   );
   const host = at === cluster.port ? matchingHosts.find((each) => findCommandLine(each, 'kube-apiserver')) : undefined;
   if (host) return cluster.listenerOn(host);
+
   const backends = matchingHosts.flatMap((each) => getHaproxyBackends(each, at) ?? []);
   // The load balancer's health check prefers API servers that can reach etcd.
   const serving =
@@ -32,5 +34,6 @@ export function connectToApiServer(cluster: Cluster, origin: string, hops = 0): 
     const found = connectToApiServer(cluster, `https://${server}`, hops + 1);
     if (found) return found;
   }
+
   return undefined;
 }

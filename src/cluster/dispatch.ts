@@ -44,6 +44,7 @@ export function dispatchChanges(deps: DispatchDeps): void {
   const { state, etcd, server, components } = deps;
   etcd.expire(state.sim.now);
   if (deps.mayHaveHostChanges) syncHostPrograms(deps);
+
   // No watch events are delivered while no API server is serving.
   if (state.dispatched === etcd.revision || !isServing(state.hosts)) return;
   const changes = server.changesAfter(state.dispatched);
@@ -52,6 +53,7 @@ export function dispatchChanges(deps: DispatchDeps): void {
     checkEtcdQuota(state);
     updateQuotaLogs(state);
   }
+
   for (const { resource, change } of changes) {
     if (state.recording) recordObjectChange(state.recording, state.sim.now, formatGroupResource(resource), change);
     components.notifyWatchers(resource, change);
@@ -66,16 +68,20 @@ function syncHostPrograms(deps: DispatchDeps): void {
     for (const host of state.hosts) delete host.apiServer;
     deps.resetNetwork();
   }
+
   if (mayLogEtcdAlarm(state)) updateQuotaLogs(state);
   if (isServing(state.hosts)) deps.ensureBootstrapped();
+
   const { hosts } = state;
   failUnstartableUnits(hosts, state.sim.now, enqueue, (host, previous) =>
     components.contain(`kubelet/${host.name}`, () => abandonNode(host, previous, deps)),
   );
+
   checkEtcdConnections(hosts, state.sim.now, enqueue);
   syncElectionCandidates(hosts, state.sim.now, enqueue, (...identity) =>
     components.contain(identity[1], () => handleCandidateExit(server, hosts, identity)),
   );
+
   const programs = [
     ...servingHosts(hosts).map(({ name }) => `kube-apiserver/${name}`),
     ...runningPrograms(hosts),
@@ -85,6 +91,7 @@ function syncHostPrograms(deps: DispatchDeps): void {
   if (hasProgramChanges || mayHaveApiClientChanges(state, server)) syncApiClients(deps, hasProgramChanges);
   else components.contain('kube-proxy', () => retainProxyRules(hosts, deps.network, state.sim.now));
   if (!hasProgramChanges) return;
+
   state.programs = programs;
   syncApiServerRegistrations(hosts, server, enqueue, (action) => components.contain('kube-apiserver', action));
   components.startAndStop();

@@ -41,6 +41,7 @@ export function handleApiHttpRequest(
     headers: parseRequestHeaders(headers),
     ...(body === undefined ? {} : { body: parseRequestBody(body) }),
   });
+
   // A watch over HTTP returns the events so far, one per line.
   if (response.watch)
     return {
@@ -50,6 +51,7 @@ export function handleApiHttpRequest(
         .events.map((event) => `${stringifyJson(event)}\n`)
         .join(''),
     };
+
   const warnings = response.warnings.map((text) => `299 - ${JSON.stringify(text)}`).join(', ');
   return {
     status: response.code,

@@ -98,12 +98,14 @@ export class ClusterListeners {
     const host = findHostOfNode(this.state.hosts, node);
     const backends = host && getHaproxyBackends(host, port);
     if (backends) return this.passedOn(host, backends, at);
+
     const found = host && findHostListener(host, port, at, this.contextOf(host), isLoopback);
     if (!host || !found) return undefined;
     if (port !== this.deps.port())
       return (
         etcdListenerAt(host, port, { state: this.state, etcd: this.deps.etcd(), enqueue: this.deps.enqueue }) ?? found
       );
+
     if (host.lostEtcd?.isNew) return {};
     return {
       respond: (request) =>

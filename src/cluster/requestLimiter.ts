@@ -83,8 +83,10 @@ export class RequestLimiter {
     const { now } = this.state.sim;
     const bucket = this.state.requestBuckets?.[component];
     if (!bucket || (bucket.resumeAt ?? 0) > now) return bucket?.resumeAt;
+
     const tokens = tokensAt(bucket, now);
     if (tokens >= 1) return undefined;
+
     const batch = Math.min(bucket.burst, Math.max(1, bucket.qps * batchSeconds));
     bucket.resumeAt = now + Math.ceil(((batch - tokens) * 1000) / bucket.qps);
     return bucket.resumeAt;

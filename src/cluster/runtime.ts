@@ -56,6 +56,7 @@ export function createHostRuntime(
   const { sim, seed, hosts } = state;
   const host = hosts.find((each) => each.name === name);
   if (!host) return undefined;
+
   const { now } = sim;
   // Pods and what they read are there also while no API server answers: what runs has it already.
   const client = new ApiClient(server, nodeCredential(nodeNameOf(host), hosts), 'containerd');

@@ -60,6 +60,7 @@ function flagsFrom(running: RunningProgram | undefined, fallback: Release): ApiS
   const defaults = run ? upstreamDefaults : kubeadmDefaults;
   const policy = flags.file('audit-policy-file');
   const logPath = flags.text('audit-log-path');
+
   // A log outside the container's mounts never reaches the host.
   const path = logPath && run?.config ? toHostPath(run, logPath) : logPath;
   const authorizationModes = flags.list('authorization-mode', defaults.authorization);

@@ -46,6 +46,7 @@ export function shiftTimestamps(text: string, createdAt: Instant, span: number):
     const at = [year - 1, year, year + 1].map((of) => Date.parse(`${of}-${date}`)).find(isInWindow);
     return at === undefined ? stamp : stamp[0] + klogTime(at + span);
   });
+
   // A queued reconcile or the exit of a program can be years ahead.
   const isTime = (at: number, index: number, whole: string): boolean =>
     isInWindow(at) || (at > createdAt && whole.endsWith('"at":', index));

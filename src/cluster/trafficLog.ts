@@ -50,6 +50,7 @@ export function recordTraffic(state: State, flow: NetworkFlow): void {
     delete state.overheard;
     return;
   }
+
   const { talks, isComplete } = overheard;
   // The previous connection's exchanges are complete by now, so it can be trimmed.
   const last = talks.pop();

@@ -215,11 +215,13 @@ export class EffectLog {
     const filesEdited = [...this.openedFiles].flatMap(([path, isWritten]) => (isWritten ? shorten(path) : []));
     const program: ProgramRun = { ...run, argv, ...(filesEdited.length > 0 && { filesEdited }) };
     if (this.lastVerb && argv[0]?.endsWith('kubectl')) [program.verb, this.lastVerb] = [this.lastVerb, undefined];
+
     // Another program of a pipeline can end while the client waits.
     if (this.writtenObjects.size > 0 && /(^|\/)(kubectl|helm|kubeadm|curl)$/.test(argv[0] ?? '')) {
       program.objectsWritten = [...this.writtenObjects.values()];
       this.writtenObjects.clear();
     }
+
     this.openedFiles.clear();
     const quote = (text: string | undefined): ProgramMessage | undefined =>
       text === undefined ? undefined : { program, text: shorten(text) };

@@ -45,12 +45,14 @@ export function deepEqual(a: Json, b: Json): boolean {
   if (a === null || b === null || typeof a !== 'object' || typeof b !== 'object') return false;
   if (Array.isArray(a) !== Array.isArray(b)) return false;
   if (Array.isArray(a)) return a.length === b.length && a.every((item, i) => deepEqual(item, b[i]));
+
   let more = 0;
   for (const key in a) {
     if (a[key] === undefined) continue;
     if (!deepEqual(a[key], b[key])) return false;
     more += 1;
   }
+
   for (const key in b) if (b[key] !== undefined) more -= 1;
   return more === 0;
 }

@@ -37,6 +37,7 @@ export function memoizeByReads<Texts extends string[], Result>(
       roots.clear();
       size = 0;
     }
+
     let branches = roots;
     let key: string | undefined = texts.join('\0');
     const contents: (string | undefined)[] = [];
@@ -46,6 +47,7 @@ export function memoizeByReads<Texts extends string[], Result>(
       key = read(node.path);
       contents.push(key);
     }
+
     size++;
     const result = compute(
       (path) => {

@@ -51,10 +51,12 @@ export async function runSimulatedShell(args: readonly string[], greeting = ''):
     const lease = openUserLab();
     return ssh(args, lease, createInProcessCli(lease, formatCompletions));
   }
+
   const { plainOutlet, runInline } = await import('../ui/inline/index.ts');
   const lease = openUserLab(reconcilesPerWrite);
   const shell = await sshLogin(args, plainOutlet, lease, createInProcessCli(lease, formatCompletions));
   if (typeof shell === 'number') return shell;
+
   plainOutlet.write(greeting);
   // The shell's commands change the variables that this depends on.
   const closingMessage = greeting && describeClosedShell();
@@ -67,6 +69,7 @@ export async function runSimulatedShell(args: readonly string[], greeting = ''):
     stopPreparing();
     setPaused(true);
   }
+
   plainOutlet.write(closingMessage);
   return shell.status;
 }

@@ -61,6 +61,7 @@ export class ClusterPoller {
     if (this.lease.isStale()) catchUpQuietly(this.lease);
     else catchUpIfDue(this.lease);
     if (this.listens && this.pollCount++ % pollsPerSecond === 0) this.listen();
+
     const { cluster, seen } = this;
     const { etcd, programs, overheard, lastRequest } = cluster.state;
     const now = {

@@ -222,8 +222,10 @@ export class ClusterLease<State extends TimedState, Instance extends LeasedClust
   private saveDeadlineState(): void {
     const { ended } = this.clock;
     if (!ended) return;
+
     this.advance(ended.now);
     if (this.lockFailure) throw this.lockFailure;
+
     const directory = resolve(this.directory, ended.folder);
     ensureDirectory(directory);
     new SaveFile(directory, 'cluster').write(this.life.pack(this.cluster.state));
@@ -325,8 +327,10 @@ export class ClusterLease<State extends TimedState, Instance extends LeasedClust
       this.replace(this.life.createState(this.clock.wall()), { guest: this.life.isGuest?.() ?? false });
       return;
     }
+
     const [note, ...packed] = saved.lines;
     this.saved = packed;
+
     const clock = JSON.parse(note as string) as ClockRecord;
     this.unchanged = { lines: packed, now: clock.now, intervals: [] };
     this.clock.read({
@@ -334,8 +338,10 @@ export class ClusterLease<State extends TimedState, Instance extends LeasedClust
       end: clock.end && withRelativeDirectory(clock.end),
       guest: clock.guest ?? this.life.isGuest?.() ?? false,
     });
+
     const state = this.life.unpack(packed);
     state.sim.now = clock.now;
+
     const isFromOthers = !isCurrentBuild(saved.by);
     this.instance = this.life.instantiate((isFromOthers && this.life.adopt?.(state, saved.by)) || state);
     if (isFromOthers) this.clock.isMoved = true;

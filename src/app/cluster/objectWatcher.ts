@@ -34,9 +34,11 @@ export function watchTaskObjects(
   const poll = (): void => {
     if (lease.isStale()) catchUpQuietly(lease);
     if (lease.isStale()) return;
+
     const { cluster } = lease;
     const { etcd, programs } = cluster.state;
     if (seen?.cluster === cluster && seen.revision === etcd.revision && seen.programs === programs) return;
+
     const roots = readTaskObjects(cluster, query);
     if (!seen || !deepEqual(roots, seen.roots)) changed(roots);
     seen = { cluster, revision: etcd.revision, programs, roots };

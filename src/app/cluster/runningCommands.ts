@@ -32,10 +32,12 @@ export function createCommandPublisher(lease: LabLease): (commands: readonly str
     ignoreErrors(() => {
       const isRunning = commands.length > 0 && lease.cluster.state.attempt?.isExamTask;
       if (!isRunning && !published) return;
+
       owner ??= currentOwner();
       const list: CommandList = { owner, clusterId: lease.clusterId, commands: commands.map(abbreviateCommand) };
       const text = isRunning ? JSON.stringify(list) : '';
       if (text === published) return;
+
       const path = join(lease.directory, 'running', owner.token);
       mkdirSync(dirname(path), { recursive: true });
       if (text) writeFileSync(path, text);

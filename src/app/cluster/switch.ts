@@ -38,6 +38,7 @@ export function enterGuestCluster(lease: Lease, state: ClusterState, end?: Snaps
     const home = lease.directory;
     const attempts = new DiskAttemptStore(home);
     lease.includeCluster({ advancesGuest: false });
+
     const { state: previous } = lease.cluster;
     if (!lease.isGuest)
       backUpSandbox(transaction, home, { state: previous, kubeconfig: readKubeconfig(home, previous) });
@@ -74,8 +75,10 @@ export function repairInterruptedSwitch(lease: Lease, createSandbox: SandboxFact
   lease.transact((transaction) => {
     const home = lease.directory;
     transaction.remove(switchMarkerPath(home));
+
     const exam = new DatabaseFile(home, 'exam').read();
     if (exam?.current !== undefined && exam.entering === undefined) return;
+
     lease.includeCluster({ advancesGuest: false });
     const { state } = lease.cluster;
     const progressFile = new DatabaseFile(home, 'progress');
@@ -84,6 +87,7 @@ export function repairInterruptedSwitch(lease: Lease, createSandbox: SandboxFact
       installKubeconfig(home, adminKubeconfig(state));
       return;
     }
+
     restoreSandbox(lease, createSandbox);
     deleteSandboxBackup(transaction, home);
     progressFile.change((progress) => {

@@ -62,10 +62,12 @@ export class FullScreenProgram {
     if (this.leavesScreenLater && process.stdout.isTTY) process.stdout.write('\x1b[?1049h');
     if (child) child.kill('SIGCONT');
     else this.start();
+
     const interrupt = (): void => this.signal('SIGINT');
     const resized = (): void => this.signal('SIGWINCH');
     process.on('SIGINT', interrupt);
     process.on('SIGWINCH', resized);
+
     // Vim reads the size itself, and the signal would make it draw while it is on the normal screen.
     if (child && !this.leavesScreenLater) resized();
     this.leavesScreenLater = false;
@@ -86,6 +88,7 @@ export class FullScreenProgram {
       this.end({ error: new Error(`a batch file cannot safely receive the argument ${JSON.stringify(unsafe)}`) });
       return;
     }
+
     const stdin = inputPath === undefined ? undefined : openSync(inputPath, 'r');
     // Node's own spawn refuses batch files.
     const child = spawn(program, [...words], {

@@ -55,6 +55,7 @@ export class RunningEditor {
       env: wait.env,
       owner: currentOwner(),
     };
+
     writeSession(this.mirror.directory, this.session);
     // The editor gets another HOME, from which `cka-lab inside` would derive another directory for its caches.
     const editorEnv = { ...env, CKA_LAB_HOME: this.session.lab };
@@ -70,12 +71,14 @@ export class RunningEditor {
     this.lastSynced = this.mirror.fingerprint();
     this.generation = this.lease.generation;
     this.timer = setInterval(() => this.poll(), pollInterval);
+
     const outcome = await handOver(() => this.program.run().finally(() => clearInterval(this.timer)));
     this.updateReference();
     if (outcome === 'stopped') {
       this.sync('paused');
       return { status: 0, complaints: this.takeMessages(), isSuspended: true };
     }
+
     if ('error' in outcome) this.messages.add(`could not start the editor: ${outcome.error.message}`);
     const isSaved = this.finish('paused');
     return {
@@ -150,21 +153,25 @@ export class RunningEditor {
   private finish(status: EditorStatus, keepsSwapFiles = false): boolean {
     const { mirror, session } = this;
     if (this.isClosed) return true;
+
     clearInterval(this.timer);
     this.sync(status, true);
     this.isClosed = true;
+
     const unsynced = mirror.unsyncedFiles();
     if (unsynced.length === 0) {
       // The next terminal finds the mirror and tells the user how to recover the swap files.
       if (!keepsSwapFiles || findModifiedSwapFiles(mirror).length === 0) mirror.remove();
       return true;
     }
+
     if (this.failure === undefined) {
       if (this.lease.clusterId !== session.clusterId)
         this.messages.add('Your changes were not saved because the cluster was replaced in another window.');
       for (const message of preserveUnsavedFiles(mirror)) this.messages.add(message);
       return false;
     }
+
     this.messages.add(this.failure);
     for (const path of unsynced) this.messages.add(`Your copy of ${path} is in ${mirror.path(path)} on your computer.`);
     releaseSession(mirror.directory, session);

@@ -52,6 +52,7 @@ function settingsEnvironment(
 ): ProcessEnvironment {
   const family = editorFamily(programName(command));
   if (family === 'other') return {};
+
   // Vim expands HOME into 'runtimepath', where a comma or a `$` would add directories.
   const home = resolveShellPath(
     '/',
@@ -64,11 +65,14 @@ function settingsEnvironment(
     warn(
       `ignored ${dropped.length === 1 ? 'line' : 'lines'} ${dropped.join(', ')} of ~/${name}: cka-lab supports only basic editor settings`,
     );
+
   const settings = join(mirror.directory, 'settings');
   mkdirSync(settings);
+
   const settingsText =
     family === 'vim' ? completeVimrc(original === undefined ? undefined : text, isScriptedVim, isUntrusted) : text;
   writeFileSync(join(settings, name), settingsText);
+
   const common = {
     XDG_CONFIG_HOME: settings,
     XDG_DATA_HOME: settings,
@@ -77,6 +81,7 @@ function settingsEnvironment(
     TMPDIR: mirror.path('/tmp'),
   };
   if (family === 'nano') return { ...common, HOME: settings };
+
   // A vim without scripting cannot switch to the host's home after it has started (vim.ts), so it starts there if that
   // is safe.
   const HOME =

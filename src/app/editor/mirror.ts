@@ -158,6 +158,7 @@ export class FileMirror {
     const { baselines } = this.state;
     const deleted = status === 'paused' ? Object.keys(baselines).filter((path) => !existsSync(this.path(path))) : [];
     if (changes.size + deleted.length === 0) return [];
+
     const messages: string[] = [];
     for (const [path, text] of changes) {
       const isConflict =
@@ -173,11 +174,13 @@ export class FileMirror {
       if (problem === undefined || text === undefined || copy !== undefined)
         baselines[path] = { ...(text === undefined ? {} : { text }), access: 'w' };
     }
+
     for (const path of deleted.reverse()) {
       const problem = tryFileOperation(() => files.stat(path, false) && files.remove(path));
       if (problem !== undefined) messages.push(`${path}: ${problem}`);
       delete baselines[path];
     }
+
     save();
     this.saveState();
     return messages;
@@ -270,6 +273,7 @@ function readHost(files: ShellFileSystem, { near }: Pick<MirrorState, 'near'>): 
   const visit = (path: string, isBehindLink: boolean): void => {
     const info = files.stat(path);
     if (!info) return;
+
     const access = files.allows(path, 'w') ? 'w' : files.allows(path, 'r') ? 'r' : '';
     if (!info.directory) {
       found[path] =
@@ -278,9 +282,11 @@ function readHost(files: ShellFileSystem, { near }: Pick<MirrorState, 'near'>): 
           : { text: readOrEmpty(files, path), access };
       return;
     }
+
     // Following links without a limit would never end for a link to a parent directory.
     const isLink = files.stat(path, false)?.link !== undefined;
     if (isLink && isBehindLink && !isNear(path)) return;
+
     found[path] = { access };
     for (const inner of (files.names(path) ?? []).map((name) => joinPath(path, name))) {
       if (isMirrored(inner)) tryFileOperation(() => visit(inner, isBehindLink || isLink));

@@ -41,6 +41,7 @@ export class MirrorNames {
   toMirror(hostPath: string): string {
     const known = this.mirrorPaths.get(hostPath);
     if (known !== undefined) return known;
+
     const slash = hostPath.lastIndexOf('/');
     const directory = this.toMirror(hostPath.slice(0, slash) || '/');
     const name = this.toValidName(hostPath.slice(slash + 1));

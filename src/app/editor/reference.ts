@@ -15,6 +15,7 @@ export class ReferenceFiles {
   write(reference: EditorReference | undefined): void {
     this.reference = reference;
     if (!reference) return;
+
     const { task, focus, taskWidth, sections, labels } = reference;
     const pages = new Set(sections.flatMap((section) => section.pages));
     const list = sections.flatMap(({ title, pages }) => [
@@ -27,11 +28,13 @@ export class ReferenceFiles {
     this.writeLines('width', [String(taskWidth)]);
     this.writeLines('labels', [labels.keys, labels.task, labels.list, labels.page]);
     this.writeLines('list', list);
+
     // A form feed separates the pages.
     this.writeLines(
       'pages',
       [...pages].flatMap(({ id, title, text }) => [`\f${id}`, `# ${title}`, '', text.trim(), '\f']),
     );
+
     this.update();
   }
 
@@ -39,9 +42,11 @@ export class ReferenceFiles {
   update(): void {
     const { reference } = this;
     if (!reference) return;
+
     const clock = reference.readClock();
     if (clock !== this.clock) this.writeLines('clock', [clock]);
     this.clock = clock;
+
     const log = join(this.directory, 'opened');
     const ids = existsSync(log) ? readFileSync(log, 'utf8').split(/\r?\n/).slice(0, -1) : [];
     if (ids.length > this.reportedPages) reference.onPagesOpened(ids.slice(this.reportedPages));

@@ -56,6 +56,7 @@ export function chooseEditor(command: string, env: ProcessEnvironment): EditorCh
   const same = configured.find((each) => each.trim() === command.trim());
   if (same !== undefined) return { command: same, requested, args: [] };
   if (!isKnownEditor(requested)) return undefined;
+
   const found = [requested, ...(substitutes[requested] ?? [])].find((name) => isInstalled(name, env));
   return found === undefined ? { command: configured[0], requested, args: [] } : { command: found, requested, args };
 }
@@ -70,6 +71,7 @@ export async function editInUserEditor(
   const env = withEditorDirectories(userEnv);
   const path = `/tmp/${wait.prefix}${process.pid}${wait.extension}`;
   const choice = isAllowed ? chooseEditor(wait.command, env) : undefined;
+
   // Only plain options are passed on, because a command line that contains quotes would be handed to the real shell.
   const isSafe =
     choice?.args.every((arg) => /^[-+][\w=-]*$/.test(arg)) &&
@@ -80,6 +82,7 @@ export async function editInUserEditor(
     const name = `${wait.prefix.replace(/-$/, '')}${wait.extension}`;
     return { text: (await window.edit(name, wait.text, choice.requested)) ?? wait.text, path };
   }
+
   const command = [choice.command, ...choice.args].join(' ');
   const context = { env, cwd: process.cwd(), isForHost: true };
   const edited = await window.handOver(() => editInRealEditor({ ...wait, command }, context));

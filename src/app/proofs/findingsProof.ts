@@ -146,6 +146,7 @@ export function* proveFindings(runs: ProofRuns, options: ProofOptions): Generato
   const { lab } = runs;
   const scripts = scriptsOf(lab).filter(({ kind }) => kind === 'wrong');
   if (scripts.length === 0) return;
+
   const solved = ensureScriptRun(runs, solutionOf(lab), options);
   const vague = scripts.flatMap((script) => {
     const [finding] = findVagueFindings(runs, solved, ensureScriptRun(runs, script, options));
@@ -159,6 +160,7 @@ export function* proveFindings(runs: ProofRuns, options: ProofOptions): Generato
     );
   const expected = 'the findings name what differs';
   yield { name: 'findings', isAdvisory: true, passed: details.length === 0, note: expected, expected, details };
+
   const names = vague.map(({ name }) => name);
   yield* reportUnneededExemptions(lab, 'findings', names);
 }

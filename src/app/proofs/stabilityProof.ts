@@ -80,6 +80,7 @@ export function proveStability(runs: ProofRuns, options: ProofOptions): LabProof
   );
   const changes = harmlessChanges.filter(({ proof }) => !exempt.includes(proof));
   if (changes.length === 0) return [];
+
   const solved = ensureScriptRun(runs, solutionOf(lab), options);
   const prove = (applied: typeof changes): LabProofResult => {
     const run = runs.fork(solved.cluster.state);
@@ -98,6 +99,7 @@ export function proveStability(runs: ProofRuns, options: ProofOptions): LabProof
   };
   const combined = prove(changes);
   if (combined.passed) return [combined];
+
   // The solution's own proof reports a solution that never had the full score.
   if (solved.listFailures().length > 0) return [];
   const causes = changes.length > 1 ? changes.map((change) => prove([change])).filter(({ passed }) => !passed) : [];

@@ -39,6 +39,7 @@ export function inspectLabTargets(
   return lab.steps.flatMap((_, i) => {
     const page = i + 1;
     if (page > firstPageOf(lab)) openLabPage(cluster, bare, page, { readUserFile: (path) => givenFilesOf(lab)[path] });
+
     const problems = inspect(labAtPage(lab, page), cluster, ['steps', i]);
     const runs = new ProofRuns(labAtPage(bare, page), { state: cluster.state, before: start.before });
     const solution = solutionOf(runs.lab);

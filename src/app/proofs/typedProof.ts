@@ -55,6 +55,7 @@ export function proveTypedScript(
     isDone = tracker.check(cluster) || isDone;
   };
   wait(readingTimeMs);
+
   const serial = cluster.state.lastRequest?.serial;
   let lastOutput = '';
   for (const line of commandsOf(text)) {
@@ -69,16 +70,19 @@ export function proveTypedScript(
     lastOutput = command.output;
     wait(readingTimeMs);
   }
+
   if (kind !== 'untouched' && step.skip && tracker.unmet?.isPending) wait(step.skip * 1000);
   if (kind === 'solution')
     problems.push(
       ...checkPrediction(step, lastOutput, cluster.state, terminal.state),
       ...checkPicture(step, serial, cluster.state),
     );
+
   const points = isDone ? 100 : 0;
   const { expected, accepts } = expectations[kind];
   if (!isDone && !accepts(points))
     problems.push(`Expected: ${tracker.unmet?.expectation ?? 'the output of the step'}`, ...transcript);
+
   const passed = accepts(points) && problems.length === 0;
   return { result: { name, points, passed, expected, details: problems, transcript }, terminal: terminal.state };
 }

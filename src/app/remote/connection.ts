@@ -76,6 +76,7 @@ function describeNetworkError(
     return certificate(
       `certificate is valid for ${(names ?? '').replace(/(?:DNS|IP Address):/g, '')}, not ${hostname}`,
     );
+
   if (code === 'CERT_HAS_EXPIRED' || code === 'CERT_NOT_YET_VALID')
     return certificate('certificate has expired or is not yet valid');
   return unknownAuthority.test(code) ? certificate('certificate signed by unknown authority') : message;

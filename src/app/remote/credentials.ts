@@ -53,6 +53,7 @@ export function credentialSource(
   if (!access.server.startsWith('https:')) return { get: () => ({}) };
   if (user['auth-provider'])
     throw new SessionError(`no Auth Provider found for name ${JSON.stringify(user['auth-provider'].name)}`);
+
   const cert = readField(files, user, 'client-certificate');
   const key = readField(files, user, 'client-key');
   const fixed = {
@@ -71,6 +72,7 @@ export function credentialSource(
       describeCluster(files, entries),
     );
   }
+
   return {
     get() {
       const token = readToken(files, user);

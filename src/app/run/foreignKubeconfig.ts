@@ -43,6 +43,7 @@ export function guardForeignKubeconfigs(
     .map((path) => resolve(path));
   const unread = new Set(paths.filter((path) => !resolve(redirect(path)).startsWith(resolve(lease.directory) + sep)));
   if (unread.size === 0) return;
+
   const foreign = new Set<string>();
   const inspect = <Content extends string | Uint8Array>(path: string, content: Content): Content => {
     const clusters = unread.delete(resolve(path))

@@ -162,6 +162,7 @@ export function runUserCommand(
   const lease = openUserLab(0);
   lease.passing = createAdvanceReporter(false);
   if (existsSync(suspendedClustersPath(lease.directory)) && !connectSelectedTask(lease, argv)) return 1;
+
   lease.resume();
   const isCompletion = argv[0]?.startsWith('__complete') === true;
   const publish = createCommandPublisher(lease);

@@ -20,6 +20,7 @@ export function mergeIntoKubeconfig(existing: string, own: string): string | und
   } catch {
     return undefined;
   }
+
   const lists = ['clusters', 'users', 'contexts'] as const;
   if (
     typeof config !== 'object' ||
@@ -27,6 +28,7 @@ export function mergeIntoKubeconfig(existing: string, own: string): string | und
     lists.some((list) => config[list] && !Array.isArray(config[list]))
   )
     return undefined;
+
   const { clusters, users } = parseYaml(own) as Json;
   const added = {
     clusters: { cluster: clusters[0].cluster },

@@ -60,6 +60,7 @@ function route(service: ProxyService, incoming: IncomingMessage): ProxyResponse 
   const [raw, rest] = end < 0 ? [url, ''] : [url.slice(0, end), url.slice(end)];
   const path = tryOr(() => decodeURIComponent(raw), undefined);
   if (path === undefined || !raw.startsWith('/')) return { code: 400, text: '400 Bad Request' };
+
   const canonical = cleanPath(raw);
   if (canonical !== raw)
     return {
@@ -68,6 +69,7 @@ function route(service: ProxyService, incoming: IncomingMessage): ProxyResponse 
       contentType: 'text/html; charset=utf-8',
       location: `${canonical}${rest}`,
     };
+
   const routed = service.route({ method: incoming.method ?? 'GET', path, host: incoming.headers.host ?? '' });
   return 'path' in routed ? { path: `${routed.path.split('/').map(encodeURIComponent).join('/')}${rest}` } : routed;
 }

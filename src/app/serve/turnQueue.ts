@@ -117,6 +117,7 @@ export class ClusterTurnQueue {
     this.lastTurn = Date.now();
     const jobs = this.jobs;
     this.jobs = [];
+
     const after: (() => void)[] = [];
     try {
       this.holder.resume();
@@ -132,6 +133,7 @@ export class ClusterTurnQueue {
       this.wait();
       return;
     }
+
     for (const each of after) each();
     if (this.jobs.length > 0) this.scheduleTurn();
     else this.busySince = undefined;

@@ -155,10 +155,12 @@ async function runInChildProcess(
           },
         },
       );
+
       // The command may exit before it has read everything.
       child.stdin?.on('error', () => {}).end(toBytes(input));
       child.stdout?.setEncoding('utf8').on('data', (text: string) => write('out', text));
       child.stderr?.setEncoding('utf8').on('data', (text: string) => write('err', text));
+
       const interrupt = (): boolean => child.kill('SIGINT');
       const { signal: abortSignal } = line.control;
       abortSignal.addEventListener('abort', interrupt);
@@ -179,11 +181,13 @@ function* runCli(host: CliProgramHost, call: CommandCall): ShellProgram<number> 
       return yield* runProgram(call, ['ssh', call.input.terminal ? '-qt' : '-q', taskHost, ...args.map(quoteWord)]);
     return yield* runProgram(call, args.join() === 'ssh' ? ['ssh', 'base'] : args);
   }
+
   const isInProcess = host.cli.canRunInProcess(args);
   if (host.isUntrusted && !(isInProcess && scenarioCommands.includes(name))) {
     call.err.push(refusal);
     return 1;
   }
+
   const caller = { args, shell: host.describeShell(call), files: listFiles(call) };
   const input = !call.input.terminal && host.cli.readsInput(args) ? yield* readAll(call.input) : '';
   const answers: string[] = [];

@@ -55,9 +55,11 @@ export class CommandLineDriver {
       lease.saveChanges();
       output.show();
     });
+
     // A background job must start even if it is stopped right away, because stopping it is part of its program.
     if (!lease.catchUpBriefly() && !(await catchUp(lease, line)) && !line.isBackground) throw new ShellInterrupted();
     this.resume(line);
+
     const initialId = lease.clusterId;
     const isReplaced = (): boolean => lease.clusterId !== (this.deps.attachedTo() ?? initialId);
     let program: DriverProgram<Result> | undefined;

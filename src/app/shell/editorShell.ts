@@ -29,11 +29,13 @@ export async function runEditorShell(
   const lease = openLab(lab);
   if (withLease(lease, () => lease.clusterId) !== clusterId)
     throw new Error('the cluster was replaced in another window');
+
   const root = realpathSync(mirror.root);
   const here = resolve(process.cwd());
   const cwd = here.startsWith(root) ? withSlashes(here.slice(root.length)) || '/' : '/';
   const shell = new InteractiveShell(lease, { shells: [{ host, user, cwd }], history: [] }, () => {});
   const line = readEditorCommand(mirror, args);
+
   // Sync before and after the command, so that the command and the editor see each other's writes.
   for (const warning of withLease(lease, () => syncMirror(lease, mirror, session, 'paused')))
     writeError(`${warning}\n`);

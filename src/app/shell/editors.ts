@@ -86,14 +86,17 @@ export class EditorManager {
     this.lease.suspend();
     showOutput();
     this.foreground = editing;
+
     const { status, complaints: warnings, isSuspended } = await editing.run(line.window);
     this.foreground = undefined;
+
     // Printed directly: if the cluster cannot be saved, the command line is aborted and its output is discarded.
     for (const warning of warnings) line.window.write(`${wait.command}: ${warning}\n`);
     if (isSuspended) {
       line.isSuspended = true;
       line.control.abort();
     } else this.open.delete(wait);
+
     this.lease.resume();
     return { status, complaints: [] };
   }

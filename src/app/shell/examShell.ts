@@ -202,9 +202,11 @@ export class ExamShell extends InteractiveShell {
     const { foreground: line, options } = this;
     const task = options.exam.findTaskOf([host]);
     if (task === undefined || !line || this.isUntrusted) return undefined;
+
     line.task ??= task;
     if (options.allowsSeveralTasks) line.task = task;
     if (line.task === task && task === options.exam.connectedTask && !isLogin && isTyped) return undefined;
+
     const connect = async (): Promise<string | undefined> => {
       if (line.task !== task)
         return formatLimitNotice('using the hosts of two tasks in one command line', 'Use one line for each task.');

@@ -149,6 +149,7 @@ export class FollowingShell extends ExamShell implements CliProgramHost {
       write('cka-lab: the command was not run, because another window has replaced the cluster of its host.\n');
       return 1;
     }
+
     this.switchStatus = undefined;
     this.hasPrompt = true;
     try {
@@ -160,6 +161,7 @@ export class FollowingShell extends ExamShell implements CliProgramHost {
       this.follow(write);
       this.lastUsedAt = monotonicNow();
     }
+
     return this.exitStatus;
   }
 
@@ -205,6 +207,7 @@ export class FollowingShell extends ExamShell implements CliProgramHost {
         return false;
       }
     }
+
     const stopped = switches
       ? this.listCommands(true).map((command) => `"${abbreviateCommand(command)}" was stopped.`)
       : [];

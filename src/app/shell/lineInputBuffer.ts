@@ -33,9 +33,11 @@ export class LineInputBuffer {
         this.waiting = resolve;
       });
     }
+
     signal.removeEventListener('abort', wake);
     const end = this.text.indexOf('\n');
     if (end < 0 || signal.aborted) return undefined;
+
     const line = this.text.slice(0, end);
     this.text = this.text.slice(end + 1);
     return line;

@@ -128,6 +128,7 @@ export function* recordLine(
   const isWork = !/^\s*(#.*|cka-lab\b(?! +(?:kubectl|helm|ssh)\b)[\w -]*)?$/.test(recorded.line);
   const recorder = isWork ? recordStep(lease, () => originOf(terminal, recorded)) : undefined;
   if (recorder) recorded.onRecord?.(recorder);
+
   const mayChange = recorded.readsScript || (isWork && !isReadOnly(recorded.line, { isCertain: true }));
   const background = terminal.hasBackground && !mayChange ? recordBackgroundStep(lease, terminal) : undefined;
   const shell = recorded.shell ?? terminal.state.shells.at(-1);
@@ -154,9 +155,11 @@ export function* recordLine(
   const { clusterId } = lease;
   const status = yield* finishStep(logged, terminal, recorder);
   if (lease.clusterId !== clusterId) recorder?.leaveCluster();
+
   const line = recorded.isLocal
     ? recorded.simulatedLine
     : recorded.line.replace(/^\s*cka-lab +(?=(kubectl|helm|ssh) )/, '');
+
   // A pipeline or a script can succeed although one of its commands is not simulated. In a task, that is rarely what
   // the user wants explained.
   const hasLimit =
@@ -170,5 +173,6 @@ export function* recordLine(
         : { shown },
       output,
     }));
+
   return status;
 }

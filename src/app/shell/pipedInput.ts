@@ -55,6 +55,7 @@ export class PipedInput extends TextSource {
     const piped = { line, shell: this.saveShell(shell), status: 0 };
     const announcement = { for: 'callback', run: () => undefined, piped } as const;
     yield announcement;
+
     const status = yield* program;
     // A plain `exit` returns the status of the previous command, so it has not failed itself.
     if (!shell.ended || status !== previousStatus) piped.status = status;

@@ -118,6 +118,7 @@ export async function ssh(received: readonly string[], lease: LabLease, cli: Com
 export async function scp(args: readonly string[]): Promise<number> {
   const lease = openUserLab();
   if (!openExamTaskOf(args.map((arg) => /^(?:[^/:@]+@)?([^/:]+):/.exec(arg)?.[1]).findLast(Boolean), lease)) return 1;
+
   let recordFile: ReturnType<typeof createFileRecorder> | undefined;
   const recorded: RecordedLine = {
     line: formatLocalCommand('scp', args),
@@ -136,6 +137,7 @@ export async function scp(args: readonly string[]): Promise<number> {
       ...localFiles,
       read,
     });
+
   // Only root can log in as root.
   const usual = open(args.some((arg) => /^root@[^/:]+:/.test(arg)) ? 'root' : 'candidate');
   const shell = usual.login ? open(usual.login.user) : usual;
@@ -170,14 +172,18 @@ export async function sshLogin(
 ): Promise<FollowingShell | number> {
   if (args.length === 0) return new FollowingShell(lease, newTerminal(), cli).attach();
   if (!openExamTaskOf(parseSshArguments(args).name, lease)) return 1;
+
   const shell = new FollowingShell(lease, createBaseState(), cli);
   const terminal = openLabTerminal(args, shell, lease);
   if (terminal) return terminal.attach();
+
   shell.attach();
   shell.outermost = 1;
+
   // The leading space keeps the line out of the history.
   const { status } = await shell.run(` ${buildSshCommand(args, shell)}`, window, describeSsh(args)).done;
   if (!shell.hasExited) return shell;
+
   shell.close();
   return status;
 }

@@ -16,6 +16,7 @@ const keysOf = (value: Json): string[] => Object.keys(value).filter((key) => val
 export function encodeDelta(value: Json, base: Json): Json {
   if (value === base) return same;
   if (!isContainer(value)) return typeof value === 'string' && value.startsWith(same) ? same + value : value;
+
   const parts = partsOf(value, base);
   const keys = keysOf(value);
   const baseKeys = parts ? keysOf(parts) : undefined;
@@ -25,6 +26,7 @@ export function encodeDelta(value: Json, base: Json): Json {
     delta[key] = encodeDelta(value[key], getOwn(parts, key));
     isSame &&= delta[key] === same && baseKeys?.[i] === key;
   });
+
   return isSame ? same : delta;
 }
 

@@ -135,6 +135,7 @@ export class FileLock {
     } finally {
       endNotice?.();
     }
+
     this.held = self;
     this.firstSeenAt.clear();
     this.removeLeftovers();
@@ -188,6 +189,7 @@ export class FileLock {
       line.push(claimer.token);
       last = claimer;
     }
+
     const asBefore = line.every(
       (token, i) => readLockOwner(i === 0 ? this.path : claim(line[i - 1] as string))?.token === token,
     );
@@ -195,6 +197,7 @@ export class FileLock {
       removeFile(claim(line.at(-1) as string));
       return false;
     }
+
     const own = `${this.path}.${self.token}.draft`;
     writeFileSync(own, text);
     replaceFile(own, this.path);

@@ -90,11 +90,14 @@ function decode(path: string): SaveFileContent {
   const bytes = withoutByteOrderMark(readFileSync(path));
   const end = bytes.indexOf(10);
   if (end < 0) throw new UnreadableSaveError('truncated file');
+
   const { 'cka-lab': found, checksum: sum, version, build, at } = parseHeader(bytes.toString('utf8', 0, end));
   if (!isSupportedFormat(found)) throw new SaveVersionError(path, found, version);
+
   const rest = bytes.subarray(end + 1);
   if (!(at !== undefined && isRecentAndUnmodified(path, at)) && sum !== checksum(rest))
     throw new UnreadableSaveError('checksum mismatch');
+
   return { lines: textOf(rest).split('\n'), by: { format: found, version, build } };
 }
 

@@ -59,13 +59,16 @@ export function detectInvocation(
   const directory = script.replaceAll('\\', '/').replace(/\/[^/]*$/, '');
   const npxCache = /^.*\/_npx\/[^/]+/.exec(directory)?.[0];
   if (npxCache !== undefined) return npxCommand(npxCache) ?? `node ${quoteShellArgument(script)}`;
+
   // Outside the project, npx would look the name up in the registry.
   const project = /^(.*)\/node_modules\/\.bin$/.exec(directory)?.[1];
   if (project !== undefined)
     return relative(project, cwd).startsWith('..') ? `node ${quoteShellArgument(script)}` : 'npx cka-lab';
+
   // An installed package is invoked by name if the shell can find it, and a checkout by its script path.
   const isInstalled = !basename(script).endsWith('.js') || directory.endsWith('/node_modules/cka-lab/bin');
   if (isInstalled && (env.PATH === undefined || isOnUserPath(env.PATH))) return 'cka-lab';
+
   const near = relative(cwd, script);
   return `node ${quoteShellArgument(near.startsWith('..') || isAbsolute(near) ? script : near)}`;
 }

@@ -34,13 +34,16 @@ export const declareTyped = (isTyped: boolean) => ({ CKA_LAB_TYPED: `${process.p
 export function wasTyped(): boolean | undefined {
   const [declarer, declared] = process.env.CKA_LAB_TYPED?.split(':') ?? [];
   if (declarer === String(process.ppid)) return declared === 'true';
+
   const self = readProcess(process.pid);
   if (!self) return undefined;
   if (self.group !== self.foreground) return false;
+
   const commands: string[] = [];
   let ancestor = readProcess(self.parent);
   for (; ancestor?.group === self.group; ancestor = readProcess(ancestor.parent))
     if (!isLauncher(ancestor.argv)) commands.push(ancestor.argv.join(' '));
+
   // A function in a pipeline runs in a copy of the interactive shell.
   return skipNpm(commands).every((command) => command === ancestor?.argv.join(' '));
 }

@@ -108,6 +108,7 @@ export function mountApp(app: AppController, show: (frame: string) => void): Ret
     const text = app.input.selection.render(frame.split('\n'), app.theme).join('\n');
     show(app.theme.isAscii ? toAscii(text) : text);
   };
+
   // A component that measures itself renders twice in a row, and only the second frame is shown.
   const schedulePaint = (next = frame): void => {
     frame = next;
@@ -119,6 +120,7 @@ export function mountApp(app: AppController, show: (frame: string) => void): Ret
     ink.rerender(<AppView app={app} />);
     schedulePaint();
   };
+
   paint();
   return ink;
 }

@@ -116,6 +116,7 @@ class AppWindow {
       lock: (holder) => this.showWait(this.app.translate('app.waitingForLock', holder)),
       newCluster: () => this.showWait(this.app.translate('app.creatingCluster')),
     });
+
     const ink = mountApp(this.app, (frame) => this.screen.show(frame));
     this.ink = ink;
     ink.waitUntilExit().catch(this.fail);
@@ -123,6 +124,7 @@ class AppWindow {
       this.app.showMessage(this.app.translate('sentences.updated'));
       this.app.changed();
     });
+
     if (!entry) return;
     entryPoints[entry](this.app, id);
     this.app.changed();

@@ -109,6 +109,7 @@ export function formatStandardUsage(
   if (!groups && below.length > 0) parts.push(`Available Commands:\n${rows(below, shortOf, 11)}`);
   if (own.length > 0) parts.push(`Flags:\n${formatFlagList(own)}`);
   if (global.length > 0) parts.push(`Global Flags:\n${formatFlagList(global)}`);
+
   const widest = Math.max(...children.map((each) => `${program} ${each}`.length));
   if (topics.length > 0)
     parts.push(`Additional help topics:\n${rows(topics, shortOf, widest, (each) => `${program} ${each}`)}`);

@@ -134,12 +134,15 @@ function* runCommand<From extends CobraInvocation, Waits, Responses>(
 ): Generator<Waits, void, Responses> {
   const { path, flags, args, notices, help: wantsHelp } = parseCobraCommand(app, call.args);
   for (const notice of notices) call.err.push(`${notice}\n`);
+
   const context = { app, call, path, flags, args };
   const action = path === 'help' ? help : app.actions[path];
   if (wantsHelp || !action) return void call.out.push(formatCobraHelp(app, path));
+
   if (action !== help) validateArgsAndFlags(app, context);
   const unsimulated = app.unsimulatedFlags?.find((name) => flags.has(name) && flags.changed(name));
   if (unsimulated) throw new CobraLimitError(formatLimitNotice(`"${app.name} --${unsimulated}"`));
+
   const generator = action(context);
   if (generator) yield* generator;
 }

@@ -48,6 +48,7 @@ export const checkPerf: CobraAction = function* (context) {
   const name = flags.string('load');
   const requested = getOwn(loads, name);
   if (requested === undefined) throw new CobraError(`unknown load option ${name}`, 4);
+
   const client = createEtcdClient(context);
   const prefix = flags.string('prefix');
   const range = { key: toByteString(prefix), range_end: getPrefixRangeEnd(toByteString(prefix)) };
@@ -57,8 +58,10 @@ export const checkPerf: CobraAction = function* (context) {
       `prefix ${JSON.stringify(prefix)} has keys. Delete with 'etcdctl del --prefix ${prefix}' first`,
       3,
     );
+
   const errors = yield* generateLoad(client, range.key);
   call.err.push(formatProgressBar(call.shell.machine.columns ?? 100));
+
   const { header } = yield* invokeEtcdRpc<DeleteRangeResponse>(client, 'KV/DeleteRange', range);
   const print = (line: string): void => call.out.push(`${line}\n`);
   if (flags.bool('auto-compact')) {
@@ -66,6 +69,7 @@ export const checkPerf: CobraAction = function* (context) {
     yield* invokeEtcdRpc(client, 'KV/Compact', { revision: header.revision });
     print(`Compacted with revision ${header.revision}`);
   }
+
   if (flags.bool('auto-defrag')) {
     for (const endpoint of client.endpoints) {
       print(`Defragmenting ${JSON.stringify(endpoint)}`);
@@ -73,6 +77,7 @@ export const checkPerf: CobraAction = function* (context) {
       print(`Defragmented ${JSON.stringify(endpoint)}`);
     }
   }
+
   // A load beyond the disk's capacity queues up and increases latency.
   const isBusy = requested > maxWritesPerSecond;
   const jitter = (most: number, subject: string): number =>
@@ -86,8 +91,10 @@ export const checkPerf: CobraAction = function* (context) {
   print(isBusy ? `FAIL: Throughput too low: ${rate} writes/s` : `PASS: Throughput is ${rate} writes/s`);
   print(`${slowest > 0.5 ? 'Slowest request took too long:' : 'PASS: Slowest request took'} ${slowest.toFixed(6)}s`);
   print(`PASS: Stddev is ${deviation.toFixed(6)}s`);
+
   const isGood = errors.size === 0 && !isBusy;
   if (isGood) return print('PASS');
+
   print('FAIL');
   throw new CobraError('');
 };

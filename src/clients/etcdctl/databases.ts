@@ -160,8 +160,10 @@ export const migrate: CobraAction = (context) => {
     throw badArguments(`wrong target version format, expected "X.Y", got ${JSON.stringify(target)}`);
   if (Number(target.split('.')[1]) < 5)
     throw badArguments(`target version ${JSON.stringify(target)} not supported. Minimal "3.5"`);
+
   openDatabase(context, directory);
   if (target !== toMinorVersion(clientVersionOf(context)))
     throw new CobraError('cannot downgrade storage, WAL contains newer entries');
+
   logInfoLine(context, 'etcdutl/migrate_command.go:147', 'storage version up-to-date', { 'storage-version': target });
 };

@@ -59,10 +59,12 @@ const activeAlarms = (alarms: readonly EtcdAlarmMember[]): string =>
 function* checkHealth(client: EtcdctlClient, endpoint: string, deadline: number): ShellProgram<Health> {
   const own = { ...client, endpoints: [endpoint] };
   const since = client.context.call.shell.machine.now();
+
   // A linearizable read needs quorum, so any response proves health, whether or not the key exists.
   const found = yield* tryEtcdRpc(own, 'KV/Range', { key: 'health' }, deadline);
   const health = { endpoint, health: false, took: formatElapsed(own, since, endpoint) };
   if ('failure' in found) return { ...health, error: found.failure.desc };
+
   const result: EtcdRpcResult<{ alarms?: EtcdAlarmMember[] }> = yield* tryEtcdRpc(
     own,
     'Maintenance/Alarm',
@@ -70,6 +72,7 @@ function* checkHealth(client: EtcdctlClient, endpoint: string, deadline: number)
     deadline,
   );
   if ('failure' in result) return { ...health, error: 'Unable to fetch the alarm list' };
+
   const { alarms = [] } = result.message;
   return alarms.length > 0 ? { ...health, error: activeAlarms(alarms) } : { ...health, health: true };
 }
@@ -110,6 +113,7 @@ export const health: CobraAction = function* (context) {
   const all: Health[] = [];
   for (const endpoint of endpoints) all.push(yield* checkHealth(client, endpoint, deadline));
   all.sort((a, b) => Number(b.health) - Number(a.health));
+
   const outputOptions = getOutputOptions(context);
   if (outputOptions.format === 'simple') printHealth(context.call, all);
   else context.call.out.push(formatHealth(all, outputOptions));

@@ -137,15 +137,19 @@ export function* buildPutRequest(
   const needs = badArguments('put command needs 1 argument and input from stdin or 2 arguments');
   const [key, word] = args;
   if (key === undefined) throw needs;
+
   const keeps = flags.bool('ignore-value');
   if (keeps && word !== undefined) throw badArguments("put command needs only 1 argument when 'ignore-value' is set");
+
   const value = keeps ? '' : (word ?? (input ? yield* input() : ''));
   if (!keeps && word === undefined && value === '') throw needs;
+
   const lease = flags.string('lease');
   if (!/^-?[0-9a-f]+$/i.test(lease))
     throw badArguments(
       `bad lease ID (strconv.ParseInt: parsing ${JSON.stringify(lease)}: invalid syntax), expecting ID in Hex`,
     );
+
   return {
     key: toByteString(key),
     value: toByteString(value),

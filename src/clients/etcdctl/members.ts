@@ -119,6 +119,7 @@ export const add: CobraAction = function* (context) {
     throw badArguments(
       `too many arguments${context.args.flatMap((word) => (/^http/i.test(word) ? [`, did you mean --peer-urls=${word}`] : [])).join('')}`,
     );
+
   const peerURLs = parsePeerUrls(context);
   const isLearner = context.flags.bool('learner');
   const response = yield* invokeEtcdRpc<MembersResponse>(createEtcdClient(context), 'Cluster/MemberAdd', {
@@ -131,6 +132,7 @@ export const add: CobraAction = function* (context) {
     (cluster) =>
       `Member ${response.member?.ID.padStart(16)} added${isLearner ? ' as learner ' : ' '}to cluster ${cluster}`,
   );
+
   if (getOutputOptions(context).format === 'simple') context.call.out.push(formatMemberEnv(name, peerURLs, response));
 };
 

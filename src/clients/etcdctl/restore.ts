@@ -25,15 +25,18 @@ function checkURLs({ name, peerURLs, initialCluster }: RestoreOptions): void {
     if (!/^\w+:\/\/[^/]*:\d+(?:\/|$)/.test(url))
       throw new CobraError(`URL address does not have the form "host:port": ${url}`);
   }
+
   const own = parseInitialCluster(initialCluster).get(name) ?? [];
   if (own.length === 0)
     throw new CobraError(`couldn't find local name ${JSON.stringify(name)} in the initial cluster configuration`);
+
   const missing = own.filter((url) => !peerURLs.includes(url));
   const advertised = [...peerURLs].sort().join(',');
   if (missing.length > 0)
     throw new CobraError(
       `--initial-cluster has ${missing.map((url) => `${name}=${url}`).join(',')} but missing from --initial-advertise-peer-urls=${advertised} (resolved urls: ${JSON.stringify(advertised)} != ${JSON.stringify(own.sort().join(','))})`,
     );
+
   const extra = peerURLs.filter((url) => !own.includes(url));
   if (extra.length > 0)
     throw new CobraError(
@@ -84,6 +87,7 @@ export const restore: CobraAction = (context) => {
   const { files } = call.shell.machine;
   const plan = parseRestoreOptions(context);
   checkURLs(plan);
+
   const resolve = (path: string): string => resolveShellPath(call.shell.cwd, path);
   const dataDir = resolve(plan.dataDir);
   const walDir = resolve(plan.walDir);
@@ -92,6 +96,7 @@ export const restore: CobraAction = (context) => {
     throw new CobraError(`data-dir ${JSON.stringify(plan.dataDir)} not empty or could not be read`);
   if (flags.string('wal-dir') !== '' && files.stat(walDir))
     throw new CobraError(`wal-dir ${JSON.stringify(plan.walDir)} exists`);
+
   const memoryMap = flags.int('initial-memory-map-size');
   const commonFields = {
     path: plan.path,
@@ -101,13 +106,16 @@ export const restore: CobraAction = (context) => {
     'initial-memory-map-size': memoryMap,
   };
   logInfoLine(context, 'snapshot/v3_snapshot.go:305', 'restoring snapshot', commonFields);
+
   const text = readText(context, plan.path);
   createDirectories(files, snapDir);
   writePrivateFile(files, `${snapDir}/db`, text);
   if (!hasDigest(text) && !flags.bool('skip-hash-check'))
     throw new CobraError('snapshot missing hash but --skip-hash-check=false');
+
   const head = parseDatabaseFile(text);
   if (!head) throw new CobraError('invalid database');
+
   const restored = {
     name: plan.name,
     initialCluster: plan.initialCluster,
@@ -118,6 +126,7 @@ export const restore: CobraAction = (context) => {
   logDatabaseOpen(context, `${plan.snapDir}/db`, memoryMap);
   logInfoLine(context, 'membership/store.go:138', 'Trimming membership information from the backend...');
   logDatabaseOpen(context, `${plan.snapDir}/db`, memoryMap);
+
   const { cluster, members } = newMembership(plan.initialCluster, restored.token);
   for (const { ID, peerURLs } of members)
     logInfoLine(context, 'membership/cluster.go:424', 'added member', {
@@ -127,6 +136,7 @@ export const restore: CobraAction = (context) => {
       'added-peer-peer-urls': peerURLs,
       'added-peer-is-learner': false,
     });
+
   logDatabaseOpen(context, `${plan.snapDir}/db`, memoryMap);
   createDirectories(files, walDir);
   writePrivateFile(files, `${snapDir}/0000000000000001-0000000000000001.snap`, 'snap');

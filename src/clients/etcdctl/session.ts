@@ -99,9 +99,11 @@ function* runWithEnv(
 export const lock: CobraAction = function* (context) {
   const [name, ...command] = context.args;
   if (name === undefined) throw badArguments('lock takes a lock name argument and an optional command to execute');
+
   const session = yield* openSession(createEtcdClient(context), context.flags.int('ttl'));
   const { key, revision } = yield* acquire(session, name, '');
   if (command.length === 0) return yield* hold(session, key, 'session expired');
+
   const status = yield* runWithEnv(context, command, {
     ETCD_LOCK_KEY: fromByteString(key),
     ETCD_LOCK_REV: String(revision),
@@ -133,11 +135,14 @@ export const elect: CobraAction = function* (context) {
   const [name, proposal, ...more] = args;
   if (name === undefined || more.length > 0)
     throw badArguments('elect takes one election name argument and an optional proposal argument');
+
   const listens = flags.bool('listen');
   if (proposal === undefined && !listens) throw badArguments('no proposal argument but -l not set');
   if (proposal !== undefined && listens) throw badArguments('proposal given but -l is set');
+
   const session = yield* openSession(createEtcdClient(context), defaultTTL);
   if (proposal === undefined) return yield* observe(session, name);
+
   const { key } = yield* acquire(session, name, proposal);
   yield* hold(session, key, 'elect: session expired');
 };

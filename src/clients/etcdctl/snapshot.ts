@@ -31,6 +31,7 @@ export const save: CobraAction = function* (context) {
   const { call, args } = context;
   const [name, ...more] = args;
   if (name === undefined || more.length > 0) throw badArguments('snapshot save expects one argument <filename>');
+
   const client = createEtcdClient(context, 'client');
   const [endpoint = ''] = client.endpoints;
   if (client.endpoints.length !== 1)
@@ -38,6 +39,7 @@ export const save: CobraAction = function* (context) {
       `snapshot must be requested to one selected node, not multiple [${client.endpoints.join(' ')}]`,
       interruptedExitCode,
     );
+
   const { files, now } = call.shell.machine;
   const path = call.shell.resolve(name);
   const part = `${call.shell.resolve(name)}.part`;
@@ -60,6 +62,7 @@ export const save: CobraAction = function* (context) {
       interruptedExitCode,
     );
   }
+
   logSnapshot('83', 'created temporary db file', { path: `${name}.part` });
   const { blob, version: storage } = yield* fetchSnapshot(client);
   logClient(236, 'opened snapshot stream; downloading');
@@ -72,6 +75,7 @@ export const save: CobraAction = function* (context) {
     took: formatElapsed(client, since, 'snapshot'),
     'etcd-version': storage,
   });
+
   files.rename(part, path);
   logSnapshot('121', 'saved', { path: name });
   call.out.push(`Snapshot saved at ${name}\nServer version ${storage}\n`);

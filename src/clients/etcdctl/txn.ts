@@ -52,6 +52,7 @@ const targets: Readonly<Record<string, EtcdCompare['target']>> = {
 function parseComparison(line: string): EtcdCompare {
   const paren = line.indexOf('(');
   if (paren < 0) throw invalid(`malformed comparison: ${line}`);
+
   const name = line.slice(0, paren);
   const [, key, result, value] =
     /^("(?:[^"\\]|\\.)*")\)\s+(\S+)\s+("(?:[^"\\]|\\.)*")/.exec(line.slice(paren + 1)) ?? [];
@@ -59,10 +60,13 @@ function parseComparison(line: string): EtcdCompare {
     throw invalid(
       `malformed comparison: ${line}; got ${name}(${goQuote(key ? JSON.parse(key) : '')}) ${result ?? ''} ""`,
     );
+
   const target = getOwn(targets, name);
   if (!target) throw invalid(`malformed comparison: ${line} (unknown target ${name})`);
+
   const expected = JSON.parse(value) as string;
   if (target !== 'VALUE' && !/^-?\d+$/.test(expected)) throw invalid(`invalid txn compare request: ${line}`);
+
   return {
     target,
     key: toByteString(JSON.parse(key) as string),

@@ -66,14 +66,18 @@ function parseWatchArgs({ call, args }: CobraContext): { keys: readonly string[]
   const { ETCDCTL_WATCH_KEY: key = '', ETCDCTL_WATCH_RANGE_END: end = '' } = call.env;
   if (key === '' && end !== '')
     throw badArguments(`ETCDCTL_WATCH_KEY is empty but got ETCDCTL_WATCH_RANGE_END=${JSON.stringify(end)}`);
+
   const dash = call.args.indexOf('--');
   const command = dash < 0 ? [] : call.args.slice(dash + 1);
   if (dash >= 0 && command.length === 0)
     throw badArguments('bad number of arguments (found separator --, but no commands)');
+
   const typed = args.slice(0, args.length - command.length);
   if (key !== '' && typed.length > 0) throw badArguments('bad number of arguments (found conflicting environment key)');
+
   const keys = key === '' ? typed : [key, end].filter(Boolean);
   if (keys.length === 0) throw badArguments('bad number of arguments');
+
   return { keys, command };
 }
 
@@ -83,6 +87,7 @@ export const watch: CobraAction = function* (context) {
   const [key = '', end] = keys.map(toByteString);
   if (end !== undefined && flags.bool('prefix'))
     throw badArguments('`range_end` and `--prefix` are mutually exclusive');
+
   const findPrefixEnd = () => {
     if (flags.bool('prefix')) return key === '' ? '\0' : getPrefixRangeEnd(key);
     return undefined;

@@ -35,6 +35,7 @@ export function noteStandInLimits(
     for (const { enabled: _, ...own } of given.filter(isObject))
       noteStandInLimits({ environment, path }, dependency, own);
   }
+
   if (!isStandIn(metadata)) return;
   const freeForm = metadata.annotations?.[standInAnnotations.freeForm]?.split(',') ?? [];
   const ignored = listIgnoredValues(values, chart.values ?? {}, freeForm);
@@ -43,6 +44,7 @@ export function noteStandInLimits(
     const hint = `"helm show values" lists the values that the lab's ${metadata.name} chart supports.`;
     environment.noteLimit?.(formatLimitNotice(`setting ${names}`, hint));
   }
+
   const limit = metadata.annotations?.[standInAnnotations.limit];
   if (limit && path !== 'template') environment.noteLimit?.(`${limit.replace(/\p{Cc}/gu, ' ')}\n`);
 }

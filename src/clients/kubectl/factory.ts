@@ -84,8 +84,10 @@ class LazyFactory implements KubectlFactory {
     const { origin, host } = splitAddress(access.server);
     const problem = validateHost(host);
     if (problem) throw new CommandError(`Unable to connect to the server: ${problem}`, { verbatim: true });
+
     const transport = this.environment.connect(origin);
     if (!transport) throw new Unreachable(host, dnsLookupError(this.environment, host));
+
     this.checkTrust(access, transport, host);
     this.reached = { access, transport };
     return this.reached;

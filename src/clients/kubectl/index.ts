@@ -106,15 +106,18 @@ function* runCommand({ found, options }: CommandWithPreferences, environment: Ku
     environment.stdout(helpText(command, found.flags));
     return 0;
   }
+
   const hint = dryRunDeprecationWarning(parsed.flags);
   if (hint)
     parsed.flags.onFirstRead('dry-run', () =>
       environment.stderr(logLine('W', environment.now(), hint.where, hint.text)),
     );
+
   const call = createCall(command, parsed, environment);
   const writeProfile = startProfile(call);
   const missing = checkRequiredFlags(requiredFlags(command.command), parsed.flags);
   if (missing) throw new CommandError(missing);
+
   try {
     const status = yield* runVerb(command, call);
     if (status === 0) writeProfile();

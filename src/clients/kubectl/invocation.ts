@@ -37,6 +37,7 @@ function listArgumentTargets(command: string, { args, argsLenAtDash, flags }: Pa
   );
   const implied = verb === 'create' && subcommand !== 'token' ? subcommand : impliedTypes.get(verb);
   if (implied === undefined && !takesTypeAndName.test(verb)) return [];
+
   const type = implied ?? (words[0]?.includes('/') ? undefined : words.shift());
   const names = implied === undefined || implied === 'node' ? words : words.slice(0, 1);
   const targets = names.map((word): ObjectTarget => {
@@ -45,6 +46,7 @@ function listArgumentTargets(command: string, { args, argsLenAtDash, flags }: Pa
   });
   const created = createdKinds[verb];
   if (created) return [{ kind: created, name: flags.string('name') || targets[0]?.name }];
+
   return targets.length === 0 && type !== undefined ? [{ kind: type }] : targets;
 }
 

@@ -56,14 +56,17 @@ const traceHeader = 'go 1.26 trace\0\0\0';
 export function startProfile({ flags, environment }: KubectlCall): () => void {
   const name = flags.isGlobal('profile') ? flags.string('profile') : 'none';
   if (name === 'none') return () => {};
+
   const sampleTypes = profiles.get(name);
   if (!sampleTypes && name !== 'trace') throw new CommandError(`unknown profile '${name}'`);
+
   const path = flags.string('profile-output');
   const write = (content: string): void => {
     const { files } = environment;
     if (files.writeBytes) files.writeBytes(path, Buffer.from(content, 'latin1'));
     else files.writeFile(path, content);
   };
+
   // These two profiles are streamed, so their file is created at the start.
   if (name === 'cpu' || name === 'trace') write('');
   return () => write(sampleTypes ? encodeProfile(sampleTypes, environment.now()) : traceHeader);

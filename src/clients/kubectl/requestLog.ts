@@ -115,12 +115,14 @@ export function formatRequestLog(level: number, logged: LoggedExchange, at: numb
   const whole = { verb: request.method, url: requestUrl(logged) };
   const end = { milliseconds: 1 };
   if (level === 6) return line(`${roundTripper}:632`, 'Response', { ...whole, status: statusLine(code), ...end });
+
   const headers = headerLines(requestHeaders(logged));
   if (level === 7)
     return (
       line(`${roundTripper}:527`, 'Request', { ...whole, headers }) +
       line(`${roundTripper}:632`, 'Response', { status: statusLine(code), ...end })
     );
+
   const text = textOf(body);
   const responseFields = { status: statusLine(code), headers: headerLines(responseHeaders(logged, text, at)), ...end };
   const exchange =
@@ -135,6 +137,7 @@ export function formatRequestLog(level: number, logged: LoggedExchange, at: numb
           serverProcessingMilliseconds: 1,
         });
   if (logged.isDiscovery) return exchange;
+
   const bodyLine = (subject: string, each: string): string =>
     line('request.go:1351', `${subject} Body`, { body: truncateBody(each, level) });
   // Only whole objects end with a newline; patches do not.

@@ -80,6 +80,7 @@ export function typedCopy(object: Json, release: Release): Json {
     throw new CommandError(
       `no kind ${goQuote(kind)} is registered for version ${goQuote(apiVersion)} in scheme "pkg/scheme/scheme.go:28"`,
     );
+
   const copy = decode(deepCopy(object), name, schema).value;
   fillZeroValues(copy, schema);
   return copy;

@@ -32,6 +32,7 @@ export function* watchNamed(
     })
   )
     return true;
+
   let cursor: WatchCursor = {
     request: factory.prepare('GET', path, { query: { watch: 'true', resourceVersion, fieldSelector } }),
     resourceVersion,

@@ -64,12 +64,14 @@ function createRoute(
     const client = network().routeFrom(pod, record.sandbox?.ip ?? '', node);
     const outcome = run.api && !run.api.error ? 'open' : client.connect(ip, port, now).outcome;
     if (outcome === 'timeout' || outcome === 'unreachable') return { failure: outcome };
+
     const rule = network()
       .serviceRules(node, now)
       .find((each) => each.clusterIP === ip && each.port === port);
     const isServing = (address: string): boolean => state.hosts.some(({ apiServer }) => apiServer?.ip === address);
     const endpoint = rule?.endpoints.find((each) => isServing(each.ip)) ?? rule?.endpoints[0];
     if (endpoint) return { endpoint: `${endpoint.ip}:${endpoint.port}` };
+
     return rule && { failure: 'refused' };
   };
 }
@@ -88,6 +90,7 @@ function describeClient(
   const { host, program, record, run } = client;
   const isEstablished = run.api !== undefined && !run.api.error;
   const account = serviceAccountCredential(record.namespace, inputs.pod.spec.serviceAccountName ?? 'default');
+
   // Leader election checks the kubeconfig of the controller manager. Only its controllers use tokens.
   if (program === 'kube-controller-manager') {
     const usesToken = getProgramCommandLine<'kube-controller-manager'>({ host, arguments: run.argv }).isOn(
@@ -96,8 +99,10 @@ function describeClient(
     );
     return { host, access: undefined, credential: account, usesToken, requests: [], isEstablished };
   }
+
   const access = loadAccess(client, inputs);
   if (!access) return undefined;
+
   const usesToken = access.token === projectedToken && access.certificate === undefined;
   return {
     host,
@@ -134,6 +139,7 @@ export function syncContainerClient(client: ContainerClient, deps: ApiClientDeps
   const before = run.api?.error;
   recordResult(client, error, sim.now);
   if (before?.layer === error?.layer) return;
+
   inputs?.resumeProbes();
   enqueue(`kubelet/${host.name}`, `${record.namespace}/${record.name}`);
   if (!error) components.handleProgramReconnect(run.component ?? program);

@@ -66,6 +66,7 @@ export function syncKubeletClient(host: HostState, { state, server, components, 
   const client = host.kubeletClient ?? migrateClient(host, sim.now);
   const config = describeClient(host, client, sim.now);
   host.kubeletClient = { ...client, isChecked: true };
+
   const before = host.apiError;
   const error = client.isStandalone ? standaloneError : findApiConnectionError(config, { hosts, server });
   const name = `kubelet/${host.name}`;
@@ -74,9 +75,11 @@ export function syncKubeletClient(host: HostState, { state, server, components, 
     if (before) components.handleReconnect(name);
     return;
   }
+
   const isRegistering = error.requests.leases !== undefined && host.registeredStart !== host.units.kubelet?.since;
   const isKnown = client.isChecked && before?.cause === error.cause;
   const registration = isKnown ? before.registration : isRegistering && findRegistrationError(config, error);
+
   // The last heartbeats can be written only while an API server is serving.
   const isRecorded = before?.isRecorded ?? isServing(hosts);
   host.apiError = { ...error, ...(isRecorded ? { isRecorded } : {}), ...(registration ? { registration } : {}) };

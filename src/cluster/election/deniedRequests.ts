@@ -61,6 +61,7 @@ function listSchedulerErrors(leader: Leader, key: string, message: string): stri
   const pods = leader.server.resourceNamed('pods');
   const pod = pods && leader.server.storage.get(pods, namespace, name);
   if (!pod || pod.spec?.nodeName) return [];
+
   const deny = (verb: string, subresource: string): string | undefined =>
     findLeaderDenial(leader, { verb, group: '', resource: 'pods', subresource, name, namespace: namespace ?? '' });
   const format = (source: string, text: string, error: string): string =>
@@ -69,6 +70,7 @@ function listSchedulerErrors(leader: Leader, key: string, message: string): stri
   const status = deny('patch', 'status');
   const updateErrors = status ? [format('schedule_one.go:1128', 'Error updating pod', status)] : [];
   if (status && message.includes('"pods/status"')) return updateErrors;
+
   const error = binding ? `running Bind plugin "DefaultBinder": ${binding}` : message;
   return [format('schedule_one.go:1079', 'Error scheduling pod; retrying', error), ...updateErrors];
 }

@@ -83,10 +83,12 @@ export const createLeaderElector = (deps: LeaderElectionDeps): Component => ({
   reconcile(key, context) {
     const [program = '', name] = key.split('/');
     if (!usesLeaderElection(program)) return undefined;
+
     const host = deps.hosts.find((each) => each.name === name);
     const argv = host && findCommandLine(host, program);
     const candidate = host?.candidates?.[program];
     if (!argv || !candidate) return undefined;
+
     const { election } = readCandidateOptions(program, { host, arguments: argv });
     return reconcileCandidate({
       deps,
@@ -180,13 +182,16 @@ function clientOf(candidateContext: CandidateContext): Client {
   const isNew = program === 'kube-scheduler' && !running?.run?.standings?.some(({ is }) => is === 'synced');
   const logMessage = isNew ? 'Failed to watch' : 'Error retrieving lease lock';
   if (connectionError) throw new LeaseRequestError(logMessage, new Error(connectionError));
+
   const client = (context.as as (credential: Credential) => Client)(credentialOf(candidateContext));
   if (!isNew) return client;
+
   try {
     client.list('nodes');
   } catch (error) {
     throw new LeaseRequestError(logMessage, toError(error));
   }
+
   recordElectionStatus(candidateContext, 'synced');
   return client;
 }
@@ -204,6 +209,7 @@ function markAsLeader(candidateContext: CandidateContext, client: Client, hasLed
   candidate.leads ??= context.now;
   recordElectionStatus(candidateContext, 'leader', { identity: candidate.identity });
   if (candidate.user) updateDeniedWatches({ ...deps, program }, deps.enqueue);
+
   const commonFields =
     election && !hasLed ? client.find(leasesResource, election.lock.name, election.lock.namespace) : undefined;
   if (commonFields)
@@ -213,6 +219,7 @@ function markAsLeader(candidateContext: CandidateContext, client: Client, hasLed
       reason: 'LeaderElection',
       message: `${candidate.identity} became leader`,
     });
+
   const { certificate } = candidate.access ?? {};
   return certificate === undefined ? undefined : parseTime(parseCertificate(certificate).notAfter) + 1_000;
 }
@@ -230,21 +237,26 @@ function handleLeaseFailure(candidateContext: CandidateContext, refusal?: LeaseR
     ...(refusal ? { error: refusal.message, says: refusal.logMessage } : {}),
     ...(server ? { server } : {}),
   });
+
   if (candidate.leads === undefined || !election) return undefined;
   if (candidate.refusedSince === undefined) {
     candidate.refusedSince = now;
     writeFinalLease(createLoopbackClient(deps.server), candidate, now - 1);
   }
+
   const deadline = candidate.refusedSince + election.renewDeadline;
   if (now < deadline) return deadline;
+
   recordElectionStatus(candidateContext, 'lost', {
     ...(error === undefined ? {} : { error }),
     ...(server ? { server } : {}),
   });
+
   if (running?.run && running.pod) {
     running.run.exit = { at: now, code: 1, reason: 'Error' };
     deps.enqueue(`kubelet/${host.name}`, `${running.pod.namespace}/${running.pod.name}`);
   } else delete host.candidates?.[candidateContext.program]; // On a control plane without containers, the program is assumed to be restarted.
+
   return undefined;
 }
 

@@ -60,12 +60,15 @@ export function handleEtcdHttpRequest(serving: EtcdRequestContext | undefined, {
     const etcdcluster = serving ? storage : 'not_decided';
     return { status: 200, body: JSON.stringify({ etcdserver: serving?.version ?? '', etcdcluster, storage }) };
   }
+
   if (!serving) return { status: 503, body: '' };
   if (pathname === '/metrics')
     return { status: 200, body: metricsOf(serving), headers: { 'Content-Type': 'text/plain; version=0.0.4' } };
   if (pathname === '/health') return healthOf(serving, query.get('serializable') === 'true');
+
   const readable: Check = ['serializable_read', undefined];
   if (pathname === '/livez') return healthCheckResponse([readable], query.has('verbose'));
+
   const linearizableRead: Check = [
     'linearizable_read',
     serving.leader === undefined ? 'etcdserver: request timed out' : undefined,
@@ -76,5 +79,6 @@ export function handleEtcdHttpRequest(serving: EtcdRequestContext | undefined, {
       [readable, linearizableRead, nonLearner, ['data_corruption', undefined]],
       query.has('verbose'),
     );
+
   return { status: 404, body: '404 page not found\n' };
 }

@@ -105,6 +105,7 @@ function handleGrpcCall(
   const etcd = isImagined ? new Etcd(copyEtcdState(state.etcd)) : deps.etcd;
   const serving = servingOn(host, { ...deps, etcd }, flags);
   if (!serving) return { code: 'never' };
+
   const commonName =
     certificate && flags.isOn('client-cert-auth', false) ? parseCertificate(certificate).subject.CN : undefined;
   const reply = handleEtcdRequest({ ...serving, token: headers.token, commonName }, path, JSON.parse(body) as object);
@@ -120,6 +121,7 @@ export function etcdListenerAt(host: HostState, port: number, deps: EtcdListener
     flags?.list(flag, defaultValue).find((url) => url.endsWith(`:${port}`));
   const url = findListenUrl('listen-client-urls', 'http://localhost:2379') ?? findListenUrl('listen-metrics-urls');
   if (!flags || url === undefined) return undefined;
+
   const isSecure = url.startsWith('https:');
   const respond = (request: WebRequest): WebResponse => {
     if (isSecure && !request.tls) return { status: 400, body: 'Client sent an HTTP request to an HTTPS server.\n' };

@@ -77,6 +77,7 @@ function readDatabase(
 ): { own: EtcdMemberInfo; etcd: EtcdState } | undefined {
   const kept = closed[databaseImageName(text)];
   if (!kept) return undefined;
+
   const etcd = copyEtcdState(kept);
   const { restored, member } = parseDatabaseFile(text) ?? {};
   if (restored) {
@@ -88,6 +89,7 @@ function readDatabase(
         events: [],
       });
   }
+
   etcd.membership ??= newMembership(clusterOf(running), tokenOf(running));
   const { members } = etcd.membership;
   const own =
@@ -266,17 +268,20 @@ class Members {
       delete data.leader;
       return false;
     }
+
     const isReplaced = newest !== undefined && newest !== data.last;
     if (isReplaced) state.etcd = copyEtcdState(data.closed[newest] as EtcdState);
     for (const member of group) {
       delete member.waitsWith;
       member.since ??= now;
     }
+
     this.forget();
     state.etcd.membership = {
       ...membership,
       members: membership.members.map((member) => ({ ...member, ...this.publishedAttributes(running, member) })),
     };
+
     if (!voters.some(({ ID }) => ID === data.leader)) setEtcdLeader(state, (voters[0] as EtcdMemberInfo).ID);
     return isReplaced;
   }
@@ -349,10 +354,12 @@ export function syncEtcdMembers(state: ClusterState, enqueue: EnqueueReconcile):
   for (const name of Object.keys(open))
     if (!running.some((each) => each.host.name === name && startOf(each) === open[name]?.startedAt))
       members.close(name);
+
   // The live database can receive a few writes after its last member has saved it.
   const { revision: previousRevision } = state.data?.closed[state.data.last ?? ''] ?? state.etcd;
   for (const each of running) if (!open[each.host.name]) members.start(each);
   if (!reconcileEtcdQuorum(state, enqueue)) return false;
+
   reportRestoreUnderApiServer(state, previousRevision);
   const { revision } = state.etcd;
   Object.assign(state, {
@@ -362,6 +369,7 @@ export function syncEtcdMembers(state: ClusterState, enqueue: EnqueueReconcile):
     programs: '',
     recorded: {},
   } satisfies Partial<ClusterState>);
+
   return true;
 }
 

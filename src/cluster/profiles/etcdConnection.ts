@@ -71,6 +71,7 @@ function findHandshakeError(
   const isSecure = listener.scheme === 'https';
   if (!usesTls(endpoint, server)) return isSecure ? 'error reading server preface: EOF' : undefined;
   if (!isSecure) return refused('tls: first record does not look like a TLS handshake');
+
   const certificate = etcd.file('cert-file');
   const mismatch =
     certificate && (findExpiryError(certificate, connectedAt) ?? hostnameMismatch(certificate, endpoint.name));
@@ -78,9 +79,11 @@ function findHandshakeError(
   if (!isTrusted(certificate, server.file('etcd-cafile')))
     return refused('tls: failed to verify certificate: x509: certificate signed by unknown authority');
   if (!requiresClientCertificate(etcd)) return undefined;
+
   const own = server.file('etcd-certfile');
   if (own === undefined) return 'error reading server preface: remote error: tls: certificate required';
   if (findExpiryError(own, connectedAt)) return refused('remote error: tls: expired certificate');
+
   return isTrusted(own, etcd.file('trusted-ca-file')) ? undefined : refused('remote error: tls: bad certificate');
 }
 
@@ -137,6 +140,7 @@ export function findEtcd(server: RunningProgram, hosts: readonly HostState[], st
   });
   const etcd = tried.find(({ error }) => error === undefined)?.etcd;
   if (etcd) return { etcd };
+
   const address = hostOf(declared[0] ?? '127.0.0.1:2379');
   return {
     error: {

@@ -98,9 +98,11 @@ function buildKubeletFiles(profile: ClusterProfile, node: ProfileNode, pki: Pki,
   const own = '/var/lib/kubelet';
   const current = `${own}/pki/kubelet-client-current.pem`;
   const pem = `${own}/pki/kubelet-client-${formatCertificateTimestamp(now)}.pem`;
+
   // Joining nodes use the legacy /var/run path.
   const endpoint = node.controlPlane ? socket : socket.replace('/run', '/var/run');
   const config = buildProfileInitConfiguration(profile);
+
   // The kubelet of a control plane node connects to its local API server.
   const server = node.controlPlane
     ? localApiServerUrl(buildProfileInitConfiguration(profile, node).localAPIEndpoint)

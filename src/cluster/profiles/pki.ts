@@ -95,6 +95,7 @@ export function createPki(profile: ClusterProfile, seed: string, now: Instant): 
     issued.set(spec.path, identity);
     storeIdentity(path, identity);
   }
+
   const ca = issued.get('ca') as CertificateAndKey;
   const dates = computeValidityPeriod({ authority: 'ca' }, config.cluster, now);
   const client = (name: string, CN: string, O: readonly string[]): CertificateAndKey =>
@@ -104,6 +105,7 @@ export function createPki(profile: ClusterProfile, seed: string, now: Instant): 
     const path = `/etc/kubernetes/${file}`;
     storeIdentity(path, client(path, user(config), phase === 'admin' ? [profile.adminGroup] : groups));
   }
+
   for (const node of controlPlanesOf(profile).slice(1)) {
     const own = buildProfileInitConfiguration(profile, node);
     for (const spec of kubeadmCertificates.filter(({ path }) => perNodeCertificates.includes(path))) {
@@ -120,11 +122,13 @@ export function createPki(profile: ClusterProfile, seed: string, now: Instant): 
       );
     }
   }
+
   for (const { name } of profile.nodes) {
     const { certificate, key } = client(`kubelet/${name}`, `system:node:${name}`, ['system:nodes']);
     files[`/nodes/${name}.pem`] = certificate + key;
     Object.assign(files, issue.serving(name));
   }
+
   const serviceAccounts = createServiceAccountKeys(issue, files);
   return {
     ca: ca.certificate,

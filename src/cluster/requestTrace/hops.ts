@@ -137,6 +137,7 @@ function describeServer(hosts: readonly HostState[], { flow, serverPod, clientPo
 function findDrop(hosts: readonly HostState[], flow: NetworkFlow, paths: ReturnType<typeof findPacketPaths>) {
   const { lost } = paths.filtered;
   if (!lost) return undefined;
+
   const way = lost === 'back' ? 'back' : 'there';
   const count = paths.filtered[way].length;
   const { host } = paths.whole[way][count] ?? paths.whole[way][count - 1] ?? {};
@@ -167,8 +168,10 @@ export function listHops(hosts: readonly HostState[], decision: ConnectionDecisi
   const params = { ip: flow.asked.ip };
   if (decision.isUnroutable && drop?.hop.failure !== 'refused')
     return [client, { kind: 'route', host: client.host, event: 'unroutable', params, failure: 'timeout' }, server];
+
   const legs = splitLegs(paths.whole.there);
   if (legs.length === 0) legs.push({ host: client.host, first: 0, crossings: [] });
+
   const gateName = hosts.find(({ facts }) => facts.address === (flow.gate ?? flow.asked.ip))?.name;
   const gate = legs.find(({ host }) => host === gateName) ?? legs[0];
   const dropLeg = drop?.hop.kind === 'reply' ? undefined : legs.findLast(({ first }) => drop && first <= drop.count);

@@ -37,6 +37,7 @@ function addResponse(
 ): Hop[] {
   const server = hops.at(-1);
   if (!server) return [];
+
   const params = { status, url: `${headers.Host ?? ''}${path}`, ...service };
   const failure = status >= 400 || status === 0 ? 'error' : undefined;
   if (refusal && service && (service.problem || refusal !== 'badBackend')) {
@@ -46,15 +47,18 @@ function addResponse(
       { kind: 'service', name: service.name, host: server.host, event, params, failure },
     ];
   }
+
   if (refusal || !upstream || (!failure && findFailure(upstream))) {
     const event = refusal ?? (status === 0 ? 'noResponse' : 'responded');
     return hops.with(-1, { ...server, event, params, failure });
   }
+
   const isOwnError = status >= 500 && upstream.at(-1)?.params?.status !== status;
   const event = isOwnError ? 'proxyError' : service ? 'matched' : 'proxied';
   const whole = [...hops.with(-1, { ...server, event, params }), ...upstream];
   const backend = upstream.at(-1);
   if (!failure || !backend || findFailure(upstream)) return whole;
+
   return backend.event === 'accepted'
     ? whole.with(-1, { ...backend, event: 'noResponse', failure })
     : hops.with(-1, { ...server, event: 'responded', params, failure });
@@ -86,24 +90,30 @@ export class RequestTracer implements ConnectionTracer {
     const { client, asked, server = asked, protocol, at, echo } = decision.flow;
     const outer = this.isServing(client) ? this.serving.at(-1) : undefined;
     if (outer && protocol !== 'TCP') return connection;
+
     // Only the first packet of a ping follows a lookup.
     const isRepeat = echo && this.lastEcho?.id === echo.id && echo.sequence > this.lastEcho.sequence;
     this.lastEcho = echo;
     if (isRepeat) return connection;
+
     let hops = listHops(this.listHosts(), decision);
     if (protocol === 'UDP' && asked.port === 53) return this.traceLookup(decision, hops, connection);
+
     const lookup = this.findLookup(client, at);
     if (lookup?.addresses.includes(asked.ip)) hops = hops.toSpliced(1, 0, lookup.hop);
     if (!outer) this.lookup = undefined;
+
     const save = (all: readonly Hop[]): void => {
       if (outer) outer.upstream = all.slice(1);
       else this.save(all);
     };
     save(hops);
     if (connection.outcome !== 'open') return connection;
+
     const listener = { ...connection.listener, abort: (cause: AbortCause) => save(addAbort(hops, cause)) };
     const handle = listener.respond?.bind(listener);
     if (!handle) return { ...connection, listener };
+
     const respond = (request: WebRequest): WebResponse => {
       if (request.isImagined) return handle(request);
       const own: (typeof this.serving)[number] = { ip: server.ip };
@@ -134,6 +144,7 @@ export class RequestTracer implements ConnectionTracer {
   private traceLookup({ flow, service }: ConnectionDecision, hops: readonly Hop[], connection: Connection): Connection {
     const [client] = hops;
     if (!client) return connection;
+
     const dns = { kind: 'dns', host: client.host } as const;
     const fail = (hop: Hop): void => this.save([client, hop, { kind: 'address', event: 'unreached' }]);
     const failed = findFailure(hops);
@@ -145,6 +156,7 @@ export class RequestTracer implements ConnectionTracer {
         ...(failed.params && { params: failed.params }),
         cause: { kind: failed.kind, name: failed.name },
       });
+
     if (connection.outcome !== 'open' || !connection.listener.converse) return connection;
     const handle = connection.listener.converse.bind(connection.listener);
     const noName = service
@@ -156,12 +168,15 @@ export class RequestTracer implements ConnectionTracer {
     const converse = (request: WebRequest): WebResponse => {
       const response = handle(request);
       if (request.method !== 'dns' || request.isImagined) return response;
+
       const name = (JSON.parse(request.body ?? '{}') as DnsQuery).name.replace(/\.$/, '');
       const messages: DnsMessage[] = response.status === 200 ? JSON.parse(response.body) : [];
       const records = messages.flatMap(({ answers }) => answers).map(({ data }) => data);
+
       // A resolver tries a name with each search domain, and nslookup continues after it has found one.
       const isFound = this.findLookup(flow.client, flow.at)?.name.split('.')[0] === name.split('.')[0];
       if (name.endsWith('.arpa') || (isFound && records.length === 0)) return response;
+
       if (shortest === undefined || name.length < shortest.length) shortest = name;
       const [address = records[0]] = records.filter(isIPv4Address);
       if (address === undefined) {
@@ -175,6 +190,7 @@ export class RequestTracer implements ConnectionTracer {
         });
         return response;
       }
+
       const hop = { ...dns, event: 'resolved', params: { name: name.replace(/\.svc\..*/, ''), address } };
       const at = flow.at + Math.max(...messages.map(({ took = 0 }) => took));
       this.lookup = { client: flow.client, at, name, addresses: records, hop };

@@ -75,12 +75,15 @@ const text = (body: string): WebResponse => ({ status: 200, body, headers: { 'Co
 export function serveHelmRelease(url: string): WebResponse | undefined {
   const pointer = /^https:\/\/get\.helm\.sh\/helm([34]?)-latest-version$/.exec(url);
   if (pointer) return text(`${latest[pointer[1] === '3' ? 3 : 4]}\n`);
+
   const [, name, tag, suffix] =
     /^https:\/\/get\.helm\.sh\/(helm-(v[34]\.\d+\.\d+)-linux-amd64\.tar\.gz)(\.sha256|\.sha256sum)?$/.exec(url) ?? [];
   if (!name) return undefined;
+
   const body = buildArchive();
   const checksum = createHash('sha256').update(Buffer.from(body, 'latin1')).digest('hex');
   if (suffix) return text(suffix === '.sha256' ? `${checksum}\n` : `${checksum}  ${name}\n`);
+
   const notice = tag === latest[4] ? undefined : formatLimitNotice(`Helm ${tag}`, `The archive contains ${latest[4]}.`);
   return { status: 200, body, headers: { 'Content-Type': 'application/x-tar' }, notice };
 }

@@ -244,6 +244,7 @@ function serveProjectUrl(project: Project, url: string): WebResponse | undefined
     return serveRepositoryFile(project, page.slice(4)) && redirectTo(`${raw}/${repository}/${page.slice(4)}`);
   if (asset !== undefined) return serveReleaseAsset(project, asset.split('/'), true);
   if (text !== undefined) return serveRepositoryFile(project, text);
+
   const [, tag = '', path = ''] = elsewhere.find(([address]) => address.test(url.replace('https://', ''))) ?? [];
   return path ? file(files[path]?.(tag)) : undefined;
 }
@@ -310,15 +311,18 @@ function describeAlternatives(address: string): string {
   if (substitute) return substitute[1];
   if (/\/index\.yaml$|(chart|helm).*\.tgz$|\/v2\/.*\/(manifests|tags)\//.test(address))
     return describeChartAlternative(address);
+
   const project = projects.find(({ repository }) => address.includes(`/${repository}/`));
   if (project) {
     const names = listServedPaths(project);
     const examples = `${names.slice(0, 4).join(', ')}${names.length > 4 ? ' and others' : ''}`;
     return `For ${project.repository} ${project.newest}, the lab serves ${examples}.`;
   }
+
   if (/(k8s\.io|kubernetes\.io|\/website)\/(.*\/)?examples\//.test(address))
     return 'Copy the manifest from the documentation page instead.';
   if (/\.(ya?ml|json)$/.test(address)) return downloadAdvice;
+
   const names = [...new Set(projects.map(({ repository }) => repository.replace(/^.*\//, '')))].sort();
   return `The lab is offline, but serves k8s.io/examples and the releases of ${names.join(', ')}.`;
 }

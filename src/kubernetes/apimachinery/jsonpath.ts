@@ -29,6 +29,7 @@ function goType(value: Json): string {
 function applySlice(value: Json, { start, end, step, isIndex }: JsonPathSlice): Json[] {
   if (value === null || value === undefined) return [];
   if (!Array.isArray(value)) throw new Error(`${goType(value)} is not array or slice`);
+
   const { length } = value;
   let from = start ?? 0;
   let to = end ?? length;
@@ -39,6 +40,7 @@ function applySlice(value: Json, { start, end, step, isIndex }: JsonPathSlice): 
   if (to > length || to < 0) throw new Error(`array index out of bounds: index ${to - 1}, length ${length}`);
   if (from > to) throw new Error(`starting index ${from} is greater than ending index ${to}`);
   if (step !== undefined && step <= 0) throw new Error('step must be > 0');
+
   return value.slice(from, to).filter((_, i) => i % (step ?? 1) === 0);
 }
 
@@ -179,9 +181,11 @@ export class JsonPath {
       const lefts = this.evaluateAll([item], left);
       if (lefts.length === 0) return false;
       if (lefts.length > 1) throw new Error('can only compare one element at a time');
+
       const rights = this.evaluateAll([item], right);
       if (rights.length === 0) return false;
       if (rights.length > 1) throw new Error('can only compare one element at a time');
+
       return compare(lefts[0], rights[0], operator, right[0]?.kind === 'number' && right[0].isFloat);
     });
   }

@@ -63,14 +63,17 @@ class Parser {
       this.at++;
       return [];
     }
+
     if (char === '[') return this.array();
     if (char === '"' || char === "'") return [this.quoted(char)];
     if (char === '.') {
       this.at++;
       return [this.field()];
     }
+
     if (/[+\-\d]/.test(char)) return [this.number()];
     if (isAlphaNumeric(char)) return [this.identifier()];
+
     throw new Error(
       `unrecognized character in action: U+${char.charCodeAt(0).toString(16).toUpperCase().padStart(4, '0')} '${char}'`,
     );
@@ -124,12 +127,15 @@ class Parser {
     const close = this.input.indexOf(']', this.at);
     const lineEnd = this.input.indexOf('\n', this.at);
     if (close < 0 || (lineEnd >= 0 && lineEnd < close)) throw new Error('unterminated array');
+
     const inside = this.input.slice(this.at + 1, close);
     this.at = close + 1;
+
     const text = inside === '*' ? ':' : inside;
     const parts = text.split(',');
     if (parts.length > 1)
       return [{ kind: 'union', lists: parts.map((part) => parseAction(`[${part.replace(/^ +| +$/g, '')}]`)) }];
+
     const key = /^'([^']*)'$/.exec(text);
     return key ? parseAction(`.${key[1]}`) : [{ kind: 'slice', slice: sliceOf(text) }];
   }
@@ -147,10 +153,12 @@ class Parser {
         else if (char === quote && this.input[this.at - 2] !== '\\') isClosed = true;
       } else if (char === ')' && (quote === undefined) === !isClosed) break;
     }
+
     if (this.input[this.at++] !== ']') throw new Error('unclosed array expect ]');
     const text = this.input.slice(start, this.at - 2);
     const comparison = /^([^!<>=]+)([!<>=]+)(.+?)$/.exec(text);
     if (!comparison) return { kind: 'filter', left: parseAction(text), operator: 'exists', right: [] };
+
     const [, left = '', operator = '', right = ''] = comparison;
     return { kind: 'filter', left: parseAction(left), operator, right: parseAction(right) };
   }

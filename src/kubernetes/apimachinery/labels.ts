@@ -82,10 +82,12 @@ function valueErrors({ key, operator, values }: LabelRequirement): FieldError[] 
         errors.push(invalidValue(at.index(i), value, "for 'Gt', 'Lt' operators, the value must be an integer"));
     });
   }
+
   values.forEach((value, i) => {
     const messages = isValidLabelValue(value);
     if (messages.length > 0) errors.push(invalidValue(at.index(i).key(key), value, messages.join('; ')));
   });
+
   return errors;
 }
 

@@ -41,12 +41,14 @@ export function isQualifiedName(value: string): string[] {
     return [
       `a valid label key ${qualifiedMessage} with an optional DNS subdomain prefix and '/' (e.g. 'example.com/MyName')`,
     ];
+
   const errors: string[] = [];
   const name = parts[parts.length - 1] as string;
   if (hasLength(parts, 2)) {
     if (parts[0] === '') errors.push(`prefix part ${emptyError}`);
     else errors.push(...prefixed('prefix part ', isKeyPrefix(parts[0])));
   }
+
   if (name === '') errors.push(`name part ${emptyError}`);
   else if (byteLength(name) > 63) errors.push(`name part ${maxLengthError(63, 'bytes')}`);
   if (!qualifiedPattern.test(name)) errors.push(`name part ${qualifiedMessage}`);

@@ -173,6 +173,7 @@ export function parseQuantity(input: string | number): Quantity {
   const text = typeof input === 'number' ? numberText(input) : input;
   const parts = /^([+-]?)0*(\d*)(?:\.(\d*))?([eEinumkKMGTP]*[-+]?\d*)$/.exec(text);
   if (text === '' || !parts) throw new Error(patternError);
+
   const [, sign, digits = '', fraction = '', suffix = ''] = parts;
   const whole = digits || '0';
   const { format, numerator, denominator } = scaleOf(suffix);

@@ -117,15 +117,20 @@ class Parser {
   private requirement(): LabelRequirement {
     const absent = this.peek().kind === '!';
     if (absent) this.next();
+
     const key = this.next();
     if (key.kind !== 'identifier') throw new Error(`found '${key.literal}', expected: identifier`);
+
     this.checkKey(key.literal);
     if (absent) return this.checked({ key: key.literal, operator: '!', values: [] });
+
     const after = this.peek().kind;
     if (after === 'end' || after === ',') return this.checked({ key: key.literal, operator: 'exists', values: [] });
+
     const token = this.next(false);
     const operator = operators[token.kind];
     if (!operator) throw new Error(`found '${token.literal}', expected: in, notin, =, ==, !=, gt, lt`);
+
     const values = operator === 'in' || operator === 'notin' ? this.valueSet() : [this.exactValue()];
     return this.checked({ key: key.literal, operator, values });
   }
@@ -141,15 +146,18 @@ class Parser {
   private valueSet(): string[] {
     const open = this.next();
     if (open.kind !== '(') throw new Error(`found '${open.literal}' expected: '('`);
+
     const first = this.peek();
     if (first.kind === ')') {
       this.next();
       return [''];
     }
+
     if (first.kind !== 'identifier' && first.kind !== ',')
       throw new Error(`found '${first.literal}', expected: ',', ')' or identifier`);
     const values = this.identifiers();
     if (this.next().kind !== ')') throw new Error(`found '${first.literal}', expected: ')'`);
+
     return [...values].sort();
   }
 

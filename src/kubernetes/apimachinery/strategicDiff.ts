@@ -68,10 +68,12 @@ function diffObjects(
     if (live === undefined) changes.push(change);
     else if (Object.keys(change).length > 0) changes.push({ ...change, [mergeKey]: element[mergeKey] });
   }
+
   const removed = (original ?? [])
     .filter((element) => counterpart(element, original ?? [], modified, mergeKey) === undefined)
     .sort((a, b) => byCodePoint(keyText(a, mergeKey), keyText(b, mergeKey)));
   const deleted = removed.map((element) => ({ [patchDirectives.patch]: 'delete', [mergeKey]: element[mergeKey] }));
+
   // In a three-way diff, changes and deletions are two patches that are merged into one.
   const isMerged = original !== current && deleted.length > 0;
   const all = sortByOrder(

@@ -190,8 +190,10 @@ function mergeMaps(
   if (directive === 'replace') return withoutDirective(patch);
   if (directive === 'delete') return {};
   if (directive !== undefined) throw badPatchType(directive, patch);
+
   const merged = { ...original };
   retainKeys(merged, patch);
+
   const done = mergeOrdered(merged, patch, schema);
   for (const [key, value] of Object.entries(patch)) {
     if (done.has(key)) continue;
@@ -203,6 +205,7 @@ function mergeMaps(
       mergeField(merged, key, value, schema?.child(key));
     }
   }
+
   return merged;
 }
 

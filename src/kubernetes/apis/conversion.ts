@@ -44,10 +44,12 @@ function scalarError(value: Json, type: OpenApiSchema, declared: string | undefi
     if (!isNumber) return `unrecognized type: ${expected}`;
     return kind === 'int64' ? undefined : `cannot convert float64 to ${expected}`;
   }
+
   if (type.type === 'number') return isNumber ? undefined : 'unrecognized type: float64';
   if (type.type === 'boolean') return kind === 'bool' ? undefined : 'unrecognized type: bool';
   if (type.type !== 'string' || kind === 'string') return undefined;
   if (type.format === 'byte') return kind === 'slice' ? undefined : `cannot restore slice from ${kind}`;
+
   // Go can convert an integer to a string, but the JSON conversion rejects it.
   return kind === 'int64' ? `cannot convert int64 to ${declared ?? 'string'}` : 'unrecognized type: string';
 }
@@ -58,17 +60,20 @@ export function findConversionError(value: Json, schema: OpenApiSchema, declared
   const { name, schema: type } = resolveSchemaRef(schema);
   const own = checkCustomUnmarshal(name, value);
   if (own) return own.fault;
+
   const kind = goKind(value);
   if (type.type === 'array')
     return kind === 'slice'
       ? firstError(value.map((item: Json) => [item, type.items, goElementType(declared)]))
       : `cannot restore slice from ${kind}`;
+
   if (type.type !== 'object') return scalarError(value, type, declared);
   const { additionalProperties, properties } = type;
   if (additionalProperties)
     return kind === 'map'
       ? firstError(Object.keys(value).map((key) => [value[key], additionalProperties]))
       : `cannot restore map from ${kind}`;
+
   if (!properties) return undefined;
   return kind === 'map'
     ? firstError(Object.keys(properties).map((field) => [value[field], properties[field], declaredGoType(name, field)]))

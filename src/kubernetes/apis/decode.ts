@@ -61,12 +61,14 @@ function goType(schema: OpenApiSchema): string {
     name === specialTypeNames.microTime
   )
     return goTypeName(name);
+
   if (type.type === 'array') return `[]${type.items ? goType(type.items) : 'interface {}'}`;
   if (type.additionalProperties) return `map[string]${goType(type.additionalProperties)}`;
   if (type.type === 'integer') return type.format ?? 'int64';
   if (type.type === 'boolean') return 'bool';
   if (type.type === 'number') return 'float64';
   if (type.type === 'string') return type.format === 'byte' ? '[]uint8' : 'string';
+
   return name ? goTypeName(name) : 'interface {}';
 }
 
@@ -197,6 +199,7 @@ function decodeValue(value: Json, schema: OpenApiSchema, at: DecodePosition, str
   const node = resolveSchemaForValue(value, schema);
   const done = node.name && decodeSpecial(node.name, value, schema, at);
   if (done) return done.value;
+
   const { type, items, additionalProperties } = node.schema;
   if (type === 'array') {
     if (!Array.isArray(value)) throw mismatch(value, schema, at);
@@ -211,6 +214,7 @@ function decodeValue(value: Json, schema: OpenApiSchema, at: DecodePosition, str
         )
       : deepCopy(value);
   }
+
   if (type === 'object') {
     if (jsonKind(value) !== 'object') throw mismatch(value, schema, at);
     // A schema nested in a schema has a custom decoder, which does not report unknown fields.
@@ -219,6 +223,7 @@ function decodeValue(value: Json, schema: OpenApiSchema, at: DecodePosition, str
       ? decodeMap(value, additionalProperties, at, strictErrors)
       : decodeStruct(value, node, at, strictErrors);
   }
+
   return type ? decodeScalar(value, schema, node.schema, at) : deepCopy(value);
 }
 
@@ -242,10 +247,12 @@ export function applySchemaDefaults(value: Json, schema: OpenApiSchema, typeName
     if (type.items) for (const item of value) applySchemaDefaults(item, type.items);
     return;
   }
+
   if (type.additionalProperties) {
     for (const key in value) applySchemaDefaults(value[key], type.additionalProperties);
     return;
   }
+
   const struct = structTypeOf({ name, schema: type });
   for (const field of struct.nullFields) value[field] ??= null;
   for (const { field, fallback } of struct.defaults) if (value[field] === undefined) value[field] = deepCopy(fallback);

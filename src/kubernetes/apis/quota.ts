@@ -58,6 +58,7 @@ export function podResources(pod: Json, which: 'requests' | 'limits'): ReadonlyM
       raiseToAtLeast(init, own);
     }
   }
+
   raiseToAtLeast(total, init);
   for (const [name, value] of amounts(pod.spec.resources?.[which])) total.set(name, value);
   for (const [name, value] of amounts(pod.spec.overhead))

@@ -180,6 +180,7 @@ function buildResourceInfo(
     prefix: `/registry/${specialKeyPrefixes[text] ?? r.name}/`,
   };
   if (stored) info.storedAs = stored;
+
   const encoded = release.apiChanges.reduce((last, changes) => changes.storageVersions[text] ?? last, encodedIn[text]);
   if (encoded) info.encodedIn = encoded;
   return info;

@@ -52,6 +52,7 @@ function bindReferences(schema: OpenApiSchema, release: Release): BoundSchema {
   if (items) return { ...schema, items: bindReferences(items, release) };
   if (additionalProperties) return { ...schema, additionalProperties: bindReferences(additionalProperties, release) };
   if (!properties) return schema;
+
   const fields = Object.keys(properties).sort();
   const bound = fields.map((field) => [field, bindReferences(properties[field] as OpenApiSchema, release)]);
   return { ...schema, properties: Object.fromEntries(bound) };

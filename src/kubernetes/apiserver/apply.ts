@@ -196,6 +196,7 @@ function applyTo(context: ResourceContext, live: KubeObject, config: Json): Kube
   const conflicts = findConflicts(context, live, applied, entries);
   const refused = queryFlag(context.request, 'force') ? [] : excludeLastAppliedConflicts(context, live, conflicts);
   if (refused.length > 0) throwApplyConflict(refused);
+
   const removed = findFieldsToPrune(context, entries, fields);
   const merged = mergeTyped(live, applied, schema);
   const draft = deepCopy(
@@ -231,14 +232,17 @@ export function handleServerSideApply(context: ResourceContext): ApiHandlerResul
   const kind = textOf(request.body?.kind);
   if (!apiVersion || !kind)
     throw badRequest(`invalid object type: ${['', ...apiVersion.split('/')].slice(-2).join('/')}, Kind=${kind}`);
+
   checkType(context);
   const config = decodeAs(context, deepCopy(request.body), resource);
   if (config.metadata.managedFields?.length) throw badRequest('metadata.managedFields must be nil');
+
   config.metadata.name ??= info.name;
   if (config.metadata.name !== info.name)
     throw badRequest(
       `the name of the object (${config.metadata.name}) does not match the name on the URL (${info.name})`,
     );
+
   const live = server.storage.get(resource, info.namespace, info.name as string);
   if (live) return { code: 200, body: applyTo(context, live, config) };
   if (info.subresource) throw notFound(resource, config.metadata.name);
@@ -248,6 +252,7 @@ export function handleServerSideApply(context: ResourceContext): ApiHandlerResul
       config.metadata.name,
       `uid mismatch: the provided object specified uid ${config.metadata.uid}, and no existing object was found`,
     );
+
   const hasStatus = resource.subresources.has('status');
   const entry = createManagedFieldsEntry(
     context,

@@ -133,6 +133,7 @@ export function formatAuditLines(
   const rule = policy.rules.find((each) => covers(each, context, verb));
   const level = rule?.level ?? 'None';
   if (!rule || level === 'None') return '';
+
   const omitted = new Set([...policy.omitStages, ...(rule.omitStages ?? [])]);
   const bare =
     (rule.omitManagedFields ?? policy.omitManagedFields) ? withoutManagedFields : (value: Json): Json => value;

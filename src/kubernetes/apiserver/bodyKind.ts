@@ -63,6 +63,7 @@ function checkBuiltIn(body: Json, target: GroupVersionKind, refuse?: (reason: st
   const apiVersion = body.apiVersion || expected;
   const kind = body.kind || target.kind;
   if (apiVersion === expected && kind === target.kind) return;
+
   const parts = apiVersion.split('/');
   if (parts.length > 2)
     throw unrecognizedBodyError(
@@ -70,9 +71,11 @@ function checkBuiltIn(body: Json, target: GroupVersionKind, refuse?: (reason: st
       `unexpected GroupVersion string: ${apiVersion}`,
       Buffer.from(JSON.stringify(body)),
     );
+
   const [version, group = ''] = parts.reverse();
   const isKnown = typeOfKind(group, version, kind) !== undefined;
   if (kind === target.kind && (isKnown || isOldVersion(version))) throw versionMismatchError(apiVersion, target);
+
   const reason = isKnown
     ? `converting (${version}.${kind}) to (${packageOf(target.group)}.${target.kind}): unknown conversion`
     : `no kind ${JSON.stringify(kind)} is registered for version ${JSON.stringify(apiVersion)} in scheme "pkg/api/legacyscheme/scheme.go:30"`;

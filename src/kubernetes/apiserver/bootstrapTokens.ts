@@ -17,12 +17,14 @@ export function authenticateBootstrapToken(
   const object =
     id === undefined || !secrets ? undefined : server.storage.get(secrets, 'kube-system', `bootstrap-token-${id}`);
   if (object?.type !== 'bootstrap.kubernetes.io/token' || object.metadata.deletionTimestamp) return undefined;
+
   const end = dataOf(object, 'expiration');
   const isGood =
     dataOf(object, 'token-id') === id &&
     dataOf(object, 'token-secret') === secret &&
     dataOf(object, 'usage-bootstrap-authentication') === 'true';
   if (!isGood || (end && parseTime(end) <= now)) return undefined;
+
   return {
     name: `system:bootstrap:${id}`,
     groups: [

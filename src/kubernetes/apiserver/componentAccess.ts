@@ -49,6 +49,7 @@ export class ComponentAccess {
     const known = decisions.get(resource) ?? [];
     for (const each of known)
       if (each.verb === verb && each.subresource === subresource && each.group === group) return each.isAllowed;
+
     const action = { verb, group, resource, subresource };
     const scope = { isResource: true, path: '', namespace: undefined, name: undefined };
     const isAllowed = this.server.authorize({ user: authenticateComponent(credential), ...action, ...scope }).allowed;
@@ -80,6 +81,7 @@ export class ComponentAccess {
     if (credential.kind !== 'component') return false;
     const { storage } = this.server;
     if (flags.audit) return false;
+
     const roles = storage.etcd.entriesUnder('/registry/clusterroles/');
     const bindings = storage.etcd.entriesUnder('/registry/clusterrolebindings/');
     const { inputs } = this;
@@ -88,6 +90,7 @@ export class ComponentAccess {
       this.permissions.clear();
       this.caches.clear();
     }
+
     return true;
   }
 

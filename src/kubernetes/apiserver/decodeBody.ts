@@ -36,6 +36,7 @@ export function decodeAs(
   // Go decodes null as an empty object.
   const body = given ?? {};
   checkBodyKind(body, target, target.read !== undefined, createPatchError);
+
   let decoded: DecodeResult;
   try {
     decoded = target.read?.(deepCopy(body)) ?? decode(body, target.typeName, target.schema);
@@ -43,9 +44,11 @@ export function decodeAs(
     if (error instanceof DecodeError || error instanceof Error) throw createError(error.message);
     throw error;
   }
+
   const validation = getQueryParam(context, 'fieldValidation') || 'Warn';
   if (decoded.strict.length > 0 && validation === 'Strict')
     throw createError(`strict decoding error: ${decoded.strict.join(', ')}`);
+
   if (validation === 'Warn') for (const text of decoded.strict) context.warn(text);
   const object = decoded.value;
   object.apiVersion = formatGroupVersion(target);
@@ -84,6 +87,7 @@ export function decodeUpdate(context: ResourceContext): Json {
       : undefined;
   if (!stored?.spec || body?.spec !== stored.spec || body.metadata?.managedFields !== stored.metadata.managedFields)
     return decodeObject(context);
+
   const object = decodeAs(
     context,
     withFields(body, { metadata: withFields(body.metadata, { managedFields: null }), spec: null }),
@@ -92,6 +96,7 @@ export function decodeUpdate(context: ResourceContext): Json {
   const { apiVersion, kind, metadata, status = {} } = object;
   applySchemaDefaults(status, resource.schema.properties?.status ?? {});
   if (resource.logic.defaultsOnlySpec) return { apiVersion, kind, metadata, spec: stored.spec, status };
+
   // The defaults of a kind read the spec and assign to it.
   const whole = { apiVersion, kind, metadata, spec: deepCopy(stored.spec), status };
   resource.logic.applyDefaults?.(whole);

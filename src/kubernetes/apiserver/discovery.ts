@@ -65,17 +65,22 @@ function documentAt(context: RequestContext, path: string): Json {
     return context.request.headers?.accept === 'aggregated'
       ? buildAggregatedDiscovery(context, path)
       : legacy[path](context);
+
   const document = Object.hasOwn(documents, path) ? documents[path]?.(context) : undefined;
   if (document !== undefined) return document;
+
   const described = /^\/openapi\/v3\/(?:api|apis)\/(.+)$/.exec(path)?.[1];
   if (described) {
     const { group, version: v } = splitGroupVersion(described);
     return buildOpenApiV3(context, group, v);
   }
+
   const [, group, v, rest] = /^\/apis\/([^/]+)(?:\/([^/]+))?(\/.*)?$/.exec(path) ?? [];
   if (!group || rest) throw noSuchResource();
   if (v) return getApiResourceList(context, group, v);
+
   const found = listServedGroups(context).find((g) => g.name === group);
   if (!found) throw noSuchResource();
+
   return { kind: 'APIGroup', apiVersion: 'v1', ...toApiGroup(found) };
 }

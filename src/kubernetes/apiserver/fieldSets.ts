@@ -23,11 +23,14 @@ export function listItemPathElement(item: Json, schema: OpenApiSchema): string |
   const type = schema['x-kubernetes-list-type'];
   if (type === 'set') return `v:${JSON.stringify(item)}`;
   if (type !== 'map') return undefined;
+
   const names = schema['x-kubernetes-list-map-keys'] ?? [];
   const only = names.length === 1 ? names[0] : undefined;
   if (only !== undefined && typeof item[only] === 'string') return itemElementsBy(only)(item[only]);
+
   const { properties } = resolveSchemaRef(schema.items ?? anySchema).schema;
   const keys: Json = {};
+
   // A key that the item omits takes the schema's default, such as a port's protocol.
   for (const key of names.toSorted()) keys[key] = item[key] ?? getOwn(properties, key)?.default;
   return `k:${JSON.stringify(keys)}`;
@@ -206,6 +209,7 @@ export function filterExistingFields(
 ): FieldSet | undefined {
   if (value === undefined) return undefined;
   if (value === old || !hasKeys(set)) return set;
+
   const items = indexOwnedItems(value, schema);
   const fields = isObject(value) && !isAtomic(value, schema) ? value : undefined;
   const oldFields = fields && isObject(old) ? old : undefined;
@@ -223,6 +227,7 @@ export function filterExistingFields(
     if (rest) filtered[name] = rest;
     else delete filtered[name];
   }
+
   return hasKeys(filtered) ? filtered : undefined;
 }
 

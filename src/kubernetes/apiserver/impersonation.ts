@@ -61,6 +61,7 @@ function* impersonationChecks(
   else if (account !== undefined)
     yield { ...clusterScoped, group, resource: 'serviceaccounts', namespace, name: account };
   else yield { ...clusterScoped, group, resource: 'users', name: user };
+
   if (uid) yield { ...clusterScoped, group: authenticationGroup, resource: 'uids', name: uid };
   for (const name of groups) yield { ...clusterScoped, group, resource: 'groups', name };
   for (const [key, values] of Object.entries(extra))

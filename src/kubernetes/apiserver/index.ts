@@ -261,6 +261,7 @@ export class ApiServer implements Transport, ApiServerServices {
     const impersonated =
       as && impersonate(as, attributesOf(request, info, user, info.name), (each) => this.authorize(each));
     checkRequestSize(request);
+
     const context: RequestContext = {
       server: this,
       request,
@@ -277,6 +278,7 @@ export class ApiServer implements Transport, ApiServerServices {
     if (!as && info.isResource && this.componentAccess.isAlwaysAllowed(request.credential, info))
       auditInfo.decision = { allowed: true, reason: '' };
     else this.authorizeRequest(context, auditInfo);
+
     const resource = info.isResource ? this.resourceAt(info.group, info.version, info.resource) : undefined;
     if (resource?.logic.deprecation) context.warn(resource.logic.deprecation);
     return resource ? Object.assign(context, { resource }) : context;
@@ -286,12 +288,14 @@ export class ApiServer implements Transport, ApiServerServices {
   private authorizeRequest(context: RequestContext, auditInfo: RequestAuditInfo): void {
     const { request, info, user } = context;
     const { verb, group, resource, isResource } = info;
+
     // A list or watch whose field selector names one object is authorized against that name.
     const name = info.name ?? (verb === 'list' || verb === 'watch' ? selectedName(context) : undefined);
     const attributes = attributesOf(request, info, user, name);
     const decision = this.authorize(attributes);
     auditInfo.decision = decision;
     if (decision.allowed) return;
+
     const message = formatForbiddenMessage(attributes, decision.reason);
     throw isResource
       ? forbidden({ group, resource }, name ?? '', message)

@@ -34,9 +34,11 @@ export function fieldsOfLastApplied(live: KubeObject, schema: OpenApiSchema): Fi
 export function updateLastAppliedAnnotation(draft: KubeObject, applied: Json): void {
   const { annotations } = draft.metadata;
   if (!annotations?.[annotation]) return;
+
   const configuration = deepCopy(applied);
   delete configuration.metadata?.annotations?.[annotation];
   delete configuration.metadata?.managedFields;
+
   const text = `${toCompactJson(configuration)}\n`;
   const others = Object.entries(annotations).reduce(
     (sum, [name, value]) => sum + (name === annotation ? 0 : name.length + String(value).length),

@@ -54,11 +54,13 @@ function withLatestNodeReport(node: KubeObject, now: number): KubeObject {
   const conditions: Json[] = node.status?.conditions ?? [];
   const { written } = findLastHeartbeat(node);
   if (!Number.isFinite(written) || now - written < nodeStatusReportIntervalMs) return node;
+
   const lastHeartbeatTime = formatTime(
     written + Math.floor((now - written) / nodeStatusReportIntervalMs) * nodeStatusReportIntervalMs,
   );
   const known = reportedNodes.get(node);
   if (known?.lastHeartbeatTime === lastHeartbeatTime) return known.node;
+
   const reported = deepFreeze({
     ...node,
     status: {

@@ -142,18 +142,22 @@ export function trackManagedFields(context: ResourceContext, object: Json, old: 
     setManagedFields(object, context.applied);
     return;
   }
+
   const before = entriesBefore(object, old);
   // Once managedFields has been cleared, only a server-side apply starts tracking again.
   if (old && before.length === 0) {
     delete object.metadata.managedFields;
     return;
   }
+
   const { resource, info } = context;
   const hasStatus = resource.subresources.has('status');
   const value = pickOwnableFields(object, info.subresource, hasStatus);
+
   // `metadata` itself always exists and has no owner.
   const oldValue = old ? pickOwnableFields(old, info.subresource, hasStatus) : {};
   oldValue.metadata ??= {};
+
   const changed = changedFields(
     value,
     oldValue,
@@ -167,6 +171,7 @@ export function trackManagedFields(context: ResourceContext, object: Json, old: 
     const rest = left && !isRequestManagerEntry(context, entry, 'Update') ? subtractFieldSet(left, changed) : left;
     if (rest) entries.push(rest === entry.fieldsV1 ? entry : withFields(entry, { fieldsV1: rest }));
   }
+
   if (changed && Object.keys(changed).length > 0) {
     const own = entries.findIndex((entry) => isRequestManagerEntry(context, entry, 'Update'));
     const entry = createManagedFieldsEntry(
@@ -177,5 +182,6 @@ export function trackManagedFields(context: ResourceContext, object: Json, old: 
     if (own < 0) entries.push(entry);
     else entries[own] = entry;
   }
+
   setManagedFields(object, capUpdateManagers(entries));
 }

@@ -46,6 +46,7 @@ export function parseRequestInfo(request: ApiRequest): RequestInfo {
   const parts: string[] = [];
   for (const part of request.path.split('/'))
     if (part !== '') parts.push(part.includes('%') ? decodeURIComponent(part) : part);
+
   const info: RequestInfo = {
     isResource: false,
     verb: methodVerbs[request.method],
@@ -62,6 +63,7 @@ export function parseRequestInfo(request: ApiRequest): RequestInfo {
   const isCore = prefix === 'api' && parts.length >= 2;
   const isGroup = prefix === 'apis' && parts.length >= 3;
   if (!isCore && !isGroup) return info;
+
   info.isResource = true;
   if (isGroup) info.group = parts.shift() as string;
   info.version = parts.shift() as string;
@@ -69,12 +71,14 @@ export function parseRequestInfo(request: ApiRequest): RequestInfo {
     parts.shift();
     info.verb = 'watch';
   }
+
   // /namespaces/NAME is the Namespace itself. /namespaces/NAME/RESOURCE is a namespaced resource, except for the
   // Namespace's status and finalize subresources.
   if (parts[0] === 'namespaces' && hasAtLeast(parts, 3) && !['status', 'finalize'].includes(parts[2])) {
     info.namespace = parts[1];
     parts.splice(0, 2);
   }
+
   info.resource = parts[0] ?? '';
   info.name = parts[1];
   info.subresource = parts[2] ?? '';

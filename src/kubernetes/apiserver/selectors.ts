@@ -33,6 +33,7 @@ export function buildSelectionPredicate(context: ResourceContext): SelectionPred
   if (!labels && !fields && name === undefined) return () => true;
   if (name !== undefined && fields && selectedName(context) !== name)
     throw badRequest("fieldSelector metadata.name doesn't match requested name");
+
   const matches = compileSelectors(resource, labels, fields);
   return name === undefined ? matches : (object) => object.metadata.name === name && matches(object);
 }
@@ -65,12 +66,15 @@ function fieldGetter(
   const hasOwn = Object.keys(known).length > 0;
   const specific = getOwn(known, field);
   if (specific) return specific;
+
   const common = getOwn(commonFieldGetters, field);
   if (common && (namespaced || !hasOwn || field !== 'metadata.namespace')) return common;
+
   // Upstream's error message differs between kinds with and without kind-specific selectable fields.
   if (!hasOwn && !isCustom)
     throw new Error(
       `${JSON.stringify(field)} is not a known field selector: only "metadata.name", "metadata.namespace"`,
     );
+
   throw new Error(logic.unknownFieldText?.(field) ?? `field label not supported: ${field}`);
 }

@@ -153,8 +153,10 @@ function authenticateBoundToken(
   const audiences = intersectAudiences(claims.aud ?? [], targetAudiences);
   if (claims.exp * 1000 < now) throw new Error('service account token has expired');
   if (claims.nbf * 1000 > now) throw new Error('service account token is not valid yet');
+
   checkAccount(server, 'service account', privateClaims.namespace, privateClaims.serviceaccount, now);
   checkBindings(server, privateClaims, now);
+
   const { name, uid } = privateClaims.serviceaccount;
   return {
     user: { ...serviceAccountUser(privateClaims.namespace, name), uid, extra: extraOf(claims.jti, privateClaims) },
@@ -179,6 +181,7 @@ function authenticateLegacyToken(
   if (!secret || secret.metadata.deletionTimestamp !== undefined) throw new Error('Token has been invalidated');
   if (Buffer.from(secret.data?.token ?? '', 'base64').toString() !== token)
     throw new Error("Token does not match server's copy");
+
   checkAccount(server, 'ServiceAccount', namespace, { name, uid }, now);
   if (secret.metadata.labels?.[invalidSince]) {
     const hint = `Use tokens from the TokenRequest API or manually created secret-based tokens, or remove the '${invalidSince}' label from the secret to temporarily allow use of this token`;
@@ -186,6 +189,7 @@ function authenticateLegacyToken(
       `the token in secret ${namespace}/${secretName} for service account ${namespace}/${name} has been marked invalid. ${hint}`,
     );
   }
+
   markUsed(server, secret, now);
   return { user: { ...serviceAccountUser(namespace, name), uid }, audiences };
 }

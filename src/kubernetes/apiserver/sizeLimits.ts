@@ -26,8 +26,10 @@ const minCachedBound = 1_000;
 function boundJsonSize(value: Json): number {
   if (typeof value === 'number') return maxNumberBytes + 1;
   if (value === null || typeof value !== 'object') return String(value).length * maxBytesPerCodeUnit + 3;
+
   const known = frozenSizeBounds.get(value);
   if (known !== undefined) return known;
+
   let size = 3;
   if (Array.isArray(value)) for (const item of value) size += boundJsonSize(item);
   else for (const key in value) size += boundJsonSize(key) + boundJsonSize(value[key]);
@@ -65,6 +67,7 @@ export function fitToEtcdLimit(object: KubeObject, isCustom: boolean): KubeObjec
   const sizeOf = (value: Json): number =>
     isCustom ? Buffer.byteLength(JSON.stringify(value)) : estimateProtobufSize(value);
   if (sizeOf(object) <= maxEtcdRequestBytes) return object;
+
   const { managedFields: _, ...metadata } = object.metadata;
   const bare = { ...object, metadata };
   const size = sizeOf(bare);
@@ -72,6 +75,7 @@ export function fitToEtcdLimit(object: KubeObject, isCustom: boolean): KubeObjec
     throw genericServerError(
       `rpc error: code = ResourceExhausted desc = trying to send message larger than max (${size} vs. ${maxGrpcMessageBytes})`,
     );
+
   if (size > maxEtcdRequestBytes) throw genericServerError('etcdserver: request is too large');
   return bare;
 }

@@ -64,6 +64,7 @@ export class Storage {
     const prefix = storagePrefixOf(info, namespace);
     const kvs = this.etcd.entriesUnder(prefix);
     if (kvs.length === 0) return [];
+
     const encryption = this.options.encryption();
     const known = this.lists.get(prefix);
     const last = known?.encryption === encryption ? known : undefined;
@@ -177,6 +178,7 @@ export class Storage {
     );
     const put = lease === undefined ? { put: key, value } : { put: key, value, lease };
     if (!this.etcd.txn([{ key, modRevision }], [put]).succeeded) return undefined;
+
     return this.objectOf(info, this.etcd.get(key) as KeyValue, encryption);
   }
 }

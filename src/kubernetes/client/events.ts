@@ -163,6 +163,7 @@ export function recordEvent(
     recordInSeries({ client, now, recorder }, component, event, event.during);
     return;
   }
+
   const { involvedObject: subject, type, reason, fieldPath, host } = event;
   const namespace = subject.metadata.namespace ?? 'default';
   const source = [component, host ?? '', subject.kind, subject.metadata.uid, type].join('\u0000');
@@ -176,8 +177,10 @@ export function recordEvent(
     now,
   );
   if (!recorder.mayWrite(source, now)) return;
+
   const lastTimestamp = formatTime(now);
   if (count > 1 && tryPatchEvent(client, 'events', name, namespace, { count, lastTimestamp, message })) return;
+
   client.create('events', {
     apiVersion: 'v1',
     kind: 'Event',
@@ -242,8 +245,10 @@ function recordInSeries(
   ].join('\u0000');
   const { name, count, last } = recorder.count(identity, subject.metadata.name, now, seriesTimeoutMs);
   if (count > 2 && Math.floor(now / seriesRefresh) === Math.floor(last / seriesRefresh)) return;
+
   const series = count > 1 ? { series: { count, lastObservedTime: formatMicroTime(now) } } : {};
   if (count > 1 && tryPatchEvent(client, 'events.events.k8s.io', name, namespace, series)) return;
+
   client.create('events.events.k8s.io', {
     apiVersion: 'events.k8s.io/v1',
     kind: 'Event',

@@ -96,6 +96,7 @@ export function tryAcquireLease(
   if (isOwn && !isLate) return undefined;
   if (!isOwn && spec.holderIdentity && (isAlive?.(spec.holderIdentity) ?? isLeaseValid(elector, spec, now)))
     return (elector.seen?.at ?? now) + spec.leaseDurationSeconds * 1000;
+
   const { leads = now, transitions = known ? (spec.leaseTransitions ?? 0) + 1 : 0 } = elector;
   const record = {
     acquireTime: formatMicroTime(leads),
@@ -117,6 +118,7 @@ export function tryAcquireLease(
         spec: record,
       }),
     );
+
   Object.assign(elector, { leads, transitions });
   return undefined;
 }

@@ -65,6 +65,7 @@ function validateRule(
 function decodePolicy(text: string): Json {
   const document = wrapError('failed decoding', () => parseWith(parseYaml, text));
   const { apiVersion, kind } = wrapError('failed decoding', () => readTypeMeta(document));
+
   // The decoder fills in missing type information from its target, which is the internal Policy type.
   if (!apiVersion)
     throw new ConfigFileError('unknown group version field audit.k8s.io/__internal, Kind=Policy in policy');
@@ -76,6 +77,7 @@ function decodePolicy(text: string): Json {
     ...validateStages(omitStages, FieldPath.root('omitStages')),
     ...rules.flatMap((rule: Json, i: number) => validateRule(rule, FieldPath.root('rules').index(i))),
   ]);
+
   if (rules.length === 0) throw new ConfigFileError('loaded illegal policy with 0 rules');
   return policy;
 }

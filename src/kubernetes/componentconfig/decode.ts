@@ -120,8 +120,10 @@ const decodeShared = memoizeByText((text: string, kind: ConfigKind): Unmarshaled
   const given = hasDefaultType ? readTypeMeta(document) : requireTypeMeta(document, text);
   const meta = { apiVersion: given.apiVersion || (apiVersions[0] as string), kind: given.kind || kind };
   if (meta.kind !== kind || !apiVersions.includes(meta.apiVersion)) throw notRegistered(meta, scheme);
+
   const { value, unknownFields } = unmarshalConfig(document, kind);
   if (unknownFields.length > 0 && !isLenient) throw new ConfigFileError(strictDecodingError(unknownFields));
+
   return { value, unknownFields };
 });
 

@@ -46,6 +46,7 @@ function validateProvider(provider: Json, at: FieldPath): FieldError[] {
         'provider does not contain any of the expected providers: KMS, AESGCM, AESCBC, Secretbox, Identity',
       ),
     ];
+
   if (others.length > 0)
     return [
       invalidValue(
@@ -54,12 +55,15 @@ function validateProvider(provider: Json, at: FieldPath): FieldError[] {
         'more than one provider specified in a single element, should split into different list elements',
       ),
     ];
+
   if (name === 'kms')
     return ['name', 'endpoint']
       .filter((field) => !provider.kms[field])
       .map((field) => mandatory(at.child('kms'), field, field === 'name' ? 'provider' : 'kms'));
+
   const sizes = keySizes[name];
   if (!sizes) return [];
+
   const keys: Json[] = provider[name].keys ?? [];
   const keysPath = at.child(name, 'keys');
   return keys.length === 0
@@ -94,10 +98,12 @@ function validateResources(names: readonly string[], at: FieldPath): FieldError[
         "using overlapping resources such as 'secrets' and '*.' in the same resource list is not allowed as they will be masked",
       ),
     );
+
   for (const [i, name] of names.entries()) {
     const problem = resourceNameProblem(name);
     if (problem) errors.push(invalidValue(at.index(i), name, problem));
   }
+
   return errors;
 }
 

@@ -54,12 +54,14 @@ function buildShape(type: string, structs: GoStructs): Shape<unknown> {
   if (type === '[]uint8') return parsedString(type, namedString(type), fromBase64);
   if (type.startsWith('[]')) return list(deferShape(type.slice(2), structs));
   if (type.startsWith(mapPrefix)) return map(deferShape(type.slice(mapPrefix.length), structs));
+
   const fields = getOwn(structs, type.replace(/^\w+\./, ''));
   if (fields)
     return struct(
       type,
       mapValues(fields, (field) => deferShape(field, structs)),
     );
+
   return /^(u?int|float)/.test(type)
     ? scalar(type, 0, (value): value is number | bigint => fitsNumberType(value, type))
     : namedString(type);

@@ -167,12 +167,14 @@ export class Etcd {
     for (const operation of operations) this.before('put' in operation ? operation.put : operation.delete);
     const holds = compares.every(({ key, modRevision }) => (this.state.keys[key]?.modRevision ?? 0) === modRevision);
     if (!holds) return { succeeded: false, revision: this.state.revision };
+
     const revision = this.state.revision + 1;
     const events: StoredEvent[] = [];
     for (const operation of operations) {
       if ('put' in operation) events.push(this.write(operation.put, operation.value, revision, operation.lease));
       else events.push(...this.remove(operation.delete, revision));
     }
+
     if (events.length > 0) this.state.revision = revision;
     this.state.events.push(...events);
     return { succeeded: true, revision: this.state.revision };

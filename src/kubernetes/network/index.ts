@@ -147,6 +147,7 @@ class ClusterNetworkClient implements NetworkClient {
     const current = findProxyRule(view, undefined, { ...asked, protocol, isNode }, at);
     const name = (rule ?? current)?.name ?? findServiceName(view, asked.ip);
     if (name === undefined) return undefined;
+
     const endpoints = current?.endpoints ?? [];
     const isOutdated = server
       ? !endpoints.some(({ ip, port }) => ip === server.ip && port === server.port)
@@ -165,18 +166,22 @@ class ClusterNetworkClient implements NetworkClient {
   private lead(ip: string, port: number, at: number, protocol: 'TCP' | 'UDP', sequence: number): RouteResult {
     if (isLoopback(ip)) return this.onLoopback(ip, port, at, protocol, sequence);
     if (this.isGuest && this.isInside(ip)) return { found: { outcome: 'timeout' } };
+
     const rule = this.findServiceRule(ip, port, protocol, at);
     if (!rule)
       return findServiceName(this.view, ip) ? { found: { outcome: 'timeout' } } : this.direct(ip, port, at, protocol);
     if (rule.endpoints.length === 0) return { found: { outcome: 'refused' }, stoppedBy: 'Service', rule };
+
     const isLocal = rule.clusterIP === ip ? rule.internalLocal : rule.externalLocal;
     const gate = this.gate(rule, ip, isLocal);
+
     // `externalTrafficPolicy` does not restrict Pods, or the node at which the traffic enters.
     const isFromInside = (this.own.pod && !this.own.pod.spec.hostNetwork) || gate?.metadata.name === this.node;
     const isRestricted = isLocal && gate && (rule.clusterIP === ip || !isFromInside);
     const all = isRestricted ? rule.endpoints.filter(({ node }) => node === gate.metadata.name) : rule.endpoints;
     const chosen = all[this.choice(rule, at, sequence, all.length)];
     if (!chosen) return { found: { outcome: 'timeout' }, stoppedBy: 'Service', rule };
+
     const route = {
       server: { ip: chosen.ip, port: chosen.port },
       ...(isLocal ? { keepsClient: true as const } : {}),
@@ -303,9 +308,11 @@ class ClusterNetworkClient implements NetworkClient {
     const stopped = this.stoppedBy({ ip, pod }, port, protocol);
     if (stopped) return { found: { outcome: 'timeout' }, stoppedBy: stopped };
     if (pod) return { found: connectToListener(ip, port, this.deps.inPod(pod, port, at)) };
+
     const host = this.hostNameAt(ip);
     if (host !== undefined) return { found: connectToListener(ip, port, this.deps.onNode(host, port, at)) };
     if (!isPublicAddress(ip)) return { found: { outcome: 'unreachable' } };
+
     const listener = findExternalListener(port, {
       pages: this.deps.pages ?? (() => undefined),
       isAliasTarget: (name) =>

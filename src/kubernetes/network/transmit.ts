@@ -16,10 +16,12 @@ export function transmitConnection(
   const lost = wires?.lost(flow);
   if (lost) flow.outcome = lost === 'refused' ? 'refused' : 'timeout';
   wires?.record(flow);
+
   // The request reaches the server; only the responses are dropped.
   const oneWayListener = lost === 'back' && found.outcome === 'open' ? { oneWayListener: found.listener } : {};
   if (flow.outcome !== 'open') return { outcome: flow.outcome, talk: flow, ...oneWayListener };
   if (found.outcome !== 'open') return found;
+
   const { respond, converse } = found.listener;
   const withRecording =
     (handler: RequestHandler): RequestHandler =>

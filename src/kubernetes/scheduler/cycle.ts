@@ -80,6 +80,7 @@ export function runCycle(plugins: readonly SchedulerPlugin[], cycle: SchedulingC
     diagnosis.rejectedBy.add(plugin.name);
     return { diagnosis };
   }
+
   const feasible: NodeInfo[] = [];
   for (const info of cycle.nodes) {
     const excluded = ready.some(({ prepared }) => prepared.only && !prepared.only.has(info.name));
@@ -90,6 +91,7 @@ export function runCycle(plugins: readonly SchedulerPlugin[], cycle: SchedulingC
     if (rejection) diagnosis.nodes.set(info.name, rejection);
     else feasible.push(info);
   }
+
   const scores = scoreNodes(ready, feasible);
   const best = selectBestNode(feasible, scores, cycle.pod, seed);
   return best ? { node: best, ranking: { chosen: best.name, scores, rejections: diagnosis.nodes } } : { diagnosis };

@@ -69,6 +69,7 @@ function schedule(
   const pod = context.client.find('pods', podName, namespace);
   const profile = pod && findProfileForPod(pod, getSchedulerProfiles(context, scheduler));
   if (!pod || !profile || isGated(pod.spec)) return undefined;
+
   const { name } = profile;
   const lister = createCachingLister(context.client);
   const known = failureCache.find(pod);
@@ -77,6 +78,7 @@ function schedule(
     if (podScheduledConditionOf(pod)?.message !== known) markUnschedulable(pod, known, undefined, context);
     return computeNextRetry(pod, context);
   }
+
   if (isVolumeBindingPending(pod, lister)) return undefined;
   const nodes = withNominated(takeSnapshot(lister), pod, lister);
   const outcome = runCycle(profile.plugins, createSchedulingCycle(pod, nodes, lister), context.seed);
@@ -84,6 +86,7 @@ function schedule(
     context.reportRanking?.(outcome.ranking);
     return bind(name, pod, outcome.node, lister, context);
   }
+
   handleSchedulingFailure(profile, pod, nodes, outcome.diagnosis, lister, failureCache, context);
   return computeNextRetry(pod, context);
 }

@@ -54,6 +54,7 @@ function selectVictimsOnNode(
 ): Candidate | FilterRejection {
   const lower = info.pods.filter((other) => priorityOf(other) < priorityOf(pod)).sort(byImportance);
   if (!lower.length) return { reasons: ['No preemption victims found for incoming pod'] };
+
   let kept = info.pods.filter((other) => !lower.includes(other));
   const rejectionWith = (pods: readonly Pod[]): FilterRejection | undefined => {
     const changed = createNodeInfo(info.node, pods);
@@ -62,6 +63,7 @@ function selectVictimsOnNode(
   };
   const without = rejectionWith(kept);
   if (without) return without;
+
   const { violating, free } = splitByBudgets(lower, lister.list('poddisruptionbudgets.policy'));
   const victims: Pod[] = [];
   const reprieve = (other: Pod): boolean => {
@@ -117,8 +119,10 @@ export function findVictims(
 ): PreemptionResult {
   const no = (message: string): PreemptionResult => ({ victims: [], message });
   if (diagnosis.reject) return no('not found');
+
   const barred = ineligibilityReason(pod, nodes, diagnosis);
   if (barred) return no(barred);
+
   const candidates: Candidate[] = [];
   const rejections: FilterRejection[] = [];
   for (const info of nodes) {
@@ -128,6 +132,7 @@ export function findVictims(
     if ('node' in found) candidates.push(found);
     else rejections.push(found);
   }
+
   const best = candidates.sort(compareCandidates)[0];
   return best
     ? { node: best.node, victims: best.victims, message: '' }

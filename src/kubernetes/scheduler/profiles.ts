@@ -57,6 +57,7 @@ export function getSchedulerProfiles(
   const key = `${name}\n${text}`;
   const known = profileCache.get(key);
   if (known) return known;
+
   const declared = text === '' ? [] : (tryLoad(() => decodeSchedulerConfig(text)).value?.profiles ?? []);
   const profiles =
     declared.length > 0

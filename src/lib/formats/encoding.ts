@@ -41,12 +41,15 @@ const minCodePointByLength: Readonly<Record<number, number>> = { 2: 0x80, 3: 0x8
 export function findEncodingError(text: string): string | undefined {
   const at = indexOfInvalidByte(text);
   if (at < 0) return undefined;
+
   const first = text.charCodeAt(at) & 0xff;
   const length = lengthOf(first);
   if (length === 0) return 'invalid leading UTF-8 octet';
+
   const others = [...text.slice(at + 1, at + length)].map((char) => char.charCodeAt(0) - 0xdc00);
   if (others.length < length - 1) return 'incomplete UTF-8 octet sequence';
   if (others.some((byte) => byte < 0x80 || byte > 0xbf)) return 'invalid trailing UTF-8 octet';
+
   const code = others.reduce((sum, byte) => (sum << 6) | (byte & 0x3f), first & (0x7f >> length));
   return code < (minCodePointByLength[length] as number)
     ? 'invalid length of a UTF-8 sequence'

@@ -16,6 +16,7 @@ const pattern =
 export function parseImageReference(text: string): ImageReference | undefined {
   const groups = pattern.exec(text)?.groups;
   if (!groups?.path) return undefined;
+
   const host = groups.host ?? 'docker.io';
   const path = host === 'docker.io' && !groups.path.includes('/') ? `library/${groups.path}` : groups.path;
   const repository = `${host}/${path}`;

@@ -39,11 +39,14 @@ function ipv6Bits(text: string): bigint | undefined {
   const halves = text.split('::');
   const [before = '', after = ''] = halves;
   if (halves.length > 2) return undefined;
+
   const head = hexGroups(before);
   const tail = hexGroups(after);
   if (!head || !tail) return undefined;
+
   const missing = 8 - head.length - tail.length;
   if (halves.length === 1 ? missing !== 0 : missing < 1) return undefined;
+
   return [...head, ...Array<bigint>(missing).fill(0n), ...tail].reduce((bits, group) => bits * 65536n + group, 0n);
 }
 

@@ -116,12 +116,15 @@ class Reader {
   private header(root: TomlTable): TomlTable {
     const isList = this.text.startsWith('[[', this.at);
     this.at += isList ? 2 : 1;
+
     const path = this.key();
     this.keyPath = [...path];
     for (const _ of isList ? ']]' : ']') this.expect(']');
+
     const last = path.pop() as string;
     const parent = this.tableAt(root, path);
     if (!isList) return this.tableAt(parent, [last]);
+
     const table: TomlTable = {};
     parent[last] = [...((getOwn(parent, last) ?? []) as TomlTable[]), table];
     return table;
@@ -142,9 +145,11 @@ class Reader {
     const path = this.key();
     this.expect('=');
     this.take(/[ \t]*/y);
+
     const last = path.pop() as string;
     const parent = this.tableAt(table, path);
     if (Object.hasOwn(parent, last)) this.fail('twice', last, from);
+
     const outer = this.keyPath;
     this.keyPath = [...outer, ...path, last];
     parent[last] = this.value();
@@ -168,9 +173,11 @@ class Reader {
     if (first === '"' || first === "'") return this.string(first);
     if (first === '[') return this.list();
     if (first === '{') return this.inlineTable();
+
     const from = this.at;
     const word = this.take(/0o[0-7_]+|0b[01_]+|[+-]?(\d[\w.:+-]*|[A-Za-z]+)/y) ?? '';
     if (word === 'true' || word === 'false') return word === 'true';
+
     return parseNumberOrDate(word.replaceAll('_', ''), this.options) ?? this.fail('value', word || first, from);
   }
 

@@ -10,10 +10,13 @@ export function shortHumanDuration(ms: number): string {
   if (seconds < -1) return '<invalid>';
   if (seconds < 0) return '0s';
   if (seconds < 60) return `${seconds}s`;
+
   const minutes = Math.floor(seconds / 60);
   if (minutes < 60) return `${minutes}m`;
+
   const hours = Math.floor(seconds / 3600);
   if (hours < 24) return `${hours}h`;
+
   return hours < 24 * 365 ? `${Math.floor(hours / 24)}d` : `${Math.floor(hours / 24 / 365)}y`;
 }
 
@@ -26,15 +29,19 @@ export function humanDuration(ms: number): string {
   if (seconds < -1) return '<invalid>';
   if (seconds < 0) return '0s';
   if (seconds < 120) return `${seconds}s`;
+
   const minutes = Math.floor(seconds / 60);
   if (minutes < 10) return withRest(minutes, 'm', seconds % 60, 's');
   if (minutes < 180) return `${minutes}m`;
+
   const hours = Math.floor(seconds / 3600);
   if (hours < 8) return withRest(hours, 'h', minutes % 60, 'm');
   if (hours < 48) return `${hours}h`;
+
   const days = Math.floor(hours / 24);
   if (days < 8) return withRest(days, 'd', hours % 24, 'h');
   if (days < 365 * 2) return `${days}d`;
+
   const years = Math.floor(days / 365);
   return days < 365 * 8 ? withRest(years, 'y', days % 365, 'd') : `${years}y`;
 }
@@ -58,6 +65,7 @@ export function parseGoDuration(text: string): number {
   let rest = text.replace(/^[+-]/, '');
   if (rest === '0') return 0;
   if (rest === '') throw invalid();
+
   let total = 0;
   while (rest !== '') {
     const match = /^(\d*)(\.(\d*))?/.exec(rest);
@@ -70,6 +78,7 @@ export function parseGoDuration(text: string): number {
     total += Number(match[0] === `${match[1]}.` ? match[1] : match[0]) * size;
     rest = rest.slice(unit.length);
   }
+
   if (total > longest) throw invalid();
   return total === 0 ? 0 : sign * total;
 }
@@ -78,13 +87,16 @@ export function parseGoDuration(text: string): number {
 export function formatGoDuration(ms: number): string {
   if (ms === 0) return '0s';
   if (ms < 0) return `-${formatGoDuration(-ms)}`;
+
   const nanos = Math.round(ms * 1e6);
   if (nanos < 1e3) return `${nanos}ns`;
   if (nanos < 1e6) return `${nanos / 1e3}µs`;
   if (nanos < 1e9) return `${nanos / 1e6}ms`;
+
   const seconds = Math.floor(nanos / 1e9);
   const text = `${Number(`${seconds % 60}.${String(nanos % 1e9).padStart(9, '0')}`)}s`;
   if (seconds < 60) return text;
+
   const minutes = Math.floor(seconds / 60);
   return minutes < 60 ? `${minutes}m${text}` : `${Math.floor(minutes / 60)}h${minutes % 60}m${text}`;
 }

@@ -69,8 +69,10 @@ class Scanner {
       this.at += match[0].length;
       return;
     }
+
     const word = ['true', 'false', 'null'].find((each) => each[0] === this.text[this.at]);
     if (!word) this.fail('looking for beginning of value');
+
     let same = 1;
     while (this.text[this.at + same] === word[same]) same += 1;
     this.at += same;

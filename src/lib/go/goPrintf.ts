@@ -46,6 +46,7 @@ function integerText(value: bigint, verb: string, flags: Flags): string | undefi
   if (verb === 'q') return `'${String.fromCodePoint(Number(value))}'`;
   if (verb === 'U') return `U+${value.toString(16).toUpperCase().padStart(4, '0')}`;
   if (base === undefined) return undefined;
+
   const size = (value < 0n ? -value : value).toString(base).padStart(flags.precision ?? 0, '0');
   const digits = verb === 'X' ? size.toUpperCase() : size;
   const prefix = formatBasePrefix(verb, base, flags);
@@ -113,8 +114,10 @@ function verbText(value: Json, verb: string, given: Flags): string {
       (value instanceof Uint8Array && verb !== 'v' && verb !== 'd' ? Buffer.from(value).toString() : undefined);
     return text === undefined ? composite(value, (part) => verbText(part, verb, flags)) : verbText(text, verb, flags);
   }
+
   const text = formatScalar(value, verb, flags);
   if (text !== undefined) return padded(text, flags);
+
   const rest = flags.precision === undefined ? flags.text : flags.text.replaceAll('0', '');
   return `%!${verb}(${goTypeOf(value)}=${padded(goText(value), { ...flags, text: rest })})`;
 }
@@ -155,9 +158,11 @@ export function goSprintf(format: string, args: readonly Json[]): string {
     ) => {
       if (verb === '%') return '%';
       if (verb === '') return '%!(NOVERB)';
+
       choose(first);
       const wide = numberIn(width) ?? 0;
       choose(second);
+
       const flags: Flags = {
         text: wide < 0 ? `${text}-` : text,
         width: Math.abs(wide),
@@ -165,10 +170,12 @@ export function goSprintf(format: string, args: readonly Json[]): string {
       };
       choose(third);
       if (next < 0 || next >= args.length) return isOrdered ? `%!${verb}(MISSING)` : `%!${verb}(BADINDEX)`;
+
       return verbText(args[next++], verb, flags);
     },
   );
   if (next >= args.length || !isOrdered) return out;
+
   const extra = args.slice(next).map((arg) => (isNil(arg) ? '<nil>' : `${goTypeOf(arg)}=${goText(arg)}`));
   return `${out}%!(EXTRA ${extra.join(', ')})`;
 }

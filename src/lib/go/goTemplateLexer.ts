@@ -161,14 +161,17 @@ class Lexer {
       this.push('declare', start);
       return;
     }
+
     if (char === '(') this.depth++;
     if (char === ')' && --this.depth < 0) throw new LexError('unexpected right paren');
+
     const kinds: Record<string, GoTemplateTokenKind> = { '=': 'assign', '|': 'pipe', '(': 'lparen', ')': 'rparen' };
     const kind = kinds[char] ?? (/[!-~]/.test(char) ? 'char' : undefined);
     if (!kind)
       throw new LexError(
         `unrecognized character in action: ${codeAndChar(this.input.slice(start, start + ((char.codePointAt(0) as number) > 0xffff ? 2 : 1)))}`,
       );
+
     this.push(kind, start);
   }
 

@@ -120,9 +120,11 @@ class Parser {
     const token = this.nextNonSpace();
     if (token.kind === 'text') return { kind: 'text', text: token.text, at: token.at, source: token.text };
     if (token.kind !== 'left') return this.unexpected(token, 'input');
+
     this.actionAt = token.at;
     const first = this.peekNonSpace();
     if (first.kind !== 'keyword') return this.actionNode(first);
+
     this.next();
     return this.keyword(first, isTop);
   }
@@ -171,8 +173,10 @@ class Parser {
     const scope = this.variables.length;
     const pipe = this.pipe(kind, 'right');
     if (kind === 'range') this.rangeDepth++;
+
     const [then, close] = this.list();
     if (kind === 'range') this.rangeDepth--;
+
     const otherwise = close === 'else' ? this.otherwise(kind) : undefined;
     this.variables.length = scope;
     return { kind, pipe, then, otherwise, at, source: `{{${kind} ${pipe.source}}}` };
@@ -276,12 +280,14 @@ class Parser {
       this.position--;
       commands.push(this.command());
     }
+
     if (commands.length === 0) this.fail(`missing value for ${context}`);
     commands.slice(1).forEach((command, i) => {
       const first = command.args[0];
       if (first.kind === 'constant' || first.kind === 'dot' || first.kind === 'nil')
         this.fail(`non executable command in pipeline stage ${i + 2}`);
     });
+
     const declared = variables.length > 0 ? `${variables.join(', ')} ${isAssign ? '=' : ':='} ` : '';
     return {
       variables,
@@ -312,13 +318,16 @@ class Parser {
   private operand(): GoTemplateOperand | undefined {
     const term = this.term();
     if (!term || this.peek().kind !== 'field') return term;
+
     const names: string[] = [];
     // Go positions a field chain at the first field after the initial term.
     const { at } = this.peek();
     while (this.peek().kind === 'field') names.push(this.next().text.slice(1));
+
     const source = `${term.source}.${names.join('.')}`;
     if (term.kind === 'field' || term.kind === 'variable')
       return { ...term, names: [...term.names, ...names], at, source };
+
     if (term.kind === 'constant' || term.kind === 'nil' || term.kind === 'dot')
       this.fail(`unexpected . after term ${goQuote(term.source)}`);
     return { kind: 'chain', of: term, names, at, source };

@@ -13,9 +13,11 @@ export function listRangeEntries(value: Json, variables: number): [key: Json, va
     return Object.keys(value)
       .sort(byCodePoint)
       .map((key) => [key, value[key]]);
+
   const count = goIntegerOf(value);
   if (count === undefined) return `range can't iterate over ${goText(value)}`;
   if (variables > 1) return `can't use ${goText(value)} to iterate over more than one variable`;
+
   checkTemplateIterations(Number(count));
   const type = goTypeOf(value);
   return Array.from({ length: Math.max(Number(count), 0) }, (_, i) => [

@@ -192,6 +192,7 @@ class GoTemplateExecutor {
     const value = this.commands(pipe);
     const rounds = listRangeEntries(value, pipe.variables.length);
     if (typeof rounds === 'string') return this.fail(rounds);
+
     const isBoxed = hasInterfaceElements(value);
     for (const [key, item] of rounds) {
       checkTemplateIterations(++this.templates.usage.iterations);
@@ -201,6 +202,7 @@ class GoTemplateExecutor {
       pipe.variables.forEach((name, i) => this.name(name, named[i] as BoundValue, pipe.isAssign));
       if (this.within(bound, node.then) === 'break') break;
     }
+
     this.variables.length = scope;
     return rounds.length === 0 ? this.run(node.otherwise ?? []) : undefined;
   }
@@ -288,6 +290,7 @@ class GoTemplateExecutor {
       this.fail(
         `wrong number of args for ${name}: want ${isVariadic ? `at least ${least} got ${operands.length}` : `${least} got ${given}`}`,
       );
+
     const typeAt = (i: number): string => takes[Math.min(i, takes.length - 1)] as string;
     const args: Json[] = [...receiver];
     for (const [i, operand] of operands.entries()) {
@@ -295,6 +298,7 @@ class GoTemplateExecutor {
       if (fn.seeks !== undefined && isTrue(value) === fn.seeks) return value;
       args.push(value);
     }
+
     if (final !== absent) args.push(this.suitable(() => convertArgument(final, typeAt(operands.length))));
     try {
       return checkTemplateValue(fn.call(...args));
@@ -380,9 +384,11 @@ class GoTemplateExecutor {
     if (value === null) this.fail(`nil pointer evaluating interface {}.${name}`);
     if (value === undefined)
       return missingKey === 'error' ? this.fail(`nil data; no entry for key ${goQuote(name)}`) : undefined;
+
     const type = typeof value === 'object' ? taggedGoTypeOf(value) : undefined;
     const method = type?.methods && getOwn(type.methods, name);
     if (method) return this.call(method, name, node, rest, final, [value]);
+
     const hasArguments = rest.length > 0 || final !== absent;
     const isMapping = isMap(value);
     if (!isMapping && !(type && !isList(value) && Object.hasOwn(value, name)))
@@ -393,6 +399,7 @@ class GoTemplateExecutor {
           ? `${name} is not a method but has arguments`
           : `${name} has arguments but cannot be invoked as function`,
       );
+
     if (Object.hasOwn(value, name) && value[name] !== undefined) return value[name];
     if (missingKey === 'error') this.fail(`map has no entry for key ${goQuote(name)}`);
     return missingKey === 'zero' ? (type?.zero ?? null) : undefined;

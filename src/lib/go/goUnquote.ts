@@ -7,11 +7,13 @@ const escapeForm = /\\(?:x([0-9a-fA-F]{2})|u([0-9a-fA-F]{4})|U([0-9a-fA-F]{8})|(
 export function unquote(literal: string): string | undefined {
   const quote = literal[0];
   if (literal.length < 2 || quote === undefined || literal[literal.length - 1] !== quote) return undefined;
+
   const body = literal.slice(1, -1);
   if (quote === '`') return body.includes('`') ? undefined : body;
   if ((quote !== '"' && quote !== "'") || body.includes('\n') || /\\$/.test(body.replace(/\\\\/g, '')))
     return undefined;
   if (!body.includes('\\')) return body;
+
   let isValid = true;
   const text = body.replace(escapeForm, (_, hex, short, long, octal, char) => {
     const code = hex ?? short ?? long;

@@ -128,8 +128,10 @@ export function struct<Own extends Record<string, Shape<unknown>>, Embedded = un
     const field = getOwn(fields, fieldName);
     if (!field && !at.allowsUnknownFields)
       throw new UnmarshalError(`${at.errorPrefix}json: unknown field ${goQuote(key)}`);
+
     if (!field) at.onUnknownField?.(key, indexedPath);
     if (!field || value === null) return [];
+
     const path = joinPath(at.path, field.via + fieldName);
     return [[fieldName, field.shape.decode(value, { ...at, owner: textAfterLast(goType, '.'), path, indexedPath })]];
   };

@@ -97,11 +97,14 @@ export function decodeDerTime({ tag, content }: DerValue): string {
 export function readDer(bytes: Buffer): DerValue {
   const [tag, first] = bytes;
   if (tag === undefined || first === undefined) throw new Error('asn1: syntax error: data truncated');
+
   const count = first & 0x80 ? first & 0x7f : 0;
   if (bytes.length < 2 + count || count > 6) throw new Error('asn1: syntax error: data truncated');
+
   const length = count === 0 ? first : bytes.readUIntBE(2, count);
   const start = 2 + count;
   if (start + length > bytes.length) throw new Error('asn1: syntax error: data truncated');
+
   return { tag, content: bytes.subarray(start, start + length), bytes: bytes.subarray(0, start + length) };
 }
 

@@ -13,9 +13,11 @@ export function signEcdsa(key: KeyObject, data: Buffer): Buffer {
   const secret = Buffer.from(key.export({ format: 'jwk' }).d ?? '', 'base64url');
   const hash = createHash('sha256').update(data).digest();
   const nonce = (toBigInt(createHmac('sha512', secret).update(hash).digest()) % (order - 1n)) + 1n;
+
   // The public key of the nonce is the point nonce × G.
   const point = createECDH('prime256v1');
   point.setPrivateKey(Buffer.from(nonce.toString(16).padStart(64, '0'), 'hex'));
+
   const r = toBigInt(point.getPublicKey().subarray(1, 33)) % order;
   const s = (modularInverse(nonce, order) * (toBigInt(hash) + r * toBigInt(secret))) % order;
   return sequence(integer(r), integer(s));

@@ -18,12 +18,14 @@ function findKeyPairError(certificate: string, key: string): string | undefined 
   if (keys.length === 0) return 'tls: failed to find any PEM data in key input';
   if (!keys.some((type) => /(?:^| )PRIVATE KEY$/.test(type)))
     return 'tls: found a certificate rather than a key in the PEM for the private key';
+
   let parsed: X509Certificate;
   try {
     parsed = new X509Certificate(certificate);
   } catch {
     return 'x509: malformed certificate';
   }
+
   try {
     return parsed.checkPrivateKey(createPrivateKey(key)) ? undefined : 'tls: private key does not match public key';
   } catch {

@@ -134,6 +134,7 @@ function extensions(
   const items: Buffer[] = [];
   const usage = usages.reduce((sum, name) => sum | (keyUsageBits[name] ?? 0), isCA ? 0xa4 : 0);
   if (usage) items.push(extension(oids.keyUsage, true, bits(Buffer.from([usage]), Math.log2(usage & -usage))));
+
   const extended = [
     ...(usages.includes('server auth') ? [oid(oids.serverAuth)] : []),
     ...(usages.includes('client auth') ? [oid(oids.clientAuth)] : []),
@@ -141,6 +142,7 @@ function extensions(
   if (extended.length > 0) items.push(extension(oids.extKeyUsage, false, sequence(...extended)));
   items.push(extension(oids.basicConstraints, true, isCA ? sequence(boolean(true)) : sequence()));
   if (isCA) items.push(extension(oids.subjectKeyId, false, octets(keyIdOf(encodePublicKey(publicKey)))));
+
   // A self-signed certificate needs no authority key identifier.
   if (!nameDer(issuer).equals(nameDer(subject)))
     items.push(extension(oids.authorityKeyId, false, sequence(contextTag(0, signerKeyId, false))));
@@ -214,10 +216,12 @@ export const parseCertificate = (text: string): Certificate => deepCopy(parseSha
 function decodeCertificate(text: string): Certificate {
   const bytes = readPem(text, 'CERTIFICATE');
   if (!bytes) throw new Error('data does not contain any valid RSA or ECDSA certificates');
+
   const [body] = readDerFields(readDer(bytes), 1);
   const fields = readDerChildren(body);
   const afterVersion = fields.slice(fields[0]?.tag === 0xa0 ? 1 : 0);
   if (!hasAtLeast(afterVersion, 6)) throw new Error('x509: malformed certificate');
+
   const [serial, , issuer, validity, name, spki] = afterVersion;
   const [notBefore, notAfter] = readDerFields(validity, 2);
   const wrapped = fields.find((field) => field.tag === 0xa3);
@@ -298,6 +302,7 @@ const digests: Readonly<Record<string, string | null>> = {
 export function parseCertificateRequest(text: string): CertificateRequest {
   const bytes = readPem(text, '(?:NEW )?CERTIFICATE REQUEST');
   if (!bytes) throw new Error('PEM block type must be CERTIFICATE REQUEST');
+
   const [body, algorithm, signature] = readDerFields(readDer(bytes), 3);
   const [, name, spki, attributes] = readDerFields(body, 3);
   const publicKey = pem('PUBLIC KEY', spki.bytes);
@@ -305,6 +310,7 @@ export function parseCertificateRequest(text: string): CertificateRequest {
   if (digest === undefined) throw new Error('x509: cannot verify signature: algorithm unimplemented');
   if (!verifySignature(digest, body.bytes, createPublicKey(publicKey), signature.content.subarray(1)))
     throw new Error('x509: invalid signature');
+
   const extensionRequest =
     attributes &&
     readDerChildren(attributes).find(

@@ -96,6 +96,7 @@ function listUnsupportedSettings(
   const names = [...simulated, ...unobservable, ...Object.keys(supportedValues)];
   for (const [name, value] of listFields(defaultConfig, '', names))
     if (!isZero(value)) defaults.set(name, String(value));
+
   const given: Setting[] = [
     ...[...flags].map(([name, value]): Setting => [`--${name}`, value]),
     ...listFields(config, '', names),
@@ -103,9 +104,11 @@ function listUnsupportedSettings(
       .filter(([name]) => settingVariable.test(name) && (program === 'etcd' || !name.startsWith('ETCD_')))
       .map(([name, value]): Setting => [`$${name}`, value]),
   ].filter(([name]) => !skippedNames.test(name));
+
   // A field can also be set with a flag of the same words.
   const toWords = (name: string): string => name.replaceAll('-', '').toLowerCase();
   const isGiven = (name: string): boolean => given.some(([other]) => toWords(other) === toWords(name));
+
   // Without a configuration file, the missing file is the mistake, not each field that it would have.
   const missing = assumed.filter((name) => !isGiven(name) && (name.startsWith('--') || settings.config !== undefined));
   const unsupported = given.flatMap((setting) =>

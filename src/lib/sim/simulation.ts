@@ -156,6 +156,7 @@ export class Simulation {
     const { key, failures } = entry;
     const process = this.driver.process(entry.process);
     if (!process) return; // the process has exited; it relists everything when it restarts
+
     const name = `${entry.process} ${key}`;
     const times = (this.reconcileCounts.get(name) ?? 0) + 1;
     const mayThrottle = this.highestCount <= maxThrottledReconciles;
@@ -165,9 +166,11 @@ export class Simulation {
       this.agenda.postponeProcess(entry.process, resumeAt);
       return;
     }
+
     this.reconcileCounts.set(name, times);
     this.highestCount = Math.max(this.highestCount, times);
     if (times > maxReconcilesPerInstant) this.endLoop(entry);
+
     const pausedUntil = this.pausedUntil.get(name) ?? this.now;
     if (pausedUntil > this.now) this.enqueue(entry.process, key, pausedUntil, failures);
     else this.reconcile(process, entry, mayThrottle);

@@ -32,6 +32,7 @@ export function resolveStandInVersion(
   const above = listed.findLast(({ version }) => rankOf(version) >= rank);
   const below = listed.find(({ version }) => rankOf(version) <= rank);
   if (!above || !below) return undefined;
+
   const nearest = Math.floor(rankOf(above.version) / 100) === Math.floor(rank / 100) ? above : below;
   const inStyleOf = (other: string): string => requested.replace(/^v?/, other.startsWith('v') ? 'v' : '');
   const { version, appVersion = '' } = nearest;

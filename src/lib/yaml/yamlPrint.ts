@@ -170,6 +170,7 @@ function scalarText(text: string, column: number, indent: number, isKey: boolean
   if (readsOtherwise) return doubleQuoted(text, column, indent, width);
   if (shape.plain) return foldLines(text, column, indent, width, () => true);
   if (!shape.single) return doubleQuoted(text, column, indent, width);
+
   const quoted = text.replace(/'/g, "''");
   const last = quoted.length - 1;
   return `'${foldLines(quoted, column + 1, indent, width, (i) => i > 0 && i < last)}'`;

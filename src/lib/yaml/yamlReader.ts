@@ -113,9 +113,11 @@ export class YamlParser {
       this.scanner.next();
       isExplicit = true;
     }
+
     if (this.is('streamEnd') && !isExplicit) return null;
     const isBegun = this.takes('documentStart');
     if (isExplicit && !isBegun) this.fail('did not find expected <document start>');
+
     const value =
       isBegun && this.is('documentStart', 'documentEnd', 'streamEnd', 'directive') ? null : this.node(true, false);
     // Ignore the rest of the input, provided that its first token is valid.
@@ -141,6 +143,7 @@ export class YamlParser {
   private node(inBlock: boolean, mayBeIndentless: boolean): Json {
     const start = this.scanner.peek().mark;
     if (this.is('alias')) return this.alias();
+
     let anchor: string | undefined;
     let tag: string | undefined;
     while (this.is('anchor', 'tag')) {
@@ -148,10 +151,12 @@ export class YamlParser {
       if (token.kind === 'anchor') anchor = token.text;
       else tag = token.text;
     }
+
     const before = this.nodes;
     this.nodes++;
     if (anchor !== undefined) this.open.add(anchor);
     if (this.depth++ > maxNestingDepth) throw new Error(`yaml: the document ${nestingLimitMessage}`);
+
     const value = this.content(inBlock, mayBeIndentless, tag, anchor !== undefined || tag !== undefined, start);
     this.depth--;
     if (typeof value === 'number' && !Number.isFinite(value))
@@ -160,16 +165,20 @@ export class YamlParser {
       this.anchors.set(anchor, { value, nodes: this.nodes - before });
       this.open.delete(anchor);
     }
+
     return value;
   }
 
   private alias(): Json {
     const { text } = this.scanner.next();
     if (this.open.has(text)) throw new Error(`yaml: anchor '${text}' value contains itself`);
+
     const anchored = this.anchors.get(text);
     if (!anchored) throw new Error(`yaml: unknown anchor '${text}' referenced`);
+
     this.nodes += 1 + anchored.nodes;
     this.repeated += anchored.nodes;
+
     const isExcessive =
       this.repeated > 100 && this.nodes > 1000 && this.repeated / this.nodes > allowedAliasRatio(this.nodes);
     if (isExcessive) this.wrong ??= new ValueError('yaml: document contains excessive aliasing');
@@ -205,6 +214,7 @@ export class YamlParser {
     if (inBlock && token.kind === 'blockSequence') return this.blockSequence();
     if (inBlock && token.kind === 'blockMapping') return this.blockMapping();
     if (mayBeEmpty) return tag === '!!str' ? '' : null;
+
     return this.fail('did not find expected node content', start);
   }
 

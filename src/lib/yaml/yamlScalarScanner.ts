@@ -104,12 +104,15 @@ function scanEscape(cursor: YamlCursor, start: ReturnType<() => YamlCursor['mark
     cursor.skip(2);
     return simple;
   }
+
   const length = codeLengths[char];
   if (length === undefined) cursor.fail('found unknown escape character', start);
   cursor.skip(2);
+
   const digits = cursor.text.slice(cursor.index, cursor.index + length);
   if (digits.length < length || !/^[0-9a-fA-F]+$/.test(digits))
     cursor.fail('did not find expected hexdecimal number', start);
+
   const code = Number.parseInt(digits, 16);
   if ((code >= 0xd800 && code <= 0xdfff) || code > 0x10ffff)
     cursor.fail('found invalid Unicode character escape code', start);
@@ -234,6 +237,7 @@ export function scanBlockScalar(cursor: YamlCursor, parentIndent: number): strin
     lastBreak = cursor.isBreak() ? cursor.takeBreak() : '';
     ({ breaks } = blockBreaks(cursor, indent, parentIndent, start));
   }
+
   if (chomp !== '-') text += lastBreak;
   return chomp === '+' ? text + breaks : text;
 }

@@ -41,12 +41,15 @@ function isTimestamp(text: string): boolean {
 export function resolvePlain(text: string): string | number | bigint | boolean | null {
   const word = keywordValues.get(text);
   if (word !== undefined) return word;
+
   const first = text.charAt(0);
   if (first === '.') return float.test(text) ? Number(text) : text;
   if (!/[-+0-9]/.test(first) || isTimestamp(text)) return text;
+
   const plain = text.replace(/_/g, '');
   const whole = integerOf(plain);
   if (whole !== undefined) return whole;
+
   return float.test(plain) && Number.isFinite(Number(plain)) ? Number(plain) : text;
 }
 

@@ -211,6 +211,7 @@ export class YamlScanner {
     this.unroll(-1);
     this.removeKey();
     this.mayStartKey = false;
+
     const start = cursor.mark;
     const name = /^%([0-9A-Za-z_-]+)/.exec(cursor.text.slice(cursor.index))?.[1] ?? '';
     cursor.skip(1 + name.length);
@@ -291,6 +292,7 @@ export class YamlScanner {
     const { cursor } = this;
     this.saveKey();
     this.mayStartKey = false;
+
     const start = cursor.mark;
     const name = /^[0-9A-Za-z_-]+/.exec(cursor.text.slice(cursor.index + 1))?.[0] ?? '';
     cursor.skip(1 + name.length);
@@ -303,6 +305,7 @@ export class YamlScanner {
     const { cursor } = this;
     this.saveKey();
     this.mayStartKey = false;
+
     const start = cursor.mark;
     const text = /^(?:!<[^>\s]*>|![^\s,[\]{}]*)/.exec(cursor.text.slice(cursor.index))?.[0] ?? '!';
     cursor.skip(text.length);

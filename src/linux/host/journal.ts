@@ -18,8 +18,10 @@ export function appendJournalEntry(host: HostState, at: Instant, entry: Omit<Jou
   host.journal ??= [];
   host.journal.push({ at, boot: host.facts.bootID, ...entry });
   if (host.journal.length <= maxEntriesPerUnit) return;
+
   const own = host.journal.filter(({ unit }) => unit === entry.unit);
   if (own.length <= maxEntriesPerUnit) return;
+
   const ageOf = (each: JournalEntry): number =>
     each.from === 'kernel' && each.boot === host.facts.bootID ? -1 : at - lastOccurrenceOf(each);
   const oldest = own.reduce((found, each) => (ageOf(each) > ageOf(found) ? each : found));

@@ -167,12 +167,14 @@ export function bootKernel(host: HostState): void {
 export function applyKernelCommand(host: HostState, [path = '', ...args]: readonly string[]): void {
   const { kernel } = host;
   if (!kernel) return;
+
   const program = programName(path);
   const has = (...flags: string[]): boolean => args.some((arg) => flags.includes(arg));
   const operands = args.filter((arg) => !/^(-|\d?>)/.test(arg));
   if (program === 'modprobe')
     for (const name of has('-a', '--all') ? operands : operands.slice(0, 1))
       (has('-r', '--remove') ? unloadModule : loadModule)(kernel, name);
+
   if (program === 'swapoff')
     kernel.swaps = has('-a', '--all') ? [] : kernel.swaps.filter((area) => !operands.includes(area));
   if (program === 'sysctl') {
@@ -181,6 +183,7 @@ export function applyKernelCommand(host: HostState, [path = '', ...args]: readon
       applyParameterFiles(host, kernel, operands.length > 0 ? operands : ['/etc/sysctl.conf']);
     else for (const { name, value } of parseSysctlFile(operands.join('\n'))) setParameter(kernel, name, value);
   }
+
   const [, value, name] = (program === 'echo' && /^(\S+) (?:> ?|\| tee )\/proc\/sys\/(\S+)/.exec(args.join(' '))) || [];
   if (value !== undefined && name !== undefined) setParameter(kernel, normalizeSysctlName(name), value);
 }

@@ -57,6 +57,7 @@ export function logOomKill(host: HostState, run: ContainerRun, at: Instant): voi
   const own = processesOf(host, at - 1);
   const first = own.find((process) => process.run?.id === run.id);
   if (!first) return;
+
   const group = cgroupOf(host, first);
   const limit = Math.floor(memory / 1024);
   const victims = [first, ...own.filter(({ ppid }) => ppid === first.pid)].map(({ pid, comm, user }, i) => {

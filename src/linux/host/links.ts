@@ -101,6 +101,7 @@ function ownLinksOf(host: HostState, pods: ReturnType<typeof podSubnetOf>): Netw
     inet: `${address}/24 brd ${subnetPrefixOf(address)}.255`,
   });
   if (!pods) return [own];
+
   const { prefix, isFlannel } = pods;
   const mtu = isFlannel ? 1450 : 1500;
   const tunnel = isFlannel
@@ -108,6 +109,7 @@ function ownLinksOf(host: HostState, pods: ReturnType<typeof podSubnetOf>): Netw
     : [];
   const isUsed = podAddresses(host, prefix).length > 0;
   if (!isUsed && isFlannel) return [own, ...tunnel];
+
   const bridge = buildLink(
     host,
     'cni0',

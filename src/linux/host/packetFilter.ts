@@ -121,6 +121,7 @@ function chainPacketBetween(
       source: incoming.source,
       target: outgoing.target,
     };
+
   if (incoming)
     return {
       chain: 'INPUT',
@@ -130,6 +131,7 @@ function chainPacketBetween(
       source: incoming.source,
       target: incoming.target,
     };
+
   return (
     outgoing && {
       chain: 'OUTPUT',

@@ -113,6 +113,7 @@ function routeOf(
     hosts.find((host) => host.facts.address === ip || routesPodIp(host, ip));
   const home = homeOf(client.ip);
   if (!home || (isPodOn(home, client.ip) && asked.ip.startsWith('127.'))) return undefined;
+
   // The host where the Service address is translated to an endpoint (DNAT).
   const gate = hosts.find(({ facts }) => facts.address === entry) ?? home;
   const end = asked.ip.startsWith('127.') && server === asked ? home : homeOf(server.ip);

@@ -58,11 +58,13 @@ export function runBootSequence(host: HostState, now: Instant): void {
     const unit = name.replace(/\.service$/, '');
     host.units[unit] = { active: 'inactive', since: now };
   }
+
   reloadUnits(host, now);
   // Static system units start before installed services.
   const isInstalled = (unit: string): number => Number(unitFileState(host, unit) !== 'static');
   const wanted = Object.keys(host.units).filter((unit) => startsAtBoot(host, unit));
   for (const unit of wanted.sort((a, b) => isInstalled(a) - isInstalled(b))) startUnit(host, unit, now);
+
   const started = wanted.filter((unit) => unitFileState(host, unit) !== 'masked');
   for (const argv of listBootCommands(host, started)) applyKernelCommand(host, argv);
   recordSysctlNotices(host);

@@ -236,13 +236,17 @@ export function processFileAt(proc: ProcFilesystem, path: string): HostFile | un
   if (path === '/proc/self') return { text: '', mode: 0o777, owner: 'root', at: proc.now, link: String(proc.self) };
   const render = systemProcFiles[path.slice(root.length)];
   if (render && path.startsWith(root)) return { text: render(proc), mode: 0o444, owner: 'root', at: proc.now, size: 0 };
+
   const at = path.startsWith(root) ? found(proc, path) : undefined;
   if (!at) return undefined;
+
   const { process, rest } = at;
   const common = { owner: process.user, at: process.since };
   if (rest === '' || rest === 'fd') return { ...common, text: '', mode: rest === '' ? 0o555 : 0o500, directory: true };
+
   const file = filesOf(process, proc)[rest];
   if (!file) return undefined;
+
   const { isPrivate } = file;
   const content = file.content();
   return typeof content === 'string'

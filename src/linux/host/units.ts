@@ -68,15 +68,19 @@ export function startUnit(host: HostState, unit: string, at: Instant): UnitStart
   const state = unitFileState(host, key);
   if (state === undefined) return 'not-found';
   if (state === 'masked') return 'masked';
+
   const known = getOrCreateUnit(host, key, at);
   if (!known.definition && known.active !== 'active') {
     loadUnit(host, key, known, at);
     known.readAt = at;
   }
+
   if (hasBadSetting(host, key)) return 'bad-setting';
   if (known.active === 'active') return undefined;
+
   logUnitNotices(host, key, at, listDirectiveNotices(key, known));
   if (!key.endsWith('.socket')) return startLoaded(host, key, known as LoadedUnit, at);
+
   // Socket activation is immediate: the service starts with its socket instead of on the first connection.
   Object.assign(known, { active: 'active', since: at });
   logUnitMessage(host, at, key, `Listening on ${titleOf(host, key)}.`);
@@ -92,6 +96,7 @@ function startLoaded(host: HostState, key: string, known: LoadedUnit, at: Instan
     Object.assign(known, { active: 'failed', since: at });
     return 'no-program';
   }
+
   if (hitsStartLimit(known, at)) {
     const name = unitFileNameOf(key);
     for (const text of [
@@ -103,6 +108,7 @@ function startLoaded(host: HostState, key: string, known: LoadedUnit, at: Instan
     Object.assign(known, { active: 'failed', since: known.last?.until ?? at });
     return 'too-often';
   }
+
   host.processes[key] = argv;
   Object.assign(known, { active: 'active', since: at, pid: nextPid(host), fresh: true });
   if (known.definition.type === 'notify') logUnitMessage(host, at, key, `Starting ${titleOf(host, key)}...`);
@@ -116,6 +122,7 @@ export function stopUnit(host: HostState, unit: string, at: Instant): void {
   const key = unitKeyOf(unit);
   const known = host.units[key];
   if (!known || known.active === 'inactive') return;
+
   const result = known.active === 'active';
   delete host.processes[key];
   delete known.restarts;
@@ -124,6 +131,7 @@ export function stopUnit(host: HostState, unit: string, at: Instant): void {
     since: at,
     ...(result ? { last: { from: known.since, until: at, ...pidField(known) } } : {}),
   });
+
   if (!result) return;
   for (const text of [
     `Stopping ${titleOf(host, key)}...`,
@@ -193,12 +201,14 @@ export function recordUnitExit(
   const result = unitResultOf(end);
   const neverCameUp = known.definition?.type === 'notify' && known.since === at && result !== 'success';
   const started = `Started ${titleOf(host, key)}.`;
+
   // A notify unit that failed immediately never reported readiness, so remove its "Started" entry.
   if (neverCameUp) host.journal = host.journal?.filter(({ text, at: when }) => text !== started || when !== at) ?? [];
   const messages =
     result === 'success'
       ? ['Deactivated successfully.']
       : [`Main process exited, ${formatExit(end)}`, `Failed with result '${result}'.`];
+
   // Exec errors are logged by the forked child, under the last eight characters of the program's name.
   const self = {
     unit: key,
@@ -209,6 +219,7 @@ export function recordUnitExit(
   for (const text of messages) logUnitMessage(host, at, key, `${name}: ${text}`);
   if (neverCameUp) logUnitMessage(host, at, key, `Failed to start ${titleOf(host, key)}.`);
   delete host.processes[key];
+
   const { when, after } = restartPolicyOf(host, key);
   const again = restartConditions[when]?.(result) ?? false;
   Object.assign(known, {
@@ -216,6 +227,7 @@ export function recordUnitExit(
     last: { from: known.since, until: at, ...end, ...pidField(known) },
     since: at,
   });
+
   return again ? at + after : undefined;
 }
 
@@ -234,8 +246,10 @@ export const listPendingRestarts = (host: HostState): [unit: string, at: Instant
 export function restartUnitIfDue(host: HostState, unit: string, at: Instant): Instant | undefined {
   const known = host.units[unitKeyOf(unit)];
   if (known?.active !== 'activating') return undefined;
+
   const due = known.since + restartPolicyOf(host, unitKeyOf(unit)).after;
   if (at < due) return due;
+
   known.restarts = (known.restarts ?? 0) + 1;
   logUnitMessage(
     host,
@@ -243,6 +257,7 @@ export function restartUnitIfDue(host: HostState, unit: string, at: Instant): In
     unitKeyOf(unit),
     `${unitFileNameOf(unit)}: Scheduled restart job, restart counter is at ${known.restarts}.`,
   );
+
   known.active = 'inactive';
   startUnit(host, unit, at);
   return undefined;

@@ -100,6 +100,7 @@ class ArithmeticParser {
       this.at = start;
       return this.choice();
     }
+
     const right = this.assignment();
     const value = operator === '=' ? right : this.apply(operator.slice(0, -1), this.read(place), right);
     this.write(place, String(value));
@@ -109,12 +110,15 @@ class ArithmeticParser {
   private place(): { name: string; index?: string } | undefined {
     const name = this.tokens[this.at];
     if (!name || !/^[A-Za-z_]/.test(name)) return undefined;
+
     this.at += 1;
     if (!this.take('[')) return { name };
+
     const from = this.at;
     const value = this.comma();
     const text = this.tokens.slice(from, this.at).join('');
     if (!this.take(']')) throw this.createError('bad array subscript');
+
     return { name, index: /^[A-Za-z_]\w*$/.test(text) ? text : String(value) };
   }
 

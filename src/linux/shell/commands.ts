@@ -86,10 +86,13 @@ export class SimpleCommandRunner {
     const { shell } = this;
     shell.standard = io;
     shell.place = node.pos;
+
     const alias = this.aliasOf(node);
     if (alias !== undefined) return yield* this.aliased(node, alias, io);
+
     const { source } = shell;
     yield* beforeCommand(shell, io, () => formatShellCommand(node, source));
+
     const { argv, declared } = yield* this.words(node);
     if (shell.isChildInterrupted) yield* handlePendingSignals(shell, io);
     if (argv.length === 0) {
@@ -98,11 +101,13 @@ export class SimpleCommandRunner {
       yield* expandPrefixAssignments(shell, node.prefix, (change) => printXtrace(shell, io, () => [change.shown]));
       return yield* withRedirections(shell, node.redirects, io, () => returnStatus(shell.substituted ?? 0));
     }
+
     const changes = yield* expandPrefixAssignments(shell, node.prefix);
     yield* printXtrace(shell, io, () => [
       ...changes.map((change) => change.shown),
       ...formatTraceLines(argv, declared),
     ]);
+
     const isLasting = argv.length === 1 && argv[0] === 'exec';
     const status = yield* withRedirections(
       shell,
@@ -201,8 +206,10 @@ export class SimpleCommandRunner {
     const [name = '', ...args] = argv;
     shell.standard = io;
     spendWork(workCosts.command);
+
     const wait = shell.machine.beforeCommand?.(argv) ?? shell.tasks.observer?.onCommand(shell, argv);
     if (wait) yield wait;
+
     const restore = shell.variables.remember(changes.map((change) => change.name));
     for (const change of changes) {
       try {
@@ -214,6 +221,7 @@ export class SimpleCommandRunner {
         io.err.push(shell.formatError(error.message));
       }
     }
+
     try {
       if (shell.functions.has(name)) return yield* this.function(name, args, io);
       const builtin = shell.builtin(name);
@@ -264,9 +272,11 @@ export class SimpleCommandRunner {
     const { shell } = this;
     const definition = shell.functions.get(name);
     if (!definition) return 127;
+
     const { args: before, source, place, loops } = shell;
     const most = Number(shell.variables.get('FUNCNEST')) || Number.POSITIVE_INFINITY;
     if (shell.depth >= most) throw new ExpansionError(`${name}: maximum function nesting level exceeded (${most})`, 1);
+
     const frame = { name, file: definition.file, isFunction: true, from: { source, place } };
     shell.args = args;
     shell.source = definition.source;

@@ -339,6 +339,7 @@ export class ShellEvaluator implements LoopEvaluator {
     const head = `case ${node.word.text} in`;
     yield* beforeCommand(this.shell, io, () => `${head} `);
     yield* printXtrace(this.shell, io, () => [head]);
+
     const word = yield* expandToString(this.shell, node.word);
     let status = 0;
     let falls = false;
@@ -351,6 +352,7 @@ export class ShellEvaluator implements LoopEvaluator {
       if (terminator !== ';&' && terminator !== ';;&') return status;
       falls = terminator === ';&';
     }
+
     return status;
   }
 }

@@ -118,6 +118,7 @@ function* sliceElements(
     ? value.flatMap((one, i) => (one === undefined ? [] : [i]))
     : whole.map((_, i) => i);
   const first = from < 0 ? (places.at(-1) ?? -1) + 1 + from : from;
+
   // Arrays can be sparse, so the offset refers to indexes and not to positions.
   const start = places.filter((place) => place < first).length;
   return first < 0 ? [] : whole.slice(start, length === undefined ? undefined : start + length);
@@ -135,16 +136,19 @@ function* parameterPieces(shell: Shell, part: ParameterExpansionPart, inQuotes: 
     listOf(shell, parameter).length === 0
   )
     throw new ExpansionError(`${parameter}: unbound variable`, 1);
+
   if (prefix === '#')
     return [
       piece(String(all ? listOf(shell, parameter).length : characterCount((yield* parameterText(shell, part)) ?? ''))),
     ];
+
   if (prefix === '!' && isAllElementsIndex(index))
     return [multiFieldPiece(shell, keysOf(shell, parameter), index?.value === '*', inQuotes)];
   if (prefix === '!' && operation?.type === 'Names') {
     const names = shell.variables.names().filter((name) => name.startsWith(parameter));
     return [multiFieldPiece(shell, names, operation.operator === '*', inQuotes)];
   }
+
   if (all) {
     const star = parameter === '*' || index?.value === '*';
     const list = listOf(shell, parameter);
@@ -157,6 +161,7 @@ function* parameterPieces(shell: Shell, part: ParameterExpansionPart, inQuotes: 
       return [multiFieldPiece(shell, changed, star, inQuotes)];
     }
   }
+
   return yield* scalarPieces(shell, part, all, inQuotes);
 }
 
@@ -205,12 +210,14 @@ function* scalarPieces(
       throw new ExpansionError(`${parameter}${index ? `[${index.text}]` : ''}: unbound variable`);
     return [piece(value ?? '')];
   }
+
   if (operation.type === 'Transform') {
     const marks = declareFlagsOf(shell.variables.find(parameter) ?? { value });
     const operator = yield* expandToString(shell, operation.operand);
     if (operator === 'a') return [piece(marks)];
     if (operator === 'A') return [piece(formatAssignment(parameter, value, marks))];
   }
+
   if (operation.type !== 'Default') return [piece(yield* applyParameterOperation(shell, value ?? '', operation))];
   const result = yield* applyDefault(shell, parameter, value, operation, inQuotes);
   return typeof result === 'string' ? [piece(result)] : result;

@@ -51,6 +51,7 @@ export function splitFields(shell: Shell, pieces: readonly WordSegment[]): Shell
     } else if (piece.split) addSplit(piece.text);
     else if (piece.text !== '' || piece.quoted) add(piece.text, piece.quoted);
   }
+
   end();
   return fields;
 }

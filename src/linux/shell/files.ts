@@ -96,16 +96,19 @@ export class HostFiles implements ShellFileSystem {
   names(path: string): string[] | undefined {
     const real = this.real(path);
     if (real === undefined || !this.entry(real)?.directory || !this.may(real, 'r')) return undefined;
+
     const prefix = real === '/' ? '/' : `${real}/`;
     const names = new Set<string>();
     for (const other in this.host.files)
       if (other.startsWith(prefix) && other.length > prefix.length)
         names.add(textBefore(other.slice(prefix.length), '/'));
+
     for (const name of [
       ...listBaseDirectory(this.host, real),
       ...(real.startsWith('/proc') ? listProcDirectory(this.proc(), real) : []),
     ])
       names.add(name);
+
     for (const name of this.installedIn(real))
       if (!names.has(name) && this.entry(resolveShellPath(real, name))) names.add(name);
     return [...names].sort();
@@ -124,15 +127,18 @@ export class HostFiles implements ShellFileSystem {
     if (file?.special) return;
     if (file?.directory) throw new FileError('EISDIR');
     if (file ? !this.may(real, 'w') : !this.mayChange(real)) throw new FileError('EACCES');
+
     const setting = sysctlNameForPath(real);
     if (setting !== undefined) {
       if (this.host.kernel) setParameter(this.host.kernel, setting, text.trim());
       recordSysctlNotices(this.host);
       return;
     }
+
     checkStorageLimit('cluster', file?.text ?? '', text, () =>
       measureStoredFiles(this.options.hosts?.() ?? [this.host]),
     );
+
     const {
       size: _,
       taken: __,
@@ -149,17 +155,21 @@ export class HostFiles implements ShellFileSystem {
   fill(path: string, size: number, mode?: FillMode): number {
     if (this.stat(path)?.special) return size;
     if (mode === 'extend') checkStreamLimit('cluster', size);
+
     const before = this.stat(path)?.taken ?? 0;
     const free = rootDiskOf(this.host).available * 1024 + before;
     if (mode === 'whole' && size > free) return free;
+
     const written = mode === 'sparse' ? size : Math.min(size, free);
     this.write(path, mode === 'extend' ? this.read(path) : '');
+
     const real = this.real(path) as string;
     this.host.files[real] = {
       ...(this.entry(real) as HostFile),
       size: written,
       taken: mode === 'sparse' ? Math.min(before, size) : written,
     };
+
     return written;
   }
 
@@ -191,8 +201,10 @@ export class HostFiles implements ShellFileSystem {
     const { real: source } = this.found(from, false);
     const target = this.resolveNewPath(to);
     if (!this.mayChange(source) || !this.mayChange(target)) throw new FileError('EACCES');
+
     const there = this.entry(target);
     if (there?.directory && this.hasEntries(target)) throw new FileError('ENOTEMPTY');
+
     const own = Object.keys(this.host.files).filter((path) => path.startsWith(`${source}/`));
     const moved = [...new Set([source, ...own, ...listBasePathsBelow(this.host, source)])].map(
       (path) => [path, this.entry(path) as HostFile] as const,

@@ -18,12 +18,15 @@ export function findProgramPath(shell: Shell, name: string): string | undefined 
       : programAt(shell, name)
         ? name
         : undefined;
+
   const { found } = shell;
   const directories = shell.variables.get('PATH') ?? '';
   if (found.path !== directories) found.programs.clear();
   found.path = directories;
+
   const known = found.programs.get(name);
   if (known !== undefined && programAt(shell, known)) return known;
+
   const path = searchPath(shell, directories, name);
   if (path !== undefined) found.programs.set(name, path);
   return path;
@@ -75,9 +78,11 @@ const commandForFile =
     const program = parseExecutableName(text);
     const copied = program === undefined ? undefined : programInFile(call.shell, program);
     if (copied) return copied(call);
+
     const [, interpreter, flags = ''] = /^#!\s*(?:\S*\/env +)?(?:\S*\/)?([\w.]+)(.*)/.exec(text) ?? [];
     const other = interpreter === undefined || interpreter.endsWith('sh') ? undefined : interpreter;
     if (other !== undefined) return runInterpreter(call, other, [...flags.split(/\s+/).filter(Boolean), path]);
+
     // A script without an interpreter line is run by the calling shell.
     const caller = call.shell.machine.errorFormatter || call.shell.options.has('dash') ? 'sh' : 'bash';
     return runScript(call, text, path, call.args, { program: interpreter ?? caller, file: path });
@@ -159,6 +164,7 @@ export function findProgram(shell: Shell, name: string): ShellCommand | CommandL
     if (found?.directory) return { problem: `${name}: Is a directory`, status: 126 };
     if (path === undefined) return { problem: `${name}: Permission denied`, status: 126 };
   }
+
   if (path === undefined) return shell.machine.fallbackProgram?.() ?? commandNotFound(shell, name);
   const text =
     files.stat(shell.resolve(path)) !== undefined && files.allows(shell.resolve(path), 'r') ? shell.readFile(path) : '';
@@ -169,6 +175,7 @@ export function findProgram(shell: Shell, name: string): ShellCommand | CommandL
       problem: `${name}: ${shell.machine.errorFormatter ? 'No such file or directory' : 'cannot execute: required file not found'}`,
       status: 127,
     };
+
   const program = parseExecutableName(text);
   // On the user's real filesystem, a binary with the name of a simulated program is a different program; the simulated
   // one takes precedence.
@@ -177,6 +184,7 @@ export function findProgram(shell: Shell, name: string): ShellCommand | CommandL
     return /^[\w.+-]+$/.test(program)
       ? reportUnsimulated(program)
       : { problem: `${path}: cannot execute binary file: Exec format error`, status: 126 };
+
   const installed = isScript ? undefined : programAt(shell, path);
   return installed ? withHelpAndVersion(path, installed) : commandForFile(path);
 }

@@ -84,6 +84,7 @@ export function resumeFromCheckpoint(
   for (const { command } of commands.slice(0, head.statement))
     if (command.type === 'Function')
       shell.functions.set(command.name.text, { body: command.body, source: shell.source, file: shell.file });
+
   const { cwd, status, began, nextPid, args, umask } = head;
   Object.assign(shell, { cwd, status, began, args, umask });
   shell.pids.next = nextPid;
@@ -93,9 +94,11 @@ export function resumeFromCheckpoint(
     shell.traps.set(signal, action);
     shell.machine.trapped?.(signal, action, shell);
   }
+
   for (const [name, variable] of Object.entries(head.variables)) {
     if (variable) shell.variables.put(name, deserializeVariable(variable));
     else shell.variables.unset(name);
   }
+
   return commands.slice(head.statement);
 }

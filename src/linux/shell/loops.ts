@@ -85,6 +85,7 @@ export class LoopRunner {
       io.err.push(shell.formatError(`\`${name}': not a valid identifier`));
       return 1;
     }
+
     const { source } = shell;
     const head = `for ${name}${node.wordlist ? ` in ${node.wordlist.map(({ pos, end }) => source.slice(pos, end)).join(' ')}` : ''}`;
     const words = yield* this.listed(node.wordlist);
@@ -97,6 +98,7 @@ export class LoopRunner {
       shell.variables.set(name, word);
       return true;
     }
+
     return yield* this.loop(next, node.body, io);
   }
 
@@ -124,8 +126,10 @@ export class LoopRunner {
       hasFailed ||= value === undefined;
       return !hasFailed && value !== 0n;
     }
+
     this.shell.place = node.pos;
     yield* holds(node.initialize);
+
     const status = yield* this.loop(holds.bind(undefined, node.test), node.body, io, () => holds(node.update));
     return hasFailed ? 1 : status;
   }

@@ -7,6 +7,7 @@
 function formatFixed(value: number, digits: number): string {
   if (!Number.isFinite(value)) return Number.isNaN(value) ? 'nan' : value < 0 ? '-inf' : 'inf';
   const quick = value.toFixed(Math.min(digits, 100));
+
   // toFixed can differ from C only if the value is exactly halfway at this precision.
   if (Math.abs(value) < 1e21 && digits < 20 && !isHalf(value, digits)) return quick;
   const [whole, shift] = toBinaryFraction(Math.abs(value));
@@ -15,6 +16,7 @@ function formatFixed(value: number, digits: number): string {
   let rounded = scaled / unit;
   const rest = (scaled % unit) * 2n;
   if (rest > unit || (rest === unit && rounded % 2n === 1n)) rounded += 1n;
+
   const text = rounded.toString().padStart(digits + 1, '0');
   const cut = text.length - digits;
   return `${value < 0 || Object.is(value, -0) ? '-' : ''}${text.slice(0, cut)}${digits > 0 ? `.${text.slice(cut)}` : ''}`;
@@ -40,11 +42,13 @@ const exponential = (value: number, digits: number): string =>
 function formatGeneral(value: number, digits: number, keepsZeros: boolean): string {
   if (!Number.isFinite(value)) return formatFixed(value, 0);
   if (value === 0) return Object.is(value, -0) ? '-0' : '0';
+
   const count = digits === 0 ? 1 : digits;
   const power = Number(value.toExponential(Math.min(count - 1, 100)).split('e')[1]);
   const text =
     power < -4 || power >= count ? exponential(value, count - 1) : formatFixed(value, Math.max(0, count - 1 - power));
   if (keepsZeros || !text.includes('.')) return text;
+
   const [mantissa = '', exponent] = text.split('e');
   return mantissa.replace(/\.?0+$/, '') + (exponent === undefined ? '' : `e${exponent}`);
 }

@@ -143,14 +143,17 @@ export function removeMatchingAffix(value: string, operator: string, pattern: st
     );
     return cut === undefined ? value : isFront ? value.slice(cut) : value.slice(0, cut);
   }
+
   const source = globToRegexSource(pattern);
   if (isLong)
     return isFront
       ? value.slice(findMatch(`^${source}`, value)?.end ?? 0)
       : value.slice(0, findMatch(`${source}$`, value)?.index);
+
   const isPerl = true;
   if (isFront)
     return value.slice(findMatch(`^${source.replaceAll('[\\s\\S]*', '[\\s\\S]*?')}`, value, { isPerl })?.end ?? 0);
+
   return findMatch(`^([\\s\\S]*)${source}$`, value, { isPerl })?.groups[1] ?? value;
 }
 
@@ -256,15 +259,18 @@ function range(from: string, to: string, by: string | undefined): string[] | und
   const step = Math.abs(Number(by ?? 1)) || 1;
   const numbers = /^-?\d+$/.test(from) && /^-?\d+$/.test(to);
   if (!numbers && !(/^[a-zA-Z]$/.test(from) && /^[a-zA-Z]$/.test(to))) return undefined;
+
   const [a, b] = numbers ? [Number(from), Number(to)] : [from.charCodeAt(0), to.charCodeAt(0)];
   const width = numbers && (/^-?0\d/.test(from) || /^-?0\d/.test(to)) ? Math.max(from.length, to.length) : 0;
   const count = Math.floor(Math.abs(b - a) / step) + 1;
   checkCount(count);
+
   const out: string[] = [];
   for (let n = a; a <= b ? n <= b : n >= b; n += a <= b ? step : -step) {
     const padded = n < 0 ? `-${String(-n).padStart(width - 1, '0')}` : String(n).padStart(width, '0');
     out.push(numbers ? padded : String.fromCharCode(n));
   }
+
   return out;
 }
 
@@ -333,6 +339,7 @@ function findBraceExpression(text: string): { from: number; to: number; pieces: 
 export function expandBraces(text: string): string[] {
   const found = findBraceExpression(text);
   if (!found) return [text];
+
   const before = text.slice(0, found.from);
   const after = text.slice(found.to + 1);
   const pieces = found.pieces.flatMap((piece) => expandBraces(piece));

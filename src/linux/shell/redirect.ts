@@ -86,19 +86,23 @@ function* apply(shell: Shell, one: Redirection, open: RedirectionState): ShellPr
     descriptors.set(number ?? 0, new TextSource(yield* expandHereText(shell, one)));
     return;
   }
+
   const target = yield* expandTarget(shell, one.target);
   if ((one.operator === '>&' || one.operator === '<&') && (/^\d+-?$/.test(target) || target === '-')) {
     duplicate(descriptors, number ?? (one.operator === '>&' ? 1 : 0), target);
     return;
   }
+
   if (one.operator === '<') {
     descriptors.set(number ?? 0, openForReading(shell, target));
     return;
   }
+
   if (one.operator === '<>') {
     descriptors.set(number ?? 0, openReadWrite(shell, target, open));
     return;
   }
+
   const isBoth = one.operator === '&>' || one.operator === '&>>' || (one.operator === '>&' && number === undefined);
   const sink = openForWriting(shell, target, one.operator.endsWith('>>'), one.operator !== '>|', open);
   descriptors.set(number ?? 1, sink);

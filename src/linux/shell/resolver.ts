@@ -77,11 +77,14 @@ export function queryDnsServer(
     reached.talk?.exchanges.push({ request, ...(answer ? { answer } : {}) });
     return reached.outcome;
   }
+
   if (!reached.converse) return 'refused';
   const answer = reached.converse(request);
+
   // Programs simulated by older versions recorded no response for a nonexistent name.
   if (!answer) return query.types.map(() => ({ status: 'NXDOMAIN', answers: [] }));
   if (answer.status === 0) return 'refused';
+
   const messages = answer.status === 200 ? (JSON.parse(answer.body) as DnsMessage[]) : [];
   return messages.length === 0 || messages.some(({ took = 0 }) => took >= dnsTimeouts.once) ? 'timeout' : messages;
 }
@@ -166,8 +169,10 @@ export function* resolveHostname(
 ): ShellProgram<ResolvedHost | 'unknown' | 'silent'> {
   const { machine } = call.shell;
   if (isIPv4Literal(name)) return { name, addresses: [name] };
+
   const known = inHosts(tryReadFile(machine.files, '/etc/hosts'), name);
   if (known) return known;
+
   const network = networkEnvironmentOf(call);
   const resolver = readResolverConfig(machine);
   const connections = resolver.servers.map((server) =>
@@ -178,6 +183,7 @@ export function* resolveHostname(
   );
   if (took > 0) yield { for: 'instant', at: machine.now() + Math.min(took, timeoutMs) };
   if (took > timeoutMs) return 'silent';
+
   return host ?? (failure === 'notFound' ? 'unknown' : 'silent');
 }
 

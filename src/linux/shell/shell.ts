@@ -102,6 +102,7 @@ export class ShellInterpreter implements Shell {
         ...(options.options ?? []),
       ],
     );
+
     this.args = options.args ?? [];
     this.name = options.name ?? 'bash';
     this.calls = options.file === undefined ? [] : [{ name: 'main', file: options.file, isFunction: false }];
@@ -167,6 +168,7 @@ export class ShellInterpreter implements Shell {
     const child = this.subshell();
     child.indirection += 1;
     if (!this.options.has('inherit_errexit')) child.options.delete('errexit');
+
     const out = new CallbackSink((more) => {
       if (text.length > maxShellStringLength) throw new BrokenPipe();
       text += more;
@@ -176,6 +178,7 @@ export class ShellInterpreter implements Shell {
       { ...child.standard, out },
       script.source ?? source,
     );
+
     if (text.length > maxShellStringLength) throw allocationError(text.length);
     this.substituted = this.status;
     return text;
@@ -317,10 +320,13 @@ export class ShellInterpreter implements Shell {
         `${this.name}: line ${last}: warning: here-document at line ${first} delimited by end-of-file (wanted \`${open.delimiter}')\n`,
       );
     }
+
     const problem = findSyntaxError(text, script);
     if (!problem) return yield* this.script(script, io, text);
+
     if (problem.before.length > 0) yield* this.script({ ...script, commands: problem.before }, io, text);
     if (this.ended) return this.status;
+
     this.place = text.split('\n', problem.line - 1).join('\n').length + (problem.line > 1 ? 1 : 0);
     this.source = text;
     io.err.push(this.formatError(problem.problem));

@@ -20,12 +20,14 @@ export function inheritExecutionState(child: Shell, parent: Shell): void {
   child.jobs = [...parent.jobs];
   child.umask = parent.umask;
   for (const [number, stream] of parent.descriptors) child.descriptors.set(number, stream);
+
   // Ignored signals stay ignored in a subshell. Other traps run only in the shell that set them, unless an option
   // makes them inherited.
   const silent = ['EXIT', ...uninheritedTraps(parent)];
   for (const [signal, action] of parent.traps)
     if (action === '' || (/^(?:DEBUG|ERR|RETURN)$/.test(signal) && !silent.includes(signal)))
       child.traps.set(signal, action);
+
   child.substitutions = parent.substitutions;
   child.match = parent.match;
   child.pipeStatus = parent.pipeStatus;

@@ -24,23 +24,27 @@ function findUnexpectedToken(text: string, { message, pos }: { message: string; 
     const last = closingTokenPattern.exec(text.slice(0, pos))?.[1];
     if (last !== undefined && last !== 'then' && last !== 'do') return last;
   }
+
   const before = text.slice(0, pos);
   // A word in the position of `then` or `do`: after `]]` or `))`, or after a loop's word list.
   const early = /^expected '(?:then|do)'$/.test(message)
     ? /(?:\]\]|\)\)|\bfor\s+\w+(?:\s+in\b[^;\n]*)?[;\n])\s*([^\s;&|<>()]+)\s+$/.exec(before)?.[1]
     : undefined;
+
   // `echo (a)` starts like a function definition.
   const argument =
     message === "unexpected token ')'"
       ? /(?:^|[;&|\n]|\b(?:then|do|else)\s)\s*[^\s()]+\s*\(\s*([^\s()]+)[^()]*$/.exec(before)?.[1]
       : undefined;
   if (early ?? argument) return early ?? argument;
+
   // For empty braces or parentheses, the closing delimiter is the unexpected token.
   const rest = text.slice(/^expected command in/.test(message) ? pos + 1 : pos).replace(/^[ \t]+/, '');
   const next = /^(?:;;&?|;&|&&|\|\|?|[;&<>()]|\n|[^\s;&|<>()]+)/.exec(rest)?.[0];
   if (next !== undefined) return next === '\n' ? 'newline' : next;
   if (message === 'expected redirect target') return 'newline';
   if (message === "expected 'do'") return /;\s*([^\s;]+)[^;]*$/.exec(text)?.[1];
+
   return message.startsWith("expected '") && !message.includes('to close')
     ? closingTokenPattern.exec(text)?.[1]
     : undefined;
@@ -72,6 +76,7 @@ const closingDelimiters: readonly (readonly [RegExp, string])[] = [
 export function findSyntaxError(text: string, script: ParsedScript = parse(text)): ShellSyntaxProblem | undefined {
   const [error] = script.errors ?? [];
   if (!error) return undefined;
+
   const good = script.commands.filter(({ pos, end, command }) => end > pos && end <= error.pos && command.end > 0);
   // bash parses a whole line before running any of it.
   const rest = text.slice(good.at(-1)?.end ?? 0);
@@ -83,6 +88,7 @@ export function findSyntaxError(text: string, script: ParsedScript = parse(text)
     (script.errors ?? []).some(({ message }) => message.includes("']]'"))
   )
     return { before, line, problem: describeConditionError(text, error), status: 0 };
+
   if (error.message.startsWith('unterminated')) {
     const mark = closingDelimiters.find(([what]) => what.test(error.message))?.[1] ?? ')';
     return {
@@ -92,6 +98,7 @@ export function findSyntaxError(text: string, script: ParsedScript = parse(text)
       status: 2,
     };
   }
+
   const word = findUnexpectedToken(text, error);
   if (word === undefined)
     return {
@@ -100,6 +107,7 @@ export function findSyntaxError(text: string, script: ParsedScript = parse(text)
       problem: 'syntax error: unexpected end of file',
       status: 2,
     };
+
   return {
     before,
     line,

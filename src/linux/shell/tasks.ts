@@ -65,6 +65,7 @@ export class ShellTask {
     } finally {
       this.isMoving = false;
     }
+
     return true;
   }
 
@@ -297,6 +298,7 @@ export class TaskScheduler<Call> {
     const tasks = [...this.all].filter(({ isStopped }) => !isStopped);
     const requesters = tasks.filter(({ wait }) => wait && !internalWaits.has(wait.for));
     const timing = tasks.filter(({ wait }) => isTimedWait(wait));
+
     // A background task's request must not block a foreground task that has another wait pending, unless the request
     // completes immediately.
     const own = requesters.find(({ background }) => !background);
@@ -306,13 +308,16 @@ export class TaskScheduler<Call> {
       requester.reply(yield requester.wait as DriverWait);
       return;
     }
+
     const waits = timing.map(({ wait }) => wait as Extract<Wait, { for: 'change' | 'instant' }>);
     const isServing = this.serving.length > 0;
     if (waits.length === 0 && !isServing) throw new Error('the shell waits for itself');
+
     const first = Math.min(...waits.map(deadlineOf));
     if (isServing || waits.some((wait) => wait.for === 'change'))
       yield first === Number.POSITIVE_INFINITY ? { for: 'change' } : { for: 'change', until: first };
     else yield { for: 'instant', at: first };
+
     for (const task of timing)
       if (task.wait?.for === 'change' || deadlineOf(task.wait as (typeof waits)[0]) <= this.now())
         task.reply(undefined);

@@ -106,15 +106,19 @@ function* binary(shell: Shell, operator: string, left: Word, right: Word, not: s
     shell.match = found ? found.groups.map((text) => text ?? '') : [];
     return found !== undefined;
   }
+
   if (operator === '=' || operator === '==' || operator === '!=') {
     const pattern = yield* expandToPattern(shell, right);
     yield* traceComparison(formatTracedPattern(right, pattern));
     return compileGlob(pattern, shell.options.has('nocasematch')).test(a) === (operator !== '!=');
   }
+
   const b = yield* expandToString(shell, right);
   yield* traceComparison(b);
+
   const number = integerOperators[operator];
   if (!number) return stringOperators[operator]?.(a, b, shell) ?? false;
+
   const first = yield* reportArithmetic(shell, '[[', expandArithmetic(shell, a));
   const second = first === undefined ? undefined : yield* reportArithmetic(shell, '[[', expandArithmetic(shell, b));
   return first !== undefined && second !== undefined && number(first, second);
@@ -168,6 +172,7 @@ class TestArgumentParser {
     const { shell, words } = this;
     const [first, second, third] = words.slice(this.at, this.at + 3);
     if (first === undefined) throw new TestError('argument expected');
+
     this.at += 1;
     if (first === '!') return !this.primary();
     if (first === '(') {
@@ -175,6 +180,7 @@ class TestArgumentParser {
       if (words[this.at++] !== ')') throw new TestError("`)' expected");
       return value;
     }
+
     const length = third !== undefined && isBinary(second) ? 3 : second !== undefined && isUnary(first) ? 2 : 1;
     this.at += length - 1;
     return evaluateTestArgs(shell, [first, second, third].slice(0, length) as string[]);

@@ -93,11 +93,13 @@ export class ShellVariables {
   setElement(name: string, index: string, number: () => number, value: string): void {
     const variable = this.all.get(name) ?? { value: undefined };
     if (variable.readonly) throw new AssignmentError(`${name}: readonly variable`);
+
     this.all.set(name, variable);
     if (variable.value instanceof Map) {
       variable.value.set(index, value);
       return;
     }
+
     const list = Array.isArray(variable.value) ? variable.value : variable.value === undefined ? [] : [variable.value];
     const at = number();
     list[at < 0 ? list.length + at : at] = value;

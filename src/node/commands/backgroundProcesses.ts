@@ -21,9 +21,11 @@ export function* listenUntilKilled(call: CommandCall, port: number): ShellProgra
     )
   )
     return printToolError(call, 'Address already in use');
+
   if (port < 1024 && user !== 'root') return printToolError(call, 'Permission denied');
   const pid = nextPid(host);
   host.left = [...(host.left ?? []), { pid, argv: [call.name, ...call.args], user, since: machine.now(), port }];
+
   const isRunning = (): boolean => machine.host.left?.some((program) => program.pid === pid) ?? false;
   try {
     while (isRunning()) yield { for: 'change' };

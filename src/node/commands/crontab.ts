@@ -54,10 +54,12 @@ function* edit(call: CommandCall, path: string, user: string): ShellProgram<numb
   const copy = `/tmp/crontab.${machine.user}`;
   if (saved === undefined) call.err.push(`no crontab for ${user} - using an empty one\n`);
   machine.files.write(copy, before);
+
   const status = yield* runProgram(call, [...(call.env.VISUAL || call.env.EDITOR || 'editor').split(/\s+/), copy]);
   const text = readFile(machine.host, copy) ?? before;
   removeFile(machine.host, copy);
   if (status !== 0) return 1;
+
   call.err.push(text === before ? 'No modification made\n' : 'crontab: installing new crontab\n');
   return text === before ? 0 : install(call, path, user, text, copy);
 }
@@ -67,6 +69,7 @@ export const crontab: ShellCommand = defineTool(['u=', 'l', 'r', 'e'], function*
   const user = options.value('u') ?? machine.user;
   if (user !== machine.user && machine.user !== 'root') return fail(call, 'must be privileged to use -u');
   if (!loginUsers.includes(user)) return fail(call, `crontab:  user \`${user}' unknown`);
+
   const path = `/var/spool/cron/crontabs/${user}`;
   if (options.has('e')) return yield* edit(call, path, user);
   if (options.has('l') || options.has('r')) {
@@ -76,6 +79,7 @@ export const crontab: ShellCommand = defineTool(['u=', 'l', 'r', 'e'], function*
     else call.out.push(text);
     return 0;
   }
+
   const [source = '-'] = options.words;
   try {
     return install(call, path, user, source === '-' ? yield* readAll(call.input) : call.shell.readFile(source), source);

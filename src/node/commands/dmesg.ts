@@ -109,6 +109,7 @@ export const dmesg = defineTool(
         call,
         `${options.has('C') ? 'clear' : 'read'} kernel buffer failed: Operation not permitted`,
       );
+
     const messages = messagesOf(host);
     if (!options.has('C') && !options.has('W')) yield* write(call.out, formatMessages(messages, options));
     if (options.has('C') || options.has('c')) kernel.clearedAt = machine.now();

@@ -33,6 +33,7 @@ function outputOf({ args }: CommandCall, machine: HostMachine): { client: string
       client: `Client:\n Version:           ${version}\n OS/Arch:           linux/amd64\n`,
       server: `\nServer:\n Engine:\n  Version:          ${version}\n  OS/Arch:          linux/amd64\n`,
     };
+
   const counts = ' Containers: 0\n  Running: 0\n  Paused: 0\n  Stopped: 0\n Images: 0\n';
   const settings = ` Server Version: ${version}\n Cgroup Driver: systemd\n Cgroup Version: 2\n Kernel Version: ${machine.host.facts.kernelVersion}\n Name: ${machine.hostname}\n Docker Root Dir: /var/lib/docker\n`;
   return command === 'info'
@@ -48,6 +49,7 @@ export const docker: ShellCommand = syncCommand((call) => {
     out.push(`Docker version ${version}, build ${machine.host.packages?.['docker-ce-cli'] ? 'f52814d' : '297e128'}\n`);
     return 0;
   }
+
   const output = outputOf(call, machine);
   const error = output
     ? connectionError(machine)

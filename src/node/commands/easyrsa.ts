@@ -42,10 +42,12 @@ function prepareCertificate({ call, pki, options, operands }: EasyRsaRun, name: 
     throw new EasyRsaError(`Invalid value for --days: ${options.get('days')}`);
   if (!operands.includes('nopass'))
     throw new EasyRsaError('Encrypted keys are not simulated by cka-lab. Add the argument nopass.');
+
   const path = `${pki}/private/${name}.key`;
   const keys = loadSigningKeyPair(generateRsaKeyForPath(path), path);
   machine.files.write(path, keys.privateKey);
   machine.files.chmod(path, 0o600);
+
   const notBefore = Math.floor(machine.now() / 1000) * 1000;
   const serial = BigInt(`0x${createHash('md5').update(`${path}${notBefore}`).digest('hex')}`);
   return {
@@ -65,11 +67,13 @@ function* buildCa(run: EasyRsaRun): ShellProgram<void> {
     throw new EasyRsaError(
       'Unable to create a CA as you already seem to have one set up.\nIf you intended to start a new CA, run init-pki first.',
     );
+
   let name = options.get('req-cn') ?? 'Easy-RSA CA';
   if (!options.has('batch')) {
     call.out.push(`Common Name (eg: your user, host, or server name) [${name}]:`);
     name = (yield* readLine(call.input))?.line.trim() || name;
   }
+
   const fields = prepareCertificate(run, 'ca', name);
   files.write(`${pki}/ca.crt`, issueCertificate({ ...fields, issuer: fields.subject, isCA: true }));
   if (!files.stat(`${pki}/issued`)) files.makeDirectory(`${pki}/issued`);
@@ -91,16 +95,19 @@ function buildFull(run: EasyRsaRun, usage: KeyUsage): void {
     throw new EasyRsaError(
       "Error: didn't find a file base name as the first argument.\nRun easyrsa without commands for usage and commands.",
     );
+
   const [ca, caKey] = [`${pki}/ca.crt`, `${pki}/private/ca.key`].map((path) => tryReadFile(files, path));
   if (ca === undefined || caKey === undefined)
     throw new EasyRsaError(
       'Missing expected CA file: ca.crt (perhaps you need to run build-ca?)\nRun without commands for usage and command help.',
     );
+
   const path = `${pki}/issued/${name}.crt`;
   if (files.stat(path))
     throw new EasyRsaError(
       `Certificate file already exists. Aborting build to avoid overwriting this file.\nMatching file found at: ${path}`,
     );
+
   const names = readExtensions(new Map(), undefined, 'extension', [
     `subjectAltName=${options.get('subject-alt-name') ?? ''}`,
   ]);
@@ -113,6 +120,7 @@ function buildFull(run: EasyRsaRun, usage: KeyUsage): void {
     path,
     issueCertificate({ ...fields, ...names, ...signer, usages: ['digital signature', 'key encipherment', usage] }),
   );
+
   const until = formatOpensslDate(new Date(fields.notAfter).toISOString().replace('.000', ''));
   call.err.push(
     `Signature ok\nThe Subject's Distinguished Name is as follows\ncommonName            :ASN.1 12:'${name}'\nCertificate is to be certified until ${until} (${(fields.notAfter - fields.notBefore) / dayMs} days)\n\nWrite out database with 1 new entries\nDatabase updated\n`,
@@ -137,10 +145,12 @@ function* runEasyRsa(call: CommandCall): ShellProgram<void> {
     throw new EasyRsaError(
       `Unknown command '${command}'. The simulated commands are init-pki, build-ca, ${Object.keys(builders).join(' and ')}.`,
     );
+
   if (!call.shell.machine.files.stat(`${run.pki}/private`))
     throw new EasyRsaError(
       `EASYRSA_PKI does not exist (perhaps you need to run init-pki)?\nExpected to find the EASYRSA_PKI at: ${run.pki}\nRun easyrsa without commands for usage and command help.`,
     );
+
   return usage ? buildFull(run, usage) : yield* buildCa(run);
 }
 

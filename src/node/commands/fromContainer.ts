@@ -28,6 +28,7 @@ export function runForContainer(machine: HostMachine, { argv, env, cwd }: HostPr
       `Run it with "ssh ${machine.hostname}" instead.`,
     );
   }
+
   machine.environment.touch(machine.hostname);
   return result;
 }

@@ -17,6 +17,7 @@ export function humanDuration(ms: number): string {
   if (seconds < 60) return seconds === 1 ? '1 second' : `${seconds} seconds`;
   if (minutes < 60) return minutes === 1 ? 'About a minute' : `${minutes} minutes`;
   if (hours === 1) return 'About an hour';
+
   const [, name, size] = durationUnits.find(([limit]) => hours < limit) as (typeof durationUnits)[number];
   return `${Math.floor(hours / size)} ${name}`;
 }

@@ -215,6 +215,7 @@ export class SimulatedHostMachine implements HostMachine {
     if (!process) return false;
     if (this.user !== 'root' && this.user !== process.user) return 'refused';
     if (signal === '0') return true;
+
     sendSignal(host, process, signal, this.now());
     this.seen = undefined;
     this.environment.touch(this.hostname);

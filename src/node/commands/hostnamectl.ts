@@ -54,6 +54,7 @@ export const hostnamectl = defineSyncTool(['static', 'transient', 'pretty', 'no-
   if (/^(set-)?(icon-name|chassis|deployment|location)$/.test(verb)) return reportUnsimulated(call, verb);
   if (verb !== 'hostname' && verb !== 'set-hostname') return printSystemdError(call, `Unknown command verb ${verb}.`);
   if (name !== undefined) return setHostname(call, name, options);
+
   return verb === 'hostname'
     ? printResult(`${shell.machine.hostname}\n`)
     : printSystemdError(call, 'Too few arguments.');

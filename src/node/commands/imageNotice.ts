@@ -15,6 +15,7 @@ export const withImageNotice = (command: ShellCommand): ShellCommand =>
     });
     const status = yield* command(deriveCall(call, { err }));
     if (status === 0) return status;
+
     // Almost any word is a valid image name, so the image is the argument whose full name is in the error.
     const isSandbox = machineOf(call).environment.isSandbox?.();
     const isInError = (arg: string): boolean => errors.includes(parseImageReference(arg)?.name ?? arg);

@@ -35,14 +35,17 @@ export const ipvsadm = defineSyncTool(
     const { machine, kernel } = kernelOf(call);
     if (machine.user !== 'root')
       return printToolError(call, "Can't initialize ipvs: Permission denied (you must be root)");
+
     // ipvsadm loads the kernel module on demand.
     loadModule(kernel, 'ip_vs');
     if (options.has('C') || options.has('S')) return 0;
+
     const counters = (['stats', 'rate'] as const).find((name) => options.has(name));
     const which = options.has('c') ? 'connections' : (counters ?? 'plain');
     call.out.push(
       `${which === 'connections' ? '' : 'IP Virtual Server version 1.2.1 (size=4096)\n'}${headers[which]}${which === 'plain' ? virtualServers(machine) : ''}`,
     );
+
     return 0;
   },
 );

@@ -41,6 +41,7 @@ export function formatEntry(host: HostState, entry: JournalEntry, options: Reado
   const output = options.get('output') ?? 'short';
   const whole = structured[output];
   if (whole) return whole(journalFieldsOf(host, entry), at);
+
   const bootedAt = (): number =>
     boot === host.facts.bootID ? host.bootedAt : (host.journal?.find((each) => each.boot === boot)?.at ?? at);
   const unitName = from === 'systemd' ? 'init.scope' : `${unit}.service`;

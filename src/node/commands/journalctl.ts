@@ -145,8 +145,10 @@ function buildFilter(host: HostState, { options, units, fields }: JournalctlArgs
     times[name] = parseSystemdTimestamp(text, now);
     if (times[name] === undefined) return `Failed to parse timestamp: ${text}`;
   }
+
   const output = options.get('output');
   if (output !== undefined && !outputFormats.includes(output)) return `Unknown output format '${output}'.`;
+
   const level = options.get('priority');
   const levels = level
     ?.split('..')
@@ -157,6 +159,7 @@ function buildFilter(host: HostState, { options, units, fields }: JournalctlArgs
     ) ?? [7];
   if (levels.includes(-1)) return `Unknown log level ${level}`;
   if (!/^(\d*|all)$/.test(options.get('lines') ?? '')) return `Failed to parse lines '${options.get('lines')}'`;
+
   let grep: JournalFilter['grep'];
   try {
     grep = compileGrepPattern(options.get('grep'));
@@ -164,6 +167,7 @@ function buildFilter(host: HostState, { options, units, fields }: JournalctlArgs
     if (!isPatternError(error)) throw error;
     return `Bad pattern "${options.get('grep')}": ${error.message}`;
   }
+
   return {
     units,
     boot: selectBoot(host, options),
@@ -263,11 +267,13 @@ export const journalctl: ShellCommand = function* (call) {
   const parsedArgs = parseArgs(call.args);
   if (parsedArgs.unknownOption && isRealOption(call, parsedArgs.unknownOption))
     return reportUnsimulated(call, parsedArgs.unknownOption);
+
   const wanted = parsedArgs.fault ?? buildFilter(host, parsedArgs, machine.now());
   if (typeof wanted === 'string') {
     call.err.push(`${wanted}\n`);
     return 1;
   }
+
   const { options } = parsedArgs;
   if (vacuumOptions.some((name) => options.has(name))) return vacuum(call, host, options);
   if (options.has('disk-usage') || options.has('list-boots')) {
@@ -279,10 +285,12 @@ export const journalctl: ShellCommand = function* (call) {
     );
     return 0;
   }
+
   const count = resolveLineCount(options);
   const found = count === 0 ? [] : filterJournalEntries(host, wanted).slice(-count);
   const lines = formatEntries(host, options.has('reverse') ? found.toReversed() : found, options);
   if (lines.length === 0 && !options.has('follow') && !options.has('quiet')) lines.push('-- No entries --');
+
   const text = lines.map((line) => `${line}\n`).join('');
   if (['no-pager', 'follow'].some((option) => options.has(option))) yield* write(call.out, text);
   else yield* writeWithPager(call, text, options.has('pager-end') ? ['+G'] : []);

@@ -104,16 +104,19 @@ export const sysctl = defineSyncTool(sysctlOptions, (call, flags) => {
     call.out.push(paths.map((path) => `* Applying ${path} ...\n`).join(''));
     return paths.reduce((status, path) => applySysctlFile(settings, path) || status, 0);
   }
+
   if (flags.has('p'))
     return (words.length > 0 ? words : ['/etc/sysctl.conf']).reduce(
       (status, path) => applySysctlFile(settings, path) || status,
       0,
     );
+
   if (flags.has('a')) for (const name of Object.keys(kernel.parameters).sort()) show(name);
   else if (words.length === 0) {
     call.err.push('Usage:\n sysctl [options] [variable[=value] ...]\n');
     return 1;
   }
+
   return words.reduce((status, word) => processArgument(settings, word) || status, 0);
 });
 

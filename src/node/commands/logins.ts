@@ -93,6 +93,7 @@ export function* connectOverSsh(
     err.push(refusal);
     return undefined;
   }
+
   const [start] = environment.hosts();
   const address = lookUpInHostsFile(machine, name) ?? name;
   const host = isLocalAddress(address, machine)
@@ -107,15 +108,18 @@ export function* connectOverSsh(
     err.push(`ssh: ${reason}\n`);
     return undefined;
   }
+
   if (!host || host.awayUntil !== undefined) {
     yield { for: 'instant', at: machine.now() + connectTimeoutMs };
     err.push(`ssh: connect to host ${name} port ${port}: No route to host\n`);
     return undefined;
   }
+
   if (host.units.ssh?.active !== 'active' || port !== '22') {
     err.push(`ssh: connect to host ${name} port ${port}: Connection refused\n`);
     return undefined;
   }
+
   // Courses assume that every host can log in to every other, also as root.
   const isSandbox = environment.isSandbox?.();
   const isKnown = isSandbox || machine.host === start || host === machine.host || isKeyAuthorized(machine, host, user);
@@ -125,6 +129,7 @@ export function* connectOverSsh(
     else if (isSandbox) err.push(formatLimitNotice('ssh for other users', `Run "ssh ${host.name}" instead.`));
     return undefined;
   }
+
   return machine.as(user, host);
 }
 
@@ -162,9 +167,11 @@ function* runSsh(call: CommandCall, logins: TerminalLogins): ShellProgram<number
     err.push(`${fault === undefined ? '' : `${fault}\n`}${usage}`);
     return 255;
   }
+
   const isShell = command.length === 0 && input.terminal && !flags.includes('T');
   if (flags.includes('t') && !flags.includes('tt') && !input.terminal)
     err.push('Pseudo-terminal will not be allocated because stdin is not a terminal.\n');
+
   const target = yield* connectOverSsh(call, name, user, port, isShell);
   if (!target) return 255;
   if (!isShell) {
@@ -179,6 +186,7 @@ function* runSsh(call: CommandCall, logins: TerminalLogins): ShellProgram<number
     if (hasTerminal && !flags.includes('q')) err.push(`Connection to ${name} closed.\n`);
     return target.isGone ? 255 : status;
   }
+
   logins.enter(target, getUserAccount(user).home, true);
   return 0;
 }
@@ -250,6 +258,7 @@ function* runSudo(call: CommandCall, logins: TerminalLogins): ShellProgram<numbe
     err.push(refusal);
     return 1;
   }
+
   const target = machine.as(user);
   const set = words.slice(
     0,
@@ -273,12 +282,14 @@ function* runSudo(call: CommandCall, logins: TerminalLogins): ShellProgram<numbe
     logins.enter(target, start, asLogin, environment);
     return 0;
   }
+
   if (command.length === 0) {
     err.push(
       'usage: sudo -h | -K | -k | -V\nusage: sudo [-AbEHknPS] [-u user] [VAR=value] [-i | -s] [command [arg ...]]\n',
     );
     return 1;
   }
+
   const found = findProgram(
     new ShellInterpreter({ machine: target, environment, cwd: shell.cwd }),
     command[0] as string,
@@ -287,6 +298,7 @@ function* runSudo(call: CommandCall, logins: TerminalLogins): ShellProgram<numbe
     err.push(`sudo: ${found.problem}\n${found.notice ?? ''}`);
     return 1;
   }
+
   return yield* runInNewShell(
     call,
     target,
@@ -319,22 +331,26 @@ function* switchUser(call: CommandCall, logins: TerminalLogins): ShellProgram<nu
     err.push(`su: user ${user} does not exist or the user entry does not contain all the required fields\n`);
     return 1;
   }
+
   if (machine.user !== 'root') {
     out.push('Password: ');
     yield* readLine(input);
     err.push('su: Authentication failure\n');
     return 1;
   }
+
   // System accounts have no login shell.
   if (!hasLoginShell(machine.host, user) && withShell < 0) {
     out.push('This account is currently not available.\n');
     return 1;
   }
+
   const target = machine.as(user);
   const cwd = isLogin ? getUserAccount(user, machine.host).home : shell.cwd;
   const command = at < 0 ? undefined : (args[at + 1] ?? '');
   if (command !== undefined || !input.terminal)
     return yield* runInNewShell(call, target, command, cwd, buildLoginEnvironment(target), isLogin);
+
   logins.enter(target, cwd, isLogin);
   return 0;
 }

@@ -45,9 +45,11 @@ function* resolveOperand(call: CommandCall, word: string): ShellProgram<ScpLocat
   const here = machineOf(call);
   const [, target, named = ''] = /^([^/:]+):(.*)$/s.exec(word) ?? [];
   if (target === undefined) return { machine: here, remote: false, shown: word, path: call.shell.resolve(word) };
+
   const at = target.indexOf('@');
   const machine = yield* connectOverSsh(call, target.slice(at + 1), at < 0 ? here.user : target.slice(0, at));
   if (!machine) return undefined;
+
   const shown = named.replace(/^~(\/+|$)/, '') || '.';
   return { machine, remote: true, shown, path: resolveShellPath(getUserAccount(machine.user).home, shown) };
 }
@@ -85,6 +87,7 @@ function copyFile({ call, keep, quiet }: CopyOptions, from: ScpLocation, to: Scp
     )
   )
     return false;
+
   const isNew = !tryStat(to);
   if (
     !tryFileOperation(
@@ -94,6 +97,7 @@ function copyFile({ call, keep, quiet }: CopyOptions, from: ScpLocation, to: Scp
     )
   )
     return false;
+
   // A writable file owned by another user keeps its mode.
   const own = machine.user === 'root' || machine.files.stat(path)?.owner === machine.user;
   if (own && (isNew || keep)) machine.files.chmod(path, info.mode & (keep ? 0o777 : 0o755));
@@ -108,6 +112,7 @@ const climbsOnWindows = /(?:^|\\)\.\.(?:\\|$)/;
 function copyTree(copyOptions: CopyOptions, from: ScpLocation, to: ScpLocation): boolean {
   const info = tryStat(from);
   if (!info?.directory) return copyFile(copyOptions, from, to);
+
   // List the entries before copying, because the destination may be inside the source.
   const names = from.machine.files.names(from.path);
   if (!names)
@@ -117,6 +122,7 @@ function copyTree(copyOptions: CopyOptions, from: ScpLocation, to: ScpLocation):
         `${from.remote ? 'remote readdir' : 'local opendir'} "${from.shown}": Permission denied`,
       ) === 0
     );
+
   const { files } = to.machine;
   const isNew = !tryStat(to);
   const make = (): void => {
@@ -131,6 +137,7 @@ function copyTree(copyOptions: CopyOptions, from: ScpLocation, to: ScpLocation):
     )
   )
     return false;
+
   const copyEntry = (name: string): boolean =>
     from.remote && climbsOnWindows.test(name)
       ? printToolError(copyOptions.call, `Server sent suspect path "${name}" during readdir of "${from.shown}"`) === 0
@@ -152,6 +159,7 @@ function copySource(copyOptions: CopyOptions, from: ScpLocation, target: ScpLoca
           : `stat local "${from.shown}": No such file or directory`,
       ) === 0
     );
+
   if (info.directory && !recursive && from.remote)
     return printToolError(call, `download ${from.shown}: not a regular file`) === 0;
   const isDone =
@@ -163,6 +171,7 @@ function copySource(copyOptions: CopyOptions, from: ScpLocation, target: ScpLoca
       call,
       `failed to upload ${info.directory && recursive ? 'directory' : 'file'} ${from.shown} to ${target.shown}`,
     );
+
   return isDone;
 }
 
@@ -174,6 +183,7 @@ function* copyAll(call: CommandCall, options: ToolOptions): ShellProgram<number>
     );
     return 1;
   }
+
   const target = yield* resolveOperand(call, words.at(-1) as string);
   if (!target) return printToolError(call, 'Connection closed', 255);
   if (words.length > 2 && !tryStat(target)?.directory)
@@ -181,6 +191,7 @@ function* copyAll(call: CommandCall, options: ToolOptions): ShellProgram<number>
       call,
       `${target.shown}: ${tryStat(target) ? 'Not a directory' : 'No such file or directory'}`,
     );
+
   const copyOptions = { call, keep: options.has('p'), quiet: options.has('q') || !call.out.terminal };
   let status = 0;
   for (const word of words.slice(0, -1)) {
@@ -188,6 +199,7 @@ function* copyAll(call: CommandCall, options: ToolOptions): ShellProgram<number>
     if (!from) return printToolError(call, 'Connection closed', 255);
     if (!copySource(copyOptions, from, target, options.has('r'))) status = 1;
   }
+
   return status;
 }
 

@@ -42,6 +42,7 @@ export const who: ShellCommand = defineSyncTool(
       call.out.push(`${sessions.map(({ user }) => user).join(' ')}\n# users=${sessions.length}\n`);
       return 0;
     }
+
     if (options.has('H')) call.out.push(line('NAME', 'LINE', 'TIME             COMMENT'));
     if (options.has('b') || options.has('a')) call.out.push(line('', 'system boot', day(host.bootedAt)));
     if (options.has('r') || options.has('a')) call.out.push(line('', 'run-level 5', day(host.bootedAt)));
@@ -53,6 +54,7 @@ export const who: ShellCommand = defineSyncTool(
           )
           .join(''),
       );
+
     return 0;
   },
 );
@@ -114,6 +116,7 @@ export const last: ShellCommand = defineSyncTool(
     call.out.push(
       `${shown.join('')}\nwtmp begins ${dateText('%a %b %e %H:%M:%S %Y', Math.min(bootedAt, ...boots.map(({ from }) => from)))}\n`,
     );
+
     return 0;
   },
 );

@@ -92,9 +92,11 @@ function drawRandomArt(key: Buffer): string {
     y = Math.max(0, Math.min(height - 1, y + (step & 2 ? 1 : -1)));
     visits[y * width + x] = (visits[y * width + x] ?? 0) + 1;
   }
+
   const cells = visits.map((count) => symbols[Math.min(count, symbols.length - 1)]);
   cells[4 * width + 8] = 'S';
   cells[y * width + x] = 'E';
+
   const border = (title: string): string =>
     `+${`${'-'.repeat((width - title.length) >> 1)}${title}`.padEnd(width, '-')}+\n`;
   return (
@@ -118,6 +120,7 @@ function* generate(call: CommandCall, options: ToolOptions): ShellProgram<number
     err.push(`unknown key type ${type}\n`);
     return 255;
   }
+
   print(`Generating public/private ${type} key pair.\n`);
   const directory = `${env.HOME}/.ssh`;
   const path =
@@ -127,11 +130,13 @@ function* generate(call: CommandCall, options: ToolOptions): ShellProgram<number
   const file = shell.resolve(path);
   if (files.stat(file) && !(yield* prompt(call, `${path} already exists.\nOverwrite (y/n)? `)).startsWith('y'))
     return 1;
+
   const passphrase =
     options.value('N') ??
     (yield* prompt(call, 'Enter passphrase (empty for no passphrase): ')) +
       (yield* prompt(call, 'Enter same passphrase again: '));
   if (passphrase !== '') err.push(formatLimitNotice('a passphrase', 'The key is saved without one.'));
+
   const comment = options.value('C') ?? `${user}@${hostname}`;
   const key = generateKey(type, digestOf(Buffer.from(`${hostname} ${file} ${shell.machine.now()}`)));
   try {
@@ -148,9 +153,11 @@ function* generate(call: CommandCall, options: ToolOptions): ShellProgram<number
     err.push(`Saving key "${path}" failed: ${error.message}\n`);
     return 1;
   }
+
   print(
     `Your identification has been saved in ${path}\nYour public key has been saved in ${path}.pub\nThe key fingerprint is:\n${formatFingerprint(key.publicKey)} ${comment}\nThe key's randomart image is:\n${drawRandomArt(key.publicKey)}`,
   );
+
   return 0;
 }
 
@@ -164,10 +171,12 @@ function inspect({ shell, out, err, env }: CommandCall, options: ToolOptions): n
     err.push(text === undefined ? `${path}: No such file or directory\n` : `${path} is not a public key file.\n`);
     return 255;
   }
+
   const comment = /^ssh-\S+ \S+ (.*)/.exec(read(`${path}.pub`) ?? text ?? '')?.[1] ?? '';
   out.push(
     `${options.has('y') ? formatPublicKey(key, comment) : `${bitsOf(key)} ${formatFingerprint(key)} ${comment || 'no comment'} (${typeOf(key).toUpperCase()})`}\n`,
   );
+
   return 0;
 }
 

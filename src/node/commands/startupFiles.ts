@@ -14,10 +14,12 @@ export function startupScript({ host, user }: HostMachine, isLogin: boolean): st
   const source = (paths: readonly string[]): string[] => existing(paths).map((path) => `. ${singleQuoted(path)}`);
   const rc = source(['/etc/bash.bashrc', `${home}/.bashrc`]);
   if (!isLogin) return rc.join('\n');
+
   const environment = source(['/etc/environment']).map((command) => `set -a; ${command}; set +a`);
   const dropIns = (listDirectory(host, '/etc/profile.d') ?? [])
     .filter((name) => name.endsWith('.sh'))
     .map((name) => `/etc/profile.d/${name}`);
+
   // bash reads only the first of these that exists.
   const profile = existing(['.bash_profile', '.bash_login', '.profile'].map((name) => `${home}/${name}`)).slice(0, 1);
   return [...environment, ...source(['/etc/profile', ...dropIns]), ...rc, ...source(profile)].join('\n');

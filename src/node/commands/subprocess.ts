@@ -23,12 +23,14 @@ export function* runSubprocessOnHost(
   const { shell, input, out, err } = call;
   if (typeof findProgram(shell, command) !== 'function')
     return { status: 126, error: `exec: ${JSON.stringify(command)}: executable file not found in $PATH` };
+
   const tempDirectories = makeDirectories(call, directories);
   const child = shell.subshell();
   for (const [name, value] of Object.entries({ ...call.env, ...env })) {
     child.variables.set(name, value);
     child.variables.mark(name, { exported: true });
   }
+
   child.functions.clear();
   const status = yield* child.call([command, ...tempDirectories.map(({ path }) => path), ...args], {
     input,
@@ -41,5 +43,6 @@ export function* runSubprocessOnHost(
     for (const name of names) files.remove(`${path}/${name}`);
     files.remove(path);
   }
+
   return { status };
 }

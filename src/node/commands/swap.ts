@@ -46,6 +46,7 @@ export const swapon = defineSyncTool(['a|all', 's|summary', 'show=?', 'noheading
     if (kernel.swaps.length > 0) call.out.push(readFile(host, '/proc/swaps') ?? '');
     return 0;
   }
+
   if (options.has('show') || (areas.length === 0 && !isAll)) return printSwapTable(call, !options.has('noheadings'));
   for (const area of areas) {
     if (!isRoot(call)) return printError(call, `${area}: swapon failed: Operation not permitted`);
@@ -54,6 +55,7 @@ export const swapon = defineSyncTool(['a|all', 's|summary', 'show=?', 'noheading
     if (!kernel.swaps.includes(area)) kernel.swaps.push(area);
     else if (!isAll) return printError(call, `${area}: swapon failed: Device or resource busy`);
   }
+
   return 0;
 });
 
@@ -80,6 +82,7 @@ export const mkswap = defineSyncTool(['f|force', 'c|check', 'L|label='], (call, 
   const [area] = options.words;
   const fail = (text: string): number => Math.sign(printError(call, text));
   if (area === undefined) return fail("error: Nowhere to set up swap on?\nTry 'mkswap --help' for more information.");
+
   const { host, kernel, machine } = kernelOf(call);
   const path = call.shell.resolve(area);
   const file = machine.files.stat(path);
@@ -89,11 +92,13 @@ export const mkswap = defineSyncTool(['f|force', 'c|check', 'L|label='], (call, 
   if (kernel.swaps.includes(path)) return fail(`error: ${area} is mounted; will not make swapspace`);
   if (!path.startsWith('/dev/') && file.size < minimumSwapBytes)
     return fail('error: swap area needs to be at least 40 KiB');
+
   if (file.mode & 0o007)
     printError(
       call,
       `${area}: insecure permissions ${(file.mode & 0o7777).toString(8).padStart(4, '0')}, fix with: chmod 0600 ${area}`,
     );
+
   const kib = swapAreaKiB(host, path);
   const uuid = Buffer.from(seededBytes(16, 'swap', host.name, path, machine.now()))
     .toString('hex')
@@ -102,5 +107,6 @@ export const mkswap = defineSyncTool(['f|force', 'c|check', 'L|label='], (call, 
   call.out.push(
     `Setting up swapspace version 1, size = ${formatSize(kib, [' KiB', ' MiB', ' GiB'])} (${kib * 1024} bytes)\n${label}, UUID=${uuid}\n`,
   );
+
   return 0;
 });

@@ -49,6 +49,7 @@ export function formatTimeAgo(span: number): string {
   if (span >= 5 * minute) return `${whole(minute)}min ago`;
   if (span >= minute) return `${whole(minute)}min ${Math.floor((span % minute) / second)}s ago`;
   if (span >= second) return `${whole(second)}s ago`;
+
   return span > 0 ? `${span}ms ago` : 'now';
 }
 
@@ -91,13 +92,16 @@ export function parseSystemdTimestamp(text: string, now: Instant): Instant | und
   const midnight = now - (now % day);
   const word = getOwn({ now, today: midnight, yesterday: midnight - day, tomorrow: midnight + day }, text.trim());
   if (word !== undefined) return word;
+
   const relative = /^(?:-\s*(.+)|(.+?)\s+ago)$/.exec(text.trim());
   if (relative) {
     const span = parseTimespan(relative.slice(1).join(''));
     return span === undefined ? undefined : now - span;
   }
+
   const [, date, time] = /^(?:(\d{4}-\d\d-\d\d)[ T]?)?(\d\d:\d\d(?::\d\d)?)?(?:Z| UTC)?$/.exec(text.trim()) ?? [];
   if (!date && !time) return undefined;
+
   const at = Date.parse(`${date ?? iso(now).slice(0, 10)}T${time ?? '00:00'}${time?.length === 8 ? '' : ':00'}Z`);
   return Number.isNaN(at) ? undefined : at;
 }

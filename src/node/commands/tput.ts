@@ -43,6 +43,7 @@ export const tput = defineSyncTool(
       call.err.push('Usage: tput [options] [command]\n');
       return 2;
     }
+
     if (!(options.value('T') ?? call.env.TERM))
       return printToolError(call, 'No value for $TERM and no -T specified', 2);
     const [first = 0, second = 0] = parameters.map((text) => Number.parseInt(text, 10) || 0);
@@ -61,6 +62,7 @@ export const tput = defineSyncTool(
     };
     const text = getOwn(sequences, name) ?? getOwn<string>(computed, name);
     if (text === undefined) return printToolError(call, `unknown terminfo capability '${name}'`, 4);
+
     call.out.push(text);
     return 0;
   },

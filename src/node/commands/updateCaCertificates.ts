@@ -26,10 +26,12 @@ export const updateCaCertificates: ShellCommand = defineSyncTool(['f|fresh', 'v|
     err.push(`/usr/sbin/update-ca-certificates: 101: cannot create ${caBundlePath}.new: ${error.message}\n`);
     return 2;
   }
+
   const added = after.filter((pem) => !before.includes(pem));
   const removed = before.filter((pem) => !after.includes(pem));
   out.push(
     `${added.length} added, ${removed.length} removed; done.\nRunning hooks in /etc/ca-certificates/update.d...\ndone.\n`,
   );
+
   return 0;
 });

@@ -145,6 +145,7 @@ export function attachToMain(
   const image = imageOfStart(given);
   const launched = resolveLaunch(given, image);
   if ('startError' in launched) return launched;
+
   const { start } = launched;
   const createWorld = (options: WorldOptions): ContainerWorld => {
     if (!options.isMain) return worldBeside(given, undefined, command, options);
@@ -159,6 +160,7 @@ export function attachToMain(
   };
   const conversation = new Conversation({ now: at, isInteractive: terminal, createWorld });
   if (session) return conversation.type(session, input);
+
   const piped = [...(input === '' ? [] : [input]), null].map((value) => ({ at, value }));
   return conversation.run([], {
     command: start.argv,

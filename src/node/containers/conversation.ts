@@ -132,12 +132,15 @@ export class Conversation {
       return frame
         ? this.showPrompt(withLast(frames, { pendingInput: undefined, status: interrupted }))
         : { ...this.effects, ending: { at: this.now, code: interrupted } };
+
     if (reader) return this.reply(frames, reader, line === endOfInputKey ? null : `${line}\n`);
     if (line === endOfInputKey && !frame?.client)
       return this.run(frames, { command: 'exit', at: this.now, replies: [] });
+
     const text = line === endOfInputKey ? line : `${frame?.pendingInput ?? ''}${line}`;
     const current = withLast(frames, { pendingInput: undefined });
     if (frame?.client) return this.sendToClient(current, text);
+
     return isIncompleteCommand(text)
       ? this.showPrompt(withLast(frames, { pendingInput: `${text}\n` }))
       : this.run(current, { command: text, at: this.now, replies: [] });
@@ -180,6 +183,7 @@ export class Conversation {
       this.collect(world);
       return this.exit(frames, 0);
     }
+
     if (text !== undefined && repl.isIncomplete?.(text))
       return this.showPrompt(withLast(frames, { pendingInput: `${text}\n` }));
     const { ending } = runContainerArgv(world, [name, ...args], text ?? '');
@@ -187,6 +191,7 @@ export class Conversation {
     if (text === undefined && !failure) world.recordOutput('stdout', repl.greeting?.(world) ?? '');
     this.collect(world);
     if (failure) return this.exit(frames, failure);
+
     return this.showPrompt(
       withLast(frames, { client: [name, ...((text !== undefined && repl.after?.(args, text)) || args)] }),
     );

@@ -23,6 +23,7 @@ function* connect(call: CommandCall, options: ToolOptions): ShellProgram<string 
   const network = networkEnvironmentOf(call);
   const { address, isTemporary } = yield* network.lookUp(call, host);
   if (address === undefined) return `getaddrinfo ${isTemporary ? 'EAI_AGAIN' : 'ENOTFOUND'} ${host}`;
+
   const { outcome } = network.connect(call, { host, address, port });
   return outcome === 'open'
     ? undefined

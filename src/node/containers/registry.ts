@@ -176,6 +176,7 @@ export function lookUpImage(text: string): RegistryImage | { name: string; error
   const reference = parseImageReference(text);
   if (!reference)
     return { invalid: `couldn't parse image name "${text}": invalid reference format${formatUppercaseError(text)}` };
+
   const { repository, tag, name } = reference;
   const known = findRepository(repository)?.repository;
   if (!known) {
@@ -186,6 +187,7 @@ export function lookUpImage(text: string): RegistryImage | { name: string; error
       error: host in privateRegistries || publicHosts.includes(host) ? missingImage : unknownHost(name, host),
     };
   }
+
   if (tag && !known.tags.test(tag)) return { name, error: notFound(name) };
   const bytes =
     Math.round(known.megabytes * 1_048_576 * (/alpine|slim/.test(tag) ? 0.3 : 1)) +

@@ -84,10 +84,12 @@ export class ReplayLog {
     if (!this.isOpen) return ask();
     if (this.unrecordedWakeUp !== undefined) this.next = this.heard.push({ wokeAt: this.unrecordedWakeUp });
     this.unrecordedWakeUp = undefined;
+
     const place = this.next;
     // Nested calls made to compute the result are folded into this entry.
     if (this.isCaughtUp) this.heard.splice(place, Number.POSITIVE_INFINITY, ask() ?? null);
     this.next = place + 1;
+
     const recorded = this.heard[place];
     return (recorded === null ? undefined : recorded) as Result;
   }

@@ -179,8 +179,10 @@ export function execProblem(image: Image, name: string, files: ContainerFiles, d
   const problem = (reason: string): string => `exec: "${name}": ${reason}`;
   if (found?.directory) return problem('is a directory');
   if (found) return files.allows(path, 'x') ? undefined : problem('permission denied');
+
   const names = name.includes('/') ? [name, path] : [name];
   if (names.some((each) => hasProgram(image, each, (other) => files.peek(other)?.text))) return undefined;
+
   return problem(name.includes('/') ? `stat ${name}: no such file or directory` : 'executable file not found in $PATH');
 }
 
@@ -202,6 +204,7 @@ export function resolveLaunch(
   const argv = resolveEntrypointArgv(image, start.argv, start.file);
   const [name] = argv;
   if (name === undefined) return { startError: 'failed to generate spec: no command specified' };
+
   // The memory limit is too low even for the runtime's init process.
   if (start.memoryLimit !== undefined && start.memoryLimit < minMemoryBytes)
     return { startError: `${runcFailurePrefix}container init was OOM-killed (memory limit too low?)` };
@@ -215,6 +218,7 @@ export function resolveLaunch(
       start: withFields(start, { argv }),
       server: (begun) => exitIfDaemonized(withFields(own(begun), { serves: true }), begun),
     };
+
   // A process that is already running does not depend on its file any more.
   const problem = start.past && argv === start.argv ? undefined : findProblem();
   if (!problem) return { start: withFields(start, { argv }) };
@@ -224,6 +228,7 @@ export function resolveLaunch(
       start,
       server: (begun) => createFailingProgram(begun, 126, [`${start.argv[0]}: 47: exec: ${name}: Permission denied`]),
     };
+
   // A command that the entrypoint script cannot find causes exit code 127, not a start error.
   return {
     start,

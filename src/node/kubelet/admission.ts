@@ -85,6 +85,7 @@ const predicates: AdmitHandler = (attributes) => {
   const [short] = shortages;
   if (!short) return refusal;
   if (isCritical(attributes)) return refusal ?? preemptForCriticalPod(attributes, others, shortages);
+
   const { resource, requested, used, capacity } = short;
   return {
     reason: `OutOf${resource}`,
@@ -175,19 +176,24 @@ export function rejectIfInadmissible(
 ): { requeueAt: RequeueAt } | undefined {
   const { host, pod, isStatic, context } = attributes;
   if (isStatic && shown && remainsRejected(host, shown)) return { requeueAt: undefined };
+
   const refusal = pressure(attributes) ?? findRejection(attributes);
   if (!refusal) return undefined;
+
   const at = parseTime(shown?.metadata.creationTimestamp) + rejectionDelayMs;
   if (at > context.now) return { requeueAt: at };
+
   logRejection(attributes, refusal);
   if (host.runtime !== 'hollow')
     ifReachable(() =>
       recordEvent(context, 'kubelet', { involvedObject: pod, type: 'Warning', ...refusal, host: nodeNameOf(host) }),
     );
+
   if (shown)
     context.client.updateStatus('pods', shown, (draft) =>
       Object.assign(draft, { status: rejectedStatus(shown, refusal, context.now) }),
     );
+
   return { requeueAt: shown ? undefined : context.now + 10 * rejectionDelayMs };
 }
 

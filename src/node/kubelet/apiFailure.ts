@@ -25,6 +25,7 @@ export function logApiFailure(host: HostState, now: Instant): void {
         err: `cannot create certificate signing request: ${certificatesigningrequests}`,
       },
     );
+
   if (registration) {
     const [line, detail] = layer === 'authorization' ? [113, ', error getting existing node'] : [106, ''];
     log(backoffMs.registration, `kubelet_node_status.go:${line}`, `Unable to register node with API server${detail}`, {
@@ -35,6 +36,7 @@ export function logApiFailure(host: HostState, now: Instant): void {
     log(statusUpdateIntervalMs, 'kubelet_node_status.go:548', 'Error updating node status, will retry', {
       err: `error getting node "${node}": ${nodes}`,
     });
+
   if (leases)
     log(backoffMs.lease, 'controller.go:145', 'Failed to ensure lease exists, will retry', {
       err: leases,

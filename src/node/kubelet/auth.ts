@@ -35,6 +35,7 @@ function denialMessage(
 ): string | undefined {
   const flags = kubeletFlagsOf(host);
   const config = kubeletConfigOf(host);
+
   // A kubelet without any configuration belongs to a cluster saved by an old version, or has no simulated host.
   if (Object.keys(config).length === 0) return undefined;
   const { authentication, authorization } = config;
@@ -47,8 +48,10 @@ function denialMessage(
   const allowsAnonymous = (flags.get('anonymous-auth') ?? String(authentication?.anonymous?.enabled)) === 'true';
   if (user === anonymous && !allowsAnonymous) return 'Unauthorized';
   if ((flags.get('authorization-mode') ?? authorization?.mode ?? 'Webhook') !== 'Webhook') return undefined;
+
   const attributes = `(user=${user.name}, verb=${verb}, resource=nodes, subresource(s)=[proxy])`;
   if (host.apiError) return `Authorization error ${attributes}`;
+
   return caller.mayProxy(user, verb, nodeNameOf(host)) ? undefined : `Forbidden ${attributes}`;
 }
 

@@ -45,6 +45,7 @@ function installIssuedCertificate(host: HostState, issued: string, key: string, 
   const kubeconfig = flags.get('kubeconfig') ?? '';
   const bootstrap = flags.get('bootstrap-kubeconfig') ?? '';
   if (readFile(host, kubeconfig)?.trim()) return;
+
   const { server, authority = '' } = currentIn(readFile(host, bootstrap) ?? '', (file) => readFile(host, file));
   const text = formatKubeconfig({
     server,
@@ -79,9 +80,11 @@ export function ensureClientCertificate(host: HostState, context: ComponentConte
     return true;
   const hasKubeconfig = adoptKubeconfigCredentials(host, context.now);
   const pendingRequest = host.clientRequest;
+
   // If the certificate file was deleted, a running kubelet continues with the credentials that it has loaded.
   const client = hasKubeconfig && pendingRequest ? context.client : createBootstrapClient(host, context);
   if (!client) return hasKubeconfig;
+
   const csr = pendingRequest?.name ? client.find(csrResource, pendingRequest.name) : undefined;
   if (!pendingRequest || !csr) requestCertificate(host, client, context);
   else if (csr.status?.certificate) {
@@ -90,6 +93,7 @@ export function ensureClientCertificate(host: HostState, context: ComponentConte
     if (host.kubeletClient?.isBootstrap) host.kubeletClient = loadKubeletClient(host, context.now);
     return true;
   }
+
   return hasKubeconfig;
 }
 

@@ -21,6 +21,7 @@ export function loadKubeletClient(host: HostState, now: Instant): KubeletClient 
   if (host.runtime === 'hollow') return {};
   const flags = kubeletFlagsOf(host);
   if (!flags.get('kubeconfig')) return { isStandalone: true };
+
   const own = readHostKubeconfig(host, flags.get('kubeconfig'));
   const certificate =
     parseUnexpired(readFile(host, currentCertificatePath), now) ?? parseUnexpired(own?.certificate, now);
@@ -28,6 +29,7 @@ export function loadKubeletClient(host: HostState, now: Instant): KubeletClient 
   const bootstrap = isUsable ? undefined : readHostKubeconfig(host, flags.get('bootstrap-kubeconfig'));
   const config = bootstrap?.server ? bootstrap : own;
   if (!config?.server) return {};
+
   const { server, authority, isInsecure, token } = config;
   const pem = certificate?.pem ?? config.certificate;
   return {

@@ -81,10 +81,12 @@ function newSlot(sync: PodSyncContext, container: Container): ContainerSlot {
 function applyImageChange(sync: PodSyncContext, container: Container, slot: ContainerSlot): void {
   slot.image ??= container.image!;
   if (slot.image === container.image) return;
+
   slot.image = container.image!;
   for (const key of ['pull', 'pulled', 'retryAt', 'backoff', 'pullBackoff'] as const) delete slot[key];
   slot.waiting = { reason: 'ContainerCreating' };
   if (slot.again || !isRunning(slot, sync.now) || containerKindOf(sync.spec, container) === 'init') return;
+
   const message = `Container ${container.name} definition changed, will be restarted`;
   recordPodEvent(sync, { reason: 'Killing', message, container });
   stopContainerRun(sync, container, slot, sync.spec.terminationGracePeriodSeconds ?? 30);
@@ -95,12 +97,16 @@ function applyImageChange(sync: PodSyncContext, container: Container, slot: Cont
 export function finalizeExitedRun(sync: PodSyncContext, container: Container): void {
   const run = getOwn(sync.record.containers, container.name)?.run;
   if (!run?.exit || run.exit.at > sync.now || run.kept) return;
+
   if (run.exit.isPredicted) catchUpPod(sync);
   if (!run.exit) return;
+
   updateTask(run, { kept: true });
   if (run.startedAt === 0 || sync.host.runtime === 'hollow') return;
+
   if (run.exit.reason === 'OOMKilled') logOomKill(sync.host, run, run.exit.at);
   catchUpPod(sync);
+
   const message = readTerminationMessage(sync, container, run);
   if (message) recordTaskExit(run, { message, ...run.exit });
 }
@@ -198,17 +204,20 @@ function planRestart(sync: PodSyncContext, container: Container, slot: Container
   const run = slot.run as ContainerRun;
   const end = run.exit?.at ?? sync.now;
   const lasted = run.startedAt === 0 ? 0 : awakeBetween(sync.context, run.startedAt, end); // a run that failed to start has no start time
+
   const before = lasted > backoff.resetAfter || isBackoffForgotten(sync, run) ? undefined : slot.backoff;
   const delay = before === undefined ? 0 : before === 0 ? backoff.first : Math.min(before * 2, backoff.longest);
   slot.backoff = delay;
   slot.retryAt = end + Math.max(delay, exitDetectionMs);
   if (delay === 0) return;
+
   const { name, namespace } = sync.pod.metadata;
   const subject = `failed container ${container.name} in pod ${name}_${namespace}(${sync.record.uid})`;
   slot.waiting = {
     reason: 'CrashLoopBackOff',
     message: `back-off ${formatBackoff(delay)} restarting failed container=${container.name} pod=${name}_${namespace}(${sync.record.uid})`,
   };
+
   recordPodEvent(sync, { type: 'Warning', reason: 'BackOff', message: `Back-off restarting ${subject}`, container });
 }
 
@@ -243,6 +252,7 @@ function createAndStartContainer(
   syncVolumes(sync);
   // A restarted program must see what the other containers have written since its last run.
   if (slot.run) catchUpPod(sync);
+
   const { runtime, record } = sync;
   const { run: prepared, started } = prepareRun(sync, container, slot, env);
   const config =
@@ -254,6 +264,7 @@ function createAndStartContainer(
     if (slot.run.removed !== 'running') runtime.removeContainer(record, container.name);
     slot.restarts++;
   }
+
   const run = runtime.createContainer(slot, config ? { ...prepared, config } : prepared);
   if (sync.host.runtime !== 'hollow' && !record.manifest)
     record.sizes = { ...record.sizes, [container.name]: container.resources ?? {} };
@@ -263,6 +274,7 @@ function createAndStartContainer(
   delete slot.again;
   delete slot.pulled;
   recordPodEvent(sync, { reason: 'Created', message: 'Container created', container });
+
   const failure =
     sync.host.runtime === 'hollow'
       ? undefined
@@ -275,12 +287,14 @@ function createAndStartContainer(
     advanceContainer(sync, container);
     return;
   }
+
   recordPodEvent(sync, { reason: 'Started', message: 'Container started', container });
   if (started && !isStartFailure(started)) recordProgramOutcome(sync, run, started);
   if (!run.exit && !runPostStartHook(sync, container, run)) {
     stopContainerRun(sync, { ...container, lifecycle: undefined }, slot, sync.spec.terminationGracePeriodSeconds ?? 30);
     slot.waiting = { reason: 'PostStartHookError', message: 'PostStartHook failed' };
   }
+
   if (run.exit && run.exit.at > sync.now) sync.requeueTimes.push(run.exit.at);
   probeContainer(sync, container, slot);
 }

@@ -98,6 +98,7 @@ export function execIn(
   );
   const { now, record, host } = sync;
   catchUpPod(sync);
+
   const program = predictProgram(sync, container, run);
   const kernel = getKernelInfo(host, now, createUsageLookup(sync));
   const start = buildProgramStart(sync, container, run);
@@ -120,10 +121,12 @@ export function execIn(
     throw internalError(
       `Internal error occurred: error executing command in container: failed to exec in container: failed to start exec "${seededHex('exec', record.uid, now, ...command)}": ${result.startError}`,
     );
+
   const isNew = ({ at }: { at: number }): boolean => since === undefined || at > since.shown;
   const changes = result.changes.filter(isNew);
   const output = result.chunks.filter(isNew);
   persistFileChanges(sync, container, run, changes);
+
   const reloadSignal = program?.reloads
     ? result.signals.findLast(({ pid, signal, isOutside }) => pid === 1 && signal === 'HUP' && !isOutside)
     : undefined;
@@ -135,6 +138,7 @@ export function execIn(
     if (other) signalCompanion(sync, other, signal, at);
     else if (pid === 1) signalMainProcess(sync, container, slot, signal);
   }
+
   return buildExecResult(result, output, now, since);
 }
 
@@ -234,10 +238,13 @@ export function attachToContainer(
       : 'pod does not exist',
   );
   catchUpPod(at);
+
   const program = predictProgram(at, container, run);
   if (!program?.waits) return { follow: true };
+
   const typesAtTerminal = terminal && container.tty === true;
   if (input === undefined && !typesAtTerminal) return { wants: 'input', output: [], endsAt: at.now };
+
   const result = attachToMain(
     { ...buildProgramStart(at, container, run), runOnHost: hostRunnerOf(at) },
     {
@@ -250,12 +257,14 @@ export function attachToContainer(
     },
   );
   if ('startError' in result) throw internalError(result.startError);
+
   persistFileChanges(at, container, run, result.changes);
   updateTask(run, { asked: [...(run.asked ?? []), ...chunksToLines(result.chunks)] });
   if (result.ending) {
     const { code } = result.ending;
     recordTaskExit(run, { at: result.ending.at, code, reason: code === 0 ? 'Completed' : 'Error' });
   }
+
   return {
     output: [...result.chunks],
     endsAt: result.ending?.at ?? (result.session ? at.now : at.now + horizon),

@@ -54,8 +54,10 @@ export function ensureImage(sync: PodSyncContext, container: Container, slot: Co
   const { now, requeueTimes, context, record, host } = sync;
   if (context.hasPlaceholders?.() && providePlaceholder(sync, container, slot)) return true;
   if (slot.waiting.reason === 'ErrImagePull') return backOff(sync, container, slot);
+
   const image = lookUpImage(container.image!);
   if ('invalid' in image) return reportInvalidImageName(sync, container, slot, image.invalid);
+
   const refusal = 'error' in image ? undefined : getPullAuthError(image, registryCredentialsFor(sync));
   if (!slot.pull) {
     // An image that was pulled with credentials is not available to Pods that lack them.
@@ -79,16 +81,20 @@ export function ensureImage(sync: PodSyncContext, container: Container, slot: Co
       until: now + pickDuration(range, context.seed, 'pull', record.uid, container.name, slot.restarts),
     };
   }
+
   if (slot.pull.until > now) {
     requeueTimes.push(slot.pull.until);
     return false;
   }
+
   const took = durationText(slot.pull.until - slot.pull.from);
   delete slot.pull;
+
   const fetched = resolveImageFromHost(sync.host, container.image!, context);
   if ('error' in fetched) return reportPullFailure(sync, container, slot, fetched.error);
   if ('error' in image) return reportPullFailure(sync, container, slot, image.error);
   if (refusal) return reportPullFailure(sync, container, slot, refusal);
+
   if (!hasImage(sync, image.name)) storeImage(sync, image);
   slot.pulled = true;
   delete slot.pullBackoff;
@@ -97,6 +103,7 @@ export function ensureImage(sync: PodSyncContext, container: Container, slot: Co
     message: `Successfully pulled image "${container.image}" in ${took} (${took} including waiting). Image size: ${image.bytes} bytes.`,
     container,
   });
+
   return true;
 }
 
@@ -131,6 +138,7 @@ function reportPullFailure(sync: PodSyncContext, container: Container, slot: Con
     message: `Failed to pull image "${container.image}": ${error}`,
     container,
   });
+
   recordPodEvent(sync, { type: 'Warning', reason: 'Failed', message: 'Error: ErrImagePull', container });
   const notice = findImageNotice(container.image!, sync.context.isSandbox?.());
   if (notice) recordPodEvent(sync, { type: 'Warning', reason: 'NotSimulated', message: notice.trimEnd(), container });

@@ -69,6 +69,7 @@ export function resolvConf({ spec, pod, host }: PodSyncContext): string {
   const outside =
     readFile(host, getKubeletSetting(host, 'resolv-conf', 'resolvConf') ?? '/run/systemd/resolve/resolv.conf') ?? '';
   if (fromHost && !spec.dnsConfig) return outside;
+
   const namespace = pod.metadata.namespace ?? 'default';
   const searches: string[] = [
     ...(inCluster && domain ? [`${namespace}.svc.${domain}`, `svc.${domain}`, domain] : []),

@@ -87,6 +87,7 @@ function listenerOf(sync: PodSyncContext, port: number, at: number, isLoopback =
     const handleRequest = (request: ContainerRequest, getResponse: () => ContainerResponse): ContainerResponse => {
       const { isImagined } = request;
       mode.isReal = !isImagined;
+
       const { appends = [], ...response } = getResponse();
       mode.isReal = false;
       if ((run.memory !== undefined || program.counts) && !isImagined)

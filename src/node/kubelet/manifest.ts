@@ -32,13 +32,16 @@ function decodePod(text: string, isRunning: boolean): Pick<Pod, 'spec'> & { meta
   // Earlier releases accepted YAML in flow style, and the Pods that they started keep running.
   if (json && 'error' in json && !isRunning)
     throw new ConfigFileError(`couldn't get version/kind; json parse error: ${json.error}`);
+
   const document = parseWith(parseYaml, text);
   const meta = requireTypeMeta(document, json ? text : toCompactJson(document));
+
   // The kubelet registers only the core API group.
   if (meta.apiVersion !== 'v1' || !typeOfKind('', 'v1', meta.kind))
     throw notRegistered(meta, 'pkg/api/legacyscheme/scheme.go:30');
   if (meta.kind !== 'Pod')
     throw new ConfigFileError(`invalid pod: &core.${meta.kind}{TypeMeta:v1.TypeMeta{Kind:"", APIVersion:""}, ...}`);
+
   const schema = getSchemaByName(podType) as OpenApiSchema;
   const pod = parseWith(() => decode(document, podType, schema).value, text);
   applySchemaDefaults(pod, schema, podType);
@@ -74,6 +77,7 @@ function referencedResource(spec: PodSpec): string | undefined {
   if (spec.imagePullSecrets?.length || uses('secret') || volumes.some((volume) => volume.azureFile)) return 'secrets';
   if (uses('configMap')) return 'configmaps';
   if (spec.resourceClaims?.length) return 'resourceclaims';
+
   return Object.entries({ ...volumeReferences, ...projectionReferences }).find(([type]) => uses(type))?.[1];
 }
 
@@ -88,6 +92,7 @@ function toStaticPod(host: HostState, path: string, text: string): Pod {
     () => decodePod(text, hash in host.pods),
   );
   if (!metadata.name) throw new ConfigFileError('invalid pod: name is needed for the pod');
+
   const nodeName = nodeNameOf(host);
   const tolerations = (spec.tolerations ?? []).filter(
     ({ key, operator, effect }) => key || operator !== 'Exists' || effect !== 'NoExecute',
@@ -106,8 +111,10 @@ function toStaticPod(host: HostState, path: string, text: string): Pod {
   };
   const errors = [...validateMetadata(pod, { namespaced: true }), ...validatePod(pod)];
   if (errors.length > 0) throw new ConfigFileError(`invalid pod: [${errors.map(formatFieldError).join(' ')}]`);
+
   const resource = referencedResource(spec);
   if (resource) throw new ConfigFileError(`static pods may not reference ${resource}`);
+
   return pod;
 }
 
@@ -121,13 +128,16 @@ const cache = new Map<string, Map<string, Manifest>>();
 export function loadManifest(host: HostState, path: string): Manifest | undefined {
   const text = readFile(host, path);
   if (text === undefined) return undefined;
+
   if (cache.size > 100) cache.clear();
   const byLocation = cache.get(text) ?? new Map<string, Manifest>();
   cache.set(text, byLocation);
+
   const location = `${host.name} ${nodeNameOf(host)} ${path}`;
   if (!byLocation.has(location)) {
     const { value: pod, error } = tryLoad(() => toStaticPod(host, path, text));
     byLocation.set(location, { pod, error });
   }
+
   return byLocation.get(location);
 }

@@ -51,6 +51,7 @@ export function createManualSandbox(host: HostState, context: KubeletContext, co
     ip: 'ip' in network ? network.ip : '',
     config: buildSandboxConfig(sync),
   });
+
   host.pods[uid] = record;
   return uid;
 }
@@ -92,6 +93,7 @@ export function startManualContainer(
   const record = host.pods[uid] as HostPod;
   const run = getOwn(record.containers, name)?.run;
   if (!run) return undefined;
+
   const container = { name, image: run.image, command: run.argv };
   const sync = syncContextFor(host, context, record, {}, [container]);
   const { run: prepared, started } = prepareRun(sync, container, createSlot(), run.env);
@@ -99,6 +101,7 @@ export function startManualContainer(
     sync.runtime.startContainer(record, name, { error: started.startError });
     return started.startError;
   }
+
   sync.runtime.startContainer(record, name, { process: prepared });
   if (started) recordProgramOutcome(sync, run, started);
   return undefined;

@@ -102,6 +102,7 @@ export function configFileModeAt(sync: PodSyncContext, container: Container, pat
   const onHost = place && directory !== undefined ? fileAt(sync.host, pathOn(directory, place.inside)) : undefined;
   if (onHost) return executableMode(onHost).mode ?? 0o644;
   if (!place || !isConfigVolume(place.volume) || place.volume.image) return undefined;
+
   const { configMap, secret, downwardAPI, projected } = place.volume;
   const source = (configMap ?? secret ?? downwardAPI ?? projected)!;
   const items: (KeyToPath | DownwardAPIVolumeFile)[] = [
@@ -109,6 +110,7 @@ export function configFileModeAt(sync: PodSyncContext, container: Container, pat
     ...(projected?.sources ?? []).flatMap((each) => Object.values(each)),
   ].flatMap((each) => each?.items ?? []);
   const mode = items.find((item) => item.path === place.inside)?.mode ?? source.defaultMode ?? 0o644;
+
   // With fsGroup, all files are group-readable.
   return sync.spec.securityContext?.fsGroup === undefined ? mode : mode | 0o440;
 }

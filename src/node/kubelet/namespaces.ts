@@ -66,6 +66,7 @@ export function sharedNamespacesOf(
   const { host } = sync;
   const shared = visibleProcesses(sync, container);
   if (!shared) return networkOf(sync, run, 0);
+
   const { others, base } = shared;
   const before = Math.max(0, (run.pid ?? base + 1) - base - 1);
   const companions = (): SharedProcess[] =>

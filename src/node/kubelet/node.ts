@@ -306,8 +306,10 @@ export function syncNode(host: HostState, context: ComponentContext): Instant | 
   const { client, now } = context;
   const own = findOrRegisterNode(host, context);
   if (!own) return logMissingNode(host, now);
+
   let node = own;
   const wanted = labelsOf(host);
+
   // Every status update resets the architecture and the operating system. The hostname is only added.
   const { 'kubernetes.io/hostname': _, ...platform } = wanted;
   const labels = { ...wanted, ...node.metadata.labels, ...platform };
@@ -317,6 +319,7 @@ export function syncNode(host: HostState, context: ComponentContext): Instant | 
       draft.metadata.labels = labels;
       draft.metadata.annotations = { ...draft.metadata.annotations, [annotation]: 'true' };
     });
+
   const status = statusOf(host, node.status, now);
   recordNodeStatusEvents(host, node.status, status, context);
   if (!deepEqual(status, node.status))

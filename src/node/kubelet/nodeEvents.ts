@@ -58,6 +58,7 @@ export function recordNodeStatusEvents(
       recordStatusEvent(host, context, state);
     recordNodeEvent(host, context, 'NodeAllocatableEnforced', 'Updated Node Allocatable limit across pods');
   }
+
   const known = before?.nodeInfo?.bootID;
   const bootID = after.nodeInfo!.bootID;
   if (known && known !== bootID)
@@ -68,6 +69,7 @@ export function recordNodeStatusEvents(
       `Node ${nodeNameOf(host)} has been rebooted, boot id: ${bootID}`,
       'Warning',
     );
+
   const isLowOnMemory = statusIn(after, 'MemoryPressure') === 'True';
   if (isLowOnMemory !== (statusIn(before, 'MemoryPressure') === 'True'))
     recordStatusEvent(host, context, isLowOnMemory ? 'NodeHasInsufficientMemory' : 'NodeHasSufficientMemory');

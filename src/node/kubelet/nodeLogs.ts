@@ -38,6 +38,7 @@ function formatJournalLine(host: HostState, { at, from, pid, text }: JournalEntr
 function queryJournal(host: HostState, unit: string, query: QueryLookup): string | undefined {
   const entries = readJournal(host).filter((entry) => entry.unit === unit.replace(/\.service$/, ''));
   if (entries.length === 0) return undefined;
+
   const since = Date.parse(query('sinceTime') ?? '');
   const until = Date.parse(query('untilTime') ?? '');
   const source = query('pattern') ?? '';
@@ -48,6 +49,7 @@ function queryJournal(host: HostState, unit: string, query: QueryLookup): string
   } catch (error) {
     return `pattern: Invalid value: ${JSON.stringify(source)}: ${errorMessage(error)}\n`;
   }
+
   const lines = entries
     .filter(({ at, text }) => !(at < since || at > until) && pattern.test(text))
     .map((entry) => formatJournalLine(host, entry));

@@ -46,8 +46,10 @@ function asLastSynced(pod: Pod, record: HostPod): Pod {
 export function syncPodOffline(host: HostState, record: HostPod, context: KubeletContext): RequeueAt {
   const { cache } = context;
   if (!cache || record.manifest || !record.mounted || !isAdmitted(host, record)) return undefined;
+
   const pod = ifReachable(() => cache.find('pods', record.name, record.namespace));
   if (pod?.metadata.uid !== record.uid || isPodTerminal(pod)) return undefined;
+
   const client = createOfflineClient(cache);
   const sync = createPodSyncContext(host, asLastSynced(pod, record), record, { ...context, client });
   advancePod(sync);

@@ -32,6 +32,7 @@ function findFreeAddress(
 ): string | undefined {
   const prefix = parseIpPrefix(String(range ?? ''));
   if (!prefix) return undefined;
+
   const taken = new Set(Object.values(host.pods).map((pod) => pod.sandbox?.ip));
   const { bits } = networkOf(prefix);
   const count = 2 ** (32 - prefix.length) - reserved.first - reserved.last;
@@ -42,6 +43,7 @@ function findFreeAddress(
     const address = formatIpAddress({ ...prefix, bits: bits + BigInt(reserved.first + ((start + i) % count)) });
     if (!taken.has(address)) return address;
   }
+
   return undefined;
 }
 
@@ -92,13 +94,17 @@ function calico({ host, context, config }: CniRequest): string {
     throw new PluginError(
       `stat ${nodename}: no such file or directory: check that the calico/node container is running and has mounted /var/lib/calico/`,
     );
+
   const client = context.as?.(accountIn(readFile(host, String(config.kubernetes?.kubeconfig ?? '')))) ?? context.client;
   ifReachable(() => checkDatastoreAccess(client));
+
   const known = ifReachable(() => blocksOf(client, nodeNameOf(host)));
   if (!known) throw new PluginError('error getting ClusterInformation: connection is unauthorized: Unauthorized');
+
   const free = (block: string | undefined): string | undefined => findFreeAddress(host, block, { first: 1, last: 0 });
   const address = known.map(free).find(Boolean) ?? free(ifReachable(() => claimBlock(client, nodeNameOf(host))));
   if (!address) throw new PluginError('failed to request IPv4 addresses: no configured Calico pools');
+
   return address;
 }
 

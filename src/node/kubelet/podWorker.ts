@@ -45,6 +45,7 @@ export function advancePod(sync: PodSyncContext): void {
     });
     startPodTermination(sync, sync.spec.terminationGracePeriodSeconds ?? 30);
   }
+
   syncVolumesIfDue(sync);
   backfillRuntimeConfigs(sync);
   for (const container of allContainers(sync.spec)) finalizeExitedRun(sync, container);
@@ -59,6 +60,7 @@ export function advancePod(sync: PodSyncContext): void {
     advanceEphemeral(sync);
     enforceStorageLimits(sync);
   }
+
   for (const slot of Object.values(record.containers))
     if (slot.run?.exit && slot.run.exit.at > now) sync.requeueTimes.push(slot.run.exit.at);
 }

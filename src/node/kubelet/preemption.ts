@@ -119,6 +119,7 @@ export function preemptForCriticalPod(
       message: `Unexpected error while attempting to recover from admission failure: ${problem}`,
     };
   }
+
   const of = (quality: string): Pod[] => preemptable.filter(({ spec }) => qosClass(spec) === quality);
   const bestEffort = of('BestEffort');
   const burstable = of('Burstable');

@@ -63,8 +63,10 @@ const defaultMemoryThreshold = 100 * 1024 ** 2;
 function findMemoryShortage(host: HostState, context: KubeletContext): Shortage | undefined {
   const text = evictionThresholdsOf(host)['memory.available'];
   if (text === undefined) return undefined;
+
   const capacity = parseKibibytes(host.facts.memory);
   const wanted = resolveThreshold(text, inKibibytes(capacity));
+
   // Measuring every container is slow, so it is skipped on a node with ordinary Pods and the default threshold.
   if (wanted.asNumber() <= defaultMemoryThreshold && !Object.values(host.pods).some(isMemoryIntensive))
     return undefined;
@@ -167,6 +169,7 @@ function clearPressureAfterTransition(
 ): RequeueAt {
   const pressure = host[state];
   if (!pressure) return undefined;
+
   pressure.relieved ??= context.now;
   const transition =
     parseGoDuration(
@@ -175,6 +178,7 @@ function clearPressureAfterTransition(
       ),
     ) || defaultTransitionMs;
   const over = afterAwakeTime(context, pressure.relieved, transition);
+
   // A restarted kubelet does not remember the earlier pressure.
   if (over > context.now && (host.units.kubelet?.since ?? 0) < pressure.relieved) return over;
   delete host[state];
@@ -185,17 +189,21 @@ function syncPressure(host: HostState, context: KubeletContext, resource: Evicti
   const { name, state, findShortage, reclaim, recheckMs } = resource;
   const found = findShortage(host, context);
   if (!found) return clearPressureAfterTransition(host, context, resource);
+
   const { now } = context;
   const pressure = { next: host[state]?.next ?? now };
   host[state] = pressure;
   if (pressure.next > now) return pressure.next;
+
   recordNodeEvent(host, context, 'EvictionThresholdMet', `Attempting to reclaim ${name}`, 'Warning');
   logFailedAttempt(host, now, 'I', 'eviction_manager.go:376', 'Eviction manager: attempting to reclaim', {
     resourceName: name,
   });
+
   reclaim?.(host);
   const shortage = reclaim ? findShortage(host, context) : found;
   if (!shortage) return clearPressureAfterTransition(host, context, resource);
+
   const [first] = candidates(host, context, resource).sort(compareForEviction);
   if (!first) {
     logFailedAttempt(
@@ -208,6 +216,7 @@ function syncPressure(host: HostState, context: KubeletContext, resource: Evicti
     );
     return recheckMs === undefined ? undefined : now + recheckMs;
   }
+
   const reason = reasonFor(first, shortage, name);
   evictPod(first.sync, reason);
   markDisrupted(first.sync, reason);

@@ -50,17 +50,20 @@ function probeOnce(
     next: Math.max(first, now + (probeType === 'readiness' || probeType === 'startup' ? 400 : 1000)),
     passed: false,
   };
+
   const record = slot.probes[probeType] as ProbeRecord;
   if (record.next > now) {
     if (record.next !== never) requeueTimes.push(record.next);
     return undefined;
   }
+
   const program = sync.host.runtime === 'hollow' ? undefined : slot.run && predictProgram(sync, container, slot.run);
   const { problem, isRemote }: ProbeResult =
     sync.host.runtime === 'hollow' ? {} : runProbe(sync, container, probe, program);
   const period = (probe.periodSeconds ?? 10) * 1000;
   record.next += Math.max(1, Math.ceil((now - record.next + 1) / period)) * period;
   if (problem !== undefined) return recordProbeFailure(sync, container, slot, probeType, probe, record, problem);
+
   const change = (): Instant | undefined => (isRemote ? now : program?.next?.(now));
   return recordProbeSuccess(sync, slot, probeType, probe, record, change, period);
 }
@@ -111,28 +114,33 @@ function recordProbeFailure(
     message: `${titles[probeType]} probe failed: ${problem}`,
     container,
   });
+
   if (record.failures < (probe.failureThreshold ?? 3)) {
     sync.requeueTimes.push(record.next);
     return undefined;
   }
+
   if (probeType === 'readiness') {
     record.passed = false;
     // Without an API server the result cannot be reported, so the probe waits for the Pod's next periodic sync.
     if (isApiReachable(sync)) sync.requeueTimes.push(record.next);
     return undefined;
   }
+
   const willRestart = shouldRestartContainer(sync.spec, container, 137);
   recordPodEvent(sync, {
     reason: 'Killing',
     message: `Container ${container.name} failed ${probeType} probe${willRestart ? ', will be restarted' : ''}`,
     container,
   });
+
   stopContainerRun(
     sync,
     container,
     slot,
     probe.terminationGracePeriodSeconds ?? sync.spec.terminationGracePeriodSeconds ?? 30,
   );
+
   slot.probes = {};
   return 'killed';
 }
@@ -193,15 +201,18 @@ function runHttpProbe(
   const errorPrefix = `Get "${scheme}://${get.host || ip}:${port}${toRequestPath(get.path)}"`;
   const dialError = findDialError(sync, program, ip, port);
   if (dialError) return `${errorPrefix}: ${dialError}`;
+
   const target = isPodAddress(sync, ip) ? program : undefined;
   const served = (target && findServedScheme(target, port)) ?? scheme;
   if (served === 'http' && scheme === 'https') return `${errorPrefix}: http: server gave HTTP response to HTTPS client`;
+
   const status =
     served === scheme
       ? httpProbeStatus(sync, target, ip, port, buildHttpGetRequest(sync, container, get, 'probe'))
       : 400;
   if (status === 'silent')
     return `${errorPrefix}: context deadline exceeded (Client.Timeout exceeded while awaiting headers)`;
+
   return status >= 200 && status < 400 ? undefined : `HTTP probe failed with statuscode: ${status}`;
 }
 
@@ -240,8 +251,10 @@ export function runProbe(
     const isRemote = !isPodAddress(sync, resolveProbeHost(sync, (probe.httpGet ?? probe.tcpSocket)?.host));
     return { problem: runNetworkProbe(sync, container, probe, program), isRemote };
   }
+
   if (!program || !run) return {};
   catchUpPod(sync);
+
   const start = buildProgramStart(sync, container, run);
   let isRemote = false;
   const { network } = start;

@@ -311,18 +311,22 @@ export function prepareRun(
     ...(hasPlaceholderImage(host, image) ? { isPlaceholder: true } : {}),
   };
   if (host.runtime === 'hollow') return { run, started: undefined };
+
   const fixed = snapshotSubPathFiles(sync, container);
   const pid = nextPid(host, reservedPids.container);
   const user = containerUserOf(spec, container).uid;
   run = { ...run, pid, ...(user ? { user } : {}), ...(fixed ? { fixed } : {}) };
+
   let started = predictFromStart(sync, container, run);
   const taken = spec.hostNetwork && !isStartFailure(started) ? takenOnHost(sync, started) : [];
   if (taken.length > 0) {
     run = { ...run, taken };
     started = predictFromStart(sync, container, run);
   }
+
   if (isStartFailure(started)) return { run, started };
   recordNotices(host, started.listNotices?.() ?? []);
+
   const past = started.loadedFiles ? { past: { until: now - 1, read: started.loadedFiles } } : {};
   const memory =
     (started.usage?.(now + 1000)?.memory ?? 0) >= intensiveMemoryBytes ? { isMemoryIntensive: true as const } : {};

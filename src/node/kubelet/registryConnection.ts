@@ -36,8 +36,10 @@ function findDnsServerError(client: RegistryClient, server: string): string | un
     return serversIn(host, upstreamResolvConf).some((each) => dial(client, each, 53, 'UDP') === 'open')
       ? undefined
       : 'server misbehaving';
+
   const outcome = dial(client, server, 53, 'UDP');
   if (outcome === 'open') return undefined;
+
   const source = server.startsWith('127.') ? '127.0.0.1' : host.facts.address;
   const port = 32_768 + seededInt(28_232, 'port', source, now);
   return `read udp ${source}:${port}->${server}:53: ${outcome === 'refused' ? 'read: connection refused' : 'i/o timeout'}`;
@@ -64,9 +66,11 @@ function findConnectionError(client: RegistryClient, name: string): string | und
   const pinned = inHosts(readFile(host, '/etc/hosts'), name)?.addresses[0];
   const lookupError = pinned === undefined ? findLookupError(client, name) : undefined;
   if (lookupError !== undefined || (pinned === undefined && !host.kernel?.filter)) return lookupError;
+
   const ip = resolveName(client, name);
   const outcome = ip === undefined ? 'open' : dial(client, ip, 443, 'TCP');
   if (outcome === 'open') return undefined;
+
   return `dial tcp ${ip}:443: ${outcome === 'refused' ? 'connect: connection refused' : 'i/o timeout'}`;
 }
 
@@ -100,6 +104,7 @@ export function resolveImageFromHost(
   const image = lookUpImage(reference);
   const client = network?.(undefined, host.facts.address, nodeNameOf(host));
   if ('invalid' in image || !client) return image;
+
   const registry = registryHostOf(image.name);
   const proxy = findProxy(host, registry);
   const runtime = { host, network: client.unseen ?? client, now };

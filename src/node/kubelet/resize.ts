@@ -81,6 +81,7 @@ function recordResizeEvent(
 export function resizePod(sync: PodSyncContext): void {
   const { record, spec, now, host } = sync;
   if (host.runtime === 'hollow' || record.manifest) return;
+
   const changed = allContainers(spec).filter(
     (c) =>
       getOwn(record.sizes, c.name) !== undefined &&
@@ -95,12 +96,14 @@ export function resizePod(sync: PodSyncContext): void {
       `${problem.reason}`,
       problem.message,
     );
+
   if (problem) record.resize = problem;
   else delete record.resize;
   if (changed.length > 0 && !problem) {
     recordResizeEvent(sync, { reason: 'ResizeStarted' }, 'started');
     recordResizeEvent(sync, { reason: 'ResizeCompleted' }, 'completed');
   }
+
   for (const container of problem ? [] : changed) {
     const slot = getOwn(record.containers, container.name);
     const before = getOwn(record.sizes, container.name);

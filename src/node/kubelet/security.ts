@@ -34,11 +34,13 @@ export function verifyRunAsNonRoot({ spec, pod, record, host }: PodSyncContext, 
   const location = `(pod: "${pod.metadata.name}_${pod.metadata.namespace}(${record.uid})", container: ${container.name})`;
   if (user === 0) throw new ContainerConfigError(`container's runAsUser breaks non-root policy ${location}`);
   if (user !== undefined) return;
+
   const name = getImageUserName(container.image!);
   if (name !== undefined)
     throw new ContainerConfigError(
       `container has runAsNonRoot and image has non-numeric user (${name}), cannot verify user is non-root ${location}`,
     );
+
   if (getImageUid(container.image!) === 0 && !hasPlaceholderImage(host, container.image!))
     throw new ContainerConfigError(`container has runAsNonRoot and image will run as root ${location}`);
 }
@@ -60,6 +62,7 @@ export function verifySecurityProfiles({ spec, host }: PodSyncContext, container
     throw new ContainerCreateError(
       `failed to get container spec opts: failed to generate apparmor spec opts: apparmor profile not found ${appArmor}`,
     );
+
   const seccomp = own('seccompProfile');
   const path = `/var/lib/kubelet/seccomp/${seccomp}`;
   if (seccomp !== undefined && !exists(host, path))

@@ -46,6 +46,7 @@ export function ensureServingCertificate(host: HostState, context: ComponentCont
   if (host.runtime === 'hollow' || !lacksServingCertificate(host)) return;
   const { client, now } = context;
   const kubeletStart = host.units.kubelet?.since ?? 0;
+
   // The private key of a pending request is lost when the kubelet restarts.
   const pending = host.servingRequest?.kubeletStart === kubeletStart ? host.servingRequest : undefined;
   const csr = pending && client.find(csrResource, pending.name);
@@ -53,12 +54,14 @@ export function ensureServingCertificate(host: HostState, context: ComponentCont
     requestCertificate(host, kubeletStart, context);
     return;
   }
+
   if (!csr.status?.certificate) return;
   const path = `${pkiDirectory}/kubelet-server-${formatCertificateTimestamp(now)}.pem`;
   writeFile(host, path, Buffer.from(csr.status.certificate, 'base64').toString() + pending.key, {
     mode: 0o600,
     at: now,
   });
+
   host.files[currentPath] = { text: '', mode: 0o777, owner: 'root', link: path, at: now };
   delete host.servingRequest;
 }

@@ -198,22 +198,28 @@ export function findStartupError(host: HostState, argv: readonly string[], now: 
   if (host.runtime === 'hollow') return undefined;
   const [path = ''] = argv;
   if (path !== program && programNameAt(host, path) !== 'kubelet') return { noProgram: path };
+
   const release = installedReleaseOf(host, 'kubelet');
   const flagError = validateFlags(argv.slice(1), release);
   if (flagError) return failed(flagError);
+
   const flags = parseProgramFlags<'kubelet'>(argv);
   const labelError = validateNodeLabels(flags.get('node-labels'));
   if (labelError) return failed(labelError);
+
   const read = loadKubeletConfig(host, flags.get('config'));
   if (!('config' in read)) return failed(read.message, { check: 'config', path: flags.get('config') ?? '' });
+
   const gateError =
     findFeatureGateError(release, flags.get('feature-gates')) ??
     findFeatureGateError(release, read.config.featureGates);
   if (gateError) return failed(`failed to set feature gates from initial flags-based config: ${gateError}`);
+
   const { config } = read;
   const invalid = validateKubeletConfiguration(argv, config, release);
   if (invalid)
     return failed(invalid.message, invalid.isInFile ? { check: 'config', path: flags.get('config') ?? '' } : undefined);
+
   return (
     findClientCaError(host, flags, config) ??
     findKubeconfigError(host, flags, now) ??
@@ -247,8 +253,10 @@ function logUnusableKubeconfig(host: HostState, now: Instant): void {
       err: `unable to read existing bootstrap client config from ${path}: ${unreadable}`,
       logger: 'UnhandledError',
     });
+
   const since = expiredIn(host, path, now);
   if (since === undefined) return;
+
   const err = `part of the existing bootstrap client certificate in ${path} is expired: ${since.replace('T', ' ').replace('Z', '')} +0000 UTC`;
   logKubeletMessage(host, now, 'E', 'bootstrap.go:266', 'Unhandled Error', { err, logger: 'UnhandledError' });
 }
@@ -268,6 +276,7 @@ export function runKubeletStartup(host: HostState, now: Instant): { code: number
   const argv = host.processes.kubelet ?? [];
   const startupError = findStartupError(host, argv, now);
   if (startupError && 'noProgram' in startupError) return buildSpawnFailure('kubelet', startupError.noProgram);
+
   logUnknownFields(host, now);
   // Errors in the flags and the configuration are detected first, before the version is logged.
   const own = host.packages?.kubelet?.version.replace(/-.*$/, '');
@@ -278,15 +287,19 @@ export function runKubeletStartup(host: HostState, now: Instant): { code: number
     logFatalError(host, now, startupError.message);
     return { code: 1, logLines: [] };
   }
+
   host.kubeletConfig = readKubeletConfigFile(host);
   clearConfigCache(host);
+
   const hostnameOverride = kubeletFlagsOf(host).get('hostname-override');
   if (hostnameOverride && hostnameOverride !== host.name) host.nodeName = hostnameOverride;
   else delete host.nodeName;
   if (host.runtime !== 'hollow') ensureKubeletFiles(host, now);
   host.kubeletClient = loadKubeletClient(host, now);
+
   const path = manifestDirectory(host);
   logKubeletStarted(host, now, path === undefined ? undefined : { path, exists: manifestSourceExists(host, path) });
+
   const taken = portTaken(host, now);
   if (taken !== undefined) {
     logKubeletMessage(host, now, 'E', 'server.go:260', 'Failed to listen and serve', {
@@ -294,11 +307,13 @@ export function runKubeletStartup(host: HostState, now: Instant): { code: number
     });
     return { code: 1, logLines: [] };
   }
+
   const allocatableError = host.runtime === 'hollow' ? undefined : validateNodeAllocatable(host);
   if (allocatableError) {
     logKubeletMessage(host, now, 'E', 'kubelet.go:1821', 'Failed to start ContainerManager', { err: allocatableError });
     return { code: 1, logLines: [] };
   }
+
   logKubeletServing(host, now);
   logSettingNotices(host, now);
   return undefined;

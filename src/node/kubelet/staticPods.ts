@@ -138,17 +138,21 @@ function ensureMirror(host: HostState, pod: Pod, { client, now }: ComponentConte
   if (known === 'away') return undefined;
   if (known && known.metadata.annotations?.[mirrorAnnotation] === hash && !known.metadata.deletionTimestamp)
     return known;
+
   if (known) client.delete('pods', name, namespace, { gracePeriodSeconds: 0 });
   const node = client.find('nodes', nodeNameOf(host));
   if (!node) return undefined;
+
   const { uid: _, ...metadata } = deepCopy(pod.metadata);
   metadata.annotations = {
     ...metadata.annotations,
     [mirrorAnnotation]: hash,
     'kubernetes.io/config.seen': `${new Date(now).toISOString().slice(0, 23)}000000Z`,
   };
+
   metadata.ownerReferences = [
     { apiVersion: 'v1', kind: 'Node', name: nodeNameOf(host), uid: node.metadata.uid, controller: true },
   ];
+
   return client.create('pods', { ...deepCopy(pod), metadata });
 }

@@ -67,6 +67,7 @@ function stateOf(
   const { now } = sync;
   const last = slot?.last ? terminated(slot.last) : {};
   if (!slot) return { state: { waiting: { reason: idle } }, lastState: {} };
+
   const { run } = slot;
   if (!run) {
     const reason = slot.waiting.reason === 'ContainerCreating' ? idle : slot.waiting.reason;
@@ -75,8 +76,10 @@ function stateOf(
       lastState: last,
     };
   }
+
   if (isRunning(slot, now)) return { state: { running: { startedAt: formatTime(run.startedAt) } }, lastState: last };
   const waits = slot.waiting.reason !== 'ContainerCreating' && slot.retryAt !== undefined && !sync.record.stopping;
+
   // Unless the restart policy is Always, the API server treats a terminated state as final.
   const isReplaced = slot.again && run.stopping && sync.spec.restartPolicy !== 'Always' && !sync.record.stopping;
   if (waits || isReplaced)
@@ -84,6 +87,7 @@ function stateOf(
       state: { waiting: { message: slot.waiting.message, reason: slot.waiting.reason } },
       lastState: terminated(run),
     };
+
   return { state: terminated(run), lastState: last };
 }
 
@@ -162,6 +166,7 @@ function conditionsOf(sync: PodSyncContext, phase: PodPhase): Condition[] {
   const incomplete = inits
     .filter((c) => (containerKindOf(spec, c) === 'init' ? !isReady(sync, c) : !hasStarted(sync, c)))
     .map((c) => c.name);
+
   // A sidecar that fails later does not undo the initialization.
   const hasStartedApplication =
     inits.every((c) => containerKindOf(spec, c) === 'sidecar' || isReady(sync, c)) &&
@@ -176,6 +181,7 @@ function conditionsOf(sync: PodSyncContext, phase: PodPhase): Condition[] {
           message: `containers with incomplete status: ${list(incomplete)}`,
         };
   if (over) initialized.reason = 'PodCompleted';
+
   const counted = [...inits.filter((c) => containerKindOf(spec, c) === 'sidecar'), ...(spec.containers ?? [])];
   const unready: string[] = counted.filter((c) => !isReady(sync, c)).map((c) => c.name);
   const message = `containers with unready status: ${list(unready)}`;

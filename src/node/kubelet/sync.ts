@@ -47,10 +47,12 @@ export function syncKubeletKey(host: HostState, key: string, context: KubeletCon
   if (key === hostKey) return syncHost(host, context);
   if (key === faultsKey) return logWaitingContainers(host, context.now);
   if (!hasRuntime(host)) return context.now + retryIntervalMs;
+
   const { cni, images } = host;
   const count = images.length;
   const requeueAt = syncPod(host, key, context);
   if (host.runtime !== 'hollow') getActiveCniConfigPath(host, context.now);
+
   const drivers = driversOn(host, context.now).map(({ name }) => name);
   // A new image or a network set up by a Pod changes the Node status, and a new CSI driver changes the CSINode.
   if (host.images.length !== count || host.cni !== cni || !deepEqual(drivers, host.csiDrivers ?? []))
@@ -78,6 +80,7 @@ function syncHost(host: HostState, context: KubeletContext): RequeueAt {
   ].map((key) => syncPodOrRetry(host, key, context));
   requeueTimes.push(relist, runtimeCheck, syncNodePressure(host, context));
   if (isStandalone(host)) return earliest(requeueTimes);
+
   const nodeSyncResult = host.apiError
     ? 'away'
     : tryApiRequest(() => ensureClientCertificate(host, context) && syncNode(host, context));
@@ -87,6 +90,7 @@ function syncHost(host: HostState, context: KubeletContext): RequeueAt {
     logWaitingContainers(host, context.now);
     requeueTimes.push(context.now + retryIntervalMs);
   } else if (nodeSyncResult !== false) tryApiRequest(() => ensureServingCertificate(host, context));
+
   return earliest(requeueTimes);
 }
 
@@ -149,6 +153,7 @@ function syncPod(host: HostState, key: string, context: KubeletContext): Requeue
     if (requeueTimes.some((requeueAt) => requeueAt !== undefined)) return earliest(requeueTimes);
     return earliest([...requeueTimes, syncStatic(host, manifest, context)]);
   }
+
   if (!wanted || !pod) {
     const known = found === 'away' ? Object.values(host.pods).filter(hasKey) : [];
     requeueTimes.push(...known.map((record) => syncPodOffline(host, record, context)));
@@ -158,6 +163,7 @@ function syncPod(host: HostState, key: string, context: KubeletContext): Requeue
       context.client.delete('pods', name, namespace, { gracePeriodSeconds: 0 });
     return earliest(requeueTimes);
   }
+
   return earliest([...requeueTimes, syncApiPod(host, pod, context)]);
 }
 
@@ -205,9 +211,11 @@ function syncStatic(host: HostState, manifest: StaticPod, context: KubeletContex
     ensureMirrorPod(host, manifest, context),
   );
   if (rejection) return rejection.requeueAt;
+
   const record = ensurePodRecord(host, manifest.pod, context.now, manifest.path);
   const sync = createPodSyncContext(host, manifest.pod, record, context);
   advancePod(sync);
+
   const mirror = ensureMirrorPod(host, manifest, context);
   if (mirror) writeStatus({ ...sync, pod: mirror }, context);
   return earliest([...sync.requeueTimes, mirror || isStandalone(host) ? undefined : context.now + retryIntervalMs]);
@@ -220,20 +228,24 @@ function syncApiPod(host: HostState, pod: Pod, context: KubeletContext): Requeue
     if (pod.metadata.deletionTimestamp) deletePodObject(pod, context);
     return undefined;
   }
+
   const rejection =
     done || pod.metadata.deletionTimestamp
       ? undefined
       : checkAdmission({ host, pod, isStatic: false, context }, () => pod);
   if (rejection) return rejection.requeueAt;
+
   const record = ensurePodRecord(host, pod, context.now);
   const sync = createPodSyncContext(host, pod, record, context);
   advancePod(sync);
+
   const current = writeStatus(sync, context);
   if (pod.metadata.deletionTimestamp && allContainersExited(sync)) {
     removePodRecord(sync);
     if (current) deletePodObject(current, context);
     return undefined;
   }
+
   if (isPodFinished(sync) && allContainersExited(sync)) sync.runtime.stopPodSandbox(record);
   return earliest(sync.requeueTimes);
 }

@@ -31,10 +31,12 @@ export function mountVolumes(sync: PodSyncContext): boolean {
     sync.requeueTimes.push(record.mount.at);
     return false;
   }
+
   holdImmutableSources(sync, [
     ...(sync.spec.volumes ?? []).flatMap(configSourcesOf),
     ...listEnvironmentReferences(sync.spec),
   ]);
+
   const blocker = (sync.spec.volumes ?? []).map((volume) => findMountBlocker(sync, volume)).find(Boolean);
   if (!blocker) {
     record.mounted = true;
@@ -42,6 +44,7 @@ export function mountVolumes(sync: PodSyncContext): boolean {
     delete record.mount;
     return true;
   }
+
   const failures = (record.mount?.failures ?? 0) + 1;
   record.mount = { failures, at: now + Math.min(firstRetry * 2 ** (failures - 1), longestRetry) };
   sync.requeueTimes.push(record.mount.at);
@@ -63,16 +66,19 @@ function resolveClaim(
   const claim = tryApiRequest(() => context.client.find('persistentvolumeclaims', name, namespace));
   if (claim === 'away') return because('failed to fetch PVC from API server: connection refused');
   if (!claim) return because(`failed to fetch PVC from API server: persistentvolumeclaims "${name}" not found`);
+
   const foreign = checkEphemeralClaimOwner(pod, volume, claim);
   if (foreign) return { missing: foreign };
   if (claim.metadata.deletionTimestamp && !claim.metadata.finalizers?.includes('kubernetes.io/pvc-protection'))
     return because('PVC is being deleted');
   if (claim.status?.phase !== 'Bound') return because('PVC is not bound');
+
   const persistent = tryApiRequest(() => context.client.find('persistentvolumes', claim.spec.volumeName ?? ''));
   if (!persistent || persistent === 'away')
     return because(
       `failed to fetch PV ${claim.spec.volumeName} from API server: persistentvolumes "${claim.spec.volumeName}" not found`,
     );
+
   return { claim, persistent };
 }
 
@@ -112,9 +118,11 @@ export function findMountBlocker(sync: PodSyncContext, volume: Volume): MountBlo
 function findClaimMountBlocker(sync: PodSyncContext, volume: Volume, name: string): MountBlocker | undefined {
   const found = resolveClaim(sync, volume, name);
   if ('missing' in found) return unprocessedVolumeError(volume.name, found.missing);
+
   const { spec, metadata } = found.persistent;
   const wrongUse = validateVolumeMode(sync.spec, volume.name, spec.volumeMode ?? 'Filesystem');
   if (wrongUse) return unprocessedVolumeError(volume.name, wrongUse);
+
   const here = getNodeAnyWay(sync.host, sync.context);
   if (
     spec.nodeAffinity?.required &&
@@ -123,10 +131,12 @@ function findClaimMountBlocker(sync: PodSyncContext, volume: Volume, name: strin
     return {
       message: `MountVolume.NodeAffinity check failed for volume "${metadata.name}" : no matching NodeSelectorTerms`,
     };
+
   if (spec.accessModes?.join() === 'ReadWriteOncePod' && isUsedByOthers(sync, name))
     return {
       message: `MountVolume.SetUp failed for volume "${metadata.name}" : volume uses the ReadWriteOncePod access mode and is already in use by another pod`,
     };
+
   return findPluginMountBlocker(
     { name: metadata.name, ...volumeSourceOf(spec), isPersistent: true },
     volume.name,
@@ -190,6 +200,7 @@ export function missingSourceError(
   if (found === 'away') return `failed to sync ${sort} cache: timed out waiting for the condition`;
   if (optional) return undefined;
   if (!found) return `${sort} "${name}" not found`;
+
   const absent = (items ?? []).find(
     ({ key }) => getOwn(found.data, key) === undefined && getOwn(found.binaryData, key) === undefined,
   );

@@ -155,10 +155,12 @@ export function startContainerd(host: HostState, at: Instant): { code: number } 
     logUnitNotices(host, 'containerd', at, listContainerdNotices(host, known));
     return undefined;
   }
+
   if (fault.position)
     logLine(
       `time="${new Date(at).toISOString().replace('Z', '000000Z')}" level=error msg="Failure unmarshaling TOML" ${fault.position}`,
     );
+
   logLine(`containerd: ${fault.error}`);
   return { code: 1 };
 }

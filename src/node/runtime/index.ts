@@ -185,6 +185,7 @@ class Containerd implements RuntimeService {
     const { host, now, changed } = this.deps;
     const stored = findContainer(host, now, id);
     if (stored?.state !== 'CONTAINER_RUNNING') return now;
+
     const limit = timeout * 1000;
     const { stops = { after: 0, code: 143 } } = stored.run;
     const isKilled = limit <= 0 || stops === 'never' || stops.after > limit;

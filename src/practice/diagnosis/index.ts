@@ -56,13 +56,16 @@ function explainFailures(
 ): Statement | undefined {
   const lost = findLostCheck(verifier.task, verifier.state, results);
   if (lost) return explainLoss(context, lost, results);
+
   const unapplied = tryWithinBudget(() =>
     explainUnapplied(verifier, context.work, context.comparison.reference, isQuick),
   );
   if (unapplied) return unapplied;
+
   const search = new RepairSearch(verifier, context, results);
   const repair = tryWithinBudget(() => search.find());
   if (isQuick && !repair?.proof.necessary.length && !verifier.mayContinue()) return observeHarm(context, results);
+
   // Narrowing down a large manifest can spend the budget before the solution's commands are tried.
   if (!repair && verifier.hasStoppedEarly)
     return { ...observe(context, results), typeRepair: () => typeCommands(verifier, context, results) };
@@ -76,6 +79,7 @@ function explainFailures(
       typeRepair: () => createTypist(verifier).proveTyped([waitFor(waits.long)]),
     };
   }
+
   const statement = explainRepair(verifier, { ...context, comparison: repair.comparison }, repair);
   // A user cannot type every edit, such as that of a certificate.
   const typeRepair = () =>
@@ -134,9 +138,11 @@ export function diagnose(
   const failed = results.filter((result) => checkStatusOf(result) === 'failed');
   const [first, ...rest] = withInputs(task, work.state, sortFailures(failed));
   if (!first) return { diagnosis: undefined, hasStarted: true, isComplete: true };
+
   const isChanged = options.includesStart || hasChanges(task, work);
   if (!isChanged && !work.steps.some(isAttempt) && !mayHaveDraft(task, work, [first, ...rest]))
     return { diagnosis: undefined, hasStarted: false, isComplete: true };
+
   const failures: Failures = [first, ...rest];
   const checks = failed.map(({ id }) => id);
   const verifier = Verifier.of(task, work.state, new WorkBudget(options.maxWork), failures);
@@ -151,6 +157,7 @@ export function diagnose(
     const isComplete = !verifier.hasStoppedEarly;
     const hasStarted = isChanged || (statement?.step ?? statement?.slip) !== undefined;
     if (!statement || !hasStarted) return { diagnosis: undefined, hasStarted, isComplete };
+
     const { kind, key, where, what, step, isHidden = false, subjects = [], others = 0, concept, evidence } = statement;
     const diagnosis: Diagnosis = {
       kind,

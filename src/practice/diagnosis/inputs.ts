@@ -68,8 +68,10 @@ export function hasFreeName(view: GradedState, difference: Difference): boolean 
   if (!isMissing(difference) || readsSubject(view, difference)) return false;
   if (type === 'file') return /\.d\/[^/]+$/.test(subject) && !findFile(task.start, difference);
   if (type !== 'object' || objectsOf(task.start).has(subject)) return false;
+
   const { kind, name } = parseObjectId(subject);
   if (kind === 'Namespace') return !listReadObjects(results).some(({ namespace }) => namespace === name);
+
   const reference = new RegExp(
     `${kind.replace(/.*(?=Claim)/, '')}(Name"|\\w*":\\{[^{}]*"name"):"${escapeRegExp(name)}"`,
     'i',

@@ -42,6 +42,7 @@ function readsOnlyUnsetFields({ task, state }: GradedState, result: CheckResult,
   const fields = results[0]?.inputs?.fields ?? [];
   const isParent = (field: string): boolean =>
     fields.some((other) => other.startsWith(`${field}.`) || other.startsWith(`${field}[`));
+
   // A container's name is read only to find the container.
   const leaves = fields.filter((field) => !isParent(field) && !/ontainers\[\d+\]\.name$/.test(field));
   const changes = listUserChanges(task, state).filter((change) => readsSubject({ task, state, results }, change));
@@ -60,6 +61,7 @@ export function findOmittedItem(view: GradedState, diagnosis: Diagnosis | undefi
   const { task, state, results } = view;
   const { lab } = task;
   if (hidesFault(lab) || !hasItems(lab.checks) || !results.some(({ points }) => points > 0)) return undefined;
+
   const failureOf = ({ id }: CheckSpec): CheckResult | undefined =>
     results.find((result) => result.id === id && isCrossed(result));
   const [item, ...others] = listTaskItems(lab.task).filter((one) => {
@@ -68,6 +70,7 @@ export function findOmittedItem(view: GradedState, diagnosis: Diagnosis | undefi
     return hasAllFailures && own.length > 0 && own.every(failureOf);
   });
   if (!item || item.isWholeTask || others.length > 0) return undefined;
+
   const isUnfinished = diagnosis?.kind === 'unfinished';
   const changes = findUserChanges(task, state);
   const isUntouched = (check: CheckSpec): boolean => {

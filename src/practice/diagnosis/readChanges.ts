@@ -21,11 +21,13 @@ export function findUserChanges(task: DiagnosedTask, state: ClusterState): UserC
   const affects = (result: CheckResult): boolean => {
     const spec = task.lab.checks.find(({ id }) => id === result.id);
     if (!spec || changes.length === 0) return false;
+
     const results = withInputs(task, state, [result]);
     const isRead = (change: Difference): boolean =>
       readsSubject({ task, state, results }, change) &&
       (change.type !== 'field' || !!change.host || !results[0]?.inputs?.fields.length || readsField(results, change));
     if (changes.some(isRead)) return true;
+
     // A check can also read what follows from a change, such as the endpoints of a Service or the flags of a process.
     if (!(isQuickCheck(spec) || spec.kind === 'host')) return false;
     const [atStart] = listFailures(task, forkCluster(task.start), [Object.assign({}, spec, { within: 0 })]);

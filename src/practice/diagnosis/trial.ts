@@ -62,19 +62,24 @@ export function editText(text: string, edits: readonly PartDifference[]): string
 function changeHost(cluster: Cluster, name: string, edits: readonly Difference[]): void {
   const host = findHost(cluster.state, name);
   if (!host) return;
+
   for (const [path, parts] of groupBy(edits.filter(isPart), ({ subject }) => subject)) {
     const file = fileAt(host, path);
     if (file) host.files[path] = { ...file, text: editText(file.text, parts), at: cluster.now };
   }
+
   for (const { subject, reference } of edits.filter((each) => each.type === 'file'))
     if (reference) host.files[subject] = { ...reference, ...openMarkOf(host, subject), at: cluster.now };
     else removeFile(host, subject);
+
   for (const { subject, reference } of edits.filter((each) => each.type === 'package'))
     if (reference) host.packages = { ...host.packages, [subject]: reference };
     else delete host.packages?.[subject];
+
   for (const edit of edits.filter((each) => each.type === 'kernel'))
     if (host.kernel) host.kernel = applyValues(host.kernel, [{ ...edit, type: 'field' }]);
   cluster.touch(name);
+
   const world = createLabWorld(cluster);
   for (const edit of edits.filter((each) => each.type === 'bootstrap'))
     listResetCommands(cluster.state, edit).forEach(openShell(cluster));
@@ -118,6 +123,7 @@ function recreate(cluster: Cluster, stored: KubeObject, manifest: KubeObject): v
   const users = all.filter((each) => !isScalable(each));
   for (const workload of scaled) runKubectl(world, 'scale --replicas=0', workload);
   for (const object of [...users, stored]) runKubectl(world, 'delete --grace-period=1 --wait=false', object);
+
   const uids = [...users, stored].map(({ metadata }) => metadata.uid);
   const remains = (): boolean => listStoredObjects(cluster.state).some(({ metadata }) => uids.includes(metadata.uid));
   for (const end = cluster.now + settleTimes.deletion; remains() && cluster.now < end; )
@@ -126,6 +132,7 @@ function recreate(cluster: Cluster, stored: KubeObject, manifest: KubeObject): v
     (each) => each.kind === 'PersistentVolumeClaim' && each.spec.volumeName,
   ))
     world.kubectl(['patch', 'pv', spec.volumeName, '-p', '{"spec":{"claimRef":null}}'], {});
+
   for (const object of [manifest, ...users.toReversed().map(toWritten)]) runKubectl(world, 'create', object);
   for (const workload of scaled) runKubectl(world, `scale --replicas=${workload.spec.replicas}`, workload);
 }
@@ -200,17 +207,20 @@ function changeObjects(cluster: Cluster, edits: readonly Difference[]): string[]
     for (const record of listReleaseRecords(indexObjects(cluster.state), subject)) runKubectl(world, 'delete', record);
     for (const record of records) runKubectl(world, 'create', toManifest(toWritten(record)));
   }
+
   const sorted = edits.toSorted((a, b) => creationOrderOf(a) - creationOrderOf(b));
   for (const [id, group] of groupBy(sorted, ({ subject }) => subject)) {
     const created = group.find((each) => each.type === 'object')?.reference;
     if (created) runKubectl(world, 'create', toManifest(created));
     else if (changeObject(cluster, id, group.filter(isPart))) recreated.push(id);
   }
+
   for (const { subject, method } of edits.filter((each) => each.type === 'restart')) {
     const stored = indexObjects(cluster.state).get(subject);
     if (stored && method === 'recreate') recreate(cluster, stored, toManifest(toWritten(stored)));
     else if (stored) (method === 'rescale' ? rescale : renewPods)(cluster, stored);
   }
+
   return recreated;
 }
 
@@ -224,6 +234,7 @@ export function applyEdits(mine: ClusterState, differences: readonly Difference[
     );
     cluster.advance(cluster.now + settleTimes[isStaticPod ? 'staticPod' : 'host']);
   }
+
   const inObjects = differences.filter(({ host }) => host === undefined);
   const recreated = changeObjects(cluster, inObjects);
   if (inObjects.length > 0) cluster.advance(cluster.now + settleTimes.object);

@@ -170,6 +170,7 @@ export class Verifier {
     const known = this.shared.trials.get(key);
     if (known) return known;
     if (this.task.lab.incident && edits.length + lines.length === 0) return this.adoptResults(key);
+
     this.checkBudget();
     const edited = lines.length > 0 && edits.length > 0 && this.run(edits);
     const trial = edited ? { ...edited, cluster: forkCluster(edited.cluster.state) } : applyEdits(this.state, edits);
@@ -182,6 +183,7 @@ export class Verifier {
       }
       cluster.advance(cluster.now + waits.short * 1000);
     } else if (edits.length === 0) cluster.advance(cluster.now + waits.long * 1000);
+
     this.shared.trials.set(key, trial);
     return trial;
   }
@@ -298,8 +300,10 @@ export class Verifier {
     const remaining = corruptsFile(this.state, edits) ? undefined : this.listRemaining(this.run(edits, lines).cluster);
     const passed = this.failed.filter(({ id }) => remaining?.every((each) => each.id !== id));
     if (!remaining || passed.length === 0) return undefined;
+
     const unaided = this.listFailed(this.run([]).cluster, passed);
     const gained = passed.filter(({ id }) => unaided.some((each) => each.id === id));
+
     // Each failing check of an incident waits for minutes, and one is proof enough. Its first trial can spend the budget.
     const prover = this.task.lab.incident
       ? this.narrow(gained.slice(0, 1), new WorkBudget(maxIncidentProofWork))
@@ -320,6 +324,7 @@ export class Verifier {
     const terminal = new RepairTerminal(this.state, 2);
     const steps = terminal.typeDraft(draft);
     if (!steps) return undefined;
+
     const { cluster, effects } = terminal;
     let best: TypedRepair | undefined;
     for (const seconds of [waits.short, waits.long]) {
@@ -331,6 +336,7 @@ export class Verifier {
         best = { [proof]: true, remaining, steps: shown, state: cluster.state, effects };
       if (best?.remaining === 0) break;
     }
+
     return best;
   }
 }

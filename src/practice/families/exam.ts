@@ -113,6 +113,7 @@ function allocateSlots(domains: readonly ExamDomain[], count: number): Slot[] {
     if (domain === 'troubleshooting') slots.push({ domain, kind: index === 1 ? 'other' : 'incident' });
     else slots.push({ domain, kind: index % 2 === 0 ? 'core' : 'other' });
   }
+
   const countOf = (kind: Slot['kind']): number => slots.filter((slot) => slot.kind === kind).length;
   const last = slots.findLast(({ domain, kind }) => kind === 'other' && domain !== 'troubleshooting');
   if (last && countOf('core') < countOf('other')) last.kind = 'core';
@@ -275,6 +276,7 @@ export function drawGeneratedExam(
   const candidates = listCandidates(incidents, options, design);
   const domains = examDomains.filter((domain) => candidates.some((candidate) => candidate.domain === domain));
   const slots = allocateSlots(domains, Math.max(1, Math.floor((design.taskCount * minutes) / examMinutes)));
+
   // The levels take turns, so a fixed order would always give a domain the same levels.
   const draw = new TaskDraw(`${design.id}/${seed}/order`);
   const order = draw.shuffle(moveGuestSlot(slots, draw));

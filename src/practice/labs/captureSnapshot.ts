@@ -31,8 +31,10 @@ export function captureLabSnapshot(
     Object.assign(snapshot.files, files);
     if (machines !== undefined) snapshot.machines = { ...snapshot.machines, [spec.id]: machines };
   }
+
   const baselines = captureBaselines(lab, world);
   if (Object.keys(baselines).length > 0) snapshot.baselines = baselines;
+
   const watched = lab.checks.flatMap((spec) => [
     ...(getCheckKind(spec.kind).records?.(spec) ?? []),
     ...listPastTargets(spec),

@@ -108,11 +108,14 @@ export const listRequiredLiterals = memoizeByText((expression: string): readonly
   const visit = (part: unknown): string[] => {
     if (Array.isArray(part)) return part[0] === 'orValue' ? visit(part[1]) : part.flatMap(visit);
     if (typeof part !== 'object' || !part) return [];
+
     const node = part as Node;
     if (node.op === 'value') return [String(node.args)];
     if (['!_', '!=', '<', '<=', '>', '>='].includes(node.op)) return [];
+
     const [first, ...others] = listChoices(node)?.map((each) => visit(each).flatMap((text) => text.split(' '))) ?? [];
     if (first) return first.filter((word) => others.every((words) => words.includes(word)));
+
     return visit(/^\[\??]$/.test(node.op) ? [node.args].flat()[0] : node.args);
   };
   return visit(parseCel(expression).ast);
@@ -191,9 +194,11 @@ export function describeFoundValue(
       const failed = (args as Node[]).find((part) => !isCelTrue(textOf(part), variables));
       return failed && visit(failed);
     }
+
     if (comparisons.has(op)) return describeCelResult(textOf((args as [Node, Node])[0]), variables);
     if (evaluateCel(textOf(node), variables) === undefined) return describeCelResult(textOf(node), variables);
     if (op !== 'call') return undefined;
+
     const [name, operands] = args as [string, Node[]];
     const description = getOwn(predicateDescriptions, name)?.(operands.map(textOf));
     return description && describeCelResult(description, variables);
@@ -214,6 +219,7 @@ function formatCelValue(value: unknown): string | undefined {
   if (!Array.isArray(value))
     return isFlatMap(value) ? formatCelValue(Object.entries(value).map(([name, of]) => `${name}=${of}`)) : undefined;
   if (value.length === 0) return 'none';
+
   const items = value.map(formatCelValue);
   return items.includes(undefined) ? undefined : items.join(value.some(Array.isArray) ? '; ' : ', ');
 }

@@ -69,9 +69,11 @@ function findUnknownTypes(check: TargetedCheck, lab: Lab, world: LabCluster): Ta
     const path = [...at, 'resource'];
     const found = findResource(resource, types);
     if (found) return [{ path, message: `write "${formatGroupResource(found)}" for this resource`, isError: true }];
+
     const group = resource.replace(/^[^.]*\.?/, '');
     const message = `the cluster has no resource type "${resource}".${didYouMean(resource, [...names, ...types.map((type) => type.resource)])}`;
     if (group === '') return [{ path, message, isError: true }];
+
     const mayBeInstalled =
       resolveStatically(resource) || JSON.stringify([lab.solution, lab.task, lab.files]).includes(group);
     return mayBeInstalled && check.kind !== 'unchanged' ? [] : [{ path, message }];
@@ -91,6 +93,7 @@ function findEmptyProtections(spec: UnchangedSpec, lab: Lab, world: LabCluster):
       problems.push(report(['name'], `${describeTarget({ ...spec, resource })} does not exist`));
     } else if (names.length === 0) problems.push(report(['resource'], 'the selection is empty'));
   }
+
   const given = givenFilesOf(lab);
   const readFile = createCheckFileReader(world, (file) =>
     file.startsWith('/')
@@ -103,6 +106,7 @@ function findEmptyProtections(spec: UnchangedSpec, lab: Lab, world: LabCluster):
   ][])
     if (file !== undefined && readFile(file, host) === undefined)
       problems.push(report(at, `the file ${file} does not exist`));
+
   for (const [i, selection] of objects.entries()) {
     const isEmpty = !Object.values(recordSelections([selection], world))[0]?.some(({ hashes }) => hashes);
     if (isEmpty && !selection.forbidNew)
@@ -111,6 +115,7 @@ function findEmptyProtections(spec: UnchangedSpec, lab: Lab, world: LabCluster):
         message: `the selection is empty after the setup, so it protects nothing. Correct it, or add "forbidNew: true".`,
       });
   }
+
   return problems;
 }
 

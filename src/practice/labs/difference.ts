@@ -69,9 +69,11 @@ export function withoutComments(script: string): string {
 export function expandDifference(file: string, source: string, solution: string): string {
   const document = new PositionedYaml(file, source);
   document.throwIfInvalid(validateAgainstSchema(differenceSchema, document.value));
+
   const { description, breaks, before, replace = [], after }: Difference = document.value;
   if (!before && !after && replace.length === 0)
     document.throwIfInvalid([{ path: [], message: 'must have before, replace or after' }]);
+
   let commands = withoutComments(solution);
   for (const [i, { from, to, all }] of replace.entries()) {
     const parts = commands.split(from);
@@ -84,6 +86,7 @@ export function expandDifference(file: string, source: string, solution: string)
       ]);
     commands = parts.join(to);
   }
+
   const parts = [description.trim().replace(/^/gm, '# '), breaks && formatLabel(breaks), before, commands, after];
   return parts.flatMap((part) => (part ? [`${part.trimEnd()}\n`] : [])).join('');
 }

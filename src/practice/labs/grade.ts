@@ -45,6 +45,7 @@ export function gradeLab(
     }
     return polled.get(spec) ?? recordInputs(logs.get(spec), () => kind.run(spec, context));
   };
+
   // These copy the cluster before any other check reads it, which runs the programs in Pods up to now.
   for (const spec of lab.checks) if (isWaiting(spec) && canGradeOnRealCluster(spec)) run(spec);
   const found = [...logs].map(([spec, log]) => ({
@@ -94,6 +95,7 @@ export function gradeOnRealCluster(
   const { graded: specs, left } = selectRealClusterChecks(lab);
   const titles = specs.filter(isWaiting).map(({ title }) => title);
   if (titles.length > 0) onWaiting(titles);
+
   const startedAt = world.now;
   const polls = specs.flatMap((spec) => {
     const { polling } = getCheckKind(spec.kind);
@@ -102,6 +104,7 @@ export function gradeOnRealCluster(
   const followed = pollTogether(new Map(polls), world, {
     isSettled: () => world.now > startedAt + grace && !world.isMoving(),
   });
+
   // Checks that do not wait run last, so that they see any state that became true in the meantime.
   const found = specs.map((spec) => ({
     spec,

@@ -75,6 +75,7 @@ export function validateEmbeddedFiles(value: Json, texts: LabFiles): SchemaViola
     if (file.length > 1024 || !names.every(isPortableName))
       return report('must be a relative file name, such as app.yaml or base/app.yaml');
     if (seen.has(file)) return report(`${file} is defined twice`);
+
     seen.add(file);
     const parents = names.slice(1).map((_, i) => names.slice(0, i + 1).join('/'));
     const parent = parents.find((each) => getOwn(all, each) !== undefined);

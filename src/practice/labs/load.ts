@@ -228,10 +228,13 @@ export function validateCheck(
         message: `kind must be one of ${checkKindNames().join(', ')}`,
       },
     ];
+
   const errors = validateAgainstSchema(schema, check, path);
   if (errors.length > 0) return errors;
+
   const drawn = { ...releaseValuesOf(declaredReleaseOf(shape)), ...drawValues({ id: '', ...shape }, 0) };
   const filled = fillPlaceholders(check, drawn);
+
   // An undefined placeholder is reported separately.
   const messages =
     placeholderNamesIn(JSON.stringify(filled)).length > 0 ? [] : getCheckKind(check.kind).validate?.(filled);

@@ -46,14 +46,17 @@ const labIndexes = new WeakMap<Lab, LabIndex>();
 function indexLab(lab: Lab): LabIndex {
   const known = labIndexes.get(lab);
   if (known) return known;
+
   const commands = lab.solution.replace(/^\s*#.*$/gm, '');
   const subject = [lab.title, lab.task, commands].join('\n').replace(/__[A-Z][A-Z0-9_]*?__/g, ' ');
   const kinds = findKindsIn(subject);
+
   // Splitting camel case lets `affinity` match `nodeAffinity`.
   const splitNames = (subject.match(/\b\w*[a-z][A-Z]\w*/g) ?? []).map((name) =>
     name.replace(/(?<=[a-z])[A-Z]/g, ' $&'),
   );
   const text = [lab.id, lab.competency, subject, ...splitNames, ...kinds].join('\n');
+
   // The unchanged text is kept for partly typed plurals, such as `policie`.
   const index = { kinds, text: `${text.toLowerCase()}\n${normalizeText(text)}` };
   labIndexes.set(lab, index);

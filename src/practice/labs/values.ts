@@ -89,9 +89,11 @@ export function withValues(lab: Lab, drawn: PlaceholderValues): Lab {
   const { values, ...text } = lab;
   const own = completeValues(values ?? {}, drawn);
   const lists = values && { values };
+
   // A value can be a path in the home directory.
   const fill = (known: PlaceholderValues): Lab => resolveHomePaths(fillPlaceholders(text, known));
   if (lab.kubernetes === undefined) return { ...fill(own), ...lists };
+
   const release = releaseOfAttempt(drawn);
   const all = { ...releaseValuesOf(release), ...withReleaseValues(own, release) };
   return { ...(lab.isVerbatim ? text : fill(all)), ...lists, kubernetes: release.name };

@@ -30,6 +30,7 @@ export function listAbsences(events: readonly AttemptEvent[], start: Instant, en
     advance(event.at, true);
     hasQuit = event.type === 'pause';
   }
+
   advance(end, false);
   return absences;
 }

@@ -76,6 +76,7 @@ function suggestImperative(
   const singular = kind.toLowerCase();
   const [before, after] = states().map(({ etcd }) => etcd.keys);
   if (!before || !after) return undefined;
+
   const [key, ambiguous] = Object.keys(after).filter(
     (each) =>
       each.startsWith(`/registry/${singular}s/`) &&
@@ -83,9 +84,11 @@ function suggestImperative(
       after[each]?.modRevision !== before[each]?.modRevision,
   );
   if (key === undefined || ambiguous !== undefined) return undefined;
+
   const [old, current] = [before, after].map((keys) => keys[key]?.value as KubeObject | undefined);
   // An encrypted value has no fields.
   if (!current?.metadata || (old && !old.metadata)) return undefined;
+
   const target = workloadShortNames[`${singular}s`];
   const found = target ? old && suggestForWorkload(old, current, target) : !old && suggestForConfigMap(current);
   return found ? { ...found, rest: `${found.rest} -n ${current.metadata.namespace}` } : undefined;

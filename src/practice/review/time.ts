@@ -68,6 +68,7 @@ export function computeTimeBreakdown(
   const running = timeline.steps.map(({ startedAt, end }): Interval => [clock(startedAt), clock(end?.at ?? startedAt)]);
   const lengthOf = (intervals: readonly Interval[]): number =>
     mergeIntervals(intervals).reduce((sum, [from, to]) => sum + to - from, 0);
+
   // The documentation can be open on top of an editor, and an editor runs inside a command.
   const docs = intervalsOf('docs');
   const open = [...docs, ...intervalsOf('editor')];

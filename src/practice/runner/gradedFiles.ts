@@ -36,8 +36,10 @@ export function gradeAtOnce(
   const earlier = graded.get(state)?.filter((each) => each.lab === lab) ?? [];
   const known = earlier.find((each) => each.kinds === kinds);
   if (known) return known.results;
+
   const checks = lab.checks.filter(({ kind }) => kinds.includes(kind)).map((spec) => ({ ...spec, within: 0 }));
   if (checks.length === 0) return [];
+
   const { results } = scoreLab({ ...lab, checks }, new Cluster(state, false), before, () => undefined);
   graded.set(state, [...earlier, { lab, kinds, results }]);
   return results;

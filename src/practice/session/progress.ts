@@ -138,6 +138,7 @@ export class ProgressTracker {
     const { lab, slips = [], mistake, startedAt = 0, solvedAt, testTime } = opened ?? {};
     const answers =
       opened && rulesOf(classifyAttempt(opened)).saves === 'all' ? listAnswers(progress, this.store.day) : [];
+
     // The practice that continues a test starts just after the test's result.
     const own = answers.findLast((one) => one.kind === 'task' && one.lab === lab && one.at >= startedAt - 1);
     const { made, cleared } = findSlipChanges(answers, (answer) => answer === own);

@@ -49,6 +49,7 @@ export function parseProgressExport(text: string, name: string): UserProgress {
       `Cannot import ${name}: it is not valid JSON. Use a file created by \`cka-lab progress export\`.`,
     );
   }
+
   if (!isObject(file) || file['cka-lab'] !== 'progress')
     throw new SessionError(`Cannot import ${name}: it was not created by \`cka-lab progress export\`.`);
   if (!Number.isInteger(file.format) || file.format < 1 || file.format > exportFormatVersion) {
@@ -57,14 +58,17 @@ export function parseProgressExport(text: string, name: string): UserProgress {
       `Cannot import ${name}: it was exported by ${version} version of cka-lab (format ${JSON.stringify(file.format ?? null)}; this version supports formats 1 to ${exportFormatVersion}).`,
     );
   }
+
   if (isNestedDeeperThan(file, maxNestingDepth))
     throw new SessionError(`Cannot import ${name}: it ${nestingLimitMessage}.`);
   // Earlier releases did not sort the keys.
   const checksums = [file.progress, sortKeys(file.progress)].map((value) => fnv32(JSON.stringify(value ?? null)));
   if (!isObject(file.progress) || !checksums.includes(file.checksum))
     throw new SessionError(`Cannot import ${name}: the file is corrupted (checksum mismatch).`);
+
   const fault = validateProgress(file.progress);
   if (fault) throw new SessionError(`Cannot import ${name}: it contains invalid data (${fault}).`);
+
   const progress = repairDurations(normalizeProgress(file.progress as Partial<UserProgress>));
   return file.format < 4 ? upgradeLegacyProgress(progress) : progress;
 }

@@ -105,6 +105,7 @@ export class Session {
     const { opened } = progress;
     const found = opened && this.store.labInUse(opened.lab);
     if (!found) return undefined;
+
     const whole = fillOpenedLab(found, opened);
     const steps = opened.position && viewSteps(whole, opened.position);
     const lab = steps ? labAtPage(whole, steps.page) : whole;
@@ -186,6 +187,7 @@ export class Session {
     const { store } = this;
     refuseHelp(store, 'check');
     this.leaveIntro();
+
     // This is read first, so that the score is discarded if another window changes the step in between.
     const opened = store.readProgress().opened as Opened;
     const { lab, steps } = this.opened();
@@ -193,6 +195,7 @@ export class Session {
     const score = keepsSecret(lab, opened) ? this.reviews.conceal(lab, graded) : graded;
     recordCheck(store, opened, score);
     if (steps?.isFinished) return score;
+
     const record = (): void => {
       if (!isStillAt(store, opened)) return;
       recordScore(store, lab, steps ? scoreAllSteps(steps, score) : score);
@@ -254,15 +257,19 @@ export class Session {
     return this.store.transact(() => {
       this.refuseInExam();
       endAttempt(this.store);
+
       const tutorial = leaveTutorialCluster(this.store);
       if (tutorial !== undefined) return { id: tutorial };
+
       const { opened } = this.store.readProgress();
       if (!opened) throw noLabInProgressError();
+
       this.store.leave();
       if (opened.position) this.store.clearSuspended();
       this.store.changeProgress((draft) => {
         delete draft.opened;
       });
+
       return { id: opened.lab };
     });
   }

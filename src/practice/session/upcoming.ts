@@ -61,20 +61,24 @@ export function prepareUpcomingItem(store: SessionStore, item: UpcomingItem): nu
     const { ids, variant } = new DrillRunner(store).plan(item.name, item.drawnAt);
     return ids[0] === undefined ? never : prepareRequest(store, requests.ofDrill(ids[0], variant));
   }
+
   if (item.kind === 'exam') {
     const exam = createRunningExam(store, item.id, item.options);
     return prepareUpcomingItem({ ...store, readExam: () => exam }, { kind: 'examTask', n: exam.tasks[0]?.n ?? 1 });
   }
+
   if (item.kind === 'recommended') {
     const { next } = new ProgressTracker(store).plan();
     return prepareRequest(store, next && requests.ofLab(next.lab.id));
   }
+
   if (item.kind === 'today') {
     const open = store.readProgress().opened?.lab;
     const { items } = new ProgressTracker(store).plan();
     const next = items.filter((one) => isPending(one) && one.kind !== 'page' && one.id !== open)[item.position];
     return next ? prepareUpcomingItem(store, toUpcomingItem(next, item.drawnAt)) : never;
   }
+
   const lab = store.tutorials().find(({ id }) => id === item.id);
   return lab?.hasOwnCluster ? prepareInput(store, { lab }) : never;
 }

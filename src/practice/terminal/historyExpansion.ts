@@ -20,17 +20,21 @@ function parseEventDesignator(text: string, history: readonly string[], quote = 
     return { line, length: designator.length };
   };
   if (text.startsWith('!!')) return ago(1, '!!');
+
   const number = /^!(-?\d+)/.exec(text);
   if (number)
     return ago(Number(number[1]) < 0 ? -Number(number[1]) : history.length + 1 - Number(number[1]), number[0]);
+
   const holding = /^!\?([^?\n]+)\??/.exec(text);
   if (holding)
     return ago(history.length - history.findLastIndex((line) => line.includes(holding[1] as string)), holding[0]);
+
   // `!$` and similar forms refer to words of the previous line.
   if (/^![$^*:]/.test(text)) return { ...ago(1, '!'), length: 1 };
   // Only the quote that is open ends the prefix.
   const beginning = new RegExp(`^![^\\s:;&|<>()$^*${quote}]+`).exec(text)?.[0];
   if (beginning === undefined) throw new HistoryExpansionError('!: event not found');
+
   return ago(history.length - history.findLastIndex((line) => line.startsWith(beginning.slice(1))), beginning);
 }
 
@@ -40,6 +44,7 @@ const wordsPattern = /^(?::(\d+|\^|\$)?(?:(-)(\d+|\$)?|(\*))?(?![a-zA-Z&])|([$^*
 function applyWordDesignator(text: string, line: string): { text: string; length: number } {
   const found = wordsPattern.exec(text);
   if (!found || found[0] === ':') return { text: line, length: 0 };
+
   const words = splitHistoryWords(line);
   const last = words.length - 1;
   const place = (mark: string | undefined): number => (mark === '^' ? 1 : mark === '$' ? last : Number(mark ?? 0));
@@ -54,6 +59,7 @@ function applyWordDesignator(text: string, line: string): { text: string; length
   const [from, to] = findRange();
   if (from > last + (rest || sign === '*' ? 1 : 0) || to > last)
     throw new HistoryExpansionError(`${found[0]}: bad word specifier`);
+
   return { text: words.slice(from, to + 1).join(' '), length: found[0].length };
 }
 
@@ -106,11 +112,14 @@ function expandLine(line: string, history: readonly string[], quote: string): { 
   const plain = scanLiteralPrefix(line, quote);
   const before = line.slice(0, plain.length);
   if (plain.length === line.length) return { text: before, onlyShown: false };
+
   let rest = line.slice(plain.length);
   const event = parseEventDesignator(rest, history, plain.quote);
   rest = rest.slice(event.length);
+
   const words = applyWordDesignator(rest, event.line);
   rest = rest.slice(words.length);
+
   const result = applyModifiers(rest, words.text);
   const after = expandLine(rest.slice(result.length), history, plain.quote);
   return { text: before + result.text + after.text, onlyShown: result.onlyShown || after.onlyShown };

@@ -102,6 +102,7 @@ export class UserTerminal {
       this.typed.resume(this.shell, typed);
       this.shell.status = 0;
     }
+
     if (state.shells.length === 0) delete state.appliedChanges;
     this.applyLoginChanges();
   }
@@ -135,6 +136,7 @@ export class UserTerminal {
     const { host, user } = loginOf(this.cluster().state);
     const machine = this.machine as HostMachine;
     this.shells.length = 0;
+
     const found = machine.environment.hosts().find(({ name }) => name === host);
     this.push(machine.as(user, found), getUserAccount(user).home);
     if (memory && keepsMemory) restoreShellState(this.shell, memory);
@@ -204,6 +206,7 @@ export class UserTerminal {
     const { effects } = this.machine;
     const err = createErrorSink(write, () => effects, true);
     const io: ShellIo = { input: new TerminalSource(), out, err, more: new Map() };
+
     // The requests of an earlier background job must not get this line's label.
     const label = this.hasBackground ? '' : text;
     const status = yield* this.observer.label(label, runWithFileWatch(this.cluster, shell.run(text, io)));
@@ -330,9 +333,11 @@ export class UserTerminal {
       this.shells[0]?.tasks,
     );
     this.shells.push(shell);
+
     // The startup script is skipped on the user's own computer, where it has already run.
     if (!this.surroundings.files) runInstantly(shell, startupScript(machine, isLogin));
     shell.status = 0;
+
     const fresh = snapshotShell(shell);
     for (const name of Object.keys(inherited)) fresh.delete(`variable ${name}`);
     this.fresh.set(shell, fresh);

@@ -19,6 +19,7 @@ function describeWrite(request: ApiRequest, { code, body }: ApiResponse): WriteR
   const info = parseRequestInfo(request);
   if (!info.isResource || reviewGroups.includes(info.group) || transientSubresources.includes(info.subresource))
     return undefined;
+
   const resource = formatGroupResource(info);
   const stored = body?.kind === 'Status' || info.subresource ? undefined : body;
   const sent = request.method === 'DELETE' || info.subresource ? undefined : request.body;

@@ -48,13 +48,16 @@ function convertAssignment(conversion: Conversion): boolean {
   const { part, shell, transcript } = conversion;
   const { node } = part;
   if (node.type !== 'Command' || (node.name && node.name.text !== 'set')) return false;
+
   const assignments = node.prefix.filter((each) => each.type === 'Assignment');
   if (!node.name && assignments.length === 0) return false;
+
   const [, name, command] = /^(\w+)="?\$\((?!\()(.*)\)"?$/s.exec(sourceOf(part)) ?? [];
   if (name && command && !isReadOnly(command)) {
     convertScript(command, conversion);
     shell.run(`${name}=${singleQuoted(transcript.copyOutput(name))}`);
   } else if (!node.name) shell.run(sourceOf(part));
+
   for (const each of assignments) shell.remember(each.name);
   return true;
 }
@@ -64,9 +67,11 @@ function convertWait({ part, shell, transcript }: Conversion): boolean {
   const { node } = part;
   const commands = node.type === 'While' ? listCommands(node.body) : stagesOf(part);
   if (commands.length === 0 || commands.some(({ name }) => name?.text !== 'sleep')) return false;
+
   const { cluster } = shell;
   const start = cluster.now;
   shell.run(sourceOf(part));
+
   const seconds = Math.ceil((cluster.now - start) / 1000);
   // A user who counts seconds instead of polling needs a margin.
   const rounded = node.type === 'While' && seconds > 0 ? Math.ceil((seconds + 3) / 5) * 5 : seconds;
@@ -80,6 +85,7 @@ function convertLogin({ part, shell, transcript }: Conversion): boolean {
   const [stage, ...others] = stagesOf(part);
   if (stage?.name?.text !== 'ssh' || others.length > 0 || stage.redirects.some(({ type }) => type !== 'HereDoc'))
     return false;
+
   const { cluster, machine } = shell;
   const { name, user = machine.user, command } = parseSshArguments(shell.expand(wordsOf(stage).slice(1)));
   const host = allMachines(cluster.state).find((each) => each.name === name)?.name;
@@ -93,6 +99,7 @@ function convertLogin({ part, shell, transcript }: Conversion): boolean {
         ? input
         : `${line} <<'END_OF_INPUT'\n${input}END_OF_INPUT`;
   if (host === undefined || script === '' || parse(script).errors?.length) return false;
+
   const remote = new ScriptShell(cluster, { shells: [{ host, user, cwd: getUserAccount(user).home }] });
   convertScript(script, { shell: remote, transcript });
   return true;
@@ -147,8 +154,10 @@ function convertStep(lab: Lab, outlined: OutlinedStep, shell: ScriptShell, trans
   steps.push(step);
   for (const name of docs)
     if (!findLink(lab, name)?.search) problems.push(`no link in docs has "${name}" and a search term`);
+
   let isAsExpected = true;
   for (const part of commands) if (!convertCommand(part, shell, transcript)) isAsExpected = false;
+
   // In an incident, another fault can change an output. The note would then describe something that is not there.
   Object.assign(step, { title: fillVariables(title, shell), note: isAsExpected ? fillVariables(note, shell) : '' });
   problems.push(...listUnseenValues(lab, outlined, shell, steps));

@@ -106,6 +106,7 @@ function formatHunk(lines: readonly string[], group: readonly Change[], context:
   let end = last;
   while (first - start < context && isStable(start - 1)) start--;
   while (end - last < context && isStable(end)) end++;
+
   // Next to volatile lines only, one of them is better than no context.
   if (start === end && end < lines.length) end++;
   const signed = (sign: string, from: number, to: number): string[] => lines.slice(from, to).map((line) => sign + line);

@@ -88,15 +88,18 @@ function convertFileChange(conversion: Conversion): boolean {
   const first = stages[0];
   const last = stages.at(-1);
   if (!first || !last) return false;
+
   const [program = '', ...args] = wordsOf(first);
   const hasLines =
     listHereDocs(part.node).length > 0 || (/^(printf|echo)$/.test(program) && /(\n|\\n).*\w/s.test(args.join(' ')));
   const isWriter =
     isTee(last) || (/^(cat|printf|echo)$/.test(program) && first === last && writtenPathsOf(last).length > 0);
   if (!isInPlaceSed(wordsOf(last)) && !(hasLines && isWriter && stages.length <= 2)) return false;
+
   const paths = [...new Set(shell.expand([...withoutSudo(wordsOf(last)).slice(1), ...writtenPathsOf(last)]))];
   const texts = paths.map((path) => shell.readFile(path));
   shell.run(sourceOf(part));
+
   const changed = paths.filter((path, i) => shell.readFile(path) !== texts[i]);
   const editor = wordsOf(last)[0] === 'sudo' ? 'sudo vim' : 'vim';
   for (const path of changed)
@@ -106,6 +109,7 @@ function convertFileChange(conversion: Conversion): boolean {
       texts[paths.indexOf(path)] ?? '',
       shell.readFile(path) ?? '',
     );
+
   if (changed.length === 0) transcript.problems.push(`"${sourceOf(part)}" changes no file`);
   return true;
 }
@@ -117,14 +121,17 @@ function convertPatch(conversion: Conversion): boolean {
   const { part, shell, transcript } = conversion;
   const [patch, reader, ...others] = stagesOf(part);
   if (!patch || others.length > 0 || kubectlVerbOf(wordsOf(patch)) !== 'patch') return false;
+
   const words = takeFlags(shell.expand(wordsOf(patch)), '-o', '--output').rest;
   const { rest, values } = takeFlags(words, ...patchFlags);
   const isLocal = words.includes('--local');
   const [source] = values;
   if (source === undefined || isLocal !== (reader !== undefined) || words.some((word) => word.startsWith('--dry-run')))
     return false;
+
   const object = parseOutput(shell.run(`${joinWords(words)} ${isLocal ? '' : '--dry-run=client'} -o json`));
   if (object === undefined) return false;
+
   if (reader) {
     const [path = ''] = takeFlags(words, '-f', '--filename').values;
     writeInEditor(conversion, path, writePatchedText(shell.readFile(path) ?? '', object, source));
@@ -133,6 +140,7 @@ function convertPatch(conversion: Conversion): boolean {
     const command = takeFlags(rest, '--type').rest.with(rest.indexOf('patch'), 'edit');
     transcript.edit(shell, joinWords(command), (text) => writePatchedText(text, object, source));
   }
+
   return true;
 }
 
@@ -152,8 +160,10 @@ function convertFilteredManifest(conversion: Conversion): boolean {
   const [writer, ...filters] = stagesOf(part);
   const reader = filters.pop();
   if (!writer || !reader || filters.length === 0 || filters.some((stage) => wordsOf(stage)[0] !== 'sed')) return false;
+
   const verb = kubectlVerbOf(wordsOf(reader));
   if (!verb || !['apply', 'replace', 'create'].includes(verb) || listHereDocs(part.node).length > 0) return false;
+
   const filter = (text: string): string =>
     filters.reduce((result, stage) => shell.editWith(`sed -i ${wordsOf(stage).slice(1).join(' ')}`, result), text);
   const words = shell.expand(wordsOf(writer));
@@ -166,6 +176,7 @@ function convertFilteredManifest(conversion: Conversion): boolean {
     transcript.edit(shell, joinWords(command.with(command.indexOf('get'), 'edit')), filter);
     return true;
   }
+
   const path = nameFile(manifest, shell);
   transcript.type(shell, `${textOf(writer, conversion)} > ${path}`);
   writeInEditor(conversion, path, filter(shell.readFile(path) ?? ''));
@@ -177,11 +188,13 @@ function convertFilteredManifest(conversion: Conversion): boolean {
 function editExistingObject({ shell, transcript }: Conversion, reader: Command, manifest: string): boolean {
   const words = shell.expand(wordsOf(reader));
   if (kubectlVerbOf(words) !== 'apply' || /^---/m.test(manifest)) return false;
+
   const send = (command: readonly string[]): Json =>
     parseOutput(shell.run(`printf %s ${quoteWord(manifest)} | ${joinWords(command)} -o json`));
   const live = send(words.with(words.indexOf('apply'), 'get'));
   const applied = live && send([...words, '--dry-run=server']);
   if (!applied) return false;
+
   const lastApplied = 'kubectl.kubernetes.io/last-applied-configuration';
   const { generation, name, namespace, annotations: old } = live.metadata;
   const { [lastApplied]: _, ...own } = applied.metadata.annotations ?? {};
@@ -205,8 +218,10 @@ function convertHereDoc(conversion: Conversion): boolean {
   const reader = stages.at(-1);
   const isSimple = stages.length === 1 || (stages.length === 2 && stages[0] && wordsOf(stages[0]).join() === 'cat');
   if (!hereDoc || !reader || others.length > 0 || !isSimple || writtenPathsOf(reader).length > 0) return false;
+
   const text = shell.run(printHereDoc(hereDoc, part.script)).stdout;
   if (editExistingObject(conversion, reader, text)) return true;
+
   const path = nameFile(text, shell);
   writeInEditor(conversion, path, text);
   transcript.type(shell, formatFileReader(reader, path, shell));

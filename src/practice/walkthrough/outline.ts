@@ -22,6 +22,7 @@ const createStep = (title: string): OutlinedStep => ({ title, note: '', docs: []
 export function outlineScript(script: string): OutlinedStep[] | undefined {
   const { commands, errors = [] } = parse(script);
   if (errors.length > 0) return undefined;
+
   const steps = [createStep('')];
   const readComments = (text: string): void => {
     for (const [, marker, content = ''] of text.matchAll(/^[ \t]*#(!|>|docs )?[ \t]*(.*?)\s*?$/gm)) {
@@ -42,6 +43,7 @@ export function outlineScript(script: string): OutlinedStep[] | undefined {
       ?.commands.push({ node: statement.command, script, isBackground: !!statement.background, patterns: [] });
     at = Math.max(at, endOf(statement));
   }
+
   readComments(script.slice(at).replace(/^.*/, ''));
   return steps.filter((step) => step.commands.length > 0);
 }

@@ -24,10 +24,12 @@ export function findBaseDependency({ programs, filesRead, filesWritten }: Comman
   const written = pathsOf(filesWritten);
   const isClientFile = (path: string): boolean => /^\/home\/candidate\/\.(?:kube|cache|config|local|ssh)\b/.test(path);
   if (written.some((path) => !isWorkFile(path) && !isClientFile(path))) return 'files';
+
   const onBase = programs.flatMap(({ host, argv }) => (host === 'base' ? (argv[0] ?? []) : []));
   const readsHost = read.some((path) => !isWorkFile(path) && !isClientFile(path));
   const isClient = onBase.some((name) => /^(?:kubectl|k|helm|ssh|scp)$/.test(name));
   if (onBase.every((name) => portablePrograms.has(name)) && (isClient || !readsHost)) return undefined;
+
   return [...read, ...written].some(isWorkFile) ? 'files' : 'line';
 }
 

@@ -77,14 +77,18 @@ function isReadOnlyProgram(words: readonly string[], query: Query): boolean {
       args.filter((arg) => !isAssignment(arg)),
       query,
     );
+
   if (name === 'ssh') return isReadOnlyScript(args.slice(1).join(' '), inner);
   if ((name === 'sh' || name === 'bash') && args[0] === '-c') return isReadOnlyScript(args[1] ?? '', inner);
+
   const { rest } = takeFlags(args, '-n', '--namespace', '--kubeconfig', '--context');
   if (name === 'kubectl' && rest[0] === 'exec')
     return !query.isCertain && isReadOnlyProgram(args.slice(args.indexOf('--') + 1), query);
   if (isInPlaceSed(words) || args.some((arg) => /^(-delete$|--vacuum|--rotate$)/.test(arg))) return false;
+
   const text = (name === 'kubectl' || name === 'helm' ? rest : args).join(' ');
   if (certainPrograms.includes(name) || getOwn(certainArguments, name)?.test(text)) return true;
+
   return !query.isCertain && (likelyPrograms.includes(name) || getOwn(likelyArguments, name)?.test(text) === true);
 }
 

@@ -49,6 +49,7 @@ export class Transcript {
     const prompt = promptOf(this.terminal);
     const line: TypedLine = { kind: 'command', prompt, command: this.withPlaceholders(command), output: [] };
     actions.push(line);
+
     const log = new EffectLog();
     const { status, output } = typeLine(this.cluster, this.terminal, command, change, log);
     const needsBase = findBaseDependency(log.summarize(status));

@@ -64,8 +64,10 @@ export function runVerification({ solution }: Lab, answer: ClusterState): Verify
   const earlier = steps.slice(0, first).flatMap((step) => step.commands);
   const commands = steps.slice(first).flatMap((step) => step.commands);
   if (commands.length === 0) return [];
+
   const cluster = openClusterCopy(answer);
   cluster.advance(cluster.now + settleMs);
+
   const shell = new ScriptShell(cluster, startingTerminalOf(cluster.state));
   for (const part of selectPrerequisites(earlier, commands)) runCommand(part, shell);
   return commands.map((part) => runCommand(part, shell));

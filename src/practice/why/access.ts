@@ -68,6 +68,7 @@ function findSubjectDefect(
   const subjects: { kind: string; name: string; namespace?: string }[] = binding.subjects ?? [];
   const home = binding.metadata.namespace ?? '';
   if (describeMatchingSubject(subjects, attributes.user, home)) return undefined;
+
   const identity = identityOf(attributes);
   const groups = attributes.user.groups.filter((group) => !group.startsWith('system:'));
   const index = subjects.findIndex(({ name }) =>
@@ -92,12 +93,14 @@ function findSubjectDefect(
       ...(pod ? [locatePodField(pod, 'serviceAccountName', context)] : []),
       locate(binding, 'subjects'),
     );
+
   const isSameName = near.name === identity.name || groups.includes(near.name);
   const field = !isSameName ? 'name' : near.kind === 'ServiceAccount' && identity.namespace ? 'namespace' : 'kind';
   const caller: Location = pod
     ? locatePodField(pod, 'serviceAccountName', context)
     : { text: sentence('access.caller'), part: 'client' };
   const at = locate(binding, `subjects[${index}].${field}`);
+
   // A Pod can use only the ServiceAccounts of its own namespace, so only the name is its choice.
   return defect(isSameName ? 1 : 1.5, evidence, text, at, ...(pod && isSameName ? [] : [caller]));
 }
@@ -136,6 +139,7 @@ function findRuleDefect(
 ): Defect | undefined {
   const rules: RbacRule[] = role.rules ?? [];
   if (rules.some((rule) => ruleAllows(rule, attributes))) return undefined;
+
   const resource = resourceOf(attributes);
   const [nearest] = rules
     .map((rule, index) => ({ rule, index, fields: listBlockingFields(rule, attributes) }))
@@ -160,6 +164,7 @@ function findRuleDefect(
   const at = (field: string): Location =>
     isBuiltIn(role) && !isBuiltIn(binding) ? locate(binding, 'roleRef') : locate(role, field);
   if (!nearest || !attributes.isResource) return defect(4, evidence, sentence('access.noRule', params), at('rules'));
+
   const [first, second] = nearest.fields.map((field) =>
     sentence(field === 'resourceNames' && !attributes.name ? 'access.namedOnly' : 'access.ruleField', {
       ...params,
@@ -182,6 +187,7 @@ function findRoleDefect(
   const { rules } = context.cluster.server;
   const role = rules.find(kind === 'Role' ? 'roles' : 'clusterroles', name, namespace);
   if (role) return findRuleDefect(binding, role, attributes);
+
   const params = { binding: nameOf(binding), kind, name };
   const first = describeStep(sentence('access.refersTo', params), binding, name);
   const other =
@@ -195,6 +201,7 @@ function findRoleDefect(
       sentence('access.roleKind', { ...params, other: other.kind }),
       locate(binding, 'roleRef.kind'),
     );
+
   const missing = { kind, resource: `${kind.toLowerCase()}s.${rbac}`, name, namespace };
   return {
     cost: 1.3,
@@ -219,12 +226,15 @@ export const explainAccess: Explainer<'access'> = (given, context) => {
   const question = { ...given, attributes };
   const { client, cluster } = context;
   if (cluster.server.authorize(attributes).allowed) return { steps: [], state: 'healthy' };
+
   const identity = identityOf(attributes);
   const first = describeDenial(attributes);
+
   // The Node authorizer and the defaults of a cluster have no binding that could be compared.
   const isSystem = identity.namespace === 'kube-system' || identity.name.startsWith('system:');
   const { authorizationModes } = cluster.server.options.flags();
   if (!authorizationModes.includes('RBAC') || identity.name.startsWith('system:node:')) return { steps: [first] };
+
   const isOwn = (binding: KubeObject): boolean =>
     describeMatchingSubject(
       binding.subjects ?? [],
@@ -248,8 +258,10 @@ export const explainAccess: Explainer<'access'> = (given, context) => {
   if (unselected) return withSteps([first], unselected);
   if (unbound || !closest)
     return withSteps([first], isSystem ? { steps: [] } : explainNoBinding(question, unbound, context));
+
   const [one, two] = closest.defects.map(({ answer }) => answer());
   if (!one?.cause) return { steps: [first] };
+
   return {
     steps: [first, ...one.steps, ...(two?.steps ?? [])],
     cause: {

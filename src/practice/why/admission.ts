@@ -121,6 +121,7 @@ function explainDefaultLimit(
 const explainPodSecurity: ReasonExplainer<'podSecurity'> = (reason, { namespace = '', locateField }, { client }) => {
   const object = client.find('namespaces', namespace);
   if (!object) return undefined;
+
   const label = 'pod-security.kubernetes.io/enforce';
   const { level } = reason;
   const violations = reason.violations.join(', ');
@@ -145,15 +146,19 @@ const explainWebhook: ReasonExplainer<'webhook'> = ({ name, denial }, { locateFi
     ...client.list('mutatingwebhookconfigurations.admissionregistration.k8s.io'),
   ].find(({ webhooks }) => webhooks?.some((each) => each.name === name));
   if (!configuration) return undefined;
+
   const first = yamlStep(sentence('admission.webhook', { name }), configuration, name);
   if (denial !== undefined) {
     const text = sentence('admission.denied', { name, message: quoteMessage(denial) });
     return { steps: [first], cause: { text, where: [locateField('*'), locate(configuration)] } };
   }
+
   const target = configuration.webhooks?.find((each) => each.name === name)?.clientConfig.service;
   if (!target) return { steps: [first] };
+
   const service = client.find('services', target.name, target.namespace);
   if (service) return { steps: [first], next: { about: 'service', service } };
+
   const missing = { kind: 'Service', resource: 'services', name: target.name, namespace: target.namespace };
   return withSteps(
     [first],

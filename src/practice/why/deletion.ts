@@ -45,6 +45,7 @@ export const explainDeletion: Explainer<'deletion'> = ({ object }, context) => {
       cause: { text, where: [locate(claim)] },
     };
   }
+
   const dependent = listHeldObjects(context).find(
     ({ kind, metadata }) =>
       (object.kind === 'Namespace' && metadata.namespace === name) ||

@@ -53,6 +53,7 @@ const explainTaint: RejectionExplainer = ({ info }, { pod }, context) => {
   const params = { node: info.name, taint: `${key}${value ? `=${value}` : ''}:${effect}` };
   const first = describeStep(sentence('scheduling.tainted', params), info.node, key);
   if (condition) return { steps: [first], next: { about: 'node', name: info.name } };
+
   const near = pod.spec.tolerations?.find((each) => each.key === key);
   const toleration = near && `${key}${near.value ? `=${near.value}` : ''}${near.effect ? `:${near.effect}` : ''}`;
   const text = toleration
@@ -105,6 +106,7 @@ function formatAmount(resource: string, amount: number): string {
 const explainResources: RejectionExplainer = ({ info }, { pod, spec }, context) => {
   const [short] = findInsufficientResources(requestsOf(spec), info);
   if (!short) return { steps: [] };
+
   const { resource, requested, used, capacity } = short;
   const amount = (value: number): string => formatAmount(resource, Math.max(0, value));
   const params = {
@@ -122,6 +124,7 @@ const explainResources: RejectionExplainer = ({ info }, { pod, spec }, context) 
   const physical = parseResourceAmounts(info.node.status?.capacity)[resource] ?? 0;
   const isSettingDecisive = resource === 'pods' || (requested <= physical - used && capacity < physical * 0.75);
   const config = host && setting && isSettingDecisive ? [{ host: host.name, path, field: setting }] : [];
+
   // The largest init container counts if it requests more than all other containers.
   const list =
     (requestsOf({ ...spec, initContainers: [] })[resource] ?? 0) < requested ? 'initContainers' : 'containers';
@@ -133,6 +136,7 @@ const explainResources: RejectionExplainer = ({ info }, { pod, spec }, context) 
       ...(config.length > 0 ? config : [locate(info.node)]),
     );
   }
+
   return blame(
     describeStep(sentence('scheduling.free', params), info.node, 'Allocated resources'),
     sentence(config.length > 0 ? 'scheduling.reserved' : 'scheduling.request', params),
@@ -153,9 +157,11 @@ const explainVolumes: RejectionExplainer = ({ info }, cycle, context) => {
   const volume = volumes.find((each) => rejects(each, info));
   const claim = volume && lister.find('persistentvolumeclaims', claimNameOf(pod, volume) ?? '', pod.metadata.namespace);
   if (!volume || !claim) return { steps: [] };
+
   const persistent = claim.spec.volumeName ? lister.find('persistentvolumes', claim.spec.volumeName) : undefined;
   const possible = nodes.filter((node) => !rejects(volume, node)).map(({ name }) => name);
   if (possible.length === 0 && !persistent) return { steps: [], next: { about: 'claim', claim, pod } };
+
   const text = sentence(possible.length > 0 ? 'scheduling.volumeElsewhere' : 'scheduling.volumeNowhere', {
     claim: claim.metadata.name,
     nodes: possible.join(', '),
@@ -183,6 +189,7 @@ const podRules = [
 const explainOtherPods: RejectionExplainer = ({ info, reasons }, { pod, nodes }, context) => {
   const [, key, field] = podRules.find(([pattern]) => reasons.some((reason) => pattern.test(reason))) ?? [];
   if (!key) return { steps: [] };
+
   const text = sentence(`scheduling.${key}`, { node: info.name });
   const repels = ({ spec }: Pod): boolean =>
     (spec.affinity?.podAntiAffinity?.requiredDuringSchedulingIgnoredDuringExecution ?? []).some(({ labelSelector }) =>

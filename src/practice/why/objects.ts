@@ -91,6 +91,7 @@ export function explainMissingObject(missing: MissingObject, from: Location, { c
   const { kind, resource, name, namespace } = missing;
   const all = client.list(resource).map(({ metadata }) => metadata);
   const local = all.filter((each) => each.namespace === namespace);
+
   // Of equally similar names, one could be that of an object that must stay as it is. Replicas count as one.
   const distinct = [...groupBy(local, (each) => each.generateName ?? each.name).values()].flatMap(
     (replicas) =>

@@ -50,9 +50,11 @@ function listErrorLines({ output, effects }: CommandTrace): string[] {
   const lines = output.split('\n').filter((line) => line.trim() && !line.startsWith('command terminated'));
   const marked = lines.findIndex((line) => /^(error\b|\s*\[ERROR |\*\* server can't find )/i.test(line));
   const reported = marked >= 0 ? marked : lines.findIndex((line) => line.trim() === effects?.error?.text);
+
   // kubectl only reports that a container has failed. The reason is in what the container printed before.
   const isRelayed = marked < 0 && effects?.kubectl.some(({ verb, status }) => verb === 'run' && status !== 0);
   const rest = lines.slice(reported < 0 || isRelayed ? -maxTailLines : reported);
+
   // What follows a usage error only repeats it, unless the line introduces it with a colon.
   if (usageErrors.test(rest[0] ?? '') && !/:\s*$/.test(rest[0] ?? '')) return rest.slice(0, 1);
   const end = rest.findIndex((line) => /^(Usage:|To see the stack trace|(See|Run) '.*' for )/.test(line));
@@ -71,21 +73,26 @@ export function explainOutput(trace: CommandTrace, context: WhyContext): Answer 
   const { output, command, host, status } = trace;
   const known = explainClientError(trace, context);
   if (known) return known;
+
   const lines = listErrorLines(trace);
   const [first] = lines;
   if (!command || first === undefined || status === undefined) return { steps: [] };
+
   const line = quoteMessage([...new Set(lines)].join(' '), maxErrorLength);
   const program = findFailedProgram(trace, line);
   const text = program ? sentence('requests.fails', { program, line }) : sentence('requests.prints', { line });
+
   // Times and process IDs differ in the next run.
   const evidence = first.split(/\d+/).reduce((longest, part) => (part.length > longest.length ? part : longest));
   const steps = [step(text, command, evidence.slice(0, 40), host)];
   if (!program) return { steps };
+
   const checks = lines.flatMap((each) => /\[ERROR (\S+)\]/.exec(each)?.[1] ?? []).join(', ');
   if (program === 'kubeadm' && checks) {
     const where = [{ text: sentence('requests.host', { host: trace.effects?.error?.program?.host ?? host }) }];
     return { steps, cause: { text: sentence('requests.preflight', { checks }), where } };
   }
+
   const cause: Cause = {
     kind: 'echo',
     text: sentence('requests.rejected', { program, line: line.replace(/^error: /i, '') }),
@@ -93,5 +100,6 @@ export function explainOutput(trace: CommandTrace, context: WhyContext): Answer 
   };
   const help = program === 'kubectl' && /^See '(kubectl [\w -]+)' for (usage|help)/m.exec(output)?.[1];
   if (help) return { steps: [step(sentence('requests.help'), help, 'Usage:', host)], cause };
+
   return usageErrors.test(first) ? { steps, cause } : { steps };
 }

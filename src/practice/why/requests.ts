@@ -28,12 +28,14 @@ function isPrinted({ response: { code, body } }: Exchange, output: string): bool
 export function findFailedRequest(trace: CommandTrace, context: WhyContext): Question | undefined {
   const { requests, output, denials, status } = trace;
   if (status === 0 || !context.cluster.transport) return undefined;
+
   const attributes =
     denials.find((each) => output.includes(formatForbiddenMessage(each))) ??
     (/^no\b/m.test(output) ? denials.at(-1) : undefined);
   const inPod = findDeniedRequest(output, findExecPod(trace, context));
   if (inPod?.pod) return inPod;
   if (attributes) return { about: 'access', attributes };
+
   // A failure to authenticate is a matter of the kubeconfig.
   const exchange = requests.find((each) => each.response.code !== 401 && isPrinted(each, output));
   return exchange ? { about: 'request', exchange, trace } : (inPod ?? findAwaitedObject(trace, context));
@@ -89,6 +91,7 @@ export const explainRequest: Explainer<'request'> = ({ exchange, trace }, contex
     steps: [],
     cause: { text: sentence(`requests.${key}`, params), where },
   });
+
   // kubectl's discovery cache keeps a type after its CRD is deleted.
   if (response.code === 404 && group && resource && !isServed(group, version, resource, context))
     return blame('noType', { type: `${resource}.${version}.${group}` }, locateInput(trace));
@@ -100,21 +103,26 @@ export const explainRequest: Explainer<'request'> = ({ exchange, trace }, contex
       cause: answer.cause && { ...answer.cause, where: answer.cause.where.filter((place) => !('kind' in place)) },
     };
   }
+
   const pod = resource === 'pods' && subresource && name ? context.client.find('pods', name, namespace) : undefined;
   if (pod && subresource === 'eviction') return explainEviction(pod, context);
   if (pod && ['exec', 'attach', 'log', 'portforward'].includes(subresource))
     return explainPodAccess(pod, exchange, context);
   if (response.code === 503 && group) return { steps: [], next: { about: 'apiService', name: `${version}.${group}` } };
+
   const kind = context.cluster.server.resourceAt(group, version, resource)?.kind ?? resource;
   const object = { kind, name: name ?? request.body?.metadata?.name ?? '', namespace };
   const locateField = (field: string): Location => ({ ...object, field: `spec.${field}` });
   const refusal = explainRefusal({ response, object: request.body, namespace, locateField }, context);
   if (refusal) return refusal;
+
   const params = { kind, name: object.name, message: quoteMessage(status.message.replace(/^.*? is invalid: /, '')) };
   if (status.reason === 'AlreadyExists') return blame('exists', params, locateInput(trace));
   if (status.reason === 'Invalid') return explainInvalid(status, object, trace, context);
+
   const unknown = /unknown field "(.+?)"/.exec(status.message)?.[1];
   if (unknown) return blame('unknownField', { ...params, field: unknown }, { ...object, field: unknown });
+
   return /cannot unmarshal/.test(status.message) ? blame('invalid', params, object) : { steps: [] };
 };
 
@@ -127,6 +135,7 @@ function explainInvalid(
   const [first] = details?.causes ?? [];
   const reason: string = first?.field ? `${first.field}: ${first.message}` : message.replace(/^.*? is invalid: /, '');
   const isImmutable = /immutable|may not change fields/.test(reason);
+
   // For a Pod, the message lists the fields that may change, and ends with a diff of those that did.
   const changed = /^[-+]\s+"?(\w+)"?:/m
     .exec(reason)?.[1]
@@ -163,8 +172,10 @@ function explainNotFound({ request, response }: Exchange, input: Location, conte
       input,
       context,
     );
+
   const definition = cluster.server.resourceNamed(group ? `${resource}.${group}` : resource);
   if (!definition?.verbs.includes('list')) return { steps: [] };
+
   const missing = {
     kind: definition.kind,
     resource: formatGroupResource(definition),
@@ -173,9 +184,11 @@ function explainNotFound({ request, response }: Exchange, input: Location, conte
   };
   const namesakes = client.list(missing.resource).filter(({ metadata }) => metadata.name === name);
   if (namesakes.some(({ metadata }) => metadata.namespace === missing.namespace)) return { steps: [] };
+
   const answer = explainMissingMirrorPod(missing, context) ?? explainMissingObject(missing, input, context);
   const elsewhere = namesakes[0]?.metadata.namespace;
   if (!answer.cause || !elsewhere) return answer;
+
   const text = joinSentences(answer.cause.text, sentence('requests.addNamespace', { namespace: elsewhere }));
   return { ...answer, cause: { ...answer.cause, text } };
 }
@@ -191,10 +204,13 @@ function explainPodAccess(pod: Pod, { request, response }: Exchange, context: Wh
     cause: { text: sentence(`requests.${key}`, { name: pod.metadata.name, ...params }), where: [inCommand] },
   });
   if (container && !names.includes(container)) return blame('noContainer', { container, containers: names.join(', ') });
+
   const program = /exec: "(.+?)": (?:executable file not found|stat )/.exec(message)?.[1];
   if (program) return blame('noProgram', { program });
+
   const isAboutKubelet = /dial|10250|tls|x509|nodes\/proxy|Unauthorized/.test(message);
   if (nodeName && isAboutKubelet) return { steps: [], next: { about: 'kubeletApi', node: nodeName, pod } };
+
   return { steps: [], next: isPodHealthy(pod, context) ? undefined : { about: 'pod', pod } };
 }
 
@@ -216,6 +232,7 @@ function explainEviction(pod: Pod, context: WhyContext): Answer {
       cause: { text, where: budgets.map((each) => locate(each, 'spec.selector')) },
     };
   }
+
   const { currentHealthy = 0, desiredHealthy = 0 } = budget.status ?? {};
   const params = { name, budget: nameOf(budget), healthy: currentHealthy, desired: desiredHealthy };
   const first = step(sentence('requests.budget', params), kubectlCommand('get', budget), 'ALLOWED DISRUPTIONS');

@@ -24,14 +24,17 @@ export const explainScheduling: Explainer<'scheduling'> = ({ pod }, context) => 
   };
   if (isGated(pod.spec))
     return blame('gated', 'schedulingGates', (pod.spec.schedulingGates ?? []).map((gate) => gate.name).join(', '));
+
   const flags = commandLineFor('kube-scheduler', context.cluster.state.hosts);
   const profile = findProfileForPod(pod, getSchedulerProfiles({ flags }, 'default-scheduler'));
   const isSeen = conditionOf(pod, 'PodScheduled') !== undefined;
   const { schedulerName = 'default-scheduler' } = pod.spec;
   if (!profile && schedulerName !== 'default-scheduler')
     return isSeen ? { steps: [] } : blame('noScheduler', 'schedulerName', schedulerName);
+
   const lister = createCachingLister(context.client);
   const cycle = createSchedulingCycle(pod, takeSnapshot(lister), lister);
+
   // Whatever else is wrong with a Pod, the scheduler has reported nothing until it has examined it.
   if (isVolumeBindingPending(pod, lister) || (isSeen && volumeBinding.prepare(cycle)?.reject !== undefined))
     return explainClaims(pod, context);
@@ -41,6 +44,7 @@ export const explainScheduling: Explainer<'scheduling'> = ({ pod }, context) => 
       steps: isSeen ? [] : [describeStep(sentence('scheduling.unseen', { name }), pod, /Node: +<none>/)],
       next: { about: 'component', name: 'kube-scheduler' },
     };
+
   const first = describeStep(sentence('scheduling.noNode', { name }), pod, 'FailedScheduling');
   return withSteps([first], combine(rejections.map((rejection) => explainNodeRejection(rejection, cycle, context))));
 };
@@ -62,6 +66,7 @@ function findClosestRejections(plugins: readonly SchedulerPlugin[], cycle: Sched
     };
   });
   if (nodes.some(({ fits }) => fits)) return [];
+
   // A selector or a volume shows which nodes the user intends, and a control plane node is normally not one of them.
   const narrow = (keep: (node: (typeof nodes)[number]) => boolean): void => {
     if (nodes.some(keep)) nodes = nodes.filter(keep);
@@ -70,11 +75,14 @@ function findClosestRejections(plugins: readonly SchedulerPlugin[], cycle: Sched
     node.rejections.every(({ plugin }) => plugin !== name);
   if (!nodes.some(passes('NodeAffinity')))
     return nodes.flatMap(({ rejections }) => rejections.filter(({ plugin }) => plugin === 'NodeAffinity')).slice(0, 1);
+
   narrow(passes('NodeAffinity'));
   narrow(passes('VolumeBinding'));
   narrow(({ taints }) => taints.every(({ key }) => key !== 'node-role.kubernetes.io/control-plane'));
+
   const fewest = Math.min(...nodes.map(({ rejections }) => rejections.length));
   const closest = nodes.filter(({ rejections }) => rejections.length === fewest);
+
   // With only one candidate, all of its rejections have to be removed.
   const rejections = closest.flatMap((node) => node.rejections.slice(0, closest.length === 1 ? 2 : 1));
   // A cordon is a setting of one node, and any of them may be the unintended one.

@@ -48,6 +48,7 @@ export const explainClaim: Explainer<'claim'> = ({ claim, pod }, context) => {
       cause: { text, where: [locate(claim), locate(consumer)] },
     };
   }
+
   if (claim.status?.phase === 'Bound') return { steps: [], state: 'healthy' };
   if (waitsForConsumer(claim, context) && consumer?.spec.nodeName) {
     const params = { name, pod: consumer.metadata.name };
@@ -56,6 +57,7 @@ export const explainClaim: Explainer<'claim'> = ({ claim, pod }, context) => {
       cause: { text: sentence('storage.bypassesScheduler', params), where: [locate(consumer, 'spec.nodeName')] },
     };
   }
+
   if (waitsForConsumer(claim, context) && !pod) {
     if (!consumer)
       return {
@@ -65,6 +67,7 @@ export const explainClaim: Explainer<'claim'> = ({ claim, pod }, context) => {
     const text = sentence('storage.waitsForPod', { name, pod: consumer.metadata.name });
     return { steps: [describeStep(text, claim, /WaitFor/)], next: { about: 'pod', pod: consumer } };
   }
+
   const params = {
     name,
     size: claim.spec.resources?.requests?.storage ?? '',
@@ -89,6 +92,7 @@ function explainUnbound(claim: PersistentVolumeClaim, context: WhyContext): Answ
       ? explainVolume(claim, volume, context)
       : explainMissingObject(missing, locate(claim, 'spec.volumeName'), context);
   }
+
   const storageClass = classOf(claim) ? client.find(classes, classOf(claim)) : undefined;
   const closest = findClosestVolume(claim, context);
   const isDynamic = storageClass && storageClass.provisioner !== 'kubernetes.io/no-provisioner';
@@ -100,8 +104,10 @@ function explainUnbound(claim: PersistentVolumeClaim, context: WhyContext): Answ
       storageClass.provisioner === localPathProvisionerName)
   )
     return explainProvisioner(claim, storageClass, context);
+
   if (isStorageClassUnset(claim) && findDefaultStorageClass(client)) return binderIsIdle;
   if (closest) return explainVolume(claim, closest, context);
+
   return explainNoVolume(claim, storageClass, context);
 }
 
@@ -122,6 +128,7 @@ function explainNoVolume(
     const text = sentence('storage.noVolumeOfClass', { class: classOf(claim) });
     return withSteps([step(text, 'kubectl get pv', /NAME|No resources/)], answer);
   }
+
   const none = step(sentence('storage.noVolume'), 'kubectl get pv', /NAME|No resources/);
   if (storageClass)
     return {
@@ -131,11 +138,13 @@ function explainNoVolume(
         where: [{ text: sentence('storage.newVolume') }, field],
       },
     };
+
   if (!isStorageClassUnset(claim))
     return {
       steps: [none],
       cause: { text: sentence('storage.emptyClass'), where: [field, { text: sentence('storage.newVolume') }] },
     };
+
   const text = sentence('storage.noDefault', { name: claim.metadata.name });
   return {
     steps: [none, step(text, 'kubectl get storageclass', /NAME|No resources/)],
@@ -198,6 +207,7 @@ function describeMismatch(
       'spec.resources.requests.storage',
       'spec.capacity.storage',
     );
+
   if (mismatch === 'selector')
     return differ(
       'selector',
@@ -206,6 +216,7 @@ function describeMismatch(
       'spec.selector',
       'metadata.labels',
     );
+
   if (mismatch === 'claimRef') {
     const { phase } = volume.status ?? {};
     const key = phase === 'Released' || phase === 'Failed' ? 'released' : phase === 'Bound' ? 'taken' : 'reserved';
@@ -215,6 +226,7 @@ function describeMismatch(
       key === 'taken' ? { text: sentence('storage.newVolume') } : locate(volume, 'spec.claimRef'),
     ];
   }
+
   if (mismatch === 'deletionTimestamp' || mismatch === 'phase')
     return [sentence('storage.deleted', names), locate(volume)];
   return differ('differs', ours[mismatch], theirs[mismatch]);
@@ -256,12 +268,14 @@ function explainProvisioner(claim: PersistentVolumeClaim, storageClass: StorageC
       cause: { text: sentence('storage.noProvisioner', params), where: [locate(storageClass, 'provisioner')] },
     };
   }
+
   const error = findProvisioningError(claim);
   if (error) {
     const text = sentence('storage.refused', { ...params, message: error.message });
     const where = error.field ? locate(claim, error.field) : locate(storageClass, 'volumeBindingMode');
     return { steps: [...steps, describeStep(text, claim, /Provisioning/)], cause: { text, where: [where] } };
   }
+
   const run = cluster.state.hosts.map((host) => findRunOfProgram(host, 'local-path-provisioner')).find(Boolean);
   if (run)
     return {
@@ -271,10 +285,12 @@ function explainProvisioner(claim: PersistentVolumeClaim, storageClass: StorageC
         findRefusalOf(/^local-path/, context) ??
         binderIsIdle.next,
     };
+
   const object = client
     .list('deployments.apps')
     .find(({ spec }) => spec.template.spec.containers.some(({ image }) => image?.includes('local-path-provisioner')));
   if (object) return { steps, next: { about: 'workload', object } };
+
   return {
     steps,
     cause: { text: sentence('storage.noProvisioner', params), where: [locate(storageClass, 'provisioner')] },

@@ -26,6 +26,7 @@ export function askAbout(object: KubeObject): Question | undefined {
   if (kind === 'HorizontalPodAutoscaler') return { about: 'autoscaler', object };
   if (kind === 'APIService') return { about: 'apiService', name: metadata.name };
   if (kind === 'Node') return { about: 'node', name: metadata.name };
+
   const isRoute =
     /^(Ingress|Gateway|HTTPRoute|GRPCRoute)$/.test(kind) && object.apiVersion.includes('networking.k8s.io/');
   return isRoute ? { about: 'route', object } : undefined;

@@ -94,10 +94,12 @@ async function saveReport(report: ExamReport, translations: Translations): Promi
 export function createAppEnvironment(language?: string, createStore = createDiskSessionStore): AppDeps {
   const release = getChosenRelease();
   const lease = openUserLab(reconcilesPerWrite);
+
   // Translations load on first use, but an explicit language loads now so that an unknown one fails immediately.
   let translations: Translations | undefined = language === undefined ? undefined : loadTranslations(language);
   const drillLease = createDrillLeaseOpener();
   closeOrphanedCluster(undefined, () => lease);
+
   const getTranslations = (): Translations => {
     translations ??= loadTranslations(availableLanguages().find((code) => code === readPreferences().language));
     return translations;

@@ -71,6 +71,7 @@ function checkStep(session: Session, { json }: CheckOptions): void {
   const style = detectOutputStyle();
   const setup = session.leaveIntro();
   if (!json) writeOut(formatSetupReport(setup, style));
+
   const before = session.opened();
   const score = session.check();
   const after = session.opened();

@@ -44,6 +44,7 @@ export const cluster: AddCommand = (program) => {
         kubernetes === undefined ? getSandboxRelease(namedProfile) : parseRelease(kubernetes, '--kubernetes');
       openSession().refuseWhenBusy();
       resetCluster(openUserLab(), profile, release, placeholders);
+
       const { name } = releaseOfProfile(resolveProfile(profile, release));
       writeOut(`Created a new cluster with the ${profile} profile. Kubernetes version: ${name}.\n`);
       writeOut(`Hosts: ${['base', ...listProfileHosts(profile)].join(', ')}.\n`);

@@ -69,10 +69,12 @@ function runDemo(): void {
     writeOut(run(line));
   };
   typeLine(`cka-lab start ${lab}`, style);
+
   const open = session.start(lab);
   writeOut(`${formatLabTask(open, style)}\n`);
   session.taskShown();
   pause(pace.read);
+
   const start = store.withCluster(({ state }) => copyClusterState(state));
   const { manifest, namespace, client, port } = readPolicy(open.lab.solution);
   const address = run(`kubectl get pod shelf -n ${namespace} -o jsonpath={.status.podIP}`);
@@ -88,6 +90,7 @@ function runDemo(): void {
   type(apply);
   request();
   typeLine('cka-lab check', style);
+
   // The demo records no attempt, so the diagnosis gets the mistake as a script.
   const task = { lab: open.lab, start, before: store.readProgress().opened?.before ?? { objects: {}, files: {} } };
   const work = recordScript(task, `${write}\n${apply}`);
@@ -96,10 +99,12 @@ function runDemo(): void {
   writeOut(
     `${[style.translations.format('check.total', { points }), ...renderDiagnosis(diagnosis, style)].join('\n')}\n\n`,
   );
+
   pause(pace.read);
   type(`sed -i s/${wrongPort}/${port}/ policy.yaml && ${apply}`);
   request();
   typeLine('cka-lab check', style);
+
   const score = session.check();
   writeOut(formatLabScore(score, session.opened(), style));
   process.exitCode = score.passed ? 0 : 1;

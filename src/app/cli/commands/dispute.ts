@@ -27,9 +27,11 @@ function disputeAttempt(name: string | undefined, { undo = false }: { undo?: boo
     writeOut(`Restored ${nameResult(attempt)}.\n`);
     return;
   }
+
   const path = saveDisputeReport(disputes.buildReport(attempt));
   const { lab, record = lab, kind, points, isWithdrawn } = attempt;
   if (points !== undefined && !isWithdrawn) disputes.setWithdrawn(attempt, true);
+
   const outcome = isWithdrawn
     ? `You have already withdrawn ${nameResult(attempt)}.`
     : `Withdrew ${nameResult(attempt)}. ${effects[kind]}`;

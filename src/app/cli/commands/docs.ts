@@ -56,6 +56,7 @@ export const docs: AddCommand = (program) => {
       const selected = named ?? pickUnambiguousPage(found);
       if (section !== undefined && (json || query === '' || !selected))
         throw new SessionError('--section needs the ID of one page, and cannot be used with --json.');
+
       const listed = named ? [named] : found;
       const chosen = query !== '' && selected ? [selected] : [];
       const shown = json ? listed : chosen;

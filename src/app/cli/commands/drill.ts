@@ -164,6 +164,7 @@ async function runRound(name: string, seed: number | undefined): Promise<number>
     return lease;
   };
   process.once('exit', () => lease && removeTree(lease.directory));
+
   const { drills } = new Session(createDiskSessionStore(undefined, openUserLab(), openLease));
   const first = drills.start(name, seed, seed !== undefined);
   const shell = new DrillShell(drills, createDrillShellOpener(openLease));
@@ -174,9 +175,11 @@ async function runRound(name: string, seed: number | undefined): Promise<number>
   writeOut(
     `${isWaiting ? 'Press Enter to show the first goal and start the timer.' : formatDrillGoal(first, detectOutputStyle(), isStdoutTerminal())}\n`,
   );
+
   await (isInteractive ? runInTerminal : runPiped)(drills, shell);
   const round = drills.stop();
   writeOut(formatDrillRound(round, detectDrillStyle()));
+
   const isAbandoned = round.results.length === 0 || (round.sprint !== undefined && round.unplayed > 0);
   return !isAbandoned && round.results.every(({ done }) => done) ? 0 : 1;
 }

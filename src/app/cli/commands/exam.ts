@@ -146,6 +146,7 @@ function addStart(command: Command): void {
       const { exam } = session;
       const before = session.current();
       if (!confirmDiscard(session, 'typed')) return decline();
+
       exam.start(id, options);
       writeOut(describeReplacedLab(session, before));
       if (id === hardExam.id) writeOut(hardExamNote);
@@ -279,6 +280,7 @@ export const exam: AddCommand = (program) => {
     .command('list')
     .description('list the available exams')
     .action(() => writeOut(formatExamList(openSession().exam.offers(), detectOutputStyle())));
+
   addStart(command);
   command
     .command('status')
@@ -288,11 +290,13 @@ export const exam: AddCommand = (program) => {
       writeOut(formatExamStatus(session.exam.running(), detectOutputStyle()));
       session.exam.warningSeen();
     });
+
   addTask(command);
   command
     .command('connect', { hidden: true })
     .argument('<n>', 'task number', parseNumber)
     .action((n: number) => openSession().exam.connect(n));
+
   command
     .command('notes')
     .description('print your notes from the current or most recent exam')
@@ -302,17 +306,20 @@ export const exam: AddCommand = (program) => {
           `No notes yet. To take notes, press ${nameMenuKey()} in the app during an exam and select Notes.\n`,
       ),
     );
+
   addMark(command, 'flag', 'flag or unflag a task for review', ['flagged', 'no longer flagged']);
   addMark(command, 'answer', 'mark or unmark a task as answered', [
     'marked as answered',
     'no longer marked as answered',
   ]);
+
   addPauseAndResume(command);
   command
     .command('finish')
     .description('finish the exam and show the report')
     .addOption(createYesOption())
     .action(() => finishExam(detectTextStyle(program.opts().lang)));
+
   command.command('cancel').description('discard an exam in which you have not attempted a task').action(cancelExam);
   report(command);
   repair(command);

@@ -16,10 +16,12 @@ export const hint: AddCommand = (program) => {
     .action(() => {
       const session = openActiveSession();
       session.leaveIntro();
+
       const { text, number, of, topic, passage, repair = [] } = session.hint();
       const style = inEnglish(detectOutputStyle());
       const { theme, translations } = style;
       const { lab } = session.opened();
+
       // A repair names its files relative to the lab's directory.
       const login =
         repair.some(({ command }) => command) && findAvoidedDirectory(lab) ? [{ command: 'cka-lab ssh' }] : [];

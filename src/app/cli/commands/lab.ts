@@ -46,15 +46,18 @@ function scaffoldLab(id: string, domain: string | undefined = domainOfId(id)): v
     throw new SessionError(
       `Begin the ID with ca-, wl-, sn-, st-, or ts-, or add --domain with one of: ${Object.keys(domains).join(', ')}.`,
     );
+
   if (!isDomain(domain))
     throw new SessionError(`Unknown domain "${domain}". Valid domains: ${Object.keys(domains).join(', ')}.`);
   if (!/^[a-z0-9]+(-[a-z0-9]+)*$/.test(id))
     throw new SessionError(`Invalid lab ID "${id}". Use lowercase letters, digits, and hyphens.`);
+
   // In the root of a clone, the lab joins the built-in ones.
   const root = existsSync(join('labs', schemaFile)) ? 'labs' : '.';
   const directory = join(root, domain, id);
   if (existsSync(directory) && readdirSync(directory).length > 0)
     throw new SessionError(`${directory} already exists.`);
+
   for (const [path, text] of Object.entries(createLabTemplate(id, domain))) write(join(directory, path), text);
   // Editors use this schema to autocomplete and validate lab.yaml.
   if (!existsSync(join(root, schemaFile))) write(schemaFile, `${JSON.stringify(labSchema(), undefined, 2)}\n`);

@@ -17,6 +17,7 @@ export const reset: AddCommand = (program) => {
         throw new SessionError(
           'A lab on a real cluster cannot be reset. Run `cka-lab stop` to delete its resources, and then start it again.',
         );
+
       const session = openSession();
       const earlierWarnings = countWarnings();
       const { lab } = session.reset();
@@ -27,6 +28,7 @@ export const reset: AddCommand = (program) => {
         throw new Error(
           `The reset of ${lab.id} is incomplete. If a program or a shell is using a path above, close it, and run \`cka-lab reset\` again.`,
         );
+
       writeOut(`Restarted ${lab.id}. The cluster and files are back in their starting state.\n`);
     });
 };

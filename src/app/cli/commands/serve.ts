@@ -79,6 +79,7 @@ export const serve: AddCommand = (program) =>
     .action(async ({ port, kubeconfig }: { port: number; kubeconfig?: string }) => {
       const lease = openUserLab();
       if (!connectSelectedTask(lease)) process.exit(1);
+
       const terminated = waitForTerminationSignal();
       const served = await listen(lease, port);
       const file = resolve(kubeconfig ?? join(lease.directory, 'serve.kubeconfig'));
@@ -91,6 +92,7 @@ export const serve: AddCommand = (program) =>
       writeOut(
         `The API server is listening on https://127.0.0.1:${served.port}. Press Ctrl-C to stop it.\nTo connect from another terminal, run:\n\n    ${formatEnvAssignment('KUBECONFIG', file)}\n`,
       );
+
       await terminated;
       await served.close();
       unregister();

@@ -24,8 +24,10 @@ export const solution: AddCommand = (program) => {
       const session = openActiveSession();
       const { script } = session.solution();
       if (options.script) return writeOut(toPipeableScript(script));
+
       const worked = session.peekSolution();
       const style = inEnglish(detectOutputStyle());
+
       // Ordering the common mistakes runs each of them, so the steps are printed first.
       writeOut(joinLines(renderWorkedSolution(worked, style)));
       writeOut(joinLines(renderAlternatives(session.reviews.alternativesOfOpenLab(worked.lab), style)));

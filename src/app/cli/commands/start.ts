@@ -97,8 +97,10 @@ function startOnRealCluster(id: string | undefined, kubeconfig: string, { contex
   withKubectlErrors(() => {
     const server = openRealServer(kubeconfig, context);
     writeOut('Checking which resources the lab would create...\n\n');
+
     const plan = labs.plan(id, server);
     if (!confirmPlan(plan, server)) return writeOut('Canceled. No resources were created.\n');
+
     writeOut('Preparing the lab...\n');
     labs.prepare(plan, server, (text) => writeOut(`${text}\n`));
     writeOut('\n');
@@ -106,6 +108,7 @@ function startOnRealCluster(id: string | undefined, kubeconfig: string, { contex
       formatLabTask(session.opened(), detectOutputStyle()) +
         substituteInvocation(formatRealClusterInstructions(server)),
     );
+
     session.taskShown();
   });
 }
@@ -126,13 +129,16 @@ export function startWithoutApp(session: Session, lab: Lab, json = false): void 
   const { theme } = detectOutputStyle();
   const preflight = lab.source ? formatPreflight(lab.source, inEnglish(detectOutputStyle()).translations) : [];
   if (!json && preflight.length > 0) writeOut(joinLines([...preflight.map((line) => theme.warning(line)), '']));
+
   const before = session.current();
   if (!confirmDiscard(session)) return;
+
   try {
     session.play(lab);
   } catch (error) {
     throw error instanceof PreparationError ? new SessionError(`The lab's setup step ${error.message}`) : error;
   }
+
   session.leaveIntro();
   if (json) writeOut(taskJson(session.opened()));
   else printStartedLab(session, before);
@@ -148,6 +154,7 @@ function startOnSimulatedCluster(id: string | undefined): boolean {
     throw new SessionError(
       `The ${nameOpenLab(before)} ${before.lab.id} is in progress. Run \`cka-lab task\` to show its task, or \`cka-lab start next\` to ${rulesOf(before).isGraded ? 'have it graded' : 'discard your work'} and start the recommended lab.`,
     );
+
   if (!confirmDiscard(session)) return false;
   const { lab, why } = isLabId(id) ? { lab: { id }, why: undefined } : session.progress.next();
   const lost = isLabId(id) ? undefined : session.reviews.repairs.findLostToday(lab.id);
@@ -188,9 +195,11 @@ export function startIncident(options: StartOptions): void {
 function startFinalCheck({ seed, ...others }: StartOptions): void {
   const [flag] = Object.keys(others);
   if (flag) throw new SessionError(`--${flag} does not apply to a final check.`);
+
   const session = openSession();
   const before = session.current();
   if (!confirmDiscard(session)) return;
+
   session.finalChecks.start(seed);
   printStartedLab(session, before);
   session.taskShown();

@@ -29,9 +29,11 @@ export const why: AddCommand = (program) => {
     .action((_: string[], __: unknown, command: Command) => {
       const style = detectTextStyle(command.opts().lang ?? program.opts().lang);
       if (isRealLabActive()) throw new Error(style.translations.format('why.output.realCluster'));
+
       closeOrphanedCluster();
       const lease = openUserLab();
       const store = createDiskSessionStore(labHome(), lease);
+
       // The app's prompt has no Commander, so both use a parser of their own, which also needs to see the `--`.
       const caller = getSimulatedCaller();
       const args = caller?.args.slice(1) ?? process.argv.slice(process.argv.indexOf('why', 2) + 1);

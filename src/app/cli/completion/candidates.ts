@@ -81,8 +81,10 @@ function completeCommandLine(program: Command, words: readonly string[]): Comple
   if (pending) return filterByPrefix(listValues(command, pending), current);
   if (command.name() === 'start' && /^[.~]|^(?!-).*[/\\]/.test(current)) return filterByPrefix(undefined, current);
   if (!current.startsWith('-')) return filterByPrefix(listOperands(prefix), current);
+
   const [, flag, value] = /^([^=]*)=(.*)$/.exec(current) ?? [];
   if (flag === undefined) return filterByPrefix(listFlags(command), current);
+
   const option = findOption(command, flag);
   return filterByPrefix(option ? listValues(command, option) : [], value ?? '');
 }

@@ -45,6 +45,7 @@ export const nameWalkthroughProof = (speed: TypingSpeed): string => `the walkthr
 export function proveWalkthrough(runs: ProofRuns, speed: TypingSpeed): LabProofResult {
   const { lab } = runs;
   if (!derived.has(runs)) derived.set(runs, deriveWalkthrough(lab, runs.fork().cluster));
+
   const walkthrough = derived.get(runs);
   // A lab's own users get the script if its walkthrough does not work, so a failure is only a warning.
   const result = {
@@ -53,6 +54,7 @@ export function proveWalkthrough(runs: ProofRuns, speed: TypingSpeed): LabProofR
     isAdvisory: true,
   } as const;
   if (!walkthrough) return { ...result, passed: false, details: ['solution.sh has a syntax error, or does not end'] };
+
   const transcript = formatWalkthrough(walkthrough.steps);
   const run = runs.fork();
   const obstacles = typeWalkthrough(run.cluster, transcript, speed);

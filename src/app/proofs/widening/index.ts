@@ -86,6 +86,7 @@ function gradeWidenedRun(runs: ProofRuns, { name, run, gain }: WidenedRun, optio
 export function* proveWidening(runs: ProofRuns, options: ProofOptions): Generator<LabProofResult> {
   const { solved, widenings } = planWidenings(runs, options);
   if (!widenings) return;
+
   const exemptions = listExemptions(runs);
   const unused = new Set(exemptions);
   for (const widening of widenings) {
@@ -101,6 +102,7 @@ export function* proveWidening(runs: ProofRuns, options: ProofOptions): Generato
       yield { ...result, passed: true, note: `exempt: ${exemption.reason}`, details: [] };
     } else yield result;
   }
+
   // In a lab with steps, an exemption may belong to another step.
   if (unused.size === 0 || runs.lab.steps) return;
   const details = [...unused].map(({ reason }) => `no widened solution needs the exemption "${reason}"`);

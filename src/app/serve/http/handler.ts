@@ -61,6 +61,7 @@ async function serveRequest(
   const impersonate = parseImpersonationHeaders(headers, incoming.rawHeaders);
   const common: RequestHeaders = { userAgent, ...(impersonate ? { impersonate } : {}) };
   if (!method) throw methodNotAllowed();
+
   const isWatch = info.isResource && info.verb === 'watch' && method === 'GET';
   exchange.form = negotiateResponseFormat({
     path: target.path.replace(/\/+$/, ''),
@@ -69,6 +70,7 @@ async function serveRequest(
     pretty: target.query.pretty?.at(-1),
     watch: isWatch,
   });
+
   // Aggregated discovery and OpenAPI documents are large and rarely change, so they support ETags.
   if (exchange.form.accept === 'aggregated' || /^\/openapi\/v[23](?:\/|$)/.test(target.path))
     exchange.known = String(headers['if-none-match'] ?? '');
@@ -81,6 +83,7 @@ async function serveRequest(
   if (isWatch) return serveWatch(serverContext, exchange, request);
   if (info.subresource === 'log' && method === 'GET' && queryFlag(target, 'follow'))
     return followLog(serverContext, exchange, request);
+
   const response = await serverContext.turns.enqueue((cluster) => {
     serverContext.turns.history.recordRequest(info);
     return sendToApiServer(serverContext, cluster, request, info, strict);

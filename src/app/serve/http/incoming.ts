@@ -15,6 +15,7 @@ export function parseRequestTarget(url: string): HttpRequestTarget | undefined {
   const absolute = /^[a-z][a-z0-9+.-]*:\/\/[^/?#]*/i.exec(url)?.[0] ?? '';
   const rest = url.slice(absolute.length) || '/';
   if (!rest.startsWith('/') && !rest.startsWith('?')) return undefined;
+
   const end = rest.indexOf('?');
   const text = end < 0 ? rest : rest.slice(0, end);
   const query: Record<string, string[]> = Object.create(null);
@@ -22,6 +23,7 @@ export function parseRequestTarget(url: string): HttpRequestTarget | undefined {
     query[key] ??= [];
     query[key].push(value);
   }
+
   return tryOr(
     () => ({ path: decodeURIComponent(text).split('/').map(encodeURIComponent).join('/') || '/', query }),
     undefined,

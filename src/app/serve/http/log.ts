@@ -54,6 +54,7 @@ export async function followLog(
     const { follow: _, ...query } = request.query ?? {};
     const initialResponse = transport.request({ ...request, query });
     if (initialResponse.code >= 400) throw new ApiError(initialResponse.body);
+
     const now = readLogSnapshot(transport, request);
     replacements = history.replacements;
     seen = now.text;
@@ -63,6 +64,7 @@ export async function followLog(
   setCommonHeaders(response, []);
   response.writeHead(200, { 'Content-Type': 'text/plain' });
   response.flushHeaders();
+
   let left = Number(request.query?.limitBytes ?? Number.POSITIVE_INFINITY);
   const write = (text: string): void => {
     const bytes = Buffer.from(text).subarray(0, left);
@@ -87,5 +89,6 @@ export async function followLog(
         () => true,
       );
   }
+
   response.end();
 }

@@ -104,6 +104,7 @@ export function writeApiResponse(
       return;
     }
   }
+
   const retry = (body as Partial<ApiStatus>)?.details?.retryAfterSeconds;
   if (code >= 400 && retry) response.setHeader('Retry-After', String(retry));
   if (acceptsGzip && bytes.length > gzipThresholdBytes) {
@@ -111,6 +112,7 @@ export function writeApiResponse(
     response.setHeader('Content-Encoding', 'gzip');
     response.appendHeader('Vary', 'Accept-Encoding');
   }
+
   response.setHeader('Content-Length', bytes.length);
   response.writeHead(code);
   if (isHead) response.end();

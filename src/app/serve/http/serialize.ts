@@ -61,6 +61,7 @@ function serializeList({ items: objects, ...list }: Json): SerializedBody {
   const frame = compact(toWireFormat({ ...list, items: [] }));
   const known = lists.find((each) => each.frame === frame && isSame(each.items, objects));
   if (known) return known;
+
   const place = frame.indexOf(noItems) + noItems.length - 1;
   const parts: Buffer[] = [Buffer.from(frame.slice(0, place))];
   for (const object of objects as Json[]) {
@@ -68,6 +69,7 @@ function serializeList({ items: objects, ...list }: Json): SerializedBody {
     // Serialize the item inside a one-item list, because the list's kind determines how items are written.
     parts.push(serializeCached(items, object, () => compact(toWireFormat({ ...list, items: [object] }).items[0])));
   }
+
   parts.push(Buffer.from(`${frame.slice(place)}\n`));
   const made = { frame, items: objects, bytes: Buffer.concat(parts) };
   if (made.bytes.length > minCachedListBytes) lists = [made, ...lists].slice(0, maxCachedLists);

@@ -106,6 +106,7 @@ function startWatch(front: ServerContext, cluster: Cluster, request: ApiRequest)
       ],
     };
   }
+
   history.recordRequest(info);
   return polled;
 }

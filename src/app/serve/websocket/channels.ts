@@ -69,6 +69,7 @@ export const createSpdyChannels =
       connection.close();
       events.closed();
     });
+
     if (head.length > 0) connection.receive(head);
     return {
       ready,

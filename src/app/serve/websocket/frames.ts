@@ -37,14 +37,18 @@ function parseFrame(bytes: Buffer): Frame | undefined {
   if (bytes.length < 2) return undefined;
   const [first = 0, second = 0] = bytes;
   if ((first & 0x70) !== 0 || (second & 0x80) === 0) throw new ProtocolError(1002);
+
   const short = second & 0x7f;
   const lengthBytes = short === 127 ? 8 : short === 126 ? 2 : 0;
   if (bytes.length < 6 + lengthBytes) return undefined;
+
   const length =
     lengthBytes === 8 ? Number(bytes.readBigUInt64BE(2)) : lengthBytes === 2 ? bytes.readUInt16BE(2) : short;
   if (length > maxMessageBytes) throw new ProtocolError(1009);
+
   const start = 6 + lengthBytes;
   if (bytes.length < start + length) return undefined;
+
   const mask = bytes.subarray(start - 4, start);
   const payload = Buffer.from(bytes.subarray(start, start + length));
   for (let i = 0; i < length; i += 1) payload[i] = (payload[i] as number) ^ (mask[i & 3] as number);

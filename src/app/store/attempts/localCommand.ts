@@ -89,6 +89,7 @@ export function recordEnvironment(
   const { readFile, readBytes } = files;
   files.readFile = (path) => recordRead(path, readFile(path));
   if (readBytes) files.readBytes = (path, limit) => recordRead(path, readBytes(path, limit));
+
   const observe = (write: (text: string) => void) => (text: string) => {
     recorder.addOutput(text);
     write(text);

@@ -36,6 +36,7 @@ export function appendState(directory: string, lines: readonly string[], isFinal
   const path = statesPath(directory);
   const offset = sizeOfFile(path);
   if (offset >= maxStatesSize && !isFinal) return undefined;
+
   const known = new Map((ignoreErrors(() => readBlock(path, 0)) ?? []).map((line, i) => [line, referenceMark + i]));
   const block = gzipSync(lines.map((line) => known.get(line) ?? line).join('\n'), { level: 1 });
   const length = Buffer.alloc(lengthSize);
@@ -48,6 +49,7 @@ export function appendState(directory: string, lines: readonly string[], isFinal
       throw error;
     }
   });
+
   return offset;
 }
 

@@ -76,10 +76,12 @@ export class StepRecorder {
     const hasChanged = ignoreErrors(() => {
       const { state } = this.lease.cluster;
       if (state.attempt?.id !== this.tag.id) return undefined;
+
       const size = sizeOfFile(journalPath(this.directory));
       if (size !== this.expectedSize) [this.stateBefore, this.isChangeRecorded] = [undefined, false];
       this.expectedSize = size;
       if (this.isChangeRecorded) return undefined;
+
       this.stateBefore ??= packCluster(state);
       return watch(state);
     });

@@ -125,6 +125,7 @@ export class DiskAttemptStore implements AttemptStore {
       return this.ids();
     });
     if (!ids) return undefined;
+
     // A number is never reused, because a cluster may still be tagged with that of a deleted record.
     const counter = join(root, 'last');
     const id = Math.max(this.readValue<number>(counter) ?? 0, ids.at(-1) ?? 0) + 1;
@@ -142,6 +143,7 @@ export class DiskAttemptStore implements AttemptStore {
       });
       for (const old of this.listExpired(ids, about)) transaction.remove(this.pathOf(old));
     });
+
     return id;
   }
 
@@ -244,10 +246,12 @@ export class DiskAttemptStore implements AttemptStore {
     const { header, by, start } = this.readSavedHeader(id);
     const saved = this.readValue<AttemptSetup>(this.pathOf(id, 'setup'));
     if (!saved) throw damagedError(id, 'setup');
+
     const setup = by.format < currentOrigin.format ? { ...saved, template: migrateLab(saved.template, by) } : saved;
     const journal = ignoreErrors(() => readFileSync(journalPath(this.pathOf(id))));
     const { events, hasGaps } = decodeJournal(journal?.toString() ?? '');
     if (!journal || events.length === 0) throw damagedError(id, 'journal');
+
     const isTruncated = journal.length >= maxJournalSize;
     return { header, setup, start, events, hasGaps, isTruncated, isRestorable: isSupportedFormat(by.format) };
   }

@@ -18,6 +18,7 @@ export function ExcerptPanel({ title, note, width, height, render }: ExcerptProp
   const app = useApp();
   const columnWidth = useColumnWidth();
   if (height <= panelRows) return null;
+
   const lines = render(width ?? columnWidth);
   const shown = cutAtSentence(lines, height - panelRows);
   const count = lines.length - shown.length;

@@ -108,6 +108,7 @@ export function Footer(scope: InputScope) {
     };
     return <FooterRow left={defaultsToNo ? [cancel, ...others, confirm] : [confirm, ...others, cancel]} />;
   }
+
   // Any click closes the menu.
   if (input.menu) return <FooterRow left={[{ text: formatShortcut('Esc', app.translate('app.close'), theme) }]} />;
   const right = [
@@ -117,6 +118,7 @@ export function Footer(scope: InputScope) {
   const message = app.message.trim().replace(/\s*\n\s*/g, '; ');
   if (message === '')
     return <FooterRow left={app.ignoresTyping ? [] : listItems(app, scope, available)} right={right} />;
+
   // Only a message that needs the whole row hides the menu key.
   if (widthOf(message) + gap > available) return <Line marginLeft={1}>{theme.strong(message)}</Line>;
   return <FooterRow left={[{ text: theme.strong(message) }]} right={right} />;

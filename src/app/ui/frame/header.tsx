@@ -89,6 +89,7 @@ export function Header({ section, label, isGraded, title = '', note = '', readTi
   const { theme, size, exam } = useApp();
   const styledNote = styleIfPlain(readTimer?.() ?? note, theme.quiet);
   if (section) return <SectionTabs current={section} note={styledNote} />;
+
   const kind = label && (isGraded ? theme.inverse(theme.strong(` ${label} `)) : theme.selected(label));
   const left = [kind, styleIfPlain(title, theme.strong)].filter(Boolean).join('  ');
   const right = [styledNote, exam.text].filter(Boolean).join('  ');

@@ -50,6 +50,7 @@ function VisibleRows<Item>(props: ListProps<Item> & { height: number }) {
     if (next !== undefined) onSelect(next);
     return next !== undefined;
   });
+
   const selectedRow = rows.findIndex(({ item }) => item !== undefined && item === selected);
   const first = firstVisibleRow(rows.length, count, selectedRow);
   const visible = rows.slice(first, first + count).map((row, y) => {

@@ -71,6 +71,7 @@ export function ListScreen<Item>(props: ListScreenProps<Item>) {
   const items = rows.flatMap(({ item }) => (item === undefined ? [] : [item]));
   const selected = items.find((item) => item === chosen) ?? items[0];
   useUpcoming(selected && upcoming?.(selected));
+
   const open = enterAction(() => selected && onOpen(selected), openName);
   const text = selected && describe?.(selected);
   const details =

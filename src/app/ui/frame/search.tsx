@@ -49,10 +49,12 @@ export function SearchField({ search, placeholder = '' }: { search: Search; plac
     setQuery(name === 'backspace' ? query.replace(/.$/u, '') : added.trimStart());
     return true;
   });
+
   const prompt = isTyping || query ? `${app.translate('app.search')} ` : '';
   // A long query scrolls, so that its end stays visible.
   const visible = [...query];
   while (visible.length > 0 && widthOf(prompt + visible.join('')) >= width) visible.shift();
+
   const text = app.theme.quiet(prompt) + visible.join('');
   return (
     <Region cursor={isTyping ? { x: widthOf(text), y: 0 } : undefined}>

@@ -34,10 +34,12 @@ export class TextSelection {
     this.anchor = { x, y, pane, time };
     this.head = undefined;
     if (!isDouble) return;
+
     const [before, rest] = splitColumns(this.rows[y] ?? '', x, pane.x + pane.width);
     const left = /[\w./:=@~-]*$/.exec(before)?.[0] ?? '';
     const right = /^[\w./:=@~-]*[\w/]/.exec(rest)?.[0];
     if (right === undefined) return;
+
     this.anchor.x = x - left.length;
     this.head = { x: x + right.length - 1, y };
   }

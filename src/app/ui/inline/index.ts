@@ -98,6 +98,7 @@ class InlineSession {
     // While an editor has the terminal, Ctrl-C is meant for the editor.
     process.on('SIGINT', this.ignore).on('SIGHUP', this.terminate).on('SIGTERM', this.terminate);
     process.stdout.on('resize', this.changed);
+
     // A line that was typed ahead runs before the first frame.
     const { columns, rows } = readWindowSize();
     this.terminal.resize(columns, rows);

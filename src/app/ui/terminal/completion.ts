@@ -85,6 +85,7 @@ export class TabCompletion {
     if (longer) return { line: longer };
     if (!wasIdle || candidates.words.length < 2) return {};
     if (candidates.words.length <= completionQueryItems) return { list: candidates };
+
     this.offered = candidates;
     return {};
   }

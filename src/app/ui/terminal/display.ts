@@ -66,6 +66,7 @@ export class TerminalDisplay {
     const typed = layOutInput(text, at, width, widthOf(last));
     const rows = [...printed.slice(0, -1), last + typed.rows[0], ...typed.rows.slice(1)];
     const y = typed.cursor.y + Math.max(0, printed.length - 1);
+
     // Keep the cursor visible even if the input is taller than the window.
     const first = Math.max(0, Math.min(rows.length - height, y));
     return {

@@ -46,10 +46,12 @@ export class ForegroundCommand {
         return display.size.height;
       },
     });
+
     this.answers = [];
     const reader = new PromptLineReader(() => this.answers);
     this.reader = reader;
     for (const line of early) this.running.input(`${line}\n`);
+
     const { unread } = await this.running.done;
     this.running = undefined;
     this.reader = undefined;

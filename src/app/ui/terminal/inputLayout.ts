@@ -43,6 +43,7 @@ export function layOutInput(
     else for (const one of toCaretNotation(char)) put(one);
     index += char.length;
   }
+
   cursor ??= here();
   if (cursor.y === rows.length) rows.push('');
   return { rows, cursor };

@@ -113,6 +113,7 @@ export class PromptLineReader {
     const { prefix } = this;
     this.prefix = undefined;
     if (prefix) return this.completeKey(prefix, key);
+
     const { isAfterEscape } = this;
     this.isAfterEscape = key.name === 'escape';
     if (this.isAfterEscape) return false;
@@ -121,6 +122,7 @@ export class PromptLineReader {
       this.prefix = key.name;
       return true;
     }
+
     const again = this.lastWords;
     this.lastWords = undefined;
     if (key.name === 'text') this.line = typeText(this.line, key.text);
@@ -128,6 +130,7 @@ export class PromptLineReader {
     else if (key.name === 'alt-.' || key.name === 'alt-_') this.insertLastWord(again);
     else if (this.keys[key.name]) this.keys[key.name]?.();
     else return this.edit(key.name);
+
     return true;
   }
 

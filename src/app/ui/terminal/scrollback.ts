@@ -108,6 +108,7 @@ export class Scrollback {
       wordsOf(runs.map(({ text }) => text).join('')) === wordsOf(line);
     const index = this.lines.findIndex((each, i) => i >= this.begin && isLine(each));
     if (index < 0) return;
+
     const { row, column, style } = this;
     this.lines[index] = createTerminalLine();
     Object.assign(this, { row: index, column: 0, style: '' });
@@ -290,6 +291,7 @@ export class Scrollback {
         open: [],
         above: this.top > 0,
       };
+
     const found: string[] = [];
     const open: boolean[] = [];
     let index = this.lines.length - 1;
@@ -299,6 +301,7 @@ export class Scrollback {
       found.unshift(...rows);
       open.unshift(...rows.map((_, i) => i < rows.length - 1));
     }
+
     const seen = <Item>(all: readonly Item[]): Item[] => all.slice(0, all.length - skip).slice(-count);
     return {
       rows: seen(found),

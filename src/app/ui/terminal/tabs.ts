@@ -88,6 +88,7 @@ export class TerminalTabs {
     const index = this.all.indexOf(terminal);
     if (index < 0) return true;
     if (this.tabs.length === 1) return false;
+
     const [closed] = this.tabs.splice(index, 1);
     this.select(index <= this.index ? Math.max(0, this.index - 1) : this.index);
     terminal.close();

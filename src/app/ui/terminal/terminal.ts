@@ -142,6 +142,7 @@ export class Terminal {
   typeBlock({ code, action }: Pick<RunnableBlock, 'code' | 'action'>): void {
     this.display.toNewest();
     if (action === 'interrupt' && this.isBusy) this.interrupt();
+
     // After an interrupt, the text waits at the prompt until the command has exited.
     const reader = action === 'interrupt' ? this.promptReader : this.reader;
     reader.endSearch();
@@ -319,6 +320,7 @@ export class Terminal {
       this.next();
       return;
     }
+
     const whole = [...this.pendingLines, text].join('\n');
     const wantsMore = whole.trim() !== '' && this.options.shell.wantsMore(whole);
     this.pendingLines = wantsMore ? [...this.pendingLines, text] : [];
@@ -326,6 +328,7 @@ export class Terminal {
       this.execute(whole);
       return;
     }
+
     if (!wantsMore) this.options.shell.notices((more) => this.print(more));
     this.next();
   }
@@ -345,10 +348,12 @@ export class Terminal {
     // The key that submitted the line is counted only after its handler returns, so add it here.
     const keys = this.typedKeys + 1;
     this.typedKeys = -1;
+
     // Lines pasted at the prompt stay queued for the prompt instead of going to the command.
     const early = this.typeahead.filter(({ isShown }) => !isShown).map(({ text }) => text);
     this.typeahead = this.typeahead.filter(({ isShown }) => isShown);
     this.output = '';
+
     const { lines, begun } = await this.foreground.run(command, early);
     if (begun.text !== '') this.promptReader.line = startNewLine(this.promptReader.line, begun.text, begun.cursor);
     this.typeahead.push(...lines.map((text) => ({ text, isShown: false })));

@@ -41,6 +41,7 @@ export function renderChart(overview: ProgressOverview, height: number, style: T
       ? 0
       : (history.findLast(({ date }) => columnOf(dayOf(date)) <= x)?.expected ?? 0),
   );
+
   // The scale puts the pass mark in the middle of a row, where its line is drawn.
   const passRow = Math.floor((pass * height) / 100 - 0.5);
   const pointsPerRow = pass / (passRow + 0.5);
@@ -56,6 +57,7 @@ export function renderChart(overview: ProgressOverview, height: number, style: T
   });
   const axis = Array.from({ length: width }, () => theme.quiet('─'));
   for (const [day, mark] of marks) axis[mark === chartMarks.exam ? width - 1 : columnOf(day)] = mark;
+
   const legend = translations.format('progress.legend', { pass });
   const dates = alignLeftRight(`${history[0]?.date ?? plan.today}  ${legend}`, plan.examDate ?? '', width);
   return [

@@ -52,6 +52,7 @@ function breakCommand(line: string, width: number, continuation: string): string
     append(first, ' ', continuation);
     for (const piece of rest) append(piece, '', '');
   }
+
   return [...rows, line.endsWith(' \\') ? `${row} \\` : row];
 }
 

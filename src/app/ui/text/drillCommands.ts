@@ -143,10 +143,12 @@ function renderCorrectedLines(result: DrillResult, style: TextStyle): string[] {
   const pair = pairFileLines(result);
   const isEdited = right.some(({ diff }) => diff);
   const unmark = (line: SolutionLine): SolutionLine => (pair || isEdited ? { ...line, marks: [] } : line);
+
   // A later line can be right, and fail only because the first mistake is still in place.
   const shown = wrong.filter(({ text }, index) => index === 0 || !right.some((line) => line.text === text));
   const commands = shown.slice(0, pair ? 1 : maxWrongLines).flatMap((line) => renderWrongLine(unmark(line), style));
   if (!pair) return [...commands, ...renderRightLines(right.map(unmark), style)];
+
   return [
     ...commands,
     ...pair[0].flatMap((line) => renderWrongLine(line, style, ' ')),
@@ -165,6 +167,7 @@ export function renderAdvice(result: DrillResult, style: TextStyle): string[] {
   const { correction, solution, isShorter } = result;
   if (correction) return renderCorrection(result, style);
   if (!solution) return [];
+
   const { theme, translations, width } = style;
   const label = `  ${theme.quiet(`${translations.format(isShorter ? 'result.shorter' : 'report.solution')}:`)}`;
   const lines = solution.map((line) => ({ ...line, marks: [] }));

@@ -85,6 +85,7 @@ export function renderVerdict(view: DrillView, style: TextStyle): string[] {
   const { result, phase, isRepeat, isPracticed } = view;
   const { width, theme, translations } = style;
   if (!result) return [];
+
   const skipped: TextSpan = { text: translations.format('drill.skipped'), style: theme.strong };
   if (view.isSprint) return wrapSpans(result.done ? describeSuccess(result, style).slice(0, 2) : [skipped], width);
   if (!result.done && phase === 'finished') {
@@ -94,6 +95,7 @@ export function renderVerdict(view: DrillView, style: TextStyle): string[] {
     };
     return wrapSpans([isPracticed ? practiced : skipped, outlook], width);
   }
+
   const request = result.solution?.some(({ diff }) => diff) ? 'drill.makeChange' : 'drill.typeSolution';
   const verdict = result.done
     ? describeSuccess(result, style)

@@ -130,6 +130,7 @@ export function renderTrend(history: readonly DailyEstimate[], height: number, s
   const first = points[0];
   const last = points.at(-1);
   if (!first || !last || first === last) return [];
+
   const scores = [passMark, ...points.map(({ expected }) => expected)];
   const lowest = Math.min(...scores);
   const highest = Math.max(...scores);

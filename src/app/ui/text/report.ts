@@ -177,6 +177,7 @@ export function renderTaskChecks(
   const renderTitle = (mark: MarkName, title: string, color = (line: string): string => line): string[] =>
     hangIndent(`${renderMark(mark, theme)} `, wrapText(printable(title), width - 2).map(color));
   if (!task.opened) return task.results.flatMap(({ title }) => renderTitle('none', title));
+
   const failed = task.results.filter((result) => checkStatusOf(result) === 'failed');
   const others = task.results
     .filter((result) => !failed.includes(result))

@@ -60,6 +60,7 @@ function renderScore({ results, unplayed }: DrillRound, sprint: SprintScore, sty
       accuracy,
     ];
   }
+
   const lines = [describeRecord(results, sprint, style), translations.format('sprint.speed'), accuracy];
   const [top = '', middle = '', bottom = ''] = renderFigure(
     { value: sprint.speed, color: sprint.isRecord ? theme.success : undefined, lines },

@@ -11,6 +11,7 @@ export function renderStepScore(score: LabScore, { lab, steps }: OpenLab, style:
   const { theme, translations } = style;
   const position = { n: steps?.page ?? 0, of: steps?.count ?? 0 };
   const [first] = score.results;
+
   // With a single script, its output and exit status say everything.
   const isSingleScript = score.results.length === 1 && first?.kind === 'script';
   const details = isSingleScript
@@ -23,6 +24,7 @@ export function renderStepScore(score: LabScore, { lab, steps }: OpenLab, style:
       ...details,
       theme.strong(theme.success(translations.format(first ? 'check.step.passed' : 'check.step.unchecked', position))),
     ];
+
   const reason = isSingleScript ? `: ${first.findings[0]?.found}` : '';
   return [
     ...details,

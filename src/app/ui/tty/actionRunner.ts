@@ -45,6 +45,7 @@ export class ActionRunner {
     // A Windows console cannot be read without waiting.
     if (this.isRunning || process.platform === 'win32') return action();
     this.cancelRestore ??= printIfKilled(this.restoreSequence);
+
     let typed = Buffer.alloc(0);
     let sliceEnd = monotonicNow() + sliceDuration;
     const slowAt = monotonicNow() + slowActionTime;
@@ -57,6 +58,7 @@ export class ActionRunner {
       return cancelingKeys.some((key) => typed.includes(key));
     };
     this.isRunning = true;
+
     const suspended = [suspendListeners('SIGTERM'), suspendListeners('SIGHUP')];
     try {
       return withCancellation(isCancelRequested, action);

@@ -97,6 +97,7 @@ function parseFirstKey(text: string): { key: KeyPress | undefined; length: numbe
       ? { key: { name: 'text', text: typed }, length: typed.length }
       : named(controlKeyName(text.charAt(0)), 1);
   }
+
   const sequence = /^\x1b\[\[?([\d;:<=>?]*)([@-~])/.exec(text);
   if (sequence?.[0].startsWith('\x1b[['))
     return named(`f${'ABCDE'.indexOf(sequence[0].slice(-1)) + 1}`, sequence[0].length);
@@ -107,10 +108,13 @@ function parseFirstKey(text: string): { key: KeyPress | undefined; length: numbe
     const name = sequence[2] === '~' ? keysByNumber[first as string] : keysByFinalByte[sequence[0].slice(-1)];
     return named(name && withModifiers(name, modifier), sequence[0].length);
   }
+
   if (/^\x1bO[\x20-\x7e]/.test(text)) return named(keysByFinalByte[text.charAt(2)], 3);
   if (text.length === 1 || /^\x1b(?:O|\[\[?[\d;:<=>?]*)$/.test(text)) return undefined;
+
   const after = parseFirstKey(text.slice(1));
   if (!after?.key) return after && { ...after, length: after.length + 1 };
+
   const name = after.key.name === 'text' ? after.key.text.charAt(0) : after.key.name;
   return named(`alt-${name}`, 1 + (after.key.name === 'text' ? 1 : after.length));
 }

@@ -77,6 +77,7 @@ export class AlternateScreen {
     this.lines = lines;
     const cursor = this.cursor();
     if (!this.entered) return;
+
     this.setMouse(this.wantsMouse());
     const open = new Set(this.open().filter((y) => y + 1 < lines.length));
     const isNew = (y: number): boolean =>
@@ -90,9 +91,11 @@ export class AlternateScreen {
       const rows = lines.slice(first, y + 1);
       if (rows.some((_, i) => isNew(first + i)) || isNew(y)) text += this.written(rows, first);
     }
+
     // An input method draws its unfinished letter at the cursor even if that is hidden, so it waits in the footer.
     const place = cursor ? `\x1b[${cursor.y + 1};${cursor.x + 1}H\x1b[?25h` : `\x1b[${this.output.rows};1H\x1b[?25l`;
     if (text === '' && place === this.shownCursor) return;
+
     this.shown = lines;
     this.shownOpen = open;
     this.shownCursor = place;

@@ -104,10 +104,12 @@ export function loadChartFiles(files: readonly ChartFile[], log: HelmLogger = si
   const main = files.find(({ name }) => name === 'Chart.yaml');
   const metadata = main && (decodeChartFile(main, metadataShape) as ChartMetadata);
   if (!metadata) throw new Error('Chart.yaml file is missing');
+
   metadata.apiVersion ||= 'v1';
   const chart: Chart = { metadata, templates: [], files: [], raw: files, dependencies: [] };
   for (const file of files) addFileToChart(chart, file, log);
   checkMetadata(metadata);
+
   const dependencies = [...groupSubchartFiles(files)].map(([name, inner]) => {
     return withErrorPrefix(`error unpacking subchart ${name} in ${metadata.name}: `, () => {
       const [first] = inner;
@@ -150,12 +152,14 @@ function readChartDirectory(files: KubectlFileSystem, dir: string, log: HelmLogg
           path: link.path,
           resolved: link.resolved,
         });
+
       if (isIgnored(name, directory)) return [];
       if (directory) return walk(`${name}/`, files.readDir(`${dir}/${name}`));
       if (special)
         throw new Error(
           `cannot load irregular file ${link?.path ?? `${dir}/${name}`} as it has file mode type bits set`,
         );
+
       const data = readFileBytes(files, `${dir}/${name}`);
       return [{ name, data: startsWithBom(data) ? data.subarray(3) : data }];
     });

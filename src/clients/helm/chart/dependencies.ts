@@ -70,6 +70,7 @@ function resolveDependency(charts: readonly Chart[], dependency: ChartDependency
 function processDependencyEnabled(chart: Chart, values: HelmValues, path: string, log: HelmLogger): void {
   const declared = chart.metadata.dependencies;
   if (!declared) return;
+
   const others = chart.dependencies.filter(
     (each) => !declared.some((dependency) => matchesDependency(dependency, each)),
   );
@@ -77,15 +78,18 @@ function processDependencyEnabled(chart: Chart, values: HelmValues, path: string
     ...others,
     ...declared.flatMap((dependency) => resolveDependency(chart.dependencies, dependency)),
   ]);
+
   for (const dependency of declared) if (dependency.alias) dependency.name = dependency.alias;
   const all = coalesceValues(chart, values, log);
   for (const dependency of declared)
     dependency.enabled = evaluateCondition(dependency, all, path, log) ?? isEnabledByTags(dependency, all, log);
+
   const left = new Set(declared.filter(({ enabled }) => !enabled).map(({ name }) => name));
   setSubcharts(
     chart,
     chart.dependencies.filter(({ metadata }) => !left.has(metadata.name)),
   );
+
   for (const inner of chart.dependencies) processDependencyEnabled(inner, all, `${path}${inner.metadata.name}.`, log);
   const { dependencies: _, ...metadata } = chart.metadata;
   const kept = declared.filter(({ name }) => !left.has(name));

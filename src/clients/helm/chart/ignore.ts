@@ -11,6 +11,7 @@ function parseIgnoreRule(line: string): IgnoreRule | undefined {
   const text = line.trim();
   if (text === '' || text.startsWith('#')) return undefined;
   if (text.includes('**')) throw new Error('double-star (**) syntax is not supported');
+
   const isNegative = text.startsWith('!');
   const isDirectoryOnly = text.endsWith('/');
   const pattern = text.slice(isNegative ? 1 : 0, isDirectoryOnly ? -1 : undefined);

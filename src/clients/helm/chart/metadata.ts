@@ -155,6 +155,7 @@ export function checkMetadata(metadata: ChartMetadata): void {
   ] as const) {
     if (metadata[key] !== undefined) Object.assign(metadata, { [key]: sanitizeStrings(metadata[key]) });
   }
+
   const { name, version, type = '' } = metadata;
   if (!metadata.apiVersion) throw invalid('chart.metadata.apiVersion is required');
   if (!name) throw invalid('chart.metadata.name is required');
@@ -166,5 +167,6 @@ export function checkMetadata(metadata: ChartMetadata): void {
   if (!['', 'application', 'library'].includes(type))
     throw invalid('chart.metadata.type must be application or library');
   if (metadata.maintainers?.some((each) => !each)) throw invalid('maintainers must not contain empty or null nodes');
+
   checkDependencies(metadata.dependencies ?? []);
 }

@@ -58,6 +58,7 @@ export const create: HelmCommand = {
     files.stat(directoryOf(path));
     if (exists(environment, path) && !files.stat(path).directory)
       throw new Error(`file ${path} already exists and is not a directory`);
+
     const generated = flags.string('starter')
       ? loadStarterFiles(call, name)
       : { ...scaffoldBaseFiles, ...scaffoldTemplates };
@@ -67,6 +68,7 @@ export const create: HelmCommand = {
       files.mkdir(directoryOf(filePath));
       files.writeFile(filePath, substituteChartName(text, name));
     }
+
     files.mkdir(`${path}/charts`);
   },
 };

@@ -78,6 +78,7 @@ const list: HelmCommand = {
     const directory = clean(`${path}/charts`);
     const declared = chart.metadata.dependencies;
     if (!declared) return print(`WARNING: no dependencies at ${directory}\n`);
+
     const rows = declared.map((each) => [
       each.name,
       each.version ?? '',

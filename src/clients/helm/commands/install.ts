@@ -42,8 +42,10 @@ export function resolveNameAndChart(call: HelmCall): { name: string; reference: 
     if (template) throw new Error('cannot set --name-template and also specify a name');
     return { name: first, reference: second };
   }
+
   if (template) return { name: renderNameTemplate(template, call), reference: first };
   if (!flags.bool('generate-name')) throw new Error('must either provide a name or specify --generate-name');
+
   const base = (first.replace(/\/+$/, '').replace(/^.*\//, '') || 'chart')
     .replace(/^\.$/, 'chart')
     .replace(/\..*$/, '');

@@ -79,9 +79,11 @@ export const lint: HelmCommand = {
     const results = paths.map((path) => ({ path, ...lintChart(call, path, values, kubeVersion) }));
     const displayed = results.filter(({ passed }) => !flags.bool('quiet') || !passed);
     print(displayed.map(({ path, text }) => `==> Linting ${path}\n${text}\n`).join(''));
+
     const failed = results.filter(({ hasFailed }) => hasFailed).length;
     const summary = `${paths.length} chart(s) linted, ${failed} chart(s) failed`;
     if (failed > 0) throw new CobraError(summary);
+
     if (displayed.length > 0) print(`${summary}\n`);
   },
 };

@@ -38,6 +38,7 @@ function selectReleases(call: HelmCall): HelmRelease[] {
     (flag) => statusesByFlag[flag] ?? [],
   );
   const selector = parseSelector(flags.string('selector'));
+
   // Only older revisions are superseded, so --superseded alone must not be limited to the latest revision.
   const includesOldRevisions = statusFlags.length === 1 && statusFlags[0] === 'superseded';
   return all.filter(

@@ -30,6 +30,7 @@ function packageDirectory(call: HelmCall, typed: string): string {
   const path = join(cwd, typed);
   files.stat(typed);
   if (flags.bool('dependency-update')) updateDependencies({ ...call, print() {} }, path);
+
   const chart = detectChart(files, path, createLogger(call), true);
   const version = flags.string('version');
   const appVersion = flags.string('app-version');
@@ -37,6 +38,7 @@ function packageDirectory(call: HelmCall, typed: string): string {
   parseVersion(chart.metadata.version);
   if (appVersion) chart.metadata.appVersion = appVersion;
   checkDependencies(chart);
+
   const destination = flags.string('destination');
   return withErrorPrefix('failed to save: ', () =>
     saveChartArchive(call, chart, destination === '.' ? cwd : destination),

@@ -42,9 +42,11 @@ function* readCredentials(call: HelmCall): Program<{ user: string; password: str
     log(call, 'WARN', 'using --password via the CLI is insecure. Use --password-stdin');
     return { user, password };
   }
+
   const name = user || (yield* promptLine(call, 'Username: ', false));
   const typed = yield* promptLine(call, name ? 'Password: ' : 'Token: ', true);
   if (!typed) throw new Error(name ? 'password required' : 'token required');
+
   return { user: name, password: typed };
 }
 

@@ -46,10 +46,12 @@ const add: HelmCommand = {
     const { args, flags, print } = call;
     const [name = '', url = ''] = args;
     rejectDeprecatedRepository(call, url);
+
     const all = loadRepositories(call);
     const password = yield* readPassword(call);
     if (name.includes('/'))
       throw new Error(`repository name (${name}) contains '/', please specify a different name without '/'`);
+
     const repository: HelmRepository = {
       caFile: flags.string('ca-file'),
       certFile: flags.string('cert-file'),
@@ -67,6 +69,7 @@ const add: HelmCommand = {
         throw new Error(`repository name (${name}) already exists, please specify a different name`);
       return print(`${JSON.stringify(name)} already exists with the same configuration, skipping\n`);
     }
+
     if (!/^https?:\/\//.test(url))
       throw new Error(`could not find protocol handler for: ${/^([a-z]+):/.exec(url)?.[1] ?? ''}`);
     withRepositoryError(url, () => updateIndex(call, repository));
@@ -113,8 +116,10 @@ const update: HelmCommand = {
     const { args, print } = call;
     const all = loadRepositories(call);
     if (all.length === 0) throw new Error('no repositories found. You must add one before updating');
+
     const unknown = args.find((name) => !all.some((each) => each.name === name));
     if (unknown !== undefined) throw new Error(`no repositories found matching '${unknown}'.  Nothing will be updated`);
+
     print('Hang tight while we grab the latest from your chart repositories...\n');
     const failed = updateIndexes(
       call,
@@ -122,6 +127,7 @@ const update: HelmCommand = {
     );
     if (failed.length > 0)
       throw new Error(`failed to update the following repositories: [${failed.map(({ url }) => url).join(' ')}]`);
+
     print('Update Complete. ⎈Happy Helming!⎈\n');
   },
 };

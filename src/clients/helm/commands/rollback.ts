@@ -15,6 +15,7 @@ export const rollback: HelmCommand = {
   *run(call) {
     const { flags, args, print } = call;
     checkExclusiveFlags(flags);
+
     const [name = '', revision = '0'] = args;
     const options = {
       ...parseWaitOptions(call),
@@ -30,6 +31,7 @@ export const rollback: HelmCommand = {
     releaseContext.releases.maxHistory = flags.changed('history-max')
       ? flags.int('history-max')
       : call.settings.maxHistory;
+
     yield* rollBackRelease(releaseContext, name, options);
     print('Rollback was a success! Happy Helming!\n');
   },

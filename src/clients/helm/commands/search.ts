@@ -54,6 +54,7 @@ function searchRepositories(call: HelmCall): RepoSearchResult[] {
   const range = flags.string('version') || (flags.bool('devel') ? '>0.0.0-0' : '>0.0.0');
   const all = listAllChartVersions(call);
   withErrorPrefix('an invalid version/constraint format: ', () => new SemverRange(range));
+
   const scoreOf = createScorer(call);
   const found = all
     .map((result) => ({ ...result, score: scoreOf(result) }))

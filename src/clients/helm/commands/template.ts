@@ -110,12 +110,14 @@ export const template: HelmCommand = {
   *run(call) {
     const { flags, environment, print } = call;
     rejectPostRenderer(call);
+
     const cluster = resolveCapabilities(call);
     const { name, reference } = resolveTemplateArgs(call);
     const isUpgrade = flags.bool('is-upgrade');
     const { chart, values } = yield* loadChartAndValues(call, reference);
     checkInstallable(chart);
     checkName(call, name);
+
     let rendered: RenderedChart;
     try {
       rendered = renderChart(chart, values, {
@@ -133,6 +135,7 @@ export const template: HelmCommand = {
         flags.bool('debug') ? error.message : `${error.message}\n\nUse --debug flag to render out invalid YAML`,
       );
     }
+
     const { objects, hooks } = selectDocuments(call, rendered);
     const directory = flags.string('output-dir');
     if (directory) {
@@ -142,6 +145,7 @@ export const template: HelmCommand = {
       ]);
       return print('\n');
     }
+
     const text = `${joinDocuments(objects).trim()}\n${joinDocuments(hooks)}`;
     const patterns = flags.list('show-only');
     print(patterns.length > 0 ? filterByTemplate(text, patterns) : text);

@@ -25,6 +25,7 @@ export const test: HelmCommand = {
     const isSelected = createHookFilter(call);
     const all = release.hooks ?? [];
     release.hooks = all.filter(isSelected);
+
     const { failed, clean } = yield* executeHooks(releaseContext, release, 'test', {
       strategy: 'watcher',
       jobs: false,
@@ -39,6 +40,7 @@ export const test: HelmCommand = {
         if (events.includes('test'))
           print(`POD LOGS: ${name}\n${releaseContext.cluster.log(releaseContext.cluster.namespace, name)}\n`);
     }
+
     yield* clean();
     if (failed) throw failed;
   },

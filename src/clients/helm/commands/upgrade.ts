@@ -55,6 +55,7 @@ export const upgrade: HelmCommand = {
     const [name = '', reference = ''] = args;
     const isTable = parseOutputFormat(call) === 'table';
     checkExclusiveFlags(flags);
+
     const hideNotes = flags.bool('hide-notes');
     const releaseContext = connectReleaseContext(call);
     const installReason = flags.bool('install') ? getInstallReason(releaseContext, name) : undefined;
@@ -66,6 +67,7 @@ export const upgrade: HelmCommand = {
         { all: settings.debug, hideNotes },
       );
     }
+
     const options = upgradeOptions(call);
     const { chart, values } = yield* loadChartAndValues(call, reference);
     releaseContext.releases.maxHistory = flags.changed('history-max') ? flags.int('history-max') : settings.maxHistory;

@@ -9,14 +9,17 @@ export const verify: HelmCommand = {
     const [path = ''] = args;
     if (files.stat(path).directory) throw new Error('unpacked charts cannot be verified');
     if (!/\.tgz$/i.test(path)) throw new Error('chart must be a tgz file');
+
     const signature = `${path}.prov`;
     withErrorPrefix(`could not load provenance file ${signature}: `, () => files.stat(signature));
+
     const keyring = flags.string('keyring');
     try {
       files.stat(keyring);
     } catch {
       throw new Error(`failed to load keyring: open ${keyring}: no such file or directory`);
     }
+
     throw new Error('openpgp: signature made by unknown entity');
   },
 };

@@ -71,6 +71,7 @@ const charts =
         words: Object.keys(readCachedIndex(call, within).entries).map((chart) => ({ word: `${within.name}/${chart}` })),
         directive: kind,
       };
+
     if (urlPrefixes.some(({ word }) => current.startsWith(word)))
       return { words: [], directive: completionDirectives.noSpace | completionDirectives.noFiles };
     const found = [...known.map(({ name, url }) => ({ word: `${name}/`, text: url })), ...urlPrefixes].filter(

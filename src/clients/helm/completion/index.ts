@@ -75,9 +75,11 @@ function findCandidates(
   };
   if (value) return completeFlagValue(call, value.flag, value.text);
   if (current.startsWith('-')) return { words: flagNames(facts, path, flags), directive: completionDirectives.noFiles };
+
   const group = path === 'help' ? findCommand({ facts }, args) : { path, args };
   const below = group.args.length === 0 ? subcommandsOf(facts, group.path) : [];
   if (below.length === 0) return completeArgument(call, current);
+
   return {
     words: below.sort().map((each) => ({ word: commandNameOf(each), text: facts.commands[each]?.short ?? '' })),
     directive: completionDirectives.noFiles,

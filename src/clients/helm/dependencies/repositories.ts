@@ -107,12 +107,14 @@ export class ChartDependencySources {
     const { name, repository, version = '' } = dependency;
     if (isOciReference(repository))
       return pullFromRegistry(this.call, `${trimTrailingSlashes(repository)}/${name}`, version);
+
     const requested = parseVersion(version);
     const found = this.listVersions(dependency)?.find(
       (each) => each.version === version || satisfiesRange(`=${requested.original}`, each.version),
     );
     const [url] = found?.urls ?? [];
     if (!url) throw new Error(`could not find : chart ${name} not found in ${repository}: no matching version`);
+
     const address = resolveRepositoryUrl(repository, url);
     return { name: address.replace(/^.*\//, ''), archive: fetchBytes(this.call.environment, address) };
   }

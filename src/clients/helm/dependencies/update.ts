@@ -74,6 +74,7 @@ function resolveVersions(
     const range = rangeOf(each);
     const directory = isLocalDependency(each) ? findLocalDependencyDir(call, path, each) : undefined;
     if (repository === '') return { name, repository, version };
+
     const own = directory && loadChart(call.environment.files, directory).metadata.version;
     const local = own && range.has(parseVersion(own)) ? own : undefined;
     const found = directory ? local : sources.newest(each);
@@ -141,6 +142,7 @@ function saveDependencies(
   const directory = `${path}/charts`;
   files.mkdir(directory);
   call.print(`Saving ${locked.length} charts\n`);
+
   const archives = new Map<string, Uint8Array>();
   try {
     for (const each of locked) {
@@ -154,6 +156,7 @@ function saveDependencies(
     call.print(`Save error occurred:  ${errorMessage(error)}\n`);
     throw error;
   }
+
   for (const [name, archive] of archives) replaceArchive(files, `${directory}/${name}`, archive);
   deleteOutdatedCharts(
     call,
@@ -170,17 +173,22 @@ export function updateDependencies(call: HelmCall, path: string): void {
   const { metadata, lock } = loadUnpackedChart(call, path);
   const { dependencies: declared, apiVersion } = metadata;
   if (!declared) return;
+
   const sources = new ChartDependencySources(call);
   sources.name(declared);
   if (shouldRefresh(call)) sources.refresh(declared);
+
   const locked = resolveVersions(call, path, declared, sources);
   saveDependencies(call, path, locked, sources);
+
   const digest = digestOf(declared, locked);
   if (lock?.digest === digest) return;
+
   const { files } = call.environment;
   const lockFile = apiVersion === 'v1' ? 'requirements.lock' : 'Chart.lock';
   const link = files.readLink?.(`${path}/${lockFile}`);
   if (link) throw new Error(`the ${lockFile} file is a symlink to ${goQuote(link.target)}`);
+
   files.writeFile(
     `${path}/${lockFile}`,
     toYaml({ dependencies: locked, digest, generated: currentTimestamp(call.environment) }),
@@ -194,9 +202,11 @@ export function buildDependencies(call: HelmCall, path: string): void {
     updateDependencies(call, path);
     return;
   }
+
   const declared = metadata.dependencies ?? [];
   const sources = new ChartDependencySources(call);
   sources.name(declared);
+
   const isV1 = metadata.apiVersion === 'v1';
   if (digestOf(declared, lock.dependencies ?? []) !== lock.digest) {
     const [lockFile, file, verb] = isV1
@@ -206,6 +216,7 @@ export function buildDependencies(call: HelmCall, path: string): void {
       `the lock file (${lockFile}) is out of sync with the dependencies file (${file}). Please update the dependencies${verb}`,
     );
   }
+
   sources.check(lock.dependencies);
   if (shouldRefresh(call)) sources.refresh([]);
   saveDependencies(call, path, lock.dependencies, sources);

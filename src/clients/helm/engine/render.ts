@@ -92,8 +92,10 @@ export function renderChart(chart: Chart, values: HelmValues, options: ChartRend
     log('ERROR', summary, { error: errorMessage(error) });
     throw new Error(`${summary}: ${errorMessage(error)}`);
   }
+
   const all = coalesceValues(chart, values, log);
   if (!options.skipsSchema) checkValues(chart, all);
+
   const { kubeVersion } = chart.metadata;
   if (kubeVersion && !satisfiesRange(kubeVersion, normalizeKubeVersion(capabilities.kubeVersion))) {
     throw new RenderError(
@@ -101,6 +103,7 @@ export function renderChart(chart: Chart, values: HelmValues, options: ChartRend
       '',
     );
   }
+
   let printed = '';
   try {
     const files = renderTemplates(chart, all, release, createRenderContext(options));

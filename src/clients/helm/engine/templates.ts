@@ -189,6 +189,7 @@ export function renderTemplates(
     Values: values,
   };
   const templates = createTemplateSet(context);
+
   // Parse the deepest files first, so that definitions in parent charts override those in subcharts.
   const sources = collectTemplateSources(chart, above).sources.sort(
     (a, b) => depthOf(b) - depthOf(a) || byCodePoint(b.name, a.name),
@@ -214,5 +215,6 @@ export function renderTemplates(
       throw error instanceof GoTemplateError ? new Error(formatTemplateExecError(error)) : error;
     }
   }
+
   return rendered;
 }

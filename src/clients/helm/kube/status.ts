@@ -64,11 +64,13 @@ function statefulSet({ spec, status = {} }: Json): KstatusResult {
       checkMinimumCounts([['updated', status.updatedReplicas, expected - partition]]) ??
       current(`Partition rollout complete. updated: ${status.updatedReplicas ?? 0}`)
     );
+
   if (status.currentRevision !== status.updateRevision)
     return (
       checkMinimumCounts([['current', status.currentReplicas, expected]]) ??
       inProgress('Waiting for updated revision to match current')
     );
+
   return (
     checkMinimumCounts([['current', status.currentReplicas, expected]]) ??
     current(`All replicas scheduled as expected. Replicas: ${status.replicas ?? 0}`)

@@ -58,6 +58,7 @@ function validateStringField(written: Json, field: string): string | undefined {
 export function lintChartfile(findings: LintFindings, directory: LintChartSource): void {
   const path = 'Chart.yaml';
   findings.add('ERROR', path, directory.kindOf(path) === 'directory' ? 'should be a file, not a directory' : undefined);
+
   const unknownFields: string[] = [];
   let written: Json;
   let metadata: ChartMetadata;
@@ -68,6 +69,7 @@ export function lintChartfile(findings: LintFindings, directory: LintChartSource
     findings.add('ERROR', path, `unable to parse YAML\n\t${errorMessage(error)}`);
     return;
   }
+
   const { name = '', version = '', icon = '', apiVersion, type, dependencies = [] } = metadata;
   const [unknownField] = unknownFields;
   const isV2 = apiVersion === 'v2';
@@ -77,11 +79,13 @@ export function lintChartfile(findings: LintFindings, directory: LintChartSource
     unknownField &&
       `failed to strictly parse chart metadata file\n\terror unmarshaling JSON: while decoding JSON: json: unknown field ${goQuote(unknownField)}`,
   );
+
   findings.add(
     'ERROR',
     path,
     name === '' ? 'name is required' : name.includes('/') ? `chart name ${goQuote(name)} is invalid` : undefined,
   );
+
   findings.add('ERROR', path, validateApiVersion(metadata));
   findings.add('ERROR', path, validateStringField(written, 'version'));
   findings.add('ERROR', path, validateVersion(version));
@@ -97,6 +101,7 @@ export function lintChartfile(findings: LintFindings, directory: LintChartSource
       ? `chart type is not valid in apiVersion '${apiVersion ?? ''}'. It is valid in apiVersion 'v2'`
       : undefined,
   );
+
   findings.add(
     'ERROR',
     path,
@@ -104,5 +109,6 @@ export function lintChartfile(findings: LintFindings, directory: LintChartSource
       ? `dependencies are not valid in the Chart file with apiVersion '${apiVersion ?? ''}'. They are valid in apiVersion 'v2'`
       : undefined,
   );
+
   findings.add('WARNING', path, isStrictVersion(version) ? undefined : `version '${version}' is not a valid SemVerV2`);
 }

@@ -45,6 +45,7 @@ function lintDependencies(findings: LintFindings, source: LintChartSource): void
     findings.add('ERROR', '', `unable to load chart\n\t${errorMessage(error)}`);
     return;
   }
+
   const declared = chart.metadata.dependencies ?? [];
   const named = declared.map(({ name }) => name);
   const present = chart.dependencies.map(({ metadata }) => metadata.name);

@@ -135,6 +135,7 @@ export function lintTemplates(
   const kind = source.kindOf('templates');
   if (!findings.add('WARNING', path, kind === undefined ? 'directory does not exist' : undefined)) return;
   if (!findings.add('ERROR', path, kind === 'file' ? 'not a directory' : undefined)) return;
+
   let chart: Chart;
   let texts: Map<string, string>;
   try {
@@ -145,6 +146,7 @@ export function lintTemplates(
     findings.add('ERROR', path, errorMessage(error));
     return;
   }
+
   for (const { name } of chart.templates) {
     const extension = /\.[^./]*$/.exec(name)?.[0] ?? '';
     const isKnown = ['.yaml', '.yml', '.tpl', '.txt'].includes(extension);

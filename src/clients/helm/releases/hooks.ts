@@ -73,9 +73,11 @@ function* runHook(
   const { cluster, releases, call } = context;
   if (!hook.delete_policies?.length) hook.delete_policies = ['before-hook-creation'];
   yield* deleteHookByPolicy(context, hook, 'before-hook-creation', waitOptions);
+
   const infos = cluster.build(hook.manifest);
   hook.last_run = { started_at: currentTimestamp(call.environment), phase: 'Running' };
   ignoreErrors(() => releases.update(release));
+
   const end = (phase: string): void => {
     hook.last_run = { ...hook.last_run, completed_at: currentTimestamp(call.environment), phase };
   };
@@ -85,6 +87,7 @@ function* runHook(
     end('Failed');
     throw new Error(`warning: Hook ${event} ${hook.path} failed: ${errorMessage(error)}`);
   }
+
   try {
     yield* waitForHook(cluster, infos, waitOptions.timeout);
     end('Succeeded');

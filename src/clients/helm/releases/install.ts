@@ -126,6 +126,7 @@ function* performInstall(
     }
   };
   yield* hook('pre-install');
+
   const applyOptions: HelmApplyOptions = {
     serverSide,
     forceReplace,
@@ -190,6 +191,7 @@ function* prepareInstall(
       definitions.map(({ file }) => file).sort((a, b) => byCodePoint(a.name, b.name)),
       options,
     );
+
   const now = currentTimestamp(call.environment);
   const identity = { name, namespace: cluster.namespace };
   const { manifest, hooks, notes } = renderRelease(
@@ -200,6 +202,7 @@ function* prepareInstall(
     options,
   );
   rejectSystemLabels(labels);
+
   const info: HelmRelease['info'] = {
     first_deployed: now,
     last_deployed: now,
@@ -219,6 +222,7 @@ function* prepareInstall(
     labels,
   };
   if (dryRun === 'client') return { release, infos: [], adopted: [] };
+
   const infos = withErrorPrefix('unable to build kubernetes objects from release manifest: ', () =>
     cluster.build(manifest).map((each) => withOwnershipMetadata(each, release)),
   );
@@ -238,14 +242,17 @@ export function* install(
 ): Program<HelmRelease> {
   const { cluster, releases } = context;
   runLoggedCheck(context, 'release name check failed', () => checkName(context, name, options));
+
   const { release, infos, adopted } = yield* prepareInstall(context, name, chart, values, options);
   if (options.dryRun !== 'none') {
     release.info.description = 'Dry run complete';
     return release;
   }
+
   if (options.createNamespace) createNamespace(cluster, release.namespace, options.serverSide);
   if (options.replace) replaceRelease(context, release);
   releases.create(release);
+
   const effectiveOptions: HelmInstallOptions =
     options.rollbackOnFailure && options.strategy === 'hookOnly' ? { ...options, strategy: 'watcher' } : options;
   try {
@@ -257,6 +264,7 @@ export function* install(
   } catch (error) {
     yield* failInstall(context, release, toError(error), effectiveOptions);
   }
+
   ignoreErrors(() => releases.update(release));
   return release;
 }

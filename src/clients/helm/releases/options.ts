@@ -19,14 +19,17 @@ export function parseDryRunFlag(
     log(call, 'WARN', "--dry-run is deprecated and should be replaced with '--dry-run=client'");
     return 'client';
   }
+
   if (typed === 'client' || typed === 'server') return typed;
   if (typed === 'none') return isTemplate ? refuse() : typed;
+
   let isDry: boolean;
   try {
     isDry = parseBool(typed);
   } catch {
     throw new Error(`invalid dry-run value (${JSON.stringify(typed)}). Must be "none", "server", or "client"`);
   }
+
   if (isTemplate && !isDry) refuse();
   const mode = isDry ? 'client' : 'none';
   log(call, 'WARN', `boolean '--dry-run=${typed}' flag is deprecated and must be replaced with '--dry-run=${mode}'`);

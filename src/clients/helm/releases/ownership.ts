@@ -41,6 +41,7 @@ export function findAdoptableResources(
     const { generateName } = info.object.metadata;
     if (info.name && generateName) throw new Error('metadata.name and metadata.generateName cannot both be set');
     if (generateName) return false;
+
     const description = `${info.mapping.kind} ${JSON.stringify(info.name)} in namespace ${JSON.stringify(info.namespace)}`;
     const live: Json | undefined = withErrorPrefix(
       `could not get information about the resource ${description}: `,
@@ -48,6 +49,7 @@ export function findAdoptableResources(
     );
     const problem = live && !takeOwnership ? validateOwnership(live, release) : undefined;
     if (problem) throw new Error(`${description} exists and cannot be imported into the current release: ${problem}`);
+
     return live !== undefined;
   });
 }

@@ -42,10 +42,12 @@ function prepareRollback(
 ): { current: HelmRelease; target: HelmRelease } {
   if (validateReleaseName(name)) throw new Error(`prepareRollback: Release name is invalid: ${name}`);
   if (revision < 0) throw new Error('invalid release revision');
+
   const current = releases.last(name);
   const requested = revision || current.version - 1;
   if (!releases.history(name).some(({ version }) => version === requested))
     throw new Error(`release has no ${requested} version`);
+
   const previous = releases.get(name, requested);
   const { first_deployed } = current.info;
   const info: HelmRelease['info'] = {
@@ -55,6 +57,7 @@ function prepareRollback(
   };
   if (first_deployed) info.first_deployed = first_deployed;
   if (previous.info.notes) info.notes = previous.info.notes;
+
   const target: HelmRelease = {
     ...previous,
     namespace: current.namespace,
@@ -103,6 +106,7 @@ export function* rollback(context: ReleaseContext, name: string, options: HelmRo
   const { cluster, releases } = context;
   const { current, target } = prepareRollback(context, name, options);
   if (options.dryRun) return;
+
   releases.create(target);
   const originals = cluster.build(current.manifest ?? '');
   const infos = cluster.build(target.manifest ?? '').map((info) => withOwnershipMetadata(info, target));
@@ -115,11 +119,13 @@ export function* rollback(context: ReleaseContext, name: string, options: HelmRo
     for (const release of [current, target]) ignoreErrors(() => releases.update(release));
     throw new Error(`release ${name} failed: ${errorMessage(error)}`);
   }
+
   if (options.hooks) yield* runHooks(context, target, 'post-rollback', options);
   for (const release of releases.deployed(name)) {
     release.info.status = 'superseded';
     ignoreErrors(() => releases.update(release));
   }
+
   target.info.status = 'deployed';
   releases.update(target);
 }

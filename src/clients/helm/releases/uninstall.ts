@@ -93,6 +93,7 @@ function* deleteObjects(
 export function* uninstall(context: ReleaseContext, name: string, options: HelmUninstallOptions): Program<string> {
   const { releases, call } = context;
   if (validateReleaseName(name)) throw new Error(`uninstall: Release name is invalid: ${name}`);
+
   const all = releases.history(name);
   const release = sortNewestFirst(all)[0] as HelmRelease;
   if (release.info.status === 'uninstalled') {
@@ -100,10 +101,12 @@ export function* uninstall(context: ReleaseContext, name: string, options: HelmU
     purge(context, all);
     return '';
   }
+
   setReleaseStatus(release, 'uninstalling', 'Deletion in progress (or silently failed)');
   release.info.deleted = currentTimestamp(call.environment);
   if (options.hooks) yield* runHooks(context, release, 'pre-delete', options);
   ignoreErrors(() => releases.update(release));
+
   const errors: Error[] = [];
   const kept = yield* deleteObjects(context, release, options, errors);
   if (options.hooks) {
@@ -113,6 +116,7 @@ export function* uninstall(context: ReleaseContext, name: string, options: HelmU
       errors.push(toError(error));
     }
   }
+
   setReleaseStatus(release, 'uninstalled', options.description || 'Uninstallation complete');
   if (!options.keepHistory) purge(context, all);
   else {
@@ -122,6 +126,7 @@ export function* uninstall(context: ReleaseContext, name: string, options: HelmU
       ignoreErrors(() => releases.update(each));
     }
   }
+
   if (errors.length > 0)
     throw new Error(`uninstallation completed with ${errors.length} error(s): ${joinErrors(errors, '; ')?.message}`);
   return kept;

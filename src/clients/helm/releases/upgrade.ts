@@ -108,6 +108,7 @@ function prepareUpgrade(
     options,
   );
   rejectSystemLabels(options.labels);
+
   const info: HelmRelease['info'] = {
     last_deployed: currentTimestamp(context.call.environment),
     status: 'pending-upgrade',
@@ -115,6 +116,7 @@ function prepareUpgrade(
     notes,
   };
   if (current.info.first_deployed) info.first_deployed = current.info.first_deployed;
+
   const apply_method = isServerSide(options.serverSide, last) ? 'ssa' : 'csa';
   const next: HelmRelease = {
     ...identity,
@@ -172,6 +174,7 @@ function* performUpgrade(
     }
   };
   yield* hook('pre-upgrade');
+
   const serverSide = next.apply_method === 'ssa';
   const applyOptions: HelmApplyOptions = {
     serverSide,
@@ -186,6 +189,7 @@ function* performUpgrade(
     ignoreErrors(() => releases.update(current));
     throw error;
   }
+
   yield* hook('post-upgrade');
   current.info.status = 'superseded';
   ignoreErrors(() => releases.update(current));
@@ -232,11 +236,13 @@ function* failUpgrade(
   log(context.call, 'WARN', 'upgrade failed', { name, error: error.message });
   setReleaseStatus(next, 'failed', `Upgrade ${JSON.stringify(name)} failed: ${error.message}`);
   ignoreErrors(() => context.releases.update(next));
+
   const cleanupError = options.cleanupOnFail ? joinErrors(deleteAll(context.cluster, created), ', ') : undefined;
   if (cleanupError)
     throw new Error(
       `an error occurred while cleaning up resources. original upgrade error: ${error.message}: unable to cleanup resources: ${cleanupError.message}`,
     );
+
   if (options.rollbackOnFailure) yield* rollBackFailedUpgrade(context, name, error.message, options);
   throw error;
 }
@@ -255,6 +261,7 @@ export function* upgrade(
     step.next.info.description = options.description || 'Dry run complete';
     return step.next;
   }
+
   context.releases.create(step.next);
   const effectiveOptions: HelmUpgradeOptions =
     options.rollbackOnFailure && options.strategy === 'hookOnly' ? { ...options, strategy: 'watcher' } : options;
@@ -264,6 +271,7 @@ export function* upgrade(
   } catch (error) {
     yield* failUpgrade(context, step.next, toError(error), effectiveOptions, created);
   }
+
   context.releases.update(step.next);
   return step.next;
 }

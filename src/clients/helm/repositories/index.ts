@@ -75,14 +75,18 @@ export function findVersion(
 ): ChartVersion {
   const versions = getOwn(index.entries, name);
   if (!versions) throw new Error('no chart name found');
+
   const range = new SemverRange(version || '*');
   const exact = version ? versions.find((each) => each.version === version) : undefined;
   if (exact) return exact;
+
   const unlisted = findUnlistedVersion(versions, version);
   if (unlisted) return unlisted;
+
   const found = versions.find((each) => tryOr(() => range.has(parseVersion(each.version)), false));
   if (!found)
     throw new Error(versions.length === 0 ? 'no chart version found' : `no chart version found for ${name}-${version}`);
+
   if (version && !isRange(version)) onFallback(found);
   return found;
 }

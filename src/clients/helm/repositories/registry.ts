@@ -63,6 +63,7 @@ export function pullFromRegistry(
   const reference = parseOciReference(rawReference);
   if (version && reference.tag && reference.tag !== version)
     throw new Error(`chart reference and version mismatch: ${version} is not ${reference.tag}`);
+
   const tag = resolveTag(call, reference, rawReference, version || reference.tag);
   const api = apiUrlOf(call, reference);
   const manifest = JSON.parse(fetchText(call.environment, `${api}/manifests/${tag.replaceAll('+', '_')}`)) as {
@@ -76,6 +77,7 @@ export function pullFromRegistry(
     throw new Error(
       'manifest does not contain a layer with mediatype application/vnd.cncf.helm.chart.content.v1.tar+gzip',
     );
+
   const archive = fetchBytes(call.environment, `${api}/blobs/${layer.digest}`);
   call.print(`Pulled: ${reference.host}/${reference.name}:${tag}\nDigest: ${layer.digest}\n`);
   return { name: `${reference.name.replace(/^.*\//, '')}-${tag}.tgz`, archive };

@@ -38,14 +38,17 @@ function validateEmail(text: string): string | undefined {
   if (text.length > 254) return 'more than 255 characters long';
   const at = text.lastIndexOf('@');
   if (at < 0) return 'missing @';
+
   const local = text.slice(0, at);
   const domain = text.slice(at + 1);
   if (local.length > 64) return 'local part more than 64 characters long';
   if (local.startsWith('.')) return 'starts with dot';
   if (local.endsWith('.')) return 'ends with dot';
   if (local.includes('..')) return 'consecutive dots';
+
   const invalidCharacter = /[^a-zA-Z0-9.!#$%&'*+\-/=?^_`{|}~]/u.exec(local);
   if (invalidCharacter && !/^".*"$/.test(local)) return `invalid character '${invalidCharacter[0]}'`;
+
   const wrong = validateHostname(domain);
   return wrong && `invalid domain: ${wrong}`;
 }

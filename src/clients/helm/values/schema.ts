@@ -53,25 +53,30 @@ class Validator {
     const fail = (message: string, causes: readonly SchemaError[] = []): SchemaError => ({ at, message, causes });
     if (schema === false) return fail('false schema');
     if (!isObject(schema)) return undefined;
+
     const first = this.basic(schema, value);
     if (first !== undefined) return fail(first);
+
     const errors: SchemaError[] = [];
     if (typeof schema.$ref === 'string') {
       const found = this.reference(schema.$ref, value, at, known);
       if (this.draft < 2019) return found;
       if (found) errors.push(found);
     }
+
     const add = (message: string | undefined, causes?: readonly SchemaError[]): void =>
       void (message !== undefined && errors.push(fail(message, causes)));
     if (isObject(value)) errors.push(...this.object(schema, value, at, known, add));
     else if (Array.isArray(value)) errors.push(...this.list(schema, value, at, add));
     else if (typeof value === 'string') validateString(schema, value).forEach((message) => add(message));
     else if (isNumber(value)) validateNumber(schema, value).forEach((message) => add(message));
+
     errors.push(...this.combined(schema, value, at, known, add));
     if (isObject(value) && schema.unevaluatedProperties !== undefined) {
       for (const key of Object.keys(value).filter((each) => !known.has(each)))
         pushIfDefined(errors, this.fault(schema.unevaluatedProperties, value[key], [...at, key]));
     }
+
     return errors.length > 1 ? { at, message: 'validation failed', causes: errors, isGroup: true } : errors[0];
   }
 
@@ -88,10 +93,12 @@ class Validator {
       return typeof schema.const === 'object' && schema.const !== null
         ? "'const' failed"
         : `value must be ${formatSchemaValue(schema.const)}`;
+
     if (Array.isArray(schema.enum) && !schema.enum.some((each) => deepEqual(each, value))) {
       if (schema.enum.some((each) => typeof each === 'object' && each !== null)) return "'enum' failed";
       return `value must be ${schema.enum.length > 1 ? 'one of ' : ''}${schema.enum.map(formatSchemaValue).join(', ')}`;
     }
+
     if (this.draft >= 2019 || typeof schema.format !== 'string' || typeof value !== 'string') return undefined;
     const wrong = validateFormat(schema.format, value);
     return wrong && `${formatSchemaValue(value)} is not valid ${schema.format}: ${wrong}`;
@@ -135,6 +142,7 @@ class Validator {
       Array.isArray(expected) ? expected.filter((name) => typeof name === 'string' && !Object.hasOwn(value, name)) : [];
     if (names.length < schema.minProperties) add(`minProperties: got ${names.length}, want ${schema.minProperties}`);
     if (names.length > schema.maxProperties) add(`maxProperties: got ${names.length}, want ${schema.maxProperties}`);
+
     const missing = missingOf(schema.required);
     if (missing.length > 0)
       add(`missing ${missing.length > 1 ? 'properties' : 'property'} ${missing.map(quoteSchemaString).join(', ')}`);
@@ -149,8 +157,10 @@ class Validator {
         add(`properties ${others.map(quoteSchemaString).join(', ')} required, if ${quoteSchemaString(name)} exists`);
       else if (!Array.isArray(expected)) pushIfDefined(errors, this.fault(expected, value, at, known));
     }
+
     errors.push(...this.properties(schema, value, names, at, known, add));
     if (schema.propertyNames === undefined) return errors;
+
     for (const name of names) {
       const wrong = this.fault(schema.propertyNames, name, []);
       if (wrong)
@@ -160,6 +170,7 @@ class Validator {
           causes: wrong.isGroup ? wrong.causes : [wrong],
         });
     }
+
     return errors;
   }
 
@@ -199,6 +210,7 @@ class Validator {
     if (items.length < schema.minItems) add(`minItems: got ${items.length}, want ${schema.minItems}`);
     if (items.length > schema.maxItems) add(`maxItems: got ${items.length}, want ${schema.maxItems}`);
     if (schema.uniqueItems) add(checkUniqueItems(items));
+
     const first: readonly Json[] = schema.prefixItems ?? (Array.isArray(schema.items) ? schema.items : []);
     const rest = Array.isArray(schema.items) ? schema.additionalItems : schema.items;
     const errors: SchemaError[] = [];
@@ -208,6 +220,7 @@ class Validator {
       items.forEach((item, i) =>
         pushIfDefined(errors, this.fault(i < first.length ? first[i] : rest, item, [...at, String(i)])),
       );
+
     if (schema.contains === undefined) return errors;
     const found = items.map((item, i) => this.fault(schema.contains, item, [...at, String(i)]));
     const fitting = found.flatMap((fault, i) => (fault ? [] : [i]));
@@ -217,6 +230,7 @@ class Validator {
         formatContainsError('min', least, fitting, schema.minContains === undefined),
         found.filter((fault) => fault !== undefined),
       );
+
     if (fitting.length > schema.maxContains) add(formatContainsError('max', schema.maxContains, fitting, false));
     return errors;
   }
@@ -233,15 +247,18 @@ class Validator {
     const wrongIn = (found: readonly (SchemaError | undefined)[]): SchemaError[] =>
       found.filter((fault) => fault !== undefined);
     if (schema.not !== undefined && !this.fault(schema.not, value, at)) add("'not' failed");
+
     const all = among(schema.allOf);
     const any = among(schema.anyOf);
     const one = among(schema.oneOf);
     if (wrongIn(all).length > 0) add("'allOf' failed", wrongIn(all));
     if (any.length > 0 && wrongIn(any).length === any.length) add("'anyOf' failed", wrongIn(any));
+
     const fitting = one.flatMap((fault, i) => (fault ? [] : [i]));
     if (one.length > 0 && fitting.length === 0) add("'oneOf' failed, none matched", wrongIn(one));
     if (fitting.length > 1) add(`'oneOf' failed, subschemas ${fitting[0]}, ${fitting[1]} matched`);
     if (schema.if === undefined) return [];
+
     const found = this.fault(this.fault(schema.if, value, at, known) ? schema.else : schema.then, value, at, known);
     return found ? [found] : [];
   }

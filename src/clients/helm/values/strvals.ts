@@ -75,12 +75,14 @@ class SetFlagParser {
       if (key === '') return true;
       throw new Error(`key ${goQuote(key)} has no value`);
     }
+
     if (stop === ',') throw new Error(`key ${goQuote(key)} has no value (cannot end with ,)`);
     if (stop === '=') {
       const { value, isLast } = this.value();
       put(value);
       return isLast;
     }
+
     if (stop === '[') {
       const index = this.index();
       if (index === undefined) return true;
@@ -89,12 +91,14 @@ class SetFlagParser {
       put(list);
       return isLast;
     }
+
     if (depth + 1 > maxNestingLevel)
       throw new Error(`value name nested level is greater than maximum supported nested level of ${maxNestingLevel}`);
     const inner = this.known(values, key, isObject, 'map[string]interface {}', {});
     const isLast = this.name(inner, depth + 1);
     const isEmpty = Object.keys(inner).length === 0;
     if (isEmpty && !isLast) throw new Error(`key map ${goQuote(key)} has no value`);
+
     if (!isEmpty) put(inner);
     return isLast;
   }
@@ -118,9 +122,11 @@ class SetFlagParser {
   private item(list: Json[], index: number | undefined, depth: number): boolean {
     if (index === undefined) return true;
     if (index < 0) throw new Error(`negative ${index} index not allowed`);
+
     const { text, stop } = this.until('[.=');
     if (text !== '') throw new Error(`unexpected data at end of array index: ${goQuote(text)}`);
     if (stop === undefined) return true;
+
     const put = (value: Json): void => {
       if (index > maxIndex) throw new Error(`index of ${index} is greater than maximum supported index of ${maxIndex}`);
       while (list.length < index) list.push(null);
@@ -130,14 +136,17 @@ class SetFlagParser {
       put(this.value().value);
       return false;
     }
+
     if (stop === '[') {
       const inner: Json[] = Array.isArray(list[index]) ? [...list[index]] : [];
       const isLast = this.item(inner, this.index(), depth);
       put(inner);
       return isLast;
     }
+
     const inner = isObject(list[index]) ? list[index] : {};
     if (this.name(inner, depth)) return true;
+
     put(inner);
     return false;
   }
@@ -174,6 +183,7 @@ class SetFlagParser {
     const rest = this.chars.slice(this.at).join('');
     const read = readJson(rest, 0);
     if ('error' in read) throw new Error(read.error);
+
     const text = rest.slice(0, read.end);
     this.at += [...text].length;
     this.isNothingLeft();

@@ -92,11 +92,13 @@ export class DiscoveryDocuments {
     const core = this.fetchDocument('/api/v1');
     const list = this.fetchDocument('/apis');
     if (!core || !list) return path === '/apis' ? list : core;
+
     this.known.set('/api/v1', core).set('/apis', list);
     for (const group of list.groups as Json[])
       if (this.cache.isWhole || isThirdPartyGroup(group.name))
         for (const { groupVersion } of group.versions)
           this.known.set(pathOfVersion(groupVersion), this.fetchDocument(pathOfVersion(groupVersion)));
+
     this.writeCache(this.cache, list);
     return this.known.has(path) ? this.known.get(path) : this.fetchDocument(path);
   }

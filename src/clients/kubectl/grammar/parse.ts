@@ -52,10 +52,13 @@ export class ParsedFlags implements KubectlFlags {
     const listener = this.listeners.get(name);
     this.listeners.delete(name);
     listener?.();
+
     const given = this.given.get(name);
     if (given !== undefined) return given;
+
     const flag = this.set.byName.get(name);
     if (!flag) throw new Error(`flag accessed but not defined: ${name}`);
+
     return defaultValue(flag);
   }
 

@@ -17,16 +17,19 @@ function parseInteger(text: string, bits: 32 | 64): number {
   let body = text.slice(sign.length);
   if (/^(0[xbo]_?)?[0-9a-f]+(_[0-9a-f]+)*$/i.test(body) && /^0[xbo_0-7]|^[1-9]/i.test(body))
     body = body.replaceAll('_', '');
+
   const prefix = body.slice(0, 2).toLowerCase();
   const digits = digitsOf[prefix];
   const octal = /^0[0-7]+$/.test(body);
   const valid = digits ? digits.test(body.slice(2)) : octal || body === '0' || /^[1-9]\d*$/.test(body);
   if (!valid) throw new Error(`strconv.ParseInt: parsing ${quoted(text)}: invalid syntax`);
+
   const magnitude = BigInt(octal ? `0o${body.slice(1)}` : prefix in digitsOf ? body.toLowerCase() : body);
   const value = sign === '-' ? -magnitude : magnitude;
   const limit = 1n << BigInt(bits - 1);
   if (value >= limit || value < -limit)
     throw new Error(`strconv.ParseInt: parsing ${quoted(text)}: value out of range`);
+
   return Number(value);
 }
 

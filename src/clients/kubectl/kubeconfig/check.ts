@@ -23,6 +23,7 @@ export function validateKubeconfigFile(raw: Json): void {
     throw new Error(
       `couldn't get version/kind; json parse error: json: cannot unmarshal ${jsonKind(raw)} into Go value of type ${typeMeta}`,
     );
+
   const readTypeField = (field: 'apiVersion' | 'kind', fallback: string): string => {
     const value = raw[field] ?? fallback;
     if (typeof value !== 'string')
@@ -37,6 +38,7 @@ export function validateKubeconfigFile(raw: Json): void {
     throw new Error(
       `no kind ${goQuote(kind)} is registered for version ${goQuote(apiVersion)} in scheme ${goQuote(scheme)}`,
     );
+
   for (const section of kubeconfigSections) checkSection(section, raw[section]);
   checkField('Config.current-context', 'string', raw['current-context']);
 }

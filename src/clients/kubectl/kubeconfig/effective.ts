@@ -98,13 +98,17 @@ export class EffectiveConfig {
     const user = this.user();
     const flagged = getGlobalFlag(this.flags, 'context');
     if (flagged && !this.context()) throw new CommandError(`context ${goQuote(flagged)} does not exist`);
+
     const cluster = this.cluster();
     this.checkChoice();
+
     const inPod = this.isEmpty() ? this.podAccess() : undefined;
     if (inPod) return inPod;
+
     const problems = [...this.userProblems(user), ...this.clusterProblems(cluster)];
     if (hasLength(problems, 1)) throw new CommandError(problems[0]);
     if (problems.length > 1) throw new ConfigurationError(problems);
+
     const isDefault = !cluster.server;
     const trust = isDefault ? undefined : this.trust(cluster);
     const impersonate = this.impersonation(user);
@@ -208,10 +212,12 @@ export class EffectiveConfig {
     const certificate = user['client-certificate'];
     const key = user['client-key'];
     if (!certificate && !user['client-certificate-data']) return problems;
+
     if (!key && !user['client-key-data'])
       problems.push(
         `client-key-data or client-key must be specified for ${name} to use the clientCert authentication method.`,
       );
+
     if (certificate && !user['client-certificate-data'])
       problems.push(...this.unreadable('client-cert', certificate, name));
     if (key && !user['client-key-data']) problems.push(...this.unreadable('client-key', key, name));

@@ -165,18 +165,22 @@ function absorb(resources: KustomizeResource[], { resource, behavior }: Generate
     resources.push(resource);
     return;
   }
+
   if (behavior !== 'merge' && behavior !== 'replace')
     throw refuse(
       `exists; can not use behavior: '${behavior === 'create' ? behavior : 'unspecified'}', behavior must be merge or replace`,
     );
+
   const { object } = resource;
   const metadata = { ...old.object.metadata };
   for (const field of ['labels', 'annotations'])
     if (object.metadata[field] || metadata[field]) metadata[field] = { ...metadata[field], ...object.metadata[field] };
+
   const merged: Json = { ...(behavior === 'merge' ? old.object : {}), ...object, metadata };
   if (behavior === 'merge')
     for (const field of ['data', 'binaryData'])
       if (old.object[field] || object[field]) merged[field] = { ...old.object[field], ...object[field] };
+
   resources[index] = { ...old, object: merged, needsHash: Boolean(old.needsHash && resource.needsHash) };
 }
 

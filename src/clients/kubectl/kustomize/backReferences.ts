@@ -80,8 +80,10 @@ function updateReference(
   if (Array.isArray(value)) return value.map((item) => updateReference(reference, referrer, resources, item));
   if (!isObject(value) || typeof value.name !== 'string') return value;
   if (value.kind !== undefined && value.kind !== reference.target.kind) return value;
+
   const referent = find(value.name, value.namespace);
   if (!referent) return value;
+
   const { name, namespace } = referent.object.metadata;
   return { ...value, name, ...(namespace ? { namespace } : {}) };
 }

@@ -132,11 +132,13 @@ export function generateResource(
   const directory: GeneratorDirectory = { environment, path: resolveKustomizePath('/', path) };
   const lower = kind.toLowerCase();
   if (!args.name) throw new CommandError(`a ${lower} must have a name`);
+
   const { labels, annotations, immutable, hash } = mergeOptions(common, args.options);
   const pairs = pairsOf(directory, args, lower);
   const metadata: Json = { name: args.name, ...(args.namespace ? { namespace: args.namespace } : {}) };
   if (Object.keys(labels).length > 0) metadata.labels = labels;
   if (Object.keys(annotations).length > 0) metadata.annotations = annotations;
+
   const content =
     kind === 'ConfigMap' ? configMapData(pairs, base64) : { ...secretData(pairs), type: args.type || 'Opaque' };
   const resource = newResource({

@@ -47,9 +47,11 @@ export function buildKustomization(environment: KustomizeEnvironment, pathArgume
     const clone = cloneRepository(environment, pathArgument);
     return buildKustomization(clone.environment, clone.path);
   }
+
   const directory = toSlashes(environment, pathArgument);
   const path = resolveKustomizePath(environment.cwd, directory);
   assertDirectory(environment, path, directory);
+
   const root: KustomizeTarget = { environment, path, from: [], vars: [], configurations: emptyTransformerConfig() };
   const kustomization = loadKustomization(root);
   const buildMetadata: readonly string[] = kustomization.buildMetadata ?? [];
@@ -59,6 +61,7 @@ export function buildKustomization(environment: KustomizeEnvironment, pathArgume
   addHashes(resources);
   fixBackReferences(resources, dir.configurations.nameReferences);
   replaceVars(environment, resources, dir.vars, dir.configurations.varReference);
+
   const built = sortResources(resources, kustomization);
   if (buildMetadata.includes('managedByLabel'))
     addLabels(built, { pairs: { 'app.kubernetes.io/managed-by': `kustomize-${kustomizeVersion}` } });

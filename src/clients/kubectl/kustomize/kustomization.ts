@@ -24,9 +24,11 @@ export function readKustomization(
 ): { kustomization: Kustomization; warnings: string[] } {
   const read: unknown = withErrorPrefix('invalid Kustomization: ', () => parseYaml(text), CommandError);
   if (read === null) throw new CommandError('kustomization.yaml is empty');
+
   const kustomization = decode(read, kustomizationShape, { errorPrefix: 'invalid Kustomization: ' });
   if (!Object.keys(kustomization).some((field) => !notContent.has(field)))
     throw new CommandError('kustomization.yaml is empty');
+
   const warnings = deprecated
     .filter(([field]) => kustomization[field] !== undefined)
     .map(
@@ -36,10 +38,12 @@ export function readKustomization(
   const { kind = 'Kustomization', apiVersion } = kustomization;
   const errors: string[] = [];
   if (kind !== 'Kustomization' && kind !== 'Component') errors.push('kind should be Kustomization or Component');
+
   const version = kind === 'Component' ? 'kustomize.config.k8s.io/v1alpha1' : 'kustomize.config.k8s.io/v1beta1';
   if (apiVersion && apiVersion !== version) errors.push(`apiVersion for ${kind} should be ${version}`);
   if (errors.length > 0)
     throw new CommandError(`Failed to read kustomization file under ${directory}:\n${errors.join('\n')}`);
+
   return {
     kustomization: {
       ...kustomization,

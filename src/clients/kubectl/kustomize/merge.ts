@@ -41,6 +41,7 @@ function mergeItems(live: Json[] | undefined, patch: Json[], keys: readonly stri
     const keyless = patch.findIndex((item) => !hasKey(item));
     return withoutDirectives(keyless < 0 ? patch : patch.filter((item, i) => i <= keyless || !hasKey(item)));
   }
+
   let rest = live;
   const merged: Json[] = [];
   const seen: string[][] = [];
@@ -57,6 +58,7 @@ function mergeItems(live: Json[] | undefined, patch: Json[], keys: readonly stri
     const value = hasKey(item) ? mergeValue(old, item, items) : undefined;
     if (value !== undefined) merged.push(value);
   }
+
   return [...merged, ...rest.map(deepCopy)];
 }
 

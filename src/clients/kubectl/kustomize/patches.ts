@@ -55,6 +55,7 @@ function mergeInto(
     resources.splice(resources.indexOf(target), 1);
     return;
   }
+
   const before = idOf(target);
   merged.apiVersion = options.allowKindChange ? merged.apiVersion : apiVersion;
   merged.kind = options.allowKindChange ? merged.kind : kind;
@@ -120,10 +121,12 @@ export function applyPatch(
   if (!entry.path && !entry.patch) throw refuse(`must specify one of patch and path in\n${toYaml(entry).trimEnd()}`);
   if (entry.path && entry.patch)
     throw refuse(`patch and path can't be set at the same time\n${toYaml(entry).trimEnd()}`);
+
   const text = loadPatchText(environment, directory, entry, refuse);
   const parsed = parse(text);
   const origin = `[${entry.path ? `path: ${goQuote(entry.path)}` : `patch: ${goQuote(text)}`}]`;
   if (!parsed) throw refuse(`unable to parse SM or JSON patch from ${origin}`);
+
   const selector = entry.target;
   const targets = selector && resources.filter((resource) => matchesResourceSelector(selector, resource));
   if ('operations' in parsed) {
@@ -138,6 +141,7 @@ export function applyPatch(
     }
     return;
   }
+
   for (const patch of parsed.merges)
     for (const target of targets ?? [findPatchTarget(resources, patch)])
       mergeInto(resources, target, patch, entry.options);

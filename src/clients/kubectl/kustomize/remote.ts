@@ -84,6 +84,7 @@ export function cloneRepository<Environment extends KubectlEnvironment>(
       `failed to run '/usr/bin/git fetch --depth=1 ${url} ${ref}': fatal: unable to access '${url}/': Could not resolve host: ${host}\n: exit status 128`,
     );
   }
+
   const root = `${cloneRoot}/${repository}`;
   return {
     environment: { ...environment, files: withClone(environment.files, root, read) },

@@ -112,11 +112,13 @@ function sourceOf(resources: readonly KustomizeResource[], { source = {}, source
     throw new CommandError(
       `nothing selected by ${formatSelector(source)}${source.fieldPath ? `:${source.fieldPath}` : ''}`,
     );
+
   if (found.length > 1) throw new CommandError(`multiple matches for selector ${formatSelector(source)}`);
   const { fieldPath = 'metadata.name' } = source;
   const [field] = findFields((found[0] as KustomizeResource).object, splitFieldPath(fieldPath), false);
   if (!field)
     throw new CommandError(`fieldPath \`${fieldPath}\` is missing for replacement source ${formatSelector(source)}`);
+
   return extractPart(field.holder[field.key], source.options);
 }
 

@@ -182,12 +182,14 @@ function splitImage(image: string): ImageName {
 function renameImage(image: Json, { name = '', newName, newTag, tagSuffix, digest }: Image): Json {
   if (typeof image !== 'string') return image;
   const current = splitImage(image);
+
   // The name may include the tag and the digest.
   if (![current.name, `${current.name}:${current.tag}`, image].includes(name)) return image;
   const imageName = newName || current.name;
   if (newTag && digest) return `${imageName}:${newTag}@${digest}`;
   if (digest) return `${imageName}@${digest}`;
   if (newTag) return `${imageName}:${newTag}`;
+
   const tag = tagSuffix && current.tag ? `${current.tag}${tagSuffix}` : current.tag;
   return `${imageName}${tag ? `:${tag}` : ''}${current.digest ? `@${current.digest}` : ''}`;
 }

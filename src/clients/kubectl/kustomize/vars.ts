@@ -170,6 +170,7 @@ export function replaceVars(
   const replacer = new Replacer(values, log);
   for (const resource of resources)
     changeFields(resource, [...varReferences, ...more], (found) => replacer.replace(found));
+
   const unused = [...values.keys()].filter((name) => !replacer.visited.has(name));
   if (unused.length > 0) log(`well-defined vars that were never replaced: ${unused.join(',')}`);
 }

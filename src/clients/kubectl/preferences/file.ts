@@ -154,6 +154,7 @@ export function readPreferences(
 ): KubercPreferences | undefined {
   const file = kubercFile(environment, findKubercFlag(argv));
   if (!file) return undefined;
+
   let raw: Json | undefined;
   try {
     raw = findPreferenceDocument(file.path, readYamlText(environment, file.path));
@@ -163,12 +164,14 @@ export function readPreferences(
       environment.stderr(`kuberc: no preferences loaded from ${file.path}: ${errorMessage(error)}`);
     return undefined;
   }
+
   if (!raw) return undefined;
   const unrecognized = unknownFields(raw);
   if (unrecognized.length > 0)
     environment.stderr(
       `kuberc: ignoring strict decoding error in ${file.path}: strict decoding error: ${unrecognized.join(', ')}`,
     );
+
   const preferences = decode(raw);
   validatePreferences(preferences);
   return preferences;

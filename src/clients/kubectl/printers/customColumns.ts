@@ -41,6 +41,7 @@ function columnsOfFile(text: string): Column[] {
   if (!headerLine && specLine === undefined)
     throw new CommandError(`invalid template, missing header line. ${expectedFile}`);
   if (!specLine) throw new CommandError(`invalid template, missing spec line. ${expectedFile}`);
+
   const wordsOf = (line = ''): string[] => line.split(/\s+/).filter((word) => word);
   const headers = wordsOf(headerLine);
   const specs = wordsOf(specLine);
@@ -48,6 +49,7 @@ function columnsOfFile(text: string): Column[] {
     throw new CommandError(
       `number of headers (${headers.length}) and field specifications (${specs.length}) don't match`,
     );
+
   return headers.map((header, i) => columnOf(header, specs[i] as string));
 }
 

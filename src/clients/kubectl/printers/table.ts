@@ -132,6 +132,7 @@ export function tablePrinter(options: TablePrinterOptions): ResourcePrinter {
         ? { ...displayed, columnDefinitions: displayed.columnDefinitions ?? [], rows: displayed.rows ?? [] }
         : tableOf(displayed, options.now);
       if (table.columnDefinitions.length === 0) table.columnDefinitions = lastColumns;
+
       const known = printedHeaders && deepEqual(table.columnDefinitions, lastColumns);
       lastColumns = table.columnDefinitions;
       printedHeaders = known || table.rows.length > 0;

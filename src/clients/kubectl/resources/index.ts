@@ -99,6 +99,7 @@ function* fileSources(
     errors.push(new CommandError('only one of -f or -k can be specified'));
   if (files.kustomize && files.recursive) errors.push(new CommandError("the -k flag can't be used with -f or -R"));
   if (errors.length > 0) return { sources, single: false };
+
   for (const name of files.filenames) {
     if (name === '-') {
       if (stream) errors.push(new CommandError('standard input cannot be used for multiple arguments'));
@@ -107,6 +108,7 @@ function* fileSources(
     } else if (/^https?:\/\//.test(name)) sources.push(urlSource(context, options, name));
     else collectError(errors, () => sources.push(...pathSources(context, options, name, files.recursive ?? false)));
   }
+
   if (files.kustomize) sources.push(kustomizeSource(context, options, files.kustomize));
   return { sources, single: !stream && sources.length === 1 };
 }
@@ -169,6 +171,7 @@ function planVisit(
     for (const type of parsedArgs.types) context.factory.mapper().forArgument(type);
     throw new CommandError('resource(s) were provided, but no name was specified');
   }
+
   throw new CommandError(missingResource);
 }
 
@@ -229,6 +232,7 @@ function planSelector(
   if (parsedArgs.types.length === 0)
     throw new CommandError('at least one resource must be specified to use a selector');
   if (options.subresource) throw new CommandError('subresource cannot be used when bulk resources are specified');
+
   const mappings = typeMappings(context, options, parsedArgs.types);
   const common = namespaceScope(context, options);
   const sources = mappings.map((mapping) => selectorSource(context, options, mapping, common.namespace));

@@ -46,6 +46,7 @@ function valueErrors(value: Json, schema: OpenApiSchema, location: ValidationPat
   const where = name ? { ...location, type: name } : location;
   const expected = name && stringTypes.includes(name) ? 'string' : type.type === 'object' ? 'map' : type.type;
   if (expected === undefined) return [];
+
   const given = typeOfValue(value);
   if (!isCompatibleType(given, expected))
     return [formatError(where, `invalid type for ${where.type}: got "${given}", expected "${expected}"`)];
@@ -53,6 +54,7 @@ function valueErrors(value: Json, schema: OpenApiSchema, location: ValidationPat
     return value.flatMap((item, i) => itemErrors(item, type.items ?? {}, { ...where, at: `${where.at}[${i}]` }));
   if (!isObject(value)) return [];
   if (type.properties) return structErrors(value, type, where);
+
   return Object.keys(value)
     .sort()
     .flatMap((key) =>

@@ -97,14 +97,17 @@ export const apiResources: KubectlVerb = {
     const { flags } = call;
     const output = flags.string('output');
     if (!flags.bool('cached')) call.factory.forgetDiscovery();
+
     const found = sortMappings(call.factory.mapper().all().filter(resourceFilter(call)), flags.string('sort-by'));
     if (output === 'name')
       call.environment.stdout(found.map((mapping) => `${formatGroupResource(mapping)}\n`).join(''));
     else if (output === '' || output === 'wide')
       call.environment.stdout(tableText(found, output === 'wide', !flags.bool('no-headers')));
     else printStructured(call, found);
+
     const stale = call.factory.mapper().staleGroupVersions();
     if (stale.length === 0) return 0;
+
     const reasons = stale.map((each) => `${each}: stale GroupVersion discovery: ${each}`).sort(byCodePoint);
     throw new CommandError(`unable to retrieve the complete list of server APIs: ${reasons.join(', ')}`);
   },

@@ -134,6 +134,7 @@ export const cp: KubectlVerb = {
     if (source.pod && target.pod) throw new CommandError('one of src or dest must be a local file specification');
     if (!source.path || !target.path) throw new CommandError('filepath can not be empty');
     if (!source.pod && !target.pod) throw new CommandError('one of src or dest must be a remote file specification');
+
     if (source.pod) fromPod(call, source, target);
     else toPod(call, source, target);
     return 0;

@@ -111,6 +111,7 @@ function introspect(
 function serviceFor(call: KubectlCall, requested: ServiceParameters, info: ResourceInfo): Json {
   const known = introspect(call, requested, requireExposure(info), info.object);
   if (Object.keys(requested.selector ?? {}).length === 0) throw new CommandError('selector must be specified');
+
   const { namespace, explicit } = call.factory.namespace();
   const name = call.flags.string('name') || info.name.slice(0, longestName);
   const withNamespace = explicit && getDryRunStrategy(call) === 'client';
@@ -150,6 +151,7 @@ export const expose: KubectlVerb = {
   *run(call): Program<number> {
     const { flags } = call;
     getDryRunStrategy(call);
+
     const printer = operationPrinter(call, 'exposed', { keepOrder: getDryRunStrategy(call) === 'client' });
     const result = yield* buildResources(call, {
       files: fileOptionsOf(call),
@@ -166,6 +168,7 @@ export const expose: KubectlVerb = {
       if (labels) requested.labels ??= parseLabels(labels);
       exposeOne(call, requested, printer, info);
     });
+
     return 0;
   },
 };

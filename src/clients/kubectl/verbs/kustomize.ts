@@ -25,11 +25,13 @@ export const kustomize: KubectlVerb = {
   *run(call): Program<number> {
     const { args, flags, environment } = call;
     if (args.length > 1) throw new CommandError('specify one path to kustomization.yaml');
+
     const restrictor = flags.string('load-restrictor');
     if (!restrictors.includes(restrictor))
       throw new CommandError(
         `illegal flag value --load-restrictor ${restrictor}; legal values: [${restrictors.join(' ')}]`,
       );
+
     const allowsOutsideFiles = restrictor === 'LoadRestrictionsNone';
     const text = buildKustomization({ ...environment, allowsOutsideFiles }, args[0] ?? '.');
     const output = flags.string('output');

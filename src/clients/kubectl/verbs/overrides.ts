@@ -39,12 +39,16 @@ const noObject = (found: string): string =>
 export function applyOverridesFlag(call: KubectlCall, object: Json): Json {
   const text = call.flags.string('overrides');
   if (text === '') return object;
+
   const type = call.flags.string('override-type');
   const strategy = getOwn(overrideTypes, type);
   if (!strategy) throw new CommandError(`invalid override type: ${type}`);
+
   const checked = checkJson(text);
   if (checked && 'error' in checked) throw new CommandError(strategy.isNoJson(checked.error));
+
   const patched = strategy.apply(object, parseJson(text));
   if (!isObject(patched)) throw new CommandError(noObject('array'));
+
   return typedCopy(patched, clientReleaseOf(call.environment));
 }

@@ -97,6 +97,7 @@ function patchOne(call: KubectlCall, info: ResourceInfo, type: PatchType, given:
   const patched = isLocal ? applyLocally(before, type, patch) : patchInfo(call, info, type, patch, options);
   const cause = isLocal ? undefined : changeCausePatch(call);
   const after = cause ? patchInfo(call, info, 'merge', cause, options) : patched;
+
   // An object read from a file never equals the server's response, so it counts as changed. No dry-run suffix is
   // printed.
   operationPrinter(call, deepEqual(before, patched) ? 'patched (no change)' : 'patched', { dryRun: 'none' }).print(
@@ -111,9 +112,11 @@ export const patch: KubectlVerb = {
   *run(call): Program<number> {
     const { flags } = call;
     validateFlags(call);
+
     const type = typeOf(call);
     const change = patchOf(call);
     operationPrinter(call, 'patched');
+
     const local = flags.bool('local');
     const subresource = flags.string('subresource');
     const result = yield* buildResources(call, {
@@ -129,6 +132,7 @@ export const patch: KubectlVerb = {
       patchOne(call, info, type, change);
       count++;
     });
+
     if (count === 0) throw new CommandError('no objects passed to patch');
     return 0;
   },

@@ -54,6 +54,7 @@ export const pluginList: KubectlVerb = {
     ];
     const paths = directories.flatMap((directory) => namesIn(call, directory).map((name) => `${directory}/${name}`));
     if (paths.length === 0) throw new CommandError('unable to find any kubectl plugins in your PATH');
+
     call.print('The following compatible plugins are available:\n\n');
     const problems: string[] = [];
     const seen = new Map<string, string>();
@@ -65,10 +66,12 @@ export const pluginList: KubectlVerb = {
       problems.push(...warnings);
       if (!seen.has(name)) seen.set(name, path);
     }
+
     if (problems.length > 0)
       throw new CommandError(
         problems.length === 1 ? 'one plugin warning was found' : `${problems.length} plugin warnings were found`,
       );
+
     return 0;
   },
 };

@@ -190,16 +190,19 @@ function* forward(
       if (failure) call.printError(failure);
     }
   }
+
   if (routes.size === 0)
     throw new CommandError(
       `unable to listen on any of the requested ports: [${pairs.map(({ local, remote }) => `{${local} ${remote}}`).join(' ')}]`,
     );
+
   let isLost = false;
   const service = serviceFor(call, pod, routes, () => {
     isLost = true;
   });
   yield { for: 'serve', service };
   if (isLost) throw new CommandError('lost connection to pod');
+
   return 0;
 }
 

@@ -164,18 +164,23 @@ export const proxy: KubectlVerb = {
   *run(call): Program<number> {
     const { flags, factory } = call;
     factory.access();
+
     const port = flags.int('port');
     const socket = flags.string('unix-socket');
     if (port !== defaultPort && socket) throw new CommandError('cannot set --unix-socket and --port at the same time');
+
     const ports: number[] = [];
     const service = serviceOf(call, ports);
     if (!socket && (port < 0 || port > 65535)) throw new CommandError(`listen tcp: address ${port}: invalid port`);
+
     const address = flags.string('address');
     const network = socket ? 'unix' : address.includes(':') ? 'tcp6' : 'tcp4';
     const displayed = address.includes(':') ? `[${address}]` : address;
     if (socket) checkSocketDirectory(call, socket);
+
     const opened = (yield { for: 'listen', network, address: socket || address, port }) as ListenResult;
     if (opened.error) throw listenError(socket ? `unix ${socket}` : `tcp ${displayed}:${port}`, opened);
+
     ports.push(opened.port);
     call.print(`Starting to serve on ${socket || `${displayed}:${opened.port}`}`);
     yield { for: 'serve', service };

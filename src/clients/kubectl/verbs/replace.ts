@@ -25,10 +25,12 @@ function validateFlags(call: KubectlCall): void {
     throw new CommandError('--timeout must have --force specified');
   if (flags.bool('force') && getDryRunStrategy(call) !== 'none')
     throw new CommandError('--dry-run can not be used when --force is set');
+
   checkCascadeFlag(call);
   requireFiles(fileOptionsOf(call));
   if (flags.string('raw') !== '') checkRaw(flags);
   if (args.length > 0) throw usageError(call, `Unexpected args: [${args.join(' ')}]`);
+
   getDryRunStrategy(call);
   fieldValidation(flags.string('validate'));
 }
@@ -92,16 +94,19 @@ export const replace: KubectlVerb = {
     const raw = flags.string('raw');
     validateFlags(call);
     if (raw) return yield* sendRaw(call, 'PUT', raw, flags.list('filename')[0]);
+
     const printer = operationPrinter(call, 'replaced');
     // Build the result only once, because stdin cannot be read twice.
     const result = yield* build(call);
     if (flags.bool('force')) yield* deleteFirst(call, result);
+
     let count = 0;
     yield* result.visit((info) => {
       const object = flags.bool('force') ? createInfo(call, info, bodyOf(call, info)) : replaceOne(call, info);
       count++;
       printer.print(object, call.environment.stdout);
     });
+
     if (count === 0 && flags.bool('force')) throw new CommandError('no objects passed to replace');
     return 0;
   },

@@ -52,12 +52,14 @@ function parseRunOptions(call: KubectlCall): RunOptions {
   checkPolicy('image pull', flags.string('image-pull-policy'), pullPolicies);
   if (flags.duration('pod-running-timeout') <= 0)
     throw new CommandError('--pod-running-timeout must be higher than zero');
+
   const dryRun = getDryRunStrategy(call);
   const name = call.args[0];
   const image = flags.string('image');
   const port = flags.string('port');
   const attached = isAttached(call);
   if (name === undefined || call.argsLenAtDash === 0) throw new CommandError('NAME is required for run');
+
   const problems: [boolean, string][] = [
     [image === '', '--image is required'],
     [!isValidImageReference(image), `invalid image name ${goQuote(image)}: invalid reference format`],
@@ -69,6 +71,7 @@ function parseRunOptions(call: KubectlCall): RunOptions {
   ];
   const problem = problems.find(([applies]) => applies);
   if (problem) throw new CommandError(problem[1]);
+
   return { name, image, restart: flags.string('restart') || (flags.bool('stdin') ? 'OnFailure' : 'Always'), attached };
 }
 
@@ -77,26 +80,32 @@ function parseGeneratorOptions(call: KubectlCall): RunOptions {
   const { flags } = call;
   const name = call.args[0];
   if (name === undefined || call.argsLenAtDash === 0) throw usageError(call, 'NAME is required for run');
+
   const image = flags.string('image');
   if (flags.duration('pod-running-timeout') <= 0)
     throw usageError(call, '--pod-running-timeout must be higher than zero');
   if (image === '') throw new CommandError('--image is required');
   if (!isValidImageReference(image))
     throw new CommandError(`Invalid image name ${goQuote(image)}: invalid reference format`);
+
   const dryRun = getDryRunStrategy(call);
   const interactive = flags.bool('stdin');
   if (flags.bool('tty') && !interactive)
     throw usageError(call, '-i/--stdin is required for containers with -t/--tty=true');
   if (flags.bool('expose') && flags.string('port') === '')
     throw usageError(call, '--port must be set when exposing a service');
+
   const attached = isAttached(call);
   if (flags.bool('rm') && !attached) throw usageError(call, '--rm should only be used for attached containers');
   if (attached && dryRun !== 'none') throw usageError(call, dryRunConflict);
+
   const policy = flags.string('image-pull-policy');
   if (policy !== '' && !pullPolicies.includes(policy)) throw usageError(call, `invalid image pull policy: ${policy}`);
+
   const restart = flags.string('restart') || 'Always';
   if (!restartPolicies.includes(restart)) throw usageError(call, `invalid restart policy: ${restart}`);
   if (name === '') throw new CommandError('Parameter: name is required');
+
   return { name, image, restart, attached };
 }
 
@@ -211,10 +220,12 @@ export const run: KubectlVerb = {
       printer.print(service, call.environment.stdout);
       if (flags.string('output') === 'yaml') call.environment.stdout('---\n');
     }
+
     if (runOptions.attached) return yield* runAttached(call, service ? [pod, service] : [pod]);
     printer.print(pod, call.environment.stdout);
     if (service && runWithoutGenerators) printer.print(service, call.environment.stdout);
     if (error) throw error;
+
     return 0;
   },
 };

@@ -34,6 +34,7 @@ function* waitForPod(call: KubectlCall, { metadata }: KubeObject, holds: (pod: J
     timeout > 0 ? call.environment.now() + timeout : undefined,
   );
   if (!isDone || !seen) throw new CommandError('timed out waiting for the condition');
+
   return seen;
 }
 
@@ -59,13 +60,16 @@ function* showOutput(call: KubectlCall, created: KubeObject): Program<void> {
 function* exitStatus(call: KubectlCall, created: KubeObject): Program<number> {
   const policy = created.spec.restartPolicy;
   if (call.flags.bool('leave-stdin-open') || policy === 'Always') return 0;
+
   const pod = yield* waitForPod(call, created, (each) =>
     policy === 'Never' ? isPodTerminal(each) : each.status?.phase === 'Succeeded',
   );
   if (pod.status.phase === 'Succeeded') return 0;
+
   const subject = `pod ${pod.metadata.namespace}/${pod.metadata.name}`;
   const ended = pod.status.containerStatuses?.[0]?.state?.terminated;
   if (!ended?.exitCode) throw new CommandError(`${subject} failed with unknown exit code`);
+
   throw exitError(ended.exitCode, `${subject} terminated (${ended.reason ?? ''})\n${ended.message ?? ''}`);
 }
 

@@ -55,6 +55,7 @@ export const scale: KubectlVerb = {
     const replicas = flags.int('replicas');
     if (replicas < 0)
       throw new CommandError('The --replicas=COUNT flag is required, and COUNT must be greater than or equal to 0');
+
     const printer = operationPrinter(call, 'scaled');
     const dryRun = getDryRunStrategy(call);
     const result = yield* buildResources(call, {
@@ -69,6 +70,7 @@ export const scale: KubectlVerb = {
     if (flags.string('resource-version') !== '' && infos.length > 1)
       throw new CommandError('cannot use --resource-version with multiple resources');
     if (infos.length === 0) throw error ?? new CommandError('no objects passed to scale');
+
     for (const info of infos) {
       if (dryRun !== 'client') scaleOne(call, info, replicas);
       const cause = changeCausePatch(call);
@@ -77,6 +79,7 @@ export const scale: KubectlVerb = {
         yield* waitForReplicas(call, info, replicas, flags.duration('timeout'));
       printer.print({ ...info.object, spec: { ...info.object.spec, replicas } }, call.environment.stdout);
     }
+
     // Lookup errors are reported after the objects that were found have been scaled.
     if (error) throw error;
     return 0;

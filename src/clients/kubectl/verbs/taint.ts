@@ -36,8 +36,10 @@ function parseTaint(text: string): Taint {
   if (more.length > 0) throw invalidSpec(text);
   if (hasEffect && !effects.includes(effect))
     throw new CommandError(`invalid taint effect: ${effect}, unsupported taint effect`);
+
   const [key = '', value = '', ...rest] = hasEffect ? before.split('=') : [before];
   if (rest.length > 0) throw invalidSpec(text);
+
   for (const wrong of [isValidLabelValue(value), isQualifiedName(key)])
     if (wrong.length > 0) throw invalidSpec(text, wrong);
   return { key, value, effect };
@@ -95,6 +97,7 @@ function validateArgs(call: KubectlCall, { resources, changes }: TaintArgs): voi
   if (!mapping) throw new NoResourceMatch({ resource: type });
   if (mapping.group || mapping.resource !== 'nodes')
     throw new CommandError(`invalid resource type ${type}, only node types are supported`);
+
   const both = changes.add.flatMap((taint) =>
     changes.remove.filter((other) => other.key === taint.key && (!other.effect || other.effect === taint.effect)),
   );
@@ -102,6 +105,7 @@ function validateArgs(call: KubectlCall, { resources, changes }: TaintArgs): voi
     throw new CommandError(
       `can not both modify and remove the following taint(s) in the same command: ${both.map(({ key, effect }) => `${key}=${effect}`).join(', ')}`,
     );
+
   if (flags.bool('all') && flags.string('selector'))
     throw new CommandError("setting 'all' parameter with a non empty selector is prohibited");
   if (!flags.bool('all') && !flags.string('selector') && resources.length < 2)
@@ -130,8 +134,10 @@ function reorganizeTaints(
     if (!removed) missing.push(new CommandError(`taint ${goQuote(taintText(taint))} not found`));
     taints = left;
   }
+
   const failed = aggregateErrors(missing);
   if (failed) throw failed;
+
   return { taints, done: (added && removed) || overwrite ? 'modified' : added ? 'tainted' : 'untainted' };
 }
 
@@ -144,10 +150,12 @@ function taintOne(call: KubectlCall, info: ResourceInfo, changes: TaintChanges):
     throw new CommandError(
       `node ${info.name} already has ${present.map(({ key }) => key).join(',')} taint(s) with same effect(s) and --overwrite is false`,
     );
+
   const { taints, done } = reorganizeTaints(old, changes, overwrite);
   const after = deepCopy(node);
   if (taints.length > 0) after.spec.taints = taints;
   else delete after.spec.taints;
+
   // The output has no dry-run suffix.
   const printer = typedPrinter(call, done, { dryRun: 'none' });
   const patch = createTwoWayMergePatch(node, after, patchLookupForKind(node.apiVersion, node.kind));
@@ -164,8 +172,10 @@ export const taint: KubectlVerb = {
     const { flags } = call;
     getDryRunStrategy(call);
     fieldValidation(flags.string('validate'));
+
     const parsedArgs = readArguments(call);
     validateArgs(call, parsedArgs);
+
     const selector = flags.string('selector');
     const all = flags.bool('all');
     const targets =

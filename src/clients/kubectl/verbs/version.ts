@@ -35,6 +35,7 @@ export const version: KubectlVerb = {
     const output = call.flags.string('output');
     if (output !== '' && output !== 'yaml' && output !== 'json')
       throw new CommandError("--output must be 'yaml' or 'json'");
+
     const versions: Json = { clientVersion: clientVersionInfo(call.environment), kustomizeVersion };
     let failure: unknown;
     if (!call.flags.bool('client')) {
@@ -45,8 +46,10 @@ export const version: KubectlVerb = {
         failure = error;
       }
     }
+
     print(call, versions);
     if (failure) throw failure;
+
     return 0;
   },
 };

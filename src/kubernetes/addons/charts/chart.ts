@@ -125,15 +125,18 @@ export function buildChartFiles(source: ChartSource, version: string): Record<st
     files[`templates/${file}${(part.kind ?? 'Deployment').toLowerCase()}.yaml`] = workload(name, part);
     if (part.port !== undefined) files[`templates/${file}service.yaml`] = service(name, part);
   }
+
   for (const [kind, edit] of Object.entries(source.edits ?? {})) {
     const file = `templates/${kind.toLowerCase()}.yaml`;
     files[file] = edit(files[file] as string);
   }
+
   const { documents = [] } = definitions ?? {};
   const crds = typeof documents === 'function' ? documents(appVersionOf(source, version)) : documents;
   if (definitions?.when)
     files['templates/crds.yaml'] = definitionsTemplate(crds, definitions.when, definitions.keepWhen);
   else for (const each of crds) files[`crds/${each.metadata.name}.yaml`] = toYaml(each);
+
   for (const [file, text] of Object.entries(templates)) files[`templates/${file}`] = text;
   files['templates/NOTES.txt'] =
     notes ?? `${name} {{ .Chart.AppVersion }} has been installed in namespace {{ .Release.Namespace }}.\n`;

@@ -59,12 +59,14 @@ function scaleTarget(instance: ComponentInstance, nodes: readonly Node[], now: n
   const [[mode, text] = ['', '{}']] = Object.entries(loadParameters(instance, namespace));
   if (!resource || (mode !== 'linear' && mode !== 'ladder'))
     throw new SyntaxError(`not a supported control mode: ${mode}`);
+
   const replicas = computeReplicas(mode, JSON.parse(text) ?? {}, nodes);
   client.replace(
     resource,
     { apiVersion: 'autoscaling/v1', kind: 'Scale', metadata: { name, namespace }, spec: { replicas } },
     'scale',
   );
+
   if (instance.memory === replicas) return;
   instance.memory = replicas;
   log(`${formatKlogHeader('I', now, 1, 'k8sclient.go:273')} Replicas of ${kind}/${name}: ${replicas}`);

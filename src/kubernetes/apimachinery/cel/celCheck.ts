@@ -132,6 +132,7 @@ class CelChecker implements CelCheckContext {
     if (op === 'list') return this.text[start] === '[' ? start : this.text.lastIndexOf('[', start);
     if (op === 'map') return this.text[start] === '{' ? start : this.text.lastIndexOf('{', start);
     if (op in binary || op === '&&' || op === '||' || op === 'in') return this.sign(args[0].end, op);
+
     return Math.min(start, end);
   }
 
@@ -152,6 +153,7 @@ class CelChecker implements CelCheckContext {
     if (op === 'call') return this.call(node, args[0], undefined, args[1]);
     if (op === 'rcall') return this.memberCall(node);
     if (op === '&&' || op === '||') return this.logical(node);
+
     return this.operator(node);
   }
 

@@ -72,8 +72,10 @@ class Coster {
       const parts = (args as [CelNode, CelNode][]).flat().map((each) => this.estimate(each, scope).cost);
       return fixed(capped(parts.reduce((a, b) => a + b, newMap)), args.length);
     }
+
     if (op === 'call') return this.call(node, args[0], undefined, args[1], scope);
     if (op === 'rcall') return this.call(node, args[0], args[1], args[2], scope);
+
     return this.operator(node, scope);
   }
 
@@ -97,6 +99,7 @@ class Coster {
     const { op } = node;
     const nodes: CelNode[] = Array.isArray(node.args) ? node.args : [node.args];
     if (op === '-_' && nodes[0]?.op === 'value') return fixed(0);
+
     const all = nodes.map((each) => this.estimate(each, scope));
     const [a = fixed(0), b = fixed(0), c = fixed(0)] = all;
     const sum = all.reduce((total, { cost }) => total + cost, 0);
@@ -107,8 +110,10 @@ class Coster {
         most: Math.max(b.most, c.most),
         least: Math.min(b.least, c.least),
       };
+
     if (op === '[]' || op === '[?]') return { ...this.elementsOf(a), cost: capped(sum + 1) };
     if (op === 'in') return fixed(capped(sum + (this.kind(nodes[1] as CelNode) === 'map' ? 1 : b.most)));
+
     const isSized = nodes.some((each) => !scalarNames.has(this.kind(each)));
     if (op === '==' || op === '!=' || (isSized && ['<', '<=', '>', '>='].includes(op)))
       return fixed(capped(sum + traversal(Math.min(a.most, b.most))));
@@ -116,6 +121,7 @@ class Coster {
       const size = { most: capped(a.most + b.most), least: a.least + b.least };
       return { ...size, cost: capped(sum + (this.kind(node) === 'list' ? 1 : traversal(size.most))) };
     }
+
     return this.estimateFromType(node, sum + 1);
   }
 
@@ -130,9 +136,11 @@ class Coster {
     const on = target && this.estimate(target, scope);
     const comprehension = on && this.comprehension(name, on, args, scope);
     if (comprehension) return comprehension;
+
     const all = args.map((each) => this.estimate(each, scope));
     const before = all.reduce((sum, { cost }) => sum + cost, on?.cost ?? 0);
     if (name === 'dyn' && !target) return { ...(all[0] ?? fixed(0)), cost: capped(before + 1) };
+
     const own = this.library(name, on, all, args, target);
     return { ...this.estimateFromType(node, 0), ...own, cost: capped(before + (own?.cost ?? 1)) };
   }
@@ -147,6 +155,7 @@ class Coster {
           : 1;
     const element = this.elementsOf(on);
     const names = args.slice(0, count).map((each) => each.args as string);
+
     // Upstream has no size for map keys and treats them as empty.
     const first = on.part?.isMap ? fixed(0, 0) : count === 2 ? fixed(0) : element;
     const inner: Scope = { ...scope, [names[0] ?? '']: first, ...(count === 2 ? { [names[1] ?? '']: element } : {}) };
@@ -168,10 +177,12 @@ class Coster {
     if (name === 'all') return fixed(loop(0, p + 3, 1));
     if (name === 'exists') return fixed(loop(0, p + 4, 1));
     if (name === 'exists_one' || name === 'existsOne') return fixed(loop(0, p + 2, 2));
+
     const list = (cost: number, elements?: Estimate): Estimate => ({ cost, most: on.most, least: 0, elements });
     if (name === 'filter') return list(loop(newList, p + 13, 1), element);
     if (name === 'map' || name === 'transformList')
       return list(loop(newList, p + t + 12, 1), { ...this.estimate(args.at(-1) as CelNode, inner), cost: 0 });
+
     return name === 'transformMap' ? list(loop(newMap, p + t + newMap + 2, 1)) : undefined;
   }
 
@@ -189,6 +200,7 @@ class Coster {
       const cost = capped(traversal(text.most + 1) * traversal(pattern.most, perPattern));
       return name === 'matches' ? fixed(cost) : { cost, most: text.most, least: 0 };
     }
+
     if (name === 'check') return fixed(350_000);
     if (traversing.has(name) && !on) return { cost: traversal(a.most), most: a.most, least: a.least };
     if (!on) return undefined;
@@ -205,14 +217,17 @@ class Coster {
         most: typeof nodes[1]?.args === 'bigint' ? Number(nodes[1].args) : on.most,
         least: 0,
       };
+
     if (name === 'join') {
       const size = capped(
         on.most * this.elementsOf(on).most + (args.length > 0 ? a.most * Math.max(0, on.most - 1) : 0),
       );
       return { cost: traversal(size), most: size, least: 0 };
     }
+
     if (!listFunctions.has(name) || !target) return undefined;
     if (this.kind(target) !== 'list') return fixed(traversal(on.most));
+
     const element = this.elementsOf(on);
     return fixed(capped(on.most * (1 + (element.part?.isText ? traversal(element.most) : 0))));
   }

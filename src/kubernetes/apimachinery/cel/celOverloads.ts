@@ -247,6 +247,7 @@ function readType(text: string): CelType {
   if (name === 'bool') return boolType;
   if (name === 'dyn') return dynType;
   if (simple.has(name)) return simpleType(name);
+
   return /^[A-Z]$/.test(name) ? paramType(name) : opaqueType(name);
 }
 

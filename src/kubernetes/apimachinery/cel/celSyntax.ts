@@ -53,13 +53,16 @@ export function formatCelSyntaxError(expression: string, at: number, message: st
   const reserved = /^Reserved identifier: (\w+)/.exec(message)?.[1];
   if (reserved) return formatCelError(expression, at, `reserved identifier: ${reserved}`);
   if (message.includes('iteration variable')) return formatCelError(expression, at, 'argument must be a simple name');
+
   const character = /^Unexpected character: ([^'])$/.exec(message)?.[1];
   if (character)
     return tokenRecognitionError(expression, at, '=&|'.includes(character) ? expression.slice(at, at + 2) : character);
   if (message.startsWith('Unterminated string')) return tokenRecognitionError(expression, at, expression.slice(at));
+
   const awaited = unclosed[/^Expected (\w+), got EOF/.exec(message)?.[1] ?? ''];
   if (awaited) return formatCelError(expression, expression.length, `Syntax error: ${awaited}`);
   if (message === 'Expected IDENTIFIER, got DOT')
     return formatCelError(expression, at, "Syntax error: no viable alternative at input '..'");
+
   return at >= expression.trimEnd().length ? atEnd(expression) : extraneousInputError(expression, at);
 }

@@ -40,6 +40,7 @@ function resources(at: FieldPath, values: readonly string[]): FieldError[] {
     if (part === '*') wholes.add(resource);
     if (resource === '*') parts.add(part);
   });
+
   if (values.length > 1 && values.includes('*/*'))
     errors.push(invalidValue(at, values, "if '*/*' is present, must not specify other resources"));
   // Upstream considers only the last resource that has no subresource.

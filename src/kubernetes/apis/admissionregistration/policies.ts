@@ -65,6 +65,7 @@ function paramKind(at: FieldPath, kind: Json): FieldError[] {
         : wrong(version, isDNS1035Label(version))),
     );
   }
+
   if (name === '') return [...errors, required(at.child('kind'))];
   const nameErrors = isDNS1035Label(name.toLowerCase());
   return nameErrors.length > 0

@@ -23,6 +23,7 @@ export function writeClaimSpec(
   out.field('Access Modes', bound ? formatAccessModes(status?.accessModes) : '');
   if (spec.volumeMode !== undefined) out.field('VolumeMode', spec.volumeMode);
   if (!spec.dataSource) return;
+
   const { apiGroup, kind, name } = spec.dataSource;
   out.heading('DataSource');
   if (typeof apiGroup === 'string') out.field('APIGroup', apiGroup, 1);

@@ -64,6 +64,7 @@ export function writeEvents(
     out.field('Events', '<none>');
     return;
   }
+
   out.settle();
   out.heading('Events');
   out.row(1, 'Type', 'Reason', 'Age', 'From', 'Message');

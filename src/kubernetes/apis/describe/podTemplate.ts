@@ -12,6 +12,7 @@ export function writePodTemplate(out: DescribeWriter, template: PodTemplateSpec 
     out.piece('  <unset>');
     return;
   }
+
   const { metadata = {}, spec } = template;
   writeLabels(out, metadata.labels, '  Labels');
   if (Object.keys(metadata.annotations ?? {}).length > 0) writeAnnotations(out, metadata.annotations, '  Annotations');

@@ -73,9 +73,11 @@ function requestErrors(at: FieldPath, request: Json): FieldError[] {
   if (exactly && firstAvailable.length > 0)
     return [...errors, invalidValue(at, null, `${either}, but multiple fields are set`)];
   if (exactly) return [...errors, ...deviceErrors(at.child('exactly'), exactly)];
+
   const firstAt = at.child('firstAvailable');
   if (firstAvailable.length > maxSubrequests)
     return [...errors, tooMany(firstAt, firstAvailable.length, maxSubrequests)];
+
   const names = firstAvailable.map((one: Json) => one.name);
   return [
     ...errors,

@@ -69,6 +69,7 @@ function groupOpcodes(codes: readonly Opcode[]): Opcode[][] {
     const first = index === 0;
     const last = index === codes.length - 1;
     if (!code.same) return group.push(code);
+
     const length = code.a2 - code.a1;
     if (first)
       return group.push({
@@ -76,9 +77,11 @@ function groupOpcodes(codes: readonly Opcode[]): Opcode[][] {
         a1: Math.max(code.a1, code.a2 - context),
         b1: Math.max(code.b1, code.b2 - context),
       });
+
     const head = { ...code, a2: Math.min(code.a2, code.a1 + context), b2: Math.min(code.b2, code.b1 + context) };
     if (last) return group.push(head);
     if (length <= 2 * context) return group.push(code);
+
     groups.push([...group, head]);
     group = [{ ...code, a1: code.a2 - context, b1: code.b2 - context }];
   });

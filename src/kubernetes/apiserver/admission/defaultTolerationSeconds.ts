@@ -19,6 +19,7 @@ export const defaultTolerationSeconds: AdmissionPlugin = {
     ] as const;
     const missing = defaults.filter(([key]) => !tolerations.some((toleration) => tolerates(toleration, key)));
     if (missing.length === 0) return;
+
     object.spec.tolerations = [
       ...tolerations,
       ...missing.map(

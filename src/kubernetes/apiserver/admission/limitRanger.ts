@@ -90,6 +90,7 @@ function aboveMaximum(limit: LimitRangeItem, typedResources: TypedResources, nam
   if (hasLimits && !limitValue) return [`${head}. No limit is specified`];
   if (hasLimits && limitValue && limitValue.compare(bound) > 0)
     return [`${head}, but limit is ${canonicalizeQuantity(typedResources.limits[name] as string)}`];
+
   return requested && requested.compare(bound) > 0
     ? [`${head}, but request is ${canonicalizeQuantity(typedResources.requests[name] as string)}`]
     : [];
@@ -105,6 +106,7 @@ function belowMinimum(limit: LimitRangeItem, typedResources: TypedResources, nam
     return [`${head}, but request is ${canonicalizeQuantity(typedResources.requests[name] as string)}`];
   if (limitValue && limitValue.compare(bound) < 0)
     return [`${head}, but limit is ${canonicalizeQuantity(typedResources.limits[name] as string)}`];
+
   return [];
 }
 

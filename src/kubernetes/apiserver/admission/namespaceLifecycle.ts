@@ -11,9 +11,11 @@ const isReview = (request: AdmissionRequest): boolean =>
 function checkNamespace(request: AdmissionRequest): void {
   const { operation, resource, namespace, name } = request;
   if (!resource.namespaced || namespace === undefined || operation === 'DELETE' || isReview(request)) return;
+
   const found = createAdmissionReader(request).find('namespaces', namespace);
   if (!found) throw notFound({ group: '', resource: 'namespaces' }, namespace);
   if (operation !== 'CREATE' || !found.metadata.deletionTimestamp) return;
+
   const refusal = forbidden(
     resource,
     name,
@@ -29,6 +31,7 @@ function checkNamespace(request: AdmissionRequest): void {
       },
     ],
   };
+
   throw refusal;
 }
 

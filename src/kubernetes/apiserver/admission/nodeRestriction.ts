@@ -57,9 +57,11 @@ function checkNode(request: AdmissionRequest<Node>, node: string): void {
     const labels = forbiddenLabels(object.metadata.labels);
     if (labels) throwForbidden(request, `node ${quote(node)} is not allowed to set the following labels: ${labels}`);
   }
+
   if (operation !== 'UPDATE') return;
   if (!deepEqual(object.spec.taints, old?.spec.taints))
     throwForbidden(request, `node ${quote(node)} is not allowed to modify taints`);
+
   const labels = forbiddenLabels(object.metadata.labels, old?.metadata.labels);
   if (labels) throwForbidden(request, `is not allowed to modify labels: ${labels}`);
   if (!deepEqual(object.metadata.ownerReferences ?? [], old?.metadata.ownerReferences ?? []))

@@ -34,12 +34,14 @@ export const ownerReferencesPermissionEnforcement: AdmissionPlugin = {
     const before: OwnerReference[] = request.old?.metadata.ownerReferences ?? [];
     const now: OwnerReference[] = request.object.metadata.ownerReferences ?? [];
     if (deepEqual(before, now)) return;
+
     const { group, resource } = request.resource;
     const refuse = (reason: string): never => {
       throw forbidden(request.resource, request.name, reason);
     };
     if (!isAuthorized(request, 'delete', { group, resource, subresource: '', name: request.name }))
       refuse("cannot set an ownerRef on a resource you can't delete: , <nil>");
+
     const blocking = now.filter(
       (ref) => ref.blockOwnerDeletion && !before.some((old) => old.uid === ref.uid && old.blockOwnerDeletion),
     );

@@ -20,8 +20,10 @@ export const podResizeValidator: AdmissionPlugin = {
       old?.metadata.generation === object.metadata.generation
     )
       return;
+
     const node = createAdmissionReader(request).find('nodes', object.spec.nodeName);
     if (!node) throw forbidden(request.resource, name, `node "${object.spec.nodeName}" not found`);
+
     const required = podResources(object, 'requests');
     const shortfalls = (['cpu', 'memory'] as const).flatMap((measure) => {
       const requested = (required.get(measure)?.nanos ?? 0n) / units[measure];

@@ -53,6 +53,7 @@ export const priority: AdmissionPlugin = {
       spec.preemptionPolicy ??= request.old?.spec.preemptionPolicy;
       return;
     }
+
     if (request.operation !== 'CREATE') return;
     const found = resolvePriorityClass(request);
     const value = found?.value ?? 0;
@@ -62,8 +63,10 @@ export const priority: AdmissionPlugin = {
         request.name,
         `the integer value of priority (${spec.priority}) must not be provided in pod spec; priority admission controller computed ${value} from the given PriorityClass name`,
       );
+
     if (found) spec.priorityClassName = found.metadata.name;
     spec.priority = value;
+
     const policy = found?.preemptionPolicy ?? 'PreemptLowerPriority';
     if (spec.preemptionPolicy !== undefined && spec.preemptionPolicy !== policy)
       throw forbidden(
@@ -71,6 +74,7 @@ export const priority: AdmissionPlugin = {
         request.name,
         `the string value of PreemptionPolicy (${spec.preemptionPolicy}) must not be provided in pod spec; priority admission controller computed ${policy} from the given PriorityClass name`,
       );
+
     spec.preemptionPolicy = policy;
   },
 };

@@ -66,10 +66,12 @@ function checkQuota(request: AdmissionRequest, quota: ResourceQuota, delta: Quot
         resources: counted.filter((name) => formatMissingResources(request.object, [name])),
       });
   }
+
   if (names.length === 0) return undefined;
   const unknown = names.filter((name) => hard[name] === undefined);
   if (unknown.length > 0)
     throw refuse(`status unknown for quota: ${quota.metadata.name}, resources: ${unknown.join(',')}`);
+
   const used = (name: string): Quantity => parseQuantity(quota.status?.used?.[name] ?? '0');
   const limit = (name: string): Quantity => parseQuantity(hard[name] as string);
   const requested = (name: string): Quantity => delta[name] as Quantity;
@@ -84,11 +86,13 @@ function checkQuota(request: AdmissionRequest, quota: ResourceQuota, delta: Quot
       `exceeded quota: ${quota.metadata.name}, requested: ${amounts.requested}, used: ${amounts.used}, limited: ${amounts.limited}`,
     ).because({ type: 'quota', name: quota.metadata.name, resources: exceeded, amounts });
   }
+
   const draft = deepCopy(quota);
   draft.status!.used = {
     ...draft.status!.used,
     ...Object.fromEntries(names.map((name) => [name, used(name).add(requested(name)).toString()])),
   };
+
   return draft;
 }
 
@@ -102,18 +106,22 @@ export const resourceQuota: AdmissionPlugin = {
       (operation !== 'CREATE' && operation !== 'UPDATE')
     )
       return;
+
     const quotas = createAdmissionReader(request)
       .list('resourcequotas', namespace)
       .filter((quota) => matchesQuotaScopes(quota, request.resourceText, request.object));
     if (quotas.length === 0) return;
+
     const delta = computeUsageDelta(request);
     const info = context.server.resourceNamed('resourcequotas');
+
     // Check all quotas before charging any of them.
     const charged = quotas.flatMap((quota) => {
       const draft = checkQuota(request, quota, delta);
       return draft ? [{ quota, draft }] : [];
     });
     if (!info || context.dryRun) return;
+
     for (const { quota, draft } of charged) context.server.storage.replace(info, draft, quota);
   },
 };

@@ -40,6 +40,7 @@ export const runtimeClass: AdmissionPlugin = {
     if (!isRequestFor(request, 'pods')) return;
     const found = resolveRuntimeClass(request);
     if (!found) return;
+
     const { spec } = request.object;
     const overhead = found.overhead?.podFixed;
     if (overhead && spec.overhead && !deepEqual(spec.overhead, overhead))
@@ -48,6 +49,7 @@ export const runtimeClass: AdmissionPlugin = {
         request.name,
         "pod rejected: Pod's Overhead doesn't match RuntimeClass's defined Overhead",
       );
+
     if (overhead) spec.overhead = structuredClone(overhead);
     if (found.scheduling) setScheduling(request, found.scheduling);
   },

@@ -55,8 +55,10 @@ export const serviceAccount: AdmissionPlugin = {
     if (request.operation !== 'CREATE' || !isRequestFor(request, 'pods') || request.subresource) return;
     const pod = request.object;
     if (isMirror(pod)) return;
+
     pod.spec.serviceAccountName ||= 'default';
     pod.spec.serviceAccount = pod.spec.serviceAccountName;
+
     const account = createAdmissionReader(request).find(
       'serviceaccounts',
       pod.spec.serviceAccountName,
@@ -68,6 +70,7 @@ export const serviceAccount: AdmissionPlugin = {
         request.name,
         `error looking up service account ${request.namespace}/${pod.spec.serviceAccountName}: serviceaccount ${JSON.stringify(pod.spec.serviceAccountName)} not found`,
       ).because({ type: 'missingReference', kind: 'ServiceAccount', name: pod.spec.serviceAccountName });
+
     if (!pod.spec.imagePullSecrets?.length && account.imagePullSecrets?.length)
       pod.spec.imagePullSecrets = structuredClone(account.imagePullSecrets);
     if (pod.spec.automountServiceAccountToken ?? account.automountServiceAccountToken ?? true) mountToken(request, pod);

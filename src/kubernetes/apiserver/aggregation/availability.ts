@@ -42,13 +42,16 @@ function checkAvailability({ spec }: KubeObject, context: ComponentContext): Ava
   const service = client.find('services', name, namespace);
   const where = `service/${name} in ${JSON.stringify(namespace)}`;
   if (!service) return unavailable('ServiceNotFound', `${where} is not present`);
+
   const listening = service.spec.ports?.find((each: Json) => each.port === port);
   if (!listening) return unavailable('ServicePortError', `${where} is not listening on port ${port}`);
+
   const slices = client.list('endpointslices.discovery.k8s.io', {
     namespace,
     labelSelector: `${serviceLabel}=${name}`,
   });
   if (slices.length === 0) return unavailable('EndpointsNotFound', `cannot find endpointslices for ${where}`);
+
   const named = slices.filter((slice) =>
     (slice.ports ?? []).some((each: Json) => (each.name ?? '') === (listening.name ?? '')),
   );
@@ -57,6 +60,7 @@ function checkAvailability({ spec }: KubeObject, context: ComponentContext): Ava
       'MissingEndpoints',
       `endpointslices for ${where} have no addresses with port name ${JSON.stringify(listening.name ?? '')}`,
     );
+
   const servers = spec.group === 'metrics.k8s.io' ? listMetricsServers(named, listening.name ?? '', client) : [];
   // An EndpointSlice lists a Pod that is not ready while its controller is not working.
   const probe = (): number | undefined => {
@@ -66,6 +70,7 @@ function checkAvailability({ spec }: KubeObject, context: ComponentContext): Ava
   };
   const code = probe();
   if (code === 200) return { status: 'True', reason: 'Passed', message: 'all checks passed' };
+
   const address = `${service.spec.clusterIP}:${port}`;
   const url = `https://${address}/apis/${spec.group}/${spec.version}`;
   const error = code
@@ -114,6 +119,7 @@ export const apiServiceAvailabilityController: Component = {
     const { client, now } = context;
     const service = client.find(resource, name);
     if (!service?.spec.service) return undefined;
+
     const verdict = checkAvailability(service, context);
     const before = (service.status?.conditions ?? []).find((c: Json) => c.type === 'Available');
     const lastTransitionTime = before?.status === verdict.status ? before.lastTransitionTime : formatTime(now);
@@ -125,12 +131,14 @@ export const apiServiceAvailabilityController: Component = {
       type: 'Available',
     };
     if (deepEqual(condition, before)) return undefined;
+
     client.updateStatus(resource, service, (draft) => {
       draft.status = {
         ...draft.status,
         conditions: [...(draft.status?.conditions ?? []).filter((c: Json) => c.type !== 'Available'), condition],
       };
     });
+
     return undefined;
   },
 };

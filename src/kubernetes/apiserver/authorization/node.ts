@@ -118,9 +118,11 @@ export const nodeAuthorizer: RequestAuthorizer = (attributes, _rules, objects) =
   const { name, user } = attributes;
   if (resource === 'leases' && name && name !== user.name.slice(nodePrefix.length))
     return { allowed: false, reason: 'can only access node lease with the same name as the requesting node' };
+
   const reads = ['get', 'list', 'watch'].includes(verb) && readable.has(resource);
   const reason = reads ? checkNodeRelationship(attributes, objects) : undefined;
   if (reason) return { allowed: false, reason };
+
   const writes = writable[resourcePath]?.includes(verb) ?? false;
   return reads || writes ? { allowed: true, reason: '' } : undefined;
 };

@@ -46,6 +46,7 @@ function cellOf(column: PrinterColumn, object: Json, now: number): TableRowCell 
   if (column.type === 'boolean') return typeof value === 'boolean' ? value : null;
   if (typeof value === 'bigint') return String(value);
   if (typeof value !== 'number') return null;
+
   return column.type === 'integer' ? Math.trunc(value) : value;
 }
 

@@ -60,6 +60,7 @@ function acceptNames(definition: KubeObject, others: readonly KubeObject[]): Nam
     const value = used.length > 0 ? before[field] : names[field];
     if (value !== undefined) accepted[field] = value;
   }
+
   const condition = conflict
     ? { type: 'NamesAccepted', status: 'False', ...conflict }
     : { type: 'NamesAccepted', status: 'True', reason: 'NoConflicts', message: 'no conflicts found' };
@@ -79,6 +80,7 @@ function withCondition(conditions: readonly Json[], condition: Json, now: number
 export function acceptCrdNames(name: string, client: Client, now: number): void {
   const definition = client.find(resource, name);
   if (!definition || definition.metadata.deletionTimestamp) return;
+
   const others = client
     .list(resource)
     .filter((other) => other.spec.group === definition.spec.group && other.metadata.name !== name);
@@ -97,6 +99,7 @@ export function acceptCrdNames(name: string, client: Client, now: number): void 
     conditions = withCondition(conditions, { type: 'KubernetesAPIApprovalPolicyConformant', ...approval }, now);
   conditions = withCondition(conditions, condition, now);
   if (!established) conditions = withCondition(conditions, first, now);
+
   const status = {
     ...definition.status,
     acceptedNames: accepted,

@@ -31,6 +31,7 @@ function toOpenApiV2Schema(schema: Json): Json {
     delete out.items;
     delete out.properties;
   }
+
   if (nullable || (isOpen && out.type === 'object') || (!out.items && out.type === 'array')) delete out.type;
   if (out.required && out.properties)
     out.required = out.required.filter((name: string) => !out.properties[name]?.nullable);

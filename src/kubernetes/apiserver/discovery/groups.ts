@@ -50,6 +50,7 @@ function computeServedGroups(context: RequestContext): Group[] {
   const added = new Map<string, Set<string>>();
   for (const { group, version: v } of [...custom(context), ...context.server.remoteVersions()])
     added.set(group, (added.get(group) ?? new Set()).add(v));
+
   const others = [...added].map(([name, found]) => {
     const versions = [...found].sort(compareKubeVersions);
     return { name, versions, preferred: versions[0] as string };
@@ -58,6 +59,7 @@ function computeServedGroups(context: RequestContext): Group[] {
   others.sort(
     (a, b) => (priorities.get(b.name) as number) - (priorities.get(a.name) as number) || byCodePoint(a.name, b.name),
   );
+
   return [...all, ...others];
 }
 

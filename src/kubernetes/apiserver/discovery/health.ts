@@ -62,12 +62,14 @@ export function handleHealthCheck(
   const known = getOwn(checks, name);
   if (!known) return undefined;
   if (check !== undefined && !known.includes(check)) throw noSuchResource();
+
   const { verbose, exclude } = query ?? {};
   const excluded = [exclude ?? []].flat();
   const failed = hasEtcd ? [] : known.filter((each) => etcdChecks.includes(each) && !excluded.includes(each));
   if (check !== undefined && failed.includes(check))
     return { code: 500, body: 'internal server error: error getting data from etcd: context deadline exceeded' };
   if (check !== undefined || (verbose === undefined && failed.length === 0)) return { code: 200, body: 'ok' };
+
   const unknown = excluded.filter((each) => !known.includes(each));
   const lines = known.map((each) =>
     failed.includes(each)

@@ -25,6 +25,7 @@ const bareName = (ref: string): string => ref.replace('#/components/schemas/', '
 function convertSchema(value: Json, dialect: OpenApiDialect, found: (name: string) => void): Json {
   if (Array.isArray(value)) return value.map((each) => convertSchema(each, dialect, found));
   if (value === null || typeof value !== 'object') return value;
+
   const out: Record<string, Json> = {};
   for (const key in value) {
     if (key === 'default') out.default = value.default;
@@ -33,11 +34,13 @@ function convertSchema(value: Json, dialect: OpenApiDialect, found: (name: strin
       out.properties = mapValues(value.properties as Json, (property) => convertSchema(property, dialect, found));
     else if (key !== '$ref') out[key] = convertSchema(value[key], dialect, found);
   }
+
   // OpenAPI v2 has no oneOf, so Quantity and IntOrString become strings.
   if (dialect.version === 2 && out.oneOf) {
     delete out.oneOf;
     out.type = 'string';
   }
+
   if (typeof value.$ref !== 'string') {
     // Only OpenAPI v3 wraps a reference that has a description in allOf.
     const { allOf, ...rest } = out;
@@ -45,8 +48,10 @@ function convertSchema(value: Json, dialect: OpenApiDialect, found: (name: strin
       ? { ...rest, ...allOf[0] }
       : out;
   }
+
   const name = bareName(value.$ref);
   found(name);
+
   const ref = { $ref: `${dialect.prefix}${name}` };
   return dialect.version === 3 && Object.keys(out).length > 0 ? { allOf: [ref], ...out } : { ...ref, ...out };
 }

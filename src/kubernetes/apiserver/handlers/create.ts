@@ -14,11 +14,14 @@ import { createObject, ensureRequestNamespace, updateObject } from './write.ts';
 export function handleCreate(context: ResourceContext): ApiHandlerResult {
   const { resource, info } = context;
   checkWriteOptions(context, 'CreateOptions');
+
   const object = decodeObject(context);
   ensureRequestNamespace(context, object);
   if (resource.namespaced && !info.namespace) throw badRequest('an empty namespace may not be set during creation');
+
   const { toResponse } = registryHooksOf(resource);
   if (toResponse) return { code: 201, body: toResponse(context, object) };
+
   return { code: 201, body: toServed(resource, createObject(context, object)) };
 }
 
@@ -61,16 +64,21 @@ function createOnUpdate(context: ResourceContext, object: Json): ApiHandlerResul
 export function handleUpdate(context: ResourceContext): ApiHandlerResult {
   const { resource, info, server } = context;
   checkWriteOptions(context, 'UpdateOptions');
+
   const object = decodeUpdate(context);
   ensureRequestNamespace(context, object);
+
   const name = info.name as string;
   if (!object.metadata.name)
     throw badRequest(`the name of the object (${name} based on URL) was undeterminable: name must be provided`);
   if (object.metadata.name !== name)
     throw badRequest(`the name of the object (${object.metadata.name}) does not match the name on the URL (${name})`);
+
   const old = server.storage.get(resource, info.namespace, name);
   if (!old && !registryHooksOf(resource).createsOnUpdate) throw notFound(resource, name);
+
   checkUid(context, object, old);
   if (!old) return createOnUpdate(context, object);
+
   return { code: 200, body: toServed(resource, updateObject(context, object, old)) };
 }

@@ -62,6 +62,7 @@ export function deleteObject(
   const context = options.dryRun?.includes('All') ? { ...requestContext, dryRun: true } : requestContext;
   checkPreconditions(context, object, options);
   runValidatingAdmission(createAdmissionRequest(context, 'DELETE', undefined, object));
+
   const grace = getGracePeriodSeconds(context, object, options);
   const draft: Json = copyObject(object);
   const finalizers = [
@@ -79,11 +80,14 @@ export function deleteObject(
     }
     return undefined;
   }
+
   markDeleted(context, draft, object, grace);
   if (context.dryRun) return draft;
+
   delete draft.metadata.resourceVersion;
   const { resourceVersion: _, ...before } = object.metadata;
   if (JSON.stringify(draft) === JSON.stringify({ ...object, metadata: before })) return object;
+
   return server.storage.replace(resource, draft, object);
 }
 
@@ -107,8 +111,10 @@ export function handleDelete(context: ResourceContext): ApiHandlerResult {
   const options = deleteOptionsOf(context);
   const object = server.storage.get(resource, info.namespace, name);
   if (!object) throw notFound(resource, name);
+
   const left = deleteObject(context, object, options);
   if (left) return { code: 200, body: left };
+
   const details = {
     name,
     ...(resource.group ? { group: resource.group } : {}),
@@ -116,6 +122,7 @@ export function handleDelete(context: ResourceContext): ApiHandlerResult {
     uid: object.metadata.uid,
   };
   if (registryHooksOf(resource).returnsDeletedObject) return { code: 200, body: object };
+
   return { code: 200, body: { kind: 'Status', apiVersion: 'v1', metadata: {}, status: 'Success', details } };
 }
 

@@ -71,6 +71,7 @@ export function handleList(context: ResourceContext): ApiHandlerResult {
   const keyOf = ({ metadata }: KubeObject): string =>
     resource.namespaced && info.namespace === undefined ? `${metadata.namespace}/${metadata.name}` : metadata.name;
   const found = all.filter((object) => matches(object) && (!token || keyOf(object) >= token.start));
+
   // A list served from the watch cache (resourceVersion=0) is not paginated.
   const isPaged = options.limit > 0 && !(options.resourceVersion === '0' && !token);
   const items = (isPaged ? found.slice(0, options.limit) : found).map((object) => toServed(resource, object));
@@ -83,6 +84,7 @@ export function handleList(context: ResourceContext): ApiHandlerResult {
     if (!getQueryParam(context, 'labelSelector') && !getQueryParam(context, 'fieldSelector'))
       metadata.remainingItemCount = found.length - items.length;
   }
+
   metadata.resourceVersion = String(listRevision);
   return {
     code: 200,

@@ -154,6 +154,7 @@ function invalidPatchError({ request }: ResourceContext, result: Json, reason: s
 export function handlePatch(context: ResourceContext): ApiHandlerResult {
   checkWriteOptions(context, 'PatchOptions');
   if (context.request.headers?.contentType === 'application/apply-patch+yaml') return handleServerSideApply(context);
+
   const stored = getObject(context);
   const old = toServed(context.resource, stored);
   const result = applyRequestPatch(context, old);
@@ -163,6 +164,7 @@ export function handlePatch(context: ResourceContext): ApiHandlerResult {
     throw badRequest(
       `the name of the object (${draft.metadata.name}) does not match the name on the URL (${old.metadata.name})`,
     );
+
   // A patch without a resourceVersion applies to the current version.
   return { code: 200, body: toServed(context.resource, updateObject(context, draft, stored)) };
 }

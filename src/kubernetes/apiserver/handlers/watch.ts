@@ -121,6 +121,7 @@ export function handleWatch(context: ResourceContext): ApiHandlerResult {
 export function watchSince(context: ResourceContext, cursor: WatchCursor): WatchPollResult {
   const options = parseListOptions(context);
   if (cursor.began === undefined) return startWatch(context, cursor, options);
+
   const { revision } = context.server.storage.etcd;
   const from = Number(cursor.resourceVersion);
   const events = changesSince(context, from);
@@ -130,6 +131,7 @@ export function watchSince(context: ResourceContext, cursor: WatchCursor): Watch
     events.push(bookmark(context, Number(next.resourceVersion)));
     next.bookmarked = context.now;
   }
+
   const isOver =
     options.timeoutSeconds !== undefined &&
     options.timeoutSeconds > 0 &&

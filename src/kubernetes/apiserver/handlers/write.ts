@@ -88,6 +88,7 @@ export function createObject(context: ResourceContext, object: Json): KubeObject
   const hasResourceVersion = context.info.verb === 'create' && Number(object.metadata.resourceVersion ?? 0) !== 0;
   const request = createAdmissionRequest(context, 'CREATE', object, undefined);
   initializeMetadata(context, object);
+
   // Track managed fields before mutation, so that the client owns only the fields it sent.
   trackManagedFields(context, object, undefined);
   runMutatingAdmission(request);
@@ -98,6 +99,7 @@ export function createObject(context: ResourceContext, object: Json): KubeObject
     object.status ??= {};
     applySchemaDefaults(object, resource.schema, resource.typeName);
   }
+
   if (logic.generation === 'spec') object.metadata.generation = 1;
   if (!resource.isCustom) dropDisabledFields(logic.resource, object, undefined, server.options.flags());
   logic.prepareForCreate?.(object, strategyContext(context));
@@ -109,13 +111,16 @@ export function createObject(context: ResourceContext, object: Json): KubeObject
     }),
     ...(logic.validate?.(object) ?? []),
   ]);
+
   for (const text of logic.warnings?.(object) ?? []) context.warn(text);
   checkPodLimit(context, object);
   runValidatingAdmission(createAdmissionRequest(context, 'CREATE', object, undefined));
   if (context.dryRun) return throwIfExists(context, object);
   if (hasResourceVersion) throw createApiError(500, '', 'resourceVersion should not be set on objects to be created');
+
   const created = server.storage.create(resource, toStored(resource, object), leaseFor(context));
   if (!created) throw alreadyExists(resource, object.metadata.name);
+
   if (!resource.isCustom) recordFieldNotices(server.state, logic.resource, object);
   hooks.created?.(context, created);
   return created;
@@ -262,8 +267,10 @@ export function updateObject(context: ResourceContext, object: Json, old: KubeOb
   validateUpdate(context, object, old);
   for (const text of resource.logic.warnings?.(object, old) ?? []) context.warn(text);
   object.metadata = withoutField(object.metadata, 'resourceVersion');
+
   const unversioned = withFields(old, { metadata: withoutField(old.metadata, 'resourceVersion') });
   if (deepEqual(object, unversioned) && !server.storage.isStale(resource, old)) return old;
+
   if (!context.isAdmitted) runValidatingAdmission(createAdmissionRequest(context, 'UPDATE', object, old));
   if (context.dryRun)
     return { ...object, metadata: { ...object.metadata, resourceVersion: old.metadata.resourceVersion } };
@@ -272,6 +279,7 @@ export function updateObject(context: ResourceContext, object: Json, old: KubeOb
     hooks.deleted?.(context, old);
     return { ...object, metadata: { ...object.metadata, resourceVersion: old.metadata.resourceVersion } };
   }
+
   if (!resource.isCustom) recordFieldNotices(server.state, resource.logic.resource, object);
   return server.storage.replace(resource, toStored(resource, object), old, leaseFor(context));
 }

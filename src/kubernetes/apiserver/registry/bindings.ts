@@ -13,11 +13,13 @@ export function bindPodToNode(context: ResourceContext, podName: string, binding
   const pod = pods && server.storage.get(pods, info.namespace, podName);
   const gr = { group: '', resource: 'pods' };
   if (!pods || !pod) throw notFound(gr, podName);
+
   const refuse = (reason: string) =>
     conflict({ group: '', resource: 'pods/binding' }, podName, `pod ${podName} ${reason}`);
   if (pod.metadata.deletionTimestamp) throw refuse('is being deleted, cannot be assigned to a host');
   if (pod.spec.nodeName) throw refuse(`is already assigned to node ${JSON.stringify(pod.spec.nodeName)}`);
   if (pod.spec.schedulingGates?.length) throw refuse('has non-empty .spec.schedulingGates');
+
   const draft: Json = { ...pod, metadata: { ...pod.metadata }, spec: { ...pod.spec }, status: { ...pod.status } };
   const bindingContext = {
     ...context,
@@ -25,11 +27,13 @@ export function bindPodToNode(context: ResourceContext, podName: string, binding
     info: { ...info, resource: 'pods', subresource: 'binding', name: podName },
   };
   runMutatingAdmission(createAdmissionRequest(bindingContext, 'CREATE', binding, undefined));
+
   const { target, metadata: { annotations, labels } = {} as Json } = binding;
   draft.spec.nodeName = target.name;
   if (labels) draft.metadata.labels = { ...draft.metadata.labels, ...labels };
   if (annotations) draft.metadata.annotations = { ...draft.metadata.annotations, ...annotations };
   delete draft.status?.nominatedNodeName; // The nomination is obsolete once the Pod is bound.
+
   const others = (draft.status?.conditions ?? []).filter((c: Json) => c.type !== 'PodScheduled');
   draft.status = {
     ...draft.status,
@@ -44,6 +48,7 @@ export function bindPodToNode(context: ResourceContext, podName: string, binding
       },
     ],
   };
+
   runValidatingAdmission(createAdmissionRequest(bindingContext, 'CREATE', binding, undefined));
   if (!context.dryRun) server.storage.replace(pods, draft, pod);
 }

@@ -52,6 +52,7 @@ function validateAccessReview({ resource }: ResourceContext, { metadata = {}, sp
         'cannot be specified in combination with resourceAttributes',
       ),
     );
+
   if (!resourceAttributes && !path)
     errors.push(
       invalidValue(
@@ -60,9 +61,11 @@ function validateAccessReview({ resource }: ResourceContext, { metadata = {}, sp
         'exactly one of nonResourceAttributes or resourceAttributes must be specified',
       ),
     );
+
   const self = resource.resource.startsWith('self');
   if (!self && !spec.user && !spec.groups?.length)
     errors.push(invalidValue('spec.user', '', 'at least one of user or group must be specified'));
+
   const disallowedFields = Object.keys(metadata).filter(
     (field) => !allowedMetadataFields.has(field) && !(resource.namespaced && field === 'namespace'),
   );
@@ -70,6 +73,7 @@ function validateAccessReview({ resource }: ResourceContext, { metadata = {}, sp
     errors.push(
       invalidValue('metadata', metadata, `must be empty${resource.namespaced ? ' except for namespace' : ''}`),
     );
+
   if (resource.namespaced) {
     if (resourceAttributes && (resourceAttributes.namespace ?? '') !== (metadata.namespace ?? ''))
       errors.push(
@@ -82,6 +86,7 @@ function validateAccessReview({ resource }: ResourceContext, { metadata = {}, sp
     if (path)
       errors.push(invalidValue('spec.nonResourceAttributes', goPath(path), 'disallowed on this kind of request'));
   }
+
   return errors;
 }
 

@@ -50,8 +50,10 @@ function confirmNoEscalation(context: ResourceContext, object: Json, rules: read
     if (grant.missing) errors.push(grant.missing);
     granted.push(...grant.rules);
   }
+
   const missing = findUncoveredRules(granted, rules);
   if (missing.length === 0) return;
+
   const groups = `[${user.groups.map((name) => JSON.stringify(name)).join(' ')}]`;
   const lines = [...new Set(missing.map(formatPolicyRule))].sort();
   const unresolved =

@@ -21,12 +21,14 @@ const invalidServiceError = (object: Json, field: string, value: unknown, reason
 function allocateAddress(context: ResourceContext, object: Json, old: KubeObject | undefined): void {
   const { spec } = object;
   if (spec.type === 'ExternalName') return;
+
   // A patch or an older manifest may omit the previously allocated address.
   if (old?.spec.clusterIP && !spec.clusterIP)
     Object.assign(spec, { clusterIP: old.spec.clusterIP, clusterIPs: old.spec.clusterIPs });
   spec.ipFamilies ??= ['IPv4'];
   spec.ipFamilyPolicy ??= 'SingleStack';
   spec.clusterIP ||= spec.clusterIPs?.[0];
+
   // An allocated address is immutable. Validation rejects any attempt to change it.
   if (spec.clusterIP !== 'None' && !old?.spec.clusterIP) {
     const used = new Set(listOtherServices(context, object).map((s) => s.spec.clusterIP));
@@ -41,6 +43,7 @@ function allocateAddress(context: ResourceContext, object: Json, old: KubeObject
       );
     spec.clusterIP ||= pickClusterIp(context, object, used);
   }
+
   spec.clusterIPs ??= [spec.clusterIP];
   if (spec.clusterIPs.length === 0) spec.clusterIPs = [spec.clusterIP];
 }
@@ -131,11 +134,13 @@ function allocateNodePorts(context: ResourceContext, object: Json, old: KubeObje
       if (old && usesNodePorts(old.spec) && before.some((b) => b.nodePort === port.nodePort)) delete port.nodePort;
     return;
   }
+
   const used = new Set(listOtherServices(context, object).flatMap(portsOf));
   if (!old) {
     initNodePorts(context, object, used);
     return;
   }
+
   const own = new Set(portsOf(old));
   const given: number[] = [];
   for (const [index, port] of (spec.ports ?? []).entries()) {

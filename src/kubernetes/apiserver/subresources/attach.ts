@@ -12,6 +12,7 @@ export const attach: SubresourceHandlers = {
     const kubelet = kubeletOfPod(context, pod);
     const { isProbe, stdin, session } = context.request.body ?? {};
     if (isProbe) return preflightOkResponse;
+
     const open = queryFlag(context.request, 'stdin');
     const request = { terminal: queryFlag(context.request, 'tty'), session, ...(open ? { input: stdin } : {}) };
     const response = kubelet.attach(pod, container, request);

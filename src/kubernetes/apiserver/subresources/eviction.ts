@@ -36,8 +36,10 @@ function checkAndDecrementBudget(context: ResourceContext, pdb: KubeObject, pod:
   const { status } = pdb;
   if ((status?.observedGeneration ?? 0) < (pdb.metadata.generation ?? 0) || (status?.disruptionsAllowed ?? 0) <= 0)
     refuseDisruption(pdb);
+
   const resource = context.server.resourceNamed('poddisruptionbudgets.policy');
   if (!resource || context.dryRun) return;
+
   const draft = deepCopy(pdb);
   draft.status.disruptionsAllowed--;
   draft.status.disruptedPods = { ...draft.status.disruptedPods, [pod.metadata.name]: formatTime(context.now) };
@@ -59,17 +61,20 @@ export const eviction: SubresourceHandlers = {
   POST(request) {
     const body = decodeKind(request, { group: 'policy', version: 'v1', kind: 'Eviction' });
     const options = validateDeleteOptions(body.deleteOptions ?? {});
+
     // A dry run can be requested in the body too, and must not use up the budget.
     const context = options.dryRun?.includes('All') ? { ...request, dryRun: true } : request;
     const { server, resource, info } = context;
     const name = info.name as string;
     const pod = server.storage.get(resource, info.namespace, name);
     if (!pod) throw notFound(resource, name);
+
     const budgets = canIgnoreBudget(pod) ? [] : budgetsOf(context, pod);
     if (budgets.length > 1)
       throw internalError(
         'This pod has more than one PodDisruptionBudget, which the eviction subresource does not support.',
       );
+
     for (const pdb of budgets) if (!canEvictUnreadyPod(pdb, pod)) checkAndDecrementBudget(context, pdb, pod);
     deleteObject(context, server.storage.get(resource, info.namespace, name) as KubeObject, options);
     return { code: 201, body: { kind: 'Status', apiVersion: 'v1', metadata: {}, status: 'Success', code: 201 } };

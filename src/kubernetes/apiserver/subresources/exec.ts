@@ -21,6 +21,7 @@ export const exec: SubresourceHandlers = {
     const kubelet = kubeletOfPod(context, pod);
     const { isProbe, stdin, byLines, session, since } = context.request.body ?? {};
     if (isProbe) return preflightOkResponse;
+
     // Without the stdin parameter, the command reads EOF immediately.
     const input = queryFlag(context.request, 'stdin') ? stdin : '';
     return {

@@ -23,6 +23,7 @@ export function resolveContainerName(context: ResourceContext, pod: KubeObject):
       throw badRequest(`container ${requested} is not valid for pod ${pod.metadata.name}`);
     return requested;
   }
+
   if (hasLength(containers, 1)) return containers[0];
   const hint = init.length > 0 ? ` or one of the init containers: [${init.join(' ')}]` : '';
   throw badRequest(

@@ -42,6 +42,7 @@ function forwardToPod(context: ResourceContext, pod: KubeObject, port: number, t
   const { request, info } = context;
   const ip = pod.status?.podIP ?? '';
   if (!pod.spec.nodeName || !ip) throw unavailable('address not allowed');
+
   const path = `/${info.rest}${request.path.endsWith('/') && info.rest ? '/' : ''}${buildQueryString(context)}`;
   const forwarded = {
     method: request.method,
@@ -54,6 +55,7 @@ function forwardToPod(context: ResourceContext, pod: KubeObject, port: number, t
   const response: WebResponse | undefined = kubeletFor(context, pod.spec.nodeName).requestPod(pod, port, forwarded);
   if (!response)
     throw unavailable(`error trying to reach service: dial tcp ${ip}:${port}: connect: connection refused`);
+
   return { code: response.status, body: response.body };
 }
 
@@ -76,6 +78,7 @@ function proxyToService(context: ResourceContext): ApiHandlerResult {
       : ports.find((each) => !each.name);
   if (!requested)
     throw unavailable(`no service port ${JSON.stringify(port)} found for service ${JSON.stringify(name)}`);
+
   const slices = context.server.resourceNamed('endpointslices.discovery.k8s.io');
   const own = slices
     ? context.server.storage
@@ -95,6 +98,7 @@ function proxyToService(context: ResourceContext): ApiHandlerResult {
         tls,
       );
   }
+
   throw unavailable(`no endpoints available for service ${JSON.stringify(name)}`);
 }
 

@@ -70,8 +70,10 @@ function updateScale(context: ResourceContext, scale: Json): Json {
     throw invalid({ group: 'autoscaling', resource: 'Scale' }, object.metadata.name, [
       invalidValue('spec.replicas', replicas, 'must be greater than or equal to 0'),
     ]);
+
   const draft = deepCopy(object);
   setAt(draft, context.resource.logic.scale?.replicas ?? defaultScalePaths.replicas, replicas);
+
   const admission = createAdmissionRequest(
     context,
     'UPDATE',
@@ -80,6 +82,7 @@ function updateScale(context: ResourceContext, scale: Json): Json {
   );
   runMutatingAdmission(admission);
   runValidatingAdmission(admission);
+
   const whole: ResourceContext = {
     ...context,
     isAdmitted: true,

@@ -49,19 +49,23 @@ function boundClaims(context: ResourceContext, account: KubeObject, ref: Json): 
   const { group, version } = splitGroupVersion(ref.apiVersion ?? '');
   const resource = group === '' ? getOwn(boundResources, ref.kind) : undefined;
   if (!resource) throw badRequest(`cannot bind token to object of type ${group}/${version}, Kind=${ref.kind ?? ''}`);
+
   const object = getStoredObject(context, resource, ref.name);
   if (!object) throw notFound({ group: '', resource }, ref.name);
+
   const isPod = resource === 'pods';
   if (isPod && object.spec.serviceAccountName !== account.metadata.name)
     throw badRequest(
       `cannot bind token for serviceaccount ${JSON.stringify(account.metadata.name)} to pod running with different serviceaccount name.`,
     );
+
   if (ref.uid && ref.uid !== object.metadata.uid)
     throw conflict(
       { group: '', resource: ref.kind },
       ref.name,
       `the UID in the bound object reference (${ref.uid}) does not match the UID in record. The object might have been deleted and then recreated`,
     );
+
   const node = isPod && object.spec.nodeName ? getStoredObject(context, 'nodes', object.spec.nodeName) : undefined;
   return { ...(node ? { node: nameAndUidOf(node) } : {}), [ref.kind.toLowerCase()]: nameAndUidOf(object) };
 }
@@ -101,6 +105,7 @@ export const token: SubresourceHandlers = {
     request.spec.expirationSeconds ??= 3600;
     if (!request.spec.audiences?.length) request.spec.audiences = [issuer];
     checkExpiration(request);
+
     const status = {
       token: signJwt(claimsOf(context, account, request), serviceAccountKey),
       expirationTimestamp: formatTime(context.now + request.spec.expirationSeconds * 1000),

@@ -82,6 +82,7 @@ export const attachDetach: Component = {
           spec,
         });
       if (status?.attached) return undefined;
+
       const waited = now - parseTime(metadata.creationTimestamp);
       const since = waited % (attachTimeoutMs + retryDelayMs);
       const reason = `timed out waiting for external-attacher of ${driver} CSI driver to attach volume ${volumeHandle}`;
@@ -89,6 +90,7 @@ export const attachDetach: Component = {
         const message = `AttachVolume.Attach failed for volume "${volume.metadata.name}" : ${reason}`;
         recordEvent(pod, 'Warning', 'FailedAttachVolume', message, context);
       }
+
       return afterAwakeTime(
         context,
         now,

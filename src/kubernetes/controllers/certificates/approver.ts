@@ -33,12 +33,15 @@ export const certificateApprover: Component = {
     const object = client.find(resource, name);
     if (!object || object.spec.signerName !== signer || object.status?.certificate || object.status?.conditions?.length)
       return undefined;
+
     const request = parseCertificateRequest(Buffer.from(object.spec.request, 'base64').toString('latin1'));
     if (validateKubeletClientCsr(request, object.spec.usages ?? [])) return undefined;
+
     const permission = permissions.find(
       ({ subresource, itself }) =>
         (!itself || object.spec.username === request.CN) && isAuthorized(client, object, subresource),
     );
+
     // The permission may be granted later. Retry with a delay that grows with the age of the request.
     if (!permission) return now + Math.max(200, now - parseTime(object.metadata.creationTimestamp));
     const time = formatTime(now);

@@ -43,18 +43,24 @@ function reconcile(key: string, context: ComponentContext): RequeueAt | Periodic
   const { client } = context;
   const found = client.find(cronJobs.resource, name, namespace);
   if (!found) return undefined;
+
   const first = since === undefined ? undefined : scheduleOf(found, context)?.next(Number(since));
   if (first !== undefined && context.now < first) return first;
+
   const jobs = client.list('jobs.batch', { namespace }).filter((job) => isControlledBy(job, found));
   const object = syncActiveJobs(found, jobs, context);
   cleanupFinishedJobs(object, jobs, context);
   if (object.metadata.deletionTimestamp || object.spec.suspend) return undefined;
+
   const schedule = scheduleOf(object, context);
   if (!schedule) return undefined;
+
   const missed = getMissedRuns(object, schedule, context);
   if (!missed) return undefined;
+
   const due = dueTime(object, missed, context);
   if (due !== undefined) startScheduledJob(object, { at: due, text: schedule.text(due) }, jobs, context);
+
   // Creating a Job updates the status, which triggers a separate reconcile.
   const next = schedule.next(context.now);
   return next === undefined || (since !== undefined && due !== undefined) ? undefined : { round: next };
@@ -149,13 +155,16 @@ function startScheduledJob(object: CronJob, due: ScheduledRun, jobs: readonly Jo
     );
     return;
   }
+
   const replaced =
     object.spec.concurrencyPolicy === 'Replace'
       ? jobs.filter((job) => active.some((ref) => ref.uid === job.metadata.uid) && !getJobOutcome(job))
       : [];
   for (const job of replaced) deleteJob(object, job, context);
+
   const job = createJob(object, due, context);
   if (!job) return;
+
   const { apiVersion, kind, metadata } = job;
   const reference = {
     kind,

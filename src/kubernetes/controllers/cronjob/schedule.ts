@@ -104,6 +104,7 @@ export function getMissedSchedules(schedule: CronJobSchedule, earliest: Instant,
     throw new Error('time difference between two schedules is less than 1 second');
   if (now < first) return { at: undefined, count: 0 };
   if (now < second) return { at: first, count: 0 };
+
   const distance = second - first;
   const count = Math.floor((now - first) / distance) + 1;
   let at: Instant | undefined;
@@ -113,5 +114,6 @@ export function getMissedSchedules(schedule: CronJobSchedule, earliest: Instant,
     next = schedule.next(next)
   )
     at = next;
+
   return { at, count };
 }

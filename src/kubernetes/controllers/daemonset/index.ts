@@ -65,6 +65,7 @@ function reconcile(key: string, context: ComponentContext): RequeueAt {
   const { client } = context;
   const set = client.find(daemonSets.resource, name, namespace);
   if (!set || set.metadata.deletionTimestamp) return undefined;
+
   const nodes = client.list('nodes');
   const revisions = claimRevisions(client, set);
   const revision = ensureCurrentRevision(client, set, revisions, revisionOptions, (collisionCount) => {
@@ -87,6 +88,7 @@ function reconcile(key: string, context: ComponentContext): RequeueAt {
   } catch (error) {
     failure = error;
   }
+
   const live = new Set([hash, ...pods.map((pod) => pod.metadata.labels?.[revisionLabel])]);
   truncateHistory(
     client,
@@ -94,8 +96,10 @@ function reconcile(key: string, context: ComponentContext): RequeueAt {
     (each) => live.has(revisionHashOf(each, revisionOptions)),
     set.spec.revisionHistoryLimit ?? 10,
   );
+
   writeStatus(set, nodes, byNode, hash, context);
   if (failure !== undefined) throw failure;
+
   const available = nextAvailability(pods, set.spec.minReadySeconds ?? 0, context);
   return requeueTimes.length > 0 ? Math.min(...requeueTimes, available ?? Number.POSITIVE_INFINITY) : available;
 }

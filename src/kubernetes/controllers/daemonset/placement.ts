@@ -52,12 +52,14 @@ export function buildDaemonPod(set: DaemonSet, node: string, hash: string, gener
   const pod = podFromTemplate(set.spec.template, set, controllerReference(set));
   pod.metadata.labels = { ...pod.metadata.labels, [revisionLabel]: hash, 'pod-template-generation': generation };
   pod.spec.tolerations = tolerationsOf(pod.spec);
+
   const terms: NodeSelectorTerm[] = [{ matchFields: [{ key: 'metadata.name', operator: 'In', values: [node] }] }];
   const affinity = deepCopy(pod.spec.affinity ?? {});
   affinity.nodeAffinity = {
     ...affinity.nodeAffinity,
     requiredDuringSchedulingIgnoredDuringExecution: { nodeSelectorTerms: terms },
   };
+
   pod.spec.affinity = affinity;
   return pod;
 }

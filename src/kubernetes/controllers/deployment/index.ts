@@ -56,14 +56,17 @@ function reconcile(key: string, context: ComponentContext): RequeueAt {
     recordEvent(object, 'Warning', 'SelectingAll', message, context);
     return undefined;
   }
+
   const rollout = new DeploymentRollout(context, object);
   if (object.metadata.deletionTimestamp) {
     syncRevision(rollout, false);
     writeReplicaCounts(rollout);
     return undefined;
   }
+
   syncPausedCondition(rollout);
   if (object.spec.paused || isBeingScaled(rollout)) return syncScaling(rollout);
+
   return isRolling(object) ? rolloutRolling(rollout) : rolloutRecreate(rollout);
 }
 

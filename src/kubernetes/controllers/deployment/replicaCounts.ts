@@ -77,6 +77,7 @@ export function computeProportionalSizes(
   const desired = replicasOf(deployment);
   const allowed = desired > 0 ? desired + maxSurge(deployment) : 0;
   const toAdd = allowed - totalReplicas(active);
+
   // Largest first. Ties go to the newest when scaling up and to the oldest when scaling down.
   const sets = [...active].sort(
     (a, b) => replicasOf(b) - replicasOf(a) || (toAdd > 0 ? byCreation(b, a) : byCreation(a, b)),
@@ -88,6 +89,7 @@ export function computeProportionalSizes(
     sizes.set(set, replicasOf(set) + share);
     added += share;
   }
+
   const [first] = sets;
   if (first && toAdd !== 0) sizes.set(first, Math.max(0, (sizes.get(first) ?? 0) + toAdd - added));
   return sizes;

@@ -141,12 +141,14 @@ function createNewReplicaSet(rollout: DeploymentRollout, revision: number): void
     if (error instanceof ApiError) recordCreateFailure(rollout, draft.metadata.name, error);
     throw error;
   }
+
   rollout.remember(set);
   rollout.newUid = set.metadata.uid;
   if (replicasOf(set) > 0) {
     const message = `Scaled up replica set ${set.metadata.name} from 0 to ${replicasOf(set)}`;
     recordEvent(deployment, 'Normal', 'ScalingReplicaSet', message, context);
   }
+
   const created: DeploymentConditionUpdate = {
     type: 'Progressing',
     status: 'True',
@@ -161,8 +163,10 @@ function buildNewReplicaSet(rollout: DeploymentRollout, revision: number): NewOb
   const hash = hashText(toCanonicalJson(deployment.spec.template) + (deployment.status?.collisionCount ?? ''));
   const template = deepCopy(deployment.spec.template);
   template.metadata = { ...template.metadata, labels: { ...template.metadata?.labels, [hashLabel]: hash } };
+
   const selector = deepCopy(deployment.spec.selector);
   selector.matchLabels = { ...selector.matchLabels, [hashLabel]: hash };
+
   const draft: NewObject<ReplicaSet> = {
     apiVersion: 'apps/v1',
     kind: 'ReplicaSet',
@@ -180,12 +184,14 @@ function buildNewReplicaSet(rollout: DeploymentRollout, revision: number): NewOb
     },
   };
   draft.spec.replicas = computeNewReplicaSetSize(deployment, [...rollout.all, draft], draft);
+
   const desired = replicasOf(deployment);
   draft.metadata.annotations = {
     ...buildReplicaSetAnnotations(deployment, draft, revision),
     [desiredReplicasAnnotation]: String(desired),
     [maxReplicasAnnotation]: String(desired + maxSurge(deployment)),
   };
+
   return draft;
 }
 

@@ -70,6 +70,7 @@ export class DeploymentRollout {
         };
       }),
     );
+
     if (size === before) return false;
     const message = `Scaled ${size > before ? 'up' : 'down'} replica set ${set.metadata.name} from ${before} to ${size}`;
     recordEvent(deployment, 'Normal', 'ScalingReplicaSet', message, context);

@@ -32,12 +32,15 @@ export function writeRolloutStatus(rollout: DeploymentRollout): RequeueAt {
     conditionOf(deployment, 'Progressing')?.reason === 'NewReplicaSetAvailable';
   if (!hasProgressDeadline(deployment)) status.conditions = withoutCondition(status.conditions, 'Progressing');
   else if (!done) status.conditions = updateProgressingCondition(rollout, status);
+
   const failure = replicaFailure(rollout);
   status.conditions = failure
     ? setCondition(status.conditions, failure, context.now)
     : withoutCondition(status.conditions, 'ReplicaFailure');
+
   writeStatus(rollout, status);
   const deadline = isComplete(deployment, status) ? undefined : getProgressDeadline(deployment, status, context);
+
   // Requeue one second after the deadline, because timestamps are truncated to seconds.
   return deadline === undefined ? undefined : Math.max(deadline + 1000, context.now + 1000);
 }
@@ -58,6 +61,7 @@ function updateProgressingCondition(rollout: DeploymentRollout, status: Calculat
       next('True', 'NewReplicaSetAvailable', 'has successfully progressed.'),
       context.now,
     );
+
   if (isProgressing(deployment.status, status)) {
     const transition = current?.status === 'True' ? current.lastTransitionTime : undefined;
     // Any progress resets the deadline, so the condition is replaced even if its status and reason are unchanged.
@@ -68,6 +72,7 @@ function updateProgressingCondition(rollout: DeploymentRollout, status: Calculat
       transition,
     );
   }
+
   const deadline = getProgressDeadline(deployment, status, context);
   const late = current?.reason === 'ProgressDeadlineExceeded' || (deadline !== undefined && deadline < context.now);
   return late

@@ -73,8 +73,10 @@ function reconcile(key: string, context: ComponentContext): RequeueAt {
   const { client, now } = context;
   const budget = client.find(resource, name, namespace);
   if (!budget) return undefined;
+
   const pods = client.list('pods', { namespace }).filter((pod) => selects(budget, pod.metadata.labels));
   if (pods.length === 0) recordNoPodsEvent(budget, context);
+
   const { expected, desired } = getExpectedPodCount(budget, pods, client);
   const isScaled = typeof budget.spec.minAvailable !== 'number';
   const { disrupted, again } = pruneDisruptedPods(budget, pods, context);
@@ -97,6 +99,7 @@ function reconcile(key: string, context: ComponentContext): RequeueAt {
       draft.status = status;
     });
   }
+
   return again;
 }
 

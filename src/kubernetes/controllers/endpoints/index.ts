@@ -51,11 +51,13 @@ function reconcile(key: string, { client }: ComponentContext): RequeueAt {
       ignoreNotFound(() => client.delete('endpoints', name, namespace));
     return undefined;
   }
+
   if (!hasSelector(service)) return undefined;
   const subsets = subsetsOf(service, podsOfService(service, client.list('pods', { namespace })));
   const labels: Record<string, string> = { ...service.metadata.labels, [managedBy]: manager };
   if (isHeadless(service)) labels[headless] = '';
   else delete labels[headless];
+
   const metadata = { name, namespace, labels };
   if (!known)
     client.create('endpoints', {
@@ -71,6 +73,7 @@ function reconcile(key: string, { client }: ComponentContext): RequeueAt {
       else delete draft.subsets;
     });
   }
+
   return undefined;
 }
 

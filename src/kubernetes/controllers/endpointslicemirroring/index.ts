@@ -45,6 +45,7 @@ function reconcile(key: string, { client }: ComponentContext): RequeueAt {
     for (const slice of existing) ignoreNotFound(() => client.delete(resource, slice.metadata.name, namespace));
     return undefined;
   }
+
   const labels = { ...endpoints.metadata.labels, [serviceNameLabel]: name, [managedByLabel]: manager };
   const annotations = Object.fromEntries(
     Object.entries(endpoints.metadata.annotations ?? {}).filter(([annotation]) => !notCopied.has(annotation)),
@@ -62,6 +63,7 @@ function reconcile(key: string, { client }: ComponentContext): RequeueAt {
       placeholder: false,
     });
   }
+
   return undefined;
 }
 

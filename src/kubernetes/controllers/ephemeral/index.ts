@@ -49,6 +49,7 @@ function ensureClaim(pod: Pod, volume: Volume, context: ComponentContext): void 
     recordEvent(pod, 'Warning', 'FailedBinding', `ephemeral volume ${volume.name}: ${reason}`, context);
     throw internalError(reason);
   }
+
   if (claim) return;
   const { metadata, spec } = volume.ephemeral!.volumeClaimTemplate!;
   const { labels, annotations } = metadata ?? {};

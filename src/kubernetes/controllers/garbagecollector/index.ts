@@ -41,6 +41,7 @@ function keysOf(change: ObjectChange, { client }: ComponentContext): string[] {
   const at = resourceOfKind(client, object);
   if (!at) return [];
   if (change.type === 'DELETED') return [`gone ${uid} ${namespace ?? ''}`, ...ownersKeys(client, object)];
+
   const sameOwners = old && deepEqual(ownerReferences, old.metadata.ownerReferences);
   const sameDeletionState =
     old &&
@@ -88,6 +89,7 @@ function deleteIfUnowned({ at, object }: GarbageCollectorItem, context: Componen
   const { client } = context;
   const refs = object.metadata.ownerReferences ?? [];
   if (refs.length === 0) return;
+
   for (const ref of refs) warnOnInvalidOwnerScope(object, ref, context);
   const states = refs.map((ref) => classifyOwner(client, object, ref));
   if (states.includes('solid')) {
@@ -99,6 +101,7 @@ function deleteIfUnowned({ at, object }: GarbageCollectorItem, context: Componen
     );
     return;
   }
+
   const hasDependents = (): boolean =>
     dependentsOf(client, object.metadata.uid ?? '', object.metadata.namespace).length > 0;
   const choosePolicy = (): PropagationPolicy => {

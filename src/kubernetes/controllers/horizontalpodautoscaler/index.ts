@@ -43,6 +43,7 @@ export const horizontalPodAutoscaler = (memory: HpaHistoryByKey): Component => (
       delete memory[key];
       return undefined;
     }
+
     const created = parseTime(hpa.metadata.creationTimestamp);
     const elapsed = context.now - created;
     const isPeriodic = elapsed >= syncPeriodMs && elapsed % syncPeriodMs === 0;
@@ -212,17 +213,20 @@ class HpaSync {
       }
     });
     this.status.currentMetrics = proposals.map((proposal) => proposal?.current ?? { type: '' });
+
     const highest = proposals
       .filter((proposal) => proposal !== undefined)
       .toSorted((a, b) => b.replicas - a.replicas)[0];
     const [first] = failures;
     if (!first || (highest && highest.replicas >= current)) return highest;
+
     this.condition(
       'ScalingActive',
       false,
       first.reason,
       `the HPA was unable to compute the replica count: ${first.message}`,
     );
+
     const message = `invalid metrics (${failures.length} invalid out of ${metrics.length}), first error is: failed to get ${first.metric} metric value: ${first.message}`;
     this.recordEvent('Warning', 'FailedComputeMetricsReplicas', message);
     return undefined;
@@ -232,6 +236,7 @@ class HpaSync {
     const { client, now } = this.context;
     const at = resourceOfKind(client, target);
     if (!at || from === to) return;
+
     try {
       client.replace(
         at.resource,
@@ -254,6 +259,7 @@ class HpaSync {
       this.recordEvent('Warning', 'FailedRescale', `New size: ${to}; reason: ${reason}; error: ${error.message}`);
       throw error;
     }
+
     recordScaleEvent(history, to - from, now);
     this.status.desiredReplicas = to;
     this.status.lastScaleTime = formatTime(now);
@@ -263,6 +269,7 @@ class HpaSync {
       'SucceededRescale',
       `the HPA controller was able to update the target scale to ${to}`,
     );
+
     // No HPA scales to zero here, because that needs an Object or External metric.
     if (featuresOf(this.context).hpaScaleToZero)
       this.condition('ScaledToZero', false, 'NotScaledToZero', 'the HPA controller did not scale the workload to zero');

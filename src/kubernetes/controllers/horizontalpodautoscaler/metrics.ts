@@ -121,11 +121,14 @@ function calculateReplicas(
   const ratio = ratioOf(used);
   const countsUnready = unready.length > 0 && ratio > 1;
   if (!countsUnready && missing.length === 0) return isNear(ratio) ? replicas : Math.ceil(ratio * used.size - 1e-9);
+
   const all = new Map(used);
   if (ratio !== 1) for (const pod of missing) all.set(pod, ratio < 1 ? full(pod) : 0);
   if (countsUnready) for (const pod of unready) all.set(pod, 0);
+
   const adjustedRatio = ratioOf(all);
   if (isNear(adjustedRatio) || (ratio < 1 && adjustedRatio > 1) || (ratio > 1 && adjustedRatio < 1)) return replicas;
+
   const size = Math.ceil(adjustedRatio * all.size - 1e-9);
   return (adjustedRatio < 1 && size > replicas) || (adjustedRatio > 1 && size < replicas) ? replicas : size;
 }

@@ -84,20 +84,25 @@ export function evaluateJob(
 ): JobVerdict | undefined {
   const target = findTrueCondition(job.status?.conditions ?? [], 'FailureTarget');
   if (target) return failed(target.reason!, target.message!);
+
   const met = findTrueCondition(job.status?.conditions ?? [], 'SuccessCriteriaMet');
   if (met) return complete(met.reason!, met.message!);
   if (counts.policy) return failed('PodFailurePolicy', counts.policy);
+
   const limit = job.spec.backoffLimit ?? 6;
   const exhausted =
     counts.failed > limit ||
     (job.spec.template.spec.restartPolicy === 'OnFailure' && counts.restarts > 0 && counts.restarts >= limit);
   if (exhausted) return failed('BackoffLimitExceeded', 'Job has reached the specified backoff limit');
+
   const deadline = getActiveDeadline(job, context);
   if (deadline !== undefined && context.now >= deadline)
     return failed('DeadlineExceeded', 'Job was active longer than specified deadline');
+
   const byIndexes = evaluateFailedIndexes(job, counts);
   if (byIndexes) return byIndexes;
   if (counts.success) return complete('SuccessPolicy', counts.success);
+
   return hasReachedCompletions(job, counts)
     ? complete('CompletionsReached', 'Reached expected number of succeeded pods')
     : undefined;

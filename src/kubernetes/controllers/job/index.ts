@@ -58,6 +58,7 @@ function reconcile(key: string, context: ComponentContext): RequeueAt {
   const object = client.find(jobs.resource, name, namespace);
   if (!object) return releaseOrphans(namespace, name, context);
   if (object.spec.managedBy && object.spec.managedBy !== 'kubernetes.io/job-controller') return undefined;
+
   const selector = fromLabelSelector(object.spec.selector);
   const pods = claimObjects(client, client.list('pods', { namespace }), {
     resource: 'pods',
@@ -70,6 +71,7 @@ function reconcile(key: string, context: ComponentContext): RequeueAt {
       if (hasFinalizer(pod, jobTrackingFinalizer)) removeFinalizerByPatch(client, 'pods', pod, jobTrackingFinalizer);
     return undefined;
   }
+
   const counted = tallyJobPods(object, pods);
   const conditions: JobCondition[] = deepCopy(object.status?.conditions ?? []);
   const started = syncStartTime(object, conditions, context);
@@ -83,6 +85,7 @@ function reconcile(key: string, context: ComponentContext): RequeueAt {
   } catch (error) {
     failure = error;
   }
+
   const over = verdict && finishJob(object, conditions, verdict, counted, context);
   writeStatus(
     object,
@@ -90,6 +93,7 @@ function reconcile(key: string, context: ComponentContext): RequeueAt {
     { conditions, started, isOver: verdict !== undefined, completed: over && verdict?.final === 'Complete' },
     context,
   );
+
   if (failure !== undefined) throw failure;
   // Once the outcome is decided, the Job only waits for its Pods to terminate, so do not requeue for a deadline that
   // has passed.
@@ -140,12 +144,15 @@ function manageActivePods(
       deletePod(object, pod, false, context);
     return undefined;
   }
+
   const leaving = object.spec.podReplacementPolicy === 'Failed' ? counted.terminating : 0;
   const missing = desired - counted.active - leaving;
   if (missing <= 0) return undefined;
+
   const start = hasBackoffLimitPerIndex(object) ? 0 : getJobBackoffEnd(pods, context);
   if (start > context.now) return start;
   if (isIndexed(object)) return createIndexedPods(object, missing, pods, counted, context);
+
   for (let i = 0; i < missing && !context.shouldYield?.(); i++) createPod(object, context);
   return undefined;
 }

@@ -45,6 +45,7 @@ export function tallyJobPods(job: Job, pods: readonly Pod[]): JobPodTally {
   if (isIndexed(job))
     for (const pod of succeeded)
       if (completionIndexOf(pod) < job.spec.completions!) completedIndexes.add(completionIndexOf(pod));
+
   const failedIndexSet = failedIndexes(job, rulings);
   const toReplace = hasBackoffLimitPerIndex(job)
     ? lastFailures(failed, new Set([...completedIndexes, ...failedIndexSet, ...activePods.map(completionIndexOf)]))

@@ -80,19 +80,23 @@ function provision(namespace: string | undefined, name: string, context: Compone
     claim.metadata.annotations?.[provisionerAnnotation] !== provisioner
   )
     return undefined;
+
   const storageClass = client.find('storageclasses.storage.k8s.io', classOf(claim));
   const node = claim.metadata.annotations?.[selectedNodeAnnotation];
   if (storageClass?.provisioner !== provisioner || (!node && storageClass.volumeBindingMode === 'WaitForFirstConsumer'))
     return undefined;
+
   const recordEvent = (reason: string, message: string, type: 'Normal' | 'Warning' = 'Normal'): void =>
     tryRecordEvent(context, provisioner, { involvedObject: claim, type, reason, message });
   recordEvent('Provisioning', `External provisioner is provisioning volume for claim "${namespace}/${name}"`);
+
   const cause = findProvisioningError(claim)?.message;
   if (cause || !node) {
     const message = `failed to provision volume with StorageClass "${storageClass.metadata.name}": ${cause}`;
     recordEvent('ProvisioningFailed', message, 'Warning');
     throw internalError(message);
   }
+
   const volume = buildVolume(claim, storageClass, node);
   ignoreApiError('AlreadyExists', () => client.create('persistentvolumes', volume));
   recordEvent('ProvisioningSucceeded', `Successfully provisioned volume ${volume.metadata.name}`);

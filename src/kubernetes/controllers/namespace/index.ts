@@ -41,11 +41,14 @@ function reconcile(name: string, context: ComponentContext): RequeueAt {
   const { client } = context;
   const object = client.find('namespaces', name);
   if (!object?.metadata.deletionTimestamp || !object.spec?.finalizers?.includes(finalizer)) return undefined;
+
   const due = afterAwakeTime(context, parseTime(object.metadata.deletionTimestamp), deletionGracePeriodMs);
   if (context.now < due) return due;
+
   const failures = deleteAllContent(name, context);
   const left = listRemainingObjects(name, client);
   const hidden = listUnavailableGroupVersions(client);
+
   // Remaining content is not reported while Pods still exist.
   const counted = left.some(({ at }) => at.resource === 'pods') ? [] : left;
   const current = writeConditions(object, { left: counted, failures, hidden }, context);
@@ -53,6 +56,7 @@ function reconcile(name: string, context: ComponentContext): RequeueAt {
     if (failures.length > 0) throw new Error(failures.join(', '));
     return undefined; // each deletion requeues the Namespace
   }
+
   // An unavailable aggregated API may still hold objects in this Namespace.
   if (hidden.length > 0) return undefined;
   const finalizers = current.spec.finalizers!.filter((f) => f !== finalizer);

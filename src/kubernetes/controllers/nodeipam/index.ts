@@ -21,6 +21,7 @@ function findFreeCidr(cluster: IpPrefix, length: number, allocated: readonly IpP
   const size = countAddresses({ family, length });
   const end = first + countAddresses(cluster);
   const used = new Set(allocated.filter((each) => prefixContains(cluster, each)).map(({ bits }) => bits));
+
   // biome-ignore lint/complexity/useMathMinMax: Math.max does not accept a BigInt.
   let bits = [...used].reduce((last, each) => (each > last ? each : last), first - size) + size;
   if (bits >= end) for (bits = first; used.has(bits); ) bits += size;

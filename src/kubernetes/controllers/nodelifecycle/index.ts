@@ -51,13 +51,16 @@ function reconcile(key: string, context: ComponentContext): RequeueAt {
   const node = context.client.find('nodes', name);
   if (!node) return undefined;
   if (keyType === 'new') return recordRegisteredNode(node, context);
+
   const grace = getGracePeriod(context);
   const due = afterAwakeTime(context, Number(renewal), grace);
   if (keyType === 'lease' && context.now < due) return due;
+
   const silent = isUnresponsive(node, context);
   const updatedNode = silent ? markUnknown(node, context) : node;
   syncTaints(updatedNode, context);
   if (!isReady(updatedNode)) markPodsNotReady(updatedNode, context);
+
   // If the Lease is missing or expired, the heartbeats in the Node's status determine the next check.
   const renewed = parseTime(leaseOf(node, context)?.spec?.renewTime);
   const isHeld = context.now < afterAwakeTime(context, renewed, grace);
@@ -120,6 +123,7 @@ function markUnknown(node: Node, context: ComponentContext): Node {
       ...never,
     });
   }
+
   const wasReady = isReady(node);
   const marked = context.client.updateStatus('nodes', node, (draft) => {
     draft.status = { ...draft.status, conditions };
@@ -149,6 +153,7 @@ function syncTaints(node: Node, context: ComponentContext): void {
     .filter(([type, status]) => conditionOf(node, type)?.status === status)
     .flatMap(([, , key, effects]) => effects.map((effect) => ({ key, effect })));
   if (node.spec?.unschedulable) desired.push({ key: unschedulable, effect: 'NoSchedule' });
+
   const same = (a: Taint, b: Taint): boolean => a.key === b.key && a.effect === b.effect;
   const kept = taintsOf(node).filter(
     (taint) =>
@@ -159,6 +164,7 @@ function syncTaints(node: Node, context: ComponentContext): void {
     .map((taint) => ({ ...taint, timeAdded: formatTime(context.now) }));
   const taints = [...kept, ...added];
   if (deepEqual(taints, taintsOf(node))) return;
+
   context.client.update('nodes', node, (draft) => {
     if (taints.length > 0) draft.spec = { ...draft.spec, taints };
     else delete draft.spec.taints;

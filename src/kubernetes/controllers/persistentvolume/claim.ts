@@ -66,6 +66,7 @@ function syncUnboundClaim(claim: PersistentVolumeClaim, context: ComponentContex
     bindVolumeToClaim(client, volume, claim);
     return undefined;
   }
+
   const byDefault = isStorageClassUnset(claim) ? findDefaultStorageClass(client) : undefined;
   if (byDefault) {
     client.update(pvcResource, claim, (draft) => {
@@ -73,9 +74,11 @@ function syncUnboundClaim(claim: PersistentVolumeClaim, context: ComponentContex
     });
     return undefined;
   }
+
   if (waits && !claim.metadata.annotations?.[selectedNodeAnnotation])
     return keepPending(claim, consumerEvent(claim, context), context);
   if (classOf(claim)) return provision(claim, storageClass, context);
+
   return keepPending(
     claim,
     normal('FailedBinding', 'no persistent volumes available for this claim and no storage class is set'),

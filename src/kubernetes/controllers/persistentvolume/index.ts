@@ -61,13 +61,16 @@ function reconcile(key: string, context: ComponentContext): RequeueAt {
     if (volume) syncVolume(volume, context);
     return undefined;
   }
+
   const claim = context.client.find(pvcResource, name, namespace);
   if (!claim) return undefined;
+
   const created = parseTime(claim.metadata.creationTimestamp);
   if (key.startsWith('round ')) {
     if (!isSyncTime(created, context.now)) return nextSyncTime(created, context.now);
     syncClaim(claim, context);
     return undefined; // later resyncs use the `claim` key
   }
+
   return syncClaim(claim, context);
 }

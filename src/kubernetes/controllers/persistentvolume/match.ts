@@ -75,6 +75,7 @@ export function listVolumeMismatches(volume: PersistentVolume, claim: Persistent
   if (attributesOf(volume) !== attributesOf(claim)) found.push('volumeAttributesClassName');
   if (volume.metadata.deletionTimestamp) found.push('deletionTimestamp');
   if (isPrebound) return found;
+
   if (volume.status?.phase !== 'Available') found.push('phase');
   if (selector && !fromLabelSelector(selector).matches(volume.metadata.labels)) found.push('selector');
   if (classOf(volume) !== classOf(claim)) found.push('storageClassName');

@@ -54,15 +54,19 @@ export function recycleVolume(volume: PersistentVolume, context: ComponentContex
     return false;
   };
   if (!volume.spec.hostPath && !volume.spec.nfs) return fail('No recycler plugin found for the volume!');
+
   const pod = client.find('pods', prefix + volume.metadata.name, namespace);
   if (!pod) client.create('pods', buildRecyclerPod(volume));
+
   const phase = pod?.metadata.deletionTimestamp ? undefined : pod?.status?.phase;
   if (phase !== 'Succeeded' && phase !== 'Failed') return false;
+
   ignoreNotFound(() => client.delete('pods', prefix + volume.metadata.name, namespace));
   if (phase === 'Failed')
     return fail(
       `Recycle failed: failed to recycle volume: ${pod?.status?.message ?? 'pod failed, pod.Status.Message unknown'}`,
     );
+
   recordEvent(volume, 'Normal', 'VolumeRecycled', 'Volume recycled', context);
   return true;
 }

@@ -18,17 +18,20 @@ export function syncVolume(volume: PersistentVolume, context: ComponentContext):
     setVolumePhase(client, volume, 'Available');
     return;
   }
+
   const named = client.find(pvcResource, ref.name!, ref.namespace);
   const claim = named?.metadata.uid === ref.uid ? named : undefined;
   if (!claim) {
     release(volume, context);
     return;
   }
+
   if (!claim.spec.volumeName) return; // syncClaim completes the binding
   if (claim.spec.volumeName === volume.metadata.name) {
     setVolumePhase(client, volume, 'Bound');
     return;
   }
+
   if (
     volume.metadata.annotations?.[provisionedByAnnotation] &&
     volume.spec.persistentVolumeReclaimPolicy === 'Delete'
@@ -36,6 +39,7 @@ export function syncVolume(volume: PersistentVolume, context: ComponentContext):
     release(volume, context);
     return;
   }
+
   unbind(volume, context);
 }
 
@@ -59,16 +63,19 @@ function unbind(volume: PersistentVolume, { client }: ComponentContext): void {
 function release(volume: PersistentVolume, context: ComponentContext): void {
   const { client } = context;
   if (volume.status?.phase === 'Failed') return;
+
   const released = setVolumePhase(client, volume, 'Released');
   if (volume.spec.persistentVolumeReclaimPolicy === 'Recycle' && recycleVolume(released, context))
     unbind(released, context);
   if (volume.spec.persistentVolumeReclaimPolicy !== 'Delete') return;
   if (volume.metadata.annotations?.[provisionedByAnnotation]) return; // the external provisioner deletes it
+
   const deletionError = getDeletionError(volume);
   if (!deletionError) {
     ignoreNotFound(() => client.delete(pvResource, volume.metadata.name));
     return;
   }
+
   setVolumePhase(client, released, 'Failed', deletionError);
   recordEvent(volume, 'Warning', 'VolumeFailedDelete', deletionError, context);
 }

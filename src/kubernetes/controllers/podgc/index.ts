@@ -56,11 +56,13 @@ function reconcile(key: string, context: ComponentContext): RequeueAt {
   const { namespace, name } = splitKey(podKey);
   const pod = context.client.find('pods', name, namespace);
   if (!pod) return undefined;
+
   const nodeName = pod.spec.nodeName;
   if (!nodeName) {
     if (pod.metadata.deletionTimestamp) markFailedAndDelete(pod, undefined, context);
     return undefined;
   }
+
   const node = context.client.find('nodes', nodeName);
   if (node) {
     const abandoned =
@@ -68,8 +70,10 @@ function reconcile(key: string, context: ComponentContext): RequeueAt {
     if (abandoned) markFailedAndDelete(pod, undefined, context);
     return undefined;
   }
+
   const due = afterAwakeTime(context, Number(since), nodeQuarantineMs);
   if (context.now < due) return due;
+
   markFailedAndDelete(pod, 'PodGC: node no longer exists', context);
   return undefined;
 }

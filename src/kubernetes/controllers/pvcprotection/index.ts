@@ -62,6 +62,7 @@ export const pvcProtection: Component = {
         updateUnusedCondition(claim, context);
       return undefined;
     }
+
     const used = client.list('pods', { namespace }).some((pod) => pod.spec.nodeName && claimsOf(pod).includes(name));
     if (!used && hasFinalizer(claim, finalizer)) removeFinalizer(client, resource, claim, finalizer);
     return undefined;

@@ -32,6 +32,7 @@ function syncResourceQuota(key: string, { client }: ComponentContext): void {
   const { namespace, name } = splitKey(key);
   const quota = client.find(resource, name, namespace);
   if (!quota) return;
+
   const hard: Record<string, string> = quota.spec.hard ?? {};
   const used: Record<string, Quantity> = {};
   for (const counted of new Set(Object.keys(hard).map(resourceForQuotaName))) {
@@ -43,11 +44,13 @@ function syncResourceQuota(key: string, { client }: ComponentContext): void {
         if (used[each]) used[each] = used[each].add(amount);
     }
   }
+
   const status = {
     hard,
     used: mapValues(used, (amount) => amount.toString()),
   };
   if (sameAmounts(quota.status?.used, status.used) && sameAmounts(quota.status?.hard, hard)) return;
+
   client.updateStatus(resource, quota, (draft) => {
     draft.status = status;
   });

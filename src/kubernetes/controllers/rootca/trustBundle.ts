@@ -19,6 +19,7 @@ export const clusterTrustBundlePublisher: Component = {
   reconcile(_, { client }) {
     const trustBundle = readRootCa(client);
     if (!trustBundle) return undefined;
+
     const hash = createHash('sha256').update(trustBundle).digest('hex').slice(0, 24);
     const name = `${signerName.replace('/', ':')}:${hash}`;
     const bundles = client.list(resource).filter(({ spec }) => spec.signerName === signerName);
@@ -33,6 +34,7 @@ export const clusterTrustBundlePublisher: Component = {
       });
     else if (existing.spec.trustBundle !== trustBundle)
       client.update(resource, existing, (draft) => Object.assign(draft, { spec }));
+
     for (const bundle of bundles) if (bundle !== existing) client.delete(resource, bundle.metadata.name);
     return undefined;
   },

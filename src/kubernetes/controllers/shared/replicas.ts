@@ -53,6 +53,7 @@ function reconcile(of: ReplicaKind, key: string, context: ComponentContext): Req
   const { client } = context;
   const set = client.find(of.resource, name, namespace);
   if (!set) return undefined;
+
   const all = client.list('pods', { namespace });
   const terminating = all.filter((pod) => isPodTerminating(pod) && controllerOf(pod)?.uid === set.metadata.uid);
   const pods = claimObjects(client, all.filter(isActive), {
@@ -66,8 +67,10 @@ function reconcile(of: ReplicaKind, key: string, context: ComponentContext): Req
   } catch (error) {
     failure = error;
   }
+
   writeStatus(of, set, pods, terminating.length, failure, context);
   if (failure !== undefined) throw failure;
+
   return nextAvailability(pods, set.spec.minReadySeconds ?? 0, context);
 }
 

@@ -52,6 +52,7 @@ export function ensureCurrentRevision(
       draft.revision = highest + 1;
     });
   }
+
   const collisions = owner.status?.collisionCount ?? 0;
   const hash = hashText(toCanonicalJson(data) + (collisions || ''));
   const { name, namespace, annotations } = owner.metadata;

@@ -51,10 +51,13 @@ export function buildStatefulSetPod(
     'apps.kubernetes.io/pod-index': String(ordinal),
     [revisionLabel]: hash,
   };
+
   pod.spec.hostname = pod.metadata.name;
   if (set.spec.serviceName) pod.spec.subdomain = set.spec.serviceName;
+
   const templates = set.spec.volumeClaimTemplates ?? [];
   if (templates.length === 0) return pod;
+
   const own = (pod.spec.volumes ?? []).filter((volume) => !templates.some((t) => t.metadata.name === volume.name));
   pod.spec.volumes = [
     ...templates.map((t) => ({
@@ -63,5 +66,6 @@ export function buildStatefulSetPod(
     })),
     ...own,
   ];
+
   return pod;
 }

@@ -59,6 +59,7 @@ function reconcile(key: string, context: ComponentContext): RequeueAt {
   const { client } = context;
   const set = client.find(statefulSets.resource, name, namespace);
   if (!set) return undefined;
+
   const selector = fromLabelSelector(set.spec.selector);
   const pods = claimObjects(client, client.list('pods', { namespace }), {
     resource: 'pods',
@@ -69,6 +70,7 @@ function reconcile(key: string, context: ComponentContext): RequeueAt {
   const revisions = claimRevisions(client, set);
   const update = updateRevision(set, revisions, client);
   if (!update) return undefined;
+
   const current = revisions.find((revision) => revision.metadata.name === set.status?.currentRevision) ?? update;
   const view: StatefulSetSyncContext = { set, pods, current, update, context };
   let failure: unknown;
@@ -78,6 +80,7 @@ function reconcile(key: string, context: ComponentContext): RequeueAt {
   } catch (error) {
     failure = error;
   }
+
   const live = new Set([current.metadata.name, update.metadata.name]);
   const hashes = new Set(pods.map(revisionOfPod));
   truncateHistory(
@@ -86,8 +89,10 @@ function reconcile(key: string, context: ComponentContext): RequeueAt {
     (each) => live.has(each.metadata.name) || hashes.has(each.metadata.name),
     set.spec.revisionHistoryLimit ?? 10,
   );
+
   writeStatus(view);
   if (failure !== undefined) throw failure;
+
   return nextAvailability(pods, set.spec.minReadySeconds ?? 0, context);
 }
 
@@ -126,10 +131,12 @@ function managePods(view: StatefulSetSyncContext): void {
     if (view.context.shouldYield?.()) return;
     if (!processReplica(view, ordinal, byOrdinal.get(ordinal)) && isOrdered(set)) return;
   }
+
   const condemned = pods
     .filter((pod) => ordinalOf(set, pod) < first || ordinalOf(set, pod) >= end)
     .sort((a, b) => ordinalOf(set, b) - ordinalOf(set, a));
   if (!removeCondemned(view, condemned)) return;
+
   if (isRolling(set)) deleteOutdatedPods(view, byOrdinal);
 }
 
@@ -227,6 +234,7 @@ function writeStatus(view: StatefulSetSyncContext): void {
   };
   const latest = context.client.find(statefulSets.resource, set.metadata.name, set.metadata.namespace);
   if (!latest || deepEqual(status, latest.status)) return;
+
   context.client.updateStatus(statefulSets.resource, latest, (draft) => {
     draft.status = status;
   });

@@ -55,6 +55,7 @@ function syncMigration(migration: StorageVersionMigration, { client, now }: Comp
   const isServed = allResources(client).some((each) => each.resource === target);
   const deadline = parseTime(migration.metadata.creationTimestamp) + discoveryTimeout;
   if (!isServed && now < deadline) return Math.min(deadline, now + 5000);
+
   const { resourceVersion, messages }: MigrationResult = isServed
     ? migrateObjects(client, target)
     : { messages: { Failed: 'resource does not exist in discovery' } };
@@ -68,6 +69,7 @@ function syncMigration(migration: StorageVersionMigration, { client, now }: Comp
   client.updateStatus(resource, client.get(resource, migration.metadata.name), (draft) => {
     draft.status = { conditions, ...(resourceVersion ? { resourceVersion } : {}) };
   });
+
   return undefined;
 }
 

@@ -47,18 +47,22 @@ function reconcile(key: string, context: ComponentContext): RequeueAt {
   const pod = client.find('pods', podName, namespace);
   if (!pod || pod.metadata.deletionTimestamp) return undefined;
   if (since === 'cancel') return recordEvictionEvent(pod, `Cancelling deletion of Pod ${podKey}`, context);
+
   const node = pod.spec.nodeName ? client.find('nodes', pod.spec.nodeName) : undefined;
   const taints = node ? noExecuteTaints(node) : [];
   const seconds = secondsTolerated(pod.spec.tolerations ?? [], taints);
   if (seconds === undefined) return undefined;
+
   const added = Math.max(...taints.map((taint) => parseTime(taint.timeAdded) || 0));
   const due = afterAwakeTime(context, Math.max(Number(since), added), seconds * 1000);
   if (seconds > 0 && now < due) return due;
+
   recordEvictionEvent(pod, `Marking for deletion Pod ${podKey}`, context);
   ignoreNotFound(() => {
     client.updateStatus('pods', pod, (draft) => markDisrupted(draft, now));
     client.delete('pods', podName, namespace);
   });
+
   return undefined;
 }
 

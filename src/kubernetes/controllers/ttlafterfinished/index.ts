@@ -26,15 +26,18 @@ export const ttlAfterFinished: Component = {
     const job = client.find(resource, name, namespace);
     const seconds = job?.spec.ttlSecondsAfterFinished;
     if (!job || job.metadata.deletionTimestamp || seconds === undefined || seconds === null) return undefined;
+
     const due = afterAwakeTime(context, finishedAt(job), seconds * 1000);
     if (Number.isNaN(due)) return undefined;
     if (now < due) return due;
+
     ignoreNotFound(() =>
       client.delete(resource, name, namespace, {
         propagationPolicy: 'Foreground',
         preconditions: { uid: job.metadata.uid ?? '' },
       }),
     );
+
     return undefined;
   },
 };

@@ -244,11 +244,14 @@ const adminMethodPattern =
 export function admit(context: EtcdRequestContext, method: string, request: object): void {
   const users = authStateOf(context);
   if (!users.enabled) return;
+
   const isForAdministrators = adminMethodPattern.test(method);
   const required = accessByMethod[method]?.(request) ?? [];
   if (!isForAdministrators && required.length === 0) return;
+
   const name = userOf(context, users);
   if (name === undefined) throw etcdErrors.userEmpty();
+
   const roles = users.users[name]?.roles ?? [];
   // Users may read their own user entry and roles without the root role.
   const { name: requestedName, role } = request as { name?: string; role?: string };

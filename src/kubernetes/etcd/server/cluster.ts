@@ -41,6 +41,7 @@ export function memberAdd(
   if (members.some((member) => member.peerURLs.some((url) => peerURLs.includes(url)))) throw etcdErrors.peerURLExists();
   if (isLearner && members.filter((member) => member.isLearner).length >= maxLearners)
     throw etcdErrors.tooManyLearners();
+
   const member: EtcdMemberInfo = {
     ID: memberId(peerURLs, '', Math.floor(context.now / 1000)),
     peerURLs,

@@ -116,10 +116,13 @@ function toPutOperation(
   if (keepsValue && value !== '') throw etcdErrors.valueProvided();
   if (keepsLease && lease !== undefined) throw etcdErrors.leaseProvided();
   if (value.length > maxRequestBytes) throw etcdErrors.tooLarge();
+
   const before = etcd.get(key);
   if ((keepsValue || keepsLease) && !before) throw etcdErrors.keyNotFound();
+
   const id = keepsLease ? before?.lease : lease === undefined ? undefined : leaseNumber(lease);
   if (id !== undefined && !etcd.state.leases.some((each) => each.id === id)) throw etcdErrors.leaseNotFound();
+
   return { put: key, value: keepsValue ? before?.value : value, ...(id === undefined ? {} : { lease: id }) };
 }
 
@@ -192,6 +195,7 @@ export function txn(context: EtcdRequestContext, { compare, success, failure }: 
     (step) => 'request_delete_range' in step && written.some((key) => isInRange(step.request_delete_range)({ key })),
   );
   if (overlaps || new Set(written).size < written.length) throw etcdErrors.duplicateKey();
+
   const operations: EtcdOperation[] = [];
   const responseBuilders = steps.map((step): (() => ResponseOp) => {
     if ('request_range' in step) {
@@ -208,6 +212,7 @@ export function txn(context: EtcdRequestContext, { compare, success, failure }: 
     return () => ({ response_delete_range: { header: responseHeader(context), ...response } });
   });
   if (operations.length > 0) context.etcd.txn([], operations);
+
   const responses = responseBuilders.map((response) => response());
   return {
     header: responseHeader(context),

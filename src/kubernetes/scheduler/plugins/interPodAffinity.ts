@@ -91,6 +91,7 @@ function createFilter(
           forbidden.add(`${term.key}=${info.labels[term.key]}`);
     }
   }
+
   // The first Pod of a group with affinity to itself may be placed in any domain.
   const first = affinity.length > 0 && affinityDomains.size === 0 && affinity.every((t) => t.matches(pod));
   return (info) => {

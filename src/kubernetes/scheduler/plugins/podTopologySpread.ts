@@ -103,12 +103,14 @@ function defaultSelector(cycle: SchedulingCycle): LabelSelector | undefined {
   const { pod, lister } = cycle;
   const labels = pod.metadata.labels;
   if (!labels) return undefined;
+
   const matchLabels: Record<string, string> = {};
   for (const service of lister.list('services')) {
     const selector = service.spec?.selector;
     if (service.metadata.namespace === pod.metadata.namespace && selector && matchesLabels(labels, selector))
       Object.assign(matchLabels, selector);
   }
+
   const resources: Record<string, string> = {
     ReplicaSet: 'replicasets.apps',
     StatefulSet: 'statefulsets.apps',
@@ -120,6 +122,7 @@ function defaultSelector(cycle: SchedulingCycle): LabelSelector | undefined {
     resource && owner ? lister.find(resource, owner.name, pod.metadata.namespace)?.spec?.selector : undefined;
   const own = selector?.matchLabels || selector?.matchExpressions ? selector : { matchLabels: selector ?? {} };
   Object.assign(matchLabels, own.matchLabels ?? {});
+
   const matchExpressions = own.matchExpressions ?? [];
   return Object.keys(matchLabels).length || matchExpressions.length ? { matchLabels, matchExpressions } : undefined;
 }
@@ -148,6 +151,7 @@ function createScorer(
         );
       }
     }
+
     const rounded = new Map([...raw].map(([name, score]) => [name, Math.round(score)]));
     const max = Math.max(...rounded.values());
     const min = Math.min(...rounded.values());

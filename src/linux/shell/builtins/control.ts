@@ -65,6 +65,7 @@ export const source: ShellCommand = function* (call) {
   const { args, shell } = call;
   const [path, ...rest] = args;
   if (path === undefined) return reportBuiltinUsageError(call, 'filename argument required');
+
   let text: string;
   try {
     text = shell.readFile(path);
@@ -74,10 +75,12 @@ export const source: ShellCommand = function* (call) {
     shell.standard.err.push(shell.formatError(`${path}: ${error.message}`, 'open'));
     return 1;
   }
+
   const before = shell.args;
   const given = rest.length > 0;
   if (given) shell.args = rest;
   shell.depth += 1;
+
   const frame = { name: 'source', file: path, isFunction: false, from: { source: shell.source, place: shell.place } };
   try {
     return yield* runInFrame(shell, frame, shell.standard, () => runSourcedScript(shell, text));
@@ -128,6 +131,7 @@ export const trap = syncCommand((call) => {
     out.push(formatSignalList());
     return 0;
   }
+
   if (args.length === 0 || args[0] === '-p') {
     const requested = args.slice(1).map((name) => signalName(name));
     for (const [signal, text] of shell.traps)
@@ -135,6 +139,7 @@ export const trap = syncCommand((call) => {
         out.push(`trap -- ${singleQuoted(text)} ${formatTrapName(signal)}\n`);
     return 0;
   }
+
   const words = args[0] === '--' ? args.slice(1) : args;
   // With only a signal argument, trap resets that signal to its default action.
   const [action = '', ...signals] = words.length === 1 ? ['-', ...words] : words;
@@ -149,5 +154,6 @@ export const trap = syncCommand((call) => {
     else shell.traps.set(name, action);
     shell.machine.trapped?.(name, shell.traps.get(name), shell);
   }
+
   return status;
 });

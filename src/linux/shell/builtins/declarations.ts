@@ -112,6 +112,7 @@ function declareIn(call: CommandCall, isLocal: boolean): number {
     for (const name of unknown) reportBuiltinError(call, `${name}: not found`);
     return Number(unknown.length > 0);
   }
+
   const status = declareEach(call, rest, (name) => {
     if (isLocal || shell.depth > 0) if (!flags.has('g')) shell.variables.makeLocal(name);
     if (flags.has('A') && !(shell.variables.find(name)?.value instanceof Map)) shell.variables.set(name, new Map());

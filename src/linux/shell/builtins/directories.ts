@@ -29,6 +29,7 @@ export const cd = syncCommand((call) => {
   const { rest: words, unknown } = parseShortOptions(call.args[0] === '-' ? ['--', ...call.args] : call.args, 'LPe@');
   if (unknown !== undefined) return reportBuiltinUsageError(call, `-${unknown}: invalid option`);
   if (words.length > 1) return reportBuiltinError(call, 'too many arguments');
+
   const [word] = words;
   if (word === '-') {
     const old = shell.variables.get('OLDPWD');
@@ -37,6 +38,7 @@ export const cd = syncCommand((call) => {
     if (status === 0) out.push(`${shell.cwd}\n`);
     return status;
   }
+
   if (word !== undefined) return word === '' ? 0 : changeDirectory(call, word);
   const home = shell.variables.get('HOME');
   return home === undefined ? reportBuiltinError(call, 'HOME not set') : changeDirectory(call, home);
@@ -78,6 +80,7 @@ export const pushd = syncCommand((call) => {
       call,
       word === undefined ? 'no other directory' : `${word}: directory stack index out of range`,
     );
+
   const turned =
     at === undefined
       ? [word as string, ...all]
@@ -86,6 +89,7 @@ export const pushd = syncCommand((call) => {
         : [...all.slice(at), ...all.slice(0, at)];
   const status = changeDirectory(call, turned[0] as string);
   if (status !== 0) return status;
+
   shell.variables.set('DIRSTACK', turned.slice(1));
   printDirectoryStack(call);
   return 0;
@@ -95,14 +99,17 @@ export const popd = syncCommand((call) => {
   const { shell } = call;
   const behind = directoryStackOf(shell);
   if (behind.length === 0) return reportBuiltinError(call, 'directory stack empty');
+
   const at = parseStackIndex(call, call.args[0]) ?? 0;
   if (at > behind.length || at < 0)
     return reportBuiltinError(call, `${call.args[0]}: directory stack index out of range`);
+
   if (at > 0) behind.splice(at - 1, 1);
   else {
     const status = changeDirectory(call, behind.shift() as string);
     if (status !== 0) return status;
   }
+
   shell.variables.set('DIRSTACK', behind);
   printDirectoryStack(call);
   return 0;

@@ -8,6 +8,7 @@ export const getopts = syncCommand(({ args, shell, err }) => {
   const [index, at] = (variables.get('OPTIND') ?? '1').split('.').map(Number) as [number, number | undefined];
   const word = words[index - 1];
   variables.unset('OPTARG');
+
   const end = (): number => {
     variables.set(name, '?');
     return 1;
@@ -17,6 +18,7 @@ export const getopts = syncCommand(({ args, shell, err }) => {
     variables.set('OPTIND', String(index + 1));
     return end();
   }
+
   const place = at ?? 1;
   const letter = word[place] as string;
   const found = optstring.replace(/^:/, '').indexOf(letter);
@@ -30,11 +32,13 @@ export const getopts = syncCommand(({ args, shell, err }) => {
     variables.set(name, '?');
     return 0;
   }
+
   if (optstring.replace(/^:/, '')[found + 1] !== ':') {
     forward(last ? 1 : 0);
     variables.set(name, letter);
     return 0;
   }
+
   const value = last ? words[index] : word.slice(place + 1);
   forward(last ? 2 : 1);
   if (value === undefined) {
@@ -42,6 +46,7 @@ export const getopts = syncCommand(({ args, shell, err }) => {
     variables.set(name, optstring.startsWith(':') ? ':' : '?');
     return 0;
   }
+
   variables.set('OPTARG', value);
   variables.set(name, letter);
   return 0;

@@ -40,10 +40,12 @@ function describeCommand(
   if (alias !== undefined)
     return { kind: 'alias', text: `${name} is aliased to \`${alias}'`, short: `alias ${name}='${alias}'` };
   if (keywords.includes(name)) return { kind: 'keyword', text: `${name} is a shell keyword`, short: name };
+
   const definition = shell.functions.get(name);
   if (definition)
     return { kind: 'function', text: `${name} is a function\n${formatShellFunction(name, definition)}`, short: name };
   if (shell.builtin(name)) return { kind: 'builtin', text: `${name} is a shell builtin`, short: name };
+
   const path = findProgramPath(shell, name);
   return path === undefined ? undefined : { kind: 'file', text: `${name} is ${path}`, short: path };
 }
@@ -103,14 +105,17 @@ export const command: ShellCommand = function* (call) {
 export const exec: ShellCommand = function* (call) {
   const { rest } = parseShortOptions(call.args, 'cl', 'a');
   if (rest.length === 0) return 0;
+
   const [name = '', ...args] = rest;
   const found = findProgram(call.shell, name);
   if (typeof found === 'function') throw new ShellExit(yield* found(deriveCall(call, { name, args })));
+
   const status = reportBuiltinError(
     call,
     found.status === 127 && !name.includes('/') ? `${name}: not found` : found.problem,
     found.status,
   );
+
   // An interactive shell survives a failed exec.
   if (!call.shell.interactive) throw new ShellExit(status);
   return status;
@@ -151,17 +156,20 @@ export const complete = syncCommand((call) => {
     for (const name of rest) known.delete(name);
     return 0;
   }
+
   if (!flags.has('p') && args.length > 0) {
     const text = args.slice(0, args.length - rest.length);
     for (const name of rest) known.set(name, ['complete', ...text.map(quote), name].join(' '));
     return 0;
   }
+
   let status = 0;
   for (const name of rest.length > 0 ? rest : [...known.keys()]) {
     const text = known.get(name);
     if (text === undefined) status = reportBuiltinError(call, `${name}: no completion specification`);
     else out.push(`${text}\n`);
   }
+
   return status;
 });
 

@@ -103,10 +103,12 @@ export const wait: ShellCommand = function* (call) {
   const { shell } = call;
   const { flags, rest, unknown } = parseShortOptions(call.args, 'fn', 'p');
   if (unknown !== undefined) return reportBuiltinUsageError(call, `-${unknown}: invalid option`);
+
   const name = flags.get('p');
   if (name === '') return reportBuiltinUsageError(call, '-p: option requires an argument');
   if (name !== undefined && !/^[A-Za-z_]\w*$/.test(name))
     return reportBuiltinError(call, `\`${name}': not a valid identifier`);
+
   // A trapped signal interrupts the wait.
   const until = (isOver: () => boolean): StreamWait => ({
     for: 'stream',
@@ -130,10 +132,13 @@ export const wait: ShellCommand = function* (call) {
       if (name !== undefined) shell.variables.set(name, String(found.pid));
     }
   }
+
   if (jobs.length === 0) return status;
   yield until(() => (isFirst ? jobs.some(isDone) : jobs.every(isDone)));
+
   const signalStatus = interrupted();
   if (signalStatus) return signalStatus;
+
   const done = isFirst ? jobs.filter(isDone).slice(0, 1) : jobs;
   const [firstStatus = 0] = done.map((job) => reapJob(call, job));
   if (isFirst && name !== undefined) shell.variables.set(name, String(done[0]?.pid));
@@ -214,14 +219,17 @@ function signalTarget(call: CommandCall, target: string, signal: string): string
 export const kill = syncCommand((call) => {
   const { args } = call;
   if (args[0] === '-l' || args[0] === '-L') return listSignals(call);
+
   const request = parseKillArgs(call);
   if (typeof request === 'number') return request;
+
   const { signal, targets } = request;
   let status = 0;
   for (const target of targets) {
     const problem = signalTarget(call, target, signal);
     if (problem) status = reportBuiltinError(call, problem);
   }
+
   return status;
 });
 
@@ -236,6 +244,7 @@ export const fg: ShellCommand = function* (call) {
   const { shell, out } = call;
   const job = resolveControlledJob(call);
   if (typeof job === 'number') return job;
+
   out.push(`${job.text}\n`);
   for (const task of [job.task, ...(job.group ?? [])]) Object.assign(task, { isStopped: false, background: false });
   yield { for: 'tasks', tasks: [job.task] };

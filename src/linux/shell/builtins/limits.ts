@@ -13,6 +13,7 @@ const symbolic = (mask: number): string =>
 export const umask = syncCommand((call) => {
   const { flags, rest, unknown } = parseShortOptions(call.args, 'pS');
   if (unknown !== undefined) return reportBuiltinUsageError(call, `-${unknown}: invalid option`);
+
   const [given] = rest;
   if (given === undefined) {
     call.out.push(
@@ -20,13 +21,16 @@ export const umask = syncCommand((call) => {
     );
     return 0;
   }
+
   if (/^\d/.test(given)) {
     if (!/^[0-7]{1,4}$/.test(given)) return reportBuiltinError(call, `${given}: octal number out of range`);
     call.shell.umask = Number.parseInt(given, 8) & 0o777;
     return 0;
   }
+
   const allowed = parseFileMode(given, ~call.shell.umask & 0o777, false, 0);
   if (allowed === undefined) return reportBuiltinError(call, `\`${given[0]}': invalid symbolic mode operator`);
+
   call.shell.umask = ~allowed & 0o777;
   return 0;
 });
@@ -62,6 +66,7 @@ const limits: readonly Limit[] = [
 export const ulimit = syncCommand((call) => {
   const { flags, rest, unknown } = parseShortOptions(call.args, `aHS${limits.map(({ letter }) => letter).join('')}`);
   if (unknown !== undefined) return reportBuiltinUsageError(call, `-${unknown}: invalid option`);
+
   const limitValue = ({ letter, value }: Limit): string => (letter === 'n' && flags.has('H') ? '1048576' : value);
   if (flags.has('a')) {
     for (const limit of limits)
@@ -70,9 +75,11 @@ export const ulimit = syncCommand((call) => {
       );
     return 0;
   }
+
   const requested = limits.filter(({ letter }) => flags.has(letter));
   if (rest[0] !== undefined)
     return /^(?:\d+|unlimited|hard|soft)$/.test(rest[0]) ? 0 : reportBuiltinError(call, `${rest[0]}: invalid number`);
+
   for (const limit of requested.length > 0 ? requested : limits.filter(({ letter }) => letter === 'f'))
     call.out.push(`${limitValue(limit)}\n`);
   return 0;

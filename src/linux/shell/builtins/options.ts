@@ -62,6 +62,7 @@ export const shopt = syncCommand((call) => {
   const { args, shell, out } = call;
   const { flags, rest, unknown } = parseShortOptions(args, 'sqpuo');
   if (unknown !== undefined) return reportBuiltinUsageError(call, `-${unknown}: invalid option`);
+
   const known = flags.has('o') ? setOptionNames : shoptNames;
   const turned = flags.has('s') ? true : flags.has('u') ? false : undefined;
   const show = (name: string): string => {
@@ -74,6 +75,7 @@ export const shopt = syncCommand((call) => {
       if (!flags.has('q') && (turned === undefined || isShellOptionOn(shell, name) === turned)) out.push(show(name));
     return 0;
   }
+
   let status = 0;
   for (const name of rest) {
     if (!known.includes(name))
@@ -84,5 +86,6 @@ export const shopt = syncCommand((call) => {
       if (!flags.has('q')) out.push(show(name));
     }
   }
+
   return status;
 });

@@ -19,6 +19,7 @@ export const echo: ShellCommand = function* ({ name, args, out, shell }) {
       else backslashes = letter === 'e';
     }
   }
+
   const text = args.slice(i).join(' ');
   const shown = backslashes ? expandEscapes(text, isDash ? /^0?[0-7]{1,3}/ : /^0[0-7]{1,3}/) : { text, stop: false };
   yield* write(out, shown.text + (newline && !shown.stop ? '\n' : ''));
@@ -133,6 +134,7 @@ function applyFormat(
       if (time !== undefined) return formatTime(time);
       if (kind === undefined) return '';
       if (kind === '%') return '%';
+
       const given = readAmount(width ?? '0');
       const implied = /\.(?=[a-zA-Z])/.test(whole) ? 0 : undefined;
       const digits = precision === undefined ? implied : readAmount(precision);
@@ -161,6 +163,7 @@ export const printf: ShellCommand = function* (call) {
   const variable = args[0] === '-v' ? args[1] : undefined;
   const [format, ...words] = (variable === undefined ? args : args.slice(2)).filter((arg, i) => i > 0 || arg !== '--');
   if (format === undefined) return reportBuiltinUsageError(call, '');
+
   words.reverse();
   const formatError = findFormatError(format);
   const shape = expandEscapes(format.slice(0, formatError?.at)).text;
@@ -171,6 +174,7 @@ export const printf: ShellCommand = function* (call) {
     text += part.text;
     if (words.length === 0 || !part.used || part.stop || formatError) break;
   }
+
   if (variable !== undefined) shell.variables.set(variable, text);
   else yield* write(out, text);
   if (formatError) problems.push(formatError.problem);

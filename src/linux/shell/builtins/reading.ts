@@ -49,14 +49,19 @@ export const read: ShellCommand = function* (call) {
   const { shell } = call;
   const { flags, rest, unknown } = parseShortOptions(call.args, 'rse', 'dpantiuN');
   if (unknown !== undefined) return reportBuiltinUsageError(call, `-${unknown}: invalid option`);
+
   const wrong = rest.find((name) => !/^[A-Za-z_]\w*(\[.*\])?$/.test(name));
   if (wrong !== undefined) return reportBuiltinError(call, `\`${wrong}': not a valid identifier`);
+
   const source = sourceOf(call, flags.get('u'));
   if (!source) return reportBuiltinError(call, `${flags.get('u')}: invalid file descriptor: Bad file descriptor`);
+
   const prompt = flags.get('p');
   if (prompt !== undefined && source.terminal) shell.standard.err.push(prompt);
+
   const count = flags.get('n') ?? flags.get('N');
   source.isSilent = flags.has('s');
+
   let typed =
     count === undefined
       ? yield* readLine(source, flags.get('d') === '' ? '\0' : (flags.get('d') ?? '\n'))
@@ -65,6 +70,7 @@ export const read: ShellCommand = function* (call) {
     const more = yield* readLine(source);
     typed = { line: typed.line.slice(0, -1) + (more?.line ?? ''), ended: more?.ended ?? false };
   }
+
   source.isSilent = false;
   const line = flags.has('r') ? (typed?.line ?? '') : (typed?.line ?? '').replace(/\\(.)/g, '$1');
   const list = flags.get('a');
@@ -84,6 +90,7 @@ export const read: ShellCommand = function* (call) {
       shell.variables.set(name, words[i] ?? '');
     });
   }
+
   return typed?.ended ? 0 : 1;
 };
 
@@ -105,6 +112,7 @@ export const mapfile: ShellCommand = function* (call) {
   const lines: string[] = [];
   for (let typed = yield* readLine(input); typed; typed = yield* readLine(input))
     lines.push(flags.has('t') || !typed.ended ? typed.line : `${typed.line}\n`);
+
   const from = Number(evaluateArithmetic(flags.get('s') || '0', arithmeticVariablesOf(shell)));
   const count = Number(flags.get('n') || 0) || lines.length;
   shell.variables.set(name, lines.slice(from, from + count));

@@ -78,10 +78,13 @@ function toFloat([value = 0]: PyArguments): PyValue {
 function range(args: PyArguments): PyValue {
   const wrong = args.find((each) => typeof each !== 'bigint');
   if (wrong !== undefined) raise('TypeError', `'${typeName(wrong)}' object cannot be interpreted as an integer`);
+
   const [from = 0, to = 0, step = 1] = args.length === 1 ? [0, Number(args[0])] : args.map(Number);
   if (step === 0) raise('ValueError', 'range() arg 3 must not be zero');
+
   const length = Math.max(0, Math.ceil((to - from) / step));
   if (length <= 100_000) return Array.from({ length }, (_, i) => BigInt(from + i * step));
+
   let next = 0;
   // biome-ignore lint/correctness/useYield: implements a generator interface, but never waits
   return new PyIterator(function* () {
@@ -254,6 +257,7 @@ function createTypes(): Map<string, PyValue> {
   define('str', function* ([value = '', encoding]) {
     return encoding === undefined ? yield* toText(value) : textOf(value);
   });
+
   const typeOf: PySyncCall = ([value = null]) =>
     value instanceof PyInstance ? value.type : (types.get(typeName(value)) ?? define(typeName(value)));
   define('type', nativeFunction('type', typeOf).call);

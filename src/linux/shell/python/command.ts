@@ -96,6 +96,7 @@ export function* runPython(call: CommandCall, installation: PythonInstallation):
     call.out.push(`Python ${installation.version}\n`);
     return 0;
   }
+
   if (first === '-c') return yield* runSource(start([first, ...rest]), { text: second, name: '<string>' });
   if (first === '-m' && second === 'json.tool')
     return yield* runSource(start([second, ...rest]), { text: jsonToolSource, name: '<json.tool>' });
@@ -104,6 +105,7 @@ export function* runPython(call: CommandCall, installation: PythonInstallation):
     if (/^(http\.server|venv|pip|pdb|unittest|base64|py_compile)$/.test(second)) start([]).reportGap(`-m ${second}`);
     return 1;
   }
+
   if (first === '' || first === '-')
     return yield* runSource(start([first, ...words.slice(1)]), { text: yield* readAll(call.input), name: '<stdin>' });
   const name = call.shell.resolve(first);
@@ -117,5 +119,6 @@ export function* runPython(call: CommandCall, installation: PythonInstallation):
     );
     return 2;
   }
+
   return yield* runSource(start(words), { text, name });
 }

@@ -110,15 +110,18 @@ export class ExpressionParser {
       const body = [{ t: 'return' as const, line: this.token.line, value: this.expression() }];
       return { t: 'lambda', definition: { name: '<lambda>', parameters, body, isGenerator: false } };
     }
+
     if (this.take('*')) return { t: 'starred', value: this.binary(0) };
     if (this.take('yield')) {
       if (this.is('from')) throw new PythonSyntaxError('yield from', this.token.line, true);
       this.hasYield = true;
       return { t: 'yield', value: this.ends('newline') ? none : this.tuple() };
     }
+
     const yes = this.logical('or');
     if (yes.t === 'name' && this.take(':=')) return { t: 'named', name: yes.name, value: this.expression() };
     if (!this.take('if')) return yes;
+
     const test = this.logical('or');
     this.need('else');
     return { t: 'conditional', test, yes, no: this.expression() };
@@ -221,6 +224,7 @@ export class ExpressionParser {
   private atom(): PyExpression {
     const { token } = this;
     if (this.is(...keywords)) throw this.syntaxError();
+
     this.at++;
     if (token.type === 'number') return { t: 'constant', value: token.value };
     if (token.type === 'string') return this.strings(token);
@@ -229,12 +233,14 @@ export class ExpressionParser {
       const value = getOwn(words, token.text);
       return value === undefined ? { t: 'name', name: token.text } : { t: 'constant', value };
     }
+
     if (token.type === 'op' && token.text === '...') return none;
     if (token.type === 'op' && isBracket(token.text)) {
       const enclosed = this.enclosed(token.text);
       this.need(brackets[token.text].end);
       return enclosed;
     }
+
     this.at--;
     throw this.syntaxError();
   }

@@ -86,10 +86,12 @@ export function openFile(process: PythonProcess, path: PyValue, mode: string): P
   if (path === 0n || name === '/dev/stdin') return createReader(call.input, mode.includes('b'));
   if (name === '/dev/stdout' || name === '/dev/stderr')
     return createWriter((text) => process.print(text, name === '/dev/stdout' ? 'stdout' : 'stderr'));
+
   if (mode.includes('+')) {
     process.reportGap(`open mode '${mode}'`);
     raise('ValueError', `invalid mode: '${mode}'`);
   }
+
   if (!/[wax]/.test(mode))
     return createReader(new TextSource(withOsErrors(path, () => call.shell.readFile(name))), mode.includes('b'));
   const absolute = process.resolve(name);
@@ -105,5 +107,6 @@ export function openFile(process: PythonProcess, path: PyValue, mode: string): P
       return mode.includes('a') && files.stat(absolute) ? files.read(absolute) : '';
     }),
   );
+
   return createWriter(append);
 }

@@ -64,6 +64,7 @@ export function repr(value: PyValue): string {
     const text = `{${[...value].map(([key, each]) => `${repr(key)}: ${repr(each)}`).join(', ')}}`;
     return value.className === 'dict' ? text : `${value.className}(${text})`;
   }
+
   if (value instanceof PyInstance && isException(value))
     return `${typeName(value)}(${joinItems(itemsOf(value.fields.get('args') ?? []))})`;
   return str(value);
@@ -88,6 +89,7 @@ export function str(value: PyValue): string {
   if (value instanceof PyIterator) return `<generator object at ${address}>`;
   if (value instanceof PyClass) return `<class '${value.name}'>`;
   if (value instanceof PyModule) return `<module '${value.name}'>`;
+
   return repr(value);
 }
 
@@ -102,10 +104,12 @@ function formatMagnitude(value: bigint | number | boolean, type: string, precisi
     const digits = BigInt(value).toString(radix).replace('-', '');
     return type === 'X' ? digits.toUpperCase() : digits;
   }
+
   if (type === 'f') return formatFixed(size, precision ?? 6);
   if (type === '%') return `${formatFixed(size * 100, precision ?? 6)}%`;
   if (type === 'e') return padExponent(size.toExponential(Math.min(precision ?? 6, 60)));
   if (type === 'g' || precision !== undefined) return String(Number(size.toPrecision(Math.min(precision || 6, 60))));
+
   return str(typeof value === 'boolean' ? BigInt(value) : value).replace('-', '');
 }
 
@@ -114,6 +118,7 @@ export function applyFormatSpec(value: PyValue, spec: string): string {
   if (spec === '') return str(value);
   const match = /^(?:(.)?([<>^]))?([-+ ])?(0)?(\d+)?([,_])?(?:\.(\d+))?([bdefgosxX%])?$/u.exec(spec);
   if (!match) return raise('ValueError', `Invalid format specifier '${spec}' for object of type '${typeName(value)}'`);
+
   const [, fill = ' ', align, sign = '-', zero, width = '0', separator, digits, type = ''] = match;
   const precision = digits === undefined ? undefined : Number(digits);
   let prefix = '';
@@ -126,8 +131,10 @@ export function applyFormatSpec(value: PyValue, spec: string): string {
     raise('TypeError', `unsupported format string passed to ${typeName(value)}.__format__`);
   else if (type !== '' && type !== 's') raise('ValueError', `Unknown format code '${type}' for object of type 'str'`);
   else text = value.slice(0, precision);
+
   const padding = checkLength(Math.max(0, Number(width) - lengthOfText(prefix + text)));
   if (zero && !align) return prefix + '0'.repeat(padding) + text;
+
   const side = align ?? (typeof value === 'string' ? '<' : '>');
   const left = side === '^' ? Math.floor(padding / 2) : side === '>' ? padding : 0;
   return fill.repeat(left) + prefix + text + fill.repeat(padding - left);
@@ -160,8 +167,10 @@ export function formatPercent(template: string, value: PyValue): string {
     const next = key !== undefined && value instanceof PyDict ? value.get(key) : values.shift();
     if (next === undefined)
       return key ? raise('KeyError', key) : raise('TypeError', 'not enough arguments for format string');
+
     const align = flags.includes('-') ? '<' : flags.includes('0') ? '' : '>';
     if ('sr'.includes(type)) return applyFormatSpec(applyConversion(next, type), (align || '>') + size);
+
     const isInteger = 'dioxX'.includes(type);
     const number = isInteger && typeof next !== 'bigint' ? BigInt(Math.trunc(toNumber(next))) : next;
     return applyFormatSpec(number, align + flags.replace('-', '') + size + type.replace('i', 'd'));

@@ -45,8 +45,10 @@ function bindArguments(
     named.delete(parameter);
     scope.set(parameter, value);
   }
+
   const [unexpected] = named.keys();
   if (unexpected !== undefined) raise('TypeError', `${name}() got an unexpected keyword argument '${unexpected}'`);
+
   const taken = call.args.length - args.length;
   const given = call.args.length;
   if (given > taken)
@@ -172,6 +174,7 @@ export class PythonInterpreter extends PythonEvaluator {
     const members = new PyScope(cell);
     this.classBodies.add(members);
     yield* this.block(body, members);
+
     const type = new PyClass(name, parent instanceof PyClass ? parent : undefined, members.variables);
     cell.set('__class__', type);
     scope.set(name, type);

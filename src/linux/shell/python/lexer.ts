@@ -92,12 +92,16 @@ function readToken(text: string, line: number): { token: PythonToken; length: nu
   if (text.startsWith('\n')) return { token: { type: 'newline', line }, length: 1 };
   const string = readString(text, line);
   if (string) return string;
+
   const [word] = /^[\p{L}_][\p{L}\p{N}_]*/u.exec(text) ?? [];
   if (word) return { token: { type: 'name', text: word, line }, length: word.length };
+
   const [digits] = /^(?:0[xXoObB][\da-fA-F_]+|(?:\d[\d_]*\.?[\d_]*|\.\d[\d_]*)(?:[eE][-+]?\d+)?)/.exec(text) ?? [];
   if (digits) return { token: { type: 'number', value: parseNumber(digits), line }, length: digits.length };
+
   const [operator] = operators.exec(text) ?? [];
   if (operator) return { token: { type: 'op', text: operator, line }, length: operator.length };
+
   throw new PythonSyntaxError('invalid syntax', line);
 }
 

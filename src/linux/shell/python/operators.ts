@@ -214,5 +214,6 @@ export function getSlice(of: PyValue, [from = null, to = null, stride = null]: r
   const length = Math.max(0, Math.ceil((end - start) / step));
   const slice = Array.from({ length }, (_, i) => items[start + i * step] ?? null);
   if (typeof of === 'string') return slice.join('');
+
   return of instanceof PyBytes ? new PyBytes(slice.join('')) : of instanceof PyTuple ? new PyTuple(slice) : slice;
 }

@@ -17,8 +17,10 @@ class Parser extends ExpressionParser {
   private block(): PyStatement[] {
     this.need(':');
     if (this.token.type !== 'newline') return this.line();
+
     this.at++;
     if (!this.ends('indent')) throw this.syntaxError('expected an indented block');
+
     this.at++;
     const all: PyStatement[] = [];
     while (!this.ends('dedent', 'end')) all.push(...this.statement());
@@ -44,6 +46,7 @@ class Parser extends ExpressionParser {
       this.need('in');
       return [{ t: 'for', line, target, iterable: this.tuple(), body: this.block(), otherwise: this.elseBlock() }];
     }
+
     if (this.is('def', '@')) return [this.definition()];
     if (this.take('class')) {
       const name = this.name();
@@ -51,11 +54,14 @@ class Parser extends ExpressionParser {
       this.take(')');
       return [{ t: 'class', line, name, base, body: this.block() }];
     }
+
     if (this.take('try')) return [this.tryStatement(line)];
     if (this.take('with')) return [this.withItems(line)];
+
     const next = this.tokens[this.at + 1];
     if (this.is('async', 'match') && next?.type === 'name' && !/^(if|and|or|is|in|not)$/.test(next.text))
       throw new PythonSyntaxError(this.name(), line, true);
+
     return this.line();
   }
 
@@ -89,16 +95,21 @@ class Parser extends ExpressionParser {
       decorators.push(this.expression());
       this.at++;
     }
+
     const { line } = this.token;
     if (this.is('class')) throw new PythonSyntaxError('a class decorator', line, true);
+
     this.need('def');
     const name = this.name();
     this.need('(');
+
     const parameters = this.parameters(')');
     this.need(')');
     if (this.take('->')) this.expression();
+
     const outer = this.hasYield;
     this.hasYield = false;
+
     const definition = { name, parameters, body: this.block(), isGenerator: this.hasYield };
     this.hasYield = outer;
     return { t: 'def', line, definition, decorators };
@@ -137,8 +148,10 @@ class Parser extends ExpressionParser {
       if (this.take('from')) this.expression();
       return [{ t: 'raise', line, value }];
     }
+
     if (this.take('import')) return this.imports(line);
     if (this.take('from')) return this.importsFrom(line);
+
     return [this.assignment(line)];
   }
 
@@ -187,6 +200,7 @@ class Parser extends ExpressionParser {
       this.at++;
       return { t: 'augmented', line, target: first, operator: token.text.slice(0, -1), value: this.tuple() };
     }
+
     if (this.take(':') && this.expression() && !this.is('=')) return { t: 'pass', line };
     const targets: PyExpression[] = [];
     let value = first;

@@ -235,6 +235,7 @@ export function typeName(value: PyValue): string {
   if (value instanceof PyClass) return 'type';
   if (value instanceof PyModule) return 'module';
   if (Array.isArray(value)) return 'list';
+
   return { bigint: 'int', number: 'float', string: 'str', boolean: 'bool' }[typeof value as 'bigint'];
 }
 

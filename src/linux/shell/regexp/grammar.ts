@@ -114,6 +114,7 @@ class PosixRegexParser {
   private atom(isFirst: boolean): RegexNode | undefined {
     const { text, grammar } = this;
     if (this.accept('(')) return this.group();
+
     const char = String.fromCodePoint(text.codePointAt(this.at) as number);
     if (isFirst && (char === '*' || (grammar.extended && '+?'.includes(char)))) {
       this.at += 1;
@@ -121,6 +122,7 @@ class PosixRegexParser {
       if (grammar.orphan === 'wrong') throw new PatternError('Invalid preceding regular expression');
       return undefined;
     }
+
     this.at += char.length;
     if (char === '.') return any;
     if (char === '[') return this.set();
@@ -128,6 +130,7 @@ class PosixRegexParser {
     if (char === '^' && (grammar.extended || isFirst)) return { type: 'edge', of: '^' };
     if (char === '$' && (grammar.extended || this.at === text.length || this.isNext(')') || this.isNext('|')))
       return { type: 'edge', of: '$' };
+
     return literalNode(char);
   }
 
@@ -135,8 +138,10 @@ class PosixRegexParser {
     this.groups += 1;
     const number = this.groups;
     this.open += 1;
+
     const body = this.choice();
     if (!this.accept(')')) throw new PatternError('Unmatched ( or \\(');
+
     this.open -= 1;
     this.closed.add(number);
     return { type: 'group', number, body };
@@ -182,9 +187,11 @@ class PosixRegexParser {
       this.at += 1;
       return [0, Number.POSITIVE_INFINITY];
     }
+
     if (this.accept('+')) return [1, Number.POSITIVE_INFINITY];
     if (this.accept('?')) return [0, 1];
     if (!this.isNext('{')) return undefined;
+
     const { extended } = this.grammar;
     const found = (extended ? /^\{(\d*)(,?)(\d*)\}/ : /^\\\{(\d*)(,?)(\d*)\\\}/).exec(
       this.text.slice(this.at, this.at + 24),
@@ -193,12 +200,14 @@ class PosixRegexParser {
       if (extended) return undefined;
       throw new PatternError(this.text.includes('\\}', this.at) ? 'Invalid content of \\{\\}' : 'Unmatched \\{');
     }
+
     this.at += found[0].length;
     const least = Number(found[1] || 0);
     const most = found[2] === '' ? least : found[3] === '' ? Number.POSITIVE_INFINITY : Number(found[3]);
     if (most < least) throw new PatternError('Invalid content of \\{\\}');
     if (least > maxRepeatCount || (most > maxRepeatCount && most !== Number.POSITIVE_INFINITY))
       throw new PatternError('Regular expression too big');
+
     return [least, most];
   }
 }

@@ -100,12 +100,14 @@ export class PerlRegexParser {
   private atom(): RegexNode | undefined {
     const char = String.fromCodePoint(codePointOf(this.text.slice(this.at)));
     if (char === '(') return this.group();
+
     this.at += char.length;
     if (char === '[') return this.set();
     if (char === '.') return this.dotAll ? set([], true) : set([[10, 10]], true);
     if (char === '^') return edge('^');
     if (char === '$') return edge('$');
     if ('*+?'.includes(char)) throw new PatternError('quantifier does not follow a repeatable item');
+
     return char === '\\' ? this.escaped() : literalNode(char);
   }
 
@@ -116,6 +118,7 @@ export class PerlRegexParser {
       if (flags[1]?.includes('s')) this.dotAll = true;
       return flags[2] === ')' ? undefined : this.closed(this.choice());
     }
+
     const lookaround = this.take(/\(\?(<?)([=!])/y);
     if (lookaround)
       return {
@@ -124,10 +127,12 @@ export class PerlRegexParser {
         negated: lookaround[2] === '!',
         body: this.closed(this.choice()),
       };
+
     if (this.take(/\(\?[:>]/y)) return this.closed(this.choice());
     const name = this.take(/\(\?(?:P?<|')(\w+)[>']/y)?.[1];
     if (name === undefined) this.at += 1;
     this.groups += 1;
+
     const number = this.groups;
     if (name !== undefined) this.names.set(name, number);
     return { type: 'group', number, body: this.closed(this.choice()) };
@@ -146,16 +151,20 @@ export class PerlRegexParser {
   private escaped(): RegexNode {
     const coded = this.coded();
     if (coded !== undefined) return literalNode(coded);
+
     const char = this.text[this.at];
     if (char === undefined) throw new PatternError('\\ at end of pattern');
+
     this.at += 1;
     if (/[1-9]/.test(char)) return { type: 'again', number: Number(char) };
+
     const known = shorthands[char.toLowerCase()];
     if (known) return { ...known, negated: char !== char.toLowerCase() };
     if (char === 'Q') {
       const quoted = this.take(/((?:(?!\\E)[\s\S])*)(?:\\E)?/y)?.[1] ?? '';
       return { type: 'sequence', parts: [...quoted].map(literalNode) };
     }
+
     return edges[char] ?? literalNode(controls[char] ?? char);
   }
 
@@ -188,12 +197,16 @@ export class PerlRegexParser {
     const char = String.fromCodePoint(codePointOf(this.text.slice(this.at)));
     this.at += char.length;
     if (char !== '\\') return codePointOf(char);
+
     const coded = this.coded();
     if (coded !== undefined) return codePointOf(coded);
+
     const next = this.text[this.at] ?? '\\';
     this.at += 1;
+
     const known = shorthands[next.toLowerCase()];
     if (!known) return codePointOf(next === 'b' ? '\b' : (controls[next] ?? next));
+
     ranges.push(...(next === next.toLowerCase() ? known.ranges : complementRanges(known.ranges)));
     return undefined;
   }
@@ -201,6 +214,7 @@ export class PerlRegexParser {
   private repeated(tree: RegexNode): RegexNode {
     const found = this.take(/(?:[*+?]|\{(\d+)(,?)(\d*)\})/y);
     if (!found) return tree;
+
     const [sign, from, comma, to] = found;
     const least = from === undefined ? Number(sign === '+') : Number(from);
     const readUpperBound = (): number => {

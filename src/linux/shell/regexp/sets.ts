@@ -63,6 +63,7 @@ export function parseBracketExpression(
   let at = from;
   const negated = text[at] === '^';
   if (negated) at += 1;
+
   const unclosed = (): BracketExpressionError =>
     new BracketExpressionError(
       /^\^?$/.test(text.slice(from)) ? 'Invalid regular expression' : 'Unmatched [, [^, [:, [., or [=',
@@ -73,11 +74,13 @@ export function parseBracketExpression(
       at += special[0].length;
       return codePointOf(special[2]);
     }
+
     const next = escapes && text[at] === '\\' ? text[at + 1] : undefined;
     const escaped =
       next === undefined ? undefined : (controls[next] ?? (escapes === 'all' ? codePointOf(next) : undefined));
     const char = text.codePointAt(at);
     if (char === undefined) throw unclosed();
+
     at += escaped !== undefined || char > 0xffff ? 2 : 1;
     return escaped ?? char;
   };
@@ -101,6 +104,7 @@ export function parseBracketExpression(
     if (high < low) throw new BracketExpressionError('Invalid range end');
     ranges.push([low, high]);
   }
+
   return { ranges, negated, end: at + 1 };
 }
 

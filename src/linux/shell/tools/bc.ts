@@ -55,9 +55,11 @@ class Calculator {
       }
       this.tokens.push(found[0].trimStart());
     }
+
     const assigns = /^[a-z]\w*$/.test(this.tokens[0] ?? '') && /^[-+*/%^]?=$/.test(this.tokens[1] ?? '');
     const value = this.assignment();
     if (this.at < this.tokens.length) throw new BcError('syntax error');
+
     return assigns ? undefined : formatDecimal(value);
   }
 
@@ -72,6 +74,7 @@ class Calculator {
     const name = this.tokens[this.at] ?? '';
     const sign = this.tokens[this.at + 1] ?? '';
     if (!/^[a-z]\w*$/.test(name) || !/^[-+*/%^]?=$/.test(sign)) return this.comparison();
+
     this.at += 2;
     const right = this.assignment();
     const value =
@@ -114,23 +117,27 @@ class Calculator {
       const { value, scale } = this.primary();
       return { value: -value, scale };
     }
+
     if (this.take('(')) {
       const value = this.assignment();
       if (!this.take(')')) throw new BcError('syntax error');
       return value;
     }
+
     const word = this.tokens[this.at++];
     if (word === undefined) throw new BcError('syntax error');
     if (/^[\d.]/.test(word)) {
       const [whole = '', fraction = ''] = word.split('.');
       return { value: BigInt(`${whole}${fraction}` || '0'), scale: fraction.length };
     }
+
     if (word === 'scale') return { value: BigInt(this.scale), scale: 0 };
     if (word === 'sqrt' && this.take('(')) {
       const of = this.assignment();
       if (!this.take(')')) throw new BcError('syntax error');
       return this.root(of);
     }
+
     if (!/^[a-z]/.test(word)) throw new BcError('syntax error');
     return this.variables.get(word) ?? { value: 0n, scale: 0 };
   }

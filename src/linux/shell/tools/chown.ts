@@ -8,8 +8,10 @@ export const chown = defineSyncTool(['R|recursive', 'v|verbose', 'f|silent', 'h|
   const [ownerSpec, ...words] = options.words;
   if (ownerSpec === undefined) return reportMissingOperand(call);
   if (words.length === 0) return reportMissingOperand(call, ownerSpec);
+
   const group = call.name === 'chgrp';
   const { files } = call.shell.machine;
+
   // Resolves a numeric ID to a user or group name if one exists.
   const named = (path: '/etc/passwd' | '/etc/group', word = ''): string | undefined =>
     (/^\d+$/.test(word) && accountNameOf(files, path, Number(word))) || word || undefined;
@@ -17,6 +19,7 @@ export const chown = defineSyncTool(['R|recursive', 'v|verbose', 'f|silent', 'h|
   if (user && !accountExists(files, '/etc/passwd', user)) return printToolError(call, `invalid user: ‘${ownerSpec}’`);
   if (groupName && !accountExists(files, '/etc/group', groupName))
     return printToolError(call, `invalid group: ‘${ownerSpec}’`);
+
   const owner = named('/etc/passwd', user);
   const ownGroup = named('/etc/group', groupName);
   let status = 0;
@@ -34,5 +37,6 @@ export const chown = defineSyncTool(['R|recursive', 'v|verbose', 'f|silent', 'h|
         )
           status = 1;
   }
+
   return status;
 });

@@ -87,6 +87,7 @@ export const column = defineTool(
       ),
     );
     if (all.length < options.words.length) return 1;
+
     const lines = all
       .flatMap(({ text }) => splitIntoLines(text))
       .filter((line) => options.has('L') || line.trim() !== '');
@@ -95,6 +96,7 @@ export const column = defineTool(
       yield* write(call.out, formatColumns(lines, Number(options.value('c') ?? 80), options.has('x')));
       return 0;
     }
+
     const mark = options.value('s');
     const limit = Number(options.value('l') ?? 0);
     const cut = (line: string): string[] => {
@@ -113,6 +115,7 @@ export const column = defineTool(
       yield* write(call.out, formatJsonTable(rows, names, options.value('n') ?? 'table'));
       return 0;
     }
+
     if (names.length > 0 && !options.has('d')) rows.unshift(names);
     yield* write(call.out, formatTable(rows, names, options));
     return 0;

@@ -51,6 +51,7 @@ export const cut = defineTool(
         call,
         lists.length > 1 ? 'only one list may be specified' : 'you must specify a list of bytes, characters, or fields',
       );
+
     if (!isFields && (options.has('d') || options.has('s')))
       return reportUsageError(
         call,
@@ -58,10 +59,13 @@ export const cut = defineTool(
           ? 'an input delimiter may be specified only when operating on fields'
           : 'suppressing non-delimited lines makes sense\n\tonly when operating on fields',
       );
+
     const delimiter = options.value('d') === '' ? '\0' : (options.value('d') ?? '\t');
     if (delimiter.length > 1) return reportUsageError(call, 'the delimiter must be a single character');
+
     const places = parsePositionList(lists[0] as string, isFields);
     if (typeof places === 'string') return reportUsageError(call, places);
+
     const chosen: PositionFilter = options.has('complement') ? (place) => !places(place) : places;
     const kept = (pieces: readonly string[]): string[] => pieces.filter((_, i) => chosen(i + 1));
     const all = yield* readInputFiles(call, options.words);
@@ -77,6 +81,7 @@ export const cut = defineTool(
         else if (!options.has('s')) yield* write(call.out, `${line}${end}`);
       }
     }
+
     return all.length < Math.max(options.words.length, 1) ? 1 : 0;
   },
 );
@@ -144,16 +149,20 @@ function parseSets(options: ToolOptions): [string[], string[]] {
   const [first = '', second] = options.words;
   const from = expandSet(first);
   if (second === undefined) return [from, []];
+
   const to = expandSet(second, from.length);
   if (options.has('d')) return [from, to];
+
   const invalid = [...second.matchAll(/\[:(\w+):\]/g)].some(([, name]) => name !== 'upper' && name !== 'lower');
   if (invalid)
     throw new SetError(
       "when translating, the only character classes that may appear in\nstring2 are 'upper' and 'lower'",
     );
+
   if (/\[:(?:upper|lower):\]/.test(second) && !/\[:(?:upper|lower):\]/.test(first))
     throw new SetError('misaligned [:upper:] and/or [:lower:] construct');
   if (to.length === 0 && !options.has('t')) throw new SetError('when not truncating set1, string2 must be non-empty');
+
   return [options.has('t') ? from.slice(0, to.length) : from, to];
 }
 
@@ -162,6 +171,7 @@ export const tr = defineTool(
   function* (call, options) {
     const [first, second, third] = options.words;
     if (first === undefined) return reportMissingOperand(call);
+
     const isOne = options.has('d') && !options.has('s');
     if (second === undefined && !options.has('d') && !options.has('s'))
       return reportUsageError(call, `missing operand after ‘${first}’\nTwo strings must be given when translating.`);
@@ -170,6 +180,7 @@ export const tr = defineTool(
         call,
         `extra operand ‘${second}’\nOnly one string may be given when deleting without squeezing repeats.`,
       );
+
     if (third !== undefined) return reportExtraOperand(call, third);
     let sets: [string[], string[]];
     try {
@@ -178,6 +189,7 @@ export const tr = defineTool(
       if (error instanceof SetError) return printToolError(call, error.message);
       throw error;
     }
+
     const [from, to] = sets;
     const members = new Map(from.map((char, i) => [char, i]));
     const isIn = (char: string): boolean => members.has(char) !== options.has('c');
@@ -203,6 +215,7 @@ export const tr = defineTool(
       }
       yield* write(call.out, out.join(''));
     }
+
     return 0;
   },
   { inOrder: true },

@@ -33,6 +33,7 @@ export const env: ShellCommand = defineTool(
       words.shift();
       set[word.slice(0, word.indexOf('='))] = word.slice(word.indexOf('=') + 1);
     }
+
     const directory = options.value('C');
     const settings = {
       env: set,
@@ -41,6 +42,7 @@ export const env: ShellCommand = defineTool(
       ...(directory === undefined ? {} : { cwd: call.shell.resolve(directory) }),
     };
     if (words.length > 0) return yield* runChildProgram(call, words, settings);
+
     const all = { ...(options.has('i') ? {} : call.env), ...set };
     for (const name of options.values('u')) delete all[name];
     yield* write(
@@ -49,6 +51,7 @@ export const env: ShellCommand = defineTool(
         .map(([name, value]) => `${name}=${value}\n`)
         .join(''),
     );
+
     return 0;
   },
   { inOrder: true, usageStatus: 125 },
@@ -95,6 +98,7 @@ export const timeout = defineTool(
       if (limit !== undefined) printToolError(call, `invalid time interval ‘${limit}’`);
       return printHelpHint(call, 125);
     }
+
     if (argv.length === 0) return printHelpHint(call, 125);
     const signal = signalName(options.value('s') ?? 'TERM');
     const grace = parseDuration(options.value('k') ?? '0');
@@ -107,6 +111,7 @@ export const timeout = defineTool(
       );
       return printHelpHint(call, 125);
     }
+
     const { tasks } = call.shell;
     const task = tasks.add(new ShellTask(runChildProgram(call, argv, { missing: cannotRun(call) })));
     const send = (name: string): void => {
@@ -114,9 +119,11 @@ export const timeout = defineTool(
       tasks.signal(task, name);
     };
     if (yield* endsWithin(call, task, length)) return task.status as number;
+
     send(signal);
     // The command may handle the signal and take its time to exit.
     if (!(yield* endsWithin(call, task, grace))) send('KILL');
+
     const killed = 128 + signalNumber('KILL');
     return task.status === killed || options.has('preserve-status') ? (task.status as number) : 124;
   },
@@ -210,6 +217,7 @@ export const bash = defineTool(
       yield* write(call.out, 'GNU bash, version 5.2.15(1)-release (x86_64-pc-linux-gnu)\n');
       return 0;
     }
+
     const program = call.name.slice(call.name.lastIndexOf('/') + 1);
     const set = [
       ...optionNames.flatMap(([letter, name]) => (options.has(letter) ? [name] : [])),
@@ -228,6 +236,7 @@ export const bash = defineTool(
         ? printToolError(call, '-c: option requires an argument', 2)
         : yield* execute(text, name, args);
     }
+
     // A single dash ends the options, as in `curl URL | sh -`.
     const words = options.words.slice(options.words[0] === '-' ? 1 : 0);
     const [path, ...args] = words;
@@ -238,10 +247,12 @@ export const bash = defineTool(
       if (found?.directory) return printToolError({ err: call.err, name: path }, `${path}: Is a directory`, 126);
       return yield* execute(call.shell.readFile(path), path, args, path);
     }
+
     if (call.input.terminal) return yield* call.shell.machine.program('bash -i')?.(call) ?? exitSuccessfully();
     // dash and BusyBox read ahead, so their commands do not get the rest of the script.
     if (program === 'bash' && !options.has('n'))
       return yield* runScript(call, undefined, call.name, words, { program, options: [...set, 's'] });
+
     return yield* execute(yield* readAll(call.input), call.name, words);
   },
   { inOrder: true },

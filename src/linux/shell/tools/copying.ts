@@ -71,10 +71,12 @@ function* mayReplace(
   const { files } = call.shell.machine;
   const [source, target] = [from, to].map((path) => files.stat(call.shell.resolve(path)));
   if (!target || target.directory) return true;
+
   // The last of -i, -n and -f wins.
   const mode = options.all.findLast(([name]) => ['i', 'n', 'f'].includes(name))?.[0];
   if (mode === 'n' || (options.has('u') && source && source.at <= target.at)) return false;
   if (mode === 'i' && !(yield* confirm(call, `overwrite '${to}'`))) return false;
+
   if (options.has('b')) files.write(backupOf(call, options, to), files.read(call.shell.resolve(to)));
   return true;
 }
@@ -110,6 +112,7 @@ function copyTree(call: CommandCall, options: ToolOptions, from: string, to: str
   const keeps = options.has('a') || options.has('p');
   const found = files.stat(source, !(options.has('a') || options.has('d') || options.has('P')));
   if (!found) throw new FileError('ENOENT');
+
   const printVerbose = (): void => {
     if (options.has('v')) call.out.push(`'${from}' -> '${to}'\n`);
   };
@@ -119,15 +122,18 @@ function copyTree(call: CommandCall, options: ToolOptions, from: string, to: str
     printVerbose();
     return;
   }
+
   if (!found.directory) {
     copyFile(call, options, source, target, found);
     printVerbose();
     return;
   }
+
   if (!files.stat(target)) {
     files.makeDirectory(target);
     printVerbose();
   }
+
   for (const name of files.names(source) ?? [])
     copyTree(call, options, joinDirectoryAndName(from, name), joinDirectoryAndName(to, name));
   if (keeps) files.touch(target, found.at);
@@ -282,6 +288,7 @@ function* removeTree(call: CommandCall, options: ToolOptions, word: string): She
     for (const name of names) isDone = (yield* removeTree(call, options, joinDirectoryAndName(word, name))) && isDone;
     if (!isDone) return false;
   }
+
   if (asks && !(yield* confirm(call, `remove ${describeFileType(call, path)} '${word}'`))) return true;
   const done = tryFileOperation(
     call,

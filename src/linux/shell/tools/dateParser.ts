@@ -117,8 +117,10 @@ class DateStringParser {
       this.take(/^(\d{4})\/(\d\d?)\/(\d\d?)(?!\d)/) ??
       this.take(/^(\d{4})(\d\d)(\d\d)(?:t(?=\d)|(?!\d))/);
     if (iso) return this.setDate(Number(iso[1]), Number(iso[2]), Number(iso[3]));
+
     const monthFirst = this.take(/^(\d\d?)\/(\d\d?)(?:\/(\d{2,4}))?(?!\d)/);
     if (monthFirst) return this.setDate(this.yearOf(monthFirst[3]), Number(monthFirst[1]), Number(monthFirst[2]));
+
     const dayFirst = this.take(/^(\d\d?)[ -]([a-z]{3,9})\.?(?:[ -](\d{4})(?!:))?(?![\w:])/);
     if (dayFirst?.[2]) {
       const month = indexIn(monthNames, dayFirst[2]);
@@ -126,9 +128,11 @@ class DateStringParser {
       this.rest = `${dayFirst[0]} ${this.rest}`;
       return false;
     }
+
     const named = /^([a-z]{3,9})\.?\s+(\d\d?)(?![\d:])/.exec(this.rest);
     const month = named?.[1] ? indexIn(monthNames, named[1]) : -1;
     if (!named || month < 0) return false;
+
     this.take(/^[a-z]+\.?\s+\d+/);
     // `Dec 23 12:43:04 2027`: the year comes after the time.
     const year = this.take(/^(\d{4})(?![\d:])/);
@@ -146,12 +150,15 @@ class DateStringParser {
       this.take(/^(\d\d?)()()\s*([ap]\.?m\.?)(?!\w)/) ??
       this.take(/^(\d\d?):(\d\d)(?::(\d\d(?:[.,]\d+)?))?(?=z|[-+]\d)/);
     if (!found) return false;
+
     const [, hours = '', minutes = '', seconds = '', half = ''] = found;
     const hour = half === '' ? Number(hours) : (Number(hours) % 12) + (half.startsWith('p') ? 12 : 0);
     if (this.clock || hour > 23 || Number(minutes) > 59 || Number.parseFloat(seconds || '0') > 60) return false;
+
     this.clock = [hour, Number(minutes), Number((seconds || '0').replace(',', '.'))];
     // A signed number after a time is always a zone offset: `10:00 + 2 hours` means 10:00 at UTC+2, plus one hour.
     const shift = this.take(/^([-+])\s*(\d\d?)(?::?(\d\d))?(?!\d)/);
+
     // No zone has such a large offset, so force a parse failure.
     if (Number(shift?.[2] ?? 0) > 24) this.rest = '?';
     if (shift) this.offset = (shift[1] === '-' ? -1 : 1) * (Number(shift[2]) * 60 + Number(shift[3] ?? 0));
@@ -201,17 +208,20 @@ class DateStringParser {
   private named(): boolean {
     const word = this.take(/^[a-z]+/)?.[0];
     if (word === undefined) return false;
+
     const days = getOwn(relativeDays, word);
     if (days !== undefined) return this.add('day', days);
     if (word === 'midnight' || word === 'noon') {
       this.clock = [word === 'noon' ? 12 : 0, 0, 0];
       return true;
     }
+
     const day = indexIn(dayNames, word);
     if (day >= 0) {
       this.weekday = { day, weeks: 0 };
       return true;
     }
+
     const offset = getOwn(zones, word);
     if (offset !== undefined) {
       this.offset = offset;
@@ -219,6 +229,7 @@ class DateStringParser {
       if (shift) this.offset += Number(shift[1]) * 60;
       return true;
     }
+
     return this.add(word, this.take(/^ago/) ? -1 : 1);
   }
 
@@ -235,6 +246,7 @@ class DateStringParser {
       const ahead = (this.weekday.day - today + 7) % 7;
       days += ahead + 7 * (this.weekday.weeks - (this.weekday.weeks > 0 && ahead > 0 ? 1 : 0));
     }
+
     const at = fromDateParts(
       [year + added[0], month + added[1], days, hour, minute, Math.floor(second)],
       this.offset === undefined ? this.zone : '',

@@ -121,9 +121,11 @@ export function dateText(format: string, instant: number, zone = ''): string {
         const composite = compositeFormats[letter];
         if (composite !== undefined) return once(composite);
         if (letter === 'z' && colons !== '') return formatOffset(local.offset, ':');
+
         const value = fields[letter]?.(local);
         if (value === undefined) return all;
         if (letter === 'N' && width !== '') return String(value).slice(0, Number(width));
+
         const shown = typeof value === 'number' ? padTwoDigits(value) : value;
         return applyCaseFlags(applyPadding(shown, flags, width), flags, letter);
       },

@@ -57,8 +57,10 @@ function computeChanges(a: readonly string[], b: readonly string[], options: Too
     if (!added) left += length;
     if (!removed) right += length;
   }
+
   const ignored = options.values('I').map((text) => compilePosixRegex(text, { extended: false }));
   if (!options.has('B') && ignored.length === 0) return out;
+
   const counts = (line: string): boolean =>
     !(options.has('B') && line.trim() === '') && !ignored.some((pattern) => pattern.test(line));
   return out.filter((change) =>
@@ -108,6 +110,7 @@ function* compareFiles(
       ? ''
       : yield* readOperand(call, right);
   if (a === undefined || b === undefined) return 2;
+
   const same = (): number => {
     if (options.has('s')) call.out.push(`Files ${left} and ${right} are identical\n`);
     return 0;
@@ -117,6 +120,7 @@ function* compareFiles(
     call.out.push(`Binary files ${left} and ${right} differ\n`);
     return 2;
   }
+
   const lines = [linesIn(a), linesIn(b)] as const;
   const changes = computeChanges(...lines, options);
   if (changes.length === 0 && !options.has('y')) return same();
@@ -124,6 +128,7 @@ function* compareFiles(
     call.out.push(`Files ${left} and ${right} differ\n`);
     return 1;
   }
+
   if (isWithin) call.out.push(`diff${formatFlags(options)} ${left} ${right}\n`);
   const titles = names.map((name, i) => {
     const info = call.shell.machine.files.stat(call.shell.resolve(name));
@@ -147,6 +152,7 @@ function* compareFiles(
     call.out,
     options.has('color') && (options.value('color') === 'always' || call.out.terminal) ? colorize(text) : text,
   );
+
   return changes.length > 0 ? 1 : 0;
 }
 
@@ -185,6 +191,7 @@ function* compareDirectories(
       status = Math.max(status, 1);
     } else status = Math.max(status, yield* compareFiles(call, options, inner, true));
   }
+
   return status;
 }
 
@@ -229,20 +236,24 @@ export const diff = defineTool(
       );
       return 2;
     }
+
     if (words.length > 2) {
       call.err.push(`diff: extra operand '${words[2]}'\ndiff: Try 'diff --help' for more information.\n`);
       return 2;
     }
+
     const wrong = options
       .values('I')
       .map(validateRegex)
       .find((fault) => fault !== undefined);
     if (wrong !== undefined) return printToolError(call, wrong, 2);
+
     const [left, right] = words as readonly [string, string];
     const [a, b] = [left, right].map(
       (name) => name !== '-' && call.shell.machine.files.stat(call.shell.resolve(name))?.directory === true,
     );
     if (a && b) return yield* compareDirectories(call, options, [left, right]);
+
     // A file is compared with the file of the same name in the directory.
     const inside = (directory: string, file: string): string =>
       `${directory.replace(/\/$/, '')}/${file.slice(file.lastIndexOf('/') + 1)}`;
@@ -256,18 +267,22 @@ export const cmp = defineTool(
   function* (call, options) {
     const { words } = options;
     if (words.length === 0) return reportMissingOperand(call);
+
     const all = yield* readInputFiles(call, [...words, '-'].slice(0, 2));
     const [a, b] = all.map(({ text }) =>
       toBytes(text).subarray(0, options.has('n') ? Number(options.value('n')) : undefined),
     );
     if (!a || !b) return 2;
+
     const length = Math.min(a.length, b.length);
     const places: number[] = [];
     for (let at = 0; at < length && (options.has('l') || places.length === 0); at += 1)
       if (a[at] !== b[at]) places.push(at);
+
     const [first] = places;
     if (first === undefined && a.length === b.length) return 0;
     if (options.has('s')) return 1;
+
     const lineAt = (bytes: Uint8Array): number => bytes.filter((byte) => byte === 10).length;
     if (options.has('l'))
       for (const at of places)
@@ -280,6 +295,7 @@ export const cmp = defineTool(
       );
       return 1;
     }
+
     if (a.length === b.length) return 1;
     const [name, shorter] = a.length < b.length ? [words[0], a] : [words[1] ?? '-', b];
     return printToolError(

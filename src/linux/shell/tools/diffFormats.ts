@@ -187,6 +187,7 @@ export function formatSideBySideDiff(
     left += change.gone;
     right += change.come;
   }
+
   common(a.length);
   return out;
 }

@@ -39,8 +39,10 @@ const createCodecCommand = ({ encode, decode, readable }: Codec): ShellCommand =
       yield* write(call.out, wrapLines(encode(toBytes(first.text)), Number(width)));
       return 0;
     }
+
     const text = options.has('i') ? first.text.replace(/[^A-Za-z0-9+/=]/g, '') : first.text.replace(/\n/g, '');
     const good = readable.exec(text)?.[0] ?? '';
+
     // An incomplete trailing group is still decoded as far as possible.
     const rest = good.length < text.length ? (/^[A-Za-z0-9+/]{2,3}/.exec(text.slice(good.length))?.[0] ?? '') : '';
     yield* write(call.out, fromBytes(decode(good + rest)));
@@ -85,6 +87,7 @@ function* verifyChecksums(call: CommandCall, options: ToolOptions, algorithm: st
     withDirectoryMessage((name) => `${name}: read error`),
   );
   if (lists.length < options.words.length) return 1;
+
   for (const { name: list, text } of lists) {
     const lines = splitIntoLines(text).map(
       (line) => /^\\?([0-9a-fA-F]{32,}) [ *](.+)$/.exec(line) ?? /^\w+ \((.+)\) = ([0-9a-fA-F]+)$/.exec(line),
@@ -96,6 +99,7 @@ function* verifyChecksums(call: CommandCall, options: ToolOptions, algorithm: st
       );
     for (const line of lines) counts[yield* verifyLine(call, options, algorithm, line)] += 1;
   }
+
   const warn = (count: number, one: string, many: string): void => {
     if (count > 0 && !options.has('status')) printToolError(call, `WARNING: ${count} ${count === 1 ? one : many}`);
   };

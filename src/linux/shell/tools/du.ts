@@ -35,6 +35,7 @@ function measureTree(call: CommandCall, path: string, shown: string, options: Me
   const size = options.isWhole ? Math.ceil((taken ?? length) / 4096) * 4096 : length;
   const isClosed = directory && !files.allows(path, 'r');
   if (isClosed) printToolError(call, `cannot read directory '${shown}': Permission denied`);
+
   const names = directory
     ? (files.names(path) ?? []).filter(
         (name) => !options.isExcluded(name) && !options.otherMounts.has(resolveShellPath(path, name)),
@@ -123,6 +124,7 @@ function selectEntries(entries: readonly UsageEntry[], options: ToolOptions): { 
 export const du = defineSyncTool(optionSpecs, (call, options) => {
   const wrong = validateOptions(call, options);
   if (wrong !== undefined) return wrong;
+
   const unit = findUnit(options);
   const amount = (bytes: number): string =>
     options.has('h') ? formatHumanSize(bytes) : String(Math.ceil(bytes / unit));
@@ -147,6 +149,7 @@ export const du = defineSyncTool(optionSpecs, (call, options) => {
     if (all.some(({ isClosed }) => isClosed)) status = 1;
     for (const { shown, size } of selectEntries(all, options)) call.out.push(`${amount(size)}\t${shown}${end}`);
   }
+
   if (options.has('c')) call.out.push(`${amount(total)}\ttotal${end}`);
   return status;
 });

@@ -132,6 +132,7 @@ function parseOdFormat(text: string): Format | undefined {
   const [, kind, length = ''] = found ?? [];
   if (!kind) return undefined;
   if (kind === 'c' || kind === 'a') return { size: 1, width: 4, show: character };
+
   const size = { C: 1, S: 2, I: 4, L: 8 }[length] ?? Number(length || 4);
   const widths: Readonly<Record<string, readonly number[]>> = {
     x: [0, 3, 5, 0, 9, 0, 0, 0, 17],
@@ -177,6 +178,7 @@ export const od = defineTool(
     const formats = (given.length > 0 ? given : ['o2']).map(parseOdFormat);
     if (!formats.every((format) => format !== undefined))
       return printToolError(call, `invalid type string ‘${given[formats.indexOf(undefined)]}’`);
+
     const all = yield* readInputFiles(call, options.words);
     const bytes = selectBytes(all, options, 'j', 'N');
     const from = parseSize(options.value('j')) ?? 0;
@@ -187,6 +189,7 @@ export const od = defineTool(
       return radix === 'd' ? String(at).padStart(7, '0') : at.toString(8).padStart(7, '0');
     };
     const width = Number(options.value('w') || (options.has('w') ? 32 : 16));
+
     // Columns per byte, so that formats of different sizes line up.
     const least = Math.max(...formats.map(({ size, width: cell }) => cell / size));
     const row = (at: number, part: Uint8Array): string =>
@@ -203,6 +206,7 @@ export const od = defineTool(
       call.out,
       formatRows(bytes, width, options.has('v'), row) + (radix === 'n' ? '' : `${address(bytes.length + from)}\n`),
     );
+
     return all.length < Math.max(options.words.length, 1) ? 1 : 0;
   },
 );
@@ -222,6 +226,7 @@ export const xxd = defineTool(
       yield* write(call.out, fromBytes(Buffer.from(digits, 'hex')));
       return 0;
     }
+
     const bytes = selectBytes(all, options, 's', 'l');
     const width = Number(options.value('c') ?? (options.has('p') ? 30 : 16));
     const group = Number(options.value('g') ?? 2) || width;

@@ -17,6 +17,7 @@ export const envsubst: ShellCommand = defineTool(['v|variables', 'version', 'h|h
     );
     return 0;
   }
+
   const wanted = format === undefined ? undefined : new Set(names(format));
   const text = yield* readAll(call.input);
   const replaced = text.replace(

@@ -96,6 +96,7 @@ class Expr {
         throw new ExprError(`syntax error: expecting ')' after ‘${this.words[this.at - 2]}’`);
       return value;
     }
+
     if (this.at >= this.words.length) return word;
     if (word === 'length') return String(characterCount(this.primary()));
     if (word === 'match') return this.match(this.primary(), this.primary());
@@ -105,11 +106,13 @@ class Expr {
       const count = Number(this.primary());
       return from < 1 || count < 1 || Number.isNaN(from + count) ? '' : text.slice(from - 1, from - 1 + count);
     }
+
     if (word === 'index') {
       const text = this.primary();
       const chars = this.primary();
       return String([...text].findIndex((char) => chars.includes(char)) + 1);
     }
+
     return word === '+' ? this.next() : word;
   }
 }

@@ -18,15 +18,19 @@ export const fallocate = defineSyncTool(
     const { files } = call.shell.machine;
     const length = options.value('l');
     if (length === undefined) return printToolError(call, 'no length argument specified');
+
     const bytes = parseSize(length);
     if (!bytes) return printToolError(call, 'invalid length value specified');
+
     const [name] = options.words;
     if (name === undefined) return printToolError(call, 'no filename specified');
+
     const path = call.shell.resolve(name);
     const size = bytes + (parseSize(options.value('o') ?? '') ?? 0);
     if ((files.stat(path)?.size ?? 0) >= size) return 0;
     if (files.fill(path, size, 'whole') < size)
       return printToolError(call, 'fallocate failed: No space left on device');
+
     if (options.has('v')) call.out.push(`${name}: ${length} (${bytes} bytes) allocated.\n`);
     return 0;
   },

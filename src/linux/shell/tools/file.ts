@@ -11,6 +11,7 @@ function detectFileType(text: string): string {
   if (text === '') return 'empty';
   if (parseExecutableName(text) !== undefined)
     return 'ELF 64-bit LSB pie executable, x86-64, version 1 (SYSV), dynamically linked, interpreter /lib64/ld-linux-x86-64.so.2, for GNU/Linux 3.2.0, stripped';
+
   const shebang = /^#!\s*(\S+)(?:\s+(\S+))?/.exec(text);
   const characters = /^[\x00-\x7f]*$/.test(text) ? 'ASCII text' : 'Unicode text, UTF-8 text';
   if (shebang)
@@ -22,6 +23,7 @@ function detectFileType(text: string): string {
   if (text.startsWith('\x1f\udc8b')) return 'gzip compressed data, from Unix';
   if (text.slice(257, 262) === 'ustar') return 'POSIX tar archive (GNU)';
   if (/[\x00-\x06\udc80-\udcff]/.test(text)) return 'data';
+
   if (/^\s*[[{]/.test(text)) {
     try {
       JSON.parse(text);
@@ -30,6 +32,7 @@ function detectFileType(text: string): string {
       // Not JSON, although it starts with a bracket.
     }
   }
+
   return (
     characters +
     (text.includes('\n') ? '' : ', with no line terminators') +

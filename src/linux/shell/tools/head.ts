@@ -87,10 +87,12 @@ const standardHead = defineTool(headOptions, function* (call, options) {
   const amount = parseAmount(options);
   if (!amount) return reportInvalidAmount(call, options);
   if (amount.sign === '-') return yield* printFiles(call, options, (text) => allBut(text, amount));
+
   const { words } = options;
   const titled = (words.length > 1 && !options.has('q')) || options.has('v');
   const filled = titled ? undefined : fillFromDevice(call, words, amount);
   if (filled !== undefined) return filled;
+
   let status = 0;
   let isFirst = true;
   for (const name of words.length > 0 ? words : ['-']) {
@@ -102,5 +104,6 @@ const standardHead = defineTool(headOptions, function* (call, options) {
     if (source) yield* headOf(source, call.out, amount);
     source?.close();
   }
+
   return status;
 });

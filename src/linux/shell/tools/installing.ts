@@ -20,6 +20,7 @@ export const install = defineSyncTool(
     const mode = parseFileMode(options.value('m') ?? '755', 0, false);
     if (mode === undefined) return printToolError(call, `invalid mode ‘${options.value('m')}’`);
     if (options.words.length === 0) return reportMissingOperand(call);
+
     const makeDirectories = (path: string): void => {
       const steps = path.split('/').slice(1);
       for (let i = 1; i <= steps.length; i += 1)
@@ -36,6 +37,7 @@ export const install = defineSyncTool(
         ? [options.words.slice(0, -1), options.words.at(-1) as string]
         : [options.words, into];
     if (sources.length === 0) return reportMissingOperand(call, last);
+
     let status = 0;
     for (const source of sources) {
       const isDirectory = files.stat(call.shell.resolve(last))?.directory === true;
@@ -62,6 +64,7 @@ export const install = defineSyncTool(
       else if (options.has('v'))
         call.out.push(options.has('d') ? `install: creating directory '${target}'\n` : `'${source}' -> '${target}'\n`);
     }
+
     return status;
   },
 );

@@ -60,6 +60,7 @@ function createKeyExtractor(options: ToolOptions): (line: string) => string {
 export const uniq = defineTool(uniqOptions, function* (call, options) {
   const [source, target, extra] = options.words;
   if (extra !== undefined) return reportExtraOperand(call, extra);
+
   for (const [name, what] of [
     ['f', 'fields to skip'],
     ['s', 'bytes to skip'],
@@ -68,6 +69,7 @@ export const uniq = defineTool(uniqOptions, function* (call, options) {
     const value = options.value(name);
     if (value !== undefined && !/^\d+$/.test(value)) return printToolError(call, `${value}: invalid number of ${what}`);
   }
+
   const listed = options.has('group')
     ? 'group'
     : options.has('D') || options.has('all-repeated')
@@ -80,12 +82,14 @@ export const uniq = defineTool(uniqOptions, function* (call, options) {
     return reportUsageError(call, '--group is mutually exclusive with -c/-d/-D/-u');
   if (listed && options.has('c'))
     return reportUsageError(call, 'printing all duplicated lines and repeat counts is meaningless');
+
   const [first] = yield* readInputFiles(
     call,
     source === undefined ? [] : [source],
     withDirectoryMessage((name) => `error reading '${name}'`),
   );
   if (!first) return 1;
+
   const key = createKeyExtractor(options);
   const end = options.has('z') ? '\0' : '\n';
   const groups: Group[] = [];
@@ -94,6 +98,7 @@ export const uniq = defineTool(uniqOptions, function* (call, options) {
     if (last && key(last.lines[0]) === key(line)) last.lines.push(line);
     else groups.push({ lines: [line] });
   }
+
   const shown = groups.filter(
     ({ lines }) =>
       ((!options.has('d') && listed !== 'all-repeated') || lines.length > 1) &&

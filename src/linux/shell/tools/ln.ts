@@ -34,6 +34,7 @@ export const ln = defineSyncTool(optionSpecs, (call, options) => {
   const { shell } = call;
   const { files } = shell.machine;
   if (words.length === 0) return reportUsageError(call, 'missing file operand');
+
   const last = options.value('t') ?? words.slice(1).at(-1) ?? '.';
   const targets = options.has('t') || words.length === 1 ? words : words.slice(0, -1);
   const isLink = options.has('n') && files.stat(shell.resolve(last), false)?.link !== undefined;
@@ -43,6 +44,7 @@ export const ln = defineSyncTool(optionSpecs, (call, options) => {
       call,
       `target '${last}'${files.stat(shell.resolve(last)) ? ': Not a directory' : ': No such file or directory'}`,
     );
+
   const kind = options.has('s') ? 'symbolic' : 'hard';
   let status = 0;
   for (const target of targets) {
@@ -77,5 +79,6 @@ export const ln = defineSyncTool(optionSpecs, (call, options) => {
     if (!done) status = 1;
     else if (options.has('v')) call.out.push(`'${name}' ${kind === 'hard' ? '=>' : '->'} '${target}'\n`);
   }
+
   return status;
 });

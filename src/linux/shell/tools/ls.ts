@@ -156,6 +156,7 @@ function formatShortListing(names: readonly string[], { out, shell }: CommandCal
 function printEntries(call: CommandCall, options: ToolOptions, entries: readonly LsEntry[]): void {
   const { out, shell } = call;
   if (entries.length === 0) return;
+
   const isWhole = isLong(options);
   const inode = ({ path }: LsEntry): string => (options.has('i') ? `${inodeAt(path)} ` : '');
   const sized = (entry: LsEntry): string =>
@@ -181,6 +182,7 @@ function printEntries(call: CommandCall, options: ToolOptions, entries: readonly
     );
     return;
   }
+
   const rows = entries.map((entry) => rowOf(entry, call, options));
   const widths =
     shell.machine.tools === 'busybox'
@@ -212,6 +214,7 @@ function sortEntries(call: CommandCall, entries: LsEntry[], options: ToolOptions
   };
   const by = options.value('sort');
   if (options.has('U') || by === 'none') return entries;
+
   entries.sort(byName);
   const ending = (name: string): string => /.\.[^.]*$/.exec(name)?.[0].slice(1) ?? '';
   if (options.has('X') || by === 'extension') entries.sort((a, b) => compareText(ending(a.name), ending(b.name)));
@@ -227,6 +230,7 @@ function readDirectory(call: CommandCall, options: ToolOptions, path: string): L
   const { files } = call.shell.machine;
   const names = files.names(path);
   if (!names) throw new FileError('EACCES');
+
   const entry = (name: string): LsEntry[] => {
     const whole = resolveShellPath(path, name);
     const info = files.stat(whole, options.has('L')) ?? files.stat(whole, false);
@@ -339,6 +343,7 @@ export const ls = defineSyncTool(
       else if (info) found.push({ name, path, info });
       else status = printToolError(call, `cannot access '${name}': No such file or directory`, 2);
     }
+
     const directories = options.has('d')
       ? []
       : sortEntries(
@@ -360,6 +365,7 @@ export const ls = defineSyncTool(
         status = printToolError(call, `cannot open directory '${name}': ${error.message}`, 2);
       }
     });
+
     return status;
   },
   { usageStatus: 2 },

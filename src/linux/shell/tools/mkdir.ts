@@ -11,6 +11,7 @@ export const mkdir = defineSyncTool(['p|parents', 'm|mode=', 'v|verbose'], (call
   const mode = options.value('m');
   const bits = mode === undefined ? undefined : parseFileMode(mode, 0o755, true);
   if (mode !== undefined && bits === undefined) return printToolError(call, `invalid mode ‘${mode}’`);
+
   for (const word of options.words) {
     const path = call.shell.resolve(word);
     const steps = options.has('p')
@@ -42,5 +43,6 @@ export const mkdir = defineSyncTool(['p|parents', 'm|mode=', 'v|verbose'], (call
     );
     if (!created) status = 1;
   }
+
   return status;
 });

@@ -13,6 +13,7 @@ export const mktemp = defineSyncTool(
         : '';
     const shape = `${directory && !given?.startsWith('/') ? `${directory.replace(/\/$/, '')}/` : ''}${given ?? 'tmp.XXXXXXXXXX'}${options.value('suffix') ?? ''}`;
     if (!/X{3,}[^X/]*$/.test(shape)) return printToolError(call, `too few X's in template ‘${given}’`);
+
     // The name depends only on the existing files, which keeps the simulation deterministic.
     const letters = (n: number): string =>
       shape.replace(/X{3,}/, (run) =>
@@ -20,8 +21,10 @@ export const mktemp = defineSyncTool(
       );
     let n = 1;
     while (files.stat(call.shell.resolve(letters(n)))) n += 1;
+
     const path = letters(n);
     if (options.has('u')) return printOutputLine(call, path);
+
     const done = tryFileOperation(
       call,
       () =>
@@ -29,6 +32,7 @@ export const mktemp = defineSyncTool(
       (reason) => `failed to create file via template ‘${shape}’: ${reason}`,
     );
     if (!done) return 1;
+
     files.chmod(call.shell.resolve(path), options.has('d') ? 0o700 : 0o600);
     call.out.push(`${path}\n`);
     return 0;

@@ -26,8 +26,10 @@ export function* runChildProgram(
 ): ShellProgram<number> {
   const all = { ...(isBare ? {} : call.env), ...env };
   for (const name of without) delete all[name];
+
   const child = call.shell.process(all);
   if (cwd !== undefined) child.cwd = cwd;
+
   const [name = '', ...args] = argv;
   const program = findProgram(child, name);
   if (typeof program !== 'function') {
@@ -35,6 +37,7 @@ export function* runChildProgram(
     call.err.push(`${missing?.(name, reason) ?? `${call.name}: ‘${name}’: ${reason}`}\n${program.notice ?? ''}`);
     return program.status;
   }
+
   const wait = child.machine.beforeCommand?.(argv);
   if (wait) yield wait;
   child.standard = { input, out: call.out, err: call.err, more: call.shell.standard.more };

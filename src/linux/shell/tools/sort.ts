@@ -168,6 +168,7 @@ export const sort = defineTool(
     };
     const wrong = keys.find((key) => typeof key === 'string') ?? findConflict();
     if (wrong !== undefined) return printToolError(call, `${wrong}`, 2);
+
     const ordered = keys
       .filter((key) => typeof key !== 'string')
       .map((key) => ({ key, compare: createComparator(key.flags) }));
@@ -190,6 +191,7 @@ export const sort = defineTool(
       ),
     );
     if (all.length < options.words.length) return 2;
+
     const end = options.has('z') ? '\0' : '\n';
     const lines = all.flatMap(({ text }) =>
       end === '\n' ? splitIntoLines(text) : text.split(end).filter((line) => line !== ''),
@@ -202,9 +204,11 @@ export const sort = defineTool(
           ? 1
           : printToolError(call, `${options.words[0] ?? '-'}:${at + 1}: disorder: ${lines[at]}`);
     }
+
     const mixed = options.has('R') || options.value('sort') === 'random';
     if (mixed) lines.splice(0, lines.length, ...shuffleWithSeed(lines, call.shell.nextRandom()));
     else lines.sort(compare);
+
     const shown = options.has('u') ? withoutRepeats(lines, byKeys) : lines;
     const text = shown.map((line) => line + end).join('');
     const target = options.value('o');

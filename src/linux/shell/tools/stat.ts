@@ -126,6 +126,7 @@ export const stat = defineSyncTool(
     const isFileSystem = options.has('f');
     if (isFileSystem && /%[-#+ .\d]*[cdfit]/.test(printed ?? options.value('c') ?? '%i'))
       return reportUnsimulated(call, '-f', 'Add -c with the specifiers %T, %n, %a, %b, %s, %S or %l.');
+
     const specifiers = isFileSystem ? fileSystemFields : fields;
     let status = 0;
     for (const name of options.words) {
@@ -154,6 +155,7 @@ export const stat = defineSyncTool(
       };
       call.out.push(render());
     }
+
     return status;
   },
 );

@@ -26,16 +26,19 @@ export const hostname = defineSyncTool(
       return systemOf(call).credentials.uid === 0
         ? reportUnsimulated(call, 'NAME', 'The name of a running host cannot be changed.')
         : printToolError(call, 'you must be root to change the host name');
+
     if (options.words.length > 0) return 0;
     if (options.has('i')) return printOutputLine(call, networkEnvironmentOf(call).address);
     if (options.has('I'))
       return printOutputLine(call, `${interfaceAddressesOf(networkEnvironmentOf(call)).join(' ')} `);
+
     // The FQDN is the first name on the host's line in /etc/hosts.
     const whole =
       parseHostsFile(machine.files.stat('/etc/hosts') ? machine.files.read('/etc/hosts') : '').find(({ names }) =>
         names.includes(own),
       )?.names[0] ?? own;
     if (options.has('d')) return printOutputLine(call, whole.split('.').slice(1).join('.'));
+
     return printOutputLine(call, options.has('f') ? whole : options.has('s') ? textBefore(own, '.') : own);
   },
 );
@@ -55,6 +58,7 @@ export const id = defineSyncTool(
     const [word] = options.words;
     const account = word === undefined ? systemOf(call).credentials : credentialsOf(files, word);
     if (!account) return printToolError(call, tools === 'busybox' ? `unknown user ${word}` : `‘${word}’: no such user`);
+
     const { uid, gid } = account;
     // GNU lists the primary group first; BusyBox uses the kernel's order.
     const groups = tools === 'busybox' ? account.groups : [...new Set([gid, ...account.groups])];
@@ -68,6 +72,7 @@ export const id = defineSyncTool(
     if (options.has('u')) return printOutputLine(call, named('/etc/passwd', uid));
     if (options.has('g')) return printOutputLine(call, formatGroup(gid));
     if (options.has('G')) return printOutputLine(call, groups.map(formatGroup).join(' '));
+
     return printOutputLine(
       call,
       `uid=${named('/etc/passwd', uid)} gid=${formatGroup(gid)} groups=${groups.map(formatGroup).join(',')}`,
@@ -125,14 +130,17 @@ const rfcFormats: Readonly<Record<string, string>> = { d: '%F', s: '%F %T%:z', n
 function setDate(call: CommandCall, text: string, now: number, zone: string): number {
   const at = parseDateString(text, now, zone);
   if (at === undefined) return printToolError(call, `invalid date ‘${text}’`);
+
   const printDate = (): void => call.out.push(`${dateText('%a %b %e %T %Z %Y', at, zone)}\n`);
   if (!systemOf(call).may('SYS_TIME')) {
     printDate();
     return printToolError(call, 'cannot set date: Operation not permitted');
   }
+
   // In a container, the command is the usual test of the SYS_TIME capability, so its exit status reports that.
   const isContainer = call.shell.machine.errorFormatter !== undefined;
   if (isContainer) printDate();
+
   const status = reportUnsimulated(call, '--set', 'The clock has not changed. Use "cka-lab clock advance".');
   return isContainer ? 0 : status;
 }

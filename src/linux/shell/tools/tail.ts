@@ -71,12 +71,14 @@ const standardTail = defineTool(
       yield* tailOfInput(call, amount.count);
       return 0;
     }
+
     const status = yield* printFiles(call, options, (text) => tailOf(text, amount));
     const exists = (name: string): boolean =>
       call.shell.machine.files.stat(call.shell.resolve(name))?.directory === false;
     const paths = options.words.filter((name) => exists(name) || options.has('F') || options.has('retry'));
     if (!options.has('F') && !options.has('f')) return status;
     if (paths.length === 0) return options.words.length > 0 ? printToolError(call, 'no files remaining') : status;
+
     return yield* follow(call, paths, !options.has('q'));
   },
 );

@@ -166,12 +166,14 @@ class Archive {
     const { name } = named;
     const shown = this.options.has('P') ? name : name.replace(/^(?:\.\.\/)+|^\/+/, '') || '.';
     if (this.isExcluded(shown)) return;
+
     const path = this.within(named);
     const found = files.stat(path);
     if (!found) {
       this.report(this.words.missing(name));
       return;
     }
+
     try {
       entries.push({
         name: shown.replace(/(.)\/+$/, '$1'),
@@ -185,6 +187,7 @@ class Archive {
       this.report(`${name}: Cannot open: ${error.message}`);
       return;
     }
+
     for (const below of files.names(path) ?? [])
       this.gather({ ...named, name: `${name.replace(/\/+$/, '')}/${below}` }, entries);
   }
@@ -200,16 +203,19 @@ class Archive {
       Object.assign(this, { status: 2, hasFatalError: true });
       return;
     }
+
     if (!options.has('P')) {
       const cut = new Set(
         names.map(({ name }) => /^\/+|^(?:\.\.\/)+/.exec(name)?.[0]).filter((one) => one !== undefined),
       );
       for (const one of cut) printToolError(call, this.words.cuts(one));
     }
+
     const entries: TarFile[] = [];
     for (const one of names) this.gather(one, entries);
     if (options.has('v'))
       (archive === '-' ? call.err : call.out).push(entries.map((entry) => `${nameOf(entry)}\n`).join(''));
+
     const bytes = packTarFiles(entries);
     const zipped = options.has('z') || (options.has('a') && /\.(?:tgz|gz)$/.test(archive));
     const text = zipped ? fromBytes(gzipSync(Buffer.from(bytes, 'latin1'))) : bytes;
@@ -228,8 +234,10 @@ class Archive {
   *add(): ShellProgram<void> {
     const before = yield* this.entries();
     if (!before) return;
+
     const entries: TarFile[] = [];
     for (const one of this.named()) this.gather(one, entries);
+
     const isNews = (entry: TarFile): boolean => !before.some(({ name, at }) => name === entry.name && at >= entry.at);
     const added = this.options.has('u') ? entries.filter(isNews) : entries;
     if (this.options.has('v')) this.call.out.push(added.map((entry) => `${nameOf(entry)}\n`).join(''));
@@ -251,12 +259,14 @@ class Archive {
       this.hasFatalError = true;
       return undefined;
     }
+
     const bytes = toBytes(text);
     if (text === '') {
       this.report(...this.words.noArchive);
       this.hasFatalError = true;
       return undefined;
     }
+
     if (options.has('z') && !isZipped(bytes)) {
       call.err.push(
         '\ngzip: stdin: not in gzip format\ntar: Child returned status 1\ntar: Error is not recoverable: exiting now\n',
@@ -265,6 +275,7 @@ class Archive {
       this.hasFatalError = true;
       return undefined;
     }
+
     try {
       return unpackTarFiles(Buffer.from(isZipped(bytes) ? gunzipSync(bytes) : bytes).toString('latin1'));
     } catch (error) {
@@ -309,12 +320,14 @@ class Archive {
     const { files } = call.shell.machine;
     const all = yield* this.entries();
     if (!all) return;
+
     const [{ directory } = { directory: options.value('C') ?? '' }] = this.named();
     if (directory && !files.stat(call.shell.resolve(directory))?.directory) {
       this.report(...this.words.missingDirectory(directory));
       this.hasFatalError = true;
       return;
     }
+
     const cut = Number(options.value('strip-components') ?? 0);
     for (const entry of this.chosen(all)) {
       const name = entry.name.split('/').slice(cut).join('/');
@@ -369,10 +382,12 @@ export const tar: ShellCommand = function* (call) {
     call.err.push(`tar: ${error.message}\nTry 'tar --help' or 'tar --usage' for more information.\n`);
     return 64;
   }
+
   if (options.has('version')) {
     yield* write(call.out, toolset === 'gnu' ? 'tar (GNU tar) 1.34\n' : 'tar (busybox) 1.37.0\n');
     return 0;
   }
+
   const verbs = ['c', 't', 'x', 'r', 'u'].filter((name) => options.has(name));
   if (verbs.length > 1) {
     call.err.push(
@@ -380,10 +395,12 @@ export const tar: ShellCommand = function* (call) {
     );
     return 2;
   }
+
   const archive = new Archive(call, options, messagesByVariant[toolset]);
   if (options.has('j') || options.has('J'))
     return printToolError(call, `${options.has('j') ? 'bzip2' : 'xz'}: Cannot exec: No such file or directory`, 2);
   if (!(yield* archive.readNameLists())) return messagesByVariant[toolset].failure;
+
   if (options.has('c')) yield* archive.create();
   else if (options.has('r') || options.has('u')) yield* archive.add();
   else if (options.has('t')) yield* archive.list();
@@ -394,6 +411,7 @@ export const tar: ShellCommand = function* (call) {
     );
     return 2;
   }
+
   if (archive.status !== 0 && !archive.hasFatalError) archive.fails();
   return archive.status;
 };

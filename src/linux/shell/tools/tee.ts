@@ -21,6 +21,7 @@ export const tee = defineTool(['a|append', 'i|ignore-interrupts'], function* (ca
     ),
   );
   if (paths.length < options.words.length) status = 1;
+
   const appenders = paths
     .filter((name) => name !== '/dev/null')
     .map((name) => new FileAppender(shell, shell.resolve(name), call.err));
@@ -35,6 +36,7 @@ export const tee = defineTool(['a|append', 'i|ignore-interrupts'], function* (ca
       status = 141;
     }
   }
+
   for (const { close } of appenders) close();
   return status;
 });

@@ -28,6 +28,7 @@ export const paste = defineTool(['d|delimiters=', 's|serial', 'z|zero-terminated
   const input =
     options.words.includes('-') || options.words.length === 0 ? splitIntoLines(yield* readAll(call.input), end) : [];
   const names = options.words.length > 0 ? options.words : ['-'];
+
   // Each `-` takes the next line of standard input.
   const dashes = names.filter((name) => name === '-').length;
   let dash = 0;
@@ -44,6 +45,7 @@ export const paste = defineTool(['d|delimiters=', 's|serial', 'z|zero-terminated
     if (!file) return 1;
     columns.push(splitIntoLines(file.text, end));
   }
+
   const joined = (cells: readonly string[]): string =>
     cells
       .map((cell, i) => cell + (i === cells.length - 1 || marks.length === 0 ? '' : marks[i % marks.length]))
@@ -75,11 +77,13 @@ export const comm = defineTool(
   function* (call, options) {
     const files = yield* readFilePair(call, options);
     if (typeof files === 'number') return files;
+
     const [a, b] = files;
     const mark = options.value('output-delimiter') ?? '\t';
     const indent = (column: number): string =>
       mark.repeat(['1', '2'].slice(0, column - 1).filter((name) => !options.has(name)).length);
     const counts = [0, 0, 0];
+
     // Each unsorted file is reported once, at its first out-of-order line.
     const disordered = new Set<number>();
     const check = (lines: readonly string[], at: number, file: number): void => {
@@ -101,6 +105,7 @@ export const comm = defineTool(
       if (column !== 1) check(b, ++j, 2);
       if (disordered.size > 0 && options.has('check-order')) return 1;
     }
+
     if (options.has('total')) yield* write(call.out, `${counts.join(mark)}${mark}total\n`);
     return disordered.size > 0 ? printToolError(call, 'input is not in sorted order') : 0;
   },
@@ -135,10 +140,13 @@ export const nl = defineTool(
     if (!/^(?:[atn]$|p)/.test(style)) return reportUsageError(call, `invalid body numbering style: ‘${style}’`);
     if (!Number.isInteger(first)) return printToolError(call, `invalid starting line number: ‘${options.value('v')}’`);
     if (!Number.isInteger(step)) return printToolError(call, `invalid line number increment: ‘${options.value('i')}’`);
+
     const reason = width <= 0 ? ': Numerical result out of range' : '';
     if (!(width > 0)) return printToolError(call, `invalid line number field width: ‘${options.value('w')}’${reason}`);
+
     const pad = getOwn(numberFormats, format);
     if (!pad) return reportUsageError(call, `invalid line numbering format: ‘${format}’`);
+
     const fits = style.startsWith('p') ? compilePosixRegex(style.slice(1), { extended: false }) : undefined;
     let number = first;
     const all = yield* readInputFiles(call, options.words);
@@ -148,6 +156,7 @@ export const nl = defineTool(
       yield* write(call.out, `${margin}${line}\n`);
       if (counts) number += step;
     }
+
     return all.length < Math.max(options.words.length, 1) ? 1 : 0;
   },
 );
@@ -234,6 +243,7 @@ export const split = defineTool(
       withDirectoryMessage((path) => `${path}: Is a directory`, cannotOpen),
     );
     if (!file) return 1;
+
     const bytes = /^(\d+)([kKmM]?)$/.exec(options.value('b') ?? '');
     const lines = file.text.match(/[^\n]*\n|[^\n]+$/g) ?? [];
     const parts = Number(options.value('n') ?? 0);
@@ -245,6 +255,7 @@ export const split = defineTool(
           : 0;
     const count = Number(options.value('l') ?? options.value('NUMBER') ?? 1000);
     if (count < 1) return printToolError(call, `invalid number of lines: ‘${options.value('l')}’`);
+
     const pieces =
       size > 0
         ? (file.text.match(new RegExp(`[^]{1,${size}}`, 'g')) ?? [])
@@ -257,6 +268,7 @@ export const split = defineTool(
       if (options.has('verbose')) call.out.push(`creating file '${path}'\n`);
       call.shell.machine.files.write(call.shell.resolve(path), piece);
     });
+
     return 0;
   },
 );
@@ -276,6 +288,7 @@ export const shuf = defineTool(
   function* (call, options) {
     const range = /^(\d+)-(\d+)$/.exec(options.value('i') ?? '');
     if (options.has('i') && !range) return printToolError(call, `invalid input range: ‘${options.value('i')}’`);
+
     const files =
       range || options.has('e')
         ? []
@@ -285,6 +298,7 @@ export const shuf = defineTool(
             withDirectoryMessage(() => 'read error: Is a directory'),
           );
     if (!range && !options.has('e') && files.length === 0) return 1;
+
     const lines = range
       ? Array.from({ length: Number(range[2]) - Number(range[1]) + 1 }, (_, i) => String(Number(range[1]) + i))
       : options.has('e')

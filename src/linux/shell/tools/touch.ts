@@ -25,6 +25,7 @@ export const touch = defineSyncTool(
     const other = like === undefined ? undefined : files.stat(call.shell.resolve(like));
     if (like !== undefined && !other)
       return printToolError(call, `failed to get attributes of '${like}': No such file or directory`);
+
     const at =
       stamp !== undefined
         ? parseTouchTimestamp(stamp, now)
@@ -36,6 +37,7 @@ export const touch = defineSyncTool(
       call.err.push("touch: missing file operand\nTry 'touch --help' for more information.\n");
       return 1;
     }
+
     let status = 0;
     for (const word of options.words) {
       const path = call.shell.resolve(word);
@@ -54,6 +56,7 @@ export const touch = defineSyncTool(
       );
       if (!done) status = 1;
     }
+
     return status;
   },
 );

@@ -44,12 +44,14 @@ export const tree: ShellCommand = defineSyncTool(
       if (exists) below(path, word.replace(/\/$/, ''), '', 0);
       else status = 2;
     }
+
     const many = (count: number, one: string, several: string): string => `${count} ${count === 1 ? one : several}`;
     if (!options.has('noreport'))
       out.push(
         '',
         many(directories, 'directory', 'directories') + (options.has('d') ? '' : `, ${many(others, 'file', 'files')}`),
       );
+
     call.out.push(`${out.join('\n')}\n`);
     return status;
   },

@@ -27,8 +27,10 @@ export const truncate: ShellCommand = defineSyncTool(
       );
       return 1;
     }
+
     if (options.has('s') && !size) return printToolError(call, `Invalid number: ‘${options.value('s')}’`);
     if (options.words.length === 0) return reportMissingOperand(call);
+
     let status = 0;
     for (const word of options.words) {
       const path = call.shell.resolve(word);
@@ -53,6 +55,7 @@ export const truncate: ShellCommand = defineSyncTool(
       );
       if (!isDone) status = 1;
     }
+
     return status;
   },
 );

@@ -114,9 +114,11 @@ export const watch = defineTool(
       call.err.push(procpsUsageOf('watch') ?? '');
       return 1;
     }
+
     for (const name of ['n', 'q'])
       if (Number.isNaN(Number(options.value(name) ?? 0)))
         return printToolError(call, `failed to parse argument: '${options.value(name)}': Invalid argument`);
+
     const seconds = Math.max(0.1, Number(options.value('n') ?? 2));
     const line = options.words.join(' ');
     const screen = new Screen(call, options);

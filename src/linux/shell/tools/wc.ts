@@ -45,10 +45,13 @@ export const wc: ShellCommand = defineTool(
       // A directory is listed with zero counts.
       else if (isDirectory(call, name)) all.push({ name, counts: { l: 0, w: 0, c: 0, m: 0, L: 0 } });
     }
+
     const total: Counts = { l: 0, w: 0, c: 0, m: 0, L: 0 };
     for (const { counts } of all) for (const key of wanted) total[key] += counts[key];
+
     const rows = [...all, ...(options.words.length > 1 ? [{ name: 'total', counts: total }] : [])];
     const hasDirectory = options.words.some((name) => isDirectory(call, name));
+
     // The column width is the number of digits in the total byte count, or 7 if the size is not known in advance.
     const single = wanted.length === 1 && rows.length === 1;
     const bytes = all.reduce((sum, { counts }) => sum + counts.c, 0);
@@ -63,6 +66,7 @@ export const wc: ShellCommand = defineTool(
       call.out.push(
         `${wanted.map((key) => String(counts[key]).padStart(width)).join(' ')}${options.words.length > 0 ? ` ${name}` : ''}\n`,
       );
+
     return status;
   },
 );

@@ -48,6 +48,7 @@ function buildCommands(options: ToolOptions, text: string): { lines: string[][];
       lines: lines.map((line) => command.map((word) => word.replaceAll(mark, isSplit ? line : line.trimStart()))),
     };
   }
+
   if (mode === 'L' && !isSplit)
     return {
       lines: chunk(lines, Number(options.value('L'))).map((group) => [
@@ -55,11 +56,13 @@ function buildCommands(options: ToolOptions, text: string): { lines: string[][];
         ...group.flatMap((line) => splitXargsInput(line).words),
       ]),
     };
+
   const { words, open }: SplitResult = isSplit ? { words: lines } : splitXargsInput(text);
   const endMarker = options.value('E');
   const end = endMarker === undefined ? -1 : words.indexOf(endMarker);
   const wanted = end < 0 ? words : words.slice(0, end);
   if (wanted.length === 0) return { lines: options.has('r') || open ? [] : [[...command]], open };
+
   return {
     lines: chunk(wanted, Number(options.value('n') ?? wanted.length)).map((group) => [...command, ...group]),
     open,
@@ -103,11 +106,13 @@ export const xargs = defineTool(
   function* (call, options) {
     const wrong = validateNumericOptions(options);
     if (wrong) return reportUsageError(call, wrong);
+
     if (options.has('I') && options.has('n'))
       printToolError(
         call,
         'warning: options --max-args and --replace/-I/-i are mutually exclusive, ignoring previous --max-args value',
       );
+
     const file = options.value('a');
     const text = file === undefined ? yield* readAll(call.input) : call.shell.readFile(file);
     const { lines, open } = buildCommands(options, text);

@@ -29,13 +29,16 @@ function applyFieldOptions({ options, database }: AccountRequest, user: AccountE
     if (!pattern.test(value)) throw new AccountError(`invalid ${label} '${value}'`, exitStatus.badArgument);
     user[index] = value;
   }
+
   const uid = options.value('u');
   const group = options.value('g');
   if (group !== undefined) user[3] = database.requireGroup(group)[2] ?? '';
   if (uid === undefined) return;
+
   const id = parseAccountId(uid, 'user');
   if (!options.has('o') && (database.passwd.findById(id) ?? user) !== user)
     throw new AccountError(`UID ${id} is not unique`, exitStatus.idInUse);
+
   user[2] = id;
 }
 
@@ -81,11 +84,13 @@ export const useradd = defineAccountTool(
       throw new AccountError(`invalid user name '${name}': use --badname to ignore`, exitStatus.badArgument);
     if (/[:\n]/.test(password)) throw new AccountError(`invalid field '${password}'`, exitStatus.badArgument);
     if (database.passwd.find(name)) throw new AccountError(`user '${name}' already exists`, exitStatus.nameInUse);
+
     const isSystem = options.has('r');
     const user: AccountEntry = [name, 'x', database.passwd.nextId(isSystem), '100', '', `/home/${name}`, '/bin/sh'];
     applyFieldOptions(request, user);
     database.setGroups(name, options.value('G') ?? '', true);
     if (!options.has('g') && !options.has('N')) user[3] = addUserGroup(request, user[2] ?? '');
+
     const today = String(Math.floor(call.shell.machine.now() / dayMs));
     database.passwd.entries.push(user);
     database.shadow.entries.push([
@@ -97,6 +102,7 @@ export const useradd = defineAccountTool(
       '',
       '',
     ]);
+
     if (options.has('m')) createHome(request, user);
   },
 );
@@ -106,10 +112,12 @@ export const usermod = defineAccountTool('usermod', [...fieldOptions, 'a|append'
   const groups = options.value('G');
   if (options.has('a') && groups === undefined)
     throw new AccountError('-a flag is only allowed with the -G flag', exitStatus.usage);
+
   const user = database.requireUser(name);
   const before = user.join(':');
   applyFieldOptions(request, user);
   if (groups !== undefined) database.setGroups(name, groups, options.has('a'));
+
   const secret = database.shadow.find(name);
   // A password that is only the lock is never unlocked, because the account would need no password.
   if (secret && options.has('L')) secret[1] = (secret[1] ?? '').replace(/^!?/, '!');
@@ -127,15 +135,18 @@ function removeTree(files: ShellFileSystem, path: string): void {
 export const userdel = defineAccountTool('userdel', ['f|force', 'r|remove'], ({ call, options, name, database }) => {
   const { files } = call.shell.machine;
   const [, , , gid, , home = ''] = database.requireUser(name);
+
   // The lab's own sessions run as these users.
   if (loginUsers.includes(name)) throw new AccountError(`user ${name} is currently used by process 1`, exitStatus.busy);
   database.passwd.remove(name);
   database.shadow.remove(name);
   database.setGroups(name, '', false);
+
   const [, , ownGid, members] = database.group.find(name) ?? [];
   if (ownGid === gid && !members && !database.passwd.entries.some((other) => other[3] === gid))
     database.removeGroup(name);
   if (!options.has('r')) return;
+
   if (!files.stat(`/var/mail/${name}`)) printToolError(call, `${name} mail spool (/var/mail/${name}) not found`);
   const path = resolveShellPath('/', home);
   const owner = files.stat(path)?.owner;

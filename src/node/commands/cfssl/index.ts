@@ -56,6 +56,7 @@ function generateRequest(call: CommandCall, request: Json): { keys: KeyPair; csr
   log(call, `generating key: ${algo}-${size}`);
   if (algo !== 'rsa' && algo !== 'ecdsa') throw new CfsslError('{"code":2400,"message":"invalid algorithm"}');
   if (algo === 'rsa' && !(size >= 2048)) throw new CfsslError('{"code":2400,"message":"RSA key is too weak"}');
+
   const seed = deriveBytes(call, JSON.stringify(request));
   const keys = algo === 'rsa' ? rsaKeyPairAt(seed.readUInt32BE() % keyCount) : ecKeyPair(seed);
   const csr = createCertificateRequest(subjectOfRequest(request), keys, splitHosts(request.hosts));
@@ -77,6 +78,7 @@ function signRequest(
   const notBefore = Math.round(call.shell.machine.now() / 60_000) * 60_000 - backdateMs;
   const names = hostnames ? splitHosts(hostnames.split(',')) : { dnsNames, ips };
   log(call, `signed certificate with serial number ${serial}`);
+
   const { usages, isCA, expiry } = profile;
   return issueCertificate({
     ...signer,

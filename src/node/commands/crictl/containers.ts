@@ -130,11 +130,13 @@ const columnHeaders = ['CONTAINER', 'IMAGE', 'CREATED', 'STATE', 'NAME', 'ATTEMP
 export const ps: UrfaveAction = (context) => {
   const { call, flags, args } = context;
   if (args.length > 0) return context.showHelp();
+
   const runtime = getRuntimeService(context);
   const images = getImageService(context);
   const labels = parseLabelFlags(context);
   const containers = withErrorContext('listing containers', () => selectContainers(context, runtime, images, labels));
   if (withErrorContext('listing containers', () => printUnlessTable(context, { containers }))) return;
+
   if (flags.bool('quiet')) call.out.push(containers.map(({ id }) => `${id}\n`).join(''));
   else if (flags.bool('verbose')) call.out.push(containers.map((each) => verboseLines(context, each)).join(''));
   else call.out.push(formatCrictlTable([columnHeaders, ...containers.map((each) => rowOf(context, images, each))]));
@@ -178,11 +180,13 @@ export const inspect: UrfaveAction = (context) => {
   const runtime = getRuntimeService(context);
   const images = getImageService(context);
   const labels = parseLabelFlags(context);
+
   // This version of crictl ignores --name and --namespace here.
   const ids = resolveTargetIds(context, () =>
     withErrorContext('listing containers', () => selectContainers(context, runtime, images, labels, false)),
   );
   if (ids.length === 0) return;
+
   const statusOf = (id: string): CriVerboseStatus<CriContainerStatus> =>
     callRuntime(call, 'ContainerStatus from runtime service failed', { containerID: id }, () =>
       runtime.containerStatus(id),

@@ -114,11 +114,14 @@ export function* readRegistryCredentials({ call, flags }: UrfaveContext): ShellP
     call.out.push('\n');
     return { username, password: password ?? '' };
   }
+
   if (creds && auth) throw new UrfaveCommandError('both `--creds` and `--auth` are specified');
   const pair = creds || (auth && decodeBase64(auth));
   if (!pair) return undefined;
+
   const [user = '', ...password] = pair.split(':');
   if (user === '') throw new UrfaveCommandError("username can't be empty");
+
   return { username: user, password: password.join(':') };
 }
 
@@ -139,6 +142,7 @@ export const pull: UrfaveAction = function* (context) {
   const [name] = args;
   if (!name) throw new UrfaveCommandError('image name cannot be empty');
   if (args.length > 1) return context.showHelp();
+
   const service = getImageService(context);
   const auth = yield* readRegistryCredentials(context);
   const reference = yield* pullWithErrorContext(context, service, name, auth);

@@ -117,8 +117,10 @@ export function* followContainerOutput(context: UrfaveContext, id: string): Shel
 export const logs: UrfaveAction = function* (context) {
   const { call, flags, args } = context;
   requireId(context);
+
   const [id] = args;
   if (id === undefined || args.length > 1) return context.showHelp();
+
   const runtime = getRuntimeService(context);
   if (flags.bool('reopen')) {
     withErrorContext('reopen container logs', () =>
@@ -128,11 +130,13 @@ export const logs: UrfaveAction = function* (context) {
     );
     writeLogrusLine(call, 'info', 'Container logs reopened');
   }
+
   const wanted = optionsOf(context);
   const { status } = callRuntime(call, 'ContainerStatus from runtime service failed', { containerID: id }, () =>
     runtime.containerStatus(id),
   );
   if (!status.logPath) throw new UrfaveCommandError('the container has not set log path');
+
   const path = flags.bool('previous') ? previousLogPath(status) : status.logPath;
   const text = readLogFile(context, path);
   const lines = text.split('\n').slice(0, -1);

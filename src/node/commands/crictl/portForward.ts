@@ -23,6 +23,7 @@ export const portForward: UrfaveAction = function* (context) {
   const { call, args } = context;
   const [id, ...ports] = args;
   if (!id || ports.length === 0) return context.showHelp();
+
   const streams = connectStreamingRuntime(context);
   const target = withErrorContext('port forward', () =>
     callRuntime(call, 'PortForward from runtime service failed', { podSandboxID: id }, () =>
@@ -39,6 +40,7 @@ export const portForward: UrfaveAction = function* (context) {
     routes.set(opened.port, remote);
     call.out.push(`Forwarding from 127.0.0.1:${opened.port} -> ${remote}\n`);
   }
+
   const service: PortForwardService = {
     kind: 'forward',
     ports: () => [...routes.keys()],

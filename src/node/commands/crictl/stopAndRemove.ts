@@ -15,6 +15,7 @@ export const stop: UrfaveAction = function* (context) {
   if (all && args.length > 0) throw new UrfaveExitError('cannot specify CONTAINER-ID(s) when using --all', 1);
   if (!all && args.length === 0)
     throw new UrfaveExitError('you must specify at least one CONTAINER-ID or use --all', 1);
+
   const ids = all ? runtime.listContainers({ state: 'CONTAINER_RUNNING' }).map(({ id }) => id) : args;
   if (ids.length === 0) call.out.push('No running containers found.\n');
   for (const id of ids) {

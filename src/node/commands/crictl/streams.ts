@@ -80,6 +80,7 @@ export const exec: UrfaveAction = function* (context) {
   const { call, flags, args } = context;
   const isFiltered = filters.some((name) => flags.isSet(name));
   if (args.length < (isFiltered ? 1 : 2)) return context.showHelp();
+
   const streams = connectStreamingRuntime(context);
   const images = getImageService(context);
   const isQuiet = flags.bool('quiet');
@@ -89,6 +90,7 @@ export const exec: UrfaveAction = function* (context) {
       'warning',
       'The `--ignore-errors` option has been set all errors returned by the command will be ignored.',
     );
+
   const labels = parseLabelFlags(context);
   const ids = isFiltered
     ? withErrorContext('listing containers', () => selectContainers(context, streams.runtime, images, labels)).map(
@@ -99,6 +101,7 @@ export const exec: UrfaveAction = function* (context) {
     writeLogrusLine(call, 'error', 'No containers found per filter flags');
     return context.showHelp();
   }
+
   for (const id of ids) {
     if (isFiltered && !isQuiet && !flags.bool('parallel')) call.out.push(`${id}:\n`);
     try {
@@ -112,8 +115,10 @@ export const exec: UrfaveAction = function* (context) {
 export const attach: UrfaveAction = function* (context) {
   const { call, flags, args } = context;
   requireId(context);
+
   const [id] = args;
   if (id === undefined || args.length > 1) return context.showHelp();
+
   const streams = connectStreamingRuntime(context);
   const target = withErrorContext('attaching running container failed', () =>
     callRuntime(call, 'Attach container from runtime service failed', { containerID: id }, () =>
@@ -124,6 +129,7 @@ export const attach: UrfaveAction = function* (context) {
   const sendInput = (typed: Omit<ContainerInput, 'terminal'>): ExecResponse =>
     withStreamErrors(() => streams.attach(target, { ...typed, terminal }) as ExecResponse);
   const first = streams.attach(target, initialInput(terminal, flags.bool('stdin')));
+
   // The container's process does not read stdin, so stream its output until it exits.
   if (first.follow) yield* followContainerOutput(context, id);
   else yield* relayExecSession(call, first as ExecResponse, sendInput);

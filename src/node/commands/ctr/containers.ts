@@ -44,6 +44,7 @@ export const containerInfo: UrfaveAction = (context) => {
   const { call, flags, args } = context;
   const [id] = args;
   if (!id) throw new UrfaveCommandError('container id must be provided: invalid argument');
+
   connect(context);
   const one = findContainerById(context, id);
   const { container } = one;
@@ -159,14 +160,17 @@ export const listProcesses: UrfaveAction = (context) => {
 export const execInTask: UrfaveAction = function* (context) {
   const { call, flags, args } = context;
   if (!flags.isSet('exec-id')) throw new UrfaveCommandError('Required flag "exec-id" not set');
+
   const [id, ...command] = args;
   if (!id) throw new UrfaveCommandError('container id must be provided');
+
   const runtime = connect(context);
   const { container } = findTask(context, id);
   if (!container)
     throw new UrfaveCommandError(
       `OCI runtime exec failed: exec failed: unable to start container process: exec: ${JSON.stringify(command[0] ?? '')}: executable file not found in $PATH`,
     );
+
   yield* execInRuntimeContainer(
     call,
     runtime,

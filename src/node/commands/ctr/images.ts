@@ -169,8 +169,10 @@ export const pullImage: UrfaveAction = function* (context): ShellProgram<void> {
   const { call, flags, args } = context;
   const [name] = args;
   if (!name) throw new UrfaveCommandError('please provide an image reference to pull');
+
   const runtime = connect(context);
   checkReference(name);
+
   const [username, ...password] = flags.string('user').split(':');
   const pull = runtime
     .imagesOf(namespaceOf(context))
@@ -184,6 +186,7 @@ export const pullImage: UrfaveAction = function* (context): ShellProgram<void> {
       errorMessage(error).replace(/^rpc error: code = \w+ desc = (failed to pull and unpack image "[^"]*": )?/, ''),
     );
   }
+
   const { image } = findReference(context, name);
   call.out.push(formatImageProgress(image, name, `Pulling from OCI Registry (${name})`, machineOf(call).now() - from));
 };

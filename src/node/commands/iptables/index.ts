@@ -156,6 +156,7 @@ function formatListedRule(
   const to = place(destination);
   if (!options.has('v'))
     return `${head} ${shown.padEnd(4)} --  ${from.padEnd(19)}  ${to.padEnd(19)} ${more.map((text) => ` ${text}`).join('')}`;
+
   const counts = [counter.packets, counter.bytes].map((count) =>
     countText(count, options).padStart(options.has('x') ? 8 : 5),
   );
@@ -180,6 +181,7 @@ function formatChain(
     .filter((rule) => rule.chain === chain)
     .map((rule, i) => `${number ? String(i + 1).padEnd(5) : ''}${formatListedRule(rule, options)}\n`);
   if (only !== undefined) return own[only - 1] ?? '';
+
   return `${title}\n${number ? 'num  ' : ''}${heads}\n${own.join('')}`;
 }
 
@@ -222,6 +224,7 @@ const shown: ShellCommand = defineSyncTool(
       call.out.push(`${iptablesVersion}\n`);
       return 0;
     }
+
     if (!isRoot(call)) return reportPermissionDenied(call);
     const name = options.value('t') ?? 'filter';
     const table = tableOf(call, name);
@@ -232,6 +235,7 @@ const shown: ShellCommand = defineSyncTool(
       );
       return 2;
     }
+
     const word = options.words.find((each) => !/^\d+$/.test(each));
     const number = options.words
       .slice(word === undefined ? 0 : options.words.indexOf(word))
@@ -242,6 +246,7 @@ const shown: ShellCommand = defineSyncTool(
       call.err.push(`${iptablesVersion}: chain \`${chain}' in table \`${name}' is incompatible, use 'nft' tool.\n`);
       return 1;
     }
+
     const chains = chain === undefined ? all : [chain];
     if (options.has('L'))
       call.out.push(
@@ -265,6 +270,7 @@ const shown: ShellCommand = defineSyncTool(
           .join(''),
       );
     }
+
     return 0;
   },
   { usageStatus: 2 },
@@ -274,10 +280,12 @@ export const iptables: ShellCommand = function* (call) {
   const filterChange = parseFilterChange(call.args);
   if (!filterChange) return yield* shown(call);
   if (!isRoot(call)) return reportPermissionDenied(call);
+
   const table = tableOf(call, filterChange.table);
   if (!table) return noTable(call, filterChange.table);
   if (filterChange.table === 'filter') return applyFilterChange(call, table, filterChange);
   if (['-F', '-X', '-Z'].includes(filterChange.verb)) return clear(call, filterChange.table, table, filterChange);
+
   return reportUnsimulated(call, `-t ${filterChange.table} ${filterChange.verb}`, 'Use -L or -S to list the rules.');
 };
 
@@ -292,6 +300,7 @@ export const iptablesSave: ShellCommand = defineSyncTool(
     const wanted = options.value('t');
     if (wanted !== undefined && !getOwn(tables, wanted))
       return printToolError(call, `can't initialize iptables table \`${wanted}': Table does not exist`, 1);
+
     const when = formatSaveTimestamp(call.shell.machine.now());
     const format = (rule: IptablesRule): string =>
       `${options.has('c') ? `${bracketed(rule.counter)} ` : ''}${formatSavedRule(rule)}`;
@@ -317,6 +326,7 @@ export const iptablesSave: ShellCommand = defineSyncTool(
         .map((line) => `${line}\n`)
         .join('');
     }
+
     const path = options.value('f');
     if (path === undefined) call.out.push(text);
     else call.shell.machine.files.write(call.shell.resolve(path), text);

@@ -175,6 +175,7 @@ export function applyFilterChange(
   const { host, environment } = machineOf(call);
   const { kernel } = host;
   if (!kernel) return 1;
+
   environment.gather();
   const filter = structuredClone(kernel.filter ?? emptyFilter());
   try {
@@ -190,6 +191,7 @@ export function applyFilterChange(
     );
     return isIptablesError ? error.status : 2;
   }
+
   if (isEmpty(filter)) delete kernel.filter;
   else kernel.filter = filter;
   if (verb !== '-C') for (const { name } of environment.hosts()) environment.touch(name);

@@ -182,6 +182,7 @@ function externalRules(
 function servicePortRules(portal: ServiceProxyRule, node: string, podCIDR: string): IptablesRule[] {
   const { name, protocol, port, clusterIP, nodePort, endpoints, internalLocal, externalLocal } = portal;
   if (endpoints.length === 0) return [];
+
   const names = serviceChainNamesOf(portal);
   const here = endpoints.filter((each) => each.node === node);
   const outside = [

@@ -27,6 +27,7 @@ function createTransport(call: CommandCall, { server, authority, isInsecure }: R
       new CobraError(`${method[0]}${method.slice(1).toLowerCase()} "${urlOf(server, request)}": ${reason}`);
     const transport = machine.connect(server);
     if (!transport) throw fail(`dial tcp ${host}: connect: connection refused`);
+
     const shown = isInsecure ? undefined : transport.certificate?.();
     const reason =
       shown &&
@@ -36,6 +37,7 @@ function createTransport(call: CommandCall, { server, authority, isInsecure }: R
         machine.now(),
       );
     if (reason) throw fail(`tls: failed to verify certificate: ${reason}`);
+
     try {
       return transport.request(request);
     } catch (error) {

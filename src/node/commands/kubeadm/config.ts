@@ -97,6 +97,7 @@ function* normalizeConfig(
     if (errorMessage) throw new CobraError(errorMessage);
     found.push(serializeKubeadmDocument('ResetConfiguration', config));
   }
+
   if (upgrade) found.push(serializeKubeadmDocument('UpgradeConfiguration', upgradeConfiguration(upgrade)));
   return found.join('---\n');
 }

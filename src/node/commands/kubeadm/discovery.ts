@@ -65,11 +65,13 @@ function waitForSignedClusterInfo(
 function* discoverByToken(call: CommandCall, by: TokenDiscovery, timeoutMs: number): ShellProgram<DiscoveredCluster> {
   const pins = by.caCertHashes ?? [];
   checkPins(pins);
+
   const data = yield* waitForSignedClusterInfo(call, by, timeoutMs);
   const [id = '', secret = ''] = by.token.split('.');
   const text = data.kubeconfig ?? '';
   if (data[`jws-kubeconfig-${id}`] !== detachedSignature(text, id, secret))
     throw new CobraError("failed to verify JWS signature of received cluster info object, can't trust this API Server");
+
   const cluster =
     wrapErrors("couldn't parse the kubeconfig file in the cluster-info ConfigMap", () => decodeConfig(text, 'Config'))
       .clusters?.[0]?.cluster ?? {};
@@ -80,6 +82,7 @@ function* discoverByToken(call: CommandCall, by: TokenDiscovery, timeoutMs: numb
       `cluster CA found in cluster-info ConfigMap is invalid: none of the public keys ${shown.map(goQuote).join(':')} are pinned`,
     );
   }
+
   return { server: cluster.server ?? '', authority };
 }
 
@@ -107,10 +110,12 @@ export function* discoverCluster(
       ? new CobraError(`couldn't validate the identity of the API Server: ${error.message}`)
       : error;
   }
+
   const { server, authority = '' } = found;
   const start = { server, authority, isInsecure: false, cluster: 'kubernetes', user: 'tls-bootstrap-token-user' };
   if (tlsBootstrapToken) return { ...start, token: tlsBootstrapToken };
   if (found.token || found.certificate) return { ...start, ...found };
+
   throw new CobraError(
     'could not find authentication credentials for the TLS bootstrap process. Please use Token discovery, a discovery file with embedded authentication credentials or a discovery file without authentication credentials but with the TLSBootstrapToken flag',
   );

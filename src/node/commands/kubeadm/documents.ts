@@ -104,13 +104,17 @@ function checkFields(call: CommandCall, document: Json, { isStrict, source }: Co
   const isDeprecated = gvk.group === group && gvk.version === getKubeadmRelease(call).tools.kubeadm.deprecatedApi;
   const unmarshal = isDeprecated ? unmarshalV1beta3Document : unmarshalDocument;
   const { value: decoded, error } = tryLoad(() => unmarshal(document, gvk.kind));
+
   // v1beta3 has a few fields that v1beta4 lacks, so its unknown fields are not reported.
   if (decoded && isDeprecated) return migrateExtraArgs(decoded.value);
   if (decoded?.unknownFields.length === 0) return decoded.value;
+
   const text = `error unmarshaling configuration ${gvkText(gvk)}: ${error ?? strictDecodingError(decoded.unknownFields)}`;
   if (isStrict) throw new CobraError(text);
+
   logKlogWarning(call, source, text);
   if (error !== undefined) throw new CobraError(error);
+
   return decoded.value;
 }
 

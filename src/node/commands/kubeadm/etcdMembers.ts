@@ -41,15 +41,18 @@ function callEndpoint<Message>(
   const network = networkEnvironmentOf(call);
   const reached = network.connect(call, { host: address, address, port: Number(port) });
   if (reached.outcome !== 'open') throw new CobraError('context deadline exceeded');
+
   const description = { headers: {}, tls: true, client: network.address, certificate };
   const shown = reached.converse?.({ ...description, method: 'tls', path: '' });
   const reason = shown?.status
     ? findServerCertificateError(shown.body, { authorities, name: address }, machineOf(call).now())
     : 'EOF';
   if (reason) throw new CobraError(`authentication handshake failed: ${reason}`);
+
   const answer = reached.converse?.({ ...description, method: 'grpc', path, body: JSON.stringify(request) });
   const reply = answer?.status === 200 ? (JSON.parse(answer.body) as EtcdReply<Message>) : undefined;
   if (reply && 'message' in reply) return reply.message;
+
   throw new CobraError(reply && 'desc' in reply ? reply.desc : 'context deadline exceeded');
 }
 

@@ -171,6 +171,7 @@ export function fetchInitConfigurationQuietly(
     throw new CobraError(
       'unexpected error when reading kubeadm-config ConfigMap: ClusterConfiguration key value pair missing',
     );
+
   const cluster = parseClusterConfiguration(call, text);
   const components = {
     kubeProxy: withDefaultProxyMode(

@@ -51,6 +51,7 @@ const phases: readonly KubeadmPhase<InitData>[] = [
       writeInstanceConfig(data, nodeRegistration.criSocket);
       writeKubeletConfig(data, config, nodeRegistration.criSocket);
       if (isDry) return;
+
       printLines(call, '[kubelet-start] Starting the kubelet');
       startKubelet(call);
     },
@@ -126,6 +127,7 @@ const init: CobraAction = function* (context) {
   const { call, flags, path } = context;
   const cluster = clusterConfigFromFlags(context);
   validateMixedArguments(flags);
+
   const loaded = yield* loadInitConfiguration(call, getStringFlag(flags, 'config'), {
     init: initConfigFromFlags(flags),
     cluster,

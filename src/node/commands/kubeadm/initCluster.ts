@@ -55,6 +55,7 @@ export function* awaitControlPlane(
   ] as const;
   printLines(call, '[control-plane-check] Waiting for healthy control plane components. This can take up to 4m0s');
   for (const [name, url] of programs) printLines(call, `[control-plane-check] Checking ${name} at ${url}`);
+
   const isHealthy = (name: string): boolean =>
     findCommandLine(host, name) !== undefined &&
     (name !== 'kube-apiserver' || machineOf(call).connect(localApiServerUrl(localAPIEndpoint)) !== undefined);
@@ -67,6 +68,7 @@ export function* awaitControlPlane(
     }
     return waiting.size === 0;
   });
+
   if (waiting.size === 0) return;
   for (const name of waiting) printLines(call, `[control-plane-check] ${name} is not healthy after 4m0s`);
   call.out.push(formatTroubleshootingHelp(nodeRegistration.criSocket));
@@ -151,9 +153,11 @@ function* uploadCertificates(data: InitData): ShellProgram<void> {
   const { call, config, flags, directories } = data;
   if (!getBoolFlag(flags, 'upload-certs'))
     return printLines(call, '[upload-certs] Skipping phase. Please see --upload-certs');
+
   const client = yield* getInitClient(data);
   config.certificateKey ||= Buffer.from(seededRandomBytes(call, 32, 'certificate-key')).toString('hex');
   printLines(call, `[upload-certs] Storing the certificates in Secret "kubeadm-certs" in the "${system}" Namespace`);
+
   const token = generateBootstrapToken(call, 100);
   createOrUpdateTokens(
     call,
@@ -161,6 +165,7 @@ function* uploadCertificates(data: InitData): ShellProgram<void> {
     [{ token, description: 'Proxy for managing TTL for the kubeadm-certs secret', ttl: '2h0m0s' }],
     true,
   );
+
   const owner = client.get('secrets', tokenSecretName(token.slice(0, 6)), system);
   const texts = sharedCertificateFiles.map(
     (name) => [name.replace('/', '-'), tryReadHostFile(call, `${directories.certificates}/${name}`) ?? ''] as const,
@@ -174,6 +179,7 @@ function* uploadCertificates(data: InitData): ShellProgram<void> {
       texts.map(([name, text]) => [name, encryptAesGcm(text, key, seededRandomBytes(call, 12, 'nonce', name))]),
     ),
   } as Json);
+
   for (const object of certificateRules()) createOrUpdate(client, object);
   if (!flags.bool('skip-certificate-key-print')) printLines(call, '[upload-certs] Using certificate key:', key);
 }
@@ -219,10 +225,12 @@ function* runBootstrapTokenPhase(data: InitData): ShellProgram<void> {
       call,
       `[bootstrap-token] Using token${tokens.length === 1 ? `: ${tokens[0]}` : `s: [${tokens.join(' ')}]`}`,
     );
+
   printLines(call, '[bootstrap-token] Configuring bootstrap tokens, cluster-info ConfigMap, RBAC Roles');
   createOrUpdateTokens(call, client, config.bootstrapTokens, false);
   applyBootstrapRbac(call, client);
   printLines(call, '[bootstrap-token] Creating the "cluster-info" ConfigMap in the "kube-public" namespace');
+
   const { server, authority = '' } = loadKubeconfig(call, `${directories.kubeconfigs}/admin.conf`);
   createOrUpdate(client, buildClusterInfo(server, authority));
   for (const object of clusterInfoRules()) createOrUpdate(client, object);
@@ -233,10 +241,12 @@ function finalizeKubelet({ call, isDry }: InitData): void {
   const pem = `${kubeletDir}/pki/kubelet-client-current.pem`;
   const path = `${kubernetesDir}/kubelet.conf`;
   if (isDry || !pathExists(call, pem)) return;
+
   printLines(call, `[kubelet-finalize] Updating "${path}" to point to a rotatable kubelet client certificate and key`);
   const text = tryReadHostFile(call, path) ?? '';
   if (!parseCurrentContext(call, text).server)
     throw new CobraError(`could not load "${path}": open ${path}: no such file or directory`);
+
   writeFileWithParents(
     call,
     path,
@@ -244,6 +254,7 @@ function finalizeKubelet({ call, isDry }: InitData): void {
       .replace(/client-certificate(-data)?: .*/, `client-certificate: ${pem}`)
       .replace(/client-key(-data)?: .*/, `client-key: ${pem}`),
   );
+
   stopKubelet(call);
   startKubelet(call);
 }

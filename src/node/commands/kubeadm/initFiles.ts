@@ -60,6 +60,7 @@ function reuseExistingCertificate(call: CommandCall, directory: string, spec: Ce
   const { name, path, authority } = spec;
   // kubeadm never overwrites a key, so one without its certificate is an error.
   if (!certificateOrKeyExists(call, directory, path)) return false;
+
   const known = wrapErrors(
     authority === undefined
       ? `failure loading ${path} certificate: failed to load certificate`
@@ -74,8 +75,10 @@ function reuseExistingCertificate(call: CommandCall, directory: string, spec: Ce
     );
     return true;
   }
+
   const reason = findSignatureError(known, loadPkiCertificate(call, directory, authority));
   if (reason) throw new CobraError(`[certs] certificate ${path} not signed by CA certificate ${authority}: ${reason}`);
+
   printLines(call, `[certs] Using existing ${path} certificate and key on disk`);
   return true;
 }
@@ -89,6 +92,7 @@ export function ensureCertificate(call: CommandCall, config: InitConfiguration, 
       call,
       `[certs] External etcd mode: Skipping ${path} certificate${authority === undefined ? ' authority' : ''} generation`,
     );
+
   if (reuseExistingCertificate(call, directory, spec)) return;
   const subject = spec.subjectFor(config);
   const created =
@@ -149,6 +153,7 @@ export function ensureKubeconfig(
   const server = kubeconfigServerUrlOf(spec, config);
   const path = `${directory}/${spec.file}`;
   if (reuseExistingKubeconfig(call, path, server, authority.certificate)) return;
+
   const user = spec.user(config);
   const credential = issueKubeadmCertificate(
     call,

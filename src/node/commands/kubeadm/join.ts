@@ -79,11 +79,13 @@ function* runKubeletStartPhase(data: JoinData): ShellProgram<void> {
       credential,
     }),
   );
+
   const caCertPath = isDry ? `${directories.certificates}/ca.crt` : own.caCertPath;
   if (!pathExists(call, caCertPath)) writeFileWithParents(call, caCertPath, authority, 0o644);
   checkNode(yield* createBootstrapClient(data), own.nodeRegistration.name);
   if (isDry) printLines(call, '[kubelet-start] Would stop the kubelet');
   else stopKubelet(call);
+
   const { criSocket } = own.nodeRegistration;
   writeInstanceConfig(data, criSocket);
   writeKubeletConfig(data, config, criSocket);
@@ -92,6 +94,7 @@ function* runKubeletStartPhase(data: JoinData): ShellProgram<void> {
     printLines(call, '[kubelet-start] Would start the kubelet');
     return printDryRunFiles(data, own.controlPlane !== undefined);
   }
+
   printLines(call, '[kubelet-start] Starting the kubelet');
   startKubelet(call);
 }

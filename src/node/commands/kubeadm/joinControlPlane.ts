@@ -63,6 +63,7 @@ function describeMissingCertificates(call: CommandCall, directory: string): stri
 export function* runControlPlaneJoinPreflight(data: JoinData): ShellProgram<void> {
   const { call, own, ignored } = data;
   if (!own.controlPlane) return;
+
   const config = yield* getJoinInitConfiguration(data);
   const { controlPlaneEndpoint, certificatesDir } = config.cluster;
   if (!controlPlaneEndpoint)
@@ -71,8 +72,10 @@ export function* runControlPlaneJoinPreflight(data: JoinData): ShellProgram<void
         "unable to add a new control plane instance to a cluster that doesn't have a stable controlPlaneEndpoint address",
       ),
     );
+
   const missing = own.controlPlane.certificateKey ? undefined : describeMissingCertificates(call, certificatesDir);
   if (missing) throw new CobraError(notReady(missing));
+
   printLines(call, '[preflight] Running pre-flight checks before initializing the new control plane instance');
   yield* runPreflightChecks(call, initChecks(config, true), ignored);
   yield* pullRequiredImages(data, config);
@@ -96,10 +99,12 @@ function* downloadCertificates(data: JoinData, { cluster }: InitConfiguration): 
   const { call, own } = data;
   const key = own.controlPlane?.certificateKey;
   if (!key) return;
+
   printLines(
     call,
     '[download-certs] Downloading the certificates in Secret "kubeadm-certs" in the "kube-system" Namespace',
   );
+
   const client = yield* createBootstrapClient(data);
   const secret = wrapErrors('error downloading certs: error downloading the secret', () =>
     client.find('secrets', 'kubeadm-certs', 'kube-system'),
@@ -111,6 +116,7 @@ function* downloadCertificates(data: JoinData, { cluster }: InitConfiguration): 
       `error downloading certs: error downloading the secret: Secret "kubeadm-certs" was not found in the "kube-system" Namespace. ${advice}`,
     );
   }
+
   const texts = mapValues(secret.data ?? {}, (text) => text && decryptAesGcm(text, key));
   printLines(call, `[download-certs] Saving the certificates to the folder: ${goQuote(cluster.certificatesDir)}`);
   for (const name of sharedCertificateFiles) {
@@ -190,6 +196,7 @@ function* joinEtcd(data: JoinData, config: InitConfiguration): ShellProgram<void
   const { local } = cluster.etcd;
   if (!local) return printLines(call, '[control-plane-join] Using external etcd - no local stacked instance added');
   if (isDry) return dryRunEtcdJoin(data, config, local.dataDir);
+
   makeDirectory(call, local.dataDir, 0o700);
   const client = createKubeadmClient(call, loadKubeconfig(call, adminConfPath));
   const members = yield* addLearner(
@@ -202,6 +209,7 @@ function* joinEtcd(data: JoinData, config: InitConfiguration): ShellProgram<void
     '[etcd] Announced new etcd member joining to the existing etcd cluster',
     '[etcd] Creating static Pod manifest for "etcd"',
   );
+
   writeEtcdManifest(data, config, members);
   const etcd = yield* connectToEtcdCluster(call, client, cluster.certificatesDir);
   yield* promoteLearner(etcd, localAPIEndpoint);

@@ -41,13 +41,16 @@ export function* awaitKubelet(call: CommandCall): ShellProgram<void> {
     call,
     '[kubelet-check] Waiting for a healthy kubelet at http://127.0.0.1:10248/healthz. This can take up to 4m0s',
   );
+
   const from = machine.now();
   if (yield* pollUntil(call, 240_000, () => isActive(machine.host, 'kubelet') && machine.now() > from)) {
     printLines(call, `[kubelet-check] The kubelet is healthy after ${formatElapsed(call, from)}`);
     return;
   }
+
   printLines(call, '[kubelet-check] The kubelet is not healthy after 4m0s');
   call.out.push(troubleshootingHelp);
+
   const reason =
     'The HTTP call equal to \'curl -sSL http://127.0.0.1:10248/healthz\' returned error: Get "http://127.0.0.1:10248/healthz": dial tcp 127.0.0.1:10248: connect: connection refused';
   throw new CobraError(`failed while waiting for the kubelet to start: ${reason}`);

@@ -43,6 +43,7 @@ export function* resolveKubernetesVersion(call: CommandCall, text: string): Shel
     throw new CobraError(
       `version ${goQuote(text)} doesn't match patterns for neither semantic version nor labels (stable, latest, ...)`,
     );
+
   const own = getInstalledVersion(call);
   const answer = yield* fetchUrl(call, `https://dl.k8s.io/release/${label}.txt`);
   if ('error' in answer) {
@@ -50,6 +51,7 @@ export function* resolveKubernetesVersion(call: CommandCall, text: string): Shel
     logKlogWarning(call, 'version.go:109', `falling back to the local client version: ${own}`);
     return own;
   }
+
   const remoteVersion = parseKubeadmVersion(answer.text);
   const localVersion = parseKubeadmVersion(own);
   if (
@@ -59,6 +61,7 @@ export function* resolveKubernetesVersion(call: CommandCall, text: string): Shel
     (remoteVersion.major === localVersion.major && remoteVersion.minor <= localVersion.minor)
   )
     return answer.text;
+
   return yield* resolveKubernetesVersion(call, `stable-${localVersion.major}.${localVersion.minor}`);
 }
 

@@ -94,12 +94,14 @@ function cleanUp({ call, own, isDry }: ResetData): void {
     // The kubelet's Pod state is stored in its directory, which is about to be emptied.
     machineOf(call).host.pods = {};
   }
+
   if (own.certificatesDir !== resetConfiguration().certificatesDir)
     logKlogWarning(
       call,
       'cleanupnode.go:113',
       `[reset] WARNING: Cleaning a non-default certificates directory: "${own.certificatesDir}"`,
     );
+
   const directories = [
     staticPodManifestDirectory,
     ...(isDry ? [] : [kubeletDir]),
@@ -115,11 +117,13 @@ function cleanUp({ call, own, isDry }: ResetData): void {
       `[dryrun] Would delete contents of directories: [${directories.join(' ')}]`,
       `[dryrun] Would delete files: [${files.join(' ')}]`,
     );
+
   printLines(
     call,
     `[reset] Deleting contents of directories: [${directories.join(' ')}]`,
     `[reset] Deleting files: [${files.join(' ')}]`,
   );
+
   for (const directory of directories) emptyDirectory(call, directory);
   for (const file of files) removeAll(call, file);
   machineOf(call).environment.touch(machineOf(call).hostname);
@@ -191,6 +195,7 @@ function loadResetConfiguration(call: CommandCall, flags: ParsedFlags): ResetCon
     ? parseConfigDocuments(call, readConfig(call, path), { source: 'resetconfiguration.go:128' }).ResetConfiguration
     : {};
   if (!read) throw new CobraError('no ResetConfiguration found in the supplied config');
+
   const directory = getStringFlag(flags, 'cert-dir');
   const socket = getStringFlag(flags, 'cri-socket');
   const own = resetConfiguration({
@@ -202,6 +207,7 @@ function loadResetConfiguration(call: CommandCall, flags: ParsedFlags): ResetCon
   });
   const errorMessage = formatAggregateErrors(validateResetConfiguration(own));
   if (errorMessage) throw new CobraError(errorMessage);
+
   return own;
 }
 

@@ -74,10 +74,12 @@ function* replaceManifest(
       ? `[upgrade/staticpods] Restarting the ${component} static pod and backing up its manifest to "${backup}/${component}.yaml"`
       : `[upgrade/staticpods] Moving new manifest to "${path}" and backing up old manifest to "${backup}/${component}.yaml"`,
   );
+
   writeFileWithParents(call, `${backup}/${component}.yaml`, tryReadHostFile(call, path) ?? '');
   const machine = machineOf(call);
   removeAll(call, path);
   machine.environment.touch(machine.hostname);
+
   // An unchanged static Pod restarts only after the old one has stopped.
   yield* pollUntil(call, 60_000, () => !Object.values(machine.host.pods).some((pod) => pod.manifest === path));
   removeAll(call, `${fresh}/${component}.yaml`);
@@ -88,6 +90,7 @@ function* replaceManifest(
     '[upgrade/staticpods] Waiting for the kubelet to restart the component',
     '[upgrade/staticpods] This can take up to 5m0s',
   );
+
   const isNew = (): boolean => {
     const pod = own();
     return (
@@ -101,6 +104,7 @@ function* replaceManifest(
       `couldn't upgrade control plane. kubeadm has tried to recover everything into the earlier state. Errors faced: static Pod hash for component ${component} on Node ${config.nodeRegistration.name} did not change after 5m0s: context deadline exceeded`,
     );
   }
+
   printLines(
     call,
     `[apiclient] Found ${tryListComponentPods(client, component).length} Pods for label selector component=${component}`,
@@ -156,8 +160,10 @@ export function* upgradeControlPlane(data: UpgradeData): ShellProgram<void> {
     backup: `${directory}/kubeadm-backup-manifests-${stamp}`,
   };
   printLines(call, `[upgrade/staticpods] Writing new Static Pod manifests to "${directories.fresh}"`);
+
   const fresh = { ...data, directories: { ...data.directories, manifests: directories.fresh } };
   for (const program of controlPlaneComponentNames) writeManifest(fresh, config, program);
+
   const changesServer =
     tryReadHostFile(call, `${directories.fresh}/kube-apiserver.yaml`) !==
     tryReadHostFile(call, `${staticPodManifestDirectory}/kube-apiserver.yaml`);
@@ -167,6 +173,7 @@ export function* upgradeControlPlane(data: UpgradeData): ShellProgram<void> {
     yield* upgradeComponent(data, 'etcd', directories, changesServer);
     printLines(call, '[upgrade/etcd] Waiting for etcd to become available');
   }
+
   for (const program of controlPlaneComponentNames) yield* upgradeComponent(data, program, directories, false);
   if (renewsCertificates(data)) renewCertificates(call, config, ['admin.conf', 'super-admin.conf']);
   removeAll(call, directories.fresh);

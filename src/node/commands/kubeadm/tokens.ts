@@ -65,9 +65,11 @@ export function formatJoinCommand(call: CommandCall, kubeconfig: string, token: 
 const create: CobraAction = function* (context) {
   const { call, flags, args } = context;
   validateMixedArguments(flags);
+
   const [token = ''] = args;
   if (token && !isToken(token))
     throw new CobraError(`the bootstrap token ${goQuote(token)} was not of the form ${goQuote(tokenPattern)}`);
+
   const client = clientFor(context);
   const given = {
     token,
@@ -81,6 +83,7 @@ const create: CobraAction = function* (context) {
     cluster: { kubernetesVersion: getInstalledVersion(call) },
   });
   if (!flags.bool('dry-run')) createOrUpdateTokens(call, client, bootstrapTokens, true);
+
   const key = flags.string('certificate-key');
   const created = bootstrapTokens[0]?.token ?? '';
   if (flags.bool('print-join-command'))
@@ -88,6 +91,7 @@ const create: CobraAction = function* (context) {
       call,
       formatJoinCommand(call, kubeconfigOf(context), created, key || undefined).replace(/\\\n|\t/g, ''),
     );
+
   if (key) throw new CobraError('cannot use --certificate-key without --print-join-command');
   printLines(call, created);
 };
@@ -103,6 +107,7 @@ function parseTokenSecret({ metadata: { name }, data = {} }: KubeObject): Json |
   if (!secret) return `bootstrap Token Secret has no token-secret data: ${name}`;
   if (!isToken(`${id}.${secret}`))
     return `bootstrap Token Secret is invalid and couldn't be parsed: the bootstrap token ${goQuote(`${id}.${secret}`)} was not of the form ${goQuote(tokenPattern)}`;
+
   const usages = Object.keys(data)
     .filter((key) => key.startsWith('usage-bootstrap-') && get(key) === 'true')
     .map((key) => key.slice('usage-bootstrap-'.length))

@@ -67,12 +67,14 @@ function findSkewErrors(
     fatal.push(
       `${start} equal to or lower than the minimum supported version "${formatKubeadmVersion(least)}". Please specify a higher version to upgrade to`,
     );
+
   if (wanted.minor > cluster.minor + 1)
     fatal.push(`${start} too high; kubeadm can upgrade only 1 minor version at a time`);
   if (wanted.minor < cluster.minor - 1)
     fatal.push(
       `Specified version to downgrade to "${text}" is too low; kubeadm can downgrade only 1 minor version at a time`,
     );
+
   if (isOlder(own, wanted)) {
     if (wanted.minor > own.minor)
       fatal.push(
@@ -83,10 +85,12 @@ function findSkewErrors(
         `${start} higher than the kubeadm version "${getInstalledVersion(call)}". Upgrade kubeadm first using the tool you used to install kubeadm`,
       );
   }
+
   if (own.minor > wanted.minor)
     others.push(
       `Kubeadm version ${getInstalledVersion(call)} can only be used to upgrade to Kubernetes version ${own.major}.${own.minor}`,
     );
+
   const allowed = [
     'allow-experimental-upgrades',
     ...(wanted.pre.startsWith('rc') ? ['allow-release-candidate-upgrades'] : []),
@@ -95,6 +99,7 @@ function findSkewErrors(
     others.push(
       `${start} an unstable version and such upgrades weren't allowed via setting the --allow-*-upgrades flags`,
     );
+
   const old = [...getKubeletVersions(client).keys()].filter(
     (each) => wanted.minor > (parseKubeadmVersion(each)?.minor ?? 0) + 3,
   );
@@ -116,16 +121,19 @@ function checkSkew(data: UpgradeData): void {
     `[upgrade/versions] Cluster version: v${formatKubeadmVersion(cluster)}`,
     `[upgrade/versions] kubeadm version: ${getInstalledVersion(call)}`,
   );
+
   const { fatal, others } = findSkewErrors(data, text, parseKubeadmVersion(text) as KubeadmVersion, cluster);
   if (fatal.length > 0)
     throw new CobraError(
       `the version argument is invalid due to these fatal errors:\n\n${formatBulletList(fatal)}\nPlease fix the misalignments highlighted above and try upgrading again`,
     );
+
   if (others.length === 0) return;
   if (!flags.bool('force'))
     throw new CobraError(
       `the version argument is invalid due to these errors:\n\n${formatBulletList(others)}\nCan be bypassed if you pass the --force flag`,
     );
+
   call.out.push(
     `[upgrade/preflight] Found ${others.length} potential version compatibility errors but skipping since the --force flag is set: \n\n${formatBulletList(others)}`,
   );
@@ -196,6 +204,7 @@ function upgradeKubeconfigs(data: UpgradeData): void {
     );
   else if (isOld)
     writeFileWithParents(call, path, text.replace(`server: ${clusterServerUrl}\n`, `server: ${localServerUrl}\n`));
+
   printLines(call, '[upgrade/kubeconfig] The kubeconfig files for this node were successfully upgraded!');
 }
 
@@ -207,12 +216,14 @@ function upgradeKubeletConfig(data: UpgradeData): void {
     'postupgrade.go:105',
     `Using temporary directory ${directory} for kubelet config. To override it set the environment variable KUBEADM_UPGRADE_DRYRUN_DIR`,
   );
+
   printLines(
     call,
     isDry
       ? `[dryrun] Would back up kubelet config file to ${directory}/config.yaml`
       : `[upgrade] Backing up kubelet config file to ${directory}/config.yaml`,
   );
+
   if (!isDry)
     writeFileWithParents(call, `${directory}/config.yaml`, tryReadHostFile(call, `${kubeletDir}/config.yaml`) ?? '');
   writeKubeletConfig(data, config, config.nodeRegistration.criSocket);
@@ -320,6 +331,7 @@ function createUpgradeData(
   const writer = createWriteContext(call, flags, { command, certificatesDir: clusterConfiguration().certificatesDir });
   const path = getStringFlag(flags, 'kubeconfig') || defaultKubeconfig;
   if (writer.isDry) printLines(call, `[dryrun] Creating a real client from ${goQuote(path)}`);
+
   const real = createKubeadmClient(call, loadKubeconfig(call, path));
   const client = writer.isDry ? new DryRunClient(call, real) : real;
   const isControlPlaneNode = isControlPlane(call);
@@ -336,14 +348,17 @@ const finished = '[upgrade/successful] Finished dryrunning successfully!';
 const apply: CobraAction = function* (context) {
   const { call, flags, path } = context;
   validateMixedArguments(flags);
+
   const [version] = applyUpgradeConfiguration(context, 'apply');
   if (path === 'upgrade apply' && version === undefined)
     throw new CobraError('missing one or more required arguments. Required arguments: [version]');
+
   const data = createUpgradeData(context, 'upgrade-apply', adminConfPath);
   if (version !== undefined) data.config.cluster.kubernetesVersion = version;
   yield* runPhases(phasesOfApply, data, { skip: getSkippedPhases(context.flags), path });
   if (path !== 'upgrade apply') return;
   if (data.isDry) return printLines(call, finished);
+
   printLines(
     call,
     '',

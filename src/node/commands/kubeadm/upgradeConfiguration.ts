@@ -35,11 +35,13 @@ export function applyUpgradeConfiguration(
 ): readonly string[] {
   const path = getStringFlag(flags, 'config');
   if (!path) return args;
+
   const text = readConfig(call, path, `unable to load config from file ${JSON.stringify(path)}`);
   const { UpgradeConfiguration: configuration } = parseConfigDocuments(call, text, {
     source: 'upgradeconfiguration.go:54',
   });
   if (!configuration) throw new CobraError('no UpgradeConfiguration found in the supplied config');
+
   const settings = configuration[section] ?? {};
   applyAsDefaults(flags, settings);
   return args.length === 0 && settings.kubernetesVersion ? [settings.kubernetesVersion] : args;

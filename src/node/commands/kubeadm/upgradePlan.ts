@@ -95,12 +95,15 @@ function* findUpgradeTargets(
   const known = args[0];
   const newest = known ?? (yield* resolveKubernetesVersion(call, 'stable'));
   printProgress(`[upgrade/versions] Target version: ${newest}`);
+
   const stable = parseKubeadmVersion(newest);
   if (!stable) throw new CobraError(`[upgrade/versions] FATAL: could not parse ${JSON.stringify(newest)} as version`);
   if (isOlder(stable, current)) return [];
+
   const series = `${current.major}.${current.minor}`;
   const patch = known ?? (yield* resolveKubernetesVersion(call, `stable-${series}`));
   printProgress(`[upgrade/versions] Latest version in the v${series} series: ${patch}`);
+
   const patched = parseKubeadmVersion(patch) as KubeadmVersion;
   return [
     ...(isOlder(current, patched) ? [{ description: `version in the v${series} series`, version: patch }] : []),
@@ -112,6 +115,7 @@ const plan: CobraAction = function* (context) {
   const { call, flags } = context;
   const output = createKubeadmPrinter(context, formatPlan);
   validateMixedArguments(flags);
+
   const args = wrapErrors('[upgrade/upgrade config] FATAL', () => applyUpgradeConfiguration(context, 'plan'));
   const printProgress = (text: string): void => {
     if (output.isText) printLines(call, text);
@@ -120,6 +124,7 @@ const plan: CobraAction = function* (context) {
   const ignored = parseIgnoredChecks(flags.list('ignore-preflight-errors'));
   printProgress('[preflight] Running pre-flight checks.');
   yield* checkRootUser(call, ignored);
+
   const wanted = { registration: true, endpoint: isControlPlane(call) };
   const { cluster } = wrapErrors('[upgrade/init config] FATAL', () =>
     output.isText
@@ -129,13 +134,17 @@ const plan: CobraAction = function* (context) {
   const quietCall = { ...call, out: { ...call.out, push: () => undefined, drain: () => call.out.drain() } };
   yield* checkClusterHealth({ call: output.isText ? call : quietCall, client, cluster, ignored });
   printProgress('[upgrade] Fetching available versions to upgrade to');
+
   const current = getClusterVersion(call, client);
   printProgress(`[upgrade/versions] Cluster version: ${formatKubeadmVersion(current)}`);
+
   const own = getInstalledVersion(call);
   printProgress(`[upgrade/versions] kubeadm version: ${own}`);
+
   const targets = yield* findUpgradeTargets({ ...context, args }, current, printProgress);
   printProgress('');
   if (targets.length === 0) return;
+
   const kubelets = getKubeletVersions(client);
   const dns = imageTagOf(
     client.find('deployments.apps', 'coredns', 'kube-system')?.spec.template.spec.containers[0]?.image ?? '',
@@ -172,12 +181,14 @@ const diff: CobraAction = (context) => {
     throw new CobraError(
       `the manifest file ${JSON.stringify(missing)} does not exist: stat ${missing}: no such file or directory`,
     );
+
   validateMixedArguments(flags);
   const args = applyUpgradeConfiguration(context, 'diff');
   const client = createKubeadmClient(call, loadKubeconfig(call, getStringFlag(flags, 'kubeconfig') || adminConfPath));
   const config = fetchInitConfiguration(call, client, 'upgrade/diff', { registration: true, endpoint: true });
   const [version = config.cluster.kubernetesVersion] = args;
   if (!parseKubeadmVersion(version)) throw new CobraError(`could not parse ${JSON.stringify(version)} as version`);
+
   const wanted = { ...config, cluster: { ...config.cluster, kubernetesVersion: version } };
   controlPlaneComponentNames.forEach((program, i) => {
     const path = paths[i] as string;

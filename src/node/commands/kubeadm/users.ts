@@ -23,8 +23,10 @@ const user: CobraAction = function* ({ call, flags }) {
       `WARNING: the specified certificate validity period ${certificateValidityPeriod} is longer than the default duration 8760h0m0s, this may increase security risks.`,
     );
   }
+
   const authority = loadKubeconfigCa(call, config.cluster.certificatesDir);
   checkValidityPeriod(call, 'ca', parseCertificate(authority.certificate));
+
   const name = flags.string('client-name');
   const token = flags.string('token');
   const subject = { CN: name, O: flags.list('org'), usages: clientUsages };

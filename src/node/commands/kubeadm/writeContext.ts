@@ -69,11 +69,13 @@ class KubeadmPatchManager {
     const { call, folder: directory } = this;
     const path = call.shell.resolve(directory);
     this.log(`Reading patches from path ${goQuote(directory)}`);
+
     const fail = (reason: string): CobraError =>
       new CobraError(`could not list patch files for path ${goQuote(directory)}: ${reason}`);
     const info = call.shell.machine.files.stat(path);
     if (!info) throw fail(`lstat ${directory}: no such file or directory`);
     if (!info.directory) throw fail(`getPatchSetsFromPath ${directory.replace(/^.*\//, '')}: not a directory`);
+
     const found: KubeadmPatchFile[] = [];
     const names: { used: string[]; ignored: string[] } = { used: [], ignored: [] };
     for (const [name, file] of this.filesBelow(path)) {
@@ -94,6 +96,7 @@ class KubeadmPatchManager {
         names.used.push(name);
       }
     }
+
     if (names.used.length > 0) this.log(`Found the following patch files: [${names.used.join(' ')}]`);
     if (names.ignored.length > 0) this.log(`Ignored the following files: [${names.ignored.join(' ')}]`);
     return found;
@@ -146,6 +149,7 @@ export function createWriteContext(
         kubelet: kubeletDir,
       },
     };
+
   const variable = `KUBEADM_${command.replace(/-.*/, '').toUpperCase()}_DRYRUN_DIR`;
   const named = call.env[variable];
   const directory =
@@ -157,6 +161,7 @@ export function createWriteContext(
       'constants.go:631',
       `Using dry-run directory ${directory}. To override it, set the environment variable ${variable}`,
     );
+
   return {
     ...writer,
     directories: { certificates: directory, kubeconfigs: directory, manifests: directory, kubelet: directory },

@@ -156,9 +156,11 @@ export const logs: NerdctlSubcommand = {
     const { call, options } = context;
     const { id, container } = findNerdctlContainer(context, options.words[0] ?? '');
     if (!container) throw new UrfaveCommandError(`container ${id} has no log`);
+
     const { host, environment } = machineOf(call);
     const { logPath } = context.runtime.runtime.containerStatus(id).status;
     environment.flushPath(host.name, logPath);
+
     const lines = parseContainerLog(readFile(host, logPath) ?? '');
     const count = options.value('n') ?? 'all';
     const first = count === 'all' ? 0 : Math.max(0, lines.length - Number(count));

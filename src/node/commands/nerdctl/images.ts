@@ -67,11 +67,13 @@ export const pull: NerdctlSubcommand = {
     const { call, runtime, namespace, options } = context;
     const [word] = options.words;
     if (!word) throw new UrfaveCommandError('requires at least 1 arg(s), only received 0');
+
     const name = normalizeImageReference(word);
     const from = machineOf(call).now();
     const wanted = runtime.imagesOf(namespace).pullImage(name);
     yield { for: 'instant', at: from + wanted.durationMs };
     wanted.done();
+
     const image = requireImage(context, name);
     const seconds = ((machineOf(call).now() - from) / 1000).toFixed(1);
     const done = (what: string): string => `${what.padEnd(74)}done           |${'+'.repeat(38)}| \n`;

@@ -103,6 +103,7 @@ function* runSubcommand(call: CommandCall): ShellProgram<void> {
   const [first, second, ...rest] = globalOptions.words;
   if (globalOptions.has('v')) return void call.out.push(`nerdctl version ${clientVersion.slice(1)}\n`);
   if (first === undefined || globalOptions.has('h')) return void call.out.push(usage);
+
   const pair = `${first} ${second}`;
   const name = getOwn(aliases, pair) ?? (getOwn(verbs, pair) ? pair : first);
   const verb = getOwn(verbs, name);
@@ -111,6 +112,7 @@ function* runSubcommand(call: CommandCall): ShellProgram<void> {
       '',
       reportUnsimulated(call, second === undefined || !managementCommands.includes(first) ? first : pair),
     );
+
   if (!verb) throw new UrfaveCommandError(`unknown subcommand ${JSON.stringify(first)} for "nerdctl"`);
   const options = parseOptions(
     name === first ? globalOptions.words.slice(1) : rest,
@@ -121,6 +123,7 @@ function* runSubcommand(call: CommandCall): ShellProgram<void> {
   const found = dialRuntimeSocket(machineOf(call), path);
   if ('error' in found)
     throw new UrfaveCommandError(`cannot access containerd socket ${JSON.stringify(path)}: ${found.error}`);
+
   const namespace =
     options.value('namespace') ?? globalOptions.value('n') ?? call.env.CONTAINERD_NAMESPACE ?? 'default';
   const program = verb.run({ call, runtime: found.runtime, namespace, options });

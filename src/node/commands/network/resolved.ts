@@ -37,9 +37,11 @@ function resolveQuery(machine: HostMachine, reach: NetworkClient, { name, types 
     }),
   );
   if (messages.some((message) => message.answers.length > 0)) return messages;
+
   const failed = (status: DnsMessage['status']): DnsMessage[] =>
     types.map(() => ({ status, recursive: true, answers: [], size: udpPayloadSize }));
   if (!name.slice(0, -1).includes('.')) return failed('SERVFAIL');
+
   const { servers } = parseResolvConf(readFile(machine.host, '/run/systemd/resolve/resolv.conf'));
   const connections = servers.map((server) => toConnectResult(reach.connect(server, 53, machine.now(), 'UDP')));
   const responses = queryDnsServers(connections, { name, types }, { client: machine.host.facts.address });

@@ -68,6 +68,7 @@ export function readExtensions(
 ): RequestedExtensions {
   const settings = section === undefined ? [] : config.get(section);
   if (!settings) throw new OpensslError(`Error checking ${purpose} section ${section}`);
+
   const found: RequestedExtensions = { dnsNames: [], ips: [], isCA: false, usages: [] };
   for (const [name, text] of new Map([...settings, ...added.flatMap(parseSetting)])) {
     for (const value of expandValues(config, text)) {
@@ -79,8 +80,10 @@ export function readExtensions(
       else if (usage && /keyUsage$/i.test(name)) found.usages.push(usage);
     }
   }
+
   const invalid = found.ips.find((ip) => !parseIpAddress(ip));
   if (invalid === undefined) return found;
+
   const source = added.some((line) => line.includes(invalid))
     ? 'extensions defined via -addext'
     : `${purpose} section ${section}`;

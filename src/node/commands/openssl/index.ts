@@ -93,10 +93,12 @@ function* rand(call: CommandCall): ShellProgram<void> {
     throw new OpensslError(
       `${options.words[0] === undefined ? '' : `rand: Can't parse "${options.words[0]}" as a number\n`}rand: Use -help for summary.`,
     );
+
   const source = call.shell.open('/dev/urandom');
   const parts: Uint8Array[] = [];
   for (let length = 0; length < count; length += (parts.at(-1) as Uint8Array).length)
     parts.push(toBytes((yield* source.read()) as string));
+
   const bytes = Buffer.concat(parts).subarray(0, count);
   yield* writeOpensslOutput(
     call,

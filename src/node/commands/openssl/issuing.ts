@@ -88,6 +88,7 @@ export function* req(call: CommandCall): ShellProgram<void> {
     yield* showRequest(call, options, yield* readOpensslInput(call, options.value('in'), 'certificate request'));
     return;
   }
+
   const config = yield* fileLines(call, options.value('config'));
   const given = options.value('key');
   const keyPath = given ?? options.value('keyout') ?? 'privkey.pem';
@@ -99,6 +100,7 @@ export function* req(call: CommandCall): ShellProgram<void> {
     call.err.push(`${'.'.repeat(12)}+${'.'.repeat(8)}+++++\n-----\n`);
     yield* writeOpensslOutput(call, keyPath, privateKey, true);
   }
+
   const keys = loadSigningKeyPair(privateKey, keyPath);
   const subject = yield* resolveSubject(call, options, config);
   const requested = readRequestedExtensions(config, options);
@@ -110,6 +112,7 @@ export function* req(call: CommandCall): ShellProgram<void> {
     );
     return;
   }
+
   const serial = options.value('set_serial');
   const certificate = issueCertificate({
     ...requested,
@@ -186,6 +189,7 @@ export function* x509(call: CommandCall): ShellProgram<number> {
     yield* signRequest(call, options);
     return 0;
   }
+
   const path = options.value('in') ?? '<stdin>';
   const text = yield* readOpensslInput(call, options.value('in'), 'certificate');
   const read = readCertificate(text, path);
@@ -197,6 +201,7 @@ export function* x509(call: CommandCall): ShellProgram<number> {
       return `Certificate will ${status === 1 ? '' : 'not '}expire\n`;
     },
   };
+
   // Fields are printed in the order of their options.
   const requested = call.args.slice(1).map((arg) => arg.replace(/^--?/, ''));
   const out = Object.keys(fields)
@@ -215,6 +220,7 @@ export function* x509(call: CommandCall): ShellProgram<number> {
             options,
           )),
   );
+
   return status;
 }
 

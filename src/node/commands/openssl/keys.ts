@@ -100,6 +100,7 @@ export function* runKeyCommand(call: CommandCall): ShellProgram<void> {
   );
   const kind = call.args[0];
   if (kind !== 'pkey' && found.asymmetricKeyType !== kind) throw new OpensslError(`Not an ${kind?.toUpperCase()} key`);
+
   let out = '';
   if (options.has('text')) out += `${formatKeyHeading(found, kind === 'ec')}\n`;
   if (options.has('modulus')) out += `Modulus=${modulusOf(found).toString('hex').toUpperCase()}\n`;
@@ -109,6 +110,7 @@ export function* runKeyCommand(call: CommandCall): ShellProgram<void> {
     const isPublic = options.has('pubout') || options.has('pubin');
     out += toOutputFormat(exportKey(found, isPublic, options.has('traditional') || kind === 'ec'), options);
   }
+
   yield* writeOpensslOutput(call, options.value('out'), out);
 }
 

@@ -41,6 +41,7 @@ function shaCrypt(password: Uint8Array, salt: string, kind: '5' | '6'): string {
   const other = hash(algorithm, password, salted, password);
   const bits: Uint8Array[] = [];
   for (let rest = password.length; rest > 0; rest >>= 1) bits.push(rest & 1 ? other : password);
+
   let digest = hash(algorithm, password, salted, repeatToLength(other, password.length), ...bits);
   const p = repeatToLength(
     hash(algorithm, ...Array.from({ length: password.length }, () => password)),
@@ -58,8 +59,10 @@ function shaCrypt(password: Uint8Array, salt: string, kind: '5' | '6'): string {
       i % 7 ? p : Buffer.alloc(0),
       i & 1 ? digest : p,
     );
+
   const third = kind === '5' ? 10 : 21;
   let out = '';
+
   // Each group takes one byte from each third of the digest, in rotating order.
   for (let i = 0, places = [0, third, 2 * third]; i < third; i += 1) {
     out += encodeCryptBase64(
@@ -69,6 +72,7 @@ function shaCrypt(password: Uint8Array, salt: string, kind: '5' | '6'): string {
     const turn = kind === '5' ? 2 : 1;
     places = [...places.slice(turn), ...places.slice(0, turn)].map((place) => place + 1);
   }
+
   return `$${kind}$${salt}$${out}${kind === '5' ? encodeCryptBase64([digest.readUInt8(31), digest.readUInt8(30)], 3) : encodeCryptBase64([digest.readUInt8(63)], 2)}`;
 }
 
@@ -76,12 +80,15 @@ function shaCrypt(password: Uint8Array, salt: string, kind: '5' | '6'): string {
 function* promptForPassword({ input, err }: CommandCall): ShellProgram<string> {
   if (input.terminal) err.push('Password: ');
   input.isSilent = true;
+
   const first = yield* readLine(input);
   if (input.terminal) err.push('\nVerifying - Password: ');
+
   const again = input.terminal ? yield* readLine(input) : first;
   input.isSilent = false;
   if (input.terminal) err.push('\n');
   if (first?.line !== again?.line) throw new OpensslError('Verify failure');
+
   return first?.line ?? '';
 }
 

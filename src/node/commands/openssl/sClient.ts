@@ -66,11 +66,13 @@ export function* sClient(call: CommandCall): ShellProgram<number> {
     throw new OpensslError(
       `${'0'.repeat(16)}:error:10080002:BIO routines:BIO_lookup_ex:system lib:../crypto/bio/bio_addr.c:758:${unknownHostMessage(call, host, isTemporary)}\nconnect:errno=22`,
     );
+
   const reached = network.connect(call, { host, address, port: Number(port) });
   if (reached.outcome !== 'open')
     throw new OpensslError(
       `${'0'.repeat(16)}:error:8000006F:system library:BIO_connect:${connectErrors[reached.outcome].slice(4)}:../crypto/bio/bio_sock2.c:114:calling connect()\nconnect:errno=${connectErrors[reached.outcome].slice(0, 3)}`,
     );
+
   yield* write(call.out, 'CONNECTED(00000003)\n');
   const name = options.value('servername') ?? (/^[\d.]+$/.test(host) || options.has('noservername') ? '' : host);
   const hello = reached.converse?.({ method: 'tls', path: name, headers: {}, tls: true, client: network.address });
@@ -88,9 +90,11 @@ export function* sClient(call: CommandCall): ShellProgram<number> {
       `${'0'.repeat(16)}:error:0A00010B:SSL routines:ssl3_get_record:wrong version number:../ssl/record/ssl3_record.c:354:`,
     );
   }
+
   const forced = ['tls1', 'tls1_1', 'tls1_2', 'tls1_3'].findIndex((flag) => options.has(flag));
   const version = negotiateTls(hello, forced < 0 ? undefined : [`1.${forced}`]);
   if (!version) throw failWithAlert('tlsVersion');
+
   const authorities = options.has('CAfile')
     ? yield* readOpensslInput(call, options.value('CAfile'), 'certificate')
     : '';

@@ -44,9 +44,11 @@ export function* promptForSubject(call: CommandCall, isCertificate: boolean): Sh
     }
     if (value !== '') parts.push(`${key}=${value.replaceAll('/', '\\/')}`);
   }
+
   if (parts.length === 0)
     throw new OpensslError('Error: No objects specified in config file\nError making certificate request');
   if (isCertificate) return parts;
+
   call.err.push("\nPlease enter the following 'extra' attributes\nto be sent with your certificate request\n");
   yield* prompt('A challenge password', '');
   yield* prompt('An optional company name', '');

@@ -54,6 +54,7 @@ const algorithmOf = (value: DerValue): string =>
 export function readCertificate(text: string, path: string, what = 'certificate'): OpensslCertificate {
   const bytes = readPem(text, '(?:TRUSTED )?CERTIFICATE');
   if (!bytes) throw cannotReadError(what, path);
+
   const [body, , signature] = readDerChildren(readDer(bytes)) as [DerValue, DerValue, DerValue];
   const fields = readDerChildren(body);
   const hasVersion = fields[0]?.tag === 0xa0;
@@ -147,6 +148,7 @@ function keyLines(publicKey: string, indent: string): string[] {
       `${indent}        Exponent: 65537 (0x10001)`,
     ];
   }
+
   const point = Buffer.concat([
     ...(jwk.y ? [Buffer.from([4])] : []),
     ...[jwk.x, jwk.y].filter((part) => part !== undefined).map((part) => Buffer.from(part, 'base64url')),

@@ -70,14 +70,17 @@ function selectPackage(
 ): PackageSelection | undefined {
   const machine = machineOf(call);
   if (/^\.{0,2}\//.test(word)) return fromFile(call, word);
+
   const [, name = '', wanted] = /^([^=]*)(?:=(.*))?$/s.exec(word) ?? [];
   if (!isKnownPackage(machine, name)) throw unknownPackageError(name);
+
   const offers = listAvailableVersions(machine, name);
   const own = getOwn(getAllInstalledPackages(machine), name);
   if (onlyUpgrades && !own) {
     printLines(call, `Skipping ${name}, it is not installed and only upgrades are requested.`);
     return undefined;
   }
+
   if (wanted === undefined) {
     const [newest] = offers;
     if (newest && (!own || comparePackageVersions(newest.version, own.version) >= (reinstalls ? 0 : 1)))
@@ -85,6 +88,7 @@ function selectPackage(
     printLines(call, `${name} is already the newest version (${own?.version}).`);
     return undefined;
   }
+
   const pattern = compileGlob(wanted);
   const offer = offers.find(({ version }) => pattern.test(version));
   if (!offer) {
@@ -98,11 +102,13 @@ function selectPackage(
       );
     throw new AptError(`Version '${wanted}' for '${name}' was not found`);
   }
+
   if (wanted !== offer.version)
     printLines(
       call,
       `Selected version '${offer.version}' (isv:kubernetes:core:stable:v${offer.minor}:pkgs.k8s.io [amd64]) for '${name}'`,
     );
+
   if (own?.version !== offer.version || reinstalls) return { name, offer };
   printLines(call, `${name} is already the newest version (${offer.version}).`);
   return undefined;
@@ -174,10 +180,12 @@ function* applyChanges(
     ...list('The following packages will be DOWNGRADED:', older),
     `${newer.length} upgraded, ${fresh.length} newly installed, ${again.length > 0 ? `${again.length} reinstalled, ` : ''}${older.length > 0 ? `${older.length} downgraded, ` : ''}0 to remove and ${left.length} not upgraded.`,
   );
+
   if (wanted.length === 0 || simulates) return;
   if (yes && changedHeld.length > 0 && !held) throw new AptError(heldPackagesError);
   if (yes && older.length > 0 && !downgrades)
     throw new AptError('Packages were downgraded and -y was used without --allow-downgrades.');
+
   if (!yes && changedHeld.length + older.length > 0) yield* confirmContinue(call);
   yield { for: 'instant', at: machine.now() + 2_000 + 1_500 * wanted.length };
   installSelected(machine, call, wanted);
@@ -199,8 +207,10 @@ function* remove(
   const packages = getAllInstalledPackages(machine);
   const unknown = words.find((name) => !isKnownPackage(machine, name));
   if (unknown) throw unknownPackageError(unknown);
+
   for (const name of words) if (!packages[name]) printLines(call, `Package '${name}' is not installed, so not removed`);
   const installed = words.filter((name) => packages[name]);
+
   // kubeadm depends on kubelet and cri-tools, so it is removed with them.
   const all = [
     ...new Set([
@@ -218,12 +228,14 @@ function* remove(
     ...list('The following held packages will be changed:', changedHeld),
     `0 upgraded, 0 newly installed, ${all.length} to remove and ${listUpgradablePackages(machine).length} not upgraded.`,
   );
+
   if (simulates)
     printLines(call, ...all.map((name) => `${purges ? 'Purg' : 'Remv'} ${name} [${packages[name]?.version}]`));
   if (all.length === 0 || simulates) return;
   if (all.some((name) => essential.includes(name)))
     throw new AptError('Removing essential system-critical packages is not permitted. This might break the system.');
   if (yes && changedHeld.length > 0 && !held) throw new AptError(heldPackagesError);
+
   if (!yes && changedHeld.length > 0) yield* confirmContinue(call);
   yield { for: 'instant', at: machine.now() + 1_500 };
   for (const name of all) {

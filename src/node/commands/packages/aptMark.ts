@@ -26,18 +26,21 @@ export const aptMark = defineAptTool([], function* (call, options) {
     err.push(`E: Invalid operation ${verb}\n`);
     return 100;
   }
+
   const unknown = words.filter((name) => !isKnownPackage(machine, name));
   for (const name of unknown) err.push(`E: Unable to locate package ${name}\n`);
   if (unknown.length > 0 || words.length === 0) {
     err.push('E: No packages found\n');
     return 100;
   }
+
   if (machine.user !== 'root') {
     err.push(
       "E: Could not create temporary file for '/var/lib/apt/extended_states' - mkstemp (13: Permission denied)\n",
     );
     return 100;
   }
+
   const isHeld = verb === 'hold';
   const isDone = (name: string): boolean => (packages[name]?.held === true) === isHeld;
   const done = words.filter(isDone);
@@ -46,5 +49,6 @@ export const aptMark = defineAptTool([], function* (call, options) {
     setPackageHold(machine, name, isHeld);
     out.push(isHeld ? `${name} set on hold.\n` : `Canceled hold on ${name}.\n`);
   }
+
   return 0;
 });

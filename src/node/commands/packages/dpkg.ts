@@ -28,6 +28,7 @@ function listPackages(call: CommandCall, patterns: readonly string[]): number {
   const names = selectPackages(call, patterns);
   const missing = reportUnmatchedPatterns(call, names, patterns);
   if (names.length === 0) return 1;
+
   const rows = names.map((name) => [
     name,
     packages[name]?.version ?? '',
@@ -45,6 +46,7 @@ function listPackages(call: CommandCall, patterns: readonly string[]): number {
 ||/ ${line(['Name', 'Version', 'Architecture', 'Description'])}
 +++-${widths.map((width) => '='.repeat(width)).join('-')}
 ${rows.map((row) => `${packages[row[0] as string]?.held ? 'hi' : 'ii'}  ${line(row)}\n`).join('')}`);
+
   return missing.length > 0 ? 1 : 0;
 }
 
@@ -172,6 +174,7 @@ function showPackages(call: CommandCall, words: readonly string[]): number {
       ),
     );
   }
+
   return reportUnmatchedPatterns(call, names, patterns).length > 0 ? 1 : 0;
 }
 
@@ -182,12 +185,15 @@ export const dpkgQuery: ShellCommand = function* (call) {
       call,
       call.args.filter((_, i) => i !== showFlagIndex),
     );
+
   const [verb = '', ...words] = call.args;
   const handler = getOwn(verbs, verb);
   if (handler && verb !== '--get-selections' && handler !== verifyFiles) return handler(call, words);
   if (isRealDpkgOption(call, verb)) return reportUnsimulated(call, verb);
+
   call.err.push(
     verb === '' ? 'dpkg-query: error: need an action option\n' : `dpkg-query: error: unknown option ${verb}\n`,
   );
+
   return 2;
 };

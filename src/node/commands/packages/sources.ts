@@ -32,9 +32,11 @@ const parseListFile = (path: string, text: string): AptSource[] =>
     if (type === undefined) return [];
     if (type !== 'deb' && type !== 'deb-src')
       throw new SourceListError(`Type '${type}' is not known on line ${i + 1} in source list ${path}`);
+
     const words = splitWords(rest);
     const part = findMalformedPart(words);
     if (part) throw new SourceListError(`Malformed entry ${i + 1} in list file ${path} (${part})`);
+
     const [uri = '', suite = ''] = words;
     return { uri: uri.replace(/\/$/, ''), suite, signedBy: /signed-by=(\S+)/.exec(options)?.[1] };
   });
@@ -104,10 +106,12 @@ export function requestRepository(source: AptSource): RepositoryResponse {
     return /\/debian(-security)?$/.test(uri) && /^bookworm(-(updates|security|backports))?$/.test(suite)
       ? { status: 'served' }
       : { status: 'not-found', isUnsimulated: /^(bullseye|trixie|sid|(old|un)?stable|testing)\b/.test(suite) };
+
   if (host === 'download.docker.com')
     return /\/linux\/(debian (bullseye|bookworm|trixie)|ubuntu (focal|jammy|noble))$/.test(`${uri} ${suite}`)
       ? { status: 'served', keyId: '7EA0A9C3F273FCD8' }
       : { status: 'not-found' };
+
   // The legacy Kubernetes repository was removed in 2024.
   if (host === 'apt.kubernetes.io' || suite === 'kubernetes-xenial') return { status: 'not-found' };
   const isReal = host === '' || host === 'download.opensuse.org' || (isKnownSite(host) && !host.endsWith('k8s.io'));

@@ -35,6 +35,7 @@ function fetchPackageList({ files }: HostMachine, source: AptSource): FetchResul
     const failure = `Could not resolve '${hostOfSource(source)}'`;
     return { item, failure, messages: [`W: Failed to fetch ${url}  ${failure}`] };
   }
+
   if (status === 'forbidden')
     return {
       item,
@@ -42,14 +43,17 @@ function fetchPackageList({ files }: HostMachine, source: AptSource): FetchResul
       messages: [`E: Failed to fetch ${url}  403  Forbidden`, notSigned],
       notice,
     };
+
   if (status === 'not-found') {
     const messages = [`E: The repository '${repository} Release' does not have a Release file.`];
     return { item: `${repository} Release`, failure: '404  Not Found', messages, notice };
   }
+
   if (keyId && signedBy?.startsWith('/') && !files.stat(signedBy)) {
     const failure = `The following signatures couldn't be verified because the public key is not available: NO_PUBKEY ${keyId}`;
     return { item, failure, messages: [`W: GPG error: ${item}: ${failure}`, notSigned] };
   }
+
   if (minor) files.write(kubernetesList(minor), '');
   return { item, messages: [] };
 }
@@ -65,14 +69,17 @@ export function updatePackageLists(call: CommandCall, isQuiet: boolean): number 
     call.err.push(`E: ${error.message}\nE: The list of sources could not be read.\n`);
     return 100;
   }
+
   removeFile(machine.host, aptListsDirectory);
   makeDirectory(machine.host, aptListsDirectory);
   machine.files.write(debianList, '');
+
   const results = sources.map((source) => fetchPackageList(machine, source));
   const progress = results.map(({ item, failure }, i) =>
     failure ? `Err:${i + 1} ${item}\n  ${failure}\n` : `Hit:${i + 1} ${item}\n`,
   );
   if (!isQuiet) call.out.push(`${progress.join('')}Reading package lists...${call.out.terminal ? ' Done' : ''}\n`);
+
   const messages = results.flatMap((result) => result.messages);
   const hasError = messages.some((line) => line.startsWith('E:'));
   if (messages.length > 0 && !hasError)

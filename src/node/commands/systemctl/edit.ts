@@ -48,9 +48,11 @@ function* editOne(context: SystemctlContext, unit: string) {
   if (unitFileState(host, unitKeyOf(unit)) === 'masked') return refuse(`Cannot edit ${name}: unit is masked.`);
   if (fragment === undefined && !options.has('force'))
     return refuse(`No files found for ${name}.\nRun 'systemctl edit --force --full ${name}' to create a new unit.`);
+
   const isWhole = options.has('full');
   const path = isWhole ? adminUnitFilePath(unit) : `${adminUnitFilePath(unit)}.d/override.conf`;
   if (!isRoot(context)) return refuse(`Failed to create directories for "${path}": Permission denied`);
+
   const { files } = call.shell.machine;
   const draft = `${path.replace(/[^/]+$/, '.#$&')}${(machine.now() % 2 ** 32).toString(16).padStart(16, '0')}`;
   const directory = path.slice(0, path.lastIndexOf('/'));
@@ -62,6 +64,7 @@ function* editOne(context: SystemctlContext, unit: string) {
       ? ((fragment && readFile(host, fragment)) ?? '')
       : buildEditTemplate(context, path, [...(fragment ? [fragment] : []), ...dropInsOf(host, unit)]),
   );
+
   const [command = 'editor', ...args] = (
     call.env.SYSTEMD_EDITOR ??
     call.env.EDITOR ??

@@ -170,15 +170,18 @@ function* run(call: CommandCall, args: readonly string[]): ShellProgram<number> 
     call.err.push(`systemctl: ${unknown}\n`);
     return 1;
   }
+
   if (options.get('type') === 'help') {
     call.out.push(`Available unit types:\n${unitTypes.join('\n')}\n`);
     return 0;
   }
+
   const error = optionError(options);
   if (error) {
     call.err.push(`${error}\n`);
     return 1;
   }
+
   const [verb = 'list-units', ...units] = words;
   const handler = getOwn(verbs, verb);
   if (!handler && otherRealVerbs.split(/\s+/).includes(verb)) return reportUnsimulated(call, verb);
@@ -186,12 +189,15 @@ function* run(call: CommandCall, args: readonly string[]): ShellProgram<number> 
     call.err.push(`Unknown command verb ${verb}.\n`);
     return 1;
   }
+
   if (units.length === 0 && !verbsWithoutUnit.has(verb)) {
     call.err.push('Too few arguments.\n');
     return 1;
   }
+
   const machine = machineOf(call);
   if (options.has('failed')) options.set('state', 'failed');
+
   const context: SystemctlContext = {
     call,
     machine,
@@ -201,6 +207,7 @@ function* run(call: CommandCall, args: readonly string[]): ShellProgram<number> 
     options,
   };
   if (units.length > 0 && context.units.length === 0) return verb.startsWith('is-') ? 4 : 0;
+
   const exitStatus = yield* handler(context);
   if (exitStatus !== 0) reportMissingUnits(context);
   return exitStatus;

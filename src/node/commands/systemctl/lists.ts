@@ -142,6 +142,7 @@ const listUnits: SystemctlVerb = function* (context) {
     context,
     joinLines(options.has('no-legend') ? lines.slice(1) : [...lines, ...formatFooter(context, shown.length, wanted)]),
   );
+
   return 0;
 };
 

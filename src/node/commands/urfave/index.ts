@@ -111,13 +111,16 @@ function* runCommand(app: UrfaveApp, scope: CommandScope, words: readonly string
   const [first] = args;
   if (flags.bool('help')) return void call.out.push(help());
   if (first !== undefined && isNamed(helpCommand, first)) return showHelp(scope, args.slice(1), help);
+
   const subcommand = commands.find((each) => first !== undefined && isNamed(each, first));
   if (subcommand)
     return yield* runCommand(app, { ...scope, path: `${path} ${subcommand.name}`, command: subcommand }, args.slice(1));
+
   const action = app.actions[path.slice(app.spec.name.length + 1)];
   for (const word of action ? words.slice(0, words.length - args.length) : [first])
     rejectUnsimulated(app, scope, word?.replace(/=.*/s, ''));
   if (!action) return showHelp(scope, args, help);
+
   const program = action({
     call,
     global,
@@ -136,11 +139,14 @@ function* runApp(app: UrfaveApp, call: CommandCall): ShellProgram<void> {
   const [first] = args;
   if (global.bool('help')) return void call.out.push(help());
   if (global.bool('version')) return void call.out.push(`${spec.name} version ${spec.version}\n`);
+
   app.before?.({ call, global, args });
   if (first === undefined || isNamed(helpCommand, first)) return showHelp(scope, args.slice(1), help);
+
   const command = spec.commands?.find((each) => isNamed(each, first));
   rejectUnsimulated(app, scope, first);
   if (!command) throw noTopic(first);
+
   yield* runCommand(app, { ...scope, path: `${spec.name} ${command.name}`, command, global }, args.slice(1));
 }
 

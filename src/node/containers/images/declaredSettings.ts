@@ -84,8 +84,10 @@ export const defineAddonProgram =
     const error = findUsageError(name, flags);
     const { code, format } = usageStyles[name];
     if (error) return createFailingProgram(start, code, format(error, start.argv[0] ?? name));
+
     const program = run(start, flags);
     if (program.ending) return program;
+
     return withNotices(program, start.at + 50, () =>
       listSettingNotices(name, { flags, config: readConfig?.(start, flags), address: start.ip }),
     );

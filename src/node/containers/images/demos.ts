@@ -121,8 +121,10 @@ export const podinfo = defineServerImage({
         undefined,
         2,
       );
+
     const status = Number(/^\/status\/(\d+)$/.exec(path)?.[1] ?? 0);
     if (status) return { status, body: JSON.stringify({ status }, undefined, 2) };
+
     const info = {
       hostname: start.hostname,
       version,

@@ -87,8 +87,10 @@ function acquireLease(start: ContainerStartContext, flags: FlannelFlags): Subnet
     return `Failed to check br_netfilter: stat ${bridgeFilter}: no such file or directory`;
   const node = fetchNode(start);
   if (typeof node === 'string') return node;
+
   const { value: config, error } = tryLoad(() => readNetConf(start, flags));
   if (error !== undefined) return `Failed to create SubnetManager: ${error}`;
+
   const { Network: network = '', Backend: { Type: backend = '' } = { Type: 'udp' } } = config;
   const device = flags.get('iface');
   if (
@@ -96,6 +98,7 @@ function acquireLease(start: ContainerStartContext, flags: FlannelFlags): Subnet
     !start.links?.().some(({ name, inet }) => name === device || inet?.startsWith(`${device}/`))
   )
     return 'Failed to find interface to use that matches the interfaces and/or regexes provided';
+
   if (!backendTypes.includes(backend.toLowerCase()))
     return `Error fetching backend: unknown backend type: ${backend.toLowerCase()}`;
   const podCIDR: string | undefined = node.spec.podCIDR;
@@ -105,6 +108,7 @@ function acquireLease(start: ContainerStartContext, flags: FlannelFlags): Subnet
   if (!podCIDR || !own) return refused(`node ${JSON.stringify(node.metadata.name)} pod cidr not assigned`);
   if (whole && prefixContains(whole, own))
     return { network, subnet: formatIpPrefix({ ...networkOf(own), bits: networkOf(own).bits + 1n }) };
+
   return refused(
     `subnet ${JSON.stringify(network)} specified in the flannel net config doesn't contain ${JSON.stringify(podCIDR)} PodCIDR of the ${JSON.stringify(node.metadata.name)} node`,
   );
@@ -164,6 +168,7 @@ function run(start: ContainerStartContext, flags: FlannelFlags): ContainerProgra
       ending: { at: start.at + 1_080, code: 1 },
       logs: (until) => lines.filter(({ at }) => at <= until),
     };
+
   const text =
     leased &&
     `FLANNEL_NETWORK=${leased.network}\nFLANNEL_SUBNET=${leased.subnet}\nFLANNEL_MTU=1450\nFLANNEL_IPMASQ=true\n`;

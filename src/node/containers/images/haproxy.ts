@@ -39,11 +39,13 @@ const run: ProgramFactory = (start) => {
     return createFailingProgram(start, 1, [
       `[ALERT]    (1) : config : Cannot open configuration file/directory ${path} : No such file or directory`,
     ]);
+
   const balanced = parseHaproxyPorts(text);
   if (balanced.size === 0)
     return createFailingProgram(start, 1, [
       `[ALERT]    (1) : config : No enabled listener found (check for 'bind' directives) ! Exiting.`,
     ]);
+
   const notices = [
     `haproxy version is ${resolveImageVersion(image, versions)}`,
     'path to executable is /usr/local/sbin/haproxy',
@@ -58,6 +60,7 @@ const run: ProgramFactory = (start) => {
       ...[...faults, 'Failed to initialize server(s) addr.'].map((fault) => `[ALERT]    (1) : config : ${fault}`),
     ]);
   }
+
   const ports = [...balanced.keys()];
   const findBackend = (port: number, at: Instant): PortListener | undefined =>
     connectToBackend(start, balanced.get(port) ?? [], at);

@@ -12,6 +12,7 @@ export function md5Crypt(password: Buffer, magic: string, salt: string): string 
   for (let left = password.length; left > 0; left -= 16) first.push(inner.subarray(0, Math.min(16, left)));
   for (let bits = password.length; bits > 0; bits >>= 1)
     first.push(bits & 1 ? Buffer.from([0]) : password.subarray(0, 1));
+
   let hash = md5(...first);
   for (let round = 0; round < 1000; round++) {
     const parts: (string | Buffer)[] = [round & 1 ? password : hash];
@@ -19,6 +20,7 @@ export function md5Crypt(password: Buffer, magic: string, salt: string): string 
     if (round % 7) parts.push(password);
     hash = md5(...parts, round & 1 ? hash : password);
   }
+
   const byte = (i: number): number => hash.readUInt8(i);
   const groups = [
     ...[0, 1, 2, 3].map((i) => (byte(i) << 16) | (byte(i + 6) << 8) | byte(i + 12)),

@@ -51,6 +51,7 @@ function readConfig(
   const text = start.file(path);
   if (text === undefined)
     return { problem: `httpd: Could not open configuration file ${path}: No such file or directory` };
+
   const lines = text.split('\n').map((line) => line.trim());
   const known = /^(<\/?\w|#|$|[A-Z][A-Za-z0-9]+(\s|$))/;
   const wrong = lines.findIndex((line) => !known.test(line));
@@ -58,6 +59,7 @@ function readConfig(
     return {
       problem: `AH00526: Syntax error on line ${wrong + 1} of ${path}:\nInvalid command '${lines[wrong]?.split(/\s/)[0]}', perhaps misspelled or defined by a module not included in the server configuration`,
     };
+
   const wordsIn = (line: string): string[] =>
     [...line.matchAll(/"((?:[^"\\]|\\.)*)"|(\S+)/g)].map(([, quoted, bare]) => quoted ?? bare ?? '');
   const included = lines
@@ -118,8 +120,10 @@ function found(
   const path = textBefore(request.path, '?');
   const [, to] = settings('Redirect').find(([from = '']) => path.startsWith(from)) ?? [];
   if (to) return { status: 302, body: '', headers: { Location: to } };
+
   const passed = proxyRequest(start, settings, at, request);
   if (passed) return passed;
+
   const [alias = '', directory = ''] = settings('Alias').find(([from = '']) => path.startsWith(from)) ?? [];
   const file = alias
     ? directory + path.slice(alias.length)
@@ -130,11 +134,13 @@ function found(
     if (body !== undefined)
       return { status: 200, body, headers: { 'Content-Type': mimeTypeOf(file + name) ?? 'text/plain' } };
   }
+
   if (!isDirectory(start, file.replace(/\/$/, ''), at)) return problem(404);
   if (!path.endsWith('/'))
     return { status: 301, body: '', headers: { Location: `http://${request.headers.Host ?? start.ip}${path}/` } };
   if (!settings('Options').some((words) => words.includes('Indexes') || words.includes('+Indexes')))
     return problem(403);
+
   const listed = (listDirectoryAt(start, file, at) ?? []).map((name) => `<li><a href="${name}"> ${name}</a></li>\n`);
   return {
     status: 200,
@@ -149,13 +155,16 @@ const runHttpd: ProgramFactory = (start) => {
       start,
       `Server version: Apache/${version} (Unix)\nServer built:   Jul 23 2025 20:59:02`,
     );
+
   const conf = readConfig(start);
   const name = `AH00558: httpd: Could not reliably determine the server's fully qualified domain name, using ${start.ip}. Set the 'ServerName' directive globally to suppress this message`;
   if ('problem' in conf) return createFailingProgram(start, 1, conf.problem.split('\n'));
+
   const { settings } = conf;
   const serverNameWarnings = settings('ServerName').length > 0 ? [] : [name];
   if (start.argv.includes('-t'))
     return createPrintingProgram(start, [...serverNameWarnings, 'Syntax OK'].join('\n'), { stream: 'stderr' });
+
   const ports = [...new Set(settings('Listen').map(([where = '']) => Number(where.split(':').pop())))];
   if (ports.length === 0)
     return createFailingProgram(start, 1, [
@@ -163,6 +172,7 @@ const runHttpd: ProgramFactory = (start) => {
       'no listening sockets available, shutting down',
       'AH00015: Unable to open logs',
     ]);
+
   const closed = ports.find((port) => getListenError(start, port));
   if (closed !== undefined)
     return createFailingProgram(start, 1, [
@@ -171,6 +181,7 @@ const runHttpd: ProgramFactory = (start) => {
       'no listening sockets available, shutting down',
       'AH00015: Unable to open logs',
     ]);
+
   const stamp = formatApacheLogTime(start.at);
   const lines = [
     ...serverNameWarnings,

@@ -44,9 +44,11 @@ function findScrapeError(start: ContainerStartContext, address: string, at: numb
   const connection = (start.network?.unseen ?? start.network)?.connect(address, 10250, at);
   if (connection?.outcome === 'refused') return `dial tcp ${address}:10250: connect: connection refused`;
   if (connection?.outcome !== 'open') return 'context deadline exceeded';
+
   const { respond, converse } = connection.listener;
   if (!respond) return 'remote error: tls: internal error';
   if (skipsTlsVerification(start)) return undefined;
+
   const served = converse?.({ method: 'tls', path: '', headers: {}, tls: true, client: start.ip }).body;
   const authorities = start.file('/var/run/secrets/kubernetes.io/serviceaccount/ca.crt') ?? '';
   const error = served && findServerCertificateError(served, { authorities, name: address }, at);
@@ -71,8 +73,10 @@ function buildScrapeErrorLog(start: ContainerStartContext, until: number): Progr
   const last = roundAt(until);
   const logged = roundAt(start.past?.until ?? start.at);
   if (last <= logged) return [];
+
   const failures = scrapeNodes(start, until).filter(({ error }) => error !== undefined);
   if (failures.length === 0) return [];
+
   const hasMetrics = isReady(start, until);
   // It is not known since when the scrapes of a working server have failed, so only the latest ones are logged.
   const first = hasMetrics ? Math.max(logged, last - recentScrapes) : logged;
@@ -115,10 +119,12 @@ function findStartupError(start: ContainerStartContext, flags: DeclaredFlags<'me
   const resolution = parseGoDuration(flags.get('metric-resolution') ?? '1m');
   if (resolution < minResolutionMs)
     return `metric-resolution should be a time duration at least 10s, but value ${formatGoDuration(resolution)} provided`;
+
   const reasonOf = (error: string | undefined): string | undefined => error?.split(': ')[1]?.toLowerCase();
   const directory = flags.get('cert-dir') ?? 'apiserver.local.config';
   const writeError = reasonOf(getWriteError(start, resolveShellPath('/', directory)));
   if (writeError) return `error creating self-signed certificates: mkdir ${directory}: ${writeError}`;
+
   const { port } = readMetricsServerFlags(start.argv);
   const listenError = reasonOf(getListenError(start, port));
   const address = `0.0.0.0:${port}`;

@@ -40,9 +40,11 @@ interface ScriptContext {
 function evaluate(expression: string, context: ScriptContext, depth = 0): unknown {
   const text = expression.trim();
   if (depth > maxDepth) throw new NotSimulatedError();
+
   const inner = (part: string): unknown => evaluate(part, context, depth + 1);
   const alternatives = splitTopLevel(text, /^[|?]$/);
   if (alternatives.length > 1 && /\|\||\?\?/.test(text)) return alternatives.map(inner).find(Boolean);
+
   const terms = splitTopLevel(text, /^\+$/);
   if (terms.length > 1) return terms.map(inner).reduce((a, b) => (a as string) + (b as string));
   if (new RegExp(`^(?:${stringLiteral})$`).test(text))
@@ -51,6 +53,7 @@ function evaluate(expression: string, context: ScriptContext, depth = 0): unknow
       .replace(/\\(.)|\$\{([^}]*)\}/gs, (whole, escaped?: string, code?: string) =>
         escaped ? ({ n: '\n', t: '\t' }[escaped] ?? escaped) : text.startsWith('`') ? String(inner(code ?? '')) : whole,
       );
+
   if (/^(\d+|true|false|null)$/.test(text)) return JSON.parse(text);
   if (/^\[.*\]$/s.test(text)) return splitTopLevel(text.slice(1), /^,$/).map(inner);
   if (/^\{.*\}$/s.test(text))
@@ -60,6 +63,7 @@ function evaluate(expression: string, context: ScriptContext, depth = 0): unknow
         return [key.replace(/^["']|["']$/g, ''), inner(value)];
       }),
     );
+
   return evaluateReference(text, context, inner);
 }
 
@@ -73,12 +77,15 @@ function evaluateReference(
     const value = inner(splitTopLevel(argument, /^,$/)[0] ?? '');
     return wrapper === '' ? value : wrapper === 'JSON.stringify' ? JSON.stringify(value) : Number(value);
   }
+
   const variable = /^process\.env\.(\w+)$/.exec(text)?.[1];
   if (variable) return call.env[variable];
   if (/^(os|require\(.(node:)?os.\))\.hostname\(\)$/.test(text)) return call.shell.machine.hostname;
   if (request && /^\w+\.(url|method)$/.test(text)) return text.endsWith('url') ? request.path : request.method;
+
   const declared = /^\w+$/.test(text) && new RegExp(`\\b(?:const|let|var)\\s+${text}\\s*=(.*)`, 's').exec(source)?.[1];
   if (!declared) throw new NotSimulatedError();
+
   return inner(splitTopLevel(declared, /^[;\n]$/)[0] ?? '');
 }
 
@@ -112,12 +119,14 @@ const runScript = (source: string): ShellCommand =>
     const lines = formatLogCalls(given ? source.replace(given, '') : source, context);
     if (controlFlow.test(code) || (!isServer && (port !== undefined || lines.length === 0)))
       throw new NotSimulatedError();
+
     // A handler that is passed by name is declared elsewhere in the script.
     const declaration = new RegExp(`\\b(?:function|const|let|var)\\s+${given?.replace(/\W/g, '')}\\b`).exec(source);
     const handler = declaration && /^\w+$/.test(given ?? '') ? source.slice(declaration.index) : (given ?? '');
     if (isServer) respond(handler, { ...context, request: { method: 'GET', path: '/' } });
     for (const line of lines) call.out.push(`${line}\n`);
     if (!isServer) return 0;
+
     const world = worldOf(call);
     world.child = createServingProgram(
       { ...world.start, at: world.clock },
@@ -128,6 +137,7 @@ const runScript = (source: string): ShellCommand =>
         respond: (_port, _path, _at, request) => respond(handler, { ...context, request }),
       },
     );
+
     return yield* blockForever();
   };
 

@@ -150,6 +150,7 @@ const installCalicoCni: ShellCommand = syncCommand((call) => {
       call,
       `${formatDateTimeMs(world.clock)} [FATAL][1] cni-installer/ install.go 423: No CNI_NETWORK_CONFIG is set`,
     );
+
   installPrograms(files, binaries, ['calico', 'calico-ipam', 'bandwidth', 'tuning']);
   const ownToken = world.textOf(`${account}/token`) ?? '';
   const authority = world.textOf(`${account}/ca.crt`) ?? '';
@@ -159,6 +160,7 @@ const installCalicoCni: ShellCommand = syncCommand((call) => {
       call,
       `${formatDateTimeMs(world.clock)} [FATAL][1] cni-installer/ install.go 499: Unable to create token for CNI kubeconfig error=${denial}`,
     );
+
   const inserted: Readonly<Record<string, string>> = {
     KUBERNETES_NODE_NAME: env.KUBERNETES_NODE_NAME ?? '',
     CNI_MTU: env.CNI_MTU ?? '0',
@@ -173,11 +175,13 @@ const installCalicoCni: ShellCommand = syncCommand((call) => {
       authority,
     }),
   );
+
   const name = env.CNI_CONF_NAME || '10-calico.conflist';
   files.write(
     `${directory}/${name}`,
     config.replace(/__(\w+?)__/g, (whole, key) => inserted[key] ?? whole),
   );
+
   const messages = [
     'Running as a Kubernetes pod',
     `Wrote Calico CNI binaries to ${binaries}`,

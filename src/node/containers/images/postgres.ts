@@ -60,6 +60,7 @@ const run: ProgramFactory = (start) => {
       '       You may also use "POSTGRES_HOST_AUTH_METHOD=trust" to allow all',
       '       connections without a password. This is *not* recommended.',
     ]);
+
   const startsIn = isInitialized ? 300 : 1800;
   const line = (after: number, text: string) => ({
     after,

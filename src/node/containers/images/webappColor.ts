@@ -41,6 +41,7 @@ const run: ProgramFactory = (start) => {
       from,
       `Color not supported. Received '${color}' expected one of ${names.join(',')}`,
     ]);
+
   const version = /:(v\d)$/.exec(image)?.[1];
   const page = `<!doctype html>\n<title>Hello from Flask</title>\n<body style="background: ${getOwn(colors, color)};"></body>\n<div style="color: #e4e4e4;\n    text-align:  center;\n    height: 90px;\n    vertical-align:  middle;">\n\n  <h1>Hello from ${hostname}!</h1>\n\n${version ? `  <h2>\n    Application Version: ${version}\n  </h2>\n\n` : ''}</div>`;
   return createServerProgram({

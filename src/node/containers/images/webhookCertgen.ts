@@ -55,6 +55,7 @@ const certgen: ShellCommand = syncCommand((call) => {
   const flags = parseArgvFlags(args);
   const client = createInClusterClient(world, env, 'kube-webhook-certgen');
   if (!client) return log('fatal', 'error building kubernetes config');
+
   const namespace = flags.get('namespace') ?? '';
   const name = flags.get('secret-name') ?? '';
   try {

@@ -76,6 +76,7 @@ const run: ProgramFactory = (start) => {
   const [, name, ordinal] = /^(.*)-(\d+)$/.exec(start.hostname) ?? [];
   if (ordinal === undefined)
     return createFailingProgram(start, 1, ['Kubernetes-zookeeper: Failed to parse name and ordinal of Pod']);
+
   const {
     client_port: client,
     server_port: server,
@@ -201,12 +202,14 @@ function* zkCli(call: CommandCall): ShellProgram<number> {
     const reply = yield* sendProtocolRequest(call, host, port, { language, text: '' });
     if ('answer' in reply) reachableMembers.push({ host, store: JSON.parse(reply.answer.body) });
   }
+
   call.out.push('Connecting to localhost:2181\n');
   if (reachableMembers.length <= hosts.length / 2)
     return printToolError(
       call,
       `Exception in thread "main" org.apache.zookeeper.KeeperException$ConnectionLossException: KeeperErrorCode = ConnectionLoss for ${path}`,
     );
+
   call.out.push('\nWATCHER::\n\nWatchedEvent state:SyncConnected type:None path:null\n');
   const { store } = reachableMembers.reduce((newest, other) => (other.store.zxid > newest.store.zxid ? other : newest));
   const before = store.zxid;
@@ -215,6 +218,7 @@ function* zkCli(call: CommandCall): ShellProgram<number> {
   if (store.zxid > before)
     for (const { host } of reachableMembers)
       yield* sendProtocolRequest(call, host, port, { language, text: JSON.stringify(store) });
+
   return 0;
 }
 

@@ -189,16 +189,21 @@ export class ContainerFileTree {
   peek(requestedPath: string): FileEntry | undefined {
     const other = this.inOtherContainer(requestedPath);
     if (other) return other.path === '/' ? { directory: true, link: '/' } : other.files.peek(other.path);
+
     const path = this.resolveDataLink(requestedPath);
     const rooted = this.underOwnRoot(path);
     if (rooted) return rooted === '/' ? { directory: true, link: '/' } : this.peek(rooted);
+
     const procEntry = path.startsWith('/proc/') && this.proc ? processFileAt(this.proc(), path) : undefined;
     if (procEntry) return entryOfProcessFile(procEntry);
+
     const change = this.changed(path);
     if (change) return entryOfChange(change);
+
     const text = this.start.file(path) ?? readDevice(path, this.now());
     const mode = text === undefined ? undefined : this.start.mode?.(path);
     if (text !== undefined) return { ...toContents(text), ...(mode === undefined ? {} : { mode }) };
+
     return this.isImplied(path) ? { directory: true } : undefined;
   }
 
@@ -226,9 +231,11 @@ export class ContainerFileTree {
     this.assertTraversable(path, follow);
     const found = this.entry(path);
     if (!found) return undefined;
+
     const link = follow ? undefined : (found.link ?? this.linkAt(path));
     if (link !== undefined)
       return { directory: false, link, mode: 0o777, owner: 'root', group: 'root', size: link.length, at: this.since };
+
     const { text, directory = false, mode, uid = 0, at } = found;
     const mount = this.mountOf(path);
     const group = mount?.group ?? (uid === 0 ? 0 : (this.start.user?.gid ?? 0));
@@ -273,9 +280,11 @@ export class ContainerFileTree {
   private list(requestedPath: string): string[] {
     const other = this.inOtherContainer(requestedPath);
     if (other) return other.files.list(other.path);
+
     const path = this.resolveDataLink(requestedPath);
     const rooted = this.underOwnRoot(path);
     if (rooted) return this.list(rooted);
+
     const prefix = path === '/' ? '/' : `${path}/`;
     const names = new Set<string>();
     /** `existsByDefault` is whether a path exists if it was never changed. */
@@ -295,6 +304,7 @@ export class ContainerFileTree {
     add(this.own.keys(), false);
     if (this.proc && (path === '/proc' || path.startsWith('/proc/')))
       for (const name of listProcDirectory(this.proc(), path)) names.add(name);
+
     const directory = this.mounts.find((mount) => mount.path === requestedPath)?.dataDirectory;
     if (directory) names.add('..data').add(directory);
     return [...names].sort();

@@ -200,13 +200,16 @@ export class ContainerFiles extends ContainerFileTree implements ShellFileSystem
     if (this.inOtherContainer(path)) return new FileError('EROFS');
     const mount = this.mountOf(path);
     if (mount ? mount.readOnly : this.start.readOnly && !isIn(path, '/dev')) return new FileError('EROFS');
+
     const parent = this.entry(parentOf(path));
     if (!parent?.directory) return new FileError('ENOENT');
     if (hasRootCapability(this.start, 'DAC_OVERRIDE')) return undefined;
+
     // Without that capability, root is an ordinary user that owns the files of the image.
     const uid = this.start.user?.uid ?? 0;
     const found = this.entry(path);
     if (found && (found.uid ?? 0) === uid) return undefined;
+
     const { at, mode = 0o644, uid: owner = 0 } = found && !found.directory ? found : parent;
     // What no program has changed is open if it is in a volume or a temporary directory.
     const isOpen =

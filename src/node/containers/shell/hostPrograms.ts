@@ -25,6 +25,7 @@ const runOnHost = syncCommand((call) => {
     );
     return 1;
   }
+
   call.out.push(result.stdout);
   call.err.push(result.stderr);
   return result.status;

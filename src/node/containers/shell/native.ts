@@ -96,9 +96,11 @@ export const nativeCommand = (run: ProgramFactory): ShellCommand =>
       if (at > world.clock) yield { for: 'instant', at };
       (stream === 'stdout' ? call.out : call.err).push(`${text}\n`);
     }
+
     for (const { pid, signal } of program.signals ?? []) world.signal(pid + world.before, signal);
     if (program.isDaemon) return 0;
     if (!program.ending) return yield* blockForever();
+
     yield { for: 'instant', at: program.ending.at };
     return program.ending.code;
   };

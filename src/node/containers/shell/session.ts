@@ -42,11 +42,13 @@ export function resumeShell(world: ContainerWorld, { kind, cwd, vars, exported =
   shell.status = status;
   shell.variables.set('PWD', cwd);
   if (!vars) return shell;
+
   for (const gone of shell.variables.names()) if (vars[gone] === undefined) shell.variables.unset(gone);
   for (const [variable, value] of Object.entries(vars)) {
     shell.variables.set(variable, value);
     shell.variables.mark(variable, { exported: exported.includes(variable) });
   }
+
   return shell;
 }
 
@@ -74,6 +76,7 @@ export function formatContainerPrompt(
   const repl = name && world.inside.repl?.(name);
   if (repl) return repl.prompt(args, world, begun !== undefined);
   if (begun !== undefined) return '> ';
+
   const isRoot = world.programUser.uid === 0;
   const sign = isRoot ? '#' : '$';
   const shown = cwd === vars.HOME && cwd !== '/' ? '~' : cwd;
@@ -81,5 +84,6 @@ export function formatContainerPrompt(
     const name = isRoot ? 'root' : 'I have no name!';
     return world.inside.family === 'debian' ? `${name}@${world.hostname}:${shown}${sign} ` : `bash-5.2${sign} `;
   }
+
   return world.inside.family === 'debian' ? `${sign} ` : `${shown} ${sign} `;
 }

@@ -196,6 +196,7 @@ export class SimulatedContainerWorld implements ContainerWorld {
     const { last } = this;
     this.last = { state, at: this.clock, lines: this.chunks.length, done };
     if (last?.state !== state || last.done !== done || !replayLog.hadNoNewInputs()) return;
+
     const period = this.clock - last.at;
     const lines = this.chunks.length - last.lines;
     const times = Math.floor((this.until - this.clock) / period) - Math.ceil(maxLogLines / Math.max(lines, 1));

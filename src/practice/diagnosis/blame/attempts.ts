@@ -102,6 +102,7 @@ function measureResemblance(a: WorkStep, b: WorkStep): number {
     verbs.length > 0 &&
     !verbs.some(({ verb }) => otherVerbs.some((other) => other.verb === verb));
   if (hasOtherVerb) return 0;
+
   const matches = [...first.map((word) => matchWord(word, second)), ...second.map((word) => matchWord(word, first))];
   return matches.reduce((sum, match) => sum + match, 0) / Math.max(1, matches.length);
 }

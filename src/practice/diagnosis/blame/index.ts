@@ -80,12 +80,15 @@ export function traceAttempts({ steps }: Work, attempts: readonly WorkStep[]): O
 export function traceWriter(work: Work, edit: Difference, isOutput = edit.type === 'file'): Origin | undefined {
   const writer = findWriter(work, edit);
   if (!writer) return undefined;
+
   const source = findSource(work, writer, edit);
   if (source) return toOrigin({ kind: 'wrote', step: source.step, via: { file: source.file, reader: writer } });
+
   // A redirection creates its file even if the command fails.
   const producers = [...listSources(work, writer).map(({ step }) => step), writer];
   const failed = isOutput && producers.find(({ effects }) => effects?.error);
   if (failed) return toOrigin({ kind: 'failed', step: failed });
+
   return toOrigin({ kind: 'wrote', step: writer, isIndirect: passesOnContent(work, writer, edit) });
 }
 
@@ -131,17 +134,21 @@ function traceMisplaced(
   const matches = differences.filter(
     (own) => (isPending(edit) || isMoved(own)) && isMisplaced(edit, own) && !isPending(own),
   );
+
   // A draft in a home directory is harmless, if the user has also put the file where a program may read it.
   const installed = matches.filter(({ host, subject }) => !host || !isScratchFile(task, host, subject, work.state));
   const candidates = installed.length > 0 ? installed : matches;
   const namesakes = candidates.filter(({ host, subject }) => host && baseNameOf(subject) === baseNameOf(edit.subject));
+
   // A file on another host may be only the draft that the user has copied.
   const actual = [...namesakes, ...candidates].find(({ host }) => host === edit.host) ?? namesakes[0] ?? candidates[0];
   const hasOtherName = actual && !edit.host && directoryOf(actual.subject) === directoryOf(edit.subject);
+
   // If the user has applied the wrong one of several given files, the right name would be the answer.
   if (hasOtherName && (hasFreeName || (!isPart(actual) && isInGivenFile(task, actual.subject)))) return undefined;
   const origin = actual && traceWriter(work, actual);
   if (!actual || origin?.kind !== 'wrote') return origin;
+
   const step = origin.via?.reader ?? origin.step;
   return toOrigin({ kind: 'misplaced', step, actual, writer: toOrigin({ kind: 'wrote', step }) });
 }
@@ -152,6 +159,7 @@ export function traceOrigin(context: BlameContext, edit: Difference, hasFreeName
   const writers = listScriptWriters(reference, edit);
   const listVersions = (commands: ScriptStep[]): WorkStep[] =>
     attempts.listVersionsOf(addPreparation(task, reference, commands));
+
   // Only the last writer is meant to leave the final value, so an earlier one matters only if it failed.
   const versions = [
     ...listVersions(writers).filter((step) => attempts.unresolved.includes(step)),
@@ -160,9 +168,11 @@ export function traceOrigin(context: BlameContext, edit: Difference, hasFreeName
   const attempt = traceAttempts(work, [...attempts.listAimedAt(edit, hasFreeName), ...versions]);
   const failure = attempt && isMistake(attempt) ? attempt : undefined;
   if (isRestart(edit)) return failure ?? traceRestart(context, edit) ?? untouched();
+
   const written = isPending(edit)
     ? undefined
     : traceWriter(work, edit, edit.type === 'file' || isAnswerFile(task, edit));
+
   // A default value is not the user's mistake if the command that was to replace it has failed.
   const isTyped = written?.kind === 'wrote' && (written.via || hasTyped(written.step, findOwnValue(edit)));
   const isOutdated =

@@ -166,6 +166,7 @@ export function listSources({ steps }: Work, reader: WorkStep, value?: string): 
 export function findSource(work: Work, writer: WorkStep, difference: Difference): Source | undefined {
   const value = findOwnValue(difference);
   if (value === undefined || hasValue(writer.line, value)) return undefined;
+
   // A default value can also occur in a manifest under another key.
   const isScalar = difference.type === 'field' && typeof difference.mine !== 'object';
   const setting = new RegExp(`${asWholeValue(keyOf(difference))}"? *[:=] *["']?${asWholeValue(value)}`);

@@ -87,6 +87,7 @@ export function divideRoles(task: DiagnosedTask, mine: ObjectIndex, solved: Clus
       }
     }
   }
+
   return divided;
 }
 

@@ -40,11 +40,13 @@ function compareFiles(task: DiagnosedTask, mine: HostState, reference: HostState
       (file) => file && withoutField(withoutField(file, 'at'), 'isOpen'),
     );
     if (deepEqual(own, other)) return [];
+
     const place = { host: mine.name, subject, counterpart };
     const isAnswer = isAnswerFile(task, place);
     if (isAnswer && own?.text === other?.text) return [];
     if (!own || !other || own.text === other.text || isAnswer || !isEditable(subject, own.text + other.text))
       return [{ type: 'file', ...place, mine: own, reference: other }];
+
     // The layout of a manifest that the user wrote is their own, so its lines cannot be compared.
     const isOwnLayout =
       !hadFile(task, mine.name, subject) || subject.endsWith('/kustomization.yaml') || isKubeconfig(own.text);
@@ -53,6 +55,7 @@ function compareFiles(task: DiagnosedTask, mine: HostState, reference: HostState
       const fields = compareValues(first, adoptVolumeNames(task, first, second));
       return (isKubeconfig(own.text) ? joinCredentials(first, fields) : fields).map((each) => ({ ...place, ...each }));
     }
+
     return compareLines(own.text, other.text).map((hunk) => ({ type: 'lines', path: [], ...place, ...hunk }));
   });
 }

@@ -31,6 +31,7 @@ export function compareObjects(task: DiagnosedTask, mine: ObjectIndex, solved: C
   const reference = divideRoles(task, mine, solved);
   const pairs = pairObjects(task, mine, reference, solved);
   const given = new Set([...objectsOf(task.start).values()].map(({ metadata }) => metadata.name));
+
   // A name that another object keeps may refer to that one, unless the reference also has a kind.
   const kept = new Set([...given, ...[...mine.values()].map(({ metadata }) => metadata.name)]);
   const names = new Map<string, string>();
@@ -38,6 +39,7 @@ export function compareObjects(task: DiagnosedTask, mine: ObjectIndex, solved: C
     const { kind, name } = parseObjectId(other);
     for (const key of [`${kind}/${name}`, ...(kept.has(name) ? [] : [name])]) names.set(key, parseObjectId(own).name);
   }
+
   for (const [own, other] of pairVolumes(given, mine, reference)) pairs.set(own, other);
   const paired = new Set(pairs.values());
   const releases = new Set<string>();
@@ -45,14 +47,17 @@ export function compareObjects(task: DiagnosedTask, mine: ObjectIndex, solved: C
     const counterpart = pairs.get(subject);
     const stored = [mine.get(subject), reference.get(counterpart ?? subject)];
     if (paired.has(subject) || deepEqual(stored[0], stored[1])) return [];
+
     const record = stored.find((object) => object && isReleaseRecord(object));
     if (record) releases.add(identifyRelease(record));
     if (record) return [];
+
     const [own, wanted] = stored.map(toWritten);
     const other = wanted && names.size > 0 ? { ...rename(wanted, names), metadata: wanted.metadata } : wanted;
     const isProvisioned = subject.includes(`/${provisionedPrefix}`);
     const isAutomatic = isProvisioned || /^ServiceAccount\/.*\/default$/.test(subject);
     if (!own || !other) return isAutomatic ? [] : [{ type: 'object', subject, mine: own, reference: other }];
+
     return compareValues(own, adoptVolumeNames(task, own, other))
       .filter(({ path }) =>
         isProvisioned && !(given.has(own.metadata.name) && own.metadata.name === other.metadata.name)
@@ -66,5 +71,6 @@ export function compareObjects(task: DiagnosedTask, mine: ObjectIndex, solved: C
     const records = listReleaseRecords(reference, subject);
     if (!deepEqual(own, other)) differences.push({ type: 'release', subject, mine: own, reference: other, records });
   }
+
   return differences;
 }

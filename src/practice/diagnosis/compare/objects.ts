@@ -132,6 +132,7 @@ export function toWritten(stored: KubeObject | undefined): Json {
     labels,
     annotations: omitKeys(annotations, derivedAnnotations),
   };
+
   const template = object.spec?.template?.metadata;
   if (template) template.annotations = omitKeys(template.annotations, derivedAnnotations);
   strippers[object.kind]?.(object, stored);

@@ -121,6 +121,7 @@ function listHunks(
   spendWork(mine.length + reference.length);
   const parts = diffArrays([...mine], [...reference], { maxEditLength, ...(isPair && { comparator: isPair }) });
   if (!parts) return [{ line: offset, mine, reference }];
+
   const hunks: { line: number; mine: string[]; reference: string[] }[] = [];
   let i = 0;
   let j = 0;
@@ -143,6 +144,7 @@ function listHunks(
     if (!added) i += count;
     if (!removed) j += count;
   }
+
   return hunks;
 }
 

@@ -108,6 +108,7 @@ export function observe(context: BlameContext, results: readonly [CheckResult, .
   const isHidden = hidesCauseOf(context.task.lab, results);
   const harm = isHidden && observeHarm(context, results);
   if (harm) return harm;
+
   const [first] = results;
   const violation = findViolation(context, results);
   const isNamed = violation?.result === first;

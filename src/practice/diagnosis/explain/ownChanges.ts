@@ -125,6 +125,7 @@ function explainTouchedFault(
   const proof = tryWithinBudget(() => verifier.proveGain([...edits, ...unlisted]));
   const [first] = proof?.necessary ?? [];
   if (!proof || !first) return undefined;
+
   const context = { task, work, script, recreated: proof.trial.recreated };
   const type = (): TypedRepair | undefined => typeRepair(verifier, context, { groups: [proof.edits] });
   const own = proof.necessary.find(({ edit }) => !isRestart(edit) && changes.some((each) => isOwnValue(edit, each)));
@@ -133,8 +134,10 @@ function explainTouchedFault(
     const { unstated } = classifyChange(verifier, work, own);
     return { ...explainChange(verifier, work, own.edit, [verdict]), unstated, typeRepair: type };
   }
+
   const origin = traceWriter(work, change);
   if (!origin?.step || isSideEffect(change, origin.step)) return undefined;
+
   const rest = proof.edits.every(isRestart) ? [describeVerdict(judgeEdit(verifier, first, first.edit, false))] : [];
   return {
     kind: 'unfinished',

@@ -235,11 +235,13 @@ export function explainRepair(verifier: Verifier, context: BlameContext, repair:
   const isSilent = nearest.kind === 'ineffective' && describeOrigin(verifier, nearest, first?.edit).length === 0;
   const linked = isSilent ? untouched() : traceEarlierFailure(context, nearest, first?.edit);
   const isWrong = isMistake(linked);
+
   // A failure that is not linked to the repair is worth knowing, but it is not called the mistake.
   const failures = context.attempts.listRelevantFailures().filter(({ at }) => at > (linked.step?.at ?? -1));
   const origin =
     (['untouched', 'ineffective'].includes(linked.kind) && traceAttempts(context.work, failures)) || linked;
   const isHidden = hidesCauseOf(context.task.lab, verifier.results) && !(first && isOwnPlace(first.edit, origin));
+
   // The check that an edit protects may still pass, or only wait for another item.
   const crossed = verifier.results.filter(isCrossed);
   const requirement = crossed.find(({ id }) => id === first?.necessary.check.id) ?? crossed[0] ?? { title: '' };
@@ -263,6 +265,7 @@ export function explainRepair(verifier: Verifier, context: BlameContext, repair:
   };
   const measure = () => (slip || isWrong ? measureGain(verifier, context, repair, traced) : undefined);
   if (!first) return { ...statement, gain: measure() };
+
   const { edit } = first;
   const concept = verifier.budget.isSpent
     ? undefined

@@ -47,10 +47,12 @@ function readUnappliedFile({ start }: DiagnosedTask, work: Work, file: Place, te
     );
   const objects = documents.filter((each) => each?.metadata?.name && !each.metadata.ownerReferences && !isExport(each));
   if (objects.length === 0) return undefined;
+
   const isFile = (access: FileAccess): boolean => isSameSubject(toPlace(work.state, access), file);
   const saved = findLastChange(work, (state) => findFile(state, file)?.text);
   const next = saved ? work.steps.indexOf(saved) + 1 : 0;
   const command = saved?.effects?.filesWritten.some(isFile) ? next : 0;
+
   // An export from before the user's change is a backup, and a failed attempt to apply a file has its own diagnosis.
   const isOutdatedBy = ({ effects }: WorkStep): boolean | undefined =>
     effects?.kubectl.some(({ isWrite, isDryRun, options }) => isWrite && !(isDryRun && options.includes('output'))) &&
@@ -92,6 +94,7 @@ export function explainUnapplied(
   const { task, state, results } = verifier;
   // Without a record, a file cannot be told from a backup.
   if (task.lab.steps) return undefined;
+
   let files = allMachines(state)
     .flatMap(({ name: host, files: all }) =>
       Object.entries(all).map(([subject, { text }]) => ({ host, subject, text })),
@@ -112,14 +115,17 @@ export function explainUnapplied(
     if (smaller && smaller.remaining <= (proof ?? smaller).remaining)
       [proof, files] = [smaller, subtract(files, [file])];
   }
+
   const [first] = files;
   if (!proof || !first) return undefined;
+
   const { lines, remaining } = proof;
   const applied = proof.trial.cluster.state;
   const edits = listStateDifferences(task, state, applied).filter(
     (edit) => !isRestart(edit) && defines(first, edit.subject),
   );
   const edit = edits.find((each) => readsField(results, each)) ?? edits[0];
+
   // A draft can gain a check, and yet create something that cannot be corrected.
   if (!edit || (remaining > 0 && !isQuick && solution && !leadsToSolution(task, { ...work, state: applied }, solution)))
     return undefined;

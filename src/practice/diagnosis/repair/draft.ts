@@ -118,12 +118,14 @@ export class RepairDraft {
       const flag = first.subject.startsWith('PersistentVolume') ? '--wait=false' : '';
       return first.mine ? [{ command: kubectlCommand('delete', first.mine, flag) }] : [];
     }
+
     const stored = objectsOf(work.state).get(first.subject);
     if (!stored) return [];
     if (isRestart(first) && first.method === 'recreate' && stored.status?.phase === 'Bound')
       return recreateObject(work.state, stored, [], true);
     if (isRestart(first)) return restartPods(stored, first);
     if (recreated.includes(first.subject)) return recreateObject(work.state, stored, edits, this.style === 'literal');
+
     const verbs = edits.flatMap((edit) => formatVerb(stored, edit) ?? []);
     return this.style === 'natural' && verbs.length === edits.length
       ? verbs.map((command) => ({ command }))
@@ -136,11 +138,13 @@ export class RepairDraft {
     const { state } = work;
     const { host = '', subject, reference } = edit;
     if (!reference?.text) return [];
+
     const copy = findBackup(task, state, host, reference.text);
     // A certificate, a key or a database must match other files, which no check may read.
     if (copy && edit.mine && !isEditable(subject, reference.text)) return [() => undefined];
     if (copy)
       return [runOnHost(state, edit, `mv ${quotePath(state, { host, subject: copy })} ${quotePath(state, edit)}`)];
+
     return isEditable(subject, reference.text) && !isAnswerFile(task, edit)
       ? [openEditor(state, edit, () => reference.text)]
       : [];
@@ -150,14 +154,18 @@ export class RepairDraft {
   private editAnswer(edit: Difference): Draft {
     const { task, work, narrowed } = this.context;
     if (edit.type !== 'file' || !edit.mine?.text.trim() || !isAnswerFile(task, edit)) return [];
+
     const part = narrowed?.get(edit) ?? edit;
     const file = findOriginalFile(work.state, edit) ?? edit;
+
     // A kubeconfig has encoded values, which only its commands can write.
     if (isKubeconfig(edit.mine.text)) return [];
     if (part.type === 'lines' && this.style !== 'literal')
       return [openEditor(work.state, file, (text) => applyLines(text, [part]))];
+
     const { text: answer } = (part.type === 'file' && part.reference) || {};
     if (answer === undefined || !isEditable(edit.subject, answer + edit.mine.text)) return [];
+
     const own = normalizeLines(edit.mine.text);
     const wanted = normalizeLines(answer);
     const removed = own.length - wanted.length;
@@ -170,20 +178,24 @@ export class RepairDraft {
   private change(first: Difference, edits: readonly Difference[]): Draft {
     const { work, script } = this.context;
     const writers = script ? edits.flatMap((edit) => listScriptWriters(script, edit)) : [];
+
     // A check reads only some lines of a rendered chart, so an edit would leave the others wrong.
     const isRendered = writers.some(({ effects }) => effects?.programs.some(({ argv }) => argv[1] === 'template'));
     const needsCommand = isRendered || (writers.length > 0 && isSavedOutput(work, first));
     const answer = needsCommand ? [] : this.editAnswer(first);
     if (answer.length > 0) return answer;
     if (edits.some(needsEncodedCredentials)) return this.borrow(writers);
+
     const own = first.host ? changeHost(work.state, first, edits) : this.changeObject(first, edits.filter(isPart));
     if (own.length > 0) return own;
+
     // An editor would show every line of a long file as a diff.
     if (first.type === 'file' && writers.length > 0 && (first.mine?.text.length ?? 0) > maxComparedLength)
       return this.borrow(writers, true);
     if (writers.length > 0 && (first.type === 'object' ? this.style !== 'literal' : this.style === 'natural'))
       return this.borrow(writers);
     if (first.type === 'object' && first.reference) return sendManifest(first.reference, 'apply');
+
     const restored = first.type === 'file' ? this.restoreFile(first) : [];
     return restored.length > 0 ? restored : this.borrow(writers);
   }

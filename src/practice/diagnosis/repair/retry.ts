@@ -36,12 +36,14 @@ export function leadsToSolution(
   const results = listFailures(task, forkCluster(state));
   if (results.length === 0) return true;
   if (findLostCheck(task, state, results)) return false;
+
   const comparison = compareWith(task, state, results, solution);
   const context = { task, work, comparison, attempts: new Attempts(task, work, solution) };
   const verifier = Verifier.of(task, state, budget, results);
   const found = tryWithinBudget(() => new RepairSearch(verifier, context, results).find())?.proof;
   if (!found) return verifier.hasStoppedEarly;
   if (found.edits.some((edit) => !isRestart(edit) && isOwnedByHelm(state, edit.subject))) return false;
+
   return (
     found.remaining === 0 || leadsToSolution(task, { ...work, state: found.trial.cluster.state }, solution, budget)
   );
@@ -54,6 +56,7 @@ function isSolvableBefore(task: DiagnosedTask, { steps }: Work, index: number, s
     ?.loadBefore();
   if (!state) return false;
   if (index === 0 && listStateDifferences(task, state, task.start).every(isRestart)) return true;
+
   const work = { steps: steps.slice(0, index), state };
   const reference = solution ?? recordReference(task, task.lab.solution);
   const comparison = compareWith(task, state, [], reference);

@@ -12,6 +12,7 @@ const formatTaint = ({ key, value, effect }: Record<string, unknown>): string =>
 function formatContainerVerb(object: KubeObject, edit: PartDifference): string | undefined {
   const { path, reference } = edit;
   if (!path.join('.').startsWith('spec.template.spec.containers.') || typeof reference !== 'string') return undefined;
+
   const container = valueAt(object, [...path.slice(0, 5), 'name']);
   const field = path.slice(5).join('.');
   const assign = (name: unknown): string => quoteWord(`${name}=${reference}`);
@@ -19,6 +20,7 @@ function formatContainerVerb(object: KubeObject, edit: PartDifference): string |
   if (/^resources\.(requests|limits)\./.test(field))
     return kubectlCommand('set resources', object, `-c ${container} --${path[6]}=${assign(keyOf(edit))}`);
   if (!/^env\.\d+\.value$/.test(field)) return undefined;
+
   return kubectlCommand('set env', object, `-c ${container} ${assign(valueAt(object, path.with(-1, 'name')))}`);
 }
 
@@ -39,9 +41,11 @@ export function formatVerb(object: KubeObject, edit: PartDifference): string | u
     const flag = mine !== undefined && reference !== undefined ? ' --overwrite' : '';
     return kubectlCommand(path[1] === 'labels' ? 'label' : 'annotate', object, change + flag);
   }
+
   const taint = mine ?? reference;
   if (parent === 'spec.taints' && isObject(taint))
     return kubectlCommand('taint', object, formatTaint(taint) + (mine ? '-' : ''));
+
   // In an editor, the value would have to be encoded.
   if (object.kind === 'Secret' && parent === 'data' && typeof reference === 'string' && !reference.includes('\n'))
     return kubectlCommand('patch', object, `-p ${quoteWord(JSON.stringify({ stringData: { [key]: reference } }))}`);

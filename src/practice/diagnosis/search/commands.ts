@@ -122,6 +122,7 @@ export function listUndoings(context: BlameContext): Difference[][] {
   const { reference, differences, read, isPending } = comparison;
   const resets = differences.filter(({ type }) => type === 'bootstrap');
   if (resets.length > 0) return [resets];
+
   // `helm install` fails if the release exists.
   const releases = differences
     .filter((each) => each.type === 'release')
@@ -142,6 +143,7 @@ export function listUndoings(context: BlameContext): Difference[][] {
     .filter((object) => !given.has(object.metadata.uid) && object.kind !== 'Namespace' && !isReleaseRecord(object))
     .map(toDeletion)
     .filter((deletion) => creations.some((write) => isTarget(write, deletion)));
+
   // An object with an owner is not compared. It keeps the template that its owner had.
   const owned = deletions.filter(({ subject }) => !objectsOf(work.state).has(subject));
   const others = own.filter((each) => !deletions.some((deletion) => isSameSubject(deletion, each)));
@@ -150,6 +152,7 @@ export function listUndoings(context: BlameContext): Difference[][] {
     [...others, ...deletions],
   ].filter(({ length }) => length > 0);
   if (releases.length > 0) return [releases, []];
+
   // The solution's commands would overwrite the user's object, where an edit keeps its valid lines.
   return sets.toSpliced(own.some((each) => !each.host && isPart(each) && read.includes(each)) ? 1 : 0, 0, []);
 }
@@ -168,6 +171,7 @@ export function listNecessaryChanges(
     a.type === b.type && isSameSubject(a, b) && pathOf(a).join() === pathOf(b).join();
   const changes = listStateDifferences(task, verifier.state, state);
   const reversed = listStateDifferences(task, state, verifier.state);
+
   // A tool's own record comes first, then the user's changes, and then the work that is next in the solution.
   const rankOf = (edit: Difference): number => {
     if (edit.type === 'release') return -2;
@@ -200,5 +204,6 @@ export function listNecessaryChanges(
     const found = tryWithinBudget(() => verifier.proveByUndoing(proof, edit, listUndo(edit)));
     if (found) return [found];
   }
+
   return [];
 }

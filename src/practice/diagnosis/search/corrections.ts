@@ -47,6 +47,7 @@ function listWrittenValues(state: ClusterState, difference: Difference): PartDif
     const { text = '' } = difference.mine ?? {};
     return subject.startsWith('/etc/') && isEditable(subject, text) ? toLines(text.split('\n'), [], 0) : [];
   }
+
   if (difference.type !== 'field' && difference.type !== 'object') return [];
   const path = difference.type === 'field' ? difference.path : [];
   const document = readDocument(state, difference);
@@ -230,8 +231,10 @@ export function listTaskCorrections(verifier: Verifier, written: readonly Differ
         .sort((a, b) => Math.abs(a - mine) - Math.abs(b - mine));
       return nearest.slice(0, 2).map((reference): FieldDifference => ({ ...value, reference }));
     }
+
     const kept = Array.isArray(mine) ? mine.filter((entry) => known.has(entry)) : [];
     if (kept.length === 0) return [];
+
     const lists = [kept, ...subtract(unused, numbers).map((word) => [...kept, word])];
     return lists.filter((list) => !deepEqual(list, mine)).map((reference) => ({ ...value, reference }));
   });

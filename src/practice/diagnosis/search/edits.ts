@@ -89,10 +89,12 @@ function proposeAddition({ state }: Verifier, edits: readonly Difference[]): Dif
     .filter((each) => first && isSameSubject(each, first) && deepEqual(each.path.slice(0, -1), entry));
   const [rewrite] = rewrites;
   if (!rewrite || (rewrites.length < 2 && !isExtra(rewrite))) return undefined;
+
   const document = readDocument(state, rewrite);
   const list = valueAt(document, entry.slice(0, -1));
   const reference = valueAt(applyValues(document, rewrites), entry);
   if (!Array.isArray(list) || !isObject(reference) || reference.name) return undefined;
+
   return [{ ...rewrite, path: entry.with(-1, list.length), mine: undefined, reference }, ...subtract(edits, rewrites)];
 }
 

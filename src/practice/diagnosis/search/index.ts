@@ -120,12 +120,15 @@ export class RepairSearch {
     const { verifier, context } = this;
     const found = this.withEdits(searchEdits(verifier, context.comparison));
     if (!found) return undefined;
+
     const { edits } = found.proof;
     if (edits.some((edit) => isWrittenByTool(context, edit)))
       return tryWithinBudget(() => this.withOwnKustomization(edits) ?? this.withCommands()) ?? found;
+
     // Several edits may replace the user's approach, where one would correct it.
     const isSmall = new Set(edits.filter((edit) => !isRestart(edit)).map(entryOf)).size < 2;
     if (isSmall || !edits.some((edit) => this.written.includes(edit))) return found;
+
     return tryWithinBudget(() => this.correct(listTaskCorrections) ?? this.followOtherRoute(edits.length - 1)) ?? found;
   }
 

@@ -36,6 +36,7 @@ export function describeAnswer(text: string, expected: string, subject: Phrase):
   if (extra.length > 1) return phrase('answer.lines', params, 'value');
   if (missing.length > 0) return phrase('answer.incomplete', params);
   if (mine.length > reference.length) return phrase('answer.repeated', params);
+
   return phrase(mine.join() === reference.join() ? 'answer.spacing' : 'answer.order', params);
 }
 
@@ -64,6 +65,7 @@ export function narrowAnswer({ task, state }: GradedState, difference: Differenc
   if (difference.type !== 'file' || !isAnswerFile(task, difference)) return difference;
   const { subject, mine, reference } = difference;
   if (!mine || !reference || mine.text.length > maxComparedLength || isPem(mine.text)) return difference;
+
   const { lab, before } = task;
   const checks = lab.checks.filter((spec) => isFileCheck(spec) && baseNameOf(spec.path) === baseNameOf(subject));
   const lines = normalizeLines(mine.text);
@@ -71,12 +73,14 @@ export function narrowAnswer({ task, state }: GradedState, difference: Differenc
   const hasExtraLines = subtract(lines, wanted).length > 0;
   const sorted = wanted.filter((line) => lines.includes(line));
   if (checks.length === 0 || lines.length < 2 || (!hasExtraLines && sorted.join() === lines.join())) return difference;
+
   const world = createLabWorld(forkCluster(state));
   const accepts = (text: string): boolean => {
     spendWork(workOfGrading + lines.length);
     const context = { world, before, files: lab.files, readFile: () => text };
     return checks.every((spec) => catchApiErrors(spec, () => getCheckKind(spec.kind).run(spec, context)).length === 0);
   };
+
   // A missing line, such as a header, may be optional, so that only the order is wrong.
   if (!hasExtraLines) {
     const text = `${sorted.join('\n')}\n`;
@@ -84,13 +88,16 @@ export function narrowAnswer({ task, state }: GradedState, difference: Differenc
       ? { ...difference, reference: { ...reference, text } }
       : difference;
   }
+
   const passes = (changes: readonly Hunk[]): boolean => accepts(applyLines(mine.text, changes));
   const adopted = adoptSpelling(lines, reference.text, accepts);
   if (subtract(lines, normalizeLines(adopted)).length === 0)
     return { ...difference, reference: { ...reference, text: adopted } };
+
   const hunks = compareLines(mine.text, adopted);
   const single = hunks.slice(0, maxGradedLines).find((hunk) => passes([hunk]));
   if (single?.mine.length === 1) return { ...difference, type: 'lines', path: [], ...single };
+
   // The first lines of each hunk are tested one by one, and the others together.
   let changes = (single ? [single] : hunks).flatMap(({ line, mine: own, reference: added }): Hunk[] => [
     ...own.slice(0, maxGradedLines).map((text, i) => ({ line: line + i, mine: [text], reference: [] })),

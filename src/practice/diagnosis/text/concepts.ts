@@ -56,6 +56,7 @@ export function findConcept(
     return findRestartConcept(task, comparison.reference, origin.restart);
   // An omission or a failed command leaves the same state as many other actions.
   if (origin.kind !== 'wrote' && origin.kind !== 'misplaced') return undefined;
+
   const { reference, differences, isPending } = comparison;
   // A sentence often states a consequence, which a further mistake in the same object can prevent.
   const related = (differences.includes(edit) ? edits : differences).filter(
@@ -81,15 +82,18 @@ export function findConcept(
     const others = listStateDifferences(task, run.state, reference.state).filter((each) => !isRestart(each));
     const same = traces.flatMap((trace) => others.find((each) => signatureOf(each) === signatureOf(trace)) ?? []);
     if (same.length === 0 || same.length < traces.length) return false;
+
     // Many commands write the same answer, such as an empty one.
     const writer = listScriptWriters(run, edit).at(-1);
     const flags = listFlags(writer);
     const hasOtherFlags = intended.some((flag) => flags.includes(flag) !== typed.includes(flag));
+
     // The sentence says how the answer was obtained, and the user may only have guessed it.
     const [program] = listPrograms(writer);
     const isGuessed = program !== undefined && !work.steps.some((step) => listPrograms(step).includes(program));
     if (isAnswerFile(task, edit) && (hasOtherFlags || isGuessed)) return false;
     if (subtract(others.map(signatureOf), differences.map(signatureOf)).length === 0) return true;
+
     return listFailures(task, applyEdits(run.state, [...same, ...edits.filter(isRestart)]).cluster).length === 0;
   };
   const budget = new WorkBudget(maxScriptWork);

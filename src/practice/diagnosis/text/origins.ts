@@ -48,10 +48,12 @@ function nameProgram(step: WorkStep, line: string, value: string): string | unde
   const runs = listRuns(step);
   const [write, ...otherWrites] = kubectl.filter(({ isWrite, isDryRun }) => isWrite && !isDryRun);
   if (listPipelines(line).length > 1 || otherWrites.length > 0) return undefined;
+
   const known = runs.findLast(({ argv }) => hasValue(argv.join(' '), value));
   const main = known ?? (write ? undefined : runs[0]);
   const invocation = write ?? kubectl[0];
   if (invocation && (main?.argv[0] ?? 'kubectl') === 'kubectl') return `kubectl ${invocation.verb}`;
+
   // The record does not say which program of a pipeline matters.
   if (!known && runs.length > 1) return undefined;
   const words = main?.argv.join(' ') ?? line;
@@ -62,13 +64,16 @@ function nameProgram(step: WorkStep, line: string, value: string): string | unde
 function quoteLine(step: WorkStep, value = '', maxLength = maxLengths.line): string {
   const line = unwrapSsh(step.line.trim()).replace(/^((clear|sleep \d+) *(;|&&) *)+(?=\S)/, '');
   if (line.length <= maxLength && !/\n|^ssh \S+$/.test(line)) return asCode(line, maxLength);
+
   const program = nameProgram(step, line, value);
   if (!program)
     return asCode(shortenMiddle(line.replace(/\s+/g, ' '), Math.max(maxLength, maxLengths.pipeline)), maxLengths.query);
+
   const words = splitShellWords(line.replace(/<<.*/s, ''));
   const index = words.findLastIndex((word) => hasValue(word, value) && word.length <= maxLengths.argument);
   const isAmbiguous = words.filter((word) => hasValue(word, value)).length > 1;
   if (index < 0 || isAmbiguous || hasValue(program, value)) return asCode(program, maxLengths.query);
+
   const hasFlag = /^(-[\w-]+|>>?)$/.test(words[index - 1] ?? '') && !words[index]?.startsWith('-');
   const argument = words
     .slice(index - Number(hasFlag), index + 1)
@@ -166,12 +171,14 @@ function describeWriter(
     const file = asCode(shortenPath(view.state, via.file));
     return phrase('origin.viaFile', { action, file, step: nameStep(narrowToEdit(via.reader, edit)) });
   }
+
   const before = edit.type === 'object' && origin.step.loadBefore();
   if (before && findOwnedObject(before, edit.subject)) return phrase('origin.result', { step: nameStep(step) });
   if (['object', 'release', 'file'].includes(edit.type) && isExtra(edit))
     return phrase('origin.created', { action: nameAction(step, edit.host && baseNameOf(edit.subject)) });
   if (['object', 'release'].includes(edit.type) && isMissing(edit)) return phrase('origin.deleted', { action });
   if (hasTyped(origin.step, value)) return phrase(isPair ? 'origin.setBoth' : 'origin.set', { action });
+
   // Any part of the command that wrote a file can be the reason for its content.
   return phrase('origin.result', { step: nameStep(step, edit.type === 'file' ? maxLengths.query : undefined) });
 }

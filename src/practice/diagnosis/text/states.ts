@@ -53,10 +53,12 @@ function describeList(
   const missing = subtract(wanted, own);
   if (extra.length + missing.length === 0 && mine.length === reference.length) return phrase('state.order', params);
   if (mine.every(isObject) && extra.length === 2 && missing.length === 1) return phrase('state.split', params);
+
   const quoted = extra.slice(0, 4).map((each) => asCode(each, maxValueLength));
   if (extra.length > 0 && extra.length < mine.length)
     return phrase('state.entry', { ...params, value: quoted.join(', ') }, 'value');
   if (extra.length > 0) return undefined;
+
   const values = subtract(listScalars(reference), listScalars(mine));
   const labels = reference.map(labelOf).filter((label) => label !== undefined && values.includes(label));
   const stated = [...labels, ...values].find((value) => isRequired(view, value));
@@ -75,6 +77,7 @@ function describeValue(
     const entry = { path: [...path, renamed], mine: valueAt(mine, [renamed]), reference: undefined };
     return describeValue(view, document, { type: 'field', ...entry }, subject);
   }
+
   const key = path.at(-1) ?? '';
   const parent = path.slice(0, -1);
   const params = {
@@ -86,8 +89,10 @@ function describeValue(
     const list = [valueAt(document, parent)].flat();
     return describeList(view, list, [...list, reference], params) ?? phrase('state.noEntry', params);
   }
+
   const list = Array.isArray(mine) && Array.isArray(reference) && describeList(view, mine, reference, params);
   if (list) return list;
+
   const section = formatPath(document, parent);
   const code = asCode(mine === undefined ? key : `${key}: ${formatValue(mine)}`, maxValueLength);
   const setting = section ? phrase('subject.setting', { code, section: asCode(section, 120) }) : code;
@@ -105,6 +110,7 @@ function describeField(view: GradedState, difference: FieldDifference): Phrase {
     const isOld = deepEqual(valueAt(readDocument(task.start, difference), path), difference.mine);
     return isOld ? phrase('state.oldContent', { subject }) : phrase('state.credentials', { subject }, 'value');
   }
+
   const { kind, name } = parseObjectId(difference.subject);
   // The comparison leaves out what the cluster has allocated, but kubectl shows it.
   const stored = valueAt(objectsOf(state).get(difference.subject), path);
@@ -114,11 +120,13 @@ function describeField(view: GradedState, difference: FieldDifference): Phrase {
       return phrase('state.nowCordoned', { name }, 'value');
     return phrase(mine ? 'state.cordoned' : 'state.notCordoned', { name });
   }
+
   if (kind === 'Secret' && path[0] === 'data' && mine !== undefined)
     return phrase('state.secret', { subject, key: asCode(keyOf(difference)), value: quoteValue(mine) }, 'value');
   const wasGiven = reference !== undefined && deepEqual(valueAt(readDocument(task.start, difference), path), reference);
   if (!wasGiven || typeof mine === 'object' || typeof path.at(-1) === 'number')
     return describeValue(view, document, { ...difference, mine }, subject);
+
   const params = { place: namePlace(view, difference), old: quoteValue(reference), value: quoteValue(mine) };
   return phrase(mine === undefined ? 'state.removed' : 'state.changed', params, 'change');
 }
@@ -137,6 +145,7 @@ function describeLines(view: GradedState, difference: LinesDifference): Phrase {
   const isShifted = (own: string): boolean => reference.some((other) => other.trim() === own.trim());
   const [line, ...others] = listOwnLines(difference);
   const subject = namePlace(view, difference);
+
   // Only the lines together have been tested, so none of them is quoted alone.
   if (line !== undefined && others.length > 0 && ![line, ...others].every(isShifted)) {
     if (others.length >= maxQuotedLines || isRewritten(view, difference))
@@ -144,10 +153,12 @@ function describeLines(view: GradedState, difference: LinesDifference): Phrase {
     const lines = [line, ...others].map((each) => asCode(each, maxValueLength)).join(', ');
     return phrase('state.lines', { subject, lines }, 'value');
   }
+
   if (line === undefined) {
     const key = /^[\s-]*?((?:--)?[a-zA-Z][\w./-]*)(?:[=: ]|$)/.exec(subtract(reference, mine)[0] ?? '')?.[1];
     return phrase(key ? 'state.noLineWith' : 'state.noLine', { subject, key: asCode(key ?? '') });
   }
+
   // A line of a manifest, such as `path: /srv`, says little without its field.
   const text =
     (/\.ya?ml$/.test(difference.subject) && !line.includes('--') && findFile(view.state, difference)?.text) || '';
@@ -167,12 +178,15 @@ function describePresence(view: GradedState, difference: Difference, subject: Ph
     return phrase(deepEqual(owned.metadata.labels, present.metadata.labels) ? 'state.orphaned' : 'state.unselected', {
       subject,
     });
+
   const wasGiven = objectsOf(start).has(id) || findFile(start, difference);
   if (!isMissing(difference))
     return wasGiven ? phrase('state.remains', { subject }) : phrase('state.exists', { subject }, 'surplus');
+
   const nameOnHost = (name: string): Phrase => nameSubject(view, { ...difference, subject: name });
   if (isEnablement(difference)) return phrase('state.notEnabled', { subject: nameOnHost(baseNameOf(id)) });
   if (!hasFreeName(view, difference)) return phrase('state.missing', { subject });
+
   return host
     ? phrase('state.missingFile', { subject: nameOnHost(id.slice(0, id.lastIndexOf('/') + 1)) })
     : phrase('state.missingKind', { kind: parseObjectId(id).kind });

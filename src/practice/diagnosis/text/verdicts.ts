@@ -24,8 +24,10 @@ export const splitSettings = (lines: readonly unknown[]): string[] => lines.join
 function findNewValue(edit: Difference): unknown {
   if (edit.type === 'release') return findReleaseChange(edit)?.reference;
   if (edit.type !== 'kernel' && !isPart(edit)) return undefined;
+
   const { mine, reference } = edit;
   if (!Array.isArray(mine) || !Array.isArray(reference)) return reference;
+
   const own = splitSettings(mine);
   const wanted = splitSettings(reference);
   const [added, ...others] = subtract(wanted, own);
@@ -79,9 +81,11 @@ export function judgeEdit(view: GradedState, { check }: Necessary, shown: Differ
   if (value && state.role !== 'change') return { kind: 'stated', state, value };
   if (typo) return { kind: 'typo', state, word: asCode(typo) };
   if (hasUntestedChanges(view, shown)) return { kind: 'none', state };
+
   // The check can be one that passes now, and that only the rest of the repair would break.
   const failed = isOwn && view.results.find(({ id }) => id === check.id);
   if (failed) return { kind: 'fails', state, sentence: citeRequirement(view.task, 'fails', failed, { state }) };
+
   return { kind: state.role === 'surplus' ? 'remove' : state.role === 'value' ? 'change' : 'none', state };
 }
 

@@ -141,8 +141,10 @@ function findChainAfterTest(
   const prepared = prepareContext(spec, lab, context);
   const cause = prepared && findChain(spec, result, lab, prepared)?.cause;
   if (!cause) return undefined;
+
   const present = findChain(spec, result, lab, context);
   if (deepEqual(present?.cause?.where, cause.where)) return present;
+
   const commands = (spec.first ?? []).map((entry) => (typeof entry === 'string' ? entry : entry.run));
   const restarts = commands.some((command) => /\b(restart|reboot|delete pods?)\b/.test(command));
   const text = sentence(restarts ? 'checks.afterRestart' : 'checks.afterTest', { cause: cause.text });

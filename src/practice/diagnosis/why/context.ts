@@ -96,8 +96,10 @@ function repeatWrite(serve: Serve, request: ApiRequest, recordedOutput: string):
   if (request.method === 'DELETE' && reason === 'NotFound')
     return { ...response, code: 200, body: { kind: 'Status', apiVersion: 'v1', status: 'Success', details } };
   if (request.method !== 'POST' || reason !== 'AlreadyExists') return response;
+
   const existing = { ...request, path: `${request.path}/${details.name}`, query: {}, body: undefined };
   if (details.kind !== 'pods') return { ...serve({ ...existing, method: 'GET' }), code: 201 };
+
   // The Pod has to run again, because its program may be what failed.
   serve({ ...existing, method: 'DELETE', body: { gracePeriodSeconds: 0 } });
   return serve(request);
@@ -116,6 +118,7 @@ export function traceCommand(cluster: Cluster, command: UserCommand): CommandTra
   cluster.catchUp();
   delete state.overheard;
   observeTraffic(state, { isComplete: true });
+
   const serve = server.request.bind(server);
   const authorize = server.authorize.bind(server);
   server.request = (request) => {
@@ -127,11 +130,13 @@ export function traceCommand(cluster: Cluster, command: UserCommand): CommandTra
     requests.push({ request, response });
     return response;
   };
+
   server.authorize = (attributes) => {
     const decision = authorize(attributes);
     if (isExternal && !decision.allowed) denials.push(attributes);
     return decision;
   };
+
   const write = (text: string): void => {
     output = (output + text).slice(-maxOutputLength);
   };
@@ -141,6 +146,7 @@ export function traceCommand(cluster: Cluster, command: UserCommand): CommandTra
   } catch (error) {
     if (!(error instanceof EndlessWait)) throw error;
   }
+
   const flows = cluster.state.overheard?.talks ?? [];
   delete state.overheard;
   return {

@@ -78,8 +78,10 @@ function explainOverTime(
     recoversIn = isHealthy(later) ? seconds : undefined;
     latest = later;
   }
+
   if (isHealthy(first)) return latest;
   if (recoversIn === undefined) return latest.steps.length > first.steps.length ? latest : first;
+
   return { steps: [], cause: undefined, state: 'starting', subject: first.subject, seconds: recoversIn };
 }
 
@@ -90,6 +92,7 @@ function askAboutObject(state: ClusterState, { type, name, namespace }: ObjectNa
   const context = createWhyContext(state);
   const { cluster, client } = context;
   if (!cluster.transport) return noApiServer(context);
+
   const wanted = type.toLowerCase();
   const definition = cluster.server
     .resources()
@@ -97,6 +100,7 @@ function askAboutObject(state: ClusterState, { type, name, namespace }: ObjectNa
       [resource, singular, ...shortNames].some((each) => wanted === each || wanted === `${each}.${group}`),
     );
   if (!definition?.verbs.includes('list')) return sentence('output.unknownType', { type });
+
   const all = client.list(formatGroupResource(definition));
   const local = all.filter(({ metadata }) => !definition.namespaced || metadata.namespace === namespace);
   const object = local.find(({ metadata }) => metadata.name === name);
@@ -120,6 +124,7 @@ function askAboutObject(state: ClusterState, { type, name, namespace }: ObjectNa
       ? sentence('output.didYouMean', { subject, meant: subjectOf(meant) })
       : sentence('output.notFound', { subject });
   }
+
   return { ...examineObject(object, context), subject: subjectOf(object) };
 }
 
@@ -136,6 +141,7 @@ function examineObject(object: KubeObject, context: WhyContext): Explanation {
   const question = askAbout(object);
   const own = followChain(question ?? { about: 'status', object }, context);
   const chain = own.cause ? own : (followHostSymptom(subjectOf(object), context) ?? own);
+
   // An ignored annotation does not explain a failure that has a cause of its own, such as a missing Service.
   if (chain.cause) return chain;
   const other =
@@ -144,6 +150,7 @@ function examineObject(object: KubeObject, context: WhyContext): Explanation {
   if (other) return { steps: other.steps, cause: other.cause, state: 'failing' };
   if (!question && !reportsFailure(object))
     return { ...chain, state: 'unknown', verdict: sentence('output.untestedKind', { kind: object.kind }) };
+
   return question && chain.state === 'failing' && chain.steps.length <= 1
     ? { ...chain, steps: [...chain.steps, ...showStatus(object, context)] }
     : chain;
@@ -161,6 +168,7 @@ export function explainObject(state: ClusterState, name: ObjectName): Explanatio
 export function askAboutCommand(state: ClusterState, command: UserCommand): Explanation {
   const cluster = copyCluster(state);
   const trace = traceCommand(cluster, command);
+
   // The objects that the command has created may be what fails.
   const context = createWhyContext(cluster.state);
   const subject = command.line;
@@ -170,6 +178,7 @@ export function askAboutCommand(state: ClusterState, command: UserCommand): Expl
     findRemovedUsage(trace) ??
     (shell && (retryAsRoot(trace, shell) ?? retryInReleaseNamespace(trace, shell, context)));
   if (cause) return { steps: [], cause, state: 'failing', subject };
+
   const question = findCommandFailure(trace, context);
   const isOver = trace.status !== undefined;
   if (!question && !trace.status && !findEtcdDialError(trace))
@@ -180,10 +189,12 @@ export function askAboutCommand(state: ClusterState, command: UserCommand): Expl
       subject,
       verdict: sentence(isOver ? 'output.succeeds' : 'output.neverEnds'),
     };
+
   // A copy has no terminal, so it would not show an error that was formatted for one.
   const output =
     question || command.recordedOutput?.includes('\x1b') ? trace.output : command.recordedOutput || trace.output;
   const chain = followChain({ about: 'command', trace: { ...trace, output, shell } }, context);
+
   // A chain without a cause may have followed something other than the command's own error.
   const isOpen = question && trace.status && chain.state === 'failing' && !chain.cause;
   const steps = [...chain.steps, ...(isOpen ? explainOutput(trace, context).steps : [])];
@@ -199,6 +210,7 @@ function explainRejectedEdit(state: ClusterState, command: UserCommand): Explana
   if (!replace) return undefined;
   if (output.includes('kind and name was changed'))
     return { steps: [], cause: { text: sentence('slips.renamed'), where: [inCommand] }, state: 'failing', subject };
+
   const { steps, cause } = askAboutCommand(state, replace);
   const word = quoteWord(file);
   const first = { ...step(sentence('slips.edit', { file }), `head -20 ${word}`, '', host), file: word };

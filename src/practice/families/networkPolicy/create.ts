@@ -181,6 +181,7 @@ export const isolateGoal = defineGoal<IsolationSpec>({
     const hasBothTypes = level === 3 || draw.chance(0.35);
     const deny = { ...defaultDenyOf(subject), name: draw.pick(['default-deny', 'deny-all', 'lockdown']), hasBothTypes };
     if (level === 1) return { deny, exceptions: [] };
+
     const dns: Policy = {
       ...deny,
       name: 'allow-dns',
@@ -189,6 +190,7 @@ export const isolateGoal = defineGoal<IsolationSpec>({
       rules: [drawDnsRule(draw)],
     };
     if (level === 2 && hasBothTypes) return { deny, exceptions: [dns] };
+
     // A client in the namespace itself would also need an egress rule, which the goal `connect` covers.
     const entry = addRule(
       draw,

@@ -61,6 +61,7 @@ function drawPorts(draw: TaskDraw, { app, direction, rules }: Policy, level: Tas
   if (kind === 'two') return { ports: [port, drawPort(draw)].sort((a, b) => a.port - b.port) };
   if (kind === 'udp') return { ports: [port, { protocol: 'UDP', port: draw.pick([5140, 8125]) }] };
   if (kind === 'range') return { ports: [{ ...port, endPort: port.port + draw.pick([10, 15, 20]) }] };
+
   const canUseService = kind === 'service' && direction === 'ingress' && !rules.some(({ service }) => service);
   return { ports: [port], ...(canUseService && app && { service: app }) };
 }

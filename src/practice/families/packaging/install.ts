@@ -60,6 +60,7 @@ function drawInstallSpec(draw: TaskDraw, level: TaskLevel): InstallSpec {
   const fileValues = hasFile ? pool.slice(1, 3) : [];
   const versionIndex = draw.pick([0, 1]);
   const release = drawRelease(draw, versionIndex, [...flagValues, ...fileValues]);
+
   // Two versions of postcard have the second app version.
   const isByAppVersion = level > 1 && draw.chance() && (versionIndex === 0 || release.chart === 'kiosk');
   return {

@@ -80,6 +80,7 @@ function createPodChecks(spec: AccountSpec): OptionalItems<TaskCheck> {
     'p.spec.serviceAccountName',
   );
   const path = 's.serviceAccountToken.path';
+
   // With `subPath`, the mount has only that file or directory of the volume.
   const file = `[("/" + m.subPath + "/").replace("//", "/")].map(sub, ("/" + ${path} + "/").startsWith(sub) ? (m.mountPath + ("/" + ${path}).substring(size(sub) - 1)).replace("//", "/") : "")[0]`;
   const projects = `s.?serviceAccountToken.?audience.orValue("") == "${audience}" && s.serviceAccountToken.expirationSeconds == ${hours * 3600} && ${file} == "${tokenDirectory}/token"`;

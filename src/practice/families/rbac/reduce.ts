@@ -266,6 +266,7 @@ function planPath({ namespace, subject, peer, accesses, revoked }: RevocationSpe
       fix: editRules(role, accesses),
       reason: `The Role ${code(name)} also grants other permissions, so remove only that rule.`,
     };
+
   return isShared
     ? {
         binding,

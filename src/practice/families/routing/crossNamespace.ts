@@ -62,6 +62,7 @@ function describeAccess(site: Site, isLabeled: boolean): Obstacle {
   const selector = { matchLabels: { [labelKey]: labelValue } };
   const addLabel = `kubectl label namespace ${site.namespace} ${label}`;
   const terms = 'describeRequirements(n.selector)';
+
   // An empty selector matches all namespaces.
   const accepts = isLabeled
     ? `n.from == "Selector" && ${terms} == ["${labelKey} In ${labelValue}"]`

@@ -57,11 +57,13 @@ function drawRule(draw: TaskDraw, feature: RuleFeature, host: string, previous: 
     const condition = { type: isHeader ? 'header' : 'query parameter', name, value } as const;
     return { host, path, isExact, condition, backend: drawBackend(draw, `${value}-${backend.name.slice(0, 3)}`) };
   }
+
   const backend = drawBackend(draw);
   const rule = { host, path: `/${backend.name}`, isExact: feature === 'exact', backend };
   if (feature === 'host') return { ...rule, host: host.replace(/^[^.]+/, backend.name), path: '/' };
   if (feature === 'rewrite') return { ...rule, rewrite: draw.pick(['/v2', '/api', '/internal']) };
   if (feature !== 'split') return rule;
+
   const percent = draw.pick([10, 20, 25, 30]);
   return { ...rule, canary: { backend: drawBackend(draw, `${backend.name}-next`), percent } };
 }

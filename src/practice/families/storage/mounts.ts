@@ -166,6 +166,7 @@ function createMountChecks(spec: MountSpec): TaskCheck[] {
       conditions: [expectMount(reader, readerPath, `${isSame} && m.readOnly`, 'the same files, read-only,')],
     };
   });
+
   // A patch can reorder the containers, so they are compared by name.
   const describe = (name: string): string =>
     `[${name}.name, shortImage(${name}.image), ${name}.?command.orValue([]), ${name}.?args.orValue([])]`;

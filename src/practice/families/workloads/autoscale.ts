@@ -122,6 +122,7 @@ function requireBehavior(spec: AutoscaleSpec, behavior: 'window' | 'policy'): Re
       title: `Scaling ${word} is stabilized`,
       why: 'A stabilization window keeps a short change in load from changing the number of replicas.',
     });
+
   const policy = (type: string): Fields => fieldsAt(`${path}.policies`, [{ type, value: 2, periodSeconds: 60 }]);
   const policies = `object.${path}.policies`;
   const isRequired = 'p.type == "Pods" && [p.value, p.periodSeconds] in [[2, 60], [1, 30]]';

@@ -362,6 +362,7 @@ export const configureGoal = (kind: Kind): TaskGoal =>
       const lists = usages.map((usage) => changedLists[usage]);
       const paths = lists.map((field) => `spec.template.spec.containers.*.${field}`);
       if (lists.includes('volumeMounts')) paths.push('spec.template.spec.volumes');
+
       const subtask = {
         ...task,
         steps: [

@@ -110,9 +110,11 @@ function requireExtra(spec: CreationSpec, extra: Extra): Requirement {
   const { app, kind } = spec;
   const { pod } = kinds[kind];
   const named = (container: string): string => `object.${pod}.containers.filter(c, c.name == "${container}")[0]`;
+
   // A wrong name of the container is a mistake in the first item only.
   const main = `mainContainer(object, "${app}")`;
   const inMain = (fields: Fields): Fields => fieldsAt(pod, { containers: [{ name: app, ...fields }] });
+
   // The last entry of a name takes effect.
   const variable = (key: string): string => `${main}.env.filter(e, e.name == "${key}").reverse()[0]`;
   const ports = `${main}.ports.map(p, p.?name.orValue("") + " " + string(p.containerPort) + "/" + p.protocol)`;

@@ -39,6 +39,7 @@ export function writeWorkload(
       stepComment(`Write the ${kind}`, paragraph('kubectl cannot generate one, so adapt the example.', ...notes), docs),
       apply,
     );
+
   const common = `${app} -n ${namespace} --image=${image}`;
   const command = {
     Pod: `kubectl run ${common} --labels=app=${app}`,

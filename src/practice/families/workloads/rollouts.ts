@@ -148,6 +148,7 @@ function solveUpdate(spec: UpdateSpec): Pick<Subtask, 'run' | 'verify'> {
     ...others.map((setting) => requireSetting(deploymentTarget(app, namespace), setting)),
   ]);
   const keys = others.map(({ path }) => `^  ${path.replace('spec.', '')}:`);
+
   // The easiest task follows the tutorial on the editor, which comes before `kubectl scale` and `kubectl set`.
   if (scaling && edited.length === 0 && !recordsCause) return solveInEditor(spec, Number(scaling.value));
   return {

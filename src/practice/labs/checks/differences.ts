@@ -50,6 +50,7 @@ function listItemDifferences(old: readonly Json[], current: readonly Json[], pat
   pair(deepEqual);
   pair((a, b) => a?.name !== undefined && a.name === b?.name);
   pair(() => true);
+
   const differences = [
     ...current.flatMap((item, i) => {
       const partner = partners.get(i);
@@ -59,6 +60,7 @@ function listItemDifferences(old: readonly Json[], current: readonly Json[], pat
     }),
     ...[...unpaired].map((i) => ({ path: appendPath(path, i), old: old[i], current: undefined })),
   ];
+
   // Only the order has changed.
   return differences.length > 0 ? differences : [{ path, old, current }];
 }
@@ -110,6 +112,7 @@ function listLineChanges(old: string, current: string): string[] {
       number = start === undefined ? number + 1 : Math.max(1, Number(start));
     }
   }
+
   flush();
   return changes.length > 0 ? changes : ['the newline at the end was changed'];
 }

@@ -50,6 +50,7 @@ function checkLookup(
 ): Finding[] {
   const result = clients.run(from, ['dig', '+short', '+search', '+time=2', '+tries=1', name]);
   if ('cannot' in result) return [result.cannot];
+
   const found = result.stdout.split('\n').filter(isAddress).sort();
   const fromClient = `from ${describeClient(from)}`;
   const failureText = result.status === 0 ? 'the name does not resolve' : 'no DNS server responds';
@@ -58,6 +59,7 @@ function checkLookup(
   if (found.length === 0)
     return [{ expected: `${name} resolves ${fromClient}`, found: failureText, awaited: { kind: 'lookup', name } }];
   if (addresses === undefined) return [];
+
   const wanted = evaluateCel(addresses, toCel(resolveWithVariables(world, spec.with)) as Record<string, unknown>);
   const list = Array.isArray(wanted) ? wanted.map(String).sort() : [];
   return list.join() === found.join()

@@ -112,6 +112,7 @@ function findMisplacedFile(path: string, world: LabCluster, host = 'base'): Omit
     if (there !== undefined)
       return { found: `the file is on the wrong host: ${machine.name}:${there}`, slip: 'machine' };
   }
+
   if (!own) return undefined;
   const place = path.startsWith('/') ? path : `${homes[0]}/${path}`;
   const other = [...homes, '/tmp']
@@ -119,6 +120,7 @@ function findMisplacedFile(path: string, world: LabCluster, host = 'base'): Omit
     .find((one) => one !== place && isThere(own, one));
   const near = listDirectory(own, place.slice(0, place.lastIndexOf('/')))?.find((one) => isLikelyTypo(one, name));
   if (other) return { found: `the file is in the wrong directory: ${other}`, slip: 'file' };
+
   return near === undefined ? undefined : { found: `no such file, but there is one named ${near}`, slip: 'file' };
 }
 
@@ -175,9 +177,11 @@ export const file: CheckKind<FileSpec> = {
   run({ path, host, as = 'text', nameKind, conditions, with: others, ifExists }, { world, readFile }) {
     const text = readFile(path, host);
     if (!text?.trim()) return ifExists ? [] : [reportUnwrittenFile(text, path, world, host)];
+
     const expected = describeFile(path, host && resolveLabHostname(world, host));
     const extra = nameKind === undefined ? undefined : findLineWithExtras(text, nameKind);
     if (extra !== undefined) return [{ expected: `only names in ${expected}`, found: `the line "${extra}"` }];
+
     const value = parsers[as](text);
     if (value === undefined && as === 'column')
       return [{ expected: `one name per line in ${expected}`, found: `the line "${findCrowdedLine(text)}"` }];
@@ -187,8 +191,10 @@ export const file: CheckKind<FileSpec> = {
           ? { expected: `a single value in ${expected}`, found: describeWords(text.trim().split(/\s+/)) }
           : { expected: `valid YAML in ${expected}`, found: describeYamlError(text) },
       ];
+
     const build = as === 'kustomization' ? buildUserKustomization(path, { world, readFile }) : { objects: [] };
     if ('error' in build) return [{ expected: `a kustomization that builds in ${expected}`, found: build.error }];
+
     const variables = { ...(as === 'kustomization' ? { built: build.objects } : {}), value };
     return evaluateConditions(
       conditions,

@@ -73,6 +73,7 @@ function* momentsOf(spec: HistorySpec, past: RecordedHistory): Generator<Moment>
   const others = Object.entries(spec.with ?? {}).map(([name, target]) => [name, new TargetTracker(target)] as const);
   const tracks = [main, ...others.map(([, track]) => track)];
   for (const version of past.begin) for (const track of tracks) track.note(version);
+
   const begin = main.now;
   const moment = (at: Instant): Moment => ({
     at,

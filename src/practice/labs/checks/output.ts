@@ -39,14 +39,18 @@ export const output: CheckKind<OutputSpec> = {
     const { path, conditions } = spec;
     const script = readFile(path);
     if (!script?.trim()) return [reportUnwrittenFile(script, path, world)];
+
     const copy = world.fork();
     if (!copy.base) return [{ expected: spec.title, found: 'scripts cannot be run on this cluster' }];
+
     waitForHost(copy, 'base');
     const failure = runTestSteps(spec, copy, files);
     if (failure) return [failure];
+
     const variables = resolveWithVariables(copy, spec.with);
     const name = path.split('/').at(-1);
     writeFile(copy.base, `/home/candidate/${name}`, script, { owner: 'candidate' });
+
     const { status, stdout, stderr, givenUp } = copy.shell(
       copy.base.name,
       `su - candidate -c 'timeout ${timeLimitSeconds} bash ${name}'`,
@@ -54,9 +58,11 @@ export const output: CheckKind<OutputSpec> = {
     const expected = `~/${path} prints its result and exits`;
     if (givenUp !== undefined || status === timedOut)
       return [{ expected, found: givenUp ?? `it was still running after ${timeLimitSeconds} seconds` }];
+
     const value = normalizeLines(stdout);
     if (value.length === 0 && status !== 0)
       return [{ expected, found: normalizeLines(stderr).at(-1) ?? `exit status ${status}` }];
+
     const error = status === 0 ? undefined : normalizeLines(stderr).at(-1);
     return evaluateConditions(conditions, toCel({ ...variables, value }) as Record<string, unknown>).map((finding) =>
       error === undefined ? finding : { ...finding, found: `${finding.found} (${error})` },

@@ -183,6 +183,7 @@ function evaluateOutcome(
     return outcome.reached
       ? [{ expected: `${describeClient(from)} cannot connect to ${what}`, found: 'the connection succeeds' }]
       : [];
+
   const expected = `${describeClient(from)} can connect to ${what}`;
   const awaited = { kind: 'connection', id: identifyConnection(from, target) } as const;
   if (!outcome.reached) return [{ expected, found: outcome.why, awaited }];
@@ -196,6 +197,7 @@ function evaluateOutcome(
         awaited,
       },
     ];
+
   if (secret !== undefined && outcome.certificate?.trim() !== certificate?.trim())
     return [
       {
@@ -204,6 +206,7 @@ function evaluateOutcome(
         awaited,
       },
     ];
+
   return [];
 }
 

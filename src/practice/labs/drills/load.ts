@@ -140,6 +140,7 @@ function validateDrill(drill: Json, ownValues: ValueLists | undefined, i: number
     if (drill.files?.[name] === undefined)
       errors.push({ path: [...path, 'given', j], message: `${name} is not defined in files` });
   });
+
   errors.push(...validateEditorSteps(drill, path), ...validateSetupSteps(drill.prepare, [...path, 'prepare']));
   const used = new Set(placeholderNamesIn(JSON.stringify(drill)));
   const known = [...definedPlaceholders(drill.values).map(({ name }) => name), ...releasePlaceholdersOf(drill)];
@@ -161,6 +162,7 @@ export function loadDrills(file: string, source: string, skills?: readonly Skill
     ...validateSkillIds(value, skills),
     ...value.drills.flatMap((drill: Json, i: number) => validateSkillIds(drill, skills, ['drills', i])),
   ]);
+
   const shared = value.kubernetes === undefined ? {} : { kubernetes: value.kubernetes };
   const drills = value.drills.map((drill: Json) => withSharedValues({ ...shared, ...drill }, value.values));
   document.throwIfInvalid(drills.flatMap((drill: Json, i: number) => validateDrill(drill, value.drills[i].values, i)));

@@ -252,6 +252,7 @@ function investigate(fault: Fault, index: number, faults: readonly Fault[]): str
     faults.length > 1 ? locate : confirm,
   );
   const repair = later.length > 0 ? lines(fault.repair.trim(), waitForEffect(fault)) : fault.repair;
+
   // A crashing Pod can be ready for a moment, so a failed rollout may have replaced all Pods of its tier.
   const hasReadyTiers = later.every(({ symptom }) => symptom !== 'rollout');
   const traces = hasReadyTiers ? [trace, fault.trace] : [fault.trace];

@@ -43,15 +43,19 @@ export function loadPage(file: string, source: string, skills?: readonly Skill[]
   const [, front, body] = /^--- *\n([\s\S]*?\n)--- *\n([\s\S]*)$/.exec(source) ?? [];
   if (front === undefined || body === undefined)
     throw new LabError([`${file}:1:1: a page must start with YAML front matter between two lines of three dashes`]);
+
   // A blank line replaces the opening dashes, so that line numbers match the file.
   const document = new PositionedYaml(file, `\n${front}`);
   document.throwIfInvalid(validateAgainstSchema(frontMatterSchema, document.value));
   document.throwIfInvalid(validateSkillIds(document.value, skills));
+
   const [group = '', name = ''] = file.split('/').slice(-2);
   if (!Object.hasOwn(pageGroups, group))
     throw new LabError([`${file}: the directory must be one of ${Object.keys(pageGroups).join(', ')}`]);
+
   const fence = validateCodeFences(body, front.split('\n').length + 2);
   if (fence !== undefined) throw new LabError([`${file}:${fence}`]);
+
   const { title, ...more } = resolveAliases(frontMatterSchema, document.value);
   return {
     id: name.replace(/\.md$/, ''),

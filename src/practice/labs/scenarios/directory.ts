@@ -97,16 +97,19 @@ function describeSyntaxError(text: string, { message }: Error): string {
 export function readJsonFile(directory: ScenarioDirectory, file: string, schema: JsonSchema): Json {
   const text = readText(directory, file);
   if (text === undefined) return undefined;
+
   let parsed: unknown;
   try {
     parsed = JSON.parse(text);
   } catch (error) {
     throw new ScenarioError(`${file} is not valid JSON: ${describeSyntaxError(text, toError(error))}`);
   }
+
   if (isNestedDeeperThan(parsed, maxNestingDepth)) throw new ScenarioError(`${file} ${nestingLimitMessage}`);
   const value: Json = JSON.parse(text, (_, field) => (field === null || field === '' ? undefined : field));
   const [fault] = validateAgainstSchema(schema, restoreHoles(value));
   if (!fault) return value;
+
   const field = fault.path.map((key) => (typeof key === 'number' ? `[${key}]` : `.${key}`)).join('');
   throw new ScenarioError(`${file} is invalid: ${field === '' ? 'the top level' : field.slice(1)}: ${fault.message}`);
 }

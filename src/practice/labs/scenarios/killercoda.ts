@@ -31,9 +31,11 @@ class PageConverter {
     } catch (error) {
       throw error instanceof ScenarioError ? new ScenarioError(`index.json: ${field}: ${error.message}`) : error;
     }
+
     if (text !== undefined) return text;
     const message = `index.json: ${field}: ${path} was not found`;
     if (isRequired) throw new ScenarioError(message);
+
     this.warnings.push(`${message}.`);
     return undefined;
   }
@@ -83,10 +85,12 @@ export function convertKillercodaScenario(directory: ScenarioDirectory): { lab: 
     if (host !== undefined) for (const asset of list) assets.add(asset, host);
     else if (list.length > 0) warnings.push(`The assets for ${name} were not copied, because there is no such host.`);
   }
+
   assets.addUnlisted(scripts, loginHost);
   const texts = [...files.values(), ...[intro, ...steps].map((page) => page?.text ?? '')];
   const platformFiles = listPlatformFiles(texts);
   for (const { file, text } of platformFiles) files.set(file, text);
+
   const lab: Lab = {
     ...stepLabDefaults,
     id: directory.name,

@@ -131,8 +131,10 @@ class RequirementFinder {
     if (/[$`<{]/.test(url) || !URL.canParse(url)) return false;
     const { hostname, protocol, pathname } = new URL(url);
     if (clusterHost.test(hostname)) return false;
+
     const coverage = getUrlCoverage(url);
     if (coverage !== 'unknown') return coverage === 'not-simulated';
+
     // A name that also appears outside URLs is usually the host of an Ingress or an entry in /etc/hosts.
     const isOwnHost = this.everything
       .split(hostname)
@@ -188,6 +190,7 @@ export function findMissingRequirements(lab: Lab): MissingRequirement[] {
       if (missing.size >= maxRequirements) break;
       for (const requirement of finder.find(words, isCertain && isValid)) add(requirement, [place]);
     }
+
   for (const requirement of finder.findImages()) add(requirement, []);
   return [...missing.values()];
 }

@@ -20,6 +20,7 @@ function convertTag(name: string, isClosing: boolean, attributes: string): strin
   if (name === 'td' || name === 'th') return ' ';
   if (/^h[1-6]$/.test(name)) return isClosing ? paragraphBreak : `${paragraphBreak}## `;
   if (blockTags.test(name)) return paragraphBreak;
+
   return ignoredTags.test(name) ? '' : undefined;
 }
 

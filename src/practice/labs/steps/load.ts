@@ -78,6 +78,7 @@ export function validateReferences(value: Json, texts: Readonly<Record<string, s
   };
   requireHost(value.login, ['login']);
   for (const [i, entry] of (value.hostFiles ?? []).entries()) validateEntry(entry, ['hostFiles', i]);
+
   const root: [Json, SchemaValuePath] = [value, []];
   for (const [page, path] of [root, ...listRawPages(value)]) {
     for (const key of ['background', 'foreground']) requireFile(page[key], [...path, key]);
@@ -85,6 +86,7 @@ export function validateReferences(value: Json, texts: Readonly<Record<string, s
     for (const [i, check] of (page.checks ?? []).entries())
       if (check.kind === 'script') validateEntry(check, [...path, 'checks', i]);
   }
+
   return errors;
 }
 

@@ -110,6 +110,7 @@ class PageParser implements ParsedPage {
       if (!closing || closing[1]?.trim()) body.push(closing?.[1] ?? line);
       if (closing) break;
     }
+
     const code = body.join('\n');
     const language = /^\s*([\w-]*)/.exec(info)?.[1]?.toLowerCase() ?? '';
     const block = this.createBlock(code, closing?.[4]);

@@ -152,6 +152,7 @@ const lessons = new WeakMap<Tutorial | Lab, string[]>();
 function listTaught(tutorial: Tutorial): string[] {
   const known = lessons.get(tutorial);
   if (known) return known;
+
   const { steps } = tutorial;
   const commands = steps.flatMap(({ solution }) => commandsOf(solution));
   const syntax = extractSyntax(commands.join('\n'));

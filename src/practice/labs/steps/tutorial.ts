@@ -88,6 +88,7 @@ export function findUnmetCondition(
   const failed = results.findIndex(({ passed }) => !passed);
   const check = checks[failed];
   if (!check) return undefined;
+
   const names = listExpectations(check);
   // If the object does not exist, no finding names a condition.
   const unmet = names.find((name) => results[failed]?.findings.some(({ expected }) => expected === name));

@@ -52,10 +52,12 @@ export function selectActionSteps(recent: readonly TraceStep[]): TraceStep[] {
     const verb = verbOf(step);
     const { object } = step.change;
     if (!verb || step.actor.component === 'kube-apiserver' || step.resource.kind === 'ControllerRevision') return false;
+
     const wasDeleted = deleted.has(object.metadata.uid);
     // A Pod that an earlier command deleted can stop after this one.
     if (verb === 'stop') return wasDeleted || !hasRequest || isMirror(object);
     if (verb !== 'delete' && verb !== 'evict') return true;
+
     deleted.add(object.metadata.uid);
     // Removing the last finalizer is not a second deletion.
     return !wasDeleted;

@@ -73,8 +73,10 @@ function describeState(context: ActivityContext, { component, isOff, title, line
     const count = listRunningPods(cluster, title).length;
     return [...lines.slice(0, 1), ...(count > 0 ? [translations.format('live.stillRunning', { count })] : [])];
   }
+
   const hasActed = steps.some(({ actor }) => actor.component === component);
   if (hasActed || !steps.some(({ change }) => change.object.metadata.labels?.component === component)) return [];
+
   const lease = listServedObjects(cluster.server, 'leases.coordination.k8s.io').find(
     (one) => one.metadata.name === component,
   );
@@ -162,6 +164,7 @@ export function summarizeActivity(
   });
   const controller = fillBox(context, { title: '', lines: [] }, 'containers');
   if (controller.lines.length > 0) watchers.splice(2, 0, controller);
+
   const isFailing = base.server.lines.length > 0;
   const server = isFailing ? base.server : { ...base.server, lines: describeOutcome(recent, translations) };
   const toRow = (mark: ActivityRow['mark'], actor: string, lines: readonly string[]): ActivityRow[] =>

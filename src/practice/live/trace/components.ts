@@ -66,10 +66,13 @@ export function getComponentCommands(
       .filter((host) => exists(host, `${from}/${component}.yaml`))
       .map(({ name }) => ({ host: name, line: `mv ${from}/${component}.yaml ${to}/` }));
   }
+
   const machine = findKubeletHost(hosts, component);
   if (machine) return [{ host: machine.name, line: `systemctl ${action} kubelet` }];
+
   const adminHost = hosts.find((host) => exists(host, '/etc/kubernetes/admin.conf'));
   if (!adminHost) return [];
+
   const line =
     component === 'kube-proxy'
       ? patchKubeProxySelector(action === 'stop' ? '"yes"' : 'null')

@@ -166,6 +166,7 @@ function buildSchedulerBox(context: DiagramContext): ComponentBox {
       isOff: true,
       lines: [translations.format('parts.box.homeless', { count: countBacklog(cluster, component) ?? 0 })],
     };
+
   const last = (pod: KubeObject): string => pod.metadata.name.replace(/.*-/, '');
   const bound = stepsSinceUserAction(context).flatMap(({ kind, change, params }) =>
     kind === 'bind' ? [`${last(change.object)} → ${params.node}`] : [],

@@ -60,6 +60,7 @@ function buildRejectionStep({ server }: Cluster, write: WriteRecord, order: numb
   const { refused, revisions, method, subresource } = write;
   const resource = refused && server.resourceNamed(refused.resource);
   if (!resource) return [];
+
   const { namespace, name, verb, by, message } = refused;
   const object = { apiVersion: '', kind: resource.kind, metadata: { name, ...(namespace ? { namespace } : {}) } };
   const request = [`${method} ${resource.resource}`, ...[name, subresource].filter(Boolean)].join('/');
@@ -96,9 +97,11 @@ export class TraceStepCache {
   private written({ server }: Cluster): readonly TraceStep[] {
     const { writes = [] } = server.state;
     const last = this.known.at(-1);
+
     // The cluster may have been replaced since the last call.
     const isDifferentCluster = last && !writes.some((write) => isSame(write, last.write));
     if (isDifferentCluster) this.known = [];
+
     const first = Math.max(writes[0]?.revisions[0] ?? Number.POSITIVE_INFINITY, server.etcd.compactedRevision + 1);
     const later = server.writesAfter(this.known.at(-1)?.revision ?? 0).map(buildWriteStep);
     if (later.length > 0 || (this.known[0]?.revision ?? first) < first)

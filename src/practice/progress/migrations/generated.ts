@@ -21,6 +21,7 @@ export function outlineLegacyTask(id: string, shape: string): SavedOutline | und
   const frozen = getOwn(goals, `${family}/${goal}`);
   const difficulty = taskLevels.find((level) => id.startsWith(`${family}-${level}-`));
   if (!frozen || !difficulty) return undefined;
+
   const own = new Set(['', `level:${difficulty}`, ...parts]);
   const choose = <Value>(choices: Choices<Value>): Value | undefined =>
     Object.entries(choices).find(([key]) => key.split('/').every((part) => own.has(part)))?.[1];
@@ -29,5 +30,6 @@ export function outlineLegacyTask(id: string, shape: string): SavedOutline | und
   const minutes = choose(frozen.minutes);
   const [domain, competency] = curriculum.find(([, , ids]) => ids.some((skill) => skill === skills?.[0])) ?? [];
   if (!title || !skills || !minutes || !domain || !competency) return undefined;
+
   return { title, domain, competency, skills, difficulty, minutes, goal, shape };
 }

@@ -18,6 +18,7 @@ export function upgradeLegacyProgress(saved: UserProgress): UserProgress {
   const outlines = new Map<string, SavedOutline | undefined>();
   for (const id of new Set([...Object.keys(labs), ...shapes.keys()]))
     outlines.set(id, outlineLegacyTask(id, shapes.get(id) ?? '') ?? outlineLegacyIncident(id));
+
   const createFields = (lab: string, legacy?: SavedResult['legacy']): SavedResult => {
     const outline = outlines.get(lab);
     return { ...(outline && { outline }), ...(legacy && { legacy }) };

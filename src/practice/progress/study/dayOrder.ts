@@ -24,6 +24,7 @@ export function buildEarlierModel(model: StudyModel): StudyModel | undefined {
   ];
   const today = results.filter((result) => model.wasDoneToday(result));
   if (today.length === 0) return undefined;
+
   const exam = progress.exams.findLast((one) => model.wasDoneToday(one) && today.some(({ at }) => at > one.at));
   const isEarlier = (result: { at: Instant }): boolean => !model.wasDoneToday(result) || result.at <= (exam?.at ?? -1);
   return restrictModel(model, isEarlier, model.now);
@@ -40,6 +41,7 @@ export function restrictModel(
   const attempts = progress.attempts.filter(isEarlier);
   const newLabs = new Set(progress.attempts.map(({ lab }) => lab));
   for (const { lab } of attempts) newLabs.delete(lab);
+
   const records = Object.entries(progress.labs).filter(([id]) => !newLabs.has(id));
   const forgetOpening = ({ lastOpenedAt: at, ...record }: LabRecord): LabRecord =>
     at !== undefined && isEarlier({ at }) ? { ...record, lastOpenedAt: at } : record;

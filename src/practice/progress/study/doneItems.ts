@@ -148,8 +148,10 @@ function listDoneTasks(model: StudyModel): DoneItem[] {
     const cause = classifyResult(model, task);
     const followsTest = task.kind === 'lab' && results.some((one) => one.kind === 'test' && one.id === id);
     if (followsTest && cause.kind !== 'copied') return [];
+
     const idToOpen = findIdToOpen(model, task.lab);
     if (idToOpen === undefined) return [];
+
     const own = results.filter((one) => keyOf(one) === keyOf(task));
     const kind = task.kind === 'test' ? 'test' : parseIncidentId(id) ? 'incident' : 'lab';
     const spent = Math.max(1, Math.round(sumOf(own, (one) => one.minutes)));

@@ -100,6 +100,7 @@ export function planSprint(model: StudyModel): PlanItem | undefined {
   const practiced = drills.filter(({ skills: [main = ''] }) => model.skills.get(main)?.results.length);
   const hasGroups = new Set(practiced.map(({ group }) => group)).size >= sprintRound.length;
   if (!hasGroups || practiced.length < sprintCoverage * drills.length) return undefined;
+
   const { name: id, title, minutes } = sprintRound;
   const record = findSprintRecord(listSprints(model.progress.drills));
   const explanation = explain(record ? { kind: 'sprint-record', record } : { kind: 'new-drills' });

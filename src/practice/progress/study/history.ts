@@ -162,6 +162,7 @@ export class TaskHistory {
   private addAttempt(attempt: LabAttempt): void {
     const lab = this.outlineOf(attempt);
     if (!lab) return;
+
     const { opened } = this.progress;
     const { legacy, unchecked, startedAt } = attempt;
     const result = scoreAttempt(attempt, lab);
@@ -169,6 +170,7 @@ export class TaskHistory {
     if (legacy && this.lastMet(lab) === never) this.addEvidence(scoreAttempt({ ...attempt, ...legacy }, lab), attempt);
     this.meet(lab, attempt.at);
     if (unchecked && !attempt.helped && opened?.lab === lab.id && opened.startedAt === startedAt) return;
+
     // Reading the solution and then resetting is one try, not two failures.
     const earlier = this.unchecked.get(lab.id);
     if (earlier && startedAt - earlier.at < dayLength) this.found.results.delete(earlier);

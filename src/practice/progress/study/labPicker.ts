@@ -243,9 +243,11 @@ export class LabPicker {
     const allowed = untried.filter(isAllowed);
     const easier = this.pickEasierLab(allowed);
     if (easier) return easier;
+
     const isAfterPlacement = model.pastExams.at(-1)?.exam === placementTest.id;
     const lost = this.lostTasks.find(({ task, lab }) => (task.opened || isAfterPlacement) && isAllowed(lab));
     if (lost) return this.describeLostTask(lost);
+
     const isOnPath = untried.some(({ id }) => this.path.has(id));
     const fresh = allowed.filter(({ id }) => !isOnPath || this.path.has(id));
     const failed = this.failed.filter(isAllowed);
@@ -254,6 +256,7 @@ export class LabPicker {
       const lab = maxBy(own.find(({ length }) => length > 0) ?? [], (one) => this.priorityOf(one));
       if (lab) return this.describeLab(lab);
     }
+
     return undefined;
   }
 
@@ -289,6 +292,7 @@ export class LabPicker {
     const skills = model.skillsOf(lab);
     const standing = model.labStandings.get(lab.id);
     if (standing) return model.needOf(skills) - standing.mastery;
+
     const [main = ''] = skills;
     const isPlanned = this.picked.some((other) => model.skillsOf(other)[0] === main);
     const need = isPlanned ? 0 : model.needOf(skills) + (model.skills.get(main)?.tasks.length ? 0 : 0.3);

@@ -61,6 +61,7 @@ function listMockExamDays(model: StudyModel, examDay: number | undefined): numbe
   const saturday = nextSaturday(earliest);
   const weekly = [saturday, saturday + 7].filter((day) => tasksBy(day) >= tasksBeforeWeeklyExams).slice(0, 1);
   const firstDay = findFirstDay(model);
+
   // A user with few results would learn little from an early mock exam. The limit is measured from the first day of
   // practice, so that an announced exam stays as it comes closer.
   const isUseful = (day: number, i: number): boolean =>

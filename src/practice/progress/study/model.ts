@@ -72,23 +72,27 @@ export class StudyModel implements TaskTimeline {
         const share = result.lab.difficulty === 1 && !isFailure(result) ? warmUpShare : 1;
         return { ...result, weight: result.weight * share, skills: this.skillsOf(result.lab) };
       });
+
     this.evidence = this.history.evidence.map((result) => ({ ...result, skills: this.skillsOf(result.lab) }));
     const drillSkills = new Map(sources.drills().map(({ id, skills }) => [id, skills]));
     this.drillResults = listDrillResults(progress.drills, sources.drills(), now).map((result) => ({
       ...result,
       skills: drillSkills.get(result.id) ?? [],
     }));
+
     this.tutorialResults = sources.tutorials().flatMap((tutorial) => {
       const undated = tutorialStateOf(progress, tutorial.id) === 'finished' ? dayStart - undatedAge : undefined;
       const at = progress.tutorials?.[tutorial.id]?.finishedAt ?? undated;
       const result = at === undefined ? undefined : treatFutureAsNow(scoreTutorial(tutorial, at), now);
       return result && counts(result) ? [{ ...result, skills: tutorial.skills }] : [];
     });
+
     const results = [...this.tasks, ...this.drillResults, ...this.tutorialResults].sort((a, b) => a.at - b.at);
     this.skills = new Map(computeSkillStandings(sources.skills(), results, dayStart).map((skill) => [skill.id, skill]));
     this.labStandings = computeLabStandings(this.tasks, dayStart);
     this.losses = traceLosses(this);
     this.estimate = this.estimateWith(({ withdrawn }) => !withdrawn);
+
     const timed = this.tasks.filter((task) => !task.isRepeat && isTimed(task));
     const isBeginner = progress.goal?.experience === 'new' && timed.length < beginner.tasks;
     this.plannedPace = Math.max(isBeginner ? beginner.pace : 1, computePace(timed.slice(-paceWindow)));

@@ -93,9 +93,11 @@ function planTestsFirst(list: DayList): void {
   list.addLeadingRetests(true);
   list.addLessons();
   list.addDrillRound(drillMinutesBesideTests);
+
   const hasUntested = list.addFirstTests();
   list.addLabsForFailedSkills(1);
   if (hasUntested) return;
+
   list.addNewGroups();
   list.addDueTests();
   list.addLabs();
@@ -158,6 +160,7 @@ export function buildStudyPlan(model: StudyModel): StudyPlan {
   if (isKept && hasOmittedToday) list.addSlipHabits(({ cause }) => cause.kind === 'omitted-items');
   if (isKept) list.keep(earlier);
   else planDay(model, list, calendar);
+
   const items = mergeDoneItems(list.done, list.items.filter(isPending), earlier);
   const extraMinutes = isKept ? earlierExtra + sumExtraMinutes(list.done, earlier) : 0;
   return { ...calendar, items, extraMinutes, next: list.findNextLab(items, isKept) };

@@ -106,6 +106,7 @@ function judgeEstimate(model: StudyModel): ScoreEstimate & Pick<Readiness, 'verd
   const evidence = listMissingEvidence(model);
   const exams = listMissingExams(model);
   if (evidence.length > 0) return { ...noEstimate, verdict: 'unknown', missing: [...evidence, ...exams] };
+
   const total = model.estimate.scoreOf();
   const score: ReadinessGap[] = total.low < passMark ? [{ kind: 'score', low: total.low, needed: passMark }] : [];
   const missing = [...(score.length > 0 ? score : listDoubts(model)), ...exams];

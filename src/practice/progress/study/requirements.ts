@@ -86,6 +86,7 @@ export function listMissingExams(model: StudyModel): ReadinessGap[] {
   const taken = Math.floor(sumOf(exams, countMinutes));
   if (taken < requiredExams.minutes)
     return [{ kind: 'exam-minutes', minutes: taken, needed: requiredExams.minutes, days: requiredExams.days }];
+
   // A score weighs as much as its time limit, or ending a failed exam early would hide it behind an earlier one.
   let minutes = 0;
   let whole = 0;
@@ -100,6 +101,7 @@ export function listMissingExams(model: StudyModel): ReadinessGap[] {
       weight * (legacy ? 100 * legacy.score : points);
     unseen += (length * sumOf(tasks, pointsOf)) / weightOf(tasks);
   }
+
   const score = Math.round((10 * Math.min(whole, unseen)) / minutes) / 10;
   return score < passMark ? [{ kind: 'exam-score', score, needed: passMark }] : [];
 }

@@ -54,6 +54,7 @@ function planExercise(model: StudyModel, kind: SlipKind, tasks: readonly string[
       reason: 'speed',
       ...explanation,
     };
+
   const { id, minutes, domain } = task;
   const about = { id, title: task.title, minutes, domain, ...explanation };
   return { kind: parseIncidentId(id) ? 'incident' : 'lab', ...about, reason: 'retry' };

@@ -80,12 +80,14 @@ const missedDrillDelay = 600_000;
 export function computeDrillStanding(saved: readonly DrillRun[], par: number, now: Instant): DrillStanding {
   const runs = saved.map((run) => (run.at > now ? { ...run, at: now } : run));
   const done = runs.filter((run) => run.done);
+
   // A time of 0 was not measured.
   const times = done.map(({ time }) => time).filter((time) => time > 0);
   const last = runs.at(-1);
   const unaided = runs.filter(({ repeat }) => !repeat);
   let memory: Memory | undefined;
   for (const run of unaided) memory = reviewMemory(memory, run.at, gradeDrillRun(run, par));
+
   const lastUnaided = unaided.at(-1);
   const due = memory && lastUnaided && !isMiss(lastUnaided, par) ? dueTimeOf(memory) : undefined;
   return {

@@ -58,6 +58,7 @@ function* listCandidates(model: StudyModel, search: TestSearch): Generator<TaskO
     (!syllabus || search.isAfterCourse) &&
     model.skills.get(skill ?? '')?.domain === 'troubleshooting' &&
     model.sources.incidents().faults.some(({ skills }) => skills.some((own) => own === skill));
+
   // The seeds follow the week, so that today's list stays the same and a shape returns with other names.
   const first = seed ?? fnv32(`test/${Math.floor(model.today / 7)}`) % 1_000_000;
   // A test that is open from an earlier week comes first, or the list would also have its twin with other names.

@@ -61,9 +61,11 @@ function attributeToCreator(object: Json, since: Instant, createdAt: string): Js
   const isInjected = ({ manager, time }: Json): boolean =>
     manager.startsWith('kubectl') && (time === undefined || Date.parse(time) >= since);
   if (!object.metadata?.managedFields?.some(isInjected)) return undefined;
+
   const metadata = deepCopy(object.metadata);
   const injected: Json[] = metadata.managedFields.filter(isInjected);
   metadata.managedFields = metadata.managedFields.filter((entry: Json) => !injected.includes(entry));
+
   let creator = metadata.managedFields.find(({ subresource }: Json) => !subresource);
   if (Date.parse(metadata.creationTimestamp) >= since && !datedKinds.has(object.kind))
     metadata.creationTimestamp = createdAt;
@@ -72,6 +74,7 @@ function attributeToCreator(object: Json, since: Instant, createdAt: string): Js
     creator = { ...first, manager: 'kubectl-create', time: metadata.creationTimestamp, fieldsV1: {} };
     metadata.managedFields.unshift(creator);
   }
+
   for (const { fieldsV1 } of injected) mergeFieldSets(creator.fieldsV1, fieldsV1);
   return { ...object, metadata };
 }
@@ -154,6 +157,7 @@ export function injectIncident(
   skipToNextJob(state);
   for (const fault of faults.toReversed()) inject('broken', fault.inject);
   deleteChangeEvents(state);
+
   const shownAt = state.sim.now + faultAgeMs;
   runCluster(state, faultAgeMs);
   new Cluster(state, false).sleep(shownAt);

@@ -135,12 +135,14 @@ const hasHost = ({ state: { base, hosts } }: Cluster, host: string): boolean =>
 function runCommandLine(cluster: Cluster, host: string, text: string): LabCommandResult {
   const result: LabCommandResult = { status: 255, stdout: '', stderr: '' };
   if (!hasHost(cluster, host)) return { ...result, stderr: `host ${host} not found` };
+
   const io = createScriptIo((stream, more) => {
     result[stream] += more;
   });
   const work = new WorkBudget(maxScriptWork);
   const shell = openScriptShell(cluster, { host });
   shell.tasks.observer = { onCommand: () => pauseIfSpent(work, cluster), onFailure: () => {} };
+
   const program = runWithFileWatch(() => cluster, shell.run(text, io));
   try {
     result.status = runToCompletion(program, cluster, {}, { work, isOver: ({ wakesAt }) => !Number.isFinite(wakesAt) });
@@ -149,5 +151,6 @@ function runCommandLine(cluster: Cluster, host: string, text: string): LabComman
     result.givenUp = work.isSpent ? `the command exceeded ${scriptWorkLimit}` : 'the command never exits';
     result.stderr += `${result.givenUp}\n`;
   }
+
   return result;
 }

@@ -66,6 +66,7 @@ function startForegroundScript(
   shell.options.add('expand_aliases');
   runInstantly(shell, startupScript(shell.machine as HostMachine, true));
   applyShellChanges(shell, [...(terminal?.shells.slice(0, 1) ?? []), ...changes.slice(terminal?.appliedChanges ?? 0)]);
+
   const { cwd } = shell;
   const before = snapshotShell(shell);
   const finish = (): ShellChange => {
@@ -109,6 +110,7 @@ export function runPageScripts(
   };
   const scripts = [background, foreground?.running].filter((script) => script !== undefined);
   writeLogs();
+
   const limit = runScripts(
     cluster,
     scripts.map(({ execution }) => execution),
@@ -119,6 +121,7 @@ export function runPageScripts(
     const login = loginOf(cluster.state);
     cluster.state.login = { ...login, changes: [...login.changes, foreground.finish()] };
   }
+
   return {
     output: toPlainOutput(foreground?.running.trace.output ?? '').trimEnd(),
     problems: scripts.flatMap((script) => listProblemsOf(script, limit)),

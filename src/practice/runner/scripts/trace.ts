@@ -95,12 +95,14 @@ export class ScriptTrace {
     const line = this.lineAt(this.place);
     if (status === undefined)
       return { file, line, reason: `the script was stopped at ${limit}`, output: lastErrorLines(this.output) };
+
     const reason = `the script failed with status ${status}`;
     // The shell's own fatal errors, such as a syntax error or an unbound variable, name their line.
     const last = lastErrorLines(this.current.stderr);
     const fatal = last.split('\n').findLast((text) => text.startsWith(`${file}: line `));
     if (fatal !== undefined)
       return { file, line: Number.parseInt(fatal.slice(`${file}: line `.length), 10) || line, reason, output: last };
+
     return { file, line, reason, output: this.latest?.stderr ?? lastErrorLines(this.output) };
   }
 }

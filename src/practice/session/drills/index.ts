@@ -144,9 +144,11 @@ export class DrillRunner {
   ran(line: string, effects: CommandEffects = new EffectLog().summarize(), keys: number = line.length + 1): DrillView {
     const { running } = this.requireDrill();
     if (running.phase === 'finished') return this.view();
+
     const time = this.timeOf(running);
     const { passed, unmet, isWrong } = this.grade(running, line, effects);
     Object.assign(running, { timedFrom: this.readTimer() - time, heldAt: undefined });
+
     const hasChanged = JSON.stringify(unmet) !== JSON.stringify(running.unmet);
     running.isWrong = isWrong && !passed && !running.answers.hasRetracted;
     running.isIncomplete =
@@ -160,6 +162,7 @@ export class DrillRunner {
       if (passed) this.recordResult(true, time);
       else this.saveRun(time);
     }
+
     if (passed) this.finishDrill(running);
     if (passed && running.result && !running.result.done) running.result.isPracticed = true;
     return this.view();
@@ -194,6 +197,7 @@ export class DrillRunner {
       this.finishDrill(running);
       return this.view();
     }
+
     const time = this.timeOf(running);
     // The user can cancel the preparation, so it comes first.
     if (running.lines.length > 0) this.resetCluster(running);
@@ -272,6 +276,7 @@ export class DrillRunner {
     const { round, running } = this.requireDrill();
     if (!running.result && (running.lines.length > 0 || running.isHinted))
       this.recordResult(false, this.timeOf(running));
+
     const { cleared } = this.findSlipChanges((answer) => answer.round?.at === round.startedAt);
     const summary = { ...this.summary(), ...(cleared.length > 0 && { clearedSlips: cleared }) };
     this.round = undefined;
@@ -338,11 +343,13 @@ export class DrillRunner {
     const { state, before, unmet = [] } = loadOrPrepareStart(store, { lab, isDrill: true });
     const answers = new AnswerHistory({ lab, before, start: state });
     store.drillSlot.enter(state);
+
     // Reading the last result and preparing the cluster count against neither the drill's time nor the round's.
     const timedFrom = this.readTimer();
     if (round.until !== undefined) round.until += timedFrom - pausedAt;
     round.queue.shift();
     round.shown += 1;
+
     const { best } = computeDrillStanding(runs, drill.par, store.now());
     this.running = {
       drill: fillDrill(drill, drill, variant),
@@ -392,11 +399,13 @@ export class DrillRunner {
     const { round, running } = this.requireDrill();
     running.result = buildDrillResult(round, running, done, time);
     round.results.push(running.result);
+
     const { slips } = running;
     const { correction } = running.result;
     if (slips && correction)
       running.slips = this.store.drillSlot.withCluster(({ state }) => addCorrection(slips, correction, state));
     this.saveRun(time);
+
     const isOwn = ({ lab, at }: Answer): boolean => lab === running.drill.id && at === running.shownAt;
     const slip = running.slips && this.findSlipChanges(isOwn).made.find(({ count }) => count > 1);
     if (slip) running.result.recurring = { kind: slip.kind, count: slip.count };

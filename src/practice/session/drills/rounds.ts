@@ -107,18 +107,22 @@ export function planRound(name: string, offers: readonly DrillSummary[], seed: n
     const ids = listMissedFirst(shuffleByNeed(offers.filter(worksOffline), seed));
     return { name, title: 'Mixed round', ids, duration: 5 * 60_000 };
   }
+
   if (name === 'missed') {
     const ids = listMissedFirst(offers.filter(({ missed }) => missed));
     if (ids.length === 0) throw new SessionError('You have no missed drills. Run `cka-lab drill` for a mixed round.');
     return planRetryRound(ids);
   }
+
   const group = offers.filter((offer) => offer.group === name);
   const fresh = group.filter(({ runs }) => runs === 0);
   const isKnown = fresh.length < group.length / 2;
   const ordered = isKnown ? [...new Set([...fresh, ...shuffle(group, seed, ({ id }) => id)])] : group;
   if (group.length > 0) return { name, title: drillGroups[name as DrillGroup], ids: listMissedFirst(ordered) };
+
   const drill = offers.find(({ id }) => id === name || id === `dr-${name}`);
   if (drill) return { name: drill.id, title: drill.title, ids: [drill.id] };
+
   const names = [
     ...Object.keys(drillGroups),
     'mixed',

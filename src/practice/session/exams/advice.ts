@@ -83,8 +83,10 @@ const tookTooLong: Advice = ({ tasks, duration, score }) => {
   const over = tasks.filter((task) => overtime(task) > task.minutes * 30_000).sort((a, b) => overtime(b) - overtime(a));
   const [worst] = over;
   if (!worst) return undefined;
+
   const lost = over.reduce((sum, task) => sum + overtime(task), 0);
   if (score === 100 || lost < duration * 0.05) return undefined;
+
   const it = `${minutes(worst.time)} (target: ${worst.minutes}) and earned ${worst.earned} of ${worst.weight} points`;
   const what =
     over.length === 1

@@ -57,6 +57,7 @@ export class ExamRunner {
     store.transact(() => {
       this.refuseWhenRunning();
       endAttempt(store);
+
       const { opened, tutorialCluster } = store.readProgress();
       // Leaving loads and saves the cluster even if it is the sandbox.
       if (opened || tutorialCluster) store.leave();
@@ -65,6 +66,7 @@ export class ExamRunner {
         delete draft.opened;
         delete draft.tutorialCluster;
       });
+
       store.saveLabs(labs);
       store.changeExam(() => exam);
     });
@@ -117,6 +119,7 @@ export class ExamRunner {
     const dropsSelection = displayed === connected && (exam.selected ?? connected) !== connected;
     const switches = connected !== undefined && connected !== exam.current;
     if (!switches && !dropsSelection && (displayed ?? displayedTaskOf(exam)) === displayedTaskOf(exam)) return;
+
     const task = switches ? this.taskIn(exam, connected) : undefined;
     const prepared = task && !task.before ? this.tasks.prepare(exam, task) : undefined;
     const display = (now = readExamClock(store)): void =>
@@ -153,15 +156,18 @@ export class ExamRunner {
   takeWrongHostWarning(): readonly WrongHostWrite[] | undefined {
     const exam = this.store.readExam();
     if (exam?.current === undefined || exam.pausedAt !== undefined) return undefined;
+
     const { n, isWarned } = this.taskIn(exam, displayedTaskOf(exam) ?? exam.current);
     const warns = exam.practice || exam.exam === placementTest.id;
     if (!warns || isWarned || n === exam.current) return undefined;
+
     const state = this.store.withCluster((cluster) => cluster.state);
     const writes = this.tasks.findWrongHostWrites(exam, exam.current, state).get(n);
     if (writes)
       this.save((draft) => {
         this.taskIn(draft, n).isWarned = true;
       });
+
     return writes;
   }
 
@@ -188,6 +194,7 @@ export class ExamRunner {
       if (!practice) throw new SessionError('Only an exam that was started with --practice can be paused.');
       if (pausedAt !== undefined)
         throw new SessionError('The exam is already paused. Run `cka-lab exam resume` to continue.');
+
       this.refuseWhenOver(exam);
       const now = readExamClock(this.store);
       if (current !== undefined) this.tasks.suspend(current, now);

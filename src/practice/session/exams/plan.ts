@@ -93,6 +93,7 @@ const listSingleTaskLabs = (store: SessionStore): Lab[] => store.labs().filter((
 function planCustomExam(store: SessionStore, choice: ExamSelection, seed: number): PlannedExam {
   const { failed = false, minutes, tasks } = choice;
   if (tasks === 0) throw new SessionError('An exam must have at least one task.');
+
   const all = listSingleTaskLabs(store);
   const own = (choice.domain ?? []).map(parseDomain);
   const competencies = (choice.competency ?? []).flatMap((text) => matchCompetencies(text, all));
@@ -110,6 +111,7 @@ function planCustomExam(store: SessionStore, choice: ExamSelection, seed: number
     throw new SessionError(
       failed ? `You have no failed labs${from && ` in ${from}`} to retry.` : 'No labs are available for this exam.',
     );
+
   const pool = choice.preferUnseen && !failed ? keepUnseenForSize(new StudyModel(store), labs, seed, choice) : labs;
   const draw = (candidates: readonly Lab[]) => drawCustomExam(candidates, { minutes, tasks }, seed, fnv32, failed);
   const preferred = draw(pool);
@@ -118,6 +120,7 @@ function planCustomExam(store: SessionStore, choice: ExamSelection, seed: number
     throw new SessionError(
       `No matching lab fits in ${minutes} minutes. The shortest needs a time limit of ${Math.min(...labs.map((lab) => timeLimitFor([lab])))} minutes.`,
     );
+
   const what = [...(from ? [from] : []), ...(failed ? ['failed labs'] : [])].join(', ');
   return {
     id: 'random',

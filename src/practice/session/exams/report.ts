@@ -145,6 +145,7 @@ export function buildExamReport(record: ExamRecord, progress: UserProgress, sour
   const tasks = addTaskPoints(saved);
   const advice = buildExamAdvice(record);
   const before = record.part ? undefined : earlier.findLast(({ part }) => !part);
+
   // The model has its own copy of the progress.
   const { history, progress: copy } = sources.model;
   const seen = new Set(copy.exams[at]?.tasks.filter((task) => history.seenInExams.has(task)).map(({ n }) => n));

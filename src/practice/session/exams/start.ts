@@ -124,6 +124,7 @@ export function createRunningExam(
   const labs = listLabsToFill(store, plan).map((lab) => pinRelease(lab, release));
   const { tasks, notes } = fillExamPlan(plan, labs, seed, fnv32);
   if (tasks.length === 0) throw new SessionError('No labs are available for this exam.');
+
   const hosts = assignTaskHostnames(id, seed, tasks);
   const minutes = tasks.reduce((sum, task) => sum + task.minutes, 0);
   const short =

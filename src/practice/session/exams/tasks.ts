@@ -128,11 +128,13 @@ export class ExamTasks {
     const { n } = task;
     setSlowApiServer(state.hosts, exam.hasSlowApiServer === true);
     store.writeWorkDirectory(taskStorageKey(n), givenFilesOf(this.labOf(task)));
+
     const { values, hostnames, host } = task;
     const setup = { template: store.labInUse(task.lab) as Lab, values, hostnames, host, before };
     startRecording(store, state, setup, taskStorageKey(n), {
       exam: { title: exam.title, startedAt: exam.startedAt, task: n },
     });
+
     store.suspend(taskStorageKey(n), state);
     const now = readExamClock(store);
     this.save((draft) => {
@@ -147,9 +149,11 @@ export class ExamTasks {
     const exam = store.readExam();
     const task = exam?.tasks.find(({ n }) => n === number);
     if (!exam || !task) return;
+
     const now = readExamClock(store);
     const state = store.loadSuspended(taskStorageKey(task.n));
     if (!state) throw new SessionError(`The saved cluster for task ${task.n} was not found.`);
+
     this.save((draft) => {
       draft.current = task.n;
       draft.since = now;
@@ -157,6 +161,7 @@ export class ExamTasks {
       delete draft.entering;
       delete taskIn(draft, task.n).ahead;
     });
+
     const resumed = catchUpSuspended(withExamBastion(state, exam, task), task, elapsedExamTime(exam, now));
     const name = taskStorageKey(task.n);
     store.enter(resumed, { at: wallDeadline(store, exam), name }, `${name}/${exam.startedAt}`);
@@ -229,6 +234,7 @@ export class ExamTasks {
         ...(changed && graded.points < 100 && { awaitsDiagnosis: true }),
       });
     }
+
     const away = deadline === undefined ? 0 : this.measureFinalAbsence(exam, finalStates);
     for (const task of tasks) {
       if (task.n === displayedTaskOf(exam)) task.time = Math.max(0, task.time - away);
@@ -236,6 +242,7 @@ export class ExamTasks {
       if (writes.length > 0) task.wrongHost = writes;
       task.attempted = task.points > 0 || attempted.includes(task.n);
     }
+
     const all = tasks.reduce((sum, { weight }) => sum + weight, 0);
     const score = tasks.reduce((sum, { weight, points }) => sum + weight * points, 0) / Math.max(1, all);
     const { title, seed, practice, part, startedAt, pass, notes, notepad } = exam;
@@ -319,6 +326,7 @@ export class ExamTasks {
       const file = (path: string): string | undefined => store.readFile(taskStorageKey(n), path, until);
       return excuseStartingState(scoreLab(lab, new Cluster(state, false), before, file), scoreStart);
     }
+
     if (wasConnected(task) || !wasOpened(exam, task)) return unopenedScore(lab);
     // The user has read the task, but has never logged in to its host.
     const untouched = scoreStart();

@@ -60,6 +60,7 @@ export interface PlantedAnswer {
 export function plantAnswer(task: DiagnosedTask, name: string): PlantedAnswer {
   const script = listAnswerScripts(task.lab).get(name);
   if (script === undefined) throw new Error(`${task.lab.id} has no script ${name}`);
+
   const cluster = forkCluster(task.start);
   const startedAt = cluster.now;
   const run = openShell(cluster);
@@ -68,10 +69,12 @@ export function plantAnswer(task: DiagnosedTask, name: string): PlantedAnswer {
   const commands = lines.filter((line) => effective.has(line)).map((line) => ({ line, ...run(line) }));
   const time = cluster.now - startedAt;
   cluster.advance(startedAt + Math.max(time, answerDuration));
+
   const { state } = cluster;
   for (const host of allMachines(state))
     for (const [path, { directory }] of Object.entries(host.files))
       if (!directory && isDraftFile(task, host.name, path, state)) removeFile(host, path);
+
   delete state.server.writes;
   delete state.lastRequest;
   markNoticesSeen(state);

@@ -145,10 +145,13 @@ export function explainFinalCheck(task: DiagnosedTask, name: string, submission:
   const facts = { wasRight, mistake: wasRight ? undefined : describeAnswer(lab, name) };
   if (wasRight && score.passed)
     return { outcome: 'right', ...facts, ...compareVerifications(task, submitted, undefined) };
+
   const right = plantAnswer(task, wasRight ? name : solutionName).state;
   if (wasRight) return { outcome: 'broken', ...facts, ...compareVerifications(task, submitted, right) };
+
   const planted = plantAnswer(task, name).state;
   if (score.passed) return { outcome: 'found', ...facts, ...compareVerifications(task, planted, right) };
+
   const outcome = isRepaired(task, planted, right, submitted, score) ? 'broken' : 'missed';
   return { outcome, ...facts, ...compareVerifications(task, submitted, right) };
 }

@@ -50,6 +50,7 @@ export class FinalChecks {
   start(chosenSeed?: number): void {
     const { store } = this;
     refuseInExam(store);
+
     const id = pickFinalCheckTask(store, chosenSeed);
     const seed = chosenSeed ?? store.now();
     const name = drawAnswer(id, seed);
@@ -76,6 +77,7 @@ export class FinalChecks {
       const template = opened && store.labInUse(opened.lab);
       if (!template || !opened.finalCheck)
         throw new SessionError('No final check is in progress. Run `cka-lab start final-check` to start one.');
+
       const { open, ...score } = this.submitTest();
       const state = store.withCluster((cluster) => copyClusterState(cluster.state));
       const files = Object.keys(givenFilesOf(open.lab)).map((path) => [path, store.readFile(open.lab.id, path)]);

@@ -139,6 +139,7 @@ export function orderHiddenHints(context: HintContext, diagnosis: Diagnosis, lea
     ),
   );
   const last: Hint = { text: findLastHint(context, diagnosis)?.text || fault, topic: 'repair', repair };
+
   // After a check, a task with a single hint has no lead left.
   const rule = diagnosis.kind === 'mistake' ? (diagnosis.gap?.rule ?? []).map((text) => ({ text })) : [];
   const middle = (leads.length > 0 ? leads : rule).slice(0, maxHints - 1);

@@ -109,6 +109,7 @@ export function commitAttempt(store: SessionStore, prepared: PreparedAttempt): v
     refuseInExam(store);
     endAttempt(store);
     store.writeWorkDirectory(lab, files);
+
     const about = record?.about ?? { number: (store.readProgress().labs[lab]?.attempts ?? 0) + 1 };
     const attempt = record && startRecording(store, state, record.setup, lab, about);
     leaveTutorialCluster(store);

@@ -31,6 +31,7 @@ export function endTest(store: SessionStore): LabScore | undefined {
     const { opened } = store.readProgress();
     const template = opened?.mode === 'test' ? store.labInUse(opened.lab) : undefined;
     if (!opened || !template) return undefined;
+
     const lab = fillOpenedLab(template, opened);
     const score = gradeOpenLab(store, lab, opened);
     store.withCluster(({ state }) => setSlowApiServer(state.hosts, false));

@@ -59,6 +59,7 @@ function revealFromSeries(
   const number = Math.min(Math.max(shown + 1, atLeast), hints.length);
   const hint = hints[number - 1];
   if (!hint) throw new SessionError(`The lab ${lab.id} has no hints.`);
+
   const texts = hints.slice(0, number).map((each) => (words ? formatHint(each, words) : each.text));
   const isNew = number > shown;
   store.changeProgress(({ opened: draft }) => {
@@ -70,10 +71,12 @@ function revealFromSeries(
       draft.position = { ...draft.position, earlierHints: draft.position.earlierHints + Number(isNew) };
     else Object.assign(draft, { incidentHints: texts, hintTotal: hints.length, hints: draft.hints + Number(isNew) });
   });
+
   if (isNew) {
     recordHint(store, lab);
     recordForReview(store, 'hint', texts.at(-1));
   }
+
   return { ...hint, number, of: hints.length };
 }
 

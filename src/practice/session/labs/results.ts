@@ -98,6 +98,7 @@ export function recordScore(store: SessionStore, lab: Lab, score: LabScore, earn
     record.checks += 1;
     record.best = Math.max(record.best, points);
     if (opened.solvedAt !== undefined) return;
+
     const faults = classifyMistakes(score.results);
     recordAttempt(draft, {
       ...attempt,
@@ -106,11 +107,13 @@ export function recordScore(store: SessionStore, lab: Lab, score: LabScore, earn
       ...(opened.mode && describeLostSkills(lab, score)),
       ...(opened.mode && !passed && { lostChecks: listFailedChecks(score.results) }),
     });
+
     if (passed) stopTimer(opened, timer);
     const isTimed = !attempt.untimed && isPlausibleTime(timer.used, lab.minutes);
     if (isSolvingScore(score) && isTimed && attempt.hints === 0 && !attempt.helped)
       record.fastest = Math.min(record.fastest ?? timer.used, timer.used);
     if (!opened.mode) return;
+
     delete opened.mode;
     Object.assign(opened, { startedAt: Math.max(attempt.at, attempt.startedAt + 1), testTime: timer.used });
   };

@@ -19,8 +19,10 @@ export function formatStepHint(translations: Translations, { id }: Tutorial, ste
   if (step.hints) return translations.has(key) ? translations.format(key) : step.hints.join(' ');
   if (!step.solution) return translations.format('tutorial.derivedHint.wait');
   if (step.edit && !step.challenge) return translations.format('tutorial.derivedHint.edit');
+
   const names = new Set(commandsOf(step.solution).map(commandNameOf));
   names.delete('exit');
+
   const commands = [...names].map((name) => `\`${name}\``).join(', ');
   return translations.format(`tutorial.derivedHint.${step.challenge ? 'challenge' : 'demonstration'}`, { commands });
 }

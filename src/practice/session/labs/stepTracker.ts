@@ -141,6 +141,7 @@ export class StepTracker {
     if (unmet?.isPending && (last || !this.step.solution)) return { kind: 'waiting' };
     if (!last) return { kind: 'untouched' };
     if (hasFailed(last)) return usesCluster(last.line) ? { kind: 'broken' } : { kind: 'incomplete', hasFailed: true };
+
     const hasAdvanced = this.failedCheck > this.previousCheck && this.previousCheck >= 0;
     return { kind: !hasAdvanced && this.endsSolution(last) ? 'incomplete' : 'partial' };
   }

@@ -73,9 +73,11 @@ export function openNextPage(store: SessionStore, isSkipped = false): SetupRepor
   const { opened } = store.readProgress();
   const template = opened && store.labInUse(opened.lab);
   if (!opened?.position || !template) throw new SessionError('The current lab has no steps.');
+
   const lab = fillOpenedLab(template, opened);
   const { page, skipped, earlierHints, isFinished, count } = viewSteps(lab, opened.position);
   if (isFinished) return undefined;
+
   const { before, setup } = store.withCluster((cluster) =>
     runCancelable(() =>
       openLabPage(cluster, lab, page + 1, {
@@ -85,6 +87,7 @@ export function openNextPage(store: SessionStore, isSkipped = false): SetupRepor
     ),
   );
   store.withCluster(({ state }) => store.suspend(stepStartName, copyClusterState(state)));
+
   const position: StepPosition = {
     page: page + 1,
     skipped: isSkipped ? [...skipped, page] : skipped,
@@ -93,6 +96,7 @@ export function openNextPage(store: SessionStore, isSkipped = false): SetupRepor
     setup: page === 0 ? mergeSetupReports(opened.position.setup, setup) : setup,
   };
   store.forgetFailure?.();
+
   const timer = readTimer(store, opened);
   store.changeProgress((draft) => {
     if (!draft.opened) return;
@@ -102,5 +106,6 @@ export function openNextPage(store: SessionStore, isSkipped = false): SetupRepor
     if (lab.source && position.skipped.length === 0)
       draft.played = [...new Set(draft.played).add(lab.source.directory)];
   });
+
   return setup;
 }

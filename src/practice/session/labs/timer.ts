@@ -35,6 +35,7 @@ export function readTimer(
   const reading = store.readClock();
   const clock = { ...reading, now: Math.min(reading.now, until) };
   if (opened?.shownAt === undefined) return { clock, used: 0, away: 0, isPaused: false, isResumed: false };
+
   const { shownAt, solvedAt, setBack, attempt } = opened;
   const events = solvedAt === undefined && attempt !== undefined ? store.attempts?.readEvents(attempt) : undefined;
   const earlier = events?.filter(({ at }) => at <= until);

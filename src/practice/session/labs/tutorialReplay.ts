@@ -110,6 +110,7 @@ export function replayInSandbox(cluster: Cluster, tutorial: Tutorial, page: numb
   const own = base.files[path];
   const admin = hosts.map((host) => readFile(host, '/etc/kubernetes/admin.conf')).find(Boolean);
   resetSandbox(cluster, tutorial);
+
   // In the user's current context, the commands could reach another namespace and change the objects there.
   if (admin) writeFile(base, path, admin, { owner: 'candidate', mode: 0o600 });
   const replay = replayTutorial(cluster, tutorial, page);

@@ -30,6 +30,7 @@ export function dryRunLab(lab: Lab, initialState: ClusterState): LabDryRun {
       );
     throw error;
   }
+
   const namespaces = namespacesIn(fence.created);
   const pods = namespaces.flatMap((namespace) => world.client.list('pods', { namespace }));
   const images = pods.flatMap(({ spec }) =>

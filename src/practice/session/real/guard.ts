@@ -113,6 +113,7 @@ export class RealClusterGuard {
     const why = this.whyNot(target, isNew, request.body);
     if (why) throw new OutOfBoundsError(`${formatTarget(target)} ${why}`);
     if (!isNew) return server.request(request);
+
     const response = server.request({ ...request, body: this.marked(request.body, target) });
     const { name } = response.body?.metadata ?? {};
     if (response.code < 300 && name) this.created.push({ ...target, name });

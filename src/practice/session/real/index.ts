@@ -160,17 +160,20 @@ export class RealLabs {
   remove(server: RealServer, report: ReportProgress): ClusterObjectRef[] {
     const client = clientOf(server.transport);
     const { made, asked, attempt } = this.recognize(client, server);
+
     // Delete Namespaces first, because their contents may use the cluster-scoped objects.
     const left = [...made.filter(isNamespace), ...made.filter((one) => !isNamespace(one))].filter((one) =>
       deleteIfOwned(client, one, attempt),
     );
     if (left.length > 0) report(`Deleting ${left.map(formatObjectName).join(', ')}...`);
+
     const last = server.now() + deletionTimeout;
     const isThere = ({ resource, name }: ClusterObjectRef): boolean =>
       client.find(resource, name)?.metadata.labels?.[attemptLabel] === attempt;
     while (left.some(isThere) && server.now() < last) server.sleep(pollInterval);
     for (const one of left.filter(isThere))
       report(`${formatObjectName(one)} is still terminating. It will be deleted when its finalizers complete.`);
+
     const stays = [...made, ...asked].filter((one) => !left.includes(one) && client.find(one.resource, one.name));
     this.forget();
     return stays;

@@ -79,6 +79,7 @@ export function planRealLab(
     }).status?.userInfo ?? {};
   assertNamesAvailable(client, [...dryRun.made.filter(isClusterScoped), ...dryRun.asked]);
   assertPermissions(client, dryRun.made, username);
+
   const version =
     readOnly.request({ method: 'GET', path: '/version', credential: { kind: 'none' } }).body?.gitVersion ?? '';
   return { ...dryRun, lab, values, version, nodes: client.list('nodes').length, user: username, groups, uid };

@@ -218,8 +218,10 @@ function traceFailure(attempt: RecordedAttempt, results: readonly CheckResult[])
   const { lab, record } = attempt;
   const state = loadWithFiles(attempt, -1);
   if (!state) return null;
+
   const first = results.find(isCrossed);
   const checks = lab.checks.filter(({ id }) => id === first?.id);
+
   // Saved results do not say what their checks have waited for.
   const graded = lab.incident ? [] : listFailures({ lab, before: record.setup.before }, forkCluster(state), checks);
   const { steps = [], cause } = findFailureChain(state, lab, graded) ?? {};

@@ -124,6 +124,7 @@ export class Disputes {
           ? 'There is no attempt to dispute yet.'
           : `Attempt ${JSON.stringify(name)} not found. Run \`cka-lab review list\` to list the recorded attempts.`,
       );
+
     const disputedAt = (one: DisputedAttempt): Instant => listResults(progress, one)[0]?.disputedAt ?? 0;
     const found = isUndo
       ? named
@@ -134,6 +135,7 @@ export class Disputes {
         named.findLast(({ points }) => points !== undefined) ??
         named.at(-1));
     if (found) return found;
+
     throw new SessionError(name === undefined ? 'No result is withdrawn.' : `The result of ${name} is not withdrawn.`);
   }
 
@@ -153,6 +155,7 @@ export class Disputes {
     const saved = result && 'results' in result ? result.results : undefined;
     const attempt = this.readRecord(target.record);
     if (!attempt) return { ...target, commands: [], checks: saved ?? [] };
+
     const { lab, timeline } = attempt;
     const checks = timeline.events.flatMap((event) => (event.type === 'check' && event.score ? [event] : []));
     const submission = checks.find(({ score }) => score?.mode === 'test');

@@ -75,14 +75,17 @@ export class RecordedAttempt {
     } else
       [this.record, this.live] =
         store.readProgress().opened?.attempt === id ? store.withCluster(readLive) : [attemptStore.read(id)];
+
     const recorded = labForTask(this.record.setup.template, this.record.setup);
     this.lab = resolveCheckAliases(recorded);
     this.timeline = buildTimeline(this.record.events, (name) => this.isGraded(name));
+
     const last = this.live ? 'live' : this.timeline.close?.state;
     this.checkpoints = listCheckpoints(this.timeline, this.record.isTruncated ? undefined : last);
     this.checkpointKeys = this.checkpoints.map(({ cluster, files }) =>
       JSON.stringify([cluster, ...Object.entries(files).filter(([name]) => this.isGraded(name))]),
     );
+
     this.grades = new Map(Object.entries(attemptStore.readGrades(id)));
   }
 
@@ -168,6 +171,7 @@ export class RecordedAttempt {
     const check = events[position];
     if (check?.type !== 'check' || check.score?.points !== score.points) return;
     if (events.slice(position).some((event) => 'step' in event) || steps.some(({ at }) => at > check.at)) return;
+
     const isRepaired = this.lab.incident && score.passed;
     const grade = { points: score.points, checks: listCheckGrades(score), ...(isRepaired && { openFault: -1 }) };
     this.setGrade({ index: this.checkpoints.length - 1 }, grade);
@@ -218,12 +222,14 @@ export class RecordedAttempt {
     const files = this.loadFiles(checkpoint);
     if (!state || Object.entries(files).some(([name, text]) => text === undefined && this.isGraded(name)))
       return undefined;
+
     const cluster = new Cluster(state, false);
     const readFile = (path: string): string | undefined => getOwn(files, path.replace(/^\.\//, ''));
     const score = scoreLab(lab, cluster, this.record.setup.before, readFile);
     const { points } = score;
     const checks = listCheckGrades(score);
     if (!lab.incident) return { points, checks };
+
     const open = points === 100 ? undefined : findOpenFault(cluster, lab.incident, workHostOf(state).name);
     return { points, checks, openFault: open ? lab.incident.faults.indexOf(open) : -1 };
   }

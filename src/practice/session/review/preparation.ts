@@ -23,6 +23,7 @@ export class AttemptPreparation {
     const { store } = this;
     const { opened } = store.readProgress();
     if (opened?.attempt === undefined || opened.solvedAt !== undefined || !store.attempts) return undefined;
+
     const { attempt } = opened;
     if (attempt !== this.attempt) {
       this.attempt = attempt;
@@ -31,8 +32,10 @@ export class AttemptPreparation {
       const { snapshot } = new RecordedAttempt(store, store.attempts, attempt);
       return template && { attempt, snapshot, target: 'walkthrough', lab: fillOpenedLab(template, opened) };
     }
+
     const changes = store.attempts.readEvents(attempt)?.filter(({ type }) => type === 'change') ?? [];
     if (this.requestedGrades >= changes.length) return undefined;
+
     this.requestedGrades += 1;
     return { attempt, snapshot: savedSnapshot, target: 'nextUngraded' };
   }

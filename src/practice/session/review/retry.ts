@@ -24,10 +24,12 @@ export function loadStateBefore(
         ? `Attempt ${id} has no commands.`
         : `Command ${command} not found. Attempt ${id} has ${count === 1 ? 'only command 1' : `commands 1 to ${count}`}.`,
     );
+
   if (!record.isRestorable)
     throw new SessionError(`Cannot retry attempt ${id}, because another version of cka-lab recorded it.`);
   const state = attempt.loadState(checkpoint);
   if (!state) throw new SessionError(`Cannot retry from command ${command}, because its state was not saved.`);
+
   const files = Object.entries(attempt.loadFiles(checkpoint)).flatMap(([name, text]) =>
     text === undefined ? [] : [[name, text]],
   );
@@ -80,6 +82,7 @@ export function prepareRetry(
   const { values, hostnames, host, before } = setup;
   const retryOf = { attempt: attempt.id, command };
   const { steps } = attempt.timeline;
+
   // A save in an editor has no shell of its own.
   const { shell } = steps.slice(0, command).findLast((step) => step.shell) ?? {};
   // The other tasks of the exam no longer exist.

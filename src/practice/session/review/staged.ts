@@ -65,6 +65,7 @@ function runJob(
     const [next] = attempt.listUngraded();
     return { grade: next && attempt.computeGrade(next) };
   }
+
   if (target === 'walkthrough') return { steps: new Solutions(store).deriveFromRecord(lab, attempt) };
   if (target === 'diagnosis') return { diagnosis: diagnoseGradedAttempt(store, attempt, results) };
   if (target === 'sideEffects') return { sideEffects: findAttemptSideEffects(store, attempt) };
@@ -73,6 +74,7 @@ function runJob(
     const state = first && attempt.loadState(first);
     return { chains: state ? runCancelable(() => traceFaults(state, attempt.lab.incident?.faults ?? [])) : [] };
   }
+
   const statesAround = (index: number) =>
     attempt.checkpoints.slice(index, index + 2).flatMap((checkpoint) => attempt.loadState(checkpoint) ?? []);
   return { shorter: suggestShorterCommands(attempt.timeline.steps, store.drills(), statesAround) };
@@ -195,6 +197,7 @@ export class StagedReview implements StagedResult<AttemptReview> {
   read(): AttemptReview {
     const { attempt, stateCount } = this;
     if (this.review) return this.review;
+
     const left = attempt.listUngraded().length;
     const grading = left > 0 ? { n: stateCount - left + 1, of: stateCount } : undefined;
     const review = buildReview(attempt, { hidesSolution: this.hidesSolution, shorter: this.shorter ?? [], grading });
@@ -208,6 +211,7 @@ export class StagedReview implements StagedResult<AttemptReview> {
       faults: review.faults.map((fault, i) => ({ ...fault, chain: this.chains?.[i] ?? null })),
       ...(this.showsAlternatives ? listAlternatives(attempt.lab, attempt) : noAlternatives),
     };
+
     return this.review;
   }
 
@@ -216,14 +220,17 @@ export class StagedReview implements StagedResult<AttemptReview> {
     const { attempt } = this;
     const isSolved = attempt.gradeSeries.at(-1)?.points === 100;
     if (isSolved && canHaveSideEffects(attempt) && !this.sideEffects) return createJob(attempt, 'sideEffects');
+
     const [state] = [...attempt.listUngraded([{ index: attempt.checkpoints.length - 1 }]), ...attempt.listUngraded()];
     if (state) return createJob(attempt, state);
+
     const results = attempt.lastResults;
     this.diagnosis ??= results && readGradedDiagnosis(this.store, attempt, results);
     this.review = undefined;
     if (results && !this.diagnosis) return createDiagnosisJob(attempt, results);
     if (!this.shorter) return createJob(attempt, 'shorter');
     if (attempt.lab.incident && !this.hidesSolution && !this.chains) return createJob(attempt, 'chains');
+
     return this.showsAlternatives ? createJob(attempt, listUngradedForMistakes(attempt.lab, attempt)[0]) : undefined;
   }
 

@@ -17,16 +17,19 @@ export function startRecording(
 ): number | undefined {
   delete state.attempt;
   if (!store.attempts) return undefined;
+
   const { id: lab, title, incident } = labForTask(setup.template, setup);
   // A retry and a final check do not begin at the task's start.
   const start = about.retryOf || setup.template.answerFiles ? undefined : state;
   const id = store.attempts.create({ lab, title, startedAt: store.now(), ...about }, setup, place, start);
   if (id === undefined) return undefined;
+
   state.attempt = {
     id,
     place,
     ...(about.exam && { isExamTask: true }),
     ...(incident && { evidence: incident.faults.map(({ evidence }) => evidence.pattern) }),
   };
+
   return id;
 }

@@ -160,6 +160,7 @@ export function listUserChanges(attempt: RecordedAttempt, index: number, mask: S
   const first = start && attempt.loadState(start);
   const last = end && attempt.loadState(end);
   if (!start || !end || !first || !last) return undefined;
+
   const texts = attempt.loadFiles(end);
   const workFiles = listDifferences(start.files, end.files).map(({ name, action }) => ({
     name,

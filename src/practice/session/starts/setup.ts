@@ -39,11 +39,13 @@ export function runStartSetup(store: SessionStore, { lab, isDrill, exam }: Start
     store.loadDeployedCluster?.(deploymentKeyOf({ profile, release, manifest: incident.manifest }));
   if (deployed)
     return { origin: originOf(deployed), aging: 'none', ...runCancelable(() => runLabSetup(lab, deployed)) };
+
   const created = store.createCluster(profile, release);
   const state = exam ? withTaskHosts(created, exam, exam.task) : created;
   const origin = originOf(state);
   const { pki } = state;
   const prepared = isDrill ? gradeDrillStart(lab, prepareDrill(lab, state)) : prepareLabCluster(lab, state);
+
   // Third-party scripts can store the time in any form, and an incident's baselines are those of an earlier state.
   const canShift = !lab.source && !lab.steps && !incident && prepared.state.pki === pki;
   return { ...prepared, origin, aging: canShift ? 'shift' : 'none' };

@@ -17,6 +17,7 @@ export function addCauses(store: SessionStore, lab: Lab, score: LabScore): LabSc
   const words = failed.length > 0 ? store.translations?.() : undefined;
   if (!words) return score;
   if (hidesFault(lab)) return { ...score, suggestsWhy: true };
+
   const causes = store.withCluster(({ state }) =>
     runCancelable(() => {
       const context = createCheckContext(state);

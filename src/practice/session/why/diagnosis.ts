@@ -14,6 +14,7 @@ export function findOpenDiagnosis(store: SessionStore): Diagnosis | undefined {
   const template = opened && store.labInUse(opened.lab);
   const reviews = new AttemptReviews(store);
   if (!opened || !template || !(opened.position || reviews.mayHaveStarted())) return undefined;
+
   const lab = fillOpenedLab(template, opened);
   const { results } = gradeOpenLab(store, opened.position ? labAtPage(lab, opened.position.page) : lab, opened);
   const diagnosis = withoutAnswer(reviews.diagnoseOpenLab(results).diagnosis);

@@ -106,12 +106,15 @@ function addOpenTask(
   const found =
     isFailing && isInTroubleshooting(store) ? explainWorkaround(store, cluster) : explainOpenTask(store, cluster);
   if (!found) return showSymptoms();
+
   const { check, ...task } = found;
   if (symptoms.state === 'healthy' || task.state === 'starting') return isInTask || !isFailing ? task : showSymptoms();
+
   // An output that a step waits for may come from a Pod that is still starting.
   if (task.state === 'healthy' || (!isFailing && !check && !task.cause)) return showSymptoms();
   if (isFailing && (!isInTask || (check && isRelatedToCheck(check, symptoms))))
     return { ...showSymptoms(), unmet: task.steps[0]?.text ?? task.verdict };
+
   return { ...task, others: listOthers(task, symptoms) };
 }
 
@@ -168,13 +171,16 @@ function limitLinks(store: SessionStore, report: WhyReport): WhyReport {
 function addDiagnosis(store: SessionStore, report: WhyReport, diagnosis: Diagnosis | undefined): WhyReport {
   const { base, subject, cause, unmet, origin, others = [] } = report;
   if (!diagnosis) return report;
+
   const isDiagnosed = (place: Location): boolean =>
     !('text' in place) && diagnosis.subjects.includes('host' in place ? place.path : formatObjectId(place));
   if (cause?.where.some(isDiagnosed) || diagnosis.subjects.length === 0) return { ...report, diagnosis };
+
   if (origin !== 'symptom' && others.length > 0) {
     const symptoms = store.withCluster(({ state }) => runCancelable(() => verifyChain(state, explainSymptoms(state))));
     if (symptoms.cause?.where.some(isDiagnosed)) return { ...symptoms, base, origin: 'symptom', diagnosis };
   }
+
   if (!cause && report.state !== 'healthy') return { ...report, diagnosis };
   const listed = subject && origin === 'symptom' ? [subject, ...others] : others;
   return {
@@ -209,6 +215,7 @@ export function explainForUser(
     return { ...found, suggestsRestore, base: workHostOf(state).name };
   });
   if ('key' in chosen) return chosen;
+
   // The error of the last command is what the user asks about, so the diagnosis only adds to it.
   const isAboutCommand = chosen.origin === 'failure';
   const diagnosis = target || (isAboutCommand && isInInput(chosen)) ? undefined : findOpenDiagnosis(store);

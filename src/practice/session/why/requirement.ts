@@ -159,6 +159,7 @@ function explainLab(store: SessionStore, cluster: Cluster, lab: Lab, opened: Ope
   const result = results.find(isCrossed);
   const spec = lab.checks.find(({ id }) => id === result?.id);
   if (!result || !spec) return conclude('healthy', sentence('checks.allPass'));
+
   const { title, findings } = result;
   const [finding = { expected: title, found: conditionNotMet }] = findings;
   const texts = [sentence('checks.fails', { title }), sentence('checks.checkAgain')] as const;
@@ -186,6 +187,7 @@ function explainTutorial(store: SessionStore, cluster: Cluster, open: OpenTutori
   const unmet = isDone ? undefined : checkTutorialStep(cluster, tutorial, current);
   if (!unmet && !isDone && current.output) return conclude('failing', sentence('checks.noOutput', params));
   if (!unmet) return conclude('healthy', sentence('checks.stepDone', params));
+
   const { expectation, isPending, remove, instead } = unmet;
   const expected = translate(`expectations.${expectation}`, tutorial.expectations?.[expectation] ?? expectation);
   const { results } = scoreLab(
@@ -199,6 +201,7 @@ function explainTutorial(store: SessionStore, cluster: Cluster, open: OpenTutori
   const result = results[index];
   if (!spec || !result || (isPending && completesOverTime(cluster, open)))
     return conclude('starting', sentence('checks.pending', { ...params, expected }));
+
   const context = createWhyContext(cluster.state);
   const command = instead ?? remove;
   const advice = command
@@ -216,6 +219,7 @@ function explainTutorial(store: SessionStore, cluster: Cluster, open: OpenTutori
       cause: invalid.cause,
       state: 'failing',
     };
+
   return followCheck(first, heading, { spec, result, lab: tutorial }, cluster);
 }
 

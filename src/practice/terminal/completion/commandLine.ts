@@ -52,6 +52,7 @@ class Scanner {
     if (/[|&;()`\n]/.test(char)) return this.command(1);
     if (/[<>]/.test(char)) return this.redirection();
     if (/\s/.test(char)) return this.endWord();
+
     return this.add(char, i, 1);
   }
 

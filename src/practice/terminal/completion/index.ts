@@ -62,6 +62,7 @@ function stripWrapperCommands(typed: PartialCommandLine): PartialCommandLine {
 function completeCommand(shell: Shell, typed: PartialCommandLine, runProgram: RunProgram): Proposal {
   const [name = '', ...args] = typed.words;
   if (args.length === 0) return completeCommandName(shell, typed);
+
   const [program, ...more] = (shell.aliases.get(name) ?? name).split(' ');
   if (name === 'cka-lab' && args.length > 1 && ['kubectl', 'helm', 'ssh'].includes(args[0] ?? ''))
     return completeCommand(shell, { ...typed, words: args }, runProgram);
@@ -69,6 +70,7 @@ function completeCommand(shell: Shell, typed: PartialCommandLine, runProgram: Ru
     return completeWithCobra(shell, typed, [...more, ...args], (words) => runProgram(program, words));
   if (name === 'ssh') return completeHostname(shell, typed);
   if (name === 'systemctl' || name === 'journalctl') return completeSystemd(shell, typed);
+
   return files(shell, typed, name === 'cd' || name === 'pushd' || name === 'rmdir' ? () => false : undefined);
 }
 
@@ -139,15 +141,18 @@ function completeWithCobra(
   const proposed = lines.filter((line) => !/^:\d+$/.test(line)).map((line) => line.split('\t') as [string, string?]);
   if (directive & directives.error) return files(shell, typed);
   if (directive & directives.folders) return files(shell, typed, () => false);
+
   const extensions = proposed.map(([word]) => word);
   if (directive & directives.extensions)
     return files(shell, typed, (name) => extensions.some((extension) => name.endsWith(`.${extension}`)));
+
   // The value after `--output=` is completed as a separate word.
   const word = args.at(-1) ?? '';
   const value = /^-.*?=/.exec(word)?.[0].length ?? 0;
   const fitting = proposed.filter(([name]) => name.startsWith(word.slice(value)));
   if (!(directive & directives.inOrder)) fitting.sort(([one], [other]) => (one < other ? -1 : 1));
   if (fitting.length === 0 && !(directive & directives.noFiles)) return files(shell, typed);
+
   const space = directive & directives.noSpace ? '' : ' ';
   return {
     ...(value > 0 ? { from: typed.from + value } : {}),

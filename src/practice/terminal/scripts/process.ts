@@ -52,6 +52,7 @@ export class ScriptProcess<Result = unknown> {
   chargeCommand(shell: ShellPosition, name: string | undefined): Wait | undefined {
     const { now } = this.clock;
     this.hasStartedCommand = true;
+
     const places = this.seen.get(shell.source) ?? new Set();
     const isNew = !places.has(shell.place) && this.seen.size < maxSources;
     this.isFirstSleep = isNew && name === 'sleep';
@@ -60,8 +61,10 @@ export class ScriptProcess<Result = unknown> {
       this.progressedAt = Math.max(this.progressedAt, now);
       return undefined;
     }
+
     this.debt += costOf(name);
     if (this.debt < 1000) return undefined;
+
     const at = now + this.debt;
     this.debt = 0;
     return { for: 'instant', at };
@@ -94,6 +97,7 @@ export class ScriptProcess<Result = unknown> {
       this.wakesAt = this.yields > yieldCosts.limit ? Number.POSITIVE_INFINITY : now + cost;
     } else if (!chargesCommands || this.isFirstSleep || this.wakesOnChange) this.wakesAt = until;
     else this.wakesAt = Math.max(until, now + shortestRepeatedWait);
+
     if (this.isFirstSleep && this.wakesAt <= limit) this.progressedAt = Math.max(this.progressedAt, this.wakesAt);
     this.isFirstSleep = false;
     return true;

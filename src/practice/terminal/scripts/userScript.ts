@@ -15,11 +15,13 @@ function runScriptedEditor({ command, prefix, extension, text }: EditorWait, clu
   const path = `/tmp/${prefix}${cluster.now}${extension}`;
   const { base } = cluster.state;
   writeFile(base, path, text, { owner: 'candidate' });
+
   const shells = [{ host: base.name, user: 'candidate', cwd: '/home/candidate' }];
   const editor = createTerminal(cluster, { shells }).script(`${command} ${path}`, { out: () => {}, err: () => {} });
   const status = runToCompletion(editor, cluster);
   const edited = base.files[path]?.text ?? text;
   delete base.files[path];
+
   const error = `there was a problem with the editor ${JSON.stringify(command)}`;
   return { text: edited, path, ...(status === 0 ? {} : { error }) };
 }

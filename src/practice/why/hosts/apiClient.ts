@@ -70,11 +70,13 @@ function explainAddress(client: FailingClient, server: HostState, context: WhyCo
   const [, ip = '', dialed] = /dial tcp ([\d.]+):(\d+)/.exec(client.error.cause) ?? [];
   const blocked = dialed && explainBlockedPort(host.facts.address, ip, Number(dialed), context);
   if (blocked) return blocked;
+
   // Only a server on the API server's own host, or one that does not exist, is certainly a wrong address.
   const isOtherHost = context.cluster.state.hosts.some(
     (each) => each !== server && each.facts.address === ip && each.units.haproxy,
   );
   if (!source || !access || isOtherHost) return { steps: showServer(client) };
+
   const params = { program, server: access.server, actual: `https://${address}:${port}` };
   const isPort = dialed !== undefined && Number(dialed) !== port;
   return {
@@ -113,6 +115,7 @@ function explainServerCertificate(client: FailingClient, server: HostState): Ans
         where: [{ host: server.name, path: params.path }],
       },
     };
+
   if (error.cause.includes('unknown authority'))
     return {
       steps: show('issuer', '-issuer', 'issuer'),
@@ -121,6 +124,7 @@ function explainServerCertificate(client: FailingClient, server: HostState): Ans
         where: [...withField(source, 'certificate-authority'), setting],
       },
     };
+
   if (!error.cause.includes('x509')) return { steps: [] };
   return {
     steps: [...showServer(client), ...show('names', '-ext subjectAltName', 'Subject Alternative Name')],
@@ -140,6 +144,7 @@ function explainCredential(
     return source && access?.token
       ? { steps: [], cause: { text: sentence('controlPlane.invalidToken', { program }), where } }
       : { steps: [] };
+
   const params = {
     program,
     expiry: certificate.notAfter,
@@ -149,6 +154,7 @@ function explainCredential(
   if (parseTime(certificate.notAfter) < cluster.now)
     return { steps: [], cause: { text: sentence('hosts.expired', params), where } };
   if (!findSignatureError(certificate.pem, flags.file('client-ca-file') ?? '')) return { steps: [] };
+
   return {
     steps: [showFlag(server, 'kube-apiserver', 'client-ca-file', flags.text('client-ca-file'))],
     cause: {

@@ -107,9 +107,11 @@ function explainKubeconfig(trace: CommandTrace, context: WhyContext): Answer {
           cause: { text: sentence('controlPlane.noKubeconfig', params), where: [source] },
         }
       : { steps: [] };
+
   const { value: config } = tryLoad(() => decodeKubeconfig(path, read));
   const undefinedEntry = config && explainUndefinedEntry(config, source);
   if (undefinedEntry) return undefinedEntry;
+
   const { error: invalid } = tryLoad(() => loadKubeconfig(path, read));
   if (invalid)
     return {
@@ -126,6 +128,7 @@ function explainKubeconfig(trace: CommandTrace, context: WhyContext): Answer {
       ],
       cause: { text: sentence('hosts.invalidFile', { ...params, error: invalid }), where: [source] },
     };
+
   const access = loadCurrentContext(path, read);
   const { state, server } = context.cluster;
   const error =

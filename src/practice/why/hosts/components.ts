@@ -33,6 +33,7 @@ export function explainCandidate(
   const current = loadCurrentContext(path, (file) => readFile(host, file));
   const access = (!run.exit && host.candidates?.[name]?.access) || current;
   if (!access || !path) return undefined;
+
   const lease: RequiredRequest = {
     verb: 'get',
     group: 'coordination.k8s.io',
@@ -47,6 +48,7 @@ export function explainCandidate(
     { hosts: state.hosts, server },
   );
   if (!error) return undefined;
+
   const steps = [
     showContainerLog(
       host,
@@ -63,6 +65,7 @@ export function explainCandidate(
         user &&
         findDeniedRequest({ name: user.name, groups: [...user.groups, 'system:authenticated'] }, requests, context),
     };
+
   const keyOf = (each: typeof access | undefined) => [each?.server, each?.authority, each?.certificate];
   if (!deepEqual(keyOf(access), keyOf(current)))
     return {
@@ -72,6 +75,7 @@ export function explainCandidate(
         where: [{ text: sentence('controlPlane.container', { name, host: host.name }) }],
       },
     };
+
   return withSteps(
     steps,
     explainApiClient({ program: name, host, access, source: { host: host.name, path }, error }, context),
@@ -82,6 +86,7 @@ export function explainComponent({ name, controller }: Question<'component'>, co
   const leader = leaderOf(name, context.cluster.state.hosts);
   const host = leader?.host ?? listControlPlaneHosts(context)[0];
   if (!host) return { steps: [] };
+
   const flags = getProgramCommandLine<'kube-controller-manager'>(leader);
   if (leader && controller && !isControllerEnabled(flags.list('controllers', '*'), controller))
     return {
@@ -91,11 +96,13 @@ export function explainComponent({ name, controller }: Question<'component'>, co
         where: [locateFlag(host, name, 'controllers')],
       },
     };
+
   if (leader && findRunOfProgram(host, name)?.api?.error)
     return withSteps(
       [showContainerLog(host, name, sentence('controlPlane.disconnected', { name }), 'Unauthorized')],
       explainTokenKeys(host),
     );
+
   const refusal = listRefusals(context).find(
     ({ component, message }) => component === name && controller && message.includes(`:${controller}`),
   );

@@ -13,12 +13,14 @@ export function explainDuplicateManifest(host: HostState, path: string): Answer 
   const directory = manifestDirectory(host);
   const used = staticPodsOf(host).find((each) => each.path === path)?.pod;
   if (!directory || !used) return undefined;
+
   const { name, namespace } = used.metadata;
   const ignored = listDirectory(host, directory)?.find((file) => {
     const pod = file.startsWith('.') ? undefined : loadManifest(host, `${directory}/${file}`)?.pod;
     return pod?.metadata.name === name && pod.metadata.namespace === namespace && !deepEqual(pod.spec, used.spec);
   });
   if (ignored === undefined) return undefined;
+
   const params = { name, directory, ignored, used: path.replace(/.*\//, '') };
   return {
     steps: [

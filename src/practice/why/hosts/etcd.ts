@@ -83,6 +83,7 @@ function explainError(server: RunningProgram, etcd: RunningProgram, error: strin
   if (error.includes('unknown authority')) return explainSignature(ofEtcd('cert-file'), ofServer('etcd-cafile'));
   if (/bad certificate|certificate required/.test(error))
     return explainSignature(ofServer('etcd-certfile'), ofEtcd('trusted-ca-file'));
+
   const servers = getProgramCommandLine<'kube-apiserver'>(server).text('etcd-servers');
   const urls = getProgramCommandLine<'etcd'>(etcd).text('listen-client-urls');
   const params = { servers: servers ?? '', urls: urls ?? '', error: error.replace(/^.*x509: /, '') };
@@ -96,6 +97,7 @@ function explainError(server: RunningProgram, etcd: RunningProgram, error: strin
         where: [...where, locateFlag(etcd.host, 'etcd', 'cert-file')],
       },
     };
+
   return {
     steps: [...steps, showFlag(etcd.host, 'etcd', 'listen-client-urls', urls)],
     cause: {
@@ -123,6 +125,7 @@ export function explainEtcdConnection(server: RunningProgram, { cluster }: WhyCo
       next: down && { about: 'staticPod', host: down.name, name: 'etcd' },
     };
   }
+
   if (!error) return undefined;
   const steps = [
     showContainerLog(
@@ -144,6 +147,7 @@ export function explainMemberExit({ sync, container, slot, run }: HostContainer)
   const log = slot?.run?.exit ? containerLogs(host, sync.context, pod, container.name, () => undefined) : '';
   const line = log.split('\n').findLast((text) => /"level":"(panic|fatal)"/.test(text));
   if (!run || !line) return undefined;
+
   const error = extractLogMessage(line);
   const steps = [showContainerLog(host, 'etcd', sentence('controlPlane.logsError', { name: 'etcd', error }), error)];
   const where = locateMountedFile(host, pod, container, parseArgvFlags(run.argv).get('data-dir') ?? '');
@@ -159,14 +163,17 @@ export function explainEmptyDatabase(host: HostState, { cluster, client }: WhyCo
   const [container] = manifest?.pod.spec.containers ?? [];
   const directory = parseArgvFlags(findCommandLine(host, 'etcd') ?? []).get('data-dir');
   if (!manifest || !container || directory === undefined) return undefined;
+
   const mounted = locateMountedFile(host, manifest.pod, container, directory);
   const used = mounted && 'path' in mounted ? mounted.path : undefined;
   const unused = Object.keys(host.files)
     .flatMap((path) => /^(.*)\/member\/snap\/db$/.exec(path)?.[1] ?? [])
     .filter((path) => path !== used);
+
   // If the flag names a directory that is not mounted, that is the one that was meant.
   const others = !used && unused.includes(directory) ? [directory] : unused;
   if (others.length === 0) return undefined;
+
   const params = { directory, used: used ?? directory, others: others.join(', ') };
   return {
     steps: [

@@ -56,12 +56,16 @@ function explainAccess(host: HostState, context: WhyContext): Answer | undefined
   const server = findRunningInstance('kube-apiserver', state.hosts)?.host;
   const caller = createKubeletCaller(api, state.hosts, state);
   if (!caller || !server || host.runtime === 'hollow') return undefined;
+
   const down = explainKubelet(host, context);
   if (down) return down;
+
   const error = findConnectionError(host, caller, caller.dial, now);
   if (error) return explainHandshake(host, server, error, context);
+
   const denial = streamAuthError(host, caller, now)?.message;
   if (!denial) return undefined;
+
   const flag = 'kubelet-client-certificate';
   const path = commandLineFor('kube-apiserver', [server]).text(flag);
   if (denial.includes('Forbidden') && caller.certificate) {
@@ -80,6 +84,7 @@ function explainAccess(host: HostState, context: WhyContext): Answer | undefined
     };
     return { steps: [], next: { about: 'access', attributes } };
   }
+
   const where = [
     locateFlag(server, 'kube-apiserver', flag),
     ...(path ? [locateKubeletSetting(host, 'client-ca-file', 'authentication.x509.clientCAFile')] : []),
@@ -128,8 +133,10 @@ export function explainApiService({ name }: Question<'apiService'>, { client }: 
       steps: [step(sentence('controlPlane.noApiService', { name }), `kubectl get apiservice ${name}`, 'NotFound')],
       cause: { text: sentence('controlPlane.noMetricsServer'), where: [{ kind: 'APIService', name }] },
     };
+
   const condition = object.status?.conditions?.find(({ type }) => type === 'Available');
   if (!object.spec.service || condition?.status === 'True') return { steps: [], state: 'healthy' };
+
   const { name: wanted = '', namespace = '', port = 443 } = object.spec.service;
   const params = { name, reason: condition?.reason ?? '', service: wanted, namespace, port };
   const steps = [step(sentence('controlPlane.unavailable', params), `kubectl get apiservice ${name}`, params.reason)];
@@ -143,6 +150,7 @@ export function explainApiService({ name }: Question<'apiService'>, { client }: 
         where: [locate(object, 'spec.service.port'), locate(service, 'spec.ports')],
       },
     };
+
   const meant = findOnly(client.list('services').filter(({ metadata }) => metadata.name === wanted));
   return {
     steps: [...steps, step(sentence('controlPlane.noBackend', params), 'kubectl get services -A', 'NAMESPACE')],

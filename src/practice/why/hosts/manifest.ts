@@ -56,6 +56,7 @@ export function explainMissingPod(host: HostState, name: string): Answer {
         where: [{ host: host.name, path: invalid.path }],
       },
     };
+
   if (directory !== standardManifestDirectory && readFile(host, standard) !== undefined) {
     const where = locateKubeletSetting(host, 'pod-manifest-path', 'staticPodPath');
     if (directory === undefined && !kubeletFlagsOf(host).has('config'))
@@ -76,6 +77,7 @@ export function explainMissingPod(host: HostState, name: string): Answer {
       cause: { text: sentence('controlPlane.wrongDirectory', params), where: [where] },
     };
   }
+
   if (loadManifest(host, standard)?.pod) return { steps: [none] };
   const moved = Object.keys(host.files).find(
     (path) => path.split('/').at(-1)?.includes(name) && loadManifest(host, path)?.pod,

@@ -21,6 +21,7 @@ function explainManifests(host: HostState, name: string): Answer {
   if (isLoaded || paths.includes(`${standardManifestDirectory}/${name}.yaml`))
     return { steps: [], next: { about: 'staticPod', host: host.name, name } };
   if (invalid) return { steps: [], next: { about: 'staticPod', host: host.name, name: invalid.name } };
+
   const directory = manifestDirectory(host);
   const setting = locateKubeletSetting(host, 'pod-manifest-path', 'staticPodPath');
   const params = { name, directory: directory ?? '<none>' };
@@ -30,8 +31,10 @@ function explainManifests(host: HostState, name: string): Answer {
     const list = `sudo ls -l ${quoteWord(directory)}`;
     steps.push(step(sentence('controlPlane.noManifest', params), list, /total|No such file/, host.name));
   }
+
   const [path] = paths;
   if (path === undefined) return { steps };
+
   const found = sentence('controlPlane.manifestAt', { name, path });
   return {
     steps: [...steps, step(found, `sudo cat ${quoteWord(path)}`, name, host.name)],
@@ -46,8 +49,10 @@ function explainManifests(host: HostState, name: string): Answer {
 export function explainMissingMirrorPod(missing: MissingObject, { cluster, client }: WhyContext): Answer | undefined {
   const { kind, name, namespace } = missing;
   if (kind !== 'Pod' || client.list('pods').some(({ metadata }) => metadata.name === name)) return undefined;
+
   const host = cluster.state.hosts.find((each) => name.endsWith(`-${nodeNameOf(each)}`));
   if (!host) return undefined;
+
   const node = nodeNameOf(host);
   const text = sentence('controlPlane.noMirror', { name, node });
   const absent = step(text, `kubectl get pods${namespaceFlag(namespace)}`, /NAME|No resources found/);

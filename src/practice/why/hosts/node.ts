@@ -39,10 +39,12 @@ function explainKubeletClient(host: HostState, error: ApiConnectionError, contex
         where: [{ host: host.name, path: 'kubelet.service', field: '--kubeconfig' }],
       },
     };
+
   const steps = [showJournal(host, 'kubelet', sentence(`hosts.${error.layer}Error`, { host: host.name }), error.cause)];
   const { access } = host.kubeletClient ?? {};
   if (!deepEqual(loadKubeletClient(host, now).access, access))
     return { steps, cause: explainRestart(host, 'kubelet', path) };
+
   const modes = server && commandLineFor('kube-apiserver', [server]).text('authorization-mode');
   if (error.layer === 'authorization' && server && modes && !modes.split(',').includes('Node'))
     return {
@@ -52,6 +54,7 @@ function explainKubeletClient(host: HostState, error: ApiConnectionError, contex
         where: [locateFlag(server, 'kube-apiserver', 'authorization-mode')],
       },
     };
+
   return withSteps(
     steps,
     explainApiClient({ program: 'kubelet', host, access, source: { host: host.name, path }, error }, context),
@@ -64,6 +67,7 @@ function explainPressure(host: HostState): Answer | undefined {
   const pressure = host.diskPressure ?? host.memoryPressure;
   if (!pressure) return undefined;
   if (pressure.relieved !== undefined) return { steps: [], state: 'starting' };
+
   const signal = host.diskPressure ? 'nodefs.available' : 'memory.available';
   const threshold = evictionThresholdsOf(host)[signal] ?? evictionThresholdsOf(host)['imagefs.available'] ?? '';
   const params = { host: host.name, signal, threshold };
@@ -88,6 +92,7 @@ function explainPressure(host: HostState): Answer | undefined {
       ],
       cause: { text: sentence('hosts.diskFull', { ...params, path }), where: [{ host: host.name, path }] },
     };
+
   if (getKubeletSetting(host, 'eviction-hard', 'evictionHard') === undefined) return { steps };
   const where = locateKubeletSetting(host, 'eviction-hard', 'evictionHard');
   return {
@@ -171,8 +176,10 @@ export function explainNode({ name, pod }: Question<'node'>, context: WhyContext
   const steps = describeCondition(node);
   const renamed = hosts.find((each) => each.name === name && nodeNameOf(each) !== name);
   if (renamed) return withSteps(steps, explainNodeName(renamed, name));
+
   const host = findHostOfNode(hosts, name);
   if (!host) return { steps };
+
   const answer =
     explainKubelet(host, context) ??
     (node ? undefined : explainLostNode(host)) ??
@@ -181,6 +188,7 @@ export function explainNode({ name, pod }: Question<'node'>, context: WhyContext
     (pod?.spec.nodeName ? explainPodSetup(host, pod, context) : undefined) ??
     (pod && node ? explainPodLimit(host, node, context) : undefined);
   if (answer) return withSteps(steps, answer);
+
   return { steps, state: steps.length > 0 ? 'starting' : 'healthy' };
 }
 
@@ -191,8 +199,10 @@ export function findHostQuestion(pod: Pod, context: WhyContext): Question | unde
   const host = findHostOfNode(hosts, name);
   const question = { about: 'node', name, pod } as const;
   if (!host) return hosts.some((each) => each.name === name) ? question : undefined;
+
   const lacksNetwork =
     !pod.spec.hostNetwork && !host.pods[pod.metadata.uid]?.sandbox && explainCniConfig(host, context);
   if (explainKubelet(host, context) || lacksNetwork || explainPodSetup(host, pod, context)) return question;
+
   return findProgramQuestion(pod, context);
 }

@@ -81,10 +81,13 @@ function explainExit(found: HostContainer, error: string, context: WhyContext): 
   if (error.includes('error retrieving pod spec'))
     return { steps: [], next: { about: 'agent', name: 'kube-proxy', node: pod.spec.nodeName ?? '' } };
   if (program === 'kube-proxy') return explainStartError(found, error, context);
+
   const file = locateMountedFile(host, pod, found.container, configFiles[program] ?? '');
   if (!file || /no such file|not assigned|in-cluster/.test(error)) return { steps: [] };
+
   const where: Location[] = [file];
   if (error.includes('plugin/loop')) return explainForwardingLoop(found, file, context);
+
   if (error.includes('PodCIDR')) where.push({ kind: 'Node', name: pod.spec.nodeName ?? '', field: 'spec.podCIDR' });
   return { steps: [], cause: { text: sentence('controlPlane.rejectedConfig', { program, error }), where } };
 }
@@ -98,6 +101,7 @@ function explainConnectionError(found: HostContainer, error: ApiConnectionError,
     const user = serviceAccountUser(pod.metadata.namespace ?? '', pod.spec.serviceAccountName ?? 'default');
     return { steps: [], next: findDeniedRequest(user, watchesOf(program), context) };
   }
+
   if (error.layer === 'authentication')
     return serving && !acceptsOwnTokens(server) ? explainTokenKeys(serving) : { steps: [] };
   const url = /"(https:\/\/[^/"]+)/.exec(Object.values(error.requests)[0] ?? '')?.[1] ?? '';
@@ -117,6 +121,7 @@ function explainConnectionError(found: HostContainer, error: ApiConnectionError,
         where: [locate(pod)],
       },
     };
+
   if (source || error.layer === 'tls')
     return explainApiClient({ program, host, access: { server: url }, source, error }, context);
   const { hostname, port } = new URL(url || 'https://localhost');
@@ -161,17 +166,20 @@ export function explainAgent({ name, node }: Question<'agent'>, context: WhyCont
         where: [{ kind: 'DaemonSet', name, namespace: name === 'flannel' ? 'kube-flannel' : 'kube-system' }],
       },
     };
+
   const { namespace = '', uid } = daemonSet.metadata;
   const pod = client
     .list('pods', { namespace })
     .find(({ metadata, spec }) => spec.nodeName === node && metadata.ownerReferences?.some((each) => each.uid === uid));
   if (pod) return { steps: [], next: findProgramQuestion(pod, context) ?? { about: 'pod', pod } };
+
   const selector = daemonSet.spec.template.spec?.nodeSelector ?? {};
   const params = { name, node, selector: formatLabels(selector) };
   const steps = [step(sentence('controlPlane.noAgentPod', params), kubectlCommand('get', daemonSet), 'NODE SELECTOR')];
   const object = client.get('nodes', node);
   if (selectorFromSet(selector).matches(object.metadata.labels ?? {}))
     return { steps, next: { about: 'workload', object: daemonSet } };
+
   return {
     steps: [
       ...steps,

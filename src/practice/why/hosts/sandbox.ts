@@ -93,6 +93,7 @@ export function explainCniConfig(host: HostState, context: WhyContext): Answer |
 function explainRegistryConnection(host: HostState, image: string, context: WhyContext): Answer | undefined {
   const pulled = resolveImageFromHost(host, image, createKubeletContext(host, context));
   if (!('error' in pulled) || !('digest' in lookUpImage(image))) return undefined;
+
   const params = { host: host.name, server: /lookup \S+ on ([\d.]+)/.exec(pulled.error)?.[1] ?? '' };
   const steps = [step(sentence('hosts.pullFails', params), `sudo crictl pull ${image}`, /dial tcp/, host.name)];
   if (pulled.error.includes('proxyconnect'))
@@ -100,9 +101,11 @@ function explainRegistryConnection(host: HostState, image: string, context: WhyC
       steps,
       cause: { text: sentence('hosts.proxy', params), where: [locateInUnit(host, 'containerd', 'HTTPS_PROXY')] },
     };
+
   const [, ip] = /dial tcp ([\d.]+):443/.exec(pulled.error) ?? [];
   if (ip) return withSteps(steps, explainBlockedPort(host.facts.address, ip, 443, context) ?? { steps: [] });
   if (!params.server || host.kernel?.filter) return { steps };
+
   const isStub = params.server === '127.0.0.53';
   return {
     steps: [...steps, step(sentence('hosts.resolver', params), 'cat /etc/resolv.conf', /^/, host.name)],
@@ -116,11 +119,14 @@ function explainRegistryConnection(host: HostState, image: string, context: WhyC
 function explainNetworkSetup(host: HostState, context: WhyContext): [string, Answer] | undefined {
   const result = setUpPodNetwork(host, createKubeletContext(host, context));
   if (!('error' in result)) return undefined;
+
   const plugin = /failed to find plugin "([^"]+)"/.exec(result.error)?.[1];
   const config = { host: host.name, path: getActiveCniConfigPath(host, context.cluster.now) ?? cniConfigDirectory };
   if (plugin) return ['failed to find plugin', explainMissingFile(host, `/opt/cni/bin/${plugin}`, config)];
+
   const cause = findLimitCause(result.error.split('failed (add): '));
   if (!result.error.includes('subnet.env')) return ['failed (add)', { steps: [], ...(cause && { cause }) }];
+
   return ['subnet.env', { steps: [], next: { about: 'agent', name: 'flannel', node: nodeNameOf(host) } }];
 }
 

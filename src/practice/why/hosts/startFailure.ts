@@ -82,6 +82,7 @@ export function explainStartError(found: HostContainer, error: string, context: 
   const direct = wrong.findIndex(([, value]) => value === missing);
   const reference = direct >= 0 ? references[direct] : (files[0] ?? references[0]);
   if (missing && reference) return explainPath(found, missing, reference, context);
+
   const params = { program: container.name, error, flags: flags.join(', ') };
   const key = flags.length === 0 ? 'startError' : files.length > 0 ? 'unusableFile' : 'rejectedFlag';
   const isMounted = files.some((file) => 'kind' in file);

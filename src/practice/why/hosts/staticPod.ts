@@ -110,6 +110,7 @@ function explainRuntimeExit({ sync, container, run }: HostContainer): Answer | u
       ],
       cause: { text: sentence('controlPlane.lowLimit', params), where: locateField(sync, 'resources.limits.memory') },
     };
+
   if (reason !== 'StartError') return undefined;
   const steps = [inspect('notStarted', 'StartError')];
   return message.includes('exec: ')
@@ -184,6 +185,7 @@ function explainContainer(found: HostContainer, context: WhyContext): Answer | u
   } = found;
   const early = explainImage(found);
   if (early || !run) return early;
+
   // The mirror Pod of an application shows the same as any other Pod.
   if (!/^(kube-|etcd$)/.test(name) && context.cluster.transport)
     return explainPodProbes(found.sync, found.container, context) ?? explainExit(found.sync, found.container, context);
@@ -191,12 +193,14 @@ function explainContainer(found: HostContainer, context: WhyContext): Answer | u
   const exited = hasExited ? [showExitedContainer(host, name)] : [];
   const killed = explainRuntimeExit(found);
   if (killed) return withSteps(exited, killed);
+
   const error = run.exit && predictStartError(found);
   if (error)
     return withSteps(
       [...exited, showContainerLog(host, name, sentence('controlPlane.exitsAtStart', { name }), error)],
       explainStartError(found, error, context),
     );
+
   const answer =
     (name === 'kube-apiserver' ? explainEtcdConnection({ host, arguments: run.argv }, context) : undefined) ??
     (name === 'etcd' ? (explainMemberExit(found) ?? explainEmptyDatabase(host, context)) : undefined) ??
@@ -204,6 +208,7 @@ function explainContainer(found: HostContainer, context: WhyContext): Answer | u
     explainProbes(found) ??
     explainProbeResult(found, context);
   if (answer) return withSteps(exited, answer);
+
   return hasExited ? { steps: exited, state: 'starting' } : undefined;
 }
 
@@ -235,9 +240,11 @@ export function explainStaticPod({ host: hostName, name }: Question<'staticPod'>
   const host = context.cluster.state.hosts.find((each) => each.name === hostName);
   if (!host) return { steps: [] };
   if (host.awayUntil !== undefined) return { steps: [], state: 'starting' };
+
   const manifest = staticPodsOf(host).find(({ pod }) => pod.metadata.name === `${name}-${nodeNameOf(host)}`);
   const answer = manifest ? explainPod(host, manifest, context) : explainMissingPod(host, name);
   if (!answer) return { steps: [], state: 'healthy' };
+
   // A container that runs does not need the kubelet, but nothing starts without it.
   const isExplained = manifest && findPodOnHost(manifest.pod, context) && !answer.state;
   return (isExplained ? undefined : (explainUnit(host, 'kubelet', context) ?? explainRuntime(host, context))) ?? answer;

@@ -68,6 +68,7 @@ function listAddonSymptoms(context: WhyContext): Symptom[] {
 export function listHostSymptoms(context: WhyContext): Symptom[] {
   const { client, cluster } = context;
   if (!cluster.transport) return [{ subject: 'kube-apiserver', question: { about: 'apiServer', host: 'base' } }];
+
   const empty = listControlPlaneHosts(context).find((host) => explainEmptyDatabase(host, context));
   if (empty)
     return [
@@ -76,6 +77,7 @@ export function listHostSymptoms(context: WhyContext): Symptom[] {
         question: { about: 'staticPod', host: empty.name, name: 'etcd' },
       },
     ];
+
   const nodes = client.list('nodes').map(({ metadata: { name } }) => name);
   const unhealthy = nodes.filter((name) => explainNode({ about: 'node', name }, context).state !== 'healthy');
   const lost = cluster.state.hosts.filter((host) => !nodes.includes(nodeNameOf(host)) && explainLostNode(host));

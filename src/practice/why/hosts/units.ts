@@ -48,12 +48,15 @@ function explainKubeconfig(host: HostState, path: string, { cluster }: WhyContex
   const where = { host: host.name, path };
   const params = { host: host.name, path, program: 'kubelet' };
   if (read(path) === undefined) return explainMissingFile(host, path, locateInUnit(host, 'kubelet', '--kubeconfig'));
+
   const expiry = tryOr(() => parseCertificate(readHostKubeconfig(host, path)?.certificate ?? '').notAfter, undefined);
   if (expiry && parseTime(expiry) < cluster.now)
     return { steps: [], cause: cause('expired', { ...params, expiry }, where) };
+
   const { error } = tryLoad(() => loadKubeconfig(path, read));
   const missing = /open (\S+): no such file/.exec(error ?? '')?.[1];
   if (missing && !tryLoad(() => decodeKubeconfig(path, read)).error) return explainMissingFile(host, missing, where);
+
   return error ? { steps: [], cause: cause('invalidFile', { ...params, error }, where) } : { steps: [] };
 }
 
@@ -121,6 +124,7 @@ function explainKubeletStart(host: HostState, argv: readonly string[], context: 
     const error = validateNodeAllocatable(starting);
     return error ? explainReservation(starting, error) : undefined;
   }
+
   if ('noProgram' in failure) return explainExecutable(host, 'kubelet', failure.noProgram);
   const { message, subject: { check, path = '' } = {} } = failure;
   const params = { host: host.name, program: 'kubelet', path, error: shortenError(message) };
@@ -134,6 +138,7 @@ function explainKubeletStart(host: HostState, argv: readonly string[], context: 
       cause: cause('swap', params, { host: host.name, path: '/etc/fstab', field: 'swapoff -a' }),
     };
   }
+
   if (check === 'runtime') {
     const setting = locateKubeletSetting(host, 'container-runtime-endpoint', 'containerRuntimeEndpoint');
     const shown = step(
@@ -147,6 +152,7 @@ function explainKubeletStart(host: HostState, argv: readonly string[], context: 
       explainRuntime(host, context) ?? { steps: [shown], cause: cause('wrongEndpoint', params, setting) },
     );
   }
+
   if (check && readFile(host, path) !== undefined) return { steps, cause: cause('invalidFile', params, file) };
   if (check === 'config')
     return withSteps(steps, explainMissingFile(host, path, locateInUnit(host, 'kubelet', '--config')));
@@ -155,11 +161,13 @@ function explainKubeletStart(host: HostState, argv: readonly string[], context: 
       steps,
       explainMissingFile(host, path, locateKubeletSetting(host, 'client-ca-file', 'authentication.x509.clientCAFile')),
     );
+
   const flag = findWrongArgument(host, argv, message, now)?.replace(/=.*/, '');
   if (!flag) {
     const { path: config } = locateKubeletSetting(host, 'no-flag', '');
     return { steps, cause: cause('invalidFile', { ...params, path: config }, { ...file, path: config }) };
   }
+
   const where = locateInUnit(host, 'kubelet', flag);
   const shown = step(
     sentence('hosts.flagIn', { flag, path: where.path }),
@@ -223,11 +231,13 @@ export function explainUnit(host: HostState, unit: UnitName, context: WhyContext
         : cause('notReloaded', params, where),
     };
   }
+
   if (active === 'inactive')
     return { steps, cause: cause(fileState === 'disabled' ? 'disabled' : 'stopped', params, where) };
   const failure = explainStart(host, unit, expandExecStart(host, definition).argv, context);
   if (!failure)
     return active === 'failed' ? { steps, cause: cause('failedEarlier', params, where) } : { steps, state: 'starting' };
+
   const isFixedOnDisk =
     hasChangedOnDisk(host, unit) &&
     !explainStart(host, unit, expandExecStart(host, readUnitDefinition(host, unit)).argv, context);

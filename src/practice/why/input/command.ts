@@ -73,10 +73,12 @@ function proposeSeparator(command: TypedCommand): Proposal[] {
   const { args, word } = command;
   const [verb = -1, , program] = listPositionals(command);
   if (args[verb] !== 'exec' || args.includes('--')) return [];
+
   const joined = args.indexOf(word);
   if (joined >= 0 && (program === undefined || joined < program))
     return [propose(splice(args, joined, 1, '--', word.slice(2)), 'separator')];
   if (program === undefined) return [];
+
   const dashes = args[program - 1] === '-' ? 1 : 0;
   return [propose(splice(args, program - dashes, dashes, '--'), 'separator')];
 }

@@ -52,6 +52,7 @@ function diagnoseUnknownField({ lines, value, schema }: ManifestDocument, field:
     const corrected = lines.map((line, i) => (i === index ? line.replace(name, meant) : line));
     return { text: sentence('slips.misspelled', { ...params, meant }), index, corrected };
   }
+
   // Any field would be valid among labels, so one that the kind has elsewhere may only move there.
   const edits = listEditsNear(lines, index ?? 0).filter(
     (edit) => edit.cost === 0 || (edit.index === index && (owners.length === 0 || homes.includes(edit.movesTo ?? ''))),
@@ -220,6 +221,7 @@ export function findStaleVersion(trace: CommandTrace, context: WhyContext): Answ
       [value?.items ?? value].flat().some((each) => each?.metadata?.name === name),
     );
   if (!document || !shell) return undefined;
+
   const { file, lines } = document;
   const pattern = /^ *"?resourceVersion"?:.*\r?\n?/gm;
   const isFile = (word: string, i: number, words: string[]): boolean => word === file && words[i - 1] === '-f';
@@ -228,6 +230,7 @@ export function findStaleVersion(trace: CommandTrace, context: WhyContext): Answ
   const line = sender?.replace(words.with(words.findIndex(isFile), '-'));
   const index = lines.findIndex((each) => each.match(pattern));
   if (index < 0 || !line || shell.run(line, shell.readFile(file)?.replace(pattern, '')).status !== 0) return undefined;
+
   return {
     steps: [],
     cause: { text: sentence('slips.staleVersion', { name, file }), where: [locateLine(document, index)] },

@@ -81,6 +81,7 @@ function isRejected(usage: string, words: readonly string[], output: string): bo
   if (last.startsWith('-'))
     return words.includes(last) && new RegExp(`unknown (flag:|shorthand flag: '.' in) ${last}$`, 'm').test(output);
   if (words.includes(last) && output.includes(`unknown command "${last}"`)) return true;
+
   // A group of commands prints its help for an unknown subcommand, or rejects that subcommand's flags.
   const next = path.length > 0 ? words[words.indexOf(path.at(-1) ?? '') + 1] : undefined;
   const isUsed = last === 'KEYWORD' ? next !== undefined && !/^(hub|repo|-.*)$/.test(next) : next === last;

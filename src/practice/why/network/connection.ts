@@ -42,6 +42,7 @@ function explainServicePort(service: Service, { asked: { port }, protocol }: Net
   ];
   if (protocol === 'ICMP')
     return { steps, cause: { text: sentence('network.ping', { name }), where: [locateInClient('clientRequest')] } };
+
   const index = ports.findIndex((each) => each.port === port);
   if (index >= 0)
     return {
@@ -51,6 +52,7 @@ function explainServicePort(service: Service, { asked: { port }, protocol }: Net
         where: [locate(service, `spec.ports[${index}].protocol`)],
       },
     };
+
   const gateway = labels?.[gatewayLabel];
   const where = gateway
     ? { kind: 'Gateway', name: gateway, namespace, field: 'spec.listeners[].port' }
@@ -113,6 +115,7 @@ function explainLocalPolicy(service: Service, { asked }: NetworkFlow, rule: Serv
 function explainResponse({ flow, flows }: ConnectionQuestion, server: Pod | undefined, context: WhyContext): Answer {
   const exchange = findHttpExchange(flow);
   if (!server || !exchange?.answer) return { steps: [] };
+
   const { status } = exchange.answer;
   const later = flows.slice(flows.indexOf(flow) + 1);
   const end = later.findIndex(({ client, at }) => client === flow.client || at > flow.at);
@@ -120,6 +123,7 @@ function explainResponse({ flow, flows }: ConnectionQuestion, server: Pod | unde
   const next = findFailedFlow(nested, ({ client }) => client === server.status?.podIP);
   const proxied = explainProxiedRequest(server, flow, exchange, next, context);
   if (proxied) return proxied;
+
   const params = { pod: server.metadata.name, status, path: exchange.request.path };
   const text = sentence(next ? 'network.upstreamFails' : 'network.httpError', params);
   const missing = next ? undefined : explainMissingFile(server, exchange, context);
@@ -141,21 +145,25 @@ function explainDelivery(question: ConnectionQuestion, service: Service | undefi
     const peers = { from: { ip: flow.client, pod: client }, to: { ip, pod: server } };
     return explainPolicyDenial({ ...peers, port, protocol: flow.protocol, servicePort }, context);
   }
+
   if (server && flow.exchanges.at(-1)?.answer?.isNameRejected) return explainServerName(server, flow, context);
   if (isTlsRefused(flow))
     return {
       steps: [],
       cause: { text: sentence('network.noTls', { ip, port }), where: [locateInClient('clientRequest')] },
     };
+
   if (flow.outcome === 'open') return explainResponse(question, server, context);
   const dropped = explainPacketDrop(flow, context, client?.spec.nodeName);
   if (dropped) return dropped;
   if (server && flow.outcome === 'refused')
     return podExists(server, context) ? explainClosedPort(server, port, service, context) : { steps: [] };
+
   const host = findHostAt(ip.startsWith('127.') ? flow.client : ip, context);
   if (host && flow.outcome === 'refused' && !service) return explainHostPort(host, flow, context);
   if (service && !server && !host) return { steps: [], next: { about: 'service', service } };
   if (server || host || flow.outcome !== 'unreachable') return { steps: [] };
+
   // A Gateway or an ingress controller that does not work has no address.
   return {
     steps: [step(sentence('network.unknownAddress', { ip }), 'kubectl get services,pods -A -o wide', 'CLUSTER-IP')],
@@ -192,11 +200,14 @@ export function explainConnection(question: ConnectionQuestion, context: WhyCont
   const addressed = findServiceAt(ip, context);
   if (source && !isNode(source) && flow.outcome === 'timeout' && (addressed?.spec.clusterIP === ip || view.podAt(ip)))
     return explainOutsideClient(source, ip);
+
   const destination = { ip, port, protocol: flow.protocol, isNode: isNode(target) };
   const rule = findProxyRule(view, undefined, destination, now);
   if (!rule && addressed && !flow.server) return explainServicePort(addressed, flow);
+
   const service = rule && context.client.list('services').find(({ metadata }) => metadata.uid === rule.uid);
   if (!rule || !service) return explainDelivery(question, question.service, context);
+
   const clientNode = (question.pod ?? findPodAt(flow.client, context))?.spec.nodeName;
   const entry = isNode(target) ? target : clientNode ? findHostOfNode(state.hosts, clientNode) : source;
   const stale =
@@ -209,8 +220,10 @@ export function explainConnection(question: ConnectionQuestion, context: WhyCont
       next: { about: 'agent', name: 'kube-proxy', node: nodeNameOf(entry) },
     };
   }
+
   if (rule.endpoints.length === 0) return { steps: [], next: { about: 'service', service } };
   if (flow.stoppedBy === 'Service' && (rule.internalLocal || rule.externalLocal))
     return explainLocalPolicy(service, flow, rule, entry ? nodeNameOf(entry) : ip);
+
   return withSteps(describeForwarding(service, flow), explainDelivery(question, service, context));
 }

@@ -63,6 +63,7 @@ function explainServer({ name, pod, host, flow }: PodLookup, clusterIP: string, 
         where: [locateInPod(pod, 'spec.dnsPolicy', context)],
       },
     };
+
   const steps = [step(sentence('dns.otherServer', params), 'kubectl get service kube-dns -n kube-system', clusterIP)];
   if (
     String(getKubeletSetting(host, 'cluster-dns', 'clusterDNS'))
@@ -78,6 +79,7 @@ function explainServer({ name, pod, host, flow }: PodLookup, clusterIP: string, 
       cause: { text: sentence('dns.wrongServer', params), where: [where, { ...dnsService, field: 'spec.clusterIP' }] },
     };
   }
+
   const written = parseResolvConf(host.pods[pod.metadata.uid]?.sandbox?.resolvConf).servers;
   return written.includes(server)
     ? { steps, cause: { text: sentence('dns.oldServer', params), where: [locate(pod)] } }
@@ -118,6 +120,7 @@ function explainKnownName(lookup: PodLookup, service: Service, context: WhyConte
   const server = findPodAt(flow.server?.ip ?? flow.asked.ip, context);
   const next = server && findProgramQuestion(server, context);
   if (next) return { steps, next };
+
   const text = context.client.find('configmaps', 'coredns', 'kube-system')?.data?.Corefile ?? '';
   const zones = [...text.matchAll(/^\s*kubernetes\b([^{\n]*)/gm)].map(([, list = '']) => list.trim().split(/\s+/));
   const [zone] = zones[0] ?? [];
@@ -126,6 +129,7 @@ function explainKnownName(lookup: PodLookup, service: Service, context: WhyConte
       steps: [...steps, step(sentence('dns.noPlugin'), showCorefile, 'Corefile')],
       cause: { text: sentence('dns.pluginMissing'), where: [corefile] },
     };
+
   if (zone && !zones.flat().some((each) => each === '.' || each.replace(/\.$/, '') === domain))
     return {
       steps: [...steps, step(sentence('dns.zone', { zone }), showCorefile, `kubernetes ${zone}`)],
@@ -134,6 +138,7 @@ function explainKnownName(lookup: PodLookup, service: Service, context: WhyConte
         where: [corefile, locateKubeletSetting(host, 'cluster-domain', 'clusterDomain')],
       },
     };
+
   const skipped = explainSkippedSearch(lookup, formatFullName(service, domain), context);
   if (skipped) return skipped;
   if (service.spec.type === 'ExternalName')
@@ -146,6 +151,7 @@ function explainKnownName(lookup: PodLookup, service: Service, context: WhyConte
         ),
       ],
     };
+
   return { steps, next: service.spec.clusterIP === 'None' ? { about: 'service', service } : undefined };
 }
 
@@ -160,12 +166,15 @@ function explainName(lookup: PodLookup, context: WhyContext): Answer {
   });
   const known = services.find((service) => searched.includes(`${formatFullName(service, domain)}.`));
   if (known) return explainKnownName(lookup, known, context);
+
   const [label = '', second] = name.split('.');
   const isNamespace = second !== undefined && context.client.find('namespaces', second) !== undefined;
   const namespace = second === undefined || second === 'svc' ? own : second;
+
   // The name of a Pod of a headless Service has one more label.
   const parent = services.find((service) => searched.includes(`${label}.${formatFullName(service, domain)}.`));
   const skipped = parent && explainSkippedSearch(lookup, `${label}.${formatFullName(parent, domain)}`, context);
+
   // Only a lookup shows that such a record exists.
   if (skipped?.steps.length) return skipped;
   if (parent)
@@ -179,6 +188,7 @@ function explainName(lookup: PodLookup, context: WhyContext): Answer {
       ],
       next: { about: 'service', service: parent },
     };
+
   const namesakes = services.filter(({ metadata }) => metadata.name === label);
   if (
     second !== undefined &&
@@ -187,6 +197,7 @@ function explainName(lookup: PodLookup, context: WhyContext): Answer {
     (namesakes.length === 0 || name.split('.').length > 2)
   )
     return { steps: [step(sentence('dns.external', { name }), showCorefile, 'Corefile')] };
+
   return explainWrongName(lookup, namespace, services, context);
 }
 
@@ -200,6 +211,7 @@ function explainWrongName(
   const { name, pod, domain } = lookup;
   const [label = ''] = name.split('.');
   const namesakes = services.filter(({ metadata }) => metadata.name === label);
+
   // A workload with the name shows that the name is right, and that its Service is missing.
   const isWorkload = context.client.find('deployments.apps', label, namespace) !== undefined;
   const meant =
@@ -213,6 +225,7 @@ function explainWrongName(
   const where = locateName(lookup, context);
   const params = { name, label, namespace, pod: pod.metadata.name };
   const list = (text: Step['text'], evidence: string): Step[] => [step(text, 'kubectl get services -A', evidence)];
+
   // No Service can have such a name, which often comes from an empty variable.
   if (!meant && isDNS1123Label(label.toLowerCase()).length > 0) return { steps: [] };
   if (!meant)
@@ -228,6 +241,7 @@ function explainWrongName(
       ),
       cause: { text: sentence('dns.noService', params), where: [{ kind: 'Service', name: label, namespace }, where] },
     };
+
   const found = {
     ...params,
     service: meant.metadata.name,
@@ -299,6 +313,7 @@ export function explainLookup(question: Question<'lookup'>, context: WhyContext)
   const flow = queries.at(-1)?.flow ?? flows.findLast((each) => each.client === client && isDnsFlow(each));
   if (!host || !flow || (!pod && !name)) return { steps: [] };
   if (!pod) return explainHostLookup(name, host, context);
+
   const lookup = {
     name,
     pod,
@@ -316,6 +331,7 @@ export function explainLookup(question: Question<'lookup'>, context: WhyContext)
       ],
       cause: { text: sentence('dns.serviceMissing'), where: [dnsService] },
     };
+
   const clusterIP = service.spec.clusterIP ?? '';
   const isExternal =
     flow.outcome === 'open' &&
@@ -323,5 +339,6 @@ export function explainLookup(question: Question<'lookup'>, context: WhyContext)
   if (flow.asked.ip !== clusterIP) return isExternal ? { steps: [] } : explainServer(lookup, clusterIP, context);
   if (flow.outcome !== 'open')
     return { steps: showUnansweredLookup(lookup), next: { about: 'connection', flow, flows, pod } };
+
   return explainName(lookup, context);
 }

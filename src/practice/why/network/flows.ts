@@ -121,6 +121,7 @@ const isProbe = (flow: NetworkFlow): boolean =>
 export function findFailedConnection(trace: CommandTrace, context: WhyContext): Question | undefined {
   const { state, port, transport } = context.cluster;
   if (!transport) return undefined;
+
   // The trace of a container's program has no command line, and starts with a connection of that program.
   if (!trace.command) return findFailedFlow(trace.flows, ({ client }) => client === trace.flows[0]?.client);
   const pods = listClientPods(trace, context);
@@ -136,6 +137,7 @@ export function findFailedConnection(trace: CommandTrace, context: WhyContext): 
     pods,
   );
   if (!question) return findSearchErrors(trace, pods);
+
   // kubeadm continues with its own version if it cannot look up the latest one.
   return question.about === 'lookup' && question.name === releaseServer ? undefined : question;
 }

@@ -58,9 +58,11 @@ function explainGateway(
       },
     };
   }
+
   const listener = listeners.find(({ isValid }) => !isValid);
   const problem = listener?.conditions.find(({ status }) => status === 'False');
   if (!listener || !problem) return undefined;
+
   const params = { name, listener: listener.spec.name, reason: problem.reason, message: problem.message };
   return {
     steps: [step(sentence('routes.listenerInvalid', params), kubectlCommand('describe', object), problem.reason)],
@@ -119,6 +121,7 @@ function explainParent({ object }: GraphRoute, parent: GraphRoute['parents'][num
   };
   const found = where[reason];
   if (!found) return withSteps(steps, explainGateway(gateway, context) ?? { steps: [] });
+
   return {
     steps: [
       ...steps,
@@ -192,6 +195,7 @@ export function explainAttachment(object: KubeObject, graph: GatewayGraph, conte
 function explainController(object: KubeObject, gateway: KubeObject, context: WhyContext): Answer | undefined {
   const hasStatus = object.kind === 'Gateway' || object.status?.parents?.length > 0;
   if (hasStatus && findCondition(gateway, 'Programmed')?.status === 'True') return undefined;
+
   const steps = showStatus(gateway, context);
   const name: string = gateway.spec.gatewayClassName;
   const gatewayClass = context.client.get('gatewayclasses.gateway.networking.k8s.io', name);
@@ -203,6 +207,7 @@ function explainController(object: KubeObject, gateway: KubeObject, context: Why
   if (deployment && deployment.spec.replicas !== 0)
     return { steps, next: findRefusalOf(/^nginx-gateway$/, context) ?? { about: 'workload', object: deployment } };
   if (!deployment && findCondition(gatewayClass, 'Accepted')?.status === 'True') return { steps };
+
   const where = deployment
     ? [locate(deployment, 'spec.replicas')]
     : [locate(gateway, 'spec.gatewayClassName'), locate(gatewayClass, 'spec.controllerName')];

@@ -49,6 +49,7 @@ export function explainBackend(reference: BackendReference, { client }: WhyConte
       },
     };
   }
+
   if (service.spec.type === 'ExternalName') return undefined;
   if (!findServicePort(service, port)) {
     const ports = formatList(
@@ -65,6 +66,7 @@ export function explainBackend(reference: BackendReference, { client }: WhyConte
       },
     };
   }
+
   const slices = client.list('endpointslices.discovery.k8s.io', { namespace });
   return listReadyEndpoints(reference, { services, slices }).length > 0
     ? undefined
@@ -107,6 +109,7 @@ export function explainIngressClass(ingress: Ingress, { cluster, client }: WhyCo
     controllers.some(({ argv }) => 'name' in resolveIngressClass(each, classes, new CommandLine(parseArgvFlags(argv))));
   if (controllers.length === 0 || handles(ingress) || runs.some(({ component }) => component === 'traefik'))
     return undefined;
+
   const { annotations: _, ...metadata } = ingress.metadata;
   const served = classes
     .map((each) => each.metadata.name)
@@ -135,23 +138,28 @@ export function explainIngressClass(ingress: Ingress, { cluster, client }: WhyCo
 export function explainIngress(ingress: Ingress, context: WhyContext): Answer {
   const ignored = explainIngressClass(ingress, context);
   if (ignored) return ignored;
+
   for (const reference of listIngressBackends(ingress)) {
     const answer = explainBackend(reference, context);
     if (answer) return answer;
   }
+
   if (ingress.status?.loadBalancer?.ingress?.length) return { steps: [], state: 'healthy' };
   const refusal = findRefusalOf(/^(ingress-nginx|traefik)$/, context);
   if (refusal) return { steps: [], next: refusal };
+
   const isController = ({ component }: { component?: string }): boolean =>
     component === 'ingress-nginx' || component === 'traefik';
   if (context.cluster.state.hosts.flatMap(listComponentRuns).some((run) => isController(run) && !run.exit))
     return { steps: [], state: 'healthy' };
+
   const text = sentence('routes.noController', { name: ingress.metadata.name });
   const steps = [step(text, 'kubectl get pods -A', 'NAMESPACE')];
   const controller = context.client
     .list('deployments.apps')
     .find(({ spec }) => spec.template.spec?.containers.some(({ image }) => /ingress|traefik/.test(image ?? '')));
   if (controller && controller.spec.replicas !== 0) return { steps, next: { about: 'workload', object: controller } };
+
   const where = controller ? locate(controller, 'spec.replicas') : { text: sentence('routes.controller') };
   return { steps, cause: { text: sentence('routes.needsController'), where: [where] } };
 }

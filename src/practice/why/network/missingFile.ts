@@ -15,9 +15,11 @@ export function explainMissingFile(pod: Pod, { answer }: FlowExchange, context: 
   const sync = findPodOnHost(pod, context);
   const path = answer?.missingFile;
   if (!sync || !path) return undefined;
+
   const container = pod.spec.containers.find((each) => resolveVolumeLocation(sync, each, path));
   const place = container && resolveVolumeLocation(sync, container, path);
   if (!place) return undefined;
+
   const directory = hostDirectory(sync, place.volume);
   const file = directory && `${directory}/${place.inside}`;
   const other = file && allMachines(context.cluster.state).find((host) => readFile(host, file) !== undefined);
@@ -28,6 +30,7 @@ export function explainMissingFile(pod: Pod, { answer }: FlowExchange, context: 
   if (other === sync.host) return undefined;
   if (!other)
     return answer.status === 403 ? { steps, cause: { text: sentence('storage.noIndex', params), where } } : undefined;
+
   const found = { ...params, file, other: other.name };
   return {
     steps: [...steps, step(sentence('storage.fileOnHost', found), `sudo ls -l ${quoteWord(file)}`, '', other.name)],

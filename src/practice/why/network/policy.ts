@@ -76,6 +76,7 @@ export function findPolicyDenial(
   const direction = decide(view.policies());
   const own = direction === 'Ingress' ? to.pod : from.pod;
   if (!direction || !own) return undefined;
+
   const [list, side] = fieldsOf[direction];
   const policies = findSelectingPolicies(view.policies(), direction, own);
   const allows = ({ policy, relaxed }: NearMiss): boolean =>
@@ -126,12 +127,14 @@ function describePeerMiss(miss: NearMiss, other: ConnectionPeer, side: string, c
     const params = { name, peers: formatPeers(miss.rule[side]), other: describePeer(other.ip, pod) };
     return { steps: [], cause: { text: sentence('policy.peers', params), where } };
   }
+
   const { namespace = '' } = pod.metadata;
   if (kind === 'namespaceSelector' && !peer.namespaceSelector)
     return {
       steps: [],
       cause: { text: sentence('policy.sameNamespace', { name, home, namespace, pod: pod.metadata.name }), where },
     };
+
   const labeled = kind === 'podSelector' ? pod : context.client.get('namespaces', namespace);
   const params = { name, selector: formatLabelSelector(peer[kind]), kind: labeled.kind, other: labeled.metadata.name };
   const labels = formatLabels(labeled.metadata.labels);
@@ -147,6 +150,7 @@ function describePeerMiss(miss: NearMiss, other: ConnectionPeer, side: string, c
 export function explainPolicyDenial(connection: DeniedConnection, context: WhyContext): Answer {
   const denial = findPolicyDenial(connection, createNetworkView(context));
   if (!denial) return { steps: [] };
+
   const { direction, policies, misses } = denial;
   const { from, to, port, protocol } = connection;
   const [own, other] = direction === 'Ingress' ? [to, from] : [from, to];
@@ -165,6 +169,7 @@ export function explainPolicyDenial(connection: DeniedConnection, context: WhyCo
     `kubectl describe networkpolicy ${names.join(' ')} -n ${own.pod?.metadata.namespace}`,
     `Allowing ${list} traffic`,
   );
+
   // A rule that names this peer is closer than one that only has the port.
   const miss = findOnly(misses) ?? findOnly(misses.filter(({ kind, rule }) => kind === 'ports' && rule[side]?.length));
   if (miss?.kind === 'ports') return { steps: [selected], cause: describePortMiss(miss, connection) };
@@ -172,6 +177,7 @@ export function explainPolicyDenial(connection: DeniedConnection, context: WhyCo
     const { steps, cause } = describePeerMiss(miss, other, side, context);
     return { steps: [selected, ...steps], cause };
   }
+
   const key = port === 53 && direction === 'Egress' ? 'policy.dns' : `policy.noRule${direction}`;
   return {
     steps: [selected],

@@ -52,6 +52,7 @@ function explainNoMatch(
   const near = [withHost, similar, candidates].find((list) => list.length > 0) ?? [];
   const [first] = near;
   if (!first) return { steps: [] };
+
   const { kind } = first.object;
   const part = withHost.length > 0 ? 'path' : 'host';
   const params = {
@@ -107,8 +108,10 @@ function explainIngressRequest(proxied: ProxiedRequest, context: WhyContext): An
     .flatMap(listIngressBackends)
     .find(({ namespace, name, port }) => `${namespace}-${name}-${port}` === upstream);
   if (backend) return explainBackend(backend, context) ?? followUpstream(backend.owner, backend, proxied, context);
+
   const ignored = all.find((ingress) => !handled.includes(ingress) && route([ingress]));
   if (ignored) return explainIngressClass(ignored, context) ?? { steps: [] };
+
   const host = getRequestHost(proxied.request);
   const candidates = all.map((ingress) => ({
     object: ingress,
@@ -126,6 +129,7 @@ function explainGatewayRequest(proxy: Pod, proxied: ProxiedRequest, context: Why
       metadata.name === proxy.metadata.labels?.[gatewayLabel] && metadata.namespace === proxy.metadata.namespace,
   );
   if (!gateway) return { steps: [] };
+
   const matched = findRoute(buildGatewayProxyConfiguration(gateway, graph), proxied);
   const [, namespace, name, rule] = /^(.*)__(.*)_rule(\d+)$/.exec(matched?.name ?? '') ?? [];
   const route = graph.routes.find(
@@ -138,6 +142,7 @@ function explainGatewayRequest(proxy: Pod, proxied: ProxiedRequest, context: Why
       (service ? followUpstream(route.object, service, proxied, context) : { steps: [] })
     );
   }
+
   const host = getRequestHost(proxied.request);
   const candidates = listGatewayObjects('httproutes', context).map((object): Candidate => {
     const hosts: string[] = object.spec.hostnames ?? [];
@@ -151,11 +156,13 @@ function explainGatewayRequest(proxy: Pod, proxied: ProxiedRequest, context: Why
     const detached = hasHost ? explainAttachment(object, graph, context) : undefined;
     if (detached) return detached;
   }
+
   const hostnames: (string | undefined)[] = gateway.listeners
     .filter(({ spec }) => spec.port === proxied.port)
     .map(({ spec }) => spec.hostname);
   if (hostnames.some((each) => hostnamesOverlap(each, host)))
     return explainNoMatch(proxied.request, candidates, { host: 'spec.hostnames', path: 'spec.rules[].matches' });
+
   const listener = { object: gateway.object, hosts: hostnames.map(String), paths: [], hasHost: false };
   return explainNoMatch(proxied.request, [listener], { host: 'spec.listeners[].hostname', path: '' });
 }

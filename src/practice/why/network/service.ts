@@ -54,14 +54,17 @@ export function explainClosedPort(pod: Pod, port: number, service: Service | und
   const listening = listListeningPorts(pod, context);
   if (!listening || listening.includes(port)) return { steps: [] };
   if (!isReady(pod) && listening.length === 0) return { steps: [], next: { about: 'pod', pod } };
+
   // The controller of a Gateway generates this Pod and its Service, and opens only the ports of valid listeners.
   const gateway = pod.metadata.labels?.[gatewayLabel];
   const object = gateway && context.client.find('gateways.gateway.networking.k8s.io', gateway, pod.metadata.namespace);
   if (object) return { steps: [], next: { about: 'route', object } };
+
   const { cluster } = context;
   const host = findHostOfNode(cluster.state.hosts, pod.spec.nodeName ?? '');
   const ip = pod.status?.podIP ?? '';
   const params = { pod: pod.metadata.name, port, ports: formatList(listening), name: service?.metadata.name ?? '' };
+
   // A NetworkPolicy may hide the closed port from the node.
   const isVisible =
     host &&
@@ -72,6 +75,7 @@ export function explainClosedPort(pod: Pod, port: number, service: Service | und
     : [];
   const stray = service && explainStrayPod(pod, service, context);
   if (stray) return { steps, cause: stray };
+
   const index = service?.spec.ports?.findIndex(
     (each) => resolveEndpointPorts(pod, { ...service, spec: { ports: [each] } })[0]?.port === port,
   );
@@ -88,6 +92,7 @@ export function explainClosedPort(pod: Pod, port: number, service: Service | und
         where: [container, ...(service ? [locate(service, 'spec.selector')] : [])],
       },
     };
+
   return {
     steps,
     cause: {
@@ -170,6 +175,7 @@ function explainSelector(service: Service, context: WhyContext): Answer {
       cause: { text: sentence('network.scaledToZero', owner), where: [locate(workload, 'spec.replicas')] },
     };
   }
+
   if (workload) return { steps, next: { about: 'workload', object: workload } };
   const live = context.client.list('pods').filter((pod) => !isPodTerminal(pod) && !pod.metadata.deletionTimestamp);
   const local = live.filter(({ metadata }) => metadata.namespace === namespace);
@@ -187,6 +193,7 @@ function explainSelector(service: Service, context: WhyContext): Answer {
         where: [locate(service, 'metadata.namespace'), ...where],
       },
     };
+
   if (!pod)
     return {
       steps,
@@ -195,6 +202,7 @@ function explainSelector(service: Service, context: WhyContext): Answer {
         where: [...where, { text: sentence('network.missingWorkload') }],
       },
     };
+
   const found = { ...params, pod: pod.metadata.name, labels: formatLabels(pod.metadata.labels) };
   return {
     steps: [
@@ -235,6 +243,7 @@ function explainPortName(service: Service, index: number, pod: Pod, context: Why
 export function explainService({ service }: Question<'service'>, context: WhyContext): Answer {
   const { name, namespace = '' } = service.metadata;
   if (service.spec.type === 'ExternalName') return { steps: [], state: 'healthy' };
+
   const view = createNetworkView(context);
   const addresses = view
     .slicesOf(service)
@@ -250,11 +259,13 @@ export function explainService({ service }: Question<'service'>, context: WhyCon
             where: [locate(service, 'spec.selector'), { text: sentence('network.ownSlice', { name }) }],
           },
         };
+
   const pods = podsOfService(service, context.client.list('pods', { namespace })).filter(
     (pod) => !isPodTerminal(pod) && !pod.metadata.deletionTimestamp,
   );
   const first = findPodOfNewestTemplate(pods);
   if (!first) return withSteps(none, explainSelector(service, context));
+
   const ready = pods.find(isReady);
   if (!ready) {
     const command = `kubectl get pods -n ${namespace} -l ${formatLabels(service.spec.selector)}`;
@@ -263,6 +274,7 @@ export function explainService({ service }: Question<'service'>, context: WhyCon
       next: { about: 'pod', pod: first },
     };
   }
+
   const unresolved = (service.spec.ports ?? []).findIndex(
     (port) => !pods.some((pod) => resolveEndpointPorts(pod, service).some((each) => each.name === (port.name ?? ''))),
   );
@@ -280,9 +292,11 @@ export function explainService({ service }: Question<'service'>, context: WhyCon
       next: { about: 'component', name: 'kube-controller-manager', controller: endpointSlice.name },
     };
   }
+
   const closed = pods.find((pod) => isReady(pod) && servesService(pod, service, context) === false);
   const [port] = closed ? resolveEndpointPorts(closed, service) : [];
   if (!closed || !port) return { steps: [], state: 'healthy' };
+
   const endpoint = `${closed.status?.podIP}:${port.port}`;
   const forwards = sentence('network.forwards', { name, port: service.spec.ports?.[0]?.port ?? port.port, endpoint });
   return withSteps(

@@ -48,15 +48,18 @@ interface ObservedRun {
 function observeNewRun(given: PodSyncContext, container: Container, { cluster }: WhyContext): ObservedRun | undefined {
   const slot = getOwn(given.record.containers, container.name);
   if (!slot || hasEnvironmentError(given, container)) return undefined;
+
   syncVolumes(given);
   const sync = { ...given, record: { ...given.record, sandbox: given.record.sandbox ?? given.record.stopped } };
   const { run, started } = prepareRun(sync, container, slot, buildContainerEnv(sync, container));
   if (!started || isStartFailure(started)) return undefined;
+
   observeTraffic(cluster.state, { isComplete: true });
   const { overheard } = cluster.state;
   const program = predictProgram(sync, container, run, sync.now + horizon, { isReal: true });
   const flows = [...(overheard?.talks ?? [])];
   delete cluster.state.overheard;
+
   const lines = program?.logs(program.ending?.at ?? sync.now + horizon) ?? [];
   return { exitCode: program?.ending?.code, log: lines.map(({ text }) => text).filter((text) => text.trim()), flows };
 }
@@ -84,6 +87,7 @@ export function explainExit(sync: PodSyncContext, container: Container, context:
   const { pod } = sync;
   const run = findFailedRun(sync, container);
   if (!run?.exit) return undefined;
+
   const { code, reason, message = '' } = run.exit;
   const params = { container: container.name, name: pod.metadata.name, code, reason };
   const first = describeStep(sentence('exits.exited', params), pod, new RegExp(`Exit Code: +${code}`));
@@ -104,17 +108,21 @@ export function explainExit(sync: PodSyncContext, container: Container, context:
       return blame('cannotRun', container.command ? 'command' : 'args', { detail });
     return { steps: [first], next: { about: 'node', name: nodeNameOf(sync.host), pod } };
   }
+
   if (run.stopping) {
     const hook = getOwn(sync.record.containers, container.name)?.waiting.reason === 'PostStartHookError';
     return hook || (container.lifecycle?.postStart && !container.livenessProbe && !container.startupProbe)
       ? blame('hook', 'lifecycle.postStart')
       : { steps: [first] };
   }
+
   const observed = observeNewRun(sync, container, context);
   if (observed?.exitCode !== code) return { steps: [first] };
+
   const command = run.argv.map(quoteWord).join(' ');
   const next = followRequests(sync, observed);
   if (code === 0 && !next) return blame('completes', 'command', { command: quoteMessage(command) });
+
   const isLatest = run === getOwn(sync.record.containers, container.name)?.run;
   const steps = [first, ...quoteLog(sync, container, observed.log, isLatest ? '' : ' --previous')];
   const cause =
@@ -133,13 +141,16 @@ export function explainWaitingProgram(
   const isInit = containerKindOf(sync.spec, container) === 'init';
   const isProbing = Object.values(slot?.probes ?? {}).some(({ failures }) => failures > 0);
   if (!slot?.run || !isRunning(slot, now) || !(isInit || isProbing)) return undefined;
+
   const params = { container: container.name, name: pod.metadata.name };
   const steps = isInit ? [describeStep(sentence('exits.initRuns', params), pod, /Initialized +False/)] : [];
   const observed = observeNewRun(sync, container, context);
   if (!observed || observed.exitCode === 0) return { steps };
+
   const next = followRequests(sync, observed);
   if (next || !isInit || observed.exitCode !== undefined)
     return { steps: [...steps, ...quoteLog(sync, container, observed.log)], next };
+
   // A script that waits for a file, for example, may finish after all.
   if (slot.run.knownUntil !== undefined) return { steps };
   const where = [locatePodField(pod, containerField(pod, container), context)];

@@ -48,10 +48,12 @@ export function isPodHealthy(pod: Pod, context: WhyContext): boolean {
 export const explainPod: Explainer<'pod'> = ({ pod }, context) => {
   if (isPodHealthy(pod, context)) return { steps: [], state: 'healthy' };
   if (isMirrorPod(pod)) return { steps: [], next: { about: 'mirrorPod', pod } };
+
   const { name, deletionTimestamp, finalizers } = pod.metadata;
   const { nodeName } = pod.spec;
   if (deletionTimestamp && finalizers?.length) return explainFinalizers(pod);
   if (!nodeName) return { steps: [], next: { about: 'scheduling', pod } };
+
   const placed = step(
     sentence('pods.assigned', { name, node: nodeName }),
     kubectlCommand('get', pod, '-o wide'),
@@ -62,11 +64,14 @@ export const explainPod: Explainer<'pod'> = ({ pod }, context) => {
     const missing = { kind: 'Node', resource: 'nodes', name: nodeName, namespace: undefined };
     return withSteps([placed], explainMissingObject(missing, locatePodField(pod, 'nodeName', context), context));
   }
+
   const onHost = pod.status?.phase === 'Failed' ? undefined : findHostQuestion(pod, context);
   if (onHost) return { steps: onHost.about === 'node' ? [placed] : [], next: onHost };
   if (pod.status?.phase === 'Failed' && pod.status.reason) return explainRejection(pod, nodeName, context);
+
   const sync = findSyncContext(pod, context);
   if (!sync || deletionTimestamp || !isReady(node)) return { steps: [placed], next: { about: 'node', name: nodeName } };
+
   return explainOnNode(sync, context) ?? { steps: [placed], next: { about: 'node', name: nodeName, pod } };
 };
 
@@ -75,14 +80,17 @@ function explainOnNode(sync: PodSyncContext, context: WhyContext): Answer | unde
   const { pod, record } = sync;
   if (!record.mounted) return explainMounts(sync, context);
   if (!record.sandbox && pod.status?.phase !== 'Failed') return undefined;
+
   const started = containersOf(pod).filter(({ name }) => Object.hasOwn(record.containers, name));
   for (const explain of [explainStart, explainProbes, explainExit, explainWaitingProgram])
     for (const container of started) {
       const answer = explain(sync, container, context);
       if (answer) return answer;
     }
+
   const gate = pod.spec.readinessGates?.find(({ conditionType }) => conditionOf(pod, conditionType)?.status !== 'True');
   if (!gate) return undefined;
+
   const text = sentence('pods.readinessGate', { name: pod.metadata.name, gate: gate.conditionType });
   return {
     steps: [describeStep(text, pod, gate.conditionType)],
@@ -110,5 +118,6 @@ function explainRejection(pod: Pod, node: string, context: WhyContext): Answer {
     return blame('rejected', 'nodeName');
   if (reason === 'Evicted' && /exceed(s|ed) (the|its)/.test(message) && !message.includes('The node'))
     return blame('storageLimit', /EmptyDir/i.test(message) ? 'volumes' : 'containers');
+
   return { steps, next: { about: 'node', name: node } };
 }

@@ -33,6 +33,7 @@ function explainVolume(
   const { pod, host } = sync;
   const { namespace } = pod.metadata;
   const source = configSourcesOf(volume).find((each) => missingSourceError(sync, each));
+
   // The root CA's ConfigMap is published by a controller.
   if (source?.name === 'kube-root-ca.crt')
     return { steps: [], next: { about: 'component', name: 'kube-controller-manager' } };
@@ -44,14 +45,17 @@ function explainVolume(
       context,
     );
   }
+
   const name = claimNameOf(pod, volume);
   const claim = name === undefined ? undefined : context.client.find('persistentvolumeclaims', name, namespace);
   if (name !== undefined && !claim) {
     const missing = { kind: 'PersistentVolumeClaim', resource: 'persistentvolumeclaims', name, namespace };
     return explainMissingObject(missing, at('persistentVolumeClaim.claimName'), context);
   }
+
   if (claim && claim.status?.phase !== 'Bound') return { steps: [], next: { about: 'claim', claim, pod } };
   if (message === undefined) return { steps: [] };
+
   const persistent = claim && context.client.find('persistentvolumes', claim.spec.volumeName ?? '');
   const { field } = volumeSourceOf(persistent?.spec ?? volume);
   const { hostPath } = persistent?.spec ?? volume;

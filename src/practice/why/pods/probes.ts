@@ -37,11 +37,13 @@ export function explainProbes(sync: PodSyncContext, container: Container, contex
   const slot = getOwn(sync.record.containers, container.name);
   const run = slot?.run;
   if (!slot || !run || !isFailingProbe(sync, container)) return undefined;
+
   // A program that exits by itself fails its probes too.
   if (run.exit && !run.stopping && run.exit.at < Math.max(sync.now + 1, run.startedAt + stableRunTime))
     return undefined;
   const program = predictProgram(sync, container, run);
   if (!program) return undefined;
+
   for (const type of probeTypes) {
     const probe = container[`${type}Probe`];
     if (!probe || (type === 'startup' && slot.probes.startup?.passed)) continue;
@@ -54,6 +56,7 @@ export function explainProbes(sync: PodSyncContext, container: Container, contex
     const text = sentence(`probes.${type}`, { container: container.name, name: sync.pod.metadata.name });
     return withSteps([describeStep(text, sync.pod, /probe failed|failed \w+ probe/)], answer);
   }
+
   return undefined;
 }
 
@@ -89,8 +92,10 @@ function explainProbe(
     const command = (probe.exec.command ?? []).map(quoteWord).join(' ');
     return problem === undefined ? undefined : blame('command', 'exec.command', { command });
   }
+
   const action = probe.httpGet ? 'httpGet' : probe.tcpSocket ? 'tcpSocket' : 'grpc';
   if (isRemote) return problem === undefined ? undefined : blame('host', `${action}.host`);
+
   const given = probe[action]?.port ?? 0;
   const port = resolveContainerPort(container, given);
   const opening = program.ports.find((each) => each.port === port);
@@ -100,6 +105,7 @@ function explainProbe(
     if (ports) return blame('otherPort', `${action}.port`, { port, ports });
     return run.asksNetwork ? explainWaitingProgram(sync, container, context) : blame('noPort', action, { port });
   }
+
   const seconds = Math.ceil((opening.since - run.startedAt) / 1000);
   if (problem === undefined || opening.since > sync.now) {
     // The kubelet gives up at the last of the failed probes.
@@ -107,12 +113,15 @@ function explainProbe(
     const isTooEarly = seconds > initialDelaySeconds + periodSeconds * (failureThreshold - 1);
     return isKilled && isTooEarly ? blame('tooEarly', 'initialDelaySeconds', { seconds }) : undefined;
   }
+
   const path = toRequestPath(probe.httpGet?.path);
   const status = Number(/statuscode: (\d+)/.exec(problem)?.[1]);
   if (status < 500) return blame('status', 'httpGet.path', { path, status });
+
   // The program may listen on the loopback interface only.
   if (!status && problem.includes('dial tcp')) return { steps: [] };
   if (!status) return blame('protocol', action, { port, message: quoteMessage(problem) });
+
   // The server reports an error, which may come from a connection of its own.
   const request = `curl -fsS -m 70 ${quoteWord(`http://${sync.record.sandbox?.ip}:${port}${path}`)}`;
   const trace = context.run(sync.host.name, request);

@@ -20,9 +20,11 @@ export function explainReference(
   const object = context.client.find(resource, name, namespace);
   const kind = resource === 'secrets' ? 'Secret' : 'ConfigMap';
   if (!object) return explainMissingObject({ kind, resource, name, namespace }, locateField('name'), context);
+
   const present = Object.keys({ ...object.data, ...('binaryData' in object ? object.binaryData : {}) });
   const key = keys.find((each) => !present.includes(each));
   if (key === undefined) return { steps: [] };
+
   const text = joinSentences(
     sentence('pods.noKey', { object: nameOf(object), key }),
     present.length > 0 ? sentence('pods.keys', { keys: present.slice(0, 8).join(', ') }) : undefined,

@@ -55,6 +55,7 @@ function explainImage(sync: PodSyncContext, container: Container, at: ContainerL
   if ('invalid' in image) return blame('imageInvalid', at('image'));
   if (imagePullPolicy === 'Never')
     return hasImage(sync, image.name) ? { steps: [] } : blame('neverPull', at('imagePullPolicy'), at('image'));
+
   const notice = context.cluster.state.isSandbox && findImageNotice(text, true);
   const limit = notice && findLimitCause([notice]);
   if (limit) return { steps: [], cause: { ...limit, where: [at('image')] } };
@@ -62,14 +63,17 @@ function explainImage(sync: PodSyncContext, container: Container, at: ContainerL
     const hasRepository = !('error' in lookUpImage(text.replace(/[:@][^/]*$/, '')));
     return blame(explainMissingImage(text) ? 'imageUnknown' : hasRepository ? 'noTag' : 'noRepository', at('image'));
   }
+
   if ('error' in resolveImageFromHost(sync.host, text, sync.context))
     return { steps: [], next: { about: 'node', name: node, pod: sync.pod } };
   if (getPullAuthError(image, registryCredentialsFor(sync)) === undefined) return { steps: [] };
+
   const { namespace } = sync.pod.metadata;
   const field = locatePodField(sync.pod, 'imagePullSecrets', context);
   const secrets = (sync.spec.imagePullSecrets ?? []).map(({ name = '' }) => ({ kind: 'Secret', name, namespace }));
   const missing = secrets.find(({ name }) => !context.client.find('secrets', name, namespace));
   if (missing) return explainMissingObject({ ...missing, resource: 'secrets' }, field, context);
+
   const account = {
     kind: 'ServiceAccount',
     name: sync.spec.serviceAccountName ?? '',
@@ -77,6 +81,7 @@ function explainImage(sync: PodSyncContext, container: Container, at: ContainerL
     field: 'imagePullSecrets',
   };
   if (secrets.length === 0) return blame('noCredentials', field, account);
+
   return blame(registryCredentialsFor(sync).length > 0 ? 'wrongCredentials' : 'secretType', ...secrets, field);
 }
 

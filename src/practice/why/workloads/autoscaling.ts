@@ -71,9 +71,11 @@ function explainTarget(hpa: KubeObject, message: string, context: WhyContext): A
     const text = sentence('autoscaling.noKind', { kind, apiVersion });
     return { steps: [], cause: { text, where: [locate(hpa, 'spec.scaleTargetRef')] } };
   }
+
   const target = client.find(resource, name, namespace);
   if (!target)
     return explainMissingObject({ kind, resource, name, namespace }, locate(hpa, 'spec.scaleTargetRef.name'), context);
+
   const [, wanted = '', containerName] = /missing request for (\S+) in container (\S+)/.exec(message) ?? [];
   const containers: { name: string; resources?: Record<string, Record<string, string>> }[] =
     target.spec.template?.spec.containers ?? [];
@@ -90,6 +92,7 @@ function explainTarget(hpa: KubeObject, message: string, context: WhyContext): A
       },
     };
   }
+
   if (message.includes('unable to fetch metrics from resource metrics API'))
     return { steps: [], next: { about: 'apiService', name: 'v1beta1.metrics.k8s.io' } };
   return { steps: [], next: { about: 'workload', object: target } };

@@ -58,10 +58,12 @@ export function isWorkloadHealthy(object: KubeObject, context: WhyContext): bool
 export const explainWorkload: Explainer<'workload'> = ({ object }, context) => {
   if (object.kind === 'Job') return explainJob(object, context);
   if (object.kind === 'CronJob') return explainCronJob(object, context);
+
   const desired = countDesired(object, context);
   if (isDaemonSet(object) && desired === 0) return explainUnplacedDaemonSet(object, context);
   if (isWorkloadHealthy(object, context))
     return desired === 0 ? { ...explainZeroReplicas(object), state: 'healthy' } : { steps: [], state: 'healthy' };
+
   const owners = listPodOwners(object, context);
   const pods = owners.flatMap((owner) => listOwnedPods(owner, context));
   const [newest] = owners;
@@ -77,10 +79,12 @@ export const explainWorkload: Explainer<'workload'> = ({ object }, context) => {
     !(failing && object.status?.updatedReplicas)
   )
     return explainPaused(object);
+
   if (failing && isStatefulSet(object) && object.status?.updateRevision !== revisionOfPod(failing)) {
     const text = sentence('workloads.outdatedPod', { object: nameOf(object), pod: failing.metadata.name });
     return { steps: [first, yamlStep(text, object, 'updateRevision')], cause: { text, where: [locate(failing)] } };
   }
+
   if (failing) return { steps: [first], next: { about: 'pod', pod: failing } };
   const stuck = pods.find((pod) => (isActive(pod) || pod.metadata.deletionTimestamp) && !isPodHealthy(pod, context));
   const failed = pods.findLast((pod) => pod.status?.phase === 'Failed');
@@ -124,11 +128,13 @@ function explainUnplacedDaemonSet(set: DaemonSet, context: WhyContext): Answer {
   const selected = context.client
     .list('nodes')
     .filter(({ metadata }) => matchesRequiredNodeAffinity(spec, metadata.labels ?? {}, metadata.name));
+
   // Such a taint follows from the node's conditions.
   const broken = selected.find((node) =>
     node.spec?.taints?.some(({ key }) => /^node\.kubernetes\.io\/(?!unschedulable)/.test(key)),
   );
   if (broken) return { steps: [], next: { about: 'node', name: broken.metadata.name } };
+
   const isSelected = selected.length > 0;
   const field = isSelected ? 'tolerations' : spec.nodeSelector ? 'nodeSelector' : 'affinity.nodeAffinity';
   const object = nameOf(set);

@@ -164,11 +164,13 @@ function explainDeletedPods(job: KubeObject, context: WhyContext): Answer | unde
     spec,
   }).metadata;
   copy.cluster.advance(copy.cluster.now + podFailureTime);
+
   const pod = copy.client.find('pods', name, namespace);
   const { cause, next } = pod
     ? (explainLingeringContainer(pod, copy) ?? explainPod({ about: 'pod', pod }, copy))
     : { cause: undefined, next: undefined };
   if (next?.about === 'access') return { steps: [], next: { about: 'access', attributes: next.attributes } };
+
   const where = cause?.where.map((location) =>
     'kind' in location && location.name === name
       ? locatePodField(job, location.field?.replace(/^spec\./, '') ?? '*', context)

@@ -15,12 +15,14 @@ export const listOwnedPods = (owner: KubeObject, { client }: WhyContext): Pod[] 
 export function explainMissingPods(owner: KubeObject, context: WhyContext): Answer | undefined {
   const { namespace } = owner.metadata;
   const body = podFromTemplate(owner.spec.template, owner, controllerReference(owner));
+
   // A StatefulSet adds a volume for each of its PVC templates.
   for (const { metadata } of owner.spec.volumeClaimTemplates ?? [])
     body.spec.volumes = [
       ...(body.spec.volumes ?? []).filter(({ name }) => name !== metadata.name),
       { name: metadata.name, persistentVolumeClaim: { claimName: metadata.name } },
     ];
+
   const response = context.cluster.server.request({
     method: 'POST',
     path: `/api/v1/namespaces/${namespace}/pods`,
@@ -30,6 +32,7 @@ export function explainMissingPods(owner: KubeObject, context: WhyContext): Answ
   });
   const { code, body: status } = response;
   if (code < 400) return undefined;
+
   const message = quoteMessage(status.message.replace(/^\S+ ".*?" is (forbidden|invalid): /, ''));
   const locateField = (field: string): Location => locatePodField(owner, field, context);
   const invalid = status.reason === 'Invalid' ? status.details?.causes?.[0]?.field : undefined;

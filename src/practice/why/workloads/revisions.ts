@@ -77,6 +77,7 @@ function findBreakingChanges(pod: Pod, { template }: Revision, changes: readonly
     const copy = context.fork();
     const name = 'previous-revision';
     const { labels } = template.metadata;
+
     // The workload would adopt and delete a Pod that has no controller.
     const ownerReferences = [
       { apiVersion: 'v1', kind: 'Pod', name: pod.metadata.name, uid: pod.metadata.uid, controller: true },
@@ -94,6 +95,7 @@ function findBreakingChanges(pod: Pod, { template }: Revision, changes: readonly
       credential: { kind: 'component', user: 'kubernetes-admin', groups: ['system:masters'] },
     });
     if (code >= 400) return false;
+
     copy.cluster.advance(copy.cluster.now + startTime);
     const started = copy.client.find('pods', name, namespace);
     return started && isPodHealthy(started, copy);
@@ -119,17 +121,21 @@ export function compareRevisions(chain: Chain, pod: Pod, context: WhyContext): C
   const current =
     owner === pod || !pod.spec.nodeName || blamed?.length === 0 ? undefined : findRevision(pod, owner, context);
   if (!current) return chain;
+
   const [previous] = client
     .list('pods', { namespace: pod.metadata.namespace })
     .filter((each) => findTopOwner(each, client).metadata.uid === owner.metadata.uid && isPodHealthy(each, context))
     .flatMap((each) => findRevision(each, owner, context) ?? [])
     .sort((a, b) => b.number - a.number);
   if (!previous || previous.number >= current.number) return chain;
+
   const changes = listChanges(previous.template.spec, current.template.spec);
   if (changes.length === 0 || blamed?.some((field) => changes.some((change) => overlaps(field, change)))) return chain;
+
   const breaking = findBreakingChanges(pod, current, changes, context);
   const [first] = breaking ?? [];
   if (!breaking || !first) return chain;
+
   const params = {
     object: nameOf(owner),
     previous: previous.number,
@@ -142,6 +148,7 @@ export function compareRevisions(chain: Chain, pod: Pod, context: WhyContext): C
     `<(${kubectlCommand('rollout history', owner, `--revision=${number} -o yaml`)})`;
   const link = step(sentence('workloads.revisions', params), `diff ${show(previous)} ${show(current)}`, /^[<>] /m);
   const text = sentence(breaking.length > 1 ? 'workloads.breakingChanges' : 'workloads.breakingChange', params);
+
   // A new image may be intended, and need other settings.
   const others = cause?.where.filter((place) => first.path.at(-1) === 'image' || !inTemplate(place)) ?? [];
   return {

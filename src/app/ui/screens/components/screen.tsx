@@ -88,6 +88,7 @@ function Components({ poller, mayStop, frame }: TraceProps) {
     const isLive = by > 0 && index >= scene.rows.length - 1;
     update({ revision: isLive ? undefined : scene.rows[index]?.revision, component: undefined, typed: [] });
   });
+
   const choose = (by: 1 | -1): void => {
     const all = listClusterComponents(poller.cluster);
     update({ component: all.at((all.indexOf(view.chosen) + by) % all.length), typed: [] });
@@ -125,6 +126,7 @@ function Traffic({ poller, frame }: TraceProps) {
   const count = requests.length;
   const number = count > back ? count - back : count;
   useStepKeys((by) => setBack(Math.max(0, Math.min(count - 1, back - by))));
+
   const actions = [
     { name: 'parts.request', keyLabel: '←→', priority: 9 },
     liveAction(() => setBack(0), 5),
@@ -154,6 +156,7 @@ function createClusterScreen(app: App, initial?: ClusterTab): AppScreen {
   let poller: AppClusterObserver | undefined;
   let dashboard: ClusterWatch | undefined;
   const leave = (): void => (before ? app.show(before) : app.quit());
+
   // An exam may start in another window, and the views would reveal what the candidate has to diagnose.
   const changed = (): void => (app.session.exam.isRunning ? leave() : app.changed());
   const close = (): void => {

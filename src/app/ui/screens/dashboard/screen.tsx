@@ -102,6 +102,7 @@ export function Dashboard({ dashboard, frame }: { dashboard: ClusterWatch; frame
   const { size, theme } = app;
   const { overview, error, now } = dashboard;
   const width = size.columns - 2;
+
   // One row is for the cluster's health.
   const height = bodyHeight(size) - 2 * panelRows - minDetailRows - 1;
   const lines = overview ? layOutDashboard(overview, width, height, app.deps.translations) : [];
@@ -116,6 +117,7 @@ export function Dashboard({ dashboard, frame }: { dashboard: ClusterWatch; frame
   const selectedLine = lines.findIndex((line) => line.some(({ item }) => item && item === selected));
   const first = firstVisibleRow(lines.length, height, selectedLine);
   const details = selected ? wrapText(detailLines(app, selected).join('\n').trimEnd(), width) : [];
+
   // Long details also get the rows that the Nodes leave.
   const detailHeight =
     panelRows + Math.max(minDetailRows, Math.min(height - lines.length + minDetailRows, details.length));

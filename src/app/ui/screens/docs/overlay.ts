@@ -32,6 +32,7 @@ export class DocsOverlay {
   open(work?: DocsTarget, place?: DocsPage | DocsPassage): void {
     const { screen, exam, session } = this.app;
     this.related = screen.listPages?.() ?? [];
+
     const open = screen.isOfLab ? session.current() : undefined;
     const task = exam.view ? (exam.view.current ?? 0) : (open?.lab.id ?? '');
     const taskKey = [task, ...this.related.map(({ id }) => id)].join(' ');

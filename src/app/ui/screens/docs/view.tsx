@@ -21,12 +21,14 @@ function useSearchRows(query: string, related: readonly DocsPage[]): ListRow<Fou
     const titleOf = (page: DocsPage): string => formatPageTitle(translations, page);
     const toRow = (item: FoundPage) => ({ cells: [titleOf(item.page)], item });
     const found = pages.search(query);
+
     // The search knows only the English text.
     const matchesTranslation = (page: DocsPage): boolean =>
       titleOf(page) !== page.title && titleOf(page).includes(query.trim()) && !found.some((one) => one.page === page);
     const byTitle = pages.all().flatMap((page) => (matchesTranslation(page) ? [{ page, words: [] }] : []));
     const rows = [...found, ...byTitle].map(toRow);
     if (query.trim() !== '') return rows;
+
     const toSection = (key: string, own: readonly ListRow<FoundPage>[]) =>
       own.length === 0 ? [] : [{ cells: [translations.format(`docs.groups.${key}`)] }, ...own];
     const rowsOf = (group: string) => rows.filter(({ item }) => item.page.group === group);
@@ -55,6 +57,7 @@ export function Docs({ docs }: { docs: DocsOverlay }) {
     if (startsSearch) search.setQuery(key.text);
     return startsSearch;
   });
+
   const rows = useSearchRows(search.query, related);
   const isBlank = docs.isInTest && !chosen && search.query.trim() === '';
   const selected: FoundPage | undefined = isBlank ? undefined : (chosen ?? rows.find(({ item }) => item)?.item);
@@ -76,6 +79,7 @@ export function Docs({ docs }: { docs: DocsOverlay }) {
     ];
     return <PageReader key={reading.page.id} docs={docs} list={list} actions={actions} found={reading} />;
   }
+
   const open = { ...enterAction(() => read(selected), 'pages.open'), keys: ['enter', 'right'] };
   const hasPreview = selected && measureDocs(app, docs).listWidth > 0;
   return (

@@ -61,8 +61,10 @@ function showVerdict(context: RoundContext, panes: Panes, view: DrillView): void
     advance(context);
     return;
   }
+
   const name = formatDrillTitle(app.deps.translations, view);
   const goesOn = view.phase === 'finished' && !shell.pauseForReading(view);
+
   // Below the next goal, the verdict must not look like that goal's.
   const title = goesOn ? app.translate('drill.previousDrill', { title: name }) : name;
   const hasDiff = [view.result?.solution, view.result?.correction?.right].some((shown) =>
@@ -86,6 +88,7 @@ function showVerdict(context: RoundContext, panes: Panes, view: DrillView): void
       }));
     },
   });
+
   if (goesOn) advance(context);
 }
 
@@ -120,6 +123,7 @@ function listActions(context: RoundContext, panes: Panes, drill: DrillView): Act
   if (shell.isPaused && !drill.isWaiting && !app.session.drills.hasNext())
     return [enterAction(finish, 'drill.end'), back];
   if (shell.isPaused) return [enterAction(resume, drill.isWaiting ? 'start' : 'drill.next'), end, back];
+
   const run = (): void => {
     if (terminals.tabs.current.isBusy) app.showMessage(app.translate('drills.busy'));
     else runReportingErrors(app, () => showVerdict(context, panes, shell.giveUp()));
@@ -128,6 +132,7 @@ function listActions(context: RoundContext, panes: Panes, drill: DrillView): Act
     drill.phase === 'practicing'
       ? { name: 'drill.skip', key: 'skip' }
       : { name: drill.isSprint ? 'drill.giveUp' : 'drill.solution', key: 'solution' };
+
   // The solution that the user has to type can be opened again.
   const help: Action =
     drill.phase === 'practicing'
@@ -143,6 +148,7 @@ function listActions(context: RoundContext, panes: Panes, drill: DrillView): Act
           priority: 9,
           run: () => runReportingErrors(app, () => showHint(app, panes, app.session.drills.takeHint(), drill)),
         };
+
   // Giving up twice skips a drill.
   const skip = (): void => {
     if (!terminals.tabs.current.isBusy) runReportingErrors(app, () => shell.giveUp());
@@ -185,8 +191,10 @@ function Round({ context, initial }: { context: RoundContext; initial: { drill: 
   useLayoutEffect(() => {
     if (!shell.hasExited && !shell.isPaused) app.session.drills.startTimer();
   });
+
   const markdown = drill.isWaiting ? app.translate('drill.intro') : drill.goal;
   const lead = drill.isRepeat ? app.translate('drill.repeat') : '';
+
   // A round of one drill has the drill's title, which names the command.
   const title = round.name === drill.id && !drill.result ? '' : translateRoundTitle(round, app.deps.translations);
   return (
@@ -210,6 +218,7 @@ export function drillScreen(app: App): AppScreen {
   const { drills } = app.session;
   const shell = new DrillShell(drills, () => app.deps.openDrillShell());
   shell.pauseForStart();
+
   let isFinished = false;
   const finish = (): void => {
     if (isFinished) return;

@@ -123,6 +123,7 @@ export class EditState {
     const after = this.line.slice(this.x);
     const last = pieces.at(-1) as string;
     pieces[0] = before + pieces[0];
+
     const x = pieces.length === 1 ? this.x + text.length : last.length;
     pieces[pieces.length - 1] += after;
     this.change(

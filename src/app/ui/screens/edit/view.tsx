@@ -34,6 +34,7 @@ export function EditorScreen({ edit, title, reference, ...scope }: EditorScreenP
   const width = size.columns - 1 - (taskWidth && taskWidth + 2);
   const height = bodyHeight(size) - (notice ? 1 : 0);
   const { start = 0, end = 0 } = reference?.focus ?? {};
+
   // The title of the panel takes one row.
   const taskTop = Math.max(0, Math.min(start, end - (height - 1)));
   const top = useVisibleStart(edit.y, height);
@@ -41,6 +42,7 @@ export function EditorScreen({ edit, title, reference, ...scope }: EditorScreenP
   useLayoutEffect(() => {
     edit.pageHeight = height;
   }, [edit, height]);
+
   // A tab is shown as one space, so that the displayed cursor matches its position in the text.
   const lines = Array.from(
     { length: height },

@@ -9,6 +9,7 @@ import { confirmIfRunning } from './commands.ts';
 export function startExam(app: App, id: string, minutes: number, chosen: ExamOptions): void {
   const options = { ...chosen, drawnAt: app.upcoming.drawnAt };
   app.upcoming.select({ kind: 'exam', id, options });
+
   const open = app.session.current();
   const discardsWork = hasUnsavedWork(app, open);
   const question = discardsWork

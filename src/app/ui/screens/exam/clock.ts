@@ -111,9 +111,11 @@ export class ExamClock {
     if (!this.view) return;
     const passed = Math.min(...this.behind);
     if (passed === this.passed) return;
+
     this.passed = passed;
     this.refresh();
     if (this.view?.warning === undefined) return;
+
     this.warnedAt = this.app.deps.now();
     this.app.session.exam.warningSeen();
   }
@@ -144,6 +146,7 @@ export class ExamClock {
     const marks = '!'.repeat(this.behind.length);
     const left = [marks, app.translate('exam.clock.left', { time })].filter(Boolean).join(' ');
     if (this.view.state === 'paused') return app.translate('exam.clock.paused', { left });
+
     // While an editor is open, the notice is drawn over it.
     return this.notice && !app.isSuspended ? `${theme.warning(this.notice)}  ${left}` : left;
   }

@@ -23,10 +23,12 @@ export function finishExam(app: App, notice = ''): void {
   const steps = app.session.exam.finishing();
   const commands = describeCommands(app);
   const stopped = commands && app.translate('exam.stop.atEnd', { commands });
+
   // A question that is still open when time is up no longer applies.
   app.input.answer(false);
   app.closeWork();
   app.exam.stop();
+
   let progress: GradingProgress | undefined;
   const gradeNextTask = (): void => {
     const { done, value } = steps.next();

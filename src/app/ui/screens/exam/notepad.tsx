@@ -32,6 +32,7 @@ export function notepadScreen(app: App): AppScreen {
   let savedText = exam.notepad();
   const edit = new EditState(app.translate('exam.title.notes'), savedText, () => {});
   edit.press({ name: 'ctrl-end', text: '' });
+
   let waiting: NodeJS.Timeout | undefined;
   const save = (): void => {
     clearTimeout(waiting);

@@ -68,6 +68,7 @@ function ExamTasks() {
   const { tasks, current } = exam.running;
   const [selected, setSelected] = useState(current ?? 1);
   useUpcoming({ kind: 'examTask', n: selected });
+
   const typed = useRef({ digits: '', at: 0 });
   // A number selects its task. A digit typed quickly after another extends the number.
   useKeys(({ text }) => {
@@ -78,6 +79,7 @@ function ExamTasks() {
     typed.current = { digits: digits ?? '', at };
     if (digits) setSelected(Number(digits));
   });
+
   const { head, rows } = formatTaskTable(tasks, (task) => exam.timeOf(task), app.textStyle(app.size.columns - 4));
   const done = tasks.filter((task) => task.answered).length;
   const flagged = tasks.filter((task) => task.flagged).length;

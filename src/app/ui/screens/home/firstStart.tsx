@@ -106,6 +106,7 @@ function useQuestions({ initial, today }: FirstStartProps) {
     } else if (field === 'experience' && (key.name === 'left' || key.name === 'right'))
       changeLanguage(app, codes.at((current + (key.name === 'left' ? -1 : 1)) % codes.length));
   });
+
   const save = (): void => {
     const { experience, examDate, minutes } = answers;
     const isSoon = (parseDay(examDate) ?? Number.POSITIVE_INFINITY) - (parseDay(today) ?? 0) <= finalDays;

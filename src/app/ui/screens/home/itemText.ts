@@ -18,6 +18,7 @@ export function formatItemTitle(app: App, item: PlanItem): string {
   if (kind === 'exam') return formatExamTitle(translations, item);
   if (kind === 'page') return formatPageTitle(translations, item);
   if (kind === 'drill') return translateRoundTitle({ name: id, title }, translations);
+
   const tutorial = kind === 'tutorial' ? findTutorial(app, id) : undefined;
   return tutorial ? tutorialText(translations, tutorial, 'title') : formatTaskTitle(translations, item);
 }

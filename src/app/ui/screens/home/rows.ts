@@ -113,6 +113,7 @@ export function findOpenWork(app: App): HomeRow | undefined {
     const about = state === 'over' && { about: app.translate('home.examOver') };
     return { ...row('exam', title, right, () => continueExam(app, exam)), ...about };
   }
+
   if (!open || (canMoveOn(open) && !app.session.hasUnsavedWork())) return undefined;
   const task = formatTaskTitle(app.deps.translations, open.lab);
   const title = isFinalCheck(open) ? `${app.translate('drills.groups.final-check')}: ${task}` : task;
@@ -183,6 +184,7 @@ export function listSkillRows(app: App, snapshot: ProgressSnapshot, skill: strin
   const drillMinutes = Math.ceil(drills.reduce((sum, { par }) => sum + par, 0) / 60);
   const drillTitle = app.translate('map.drills', { count: drills.length });
   const test = step?.kind === 'test' ? step : undefined;
+
   // Drawing a test is slow, so it waits for Enter unless it is the next step.
   const startTest = (): void =>
     app.busy(app.translate('app.opening'), () => {

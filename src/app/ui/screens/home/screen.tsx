@@ -129,6 +129,7 @@ function findNextTest(plan: StudyPlan, tomorrow: HomeContent['tomorrow'], isBegi
 export function homeScreen(app: App): AppScreen {
   const { progress } = app.session;
   if (progress.isNewUser) return firstStartScreen(app);
+
   const plan = readToday(app);
   const snapshot = progress.snapshot();
   const tomorrow = plan.items.some(isToDo) ? undefined : plan.daysLeft === 0 ? [] : progress.tomorrow().items;

@@ -52,6 +52,7 @@ export function useSkillChoice(snapshot: ProgressSnapshot, skill: RatedSkill | u
     };
   }, [app, snapshot, skill]);
   if (!content) return undefined;
+
   const rows = expanded === skill ? content.all : content.short;
   const selected = rows.find((row) => row === chosen) ?? rows.find(({ isNext }) => isNext) ?? rows[0];
   return { skill: content.skill, detail: content.detail, rows, selected, select: setChosen };

@@ -28,6 +28,7 @@ function renderExample(snapshot: ProgressSnapshot, slip: RecurringSlip, index: n
   const { theme, translations, width } = style;
   const example = slip.examples[index];
   if (!example) return [];
+
   const { answer, points } = example;
   const { day, title } = snapshot.describeAnswer(answer);
   const name =

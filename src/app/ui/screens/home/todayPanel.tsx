@@ -177,6 +177,7 @@ export function TodayPanel({ day, isFocused, width, height }: TodayProps) {
   const listHeight = Math.min(visible, room);
   const exam = hasDayStrip(plan) ? undefined : plan.mockExams.find(({ date }) => date > plan.today);
   const date = exam && fitToWidth(formatMonthDay(exam.date, app.deps.translations), 10);
+
   // Without a blank row above it, the exam would look like an item of the list.
   const hasRoom = room - listHeight > 1;
   const nextExam = exam && hasRoom ? [date + formatExamTitle(app.deps.translations, exam).replace(/:.*/, '')] : [];
@@ -184,6 +185,7 @@ export function TodayPanel({ day, isFocused, width, height }: TodayProps) {
   const below =
     rows.length === 0 ? [app.translate('home.nothingPlanned')] : hasReasons && selected?.reason ? nextExam : about;
   const margin = room - listHeight > below.length ? 1 : 0;
+
   // Without a row for the sentence, the selected item gives its reason in the title line.
   const reason = !hasReasons && room === listHeight && isFocused ? selected?.reason : undefined;
   const title = app.translate(tomorrow ? 'home.tomorrow' : 'home.today');

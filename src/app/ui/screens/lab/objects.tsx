@@ -66,6 +66,7 @@ function ObjectRows({ lab, rows }: { lab: Pick<Lab, 'task' | 'namespace'> | unde
       app.deps.watchObjects({ names: task === undefined ? undefined : extractTaskNames(task), namespace }, setRoots),
     [app, task, namespace],
   );
+
   if (roots?.length) return <Lines lines={renderObjects(roots, rows, app.textStyle(width))} />;
   const empty = lab ? 'objects.none' : 'objects.noneOwn';
   return <Lines lines={wrapText(app.translate(roots ? empty : 'objects.unavailable'), width)} />;

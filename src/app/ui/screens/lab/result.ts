@@ -44,6 +44,7 @@ function describeOutcome(app: App, outcome: LabOutcome): { verdict: string; line
   );
   const isEvidence = isTest && app.session.progress.describeTest(lab.id).isEvidence;
   const caveat = isTest ? !isEvidence && 'seen' : kind === 'retry' ? 'retry' : helped && 'solution';
+
   // The target is for the whole task.
   const pace =
     kind === 'continuedRepair'

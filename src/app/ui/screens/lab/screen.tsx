@@ -310,8 +310,10 @@ function LabScreen({ initial, terminals, grader }: { initial: OpenLab; terminals
 export function labScreen(app: App): AppScreen {
   const { session } = app;
   session.taskShown();
+
   const { steps, ...open } = session.opened();
   if (steps) return scenarioScreen(app, { ...open, steps });
+
   const terminals = openTerminals(app);
   const attempt = session.reviews.findCurrent();
   const grader = new LiveGrader(app, open.lab, session.reviews.openTicks(open.lab), () => {

@@ -73,6 +73,7 @@ export function readSolution(app: App, title: string, find: () => WorkedSolution
       app.showMessage(app.translate('result.exam.noSolution'));
       return;
     }
+
     const alternatives = app.session.reviews.listAlternatives(solution.lab);
     let shown = 0;
     const reveal = (): void => {

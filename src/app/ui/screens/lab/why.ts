@@ -49,15 +49,18 @@ function renderChain(report: WhyReport, style: TextStyle): HelpPart[] {
     ],
   }));
   if (shownLinks !== undefined) return [...links, { lines: hang('none', translations.format('work.whyAgain')) }];
+
   const notes = { lines: renderWhyNotes(report, style), rank: optionalRank };
   if (!cause && report.diagnosis) return [...links, notes];
   if (!cause)
     return [...links, { lines: wrapText(plainText(printable(describeVerdict(report, style))), width) }, notes];
+
   const label = `    ${theme.quiet(translations.format('why.output.where'))} `;
   const where = wrapPaths(printable(formatWhere(cause.where, translations)), width - widthOf(label));
   const text = `${translations.format('why.output.cause')} ${formatSentence(cause.text, translations)}`;
   const lines = [...hang('cause', text, theme.strong), ...hangIndent(label, where)];
   if (cause.fix === undefined) return [...links, { lines }, notes];
+
   const fix = renderCommand(cause.fix, { ...style, width: width - 4 }, translations.format('why.output.fix'));
   return [...links, { command: cause.fix, lines: [...lines, ...fix.map((row) => `    ${row}`)] }, notes];
 }

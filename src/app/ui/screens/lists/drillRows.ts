@@ -67,10 +67,12 @@ export function listRows(state: DrillListState, style: TextStyle): DrillListRow[
   const groups = Object.keys(drillGroups).flatMap((group): DrillListRow[] => {
     const own = matches.filter((offer) => offer.group === group);
     if (own.length === 0) return [];
+
     const title = style.translations.format(`drills.groups.${group}`);
     const isOpen = query !== '' || openGroups.includes(group);
     const drills = isOpen ? own.map((offer) => drillRow(offer, style)) : [];
     if (query !== '') return [{ cells: [title] }, ...drills];
+
     const cells = [`${isOpen ? '▾' : '▸'} ${title}`, formatGroupProgress(own, style)];
     return [{ cells, isSpanning: true, item: group }, ...drills];
   });

@@ -70,6 +70,7 @@ function Drills({ offers, lastRound, sprintRecord }: DrillsProps) {
   const items = rows.flatMap(({ item }) => item ?? []);
   const selected = items.find((item) => item === chosen) ?? items[0];
   useUpcoming(selected === undefined ? undefined : { kind: 'round', name: selected, drawnAt: app.upcoming.drawnAt });
+
   const expand = (): void => setOpenGroups([...openGroups, groupOf(selected)]);
   const collapse = (): void => {
     setOpenGroups(openGroups.filter((group) => group !== groupOf(selected)));

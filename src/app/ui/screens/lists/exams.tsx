@@ -59,8 +59,10 @@ function describeItem(app: App, item: Item): string {
   if (item === 'draw') return app.translate('exam.list.about.custom');
   if (item === 'test') return app.translate('exam.list.about.test');
   if ('score' in item) return app.translate('exam.list.about.report');
+
   const { id, tasks, there = 0, unseen } = item;
   if (id === hardExam.id) return app.translate('exam.list.about.hard', { tasks: hardExam.tasks });
+
   const seenKind = tasks === there ? 'fixed' : 'replaced';
   const name = tasks === undefined ? id : unseen ? 'unseen' : seenKind;
   const about = app.translate(`exam.list.about.${name}`, { tasks: tasks ?? 0, count: (tasks ?? 0) - there });

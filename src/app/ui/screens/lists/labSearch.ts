@@ -52,6 +52,7 @@ export function useLabSearch(labs: readonly LabSummary[], allFamilies: readonly 
   const incidentTitle = useApp().translate('labs.incident');
   const [choices, setChoices] = useState<Omit<LabFilter, 'query'>>({});
   const [chosenId, select] = useState(initialId);
+
   // Typing selects the first match, since the earlier selection may match a partly typed word only by chance.
   const text = useSearch((query) => select(query === '' ? selectedId : undefined));
   const filter = useMemo(() => ({ ...choices, query: text.query }), [choices, text.query]);

@@ -76,8 +76,10 @@ function Labs({ initial }: { initial: ReturnType<typeof readLabs> }) {
   useKeys(({ name }) => {
     if (name === 'left' || name === 'right') search.cycleDifficulty(name === 'left' ? -1 : 1);
   });
+
   const { selected, matches } = search;
   useUpcoming(selected && selected.state !== 'open' ? { kind: 'lab', id: selected.lab.id } : undefined);
+
   const solved = labs.filter(({ record }) => record?.best === 100).length;
   const generated = families.reduce((sum, family) => sum + family.solved, 0);
   const note = search.isFiltered

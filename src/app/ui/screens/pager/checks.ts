@@ -33,6 +33,7 @@ export function listShownResults(
   });
   const [first] = counted;
   if (!first) return shown;
+
   const title = translations.format('check.concealed', { count: counted.length });
   const weight = counted.reduce((sum, result) => sum + result.weight, 0);
   const { id, kind } = first;

@@ -123,10 +123,12 @@ interface CommandsPanelProps {
 export function CommandsPanel({ review, selected, onSelect, weight, height }: CommandsPanelProps) {
   const app = useApp();
   if (height <= panelRows) return null;
+
   const style = app.textStyle(app.size.columns - 2);
   const { rows, axis } = listRows(app, review, weight, style);
   const room = height - panelRows;
   const notes = renderNotes(review, selected, { ...style, width: style.width - 2 }).slice(0, Math.floor(room / 2));
+
   // With a selection, rows are kept free for its notes, so that the list does not move.
   const spare = room - (selected ? Math.min(4, Math.floor(room / 2)) : notes.length);
   const hasAxis = spare > Math.min(3, rows.length);

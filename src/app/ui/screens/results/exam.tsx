@@ -230,6 +230,7 @@ function ExamResult({ initial, readMistakes, onShown, back, notice }: ExamResult
   const app = useApp();
   const { report, changes, onDispute } = useReport(initial);
   const { tasks, n, select, isAtEnd } = useRepairs(report);
+
   // A withdrawn task is no longer the first to repair, but stays selected.
   const dispute = (): void => {
     select(n);
@@ -252,6 +253,7 @@ function ExamResult({ initial, readMistakes, onShown, back, notice }: ExamResult
   const caveat = isHardExam(report) ? wrapText(app.translate('report.hard'), app.size.columns - 4) : [];
   const summary = [...renderSummary(app, summarize(app, report, changes)), ...caveat, ...slipNotes, ...noticeLines];
   const room = bodyHeight(app.size) - summary.length;
+
   // The list keeps its height while the selection moves, and gives way only to a repair.
   const detailRows = help && !help.series?.action ? panelRows + joinParts(help.render(style)).length : 0;
   const listHeight = Math.max(

@@ -35,6 +35,7 @@ function FinalCheckResult({ report, planned, actions }: FinalCheckResultProps) {
   const app = useApp();
   const next = useNextPanel(planned, false);
   useUpcoming({ kind: 'round', name: finalCheckItem.id, drawnAt: app.upcoming.drawnAt });
+
   const { outcome, score, open, recent } = report;
   const narrow = app.textStyle(app.size.columns - 4);
   const style = app.textStyle(app.size.columns - 2);
@@ -42,6 +43,7 @@ function FinalCheckResult({ report, planned, actions }: FinalCheckResultProps) {
   const verdict = `${mark} ${app.theme.strong(formatOutcome(report, style))}`;
   const tally = recent.of > 1 ? app.translate('finalCheck.recent', recent) : '';
   const summary = ['', alignLeftRight(verdict, tally, narrow.width), ...renderPlantedMistake(report, narrow)];
+
   // The checks explain lost points that the verification does not show.
   const needsChecks = !score.passed && ((outcome === 'broken' && !report.wasRight) || !report.difference);
   const checks = needsChecks ? [...renderBriefScore(score, open.lab.task, style), ''] : [];
@@ -87,6 +89,7 @@ export function submitFinalCheck(app: App, revealSolution: () => void): LabScore
     parent: app.screen,
     view: () => <FinalCheckResult report={report} planned={planned} actions={actions} />,
   });
+
   // A second Enter was meant for the question or the prompt.
   app.terminalLeft();
   return report.score;

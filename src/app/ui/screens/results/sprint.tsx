@@ -13,6 +13,7 @@ import { listPlanRows, type NextRow, useNextPanel } from './next.tsx';
 function SprintResult({ round, sprint, planned }: { round: DrillRound; sprint: SprintScore; planned: NextRow[] }) {
   const app = useApp();
   useUpcoming({ kind: 'round', name: round.name, drawnAt: app.upcoming.drawnAt });
+
   const next = useNextPanel(planned, false);
   const again = (): void => startDrills(app, round.name);
   const retry: Action = { name: 'drill.retry', keys: ['tab'], priority: 8, run: () => startDrills(app, round) };

@@ -113,9 +113,11 @@ function TaskResult({ content, review }: { content: TaskResultContent; review: A
   const shown = listShownResults({ ...content.checked, results }, style.translations);
   const hint = help?.render(style) ?? [];
   const { parts: checks, hasItems, ...heading } = describeGrading(app, content, shown, help !== undefined);
+
   // The focused commands replace the checks and Next.
   const room = bodyHeight(app.size) - summary.length - (selected ? 0 : next.height);
   const hintRows = Math.min(measureParts(hint), selected ? Math.floor(room / 3) : room);
+
   // The task's items leave the commands one row.
   const maxCommandRows = hasItems ? Math.max(panelRows + 1, room - hintRows - measureParts(checks)) : room;
   const [checkRows = 0, commandRows = 0] = selected

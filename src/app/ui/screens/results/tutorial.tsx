@@ -71,6 +71,7 @@ function listNextRows(app: App, tutorial: Tutorial): NextRow[] {
       run,
     });
   }
+
   return rows.filter((row, i) => rows.findIndex(({ kind, title }) => kind === row.kind && title === row.title) === i);
 }
 

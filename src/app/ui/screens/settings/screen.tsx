@@ -80,6 +80,7 @@ function SettingsForm({ initial, today, first, onClose }: FormProps) {
     } else if (name === 'left' || name === 'right' || key.text === ' ')
       setValues(cycleOption(app, values, field, name === 'left' ? -1 : 1));
   });
+
   const save = (): void => {
     saveSettings(app, values);
     onClose(true);

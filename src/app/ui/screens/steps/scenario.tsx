@@ -50,8 +50,10 @@ function advance(app: App): { passed: boolean; lines: string[] } {
   const { session, size } = app;
   const before = session.opened();
   if (before.steps?.isFinished) return { passed: true, lines: [] };
+
   const firstSetup = session.leaveIntro();
   if (firstSetup) return { passed: true, lines: formatSetup(app, firstSetup) };
+
   const score = session.check();
   const lines = score.results.length > 0 ? renderStepScore(score, before, app.textStyle(size.columns)) : [];
   return { passed: session.opened().steps?.page !== before.steps?.page, lines };
@@ -207,6 +209,7 @@ function Scenario({ initial, terminals, isNew }: { initial: OpenScenario; termin
     if (!isPrinted) print(terminals, formatSetup(app, steps.setup));
     if (steps.setup.problems.length > 0) app.showMessage(app.translate('steps.setupFailed'));
   });
+
   const previous: Action = { name: 'steps.previous', key: 'previous', priority: 5, run: view(viewed - 1) };
   return (
     <WorkScreen

@@ -58,6 +58,7 @@ function useScene({ id, live }: ShownStep['step']): Scene | undefined {
           serial: lastRequest?.serial,
           ranking,
         };
+
       const { revision, serial } = opened.current;
       const later = steps.filter((step) => step.revision > revision);
       if (live === 'components') setScene({ id, activity: summarizeActivity(cluster, later, translations) });
@@ -93,6 +94,7 @@ function renderRanking({ ranking }: Scene, { theme, translations }: TextStyle): 
     const start = `${mark} ${theme.strong(fitToWidth(printable(node), Math.max(...nodes.map(widthOf))))}   `;
     if (reason) return start + translations.format('live.filtered', { reason: printable(reason) });
     if (score === undefined) return start + translations.format('live.onlyNode');
+
     const bar = renderBar(
       score / Math.max(1, ...scores.values()),
       24,
@@ -126,6 +128,7 @@ export function useStepPicture(
   const app = useApp();
   const scene = useScene(step);
   if (!scene) return { panes };
+
   const style = app.textStyle(Math.min(118, app.size.columns - 2));
   const text = joinTask(task.render(style)).filter(Boolean).length;
   const rows = bodyHeight(app.size);
@@ -137,7 +140,9 @@ export function useStepPicture(
   const most = panes.share === undefined ? rows - 5 - minTerminalRows - text : usual;
   const picture = choosePicture(scene, usual, style) ?? choosePicture(scene, most, style);
   if (!picture) return { panes };
+
   const live = { ...picture, isFullSize: step.live === 'scores' || step.live === 'logs' };
   if (live.rows <= usual || panes.help || panes.page) return { live, panes };
+
   return { live, panes: { ...panes, share: Math.ceil((100 * (text + live.rows + 2)) / (rows - 3)) } };
 }

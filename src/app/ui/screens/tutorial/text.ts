@@ -55,6 +55,7 @@ function describeProblem(translations: Translations, shown: ShownStep): string {
     return translations.format(remoteHost ? 'tutorial.away' : 'tutorial.connect', {
       host: remoteHost ?? step.host ?? '',
     });
+
   if (status.kind !== 'waiting' && shown.failure?.cause) return escapeText(shown.failure.cause);
   if (status.kind === 'broken' && status.subject)
     return translations.format('tutorial.broken', { name: status.subject.name });
@@ -62,6 +63,7 @@ function describeProblem(translations: Translations, shown: ShownStep): string {
   if (status.kind !== 'incomplete' && status.kind !== 'waiting') return '';
   if (status.kind === 'incomplete' && status.hasFailed) return translations.format('tutorial.failed');
   if (!unmet) return translations.format('tutorial.unexpectedOutput');
+
   const name = unmet.expectation;
   const what = translateOr(translations, tutorial, `expectations.${name}`, tutorial.expectations?.[name] ?? name);
   return translations.format(status.kind === 'waiting' ? 'tutorial.waiting' : 'tutorial.missing', { what });
@@ -124,6 +126,7 @@ function renderPrediction(shown: ShownStep, style: TextStyle): readonly string[]
   const { step, answer, done } = shown;
   const { theme, width, translations } = style;
   if (!step.prediction) return [];
+
   const { choices, correct, ...prediction } = translatePrediction(shown, translations);
   const question = wrapText(prediction.question, width).map(theme.strong);
   if (isAsking(shown)) {
@@ -131,8 +134,10 @@ function renderPrediction(shown: ShownStep, style: TextStyle): readonly string[]
     const row = ['    ', ' '].map((gap) => items.join(gap)).find((line) => widthOf(line) <= width);
     return [...question, ...(row ? [row] : items)];
   }
+
   const choice = typeof answer === 'number' ? choices[answer] : undefined;
   if (!choice) return [];
+
   const chosen = translations.format('live.chosen', { choice: choice.text });
   // The feedback can refer to the user's choice, so it follows that directly.
   const verdict = done && choice.feedback ? `${chosen} ${choice.feedback} ${correct}` : chosen;

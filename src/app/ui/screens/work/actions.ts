@@ -69,6 +69,7 @@ export function insertActions(
     const inserted = stepIndex(panes.inserted, step, names.length);
     const name = names[inserted];
     if (name === undefined) return;
+
     const hasName = (line: string): boolean => stripStyles(line).includes(name);
     const line = layout.task.lines.some(hasName) ? -1 : layout.task.all.findIndex(hasName);
     panes.change({ inserted, ...(line >= 0 && { taskFirst: line }) });

@@ -35,18 +35,21 @@ export const countCompactRows = ({ lead, context, body }: TaskLines): number =>
 export function fitTask(task: TaskLines, height: number): { lines: string[]; cutAt?: number; hidden: number } {
   const whole = joinTask(task);
   if (whole.length <= height) return { lines: whole, hidden: 0 };
+
   const { lead, links = [] } = task;
   const context = withoutBlanks(task.context);
   const body = withoutBlanks(task.body);
   const spare = height - lead.length - body.length;
   const extra = spare - context.length - links.length;
   if (extra >= 0) return { lines: [...lead, ...context, ...(extra > 0 ? [''] : []), ...body, ...links], hidden: 0 };
+
   // The empty row is for the key that shows the links.
   if (spare > context.length) return { lines: [...lead, ...context, ...body, ''], hidden: links.length };
   if (spare > 0) {
     const start = [...lead, ...cutAtSentence(context, spare)];
     return { lines: [...start, ...body], cutAt: start.length - 1, hidden: 0 };
   }
+
   const lines = cutAtSentence([...lead, ...body], height);
   return { lines, hidden: lead.length + context.length + body.length + links.length - lines.length };
 }

@@ -50,11 +50,13 @@ export function stackRows({
     const needed = isTaskWhole ? 0 : canBorrow ? Math.min(kept, usedRows) : kept;
     return { task: Math.min(task.all, shared - Math.max(terminalRows.min, needed)), panel: 0 };
   }
+
   const lacking = requirement > 0 && share === undefined ? requirement + panel.essential - (shared - kept - 2) : 0;
   const room = shared - kept - 2 + clamp(lacking, 0, kept - terminalRows.withHelp);
   const leftByPanel = Math.max(room - panel.essential, Math.min(requirement, Math.floor(room / 3)));
   const taskRows = Math.min(task.all, Math.max(task.essential, room - panel.all), leftByPanel);
   if (taskRows < clamp(requirement || task.all, 1, 2)) return { task: 0, panel: Math.min(panel.all, room + 1) };
+
   return { task: taskRows, panel: Math.min(panel.all, room - taskRows) };
 }
 

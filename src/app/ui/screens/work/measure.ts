@@ -160,6 +160,7 @@ export function measureWork(
   const { panes, live } = content;
   const { hasBoxes, textWidth } = measureWidth(app, content, hasDocsFocus);
   const chosen = hasDocsFocus ? undefined : choosePanel(app, content, hasBoxes);
+
   // The name that was inserted last is highlighted.
   const names = parts.some(({ command }) => command) ? [] : extractTaskNames(content.task.markdown);
   const marked = names[panes.inserted ?? -1];
@@ -177,6 +178,7 @@ export function measureWork(
     share: hasDocsFocus ? 25 : panes.share,
   };
   const divided = hasBoxes ? divideBoxes(demand, boxInset.rows + 1) : stackRows(demand);
+
   // A picture is never cut, and the menu takes the rows that it needs from the terminal.
   const panel =
     chosen === 'live' && !hasBoxes && (divided.panel < (live?.rows ?? 0) || divided.task === 0) ? undefined : chosen;

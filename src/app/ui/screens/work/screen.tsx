@@ -55,6 +55,7 @@ function useDelayedEnter({ deps }: App, { actions, isPaused, terminals }: WorkSc
     const timer = setTimeout(() => setReady(offer), offer ? delay : 0);
     return () => clearTimeout(timer);
   }, [offer, delay]);
+
   if (!isBusy && (!offer || offer === ready)) return actions;
   // The footer names its function key until then.
   return actions.map((action) => (action === next ? { ...action, keys: [] } : action));
@@ -148,6 +149,7 @@ export function WorkScreen(props: WorkScreenProps) {
   const usedRows = useTerminalValue(terminal, () => countUsedRows(app, terminal));
   const layout = measureWork(app, props, usedRows, parts);
   useTerminalHandlers(app, props);
+
   const hasNext = props.actions.some(({ keys }) => keys?.includes('enter'));
   const own = useDelayedEnter(app, props).map((action) => nameNextHelp(action, panes));
   const claims = ({ name }: KeyPress): boolean => {
@@ -163,8 +165,10 @@ export function WorkScreen(props: WorkScreenProps) {
     else if (!isPaused || /^shift-(page)?(up|down)$/.test(key.name)) terminal.press(key);
     return rendersItself;
   });
+
   const hasOwnInsert = isPaused || props.actions.some(({ key }) => key === 'insert');
   const docsPriority = panes.help?.passage ? 10 : 4;
+
   // The menu names the ways to get help first, then the panes, and then the ways to leave.
   const isLeaving = ({ key }: Action): boolean => key === 'restart' || key === 'finish' || key === 'back';
   const actions: Action[] = [

@@ -150,6 +150,7 @@ function UpperPanel({ layout, panes, live }: WorkBodyProps) {
         {live?.view(content.rows)}
       </Panel>
     );
+
   const help = panel === 'help' ? panes.help : undefined;
   const note = joinNotes(
     content.next === undefined

@@ -55,6 +55,7 @@ const characterClasses: Readonly<Record<string, string>> = {
 function derivePassword(counter: number, kind: string, password: string, user: string, site: string): string {
   const forms = getOwn(passwordTemplates, kind);
   if (!forms) return `cannot find password template ${kind}`;
+
   const sized = (text: string): Buffer => {
     const size = Buffer.alloc(4);
     size.writeUInt32BE(text.length);
@@ -63,6 +64,7 @@ function derivePassword(counter: number, kind: string, password: string, user: s
   const key = scryptSync(password, sized(user), 64, { N: 32_768, r: 8, p: 2, maxmem: 128 * 1024 * 1024 });
   const count = Buffer.alloc(4);
   count.writeUInt32BE(counter);
+
   const seed = createHmac('sha256', key).update(sized(site)).update(count).digest();
   const form = forms[seed.readUInt8(0) % forms.length] as string;
   return [...form]

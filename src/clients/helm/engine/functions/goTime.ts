@@ -119,11 +119,13 @@ export function parseGoTimeLayout(layout: string, text: string, zone: string): G
     kinds.push(part);
     end = index + part.length;
   }
+
   const found = new RegExp(`^${form}${escapeRegExp(layout.slice(end))}$`).exec(text);
   if (!found)
     throw new Error(
       `parsing time ${JSON.stringify(text)} as ${JSON.stringify(layout)}: cannot parse ${JSON.stringify(text)} as ${JSON.stringify(layout.match(layoutTokens)?.[0] ?? layout)}`,
     );
+
   const valuesByToken = new Map(kinds.map((kind, i) => [kind, found[i + 1] as string]));
   const numberOf = (fallback: number, ...names: readonly string[]): number =>
     Number(names.map((name) => valuesByToken.get(name)).find((value) => value !== undefined) ?? fallback);
@@ -137,6 +139,7 @@ export function parseGoTimeLayout(layout: string, text: string, zone: string): G
   const at = new Date(0);
   at.setUTCFullYear(year, named >= 0 ? named : numberOf(1, '01', '1') - 1, numberOf(1, '02', '2', '_2'));
   at.setUTCHours(half ? (hour % 12) + (half === 'PM' ? 12 : 0) : hour, numberOf(0, '04', '4'), numberOf(0, '05', '5'));
+
   const rest = kinds.findIndex((kind) => /^[.,]/.test(kind));
   const thousandths = rest < 0 ? 0 : Math.trunc(Number(`0.${found[rest + 1]?.slice(1) || 0}`) * 1000);
   const offset = kinds.findIndex((kind) => /^(Z|-)0/.test(kind));

@@ -53,8 +53,10 @@ function parseParentReference(call: KubectlCall, reference: string): { mapping: 
   const refuse = (reason: string): CommandError =>
     new CommandError(`invalid parent reference ${goQuote(reference)}: ${reason}`);
   if (name === '') throw refuse('name cannot be blank');
+
   const mapping = call.factory.mapper().find(resource, { kinds: false });
   if (mapping) return { mapping, name };
+
   const dot = resource.indexOf('.');
   throw refuse(
     `no matches for ${dot < 0 ? '' : resource.slice(dot + 1)}/, Resource=${dot < 0 ? resource : resource.slice(0, dot)}`,

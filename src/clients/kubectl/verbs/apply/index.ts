@@ -31,6 +31,7 @@ function applySetOf(call: KubectlCall): ApplySet | undefined {
 function validateFlags(call: KubectlCall): ApplySet | undefined {
   const { flags, args } = call;
   if (args.length > 0) throw usageError(call, `Unexpected args: [${args.join(' ')}]`);
+
   fieldValidation(flags.string('validate'));
   const serverSide = flags.bool('server-side');
   const dryRun = getDryRunStrategy(call);
@@ -41,16 +42,20 @@ function validateFlags(call: KubectlCall): ApplySet | undefined {
   if (flags.bool('force') && serverSide) throw new CommandError('--force cannot be used with --server-side');
   if (dryRun === 'server' && flags.bool('force'))
     throw new CommandError('--dry-run=server cannot be used with --force');
+
   checkCascadeFlag(call);
   requireFiles(fileOptionsOf(call));
+
   const applySet = applySetOf(call);
   if (flags.bool('all') && flags.string('selector'))
     throw new CommandError('cannot set --all and --selector at the same time');
   if (applySet && !flags.bool('prune')) throw new CommandError('--applyset requires --prune');
+
   applySet?.validate();
   if (flags.bool('prune')) checkPrune(call, applySet !== undefined);
   if (flags.string('subresource') !== '' && !serverSide)
     throw new CommandError('--subresource can only be specified for --server-side');
+
   return applySet;
 }
 
@@ -97,13 +102,16 @@ function* applyOne(call: KubectlCall, given: ResourceInfo): Program<ApplyResult>
   if (!info.name && metadata?.generateName)
     throw new CommandError(`from ${metadata.generateName}: cannot use generate name with apply`);
   if (call.flags.bool('server-side')) return { object: applyServerSide(call, info), operation: 'serverside-applied' };
+
   const current = fetchLiveObject(call, info);
   if (!current) return { object: create(call, info), operation: 'created' };
+
   if (current.metadata.annotations?.[lastAppliedAnnotation] === undefined && getDryRunStrategy(call) !== 'client') {
     call.printError(
       `Warning: resource ${info.mapping.resource}/${info.name} is missing the ${lastAppliedAnnotation} annotation which is required by kubectl apply. kubectl apply should only be used on resources created declaratively by either kubectl create --save-config or kubectl apply. The missing annotation will be patched automatically.`,
     );
   }
+
   const { object, unchanged } = yield* patchToMatch(call, info, current);
   if (!unchanged && object.metadata.deletionTimestamp)
     call.printError(`Warning: Detected changes to resource ${info.name} which is currently being deleted.`);
@@ -139,6 +147,7 @@ export const apply: KubectlVerb = {
     const output = flags.string('output');
     const atEnd = output !== '' && output !== 'name';
     operationPrinter(call, 'created');
+
     // All files are read before anything is applied, so a kind defined in one file is not yet available to the others.
     const found = yield* buildResources(call, {
       files: fileOptionsOf(call),
@@ -149,8 +158,10 @@ export const apply: KubectlVerb = {
     const { infos, error } = found.gather();
     const errors: Error[] = error ? [error] : [];
     if (infos.length === 0 && !error) throw new CommandError('no objects passed to apply');
+
     const given = applySet ? infos.map((info) => ({ ...info, object: applySet.labelled(info.object) })) : infos;
     applySet?.begin(infos);
+
     const objects: Json[] = [];
     for (const info of given) {
       try {
@@ -161,8 +172,10 @@ export const apply: KubectlVerb = {
         errors.push(toError(failure));
       }
     }
+
     const failed = aggregateErrors(errors);
     if (failed) throw failed;
+
     if (atEnd) printAll(call, objects);
     const uids = new Set(objects.map((object) => object.metadata.uid));
     if (applySet) applySet.prune(uids);

@@ -28,6 +28,7 @@ export const viewLastApplied: KubectlVerb = {
       const last = lastAppliedOf(info.object);
       if (last !== undefined) found.push(last);
     });
+
     if (found.length > 0 && !formats.includes(output))
       throw usageError(call, `Unexpected -o output mode: ${output}, the flag 'output' must be one of yaml|json`);
     for (const last of found)

@@ -50,6 +50,7 @@ export function applyServerSide(call: KubectlCall, info: ResourceInfo): Json {
     if (isReason(error, 'Conflict')) throw new CommandError(`${errorMessage(error)}\n${hint}`);
     throw error;
   }
+
   let step: keyof typeof warnings = 'keep';
   try {
     object = keepLastApplied(call, info, object, applier);
@@ -66,6 +67,7 @@ export function applyServerSide(call: KubectlCall, info: ResourceInfo): Json {
       `Warning: ${warnings[step]}. This is non-fatal and will be retried next time you apply. Error: ${errorMessage(error)}`,
     );
   }
+
   if (object.metadata.deletionTimestamp)
     call.printError(`Warning: Detected changes to resource ${info.name} which is currently being deleted.`);
   return object;

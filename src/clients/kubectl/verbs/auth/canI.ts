@@ -94,6 +94,7 @@ function specOf(call: KubectlCall): Json {
 function checkAccess(call: KubectlCall): number {
   const spec = specOf(call);
   if (call.flags.bool('no-headers')) throw new CommandError('--no-headers cannot be set without --list specified');
+
   const body = { kind: 'SelfSubjectAccessReview', apiVersion: 'authorization.k8s.io/v1', metadata: {}, spec };
   const { status } = call.factory.request('POST', '/apis/authorization.k8s.io/v1/selfsubjectaccessreviews', { body });
   const quiet = call.flags.bool('quiet');
@@ -101,6 +102,7 @@ function checkAccess(call: KubectlCall): number {
     if (!quiet) call.print('yes');
     return 0;
   }
+
   const reasons = [status.reason, status.evaluationError].filter(Boolean).map((text) => ` - ${text}`);
   if (!quiet) call.print(`no${reasons.join('')}`);
   throw exitError(1);
@@ -128,12 +130,14 @@ function listAll(call: KubectlCall): number {
   const { status } = factory.request('POST', '/apis/authorization.k8s.io/v1/selfsubjectrulesreviews', { body });
   const rules = compactRules([...status.resourceRules, ...status.nonResourceRules].flatMap(breakdownRule));
   rules.sort((a, b) => compareText(formatPolicyRule(a), formatPolicyRule(b)));
+
   const writer = columnWriter(call.environment.stdout);
   if (!flags.bool('no-headers')) writer.write('Resources\tNon-Resource URLs\tResource Names\tVerbs\n');
   for (const rule of rules)
     writer.write(
       `${resourceName(rule)}\t${bracketed(rule.nonResourceURLs)}\t${bracketed(rule.resourceNames)}\t${bracketed(rule.verbs)}\n`,
     );
+
   writer.flush();
   return 0;
 }

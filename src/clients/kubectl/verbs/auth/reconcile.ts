@@ -48,11 +48,13 @@ function bindingChange(call: KubectlCall, desired: Json, current: Json | undefin
   const extra = call.flags.bool('remove-extra-subjects') ? without(before, after) : [];
   const object = deepCopy(current ?? desired);
   if (current) object.subjects = [...without(before, extra), ...missing];
+
   const report: Change['report'] = [
     ['missing subjects added:', missing.map(subjectText)],
     ['extra subjects removed:', extra.map(subjectText)],
   ];
   if (!current || deepEqual(current.roleRef, desired.roleRef)) return { object, report };
+
   return { object: desired, report: [], recreate: true };
 }
 
@@ -64,9 +66,11 @@ function reconcileOne(call: KubectlCall, info: ResourceInfo, printer: ResourcePr
   const desired = typedInfo(info, clientReleaseOf(call.environment)).object;
   // Non-RBAC objects are skipped.
   if (info.mapping.group !== 'rbac.authorization.k8s.io') return;
+
   const { code, body } = call.factory.response('GET', pathOfInfo(info));
   const current = code === 404 ? undefined : body;
   if (code >= 400 && code !== 404) throw new ApiError(body);
+
   const { object, report, recreate } = changeOf(call, desired, current);
   const changes = report.filter(([, lines]) => lines.length > 0);
   const update = changes.length > 0 ? 'update' : '';
@@ -75,6 +79,7 @@ function reconcileOne(call: KubectlCall, info: ResourceInfo, printer: ResourcePr
     operation && getDryRunStrategy(call) === 'none' ? send(call, info, operation, object) : object,
     call.environment.stdout,
   );
+
   printChanges(call, operation, changes);
 }
 

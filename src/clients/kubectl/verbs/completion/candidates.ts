@@ -121,6 +121,7 @@ function flagNames(prefix: ParsedPrefix, current: string): CompletionCandidates 
     current,
   );
   if (selected.length > 0) return { words: selected, directive: completionDirectives.noFiles };
+
   const help = found.flags.byName.get('help') as FlagDefinition;
   const own = [...found.flags.own, help]
     .filter(({ hidden, name }) => !hidden || name === 'help')
@@ -154,6 +155,7 @@ function nouns(call: KubectlCall, prefix: ParsedPrefix, current: string): Comple
   );
   if (found.command.command === 'help') return helpTopics(parsed.args, current);
   if (found.command === rootCommand && parsed.args.length > 0) return files;
+
   const named = completeArguments(callFor(call, parsed), found.command.command, parsed.args, current);
   return {
     words: [...commands, ...flags, ...named.words],

@@ -84,6 +84,7 @@ function changeExec({ flags }: KubectlCall, value: Record<string, Json>): void {
   if (flags.changed('exec-command'))
     value.exec = { ...value.exec, command: flags.string('exec-command'), args: null, env: null };
   if (!value.exec) return;
+
   const exec = { ...value.exec };
   if (flags.changed('exec-api-version')) exec.apiVersion = flags.string('exec-api-version');
   if (flags.changed('exec-arg')) exec.args = [...flags.list('exec-arg')];
@@ -92,11 +93,13 @@ function changeExec({ flags }: KubectlCall, value: Record<string, Json>): void {
     if (!['IfAvailable', 'Never', 'Always'].includes(exec.interactiveMode))
       throw new CommandError('invalid interactive mode type, can be only IfAvailable, Never, Always');
   }
+
   if (flags.changed('exec-provide-cluster-info')) exec.provideClusterInfo = flags.bool('exec-provide-cluster-info');
   if (flags.changed('exec-env')) {
     const old = (exec.env ?? []).map((each: Json) => [each.name, each.value]);
     exec.env = [...changedPairs(old, flags.list('exec-env'))].map(([name, text]) => ({ name, value: text }));
   }
+
   value.exec = exec;
 }
 

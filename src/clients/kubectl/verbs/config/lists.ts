@@ -40,6 +40,7 @@ function listContexts(call: KubectlCall): number {
     throw new CommandError(
       `--output ${output} is not available in kubectl config get-contexts; resetting to default output format`,
     );
+
   const config = startingConfig(call);
   const requested = call.args.length > 0 ? call.args : [...config.contexts.keys()];
   const missing = requested.filter((name) => !config.contexts.has(name));
@@ -48,8 +49,10 @@ function listContexts(call: KubectlCall): number {
   call.environment.stdout(
     alignColumns(header + names.map((name) => contextRow(config, name, output === 'name')).join('')),
   );
+
   const error = aggregateErrors(missing.map((name) => new CommandError(`context ${name} not found`)));
   if (error) throw error;
+
   return 0;
 }
 

@@ -62,8 +62,10 @@ function keepOnly(
 function minify(config: KubeconfigModel): void {
   const name = config.currentContext;
   if (name === '') throw new CommandError('current-context must exist in order to minify');
+
   const context = config.contexts.get(name);
   if (!context) throw new CommandError(`cannot locate context ${name}`);
+
   config.contexts = new Map([[name, context]]);
   const { cluster, user } = context.value;
   config.clusters = keepOnly('cluster', config.clusters, cluster);
@@ -80,11 +82,13 @@ function load(call: KubectlCall): KubeconfigModel {
 function viewConfig(call: KubectlCall): number {
   const { args, flags } = call;
   if (args.length > 0) throw new CommandError(`unexpected arguments: [${args.join(' ')}]`);
+
   const config = structuredClone(load(call));
   if (flags.bool('minify')) {
     config.currentContext = flags.string('context') || config.currentContext;
     minify(config);
   }
+
   if (flags.bool('flatten')) flatten(call, config);
   else if (!flags.bool('raw')) shorten(config);
   const object: Json = encodeKubeconfig(config);

@@ -99,6 +99,7 @@ export const secretDockerRegistry: KubectlVerb = defineCreateSubcommand({
     const data: KeyValueData = new Map();
     addFileSources(call, data, { kind: 'Secret', name }, '.dockerconfigjson');
     if (data.size > 0) return secretOf(call, name, type, data);
+
     const username = flags.string('docker-username');
     const password = flags.string('docker-password');
     const email = flags.string('docker-email');

@@ -44,6 +44,7 @@ export const create: KubectlVerb = {
     validateFlags(call);
     const raw = call.flags.string('raw');
     if (raw) return yield* sendRaw(call, 'POST', raw, call.flags.list('filename')[0]);
+
     if (call.flags.bool('edit')) checkEditFormat(call);
     const printer = operationPrinter(call, 'created');
     const result = yield* buildResources(call, {
@@ -53,12 +54,14 @@ export const create: KubectlVerb = {
       flatten: true,
     });
     if (call.flags.bool('edit')) return yield* editBeforeCreate(call, result);
+
     let count = 0;
     yield* result.visit((info) => {
       const created = createOne(call, info);
       count++;
       printer.print(created, call.environment.stdout);
     });
+
     if (count === 0) throw new CommandError('no objects passed to create');
     return 0;
   },

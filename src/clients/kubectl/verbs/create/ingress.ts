@@ -89,6 +89,7 @@ export const ingress: KubectlVerb = defineCreateSubcommand({
         'not enough information provided: every ingress has to either specify a default-backend (which catches all traffic) or a list of rules (which catch specific paths)',
       );
     }
+
     const annotations = annotationsOf(flags.list('annotation'));
     const parsed = flags.list('rule').map(parseRule);
     const backend = fallback ? defaultBackend(fallback) : undefined;

@@ -122,13 +122,16 @@ function rulesOf(call: KubectlCall): Json[] {
   if (verbs.length === 0) throw new CommandError('at least one verb must be specified');
   if (takesUrls && !isAboutResources && paths.length === 0)
     throw new CommandError('one of resource or nonResourceURL must be specified');
+
   if (!takesUrls || isAboutResources)
     for (const verb of verbs)
       if (!resourceVerbs.has(verb)) call.printError(`Warning: '${verb}' is not a standard resource verb`);
+
   if (!takesUrls && !isAboutResources) throw new CommandError('at least one resource must be specified');
   const requested = parseRuleResources(call);
   checkResources(requested, verbs);
   checkUrls(paths, verbs);
+
   const rules = resourceRules(call, verbs, requested);
   return paths.length > 0 ? [...rules, { verbs, nonResourceURLs: paths }] : rules;
 }

@@ -93,6 +93,7 @@ export const defineCreateSubcommand = ({
     getDryRunStrategy(call);
     fieldValidation(call.flags.string('validate'));
     if (name === '' && refusesEmptyName) throw new CommandError('name must be specified');
+
     check?.(call);
     const built = build(call, name);
     createAndPrint(call, typeof built.next === 'function' ? yield* built : built, failure);

@@ -73,6 +73,7 @@ export const poddisruptionbudget: KubectlVerb = defineCreateSubcommand({
     if (selector === '') throw new CommandError('a selector must be specified');
     if (max === '' && min === '') throw new CommandError('one of min-available or max-unavailable must be specified');
     if (max !== '' && min !== '') throw new CommandError('min-available and max-unavailable cannot be both specified');
+
     const amount = min
       ? { minAvailable: parseIntOrPercent('min-available', min) }
       : { maxUnavailable: parseIntOrPercent('max-unavailable', max) };

@@ -53,9 +53,11 @@ function parseFileSource(environment: KubectlEnvironment, typed: string): [strin
   const parts = source.split('=');
   if (parts.length === 1) return [source.slice(source.lastIndexOf('/') + 1), source];
   if (parts.length > 2) throw new CommandError("key names or file paths cannot contain '='");
+
   const [key = '', path = ''] = parts;
   if (key === '') throw new CommandError(`key name for file path ${path} missing`);
   if (path === '') throw new CommandError(`file path for key name ${key} missing`);
+
   return [key, path];
 }
 
@@ -127,6 +129,7 @@ export function collectKeyValueData(call: KubectlCall, target: Target): KeyValue
   const envFiles = flags.list('from-env-file');
   if (envFiles.length > 0 && (flags.list('from-file').length > 0 || flags.list('from-literal').length > 0))
     throw new CommandError('from-env-file cannot be combined with from-file or from-literal');
+
   const data: KeyValueData = new Map();
   addLiterals(call, data, target);
   addFileSources(call, data, target);

@@ -36,6 +36,7 @@ export const token: KubectlVerb = {
   run(call) {
     const name = requireNameArgument(call);
     if (name === '') throw new CommandError('service account name is required');
+
     const { namespace } = call.factory.namespace();
     const expirationSeconds = durationSeconds(call);
     const boundObjectRef = boundObject(call);
@@ -53,6 +54,7 @@ export const token: KubectlVerb = {
     } catch (error) {
       throw prefixRequestError('failed to create token: ', error);
     }
+
     if (!response.status?.token) throw new CommandError('failed to create token: no token in server response');
     if (call.flags.string('output') === '') call.environment.stdout(response.status.token);
     else typedObjectPrinter(call).print(response, call.environment.stdout);

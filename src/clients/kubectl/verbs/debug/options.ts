@@ -95,25 +95,30 @@ export function validateDebugOptions(call: KubectlCall, options: DebugOptions): 
   const target = flags.string('target');
   if (flags.bool('attach') && !image && !flags.string('container'))
     throw new CommandError('you must specify --container or create a new container using --image in order to attach.');
+
   checkCopy(call, options);
   if (options.targets.length === 0 && flags.list('filename').length === 0) {
     checkImages(call, options);
     throw new CommandError('NAME or filename is required for debug');
   }
+
   if (!['', 'Always', 'IfNotPresent', 'Never'].includes(policy))
     throw new CommandError(`invalid image pull policy: ${policy}`);
   checkImages(call, options);
   if (target && flags.string('copy-to'))
     throw new CommandError('--target is incompatible with --copy-to. Use --share-processes instead.');
+
   if (target && !flags.bool('quiet')) {
     call.print(
       `Targeting container ${goQuote(target)}. If you don't see processes from this container it may be because the container runtime doesn't support this feature.`,
     );
   }
+
   if (flags.bool('tty') && !flags.bool('stdin'))
     throw new CommandError('-i/--stdin is required for containers with -t/--tty=true');
   if (options.custom && fixedByKubectl.some((field) => options.custom[field]))
     throw new CommandError('name, command, image, lifecycle and volume devices are not modifiable via custom profile');
+
   if (flags.string('profile') === 'legacy')
     call.printError(
       '--profile=legacy is deprecated and planned to be removed in v1.39. It is recommended to specify other profile, for example "--profile=general".',

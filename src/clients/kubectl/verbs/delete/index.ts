@@ -52,6 +52,7 @@ function optionsOf(call: KubectlCall): DeleteOptions {
     if (grace !== -1) throw new CommandError('--now and --grace-period cannot be specified together');
     grace = 1;
   }
+
   if (flags.bool('force') && grace > 0)
     throw new CommandError('--force and --grace-period greater than 0 cannot be specified together');
   if (flags.bool('force')) {
@@ -64,6 +65,7 @@ function optionsOf(call: KubectlCall): DeleteOptions {
     grace = 1;
     wait = true;
   }
+
   return { policy, grace, wait };
 }
 
@@ -171,6 +173,7 @@ function* deleteAll(
 function* run(call: KubectlCall): Program<number> {
   checkCascadeFlag(call);
   validateOutputFlag(call);
+
   const { flags } = call;
   const raw = flags.string('raw');
   const options = optionsOf(call);
@@ -178,6 +181,7 @@ function* run(call: KubectlCall): Program<number> {
     checkRaw(call);
     return yield* sendRaw(call, 'DELETE', raw, flags.list('filename')[0]);
   }
+
   const result = yield* build(call);
   if (flags.bool('interactive')) {
     const { infos } = result.gather();
@@ -186,11 +190,13 @@ function* run(call: KubectlCall): Program<number> {
       return 0;
     }
   }
+
   const { found, deleted } = yield* deleteAll(call, result, options);
   if (found === 0) {
     call.print('No resources found');
     return 0;
   }
+
   if (options.wait && getDryRunStrategy(call) === 'none')
     yield* waitUntilGone(call, deleted, flags.duration('timeout'));
   return 0;

@@ -80,6 +80,7 @@ function describeAll(call: KubectlCall, infos: readonly ResourceInfo[], context:
 function* run(call: KubectlCall): Program<number> {
   const { args, flags } = call;
   if (args.length === 0 && !hasFiles(fileOptionsOf(call))) throw new CommandError(noType);
+
   const result = yield* buildResources(call, optionsOf(call));
   const { infos, error: failed } = result.gather();
   const showEvents = flags.changed('show-events') || (!failed && infos.length <= 1) ? flags.bool('show-events') : false;
@@ -94,6 +95,7 @@ function* run(call: KubectlCall): Program<number> {
     yield* describeMatching(call, context, failed);
     return 0;
   }
+
   const failures = [...(failed ? [failed] : []), ...describeAll(call, infos, context)];
   if (infos.length === 0 && failures.length === 0) {
     call.printError(
@@ -102,6 +104,7 @@ function* run(call: KubectlCall): Program<number> {
         : `No resources found in ${call.factory.namespace().namespace} namespace.`,
     );
   }
+
   if (failures.length > 0) throw new AggregateError(failures);
   return 0;
 }

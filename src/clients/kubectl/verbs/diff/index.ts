@@ -156,6 +156,7 @@ export const diff: KubectlVerb = {
     validateFlags(call);
     const isPruning = call.flags.bool('prune');
     if (isPruning) prunableMappings(call);
+
     const result = yield* buildResources(call, {
       files: fileOptionsOf(call),
       labelSelector: call.flags.string('selector'),
@@ -172,9 +173,11 @@ export const diff: KubectlVerb = {
       if (pair.before?.metadata.deletionTimestamp)
         call.printError(`Warning: Detected changes to resource ${info.name} which is currently being deleted.`);
     });
+
     if (isPruning) pairs.push(...pruned(call, { uids, namespaces }));
     const program = call.environment.env.KUBECTL_EXTERNAL_DIFF;
     if (program) return yield* runExternalDiff(program, call, pairs);
+
     // diff compares two directories, so the files are ordered by name.
     const text = pairs
       .sort((a, b) => byCodePoint(a.name, b.name))

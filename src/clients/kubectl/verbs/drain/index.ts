@@ -109,6 +109,7 @@ export const drain: KubectlVerb = {
     checkPodSelector(call);
     const infos = yield* findNodes(call);
     setUnschedulable(call, infos, true);
+
     const failures: Error[] = [];
     const remaining: string[] = [];
     for (const info of infos) {
@@ -123,9 +124,11 @@ export const drain: KubectlVerb = {
         remaining.push(info.name);
       }
     }
+
     if (remaining.length > 0)
       call.printError(['There are pending nodes to be drained:', ...remaining.map((name) => ` ${name}`)].join('\n'));
     if (failures.length > 0) throw new AggregateError(failures);
+
     return 0;
   },
 };

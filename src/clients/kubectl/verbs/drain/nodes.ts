@@ -13,6 +13,7 @@ export function* findNodes(call: KubectlCall): Program<ResourceInfo[]> {
   if (args.length === 0 && !flags.changed('selector')) throw usageError(call, `USAGE: ${command} NODE [flags]`);
   if (args.length > 0 && selector)
     throw usageError(call, 'error: cannot specify both a node name and a --selector option');
+
   getDryRunStrategy(call);
   const target = selector ? { args: ['nodes'] } : { resourceNames: { resource: 'nodes', names: args } };
   const result = yield* buildResources(call, {
@@ -29,6 +30,7 @@ export function* findNodes(call: KubectlCall): Program<ResourceInfo[]> {
         `error: expected resource of type node, got ${goQuote(`${group}/${version}, Resource=${resource}`)}`,
       );
   }
+
   return infos;
 }
 

@@ -47,9 +47,11 @@ function patchTo(call: KubectlCall, info: ResourceInfo, edited: Json): void {
     print(call, info.object, 'skipped');
     return;
   }
+
   const schema = patchLookupForKind(info.object.apiVersion, info.object.kind);
   const patch = schema ? createTwoWayMergePatch(before, edited, schema) : createMergePatch(before, edited);
   if (call.flags.bool('output-patch')) call.print(`Patch: ${compactJson(sortedKeys(patch))}`);
+
   const subresource = call.flags.string('subresource');
   const object = patchInfo(call, info, schema ? 'strategic' : 'merge', patch, subresource ? { subresource } : {});
   print(call, object, 'edited');
@@ -64,6 +66,7 @@ export const editVerb: KubectlVerb = {
     fieldValidation(flags.string('validate'));
     if (flags.bool('output-patch') && flags.string('output') !== '')
       throw new CommandError("the edit mode doesn't support output patch and output together");
+
     const subresource = flags.string('subresource');
     const result = yield* buildResources(call, {
       files: fileOptionsOf(call),
@@ -77,6 +80,7 @@ export const editVerb: KubectlVerb = {
     });
     const infos = result.infos();
     if (infos.length === 0) throw new CommandError('edit cancelled, no objects found');
+
     const saveConfig = flags.bool('save-config');
     const save = (info: ResourceInfo, edited: Json): void =>
       patchTo(call, info, saveConfig ? withSavedConfig(info, edited) : edited);

@@ -25,11 +25,14 @@ interface EventsOptions {
 function involvedObjectSelector(call: KubectlCall): string {
   const subject = call.flags.string('for');
   if (!subject) return '';
+
   const [resource = '', name, ...more] = subject.split('/');
   if (name === undefined) throw new CommandError('--for must be in resource/name form');
   if (more.length > 0) throw new CommandError('arguments in resource/name form may not have more than one slash');
+
   const mapping = call.factory.mapper().find(resource);
   if (!mapping) throw new NoResourceMatch({ resource });
+
   // An empty name applies no filter.
   if (!name) return '';
   const apiVersion = mapping.group ? `${mapping.group}/${mapping.version}` : mapping.version;
@@ -119,6 +122,7 @@ function list(call: KubectlCall, options: EventsOptions): number {
     call.printError(options.allNamespaces ? 'No events found.' : `No events found in ${options.namespace} namespace.`);
     return 0;
   }
+
   // Upstream's name printer rejects a typed list and the error is ignored, so there is no output.
   if (call.flags.string('output') === 'name') return 0;
   const { printer, write, columns } = outputOf(call, options);
@@ -136,6 +140,7 @@ function* follow(call: KubectlCall, options: EventsOptions): Program<never> {
   };
   const body = call.factory.request('GET', pathOf(options), { query: options.query });
   body.items.forEach(show);
+
   const resourceVersion: string = body.metadata.resourceVersion;
   const request = call.factory.prepare('GET', pathOf(options), {
     query: { ...options.query, watch: 'true', resourceVersion },

@@ -69,6 +69,7 @@ export function* attachTo(call: KubectlCall, attachment: AttachTarget, fromStart
   if (call.flags.bool('tty') && !spec.tty) {
     if (!quiet) call.printError(`error: Unable to use a TTY - container ${spec.name} did not allocate one`);
   } else tty = negotiateTty(call);
+
   if (!quiet) call.printError(notice);
   const first = send(call, attachment, tty, {});
   if (first.follow)
@@ -79,6 +80,7 @@ export function* attachTo(call: KubectlCall, attachment: AttachTarget, fromStart
       startTimeoutMs,
     );
   else yield* runRemoteSession(call, first, (input) => send(call, attachment, tty, input));
+
   const hint = tty && !quiet ? reattachHint(attachment) : undefined;
   if (hint) call.print(hint);
   return 0;

@@ -22,9 +22,11 @@ function readArguments(call: KubectlCall): ExecArguments {
   const separated = dash >= 0 && !(execRejectsExtraArguments && dash > 1);
   if (!separated && (args.length > 1 || (args.length > 0 && hasFiles)))
     throw usageError(call, 'exec [POD] [COMMAND] is not supported anymore. Use exec [POD] -- [COMMAND] instead');
+
   const command = separated ? args.slice(dash) : [];
   if (!resource && !hasFiles) throw new CommandError('pod, type/name or --filename must be specified');
   if (command.length === 0) throw new CommandError('you must specify at least one command for the container');
+
   return { resource, command };
 }
 
@@ -33,6 +35,7 @@ export const exec: KubectlVerb = {
   *run(call): Program<number> {
     const { flags } = call;
     podRunningTimeout(call);
+
     const { resource, command } = readArguments(call);
     const info = yield* findSingleResource(
       call,
@@ -41,6 +44,7 @@ export const exec: KubectlVerb = {
     );
     const pod = yield* findAttachablePod(call, info);
     assertPodNotCompleted(pod, 'exec into a container in');
+
     const name = flags.string('container');
     const container = name ? requireContainer(pod, name) : findOrDefaultContainer(call, pod, '', flags.bool('quiet'));
     return yield* runRemote(call, {

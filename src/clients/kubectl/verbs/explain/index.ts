@@ -29,31 +29,37 @@ function run(call: KubectlCall): number {
     throw new CommandError(
       'You must specify the type of resource to explain. Use "kubectl api-resources" for a complete list of supported resources.',
     );
+
   if (more.length > 0) throw new CommandError('We accept only this format: explain RESOURCE');
   const recursive = call.flags.bool('recursive');
   const maxDepth = call.flags.has('max-depth') ? call.flags.int('max-depth') : 0;
   if (maxDepth > 0 && !recursive) throw new CommandError('--max-depth requires --recursive');
   if (maxDepth < 0) throw new CommandError('--max-depth must be non-negative');
+
   const output = call.flags.string('output') || 'plaintext';
   const apiVersion = call.flags.string('api-version');
   const { mapping, path } = parseExplainTarget(call, subject, !apiVersion);
   if (!formats.includes(output)) throw new CommandError(`unrecognized format: ${output}`);
+
   const of = withVersion(call, mapping, apiVersion);
   const all = fetchSchemas(call, of);
   if (!all)
     throw new CommandError(
       `couldn't find resource for "${of.group ? `${of.group}/` : '/'}${of.version}, Resource=${of.resource}"`,
     );
+
   const schemas = new ExplainSchemaSet(all);
   const root = schemas.ofKind(of);
   if (!root)
     throw new CommandError(`GVR (${of.group}/${of.version}, Resource=${of.resource}) not found in OpenAPI schema`);
+
   if (output === 'plaintext-openapiv2')
     call.environment.stdout(plaintextOpenApiV2(schemas, of, root, path, recursive, maxDepth));
   else {
     call.environment.stdout(formatExplainHeader(of));
     call.environment.stdout(renderPlaintext(schemas, root, path, recursive, maxDepth));
   }
+
   return 0;
 }
 

@@ -57,6 +57,7 @@ export function plaintextOpenApiV2(
   const name = path.at(-1);
   const found = schemas.at(root, path);
   if (!found) throw new CommandError(`field "${name}" does not exist`);
+
   const fields = fieldLines(schemas, found.schema, 3, recursive, [], maxDepth);
   const label = fields ? 'RESOURCE:' : 'FIELD:   ';
   const which = name === undefined ? '' : `${label} ${name} <${typeOf(schemas, found.schema)}>\n\n`;

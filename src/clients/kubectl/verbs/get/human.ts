@@ -65,6 +65,7 @@ function printInfos(call: KubectlCall, options: GetOptions, infos: readonly Reso
     }
     printOne(printer, object, columns.write, options);
   }
+
   columns.flush();
   return out.written();
 }

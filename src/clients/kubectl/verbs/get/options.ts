@@ -49,10 +49,12 @@ function validateOptions(call: KubectlCall, options: GetOptions): void {
     call.printError(
       `warning: ${options.watch ? '--watch requested, --sort-by will be ignored for watch events received' : '--watch-only requested, --sort-by will be ignored'}`,
     );
+
   if (!options.raw && !options.watch && !options.watchOnly && options.args.length === 0 && !hasFiles(options.files)) {
     call.printError(noType);
     throw usageError(call, howToExplain);
   }
+
   if (call.flags.bool('show-labels') && options.output !== '' && options.output !== 'wide')
     throw new CommandError(`--show-labels option cannot be used with ${options.output} printer`);
   const { rejectsLabelColumnsWithCustomColumns } = clientReleaseOf(call.environment).features;

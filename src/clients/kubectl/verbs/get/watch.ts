@@ -23,6 +23,7 @@ function cursorOf(call: KubectlCall, options: GetOptions, info: ResourceInfo): W
   const query: Record<string, string> = { watch: 'true', resourceVersion };
   if (fieldSelector) query.fieldSelector = fieldSelector;
   if (options.labelSelector) query.labelSelector = options.labelSelector;
+
   const accept = options.human && options.serverPrint ? 'table' : 'json';
   const request = call.factory.prepare(
     'GET',
@@ -71,8 +72,10 @@ const itemsToPrint = (object: Json): Json[] => (Array.isArray(object?.items) ? o
 export function* watchResources(call: KubectlCall, options: GetOptions, result: ResourceResult): Program<number> {
   const infos = result.infos();
   if (hasMultipleKinds(infos)) throw new CommandError(`${unsupportedWatchMessage} - more than 1 resource was found`);
+
   const info = infos[0];
   if (!info) throw new CommandError(unsupportedWatchMessage);
+
   const printer: ResourcePrinter = createGetPrinter(call, options, {
     mapping: info.mapping,
     withNamespace: options.allNamespaces,
@@ -90,6 +93,7 @@ export function* watchResources(call: KubectlCall, options: GetOptions, result: 
       printer.print(object, columns ? columns.write : (text) => call.environment.stdout(text));
     columns?.flush();
   }
+
   if (infos.length > 1) throw new CommandError(unsupportedWatchMessage);
   return yield* follow(call, options, cursorOf(call, options, info), print);
 }

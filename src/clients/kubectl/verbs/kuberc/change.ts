@@ -25,6 +25,7 @@ function validateFlags(flags: KubectlFlags): void {
       return '--prependarg and --appendarg are only valid for --section=aliases';
     if (section !== 'credentialplugin')
       return flags.string('command') ? undefined : '--command is required when --section=aliases or --section=defaults';
+
     const policy = flags.string('policy');
     const entries = flags.list('allowlist-entry').length;
     if (!policy) return '--policy is required when --section=credentialplugin';
@@ -33,6 +34,7 @@ function validateFlags(flags: KubectlFlags): void {
       return entries > 0
         ? undefined
         : '--allowlist-entry is required when --section=credentialplugin and --policy=Allowlist';
+
     return entries === 0
       ? undefined
       : '--allowlist-entry may only be used when --section=credentialplugin and --policy=Allowlist';

@@ -61,14 +61,17 @@ export const view: KubectlVerb = {
   *run(call) {
     const file = fileOf(call);
     if (!file) throw disabledError();
+
     const text = readKuberc(call, file.path);
     if (text === undefined && file.explicit) throw new CommandError(`kuberc file not found at ${file.path}`);
     if (text === undefined) return yield* offerDefaultKuberc(call, file.path);
+
     const preference = preferenceOf(parseRawPreferences(text));
     objectPrinter(call, '', { keepOrder: true }).print(
       { ...preference, defaults: preference.defaults ?? [], aliases: preference.aliases ?? [] },
       (out) => call.environment.stdout(out),
     );
+
     return 0;
   },
 };

@@ -98,6 +98,7 @@ function optionsOf(call: KubectlCall, verb: MetadataMapCommand): MetadataMapOpti
   const changes = verb.parse(pairs);
   if (flags.bool('list') && flags.string('output'))
     throw new CommandError('--list and --output may not be specified together');
+
   const options: MetadataMapOptions = {
     resources,
     changes,
@@ -117,8 +118,10 @@ function applyChanges(object: Json, verb: MetadataMapCommand, options: MetadataM
   const current = object.metadata?.[verb.field] ?? {};
   const refused = options.overwrite ? undefined : aggregateErrors(verb.overwritten(current, options.changes));
   if (refused) throw refused;
+
   const after = deepCopy(object);
   after.metadata ??= {};
+
   const map: Record<string, string> = { ...current, ...options.changes.set };
   for (const key of options.changes.remove) delete map[key];
   after.metadata[verb.field] = map;
@@ -169,6 +172,7 @@ function changeOne(
     for (const key of options.changes.remove)
       if (!Object.hasOwn(current, key)) call.print(`${verb.word} ${goQuote(key)} not found.`);
   }
+
   const after = applyChanges(withChangeCause(call, before), verb, options);
   const outcome = verb.outcome(before, after, options.overwrite);
   const updated = isClientOnly ? after : send(call, info, before, after, options.dryRun);

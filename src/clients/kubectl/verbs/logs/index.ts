@@ -62,12 +62,15 @@ function* run(call: KubectlCall): Program<number> {
   checkArguments(call);
   const { flags, args } = call;
   podRunningTimeout(call);
+
   const query = buildLogQuery(call);
   const info = yield* findObject(call);
   if (info.object.items?.length === 0)
     call.printError(`No resources found in ${call.factory.namespace().namespace} namespace.`);
+
   const container = args[1] ?? flags.string('container');
   validateLogOptions(call, container);
+
   const selection: LogContainerSelection = {
     container,
     all: flags.bool('all-containers'),
@@ -81,11 +84,13 @@ function* run(call: KubectlCall): Program<number> {
     for (const stream of streams) printContainerLog(call, stream, query);
     return 0;
   }
+
   if (streams.length > 1 && streams.length > limit) {
     throw new CommandError(
       `you are attempting to follow ${streams.length} log streams, but maximum allowed concurrency is ${limit}, use --max-log-requests to increase the limit`,
     );
   }
+
   yield* followContainerLogs(call, streams, query, flags.duration('pod-running-timeout'));
   return 0;
 }

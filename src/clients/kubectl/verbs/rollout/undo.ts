@@ -31,9 +31,11 @@ function rollBack(call: KubectlCall, info: ResourceInfo, rollout: RolloutHandler
   const revision = findTargetRevision(rollout, object, rollout.history(object, readerOf(call)), number);
   if (getDryRunStrategy(call) === 'client')
     return `${rollout.preview}${describePodTemplate(revision.object.spec.template, clientReleaseOf(call.environment))}`;
+
   const { type, patch, isCurrent, refusal } = rollout.restoration(object, revision);
   if (refusal) throw new CommandError(refusal);
   if (isCurrent) return `skipped rollback (current template already matches revision ${number})`;
+
   withErrorPrefix(`failed restoring revision ${number}: `, () => patchInfo(call, info, type, patch), CommandError);
   return 'rolled back';
 }

@@ -150,13 +150,16 @@ export const env: KubectlVerb = {
   *run(call): Program<number> {
     const { flags } = call;
     if (flags.bool('all') && flags.string('selector')) throw allWithSelectorError();
+
     const { resources, specs } = splitArguments(call.args);
     getDryRunStrategy(call);
     operationPrinter(call, '');
     validateFlags(call, resources);
+
     const variables = yield* parseSpecs([...flags.list('env'), ...specs]);
     if (flags.string('from')) variables.set.push(...(yield* importEnvFrom(call, flags.string('from'))));
     variables.set = variables.set.map((variable) => ({ ...variable, name: flags.string('prefix') + variable.name }));
+
     const infos = yield* findObjects(call, resources, false);
     const change = (draft: Json, info: ResourceInfo): void => changeVariables(call, info, draft, variables);
     const afterPatch = (): void => {
@@ -170,6 +173,7 @@ export const env: KubectlVerb = {
         change,
         afterPatch,
       });
+
     for (const info of infos) listOne(change, info);
     return 0;
   },

@@ -65,9 +65,11 @@ export const image: KubectlVerb = {
   *run(call): Program<number> {
     getDryRunStrategy(call);
     operationPrinter(call, '');
+
     const parsedArgs = readArguments(call.args);
     const infos = yield* findObjects(call, parsedArgs.resources);
     validateArgs(call, parsedArgs);
+
     const errors: Error[] = [];
     const change = (draft: Json, info: ResourceInfo): void =>
       changePodSpec(info, draft, (spec) => {

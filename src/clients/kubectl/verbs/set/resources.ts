@@ -48,6 +48,7 @@ export const resources: KubectlVerb = {
   *run(call): Program<number> {
     getDryRunStrategy(call);
     operationPrinter(call, '');
+
     const infos = yield* findObjects(call, call.args);
     const { limits, requests } = parseResourceFlags(call);
     const pattern = call.flags.string('containers');

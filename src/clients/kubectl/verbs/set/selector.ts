@@ -54,10 +54,12 @@ export const selector: KubectlVerb = {
     const desired = text === undefined ? undefined : selectorOf(text);
     const printer = typedPrinter(call, 'selector updated');
     if (!desired) throw new CommandError('one selector is required');
+
     const errors: Error[] = [];
     for (const info of yield* findObjects(call, call.args.slice(0, -1)))
       collectError(errors, () => printer.print(changeOne(call, info, desired), call.environment.stdout));
     if (errors.length > 0) throw new AggregateError(errors);
+
     return 0;
   },
 };

@@ -55,8 +55,10 @@ export const topNode: KubectlVerb = {
     const selector = flags.string('selector');
     checkSort(call);
     if (name && selector) throw new CommandError('only one of NAME or --selector can be provided');
+
     const metrics = fetchMetrics(call, `${metricsPath(call)}/nodes`, name, selector ? { labelSelector: selector } : {});
     if (metrics.length === 0) throw new CommandError('metrics not available yet');
+
     const available = new Map(
       findNodes(call, name, selector).map((node) => [nameOf(node), availableOf(node, flags.bool('show-capacity'))]),
     );
@@ -72,6 +74,7 @@ export const topNode: KubectlVerb = {
       ['NAME', ...resources.flatMap((resource) => nodeTitles[resource as keyof typeof nodeTitles])],
       [...rows, ...nodesWithoutMetrics.map((node) => [node, ...resources.flatMap(() => [unknown, unknown])])],
     );
+
     return 0;
   },
 };
@@ -164,6 +167,7 @@ export const topPod: KubectlVerb = {
     checkSort(call);
     if (name && (labelSelector || fieldSelector))
       throw new CommandError('only one of NAME or selector can be provided');
+
     const { namespace } = factory.namespace();
     const scope = flags.bool('all-namespaces') ? '/pods' : `/namespaces/${namespace}/pods`;
     const query = { ...(labelSelector ? { labelSelector } : {}), ...(fieldSelector ? { fieldSelector } : {}) };
@@ -175,10 +179,12 @@ export const topPod: KubectlVerb = {
       printPods(call, metrics);
       return 0;
     }
+
     verifyEmptyMetrics(call, name, query);
     call.printError(
       flags.bool('all-namespaces') ? 'No resources found' : `No resources found in ${namespace} namespace.`,
     );
+
     return 0;
   },
 };

@@ -55,10 +55,12 @@ function jsonPathCondition(text: string): WaitCondition {
   const format = "--for=jsonpath='{.status.readyReplicas}'=3";
   if (parts.length > 2)
     throw new CommandError(`jsonpath wait format must be ${format} or --for=jsonpath='{.status.readyReplicas}'`);
+
   const relaxed = relaxedJsonPath(expression);
   const expected = given?.replace(/^['"]+|['"]+$/g, '');
   if (expected === '') throw new CommandError(`jsonpath wait has to have a value after equal sign, like ${format}`);
   if (relaxed === '') throw new CommandError('jsonpath expression cannot be empty');
+
   const path = parseJsonPath(relaxed, { allowMissingKeys: true });
   const met = (object: Json): boolean => {
     const { found, value } = valueAt(path, object);

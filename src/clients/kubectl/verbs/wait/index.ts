@@ -130,6 +130,7 @@ function* run(call: KubectlCall): Program<number> {
   const waiting: WaitContext = { call, conditions, timeout, deadline: call.environment.now() + timeout, printer };
   const forDelete = conditions.some(({ kind }) => kind === 'delete');
   if (conditions.some(({ kind }) => kind === 'create') && !call.flags.bool('local')) yield* waitForCreation(waiting);
+
   const result = yield* buildResources(call, resourceOptions(call));
   let count = 0;
   try {
@@ -142,6 +143,7 @@ function* run(call: KubectlCall): Program<number> {
     const left = withoutErrors(toError(error), (each) => forDelete && isNotFound(each));
     if (left) throw left;
   }
+
   if (count === 0 && !forDelete) throw new CommandError('no matching resources found');
   return 0;
 }

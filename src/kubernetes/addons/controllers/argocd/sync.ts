@@ -25,6 +25,7 @@ export function sync(instance: ComponentInstance, cache: InformerCache, context:
   };
   for (const application of applications)
     instance.client.updateStatus('applications.argoproj.io', application, (draft) => Object.assign(draft, { status }));
+
   const limits = [...applications, ...cache('applicationsets.argoproj.io')].map((involvedObject) => ({
     involvedObject,
     notice: argoCdLimit,

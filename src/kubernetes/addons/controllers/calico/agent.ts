@@ -23,12 +23,15 @@ export const calicoNode: Component = createAddonComponent({
     const { client, env } = instance;
     const node = nodeOf(instance, cache);
     if (!node) return undefined;
+
     const { name } = node.metadata;
     if (env.NO_DEFAULT_POOLS !== 'true' && client.list(ipPoolsResource).length === 0)
       client.create(ipPoolsResource, buildIpPool('default-ipv4-ippool', defaultPoolCidrOf(instance)));
+
     const block = blocksOf(client, name)[0] ?? claimBlock(client, name);
     // The operator has not created an IPPool yet.
     if (block === undefined) return undefined;
+
     markNodeNetworkReady(instance, node, now, 'Calico', {
       'projectcalico.org/IPv4Address': `${internalIpOf(node)}/24`,
       [`projectcalico.org/IPv4${env.CALICO_IPV4POOL_IPIP === 'Always' ? 'IPIP' : 'VXLAN'}TunnelAddr`]: block.replace(
@@ -36,6 +39,7 @@ export const calicoNode: Component = createAddonComponent({
         '',
       ),
     });
+
     return undefined;
   },
 });

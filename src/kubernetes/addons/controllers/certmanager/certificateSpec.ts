@@ -38,13 +38,16 @@ export function validateCertificateSpec(spec: Json): string | undefined {
   const names = ['commonName', 'literalSubject', 'dnsNames', 'ipAddresses', 'uris', 'emailAddresses', 'otherNames'];
   if (!names.some((name) => spec[name]?.length > 0))
     return 'spec: at least one of commonName, dnsNames, uris, ipAddresses, emailAddresses or otherNames must be set';
+
   const address = spec.ipAddresses?.find((each: string) => !parseIpAddress(each));
   if (address !== undefined) return `spec.ipAddresses: Invalid value: "${address}": invalid IP address`;
+
   const duration = parseDuration(spec.duration, defaultDurationMs);
   if (!(duration >= hourMs))
     return `spec.duration: Invalid value: "${spec.duration}": certificate duration must be greater than 1h0m0s`;
   if (!(parseDuration(spec.renewBefore, 0) < duration))
     return `spec.renewBefore: Invalid value: "${spec.renewBefore}": certificate duration must be greater than renewBefore`;
+
   return validateLiteralSubject(spec);
 }
 

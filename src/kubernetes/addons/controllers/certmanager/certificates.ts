@@ -51,11 +51,14 @@ function findIssuingCause(
   const keys = readKeyPair(secret);
   if (!stored || !keys)
     return { reason: 'InvalidKeyPair', message: 'Issuing certificate as Secret contains an invalid key-pair' };
+
   const request = listRequests(context, certificate).find((each) => revisionOf(each) === certificate.status?.revision);
   if (!request || !matchesSpec(request, certificate, keys))
     return { reason: 'RequestChanged', message: 'Fields on existing CertificateRequest resource not up to date' };
+
   const renewalTime = renewalTimeOf(certificate.spec, stored);
   if (context.now < renewalTime) return undefined;
+
   return { reason: 'Renewing', message: `Renewing certificate as renewal was scheduled at ${formatTime(renewalTime)}` };
 }
 
@@ -204,17 +207,20 @@ function continueIssuance(
       client.delete(requests, request.metadata.name, metadata.namespace);
     return;
   }
+
   const { ca, certificate: issued } = request.status;
   writeSecret(context, certificate, secret, {
     'ca.crt': ca,
     'tls.crt': issued,
     'tls.key': encodeBase64(keys.privateKey),
   });
+
   markReady(context, certificate, parseCertificate(decodeBase64(issued)), revision);
   recordNormalEvent(context, 'certificates-issuing', certificate, [
     'Issuing',
     'The certificate has been successfully issued',
   ]);
+
   client.delete('secrets', keyName, metadata.namespace);
   for (const old of own.filter((each) => revisionOf(each) <= revision - Math.max(1, spec.revisionHistoryLimit ?? 1)))
     client.delete(requests, old.metadata.name, metadata.namespace);
@@ -248,8 +254,10 @@ export function reconcileCertificate(context: CertManagerContext, certificate: K
   const secret = context.client.find('secrets', spec.secretName, metadata.namespace);
   const blocker = findBlocker(context, certificate, secret);
   if (blocker) return void writeStatus(context, certificate, [{ type: 'Ready', status: 'False', ...blocker }]);
+
   const cause = findIssuingCause(context, certificate, secret);
   if (cause) return void continueIssuance(context, certificate, secret, cause);
+
   writeSecret(context, certificate, secret);
   return markReady(context, certificate, readCertificate(secret) as Certificate, status.revision);
 }

@@ -38,9 +38,11 @@ function findCaSecret(context: CertManagerContext, { metadata, spec }: KubeObjec
 function checkIssuer(context: CertManagerContext, issuer: KubeObject): StatusCondition {
   const { spec } = issuer;
   if (spec.selfSigned) return { type: 'Ready', status: 'True', reason: 'IsReady' };
+
   const [type] = Object.keys(spec);
   if (type === undefined) return notReady('ErrInitIssuer', 'at least one issuer must be configured');
   if (!spec.ca) return notSimulated(`the ${type} issuer`, 'Use a selfSigned or ca issuer.');
+
   const secret = findCaSecret(context, issuer);
   const certificate = decodeBase64(secret?.data?.['tls.crt']);
   const prefix = 'Error getting keypair for CA issuer: ';
@@ -50,6 +52,7 @@ function checkIssuer(context: CertManagerContext, issuer: KubeObject): StatusCon
   if (error) return notReady('ErrGetKeyPair', prefix + error);
   if (!parseCertificate(certificate).isCA) return notReady('ErrInvalidKeyPair', `${prefix}certificate is not a CA`);
   if (!readKeyPair(secret)) return notSimulated('a CA with this type of key', 'Use an RSA key.');
+
   return { type: 'Ready', status: 'True', reason: 'KeyPairVerified', message: 'Signing CA verified' };
 }
 
@@ -80,9 +83,11 @@ function signRequest(
     : findCaSecret(context, issuer);
   const key = readKeyPair(secret);
   if (!key) throw new Error('the Secret in the annotation "cert-manager.io/private-key-secret-name" has no RSA key');
+
   const caCertificate = issuer.spec.selfSigned ? undefined : decodeBase64(secret?.data?.['tls.crt']);
   const duration = parseDuration(spec.duration, defaultDurationMs);
   if (!(duration > 0)) throw new Error(`invalid duration "${spec.duration}"`);
+
   const certificate = issueCertificate({
     subject: { CN, parts: readSubjectAttributes(text) },
     issuer: { CN, parts: readSubjectAttributes(caCertificate ?? text) },
@@ -97,6 +102,7 @@ function signRequest(
     signKey: key.privateKey,
   });
   if (caCertificate === undefined) return { certificate, ca: certificate };
+
   const root = decodeBase64(secret?.data?.['ca.crt']) || caCertificate;
   return { certificate: root === caCertificate ? certificate : certificate + caCertificate, ca: root };
 }
@@ -119,6 +125,7 @@ export function reconcileRequest(context: CertManagerContext, request: KubeObjec
     writeStatus(context, request, [approved, notReady('Pending', message)]);
     return;
   }
+
   let signed: ReturnType<typeof signRequest>;
   try {
     signed = signRequest(context, request, issuer);
@@ -126,11 +133,13 @@ export function reconcileRequest(context: CertManagerContext, request: KubeObjec
     writeStatus(context, request, [approved, notReady('Failed', `Error signing certificate: ${errorMessage(error)}`)]);
     return;
   }
+
   const message = 'Certificate fetched from issuer successfully';
   writeStatus(context, request, [approved, { type: 'Ready', status: 'True', reason: 'Issued', message }], {
     certificate: encodeBase64(signed.certificate),
     ca: encodeBase64(signed.ca),
   });
+
   const controller = `certificaterequests-issuer-${issuer.spec.selfSigned ? 'selfsigned' : 'ca'}`;
   recordNormalEvent(context, controller, request, ['CertificateIssued', message]);
 }

@@ -23,6 +23,7 @@ function reconcileIngress(context: CertManagerContext, ingress: Ingress): void {
   const clusterIssuer = annotations['cert-manager.io/cluster-issuer'];
   const name = clusterIssuer ?? annotations['cert-manager.io/issuer'];
   if (!name) return;
+
   const issuerRef = { group: 'cert-manager.io', kind: clusterIssuer ? 'ClusterIssuer' : 'Issuer', name };
   const blocks = ingress.spec.tls ?? [];
   const existing = cache(certificates).filter(({ metadata }) => metadata.namespace === namespace);
@@ -41,6 +42,7 @@ function reconcileIngress(context: CertManagerContext, ingress: Ingress): void {
       `Successfully created Certificate "${secretName}"`,
     ]);
   }
+
   for (const { metadata } of existing.filter((each) => controllerOf(each)?.uid === uid))
     if (!blocks.some(({ secretName }) => secretName === metadata.name))
       client.delete(certificates, metadata.name, namespace);
@@ -58,6 +60,7 @@ function listLimits(context: CertManagerContext, involvedObject: KubeObject): Ob
 export function sync(instance: ComponentInstance, cache: InformerCache, component: ComponentContext): RequeueAt {
   const context: CertManagerContext = { ...component, client: instance.client, instance, cache };
   let failure: ApiError | undefined;
+
   // One object that the API server rejects must not block the others.
   const forEach = <T extends KubeObject, Result>(
     objects: readonly T[],
@@ -79,10 +82,13 @@ export function sync(instance: ComponentInstance, cache: InformerCache, componen
   const specified = cache(certificates).filter(({ spec }) => spec);
   forEach([...cache('clusterissuers.cert-manager.io'), ...cache('issuers.cert-manager.io')], reconcileIssuer);
   forEach(cache('certificaterequests.cert-manager.io'), reconcileRequest);
+
   const renewals = forEach(specified, reconcileCertificate);
   forEach(cache('ingresses.networking.k8s.io'), reconcileIngress);
+
   const limits = specified.flatMap((certificate) => listLimits(context, certificate));
   instance.memory = reportLimits(instance, context, 'cert-manager', limits, instance.memory as string[] | undefined);
   if (failure) throw failure;
+
   return earliest(renewals);
 }

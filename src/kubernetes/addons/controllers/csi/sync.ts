@@ -97,6 +97,7 @@ function provision(claim: PersistentVolumeClaim, provisioner: ProvisionerContext
   const failure = failures[uid];
   const isWaiting = failure && failure.at > context.now;
   if (isWaiting && !isBackoffCanceled(failure.at - backoffAfter(failure.times), context.retriedAt)) return failure.at;
+
   const storageClass = classFor(claim, cache)!;
   const recordClaimEvent = (type: 'Normal' | 'Warning', reason: string, message: string): void => {
     const object = `object="${namespace}/${name}" fieldPath="" kind="PersistentVolumeClaim" apiVersion="v1"`;
@@ -116,6 +117,7 @@ function provision(claim: PersistentVolumeClaim, provisioner: ProvisionerContext
     'Provisioning',
     `External provisioner is provisioning volume for claim "${namespace}/${name}"`,
   );
+
   const size = parseQuantity(claim.spec.resources!.requests!.storage!).value();
   const own = cache('persistentvolumes').filter((volume) => isProvisionedHere(volume, provisioner));
   const cause = checkDriverCapacity(driver, size, storageClass.parameters?.kind, own);
@@ -133,11 +135,13 @@ function provision(claim: PersistentVolumeClaim, provisioner: ProvisionerContext
     } satisfies ProvisionerState;
     return at;
   }
+
   // The first provisioner to annotate the claim with its node takes ownership of it.
   if (isNodeDeployment(instance) && !claim.metadata.annotations?.[selectedNodeAnnotation])
     client.update('persistentvolumeclaims', claim, (draft) => {
       draft.metadata.annotations = { ...draft.metadata.annotations, [selectedNodeAnnotation]: driver.node };
     });
+
   const volume = buildPersistentVolume(claim, storageClass, provisioner);
   client.create('persistentvolumes', volume);
   recordClaimEvent('Normal', 'ProvisioningSucceeded', `Successfully provisioned volume ${volume.metadata.name}`);

@@ -44,19 +44,23 @@ function validateBackendRef(
       'InvalidKind',
       formatFieldError(notSupported(`${field}.group`, group, ['core', '', 'inference.networking.k8s.io'])),
     );
+
   if (kind !== 'Service')
     return unresolved(
       'InvalidKind',
       formatFieldError(notSupported(`${field}.kind`, kind, ['Service', 'InferencePool'])),
     );
+
   if (!isReferenceAllowed(grants, from, { kind: 'Service', namespace, name })) {
     const reason = `Backend ref to Service ${namespace}/${name} not permitted by any ReferenceGrant`;
     return unresolved('RefNotPermitted', formatFieldError(forbiddenField(`${field}.namespace`, reason)));
   }
+
   if (port === undefined)
     return unresolved('UnsupportedValue', formatFieldError(required(`${field}.port`, 'port cannot be nil')));
   const service = findServiceByName(services, { namespace, name });
   if (!service) return unresolved('BackendNotFound', formatFieldError(notFoundValue(`${field}.name`, name)));
+
   return findServicePort(service, port)
     ? undefined
     : unresolved('BackendNotFound', `no matching port for Service ${name} and port ${port}`);
@@ -77,7 +81,9 @@ export function resolveBackendRef(
   const isSupported = problem?.reason !== 'InvalidKind' && problem?.reason !== 'UnsupportedValue';
   const service = isSupported ? describeBackendService({ namespace, name, port }, resources.services) : undefined;
   if (service && problem?.reason === 'RefNotPermitted') service.problem = 'noGrant';
+
   const common = { name: `${namespace}_${name}_${port}`, weight, ...(service && { service }) };
   if (problem) return { upstream: { ...common, endpoints: [], fault: 500 }, problem };
+
   return { upstream: { ...common, endpoints: listReadyEndpoints({ namespace, name, port }, resources) } };
 }

@@ -60,9 +60,11 @@ function attach(route: StoredObject, ref: Json, gateway: GraphGateway, routeName
   });
   if (selected.length === 0)
     return parent([notAccepted('NoMatchingParent', 'The Listener is not found for this parent ref')]);
+
   const attachable = selected.filter(({ isAttachable }) => isAttachable);
   if (attachable.length === 0)
     return parent([notAccepted('InvalidListener', 'The Listener is invalid for this parent ref')]);
+
   const allowed = attachable.filter(
     (each) =>
       allowsRoutesFrom(each, gateway.object.metadata.namespace as string, routeNamespace) &&
@@ -70,6 +72,7 @@ function attach(route: StoredObject, ref: Json, gateway: GraphGateway, routeName
   );
   if (allowed.length === 0)
     return parent([notAccepted('NotAllowedByListeners', 'The Route is not allowed by any listener')]);
+
   const found = allowed
     .map((listener) => ({ listener, hostnames: intersectHostnames(listener.spec.hostname, route.spec.hostnames) }))
     .filter(({ hostnames }) => hostnames.length > 0);
@@ -77,6 +80,7 @@ function attach(route: StoredObject, ref: Json, gateway: GraphGateway, routeName
     return parent([
       notAccepted('NoMatchingListenerHostname', 'The Listener hostname does not match the Route hostnames'),
     ]);
+
   for (const { listener } of found) listener.attached.add(route.metadata.uid);
   return parent(
     found.some(({ listener }) => listener.isValid)
@@ -101,6 +105,7 @@ function buildRoute(
     return gateway && routeNamespace ? [attach(object, ref, gateway, routeNamespace)] : [];
   });
   if (parents.length === 0) return undefined;
+
   const from = { kind: object.kind as 'HTTPRoute', namespace };
   const rules: Json[] = object.spec.rules ?? [];
   const backends = rules.map(({ backendRefs = [] }, i) =>

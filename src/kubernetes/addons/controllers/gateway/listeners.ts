@@ -72,6 +72,7 @@ function validateListener({ protocol, port, tls }: Json): GatewayCondition[] {
       'UnsupportedProtocol',
       formatFieldError(notSupported('protocol', protocol, Object.keys(protocols))),
     );
+
   const owner = reservedPorts[port];
   const problems = owner ? unsupported(invalidValue('port', port, `port is already in use as ${owner}`)) : [];
   if (protocol === 'HTTP' && tls)
@@ -87,6 +88,7 @@ function validateListener({ protocol, port, tls }: Json): GatewayCondition[] {
         formatFieldError(required(secretsField, 'certificateRefs must be defined for TLS mode terminate')),
       ),
     ];
+
   return problems;
 }
 

@@ -83,6 +83,7 @@ export function sync(instance: ComponentInstance, cache: InformerCache, context:
   const classes = cache(inGroup('gatewayclasses')).filter(({ spec }) => spec.controllerName === controllerName);
   const own = classes.find(({ metadata }) => metadata.name === flags.text('gatewayclass'));
   for (const each of classes) updateGatewayClassStatus(client, each, each === own, now);
+
   const gateways = cache(inGroup('gateways')).filter(
     ({ spec, metadata }) => own && spec.gatewayClassName === own.metadata.name && !metadata.deletionTimestamp,
   );
@@ -103,6 +104,7 @@ export function sync(instance: ComponentInstance, cache: InformerCache, context:
       if (route) updateRouteStatus(client, sort, route, controllerName, now);
       else clearRouteStatus(client, sort, object, controllerName);
     }
+
   instance.memory ??= {};
   return undefined;
 }

@@ -111,6 +111,7 @@ export function withCanary(
 ): ProxyRoute[] {
   const [main] = route.upstreams ?? [];
   if (!main) return [route];
+
   const to = (upstream: ProxyUpstream, more: Partial<ProxyRouteMatch>): ProxyRoute => ({
     ...route,
     fit: { ...route.fit, ...more },

@@ -19,11 +19,13 @@ export function resolveIngressClass(
     return annotated === watchedClass
       ? { name: annotated }
       : { error: 'ingress class annotation is not equal to the expected by Ingress Controller' };
+
   const name = spec.ingressClassName;
   if (name === undefined)
     return flags.text('watch-ingress-without-class') === 'true'
       ? { name: watchedClass }
       : { error: 'ingress does not contain a valid IngressClass' };
+
   const isOurs =
     own.some((each) => each.metadata.name === name) ||
     (flags.text('ingress-class-by-name') === 'true' && name === watchedClass);

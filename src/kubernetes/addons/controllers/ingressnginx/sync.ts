@@ -52,6 +52,7 @@ function selectOwnIngresses(
     const found = resolveIngressClass(ingress, cache('ingressclasses.networking.k8s.io'), instance.flags);
     const version = 'error' in found ? `not ${ingress.metadata.generation}` : resourceVersion;
     seen[uid] = version;
+
     const isNew = before[uid] !== version;
     if ('error' in found) {
       if (isNew)
@@ -61,6 +62,7 @@ function selectOwnIngresses(
         );
       return false;
     }
+
     if (isNew && (before[uid] === undefined || before[uid]?.startsWith('not ')))
       writeLog('store.go:440', `"Found valid IngressClass" ingress="${keyOf(ingress)}" ingressclass="${found.name}"`);
     if (isNew)
@@ -69,6 +71,7 @@ function selectOwnIngresses(
         reason: 'Sync',
         message: 'Scheduled for sync',
       });
+
     return ingress.metadata.deletionTimestamp === undefined;
   });
   const age = ({ metadata }: Ingress): string => `${metadata.creationTimestamp} ${keyOf({ metadata })}`;
@@ -177,11 +180,13 @@ export function sync(instance: ComponentInstance, cache: InformerCache, context:
       });
     }
   }
+
   const used: Record<string, string> = {};
   for (const ingress of own.filter(
     ({ metadata }) => metadata.annotations?.['nginx.ingress.kubernetes.io/canary'] !== 'true',
   ))
     for (const { host, path } of listIngressPaths(ingress)) used[`${host} ${path}`] ??= keyOf(ingress);
+
   const limits = reportLimits(instance, context, 'nginx-ingress-controller', own.flatMap(listLimits), before?.limits);
   const memory: IngressControllerState = { proxy, fakeCertificate: resources.fakeCertificate, seen, taken: used };
   if (limits.length > 0) memory.limits = limits;

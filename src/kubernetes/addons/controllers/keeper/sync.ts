@@ -82,6 +82,7 @@ function reconcileVaultlet(
     client.update('statefulsets.apps', found, (draft) => Object.assign(draft.spec, { replicas: spec.members }));
     recordVaultletEvent('Normal', 'Scaled', `Scaled StatefulSet ${metadata.name} to ${spec.members}`);
   }
+
   const ready = isOwn ? (found?.status?.readyReplicas ?? 0) : 0;
   const phase = found && !isOwn ? 'Blocked' : ready === spec.members ? 'Ready' : 'Pending';
   const status = { phase, ready: `${ready}/${spec.members}` };

@@ -56,6 +56,7 @@ function buildRouters(ingress: Ingress, cache: InformerCache, errors: string[]):
       );
       return [];
     }
+
     const isExact = pathType === 'Exact';
     const rule = `${host === '_' ? '' : `Host(\`${host}\`) && `}${isExact ? 'Path' : 'PathPrefix'}(\`${path}\`)`;
     const endpoints = listReadyEndpoints(reference, { services, slices });
@@ -156,6 +157,7 @@ export function sync(instance: ComponentInstance, cache: InformerCache, context:
     .flatMap((ingress) => buildRouters(ingress, cache, errors))
     .sort((a, b) => b.priority - a.priority);
   for (const error of errors) if (!before?.errors.includes(error)) instance.log(`${formatTime(context.now)} ${error}`);
+
   const defaultCertificate =
     before?.defaultCertificate ??
     fakeCertificate(

@@ -28,6 +28,7 @@ const mutationErrors =
     const { patchType } = mutation;
     const form = getOwn(forms, patchType);
     if (!form) return validateOneOf(at.child('patchType'), patchType, Object.keys(forms));
+
     const [field, other] = form;
     const expression = (mutation[field]?.expression ?? '').trim();
     const expressionAt = at.child(field, 'expression');
@@ -35,6 +36,7 @@ const mutationErrors =
     if (!mutation[field]) errors.push(required(at.child(field), `must be specified when patchType is ${patchType}`));
     else if (expression === '') errors.push(required(expressionAt));
     else errors.push(...expressionErrors(expressionAt, expression, withVariables(policyScope(spec), spec.variables)));
+
     return mutation[other]
       ? [...errors, invalidValue(at.child(other), `{${other}}`, `must not be specified when patchType is ${patchType}`)]
       : errors;

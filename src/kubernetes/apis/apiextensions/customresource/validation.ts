@@ -82,6 +82,7 @@ function numberResult(path: string, value: number | bigint, schema: StructuralSc
   if ((type === 'integer' || type === 'number') && !inRange(value, format)) {
     errors.push(invalidValue('<nil>', '', `Checked value must be of type ${type} with format ${format} in ${path}`));
   }
+
   if (multipleOf !== undefined && !isMultiple(Number(value), multipleOf))
     wrong(`should be a multiple of ${multipleOf}`);
   if (minimum !== undefined && (schema.exclusiveMinimum ? value <= minimum : value < minimum))
@@ -139,12 +140,14 @@ function objectResult(path: string, value: Record<string, Json>, schema: Structu
     all.errors.push(
       invalidValue(path, count, formatBodyMessage(path, `should have at least ${minProperties} properties`)),
     );
+
   if (maxProperties !== undefined && count > maxProperties) all.errors.push(tooMany(path, count, maxProperties));
   for (const field of Object.keys(value).sort()) {
     const child = fieldSchema(schema, field);
     if (child)
       merge(all, valueResult(below(field), value[field], child, isObject(old) ? getOwn(old, field) : undefined));
   }
+
   for (const field of schema.required ?? [])
     if (getOwn(value, field) === undefined) all.errors.push(required(below(field)));
   return all;
@@ -176,6 +179,7 @@ function junctorResult(
     if (valid === 0) wrong('must validate at least one schema (anyOf)');
     if (nearest) merge(all, nearest);
   }
+
   if (oneOf.length > 0) {
     const { valid, nearest } = best(of(oneOf));
     if (valid !== 1)
@@ -184,12 +188,14 @@ function junctorResult(
       );
     if (nearest) merge(all, nearest);
   }
+
   if (allOf.length > 0) {
     const results = of(allOf);
     merge(all, ...results);
     const valid = results.filter(({ errors }) => errors.length === 0).length;
     if (valid < allOf.length) wrong(`must validate all the schemas (allOf)${valid === 0 ? '. None validated' : ''}`);
   }
+
   if (not && valueResult(path, value, not, undefined).errors.length === 0) wrong('must not validate the schema (not)');
   return all;
 }
@@ -206,6 +212,7 @@ function enumResult(path: string, value: Json, schema: StructuralSchema): Result
 function valueResult(path: string, value: Json, schema: StructuralSchema, old: Json): Result {
   if (old !== undefined && deepEqual(value, old)) return result();
   if (value === null) return merge(typeResult(path, value, schema), enumResult(path, value, schema));
+
   const all = merge(typeResult(path, value, schema), junctorResult(path, value, schema));
   if (typeof value === 'string') merge(all, textResult(path, value, schema));
   if (typeof value === 'number' || typeof value === 'bigint') merge(all, numberResult(path, value, schema));

@@ -84,9 +84,11 @@ function mapErrors(at: FieldPath, schema: Json): FieldError[] {
         : invalidValue(at.child('x-kubernetes-list-type'), listType, detail),
     );
   }
+
   if (listType !== 'map') return errors;
   if (keys.length === 0)
     errors.push(required(at.child('x-kubernetes-list-map-keys'), 'must not be empty if x-kubernetes-list-type is map'));
+
   const { items } = schema;
   if (items === undefined)
     errors.push(required(at.child('items'), 'must have a schema if x-kubernetes-list-type is map'));
@@ -99,6 +101,7 @@ function mapErrors(at: FieldPath, schema: Json): FieldError[] {
       ),
     );
   else errors.push(...mapKeyErrors(at, schema, keys));
+
   return errors;
 }
 

@@ -54,6 +54,7 @@ function ownErrors(at: FieldPath, schema: Json, context: Context): FieldError[] 
       (isObject(schema[field]) && Object.keys(schema[field]).length === 0 && field !== 'dependencies');
     if (!empty) errors.push(forbiddenField(at.child(field), `${field} is not supported`));
   }
+
   if (schema.type === 'null')
     errors.push(forbiddenField(at.child('type'), 'type cannot be set to null, use nullable as an alternative'));
   if (Array.isArray(schema.items))
@@ -67,6 +68,7 @@ function ownErrors(at: FieldPath, schema: Json, context: Context): FieldError[] 
         'uniqueItems cannot be set to true since the runtime complexity becomes quadratic',
       ),
     );
+
   if (
     schema.additionalProperties !== undefined &&
     Object.keys(schema.properties ?? {}).length > 0 &&
@@ -76,6 +78,7 @@ function ownErrors(at: FieldPath, schema: Json, context: Context): FieldError[] 
       forbiddenField(at.child('additionalProperties'), 'additionalProperties and properties are mutual exclusive'),
     );
   }
+
   return errors;
 }
 
@@ -102,6 +105,7 @@ function listSubschemas(at: FieldPath, schema: Json, context: Context): [FieldPa
         : inner,
     ]);
   }
+
   const atomicMap = schema['x-kubernetes-map-type'] === 'atomic';
   for (const name of Object.keys(properties).sort()) {
     const own: Context = { ...inner, ...(atomicMap ? { uncorrelatable: context.uncorrelatable ?? at } : {}) };
@@ -111,6 +115,7 @@ function listSubschemas(at: FieldPath, schema: Json, context: Context): [FieldPa
     }
     found.push([at.child('properties').key(name), properties[name], own]);
   }
+
   const silent = { ...inner, compiles: false };
   found.push([at.child('not'), schema.not, silent]);
   for (const field of ['allOf', 'oneOf', 'anyOf'])
@@ -123,6 +128,7 @@ function listSubschemas(at: FieldPath, schema: Json, context: Context): [FieldPa
       isMap ? inner : { ...inner, uncorrelatable: context.uncorrelatable ?? at },
     ]);
   }
+
   return found;
 }
 

@@ -52,6 +52,7 @@ export function ruleFormErrors(at: FieldPath, schema: Json): FieldError[] {
         errors.push(required(item.child('messageExpression'), 'messageExpression must be non-empty if specified'));
       if (reason !== undefined && !reasons.includes(reason))
         errors.push(notSupported(item.child('reason'), reason, reasons));
+
       const pathAt = item.child('fieldPath');
       if (fieldPath !== '' && fieldPath.trim() === '')
         errors.push(invalidValue(pathAt, fieldPath, 'must be non-empty if specified'));
@@ -121,6 +122,7 @@ function compileErrors(
       errors.push(invalidValue(messageAt, displayed, 'messageExpression must evaluate to a string'));
     else if (size && message.cost) charge('messageExpression', 'estimated messageExpression cost', message.cost(size));
   }
+
   if (compiled.references.has('oldSelf') && errors.length === 0) {
     if (uncorrelatable)
       errors.push(
@@ -134,6 +136,7 @@ function compileErrors(
     errors.push(
       invalidValue(at.child('optionalOldSelf'), optionalOldSelf, 'may not be set if oldSelf is not used in rule'),
     );
+
   return [...costs, ...errors];
 }
 

@@ -125,6 +125,7 @@ function identityErrors(at: FieldPath, schema: Json, level: SchemaLevel): FieldE
   if (apiVersion && apiVersion.type !== 'string')
     errors.push(invalidValue(typeAt('apiVersion'), apiVersion.type ?? '', 'must be string'));
   if (!metadata) return errors;
+
   if (metadata.type !== 'object') errors.push(invalidValue(typeAt('metadata'), metadata.type ?? '', 'must be object'));
   const { type: _, default: __, properties = {}, ...rest } = metadata;
   const hasInvalidField =
@@ -137,6 +138,7 @@ function identityErrors(at: FieldPath, schema: Json, level: SchemaLevel): FieldE
       ),
     );
   }
+
   return errors;
 }
 
@@ -147,6 +149,7 @@ function invariants(at: FieldPath, schema: Json, level: SchemaLevel): FieldError
   errors.push(...invariants(at.child('items'), schema.items, 'items'));
   for (const [name, value] of propertiesOf(schema))
     errors.push(...invariants(at.child('properties').key(name), value, 'properties'));
+
   const additionalAt = at.child('additionalProperties');
   if (additionalProperties !== undefined && level === 'root')
     errors.push(forbiddenField(additionalAt, 'must not be used at the root'));
@@ -155,6 +158,7 @@ function invariants(at: FieldPath, schema: Json, level: SchemaLevel): FieldError
   errors.push(
     ...conditions(at, schema, deepEqual(schema.anyOf, intOrString), deepEqual(schema.allOf?.[0]?.anyOf, intOrString)),
   );
+
   errors.push(...typeErrors(at, schema, level));
   if (schema['x-kubernetes-embedded-resource']) {
     if (additionalProperties !== undefined)
@@ -168,6 +172,7 @@ function invariants(at: FieldPath, schema: Json, level: SchemaLevel): FieldError
       );
     }
   }
+
   return [...errors, ...identityErrors(at, schema, level)];
 }
 

@@ -102,9 +102,11 @@ function deprecationErrors(at: FieldPath, { deprecated, deprecationWarning: text
   if (text === undefined || text === null) return [];
   const wrong = (detail: string): FieldError => invalidValue(at, text, detail);
   if (!deprecated) return [wrong('can only be set for deprecated versions')];
+
   const errors =
     Buffer.byteLength(text) > maxWarningLength ? [wrong(`must be <= ${maxWarningLength} characters long`)] : [];
   if (text === '') errors.push(wrong('must not be an empty string'));
+
   const invalidChar = /[^\p{L}\p{M}\p{N}\p{P}\p{S} ]/u.exec(text);
   if (invalidChar)
     errors.push(
@@ -112,6 +114,7 @@ function deprecationErrors(at: FieldPath, { deprecated, deprecationWarning: text
         `must only contain printable UTF-8 characters; non-printable character found at index ${Buffer.byteLength(text.slice(0, invalidChar.index))}`,
       ),
     );
+
   return errors;
 }
 
@@ -190,6 +193,7 @@ function conversion(value: Json): FieldError[] {
     );
     return [...errors, ...reviewVersions(reviewAt, webhook?.conversionReviewVersions ?? [])];
   }
+
   const detail = 'should not be set when strategy is not set to Webhook';
   if (webhook?.clientConfig) errors.push(forbiddenField(configAt, detail));
   if (webhook?.conversionReviewVersions?.length) errors.push(forbiddenField(reviewAt, detail));

@@ -83,9 +83,11 @@ export function selectableFieldErrors(at: FieldPath, fields: readonly Json[], sc
   const errors = validateEach(at, fields, (item, { jsonPath = '' }) => {
     const pathAt = item.child('jsonPath');
     if (jsonPath === '') return [required(pathAt)];
+
     const found = resolveSchemaField(jsonPath, schema, false);
     const own = selectableFieldError(pathAt, jsonPath, schema);
     if (typeof found === 'string') return own;
+
     if (seen.has(found.text)) own.push(duplicate(pathAt, jsonPath));
     seen.add(found.text);
     return own;

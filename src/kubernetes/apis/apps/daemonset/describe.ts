@@ -23,6 +23,7 @@ export const daemonSetDescriber: Describer<DaemonSet> = {
     out.field('Selector', formatSelector(fromLabelSelector(spec.selector)));
     out.field('Node-Selector', formatLabels(spec.template.spec.nodeSelector));
     writeLabelsAndAnnotations(out, set);
+
     // These lines are not aligned in columns.
     for (const [label, field] of numbers) out.row(0, `${label}: ${status?.[field] ?? 0}`);
     out.field('Pods Status', counts);

@@ -17,6 +17,7 @@ const templateGeneration = 'deprecated.daemonset.template.generation';
 function applyDaemonSetDefaults(set: Json): void {
   if (set.metadata?.annotations?.[templateGeneration] === undefined) setTemplateGeneration(set, 0);
   set.spec ??= {};
+
   const { spec } = set;
   applyTemplateDefaults(spec.template);
   spec.updateStrategy ??= {};
@@ -25,6 +26,7 @@ function applyDaemonSetDefaults(set: Json): void {
     spec.updateStrategy.rollingUpdate ??= {};
     setDefaults(spec.updateStrategy.rollingUpdate, { maxUnavailable: 1, maxSurge: 0 });
   }
+
   setDefaults(spec, { revisionHistoryLimit: 10 });
 }
 

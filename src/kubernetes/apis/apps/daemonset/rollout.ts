@@ -20,12 +20,14 @@ function status(daemonSet: Json): RolloutStatus {
   const name = JSON.stringify(daemonSet.metadata.name);
   if ((daemonSet.metadata.generation ?? 0) > observedGeneration)
     return waitingStatus('Waiting for daemon set spec update to be observed...');
+
   const wait = (detail: string): RolloutStatus =>
     waitingStatus(`Waiting for daemon set ${name} rollout to finish: ${detail}...`);
   if (updatedNumberScheduled < desiredNumberScheduled)
     return wait(`${updatedNumberScheduled} out of ${desiredNumberScheduled} new pods have been updated`);
   if (numberAvailable < desiredNumberScheduled)
     return wait(`${numberAvailable} of ${desiredNumberScheduled} updated pods are available`);
+
   return finishedStatus(`daemon set ${name} successfully rolled out`);
 }
 

@@ -10,6 +10,7 @@ export function applyDeploymentDefaults(deployment: Json): void {
   spec.strategy ??= {};
   spec.strategy.type ||= 'RollingUpdate';
   if (spec.strategy.type !== 'RollingUpdate') return;
+
   spec.strategy.rollingUpdate ??= {};
   setDefaults(spec.strategy.rollingUpdate, { maxUnavailable: '25%', maxSurge: '25%' });
 }

@@ -70,8 +70,10 @@ export const deploymentDescriber: Describer<Deployment> = {
       'Replicas',
       `${spec.replicas} desired | ${updatedReplicas} updated | ${replicas} total | ${availableReplicas} available | ${unavailableReplicas} unavailable`,
     );
+
     out.field('StrategyType', spec.strategy?.type ?? '');
     out.field('MinReadySeconds', spec.minReadySeconds ?? 0);
+
     const rolling = spec.strategy?.rollingUpdate;
     if (rolling)
       out.field('RollingUpdateStrategy', `${rolling.maxUnavailable} max unavailable, ${rolling.maxSurge} max surge`);

@@ -49,6 +49,7 @@ function status(deployment: Json, revision: number): RolloutStatus {
     return waitingStatus('Waiting for deployment spec update to be observed...');
   if (conditions.find((c: Json) => c.type === 'Progressing')?.reason === 'ProgressDeadlineExceeded')
     throw new Error(`deployment ${name} exceeded its progress deadline`);
+
   const wait = (detail: string): RolloutStatus =>
     waitingStatus(`Waiting for deployment ${name} rollout to finish: ${detail}...`);
   if (updatedReplicas < (spec.replicas ?? 0))
@@ -56,6 +57,7 @@ function status(deployment: Json, revision: number): RolloutStatus {
   if (replicas > updatedReplicas) return wait(`${replicas - updatedReplicas} old replicas are pending termination`);
   if (availableReplicas < updatedReplicas)
     return wait(`${availableReplicas} of ${updatedReplicas} updated replicas are available`);
+
   return finishedStatus(`deployment ${name} successfully rolled out`);
 }
 

@@ -15,6 +15,7 @@ export function applyStatefulSetDefaults(set: Json): void {
   applyTemplateDefaults(spec.template);
   spec.podManagementPolicy ||= 'OrderedReady';
   spec.updateStrategy ??= {};
+
   const { updateStrategy } = spec;
   // rollingUpdate is defaulted only if the type is unset too.
   if (!updateStrategy.type) updateStrategy.rollingUpdate ??= {};

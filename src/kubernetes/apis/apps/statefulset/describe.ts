@@ -16,23 +16,27 @@ export const statefulSetDescriber: Describer<StatefulSet> = {
     out.field('CreationTimestamp', out.time(metadata.creationTimestamp));
     out.field('Selector', formatSelector(fromLabelSelector(spec.selector)));
     writeLabelsAndAnnotations(out, set);
+
     const { describesStatefulSetPolicies } = out.release.features;
     if (describesStatefulSetPolicies && spec.serviceName) out.field('Service Name', spec.serviceName);
     if (describesStatefulSetPolicies && spec.podManagementPolicy)
       out.field('Pod Management Policy', spec.podManagementPolicy);
     out.field('Replicas', `${spec.replicas} desired | ${status?.replicas ?? 0} total`);
     out.field('Update Strategy', spec.updateStrategy?.type ?? '');
+
     const rolling = spec.updateStrategy?.rollingUpdate;
     if (rolling?.partition !== undefined) {
       out.field('Partition', rolling.partition, 1);
       if (rolling.maxUnavailable !== undefined) out.field('MaxUnavailable', rolling.maxUnavailable, 1);
     }
+
     const retention = spec.persistentVolumeClaimRetentionPolicy;
     if (describesStatefulSetPolicies && retention) {
       out.heading('Persistent Volume Claim Retention Policy');
       out.field('WhenDeleted', retention.whenDeleted ?? '', 1);
       out.field('WhenScaled', retention.whenScaled ?? '', 1);
     }
+
     out.field('Pods Status', counts);
     writePodTemplate(out, spec.template);
     writeClaimTemplates(out, spec.volumeClaimTemplates);

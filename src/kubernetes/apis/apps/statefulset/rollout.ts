@@ -23,6 +23,7 @@ function status({ metadata, spec, status: reported = {}, ...rest }: Json): Rollo
   if (observedGeneration === 0 || (metadata.generation ?? 0) > observedGeneration)
     return waitingStatus('Waiting for statefulset spec update to be observed...');
   if (readyReplicas < replicas) return waitingStatus(`Waiting for ${replicas - readyReplicas} pods to be ready...`);
+
   const { rollingUpdate } = spec.updateStrategy;
   if (rollingUpdate) {
     const updated = replicas - (rollingUpdate.partition ?? replicas);
@@ -32,10 +33,12 @@ function status({ metadata, spec, status: reported = {}, ...rest }: Json): Rollo
       );
     return finishedStatus(`partitioned roll out complete: ${updatedReplicas} new pods have been updated...`);
   }
+
   if (updateRevision !== currentRevision)
     return waitingStatus(
       `waiting for statefulset rolling update to complete ${updatedReplicas} pods at revision ${updateRevision}...`,
     );
+
   return finishedStatus(
     `statefulset rolling update complete ${currentReplicas} pods at revision ${currentRevision}...`,
   );

@@ -129,10 +129,12 @@ export const horizontalPodAutoscalerDescriber: Describer<HorizontalPodAutoscaler
       writeDirection(out, 'Scale Up', spec.behavior.scaleUp);
       writeDirection(out, 'Scale Down', spec.behavior.scaleDown);
     }
+
     out.field(
       `${target.kind} pods`,
       `${status?.currentReplicas ?? 0} current / ${status?.desiredReplicas ?? 0} desired`,
     );
+
     writeConditions(out, status?.conditions);
   },
 };

@@ -132,24 +132,29 @@ export const metricSourceOf = (metric: Json): Json => metric?.[getOwn(sources, m
 function validateMetric(at: FieldPath, metric: Json): FieldError[] {
   const errors: FieldError[] = [];
   if (!metric.type) errors.push(required(at.child('type'), 'must specify a metric source type'));
+
   const unsupported = getOwn(sources, metric.type)
     ? []
     : [notSupported(at.child('type'), metric.type ?? '', Object.keys(sources).sort())];
   errors.push(...unsupported);
+
   const present = Object.values(sources).filter(([field]) => metric[field]);
   const first = present[0];
   if (first) errors.push(...first[1](at.child(first[0]), metric[first[0]]));
+
   const expected = getOwn(sources, metric.type)?.[0];
   // Upstream reports this error twice.
   if (expected === undefined) errors.push(...unsupported);
   else if (!metric[expected])
     errors.push(required(at.child(expected), 'must populate information for the given metric source'));
+
   if (present.length !== 1)
     errors.push(
       ...present
         .filter(([field]) => field !== expected)
         .map(([field]) => forbiddenField(at.child(field), 'must populate the given metric source only')),
     );
+
   return errors;
 }
 

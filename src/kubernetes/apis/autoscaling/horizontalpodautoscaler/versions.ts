@@ -29,8 +29,10 @@ export function toV2(v1: Json): Json {
   const annotations = { ...v1.metadata.annotations };
   const metrics = [...(tryParseJson(annotations[roundTripAnnotations.metrics]) ?? [])];
   if (cpu !== undefined) metrics.unshift(cpuMetric(cpu));
+
   const behavior = tryParseJson(annotations[roundTripAnnotations.behavior]);
   for (const name of Object.values(roundTripAnnotations)) delete annotations[name];
+
   const { annotations: _, ...metadata } = v1.metadata;
   const { currentCPUUtilizationPercentage: current, ...status } = v1.status ?? {};
   return {

@@ -33,12 +33,14 @@ const zoneWarning =
 function validateSchedule(at: FieldPath, spec: Json, old: Json): FieldError[] {
   const schedule: string = spec.schedule ?? '';
   if (!schedule) return [required(at)];
+
   const errors: FieldError[] = [];
   const wrong = scheduleError(schedule);
   if (wrong) errors.push(invalidValue(at, schedule, wrong));
   if (!schedule.includes('TZ')) return errors;
   if (!old?.schedule?.includes('TZ'))
     return [...errors, invalidValue(at, schedule, 'cannot use TZ or CRON_TZ in schedule, use timeZone field instead')];
+
   return spec.timeZone === undefined
     ? errors
     : [...errors, invalidValue(at, schedule, 'cannot use both timeZone field and TZ or CRON_TZ in schedule')];

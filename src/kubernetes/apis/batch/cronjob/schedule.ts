@@ -76,17 +76,21 @@ function parseRange(text: string, bounds: Bounds): CronField {
     if (rest.length > 1) throw new ScheduleError(`too many hyphens: ${text}`);
     high = single ? low : numberOrName(rest[0] as string, bounds);
   }
+
   let step = 1;
   if (steps.length > 1) throw new ScheduleError(`too many slashes: ${text}`);
+
   if (hasLength(steps, 1)) {
     step = number(steps[0]);
     // `3/5` means from 3 to the maximum, in steps of 5.
     if (single) high = bounds.high;
   }
+
   if (low < bounds.low) throw new ScheduleError(`beginning of range (${low}) below minimum (${bounds.low}): ${text}`);
   if (high > bounds.high) throw new ScheduleError(`end of range (${high}) above maximum (${bounds.high}): ${text}`);
   if (low > high) throw new ScheduleError(`beginning of range (${low}) beyond end of range (${high}): ${text}`);
   if (step === 0) throw new ScheduleError(`step of range should be a positive number: ${text}`);
+
   const numbers = new Set<number>();
   for (let value = low; value <= high; value += step) numbers.add(value);
   return { numbers, isStar: isStar && step === 1 };

@@ -31,6 +31,7 @@ function validateExitCodes(at: FieldPath, codes: Json, containers: ReadonlySet<s
         ? notSupported(at.child('operator'), codes.operator, operators)
         : required(at.child('operator'), 'valid values: ["In" "NotIn"]'),
     );
+
   if (codes.containerName !== undefined && !containers.has(codes.containerName))
     errors.push(
       invalidValue(
@@ -39,6 +40,7 @@ function validateExitCodes(at: FieldPath, codes: Json, containers: ReadonlySet<s
         'must be one of the container or initContainer names in the pod template',
       ),
     );
+
   const list = at.child('values');
   if (values.length === 0) errors.push(invalidValue(list, codes.values ?? null, 'at least one value is required'));
   else if (values.length > limits.codes) errors.push(tooMany(list, values.length, limits.codes));
@@ -47,6 +49,7 @@ function validateExitCodes(at: FieldPath, codes: Json, containers: ReadonlySet<s
       errors.push(invalidValue(list.index(i), value, 'must not be 0 for the In operator'));
     if (values.indexOf(value) < i) errors.push(duplicate(list.index(i), value));
   });
+
   if (values.some((value, i) => i > 0 && value < (values[i - 1] as number)))
     errors.push(invalidValue(list, values, 'must be ordered'));
   return errors;
@@ -61,6 +64,7 @@ function validateFailureRule(at: FieldPath, rule: Json, spec: Json, containers: 
   else if (rule.action === 'FailIndex' && spec.backoffLimitPerIndex === undefined)
     errors.push(invalidValue(at.child('action'), rule.action, 'requires the backoffLimitPerIndex to be set'));
   else if (!actions.includes(rule.action)) errors.push(notSupported(at.child('action'), rule.action, actions));
+
   const patterns: Json[] = rule.onPodConditions ?? [];
   if (rule.onExitCodes) errors.push(...validateExitCodes(at.child('onExitCodes'), rule.onExitCodes, containers));
   if (patterns.length > limits.patterns)
@@ -73,6 +77,7 @@ function validateFailureRule(at: FieldPath, rule: Json, spec: Json, containers: 
         : [notSupported(item.child('status'), pattern.status ?? '', ['False', 'True', 'Unknown'])]),
     ]),
   );
+
   if (rule.onExitCodes && patterns.length > 0)
     errors.push(invalidValue(at, omittedValue, 'specifying both OnExitCodes and OnPodConditions is not supported'));
   if (!rule.onExitCodes && patterns.length === 0)
@@ -143,11 +148,14 @@ function validateSuccessRule(
   const errors: FieldError[] = [];
   if (succeededCount === undefined && succeededIndexes === undefined)
     errors.push(required(at, 'at least one of succeededCount or succeededIndexes must be specified'));
+
   const indexesAt = at.child('succeededIndexes');
   if (succeededIndexes?.length > limits.indexes) errors.push(tooLong(indexesAt, limits.indexes));
+
   const indexes = validateIndexes(indexesAt, succeededIndexes ?? '', completions);
   errors.push(...indexes.errors);
   if (succeededCount === undefined) return errors;
+
   const atMost = (most: number, subject: string): FieldError[] =>
     succeededCount > most
       ? [

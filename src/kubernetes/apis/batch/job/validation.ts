@@ -53,12 +53,14 @@ const httpPath = /^[A-Za-z0-9/\-._~%!$&'()*+,;=:]+$/;
 function validateManagedBy(at: FieldPath, name: string | undefined): FieldError[] {
   if (name === undefined) return [];
   if (name === '') return [required(at)];
+
   const slash = name.indexOf('/');
   const host = name.slice(0, Math.max(slash, 0));
   const path = name.slice(slash + 1);
   const long = name.length > limits.managedBy ? [tooLong(at, limits.managedBy)] : [];
   if (slash < 0 || !host || !path)
     return [invalidValue(at, name, 'must be a domain-prefixed path (such as "acme.io/foo")'), ...long];
+
   const wrongPath = httpPath.test(path)
     ? []
     : [invalidValue(at, path, `Invalid path (regex used for validation is '${httpPath.source.slice(1, -1)}')`)];
@@ -235,6 +237,7 @@ function withSchedulingOf(old: Json, template: Json): Json {
     else spec[field] = value;
   };
   for (const field of ['nodeSelector', 'tolerations', 'schedulingGates']) take(field, template.spec?.[field]);
+
   const { nodeAffinity: _, ...others } = old.spec?.affinity ?? {};
   const nodeAffinity = template.spec?.affinity?.nodeAffinity;
   const affinity = { ...others, ...(nodeAffinity ? { nodeAffinity } : {}) };

@@ -50,6 +50,7 @@ function signerName(at: FieldPath, name: string | undefined): FieldError[] {
   const [domain = '', path = ''] = segments;
   if (segments.length !== 2)
     return [invalidValue(at, name, "must be a fully qualified domain and path of the form 'example.com/signer-name'")];
+
   const errors: FieldError[] = domain.length > domainMax ? [tooLong(at, domainMax)] : [];
   const labels = (text: string, rule: (label: string) => string[]): FieldError[] =>
     text
@@ -114,6 +115,7 @@ function conditionErrors(request: Json): FieldError[] {
     const statuses = mustBeTrue.has(type) ? ['True'] : ['True', 'False', 'Unknown'];
     if (!status) errors.push(required(at.child('status')));
     else if (!statuses.includes(status)) errors.push(notSupported(at.child('status'), status, statuses));
+
     const other = decisions.find((decision) => decision !== type && seen.has(decision));
     if (decisions.includes(type) && other)
       errors.push(invalidValue(root, type, 'Approved and Denied conditions are mutually exclusive'));

@@ -90,11 +90,13 @@ function compared(at: FieldPath, name: string, amount: Amounts): FieldError[] {
 function ratio(at: FieldPath, name: string, amount: Amounts): FieldError[] {
   const most = amount('maxLimitRequestRatio');
   if (!most) return [];
+
   const where = at.child('maxLimitRequestRatio').key(name);
   const errors = most.asNumber() < 1 ? [invalidValue(where, String(most), `ratio ${most} is less than 1`)] : [];
   const low = amount('min');
   const high = amount('max');
   if (!low || !high) return errors;
+
   const reachable = high.milliValue() / low.milliValue();
   return most.asNumber() > reachable
     ? [...errors, invalidValue(where, String(most), `ratio ${most} is greater than max/min = ${reachable.toFixed(6)}`)]
@@ -141,6 +143,7 @@ export function validateLimitRange(object: Json): FieldError[] {
         required(at.child('limits'), 'either minimum or maximum storage value is required, but neither was provided'),
       );
     }
+
     errors.push(...resourceNames(at, item, 'maxLimitRequestRatio'));
     const bounds: Bound[] =
       type === 'Pod'

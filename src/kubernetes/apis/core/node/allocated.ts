@@ -57,13 +57,16 @@ export function writeAllocated(out: DescribeWriter, pods: readonly Pod[], status
     (Object.keys(status.allocatable ?? {}).length > 0 ? status.allocatable : status.capacity) ?? {},
   );
   writePods(out, pods, allocatable, now);
+
   const requests = sum(pods.map((pod) => podResources(pod, 'requests')));
   const limits = sum(pods.map((pod) => podResources(pod, 'limits')));
   out.row(0, 'Allocated resources:\n  (Total limits may be over 100 percent, i.e., overcommitted.)');
   out.titles(1, 'Resource', 'Requests', 'Limits');
+
   const names = Object.keys(allocatable.amounts).sort();
   for (const name of [...standardResources, ...names.filter(isHugePages)])
     out.row(1, name, allocatable.share(name, requests, '0'), allocatable.share(name, limits, '0'));
+
   const extended = names.filter((name) => !isHugePages(name) && !standardResources.includes(name) && name !== 'pods');
   for (const name of extended) out.row(1, name, requests.get(name) ?? zero, limits.get(name) ?? zero);
 }

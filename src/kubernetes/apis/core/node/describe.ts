@@ -21,6 +21,7 @@ function writeLease(out: DescribeWriter, reader: DescribeReader, name: string): 
     out.field('Lease', `Failed to get lease: ${error.message}`);
     return;
   }
+
   const { holderIdentity, acquireTime, renewTime } = lease.spec ?? {};
   const timeOrUnset = (time: string | null | undefined): string => (time ? out.time(time) : '<unset>');
   out.heading('Lease');
@@ -58,9 +59,11 @@ function writeDevices(out: DescribeWriter, reader: DescribeReader, name: string)
     const sum = pools.get(key) ?? { driver: spec.driver, pool: spec.pool.name, slices: 0, devices: 0 };
     pools.set(key, { ...sum, slices: sum.slices + 1, devices: sum.devices + (spec.devices?.length ?? 0) });
   }
+
   if (pools.size === 0) return;
   out.heading('Node-Local ResourceSlices');
   out.titles(1, 'Driver', 'Pool', 'Slices', 'Devices');
+
   const keys = [...pools.keys()].sort();
   for (const key of keys.slice(0, shownPools)) out.row(1, ...Object.values(pools.get(key) ?? {}));
   if (keys.length > shownPools) out.row(1, `...and ${keys.length - shownPools} more pools`);

@@ -35,12 +35,14 @@ function taints(node: Json): FieldError[] {
     const messages = isValidLabelValue(taint.value ?? '');
     if (messages.length > 0) errors.push(invalidValue(at.child('value'), taint.value, messages.join(';')));
     errors.push(...validateOneOf(at.child('effect'), taint.effect, effects));
+
     const key = `${taint.key}:${taint.effect}`;
     if (seen.has(key))
       errors.push({
         ...duplicate(at, toGoStruct(taint, goTaint)),
         detail: 'taints must be unique by key and effect pair',
       });
+
     seen.add(key);
     return errors;
   });
@@ -116,10 +118,12 @@ export function validateNodeUpdate(node: Json, old: Json): FieldError[] {
     const changes = before.length === after.length ? before.filter((network, i) => network !== after[i]).length : 1;
     for (let i = 0; i < changes; i++) errors.push(forbiddenField(cidrsAt, kept));
   }
+
   const { providerID } = old.spec ?? {};
   if (providerID && providerID !== node.spec?.providerID) {
     errors.push(forbiddenField('spec.providerID', 'node updates may not change providerID except from "" to valid'));
   }
+
   errors.push(...taints(node));
   if ((node.spec?.externalID ?? '') !== (old.spec?.externalID ?? ''))
     errors.push(forbiddenField('spec.externalID', 'may not be updated'));

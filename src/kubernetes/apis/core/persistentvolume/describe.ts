@@ -37,6 +37,7 @@ export const persistentVolumeDescriber: Describer<PersistentVolume> = {
         ? `Terminating (lasts ${formatTimeSince(metadata.deletionTimestamp, now)})`
         : (status.phase ?? ''),
     );
+
     out.field('Claim', claim ? `${claim.namespace ?? ''}/${claim.name ?? ''}` : '');
     out.field('Reclaim Policy', spec.persistentVolumeReclaimPolicy ?? '');
     out.field('Access Modes', formatAccessModes(spec.accessModes));

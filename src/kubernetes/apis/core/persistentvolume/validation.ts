@@ -97,6 +97,7 @@ export function validatePersistentVolumeUpdate(volume: Json, old: Json): FieldEr
       ),
     );
   }
+
   errors.push(...validateImmutableField(FieldPath.root('volumeMode'), volume.spec.volumeMode, old.spec.volumeMode));
   if (old.spec.nodeAffinity !== undefined && !deepEqual(volume.spec.nodeAffinity, old.spec.nodeAffinity)) {
     errors.push(
@@ -107,11 +108,13 @@ export function validatePersistentVolumeUpdate(volume: Json, old: Json): FieldEr
       ),
     );
   }
+
   if (old.spec.volumeAttributesClassName !== undefined && volume.spec.volumeAttributesClassName === undefined) {
     errors.push(
       forbiddenField(specAt.child('volumeAttributesClassName'), 'update from non-nil value to nil is forbidden'),
     );
   }
+
   return errors;
 }
 

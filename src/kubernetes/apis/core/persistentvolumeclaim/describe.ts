@@ -30,6 +30,7 @@ export const persistentVolumeClaimDescriber: Describer<PersistentVolumeClaim> = 
         ? `Terminating (lasts ${formatTimeSince(metadata.deletionTimestamp, now)})`
         : (status.phase ?? ''),
     );
+
     out.field('Volume', spec.volumeName ?? '');
     writeLabelsAndAnnotations(out, claim);
     out.field('Finalizers', goValue(metadata.finalizers ?? []));

@@ -120,6 +120,7 @@ export function validateClaimUpdate(claim: Json, old: Json): FieldError[] {
       ),
     );
   }
+
   const size = (object: Json): ReturnType<typeof parseQuantity> => parseQuantity(object ?? '0');
   const requested = size(claim.spec.resources?.requests?.storage);
   if (
@@ -130,6 +131,7 @@ export function validateClaimUpdate(claim: Json, old: Json): FieldError[] {
       forbiddenField(specAt.child('resources', 'requests', 'storage'), 'field can not be less than status.capacity'),
     );
   }
+
   errors.push(...validateImmutableField(FieldPath.root('volumeMode'), claim.spec.volumeMode, old.spec.volumeMode));
   return [...errors, ...attributesClass(claim, old)];
 }

@@ -101,11 +101,13 @@ function validateRestartRules(at: FieldPath, container: Json, isInit: boolean): 
   const errors: FieldError[] = [];
   if (policy === undefined && rules.length > 0)
     errors.push(required(at.child('restartPolicy'), 'must specify restartPolicy when restart rules are used'));
+
   // An init container without a restartPolicy is not checked further.
   if (policy === undefined && isInit) return errors;
   if (policy !== undefined && !restartPolicies.includes(policy))
     errors.push(notSupported(at.child('restartPolicy'), policy, restartPolicies));
   if (rules.length > 20) errors.push(tooMany(at.child('restartPolicyRules'), rules.length, 20));
+
   const ruleErrors = validateEach(at.child('restartPolicyRules'), rules, (item, { action, exitCodes }) => [
     ...(restartActions.includes(action) ? [] : [notSupported(item.child('action'), action ?? '', restartActions)]),
     ...(exitCodes

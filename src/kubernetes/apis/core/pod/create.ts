@@ -63,5 +63,6 @@ export function preparePodForCreate(pod: Json): void {
     for (const term of affinity?.preferredDuringSchedulingIgnoredDuringExecution ?? [])
       mergeLabelKeys(term.podAffinityTerm, labels);
   }
+
   adoptAppArmor(spec, pod.metadata.annotations ?? {});
 }

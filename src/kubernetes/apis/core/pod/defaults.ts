@@ -67,6 +67,7 @@ function defaultVolume(volume: Json): void {
     defaultDownwardFiles(source.downwardAPI?.items);
     if (source.serviceAccountToken) setDefaults(source.serviceAccountToken, { expirationSeconds: 3600 });
   }
+
   const claim = volume.ephemeral?.volumeClaimTemplate?.spec;
   if (claim) setDefaults(claim, { volumeMode: 'Filesystem' });
   if (volume.image)
@@ -135,6 +136,7 @@ export function applyPodDefaults(pod: Json): void {
   if (spec.resources) defaultPodResources(spec);
   setDefaults(spec, { enableServiceLinks: true });
   if (!spec.hostNetwork) return;
+
   fillHostPorts(spec.containers);
   fillHostPorts(spec.initContainers);
 }

@@ -89,6 +89,7 @@ export const podDescriber: Describer<Pod> = {
       out.heading('Resources');
       writeResources(out, spec.resources, 1);
     }
+
     writeAllContainers(out, pod);
     writeReadinessGates(out, pod);
     writeShortConditions(out, status.conditions);

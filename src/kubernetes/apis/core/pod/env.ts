@@ -64,6 +64,7 @@ const hugePagePath = /^(limits|requests)\.hugepages-/;
 export function validateFieldRef(at: FieldPath, ref: Json, supported: readonly string[]): FieldError[] {
   if (!ref.apiVersion) return [required(at.child('apiVersion'))];
   if (!ref.fieldPath) return [required(at.child('fieldPath'))];
+
   const subscripted = /^([^[]+)\['(.*)'\]$/.exec(ref.fieldPath);
   const path = subscripted?.[1] ?? ref.fieldPath;
   const convert = (reason: string): FieldError[] => [
@@ -76,6 +77,7 @@ export function validateFieldRef(at: FieldPath, ref: Json, supported: readonly s
     if (path === 'metadata.labels') return validateWithNameRule(isQualifiedName, at, subscripted[2] as string);
     return convert(`field label does not support subscript: ${path}`);
   }
+
   if (!knownFieldPaths.has(path)) return convert(`field label not supported: ${ref.fieldPath}`);
   return supported.includes(path) ? [] : [notSupported(at.child('fieldPath'), path, [...supported].sort())];
 }

@@ -52,6 +52,7 @@ export function validateVolumeMounts(at: FieldPath, container: Json, volumes: Vo
       errors.push(
         invalidValue(item.child('mountPath'), mount.mountPath, 'must not already exist as a path in volumeDevices'),
       );
+
     // For the remaining checks, upstream's field path omits the index of the mount.
     if (mount.subPath) errors.push(...validateDescendingPath(at.child('subPath'), mount.subPath));
     if (mount.subPathExpr) {
@@ -61,11 +62,13 @@ export function validateVolumeMounts(at: FieldPath, container: Json, volumes: Vo
         );
       errors.push(...validateDescendingPath(at.child('subPathExpr'), mount.subPathExpr));
     }
+
     errors.push(
       ...validateIfSet(at.child('mountPropagation'), mount.mountPropagation, (where, mode) =>
         validatePropagation(where, mode, container),
       ),
     );
+
     if (mount.recursiveReadOnly) errors.push(...validateRecursiveReadOnly(at.child('recursiveReadOnly'), mount));
     return errors;
   });
@@ -90,6 +93,7 @@ export function validateVolumeDevices(at: FieldPath, container: Json, volumes: V
           'can only use volume source type of PersistentVolumeClaim or Ephemeral for block mode',
         ),
       );
+
     if (!volume) errors.push(notFoundValue(item.child('name'), device.name));
     if (!device.devicePath) errors.push(required(item.child('devicePath')));
     if (paths.has(device.devicePath))
@@ -97,12 +101,14 @@ export function validateVolumeDevices(at: FieldPath, container: Json, volumes: V
     if (device.devicePath?.split('/').includes('..'))
       errors.push(invalidValue(item.child('devicePath'), device.devicePath, "can not contain backsteps ('..')"));
     else paths.add(device.devicePath);
+
     if (mounts.some((mount) => mount.name === device.name))
       errors.push(invalidValue(item.child('name'), device.name, 'must not already exist in volumeMounts'));
     if (mounts.some((mount) => mount.mountPath === device.devicePath))
       errors.push(
         invalidValue(item.child('devicePath'), device.devicePath, 'must not already exist as a path in volumeMounts'),
       );
+
     if (device.name) names.add(device.name);
     return errors;
   });

@@ -139,6 +139,7 @@ function validatePodCertificate(
       domainPrefixedKey(at.child('userAnnotations'), key.toLowerCase()),
     ),
   );
+
   if (!keyTypes.includes(keyType)) errors.push(notSupported(at.child('keyType'), keyType ?? '', keyTypes));
   if (maxExpirationSeconds > longest)
     errors.push(
@@ -148,6 +149,7 @@ function validatePodCertificate(
         `if provided, maxExpirationSeconds must be <= ${longest}`,
       ),
     );
+
   if (maxExpirationSeconds < 3600)
     errors.push(
       invalidValue(
@@ -156,12 +158,14 @@ function validatePodCertificate(
         'if provided, maxExpirationSeconds must be >= 3600',
       ),
     );
+
   const present = certificatePaths.filter((field) => certificate[field]);
   for (const field of present)
     errors.push(
       ...validateNonReservedPath(at.child(field), certificate[field]),
       ...reservePath(volume, usedPaths, certificate[field]),
     );
+
   if (present.length === 0)
     errors.push(required(at, 'specify at least one of credentialBundlePath, keyPath, and certificateChainPath'));
   return errors;

@@ -25,6 +25,7 @@ export function qosClass(spec: Json): 'Guaranteed' | 'Burstable' | 'BestEffort' 
     addTo(requests, owner.resources?.requests);
     limited = addTo(limits, owner.resources?.limits).length === qosResources.length && limited;
   }
+
   if (requests.size === 0 && limits.size === 0) return 'BestEffort';
   const equal = [...requests].every(([name, amount]) => limits.get(name)?.equals(amount));
   return limited && equal && requests.size === limits.size ? 'Guaranteed' : 'Burstable';

@@ -129,6 +129,7 @@ function canResize(pod: Json): boolean {
 export function validateResize(pod: Json, oldPod: Json, others: FieldError[]): FieldError[] {
   if (isStatic(oldPod)) return [forbiddenField('', 'static pods cannot be resized')];
   if (oldPod.spec.os?.name === 'windows') return [forbiddenField('', 'windows pods cannot be resized')];
+
   const { spec } = pod;
   const old = oldPod.spec;
   const errors = [...others];
@@ -136,10 +137,13 @@ export function validateResize(pod: Json, oldPod: Json, others: FieldError[]): F
     errors.push(
       invalidValue(specPath, pod.status?.qosClass ?? '', 'Pod QOS Class may not change as a result of resizing'),
     );
+
   if (!canResize(oldPod)) errors.push(forbiddenField(specPath, 'Pod running on node without support for resize'));
   errors.push(...validatePodLevel(spec, old));
+
   const order = [...validateOrder('containers', spec, old), ...validateOrder('initContainers', spec, old)];
   if (order.length > 0) return [...errors, ...order];
+
   for (const field of ['initContainers', 'containers']) {
     errors.push(
       ...validateEach(specPath.child(field), spec[field], (item, container, i) => {
@@ -150,6 +154,7 @@ export function validateResize(pod: Json, oldPod: Json, others: FieldError[]): F
       }),
     );
   }
+
   const changed = ((spec.containers ?? []) as Json[]).filter(
     (container, i) => !isEqualExceptCpuAndMemory(container, old.containers[i]),
   );

@@ -104,8 +104,10 @@ function validateClaims(at: FieldPath, claims: Json[] | undefined, claimNames: R
     if (seen.has(claim.name) || seen.has(key)) errors.push(duplicate(item, seen.has(claim.name) ? claim.name : key));
     else if (!claim.request && [...seen].some((other) => other.startsWith(`${claim.name}/`)))
       errors.push(duplicate(item, claim.name));
+
     seen.add(key);
     if (claimNames.has(claim.name)) return errors;
+
     const known = claimNames.size === 0 ? ' which is empty' : `: ${[...claimNames].sort().join(', ')}`;
     return [
       ...errors,
@@ -138,6 +140,7 @@ function validateRequirements(
       ...validateHugePages(where, name, amount),
     );
   }
+
   for (const [name, amount] of sortedEntries(requests)) {
     const where = at.child('requests').key(name);
     errors.push(
@@ -147,6 +150,7 @@ function validateRequirements(
       ...validateHugePages(where, name, amount),
     );
   }
+
   const names = [...Object.keys(limits), ...Object.keys(requests)];
   if (names.some(isHugePages) && !names.includes('cpu') && !names.includes('memory'))
     errors.push(forbiddenField(at, 'HugePages require cpu or memory'));
@@ -177,6 +181,7 @@ export function validatePodResources(at: FieldPath, spec: Json, claimNames: Read
   const own = spec.resources;
   if (!own) return [];
   if (spec.os?.name === 'windows') return [forbiddenField(at, 'may not be set for a windows pod')];
+
   const errors = own.claims
     ? [forbiddenField(at.child('claims'), 'claims may not be set for Resources at pod-level')]
     : [];
@@ -193,6 +198,7 @@ export function validatePodResources(at: FieldPath, spec: Json, claimNames: Read
       );
     }
   }
+
   for (const [name, sum] of aggregate(spec, 'limits')) {
     const limit = own.limits?.[name];
     if (isHugePages(name) && limit !== undefined && sum.compare(parseQuantity(limit)) > 0) {
@@ -205,6 +211,7 @@ export function validatePodResources(at: FieldPath, spec: Json, claimNames: Read
       );
     }
   }
+
   const withLimits = validateEach(at.child('containers'), spec.containers, (item, container) =>
     sortedEntries<Json>(container.resources?.limits).flatMap(([name, amount]) => {
       const limit = own.limits?.[name];

@@ -59,6 +59,7 @@ function validateAppArmor(at: FieldPath, profile: Json): FieldError[] {
     return localhostProfile === undefined
       ? []
       : [invalidValue(where, localhostProfile, 'can only be set when AppArmor type is Localhost')];
+
   if (!localhostProfile) return [required(where, 'must be set when AppArmor type is Localhost')];
   const errors =
     localhostProfile.trim() === localhostProfile
@@ -83,11 +84,13 @@ function validateSysctls(at: FieldPath, sysctls: Json[], spec: Json): FieldError
         invalidValue(where, name, `must have at most ${maxSysctlLength} characters and match regex ^${sysctlPattern}$`),
       );
     else if (seen.has(name)) errors.push(duplicate(where, name));
+
     const dotted = name.includes('/') ? name.replaceAll('/', '.') : name;
     if (spec.hostNetwork && dotted.startsWith('net.'))
       errors.push(invalidValue(where, name, "may not be specified when 'hostNetwork' is true"));
     else if (spec.hostIPC && ipcSysctls.test(dotted))
       errors.push(invalidValue(where, name, "may not be specified when 'hostIPC' is true"));
+
     seen.add(name);
     return errors;
   });

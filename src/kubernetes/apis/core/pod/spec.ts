@@ -51,6 +51,7 @@ function validateResourceClaims(at: FieldPath, claims: Json[] | undefined): Fiel
     else if (seen.has(claim.name))
       errors.push({ type: 'FieldValueDuplicate', field: String(item.child('name')), value: claim.name, detail: '' });
     else errors.push(...validateWithNameRule(isDNS1123Label, item.child('name'), claim.name));
+
     seen.add(claim.name);
     const sources = ['resourceClaimName', 'resourceClaimTemplateName'].filter((field) => claim[field] !== undefined);
     const displayed = {
@@ -66,10 +67,12 @@ function validateResourceClaims(at: FieldPath, claims: Json[] | undefined): Fiel
           'at most one of `resourceClaimName` or `resourceClaimTemplateName` may be specified',
         ),
       );
+
     if (sources.length === 0)
       errors.push(
         invalidValue(item, displayed, 'must specify one of: `resourceClaimName`, `resourceClaimTemplateName`'),
       );
+
     return [
       ...errors,
       ...sources.flatMap((field) => validateWithNameRule(isDNS1123Subdomain, item.child(field), claim[field])),

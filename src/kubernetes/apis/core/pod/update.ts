@@ -153,13 +153,16 @@ export function validatePodChange(pod: Json, oldPod: Json): FieldError[] {
       return [...errors, forbiddenField(specPath.child(field), 'pod updates may not add or remove containers')];
     errors.push(...wrong);
   }
+
   const deadline = validateDeadlineChange(spec.activeDeadlineSeconds, old.activeDeadlineSeconds);
   errors.push(...deadline.errors);
   if (deadline.stop) return errors;
+
   errors.push(
     ...validateAddedTolerations(spec.tolerations ?? [], old.tolerations ?? []),
     ...validateRemovedGates(spec.schedulingGates ?? [], old.schedulingGates ?? []),
   );
+
   if (deepEqual(spec, old)) return errors;
   const munged = withMutableFieldsOf(spec, old);
   if (old.schedulingGates?.length) errors.push(...allowNarrowing(munged, old));
@@ -170,5 +173,6 @@ export function validatePodChange(pod: Json, oldPod: Json): FieldError[] {
         `pod updates may not change fields other than ${mutableFields}\n${goDiff(toGoPodSpec(old), toGoPodSpec(munged))}`,
       ),
     );
+
   return errors;
 }

@@ -16,8 +16,10 @@ const invalidUserChars = /["/\\:;|=,+*?<>@[\]]/;
 function userNameErrors(name: string): string[] {
   if (name === '') return ['runAsUserName cannot be an empty string'];
   if (/\p{Cc}/u.test(name)) return ['runAsUserName cannot contain control characters'];
+
   const parts = name.split('\\');
   if (parts.length > 2) return ['runAsUserName cannot contain more than one backslash'];
+
   const user = parts.at(-1) as string;
   const domain = hasLength(parts, 2) ? parts[0] : undefined;
   const faults: string[] = [];

@@ -86,9 +86,11 @@ export function validateClusterIps(service: Json): FieldError[] {
     ...(ips.length > 2 ? [invalidValue(ipsAt, ips, 'may only hold up to 2 values')] : []),
   ];
   if (wrong.length > 0) return errors;
+
   if (ips.length > 1 && new Set(ips.map(familyOf)).size !== ips.length)
     errors.push(invalidValue(ipsAt, ips, 'may specify no more than one IP for each IP family'));
   if (errors.length > 0) return errors;
+
   const mismatched = isHeadless(service) ? [] : matching(ips, list);
   return mismatched.length > 0 ? mismatched : singleStack(service);
 }
@@ -97,11 +99,13 @@ export function validateClusterIps(service: Json): FieldError[] {
 export function validateClusterIpChange(service: Json, old: Json): FieldError[] {
   const isExternalName = (s: Json): boolean => s.spec.type === 'ExternalName';
   if (isExternalName(service) || isExternalName(old) || (isHeadless(service) && isHeadless(old))) return [];
+
   const before: string[] = old.spec.clusterIPs ?? [];
   const after: string[] = service.spec.clusterIPs ?? [];
   const changed = (i: number): FieldError => invalidValue(ipsAt.index(i), after, 'may not change once set');
   if (before.length === after.length) return before.flatMap((ip, i) => (ip === after[i] ? [] : [changed(i)]));
   if (before.length < after.length) return before.length > 0 && before[0] !== after[0] ? [changed(0)] : [];
+
   const errors =
     after.length === 0
       ? [invalidValue(ipsAt.index(0), after, 'primary clusterIP can not be unset')]
@@ -117,6 +121,7 @@ export function validateClusterIpChange(service: Json, old: Json): FieldError[] 
       ),
     );
   }
+
   return errors;
 }
 
@@ -124,6 +129,7 @@ export function validateClusterIpChange(service: Json, old: Json): FieldError[] 
 export function validateFamilyChange(service: Json, old: Json): FieldError[] {
   const isExternalName = (s: Json): boolean => s.spec.type === 'ExternalName';
   if (isExternalName(service) || isExternalName(old) || isHeadless(service) || isHeadless(old)) return [];
+
   const before: string[] = old.spec.ipFamilies ?? [];
   const after: string[] = service.spec.ipFamilies ?? [];
   const at = familiesAt.index(0);
@@ -131,15 +137,18 @@ export function validateFamilyChange(service: Json, old: Json): FieldError[] {
     return before.flatMap((family, i) =>
       family === after[i] ? [] : [invalidValue(at, after, 'may not change once set')],
     );
+
   const changed =
     before.length > 0 && after.length > 0 && before[0] !== after[0]
       ? [invalidValue(at, service.spec.clusterIPs ?? null, 'may not change once set')]
       : [];
   if (before.length < after.length) return changed;
+
   const errors = service.spec.clusterIPs?.length
     ? changed
     : [invalidValue(at, after, 'primary ipFamily can not be unset'), ...changed];
   if (after.length !== 1 || service.spec.ipFamilyPolicy === 'SingleStack') return errors;
+
   return [
     ...errors,
     invalidValue(

@@ -26,6 +26,7 @@ export function applyServiceDefaults(service: Json): void {
     port.protocol ||= 'TCP';
     port.targetPort ||= port.port;
   }
+
   if (externallyAccessible(spec)) spec.externalTrafficPolicy ||= 'Cluster';
   if (spec.type === 'NodePort' || spec.type === 'LoadBalancer' || spec.type === 'ClusterIP')
     spec.internalTrafficPolicy ??= 'Cluster';

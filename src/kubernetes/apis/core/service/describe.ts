@@ -18,6 +18,7 @@ function writeAddresses(out: DescribeWriter, { spec, status }: Service): void {
   if (spec.externalIPs?.length) out.field('External IPs', spec.externalIPs.join(','));
   if (spec.loadBalancerIP) out.field('Desired LoadBalancer IP', spec.loadBalancerIP);
   if (spec.externalName) out.field('External Name', spec.externalName);
+
   const ingress = status?.loadBalancer?.ingress ?? [];
   if (ingress.length > 0) out.field('LoadBalancer Ingress', ingress.map(ingressText).join(', '));
 }

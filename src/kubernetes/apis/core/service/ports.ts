@@ -29,14 +29,17 @@ export function validateServicePort(at: FieldPath, port: Json, requireName: bool
     if (names.has(port.name)) errors.push(duplicate(at.child('name'), port.name));
     names.add(port.name);
   } else if (requireName) errors.push(...validateRequiredString(at.child('name'), ''));
+
   errors.push(...validatePortNumber(at.child('port'), port.port ?? 0));
   errors.push(...validateOneOf(at.child('protocol'), port.protocol, ['SCTP', 'TCP', 'UDP']));
+
   const target = at.child('targetPort');
   errors.push(
     ...(typeof port.targetPort === 'string'
       ? validatePortName(target, port.targetPort)
       : validatePortNumber(target, port.targetPort ?? 0)),
   );
+
   if (port.appProtocol !== undefined) errors.push(...validateQualifiedName(at.child('appProtocol'), port.appProtocol));
   return errors;
 }

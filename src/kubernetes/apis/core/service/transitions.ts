@@ -33,9 +33,11 @@ export function normalizeClusterIps(service: Json, old?: Json): void {
 export function defaultIpFamilies(service: Json): void {
   const spec = service.spec;
   if (!needsClusterIp(service)) return;
+
   const isHeadlessWithoutSelector = isHeadless(service) && Object.keys(spec.selector ?? {}).length === 0;
   const two = (spec.ipFamilies?.length ?? 0) === 2 || (spec.clusterIPs?.length ?? 0) === 2;
   spec.ipFamilyPolicy ??= isHeadlessWithoutSelector || two ? 'RequireDualStack' : 'SingleStack';
+
   const first = String(spec.clusterIPs?.[0] ?? '').includes(':') ? 'IPv6' : 'IPv4';
   if (!spec.ipFamilies?.length) spec.ipFamilies = [first];
   if (isHeadlessWithoutSelector && spec.ipFamilyPolicy !== 'SingleStack' && spec.ipFamilies.length === 1)

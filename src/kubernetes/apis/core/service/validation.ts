@@ -68,12 +68,15 @@ function affinityRules(service: Json): FieldError[] {
   if (sessionAffinity === 'None')
     return config ? [...errors, forbiddenField(at, 'must not be set when session affinity is None')] : errors;
   if (sessionAffinity !== 'ClientIP') return errors;
+
   const missing = 'when session affinity type is ClientIP';
   if (!config) return [...errors, required(at, missing)];
   if (!config.clientIP) return [...errors, required(at.child('clientIP'), missing)];
+
   const seconds = config.clientIP.timeoutSeconds;
   const secondsAt = at.child('clientIP', 'timeoutSeconds');
   if (seconds === undefined) return [...errors, required(secondsAt, missing)];
+
   return seconds > 0 && seconds <= maxAffinitySeconds
     ? errors
     : [...errors, invalidValue(secondsAt, seconds, `must be greater than 0 and less than ${maxAffinitySeconds}`)];
@@ -95,8 +98,10 @@ function sourceRanges(service: Json): FieldError[] {
     const errors = isLoadBalancer ? [] : [forbiddenField(at, "may only be used when `type` is 'LoadBalancer'")];
     return [...errors, ...ranges.flatMap((range, i) => validateCidrField(at.index(i), range.trim()))];
   }
+
   const annotation: string | undefined = service.metadata.annotations?.[sourceRangesAnnotation];
   if (annotation === undefined) return [];
+
   const at = FieldPath.root('metadata').child('annotations').key(sourceRangesAnnotation);
   const errors = isLoadBalancer ? [] : [forbiddenField(at, "may only be used when `type` is 'LoadBalancer'")];
   return [
@@ -141,6 +146,7 @@ function trafficPolicies(service: Json): FieldError[] {
     errors.push(
       invalidValue(spec.child('externalTrafficPolicy'), external, 'may only be set for externally-accessible services'),
     );
+
   if (!needsHealthCheckPort(service) && healthCheckNodePort) {
     errors.push(
       invalidValue(
@@ -150,10 +156,12 @@ function trafficPolicies(service: Json): FieldError[] {
       ),
     );
   }
+
   if (needsHealthCheckPort(service))
     errors.push(
       ...(healthCheckNodePort ? validatePortNumber(spec.child('healthCheckNodePort'), healthCheckNodePort) : []),
     );
+
   if (internal === undefined && ['NodePort', 'LoadBalancer', 'ClusterIP'].includes(type))
     errors.push(required(spec.child('internalTrafficPolicy')));
   if (internal !== undefined && !policies.includes(internal))

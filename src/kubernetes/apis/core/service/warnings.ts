@@ -22,20 +22,24 @@ export function serviceWarnings(service: Json): string[] {
       'annotation service.kubernetes.io/topology-aware-hints is deprecated, please use service.kubernetes.io/topology-mode instead',
     );
   }
+
   if (!isHeadless(service))
     (spec.clusterIPs ?? []).forEach((ip: string, i: number) =>
       warnings.push(...ipWarnings(`spec.clusterIPs[${i}]`, ip)),
     );
+
   if (headless) warnings.push(...ignoredWhenHeadless(spec));
   (spec.externalIPs ?? []).forEach((ip: string, i: number) =>
     warnings.push(...ipWarnings(`spec.externalIPs[${i}]`, ip)),
   );
+
   if (external && !headless && !isExternalName)
     warnings.push('spec.externalIPs is deprecated and may no longer be implemented in some clusters');
   if (spec.loadBalancerIP) warnings.push(...ipWarnings('spec.loadBalancerIP', spec.loadBalancerIP));
   (spec.loadBalancerSourceRanges ?? []).forEach((range: string, i: number) =>
     warnings.push(...cidrWarnings(`spec.loadBalancerSourceRanges[${i}]`, range)),
   );
+
   if (isExternalName && external) warnings.push('spec.externalIPs is ignored when spec.type is "ExternalName"');
   if (!isExternalName && spec.externalName)
     warnings.push('spec.externalName is ignored when spec.type is not "ExternalName"');

@@ -40,17 +40,20 @@ function subjectErrors(at: FieldPath, subject: Json): FieldError[] {
   const { kind } = subject;
   const field = getOwn(subjects, kind);
   if (!field) return [notSupported(at.child('kind'), kind ?? '', Object.keys(subjects))];
+
   const own = subject[field];
   const fieldAt = at.child(field);
   const errors: FieldError[] = [];
   if (!own) errors.push(required(fieldAt, `${field} is required when subject kind is '${kind}'`));
   else if (kind === 'ServiceAccount') errors.push(...accountErrors(fieldAt, own));
   else if (!own.name) errors.push(required(fieldAt.child('name')));
+
   for (const other of getOwn(otherSubjectKinds, kind) ?? []) {
     const name = subjects[other] as string;
     if (subject[name])
       errors.push(forbiddenField(at.child(name), `${name} is forbidden when subject kind is not '${other}'`));
   }
+
   return errors;
 }
 

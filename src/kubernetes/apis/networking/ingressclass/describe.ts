@@ -11,6 +11,7 @@ export const ingressClassDescriber: Describer<IngressClass> = {
     writeLabelsAndAnnotations(out, ingressClass);
     out.field('Controller', controller);
     if (!parameters) return;
+
     out.heading('Parameters');
     if (parameters.apiGroup !== undefined) out.field('APIGroup', parameters.apiGroup, 1);
     out.field('Kind', parameters.kind, 1);

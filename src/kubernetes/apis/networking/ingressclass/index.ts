@@ -50,11 +50,13 @@ function parameterErrors(parameters: Json): FieldError[] {
   const errors = validateTypedReference(at, parameters);
   if (scope !== 'Cluster' && scope !== 'Namespace')
     return [...errors, notSupported(at.child('scope'), scope ?? '', ['Cluster', 'Namespace'])];
+
   const namespaceAt = at.child('namespace');
   if (scope === 'Cluster')
     return namespace === undefined
       ? errors
       : [...errors, forbiddenField(namespaceAt, "`parameters.scope` is set to 'Cluster'")];
+
   return [
     ...errors,
     ...(namespace === undefined

@@ -10,6 +10,7 @@ export const ipAddressDescriber: Describer<IPAddress> = {
     out.field('Name', address.metadata.name);
     writeLabelsAndAnnotations(out, address);
     if (!parent) return;
+
     out.heading('Parent Reference');
     out.field('Group', parent.group ?? '', 1);
     out.field('Resource', parent.resource ?? '', 1);

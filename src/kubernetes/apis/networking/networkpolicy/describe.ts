@@ -79,11 +79,13 @@ export const networkPolicyDescriber: Describer<NetworkPolicy> = {
       1,
       `PodSelector:     ${selectsAll(podSelector) ? '<none> (Allowing the specific traffic to all pods in this namespace)' : formatLabelSelector(podSelector)}`,
     );
+
     for (const direction of directions) {
       const affects = policyTypes.includes(direction.type);
       out.row(1, affects ? `Allowing ${direction.word} traffic:` : `Not affecting ${direction.word} traffic`);
       if (affects) writeRules(out, policy.spec[direction.word], direction);
     }
+
     out.row(1, `Policy Types: ${orNone(policyTypes.join(', '))}`);
   },
 };

@@ -50,6 +50,7 @@ function validateNodeSelection(spec: Json): FieldError[] {
     errors.push(...validateDns1123Subdomain(specAt.child('nodeName'), nodeName));
   } else if (nodeName === '')
     errors.push(invalidValue(specAt.child('nodeName'), '', 'must be either unset or set to a non-empty string'));
+
   if (nodeSelector) {
     set.push('`nodeSelector`');
     const terms: Json[] = nodeSelector.nodeSelectorTerms ?? [];
@@ -62,11 +63,13 @@ function validateNodeSelection(spec: Json): FieldError[] {
         ),
       );
   }
+
   for (const field of ['allNodes', 'perDeviceNodeSelection']) {
     if (spec[field]) set.push(`\`${field}\``);
     else if (spec[field] === false)
       errors.push(invalidValue(specAt.child(field), false, 'must be either unset or set to true'));
   }
+
   const one = 'exactly one of `nodeName`, `nodeSelector`, `allNodes`, `perDeviceNodeSelection` is required';
   if (set.length === 0) errors.push(required(specAt, one));
   if (set.length > 1) errors.push(invalidValue(specAt, `{${set.join(', ')}}`, `${one}, but multiple fields are set`));

@@ -22,17 +22,21 @@ function tokenRequests(requests: readonly Json[]): FieldError[] {
   return requests.flatMap(({ audience, expirationSeconds: seconds }, i) => {
     const at = specAt.child('tokenRequests').index(i);
     if (seen.has(audience)) return [duplicate(at.child('audience'), audience)];
+
     seen.add(audience);
     const errors: FieldError[] = [];
     if (seconds === undefined) return errors;
+
     if (seconds < 600)
       errors.push(
         invalidValue(at.child('expirationSeconds'), seconds, 'may not specify a duration less than 10 minutes'),
       );
+
     if (seconds > 2 ** 32)
       errors.push(
         invalidValue(at.child('expirationSeconds'), seconds, 'may not specify a duration larger than 2^32 seconds'),
       );
+
     return errors;
   });
 }

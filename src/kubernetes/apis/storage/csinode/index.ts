@@ -38,6 +38,7 @@ function validateCsiNode(object: Json): FieldError[] {
       errors.push(...validateNonNegative(at.child('allocatable', 'count'), driver.allocatable.count));
     if (seen.has(driver.name)) errors.push(duplicate(at.child('name'), driver.name));
     seen.add(driver.name);
+
     // As upstream, topology key errors use the path of the driver, not of the list.
     return [...errors, ...topologyKeys(at, driver.topologyKeys ?? [])];
   });

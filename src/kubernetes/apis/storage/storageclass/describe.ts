@@ -38,6 +38,7 @@ export const storageClassDescriber: Describer<StorageClass> = {
       'AllowVolumeExpansion',
       allowVolumeExpansion === undefined ? '<unset>' : formatTrueFalse(allowVolumeExpansion),
     );
+
     if (mountOptions.length === 0) out.field('MountOptions', '<none>');
     else out.heading('MountOptions');
     for (const option of mountOptions) out.row(1, option);

@@ -34,6 +34,7 @@ export function validateStorageParameters(
     detail: `may not be more than ${max} bytes`,
   });
   if (entries.length > maxSizes.parameters) return [tooLong(maxSizes.parameters)];
+
   const errors = entries.filter(([key]) => key === '').map(([key]) => invalidValue(at, key, 'field can not be empty.'));
   const size = entries.reduce((sum, [key, value]) => sum + Buffer.byteLength(key) + Buffer.byteLength(value), 0);
   if (size > maxSizes.bytes) errors.push(tooLong(maxSizes.bytes));
@@ -55,6 +56,7 @@ function topologyTerm(at: FieldPath, term: Json): FieldError[] {
     values.forEach((value, j) => {
       if (values.indexOf(value) < j) errors.push(duplicate(where.child('values').index(j), value));
     });
+
     errors.push(...validateQualifiedName(where.child('key'), e.key ?? ''));
     if (seen.has(e.key)) errors.push(duplicate(where.child('key'), e.key));
     seen.add(e.key);

@@ -61,6 +61,7 @@ function appArmorProfile(pod: PodLike): PodSecurityViolation | undefined {
     .sort();
   const values = [...sortedSet(types), ...annotations];
   if (values.length === 0) return undefined;
+
   const offenders = [
     formatOffenders(isBad(own), names),
     annotations.length > 0 ? plural('annotation', 'annotations', annotations.length) : '',
@@ -162,6 +163,7 @@ function seLinuxOptions(pod: PodLike, minor: number): PodSecurityViolation | und
   const own = pod.spec.securityContext?.seLinuxOptions;
   const bad = [own, ...containersOf(pod).map((c) => c.securityContext?.seLinuxOptions)].filter(isBad);
   if (bad.length === 0) return undefined;
+
   const types = sortedSet(bad.map((o) => o?.type ?? '').filter((type) => !allowed.has(type)));
   const problems = [
     ...(types.length > 0 ? [`${plural('type', 'types', types.length)} ${joinQuoted(types)}`] : []),

@@ -52,12 +52,14 @@ export function parsePodSecurityLabels(labels: Record<string, string> | undefine
       level = known ?? (mode === 'enforce' ? 'restricted' : 'privileged');
       if (!known) wrong(levelLabel, levelValue, `must be one of ${levels.join(', ')}`);
     }
+
     const at = labels?.[versionLabel];
     if (at !== undefined) {
       const known = at === 'latest' || /^v1\.(0|[1-9][0-9]*)$/.test(at);
       version = known ? at : 'latest';
       if (!known) wrong(versionLabel, at, 'must be "latest" or "v1.x"');
     }
+
     return { level, version };
   };
   const privilegedLatest: LevelVersion = { level: 'privileged', version: 'latest' };

@@ -32,6 +32,7 @@ export function resolvePolicyParams(
   const { paramKind } = policy.spec;
   const ref = binding.spec.paramRef;
   if (!paramKind) return [undefined];
+
   const { server } = request.context;
   const info = server
     .resources()
@@ -41,12 +42,14 @@ export function resolvePolicyParams(
       `failed to find resource referenced by paramKind: '${paramKind.apiVersion}, Kind=${paramKind.kind}'`,
       true,
     );
+
   if (!ref) return [undefined];
   const namespace = info.namespaced ? ref.namespace || request.namespace : undefined;
   if (info.namespaced && namespace === undefined)
     return new PolicyParamsError(
       'cannot use namespaced paramRef in policy binding that matches cluster-scoped resources',
     );
+
   if (!info.namespaced && ref.namespace)
     return new PolicyParamsError('paramRef.namespace must not be provided for a cluster-scoped `paramKind`');
   const found = ref.name
@@ -55,6 +58,7 @@ export function resolvePolicyParams(
         .list(info, namespace)
         .filter((o) => fromLabelSelector(ref.selector).matches(o.metadata.labels ?? {}));
   if (found.length > 0) return found;
+
   return ref.parameterNotFoundAction === 'Allow'
     ? []
     : new PolicyParamsError('no params found for policy binding with `Deny` parameterNotFoundAction');

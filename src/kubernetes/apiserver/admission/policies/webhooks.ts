@@ -34,10 +34,12 @@ function connectToWebhook(
   const { options } = request.context.server;
   const known = service && find('services', service.name, service.namespace);
   if (service && !known) return `service ${JSON.stringify(service.name)} not found`;
+
   const { hostname, port } = new URL(origin);
   const host = service ? (known?.spec.clusterIP as string) : hostname;
   const named = options.lookUp?.(host) ?? { ip: host };
   if ('error' in named) return `dial tcp: ${named.error}`;
+
   const { ip } = named;
   const found = options.connect?.(ip, Number(port || 443)) ?? { outcome: 'refused' as const };
   return found.outcome === 'open'
@@ -63,15 +65,18 @@ function validateReviewResponse(
 ): string | undefined {
   if (!response) return 'webhook response was absent';
   if (version !== 'v1') return undefined;
+
   const { uid: responseUid = '', patch, patchType } = response;
   if (responseUid !== uid) return `expected response.uid=${JSON.stringify(uid)}, got ${JSON.stringify(responseUid)}`;
   if (apiVersion !== 'admission.k8s.io/v1' || kind !== 'AdmissionReview') {
     return `expected webhook response of admission.k8s.io/v1, Kind=AdmissionReview, got ${apiVersion.includes('/') ? apiVersion : `/${apiVersion}`}, Kind=${kind}`;
   }
+
   if (!mutates)
     return patch || patchType !== undefined
       ? `validating webhook may not return response.${patch ? 'patch' : 'patchType'}`
       : undefined;
+
   if (patch && patchType === undefined) return 'webhook returned response.patch but not response.patchType';
   return !patch && patchType !== undefined ? 'webhook returned response.patchType but not response.patch' : undefined;
 }
@@ -83,6 +88,7 @@ function callWebhook(request: AdmissionRequest, webhook: Webhook, mutates: boole
   const formatCallError = (reason: string): string => `failed to call webhook: Post "${origin}${path}": ${reason}`;
   const listener = connectToWebhook(request, service, origin);
   if (typeof listener === 'string') return formatCallError(listener);
+
   const { options } = request.context.server;
   const baseRequest = {
     headers: {
@@ -96,12 +102,14 @@ function callWebhook(request: AdmissionRequest, webhook: Webhook, mutates: boole
   const handshake = listener.converse?.({ ...baseRequest, method: 'tls', path: '' });
   if (!handshake?.status || !listener.respond)
     return formatCallError('http: server gave HTTP response to HTTPS client');
+
   const verificationError = findServerCertificateError(
     handshake.body,
     { authorities: Buffer.from(caBundle ?? '', 'base64').toString(), name: new URL(origin).hostname },
     options.now(),
   );
   if (verificationError) return formatCallError(`tls: failed to verify certificate: ${verificationError}`);
+
   const uid = seededUuid(options.seed, 'review', options.now(), request.resourceText, request.name);
   const version = webhook.admissionReviewVersions.find((each) => ['v1', 'v1beta1'].includes(each)) ?? 'v1';
   const webhookRequest = {
@@ -121,9 +129,11 @@ function callWebhook(request: AdmissionRequest, webhook: Webhook, mutates: boole
     body: JSON.stringify(webhookRequest),
   });
   if (status < 200 || status > 206) return `failed to call webhook: ${formatHttpError(status, body)}`;
+
   const checked = checkJson(body);
   if ('error' in checked)
     return `failed to call webhook: couldn't get version/kind; json parse error: ${checked.error}`;
+
   const review: Json = JSON.parse(body) ?? {};
   const wrong = validateReviewResponse(review, uid, version, mutates);
   return wrong === undefined ? review.response : `received invalid webhook response: ${wrong}`;

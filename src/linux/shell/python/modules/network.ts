@@ -43,9 +43,11 @@ const createUrlopen = ({ call, installation }: PythonProcess): PyFunction =>
     if (found.sort === 'unresolved')
       return raise(urlError, `<urlopen error ${formatLookupError(call, url.host, found.isTemporary)}>`);
     if (found.sort !== 'answer') return raise(urlError, '<urlopen error [Errno 111] Connection refused>');
+
     const { status, body } = found.answer;
     const code = BigInt(status);
     if (status >= 400) return raise(httpError, `HTTP Error ${status}: ${httpReasonPhrase(status)}`, { code });
+
     return createObject('HTTPResponse', { status: code, read: () => new PyBytes(body), getcode: () => code });
   });
 

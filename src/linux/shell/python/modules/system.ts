@@ -149,6 +149,7 @@ function* runChild({ call, environ }: PythonProcess, command: PyValue, named: Py
   const argv = isTruthy(named.get('shell')) ? ['/bin/sh', '-c', ...words] : words;
   if (typeof findProgram(call.shell, argv[0] ?? '') !== 'function')
     raise('FileNotFoundError', `[Errno 2] No such file or directory: '${argv[0]}'`);
+
   const captured = { stdout: '', stderr: '' };
   const modeOf = (stream: string): PyValue =>
     named.get(stream) ?? (named.get('capture_output') ? redirections.PIPE : null);
@@ -179,6 +180,7 @@ function* runChild({ call, environ }: PythonProcess, command: PyValue, named: Py
       stdout,
       stderr,
     });
+
   return { status, stdout, stderr };
 }
 

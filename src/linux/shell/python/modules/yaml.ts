@@ -44,12 +44,15 @@ function convertNode(node: unknown, document: Document, seen: Map<unknown, PyVal
       document,
       seen,
     );
+
   if (isScalar(node))
     return node.type === 'PLAIN' && !node.tag ? resolvePlainScalar(String(node.value)) : String(node.value);
   const known = seen.get(node);
   if (known !== undefined || !(isSeq(node) || isMap(node))) return known ?? null;
+
   const convert = (child: unknown): PyValue => convertNode(child, document, seen);
   if (isSeq(node)) return seen.set(node, node.items.map(convert)).get(node) ?? null;
+
   const dict = new PyDict();
   seen.set(node, dict);
   for (const pair of node.items) {
@@ -58,6 +61,7 @@ function convertNode(node: unknown, document: Document, seen: Map<unknown, PyVal
     if (key === '<<') mergeInto(dict, value);
     else dict.set(key, value);
   }
+
   return dict;
 }
 

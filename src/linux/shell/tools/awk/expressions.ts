@@ -75,6 +75,7 @@ export class AwkExpressionParser {
       if (!this.isNext(end)) this.expect(',');
       this.skipLines();
     }
+
     this.isGreaterFree = before;
     this.parentheses -= 1;
     return out;
@@ -115,25 +116,30 @@ export class AwkExpressionParser {
     const left = this.ternary();
     const operator = this.next.text;
     if (this.next.kind !== 'operator' || !assignmentOperators.has(operator)) return left;
+
     const target = this.targetIn(left);
     this.advance();
     this.skipLines();
+
     const assign = (to: AwkLvalue): AwkExpression => ({
       type: 'assign',
       operator: operator.slice(0, -1),
       target: to,
       value: this.expression(),
     });
+
     // In `1 == x = 2` and `!x = y`, the assignment target is the last operand.
     if (target) return assign(target);
     if (left.type === 'binary' || left.type === 'logical') {
       const inner = this.targetIn(left.right);
       if (inner) return { ...left, right: assign(inner) };
     }
+
     if (left.type === 'unary') {
       const inner = this.targetIn(left.of);
       if (inner) return { ...left, of: assign(inner) };
     }
+
     return this.fail(operator);
   }
 
@@ -146,6 +152,7 @@ export class AwkExpressionParser {
   private ternary(): AwkExpression {
     const test = this.or();
     if (!this.accept('?')) return test;
+
     this.skipLines();
     const yes = this.expression();
     this.skipLines();
@@ -271,26 +278,31 @@ export class AwkExpressionParser {
         name: text,
         args: this.accept('(') ? this.list(')') : text === 'length' ? [] : this.fail(),
       };
+
     if (kind === 'name')
       return this.accept('[')
         ? { type: 'element', name: text, keys: this.list(']') }
         : { type: 'variable', name: text };
+
     if (kind === 'call') {
       this.called.push({ name: text, line });
       this.expect('(');
       return { type: 'call', name: text, args: this.list(')'), line };
     }
+
     if (kind === 'operator' && text === '$')
       return {
         type: 'field',
         of: this.isNext('++') || this.isNext('--') ? this.stepped() : this.isNext('-') ? this.signed() : this.primary(),
       };
+
     if (kind === 'keyword' && text === 'getline') {
       const target = this.lineTarget();
       return this.accept('<')
         ? { type: 'getline', from: 'file', source: this.primary(), target }
         : { type: 'getline', from: 'main', target };
     }
+
     if (kind === 'operator' && text === '(') return this.grouped();
     this.place -= 1;
     return this.fail();

@@ -226,8 +226,10 @@ export class AwkInterpreter implements AwkEvaluator {
   private *userFunction({ name, args }: Extract<AwkExpression, { type: 'call' }>): ShellProgram<AwkValue> {
     const definition = this.program.functions.get(name);
     if (!definition) throw new AwkError(`function ${name} never defined`);
+
     this.depth += 1;
     if (this.depth > maxCallDepth) throw new AwkError('program limit exceeded: eval stack size=1024');
+
     const frame = new Map<string, AwkCell>();
     for (const [i, parameter] of definition.parameters.entries()) {
       const arg = args[i];
@@ -239,12 +241,14 @@ export class AwkInterpreter implements AwkEvaluator {
         );
       } else frame.set(parameter, arg ? { value: yield* this.value(arg) } : {});
     }
+
     const before = this.locals;
     this.locals = frame;
     this.returned = undefined;
     yield* this.run(definition.body);
     this.locals = before;
     this.depth -= 1;
+
     const value = this.returned;
     this.returned = undefined;
     return value;
@@ -336,11 +340,13 @@ export class AwkInterpreter implements AwkEvaluator {
     let flow: ControlFlow;
     for (const { when, body } of rules) if (when === 'BEGIN' && body && flow !== 'exit') flow = yield* this.run(body);
     if (flow !== 'exit' && rules.some(({ when }) => when !== 'BEGIN')) flow = yield* this.records();
+
     const before = this.status;
     for (const { when, body } of rules) {
       if (when !== 'END' || !body) continue;
       if ((yield* this.run(body)) === 'exit') break;
     }
+
     yield* this.outputs.end();
     return this.status || before;
   }

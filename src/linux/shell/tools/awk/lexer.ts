@@ -107,12 +107,16 @@ export function tokenizeAwk(text: string): AwkToken[] {
       compileAwkRegex(source, `line ${line}`);
       return ['pattern', source];
     }
+
     const number = take(numeral);
     if (number !== undefined) return ['number', number];
+
     const name = take(word);
     if (name !== undefined) return [classifyName(name, text[at]), name];
+
     const found = take(operator);
     if (found === undefined) throw new AwkError(`line ${line}: unexpected character '${char}'`);
+
     return ['operator', found];
   };
 

@@ -123,9 +123,11 @@ class AwkParser extends AwkExpressionParser {
   private condition(): AwkStatement {
     this.advance();
     this.expect('(');
+
     const test = this.expression();
     this.expect(')');
     this.lines();
+
     const yes = this.statement();
     const back = this.place;
     this.blanks();
@@ -133,6 +135,7 @@ class AwkParser extends AwkExpressionParser {
       this.place = back;
       return { type: 'if', test, yes };
     }
+
     this.lines();
     return { type: 'if', test, yes, no: this.statement() };
   }
@@ -179,9 +182,11 @@ class AwkParser extends AwkExpressionParser {
     const begin = this.isNext(';') ? undefined : this.simple();
     this.expect(';');
     this.lines();
+
     const test = this.isNext(';') ? undefined : this.expression();
     this.expect(';');
     this.lines();
+
     const step = this.isNext(')') ? undefined : this.simple();
     this.expect(')');
     return { type: 'for', begin, test, step, body: this.body() };

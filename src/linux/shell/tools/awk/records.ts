@@ -11,6 +11,7 @@ export function splitFields(text: string, separator: string | CompiledRegex): st
   if (text === '') return [];
   if (separator === '') return [...text];
   if (typeof separator === 'string' && separator.length === 1 && separator !== '\\') return text.split(separator);
+
   const pattern = typeof separator === 'string' ? compileAwkRegex(separator) : separator;
   const out: string[] = [];
   let from = 0;
@@ -19,6 +20,7 @@ export function splitFields(text: string, separator: string | CompiledRegex): st
     out.push(text.slice(from, index));
     from = end;
   }
+
   return [...out, text.slice(from)];
 }
 

@@ -78,8 +78,10 @@ export function formatAwkPrintf(format: string, values: readonly AwkValue[], con
           shape,
         );
       }
+
       if ('eEfFgG'.includes(kind)) return formatPrintfFloat(toAwkNumber(take()), shape);
       if (!'diouxX'.includes(kind)) return whole;
+
       const value = Math.trunc(toAwkNumber(take()));
       return Number.isFinite(value)
         ? formatPrintfInteger(BigInt(value), shape)

@@ -123,16 +123,19 @@ class FindExpressionParser {
         return !(yield* inner(entry, actions));
       };
     }
+
     if (this.accept('(')) {
       const inner = this.list();
       if (!this.accept(')'))
         throw new FindError("invalid expression; I was expecting to find a ')' somewhere but did not see one.");
       return inner;
     }
+
     const word = this.words[this.at];
     if (word && ['-o', '-or', '-a', '-and', ','].includes(word))
       throw new FindError(`invalid expression; you have used a binary operator '${word}' with nothing before it.`);
     if (word === undefined) throw new FindError(`expected an expression after \`${this.before}'`);
+
     this.at += 1;
     const step = this.test(word) ?? this.action(word);
     this.before = word;
@@ -220,10 +223,13 @@ class FindExpressionParser {
       !(this.words[this.at] === '+' && this.words[this.at - 1] === '{}')
     )
       this.at += 1;
+
     const end = this.words[this.at];
     if (end === undefined || this.at === begin) throw new FindError(`missing argument to \`${option}'`);
+
     const argv = this.words.slice(begin, this.at);
     this.at += 1;
+
     const options = { prompts: option.startsWith('-ok'), inFileDirectory: option.endsWith('dir') };
     return function* (entry, actions) {
       if (end === ';') return yield* actions.execute(argv, entry, options);

@@ -167,6 +167,7 @@ export const grep: ShellCommand = defineTool(
       call.out.push('grep (GNU grep) 3.8\n');
       return 0;
     }
+
     const wrong = ['A', 'B', 'C', 'm'].find((name) => {
       const value = options.value(name);
       return value !== undefined && !(name === 'm' ? /^-?\d+$/ : /^\d+$/).test(value);
@@ -177,17 +178,20 @@ export const grep: ShellCommand = defineTool(
         wrong === 'm' ? 'invalid max count' : `${options.value(wrong)}: invalid context length argument`,
         2,
       );
+
     const color = options.value('color');
     if (color && !/^(?:always|yes|force|never|no|none|auto|tty|if-tty)$/.test(color)) {
       call.err.push(`${usage}Try 'grep --help' for more information.\n`);
       return 2;
     }
+
     const [first, ...others] = options.words;
     const explicit = options.has('e') || options.has('f');
     if (!explicit && first === undefined) {
       call.err.push(`${usage}Try 'grep --help' for more information.\n`);
       return 2;
     }
+
     try {
       const listed = options.values('f').flatMap((name) => call.shell.readFile(name).replace(/\n$/, '').split('\n'));
       const texts = explicit

@@ -134,6 +134,7 @@ export class GrepFileSearcher {
           );
       return;
     }
+
     const first = this.contextBefore[0]?.number ?? number;
     const isApart = this.shownUpTo > 0 ? first > this.shownUpTo + 1 : this.search.hasPrinted === true;
     this.search.hasPrinted = true;
@@ -141,6 +142,7 @@ export class GrepFileSearcher {
       const mark = options.value('group-separator') ?? '--';
       yield* this.print(colors ? paint('36', mark) : mark);
     }
+
     for (const one of this.contextBefore.splice(0)) yield* this.print(this.prefix(one.number, '-') + one.line);
     yield* this.print(this.prefix(number, ':', at) + (colors && !options.has('v') ? this.painted(line) : line));
     this.shownUpTo = number;

@@ -71,8 +71,10 @@ function parse(text: JqValue, format: string): JqValue {
   });
   const found = new RegExp(`^${source}$`).exec(text);
   if (!found) throw new JqError(`date "${text}" does not match format "${format}"`);
+
   const part = (letter: string): string | undefined => found[letters.indexOf(letter) + 1 || Number.POSITIVE_INFINITY];
   if (part('s') !== undefined) return toBrokenDownTime(Number(part('s')));
+
   const named = part('b') ?? part('B');
   const month =
     named === undefined

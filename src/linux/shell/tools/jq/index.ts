@@ -159,6 +159,7 @@ function* run(call: CommandCall, settings: JqOptions): ShellProgram<number> {
       ['named', new Map(settings.named)],
     ]),
   );
+
   checkNames(program, new Set([...knownNames(), ...[...variables.keys()].map((name) => `$${name}`)]));
   const { texts, status } = yield* readInputs(call, settings);
   const inputs = new Inputs(call, texts, settings.isRaw);
@@ -196,6 +197,7 @@ function* run(call: CommandCall, settings: JqOptions): ShellProgram<number> {
       call.err.push(typeof error.value === 'string' ? error.value : `${formatJqJson(error.value)}\n`);
     return error.status;
   }
+
   yield* printer.flush();
   return inputs.status || status || runner.result;
 }

@@ -71,6 +71,7 @@ export class JqJsonReader {
     if (char === '{') return this.object();
     if (char === '[') return this.array();
     if (char === '"') return this.string();
+
     if (char === "'") this.fail('Invalid string literal; expected ", but got \'', this.at + 1);
     if (']},:'.includes(char))
       this.fail(
@@ -81,6 +82,7 @@ export class JqJsonReader {
             : `Unmatched '${char}'`,
         this.at + 1,
       );
+
     return this.word();
   }
 
@@ -91,6 +93,7 @@ export class JqJsonReader {
     if (found === 'true' || found === 'false') return found === 'true';
     if (found === 'null') return null;
     if (found === 'nan' || found === 'NaN') return Number.NaN;
+
     if (!/^-?(?:\d+\.?\d*|\.\d+)(?:[eE][-+]?\d+)?$/.test(found))
       this.fail(/^[tfn]/.test(found) ? 'Invalid literal' : 'Invalid numeric literal', this.at + 1);
     return parseNumberLiteral(found);
@@ -199,6 +202,7 @@ export function formatJqJson(value: JqValue, style: JqOutputStyle = { indent: ''
     return mark(
       typeof value === 'string' ? quoteString(value, isAscii) : isNumber(value) ? formatJqNumber(value) : String(value),
     );
+
   const below = margin + indent;
   const members = isArray(value)
     ? value.map((one) => formatJqJson(one, style, below))
@@ -208,6 +212,7 @@ export function formatJqJson(value: JqValue, style: JqOutputStyle = { indent: ''
       );
   const [open, close] = isArray(value) ? ['[', ']'] : ['{', '}'];
   if (members.length === 0) return mark(open + close);
+
   const [inner, end] = indent === '' ? ['', ''] : [below, margin];
   return `${mark(open)}${inner}${members.join(`${mark(',')}${inner}`)}${end}${mark(close)}`;
 }

@@ -79,16 +79,22 @@ export class JqLexer {
       ...(parts ? { parts } : {}),
     });
     if (this.text[at] === '"') return createToken('string', '', this.string());
+
     const variable = this.take(variableName);
     if (variable) return createToken('variable', variable.slice(1));
+
     const format = this.take(/@\w+/y);
     if (format) return createToken('format', format.slice(1));
+
     const numeral = this.take(number);
     if (numeral !== undefined) return createToken('number', numeral);
+
     const member = this.take(field);
     if (member !== undefined) return createToken('field', member.slice(1));
+
     const word = this.take(name);
     if (word !== undefined) return createToken(keywords.has(word) ? 'keyword' : 'name', word);
+
     const sign = this.take(operator);
     if (sign === undefined) this.at += 1;
     return createToken('operator', sign ?? this.text.charAt(at));

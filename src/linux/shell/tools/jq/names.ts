@@ -20,11 +20,13 @@ export function checkNames(node: unknown, known: ReadonlySet<string>): void {
     for (const one of node) checkNames(one, known);
     return;
   }
+
   const one = node as JqNode;
   if (one.type === 'call' && !known.has(`${one.name}/${one.args.length}`))
     throw new JqSyntaxError(`${one.name}/${one.args.length} is not defined`, one.at, one.at + one.name.length);
   if (one.type === 'variable' && !known.has(`$${one.name}`))
     throw new JqSyntaxError(`$${one.name} is not defined`, one.at, one.at + one.name.length + 1);
+
   const more = new Set(known);
   if (one.type === 'define') {
     const { name, parameters, body } = one.definition;
@@ -36,17 +38,20 @@ export function checkNames(node: unknown, known: ReadonlySet<string>): void {
     checkNames(one.body, more);
     return;
   }
+
   if (one.type === 'bind') {
     checkNames(one.source, known);
     for (const name of one.patterns.flatMap(boundVariableNames)) more.add(`$${name}`);
     checkNames([one.patterns, one.body], more);
     return;
   }
+
   if (one.type === 'reduce' || one.type === 'foreach') {
     checkNames([one.source, one.first], known);
     for (const name of boundVariableNames(one.pattern)) more.add(`$${name}`);
     checkNames([one.step, one.type === 'foreach' ? one.shown : undefined], more);
     return;
   }
+
   for (const value of Object.values(one)) checkNames(value, known);
 }

@@ -72,9 +72,11 @@ class Parser {
   private fail(expected?: string): never {
     const { kind, text, at, end } = this.next;
     const isEnd = kind === 'end';
+
     // Multi-character tokens are printed without quotes.
     const sign = text.length > 1 ? text : signs.includes(text) ? `'${text}'` : 'INVALID_CHARACTER';
     const shown = isEnd ? text : (kinds[kind] ?? sign);
+
     // An error at the end of input points to the last token. For a string, it points only to the quote.
     const last = this.tokens[this.at - 1];
     const from = !isEnd ? at : last?.kind === 'string' ? last.end - 1 : (last?.at ?? 0);
@@ -297,10 +299,13 @@ class Parser {
   private loop(type: 'reduce' | 'foreach'): JqNode {
     const source = this.postfix(false);
     if (!this.accept('as')) this.fail();
+
     const pattern = this.pattern();
     this.expect('(');
+
     const first = this.pipe();
     this.closes(';');
+
     const step = this.pipe();
     const shown = type === 'foreach' && this.accept(';') ? this.pipe() : undefined;
     this.expect(')');
@@ -338,10 +343,12 @@ class Parser {
       this.at += 1;
       return this.string(text);
     }
+
     if (kind === 'name' || kind === 'keyword' || kind === 'variable' || kind === 'number') {
       this.at += 1;
       return { type: 'literal', value: text };
     }
+
     if (!this.accept('(')) this.fail();
     const key = this.pipe();
     this.closes(')');

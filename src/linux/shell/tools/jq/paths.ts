@@ -72,10 +72,12 @@ function setElement(array: readonly JqValue[], index: number, change: (element: 
 export function setIn(value: JqValue, path: JqPath, next: JqValue): JqValue {
   const [key, ...rest] = path;
   if (key === undefined) return next;
+
   // Null acts as an empty object or array.
   const object = value ?? new Map<string, JqValue>();
   if (typeof key === 'string' && isObject(object))
     return new Map(object).set(key, setIn(object.get(key) ?? null, rest, next));
+
   const list = value ?? [];
   if (isNumber(key) && isArray(list)) return setElement(list, numberOf(key), (element) => setIn(element, rest, next));
   if (isObject(key) && isArray(list)) {
@@ -84,6 +86,7 @@ export function setIn(value: JqValue, path: JqPath, next: JqValue): JqValue {
     if (!isArray(part)) throw new JqError('A slice of an array can only be assigned another array');
     return [...list.slice(0, from), ...part, ...list.slice(to)];
   }
+
   throw indexError(value, key);
 }
 

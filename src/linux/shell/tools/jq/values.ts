@@ -36,6 +36,7 @@ export const typeOf = (value: JqValue): string => {
 export function parseNumberLiteral(text: string): number | JqNumberLiteral {
   const number = Number(text);
   if (Number.isFinite(number) && formatJqNumber(number) === text) return number;
+
   const [, sign = '', whole = '', fraction = '', power = '0'] =
     /^([-+]?)(\d*)\.?(\d*)(?:[eE]([-+]?\d+))?$/.exec(text) ?? [];
   const digits = (whole + fraction).replace(/^0+(?=\d)/, '');
@@ -49,6 +50,7 @@ export function parseNumberLiteral(text: string): number | JqNumberLiteral {
       number,
     );
   }
+
   return new JqNumberLiteral(
     `${minus}${digits[0]}${digits.length > 1 ? `.${digits.slice(1)}` : ''}E${adjusted < 0 ? '' : '+'}${adjusted}`,
     number,
@@ -61,11 +63,13 @@ export function formatJqNumber(value: number | JqNumberLiteral): string {
   if (Number.isNaN(value)) return 'null';
   if (!Number.isFinite(value)) return value < 0 ? '-1.7976931348623157e+308' : '1.7976931348623157e+308';
   if (Object.is(value, -0)) return '-0';
+
   const [mantissa = '', power = '0'] = value.toExponential().split('e');
   const digits = mantissa.replace(/[-.]/g, '');
   const point = Number(power) + 1;
   if (point > -4 && point <= digits.length + 15)
     return Math.abs(value) < 1e21 ? String(value) : BigInt(value).toString();
+
   return `${mantissa}e${power.startsWith('-') ? '-' : '+'}${power.replace(/^[-+]/, '').padStart(2, '0')}`;
 }
 

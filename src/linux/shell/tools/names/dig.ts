@@ -121,6 +121,7 @@ function formatResponse(
 ): string {
   const shown = parseDisplayOptions(settings);
   const { status, authoritative, recursive, answers, authority = [], additional = [], took = 0 } = message;
+
   // CoreDNS echoes the client's cookie.
   const isCoreDNS = message.size === undefined;
   const flags = ['qr', ...(authoritative ? ['aa'] : []), 'rd', ...(recursive ? ['ra'] : [])].join(' ');
@@ -179,8 +180,10 @@ export const dig: ShellCommand = function* (call) {
     );
     return 1;
   }
+
   const server = yield* resolveDnsServer(call, question.given, question.port);
   if (!server) return 10;
+
   const { settings } = question;
   const found = yield* runQuery(call, server, question);
   const isShort = settings.includes('+short');
@@ -190,12 +193,14 @@ export const dig: ShellCommand = function* (call) {
     out.push(`${found}${hasHead ? words : ''};; no servers could be reached\n`);
     return 9;
   }
+
   const { name, message } = found;
   out.push(
     isShort
       ? message.answers.map(({ data }) => `${data}\n`).join('')
       : `${hasHead ? words : ''}${formatResponse(question, name, server, message, shell.machine.now())}`,
   );
+
   return 0;
 };
 
@@ -222,8 +227,10 @@ export const host: ShellCommand = function* (call) {
     );
     return 1;
   }
+
   const server = yield* resolveDnsServer(call, given);
   if (!server) return 1;
+
   const isReverse = isIPv4Literal(name);
   const defaultTypes = isReverse ? ['PTR'] : ['A', 'AAAA', 'MX'];
   const wanted = typed < 0 ? defaultTypes : [(args[typed + 1] ?? 'A').toUpperCase()];
@@ -237,6 +244,7 @@ export const host: ShellCommand = function* (call) {
     out.push(`${formatCommunicationError(server, found)};; no servers could be reached\n`);
     return 1;
   }
+
   if (given !== undefined)
     out.push(`Using domain server:\nName: ${server.name}\nAddress: ${server.address}#${server.port}\nAliases: \n\n`);
   const [first] = found.messages;
@@ -244,6 +252,7 @@ export const host: ShellCommand = function* (call) {
     out.push(`Host ${isReverse ? found.name : name} not found: ${codes[first.status] ?? 1}(${first.status})\n`);
     return 1;
   }
+
   const lines = new Set(
     found.messages.flatMap(({ answers }) =>
       answers.map(

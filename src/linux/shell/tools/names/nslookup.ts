@@ -43,6 +43,7 @@ function* bindNslookup(call: CommandCall, server: DnsQueryServer, question: Ques
     out.push(`${formatCommunicationError(server, found)};; no servers could be reached\n\n`);
     return 1;
   }
+
   if (type !== 'PTR') out.push(`Server:\t\t${server.name}\nAddress:\t${server.address}#${server.port}\n\n`);
   const failure = findFailure(found.messages);
   if (failure) {
@@ -50,6 +51,7 @@ function* bindNslookup(call: CommandCall, server: DnsQueryServer, question: Ques
     out.push(`${servfailNotice}** server can't find ${stripTrailingDot(name)}: ${failure.status}\n\n`);
     return 1;
   }
+
   const answers = found.messages.flatMap((message) => message.answers);
   const shown = answers.filter(
     (record, i) =>
@@ -63,6 +65,7 @@ function* bindNslookup(call: CommandCall, server: DnsQueryServer, question: Ques
       ? `*** Can't find ${stripTrailingDot(name)}: No answer\n\n`
       : `${title}${shown.map((record) => formatNslookupRecord(record, true)).join('')}\n`,
   );
+
   return 0;
 }
 
@@ -117,6 +120,7 @@ function* busyboxNslookup(call: CommandCall, server: DnsQueryServer, question: Q
           : `** server can't find ${stripTrailingDot(each)}: ${code}\n\n`;
     }
   }
+
   out.push(`Server:\t\t${server.name}\nAddress:\t${server.address}:${server.port}\n\n${text}`);
   return status;
 }
@@ -143,6 +147,7 @@ function* oldNslookup(call: CommandCall, { name: server }: DnsQueryServer, { nam
     err.push(`nslookup: can't resolve '${name}'\n`);
     return 1;
   }
+
   out.push(`Name:      ${name}\n${found.addresses.map((address, i) => `${line(i + 1, address)}\n`).join('')}`);
   return 0;
 }
@@ -162,10 +167,13 @@ export const nslookup: ShellCommand = function* (call) {
     );
     return 1;
   }
+
   const port = args.map((arg) => /^-port=(\d+)$/.exec(arg)?.[1]).find((each) => each !== undefined);
   const server = yield* resolveDnsServer(call, given, Number(port ?? 53));
   if (!server) return 1;
+
   const question = { name, type: type?.toUpperCase() };
   if (hasOldNslookup) return yield* oldNslookup(call, server, question);
+
   return yield* (bind === undefined ? busyboxNslookup : bindNslookup)(call, server, question);
 };

@@ -37,6 +37,7 @@ export function* waitForConnectFailure(
       network.again(flow);
     }
   } else if (flow) flow.tried = span;
+
   yield { for: 'instant', at: began + span };
   return span === timeoutMs;
 }

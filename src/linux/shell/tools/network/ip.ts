@@ -136,6 +136,7 @@ function show(
   const typeAt = object === 'route' || isBusybox(call) ? -1 : given.indexOf('type');
   if (typeAt === given.length - 1 && typeAt >= 0)
     return reportSyntaxError(call, 'Command line is not complete. Try option "help"');
+
   const [words, type] = typeAt < 0 ? [given] : [given.toSpliced(typeAt, 2), given[typeAt + 1]];
   const selector = words.find((word) => ipSelectors.split(' ').includes(word));
   if (selector) return reportUnsimulated(call, `${object} show ${selector}`, 'Filter the whole list with grep.');
@@ -147,9 +148,11 @@ function show(
       .filter((route) => (device ?? route.device) === route.device && (prefix ?? route.to) === route.to)
       .map(({ text }) => text);
   }
+
   const device = words.find((word) => word !== 'dev');
   const found = links(network, options, object === 'link' ? 'link' : 'addr', device, type);
   if (found) return found;
+
   call.err.push(isBusybox(call) ? `ip: can't find device '${device}'\n` : `Device "${device}" does not exist.\n`);
   return 1;
 }
@@ -167,19 +170,24 @@ function runIp(call: CommandCall): string[] | number {
     if (!isIPv4Family && !simulatedOptions.includes(option)) return reportUnsimulated(call, word);
     options.add(isIPv4Family ? '4' : option);
   }
+
   const [objectWord, commandWord = 'show', ...more] = words;
   if (objectWord === undefined) return reportSyntaxError(call, usage);
+
   const object = expandAbbreviation(ipObjects, objectWord);
   if (!object) return reportSyntaxError(call, `Object "${objectWord}" is unknown, try "ip help".`, 1);
   if (object === 'help') return reportSyntaxError(call, usage);
   if (object !== 'address' && object !== 'link' && object !== 'route')
     return reportUnsimulated(call, object, object.startsWith('neigh') ? 'Use arp.' : alternative);
+
   const command = expandAbbreviation(ipCommands[object], commandWord);
   if (!command) return reportSyntaxError(call, `Command "${commandWord}" is unknown, try "ip ${object} help".`);
   if (['show', 'list', 'lst'].includes(command)) return show(call, options, object, more);
   if (command !== 'get') return reportUnsimulated(call, `${object} ${command}`, alternative);
+
   const [address] = more;
   if (address === undefined) return reportSyntaxError(call, 'need at least a destination address', 1);
+
   return isIPv4Literal(address)
     ? formatRouteGet(networkEnvironmentOf(call), address, systemOf(call).credentials.uid)
     : reportSyntaxError(call, `Error: any valid prefix is expected rather than "${address}".`, 1);

@@ -56,6 +56,7 @@ function* send(
   } finally {
     call.out.push(summary(sent));
   }
+
   return sent.times.length > 0 ? 0 : 1;
 }
 

@@ -55,6 +55,7 @@ export const arp = defineSyncTool(['n|numeric', 'a|all', 'e', 'v|verbose', 'i|de
     call.out.push(`${wanted} (${wanted}) -- no entry\n`);
     return 1;
   }
+
   const rows = shown.map(({ address, hardware, device, isPermanent }) =>
     options.has('a')
       ? `${names.get(address) ?? '?'} (${address}) at ${hardware} [ether]${isPermanent ? ' PERM' : ''} on ${device}\n`

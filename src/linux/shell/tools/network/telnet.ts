@@ -16,12 +16,15 @@ const gnu = defineTool(['a', 'l=', '4', '6', 'K', 'E', 'e='], function* (call, {
   const { address, isTemporary } = yield* network.lookUp(call, host);
   if (address === undefined)
     return printToolError(call, `could not resolve ${host}/${port}: ${unknownHostMessage(call, host, isTemporary)}`);
+
   print(call, [`Trying ${address}...`]);
   const reached = network.connect(call, { host, address, port: Number(port) });
   yield* waitForConnectFailure(call, reached, undefined);
+
   const { outcome } = reached;
   if (outcome !== 'open')
     return printToolError(call, `Unable to connect to remote host: ${connectErrorMessages[outcome]}`);
+
   // There is no interactive session, so the connection closes immediately.
   print(call, [`Connected to ${host}.`, "Escape character is '^]'.", 'Connection closed by foreign host.']);
   return 1;

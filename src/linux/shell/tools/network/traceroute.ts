@@ -17,6 +17,7 @@ export const traceroute = defineTool(
       call.err.push('Specify "host" missing argument.\n');
       return 2;
     }
+
     const network = networkEnvironmentOf(call);
     const { address, isTemporary } = yield* network.lookUp(call, name);
     if (address === undefined) {
@@ -25,6 +26,7 @@ export const traceroute = defineTool(
       );
       return 2;
     }
+
     const { machine } = call.shell;
     const maxHops = Number(options.value('m') ?? 30);
     const queries = Number(options.value('q') ?? 3);
@@ -41,6 +43,7 @@ export const traceroute = defineTool(
     call.out.push(
       `traceroute to ${name} (${address}), ${maxHops} hops max, ${machine.tools === 'busybox' ? 46 : 60} byte packets\n`,
     );
+
     for (let hop = 1; hop <= Math.min(maxHops, last); hop += 1) {
       const hopAddress = hop === last ? address : hop === 1 ? gateway : undefined;
       const times = Array.from(
@@ -55,6 +58,7 @@ export const traceroute = defineTool(
         `${String(hop).padStart(2)}  ${hopAddress === undefined ? Array(queries).fill('*').join(' ') : `${shown}${times}`}\n`,
       );
     }
+
     return 0;
   },
 );

@@ -69,6 +69,7 @@ export const busyboxPs = defineTool(['o=', '!T', '!Z', 'a', 'A', 'd', 'e', 'f', 
       call,
       `bad -o argument '${unknown.name}', supported arguments: ${Object.keys(columns).join(',')}`,
     );
+
   // A custom header also sets the column's width.
   const shown = chosen.map(({ name, head }) => ({
     ...(columns[name] as Column),
@@ -85,5 +86,6 @@ export const busyboxPs = defineTool(['o=', '!T', '!Z', 'a', 'A', 'd', 'e', 'f', 
   call.out.push(
     table.rows.map((row) => line(shown.map(({ value, width }) => value(row, table).slice(0, width)))).join(''),
   );
+
   return 0;
 });

@@ -52,6 +52,7 @@ function buildFilters(options: ToolOptions, files: ShellFileSystem): Rule[] {
     );
     rules.push((row) => wanted.test(options.has('f') ? row.argv.join(' ') : row.comm));
   }
+
   const users = listed(options, 'u', 'U');
   const parents = listed(options, 'P');
   const terminals = listed(options, 't');
@@ -74,6 +75,7 @@ function findProcesses(call: CommandCall, options: ToolOptions): VisibleProcess[
     call.err.push(`${call.name}: only one pattern can be provided\nTry \`${call.name} --help' for more information.\n`);
     return 2;
   }
+
   const { rows, self, machine } = readProcessTable(call);
   let rules: Rule[];
   try {
@@ -82,6 +84,7 @@ function findProcesses(call: CommandCall, options: ToolOptions): VisibleProcess[
     if (!isPatternError(error)) throw error;
     return printToolError(call, `regex error: ${error.message}`, 2);
   }
+
   if (rules.length === 0 && !options.has('n') && !options.has('o')) return needsCriteria(call);
   if (pattern !== undefined && pattern.length > maxCommLength && !options.has('f') && /^[\w-]+$/.test(pattern)) {
     printToolError(
@@ -90,6 +93,7 @@ function findProcesses(call: CommandCall, options: ToolOptions): VisibleProcess[
     );
     return 1;
   }
+
   const fitting = rows.filter((row) => row !== self && rules.every((fits) => fits(row)) !== options.has('v'));
   const byAge = [...fitting].sort((a, b) => a.since - b.since || a.pid - b.pid);
   return options.has('n') ? byAge.slice(-1) : options.has('o') ? byAge.slice(0, 1) : fitting;
@@ -116,8 +120,10 @@ const createPkill = (signal: string): ReturnType<typeof defineSyncTool> =>
       const option = options.value('signal');
       const named = option === undefined ? signal : signalName(option);
       if (named === undefined) return printToolError(call, `unknown signal "${option}"`, 2);
+
       const rows = findProcesses(call, options);
       if (typeof rows === 'number') return rows;
+
       let reached = 0;
       for (const row of rows) {
         const { pid, comm } = row;
@@ -126,6 +132,7 @@ const createPkill = (signal: string): ReturnType<typeof defineSyncTool> =>
         else reached += 1;
         if (result !== 'refused' && options.has('e')) call.out.push(`${comm} killed (pid ${pid})\n`);
       }
+
       if (options.has('c')) call.out.push(`${rows.length}\n`);
       return Number(reached === 0);
     },

@@ -61,21 +61,26 @@ export function readProcessTable(call: CommandCall): ProcessTable {
   const programs = [...shell.tasks.programs.keys()].filter(
     (one) => one.shell.machine.hostname === machine.hostname && !isJob(one),
   );
+
   // With no parent shell, the command replaces the original process and keeps its PID.
   const become = (row: VisibleProcess): ProcessTable => {
     const self = { ...row, pid: own.pid, ppid: own.ppid, since: own.since };
     return { machine, system, now, rows: [...running.map((each) => (each === own ? self : each)), ...jobs], self };
   };
   if (programs.length === 0) return become(createRow(own.pid, [name, ...args]));
+
   const first = Math.max(own.pid, ...jobs.map(({ pid }) => pid)) + 1;
   const rows = programs.map((one, i) =>
     createRow(first + i, [one.name, ...one.args], one.shell.machine.user, shell.tasks.programs.get(one)),
   );
+
   // A command started by another program is not in `programs`, so it is added here.
   const at = programs.findLastIndex((one) => one.shell === shell && one.name === name);
   if (at < 0) rows.push(createRow(first + rows.length, [name, ...args]));
+
   const self = rows.at(at) as VisibleProcess;
   if (rows.length === 1 && execsCommand(own, call)) return become(self);
+
   return { machine, system, now, rows: [...running, ...jobs, ...rows].sort((a, b) => a.pid - b.pid), self };
 }
 

@@ -92,8 +92,10 @@ const gnu: ShellCommand = defineTool(
   function* (call, options) {
     const isBatch = options.has('b');
     if (!isBatch && !call.out.terminal) return printToolError(call, 'failed tty get');
+
     const order = getOwn(orders, (options.value('o') ?? '%CPU').replace(/^[+-]/, '').toUpperCase());
     if (!order) return printToolError(call, `unrecognized field name '${options.value('o')}'`);
+
     const pids = options.values('p').flatMap((text) => text.split(','));
     const user = options.value('u') ?? options.value('U');
     const most = Number(options.value('n') ?? Number.POSITIVE_INFINITY);

@@ -199,6 +199,7 @@ function* edit(
   const inPlace = options.has('i');
   const groups = inPlace || options.has('s') ? words.map((word) => [word]) : [words.length > 0 ? words : ['-']];
   if (groups.length === 0) return printToolError(call, 'no input files', 4);
+
   let status = 0;
   for (const names of groups) {
     const stream = new SedFileStream(call, names, settings.delimiter, printer);
@@ -215,6 +216,7 @@ function* edit(
       return ended || status;
     }
   }
+
   return status;
 }
 
@@ -227,6 +229,7 @@ function prepareInPlaceEdit(call: CommandCall, options: ToolOptions, name: strin
     printToolError(call, `couldn't edit ${name}: not a regular file`);
     return false;
   }
+
   const suffix = options.value('i');
   if (found && suffix) {
     const base = name.slice(name.lastIndexOf('/') + 1);
@@ -236,6 +239,7 @@ function prepareInPlaceEdit(call: CommandCall, options: ToolOptions, name: strin
       files.read(path),
     );
   }
+
   stream.editing(path);
   return true;
 }

@@ -146,6 +146,7 @@ export class SedInterpreter {
     const { from, to } = one;
     if (!from) return true;
     if (!to) return yield* this.fits(from);
+
     const begun = this.ranges.get(one);
     if (begun === undefined && from.type === 'line' && from.number === 0 && this.number === 1)
       return yield* this.begins(one, to, true);
@@ -154,6 +155,7 @@ export class SedInterpreter {
       if (yield* this.fits(to)) this.ranges.delete(one);
       return true;
     }
+
     if (this.number >= begun) this.ranges.delete(one);
     return this.number <= begun;
   }
@@ -247,6 +249,7 @@ export class SedInterpreter {
     const before = this.space;
     if (name === 'n') yield* this.finish();
     else yield* this.append();
+
     const { hasReplaced } = this;
     yield* this.read();
     this.hasReplaced = hasReplaced;
@@ -273,6 +276,7 @@ export class SedInterpreter {
       from = found.end;
       if (!isGlobal) break;
     }
+
     if (number < count) return;
     this.space = out + this.space.slice(from);
     this.hasReplaced = true;

@@ -99,21 +99,26 @@ class SedScriptParser {
       this.skip(/\s*/y);
       to = this.address(true) ?? this.fail("unexpected `,'", this.at + 1);
     }
+
     if (from?.type === 'line' && from.number === 0 && to?.type !== 'pattern')
       this.fail('invalid usage of line address 0');
     this.skip(/\s*/y);
+
     const marks = this.skip(/(?:!\s*)+/y);
     if (/!.*!/.test(marks)) this.fail("multiple `!'s", this.at);
+
     const isNegated = marks !== '';
     const name = this.text[this.at];
     if (name === undefined) this.fail('missing command');
     this.at += 1;
+
     const instruction: SedInstruction = { name, from, to, isNegated, text: '', target: 0 };
     if (name === '#') {
       if (from) this.fail("comments don't accept any addresses");
       this.skip(/[^\n]*/y);
       return;
     }
+
     if (to && oneAddress.has(name) && !['a', 'i', '=', 'r'].includes(name)) this.fail('command only uses one address');
     this.rest(instruction);
   }
@@ -170,6 +175,7 @@ class SedScriptParser {
       this.at += 1;
       return { type: 'last' };
     }
+
     if (char === '/' || char === '\\') {
       if (char === '\\') this.at += 1;
       const delimiter = this.text[this.at] ?? '';
@@ -177,13 +183,16 @@ class SedScriptParser {
       const source = this.until(delimiter, true) ?? this.fail('unterminated address regex', this.text.length);
       return { type: 'pattern', pattern: this.pattern(source, this.skip(/[IM]*/y)) };
     }
+
     const more = isSecond ? this.skip(/[+~]\d+/y) : '';
     if (more !== '')
       return more.startsWith('+')
         ? { type: 'more', lines: Number(more.slice(1)) }
         : { type: 'multiple', of: Number(more.slice(1)) };
+
     const number = this.skip(/\d+/y);
     if (number === '') return undefined;
+
     const step = this.skip(/~\d+/y);
     return step === ''
       ? { type: 'line', number: Number(number) }
@@ -241,8 +250,10 @@ class SedScriptParser {
   private substitution(instruction: SedInstruction): void {
     const delimiter = this.text[this.at] ?? '';
     this.at += 1;
+
     const unterminated = (): never => this.fail("unterminated `s' command", this.text.length);
     if (delimiter === '' || delimiter === '\n' || delimiter === '\\') unterminated();
+
     const source = this.until(delimiter, true) ?? unterminated();
     const by = this.until(delimiter, false) ?? unterminated();
     const flags = this.skip(/[gpimIMe0-9]*/y);
@@ -250,6 +261,7 @@ class SedScriptParser {
     if (/g.*g/.test(flags)) this.fail("multiple `g' options to `s' command");
     if (/(^|\D)0(\D|$)/.test(flags)) this.fail("number option to `s' command may not be zero");
     if (flags.includes('e')) this.fail("the `e' option of `s' is not simulated");
+
     const file =
       this.text[this.at] === 'w'
         ? this.skip(/w[^\n]*/y)
@@ -258,6 +270,7 @@ class SedScriptParser {
         : undefined;
     const next = this.text[this.at];
     if (next !== undefined && !/[\s;}#]/.test(next)) this.fail("unknown option to `s'", this.at + 1);
+
     const pattern = this.pattern(source, flags);
     const replacement = parseSedReplacement(by);
     if (pattern && replacement.groups > pattern.groups)

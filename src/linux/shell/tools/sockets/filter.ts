@@ -52,8 +52,10 @@ function parseComparison(tokens: string[]): SocketTest {
   const side = tokens.shift() ?? '';
   const signs = relations.find(([names]) => names.test(tokens[0] ?? ''))?.[1];
   if (signs) tokens.shift();
+
   const operand = tokens.shift();
   if (!/^(sport|dport|src|dst)$/.test(side) || operand === undefined) throw new FilterSyntaxError();
+
   const isPort = side.endsWith('port');
   const [, host = '', port] = /^(.*?)(?::([^:\]]+))?$/.exec(isPort ? operand.replace(/^\*?:?/, ':') : operand) ?? [];
   return (socket) => {

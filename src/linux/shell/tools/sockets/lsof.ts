@@ -68,6 +68,7 @@ export const lsof: ShellCommand = defineSyncTool(
         call,
         'only network files (-i) are simulated; run ls /proc/PID/fd to list the open files of a process',
       );
+
     const state = options.value('s')?.split(':')[1]?.toUpperCase();
     const pids = options.values('p').flatMap((text) => text.split(','));
     const found = listSocketEntries(call)
@@ -84,6 +85,7 @@ export const lsof: ShellCommand = defineSyncTool(
       call.out.push([...new Set(found.map(({ row }) => `${row.pid}\n`))].join(''));
       return 0;
     }
+
     const rows = found.sort((a, b) => a.row.pid - b.row.pid).map((socket) => cellsOf(socket, options.has('P')));
     const width = (i: number, least: number): number => Math.max(least, ...rows.map((row) => row[i]?.length ?? 0));
     const command = width(0, 7);
@@ -109,6 +111,7 @@ export const lsof: ShellCommand = defineSyncTool(
       line(['COMMAND', 'PID', 'USER', 'FD', 'TYPE', 'DEVICE', 'SIZE/OFF', 'NODE', 'NAME'], true) +
         rows.map((row) => line(row)).join(''),
     );
+
     return 0;
   },
 );

@@ -86,6 +86,7 @@ const gnu = defineSyncTool(
       call.err.push(
         '(Not all processes could be identified, non-owned process info\n will not be shown, you would have to be root to see it all.)\n',
       );
+
     const program = ({ row }: SocketEntry): string =>
       row ? `${row.pid}/${(row.argv[0] ?? '').startsWith('sshd:') ? row.argv[0] : row.comm}` : '-';
     call.out.push(formatHeader(options, options.has('p') ? programHeader : ''));
@@ -94,6 +95,7 @@ const gnu = defineSyncTool(
         .map((entry) => `${formatSocketLine(entry, options.has('n'), options.has('p') ? program(entry) : undefined)}\n`)
         .join(''),
     );
+
     if (options.has('e')) call.err.push(formatLimitNotice('"netstat -e"', 'The columns User and Inode are omitted.'));
     noteMissingUnixSockets(call, options);
     return 0;

@@ -116,8 +116,10 @@ export const ss: ShellCommand = defineSyncTool(
   (call, options) => {
     const filter = parseSocketFilter(options.words);
     if (!filter) return printToolError(call, `bison bellows (while parsing filter): "syntax error!"`, 255);
+
     const sockets = listSocketEntries(call);
     if (options.has('s')) return printSummary(call, sockets);
+
     const rows = selectSockets(sockets, options, filter).map((socket) => rowOf(socket, options));
     // The Netid column is omitted for a single protocol, and the State column when filtering by a single state.
     const isShown = (_: unknown, i: number): boolean =>

@@ -42,6 +42,7 @@ function selectMounts(
   const isWanted = (one: MountEntry): one is SizedMount =>
     one.size !== undefined && (types.length === 0 || types.includes(one.type)) && !without.includes(one.type);
   if (options.words.length === 0) return { chosen: all.filter(isWanted), status: 0 };
+
   const chosen: SizedMount[] = [];
   let status = 0;
   for (const word of options.words) {
@@ -52,6 +53,7 @@ function selectMounts(
     else if (isWanted(found)) chosen.push(found);
     else chosen.push({ ...found, size: 0, used: 0, available: 0 });
   }
+
   return { chosen, status };
 }
 
@@ -99,6 +101,7 @@ const gnu = defineSyncTool(
     const { chosen, status } = selectMounts(call, options, 'No such file or directory');
     if (chosen.length === 0)
       return status || (options.words.length > 0 ? 0 : printToolError(call, 'no file systems processed'));
+
     const { size, heads } = outputFormatOf(options);
     const shown = options.has('i') ? chosen.map(toInodeCounts) : chosen;
     const sum = (which: 'size' | 'used' | 'available'): number => shown.reduce((all, one) => all + one[which], 0);
@@ -140,6 +143,7 @@ const gnu = defineSyncTool(
         )
         .join(''),
     );
+
     return status;
   },
 );

@@ -40,6 +40,7 @@ function printMemoryTable(
   call.out.push(
     row('Mem:', [total, taken, left, shared, cached, available].map(shown)) + row('Swap:', [swap, 0, swap].map(shown)),
   );
+
   if (options.has('t')) call.out.push(row('Total:', [total + swap, taken, left + swap].map(shown)));
   return 0;
 }

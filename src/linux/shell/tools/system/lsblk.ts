@@ -108,9 +108,11 @@ export const lsblk = defineSyncTool(
       .split(',');
     const unknown = names.find((name) => getOwn(columns, name) === undefined);
     if (unknown !== undefined) return printToolError(call, `unknown column: ${unknown}`);
+
     const devices = devicesOf(call);
     const unknownDevice = options.words.find((word) => !devices.some(({ name }) => name === word.replace('/dev/', '')));
     if (unknownDevice !== undefined) return printToolError(call, `${unknownDevice}: not a block device`, 32);
+
     const shown = selectDevices(options, devices);
     const isTree = !options.has('l') && !options.has('r');
     const [more, last] = options.has('i') ? ['|-', '`-'] : ['├─', '└─'];
@@ -138,6 +140,7 @@ export const lsblk = defineSyncTool(
         .map((row) => `${row.map((cell, i) => cellAt(options.has('r') ? cell.trim() : cell, i)).join(' ')}\n`)
         .join(''),
     );
+
     return 0;
   },
 );

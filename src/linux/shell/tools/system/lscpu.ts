@@ -65,5 +65,6 @@ export const lscpu = defineSyncTool(['J|json', 'B|bytes'], (call, options) => {
       `${JSON.stringify({ lscpu: shown.map(([name, data]) => ({ field: `${name.trim()}:`, data: data === '' ? null : data })) }, undefined, 3)}\n`,
     );
   else call.out.push(shown.map(([name, value]) => `${`${name}:`.padEnd(width)}${value}\n`).join(''));
+
   return 0;
 });

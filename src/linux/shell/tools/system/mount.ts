@@ -51,6 +51,7 @@ function mountFileSystem(call: CommandCall, options: ToolOptions, mounting: Moun
   const { files } = shell.machine;
   const [source = '', target] = options.words;
   if (target === undefined) return printToolError(call, `${source}: can't find in /etc/fstab.`);
+
   const path = shell.resolve(target);
   const given = options.values('o').flatMap((text) => text.split(','));
   const type = options.value('t');
@@ -62,6 +63,7 @@ function mountFileSystem(call: CommandCall, options: ToolOptions, mounting: Moun
     mounting.bind(from, path);
     return 0;
   }
+
   if (type === 'tmpfs') {
     const size = parseSizeOption(given, systemOf(call).kernel.memory.total);
     const shown = [
@@ -73,12 +75,14 @@ function mountFileSystem(call: CommandCall, options: ToolOptions, mounting: Moun
     mounting.memory({ source, path, type, options: shown.join(','), size, used: 0, available: size });
     return 0;
   }
+
   if (type !== undefined && /^(nfs|cifs)/.test(type))
     return reportMountFailure(
       call,
       target,
       `bad option; for several filesystems (e.g. nfs, cifs) you might need a /sbin/mount.${type} helper program`,
     );
+
   if (!files.stat(shell.resolve(source)))
     return reportMountFailure(call, target, `special device ${source} does not exist`);
   return reportMountFailure(
@@ -216,6 +220,7 @@ export const findmnt: ShellCommand = defineSyncTool(
       .split(',');
     const unknown = names.find((name) => getOwn(cells, name) === undefined);
     if (unknown !== undefined) return printToolError(call, `unknown column: ${unknown}`);
+
     const mounts = systemOf(call).mounts();
     const target = options.value('T');
     const within = target === undefined ? undefined : mountAt(mounts, call.shell.resolve(target)).path;
@@ -243,6 +248,7 @@ export const findmnt: ShellCommand = defineSyncTool(
           )
           .join(''),
       );
+
     return Number(tree.length === 0);
   },
 );

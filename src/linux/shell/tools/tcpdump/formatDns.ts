@@ -167,6 +167,7 @@ function printMessage(reader: DnsReader, data: Buffer, verbose: number): void {
     section('ar', additional);
     return;
   }
+
   reader.text = `${id}${responseCodeLabels[flags & 15] ?? ` Resp${flags & 15}`}${flags & 0x0400 ? '*' : ''}${flags & 0x0080 ? '' : '-'}${verbose > 1 ? ' q:' : ''}`;
   reader.questions(questions, verbose > 1);
   reader.text += ` ${answers}/${authority}/${additional}`;

@@ -74,25 +74,30 @@ function createFormatter(call: CommandCall, options: ToolOptions, type: PcapLink
 function* readFile(call: CommandCall, options: ToolOptions, path: string): ShellProgram<number> {
   const text = tryReadFile(call.shell.machine.files, call.shell.resolve(path));
   if (text === undefined) return printToolError(call, `${path}: No such file or directory`);
+
   const found = readPcap(Buffer.from(toBytes(text)));
   if (!found)
     return printToolError(
       call,
       text === '' ? 'truncated dump file; tried to read 4 file header bytes, only got 0' : 'unknown file format',
     );
+
   const { type, longest: snapLength, packets } = found;
   const { name, description: about } = linkTypes[type];
   call.err.push(
     `reading from file ${path}, link-type ${name} (${about}), snapshot length ${snapLength}\n${type === 'cooked' ? 'Warning: interface names might be incorrect\n' : ''}`,
   );
+
   const filter = parseFilterOperands(call, options);
   if (!filter) return 1;
+
   const formatter = createFormatter(call, options, type);
   const maxPackets = Number(options.value('c') ?? Number.POSITIVE_INFINITY);
   for (const packet of packets
     .filter(({ bytes, length }) => filter(parsePacketLayers(type, bytes), length))
     .slice(0, maxPackets))
     yield* write(call.out, formatter.formatPacket(packet));
+
   return 0;
 }
 
@@ -131,18 +136,22 @@ function* capture(call: CommandCall, options: ToolOptions): ShellProgram<number>
       call,
       `${link}: You don't have permission to perform this capture on that device\n(Attempt to create packet socket failed - CAP_NET_RAW may be required)`,
     );
+
   if (link !== 'any' && !links.includes(link))
     return printToolError(call, `${link}: No such device exists\n(No such device exists)`);
   const snapLength = Number(options.value('s') ?? 0) || defaultSnapLength;
   const type: PcapLinkType = link === 'any' ? 'cooked' : 'ethernet';
   const filter = parseFilterOperands(call, options);
   if (!filter) return 1;
+
   const path = options.value('w');
   if (link === 'any') printToolError(call, `data link type ${linkTypes.cooked.name}`);
+
   const dump = path === undefined ? undefined : new PcapWriter(call, path, type, snapLength);
   call.err.push(
     `${options.has('v') || dump ? `${call.name}: ` : `${call.name}: verbose output suppressed, use -v[v]... for full protocol decode\n`}listening on ${link}, link-type ${linkTypes[type].name} (${linkTypes[type].description}), snapshot length ${snapLength} bytes\n`,
   );
+
   const formatter = createFormatter(call, options, type);
   const packets = new TcpdumpCapture(network.capture(), {
     link,
@@ -177,6 +186,7 @@ function* capture(call: CommandCall, options: ToolOptions): ShellProgram<number>
         plural(packets.missed, 'dropped by kernel'),
     );
   }
+
   return 0;
 }
 

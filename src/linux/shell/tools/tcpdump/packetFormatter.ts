@@ -47,6 +47,7 @@ export class PacketFormatter {
     if (this.times === 2) return `${Math.floor(at / second)}.${digits(at % second, 6)} `;
     if (this.times === 4)
       return `${new Date(Math.floor(at / 1000)).toISOString().slice(0, 10)} ${formatTimeOfDay(at)} `;
+
     this.from ??= at;
     const span = at - this.from;
     if (this.times === 3) this.from = at;

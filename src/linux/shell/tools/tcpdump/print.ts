@@ -96,6 +96,7 @@ function formatTcp(packet: IpPacket, printOptions: PacketPrintOptions): string {
   const data = bytes.subarray(at + head, ip.end);
   const length = ip.end - at - head;
   if (printOptions.isQuick) return `tcp ${length}`;
+
   const flags = bytes[at + 13] as number;
   const [sequence, acknowledged] = toRelativeSequence(
     printOptions,
@@ -134,6 +135,7 @@ function formatUdp(packet: IpPacket, printOptions: PacketPrintOptions): string {
   const data = bytes.subarray(ip.transport + 8, ip.end);
   const length = ip.end - ip.transport - 8;
   if (printOptions.isQuick) return `UDP, length ${length}`;
+
   const { declaredLength, right } = readChecksums(packet);
   const describeChecksum = (): string => {
     if (printOptions.verbose < 2 || ip.end > bytes.length) return '';
@@ -145,6 +147,7 @@ function formatUdp(packet: IpPacket, printOptions: PacketPrintOptions): string {
   if (ip.ports?.includes(53)) return `${sum}${formatDnsDatagram(data, length, printOptions.verbose)}`;
   if (!ip.ports?.includes(tunnelPort)) return `${sum}UDP, length ${length}`;
   if (data.length < 8) return `${sum} [|otv]`;
+
   const network = data.readUIntBE(4, 3);
   return `${sum}OTV, flags [${data.readUInt8(0) & 8 ? 'I' : '.'}] (0x${data.toString('hex', 0, 1)}), overlay ${data.readUIntBE(1, 3)}, instance ${network}\n${formatEthernetFrame(data.subarray(8), printOptions)}`;
 }
@@ -157,6 +160,7 @@ function formatIcmp({ bytes, ip }: IpPacket, printOptions: PacketPrintOptions): 
   if (type === 8 || type === 0)
     return `ICMP echo ${type === 8 ? 'request' : 'reply'}, id ${bytes.readUInt16BE(at + 4)}, seq ${bytes.readUInt16BE(at + 6)}, ${length}`;
   if (type !== 3) return `ICMP type-#${type}, ${length}`;
+
   const about = parseIpHeader(bytes, at + 8);
   const host = printOptions.hostName(readIPv4Address(bytes, at + 24));
   const description =
@@ -173,6 +177,7 @@ function formatIpPacket(bytes: Buffer, printOptions: PacketPrintOptions): string
   const name = printOptions.showsLink ? '' : 'IP ';
   const ip = parseIpHeader(bytes, 0);
   if (!ip) return `${name}[|ip]`;
+
   const fragment = bytes.readUInt16BE(6);
   const about = `(tos 0x${bytes.readUInt8(1).toString(16)}, ttl ${bytes[8]}, id ${bytes.readUInt16BE(4)}, offset ${(fragment & 0x1fff) * 8}, flags [${fragment & 0x4000 ? 'DF' : 'none'}], proto ${protocolNames[ip.protocol] ?? 'unknown'} (${ip.protocol}), length ${bytes.readUInt16BE(2)})\n    `;
   const head = `${name}${printOptions.verbose > 0 ? about : ''}`;
@@ -183,6 +188,7 @@ function formatIpPacket(bytes: Buffer, printOptions: PacketPrintOptions): string
   const packet = { bytes, ip };
   if (bytes.length < ip.transport + (minHeaderLengths[ip.protocol] ?? 0))
     return `${head}${source} > ${target}:${ip.protocol === ipProtocolNumbers.tcp && !ip.ports ? ' [|tcp]' : `  [|${protocolNames[ip.protocol]?.toLowerCase()}]`}`;
+
   const formatPayload = (): string => {
     if (ip.protocol === ipProtocolNumbers.tcp) return formatTcp(packet, printOptions);
     if (ip.protocol === ipProtocolNumbers.udp) return formatUdp(packet, printOptions);

@@ -96,6 +96,7 @@ class TcpSegmentBuilder extends SegmentBuilder {
     const stamp = this.stamp(to);
     const stamps = Buffer.concat([u8(8, 10), u32(stamp, this.seen[to])]);
     const other = to === 'there' ? 'back' : 'there';
+
     // The window is a multiple of the segment size. It is unscaled in the SYN, then advertised in units of 128.
     const size = to === 'there' ? this.most : this.most - timestampsLength;
     const room = Math.floor(65_535 / size) * size;
@@ -112,6 +113,7 @@ class TcpSegmentBuilder extends SegmentBuilder {
       options,
       data,
     });
+
     this.next[to] = (this.next[to] + data.length + Number((flags & (tcpFlags.syn | tcpFlags.fin)) > 0)) >>> 0;
     this.bytesSent[to] += data.length;
     this.seen[other] = stamp;

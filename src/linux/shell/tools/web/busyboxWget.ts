@@ -97,6 +97,7 @@ export const busyboxWget: ShellCommand = defineTool(optionSpec, function* (call,
         ? 'download timed out'
         : `can't connect to remote host (${result.address}): ${connectErrorMessages[result.why]}`,
     );
+
   if (result.sort !== 'answer') return failed('error getting response');
   const { status, body } = result.answer;
   if (status >= 400) return failed(`server returned error: HTTP/1.1 ${status} ${httpReasonPhrase(status)}`);
@@ -104,6 +105,7 @@ export const busyboxWget: ShellCommand = defineTool(optionSpec, function* (call,
     if (!quiet) err.push('remote file exists\n');
     return 0;
   }
+
   const name = url.path.split('?')[0]?.split('/').pop() || 'index.html';
   return saveWget(options.value('O') ?? (options.has('P') ? `${options.value('P')}/${name}` : name), body, quiet, call);
 });

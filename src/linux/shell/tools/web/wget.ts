@@ -78,6 +78,7 @@ function formatConnectionLog(
   const resolving = isIPv4Literal(url.host) ? '' : `Resolving ${url.host} (${url.host})... `;
   if (result.sort === 'unresolved')
     return `${resolving}failed: ${unknownHostMessage(call, url.host, result.isTemporary)}.\nwget: unable to resolve host address \u2018${url.host}\u2019\n`;
+
   const place = isIPv4Literal(url.host)
     ? `${url.host}:${url.port}`
     : `${url.host} (${url.host})|${result.address}|:${url.port}`;
@@ -89,6 +90,7 @@ function formatConnectionLog(
     return `${connecting}connected.\nGnuTLS: An unexpected TLS packet was received.\nUnable to establish SSL connection.\n`;
   if (result.sort === 'untrusted')
     return `${connecting}connected.\n${formatCertificateErrors(url, result.shown).join('\n')}\nTo connect to ${url.host} insecurely, use \`--no-check-certificate'.\n`;
+
   return `${connecting}connected.\nHTTP request sent, awaiting response... ${result.sort === 'mute' ? 'No data received.' : showsHeaders ? '' : `${result.answer.status} ${httpReasonPhrase(result.answer.status)}`}\n`;
 }
 
@@ -123,10 +125,12 @@ function save(
       return 3;
     }
   }
+
   const bar = `${(target === '-' ? '-' : target).padEnd(20)}100%[===================>] ${String(size).padStart(7)}  --.-KB/s    in 0s      `;
   log(
     `\r${bar}\n\n${stamp(now)} (${(size / 1000).toFixed(1)} MB/s) - ${target === '-' ? 'written to stdout' : `\u2018${name}\u2019 saved`} [${size}/${size}]\n\n`,
   );
+
   return 0;
 }
 
@@ -142,11 +146,13 @@ function* fetchWithRedirects(
   log(`--${stamp(call.shell.machine.now())}--  ${formatHttpUrl(url)}\n`);
   const result = yield* fetchHttpUrl(call, url, request);
   log(formatConnectionLog(call, url, result, showsHeaders));
+
   // -q does not hide the headers.
   if (showsHeaders && result.sort === 'answer')
     call.err.push(formatServerResponse(result.answer, call.shell.machine.now()));
   const next = result.sort === 'answer' && left > 0 ? getRedirectTarget(url, result.answer) : undefined;
   if (!next) return result;
+
   log(`Location: ${formatHttpUrl(next)} [following]\n`);
   return yield* fetchWithRedirects(call, next, log, request, showsHeaders, left - 1);
 }
@@ -174,6 +180,7 @@ function* download(call: CommandCall, options: ToolOptions, text: string): Shell
   );
   const authorities = readCaFile(call, options.value('ca-certificate'));
   if (options.has('spider')) log('Spider mode enabled. Check if remote file exists.\n');
+
   const methodWithoutBody = options.has('spider') ? 'HEAD' : 'GET';
   const request: HttpFetchOptions = {
     method: body === undefined ? methodWithoutBody : 'POST',
@@ -195,14 +202,17 @@ function* download(call: CommandCall, options: ToolOptions, text: string): Shell
     printNotice();
     return exitStatuses[result.sort];
   }
+
   if (!options.has('spider')) {
     const status = save(call, options, url, result.answer.body, log);
     printNotice();
     return status;
   }
+
   log(
     `Length: ${Buffer.byteLength(result.answer.body)} [${guessContentType(result.answer.body)}]\nRemote file exists.\n\n`,
   );
+
   return 0;
 }
 

@@ -115,6 +115,7 @@ class YqEvaluator {
       throw new YqError(
         `unknown format '${requested}' please use [yaml|json|props|csv|tsv|xml|base64|uri|toml|shell|lua|ini]`,
       );
+
     const own = createYqFunctions(
       () => this.source,
       (value) => `${formatYaml(value, 2, false)}\n`,
@@ -134,6 +135,7 @@ class YqEvaluator {
       ...Object.keys({ ...jqNativeFunctions, ...own }),
       '$ENV',
     ];
+
     this.jq = new JqInterpreter(host, createRootScope(defined), { ...jqNativeFunctions, ...own }, operateLeniently);
   }
 
@@ -275,6 +277,7 @@ function* readDocuments(call: CommandCall, options: ToolOptions, names: readonly
 function* run(call: CommandCall, options: ToolOptions): ShellProgram<number> {
   const { isEvalAll, program, words } = parseOperands(call, options);
   rejectUnsupportedKeywords(program);
+
   const evaluator = new YqEvaluator(call, options);
   evaluator.read(isEvalAll ? rewriteForEvalAll(program) : program);
   if (options.has('n')) {
@@ -288,6 +291,7 @@ function* run(call: CommandCall, options: ToolOptions): ShellProgram<number> {
     );
     return options.has('e') && !evaluator.hasOutput ? 1 : 0;
   }
+
   if (options.has('i') && words.length === 0)
     throw new YqError('write in place flag only applicable when giving an expression and at least one file');
   const inputs = yield* readDocuments(call, options, words.length > 0 ? words : ['-']);
@@ -296,6 +300,7 @@ function* run(call: CommandCall, options: ToolOptions): ShellProgram<number> {
     for (const [i, input] of inputs.entries()) evaluator.writeSplitFile(apart, program, input, i);
     return 0;
   }
+
   const text = isEvalAll
     ? evaluator.output(rewriteForEvalAll(program), {
         source: (inputs[0] as Input).source,
@@ -306,6 +311,7 @@ function* run(call: CommandCall, options: ToolOptions): ShellProgram<number> {
   if (options.has('i')) call.shell.machine.files.write(call.shell.resolve(words[0] as string), text);
   else yield* write(call.out, text);
   if (options.has('e') && !evaluator.hasOutput) throw new YqError('no matches found');
+
   return 0;
 }
 

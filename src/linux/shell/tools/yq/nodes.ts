@@ -47,6 +47,7 @@ export function yamlNodeToValue(node: unknown, document: Document): JqValue {
     origins.set(list, node);
     return list;
   }
+
   if (!isMap(node)) return null;
   const map: JqObjectMembers = new Map();
   for (const { key, value } of node.items) {
@@ -55,6 +56,7 @@ export function yamlNodeToValue(node: unknown, document: Document): JqValue {
     if (isScalar(key) && key.value === '<<' && isObject(inner)) for (const [name, one] of inner) map.set(name, one);
     else map.set(isScalar(key) ? String(key.source ?? key.value) : String(key), inner);
   }
+
   origins.set(map, node);
   return map;
 }
@@ -62,8 +64,10 @@ export function yamlNodeToValue(node: unknown, document: Document): JqValue {
 function scalar(value: JqValue, before: unknown): Scalar {
   const old = isScalar(before) ? before : undefined;
   if (old && compare(scalarValue(old), value) === 0) return old;
+
   const created = new Scalar(isNumber(value) ? numberOf(value) : value);
   if (value instanceof JqNumberLiteral) created.source = value.text;
+
   // A string keeps the quoting style of the string that it replaces.
   if (old?.type && typeof value === 'string' && typeof old.value === 'string') created.type = old.type;
   if (old?.comment) created.comment = old.comment;
@@ -83,6 +87,7 @@ export function valueToYamlNode(value: JqValue, before?: unknown): Node {
     list.flow = value.length === 0 || (old?.flow ?? false);
     return list;
   }
+
   const old = isMap(before) ? before : undefined;
   const map = new YAMLMap();
   map.items = [...value].map(([key, one]) => {
@@ -92,6 +97,7 @@ export function valueToYamlNode(value: JqValue, before?: unknown): Node {
     );
     return new Pair(pair?.key ?? new Scalar(key), valueToYamlNode(one, pair?.value));
   });
+
   map.flow = value.size === 0 || (old?.flow ?? false);
   if (old?.commentBefore) map.commentBefore = old.commentBefore;
   if (old?.comment) map.comment = old.comment;

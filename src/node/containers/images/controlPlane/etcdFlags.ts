@@ -65,12 +65,14 @@ export function validateEtcdUrls(flags: DeclaredFlags<'etcd'>): string | undefin
   if (named) return `expected IP in URL for binding (${named.url})`;
   if (flags.has('listen-client-urls') && !flags.has('advertise-client-urls'))
     return '--advertise-client-urls is required when --listen-client-urls is set explicitly';
+
   const findSecure = (flag: keyof typeof listenDefaults): EtcdListener | undefined =>
     listEtcdListeners(flags, flag).find(({ scheme }) => scheme === 'https');
   const peer = findSecure('listen-peer-urls');
   const client = findSecure('listen-client-urls');
   if (peer && !flags.has('peer-cert-file') && !flags.has('peer-key-file') && !flags.has('peer-auto-tls'))
     return `cannot listen on TLS for ${peer.address}:${peer.port}: KeyFile and CertFile are not presented`;
+
   return client && !flags.has('cert-file') && !flags.has('key-file') && !flags.has('auto-tls')
     ? `TLS key/cert (--cert-file, --key-file) must be provided for client url ${client.url} with HTTPS scheme`
     : undefined;

@@ -141,13 +141,16 @@ function findCommandLineError<Program extends ConfigurableProgram>(
     const message = spec.findValueError ? spec.findValueError(flag, value) : findFlagValueError(program, flag, value);
     if (message && value !== stray) return { stage: 'value', message };
   }
+
   if (stray !== undefined) return { stage: 'argument', message: stray };
   const gateError = spec.featureGates ? undefined : findFeatureGateError(release, flags.get('feature-gates'));
   if (gateError) return { stage: 'validation', message: gateError };
+
   for (const rule of spec.rules ?? []) {
     const message = rule(flags);
     if (message) return { stage: 'validation', message };
   }
+
   return undefined;
 }
 
@@ -162,14 +165,18 @@ function findAccessError<Program extends ConfigurableProgram>(
     for (const check of spec.files) check(flags, read, imageReleaseOf(start));
   });
   if (error !== undefined) return { stage: 'file', message: error };
+
   const clientError = spec.findClientError?.(flags, start);
   if (clientError) return { stage: 'validation', message: clientError };
+
   const writeError = spec.findWriteError?.(flags, start);
   if (writeError) return { stage: 'write', message: writeError };
+
   for (const listener of spec.listeners(flags)) {
     const message = findBindError(start, listener);
     if (message) return { stage: 'listen', message };
   }
+
   return undefined;
 }
 
@@ -254,12 +261,14 @@ const run =
         start,
         spec.version?.(start) ?? `Kubernetes v${resolveKubernetesVersion(start.image)}`,
       );
+
     // The start is replayed whenever the log is read. A run that has got past its startup has passed the checks.
     const hasStarted = start.past !== undefined && start.past.until >= start.at + spec.startsIn;
     const error = hasStarted
       ? undefined
       : (findCommandLineError(name, spec, flags, start) ?? findAccessError(spec, flags, read, start));
     if (error) return spec.refuse?.(start, error) ?? refuseLikeKubernetes(name, start, error);
+
     const path = flags.get('config');
     const configText = path && start.file(path);
     return withNotices({ ...serve(spec, start, flags), loadedFiles }, start.at + spec.startsIn / 2, () =>

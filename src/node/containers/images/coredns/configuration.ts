@@ -85,6 +85,7 @@ function detectForwardingLoop({ ready, places }: Block, { ip, at }: ContainerSta
 function buildConfig(file: string, blocks: readonly ServerBlock[], environment: CorefileEnvironment): CoreDnsConfig {
   const warnings: string[] = [];
   const all = blocks.map((block): Block => ({ ...block, places: block.keys.flatMap(parseServerKey), ready: [] }));
+
   // Each plugin is set up for all server blocks before the next plugin.
   for (const [name, setup] of coreDnsPlugins) {
     for (const block of all) {
@@ -103,6 +104,7 @@ function buildConfig(file: string, blocks: readonly ServerBlock[], environment: 
       );
     }
   }
+
   const zones = all.flatMap(({ places, ready }) => {
     const answer = buildPluginChain(ready);
     return places.map((place): Zone => ({ ...place, answer }));
@@ -111,6 +113,7 @@ function buildConfig(file: string, blocks: readonly ServerBlock[], environment: 
     ({ name, port }, i) => zones.findIndex((zone) => zone.name === name && zone.port === port) < i,
   );
   if (duplicate) throw new Error(`cannot serve dns://${duplicate.name}:${duplicate.port} - it is already defined`);
+
   const ready = all.flatMap((block) => block.ready);
   return {
     zones,
@@ -150,6 +153,7 @@ export function loadCoreDnsConfig(text: string, file: string, environment: Coref
   const found = configCache.get(key);
   if (found && [...found.consulted].every(([place, before]) => readDependency(place) === before))
     return found.configuration;
+
   const consulted = new Map<string, string | undefined>();
   const trackDependency = (place: string): string | undefined => {
     if (!consulted.has(place)) consulted.set(place, readDependency(place));

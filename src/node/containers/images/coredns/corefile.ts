@@ -116,9 +116,11 @@ class Parser extends CorefileTokenReader {
   private plugin({ plugins }: ServerBlock): void {
     const name = this.filled(this.word);
     if (!this.knows(name)) throw this.error(`Unknown directive '${name}'`);
+
     const words = plugins.get(name) ?? [];
     plugins.set(name, words);
     words.push(this.words[this.at] as CorefileToken);
+
     let depth = 0;
     while (this.next()) {
       if (this.is('{')) depth += 1;
@@ -135,6 +137,7 @@ class Parser extends CorefileTokenReader {
       const word = this.words[this.at] as CorefileToken;
       words.push({ ...word, text: this.filled(word.text) });
     }
+
     if (depth > 0) throw this.error('Unexpected EOF');
   }
 
@@ -142,11 +145,14 @@ class Parser extends CorefileTokenReader {
   private import(): void {
     const from = this.at;
     if (!this.nextArgument()) throw this.argumentError();
+
     const name = this.filled(this.word);
     if (name === '') throw this.error('Import requires a non-empty filepath');
     if (this.nextArgument()) throw this.error('Import takes only one argument (glob pattern or file)');
+
     this.imports += 1;
     if (this.imports > maxImports) throw this.error(`maximum snippet import depth (${maxImports}) exceeded`);
+
     this.words.splice(from, 2, ...(this.snippets.get(name) ?? this.imported(name)));
     this.at = from - 1;
   }

@@ -60,6 +60,7 @@ function serve(start: ContainerStartContext, corefile: Corefile, running: CoreDn
   const reload = detectCorefileReload(start, corefile, running);
   const at = (instant: Instant): CoreDnsConfig =>
     reload?.configuration && reload.at <= instant ? reload.configuration : running;
+
   // A reload closes the ports that the new Corefile does not have, such as that of the readiness probe.
   const both = [at(start.predictedAt ?? start.at), reload?.configuration ?? running];
   const dns = [...new Set(both.flatMap(({ zones }) => zones.map(({ port }) => port)))];
@@ -131,14 +132,17 @@ function run(start: ContainerStartContext): ContainerProgram {
       maxProcsLine,
       `loading Caddyfile via flag: open ${corefile.missing}: no such file or directory`,
     ]);
+
   let configuration: CoreDnsConfig;
   try {
     configuration = loadCoreDnsConfig(corefile.text, corefile.path, createCorefileEnvironment(start, start.file));
   } catch (error) {
     return createFailingProgram(start, 1, [maxProcsLine, errorMessage(error)]);
   }
+
   const fault = configuration.fault(start);
   if (fault === undefined) return serve(start, corefile, configuration);
+
   // A loop is detected only after the server has started, so the startup lines come first.
   return createFailingProgram(start, 1, [
     ...(fault.startsWith('[FATAL]') ? [maxProcsLine, ...startupLines(start, configuration)] : [maxProcsLine]),

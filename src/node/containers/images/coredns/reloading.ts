@@ -31,6 +31,7 @@ export function detectCorefileReload(
 ): CorefileReload | undefined {
   const { renewed, key } = start;
   if (!renewed || !running.reload) return undefined;
+
   const { interval, jitter } = running.reload;
   const every = interval - jitter / 2 + seededInt(Math.max(1, jitter), 'reload', ...key);
   const at = afterAwakeTime(
@@ -40,9 +41,11 @@ export function detectCorefileReload(
   );
   const text = renewed.file(place);
   if (text === undefined) return undefined;
+
   const environment = createCorefileEnvironment(start, renewed.file);
   const fault = findCorefileSyntaxError(text, path, environment);
   if (fault !== undefined) return { at, logLines: [`[WARNING] plugin/reload: Corefile parse failed: ${fault}`] };
+
   try {
     const configuration = loadCoreDnsConfig(text, path, environment);
     return configuration.digest === running.digest

@@ -43,11 +43,13 @@ function parseListen({ args, file, line }: NginxDirective): NginxListen {
     /^(default_server|default|ssl|http2|http3|quic|proxy_protocol|deferred|bind|reuseport|(setfib|fastopen|backlog|rcvbuf|sndbuf|accept_filter|ipv6only|so_keepalive)=.+)$/;
   const wrong = options.find((option) => !known.test(option));
   if (wrong !== undefined) throw new NginxConfigurationError(`invalid parameter "${wrong}"`, { file, line });
+
   const number = Number(port ?? 80);
   if (/^\d+$/.test(where.split(':').pop() ?? '') && (number < 1 || number > 65_535))
     throw new NginxConfigurationError(`invalid port in "${where}" of the "listen" directive`, { file, line });
   if (port === undefined && /[^\w.*[\]:/-]|^$/.test(where))
     throw new NginxConfigurationError(`host not found in "${where}" of the "listen" directive`, { file, line });
+
   return {
     port: number,
     isDefault: options.some((option) => /^default/.test(option)),
@@ -115,6 +117,7 @@ export function readNginxConfiguration(
 ): NginxConfiguration {
   const text = read(path);
   if (text === undefined) throw new NginxConfigurationError(`open() "${path}" failed (2: No such file or directory)`);
+
   const files = new Set([path]);
   const reading = {
     check: validateDirective,
@@ -128,6 +131,7 @@ export function readNginxConfiguration(
   const main = [...given, ...parseNginxConfig(text, path, '', reading)];
   if (!main.some(({ name }) => name === 'events'))
     throw new NginxConfigurationError('no "events" section in configuration');
+
   const http = main.find(({ name }) => name === 'http')?.block ?? [];
   return {
     files: [...files],

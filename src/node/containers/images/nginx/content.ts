@@ -75,6 +75,7 @@ export function serveStatic(exchange: NginxRequestContext, location: NginxDirect
     errors.push(`${failure} (13: Permission denied)`);
     return { status: 403 };
   }
+
   if (!uri.endsWith('/')) {
     const body = readFileAt(start, path, at);
     if (body !== undefined) return serveFile(exchange, path, body);
@@ -84,20 +85,24 @@ export function serveStatic(exchange: NginxRequestContext, location: NginxDirect
     exchange.missingFile ??= path;
     return { status: 404 };
   }
+
   for (const index of indexes) {
     const name = expandVariables(exchange, index);
     if (name.startsWith('/')) return { uri: name };
     const body = readFileAt(start, path + name, at);
     if (body !== undefined) return serveFile(exchange, path + name, body);
   }
+
   const directoryExists = isDirectory(start, path.replace(/\/$/, ''), at);
   if (directoryExists && getSetting(exchange, 'autoindex')?.[0] === 'on') return renderAutoindex(exchange, path);
+
   exchange.missingFile ??= path + indexes[0];
   errors.push(
     directoryExists
       ? `directory index of "${path}" is forbidden`
       : `"${path}index.html" is not found (2: No such file or directory)`,
   );
+
   return { status: directoryExists ? 403 : 404 };
 }
 
@@ -196,8 +201,10 @@ export function proxyPass(
   const isVariable = url.includes('$');
   const target = parseProxyTarget(exchange, expandVariables(exchange, url));
   if (!target) return { status: 502 };
+
   const { tls } = target;
   const query = args ? `?${args}` : '';
+
   // If the URL contains a variable, its path replaces the whole request URI; otherwise it replaces only the location
   // prefix.
   const path =
@@ -235,6 +242,7 @@ export function proxyPass(
     errors.push(`${reason} upstream@upstream: "http${tls ? 's' : ''}://${ip}:${port}${path}"`);
     status = connection.outcome === 'timeout' ? 504 : 502;
   }
+
   return { status };
 }
 

@@ -82,12 +82,14 @@ export function validateDirective(directive: NginxDirective, within: string, has
   const { name, args } = directive;
   const place = contextCodes[within];
   const found = getDirectiveTable().get(name);
+
   // Skip `server` in an upstream and the blocks of other modules, which have a different syntax.
   if (place === undefined || (within === 'upstream' && name === 'server')) return;
   if (!found) {
     if (uncheckedDirectives.test(name)) return;
     throw new NginxConfigurationError(`unknown directive "${name}"`, directive);
   }
+
   if (!found.places.includes(place))
     throw new NginxConfigurationError(`"${name}" directive is not allowed here`, directive);
   if (found.hasBlock && !hasBlock)
@@ -101,8 +103,10 @@ export function validateDirective(directive: NginxDirective, within: string, has
       `invalid value "${args[0]}" in "${name}" directive, it must be "on" or "off"`,
       directive,
     );
+
   const protocol =
     name === 'ssl_protocols' ? args.find((word) => !/^(SSLv[23]|TLSv1(\.[123])?)$/i.test(word)) : undefined;
   if (protocol !== undefined) throw new NginxConfigurationError(`invalid value "${protocol}"`, directive);
+
   checkPatterns(directive);
 }

@@ -38,8 +38,10 @@ function enableIPv6(start: ContainerStartContext, packaged: string): EntrypointR
   if (getWriteError(start, site))
     return { said: [`${name} can not modify ${site} (read-only file system?)`], written: [] };
   if (text.includes('listen  [::]:80;')) return { said: [`${name} IPv6 listen already enabled`], written: [] };
+
   const checked = `${name} Getting the checksum of ${site}`;
   if (text !== packaged) return { said: [checked, `${name} ${site} differs from the packaged version`], written: [] };
+
   const listening = text.replace('listen       80;', 'listen       80;\n    listen  [::]:80;');
   return {
     said: [checked, `${name} Enabled listen on IPv6 in ${site}`],

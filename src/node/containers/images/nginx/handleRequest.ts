@@ -62,12 +62,15 @@ function handleReturn(
 function generateContent(exchange: NginxRequestContext, location: NginxDirective | undefined): NginxContentResult {
   if (!isClientAllowed(exchange)) return { status: 403 };
   if (!isAuthenticated(exchange)) return { status: 401 };
+
   const files = getSetting({ levels: exchange.levels.slice(0, -1) }, 'try_files');
   const elsewhere = files && tryFiles(exchange, files, location);
   if (elsewhere) return elsewhere;
+
   const inner = { levels: location ? exchange.levels.slice(0, -2) : [] };
   const target = getSetting(inner, 'proxy_pass') ?? getSetting(inner, 'grpc_pass');
   if (target) return proxyPass(exchange, target[0] as string, location);
+
   const other = getSetting(inner, 'fastcgi_pass') ?? getSetting(inner, 'uwsgi_pass');
   if (other) return proxyPass(exchange, `fastcgi://${other[0]}`, location);
   if (getSetting(inner, 'stub_status'))
@@ -78,6 +81,7 @@ function generateContent(exchange: NginxRequestContext, location: NginxDirective
         headers: { 'Content-Type': 'text/plain' },
       },
     };
+
   return exchange.request.method === 'POST' ? { status: 405 } : serveStatic(exchange, location);
 }
 
@@ -115,16 +119,21 @@ function resolveErrorPage(exchange: NginxRequestContext, status: number): Contai
   const { args } =
     getSettingList(exchange, 'error_page').find((each) => each.args.slice(0, -1).includes(String(status))) ?? {};
   if (!args) return undefined;
+
   const given = args.find((word) => word.startsWith('='));
   const uri = expandVariables(exchange, args.at(-1) as string);
   if (/^https?:/.test(uri)) return { ...buildStatusPage(302, exchange), headers: { Location: uri } };
+
   const named = uri.startsWith('@') ? findNamedLocation(exchange, uri) : undefined;
   if (!named) exchange.uri = uri;
+
   const { errors } = exchange;
   exchange.errors = [];
+
   const found = resolveRequest(exchange, named);
   exchange.errors = [...errors, ...exchange.errors];
   if (!('answer' in found)) return undefined;
+
   return { ...found.answer, status: given === undefined ? status : Number(given.slice(1)) || found.answer.status };
 }
 
@@ -133,10 +142,12 @@ function buildResponse(exchange: NginxRequestContext): ContainerResponse {
   const found = turn.sort === 'return' ? handleReturn(exchange, turn) : resolveRequest(exchange);
   if ('answer' in found && (found.answer.status < 400 || getSetting(exchange, 'proxy_intercept_errors')?.[0] !== 'on'))
     return found.answer;
+
   const status = 'answer' in found ? found.answer.status : (found as { status: number }).status;
   const page = buildStatusPage(status, exchange);
   if ('location' in found && found.location !== undefined)
     return { ...page, headers: { ...page.headers, Location: toAbsoluteUrl(exchange, found.location) } };
+
   const realm: Record<string, string> =
     status === 401 ? { 'WWW-Authenticate': `Basic realm="${getSetting(exchange, 'auth_basic')?.[0] ?? ''}"` } : {};
   const own = resolveErrorPage(exchange, status) ?? page;
@@ -212,6 +223,7 @@ export function handleNginxRequest(
     hostOf({ request, server: { names: [''], listens: [], block: [] } }),
   );
   if (!server) return { status: 404, body: '' };
+
   const [path = '/', args = ''] = request.path.split('?');
   const exchange: NginxRequestContext = {
     start,
@@ -232,6 +244,7 @@ export function handleNginxRequest(
   const found = withHeaders(exchange, buildResponse(exchange));
   exchange.status = found.status;
   exchange.sent = request.method === 'HEAD' ? 0 : Buffer.byteLength(found.body);
+
   const { missingFile } = exchange;
   return { ...found, ...(missingFile ? { missingFile } : {}), ...buildLogLines(exchange) };
 }

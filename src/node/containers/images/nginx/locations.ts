@@ -37,12 +37,14 @@ export function selectLocation(
     each.args.length === 2 && sort.test(each.args[0] as string);
   const exact = locations.find((each) => hasModifier(/^=$/)(each) && each.args[1] === uri);
   if (exact) return exact;
+
   const prefixes = locations.filter(
     (each) => (each.args.length === 1 || hasModifier(/^\^~$/)(each)) && uri.startsWith(each.args.at(-1) as string),
   );
   const prefix = prefixes.sort((a, b) => (b.args.at(-1) as string).length - (a.args.at(-1) as string).length)[0];
   const inner = prefix && selectLocation(exchange, prefix.block ?? []);
   if (prefix && hasModifier(/^\^~$/)(prefix)) return inner ?? prefix;
+
   const pattern = locations
     .filter(hasModifier(/^~/))
     .find(({ args }) => matchAndCapture(exchange, uri, args[1] as string, args[0] === '~*'));

@@ -115,6 +115,7 @@ function testConfiguration(start: ContainerStartContext, options: NginxOptions):
     }),
   );
   if (isProgram(found)) return found;
+
   const fine = `nginx: the configuration file ${file} syntax is ok\nnginx: configuration file ${file} test is successful`;
   const dumped = options.has('T') ? found.files : [];
   const dump = createPrintingProgram(

@@ -127,6 +127,7 @@ function valueFor(exchange: NginxRequestContext, name: string): string | undefin
   if (name.startsWith('arg_')) return new URLSearchParams(args).get(name.slice(4)) ?? undefined;
   if (name.startsWith('cookie_'))
     return new RegExp(`(?:^|;\\s*)${name.slice(7)}=([^;]*)`).exec(headerOf(request, 'cookie') ?? '')?.[1];
+
   return evaluateMap(exchange, name);
 }
 

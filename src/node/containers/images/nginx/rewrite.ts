@@ -69,6 +69,7 @@ function applyRewrite(
       status: flag === 'permanent' ? 301 : 302,
       text: query && args === undefined ? `${to}?${query}` : to,
     };
+
   exchange.uri = path;
   exchange.args = query;
   return flag === 'last' ? { sort: 'again' } : flag === 'break' ? 'stop' : undefined;

@@ -96,6 +96,7 @@ function rewritePath(path: string, { fit }: ProxyRoute, change: PathRewrite | un
 function buildRedirect({ request, port }: ProxyRequestContext, route: ProxyRoute): ContainerResponse | undefined {
   const { redirect } = route;
   if (!redirect) return undefined;
+
   const [path = '/', search] = request.path.split('?');
   const scheme = redirect.scheme ?? (request.tls ? 'https' : 'http');
   const defaultPort = { http: 80, https: 443 }[scheme];
@@ -217,8 +218,10 @@ function forwardRequest(context: ProxyRequestContext, route: ProxyRoute, behavio
   for (const { percent = 100, ...mirror } of route.mirrors ?? [])
     if (seededInt(10_000, ...start.key, 'mirror', mirror.name, context.at, start.served ?? 0) < percent * 100)
       sendToUpstream({ ...context, tried: [], problems: [] }, mirror, sent);
+
   const upstream = pickUpstream(context, route.upstreams ?? []);
   if (!upstream) return refuseRequest(context, 'badBackend', page(500));
+
   context.upstream = upstream;
   const { status, body, headers = {} } = sendToUpstream(context, upstream, sent);
   const kept = Object.fromEntries(
@@ -236,14 +239,17 @@ function handleRequest(
   const isSecure = configuration.servers.some((each) => each.port === port && each.certificate !== undefined);
   if (isSecure && !request.tls)
     return refuseRequest(context, 'plainHttp', page(400, 'The plain HTTP request was sent to HTTPS port'));
+
   const route = selectVirtualServer(configuration, port, getRequestHost(request))?.routes.find((each) =>
     matchesRoute(each, request),
   );
   if (!route) return refuseRequest(context, 'noRule', page(404));
+
   const { answer } = route;
   const early = checkAccess(context, route) ?? buildRedirect(context, route);
   if (early) return early;
   if (!answer) return forwardRequest(context, route, behavior);
+
   const fixed = { ...page(answer.status), ...answer };
   return answer.status >= 500 ? refuseRequest(context, 'badRule', fixed) : fixed;
 }

@@ -63,12 +63,15 @@ function createHandlerInstance(handler: PyClass, request: ContainerRequest, sent
   put('send_response', ([status = 200n]) => {
     sent.status = Number(status);
   });
+
   put('send_error', ([status = 500n, text = '']) => {
     Object.assign(sent, { status: Number(status), body: str(text) });
   });
+
   put('send_header', ([name = '', value = '']) => {
     sent.headers[str(name)] = str(value);
   });
+
   put('end_headers', () => {});
   const write = nativeFunction('write', ([part = '']) => {
     sent.body += part instanceof PyBytes ? part.text : str(part);
@@ -106,6 +109,7 @@ function invokeHandler(handler: PyClass, request: ContainerRequest, at: number):
     findAttribute(self, `do_${request.method}`) ??
     (request.method === 'HEAD' ? findAttribute(self, 'do_GET') : undefined);
   if (!(method instanceof PyFunction)) return { status: 501, body: `Unsupported method ('${request.method}')` };
+
   runSynchronously(method.call([], new Map()));
   const isSilent = handler.members.has('log_message');
   const line = {

@@ -122,6 +122,7 @@ export const redisCli = (versionOf: (image: string) => string): ShellCommand =>
       call.out.push(`redis-cli ${versionOf(start.image)}\n`);
       return 0;
     }
+
     const options = parseOptions(call);
     const text = options.words.length > 0 ? '' : yield* readAll(call.input);
     const isInteractiveInput = call.input.terminal && text !== '';
@@ -132,6 +133,7 @@ export const redisCli = (versionOf: (image: string) => string): ShellCommand =>
       !args.includes('--no-auth-warning')
     )
       err.push("Warning: Using a password with '-a' or '-u' option on the command line interface may not be safe.\n");
+
     if (options.words.length > 0) return yield* sendCommand(call, options, options.words);
     let status = 0;
     for (const line of text.split('\n')) if (line.trim()) status = yield* sendCommand(call, options, splitArgs(line));

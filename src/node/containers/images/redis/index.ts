@@ -52,6 +52,7 @@ function readSettings({ argv, file, directory = '/data' }: ContainerStartContext
   const isFile = path !== undefined && !path.startsWith('--');
   const text = isFile ? file(path.startsWith('/') ? path : `${directory}/${path}`) : '';
   if (text === undefined) return { missing: path ?? '' };
+
   const lines = text.split('\n').filter((line) => line.trim() && !line.trim().startsWith('#'));
   const flags = (isFile ? rest : argv.slice(1))
     .join(' ')
@@ -83,6 +84,7 @@ function handleRequest(
         ? { ok: 'OK' }
         : { error: 'WRONGPASS invalid username-password pair or user is disabled.' },
     );
+
   if (requirepass && headers.password !== requirepass) return toResponse({ error: 'NOAUTH Authentication required.' });
   const path = `${dir.replace(/\/$/, '')}/${dbfilename}`;
   const before = readFileAt(start, path, at);

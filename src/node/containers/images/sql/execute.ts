@@ -79,6 +79,7 @@ function createTable(context: Context): SqlResult {
     if (isConditional) return { tag: 'CREATE TABLE', changed: false };
     throw new SqlError(`relation "${name}" already exists`, [1050, '42S01', `Table '${name}' already exists`]);
   }
+
   reader.need('(');
   const columns: SqlTable['columns'] = [];
   for (let isOpen = true; isOpen; ) {
@@ -102,6 +103,7 @@ function createTable(context: Context): SqlResult {
           : {}),
       });
   }
+
   tables[name] = { columns, rows: [] };
   return done('CREATE TABLE');
 }
@@ -122,14 +124,17 @@ function create(context: Context): SqlResult {
     if (!exists) data.databases[name] = {};
     return done('CREATE DATABASE');
   }
+
   if (!reader.take('user') && !reader.take('role')) throw reader.wrong();
   reader.take('if', 'not', 'exists');
+
   const name = reader.name();
   let password = '';
   while (reader.next) {
     const { text, sort } = reader.word();
     if (sort === 'string' && text !== '%' && text !== 'localhost') password = text;
   }
+
   data.users[name] = password;
   return done('CREATE ROLE');
 }
@@ -138,6 +143,7 @@ function drop(context: Context): SqlResult {
   const { reader, held: data } = context;
   const isTable = reader.take('table');
   if (!isTable && !reader.take('database')) throw reader.wrong();
+
   const isConditional = reader.take('if', 'exists');
   const name = readTableName(context);
   const all: Record<string, unknown> = isTable ? tablesOf(context) : data.databases;
@@ -153,6 +159,7 @@ function drop(context: Context): SqlResult {
           'HY000',
           `Can't drop database '${name}'; database doesn't exist`,
         ]);
+
   delete all[name];
   return done(isTable ? 'DROP TABLE' : 'DROP DATABASE');
 }
@@ -160,6 +167,7 @@ function drop(context: Context): SqlResult {
 function insert(context: Context): SqlResult {
   const { reader, session } = context;
   reader.need('into');
+
   const table = tableOf(context, readTableName(context));
   const names: string[] = [];
   if (reader.take('('))
@@ -167,8 +175,10 @@ function insert(context: Context): SqlResult {
       names.push(reader.name());
       reader.take(',');
     }
+
   const columns = names.length > 0 ? names : table.columns.map(({ name }) => name);
   if (!reader.take('values')) throw reader.wrong();
+
   let count = 0;
   do {
     reader.need('(');
@@ -186,6 +196,7 @@ function insert(context: Context): SqlResult {
     table.rows.push(row);
     count++;
   } while (reader.take(','));
+
   return done(`INSERT 0 ${count}`);
 }
 
@@ -210,6 +221,7 @@ function select(context: Context): SqlResult {
     const name = session.dialect === 'mysql' ? reader.since(startIndex) : column.name;
     columns.push({ ...column, name: reader.take('as') ? reader.name() : name });
   } while (reader.take(','));
+
   const table = reader.take('from') ? tableOf(context, readTableName(context)) : undefined;
   const rows = filterRows(context, table?.rows ?? [{}]);
   if (reader.take('order')) {
@@ -219,8 +231,10 @@ function select(context: Context): SqlResult {
     reader.take('asc');
     rows.sort((a, b) => sign * compareSqlValues(by.of(a, session, rows), by.of(b, session, rows)));
   }
+
   const limit = reader.take('limit') ? Number(reader.word().text) : rows.length;
   if (reader.next) throw reader.wrong();
+
   const shown = [
     ...(isAll
       ? (table?.columns ?? []).map(({ name }): SqlExpression => ({ name, of: (row) => row[name] ?? null }))
@@ -241,12 +255,14 @@ function update(context: Context): SqlResult {
   const { reader, session } = context;
   const table = tableOf(context, readTableName(context));
   reader.need('set');
+
   const changes: { name: string; value: SqlExpression }[] = [];
   do {
     const name = reader.name();
     reader.need('=');
     changes.push({ name, value: readExpression(reader) });
   } while (reader.take(','));
+
   const rows = filterRows(context, table.rows) as Record<string, SqlValue>[];
   for (const row of rows)
     Object.assign(row, Object.fromEntries(changes.map(({ name, value }) => [name, value.of(row, session, rows)])));

@@ -109,16 +109,19 @@ function condition(reader: SqlTokenReader): SqlExpression {
     const value = condition(reader);
     return { ...value, of: (...all) => !value.of(...all) };
   }
+
   const left = binary(reader, 0);
   if (reader.take('is')) {
     const isNot = reader.take('not');
     reader.need('null');
     return { ...left, of: (...all) => (left.of(...all) === null) !== isNot };
   }
+
   const isNot = reader.take('not');
   if (reader.take('like') || reader.take('ilike'))
     return combine(left, binary(reader, 0), (a, b) => matchesLike(String(a), String(b)) !== isNot);
   if (!reader.take('in')) return left;
+
   reader.need('(');
   const items = readExpressionList(reader);
   return {
@@ -178,12 +181,14 @@ function readTerm({ sort, text }: { sort: string; text: string }, reader: SqlTok
   if (sort === 'string') return constant(text, text);
   if (sort === 'number') return constant(Number(text), text);
   if (sort === 'sign') throw reader.wrong();
+
   const literal = getOwn(constants, text);
   if (literal !== undefined) return constant(literal, text);
   if (text === 'current_user' || text === 'session_user') return { name: text, of: (_, { user }) => user };
   if (text === 'current_timestamp')
     return { name: text, of: (_, session) => scalarFunctions.now?.([], session) ?? null };
   if (reader.take('(')) return readFunctionCall(text, reader);
+
   let name = text;
   while (reader.take('.')) name = reader.word().text;
   return {

@@ -156,15 +156,18 @@ export const mysqlClient = defineClient(function* (call, options) {
     );
     return 0;
   }
+
   const text = options.value('execute') ?? (yield* readAll(call.input));
   const isInteractive = !options.has('execute') && call.input.terminal && text !== '';
   if (!isInteractive) warnAboutPassword(call, settings);
+
   const headers = { user, database: database || (words[0] ?? ''), ...(password === undefined ? {} : { password }) };
   const reply = yield* sendProtocolRequest(call, host ?? 'localhost', port, { language: 'mysql', text, headers });
   if ('why' in reply) {
     call.err.push(`${formatConnectionError(reply, settings)}\n`);
     return 1;
   }
+
   const greeting = JSON.parse(reply.answer.body) as SqlResponse;
   if ('refused' in greeting) {
     call.err.push(
@@ -174,6 +177,7 @@ export const mysqlClient = defineClient(function* (call, options) {
     );
     return 1;
   }
+
   if (isInteractive && useStatementPattern.test(text.trim())) call.out.push('Database changed\n');
   for (const outcome of greeting.said) {
     if ('error' in outcome) {
@@ -185,6 +189,7 @@ export const mysqlClient = defineClient(function* (call, options) {
     if (columns) call.out.push(formatTable(columns, rows, settings));
     if (isInteractive) call.out.push(formatSummary(columns && rows.length, tag));
   }
+
   return 0;
 });
 

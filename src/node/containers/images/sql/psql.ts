@@ -103,6 +103,7 @@ function formatTable(
     return [...(isBare ? [] : [columns.join('|')]), ...cells.map((row) => row.join('|')), ...(isBare ? [] : [count])]
       .map((line) => `${line}\n`)
       .join('');
+
   const widths = columns.map((column, i) => Math.max(column.length, ...cells.map((row) => (row[i] as string).length)));
   const centered = (text: string, width: number): string =>
     ' '.repeat(Math.floor((width - text.length) / 2)) + text + ' '.repeat(Math.ceil((width - text.length) / 2));
@@ -206,11 +207,13 @@ function* runCommand(call: CommandCall, settings: Settings, command: string): Sh
     if (status === 0) call.out.push(`You are now connected to database "${chosen}" as user "${settings.user}".\n`);
     return status;
   }
+
   const own = translateMetaCommand(command.trim());
   if (!own && command.trim().startsWith('\\')) {
     call.err.push(`invalid command ${command.trim().split(/\s/)[0]}\nTry \\? for help.\n`);
     return 1;
   }
+
   const { host, port, user, database, password } = settings;
   const headers = { user, database, ...(password === undefined ? {} : { password }) };
   const reply = yield* sendProtocolRequest(call, host ?? 'localhost', port, {
@@ -222,11 +225,13 @@ function* runCommand(call: CommandCall, settings: Settings, command: string): Sh
     call.err.push(`${formatConnectionError(reply, settings)}\n`);
     return 2;
   }
+
   const greeting = JSON.parse(reply.answer.body) as SqlResponse;
   if ('refused' in greeting) {
     call.err.push(`${formatLoginError(greeting.refused, reply.address, settings)}\n`);
     return 2;
   }
+
   return greeting.said.reduce((status, each) => print(call, each, settings, command, own?.title) || status, 0);
 }
 
@@ -238,6 +243,7 @@ export const psql = (versionOf: (image: string) => string): ShellCommand =>
         call.out.push(`psql (PostgreSQL) ${versionOf(worldOf(call).start.image)}\n`);
         return 0;
       }
+
       const file = options.value('file');
       const text = file === undefined ? undefined : call.shell.readFile(file);
       const commands = options.has('command') ? options.values('command') : [text ?? (yield* readAll(call.input))];
@@ -246,6 +252,7 @@ export const psql = (versionOf: (image: string) => string): ShellCommand =>
       for (const command of commands)
         for (const line of command.trim().startsWith('\\') ? command.split('\n') : [command])
           status = (yield* runCommand(call, settings, line)) || status;
+
       return status;
     },
     { usage: 'psql: hint: Try "psql --help" for more information.\n' },

@@ -30,6 +30,7 @@ export function replicate(start: ContainerStartContext, data: SqlServerData, at:
       : undefined;
   const { databases }: Partial<SqlServerData> = response?.status === 200 ? JSON.parse(response.body) : {};
   if (!databases || JSON.stringify(databases) === JSON.stringify(data.databases)) return false;
+
   data.databases = databases;
   return true;
 }

@@ -51,15 +51,18 @@ export function handleSqlRequest(
     body: JSON.stringify(greeting),
     ...(changes ? { changes } : {}),
   });
+
   // PostgreSQL trusts all local socket connections; MySQL requires the password there too.
   const isTrusted = kind.dialect === 'postgres' && client === '127.0.0.1';
   if (!Object.hasOwn(data.users, user) && isTrusted) return respond({ refused: 'role' });
   if (!Object.hasOwn(data.users, user) || (!isTrusted && data.users[user] !== (password ?? '')))
     return respond({ refused: 'password' });
   if (headers[replicaHeader]) return { status: 200, body: JSON.stringify({ databases: data.databases }) };
+
   // A health check such as `SELECT 1` reads no data, so it costs no replication.
   let isChanged = (database !== '' || /\b(from|show|use|desc|describe)\b/i.test(body)) && replicate(start, data, at);
   if (database && !getOwn(data.databases, database)) return respond({ refused: 'database' });
+
   const session: SqlSession = {
     user,
     database,
@@ -91,5 +94,6 @@ export function handleSqlRequest(
       break;
     }
   }
+
   return respond({ said: all }, isChanged ? [{ at, path: kind.path, text: serializeSqlData(data) }] : undefined);
 }

@@ -11,6 +11,7 @@ export const chroot: ShellCommand = function* (call) {
     return isGnu
       ? failWithMessage(call, "chroot: missing operand\nTry 'chroot --help' for more information.", 125)
       : failWithMessage(call, 'Usage: chroot NEWROOT [PROG ARGS]');
+
   const root = call.shell.resolve(directory);
   const found = world.files.stat(root);
   const findProblem = (): string | undefined => {
@@ -25,6 +26,7 @@ export const chroot: ShellCommand = function* (call) {
       `chroot: ${isGnu ? 'cannot' : "can't"} change root directory to '${directory}': ${reason}`,
       isGnu ? 125 : 1,
     );
+
   const shell = new ShellInterpreter(
     { machine: chrootContainer(world, root), environment: call.env, cwd: '/' },
     undefined,
@@ -34,6 +36,7 @@ export const chroot: ShellCommand = function* (call) {
   const program = findProgram(shell, name);
   shell.standard = { input: call.input, out: call.out, err: call.err, more: new Map() };
   if (typeof program === 'function') return yield* program(deriveCall(call, { name, args, shell }));
+
   const problem = program.status === 127 ? 'No such file or directory' : 'Permission denied';
   return failWithMessage(
     call,

@@ -27,6 +27,7 @@ const busyboxRewrites: readonly (readonly [gnu: RegExp, own: string])[] = [
 function toBusyboxMessage(name: string, text: string): string | undefined {
   if (text.startsWith(`Try '${name} --help'`)) return undefined;
   if (!text.startsWith(`${name}: `)) return text;
+
   let problem = text.slice(name.length + 2);
   for (const [gnu, own] of busyboxRewrites) problem = problem.replace(gnu, own);
   if (name === 'sh' || name === 'ash')
@@ -36,6 +37,7 @@ function toBusyboxMessage(name: string, text: string): string | undefined {
     problem = problem
       .replace(/^([^'].*): Is a directory$/, 'read error: Is a directory')
       .replace(/^([^'].*): (No such file or directory|Permission denied)$/, "can't open '$1': $2");
+
   return `${name}: ${problem}`;
 }
 

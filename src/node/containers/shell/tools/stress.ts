@@ -27,13 +27,16 @@ export const stress: ShellCommand = function* (call: CommandCall) {
   printLines(call, [
     `stress: info: [1] dispatching hogs: ${cpu} cpu, ${count('--io', '-i')} io, ${vm} vm, ${count('--hdd', '-d')} hdd`,
   ]);
+
   world.cores += cpu + (vm && value('--vm-hang') === undefined ? vm : 0);
   world.memory = vm * Number(amount ?? 0) * (bytesPerUnit[(unit || 'b').toLowerCase()] ?? 1) + 1_000_000;
+
   // Exceeding the memory limit triggers an OOM kill.
   if (world.start.memoryLimit !== undefined && world.memory > world.start.memoryLimit)
     return yield* exhaustMemory(call);
   const limit = value('--timeout', '-t');
   if (limit === undefined) return yield* blockForever();
+
   yield* sleepFor(call, parseSeconds(limit) * 1000);
   return printLines(call, [`stress: info: [1] successful run completed in ${Math.round(parseSeconds(limit))}s`]);
 };
@@ -46,6 +49,7 @@ export const dd: ShellCommand = function* (call: CommandCall) {
   const count = option('count');
   const size = parseDdSize(option('bs') ?? '512') ?? 512;
   if (option('if') === '/dev/zero' && target === '/dev/null' && count === undefined) return yield* burnCpu(call);
+
   const isEndless = count === undefined && target !== undefined && isEndlessDevice(option('if') ?? '');
   const wanted = isEndless && !target.startsWith('/dev/') ? Number.POSITIVE_INFINITY : size * Number(count ?? 1);
   const written = target === undefined ? wanted : worldOf(call).files.fill(call.shell.resolve(target), wanted);

@@ -189,6 +189,7 @@ function checkRole({ role }: PermissionSpec, world: LabCluster, possible: () => 
   const target = { ...role, resource };
   const object = client.find(resource, role.name, role.namespace);
   if (!object) return role.grants && missingObjectFinding(client, target);
+
   const actual = [{ rules: object.rules ?? [] }];
   const wanted = [{ rules: (role.grants ?? []).flatMap(toRules) }];
   const tolerated = { rules: (role.mayGrant ?? []).flatMap(toRules) };
@@ -201,8 +202,10 @@ function checkRole({ role }: PermissionSpec, world: LabCluster, possible: () => 
       missing: `the permission to ${describeAction(missing)}`,
       source: `its rules are ${formatFieldValue(object.rules ?? [], 2 * maxRuleLength)}`,
     };
+
   const excess = findUncovered(keepEffective(actual, world), [...wanted, tolerated], possible);
   if (!excess) return undefined;
+
   const source = `it has ${findAllowingRule({ rules: object.rules ?? [] }, excess)}`;
   return { expected, found: `it also allows a subject to ${describeAction(excess)}`, source, slip: 'allowed' };
 }

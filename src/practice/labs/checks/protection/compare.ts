@@ -103,6 +103,7 @@ function recordSelection(selection: ProtectedSelection, world: LabCluster): Obje
     const record = { resource, ...(namespace ? { namespace } : {}), name, uid: hashValue(uid) };
     if (isMaintained(selection, object)) return [];
     if (!isSelected(selection, listed)) return selection.forbidNew ? [record] : [];
+
     const pending = listPendingFields(object);
     const values = readProtectedFields(object, selection, pending);
     const isSmall = JSON.stringify(values).length <= maxRecordedSize;
@@ -146,12 +147,14 @@ function compareObject(
     return selection.allowDelete ? [] : [{ expected, found: 'it was deleted', slip: 'changed' }];
   if (!selection.allowRecreate && hashValue(object.metadata.uid) !== record.uid)
     return [{ expected, found: 'it was deleted and recreated', slip: 'anew' }];
+
   const values = readProtectedFields(object, selection, pending);
   const current = mapValues(values, hashValue);
   const changed = Object.keys({ ...hashes, ...current })
     .filter((path) => hashes[path] !== current[path])
     .filter((path) => path !== 'spec.replicas' || !isAutoscaled(object, world));
   if (changed.length === 0) return [];
+
   return [{ expected, found: describeChanges(selection, changed, record.values, values), slip: 'changed' }];
 }
 

@@ -50,6 +50,7 @@ function userContentOf(object: KubeObject, ignored: readonly string[]): Json {
     removeEntries(content, `${owner}.annotations`, (key) => systemAnnotation.test(key));
     removeEntries(content, `${owner}.labels`, () => false);
   }
+
   removeEntries(content, 'metadata.finalizers', (_key, name) => /(kubernetes|k8s)\.io\//.test(name));
   if (kind === 'Node')
     removeEntries(content, 'spec.taints', (_key, taint) => taint.key.startsWith('node.kubernetes.io/'));

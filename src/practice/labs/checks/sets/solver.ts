@@ -202,11 +202,13 @@ export function findSetMember(
     return { test, cases };
   });
   for (const cases of variables.values()) cases.add([unlisted]);
+
   const leaves = new Map(tests.map(({ test, cases }) => [test, { variable: cases.index, mask: cases.maskOf(test) }]));
   const term = compile(formula, leaves);
   const masks = [...variables.values()].map(({ all }) => all);
   const found = new Search().solve(term, [...masks]);
   if (!found) return undefined;
+
   // The search also fixes variables that turn out not to matter, which would clutter the example.
   restrict(masks, findDecisiveTests(term, found.map(lowestBit)) ?? []);
   return new Map([...variables].map(([name, cases]) => [name, cases.firstIn(masks[cases.index] ?? 0n)]));

@@ -103,6 +103,7 @@ export function reportViolation({ kind, connections }: TrafficViolation, current
   const { namespaces } = current;
   const connection = findConnection(connections, namespaces);
   if (!connection) return [];
+
   const isOutside = (set: Formula, free?: string): boolean =>
     findConnection(allOf(possibleConnections(current.podRanges), exactly(connection, free), not(set)), namespaces) !==
     undefined;
@@ -113,6 +114,7 @@ export function reportViolation({ kind, connections }: TrafficViolation, current
     return [{ expected: 'only the traffic that the task allows', found: describe('can also connect'), source }];
   if (kind === 'blocked')
     return [{ expected: 'other traffic is not affected', found: describe('can no longer connect'), source }];
+
   const direction = isOutside(allowedInDirection('Egress', current)) ? 'egress' : 'ingress';
   return [{ expected: describe('can connect'), found: `no ${direction} rule allows it`, source }];
 }

@@ -28,9 +28,11 @@ function describeEnd(connection: SetMember, end: ConnectionEnd, namespaces: Name
   const value = connection.get(`${end}.address`);
   const address = typeof value === 'bigint' ? formatAddress(value) : '';
   if (namespace === null) return `the address ${address}`;
+
   const labels = describeLabels(connection, `${end}.label:`);
   const pods = `${labels ? `Pods labeled ${labels}` : 'unlabeled Pods'}${hasBlocks ? ` (at ${address})` : ''}`;
   if (typeof namespace === 'string' && namespaces.has(namespace)) return `${pods} in namespace ${namespace}`;
+
   const name = typeof namespace === 'string' ? ` ${namespace}` : '';
   const namespaceLabels = describeLabels(connection, `${end}.namespaceLabel:`);
   return `${pods} in a new namespace${name}${namespaceLabels && ` labeled ${namespaceLabels}`}`;

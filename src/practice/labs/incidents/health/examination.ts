@@ -135,6 +135,7 @@ function checkReboot(world: LabCluster, target: HealthTarget, healthy: BootFinge
   const current = computeBootFingerprints(world);
   const hosts = Object.keys(current).filter((name) => current[name] !== healthy[name]);
   if (hosts.length === 0) return [];
+
   const checkAll = (): readonly Finding[] =>
     firstFailure(
       () => checkCanariesRun(world),
@@ -143,6 +144,7 @@ function checkReboot(world: LabCluster, target: HealthTarget, healthy: BootFinge
     );
   for (const name of hosts) world.reboot(name);
   for (const name of hosts) waitForHost(world, name);
+
   // The API still reports the state from before the reboot until the node monitor's grace period has passed.
   world.advance(world.now + holdMs);
   waitUntil(world, recoverySteps, () => checkAll().length === 0);

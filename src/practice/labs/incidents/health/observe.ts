@@ -72,6 +72,7 @@ export function describeShortfall(
   const needed = Math.max(desired ?? 0, replicas);
   const isComplete = status.observedGeneration === metadata.generation && updated === desired && total === desired;
   if (ready >= needed && isComplete) return undefined;
+
   const progress = ready < needed ? `${ready} of ${needed} Pods are ready` : 'the rollout is not complete';
   const selector = Object.entries(spec.template.metadata?.labels ?? {}).map((label) => label.join('='));
   const pod = describeUnreadyPod(world, metadata.namespace, selector.join(','));

@@ -38,6 +38,7 @@ const compare = (mine: Json, reference: Json): PartDifference[] =>
 function isFilledIn(object: Json, difference: PartDifference): boolean {
   const { path, mine } = difference;
   if (keyOf(difference) === 'targetPort') return false;
+
   // The generators of kubectl derive a label and a selector from the name.
   if (['app', 'run'].includes(keyOf(difference)) && mine === object.metadata.name) return true;
   const copy = applyValues(object, [{ type: 'field', path, mine, reference: undefined }]);
@@ -225,14 +226,17 @@ export function findWrongValue(
   const original = findObject(task.start, write);
   const current = findObject(cluster.state, write);
   if (!current) return undefined;
+
   const comparison = compareWithRight(original, current, {
     ...right,
     metadata: { ...right.metadata, name: current.metadata.name },
   });
   const isComplete = addFields(client, write, current, comparison.open);
   if (isComplete && comparison.own.length === 0) return undefined;
+
   const describe = (): DrillMistake => describeDifference(task, write, comparison, right.metadata.name);
   const previous = findObject(step.before, write);
+
   // The line has changed only fields that the task does not concern, such as those of another container.
   if (original && previous && comparison.own.every(({ reference }) => reference === undefined))
     if (compareWithRight(original, previous, right).open.length === comparison.open.length) return describe();

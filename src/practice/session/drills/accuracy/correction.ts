@@ -50,9 +50,11 @@ export function findRightLine(
     const cluster = forkCluster(before);
     const effects = openPrompt(cluster)(line);
     if (effects.error) return false;
+
     const failed = listFailedChecks(task, cluster);
     if (failed.length === 0) return true;
     if (!repairs.includes(line) || splitScript(task.lab.solution).length === 1) return false;
+
     const after = copyClusterState(cluster.state);
     const step = { line, effects, before, after, failed, files: listWrittenFiles(effects, before, after) };
     return hasWritten(step) && !findMistake(task, step, steps[position - 1]);

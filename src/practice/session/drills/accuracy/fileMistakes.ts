@@ -67,10 +67,12 @@ function judgeAnswerFile(task: DrillTask, step: AnswerStep, file: HostPath): Dri
     const isMoved = step.files.some((other) => readText(step.after, other) === readText(step.before, file));
     return original === undefined || isMoved ? undefined : { kind: 'unwanted', subject };
   }
+
   if (text === original || text === right) return undefined;
   if (text.trim() === '') return isEmptyAnswer(step) ? { kind: 'empty', subject } : undefined;
   if (isFirstHalf(original, text, right)) return undefined;
   if (!original && hasSomeValues(readText(step.before, file) ?? '', text, right)) return undefined;
+
   // A value in the output of a command can be that of a Secret.
   if (!original) return { kind: 'value', subject };
   const isOwn = (line: string): boolean => !original.split('\n').includes(line);
@@ -99,6 +101,7 @@ function findMisplacedAnswer(
   const text = readText(step.after, file);
   const subject = file.path;
   if (!text?.trim() || text === readText(task.start, file)) return undefined;
+
   // The name of a static Pod's manifest, or of a drop-in, is free.
   const isOnOtherHost =
     !isUserFile(file.path) &&
@@ -107,6 +110,7 @@ function findMisplacedAnswer(
   if (file.path === answer.path || isOnOtherHost)
     return { kind: 'node', subject, found: file.host, expected: answer.host };
   if (!isUserFile(answer.path)) return undefined;
+
   const right = readText(loadRightAnswer(task).state, answer) ?? '';
   const isBegun =
     !readText(task.start, answer) && directoryOf(file) === directoryOf(answer) && isFirstHalf(undefined, text, right);

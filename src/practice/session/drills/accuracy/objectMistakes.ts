@@ -64,10 +64,12 @@ function findMisplacedObject(
     const { name = '' } = each;
     const isUnrelated = !isFreeName(task, each) && name !== write.name && !isSimilarName(name, created.metadata.name);
     if (isUnrelated && each.kind === write.kind && each.namespace !== write.namespace) return false;
+
     const differences = compareValues(toWritten(created), toWritten(findObject(right.state, each)));
     if (differences.every(({ mine }) => listScalars(mine).includes(created.metadata.name))) return true;
     if (findObject(task.start, each)) return false;
     if (created.data && deepEqual(created.data, findObject(right.state, each)?.data)) return true;
+
     const wanted = listNamedValues(findObject(right.state, each));
     const isSamePlace = each.namespace === write.namespace && write.namespace !== 'default';
     return isSamePlace || listNamedValues(created).some((value) => wanted.includes(value));
@@ -77,6 +79,7 @@ function findMisplacedObject(
     candidates.find(isAlike) ??
     candidates.find((each) => each.name === write.name && !findObject(task.start, each));
   if (!meant) return undefined;
+
   const mistake = describeMisplacement(write, meant);
   const wanted = findObject(right.state, meant);
   return wanted && mistake.kind === 'name' && isFreeName(task, meant)
@@ -129,12 +132,14 @@ function findUnrelatedChange(
 function judgeWrite(task: DrillTask, step: AnswerStep, write: WriteRequest): DrillMistake | undefined {
   const [original, previous, current] = [task.start, step.before, step.after].map((state) => findObject(state, write));
   if (isUnchanged(previous, current) || isReleaseRecord(current ?? previous)) return undefined;
+
   const right = loadRightAnswer(task);
   if (!right.writes.some((each) => isSameTarget(each, write))) {
     if (isNodeMaintenance(task, step, write)) return undefined;
     if (original) return findUnrelatedChange(task, write, original, current);
     return current && findMisplacedObject(task, step, write, current);
   }
+
   const wanted = findObject(right.state, write);
   const subject = describeWrite(write);
   if (!wanted || isUnchanged(original, current)) return undefined;
@@ -144,9 +149,11 @@ function judgeWrite(task: DrillTask, step: AnswerStep, write: WriteRequest): Dri
     const mayRecreate = hasManifest(step.after, write) || (!isDisruptive(wanted) && acceptsRecreation(task, step));
     return mayRecreate ? undefined : { kind: 'unwanted', subject, isDeletion: true };
   }
+
   const found = readDecision(current);
   const expected = readDecision(wanted);
   if (found !== undefined) return found === expected ? undefined : { kind: 'value', subject, found, expected };
+
   return findWrongValue(task, step, write, wanted);
 }
 

@@ -66,14 +66,17 @@ function parseOperand(words: string[]): PacketExpression {
     if (words.shift() !== ')') throw new FilterError('syntax error');
     return inner;
   }
+
   if (word === 'len') return (_, length) => length;
   const value = isNumberToken(word) ? Number(word) : namedConstants[word];
   if (value !== undefined) return () => value;
   if (!layers.includes(word) || words.shift() !== '[') throw new FilterError('syntax error');
+
   const place = parsePacketExpression(words);
   const size = words[0] === ':' ? Number(words.splice(0, 2)[1]) : 1;
   if (words.shift() !== ']') throw new FilterError('syntax error');
   if (![1, 2, 4].includes(size)) throw new FilterError('data size must be 1, 2, or 4');
+
   return (packet, length) => {
     const at = (layerOffset(word, packet) ?? Number.NaN) + (place(packet, length) ?? Number.NaN);
     return at + size <= packet.bytes.length ? packet.bytes.readUIntBE(at, size) : undefined;

@@ -157,6 +157,7 @@ class Parser {
       const [kind, size] = words.splice(0, 2);
       return (_, length) => (kind === 'less' ? length <= Number(size) : length >= Number(size));
     }
+
     const proto = words[0] === 'ip' ? 1 : 0;
     if (words[proto] === 'proto') {
       const name = words.splice(0, proto + 2).at(-1) ?? '';
@@ -164,12 +165,14 @@ class Parser {
       if (number === undefined) throw new FilterError(`unknown ip proto '${name}'`);
       return ({ ip }) => ip?.protocol === number;
     }
+
     const found = this.qualifiers();
     const [id] = words;
     if (found && (id === undefined || [')', 'and', 'or', '&&', '||'].includes(id))) {
       if (!found.family || found.side !== 'either' || found.kind !== 'host') throw new FilterError('syntax error');
       return families[found.family] as CaptureFilter;
     }
+
     if (id === undefined || !/^[\w.]/.test(id)) throw new FilterError('syntax error');
     words.shift();
     this.last = found ?? this.last;

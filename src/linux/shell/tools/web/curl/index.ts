@@ -90,9 +90,11 @@ class Transfer {
     const [, scheme = 'http', rest = ''] = /^([a-z][a-z0-9+.-]*):\/\/(.*)$/i.exec(this.address) ?? [];
     if (!/^(https?|file)$/i.test(scheme) || !allows(options.value('proto'), scheme.toLowerCase()))
       throw unsupported(scheme);
+
     const path = outputPath(options, this.index, info.url);
     if (scheme.toLowerCase() === 'file')
       return this.write(path, readFile(call, rest, new Failure(37, `Couldn't open file ${rest}`)));
+
     const answer = yield* this.follow();
     const refusal =
       answer.status >= 400 ? new Failure(22, `The requested URL returned error: ${answer.status}`) : undefined;
@@ -101,8 +103,10 @@ class Transfer {
       if (head) save(call, options, path ?? '-', head);
       throw refusal;
     }
+
     this.write(path, options.has('I') ? '' : answer.body, head);
     if (refusal && options.has('fail-with-body')) throw refusal;
+
     if (path === undefined && !options.has('I')) yield* this.stream(answer);
   }
 
@@ -145,6 +149,7 @@ class Transfer {
       deadline: limit && info.startedAt + limit,
     };
     Object.assign(info, { url, method: request.method });
+
     const result = yield* fetchHttpUrl(call, url, request);
     this.notice = getLimitNotice(url, result);
     if (options.has('v') && 'address' in result)
@@ -153,6 +158,7 @@ class Transfer {
           ? `*   Trying ${result.address}:${peer.port}...\n`
           : connectionLines(peer, result.address),
       );
+
     if (result.sort === 'unresolved' && proxyFor(options, url))
       throw new Failure(5, `Could not resolve proxy: ${peer.host}`);
     if (result.sort === 'mute' && result.alert) {
@@ -165,6 +171,7 @@ class Transfer {
         );
       throw failure;
     }
+
     if (result.sort !== 'answer')
       throw failureOf(
         call,
@@ -173,6 +180,7 @@ class Transfer {
         this.elapsed,
         request.timeoutMs,
       );
+
     if (result.isLate) throw new Failure(28, `Operation timed out after ${limit} milliseconds with 0 bytes received`);
     this.receive(url, request, result);
     return result;
@@ -186,6 +194,7 @@ class Transfer {
     info.heads += block;
     this.cookies.store(url, response.answer);
     if (options.has('v')) call.err.push(verboseLines(url, request, response, head));
+
     const dump = options.value('D');
     if (dump !== undefined) save(call, options, dump, dump === '-' || dump.startsWith('/dev/') ? block : info.heads);
   }
@@ -271,6 +280,7 @@ function* transferAll(call: CommandCall, options: ToolOptions, addresses: readon
     status = info.failure?.code ?? 0;
     if (status !== 0 && options.has('fail-early')) break;
   }
+
   const cookieJar = options.value('c');
   if (cookieJar !== undefined) save(call, options, cookieJar, cookies.fileText);
   return status;

@@ -113,10 +113,12 @@ function headersOf(
   if (login !== undefined) headers.Authorization = `Basic ${Buffer.from(login).toString('base64')}`;
   if (options.has('oauth2-bearer')) headers.Authorization = `Bearer ${options.value('oauth2-bearer')}`;
   if (options.has('r')) headers.Range = `bytes=${options.value('r')}`;
+
   const referer = options.value('e');
   if (referer !== undefined) headers.Referer = referer;
   if (options.has('compressed')) headers['Accept-Encoding'] = 'deflate, gzip, br, zstd';
   if (body?.type) headers['Content-Type'] = body.type;
+
   const lines = options
     .values('H')
     .flatMap((line) =>
@@ -132,6 +134,7 @@ function headersOf(
     if (separator === ':' && value === '') delete headers[known];
     else headers[known] = value;
   }
+
   return headers;
 }
 
@@ -211,6 +214,7 @@ export function* buildRequest(
   const body = yield* bodyOf(call, options, data);
   const query = data !== undefined && options.has('G') ? [data] : [];
   for (const field of options.values('url-query')) query.push(yield* encodedField(call, field));
+
   const uploaded = options.value('T');
   const path = given.path + (uploaded !== undefined && given.path.endsWith('/') ? baseName(uploaded) : '');
   const url = {

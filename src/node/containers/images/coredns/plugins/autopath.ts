@@ -41,6 +41,7 @@ export const autopath: CoreDnsPluginSetup = (reader, site) => {
       const [firstDomain] = path;
       if (firstDomain === undefined || firstDomain === '.' || !isWithinZone(name, firstDomain) || name === firstDomain)
         return next(request);
+
       const base = name.slice(0, -firstDomain.length - 1);
       let first: CoreDnsReply | undefined;
       for (const domain of path) {
@@ -49,6 +50,7 @@ export const autopath: CoreDnsPluginSetup = (reader, site) => {
         if (reply.status !== 'NXDOMAIN') return withCname(reply, name);
         first ??= reply;
       }
+
       return first as CoreDnsReply;
     },
   };

@@ -14,6 +14,7 @@ export const cache: CoreDnsPluginSetup = (reader, site) => {
     maxTtl = Number(args.shift());
     if (maxTtl <= 0) throw new Error(`cache TTL can not be zero or negative: ${maxTtl}`);
   }
+
   const zones = zonesFrom(args, site);
   while (reader.nextProperty()) {
     const property = reader.word;
@@ -26,6 +27,7 @@ export const cache: CoreDnsPluginSetup = (reader, site) => {
     if (property === 'disable' && !/^(success|denial)$/.test(first ?? ''))
       throw new Error('cache type for disable must be "success" or "denial"');
   }
+
   if (reader.next()) throw new Error('this plugin can only be used once per Server Block');
   return {
     answer(request, next) {

@@ -34,12 +34,14 @@ function parseZoneFile(text: string, zone: string): ResourceRecord[] {
     if (words[0] === '$ORIGIN') origin = toFqdn(words[1] ?? '');
     if (words[0] === '$TTL') ttl = parseTtl(words[1] ?? '');
     if (line.startsWith('$')) return [];
+
     if (!/^\s/.test(line)) owner = absolute(words.shift() ?? '');
     let own = ttl;
     for (let [word] = words; word && /^(\d+[smhdw]?)+$|^IN$/i.test(word); [word] = words) {
       words.shift();
       if (!/^IN$/i.test(word)) own = parseTtl(word);
     }
+
     const type = (words.shift() ?? '').toUpperCase();
     if (type === 'SOA')
       words.splice(
@@ -49,6 +51,7 @@ function parseZoneFile(text: string, zone: string): ResourceRecord[] {
         ...words.slice(2, 7).map((word, i) => String(i === 0 ? word : parseTtl(word))),
       );
     else if (typesWithTargetName.test(type)) words.push(absolute(words.pop() ?? ''));
+
     return [{ name: owner, ttl: own, type, data: words.join(' ') }];
   });
 }

@@ -64,12 +64,14 @@ export const hosts: CoreDnsPluginSetup = (reader, site) => {
           : [];
         return names.length > 0 ? found(names.map((each) => record(toFqdn(each)))) : next(request);
       }
+
       if (zoneFor(name, zones) === undefined) return next(request);
       const addresses = all
         .filter((line) => line.names.some((each) => toFqdn(each) === name))
         .map(({ address }) => address);
       if (addresses.length > 0)
         return found(addresses.filter((address) => typeOfAddress(address) === type).map(record));
+
       // The plugin has no SOA record for an NXDOMAIN response, so it returns SERVFAIL.
       const fallsThrough = fallthroughZones.some((each) => isWithinZone(name, each));
       return fallsThrough ? next(request) : { status: 'SERVFAIL', answers: [] };

@@ -39,8 +39,10 @@ function find(
   const [namespace = '', own, ...rest] = [...labels].reverse();
   if (!catalog.hasNamespace(namespace)) return 'NXDOMAIN';
   if (own === undefined) return 'NOERROR';
+
   const service = rest.length > 2 ? undefined : catalog.service(namespace, own, at);
   if (!service) return 'NXDOMAIN';
+
   const [protocol, port] = rest.length === 2 ? rest.map(normalizeLabel) : [];
   const endpoint = rest.length === 1 ? normalizeLabel(rest[0]) : undefined;
   const fits = (each: { name?: string; protocol: string }): boolean =>
@@ -87,8 +89,10 @@ function answerApexQuery(
       answers: [{ name, ttl, type, data: server }],
       additional: addresses,
     };
+
   if (name === zone || name === `${apex}.${zone}`) return noData;
   if (!isWithinZone(name, `${apex}.${zone}`)) return undefined;
+
   const own = addresses.filter((record) => record.type === type);
   return name !== server
     ? { ...noData, status: 'NXDOMAIN' }
@@ -147,6 +151,7 @@ export const k8sExternal: CoreDnsPluginSetup = (reader, site) => {
       const zone = zoneFor(name, zones);
       const catalog = serviceCatalogOf(start);
       if (zone === undefined || !catalog) return next(request);
+
       const authority: ResourceRecord = {
         name: zone,
         ttl,
@@ -155,6 +160,7 @@ export const k8sExternal: CoreDnsPluginSetup = (reader, site) => {
       };
       const own = answerApexQuery(request, zone, options, authority);
       if (own) return own;
+
       const address = type === 'PTR' ? addressFromReverseName(name) : undefined;
       if (address !== undefined) {
         const services = catalog.services(at).filter((service) => externalIpsOf(service).includes(address));
@@ -165,8 +171,10 @@ export const k8sExternal: CoreDnsPluginSetup = (reader, site) => {
           ? { status: 'NOERROR', authoritative: true, answers }
           : { status: 'NXDOMAIN', authoritative: true, answers, authority: [authority] };
       }
+
       const found = find(catalog, name.slice(0, -zone.length - 1).split('.'), zone, request, options);
       if (found === 'NXDOMAIN' && fallthroughZones.some((each) => isWithinZone(name, each))) return next(request);
+
       const records = typeof found === 'string' ? { answers: [] } : recordsFor(request, found, ttl);
       const status = found === 'NXDOMAIN' ? found : 'NOERROR';
       return {

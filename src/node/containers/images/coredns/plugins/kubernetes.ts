@@ -95,6 +95,7 @@ class NameResolver {
     if (sort === undefined) return [];
     if (sort !== 'svc' && sort !== 'pod') return undefined;
     if (namespace === undefined) return [];
+
     const { namespaces } = this.options;
     if (
       (namespaces.length > 0 && !namespaces.includes(namespace)) ||
@@ -102,6 +103,7 @@ class NameResolver {
       rest.length > 2
     )
       return undefined;
+
     if (own === undefined) return [];
     return sort === 'pod' ? this.pod(namespace, own) : this.service(namespace, own, rest);
   }
@@ -120,9 +122,11 @@ class NameResolver {
   private service(namespace: string, own: string, rest: readonly string[]): Found[] | undefined {
     const service = this.catalogue?.service(namespace, own, this.at);
     if (!service) return undefined;
+
     const name = this.nameOf(service);
     if (service.externalName !== undefined)
       return rest.length === 0 ? [{ host: service.externalName, name, port: noPort }] : undefined;
+
     const [protocol, port] = rest.length === 2 ? rest.map(stripUnderscore) : [];
     const fits = (each: { name?: string; protocol: string }): boolean =>
       port === undefined || (each.name === port && each.protocol.toLowerCase() === protocol?.toLowerCase());
@@ -132,6 +136,7 @@ class NameResolver {
         ? this.endpoints(service)
         : [];
     if (this.options.ignoresEmpty && service.clusterIPs.length > 0 && endpoints.length === 0) return undefined;
+
     const found =
       service.clusterIPs.length > 0 && endpoint === undefined
         ? service.ports
@@ -199,11 +204,13 @@ function recordsFor(
     const found = names.reverse(address);
     return found.length > 0 ? { answers: found.map((each) => record(name, 'PTR', each)) } : undefined;
   }
+
   if (type === 'NS' && name === zone)
     return { answers: distinct(names.servers(request.start.ip).map((each) => record(name, 'NS', each))) };
   if (type === 'TXT' && name === `dns-version.${zone}`)
     return { answers: [{ ...record(name, 'TXT', '"1.1.0"'), ttl: 28_800 }] };
   if (type === 'SOA' && name === zone) return { answers: [authorityOf(zone, ttl, request.start.at)] };
+
   const found = names.find(name);
   if (!found) return undefined;
   if (type === 'SRV') {
@@ -214,6 +221,7 @@ function recordsFor(
       additional: distinct(own.map((each) => record(each.name, typeOfAddress(each.host), each.host))),
     };
   }
+
   const [alias] = found.filter(({ host }) => !isAddress(host));
   if (alias && ['A', 'AAAA', 'CNAME'].includes(type)) {
     const target = toFqdn(alias.host);
@@ -227,6 +235,7 @@ function recordsFor(
           : request.again(target).answers;
     return { answers: isOwn && end.length === 0 && type !== 'CNAME' ? [] : [record(name, 'CNAME', target), ...end] };
   }
+
   return {
     answers: distinct(
       found
@@ -248,6 +257,7 @@ export const kubernetes: CoreDnsPluginSetup = (reader, site) => {
   const zones = zonesFrom(reader.rest(), site);
   const primary = zones.find((zone) => !zone.endsWith('.arpa.'));
   if (primary === undefined) throw new Error('non-reverse zone name must be used');
+
   const options: Options = {
     zones,
     primary,
@@ -265,6 +275,7 @@ export const kubernetes: CoreDnsPluginSetup = (reader, site) => {
     else if (ignoredOptions.test(reader.word)) argumentsOf(reader);
     else throw reader.error(`unknown property '${reader.word}'`);
   }
+
   if (reader.next()) throw new Error('this plugin can only be used once per Server Block');
   return createPlugin(options);
 };
@@ -288,6 +299,7 @@ const createPlugin = (options: Options): CoreDnsPlugin => ({
   answer(request, next) {
     const zone = zoneFor(request.name, options.zones);
     if (zone === undefined) return next(request);
+
     const catalog = serviceCatalogOf(request.start);
     const found = recordsFor(request, new NameResolver(options, catalog, request.at, zone), zone, options.ttl);
     const message = (status: DnsMessage['status'], answers: readonly ResourceRecord[] = []): DnsMessage => ({
@@ -298,6 +310,7 @@ const createPlugin = (options: Options): CoreDnsPlugin => ({
     if (found && found.answers.length > 0)
       return { ...message('NOERROR', found.answers), ...(found.additional ? { additional: found.additional } : {}) };
     if (!found && options.fallthroughZones.some((each) => isWithinZone(request.name, each))) return next(request);
+
     // Before it has synced with the API, the plugin cannot return NXDOMAIN.
     const status = found ? 'NOERROR' : catalog ? 'NXDOMAIN' : 'SERVFAIL';
     return { ...message(status), authority: [authorityOf(zone, options.ttl, request.start.at)] };

@@ -116,6 +116,7 @@ function nameRule(args: readonly string[], continues: boolean): Rule {
     throw new Error(
       `name rule supports only exact, prefix, suffix, substring, and regex name matching, received: ${matchType}`,
     );
+
   const auto = (edit: Edit): ResponseRewrite[] => [rewriteRecordName(edit), rewriteRecordValue(edit)];
   return {
     continues,
@@ -159,6 +160,7 @@ function parseRule(args: readonly string[]): Rule {
   const [first = '', ...rest] = args;
   const isMode = /^(continue|stop)$/i.test(first);
   if (isMode && rest.length === 0) throw new Error(`${first.toLowerCase()} rule must begin with a rule type`);
+
   const [matchType = '', ...words] = isMode ? rest : args;
   const continues = first.toLowerCase() === 'continue';
   const kind = matchType.toLowerCase();
@@ -167,6 +169,7 @@ function parseRule(args: readonly string[]): Rule {
   if (kind === 'ttl') return ttlRule(words, continues);
   if (kind === 'answer') throw new Error('response rewrites must begin with a name rule');
   if (/^(class|edns0|cname|rcode)$/.test(kind)) return noopRule(continues);
+
   throw new Error(
     args.length === 0 ? 'no rule type specified for rewrite' : `invalid rule type ${JSON.stringify(first)}`,
   );

@@ -44,8 +44,10 @@ function parseTemplateBlock(reader: CorefileTokenReader, site: ServerBlockContex
   if (!reader.nextArgument()) throw reader.argumentError();
   if (!/^(IN|CH|CS|HS|ANY|NONE)$/.test(reader.word)) throw reader.error(`invalid query class ${reader.word}`);
   if (!reader.nextArgument()) throw reader.argumentError();
+
   const type = reader.word;
   if (!queryTypes.test(type)) throw reader.error(`invalid RR class ${type}`);
+
   const template: Template = {
     type,
     zones: zonesFrom(reader.rest(), site),
@@ -70,6 +72,7 @@ function parseTemplateBlock(reader: CorefileTokenReader, site: ServerBlockContex
     } else if (/^(upstream|ederror)$/.test(property)) reader.rest();
     else throw reader.argumentError();
   }
+
   return template;
 }
 

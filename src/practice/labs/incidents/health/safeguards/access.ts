@@ -37,6 +37,7 @@ export function comparePermissions(world: LabCluster, namespace: string, earlier
   const possible = (): Formula => (requests ??= possibleRequests(listResourceTypes(world)));
   const excess = findExcess(current, needed, possible);
   if (!excess) return [];
+
   // The core group gives the most familiar examples.
   const { subject, request } = findExcess(current, needed, () => allOf(possible(), isOneOf('group', ['']))) ?? excess;
   const found = `${describeSubject(subject)} can also ${describeRequest(request)}`;

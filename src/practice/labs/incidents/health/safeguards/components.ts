@@ -175,6 +175,7 @@ function listComponents(host: HostState, now: number): RunningComponent[] {
   return [...listHostPrograms(host)].flatMap(({ argv, run }) => {
     const name = argv[0]?.split('/').at(-1) ?? '';
     if (!Object.hasOwn(rulesByComponent, name) || (run && !isAlive(run, now))) return [];
+
     const flags = parseArgvFlags(argv.slice(1));
     const read = (path: string): string | undefined =>
       readFile(host, run?.config?.mounts.find(({ containerPath }) => containerPath === path)?.hostPath ?? path);
@@ -183,6 +184,7 @@ function listComponents(host: HostState, now: number): RunningComponent[] {
       return path && read(path);
     };
     const component = { name, host: host.name, title: `${name} on ${host.name}`, flags, fileOf, read };
+
     // A kubelet runs with the configuration that it loaded, and will restart with the one in its file.
     const loaded = (flag: string) => (flag === 'config' ? host.kubeletConfig : fileOf(flag));
     return name === 'kubelet' ? [component, { ...component, fileOf: loaded }] : [component];

@@ -121,9 +121,11 @@ function compareContainer(
   });
   const missing = healthy.requests?.find((resource) => !current.requests?.includes(resource));
   if (missing) findings.push({ expected: `${title} has a request for ${missing}`, found: 'it has none' });
+
   const { memoryLimit: value } = current;
   const original = healthy.memoryLimit;
   if (!original || (value && isEffectiveLimit(world, 'node', { resource: 'memory', value }, original))) return findings;
+
   const found = value ? `${value} is more than the node has` : 'it has none';
   return [...findings, { expected: `${title} has a memory limit`, found }];
 }

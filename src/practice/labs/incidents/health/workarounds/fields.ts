@@ -36,6 +36,7 @@ function listContainerFields(container: Container, pod: PodSpec): FieldEntry[] {
   const { name, image = '', command = [], args = [], env = [], volumeMounts = [], ports = [], ...rest } = container;
   const repository = shortRepositoryOf(image);
   const argv = [...command, ...args];
+
   // The entrypoint of an image may be repeated in the command.
   if (argv[0] === repository.split('/').at(-1)) argv.shift();
   const { runAsUser, runAsNonRoot } = { ...pod.securityContext, ...rest.securityContext };
