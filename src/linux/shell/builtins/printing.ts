@@ -1,8 +1,8 @@
-import { signOf } from '../numberFormat.ts';
 // echo and printf.
 
 import { expandEscapes } from '../escapes.ts';
 import type { ShellCommand } from '../machine.ts';
+import { signOf } from '../numberFormat.ts';
 import { write } from '../streams.ts';
 import { dateText } from '../tools/dates.ts';
 import { reportBuiltinError, reportBuiltinUsageError } from './helpers.ts';

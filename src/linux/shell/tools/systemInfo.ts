@@ -1,4 +1,3 @@
-import type { ToolOptions } from './options.ts';
 // Commands that report on the host and the user: hostname, whoami, id, groups, uname, date, which, whereis, tty, clear.
 
 import { getOwn } from '#lib/json.ts';
@@ -12,6 +11,7 @@ import { systemOf } from '../system.ts';
 import type { ProcessCredentials } from '../systemTypes.ts';
 import { parseDateString } from './dateParser.ts';
 import { dateText } from './dates.ts';
+import type { ToolOptions } from './options.ts';
 import { printToolError } from './options.ts';
 import { reportUnsimulated } from './realOptions.ts';
 import { defineSyncTool, printOutputLine, reportExtraOperand, reportUsageError } from './tool.ts';

@@ -1,5 +1,5 @@
-import { getOwn } from '#lib/json.ts';
 // Commands that combine, reformat or split lines: paste, comm, nl, fold, expand, unexpand, split, shuf.
+import { getOwn } from '#lib/json.ts';
 import { seededInt } from '#lib/sim/index.ts';
 import { joinLines } from '#lib/strings.ts';
 import { expandEscapes } from '../escapes.ts';

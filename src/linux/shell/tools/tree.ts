@@ -1,5 +1,5 @@
-import type { FileInfo } from '../fileSystem.ts';
 // The `tree` command: lists the contents of directories as a tree.
+import type { FileInfo } from '../fileSystem.ts';
 import type { ShellCommand } from '../machine.ts';
 import { defineSyncTool } from './tool.ts';
 
