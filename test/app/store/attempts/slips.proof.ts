@@ -188,7 +188,7 @@ it('saves nothing for a slip that was repaired unasked, for unfinished work, or 
 
 it('saves a slip that a hint has found, and names a repaired mistake that is no slip', async () => {
   const learner = new Learner();
-  await learner.answer({ ...work.unverified, isTest: false });
+  await learner.answer({ lab: unstated, lines: [`${create} --from-literal=size=small`] });
   await learner.fixture.type('k delete cm offers -n shop', createSize);
   expect(learner.grade()).toMatch(/^You repaired: ConfigMap offers .*small/);
   await learner.begin(work.name);
