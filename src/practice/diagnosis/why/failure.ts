@@ -35,7 +35,17 @@ function createsObjects(state: ClusterState, command: string): boolean {
   return requests.some(({ response }) => response.code === 201 && response.body?.kind === 'Pod');
 }
 
-function explainFailure(state: ClusterState, lab: Lab, results: readonly CheckResult[]): Chain | undefined {
+interface ChainOptions {
+  /** Also follows a symptom that needs test Pods. A report shows such a chain once, whereas hints must be repeatable. */
+  isForReport?: boolean;
+}
+
+function explainFailure(
+  state: ClusterState,
+  lab: Lab,
+  results: readonly CheckResult[],
+  { isForReport }: ChainOptions,
+): Chain | undefined {
   if (lab.incident) {
     // Once the symptoms are gone, whatever is unhealthy is unrelated to the checks that fail.
     const failed = results.filter(({ passed }) => !passed);
@@ -43,7 +53,7 @@ function explainFailure(state: ClusterState, lab: Lab, results: readonly CheckRe
 
     const fault = findOpenFault(new Cluster(state, false), lab.incident, workHostOf(state).name);
     // Such a chain would name test objects that exist only in a copy, and follow whichever path the test took.
-    if (fault?.symptom && createsObjects(state, fault.symptom)) return undefined;
+    if (!isForReport && fault?.symptom && createsObjects(state, fault.symptom)) return undefined;
 
     const chain = followSymptom(state, fault?.symptom);
     // A hint does not tell the user to wait, so its evidence must be visible now.
@@ -58,8 +68,13 @@ function explainFailure(state: ClusterState, lab: Lab, results: readonly CheckRe
 }
 
 /** Follows the open fault of an incident, or else the first failed check. Returns undefined unless it reaches a cause. */
-export function findFailureChain(state: ClusterState, lab: Lab, results: readonly CheckResult[]): Chain | undefined {
-  const chain = runCancelable(() => explainFailure(state, lab, results));
+export function findFailureChain(
+  state: ClusterState,
+  lab: Lab,
+  results: readonly CheckResult[],
+  options: ChainOptions = {},
+): Chain | undefined {
+  const chain = runCancelable(() => explainFailure(state, lab, results, options));
   if (!chain?.cause) return undefined;
   const base = workHostOf(state).name;
   return { ...chain, steps: chain.steps.map((link) => ({ ...link, host: link.host === 'base' ? base : link.host })) };

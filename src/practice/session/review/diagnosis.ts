@@ -224,7 +224,7 @@ function traceFailure(attempt: RecordedAttempt, results: readonly CheckResult[])
 
   // Saved results do not say what their checks have waited for.
   const graded = lab.incident ? [] : listFailures({ lab, before: record.setup.before }, forkCluster(state), checks);
-  const { steps = [], cause } = findFailureChain(state, lab, graded) ?? {};
+  const { steps = [], cause } = findFailureChain(state, lab, graded, { isForReport: true }) ?? {};
   const links = steps.map(({ text, host, command }) => ({ text, host, command }));
   return cause ? { symptom: null, steps: links, cause } : null;
 }

@@ -1,6 +1,8 @@
 // Tests when the review of an incident reports its evidence and its repair.
 import { expect, it } from 'vitest';
 import { reviewJson } from '#app/cli/text/reviewText.ts';
+import { diagnoseGradedAttempt } from '#practice/session/review/diagnosis.ts';
+import { RecordedAttempt } from '#practice/session/review/grading.ts';
 import { createIncidentWith } from '../../../practice/labs/incidents/proof.ts';
 import { AttemptFixture } from './fixture.ts';
 
@@ -28,4 +30,16 @@ it('times the repair from the first output that shows the evidence', async () =>
     'base',
     expect.stringMatching(/^The client uses TCP, but port 80 of Service \S+ is UDP\.$/),
   ]);
+});
+
+it('reports the chain of a failed test whose symptom needs test Pods', async () => {
+  const lab = { ...createIncidentWith('kubelet-cluster-dns'), id: 'ts-incident' };
+  const user = new AttemptFixture([lab]);
+  user.session.startTest(lab.id);
+  await user.type('k get nodes');
+  const { results } = user.session.submit();
+  const attempt = new RecordedAttempt(user.store, user.store.attempts!, user.session.reviews.resolve());
+
+  const { chain } = diagnoseGradedAttempt(user.store, attempt, results);
+  expect(chain?.cause.where[0]).toMatchObject({ path: '/var/lib/kubelet/config.yaml', field: 'clusterDNS' });
 });
