@@ -84,7 +84,7 @@ function describeRule(context: HintContext, diagnosis: Diagnosis, { rule }: Know
   return (link ?? where)?.text ?? '';
 }
 
-/** For an answer that the task does not state: the rule and where to read it, the task's further hints, and the repair. */
+/** For an answer that the task does not state: the rule and where to read it, the mistake with further hints, and the repair. */
 function orderTeachingHints(context: HintContext, diagnosis: Diagnosis, gap: KnowledgeGap): HintSeries {
   const { lab, opened, words } = context;
   const { key } = diagnosis;
@@ -92,7 +92,7 @@ function orderTeachingHints(context: HintContext, diagnosis: Diagnosis, gap: Kno
 
   const news = opened.diagnosisShown !== key && differs?.text;
   const text = joinParagraphs([news, describeRule(context, diagnosis, gap)]);
-  const details = gap.details.length > 0 ? [{ text: joinParagraphs(gap.details) }] : [];
+  const details = gap.details.length > 0 ? [{ text: joinParagraphs([differs?.text, ...gap.details]) }] : [];
   const hints = orderHints({ topic: 'rule', text, passage: gap.passage }, details, findLastHint(context, diagnosis));
   return { key, hints, isOwn: details.length === 0 || !hidesFault(lab) };
 }

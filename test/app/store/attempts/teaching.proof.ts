@@ -58,7 +58,10 @@ it('teaches a value that the task only describes', async () => {
           '`kubectl explain storageclass` lists the fields.',
           'In Docs, read about `volumeBindingMode` in "StorageClasses".',
         ].join('\n\n'),
-        'Use `WaitForFirstConsumer`.',
+        [
+          'StorageClass archive has `volumeBindingMode: Immediate`, which fails the check "The class has the binding mode". You set it at 0:00, with `kubectl apply`.',
+          'Use `WaitForFirstConsumer`.',
+        ].join('\n\n'),
         'the repair',
       ],
     },
