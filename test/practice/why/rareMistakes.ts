@@ -258,6 +258,10 @@ kubectl create configmap settings --from-literal=MODE=other`,
     `kubectl create cronjob report --image=busybox:nope --schedule='@yearly' -- true\nkubectl create job first --from=cronjob/report\nkubectl set image cronjob/report report=busybox:1.37`,
     'cronjob/report',
   ],
+  'a CronJob whose new template fails too': [
+    `kubectl create cronjob report --image=busybox:nope --schedule='@yearly' -- true\nkubectl create job first --from=cronjob/report\nkubectl set image cronjob/report report=busybox:wrong`,
+    'cronjob/report',
+  ],
   'a scale target of an unknown kind': [
     object(
       'autoscaling/v2',
