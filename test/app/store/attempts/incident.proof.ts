@@ -41,5 +41,5 @@ it('reports the chain of a failed test whose symptom needs test Pods', async () 
   const attempt = new RecordedAttempt(user.store, user.store.attempts!, user.session.reviews.resolve());
 
   const { chain } = diagnoseGradedAttempt(user.store, attempt, results);
-  expect(chain?.cause.where[0]).toMatchObject({ path: '/var/lib/kubelet/config.yaml', field: 'clusterDNS' });
+  expect(chain?.cause?.where[0]).toMatchObject({ path: '/var/lib/kubelet/config.yaml', field: 'clusterDNS' });
 });
