@@ -5,6 +5,3 @@ sudo cp -a /etc/kubernetes/pki /root/pki-old
 sudo kubeadm certs renew apiserver
 sudo openssl x509 -in /etc/kubernetes/pki/apiserver.crt -noout -enddate
 exit
-#finish
-ssh controlplane sudo cp /root/pki-old/apiserver.crt /root/pki-old/apiserver.key /etc/kubernetes/pki
-ssh controlplane sudo kubeadm certs renew apiserver-kubelet-client

@@ -11,13 +11,3 @@ sudo mkdir -p /opt/access
 sudo cp $C /opt/access/planner.conf
 kubectl --kubeconfig $C auth whoami
 exit
-#finish
-kubectl -n fjord create -f - <<EOF
-apiVersion: v1
-kind: Secret
-metadata: {name: forever-token, annotations: {kubernetes.io/service-account.name: planner}}
-type: kubernetes.io/service-account-token
-EOF
-sleep 3
-token=$(kubectl -n fjord get secret forever-token -o jsonpath='{.data.token}' | base64 -d)
-ssh controlplane sudo kubectl config --kubeconfig=/opt/access/planner.conf set-credentials sa-user --token=$token
