@@ -7,7 +7,7 @@ import { formatUserMessage, substituteInvocation } from '../../system/invocation
 import { writeOut } from '../../system/stdio.ts';
 import { formatDocsPage, formatOtherMatches, formatPageList, formatSearchResults } from '../text/docsText.ts';
 import { toJson } from '../text/json.ts';
-import { detectOutputStyle } from '../text/outputStyle.ts';
+import { detectOutputStyle, type OutputStyle } from '../text/outputStyle.ts';
 import type { AddCommand } from './types.ts';
 
 /**
@@ -29,7 +29,7 @@ function selectSection(page: DocsPage, name: string): DocsPage {
   throw new SessionError(`The page ${page.id} has no section ${JSON.stringify(name)}. Its sections are: ${names}.`);
 }
 
-function printMatches(query: string, ...[found, style]: Parameters<typeof formatSearchResults>): void {
+function printMatches(query: string, found: readonly FoundPage[], style: OutputStyle): void {
   if (found.length > 0) {
     writeOut(
       `${formatSearchResults(found, style)}\n${substituteInvocation('Run `cka-lab docs PAGE` to read a page.')}\n`,

@@ -63,8 +63,8 @@ function describeItem(app: App, item: Item): string {
   const { id, tasks, there = 0, unseen } = item;
   if (id === hardExam.id) return app.translate('exam.list.about.hard', { tasks: hardExam.tasks });
 
-  const seenKind = tasks === there ? 'fixed' : 'replaced';
-  const name = tasks === undefined ? id : unseen ? 'unseen' : seenKind;
+  const fixedOrReplaced = tasks === there ? 'fixed' : 'replaced';
+  const name = tasks === undefined ? id : unseen ? 'unseen' : fixedOrReplaced;
   const about = app.translate(`exam.list.about.${name}`, { tasks: tasks ?? 0, count: (tasks ?? 0) - there });
   return id === placementTest.id ? about : `${about} ${app.translate('exam.intro')}`;
 }
