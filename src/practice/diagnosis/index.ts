@@ -13,6 +13,7 @@ import { explainRepair, typeProvenRepair } from './explain/proven.ts';
 import type { Statement } from './explain/statement.ts';
 import { explainUnapplied } from './explain/unapplied.ts';
 import { parseDocuments } from './files.ts';
+import { findStepNumber } from './ownSteps.ts';
 import { phrase } from './phrases.ts';
 import { createTypist, listRepairSteps } from './repair/index.ts';
 import { adviseRetry } from './repair/retry.ts';
@@ -173,7 +174,7 @@ export function diagnose(
       key: String(fnv32(key)),
       ...(statement.slip && { slip: statement.slip }),
       ...(statement.gain && { gain: statement.gain }),
-      command: step && work.steps.indexOf(step) + 1,
+      command: findStepNumber(work, step),
       repair: options.isQuick ? [] : typeRepairOrRetry(task, work, statement, comparison?.reference),
       ...teach({ task, state: work.state, results: failures, docs: options.docs, comparison }, statement),
     };

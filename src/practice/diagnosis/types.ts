@@ -22,8 +22,10 @@ export interface WorkStep {
   /** The files and the standard input that it read on the user's own computer. */
   input?: string;
   hasFailed: boolean;
-  /** Milliseconds since the start of the task. */
+  /** Milliseconds since the start of its attempt. */
   at: number;
+  /** It belongs to the attempt that a retry or a repair continues. Such steps come first, and have no number. */
+  isInherited?: boolean;
   /** Undefined in an older record. */
   effects?: CommandEffects | undefined;
   /** Returns undefined if the step changed nothing, or if the state was not saved. */
@@ -74,6 +76,8 @@ export interface DiagnosedSlip {
   sentence: SlipSentence;
   /** Numbered from 1, and 0 if it is not in the record. */
   command: number;
+  /** An earlier attempt has made it, so it does not count again. */
+  isInherited?: boolean;
   /** The ID of a check that fails because of it. */
   check: string | undefined;
 }
@@ -101,7 +105,7 @@ export interface Diagnosis {
   subjects: readonly string[];
   /** What differs, and which command caused it. It has a required value only if the task states it. */
   what: readonly Phrase[];
-  /** The first command that `what` names, numbered from 1. */
+  /** The first command that `what` names, numbered from 1. Undefined if it is inherited. */
   command: number | undefined;
   /** The number of further proved mistakes. */
   others: number;

@@ -176,7 +176,10 @@ export function traceOrigin(context: BlameContext, edit: Difference, hasFreeName
   // A default value is not the user's mistake if the command that was to replace it has failed.
   const isTyped = written?.kind === 'wrote' && (written.via || hasTyped(written.step, findOwnValue(edit)));
   const isOutdated =
-    written?.step && failure?.step && failure.step.at < written.step.at && attempts.isSuperseded(failure.step);
+    written?.step &&
+    failure?.step &&
+    work.steps.indexOf(failure.step) < work.steps.indexOf(written.step) &&
+    attempts.isSuperseded(failure.step);
   return (
     traceMisplaced(context, edit, hasFreeName) ??
     (isTyped || isOutdated ? undefined : failure) ??

@@ -237,7 +237,9 @@ export function explainRepair(verifier: Verifier, context: BlameContext, repair:
   const isWrong = isMistake(linked);
 
   // A failure that is not linked to the repair is worth knowing, but it is not called the mistake.
-  const failures = context.attempts.listRelevantFailures().filter(({ at }) => at > (linked.step?.at ?? -1));
+  const { steps } = context.work;
+  const later = linked.step ? steps.slice(steps.indexOf(linked.step) + 1) : steps;
+  const failures = context.attempts.listRelevantFailures().filter((step) => later.includes(step));
   const origin =
     (['untouched', 'ineffective'].includes(linked.kind) && traceAttempts(context.work, failures)) || linked;
   const isHidden = hidesCauseOf(context.task.lab, verifier.results) && !(first && isOwnPlace(first.edit, origin));

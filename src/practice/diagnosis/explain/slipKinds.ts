@@ -1,4 +1,5 @@
 // Finds the kind of slip for a proved mistake whose answer the task states.
+
 import { type SlipKind, type SlipSentence, slipSentence } from '../../labs/slips.ts';
 import { hasError } from '../blame/attempts.ts';
 import type { Origin } from '../blame/index.ts';
@@ -7,6 +8,7 @@ import { type Difference, isPart, isSameSubject } from '../compare/difference.ts
 import { parseObjectId } from '../compare/objects.ts';
 import { isAnswerFile, isEnablement } from '../files.ts';
 import type { GradedState } from '../inputs.ts';
+import { locateSlip } from '../ownSteps.ts';
 import { toSlipSentence } from '../phrases.ts';
 import { findOtherNamespace, quoteMessage } from '../text/origins.ts';
 import { nameSubject } from '../text/places.ts';
@@ -112,5 +114,5 @@ export function findSlip(
 ): DiagnosedSlip | undefined {
   const { kind, step, sentence } = (origin && classify(view, work, origin, needed)) ?? {};
   if (!kind || !step || !sentence) return undefined;
-  return { kind, sentence, command: work.steps.indexOf(step) + 1, check: needed?.necessary.check.id };
+  return { kind, sentence, ...locateSlip(work, step), check: needed?.necessary.check.id };
 }

@@ -14,6 +14,7 @@ import { subtract } from '../compare/values.ts';
 import { isOwnedByHelm } from '../damage.ts';
 import { findFile, parseDocuments, shortenPath } from '../files.ts';
 import { type GradedState, listReadObjects, readsField } from '../inputs.ts';
+import { locateSlip } from '../ownSteps.ts';
 import { asCode, phrase } from '../phrases.ts';
 import { quotePath, runOnHost } from '../repair/hostSteps.ts';
 import { createTypist } from '../repair/index.ts';
@@ -26,8 +27,8 @@ import type { Verifier } from '../verifier.ts';
 import type { Statement } from './statement.ts';
 
 interface UnappliedFile extends Place {
-  /** The number of the step that saved it, or 0 if the user's own shell or editor did. */
-  command: number;
+  /** The step that saved it. Undefined if the user's own shell or editor did. */
+  writer: WorkStep | undefined;
   objects: Json[];
 }
 
@@ -51,7 +52,7 @@ function readUnappliedFile({ start }: DiagnosedTask, work: Work, file: Place, te
   const isFile = (access: FileAccess): boolean => isSameSubject(toPlace(work.state, access), file);
   const saved = findLastChange(work, (state) => findFile(state, file)?.text);
   const next = saved ? work.steps.indexOf(saved) + 1 : 0;
-  const command = saved?.effects?.filesWritten.some(isFile) ? next : 0;
+  const writer = saved?.effects?.filesWritten.some(isFile) ? saved : undefined;
 
   // An export from before the user's change is a backup, and a failed attempt to apply a file has its own diagnosis.
   const isOutdatedBy = ({ effects }: WorkStep): boolean | undefined =>
@@ -60,7 +61,7 @@ function readUnappliedFile({ start }: DiagnosedTask, work: Work, file: Place, te
       effects.writes.some(({ kind, name }) =>
         objects.some((each) => each.kind === kind && each.metadata.name === name),
       ));
-  return work.steps.slice(command ? next - 1 : next).some(isOutdatedBy) ? undefined : { ...file, command, objects };
+  return work.steps.slice(writer ? next - 1 : next).some(isOutdatedBy) ? undefined : { ...file, writer, objects };
 }
 
 /** Returns the gentlest commands that succeed. An export can be stale, and an edited field can be immutable. */
@@ -95,6 +96,7 @@ export function explainUnapplied(
   // Without a record, a file cannot be told from a backup.
   if (task.lab.steps) return undefined;
 
+  const positionOf = ({ writer }: UnappliedFile): number => (writer ? work.steps.indexOf(writer) : -1);
   let files = allMachines(state)
     .flatMap(({ name: host, files: all }) =>
       Object.entries(all).map(([subject, { text }]) => ({ host, subject, text })),
@@ -104,7 +106,7 @@ export function explainUnapplied(
     )
     .flatMap((file) => readUnappliedFile(task, work, file, file.text) ?? [])
     .filter((file) => !solution || !isHelmPreview(file, solution))
-    .sort((a, b) => a.command - b.command)
+    .sort((a, b) => positionOf(a) - positionOf(b))
     .slice(-maxFiles)
     .map((file) => ({ ...file, lines: findApplyCommands(verifier, file) }))
     .filter(({ lines }) => lines.length > 0);
@@ -142,7 +144,7 @@ export function explainUnapplied(
     slip: {
       kind: 'unapplied',
       sentence: slipSentence('notApplied', { file }),
-      command: first.command,
+      ...locateSlip(work, first.writer),
       check: undefined,
     },
     gain: verifier.measureGain(proof),

@@ -4,6 +4,7 @@ import { Attempts } from '../blame/attempts.ts';
 import { isRestart } from '../compare/difference.ts';
 import { listStateDifferences } from '../compare/index.ts';
 import { isOwnedByHelm } from '../damage.ts';
+import { listOwnSteps } from '../ownSteps.ts';
 import { phrase } from '../phrases.ts';
 import { forkCluster, recordReference, type ScriptRun } from '../scripts.ts';
 import { findCommands } from '../search/commands.ts';
@@ -72,8 +73,9 @@ export function adviseRetry(
   step: WorkStep | undefined,
   solution: ScriptRun | undefined,
 ): ProvenRetry {
-  const named = step ? work.steps.indexOf(step) : -1;
-  const index = [named, 0].find((each) => each >= 0 && isSolvableBefore(task, work, each, solution));
+  const own = { ...work, steps: listOwnSteps(work) };
+  const named = step ? own.steps.indexOf(step) : -1;
+  const index = [named, 0].find((each) => each >= 0 && isSolvableBefore(task, own, each, solution));
   if (index === undefined)
     return { [proof]: true, step: { text: phrase('repair.reset'), command: 'cka-lab reset', retry: 0 } };
   const text = step && index === named ? phrase('repair.retry', { step: nameStep(step) }) : phrase('repair.reset');

@@ -24,7 +24,7 @@ import { DocsCatalog } from '../docsCatalog.ts';
 import { SessionError, type SessionStore } from '../sessionStore.ts';
 import { loadOrPrepareStart } from '../starts/setup.ts';
 import { findRecordedCause } from '../why/recordedFailure.ts';
-import { RecordedAttempt } from './grading.ts';
+import { RecordedAttempt, savedSnapshot } from './grading.ts';
 import { proveSlips } from './provedSlips.ts';
 
 /** About one second and five seconds. A command that also has a verdict to print is quick. */
@@ -74,17 +74,34 @@ function listWorkSteps(attempt: RecordedAttempt, state: ClusterState): WorkStep[
   }));
 }
 
+/** The attempt that a retry or a repair continues, unless its record has been deleted. */
+function openOriginal(store: SessionStore, attempt: RecordedAttempt): RecordedAttempt | undefined {
+  const { attempts } = store;
+  const id = attempt.record.header.retryOf?.attempt;
+  if (id === undefined || !attempts?.ids().includes(id)) return undefined;
+  return new RecordedAttempt(store, attempts, id, savedSnapshot);
+}
+
+/** Without the steps before a retry, a mistake among them would look like work that has not begun. */
+function listStepsFromStart(
+  store: SessionStore,
+  attempt: RecordedAttempt,
+  state: ClusterState,
+  end?: number,
+): WorkStep[] {
+  const { retryOf } = attempt.record.header;
+  const original = openOriginal(store, attempt);
+  const earlier = retryOf && original ? listStepsFromStart(store, original, state, retryOf.command - 1) : [];
+  return [...earlier.map((step) => ({ ...step, isInherited: true })), ...listWorkSteps(attempt, state).slice(0, end)];
+}
+
 /** A retry or a final check begins in the middle of the work, but the solution needs the task's own start. */
 function loadStart(store: SessionStore, attempt: RecordedAttempt): ClusterState | undefined {
   if (attempt.lab.answerFiles) return loadOrPrepareStart(store, { lab: attempt.lab }).state;
-  const { attempts } = store;
-  const original = attempt.record.header.retryOf?.attempt;
-  if (original === undefined) return attempt.checkpoints[0] && attempt.loadState(attempt.checkpoints[0]);
-  if (!attempts?.ids().includes(original)) return undefined;
-  return loadStart(
-    store,
-    new RecordedAttempt(store, attempts, original, { eventCount: Number.MAX_SAFE_INTEGER, live: undefined }),
-  );
+  if (!attempt.record.header.retryOf) return attempt.checkpoints[0] && attempt.loadState(attempt.checkpoints[0]);
+
+  const original = openOriginal(store, attempt);
+  return original && loadStart(store, original);
 }
 
 interface LoadedWork {
@@ -180,7 +197,7 @@ export function diagnoseAttempt(
     const work = loadWork(store, attempt);
     if (!work) return undefined;
 
-    const steps = listWorkSteps(attempt, work.state);
+    const steps = listStepsFromStart(store, attempt, work.state);
     const docs = new DocsCatalog(store).forDiagnosis(attempt.lab);
     return diagnose(work.task, { steps, state: work.state }, results, { ...options, docs });
   });

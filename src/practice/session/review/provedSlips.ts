@@ -75,7 +75,7 @@ function findDiagnosedSlip(
   isGradedOnce: boolean,
 ): ProvedSlip | undefined {
   const { slip, gap, kind, command, gain = 0 } = diagnosis;
-  if (gap) return undefined;
+  if (gap || slip?.isInherited) return undefined;
 
   const failed = results.filter((result) => checkStatusOf(result) === 'failed');
   const { weight = 0 } = failed.find(({ id }) => id === slip?.check) ?? failed[0] ?? {};

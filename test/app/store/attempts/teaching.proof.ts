@@ -30,12 +30,34 @@ const lab: Lab = {
   hints: ['Use `WaitForFirstConsumer`.', '`kubectl explain storageclass` lists the fields.'],
 };
 
+/** The ways to an open lab in which the line has run. */
+const routes = {
+  async lab(fixture: AttemptFixture, line: string) {
+    fixture.session.start(lab.id);
+    await fixture.type(line);
+  },
+  async repair(fixture: AttemptFixture, line: string) {
+    const { exam, reviews } = fixture.session;
+    exam.start('mock-x');
+    await fixture.type(`ssh ${exam.open(1).hosts[0]}`, line);
+    reviews.repairs.open(reviews.repairs.findFirst(exam.finish().startedAt)!);
+  },
+  async 'retry of a retry'(fixture: AttemptFixture, line: string) {
+    await routes.lab(fixture, line);
+    await fixture.type('kubectl delete sc archive');
+    fixture.session.reviews.retry(1, 2);
+    await fixture.type('kubectl delete sc archive');
+    fixture.session.reviews.retry(2, 1);
+  },
+};
+
+const createFixture = (task: string) => new AttemptFixture([{ ...lab, task }, ...reviewLabs.slice(1)]);
+
 /** Checks the work, and returns its slips and the hints that follow. */
-async function lose(task: string, line: string): Promise<{ slips: string[]; hints: string[] }> {
-  const fixture = new AttemptFixture([{ ...lab, task }]);
+async function lose(task: string, line: string, route = routes.lab): Promise<{ slips: string[]; hints: string[] }> {
+  const fixture = createFixture(task);
   const { session, store } = fixture;
-  session.start(lab.id);
-  await fixture.type(line);
+  await route(fixture, line);
   session.reviews.addDiagnosis(session.check());
 
   const words = loadTranslations('en');
@@ -48,33 +70,45 @@ async function lose(task: string, line: string): Promise<{ slips: string[]; hint
   };
 }
 
-it('teaches a value that the task only describes', async () => {
-  expect(await lose('Create the class `archive`, which waits for a Pod.', createClass('archive', 'Immediate'))).toEqual(
-    {
-      slips: [],
-      hints: [
-        [
-          'The binding mode decides when a volume is provisioned.',
-          '`kubectl explain storageclass` lists the fields.',
-          'In Docs, read about `volumeBindingMode` in "StorageClasses".',
-        ].join('\n\n'),
-        [
-          'StorageClass archive has `volumeBindingMode: Immediate`, which fails the check "The class has the binding mode". You set it at 0:00, with `kubectl apply`.',
-          'Use `WaitForFirstConsumer`.',
-        ].join('\n\n'),
-        'the repair',
-      ],
-    },
-  );
+const describing = 'Create the class `archive`, which waits for a Pod.';
+const stating = 'Create the class `archive` with `WaitForFirstConsumer`.';
+const immediate = createClass('archive', 'Immediate');
+
+it.each(Object.entries(routes))('teaches a value that the task only describes, in a %s', async (_, route) => {
+  expect(await lose(describing, immediate, route)).toEqual({
+    slips: [],
+    hints: [
+      [
+        'The binding mode decides when a volume is provisioned.',
+        '`kubectl explain storageclass` lists the fields.',
+        'In Docs, read about `volumeBindingMode` in "StorageClasses".',
+      ].join('\n\n'),
+      [
+        'StorageClass archive has `volumeBindingMode: Immediate`, which fails the check "The class has the binding mode". You set it at 0:00, with `kubectl apply`.',
+        'Use `WaitForFirstConsumer`.',
+      ].join('\n\n'),
+      'the repair',
+    ],
+  });
 });
 
 it('only corrects a value that the task states', async () => {
-  expect(
-    await lose('Create the class `archive` with `WaitForFirstConsumer`.', createClass('archive', 'Immediate')),
-  ).toEqual({
-    slips: ['value'],
-    hints: ['the repair'],
-  });
+  expect(await lose(stating, immediate)).toEqual({ slips: ['value'], hints: ['the repair'] });
+});
+
+it('does not count the slip of an exam again in its repair', async () => {
+  expect(await lose(stating, immediate, routes.repair)).toEqual({ slips: [], hints: ['the repair'] });
+});
+
+it('numbers only the commands of the repair itself', async () => {
+  const fixture = createFixture(stating);
+  const { session } = fixture;
+  const diagnose = () => session.reviews.diagnoseOpenLab(session.check().results).diagnosis;
+  await routes.repair(fixture, immediate);
+  expect(diagnose()).toMatchObject({ kind: 'mistake', command: undefined });
+
+  await fixture.type('kubectl delete sc archive', immediate);
+  expect(diagnose()).toMatchObject({ kind: 'mistake', command: 2, slip: { command: 2 } });
 });
 
 it.each([
