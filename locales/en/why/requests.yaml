@@ -4,7 +4,7 @@ prints: 'The command prints: {line}'
 exists: '{kind} {name} already exists, so it cannot be created again. Edit it, choose another name, or delete it first.'
 invalid: '{kind} {name} is invalid: {message}'
 immutable: The field {field} of an existing {kind} cannot be changed. Undo the change, or delete {kind} {name} and create it again.
-unknownField: A {kind} has no field {field}. Check its spelling and its indentation.
+unknownField: The kind {kind} has no field {field}. Check its spelling and its indentation.
 noContainer: 'Pod {name} has no container {container}. Its containers are: {containers}.'
 noProgram: The container of Pod {name} has no program {program}.
 twoBudgets: 'More than one PodDisruptionBudget selects Pod {name}, so it cannot be evicted: {budgets}.'

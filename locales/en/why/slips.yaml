@@ -32,9 +32,9 @@ rejected: The manifest {file} is not valid.
 message: '{file} contains the message `{line}`, not a manifest. kubectl prints a manifest only with `--dry-run=client -o yaml`, which must come before any `--`.'
 tab: This line is indented with a tab, which YAML does not allow. Replace each tab with spaces.
 syntax: 'The YAML has a mistake in or before line {line}: {message}. Keys of the same level must start in the same column, and each colon needs a space after it.'
-misspelled: A {kind} has no field {field}. Replace {name} with {meant}.
+misspelled: The kind {kind} has no field {field}. Replace {name} with {meant}.
 elsewhere: 'If the name is right, move it to: {homes}.'
-unknownField: A {kind} has no field {field}. `kubectl explain {path}` lists the fields at this level.
+unknownField: The kind {kind} has no field {field}. `kubectl explain {path}` lists the fields at this level.
 noKind: The API server does not serve this combination of apiVersion and kind. Both are case-sensitive.
 needs:
   object: '{field} must be a map, with one `key: value` on each line.'
@@ -55,7 +55,7 @@ shift: This line is indented by {from} spaces. With {to}, it becomes {field}, an
 shiftBlock: This block of {count} lines is indented by {from} spaces. Shifted to {to}, it becomes {field}, and the manifest is valid.
 replaced: '`{usage}` exists only in older versions. Use `{replacement}` instead.'
 removed: '`{usage}` exists only in older versions. Omit `{part}`.'
-otherVersion: A {kind} has the field {field} in {version}, but not in {used}.
+otherVersion: The kind {kind} has the field {field} in {version}, but not in {used}.
 needsRoot: The command needs root permissions. With sudo, it succeeds.
 releaseNamespace: The release {name} is in namespace {namespace}, and Helm looks in only one namespace.
 staleVersion: '{name} has changed since you saved {file}, so the resourceVersion in the file is stale. Without that line, the command succeeds, but it can overwrite the newer change.'

@@ -9,12 +9,12 @@ const manifest = `{apiVersion: v1, kind: ConfigMap, metadata: {name: a}}
 ---
 {apiVersion: v1, kind: Pod, metadata: {name: web}, spec: {containers: [{name: web, imag: nginx}]}}
 `;
-const unknownField = `Cause: A Pod has no field spec.containers[0].imag. Check its spelling and its indentation.
+const unknownField = `Cause: The kind Pod has no field spec.containers[0].imag. Check its spelling and its indentation.
 Where: pod/web -n default, spec.containers[0].imag
 `;
 const unknownFieldInFile = `1. The manifest web.yaml is not valid.
      base$ cat -n web.yaml
-Cause: A Pod has no field spec.containers[0].imag. Replace imag with image.
+Cause: The kind Pod has no field spec.containers[0].imag. Replace imag with image.
 Where: web.yaml
 `;
 
