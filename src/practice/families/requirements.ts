@@ -5,13 +5,13 @@ import type { CheckTarget } from '../labs/checks/target.ts';
 import { expectValue, objectCheck, type TaskCheck } from './checks.ts';
 import { type Fields, fieldsAt, mergeFields } from './manifests.ts';
 import { spareScript, taskScript } from './scripts.ts';
-import type { Subtask } from './subtasks.ts';
+import { linkToChecks, type Subtask } from './subtasks.ts';
 import { code, type OptionalItems, paragraph, presentItems } from './text.ts';
 
 export interface Requirement {
   id: string;
   step: string;
-  /** Names the field or the command. It is part of the last hint, and defaults to the explanation. */
+  /** Names the field or the command. It must make sense without the other hints, and defaults to the explanation. */
   hint?: string;
   explanation: string;
   checks: OptionalItems<TaskCheck>;
@@ -29,7 +29,7 @@ export function combineRequirements(
   const fields = mergeFields(...requirements.map((each) => each.fields));
   return {
     fields,
-    steps: requirements.map(({ step, checks }) => ({ text: step, checks: presentItems(checks).map(({ id }) => id) })),
+    steps: requirements.map(({ step, checks }) => linkToChecks(step, checks)),
     checks: requirements.flatMap(({ checks }) => checks),
     run: render(fields),
     wrong: requirements.map(({ id, mistake, checks }, missed) => {
@@ -39,7 +39,7 @@ export function combineRequirements(
       const check = presentItems(checks)[0]?.id ?? id;
       return mistake ? { ...taskScript(id, mistake.comment, run), breaks: [check] } : spareScript(check, run);
     }),
-    hint: paragraph(...new Set(requirements.map(({ hint, explanation }) => hint ?? explanation))),
+    hint: requirements.map(({ hint, explanation, checks }) => linkToChecks(hint ?? explanation, checks)),
     explanation: paragraph(...new Set(requirements.map(({ explanation }) => explanation))),
   };
 }

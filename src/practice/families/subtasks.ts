@@ -1,10 +1,11 @@
 // Composes a task from subtasks, each of which has its own steps, checks, commands and typical mistakes.
 
+import { groupBy } from '#lib/groupBy.ts';
 import type { TaskCheck } from './checks.ts';
 import type { ScriptLabels, TaskContent, TaskScript } from './family.ts';
 import { linkSteps, withLabels } from './items.ts';
 import { script, spareScript, stepComment } from './scripts.ts';
-import { type OptionalItems, presentItems, type TaskText } from './text.ts';
+import { type GradedStep, type OptionalItems, presentItems, type TaskText } from './text.ts';
 
 /** Its `also` and `wrong` scripts replace only its own commands. */
 export interface Subtask {
@@ -25,7 +26,8 @@ export interface Subtask {
   breaks?: ScriptLabels;
   /** The pages that this subtask needs. */
   docs?: TaskContent['docs'];
-  hint: string;
+  /** One for all of its checks, or several that name theirs. */
+  hint: string | readonly GradedStep[];
   /** One paragraph, or several. */
   explanation: string | string[];
 }
@@ -62,6 +64,20 @@ function listMistakes({ steps, checks, wrong, breaks }: Subtask): TaskScript[] {
   );
 }
 
+export const linkToChecks = (text: string, checks: OptionalItems<TaskCheck>): GradedStep => ({
+  text,
+  checks: presentItems(checks).map(({ id }) => id),
+});
+
+/** Equal hints become one, which is about the checks of each. */
+function listHints(subtasks: readonly Subtask[]): GradedStep[] {
+  const hints = subtasks.flatMap(({ hint, checks }) => (typeof hint === 'string' ? linkToChecks(hint, checks) : hint));
+  return [...groupBy(hints, ({ text }) => text)].map(([text, equal]) => ({
+    text,
+    checks: equal.flatMap(({ checks }) => checks),
+  }));
+}
+
 /** The shared hints and links precede those of the subtasks. */
 export function composeTask(items: OptionalItems<Subtask>, shared: SharedContent): TaskContent {
   const { context = [], lead, note, constraints = [], checks = [], mistakes = [], violations, ...rest } = shared;
@@ -77,9 +93,6 @@ export function composeTask(items: OptionalItems<Subtask>, shared: SharedContent
         run: script(...subtasks.map((subtask) => (subtask === own ? run : subtask.run))),
       })),
     );
-  const hints = [...new Set(subtasks.map(({ hint }) => hint))];
-  const listHintChecks = (hint: string): string[] =>
-    subtasks.flatMap((subtask) => (subtask.hint === hint ? presentItems(subtask.checks).map(({ id }) => id) : []));
 
   return {
     ...fields,
@@ -91,7 +104,7 @@ export function composeTask(items: OptionalItems<Subtask>, shared: SharedContent
       constraints,
     },
     docs: [...(shared.docs ?? []), ...subtasks.flatMap(({ docs = [] }) => docs)],
-    hints: [...(shared.hints ?? []), ...hints.map((text) => ({ text, checks: listHintChecks(text) }))],
+    hints: [...(shared.hints ?? []), ...listHints(subtasks)],
     checks: [...subtasks.flatMap((subtask) => subtask.checks), ...checks],
     solution: script(
       inspect,

@@ -97,7 +97,7 @@ const lookUp = ({ docs }: TeachingContext, query: PassageQuery): DocsPassage | u
 function describeGap(lab: Lab, check: CheckResult, { values }: UnstatedAnswer): Omit<KnowledgeGap, 'passage'> {
   const hasNoAnswer = (text: string): boolean => !values.some((value) => hasValue(text, value));
   const reasons = check.why ? [check.why] : [];
-  const hints = listHintsFor(lab, check);
+  const hints = subtract(listHintsFor(lab, check), reasons);
 
   const rule = [...reasons.filter(hasNoAnswer), ...hints.filter(hasNoAnswer).slice(0, 1)];
   return { rule, details: subtract([...reasons, ...hints], rule) };

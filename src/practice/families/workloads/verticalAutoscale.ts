@@ -171,7 +171,7 @@ const requireOneResource = (spec: VerticalSpec, resource: ScaledResource): Requi
     step: `Scale only the ${resourceNames[resource]} of that container.`,
     title: `Only ${resourceNames[resource]} is scaled`,
     why: 'A resource without bounds is still scaled, unless `controlledResources` leaves it out.',
-    hint: `Set ${code(`controlledResources: [${resource}]`)} in that entry.`,
+    hint: `Set ${code(`controlledResources: [${resource}]`)} in the entry of \`containerPolicies\`.`,
     conditions: [
       expectValue(`${policyOf(spec.app)}.controlledResources`, [resource], `${resource} as the only scaled resource`),
     ],
@@ -185,7 +185,7 @@ const requireKeptLimits = (spec: VerticalSpec): Requirement =>
     step: 'Scale only the requests of that container, and not its limits.',
     title: 'The limits are not scaled',
     why: 'By default, the autoscaler changes each limit in proportion to its request.',
-    hint: 'Set `controlledValues: RequestsOnly` in that entry.',
+    hint: 'Set `controlledValues: RequestsOnly` in the entry of `containerPolicies`.',
     conditions: [expectValue(`${policyOf(spec.app)}.controlledValues`, 'RequestsOnly', 'scaling of the requests only')],
     fields: { own: { controlledValues: 'RequestsOnly' } },
     mistake: { comment: '`controlledValues` has its default, `RequestsAndLimits`.', fields: {} },
@@ -197,7 +197,7 @@ const requireExclusion = (spec: VerticalSpec, sidecar: string): Requirement =>
     step: `Exclude the container ${code(sidecar)} from autoscaling.`,
     title: `The container ${sidecar} is excluded`,
     why: 'A container without a policy is scaled like any other, so leaving it out does not exclude it.',
-    hint: `Add an entry for ${code(sidecar)} with \`mode: "Off"\`. Without the quotes, YAML reads \`Off\` as a boolean.`,
+    hint: `Add an entry for ${code(sidecar)} to \`containerPolicies\`, with \`mode: "Off"\`. Without the quotes, YAML reads \`Off\` as a boolean.`,
     conditions: [
       {
         that: `size(${policyOf(sidecar)}.controlledResources) == 0`,
