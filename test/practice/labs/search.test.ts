@@ -2,6 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { readLabs, readPages } from '#app/content/labs.ts';
 import { type Lab, searchPages } from '#practice/labs/index.ts';
+import { pickUnambiguousPage } from '#practice/labs/pages/search.ts';
 import { filterLabs, type LabSummary, previewLab } from '#practice/session/index.ts';
 
 const summarize = (lab: Lab): LabSummary => ({ lab, state: 'new', record: undefined });
@@ -62,4 +63,15 @@ it('a documentation search shows a table row as its cells, and code unchanged', 
     'network · Widget',
     'ls `pwd` | wc',
   ]);
+});
+
+it.each([
+  ['rolebinding subjects', 'rbac'],
+  ['node', undefined],
+  ['node zeppelin', undefined],
+])('opens a page for %j only if no other one matches as well', (query, id) => {
+  const found = searchPages(readPages(), query);
+
+  expect(found.length).toBeGreaterThan(1);
+  expect(pickUnambiguousPage(found)?.page.id).toBe(id);
 });

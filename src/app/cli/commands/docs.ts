@@ -1,6 +1,7 @@
 // cka-lab docs: lists, searches or prints the same documentation pages as the app.
 import type { DocsPage, FoundPage } from '#practice/labs/index.ts';
 import { listSections } from '#practice/labs/pages/passages.ts';
+import { pickUnambiguousPage } from '#practice/labs/pages/search.ts';
 import { SessionError } from '#practice/session/index.ts';
 import { openSession } from '../../session/diskSessionStore.ts';
 import { formatUserMessage, substituteInvocation } from '../../system/invocation.ts';
@@ -9,13 +10,6 @@ import { formatDocsPage, formatOtherMatches, formatPageList, formatSearchResults
 import { toJson } from '../text/json.ts';
 import { detectOutputStyle, type OutputStyle } from '../text/outputStyle.ts';
 import type { AddCommand } from './types.ts';
-
-/**
- * Returns the unambiguous search result: the only match, or the only page whose topic (rather than just a line of its
- * text) matches.
- */
-const pickUnambiguousPage = ([first, second]: readonly FoundPage[]): FoundPage | undefined =>
-  !second || (first?.line === undefined && second.line !== undefined) ? first : undefined;
 
 /** The keywords are called `words` in `--json`, which is a stable interface. */
 const pageFields = ({ page: { keywords, ...fields } }: FoundPage) => ({ ...fields, words: keywords });

@@ -12,6 +12,8 @@ export interface FoundPage {
   line?: string;
   /** The search terms after typo correction. */
   words: readonly string[];
+  /** The page lacks one of the terms. */
+  isPartial?: boolean | undefined;
 }
 
 /** Lowercases text and reduces plurals to the singular, so that `policies` matches `policy`. */
@@ -117,8 +119,7 @@ function rateTopic(page: DocsPage, pattern: RegExp): number {
   return worth + (0.8 * count) / (count + 2);
 }
 
-interface PageScore {
-  page: DocsPage;
+interface PageScore extends Pick<FoundPage, 'page' | 'isPartial'> {
   total: number;
   /** The title or the keywords have every term. */
   isNamed: boolean;
@@ -155,15 +156,14 @@ function rankByPhrase(pages: readonly DocsPage[], words: readonly string[]): Pag
     );
     const total =
       (sumWeights(({ topics }) => topics[i] ?? 0) + passageWorth * inPassage) * Math.sqrt(found / terms.length);
-    return { page, total, found, isNamed: terms.every(({ pattern }) => pattern.test(`${title} ${keywords}`)) };
+    const isNamed = terms.every(({ pattern }) => pattern.test(`${title} ${keywords}`));
+    return { page, total, isNamed, isPartial: found < terms.length };
   });
 
   const least = minPartialShare * Math.max(...scores.map(({ total }) => total));
   return scores
     .sort((a, b) => b.total - a.total)
-    .filter(
-      ({ found, total }, rank) => found === terms.length || (found > 0 && total >= least && rank < maxPartialRank),
-    );
+    .filter(({ isPartial, total }, rank) => !isPartial || (total > 0 && total >= least && rank < maxPartialRank));
 }
 
 /** The number of search terms that a string contains. */
@@ -226,11 +226,17 @@ export function searchPages(pages: readonly DocsPage[], query: string): FoundPag
 
   return (terms.length > 1 ? rankByPhrase(pages, words) : rankByTerm(pages, first))
     .sort((a, b) => b.total - a.total)
-    .map(({ page, isNamed }) => {
+    .map(({ page, isNamed, isPartial }) => {
       if (isNamed) return { page, words };
 
       const lines = plainLinesOf(page);
       const [best] = bestMatchingLines(lines, words);
-      return { page, line: best === undefined ? '' : (lines[best]?.trim() ?? ''), words };
+      return { page, line: best === undefined ? '' : (lines[best]?.trim() ?? ''), words, isPartial };
     });
+}
+
+/** The best match, if no other page has every term as it does, or if only its title and keywords have them. */
+export function pickUnambiguousPage([first, ...others]: readonly FoundPage[]): FoundPage | undefined {
+  const rival = others.find(({ isPartial }) => first?.isPartial || !isPartial);
+  return !rival || (first?.line === undefined && rival.line !== undefined) ? first : undefined;
 }
