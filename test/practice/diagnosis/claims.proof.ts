@@ -29,6 +29,16 @@ it('blames the copy that was meant for the kubelet, and teaches where the kubele
   expect([diagnosis?.slip, diagnosis?.gap?.passage?.page.id]).toEqual([undefined, 'static-pods']);
 });
 
+it('names the field of a wrong selector in Docs, and not the key of a label', () => {
+  const script = `kubectl -n arcade patch deploy hatter -p 'spec: {template: {spec: {containers: [{name: hatter, ports: [{name: web, containerPort: 8800}]}]}}}'
+    kubectl -n arcade create svc nodeport hatter-svc --tcp=80:web --node-port=30180`;
+  const { diagnosis } = new ScriptedTask(fillFirstValues(getTask('sn-nodeport-named-port').load(0))).diagnoseScript(
+    script,
+  );
+
+  expect(diagnosis?.gap?.passage).toMatchObject({ page: { id: 'services' }, term: 'selector' });
+});
+
 it('does not blame a command that was repeated with more flags', () => {
   const script = 'kubectl drain node01\nkubectl drain node01 --ignore-daemonsets --delete-emptydir-data';
   expect(openTask('gen-cluster-2-755453').diagnoseScript(script).text).toMatchInlineSnapshot(

@@ -46,6 +46,12 @@ const listFlags = (text: string): string[] => text.match(/(?<![\w-])--[a-z][\w-]
 
 const commonKeys = ['spec', 'template', 'metadata', 'containers', 'data', 'name', 'value'];
 
+const labelMaps = ['labels', 'annotations', 'selector', 'nodeSelector', 'matchLabels'];
+
+/** Without a prefix, a label key such as `app` means something only to its application. A `selector` can also have fields. */
+const isOwnLabelKey = (key: string, parent = ''): boolean =>
+  labelMaps.includes(parent) && !key.includes('/') && !['matchLabels', 'matchExpressions'].includes(key);
+
 /** Returns the field, the flag or the key that an edit writes, followed by what contains it. */
 function listNames(edit: Difference): string[] {
   if (edit.type === 'lines') {
@@ -57,7 +63,8 @@ function listNames(edit: Difference): string[] {
   if (edit.type === 'object') return [parseObjectId(edit.subject).kind];
 
   const keys = pathOf(edit).filter((key) => typeof key === 'string');
-  return subtract(keys, commonKeys).reverse().slice(0, 3);
+  const fields = keys.filter((key, i) => !isOwnLabelKey(key, keys[i - 1]));
+  return subtract(fields, commonKeys).reverse().slice(0, 3);
 }
 
 /** Returns the programs, subcommands and flags of a command. */
