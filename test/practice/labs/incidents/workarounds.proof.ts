@@ -105,7 +105,7 @@ const shortcuts: Repair[] = [
     'tracker',
     'job-deadline',
     patch('cronjob inventory -n parcels', 'remove', '/spec/jobTemplate/spec/activeDeadlineSeconds'),
-    'workarounds: in CronJob inventory, the activeDeadlineSeconds is 10: it was removed',
+    'workarounds: CronJob inventory keeps the activeDeadlineSeconds: it was removed',
   ],
   [
     'tracker',
