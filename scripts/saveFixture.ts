@@ -10,8 +10,17 @@ const program = resolve(process.argv[2] ?? '.', 'bin', 'cka-lab.js');
 const root = mkdtempSync(join(tmpdir(), 'fixture-'));
 process.once('exit', () => rmSync(root, { recursive: true, force: true }));
 let home = join(root, 'lab');
+/** The user begins in the past, so that a retest is due today. */
+let daysAgo = 3;
 
-const createEnv = (): Record<string, string> => ({ HOME: root, CKA_LAB_HOME: home, TZ: 'UTC', LANG: 'C.UTF-8' });
+const createEnv = (): Record<string, string> => ({
+  HOME: root,
+  CKA_LAB_HOME: home,
+  TZ: 'UTC',
+  LANG: 'C.UTF-8',
+  NODE_OPTIONS: `--require ${JSON.stringify(join(import.meta.dirname, 'shiftedClock.cjs'))}`,
+  CLOCK_SHIFT: String(-daysAgo * 86_400_000),
+});
 
 function run(line: string, { input = '', status: expected = 0 } = {}): string {
   const env = createEnv();
@@ -93,9 +102,16 @@ run('drill dr-run-pod', { input: 'kubectl run wrong --image=nginx\n', status: 1 
 
 run('exam start mock-a --seed 1');
 answerExamTask(5, (task) => solveDefaultClass(task).replace(demoteClass, ''));
+answerExamTask(1, answerAutoscaler);
 run('exam finish');
 run(`ssh ${findHost(run('exam repair --task 5'))}`, { input: demoteClass });
 run('check');
+
+// The retest wins back the StorageClass, and the autoscaler remains an open loss.
+daysAgo = 0;
+run('ssh base', { input: solveDefaultClass(run('test st-default-class')) });
+run('submit');
+run('stop');
 
 run('ssh base', { input: answerAutoscaler(run('start wl-hpa-behavior')) });
 continueInCopy('exam');

@@ -16,12 +16,19 @@ export const savedDirectory = join(import.meta.dirname, 'saved');
 
 const isCacheOrBackup = /^\w+\/(?:cache|prepared|prebuilt|compiled|clusters|helm|shell)\/|\.previous\.json$/;
 
+/** A record of an attempt adds about 300 kB, so each data directory keeps only its latest. */
+function isEarlierRecord(root: string, path: string): boolean {
+  const [, directory, id] = /^(\w+\/attempts)\/(\d+)\//.exec(path) ?? [];
+  return directory !== undefined && readdirSync(join(root, directory)).some((other) => Number(other) > Number(id));
+}
+
 export function writeArchive(name: string, root: string, expected: ExpectedResults): void {
   const files = readdirSync(root, { recursive: true, encoding: 'utf8' })
     .map((path) => path.replaceAll('\\', '/'))
     .filter(
       (path) => /^(?:lab|exam)\//.test(path) && !isCacheOrBackup.test(path) && statSync(join(root, path)).isFile(),
     )
+    .filter((path) => !isEarlierRecord(root, path))
     .map((path) => [path, readFileSync(join(root, path), 'latin1')] as const);
 
   const local = files.find(([, text]) => text.includes(root));

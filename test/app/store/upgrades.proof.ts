@@ -6,6 +6,7 @@ import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { openLab } from '#app/cluster/index.ts';
 import { createDiskSessionStore } from '#app/session/diskSessionStore.ts';
 import { countWarnings } from '#app/system/report.ts';
+import { StudyModel } from '#practice/progress/study/index.ts';
 import { Session } from '#practice/session/index.ts';
 import { extractArchive, savedDirectory } from './savedData.ts';
 
@@ -66,4 +67,14 @@ it('keeps the finished tutorial and the repair of 1.7.0', () => {
 
   expect(finished.map(({ tutorial }) => tutorial.id)).toEqual(['configuration']);
   expect(repaired.map(({ n }) => n)).toEqual([5]);
+});
+
+it('keeps the open loss, the solved retest and the open record of 1.8.0', () => {
+  const { store, session } = openSaved('1.8.0-format-12.json.br', 'lab');
+  const { open, wonBack } = new StudyModel(store).losses;
+
+  expect(open).toMatchObject([{ subject: 'wl-hpa-behavior', next: 'repair' }]);
+  expect(wonBack).toMatchObject([{ subject: 'st-default-class', closedBy: { points: 100 } }]);
+  // Without the saved states of the record, there is no diagnosis.
+  expect(session.reviews.diagnoseOpenLab(session.check().results).diagnosis?.kind).toBe('unfinished');
 });
