@@ -32,10 +32,11 @@ export interface Picture {
 
 const keys = { f2: '\x1bOQ', f3: '\x1bOR', f6: '\x1b[17~', f9: '\x1b[20~' };
 const prompt = /:~\$ *\n/;
+const ruleHint = /Hint: the rule.*Menu *$/s;
 export const firstDay = '2027-01-04T10:00:00Z';
 const setGoal = ['plan', '2027-03-01', '--experience', 'new', '--minutes', '60'];
 
-/** A tick, a mistake, its cause, the repair, and the stars. */
+/** A tick, a mistake, its cause, the rule, the repair, and the stars. */
 const labSteps: readonly Step[] = [
   ['', /Labs/, 0],
   ['\r', /· 1\..*:~\$ *\n/s, 4],
@@ -45,6 +46,8 @@ const labSteps: readonly Step[] = [
   [keys.f9, /no ready endpoints.*Menu *$/s, 4],
   [keys.f6, /:~\$ *\n.*Menu *$/s, 0],
   [keys.f2, /Check ─.*● .*Menu *$/s, 5],
+  [keys.f3, ruleHint, 5],
+  [keys.f3, /2\/3.*Menu *$/s, 0],
   [keys.f3, /Hint: the repair ─.*Menu *$/s, 5],
   ...typeCommand('k -n arcade set selector svc hatter-svc shop=hatter', 'selector updated', 0),
   ['', /✓ Solved[^.].*Enter +Result.*Menu *$/s, 4],
@@ -80,7 +83,7 @@ const sprintSteps = sprintAnswers.map(
 );
 
 const daemonSet = `---
-{apiVersion: apps/v1, kind: DaemonSet, metadata: {name: billing, namespace: ember}, spec: {updateStrategy: {type: OnDelete},
+{apiVersion: apps/v1, kind: DaemonSet, metadata: {name: billing, namespace: ember}, spec: {
   selector: {matchLabels: {app: billing}}, template: {metadata: {labels: {app: billing}}, spec: {
     tolerations: [{key: node-role.kubernetes.io/control-plane}], containers: [{name: billing, image: nginx:1.29}]}}}}`;
 
@@ -88,10 +91,10 @@ const mounts = `spec: {template: {spec: {volumes: [{name: data, persistentVolume
   {name: bookings, volumeMounts: [{name: data, mountPath: /uploads, subPath: incoming}]},
   {name: reader, volumeMounts: [{name: data, mountPath: /input, subPath: incoming, readOnly: true}]}]}}}`;
 
-/** By host. The drain loses points, because the other worker node is still cordoned. */
+/** By host. The DaemonSet loses points, because it has the default update strategy. */
 const examAnswers = {
   cka7328: 'sudo kubeadm certs renew front-proxy-client; echo front-proxy-ca | sudo tee /opt/report/issuer.txt',
-  cka3185: 'kubectl drain cka3185-node01 --ignore-daemonsets --delete-emptydir-data',
+  cka3185: 'kubectl uncordon cka3185-node02; kubectl drain cka3185-node01 --ignore-daemonsets --delete-emptydir-data',
   cka1566: `kubectl exec crawler -n fjord -- wget -qO- ratings.glacier/clientip > response.txt
     kubectl get pod ratings -n glacier -o jsonpath='{.status.podIP}' | sed 's/[.]/-/g; s/$/.glacier.pod.cluster.local/' > pod-name.txt`,
   cka6423: `kubectl apply -f - <<< '${daemonSet}'`,
@@ -103,20 +106,25 @@ const takeExam = [
   ['exam', 'start', 'placement', '--seed', '1'],
   ...Object.entries(examAnswers).map(([host, answer]) => ['ssh', host, answer]),
 ];
-const uncordon = 'kubectl uncordon cka3185-node02';
-const repairExam = [...takeExam, ['exam', 'finish'], ['exam', 'repair'], ['ssh', 'cka3185', uncordon], ['check']];
+const setStrategy = `kubectl patch ds billing -n ember -p 'spec: {updateStrategy: {type: OnDelete}}'`;
+const repairExam = [...takeExam, ['exam', 'finish'], ['exam', 'repair'], ['ssh', 'cka6423', setStrategy], ['check']];
 
 const finishExam: readonly Step[] = [
   ['', /Menu *$/, 0],
   ['\x07x', /Finish/, 0],
 ];
-const examResult = /still cordoned.*Finish as a lab.*Menu *$/s;
-const repairSteps: readonly Step[] = [
-  ['\r', /:~\$ *\n.*Skip.*Menu *$/s, 0],
-  ['ssh cka3185\r', /cka3185:~\$ *\n/, 0],
-  [`${uncordon}\r`, /Enter +Result.*Menu *$/s, 0],
-  ['\r', /Solved.*Tab Select *\n.*\+35.*Menu *$/s, 1],
+const examResult = /Press F8.*Finish as a lab.*Menu *$/s;
+const openRepair: readonly Step[] = [
+  ...finishExam,
+  ['y', examResult, 0],
+  ['\r', /✓ 2\..*:~\$ *\n.*Skip.*Menu *$/s, 0],
+  ['\x0cssh cka6423\r', /cka6423:~\$ *\n/, 0],
 ];
+const solveRepair: readonly Step[] = [
+  [`${setStrategy}\r`, /Enter +Result.*Menu *$/s, 0],
+  ['\r', /Solved.*Tab Select *\n.*\+22.*F6 Home.*Menu *$/s, 1],
+];
+const firstExam = { columns: 100, setup: takeExam, args: ['open'] };
 const homeScreen: readonly Step[] = [['', /Skills.*Menu/s, 1]];
 
 export const pictures: readonly Picture[] = [
@@ -163,22 +171,8 @@ export const pictures: readonly Picture[] = [
     args: ['drill', 'sprint', '--seed', '1'],
     steps: [...startSprint, ...sprintSteps],
   },
-  {
-    name: 'exam.svg',
-    columns: 100,
-    rows: 24,
-    setup: takeExam,
-    args: ['open'],
-    steps: [...finishExam, ['y', examResult, 1]],
-  },
-  {
-    name: 'repair.svg',
-    columns: 100,
-    rows: 20,
-    setup: takeExam,
-    args: ['open'],
-    steps: [...finishExam, ['y', examResult, 0], ...repairSteps],
-  },
-  { name: 'repaired.svg', columns: 100, rows: 26, setup: repairExam, steps: homeScreen },
+  { name: 'exam.svg', ...firstExam, rows: 24, steps: [...finishExam, ['y', examResult, 1]] },
+  { name: 'hint.svg', ...firstExam, rows: 30, steps: [...openRepair, [keys.f3, ruleHint, 1]] },
+  { name: 'repair.svg', ...firstExam, rows: 24, steps: [...openRepair, [keys.f3, ruleHint, 0], ...solveRepair] },
   { name: 'retest.svg', columns: 100, rows: 26, setup: repairExam, daysLater: 3, steps: homeScreen },
 ];
