@@ -295,15 +295,26 @@ it('keeps a hint until its item passes, and the solution after that', async () =
   expect(panel()).toBe('Solution');
 });
 
+const long = { ...itemized, task: itemized.task.replace('\n', `${' It has many details.'.repeat(70)}\n`) };
+
 it('scrolls a long task to a new tick', async () => {
-  const { run, marks } = await openLab({
-    ...itemized,
-    task: itemized.task.replace('\n', `${' It has many details.'.repeat(70)}\n`),
-  });
+  const { run, marks } = await openLab(long);
   expect(marks()).toBe('·');
 
   await run(answer);
   expect(marks()).toBe('✓· ');
+});
+
+it('keeps the item of a hint in view when a tick arrives late', async () => {
+  const { run, type, frame, marks, panel, jobs } = await openLab(long);
+  jobs.isHeld = true;
+  await run(`${create('small')}; ${answer}`);
+  await type(keys.f3);
+  jobs.isHeld = false;
+  await waitUntil(() => /LAB.*━╸/.test(frame()));
+  await waitForStableFrame();
+
+  expect([panel(), marks()]).toEqual(['Hint', '·']);
 });
 
 it('drops the ticks if the jobs fail, and still checks on request', async () => {

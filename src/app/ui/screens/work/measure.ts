@@ -185,12 +185,14 @@ export function measureWork(
   const rows = panel === chosen ? divided : stackRows({ ...demand, panel: undefined });
   const contentRows = panel === 'menu' && !hasBoxes ? (demand.panel?.all ?? 0) : rows.panel;
   const stackedHeight = (rows.task && rows.task + 1) + (panel ? contentRows + panelRows : 0);
+  const task = scrollTask(text, rows.task, panes, failing);
   return {
     hasBoxes,
     textWidth,
     panel,
     parts,
-    task: revealItem(scrollTask(text, rows.task, panes, failing), text, panes),
+    // A tick can arrive after the help has opened, and must not displace the item that the help is about.
+    task: failing ? task : revealItem(task, text, panes),
     content: scrollPanel(panel, panes, parts, textWidth, contentRows),
     lowerHeight: body - (hasBoxes ? rows.task + boxInset.rows + 1 : stackedHeight),
   };
