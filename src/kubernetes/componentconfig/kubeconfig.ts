@@ -10,8 +10,9 @@ export const noConfiguration = 'no configuration has been provided, try setting 
 export const resolvePath = (path: string, configPath: string): string =>
   path.startsWith('/') ? path : `${configPath.replace(/[^/]*$/, '')}${path.replace(/^\.\//, '')}`;
 
-const findEntry = (list: Json[] = [], name: string | undefined, field: string): Json =>
-  list.find((entry) => entry.name === name)?.[field];
+/** As in Go, a name that is left out is the empty string. */
+const findEntry = (list: Json[] = [], name: string, field: string): Json =>
+  list.find((entry) => (entry.name ?? '') === name)?.[field];
 
 const invalidConfiguration = (problems: readonly string[]): Error =>
   new ConfigFileError(`invalid configuration: ${aggregateText(problems)}`);
@@ -33,11 +34,14 @@ export function loadKubeconfig(path: string, read: FileReader): void {
       `context was not found for specified context: ${current}`,
       'cluster has no server defined',
     ]);
-  const cluster = findEntry(config.clusters, context?.cluster, 'cluster') ?? {};
-  const user = findEntry(config.users, context?.user, 'user') ?? {};
+
+  const clusterName: string = context?.cluster ?? '';
+  const userName: string = context?.user ?? '';
+  const cluster = findEntry(config.clusters, clusterName, 'cluster') ?? {};
+  const user = findEntry(config.users, userName, 'user') ?? {};
   if (Object.keys(cluster).length === 0) throw invalidConfiguration([noConfiguration]);
 
-  const problems = cluster.server ? [] : [`no server found for cluster ${JSON.stringify(context.cluster)}`];
+  const problems = cluster.server ? [] : [`no server found for cluster ${JSON.stringify(clusterName)}`];
   const readPem = (entry: Json, field: string, label: string, owner: string): string | undefined => {
     if (entry[`${field}-data`]) return Buffer.from(entry[`${field}-data`], 'base64').toString();
     if (!entry[field]) return undefined;
@@ -46,12 +50,12 @@ export function loadKubeconfig(path: string, read: FileReader): void {
     if (pem === undefined) problems.push(`unable to read ${label} ${file} for ${owner} due to ${notFoundText(file)}`);
     return pem ?? '';
   };
-  const authority = readPem(cluster, 'certificate-authority', 'certificate-authority', context.cluster);
-  const certificate = readPem(user, 'client-certificate', 'client-cert', context.user);
-  const key = certificate === undefined ? undefined : readPem(user, 'client-key', 'client-key', context.user);
+  const authority = readPem(cluster, 'certificate-authority', 'certificate-authority', clusterName);
+  const certificate = readPem(user, 'client-certificate', 'client-cert', userName);
+  const key = certificate === undefined ? undefined : readPem(user, 'client-key', 'client-key', userName);
   if (certificate !== undefined && key === undefined)
     problems.push(
-      `client-key-data or client-key must be specified for ${context.user} to use the clientCert authentication method`,
+      `client-key-data or client-key must be specified for ${userName} to use the clientCert authentication method`,
     );
   if (problems.length > 0) throw invalidConfiguration(problems);
 
