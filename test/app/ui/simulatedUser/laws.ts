@@ -14,8 +14,11 @@ const laws = {
 
 const isLab = ({ kind, label }: SeenScreen): boolean => kind === 'task' && label === 'LAB';
 
-const nameOrigin = ({ kind, label }: SeenScreen): string | undefined =>
-  kind === 'section' ? label : kind === 'home' || kind === 'report' ? kind : undefined;
+function nameOrigin({ kind, label, text }: SeenScreen): string | undefined {
+  // The skills, which each have a row of five stars, are a part of Home.
+  if (kind === 'section') return /[★☆]{5}/.test(text) ? 'home' : label;
+  return kind === 'home' || kind === 'report' ? kind : undefined;
+}
 
 export class Laws {
   readonly violations: string[] = [];
