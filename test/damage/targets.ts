@@ -234,7 +234,7 @@ const addOns: Target[] = [
     flannel('net-conf.json'),
     'app=flannel',
     { ...json, rejects: ['empty', 'truncated'] },
-    /Failed to create SubnetManager|Error registering network/,
+    /Failed to create SubnetManager|Error fetching backend|Error registering network/,
   ),
   {
     ...addOn('kube-flannel', flannel('cni-conf.json'), 'app=flannel', json, /cni config load failed/),
