@@ -1,6 +1,6 @@
 // The environment of every test, and of every program that it starts. It is the same on every computer.
 import { once } from 'node:events';
-import { mkdirSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { delimiter, dirname, join } from 'node:path';
@@ -22,10 +22,12 @@ export const isInherited = (name: string): boolean => inherited.some((pattern) =
 /** Call before the workers start, because Node.js reads the locale only once. */
 export function replaceEnvironment(home: string): void {
   for (const name of Object.keys(process.env)) if (!isInherited(name)) delete process.env[name];
+  // npm adds nonexistent directories to the PATH, which kubectl would warn about.
+  const directories = (process.env.PATH ?? '').split(delimiter).filter((directory) => existsSync(directory));
   Object.assign(process.env, {
     HOME: home,
     // The `node` of a version manager is often a script that needs the real home.
-    PATH: `${dirname(process.execPath)}${delimiter}${process.env.PATH}`,
+    PATH: [dirname(process.execPath), ...directories].join(delimiter),
     TZ: 'UTC',
     LANG: process.platform === 'darwin' ? 'en_US.UTF-8' : 'C.UTF-8',
     TERM: 'xterm-256color',
