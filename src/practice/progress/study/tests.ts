@@ -48,6 +48,14 @@ export function findUnseenIncident(model: StudyModel, { seed, ...options }: Inci
 const listTopics = ({ topic, skills = [] }: TaskOutline, { isPlacement }: TestSearch): readonly string[] =>
   isPlacement && topic ? [topic, ...skills] : skills;
 
+/** The open test wins any search that it matches, or the list would also have its twin with other names. */
+function findOpenTest(model: StudyModel, { seed, isPlacement }: TestSearch): TaskOutline | undefined {
+  if (seed !== undefined || isPlacement) return undefined;
+
+  const { opened } = model.progress;
+  return opened?.mode === 'test' && !opened.finalCheck ? model.findOutline(opened.lab) : undefined;
+}
+
 /** Tasks at exam level. An incident with one fault is at that level, and tests only a troubleshooting skill. */
 function* listCandidates(model: StudyModel, search: TestSearch): Generator<TaskOutline> {
   const { skill, family, seed, accepts, syllabus } = search;
@@ -61,12 +69,10 @@ function* listCandidates(model: StudyModel, search: TestSearch): Generator<TaskO
 
   // The seeds follow the week, so that today's list stays the same and a shape returns with other names.
   const first = seed ?? fnv32(`test/${Math.floor(model.today / 7)}`) % 1_000_000;
-  // A test that is open from an earlier week comes first, or the list would also have its twin with other names.
-  const { lab: open = '', mode, finalCheck } = model.progress.opened ?? {};
-  const isEligible = parseIncidentId(open)
+  const open = findOpenTest(model, search)?.id ?? '';
+  const resumesOpen = parseIncidentId(open)
     ? hasIncidents
     : families.some(({ id }) => id === parseGeneratedId(open)?.family);
-  const resumesOpen = seed === undefined && mode === 'test' && !finalCheck && isEligible;
   for (let i = 0; i < searchLength.test; i++) {
     const next = (first + i) % (maxIncidentSeed + 1);
     const ids = [
@@ -112,7 +118,10 @@ export function findTest(model: StudyModel, search: TestSearch): TaskOutline | u
   const { skill, syllabus, isPlacement } = search;
   const { core } = generatedTasksOf(model.sources);
   const prefersCore = !isPlacement && (skill === undefined || core?.hasSkill(skill));
+  const open = findOpenTest(model, search);
   for (const task of syllabus ? listTaughtCandidates(model, search, syllabus) : listCandidates(model, search)) {
+    if (task.id === open?.id) return task;
+
     const main = isPlacement ? listTopics(task, search)[0] : (task.topic ?? task.skills?.[0]);
     const position = Number(skill !== undefined && main !== skill);
     // An incident can be repaired without the skill.
@@ -200,7 +209,9 @@ export function findTestInDomain(
     : shuffleSkills(model, search.seed),
 ): TaskOutline | undefined {
   const accepts = (task: TaskOutline): boolean => task.domain === domain && (search.accepts?.(task) ?? true);
-  const own = skills.filter((skill) => skill.domain === domain);
+  const openSkills = findOpenTest(model, search)?.skills ?? [];
+  const isOpen = ({ id }: SkillStanding): number => Number(openSkills.includes(id));
+  const own = skills.filter((skill) => skill.domain === domain).sort((a, b) => isOpen(b) - isOpen(a));
   return findTestAmong(model, own, { ...search, accepts })?.task;
 }
 
