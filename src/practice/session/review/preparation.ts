@@ -17,12 +17,12 @@ export class AttemptPreparation {
 
   /**
    * Returns the walkthrough, and then one grade for each change of the cluster. No job is returned twice, because what
-   * is missing is computed when the user asks for it.
+   * is missing is computed when the user asks for it. This continues after a solve, because a tick can precede the last grade.
    */
   takeJob(): ReviewJob | undefined {
     const { store } = this;
     const { opened } = store.readProgress();
-    if (opened?.attempt === undefined || opened.solvedAt !== undefined || !store.attempts) return undefined;
+    if (opened?.attempt === undefined || !store.attempts) return undefined;
 
     const { attempt } = opened;
     if (attempt !== this.attempt) {

@@ -129,6 +129,13 @@ function prepareAttempt(fixture: AttemptFixture): string[] {
   return runJobs(fixture, { nextJob: () => preparation.takeJob(), accept: (...args) => preparation.accept(...args) });
 }
 
+it('prepares the remaining grades after the lab is solved', async () => {
+  const fixture = await attempt(create, answer);
+  expect(fixture.session.check().passed).toBe(true);
+
+  expect(prepareAttempt(fixture)).toEqual(['walkthrough', 'nextUngraded', 'nextUngraded']);
+});
+
 it('prepares the solution once and a grade after each change, so that a result has nothing left to grade', async () => {
   const fixture = await attempt('kubectl get pods');
   const { session } = fixture;
