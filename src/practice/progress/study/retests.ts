@@ -7,6 +7,7 @@ import type { StudyModel } from './model.ts';
 import type { OpenLoss } from './openLosses.ts';
 import { buildTask, generatedTasksOf, type TaskOutline } from './sources.ts';
 import { goalOfShape, hasSubject } from './subjects.ts';
+import { findOpenTest } from './tests.ts';
 
 /** A search tries at most `seeds`, and `afterMatch` once one has matched. It compares the first `built` matches in full. */
 const searchLength = { seeds: 8000, afterMatch: 200, built: 4 };
@@ -118,9 +119,7 @@ function findIncidentRetest(model: StudyModel, loss: OpenLoss, fault: string): T
 /** A written lab is its own retest. So is a drawn task for which the search finds no other. */
 export function findRetest(model: StudyModel, loss: OpenLoss): TaskOutline | undefined {
   const { id, lab } = loss.result;
-  const { opened } = model.progress;
-  const open = opened?.mode === 'test' && !opened.finalCheck ? model.findOutline(opened.lab) : undefined;
-  // The list would otherwise have a twin of the test that is in progress.
+  const open = findOpenTest(model);
   if (open && hasSubject(open, loss.subject)) return open;
 
   if (loss.fault !== undefined) return findIncidentRetest(model, loss, loss.fault) ?? model.findSameTask(id, lab);

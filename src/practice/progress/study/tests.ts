@@ -48,8 +48,8 @@ export function findUnseenIncident(model: StudyModel, { seed, ...options }: Inci
 const listTopics = ({ topic, skills = [] }: TaskOutline, { isPlacement }: TestSearch): readonly string[] =>
   isPlacement && topic ? [topic, ...skills] : skills;
 
-/** The open test wins any search that it matches, or the list would also have its twin with other names. */
-function findOpenTest(model: StudyModel, { seed, isPlacement }: TestSearch): TaskOutline | undefined {
+/** The test that is in progress. Searches prefer it, so that Today does not also list a similar task with other names. */
+export function findOpenTest(model: StudyModel, { seed, isPlacement }: TestSearch = {}): TaskOutline | undefined {
   if (seed !== undefined || isPlacement) return undefined;
 
   const { opened } = model.progress;
