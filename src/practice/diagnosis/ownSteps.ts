@@ -1,4 +1,4 @@
-// Tells the steps of an attempt from those that it has inherited. A review lists and numbers only its own.
+// Numbers the steps of an attempt as its review does. Steps that a retry inherits from an earlier attempt have no number.
 import type { DiagnosedSlip, Work, WorkStep } from './types.ts';
 
 export const listOwnSteps = ({ steps }: Work): WorkStep[] => steps.filter(({ isInherited }) => !isInherited);

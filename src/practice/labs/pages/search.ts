@@ -235,7 +235,7 @@ export function searchPages(pages: readonly DocsPage[], query: string): FoundPag
     });
 }
 
-/** The best match, if no other page has every term as it does, or if only its title and keywords have them. */
+/** Returns the best match if it is the only result, the only page with every term, or the only one whose title or keywords match. */
 export function pickUnambiguousPage([first, ...others]: readonly FoundPage[]): FoundPage | undefined {
   const rival = others.find(({ isPartial }) => first?.isPartial || !isPartial);
   return !rival || (first?.line === undefined && rival.line !== undefined) ? first : undefined;
