@@ -65,7 +65,7 @@ export const loadPages = (root: string = labsDirectory()): readonly DocsPage[] =
 
 /** Loads every lab from its directory, ordered by domain and then by directory name. */
 export const loadLabs = (root: string = labsDirectory()): readonly Lab[] => {
-  const pages = loadPages(root).map(({ id }) => id);
+  const pages = loadPages(root);
   return listSubdirectories(root)
     .filter(
       (directory) => ![pagesDirectory(root), incidentsDirectory(root), tutorialsDirectory(root)].includes(directory),

@@ -61,6 +61,8 @@ export interface AppScreen {
   readonly isOfLab?: boolean;
   /** Returns the documentation pages for the screen's task. */
   listPages?(): readonly DocsPage[];
+  /** Returns the passage for the first open item of the screen's task. */
+  findPassage?(): DocsPassage | undefined;
   /** The task whose objects Live shows. */
   readonly liveTask?: Pick<Lab, 'task' | 'namespace'>;
   /** Live opens at the connection after a request. */

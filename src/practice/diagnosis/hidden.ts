@@ -15,7 +15,7 @@ export function hidesFault(lab: Lab): boolean {
 }
 
 /** Whether a check belongs only to items that say what to do. */
-export const isStated = ({ statedItems = [] }: Lab, { items = [] }: CheckResult): boolean =>
+export const isStated = ({ statedItems = [] }: Lab, { items = [] }: Pick<CheckResult, 'items'>): boolean =>
   items.length > 0 && items.every((item) => statedItems.includes(item));
 
 /** Whether the fault is still among the causes of these failures. */

@@ -1,11 +1,9 @@
 // Builds and translates the phrases of a diagnosis.
 
 import { revealInvisible } from '#lib/formats/printable.ts';
-import { deepEqual, mapValues } from '#lib/json.ts';
+import { mapValues } from '#lib/json.ts';
 import type { Translations } from '../i18n/index.ts';
 import { shortenText } from '../labs/checks/differences.ts';
-import type { DocsPassage } from '../labs/pages/passages.ts';
-import { type CheckResult, isCrossed } from '../labs/score.ts';
 import type { SlipSentence } from '../labs/slips.ts';
 import { formatCause } from '../why/format.ts';
 import type { Diagnosis, Phrase, RepairStep } from './types.ts';
@@ -53,15 +51,6 @@ export const formatDiagnosis = ({ what, concept = '' }: Diagnosis, words: Transl
 /** What may be shown while the user still works on the task: nothing of a hidden fault, and no repair. */
 export const withoutAnswer = (diagnosis: Diagnosis | undefined): Diagnosis | undefined =>
   diagnosis && !diagnosis.isHidden ? { ...diagnosis, repair: [] } : undefined;
-
-/** Returns the passage for the checks of a lost item. That of the hints comes first. */
-export function findItemPassage(
-  diagnosis: Diagnosis | undefined,
-  results: readonly CheckResult[],
-): DocsPassage | undefined {
-  const passages = results.filter(isCrossed).flatMap(({ id }) => diagnosis?.passages?.[id] ?? []);
-  return passages.find((passage) => deepEqual(passage, diagnosis?.gap?.passage)) ?? passages[0];
-}
 
 /** The commands that go back act on the latest attempt. A report is about any attempt, so it names that, or its task. */
 export function addressRetry(diagnosis: Diagnosis | undefined, attempt: number, lab: string): Diagnosis | undefined {

@@ -89,6 +89,8 @@ export interface KnowledgeGap {
   /** May have the answer. */
   details: readonly string[];
   passage: DocsPassage | undefined;
+  /** The ID of the check that needs the answer. Earlier releases did not save it. */
+  check?: string;
 }
 
 export interface Diagnosis {
@@ -120,8 +122,6 @@ export interface Diagnosis {
   slip?: DiagnosedSlip | undefined;
   /** Set if the task does not state the answer. The loss is then no slip. */
   gap?: KnowledgeGap | undefined;
-  /** Where Docs explains what each failed check needs, by its ID. */
-  passages?: Readonly<Record<string, DocsPassage>>;
   /** The points that the repair of this mistake alone gains, if they have been measured. */
   gain?: number | undefined;
 }

@@ -1,10 +1,11 @@
 // The types of a task family. Each of its goals draws a specification, and derives the whole task from that one value.
 import type { DocsLink, ExamDomain, Lab } from '../labs/lab.ts';
+import type { SymptomHelp } from '../labs/pages/references.ts';
 import type { TaskCheck } from './checks.ts';
 import type { TaskDraw } from './draw.ts';
 import type { Manifest } from './manifests.ts';
 import type { SkillId } from './skills.ts';
-import type { OptionalItems, TaskStep, TaskText } from './text.ts';
+import type { GradedStep, OptionalItems, TaskText } from './text.ts';
 
 /** 1 is a warm-up, 2 is exam level, and 3 is a challenge. */
 export type TaskLevel = Lab['difficulty'];
@@ -49,6 +50,11 @@ export interface MinimumPoints {
   points: number;
 }
 
+interface TaskSymptom extends SymptomHelp {
+  /** The IDs of the checks of its items. A final `*` matches any ending. */
+  checks?: readonly string[];
+}
+
 type OptionalLabFields = 'profile' | 'namespace' | 'host' | 'hosts' | 'login' | 'hostFiles' | 'pages' | 'exemptions';
 
 /** The fields mean the same as in lab.yaml. Any text can use the placeholders for versions, such as `__K8S_MINOR__`. */
@@ -56,7 +62,9 @@ export interface TaskContent extends Partial<Pick<Lab, OptionalLabFields | 'hide
   task: TaskText;
   docs: OptionalItems<DocsLink>;
   /** A hint that names checks with `gradedBy` is skipped once their items pass. */
-  hints: OptionalItems<TaskStep>;
+  hints: OptionalItems<string | GradedStep>;
+  /** If the task hides a fault. A symptom without `checks` belongs to the items that no other one names. */
+  symptoms?: OptionalItems<TaskSymptom>;
   /** Objects that are applied before `prepare` runs. */
   setup?: OptionalItems<Manifest>;
   prepare?: OptionalItems<string>;

@@ -7,7 +7,7 @@ import { listTaskFamilies } from './families.ts';
 import { type TaskContent, type TaskLevel, taskLevels } from './family.ts';
 import { findGoal } from './goalSeeds.ts';
 import { formatGeneratedId, type GeneratedOptions } from './id.ts';
-import { linkMistakes, linkTaskHints, withItems, withSkills } from './items.ts';
+import { linkMistakes, linkTaskHints, linkTaskPassages, withItems, withSkills } from './items.ts';
 import { toYaml } from './manifests.ts';
 import { assignPoints } from './points.ts';
 import { script } from './scripts.ts';
@@ -58,7 +58,7 @@ export function generateTask(options: GeneratedOptions): Lab {
   const { outline, build } = drawTask(options);
   const { goal: _goal, shape: _shape, topic: _topic, ...labOutline } = outline;
   const built = build();
-  const { setup, namespace, breaks: _breaks, minPoints, ...content } = built;
+  const { setup, namespace, breaks: _breaks, symptoms: _symptoms, minPoints, ...content } = built;
   const task = formatTaskText(content.task);
   const manifests = presentItems(setup);
   const { checksOfSkills } = listTaskFamilies().find(({ id }) => id === options.family) ?? {};
@@ -79,6 +79,7 @@ export function generateTask(options: GeneratedOptions): Lab {
     ...(namespace !== undefined && task.includes(namespace) && { namespace }),
     docs: [...new Map(presentItems(content.docs).map((link) => [`${link.url}#${link.section}`, link])).values()],
     ...linkTaskHints(content.hints, checks),
+    ...linkTaskPassages(built, checks),
     files: { ...content.files, ...(manifests.length > 0 && { [setupFile]: toYaml(...manifests) }) },
     prepare: presentItems([manifests.length > 0 && `kubectl apply -f ${setupFile}`, ...(content.prepare ?? [])]),
     checks,

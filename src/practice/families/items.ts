@@ -3,6 +3,7 @@
 import { protects } from '../labs/grade.ts';
 import { listItemsOfCheck, sortBrokenItems } from '../labs/items/labels.ts';
 import { linkHints } from '../labs/items/links.ts';
+import { linkSymptoms } from '../labs/items/passages.ts';
 import type { BrokenItem, Lab } from '../labs/lab.ts';
 import type { TaskCheck } from './checks.ts';
 import type { ScriptLabels, TaskContent, TaskScript } from './family.ts';
@@ -13,12 +14,13 @@ export const isNamed = ({ id }: TaskCheck, names: readonly string[]): boolean =>
 
 /** A step that names no checks gets all that no other step names, except the protective ones. */
 export function linkSteps(steps: OptionalItems<TaskStep>, checks: OptionalItems<TaskCheck>): GradedStep[] {
-  const named = presentItems(steps).flatMap((step) => (typeof step === 'string' ? [] : step.checks));
+  const named = presentItems(steps).flatMap((step) => (typeof step === 'string' ? [] : (step.checks ?? [])));
   const others = presentItems(checks).filter((check) => !isNamed(check, named));
   // A step that only asks to keep something has no other checks.
   const own = others.every(protects) ? others : others.filter((check) => !protects(check));
-  return presentItems(steps).map((text) =>
-    typeof text === 'string' ? { text, checks: own.map(({ id }) => id) } : text,
+  const ids = own.map(({ id }) => id);
+  return presentItems(steps).map((step) =>
+    typeof step === 'string' ? { text: step, checks: ids } : { ...step, checks: step.checks ?? ids },
   );
 }
 
@@ -36,17 +38,33 @@ export function withItems(checks: readonly TaskCheck[], steps: OptionalItems<Tas
   });
 }
 
+const listItemsOf = (names: readonly string[], checks: readonly TaskCheck[]): number[] =>
+  checks.filter((check) => isNamed(check, names)).flatMap(({ items = [] }) => items);
+
+/** `checks` must have their items. */
+export function linkTaskPassages(
+  { task, symptoms }: Pick<TaskContent, 'task' | 'symptoms'>,
+  checks: readonly TaskCheck[],
+): Pick<Lab, 'passages' | 'symptoms'> {
+  const passages = presentItems(task.steps).flatMap((step, i) =>
+    typeof step !== 'string' && step.passage ? [[i + 1, step.passage] as const] : [],
+  );
+  const written = presentItems(symptoms).map(({ checks: names, ...help }) => ({
+    ...help,
+    ...(names && { items: listItemsOf(names, checks) }),
+  }));
+
+  return { passages: Object.fromEntries(passages), ...linkSymptoms(written, checks) };
+}
+
 /** A hint that names checks is about their whole items. `checks` must have their items. */
 export function linkTaskHints(
-  hints: OptionalItems<TaskStep>,
+  hints: TaskContent['hints'],
   checks: readonly TaskCheck[],
 ): Pick<Lab, 'hints' | 'hintChecks'> {
-  const listItems = (names: readonly string[]): number[] =>
-    checks.filter((check) => isNamed(check, names)).flatMap(({ items = [] }) => items);
-
   return linkHints(
     presentItems(hints).map((hint) =>
-      typeof hint === 'string' ? hint : { text: hint.text, items: listItems(hint.checks) },
+      typeof hint === 'string' ? hint : { text: hint.text, items: listItemsOf(hint.checks, checks) },
     ),
     checks,
   );

@@ -1,6 +1,7 @@
 // Composes a task from subtasks, each of which has its own steps, checks, commands and typical mistakes.
 
 import { groupBy } from '#lib/groupBy.ts';
+import type { PassageId } from '../labs/pages/references.ts';
 import type { TaskCheck } from './checks.ts';
 import type { ScriptLabels, TaskContent, TaskScript } from './family.ts';
 import { linkSteps, withLabels } from './items.ts';
@@ -12,6 +13,8 @@ export interface Subtask {
   /** Prefixes the names of its scripts. */
   id?: string;
   steps: TaskText['steps'];
+  /** The passage that teaches its steps, or the cause of their hidden fault. `taughtIn` gives a step another one. */
+  passage?: PassageId;
   checks: OptionalItems<TaskCheck>;
   /** Titled steps that only investigate. The other scripts leave them out. */
   inspect?: string;
@@ -64,6 +67,9 @@ function listMistakes({ steps, checks, wrong, breaks }: Subtask): TaskScript[] {
   );
 }
 
+const listSteps = ({ steps, checks, passage }: Subtask): GradedStep[] =>
+  linkSteps(steps, checks).map((step) => ({ passage, ...step }));
+
 export const linkToChecks = (text: string, checks: OptionalItems<TaskCheck>): GradedStep => ({
   text,
   checks: presentItems(checks).map(({ id }) => id),
@@ -99,7 +105,7 @@ export function composeTask(items: OptionalItems<Subtask>, shared: SharedContent
     task: {
       context,
       ...(lead && { lead }),
-      steps: subtasks.flatMap((subtask) => linkSteps(subtask.steps, subtask.checks)),
+      steps: subtasks.flatMap(listSteps),
       note,
       constraints,
     },

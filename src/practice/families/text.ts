@@ -1,5 +1,6 @@
 // Helpers for the English of a task: the exam's layout, code spans and lists.
 import { joinWithAnd } from '#lib/formats/stringFormat.ts';
+import type { PassageId } from '../labs/pages/references.ts';
 
 /** A list in which `condition && item` leaves the item out. */
 export type OptionalItems<Item> = readonly (Item | false | undefined)[];
@@ -28,13 +29,21 @@ export interface GradedStep {
   text: string;
   /** The IDs of its checks. A final `*` matches any ending. */
   checks: readonly string[];
+  /** The passage that teaches it, or the cause of its hidden fault. */
+  passage?: PassageId | undefined;
 }
 
-/** A string is graded by the checks of its subtask that no other step names. */
-export type TaskStep = string | GradedStep;
+/** A step that names no checks is graded by those of its subtask that no other step names. */
+export type TaskStep = string | GradedStep | (Omit<GradedStep, 'checks'> & { checks?: never });
 
 export const gradedBy = (text: string | false | undefined, ...checks: string[]): GradedStep | undefined =>
   text ? { text, checks } : undefined;
+
+/** Gives a step another passage than that of its subtask. */
+export function taughtIn(passage: PassageId, step: TaskStep | false | undefined): TaskStep | undefined {
+  if (!step) return undefined;
+  return typeof step === 'string' ? { text: step, passage } : { ...step, passage };
+}
 
 export interface TaskText {
   /** Sentences that state facts. */

@@ -4,6 +4,7 @@ import type { LegacyBehavior } from '#linux/host/index.ts';
 import type { CheckSpec } from './checks/kind.ts';
 import type { ProofExemption } from './exemptions.ts';
 import type { IncidentPlan } from './incidents/types.ts';
+import type { LabSymptom, PassageId } from './pages/references.ts';
 import type { LabHostFile, LabPage, LabSource, LabStep } from './steps/types.ts';
 import type { VersionedContent } from './versionedContent.ts';
 
@@ -92,6 +93,10 @@ export interface Lab extends VersionedContent {
   hidesFault?: boolean;
   /** The numbers of the items that say what to do, and so have no fault to hide. */
   statedItems?: readonly number[];
+  /** By item number: the passage that teaches the item, or the cause of its hidden fault. Read it with `selectPassages`. */
+  passages?: Readonly<Record<number, PassageId>>;
+  /** Set if the task hides a fault. The main symptom is first. */
+  symptoms?: readonly LabSymptom[];
   /** Set only on a saved lab, by a migration. Its clusters keep these behaviors. */
   legacyBehaviors?: readonly LegacyBehavior[];
   /** Ordered from a nudge to nearly the answer. */

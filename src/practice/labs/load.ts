@@ -11,6 +11,7 @@ import { expandDifference } from './difference.ts';
 import { resolveHomePaths } from './homePaths.ts';
 import { extractLabels } from './items/labels.ts';
 import { findUnlinkedItems, linkHints, validateItems } from './items/links.ts';
+import { linkSymptoms, validatePassages } from './items/passages.ts';
 import type { Lab, PlaceholderValues } from './lab.ts';
 import {
   isSingleFileLab,
@@ -21,6 +22,7 @@ import {
   withEmbeddedFiles,
 } from './labFiles.ts';
 import { defaultsForLab, findMissingKeys, validateNames } from './ownLab.ts';
+import type { DocsPage } from './pages/page.ts';
 import { LabError, type PositionedYaml } from './positionedYaml.ts';
 import { findSetupStepError, type PreparationError } from './prepare.ts';
 import { canGradeOnRealCluster, getSubstituteCheck } from './realClusterChecks.ts';
@@ -39,10 +41,15 @@ import { definedPlaceholders, validateValues } from './valueLists.ts';
 import { drawValues, fillPlaceholders, findPlaceholders, placeholderNamesIn } from './values.ts';
 
 /**
- * Loads a built-in lab. `directory` is the lab's directory as shown in errors: `labs/<domain>/<lab>`. `pages` lists the IDs
- * of the documentation pages, and `skills` the skills, if available.
+ * Loads a built-in lab. `directory` is the lab's directory as shown in errors: `labs/<domain>/<lab>`. `pages` lists the
+ * documentation pages, and `skills` the skills, if available.
  */
-export function loadLab(directory: string, texts: LabFiles, pages?: readonly string[], skills?: readonly Skill[]): Lab {
+export function loadLab(
+  directory: string,
+  texts: LabFiles,
+  pages?: readonly DocsPage[],
+  skills?: readonly Skill[],
+): Lab {
   return parseLab(directory, texts, { pages, skills, isBuiltIn: true }).lab;
 }
 
@@ -53,7 +60,7 @@ export function loadLab(directory: string, texts: LabFiles, pages?: readonly str
 export const loadOwnLab = (
   directory: string,
   texts: LabFiles,
-  pages?: readonly string[],
+  pages?: readonly DocsPage[],
   skills?: readonly Skill[],
 ): LoadedLab => parseLab(directory, texts, { pages, skills, isBuiltIn: false });
 
@@ -63,7 +70,7 @@ interface LoadedLab {
 }
 
 interface LabSurroundings {
-  pages: readonly string[] | undefined;
+  pages: readonly DocsPage[] | undefined;
   skills: readonly Skill[] | undefined;
   isBuiltIn: boolean;
 }
@@ -83,7 +90,7 @@ function parseLab(directory: string, sources: LabFiles, { pages, skills, isBuilt
       ...(isSingleTask ? findMissingKeys(value, isBuiltIn) : []),
       // A browser or a mail program can rename a single file.
       ...(own.length === 0 && !isSingleFileLab(texts) ? validateNames(value, directory, isBuiltIn) : []),
-      ...(own.length === 0 && !hasSteps(value) ? findUnlinkedItems(value) : []),
+      ...(own.length === 0 && !hasSteps(value) ? [...findUnlinkedItems(value), ...validatePassages(value, pages)] : []),
       ...validatePageIds(value, pages),
       ...validateSkillIds(value, skills),
     ]),
@@ -128,6 +135,7 @@ function buildLab(value: Json, directory: string, texts: LabFiles): Lab {
   return {
     ...common,
     ...linkHints(common.hints, checks),
+    ...linkSymptoms(common.symptoms, checks),
     checks,
     solution: texts['solution.sh'] ?? '',
     wrong: loadScripts(directory, texts, 'wrong/'),
@@ -161,10 +169,12 @@ const filesUnder = (texts: LabFiles, prefix: string): Record<string, string> =>
     ),
   );
 
-const validatePageIds = (value: Json, known: readonly string[] | undefined): SchemaViolation[] =>
+const validatePageIds = (value: Json, known: readonly DocsPage[] | undefined): SchemaViolation[] =>
   known && Array.isArray(value?.pages)
     ? value.pages.flatMap((id: Json, i: number): SchemaViolation[] =>
-        known.includes(id) ? [] : [{ path: ['pages', i], message: `there is no documentation page "${id}"` }],
+        known.some((page) => page.id === id)
+          ? []
+          : [{ path: ['pages', i], message: `there is no documentation page "${id}"` }],
       )
     : [];
 

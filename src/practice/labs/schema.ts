@@ -8,6 +8,7 @@ import { checkKinds } from './checks/index.ts';
 import type { JsonSchema } from './checks/kind.ts';
 import { targetFields, withField } from './checks/target.ts';
 import { exemptionsField } from './exemptions.ts';
+import { passageFields } from './items/passages.ts';
 import { domains } from './lab.ts';
 import { embeddedFileFields } from './labFiles.ts';
 import { kubernetesField } from './release.ts';
@@ -186,6 +187,7 @@ const labFields: Readonly<Record<string, JsonSchema>> = {
   task: stringField('The task, in Markdown'),
   statedItems: itemNumbersField('In a lab that hides its fault, the numbers of the items that say what to do'),
   ungradedItems: itemNumbersField('The numbers of the items that leave nothing to grade, such as finding a cause'),
+  ...passageFields,
   hints: { type: 'array', items: hintField, description: 'Hints, from a nudge to nearly the answer' },
   prepare: stringListField(
     'Setup steps for a new cluster: kubectl commands, `ssh HOST COMMAND` (runs as root), `sleep SECONDS`, `settle`',
@@ -219,6 +221,8 @@ const fieldsOfSingleTask = [
   'task',
   'statedItems',
   'ungradedItems',
+  'passages',
+  'symptoms',
   'hints',
   'checks',
   'anywhere',

@@ -1,8 +1,18 @@
 // Lists and searches the documentation pages, and finds the pages related to a lab.
 
+import { hasOneCause, listOpenChecks, selectPassages } from '../diagnosis/passages.ts';
 import type { TaskDocs } from '../diagnosis/text/teaching.ts';
 import { parseGeneratedId } from '../families/id.ts';
-import { type DocsLink, type DocsPage, type FoundPage, type Lab, relatedPagesFor, searchPages } from '../labs/index.ts';
+import {
+  type CheckResult,
+  type DocsLink,
+  type DocsPage,
+  type FoundPage,
+  type Lab,
+  relatedPagesFor,
+  searchPages,
+} from '../labs/index.ts';
+import { type DocsPassage, findPassage } from '../labs/pages/passages.ts';
 import type { SessionStore } from './sessionStore.ts';
 
 type LabTopics = Pick<Lab, 'pages' | 'competency' | 'skills'>;
@@ -30,7 +40,18 @@ export class DocsCatalog {
     return this.withSeeAlso(pages.length > 0 ? pages : relatedPagesFor(lab, this.all()));
   }
 
-  /** The pages in which a diagnosis looks for a passage. Those of an incident's skills would reveal its other faults. */
+  /** Returns the passage of the first open item. Without `results`, that is the first item. */
+  findOpenPassage(
+    lab: Lab,
+    results: readonly CheckResult[] | undefined,
+    isCauseNamed: boolean,
+  ): DocsPassage | undefined {
+    const { first, cause } = selectPassages(lab, listOpenChecks(lab, results));
+    // The cause that was named may be that of another item.
+    return findPassage(this.all(), (isCauseNamed && hasOneCause(lab) && cause) || first);
+  }
+
+  /** The pages in which a diagnosis looks for a field. Those of an incident's skills would reveal its other faults. */
   forDiagnosis(lab: Lab): TaskDocs {
     return { all: this.all(), related: lab.incident ? [] : this.forTask(lab) };
   }

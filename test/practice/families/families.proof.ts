@@ -15,7 +15,16 @@ import { tasksOfSeeds } from './seeds.ts';
 import { listContradictions } from './statedValues.ts';
 
 /** Passes the task through the loader of lab directories, which validates its checks and their expressions. */
-function loadAsDirectory({ files, solution, also, wrong, breaks: _, hintChecks: __, ...fields }: Lab): void {
+function loadAsDirectory({
+  files,
+  solution,
+  also,
+  wrong,
+  breaks: _,
+  hintChecks: __,
+  symptoms: ___,
+  ...fields
+}: Lab): void {
   const under = (directory: string, texts: Lab['files']) =>
     Object.entries(texts).map(([name, text]) => [`${directory}/${name}`, text]);
   const written = Object.entries(fields).filter(([, value]) => !Array.isArray(value) || value.length > 0);
@@ -26,8 +35,7 @@ function loadAsDirectory({ files, solution, also, wrong, breaks: _, hintChecks: 
     ...under('also', also),
     ...under('wrong', wrong),
   ]);
-  const pageIds = readPages().map(({ id }) => id);
-  loadLab(`${fields.domain}/${fields.id}`, texts, pageIds, readSkills());
+  loadLab(`${fields.domain}/${fields.id}`, texts, readPages(), readSkills());
 }
 
 /** A section whose title names one of these features is useful only if the solution has it. */

@@ -1,6 +1,8 @@
 // Tests the loader's errors for invalid labs, including file, line and column.
 import { describe, expect, it } from 'vitest';
 import { LabError, type LabFiles, loadLab } from '#practice/labs/index.ts';
+import { loadPage } from '#practice/labs/pages/load.ts';
+import type { DocsPage } from '#practice/labs/pages/page.ts';
 
 const good = `id: demo
 title: A lab
@@ -34,7 +36,9 @@ const folder = (yaml: string): LabFiles => ({
   'wrong/b.sh': '',
 });
 
-function faults(texts: LabFiles, name = 'labs/storage/demo', pages?: readonly string[]): readonly string[] {
+const claims = loadPage('storage/claims.md', '---\ntitle: Claims\n---\nText.\n\n## Bind a claim\n\nMore text.\n');
+
+function faults(texts: LabFiles, name = 'labs/storage/demo', pages?: readonly DocsPage[]): readonly string[] {
   try {
     loadLab(name, texts, pages);
     return [];
@@ -199,7 +203,7 @@ describe('errors', () => {
 
   it('rejects an unknown documentation page', () => {
     const texts = folder(good.replace('minutes: 3', 'minutes: 3\npages: [claims, disks]'));
-    expect(faults(texts, 'labs/storage/demo', ['claims'])).toEqual([
+    expect(faults(texts, 'labs/storage/demo', [claims])).toEqual([
       'labs/storage/demo/lab.yaml:7:17: there is no documentation page "disks"',
     ]);
   });

@@ -1,7 +1,7 @@
-// Tests how a passage of the documentation is chosen for a field.
+// Tests how a passage of the documentation is found by its ID or by a field.
 import { expect, it } from 'vitest';
 import type { DocsPage } from '#practice/labs/index.ts';
-import { findPassage, listSections } from '#practice/labs/pages/passages.ts';
+import { findPassage, findPassageWith, listSections } from '#practice/labs/pages/passages.ts';
 
 const createPage = (id: string, text: string): DocsPage => ({
   id,
@@ -29,13 +29,18 @@ it('splits a page at its headings, but not within a code block', () => {
   ]);
 });
 
-it("prefers the task's own pages, and finds nothing for an unknown field", () => {
-  const find = (name: string) => findPassage([claims, volumes], [volumes], { names: [name], values: [], context: '' });
-
-  expect(find('subPath')).toEqual({
+it('finds a passage by its ID, with the first term that it has', () => {
+  expect(findPassage([claims, volumes], 'volumes#mount-a-subpath', ['sub', 'subPath'])).toEqual({
     page: { id: 'volumes', title: 'volumes' },
     section: { id: 'mount-a-subpath', heading: 'Mount a subPath' },
     term: 'subPath',
   });
-  expect(find('other')).toBeUndefined();
+  expect(findPassage([claims, volumes], 'volumes#sizes')).toBeUndefined();
+  expect(findPassage([claims], 'volumes#overview')).toBeUndefined();
+});
+
+it('finds the first passage with a field, in the order of the pages', () => {
+  expect(findPassageWith([volumes, claims], 'subPath')?.section.id).toBe('mount-a-subpath');
+  expect(findPassageWith([claims, volumes], 'subPath')?.section.id).toBe('overview');
+  expect(findPassageWith([claims, volumes], 'other')).toBeUndefined();
 });

@@ -117,10 +117,9 @@ function inspectLab(path: string): { texts: LabFiles; lab?: Lab } {
   const { name, texts, isBuiltIn } = withScenarioErrors(path, () => readSource(path), 'read');
   const asTyped = (text: string): string => text.replace(name, () => formatLocation(path));
   try {
-    const pageIds = readPages().map(({ id }) => id);
     const { lab, warnings } = isBuiltIn
-      ? { lab: loadLab(name, texts, pageIds, readSkills()), warnings: [] }
-      : loadOwnLab(name, texts, pageIds, readSkills());
+      ? { lab: loadLab(name, texts, readPages(), readSkills()), warnings: [] }
+      : loadOwnLab(name, texts, readPages(), readSkills());
     for (const warning of warnings) writeError(`${printable(asTyped(warning))}\n`);
     reportWarnings(path, findConventionWarnings(lab));
     return inspectSetup(lab, asTyped(name), texts) ? { texts, lab } : { texts };

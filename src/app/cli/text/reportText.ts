@@ -5,7 +5,8 @@ import type { Translations } from '#practice/i18n/index.ts';
 import { type CheckResult, checkStatusOf } from '#practice/labs/index.ts';
 import { groupByItem } from '#practice/labs/items/results.ts';
 import { listLossesFirst } from '#practice/progress/index.ts';
-import { formatRepairMarkdown } from '#practice/session/hints/text.ts';
+import { listLostPassages } from '#practice/session/exams/passages.ts';
+import { formatPassageCommand, formatRepairMarkdown, namePassageWithTerm } from '#practice/session/hints/text.ts';
 import type { ExamReport, PracticeSuggestion, TaskReport, WorkedSolution } from '#practice/session/index.ts';
 import { formatUserMessage } from '../../system/invocation.ts';
 import { formatLocalDate } from '../../system/localTime.ts';
@@ -27,6 +28,7 @@ import {
   listFindings,
   renderAnalysis,
   renderDomainPoints,
+  renderPassageRows,
   renderTaskCause,
   renderTaskChecks,
   renderVerdict,
@@ -44,14 +46,15 @@ import { renderWorkedSolution } from './solutionText.ts';
 /** The solutions that the user has asked for, by task number. */
 export type TaskSolutions = ReadonlyMap<number, WorkedSolution>;
 
-/** A task that was not attempted takes one line, unless the user has asked for its solution. */
+/** A task that was not attempted has only its passages, unless the user has asked for its solution. */
 function renderTask(task: TaskReport, solution: WorkedSolution | undefined, style: TextStyle): string[] {
   const { theme, translations, width } = style;
   const title = translations.format('report.task.title', { n: task.n, title: task.title });
   const inner = { ...style, width: width - 4 };
   const indent = (lines: string[]): string[] => lines.map((line) => (line === '' ? '' : `    ${line}`));
   const heading = `${theme.strong(title)}  ${describeTaskResult(task, translations)}`;
-  if (!task.attempted && !task.mayBeAttempted && !solution) return [heading];
+  if (!task.attempted && !task.mayBeAttempted && !solution)
+    return [heading, ...indent(renderPassageRows(task, task.results, inner))];
 
   return [
     heading,
@@ -146,6 +149,14 @@ function formatDiagnosisMarkdown({ diagnosis }: TaskReport, translations: Transl
   return [`**${labelDiagnosis(diagnosis, translations)}** ${escapeTags(text)}`, '', ...(repair ? [repair, ''] : [])];
 }
 
+function formatPassagesMarkdown({ passages, results }: TaskReport, translations: Translations): string[] {
+  const label = translations.format('report.columns.docs');
+  const lines = listLostPassages(passages, results).map(
+    (passage) => `- ${label}: ${escapeMarkdown(namePassageWithTerm(passage))} (\`${formatPassageCommand(passage)}\`)`,
+  );
+  return lines.length > 0 ? ['', ...lines] : [];
+}
+
 function formatSolutionMarkdown({ steps, explanation }: WorkedSolution, translations: Translations): string[] {
   const lines = renderWalkthrough(steps, { width: 100, theme: createTheme(0), translations }).map(stripStyles);
   return ['', '````text', ...lines, '````', '', explanation.trim()];
@@ -158,7 +169,11 @@ function formatTaskMarkdown(
 ): string[] {
   const heading = `${translations.format('report.task.title', { n: task.n, title: task.title })} (${task.lab})`;
   if (!task.attempted && !task.mayBeAttempted && !solution)
-    return ['', `### ${heading}: ${describeTaskResult(task, translations)}`];
+    return [
+      '',
+      `### ${heading}: ${describeTaskResult(task, translations)}`,
+      ...formatPassagesMarkdown(task, translations),
+    ];
 
   const toCells = (result: CheckResult): string[] => {
     const { title, findings, why = '' } = result;
@@ -192,6 +207,7 @@ function formatTaskMarkdown(
     ...(task.wrongHost ? [escapeMarkdown(describeWrongHost(task, translations)), ''] : []),
     ...formatDiagnosisMarkdown(task, translations),
     ...formatTable(['check', 'result', 'expected', 'found', 'why'], checks, translations),
+    ...formatPassagesMarkdown(task, translations),
     ...(solution ? formatSolutionMarkdown(solution, translations) : []),
   ];
 }

@@ -1,13 +1,12 @@
 // Renders the parts of an exam report, for the results screen and for `cka-lab report`.
 
-import { findItemPassage } from '#practice/diagnosis/phrases.ts';
 import type { Translations } from '#practice/i18n/index.ts';
 import { type CheckResult, checkStatusOf, parseIncidentId } from '#practice/labs/index.ts';
 import { groupByItem } from '#practice/labs/items/results.ts';
-import type { DocsPassage } from '#practice/labs/pages/passages.ts';
 import { isSlipKind } from '#practice/labs/slips.ts';
 import { isHardExam } from '#practice/progress/index.ts';
 import { placementTest } from '#practice/progress/study/index.ts';
+import { listLostPassages } from '#practice/session/exams/passages.ts';
 import { formatPassageCommand, namePassageWithTerm } from '#practice/session/hints/text.ts';
 import { type ExamReport, type PracticeSuggestion, printable, type TaskReport } from '#practice/session/index.ts';
 import { substituteInvocation } from '../../system/invocation.ts';
@@ -139,13 +138,16 @@ export function describeTaskResult(task: TaskReport, translations: Translations)
 /** The width of a label of `renderLabeled`. A command is not wrapped, so that it can be copied. */
 const labelColumns = 12;
 
-function renderPassageRows(passage: DocsPassage | undefined, style: TextStyle): string[] {
-  if (!passage) return [];
-
-  const name = namePassageWithTerm(passage);
-  const command = substituteInvocation(formatPassageCommand(passage));
-  return [...renderLabeled('report.columns.docs', name, style), `${' '.repeat(labelColumns)}${command}`];
-}
+/** The passages of the failed checks among `results`, each with the command that prints it. */
+export const renderPassageRows = (
+  { passages }: Pick<TaskReport, 'passages'>,
+  results: readonly CheckResult[],
+  style: TextStyle,
+): string[] =>
+  listLostPassages(passages, results).flatMap((passage) => [
+    ...renderLabeled('report.columns.docs', namePassageWithTerm(passage), style),
+    `${' '.repeat(labelColumns)}${substituteInvocation(formatPassageCommand(passage))}`,
+  ]);
 
 function renderFailure(result: CheckResult, isBrief: boolean, style: TextStyle): string[] {
   const { findings, why, output } = result;
@@ -169,7 +171,7 @@ function renderFailure(result: CheckResult, isBrief: boolean, style: TextStyle):
  * others. Those of an unopened task were not graded, so none of them has failed.
  */
 export function renderTaskChecks(
-  task: Pick<TaskReport, 'opened' | 'results' | 'diagnosis' | 'text'> & { weight?: number },
+  task: Pick<TaskReport, 'opened' | 'results' | 'diagnosis' | 'text' | 'passages'> & { weight?: number },
   style: TextStyle,
   isBrief = false,
 ): string[] {
@@ -186,19 +188,18 @@ export function renderTaskChecks(
         ? renderTitle('none', translations.format('check.deferredTitle', { title }), theme.quiet)
         : renderTitle('passed', title, theme.quiet),
     );
-  const findPassage = (results: readonly CheckResult[]) => findItemPassage(task.diagnosis, results);
   const items = groupByItem(task.text, task.results)?.flatMap((row) => [
     ...renderItemRow(row, style, task.weight),
     ...row.results
       .filter((result) => failed.includes(result))
       .flatMap((result) => renderFailure(result, isBrief, { ...style, width: width - 3 }))
       .map((line) => `   ${line}`),
-    ...renderPassageRows(findPassage(row.results), { ...style, width: width - 3 }).map((line) => `   ${line}`),
+    ...renderPassageRows(task, row.results, { ...style, width: width - 3 }).map((line) => `   ${line}`),
   ]);
   const failures = failed.map((result) => [
     ...renderTitle('failed', result.title),
     ...renderFailure(result, isBrief, style),
-    ...renderPassageRows(findPassage([result]), style),
+    ...renderPassageRows(task, [result], style),
   ]);
   const blocks = [renderDiagnosis(task.diagnosis, style), ...(items ? [items] : [...failures, others])];
   return blocks.filter(({ length }) => length > 0).flatMap((block, i) => (i > 0 ? ['', ...block] : block));

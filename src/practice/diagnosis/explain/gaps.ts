@@ -73,8 +73,7 @@ function listValues(edit: Difference, side: 'mine' | 'reference'): string[] {
   return [...listScalars(change[side]), ...(isLabel ? [keyOf(edit)] : [])];
 }
 
-export const listNewValues = (edit: Difference): string[] =>
-  subtract(listValues(edit, 'reference'), listValues(edit, 'mine'));
+const listNewValues = (edit: Difference): string[] => subtract(listValues(edit, 'reference'), listValues(edit, 'mine'));
 
 function listUnstatedValues(view: GradedState, { necessary, edit }: NeededEdit): UnstatedValues {
   const { lab } = view.task;

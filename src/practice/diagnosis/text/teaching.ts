@@ -1,16 +1,16 @@
 // Selects what a user needs who does not know the answer: the rule in the task's own words, and a passage of Docs.
 import type { CheckResult, DocsPage, Lab } from '../../labs/index.ts';
-import { type DocsPassage, findPassage, type PassageQuery } from '../../labs/pages/passages.ts';
+import { type DocsPassage, findPassage, findPassageWith } from '../../labs/pages/passages.ts';
 import { hasError } from '../blame/attempts.ts';
 import { listScriptWriters } from '../blame/writers.ts';
-import { type Difference, isRestart, pathOf } from '../compare/difference.ts';
-import { parseObjectId } from '../compare/objects.ts';
+import { type Difference, pathOf } from '../compare/difference.ts';
 import { subtract } from '../compare/values.ts';
-import { listNewValues, type UnstatedAnswer } from '../explain/gaps.ts';
+import type { UnstatedAnswer } from '../explain/gaps.ts';
 import type { Statement } from '../explain/statement.ts';
-import { baseNameOf, isAnswerFile } from '../files.ts';
+import { isAnswerFile } from '../files.ts';
 import { hidesFault } from '../hidden.ts';
-import { type GradedState, readsField, readsSubject } from '../inputs.ts';
+import type { GradedState } from '../inputs.ts';
+import { selectPassages } from '../passages.ts';
 import type { ScriptStep } from '../scripts.ts';
 import type { Comparison } from '../search/comparison.ts';
 import type { Diagnosis, KnowledgeGap } from '../types.ts';
@@ -57,48 +57,42 @@ function listNames(edit: Difference): string[] {
   if (edit.type === 'lines') {
     const lines = edit.reference.length > 0 ? edit.reference : edit.mine;
     const keys = lines.flatMap((line) => /^(?:\s*- )?\s*((?:--)?[a-zA-Z][\w./-]*)/.exec(line)?.[1] ?? []);
-    return subtract(keys, commonKeys).slice(0, 3);
+    return subtract(keys, commonKeys).slice(0, 2);
   }
   if (edit.type === 'release') return findReleaseChange(edit)?.path[0] === 'chartVersion' ? ['--version'] : [];
-  if (edit.type === 'object') return [parseObjectId(edit.subject).kind];
+  if (edit.type === 'object') return [];
 
   const keys = pathOf(edit).filter((key) => typeof key === 'string');
   const fields = keys.filter((key, i) => !isOwnLabelKey(key, keys[i - 1]));
-  return subtract(fields, commonKeys).reverse().slice(0, 3);
+  return subtract(fields, commonKeys).reverse().slice(0, 2);
 }
 
-/** Returns the programs, subcommands and flags of a command. */
-function listCommandWords({ effects }: ScriptStep): string[] {
-  const runs = effects?.programs.filter(({ argv }) => !/^(ssh|sudo|sleep|cat|tee|echo)$/.test(argv[0] ?? '')) ?? [];
-  return runs.flatMap(({ argv, verb }) => [
-    verb ? `kubectl ${verb}` : argv.slice(0, 2).join(' '),
-    ...listFlags(argv.join(' ')),
-  ]);
+const listUsedFlags = ({ effects }: ScriptStep): string[] =>
+  effects?.programs.flatMap(({ argv }) => listFlags(argv.join(' '))) ?? [];
+
+/** Returns the flags of the solution that the user's command lacks, if it has written the wrong thing. */
+function listUnusedFlags({ comparison }: TeachingContext, { unstated, commands = [], step }: Statement): string[] {
+  if (!unstated?.edit || !step || hasError(step)) return [];
+
+  const writers = comparison ? listScriptWriters(comparison.reference, unstated.edit) : [];
+  return subtract([...writers, ...commands].flatMap(listUsedFlags), listFlags(step.line)).slice(0, 2);
 }
 
-function createQuery(
-  { task, comparison }: TeachingContext,
-  check: CheckResult,
-  edit: Difference | undefined,
-  { commands = [], step }: Pick<Statement, 'commands' | 'step'> = {},
-): PassageQuery {
-  const writers = edit && comparison ? listScriptWriters(comparison.reference, edit) : [];
-  const words = [...writers, ...commands].flatMap(listCommandWords);
+/** Returns the passage of the item. If that lacks the wrong field, another one of the task's pages may have it. */
+function findGapPassage(context: TeachingContext, check: CheckResult, statement: Statement): DocsPassage | undefined {
+  const { task, docs } = context;
+  if (!docs) return undefined;
+
+  const edit = statement.unstated?.edit;
   const fields = edit && !isAnswerFile(task, edit) ? listNames(edit) : [];
-  // Only a command that has written the wrong thing may have lacked a flag.
-  const isWritten = step !== undefined && edit !== undefined && !hasError(step);
-  const unusedFlags = isWritten ? subtract(listFlags(words.join(' ')), listFlags(step.line)) : [];
-  const subject = edit && (edit.host ? baseNameOf(edit.subject) : parseObjectId(edit.subject).kind);
+  const terms = fields.length > 0 ? fields : listUnusedFlags(context, statement);
+  const { first, cause } = selectPassages(task.lab, [check]);
+  const own = findPassage(docs.all, (statement.isHidden && cause) || first, terms);
 
-  return {
-    names: fields.length > 0 ? fields : unusedFlags,
-    values: [...(edit ? listNewValues(edit).slice(0, 6) : []), ...(subject ? [subject] : []), ...words],
-    context: [check.title, check.why, check.findings[0]?.expected, ...listHintsFor(task.lab, check)].join(' '),
-  };
+  const [field] = own ? fields : terms;
+  if (field === undefined || own?.term) return own;
+  return findPassageWith([...docs.all.filter(({ id }) => id === own?.page.id), ...docs.related], field) ?? own;
 }
-
-const lookUp = ({ docs }: TeachingContext, query: PassageQuery): DocsPassage | undefined =>
-  docs && findPassage(docs.all, docs.related, query);
 
 /** The first hint has the check's reason and one hint of the task. Whatever has the answer follows later. */
 function describeGap(lab: Lab, check: CheckResult, { values }: UnstatedAnswer): Omit<KnowledgeGap, 'passage'> {
@@ -110,29 +104,12 @@ function describeGap(lab: Lab, check: CheckResult, { values }: UnstatedAnswer): 
   return { rule, details: subtract([...reasons, ...hints], rule) };
 }
 
-/** Returns the difference from the solution that a check reads. */
-function findReadDifference(context: TeachingContext, check: CheckResult): Difference | undefined {
-  const view = { ...context, results: [check] };
-  const read = context.comparison?.differences.filter((each) => !isRestart(each) && readsSubject(view, each)) ?? [];
-  return read.find((each) => readsField([check], each)) ?? read[0];
-}
-
-export function teach(context: TeachingContext, statement: Statement): Pick<Diagnosis, 'gap' | 'passages'> {
+export function teach(context: TeachingContext, statement: Statement): Pick<Diagnosis, 'gap'> {
   const { task, results } = context;
   const { unstated } = statement;
-  const taught = unstated && (results.find(({ id }) => id === unstated.check) ?? results[0]);
+  const check = results.find(({ id }) => id === unstated?.check) ?? results[0];
+  if (!unstated || !check) return {};
 
-  const entries = results.flatMap((check) => {
-    const query =
-      check === taught
-        ? createQuery(context, check, unstated?.edit, statement)
-        : createQuery(context, check, findReadDifference(context, check));
-    // The checks of an incident are the same for every fault.
-    const passage = check === taught || !task.lab.incident ? lookUp(context, query) : undefined;
-    return passage ? [[check.id, passage] as const] : [];
-  });
-  const passages = Object.fromEntries(entries);
-
-  if (!unstated || !taught) return { passages };
-  return { passages, gap: { ...describeGap(task.lab, taught, unstated), passage: passages[taught.id] } };
+  const passage = findGapPassage(context, check, statement);
+  return { gap: { ...describeGap(task.lab, check, unstated), passage, check: check.id } };
 }

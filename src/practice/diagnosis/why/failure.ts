@@ -4,7 +4,7 @@ import { Cluster } from '#cluster/index.ts';
 import { workHostOf } from '#cluster/state.ts';
 import { runCancelable } from '#lib/sim/index.ts';
 import { isSymptomAspect } from '../../labs/incidents/health/examination.ts';
-import { type CheckResult, isCrossed, type Lab } from '../../labs/index.ts';
+import { type CheckResult, isCrossed, type Lab, type PlannedFault } from '../../labs/index.ts';
 import { namespaceFlag, sentence, step } from '../../why/steps.ts';
 import type { Chain } from '../../why/types.ts';
 import { findOpenFault } from '../incidentHints.ts';
@@ -35,6 +35,9 @@ function createsObjects(state: ClusterState, command: string): boolean {
   return requests.some(({ response }) => response.code === 201 && response.body?.kind === 'Pod');
 }
 
+/** In an incident, `fault` is the open one, whose symptom the chain follows. */
+type FailureChain = Chain & { fault?: PlannedFault | undefined };
+
 interface ChainOptions {
   /** Also follows a symptom that needs test Pods. A report shows such a chain once, whereas hints must be repeatable. */
   isForReport?: boolean;
@@ -45,7 +48,7 @@ function explainFailure(
   lab: Lab,
   results: readonly CheckResult[],
   { isForReport }: ChainOptions,
-): Chain | undefined {
+): FailureChain | undefined {
   if (lab.incident) {
     // Once the symptoms are gone, whatever is unhealthy is unrelated to the checks that fail.
     const failed = results.filter(({ passed }) => !passed);
@@ -57,7 +60,7 @@ function explainFailure(
 
     const chain = followSymptom(state, fault?.symptom);
     // A hint does not tell the user to wait, so its evidence must be visible now.
-    if (chain.cause) return { ...chain, steps: verifySteps(state, chain.steps) };
+    if (chain.cause) return { ...chain, fault, steps: verifySteps(state, chain.steps) };
     return fault || results.length === 0 ? undefined : explainTrialRestart(state, lab);
   }
   const result = results.find(isCrossed);
@@ -73,7 +76,7 @@ export function findFailureChain(
   lab: Lab,
   results: readonly CheckResult[],
   options: ChainOptions = {},
-): Chain | undefined {
+): FailureChain | undefined {
   const chain = runCancelable(() => explainFailure(state, lab, results, options));
   if (!chain?.cause) return undefined;
   const base = workHostOf(state).name;

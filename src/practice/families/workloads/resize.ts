@@ -43,6 +43,7 @@ function resizeContainer(spec: ResizeSpec, change: Change): Subtask {
   return {
     id,
     steps: [`Set the container's ${name} to ${code(amount)}.`],
+    passage: 'resources#resize-a-running-pod',
     checks: [{ ...check, kind: 'converge', name: app, conditions: [{ that, expect: `a ${name} of ${amount}` }] }],
     run: resize(spec, [change]),
     // A candidate makes all changes in one edit.

@@ -2,12 +2,14 @@
 
 import type { Lab, LabOutline } from '../lab.ts';
 import { levelNameOf } from '../levels.ts';
+import type { LabSymptom } from '../pages/references.ts';
 import { fillPlaceholders } from '../values.ts';
 import { drawIncident, type IncidentDraw } from './draw.ts';
 import { createHealthChecks } from './health/check.ts';
 import { describeHealthTarget } from './health/target.ts';
 import { formatIncidentId, parseIncidentId } from './id.ts';
 import { faultLayers } from './layers.ts';
+import { helpOfObservation } from './observations.ts';
 import { composeIncidentSolution, orderRepairs } from './solution.ts';
 import { extraMinutesOf, failingCommandOf, type SymptomName, symptomNames, symptoms } from './symptoms.ts';
 import { formatExamTicket, formatOpenTicket } from './ticket.ts';
@@ -29,13 +31,33 @@ const listSymptoms = (faults: readonly Fault[]): SymptomName[] =>
 const codeBlock = (commands: string): string => `\`\`\`bash\n${commands.trim()}\n\`\`\``;
 
 function planFault(fault: Fault): PlannedFault {
-  const { id, layer, title, inject, evidence, repair, also, wrong, temporary, explanation } = fault;
+  const { id, layer, title, inject, evidence, repair, also, wrong, temporary, explanation, passage } = fault;
   const hints = [
     `${faultLayers[layer].advice} Start with:\n\n${codeBlock(faultLayers[layer].overview)}`,
     `This command shows the evidence:\n\n${codeBlock(evidence.run)}`,
     `${title}. ${explanation.trim()}`,
   ];
-  return { id, inject, evidence, repair, also, wrong, temporary, hints, symptom: failingCommandOf(fault.symptom) };
+  return {
+    id,
+    inject,
+    evidence,
+    repair,
+    also,
+    wrong,
+    temporary,
+    hints,
+    passage,
+    symptom: failingCommandOf(fault.symptom),
+  };
+}
+
+/** A ticket of level 1 reports an observation, and the others only the symptoms. */
+function listLabSymptoms({ faults }: IncidentDraw, { level }: IncidentOptions): LabSymptom[] {
+  const observed = level === 1 ? faults[0]?.observed : undefined;
+  return listSymptoms(faults).map((name) => ({
+    ...((observed && helpOfObservation(observed.as)) ?? symptoms[name].help),
+    checks: [symptoms[name].aspect],
+  }));
 }
 
 function formatExplanation({ faults, distractions }: IncidentDraw): string {
@@ -83,6 +105,7 @@ function incidentToLab(draw: IncidentDraw, options: IncidentOptions): Lab {
         ? formatExamTicket(first, description, formatIncidentId(options))
         : formatOpenTicket(listSymptoms(faults), description, distractions.length > 0),
     hints: [],
+    symptoms: listLabSymptoms(draw, options),
     prepare: application.prepare,
     files: {},
     given: [],

@@ -1,5 +1,6 @@
 // What a ticket of level 1 reports: the failing node or object, the error that its users see, and the end state. Many
 // causes lead to each observation.
+import type { SymptomHelp } from '../pages/references.ts';
 import type { SymptomName } from './symptoms.ts';
 
 interface Observation {
@@ -8,6 +9,8 @@ interface Observation {
   text: string;
   /** Completes "Ensure that". */
   endState: string;
+  /** Replaces that of the symptom, if the text says more. */
+  help?: SymptomHelp;
 }
 
 const applicationResponds = 'every request to the application succeeds';
@@ -42,6 +45,7 @@ export const observations = {
     symptom: 'outage',
     text: '`__REQUEST__` fails, and Deployment `__SUBJECT__` has no ready Pods.',
     endState: `\`__SUBJECT__\` is available, ${applicationResponds}, and ${workloadsStartPods}`,
+    help: { passage: 'pods#overview', tutorial: 'troubleshooting' },
   },
   'node-not-ready': {
     symptom: 'node',
@@ -62,6 +66,7 @@ export const observations = {
     symptom: 'pods',
     text: 'Deployment `preview` in namespace `default` has no Pods.',
     endState: `\`preview\` is available and ${podsStart}`,
+    help: { passage: 'pods#if-no-pod-is-created', tutorial: 'control-plane' },
   },
   'pod-pending': {
     symptom: 'pods',
@@ -72,6 +77,7 @@ export const observations = {
     symptom: 'pods',
     text: 'New Pods are scheduled to node `__SUBJECT__`, but their containers do not start.',
     endState: podsStart,
+    help: { passage: 'pods#overview' },
   },
   'services-unreachable': {
     symptom: 'network',
@@ -123,3 +129,6 @@ export const observations = {
 export type ObservationName = keyof typeof observations;
 
 export const observationNames = Object.keys(observations) as ObservationName[];
+
+export const helpOfObservation = (name: ObservationName): SymptomHelp | undefined =>
+  (observations[name] as Observation).help;

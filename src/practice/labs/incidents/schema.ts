@@ -2,6 +2,7 @@
 import { profileNames } from '#cluster/profiles/names.ts';
 import type { JsonSchema } from '../checks/kind.ts';
 import { flowList } from '../checks/traffic/spec.ts';
+import { passageField } from '../items/passages.ts';
 import { kubernetesField } from '../release.ts';
 import { stringField, stringListField } from '../schema.ts';
 import { skillsField } from '../skills.ts';
@@ -74,6 +75,7 @@ export const faultSchema = objectSchema(
     explanation: stringField('How the evidence leads to the cause, and why the repair works, in Markdown'),
   },
   {
+    passage: passageField('The passage of the built-in documentation that teaches the cause and its repair'),
     skills: { ...skillsField, description: `${skillsField.description}; defaults to those of the layer` },
     initClient: stringField(
       'The tier whose init container fails to use the network; the solution restarts it after an earlier repair',

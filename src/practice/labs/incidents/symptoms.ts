@@ -1,4 +1,5 @@
 // The symptoms that a ticket can report.
+import type { SymptomHelp } from '../pages/references.ts';
 import type { HealthAspect } from './health/aspects.ts';
 
 interface Symptom {
@@ -9,6 +10,8 @@ interface Symptom {
   aspect: HealthAspect;
   /** Commands that show the symptom. They leave the objects that they create, which `why` needs. */
   confirm: string;
+  /** It must suit every fault with this symptom. */
+  help: SymptomHelp;
   /** What it adds to the target time, because the diagnosis or the repair is usually on a host. */
   extraMinutes?: number;
 }
@@ -30,6 +33,7 @@ export const symptoms = {
       'A kubeadm cluster stopped working after a change that was not documented.',
     ],
     aspect: 'nodes',
+    help: { passage: 'control-plane#if-kubectl-cannot-connect', tutorial: 'repair' },
     confirm: 'kubectl get nodes',
     extraMinutes: 4,
   },
@@ -41,6 +45,7 @@ export const symptoms = {
       'The external health check of the application has raised an alert.',
     ],
     aspect: 'application',
+    help: { passage: 'service-faults#overview', tutorial: 'troubleshooting' },
     confirm: 'timeout 10 __REQUEST__',
   },
   node: {
@@ -51,6 +56,7 @@ export const symptoms = {
       'The on-call engineer was paged about the health of the nodes.',
     ],
     aspect: 'nodes',
+    help: { passage: 'nodes#check-the-node', tutorial: 'node' },
     confirm: 'kubectl get nodes',
     extraMinutes: 2,
   },
@@ -62,6 +68,7 @@ export const symptoms = {
       'Existing workloads are running, but a new one does not come up.',
     ],
     aspect: 'pods',
+    help: { passage: 'pods#overview', tutorial: 'control-plane' },
     confirm: 'kubectl get pods -A -o wide',
   },
   network: {
@@ -72,6 +79,7 @@ export const symptoms = {
       'A connectivity test of the cluster network has failed.',
     ],
     aspect: 'network',
+    help: { passage: 'service-faults#overview', tutorial: 'repair-network' },
     confirm: testConnection.join('\n'),
     extraMinutes: 2,
   },
@@ -83,6 +91,7 @@ export const symptoms = {
       'A release has been in progress for about ten minutes.',
     ],
     aspect: 'rollouts',
+    help: { passage: 'pods#overview', tutorial: 'troubleshooting' },
     confirm: 'kubectl get deployments,pods -n __NS__',
   },
   job: {
@@ -93,6 +102,7 @@ export const symptoms = {
       'Monitoring reports that CronJob `__JOB__` is overdue.',
     ],
     aspect: 'jobs',
+    help: { passage: 'jobs#overview', tutorial: 'workloads' },
     confirm: 'kubectl get cronjobs,jobs -n __NS__',
   },
   volumes: {
@@ -103,6 +113,7 @@ export const symptoms = {
       'The analytics team cannot start a workload that needs persistent storage.',
     ],
     aspect: 'pods',
+    help: { passage: 'storage-classes#overview', tutorial: 'storage-classes' },
     confirm: 'kubectl get pvc -A',
   },
   logs: {
@@ -113,6 +124,7 @@ export const symptoms = {
       '`kubectl logs` and `kubectl exec` have stopped working since a maintenance window.',
     ],
     aspect: 'operations',
+    help: { passage: 'kubelet#the-kubelet-s-api', tutorial: 'request' },
     confirm: 'kubectl logs -n kube-system -l k8s-app=kube-proxy --tail=1',
     extraMinutes: 2,
   },
@@ -124,6 +136,7 @@ export const symptoms = {
       'The operations team no longer gets resource metrics from the cluster.',
     ],
     aspect: 'operations',
+    help: { passage: 'usage#if-metrics-are-missing' },
     confirm: 'kubectl top nodes',
   },
   drain: {
@@ -134,6 +147,7 @@ export const symptoms = {
       'An upgrade of the worker nodes is blocked, because `kubectl drain` keeps retrying.',
     ],
     aspect: 'operations',
+    help: { passage: 'node-maintenance#poddisruptionbudgets' },
     confirm: 'kubectl drain __NODE__ --ignore-daemonsets --delete-emptydir-data --dry-run=server --timeout=5s',
   },
 } as const satisfies Record<string, Symptom>;

@@ -1,6 +1,7 @@
 // The building blocks of incidents (applications, faults and distractions), and the plan of one generated incident.
 import type { ProfileName } from '#cluster/profiles/names.ts';
 import type { TrafficFlow } from '../checks/traffic/spec.ts';
+import type { PassageId } from '../pages/references.ts';
 import type { VersionedContent } from '../versionedContent.ts';
 import type { FaultLayer } from './layers.ts';
 import type { ObservationName } from './observations.ts';
@@ -62,6 +63,8 @@ export interface Fault {
   title: string;
   symptom: SymptomName;
   observed: FaultObservation;
+  /** The passage that teaches the cause and its repair. */
+  passage?: PassageId;
   /** The features that the application must have. */
   needs: readonly string[];
   /** What the fault modifies. Two faults that modify the same thing are never combined. */
@@ -145,6 +148,8 @@ export interface PlannedFault
   hints: readonly string[];
   /** The commands that show its symptom. Incidents that an earlier release generated do not have them. */
   symptom?: string;
+  /** The passage of its cause. Incidents that an earlier release generated do not have it. */
+  passage?: PassageId | undefined;
 }
 
 /** The part of a generated lab that is specific to incidents. It is saved with the lab, so it outlives the catalog. */

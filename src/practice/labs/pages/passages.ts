@@ -1,6 +1,7 @@
-// Finds the passage of the documentation that explains a field or a flag. A passage is the text under one heading.
+// Finds a passage of the documentation by its ID, or by a field that it has. A passage is the text under one heading.
 import { escapeRegExp } from '#lib/strings.ts';
 import { type DocsPage, splitPageParts } from './page.ts';
+import type { PassageId } from './references.ts';
 
 export interface PageSection {
   id: string;
@@ -16,15 +17,6 @@ export interface DocsPassage {
   section: Omit<PageSection, 'text'>;
   /** The field or flag to look for, if the passage has it. */
   term: string | undefined;
-}
-
-export interface PassageQuery {
-  /** The fields and flags that the passage is to explain, the most specific first. */
-  names: readonly string[];
-  /** Their values, and the commands that set them. These select a passage, but are never displayed. */
-  values: readonly string[];
-  /** Prose about the requirement. */
-  context: string;
 }
 
 const toSectionId = (heading: string): string => (heading.toLowerCase().match(/[a-z0-9]+/g) ?? []).join('-');
@@ -50,60 +42,30 @@ export function listSections(page: DocsPage): PageSection[] {
   return sections;
 }
 
-const toPattern = (term: string): RegExp => new RegExp(`(?<!\\w)${escapeRegExp(term)}(?!\\w)`);
+const hasTerm = ({ text }: PageSection, term: string): boolean =>
+  new RegExp(`(?<!\\w)${escapeRegExp(term)}(?!\\w)`).test(text);
 
-interface Candidate {
-  page: DocsPage;
-  section: PageSection;
-  score: number;
-}
+const toPassage = (page: DocsPage, section: PageSection, terms: readonly string[]): DocsPassage => ({
+  page: { id: page.id, title: page.title },
+  section: { id: section.id, heading: section.heading },
+  term: terms.find((term) => hasTerm(section, term)),
+});
 
-const weights = { name: 4, value: 2, context: 0.35, relatedPage: 3, mainPage: 3.5 };
-
-const maxTermLength = 80;
-
-/** A term that few passages have says more about them. */
-function addScores(candidates: readonly Candidate[], pattern: RegExp, weight: number): void {
-  const matches = candidates.filter(({ section }) => pattern.test(section.text));
-  for (const match of matches) match.score += weight * Math.log(candidates.length / matches.length);
-}
-
-function scoreSections(candidates: readonly Candidate[], { names, values, context }: PassageQuery): void {
-  const select = (terms: readonly string[]): string[] =>
-    [...new Set(terms)].filter((term) => /[a-z]/i.test(term) && term.length < maxTermLength);
-  const stems = context.toLowerCase().match(/\b[a-z]{4,7}/g) ?? [];
-
-  for (const [i, name] of select(names).entries()) addScores(candidates, toPattern(name), weights.name / (i + 1));
-  const distinct = select(values);
-  for (const value of distinct) addScores(candidates, toPattern(value), weights.value / Math.sqrt(distinct.length));
-  for (const stem of new Set(stems)) addScores(candidates, new RegExp(`\\b${stem}`, 'i'), weights.context);
-}
-
-/** `related` are the pages of the task, its main one first. A passage of another page must have the field or the flag. */
+/** Returns undefined if these pages lack the passage. Its term is the first of `terms` that it has. */
 export function findPassage(
   pages: readonly DocsPage[],
-  related: readonly DocsPage[],
-  query: PassageQuery,
+  id: PassageId | undefined,
+  terms: readonly string[] = [],
 ): DocsPassage | undefined {
-  const candidates = pages.flatMap((page) => listSections(page).map((section) => ({ page, section, score: 0 })));
-  scoreSections(candidates, query);
+  const [pageId, sectionId] = id?.split('#') ?? [];
+  const page = pages.find((each) => each.id === pageId);
+  const section = page && listSections(page).find((each) => each.id === sectionId);
+  return page && section && toPassage(page, section, terms);
+}
 
-  const rankOf = ({ page, score }: Candidate): number => {
-    if (page === related[0]) return score * weights.mainPage;
-    return related.includes(page) ? score * weights.relatedPage : score;
-  };
-  const findTerm = ({ text }: PageSection): string | undefined =>
-    query.names.slice(0, 2).find((name) => toPattern(name).test(text));
-  const isRelevant = ({ page, section }: Candidate): boolean =>
-    related.includes(page) || findTerm(section) !== undefined;
-
-  const [best] = candidates.filter(isRelevant).sort((a, b) => rankOf(b) - rankOf(a));
-  if (!best?.score) return undefined;
-
-  const { page, section } = best;
-  return {
-    page: { id: page.id, title: page.title },
-    section: { id: section.id, heading: section.heading },
-    term: findTerm(section),
-  };
+/** Returns the first passage of these pages that has a field or a flag. */
+export function findPassageWith(pages: readonly DocsPage[], term: string): DocsPassage | undefined {
+  return pages.flatMap((page) =>
+    listSections(page).flatMap((section) => (hasTerm(section, term) ? toPassage(page, section, [term]) : [])),
+  )[0];
 }

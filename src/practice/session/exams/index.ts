@@ -325,6 +325,7 @@ export class ExamRunner {
     const labs = store.labs();
     return buildExamReport(record, progress, {
       labs: [...labs, ...generateLabs(store, record.tasks)],
+      pages: store.pages(),
       model: new StudyModel(store),
       goalOf: (drill) => new DrillRunner(store).goalOf(drill),
     });

@@ -2,7 +2,15 @@
 // earlier attempts, and time usage.
 
 import type { Diagnosis } from '../../diagnosis/types.ts';
-import { type CheckResult, domains, domainWeights, type ExamDomain, explainLab, type Lab } from '../../labs/index.ts';
+import {
+  type CheckResult,
+  type DocsPage,
+  domains,
+  domainWeights,
+  type ExamDomain,
+  explainLab,
+  type Lab,
+} from '../../labs/index.ts';
 import { addCheckPoints, addTaskPoints, roundToTenth, type TaskWithPoints } from '../../progress/examPoints.ts';
 import {
   type ExamRecord,
@@ -17,9 +25,10 @@ import type { FaultChain, SavedDiagnosis } from '../../review/record.ts';
 import { buildExamAdvice, type ReportCause } from './advice.ts';
 import { labForTask } from './hosts.ts';
 import { findMistakes, type MistakeReport } from './mistakes.ts';
+import { addDiagnosedPassages, listTaskPassages, type TaskPassages } from './passages.ts';
 import { type PracticeSources, type PracticeSuggestion, suggestPractice, tasksWithLostPoints } from './suggestions.ts';
 
-export interface TaskReport extends TaskWithPoints {
+export interface TaskReport extends TaskWithPoints, TaskPassages {
   attempted: boolean;
   /** The task has lost points, and the user has solved it since. */
   repaired: boolean;
@@ -126,9 +135,13 @@ function scoreUnseenTasks(tasks: readonly TaskWithPoints[]): ExamReport['unseen'
   return { tasks: tasks.length, score: weight === 0 ? null : roundToTenth((100 * earned) / weight) };
 }
 
-export function buildExamReport(record: ExamRecord, progress: UserProgress, sources: PracticeSources): ExamReport {
+export function buildExamReport(
+  record: ExamRecord,
+  progress: UserProgress,
+  sources: PracticeSources & { pages: readonly DocsPage[] },
+): ExamReport {
   const { exams: all } = progress;
-  const { labs } = sources;
+  const { labs, pages } = sources;
   const at = all.indexOf(record);
   const earlier = all.slice(0, at).map(
     ({ exam, at: when, score, pass, practice, part, time }): EarlierExam => ({
@@ -164,7 +177,7 @@ export function buildExamReport(record: ExamRecord, progress: UserProgress, sour
       repaired: isRepaired(progress, record, task),
       ...(task.attempted === undefined && !wasAttempted(task) && { mayBeAttempted: true }),
       results: addCheckPoints(task),
-      ...readLabTexts(task, labs),
+      ...readLabTexts(task, labs, pages),
     })),
     domains: scoreByGroup(
       tasks,
@@ -191,18 +204,25 @@ export const addDiagnoses = (report: ExamReport, diagnoses: ReadonlyMap<number, 
   ...report,
   tasks: report.tasks.map((task) => {
     const found = diagnoses.get(task.n);
-    return found ? { ...task, diagnosis: found.diagnosis, chain: found.chain ?? undefined } : task;
+    return found
+      ? { ...task, ...addDiagnosedPassages(task, found), diagnosis: found.diagnosis, chain: found.chain ?? undefined }
+      : task;
   }),
 });
 
 const findLastItem = (checks: readonly Pick<CheckResult, 'items'>[]): number =>
   Math.max(0, ...checks.flatMap(({ items = [] }) => items));
 
-function readLabTexts(task: TaskRecord, labs: readonly Lab[]): Partial<TaskReport> {
+function readLabTexts(task: TaskRecord, labs: readonly Lab[], pages: readonly DocsPage[]): Partial<TaskReport> {
   const template = labs.find(({ id }) => id === task.lab);
   if (!template) return {};
   const lab = labForTask(template, task);
-  const texts = { text: lab.task, explanation: explainLab(lab), solution: lab.solution };
+  const texts = {
+    text: lab.task,
+    explanation: explainLab(lab),
+    solution: lab.solution,
+    ...listTaskPassages(lab, task, pages),
+  };
   if (findLastItem(task.results) === findLastItem(lab.checks)) return texts;
 
   // An update has merged or added items, so the saved numbers would put marks on other sentences.

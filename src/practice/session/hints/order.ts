@@ -143,5 +143,5 @@ export function orderHiddenHints(context: HintContext, diagnosis: Diagnosis, lea
   // After a check, a task with a single hint has no lead left.
   const rule = diagnosis.kind === 'mistake' ? (diagnosis.gap?.rule ?? []).map((text) => ({ text })) : [];
   const middle = (leads.length > 0 ? leads : rule).slice(0, maxHints - 1);
-  return { key: isKnown ? `${key} known` : key, hints: orderHints(rejection, middle, last) };
+  return { key: isKnown ? `${key} known` : key, hints: orderHints(rejection, middle, last), cause: 'ofItem' };
 }

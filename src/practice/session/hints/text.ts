@@ -4,6 +4,7 @@ import { asCode, formatDiagnosis, formatPhrase, formatPhrases, phrase } from '..
 import type { Diagnosis, Evidence, RepairStep } from '../../diagnosis/types.ts';
 import type { Translations } from '../../i18n/index.ts';
 import type { DocsPassage } from '../../labs/pages/passages.ts';
+import type { PassageId } from '../../labs/pages/references.ts';
 
 const hintTopics = ['where', 'what', 'repair'] as const;
 
@@ -28,6 +29,10 @@ export interface HintSeries {
   hints: readonly Hint[];
   /** Set if the hints are about the user's own mistake, and so say nothing about a hidden fault. */
   isOwn?: boolean;
+  /** Set if the hints correct a slip, which needs no passage. */
+  isSlip?: boolean;
+  /** Set if the last hint names the cause of a hidden fault: the passage of an incident's fault, or else `ofItem`. */
+  cause?: PassageId | 'ofItem' | undefined;
 }
 
 /** Hints are Markdown, and names and messages from the cluster must stay text. */

@@ -6,7 +6,14 @@ import { hidesFault } from '../../diagnosis/hidden.ts';
 import { findHiddenFault, findOpenFault } from '../../diagnosis/incidentHints.ts';
 import { findFailureChain } from '../../diagnosis/why/failure.ts';
 import type { Translations } from '../../i18n/index.ts';
-import { type CheckResult, type IncidentPlan, isCrossed, type Lab, sortFailures } from '../../labs/index.ts';
+import {
+  type CheckResult,
+  type IncidentPlan,
+  isCrossed,
+  type Lab,
+  type PlannedFault,
+  sortFailures,
+} from '../../labs/index.ts';
 import type { Opened } from '../../progress/index.ts';
 import { createLabWorld } from '../../runner/world.ts';
 import { listChainHints } from '../hints/chain.ts';
@@ -20,6 +27,7 @@ import {
   orderHiddenHints,
   orderHints,
 } from '../hints/order.ts';
+import { addPassages } from '../hints/passages.ts';
 import { escapeText, type Hint, type HintSeries, withTopics } from '../hints/text.ts';
 import type { AttemptReviews } from '../review/index.ts';
 import type { SessionStore } from '../sessionStore.ts';
@@ -27,9 +35,11 @@ import { gradeOpenLab } from './grading.ts';
 
 const noEvidenceHint = 'The evidence of the original causes is gone. Check your work.';
 
-const toSeries = (key: string, texts: readonly string[]): HintSeries => ({
+/** `fault` is the one that the last text names. */
+const toSeries = (key: string, texts: readonly string[], fault?: PlannedFault): HintSeries => ({
   key,
   hints: texts.map((text) => ({ text })),
+  cause: fault?.passage,
 });
 
 /** For an incident whose chain reaches no cause. */
@@ -37,7 +47,7 @@ function listFaultHints(store: SessionStore, plan: IncidentPlan): HintSeries | u
   const fault = store.withCluster((cluster) =>
     runCancelable(() => findOpenFault(cluster, plan, workHostOf(cluster.state).name)),
   );
-  return fault && toSeries(`fault ${fault.id}`, fault.hints);
+  return fault && toSeries(`fault ${fault.id}`, fault.hints, fault);
 }
 
 /** A workaround can hide the evidence of a fault until the next reboot, so only the hint with its cause still applies. */
@@ -56,7 +66,7 @@ function listRebootHints(
       return findOpenFault(copy, plan, workHostOf(state).name);
     }),
   );
-  return fault && toSeries(`reboot ${fault.id}`, fault.hints.slice(-1));
+  return fault && toSeries(`reboot ${fault.id}`, fault.hints.slice(-1), fault);
 }
 
 const revertibleAspects = ['safeguards', 'permissions', 'workarounds'];
@@ -73,14 +83,18 @@ function listWorkaroundHints(
   const requirement = describeRequirement(failed, words).text;
   if (fault) {
     const lead = `${requirement} ${words.format('why.hints.workaround')}`;
-    return toSeries(`workaround ${fault.id}`, [lead, ...fault.hints.slice(-1)]);
+    return toSeries(`workaround ${fault.id}`, [lead, ...fault.hints.slice(-1)], fault);
   }
 
   // No repair brings back what a workaround has removed. With several faults, it is not known which one that hides.
   if (!revertibleAspects.includes(failed.id)) return undefined;
   const [only, other] = lab.incident?.faults ?? [];
   const next = only && !other ? only.hints.slice(-1) : [words.format('diagnosis.hint.sideEffects')];
-  return toSeries(`restore ${failed.id}`, [`${requirement} ${words.format('why.hints.restore')}`, ...next]);
+  return toSeries(
+    `restore ${failed.id}`,
+    [`${requirement} ${words.format('why.hints.restore')}`, ...next],
+    other ? undefined : only,
+  );
 }
 
 function describeRequirement({ title, findings: [finding] }: CheckResult, words: Translations): Hint {
@@ -88,22 +102,35 @@ function describeRequirement({ title, findings: [finding] }: CheckResult, words:
   return { text: escapeText(words.format('why.hints.requirement', { title, expected, found })) };
 }
 
+type HintReviews = Pick<AttemptReviews, 'mayHaveStarted' | 'diagnoseOpenLab' | 'isChecked'>;
+
 /** They are the lab's own hints until the user has changed something. Returns undefined for those of a step. */
 export function chooseHints(
   store: SessionStore,
-  reviews: Pick<AttemptReviews, 'mayHaveStarted' | 'diagnoseOpenLab' | 'isChecked'>,
+  reviews: HintReviews,
   lab: Lab,
   opened: Opened,
   words: Translations | undefined,
 ): HintSeries | undefined {
   const isDiagnosed = words && !opened.real && (lab.steps || reviews.mayHaveStarted());
   const results = isDiagnosed ? gradeOpenLab(store, lab, opened).results : [];
+  const series = chooseSeries(store, reviews, { lab, opened, results }, words);
+  return series && !series.isSlip ? addPassages(series, lab, results, store.pages()) : series;
+}
+
+function chooseSeries(
+  store: SessionStore,
+  reviews: HintReviews,
+  { lab, opened, results }: Pick<HintContext, 'lab' | 'results'> & { opened: Opened },
+  words: Translations | undefined,
+): HintSeries | undefined {
   const [failed] = sortFailures(results.filter(isCrossed));
   const findChain: HintContext['findChain'] = () =>
     words &&
     store.withCluster(({ state }) => {
       const chain = findFailureChain(state, lab, results);
-      return chain && listChainHints(chain, workHostOf(state).name, words);
+      const cause = lab.incident ? chain?.fault?.passage : 'ofItem';
+      return chain && { ...listChainHints(chain, workHostOf(state).name, words), cause };
     });
   const followIncident = (plan: IncidentPlan): HintSeries | undefined => {
     const chain = findChain();
@@ -111,9 +138,11 @@ export function chooseHints(
 
     // A short chain begins at its evidence, so the fault's own first hint leads there.
     const lead = chain.hints.length < maxHints && listFaultHints(store, plan)?.hints[0];
-    return lead ? withTopics(chain.key, [lead, ...chain.hints]) : chain;
+    return lead ? { ...chain, ...withTopics(chain.key, [lead, ...chain.hints]) } : chain;
   };
-  const initial = lab.steps ? undefined : { key: 'lab', hints: listWrittenHints(lab) };
+  const initial: HintSeries | undefined = lab.steps
+    ? undefined
+    : { key: 'lab', hints: listWrittenHints(lab), cause: 'ofItem' };
 
   if (!words || !failed) {
     const repaired = toSeries('repaired', [noEvidenceHint]);
@@ -123,7 +152,8 @@ export function chooseHints(
 
   const context = { lab, results, opened, words, findChain };
   const { diagnosis, hasStarted } = reviews.diagnoseOpenLab(results);
-  if (diagnosis && !diagnosis.isHidden) return orderDiagnosisHints(context, diagnosis);
+  if (diagnosis && !diagnosis.isHidden)
+    return { ...orderDiagnosisHints(context, diagnosis), isSlip: diagnosis.slip !== undefined };
   if (lab.steps) return undefined;
 
   const requirement = reviews.isChecked() ? [] : [describeRequirement(failed, words)];

@@ -123,6 +123,7 @@ function reportAfter(record: ExamRecord, before: Partial<UserProgress> = {}) {
   store.changeProgress((draft) => void Object.assign(draft, progress));
   return buildExamReport(record, progress, {
     labs,
+    pages: [],
     model: new StudyModel(store),
     goalOf: () => 'Make the Role `reader`.',
   });

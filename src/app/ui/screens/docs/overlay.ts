@@ -1,4 +1,5 @@
 // Opens and closes the documentation, and hands its examples to the editor or the terminal underneath.
+import { deepEqual } from '#lib/json.ts';
 import { type DocsPage, type FoundPage, manifestFileName, type PagePart } from '#practice/labs/index.ts';
 import type { DocsPassage } from '#practice/labs/pages/passages.ts';
 import { rulesOf } from '#practice/session/index.ts';
@@ -25,10 +26,12 @@ export class DocsOverlay {
   /** A test has no pages of its own, so none is shown until the user looks for one. */
   isInTest = false;
   private openedAt = 0;
+  /** The passage of the task's first open item when the documentation last opened. */
+  private itemPassage: DocsPassage | undefined;
 
   constructor(private readonly app: App) {}
 
-  /** Opens at `place` if given. Otherwise, opens where the user left off, or for a new task at the list. */
+  /** Opens at `place` if given. Otherwise, opens once at the passage of each open item, and then where the user left off. */
   open(work?: DocsTarget, place?: DocsPage | DocsPassage): void {
     const { screen, exam, session } = this.app;
     this.related = screen.listPages?.() ?? [];
@@ -37,6 +40,11 @@ export class DocsOverlay {
     const task = exam.view ? (exam.view.current ?? 0) : (open?.lab.id ?? '');
     const taskKey = [task, ...this.related.map(({ id }) => id)].join(' ');
     this.isInTest = open !== undefined && rulesOf(open).isGraded;
+
+    const itemPassage = screen.findPassage?.();
+    const isNewItem = taskKey !== this.taskKey || !deepEqual(itemPassage, this.itemPassage);
+    this.itemPassage = itemPassage;
+
     if (taskKey !== this.taskKey) this.reading = undefined;
     this.taskKey = taskKey;
     if (!this.isOpen) this.openedAt = this.app.deps.now();
@@ -45,6 +53,7 @@ export class DocsOverlay {
     this.work = work;
     if (place && 'section' in place) this.openPassage(place);
     else if (place) this.reading = { page: place, words: [] };
+    else if (itemPassage && isNewItem) this.openPassage(itemPassage);
   }
 
   private openPassage(passage: DocsPassage): void {

@@ -1,10 +1,11 @@
 // The help panels of a lab: the last check, and the hints.
 
-import { findItemPassage, formatDiagnosis } from '#practice/diagnosis/phrases.ts';
+import { formatDiagnosis } from '#practice/diagnosis/phrases.ts';
 import type { RepairStep } from '#practice/diagnosis/types.ts';
 import { type CheckResult, checkStatusOf, type LabScore } from '#practice/labs/index.ts';
 import { groupByItem, type ItemResult } from '#practice/labs/items/results.ts';
 import type { DocsPassage } from '#practice/labs/pages/passages.ts';
+import { type CheckPassages, listLostPassages } from '#practice/session/exams/passages.ts';
 import { findEvidenceLine } from '#practice/session/hints/evidence.ts';
 import { namePassageWithTerm } from '#practice/session/hints/text.ts';
 import {
@@ -46,22 +47,22 @@ interface CheckListOptions {
   isDiagnosed: boolean;
   hasPoints?: boolean;
   /** Set to name the passage of Docs for each lost item. */
-  diagnosis?: Diagnosis | undefined;
+  passages?: CheckPassages | undefined;
 }
 
-function renderItemPassage(
-  diagnosis: Diagnosis | undefined,
+export const renderLostPassages = (
+  passages: CheckPassages | undefined,
   results: readonly CheckResult[],
   style: TextStyle,
-): string[] {
-  const passage = findItemPassage(diagnosis, results);
-  return passage ? renderLabeled('report.columns.docs', namePassageWithTerm(passage), style) : [];
-}
+): string[] =>
+  listLostPassages(passages, results).flatMap((passage) =>
+    renderLabeled('report.columns.docs', namePassageWithTerm(passage), style),
+  );
 
 /** Lists the failed checks, and counts the others. If none has failed, it lists all. */
 export function renderChecks(
   results: readonly CheckResult[],
-  { isDiagnosed, hasPoints, diagnosis }: CheckListOptions,
+  { isDiagnosed, hasPoints, passages }: CheckListOptions,
   style: TextStyle,
 ): HelpPart[] {
   const { theme, width, translations } = style;
@@ -93,7 +94,7 @@ export function renderChecks(
       return [
         { lines: renderRow('failed', result.title, [result]), rank: i === 0 ? 0 : 3 },
         ...(isDiagnosed ? [] : details),
-        { lines: renderItemPassage(diagnosis, [result], style), rank: optionalRank },
+        { lines: renderLostPassages(passages, [result], style), rank: optionalRank },
       ];
     }),
     { lines: renderRepeatedFailures(failed.length - listed.length, style), rank: 3 },
@@ -114,7 +115,7 @@ export function renderChecks(
 /** Lists the task's items, and the findings of the failed ones. `total` is what the whole task is worth. */
 export function renderItems(
   rows: readonly ItemResult[],
-  { concealed = {}, total, isDiagnosed, diagnosis }: Pick<LabScore, 'concealed'> & CheckListOptions & { total: number },
+  { concealed = {}, total, isDiagnosed, passages }: Pick<LabScore, 'concealed'> & CheckListOptions & { total: number },
   style: TextStyle,
 ): HelpPart[] {
   const inner = { ...style, width: style.width - 3 };
@@ -127,7 +128,7 @@ export function renderItems(
       rank: row === first && i === 0 && !isDiagnosed ? 1 : optionalRank,
     }));
     const rank = row === first ? 0 : row.status === 'failed' ? 2 : 3;
-    const passage = renderItemPassage(diagnosis, row.results, inner).map((line) => `   ${line}`);
+    const passage = renderLostPassages(passages, row.results, inner).map((line) => `   ${line}`);
     return [{ lines: renderItemRow(row, style, total), rank }, ...details, { lines: passage, rank: optionalRank }];
   });
 }

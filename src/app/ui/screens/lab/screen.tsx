@@ -339,6 +339,11 @@ export function labScreen(app: App): AppScreen {
       const current = session.current();
       return current && (rulesOf(current).isGraded || current.keepsSecret) ? [] : session.pages.forTask(open.lab);
     },
+    findPassage() {
+      const current = session.current();
+      if (!current || rulesOf(current).isGraded) return undefined;
+      return session.pages.findOpenPassage(open.lab, grader.latest?.score.results, !current.keepsSecret);
+    },
     close() {
       grader.close();
       terminals.tabs.close();

@@ -1,10 +1,10 @@
 // The exam report: the score, the tasks that lost points first, and the hint for the selected one.
 
 import { useMemo, useState } from 'react';
-import { findItemPassage } from '#practice/diagnosis/phrases.ts';
 import { isHardExam, listLossesFirst } from '#practice/progress/index.ts';
 import { type ProgressChanges, placementTest } from '#practice/progress/study/index.ts';
 import type { SavedDiagnosis } from '#practice/review/record.ts';
+import { listLostPassages } from '#practice/session/exams/passages.ts';
 import { addDiagnoses, type ExamReport, type TaskReport } from '#practice/session/index.ts';
 import { formatLocalDate } from '../../../system/localTime.ts';
 import type { App, AppScreen } from '../../context.ts';
@@ -33,6 +33,7 @@ import {
   finishAsLab,
   listTaskHints,
   type ReportedTask,
+  renderSkippedPassages,
   renderTaskGrading,
   renderWrongHost,
   showTaskResult,
@@ -187,8 +188,8 @@ function listTaskActions(subject: ReportedTask, onDispute: () => void, onShown: 
     },
   };
   const openDocs = (): void => {
-    const { diagnosis } = readTask();
-    const passage = diagnosis?.gap?.passage ?? findItemPassage(diagnosis, results);
+    const { diagnosis, passages } = readTask();
+    const passage = diagnosis?.gap?.passage ?? listLostPassages(passages, results)[0];
     const found = app.session.labs().find((one) => one.lab.id === lab)?.lab;
     app.docs.open(undefined, passage ?? (found && app.session.pages.for(found)[0]));
   };
@@ -244,7 +245,7 @@ function ExamResult({ initial, readMistakes, onShown, back, notice }: ExamResult
   const style = app.textStyle(app.size.columns - 2);
   const checks = task.attempted
     ? renderTaskGrading(task, help !== undefined, style)
-    : [{ lines: [app.translate('result.exam.skipped')] }];
+    : [{ lines: [app.translate('result.exam.skipped')] }, ...renderSkippedPassages(app, task)];
   const parts = help
     ? [...help.render(style), ...[{ lines: [''] }, ...checks].map(({ lines }) => ({ lines, rank: optionalRank }))]
     : checks;

@@ -11,7 +11,7 @@ import { markOfPoints } from '../../text/glyphs.ts';
 import { formatReportedTitle } from '../../text/report.ts';
 import { type TextStyle, wrapText } from '../../text/textStyle.ts';
 import { describeWrongHost } from '../../text/wrongHost.ts';
-import { renderChecks, renderItems } from '../lab/help.ts';
+import { renderChecks, renderItems, renderLostPassages } from '../lab/help.ts';
 import { readSolution } from '../lab/solution.ts';
 import { goBack, openLab, openRepair } from '../lab/start.ts';
 import type { HelpPart } from '../work/fit.ts';
@@ -33,12 +33,18 @@ export const findAttempt = ({ app, report, readTask }: ReportedTask): number | u
 export const renderWrongHost = ({ deps, size }: App, task: TaskReport): HelpPart[] =>
   task.wrongHost ? [{ lines: [...wrapText(describeWrongHost(task, deps.translations), size.columns - 2), ''] }] : [];
 
+/** A task that was not attempted shows no checks, so its passages are listed together. */
+export function renderSkippedPassages(app: App, { attempted, passages, results }: TaskReport): HelpPart[] {
+  const lines = attempted ? [] : renderLostPassages(passages, results, app.textStyle(app.size.columns - 2));
+  return lines.length > 0 ? [{ lines }] : [];
+}
+
 export function renderTaskGrading(task: TaskReport, isDiagnosed: boolean, style: TextStyle): HelpPart[] {
-  const { diagnosis } = task;
+  const { passages } = task;
   const items = groupByItem(task.text, task.results);
   return items
-    ? renderItems(items, { total: task.weight, isDiagnosed, diagnosis }, style)
-    : renderChecks(task.results, { isDiagnosed, diagnosis }, style);
+    ? renderItems(items, { total: task.weight, isDiagnosed, passages }, style)
+    : renderChecks(task.results, { isDiagnosed, passages }, style);
 }
 
 export function listTaskHints(subject: ReportedTask): HintSource | undefined {
@@ -113,8 +119,8 @@ export function showTaskResult(subject: ReportedTask, dispute: Action, onShown: 
       task: task.text,
       // The findings would reveal the faults of a task that the user may still want to solve.
       results: attempted ? task.results : [],
-      renderPreface: () => renderWrongHost(app, task),
-      readDiagnosis: () => subject.readTask().diagnosis,
+      renderPreface: () => [...renderWrongHost(app, task), ...renderSkippedPassages(app, task)],
+      readPassages: () => subject.readTask().passages,
       hasPoints: false,
       weight,
       hints: listTaskHints(subject),

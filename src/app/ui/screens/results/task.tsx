@@ -2,7 +2,7 @@
 import { useState } from 'react';
 import type { CheckResult, LabScore } from '#practice/labs/index.ts';
 import { groupByItem } from '#practice/labs/items/results.ts';
-import type { Diagnosis } from '#practice/session/index.ts';
+import type { CheckPassages } from '#practice/session/exams/passages.ts';
 import { SessionError } from '#practice/session/index.ts';
 import type { AttemptReview, StagedResult } from '#practice/session/review/index.ts';
 import { nameKeyFor } from '../../../system/keyNames.ts';
@@ -41,7 +41,7 @@ interface TaskResultContent {
   /** Returns what precedes the checks. */
   renderPreface?(): HelpPart[];
   /** Set to name the passage of Docs for each lost item. */
-  readDiagnosis?(): Diagnosis | undefined;
+  readPassages?(): CheckPassages | undefined;
   hasPoints: boolean;
   /** Undefined if the task is solved. */
   hints: HintSource | undefined;
@@ -89,10 +89,10 @@ function describeGrading(app: App, content: TaskResultContent, shown: readonly C
   const { task, results, checked, hasPoints, weight = 100 } = content;
   const style = app.textStyle(app.size.columns - 2);
   const items = groupByItem(task, results);
-  const diagnosis = content.readDiagnosis?.();
+  const passages = content.readPassages?.();
   const rows = items
-    ? renderItems(items, { ...checked, total: weight, isDiagnosed, diagnosis }, style)
-    : renderChecks(shown, { isDiagnosed, hasPoints, diagnosis }, style);
+    ? renderItems(items, { ...checked, total: weight, isDiagnosed, passages }, style)
+    : renderChecks(shown, { isDiagnosed, hasPoints, passages }, style);
   return {
     title: app.translate(items ? 'work.notes.task' : 'check.heading'),
     note: items ? '' : formatCheckCount(app, results),
