@@ -71,10 +71,15 @@ home:
   toGo: '{count} min left'
   minutes: '{count} min'
   timeUsed: daily time done
-  shortage: 'Not enough time before the exam: all skills would need {count} minutes a day.'
-  drillShortage: 'Tests come first, so the plan may not reach every group of drills.'
+  optional: 'optional, {count} min'
+  leftOut:
+    one: 'Time is short: the skill "{skill}" may be left out.'
+    other: 'Time is short: up to {count} skills may be left out, such as "{skill}".'
+  raiseTime: 'Press g to set {count} minutes a day, which would reach every skill.'
+  changeTime: Press g to change your daily time or your exam date.
+  reachesSkills: The plan reaches every skill, but not every exercise. Press g to add time.
   incidentLevel: 'Repair a broken cluster ({level} level)'
-  notEnoughTime: 'The remaining work needs {count} minutes a day. With less, the plan keeps the mock exams and takes unpracticed and weak skills first, so some labs and tests of the other skills are left out.'
+  notEnoughTime: 'The remaining work needs {count} minutes a day. With less, the plan keeps the mock exams and takes new and weak skills first, so some labs, tests and retests are left out.'
   kinds:
     tutorial: Tutorial
     drill: Drills
@@ -111,6 +116,8 @@ home:
     due-lab: You solved this lab {when}, and it is due for review.
     retest: You lost points on such a task {when}. Solve this retest to win them back.
     new-subject: 'This task on "{skill}" is new to you. As in the exam, look up what you need.'
+    unmet-topic: 'You have not met this part of "{skill}" yet. As in the exam, look up what you need.'
+    skipped-task: You skipped this task {when}. Now you can solve it with hints.
     offered-tutorial: 'If "{skill}" is new to you, this tutorial teaches it. You can leave it out.'
     missed-mistake: The answer that you submitted had a mistake.
     due-skill: 'You solved a test of "{skill}" {when}, and it is due again.'
@@ -183,6 +190,8 @@ home:
     practiced-skill: 'Tests your practice of {skill}'
     retest: Wins back lost points
     new-subject: 'A new task on {skill}'
+    unmet-topic: 'New to you: {skill}'
+    skipped-task: 'You skipped it {when}'
     offered-tutorial: 'If {skill} is new to you'
     due-skill: '{skill} is due for review'
     due-lab: 'Solved {when}, due for review'
@@ -483,7 +492,7 @@ firstStart:
   experience:
     new: A {tutorial}-minute tutorial
     some: 'A {placement}-minute first exam'
-  shortage: 'All labs would need {count} minutes a day. With less, weak skills come first.'
+  shortage: 'All labs would need {count} minutes a day. With less, new and weak skills come first.'
 
 dates:
   months: Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec

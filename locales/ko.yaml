@@ -62,10 +62,14 @@ home:
   toGo: '{count}분 남음'
   minutes: '{count}분'
   timeUsed: 오늘 학습 시간 채움
-  shortage: '시험까지 시간이 부족합니다. 모든 역량을 다루려면 하루 {count}분이 필요합니다.'
-  drillShortage: '테스트를 먼저 하므로 일부 드릴 그룹은 계획에서 빠질 수 있습니다.'
+  optional: '선택, {count}분'
+  leftOut:
+    other: '시간이 부족합니다. "{skill}" 등 역량이 최대 {count}개 빠질 수 있습니다.'
+  raiseTime: 'g를 눌러 하루 {count}분으로 바꾸면 모든 역량을 다룹니다.'
+  changeTime: g를 눌러 하루 연습 시간이나 시험 날짜를 바꾸세요.
+  reachesSkills: 모든 역량을 다루지만 일부 연습은 빠집니다. 시간을 늘리려면 g를 누르세요.
   incidentLevel: '고장 난 클러스터 복구 (난이도: {level})'
-  notEnoughTime: '남은 분량을 모두 마치려면 하루 {count}분이 필요합니다. 시간이 모자라면 모의고사는 그대로 두고 연습하지 않았거나 부족한 역량부터 계획하므로, 나머지 역량의 랩과 테스트는 일부 빠집니다.'
+  notEnoughTime: '남은 분량을 모두 마치려면 하루 {count}분이 필요합니다. 시간이 모자라면 모의고사는 그대로 두고 새 역량과 부족한 역량부터 계획하므로, 랩과 테스트, 재테스트는 일부 빠집니다.'
   kinds:
     tutorial: 튜토리얼
     drill: 드릴
@@ -101,6 +105,8 @@ home:
     due-lab: '{when} 해결한 랩이며, 복습할 때가 되었습니다.'
     retest: '{when} 이런 문제에서 감점되었습니다. 이 재테스트를 풀어 점수를 되찾으세요.'
     new-subject: '"{skill}" 중 처음 보는 문제입니다. 시험에서처럼 필요한 내용을 찾아보세요.'
+    unmet-topic: '"{skill}" 중 아직 다루지 않은 부분입니다. 시험에서처럼 필요한 내용을 찾아보세요.'
+    skipped-task: '{when} 건너뛴 문제입니다. 이제 힌트를 보면서 풀 수 있습니다.'
     offered-tutorial: '"{skill}" 주제가 처음이라면 이 튜토리얼로 배울 수 있습니다. 건너뛰어도 됩니다.'
     missed-mistake: 제출한 답에 실수가 있었습니다.
     due-skill: '{when} "{skill}" 테스트를 해결했으며, 다시 테스트할 때가 되었습니다.'
@@ -168,6 +174,8 @@ home:
     practiced-skill: '{skill} 테스트'
     retest: 잃은 점수 되찾기
     new-subject: '{skill}의 새 문제'
+    unmet-topic: '처음 다루는 내용: {skill}'
+    skipped-task: '{when} 건너뛴 문제'
     offered-tutorial: '{skill} 주제가 처음이라면'
     due-skill: '{skill} 재테스트'
     due-lab: '{when} 해결, 복습할 때'
@@ -437,7 +445,7 @@ firstStart:
   experience:
     new: '{tutorial}분 튜토리얼'
     some: '{placement}분짜리 첫 시험'
-  shortage: '모든 랩을 풀려면 하루 {count}분이 필요합니다. 시간이 모자라면 부족한 역량부터 연습합니다.'
+  shortage: '모든 랩을 풀려면 하루 {count}분이 필요합니다. 시간이 모자라면 새 역량과 부족한 역량부터 연습합니다.'
 
 dates:
   months: 1월 2월 3월 4월 5월 6월 7월 8월 9월 10월 11월 12월

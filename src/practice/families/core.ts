@@ -1,5 +1,5 @@
-// The core goals, which exams and a user's first tests prefer. The choice is model-labelled: it follows the published
-// curriculum, with most weight on what it added in 2025.
+// The core goals and the core faults, which exams and the plan prefer. The choice of the goals is model-labelled: it
+// follows the published curriculum, with most weight on what it added in 2025.
 import type { SkillId } from './skills.ts';
 
 /**
@@ -40,4 +40,46 @@ export const coreGoals: Readonly<Record<string, SkillId>> = {
 
 export const isCoreGoal = (family: string, goal: string): boolean => Object.hasOwn(coreGoals, `${family}/${goal}`);
 
-export const isCoreSkill = (skill: string): boolean => Object.values(coreGoals).some((own) => own === skill);
+/**
+ * The faults of incidents that kubernetes.io and ten public courses teach most often, for each competency of the
+ * curriculum's troubleshooting domain. Every symptom has one. The counts behind this choice are model-labelled.
+ */
+export const coreFaults: readonly string[] = [
+  'node-taint',
+  'kubelet-stopped',
+  'kubelet-client-ca',
+  'kubelet-server-port',
+  'disruption-budget',
+
+  'image-tag',
+  'container-command',
+  'node-selector',
+  'claim-access-mode',
+  'secret-key',
+  'readiness-port',
+  'default-class',
+
+  'scheduler-kubeconfig',
+  'controller-manager-missing',
+  'apiserver-flag',
+  'apiserver-yaml',
+  'apiserver-etcd-port',
+  'etcd-key-path',
+
+  'memory-limit',
+  'requests-too-large',
+  'disk-full',
+  'metrics-server-tls',
+
+  'role-verb',
+  'kubelet-port-blocked',
+
+  'service-selector',
+  'ingress-denied',
+  'service-target-port',
+  'cni-config-missing',
+  'kube-proxy-config',
+  'coredns-stopped',
+];
+
+export const hasCoreFault = (faults: readonly string[]): boolean => faults.some((id) => coreFaults.includes(id));

@@ -1,12 +1,12 @@
 // Draws an exam from generated tasks and incidents, with the curriculum's weights. Until the user has met them
-// twice, at least half of the generated tasks have a core goal.
+// twice, at least half of the generated tasks have a core goal. Without a seed, every second incident has a core fault.
 
 import type { ExamPlan, PlannedTask } from '../labs/exams/plan.ts';
 import { examMinutes, toPercentages, totalMinutes } from '../labs/exams/random.ts';
 import { nominalMinutesOf, outlineIncident } from '../labs/incidents/generate.ts';
 import type { IncidentCatalog } from '../labs/incidents/types.ts';
 import { domainWeights, type ExamDomain, examDomains, type LabOutline } from '../labs/lab.ts';
-import { coreGoals, isCoreGoal } from './core.ts';
+import { coreGoals, hasCoreFault, isCoreGoal } from './core.ts';
 import { TaskDraw } from './draw.ts';
 import { type ExamDesign, generatedExamDesign } from './examDesigns.ts';
 import { listTaskFamilies } from './families.ts';
@@ -26,11 +26,15 @@ const fullTaskCounts: Readonly<Record<ExamDomain, number>> = {
 };
 /** The number of tasks to choose from, for each level of a goal and of incidents. Core goals need new shapes more often. */
 const candidateCounts = { core: 5, other: 2, incident: 16 };
+/** The number of further easy incidents among which those with a core fault are found. */
+const coreIncidentSearch = 200;
 
 /** The place of one task in an exam. */
 interface Slot {
   domain: ExamDomain;
   kind: keyof typeof candidateCounts;
+  /** An incident with a core fault, in an exam that prefers those. */
+  isCoreIncident?: boolean;
 }
 
 interface Candidate extends LabOutline, Slot {
@@ -45,11 +49,16 @@ interface Candidate extends LabOutline, Slot {
   target: number;
 }
 
+/** A task that the user has seen is no evidence for the estimate, so it is the last choice. */
+export const seenFamiliarity = Number.MAX_SAFE_INTEGER;
+
 interface GeneratedExamOptions {
   seed: number;
   minutes: number;
   /** How well the user knows a task, from 0 for a new goal. Lower is preferred. */
   rateFamiliarity(id: string): number;
+  /** Leave it out for a seed that the user has given, which must keep drawing the same exam. */
+  prefersCoreFaults?: boolean | undefined;
 }
 
 const kindOfGoal = (family: TaskFamily, goal: string): Slot['kind'] => (isCoreGoal(family.id, goal) ? 'core' : 'other');
@@ -74,15 +83,27 @@ function drawTasksOfGoals(
   return tasks;
 }
 
+function drawIncidents(catalog: IncidentCatalog, draw: TaskDraw, level: 1 | 2, count: number) {
+  const seeds = new Set(Array.from({ length: count }, () => draw.int(0, 999_999)));
+  return [...seeds].flatMap((seed) => outlineIncident(catalog, { level, seed }) ?? []);
+}
+
 function listCandidates(incidents: IncidentCatalog, options: GeneratedExamOptions, design: ExamDesign): Candidate[] {
-  const { seed, minutes, rateFamiliarity } = options;
+  const { seed, minutes, rateFamiliarity, prefersCoreFaults = false } = options;
   const draw = new TaskDraw(`${design.id}/${seed}`);
-  const drawSeeds = (): number[] => [
-    ...new Set(Array.from({ length: candidateCounts.incident }, () => draw.int(0, 999_999))),
-  ];
-  const troubles = ([1, 2] as const)
-    .flatMap((level) => drawSeeds().flatMap((seed) => outlineIncident(incidents, { level, seed }) ?? []))
-    .map((outline) => ({ ...outline, kind: 'incident' as const, family: undefined, topics: outline.skills ?? [] }));
+  const troubles = [
+    ...drawIncidents(incidents, draw, 1, candidateCounts.incident),
+    ...drawIncidents(incidents, draw, 2, candidateCounts.incident),
+    ...drawIncidents(incidents, draw, 1, prefersCoreFaults ? coreIncidentSearch : 0).filter(({ faults }) =>
+      hasCoreFault(faults),
+    ),
+  ].map((outline) => ({
+    ...outline,
+    kind: 'incident' as const,
+    isCoreIncident: prefersCoreFaults && hasCoreFault(outline.faults),
+    family: undefined,
+    topics: outline.skills ?? [],
+  }));
   const tasks = listTaskFamilies().flatMap((family) =>
     taskLevels
       .flatMap((level) => drawTasksOfGoals(family, level, draw, design).map(outlineGeneratedTask))
@@ -100,7 +121,8 @@ function listCandidates(incidents: IncidentCatalog, options: GeneratedExamOption
 
 /**
  * Every next task goes to the domain that is furthest below its share. The second troubleshooting task is a generated
- * one, and the others are incidents. In the other domains, every second task has a core goal.
+ * one, and the others are incidents, of which every second has a core fault. In the other domains, every second task has a
+ * core goal.
  */
 function allocateSlots(domains: readonly ExamDomain[], count: number): Slot[] {
   const slots: Slot[] = [];
@@ -110,7 +132,9 @@ function allocateSlots(domains: readonly ExamDomain[], count: number): Slot[] {
     const domain = findLowest(domains, (each) => [load(each), -domainWeights[each]]);
     if (!domain) break;
     const index = countIn(domain);
-    if (domain === 'troubleshooting') slots.push({ domain, kind: index === 1 ? 'other' : 'incident' });
+    const isCoreIncident = slots.filter(({ kind }) => kind === 'incident').length % 2 === 0;
+    if (domain === 'troubleshooting')
+      slots.push(index === 1 ? { domain, kind: 'other' } : { domain, kind: 'incident', isCoreIncident });
     else slots.push({ domain, kind: index % 2 === 0 ? 'core' : 'other' });
   }
 
@@ -185,10 +209,13 @@ function chooseTasks(
       : 0;
   const countUses = ({ family, domain }: Candidate): number =>
     chosen.filter((other) => other.family === family && other.domain === domain).length;
-  for (const { domain, kind } of slots.toSorted((a, b) => Number(b.kind === 'core') - Number(a.kind === 'core'))) {
+  for (const { domain, kind, isCoreIncident } of slots.toSorted(
+    (a, b) => Number(b.kind === 'core') - Number(a.kind === 'core'),
+  )) {
     const free = candidates.filter((candidate) => candidate.domain === domain && canJoin(candidate, chosen, design));
     const next = findLowest(free, (one) => [
       rankKind(one, kind),
+      isCoreIncident && one.isCoreIncident && one.familiarity < seenFamiliarity ? 0 : 1,
       kind === 'core' ? 0 : 2 * countUses(one) + Number(one.family?.domain !== domain),
       countRepeats(one, chosen),
       one.familiarity,
@@ -220,6 +247,7 @@ function fitTargetTime(
       const others = chosen.toSpliced(index, 1);
       return candidates
         .filter((next) => next.family === old.family && next.domain === old.domain && next.kind === old.kind)
+        .filter((next) => next.isCoreIncident || !old.isCoreIncident)
         .filter((next) => next !== old && canJoin(next, others, design))
         .map((next) => ({ index, old, next, rest: Math.abs(excess - old.minutes + next.minutes) }))
         .filter(({ next, rest }) => rest < Math.abs(excess) && next.familiarity <= old.familiarity)

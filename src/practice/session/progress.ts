@@ -22,7 +22,7 @@ import {
   findLesson,
   findSlipChanges,
   formatDay,
-  isPending,
+  isRequired,
   type LabRecommendation,
   listAnswers,
   listTestSubjects,
@@ -213,7 +213,7 @@ export class ProgressTracker {
     const { attempts, exams, goal } = this.store.readProgress();
     // A page is planned only after a failed task or before the exam, and building the plan is slow.
     if (attempts.length + exams.length === 0 && !goal?.examDate) return;
-    const pending = this.plan().items.filter(isPending);
+    const pending = this.plan().items.filter(isRequired);
     const listed = pending.length > 0 ? pending : this.tomorrow().items;
     if (!listed.some((item) => item.kind === 'page' && item.id === id && !item.opensAt)) return;
     this.store.changeProgress((draft) => {

@@ -1,7 +1,7 @@
 // The items that the user may open next, and how to prepare their starting states ahead of time.
 import { linkTarget } from '#linux/host/files.ts';
 import type { UserProgress } from '../progress/index.ts';
-import { finalCheckItem, isPending, type PlanItem } from '../progress/study/index.ts';
+import { finalCheckItem, isRequired, type PlanItem } from '../progress/study/index.ts';
 import { DrillRunner } from './drills/index.ts';
 import { createRunningExam, type ExamOptions } from './exams/start.ts';
 import { pickFinalCheckTask } from './finalChecks/index.ts';
@@ -75,7 +75,7 @@ export function prepareUpcomingItem(store: SessionStore, item: UpcomingItem): nu
   if (item.kind === 'today') {
     const open = store.readProgress().opened?.lab;
     const { items } = new ProgressTracker(store).plan();
-    const next = items.filter((one) => isPending(one) && one.kind !== 'page' && one.id !== open)[item.position];
+    const next = items.filter((one) => isRequired(one) && one.kind !== 'page' && one.id !== open)[item.position];
     return next ? prepareUpcomingItem(store, toUpcomingItem(next, item.drawnAt)) : never;
   }
 

@@ -1,5 +1,5 @@
 // cka-lab next: recommends the next lab and gives the reason. Also names what precedes it in today's plan.
-import { isPending, type PlanItem } from '#practice/progress/study/index.ts';
+import { isRequired, type PlanItem } from '#practice/progress/study/index.ts';
 import { openSession } from '../../session/diskSessionStore.ts';
 import { formatUserMessage } from '../../system/invocation.ts';
 import { writeOut } from '../../system/stdio.ts';
@@ -8,7 +8,7 @@ import { planItemCommand } from '../text/planText.ts';
 import type { AddCommand } from './types.ts';
 
 function describeOtherSteps(items: readonly PlanItem[]): string[] {
-  const pending = items.filter(isPending);
+  const pending = items.filter(isRequired);
   const others = pending.filter(({ kind }) => kind !== 'lab' && kind !== 'incident');
   const smaller = others.filter(({ reason }) => reason === 'smaller');
   if (smaller.length > 0) return smaller.map((item) => `${item.why} Run \`${planItemCommand(item)}\`.`);

@@ -1,13 +1,15 @@
 // Formats the study plan as text and as JSON. The JSON fields are a public interface (docs/scripting.md).
+import { joinWithAnd } from '#lib/formats/stringFormat.ts';
 import { dailyMinutesRange } from '#practice/progress/index.ts';
 import {
   finalCheckItem,
   findExamMinutes,
   isPending,
+  isRequired,
   nameExam,
-  needsTimeWarning,
   type PlanItem,
   type StudyPlan,
+  type TimeBudget,
   targetOf,
 } from '#practice/progress/study/index.ts';
 import { formatUserMessage, substituteInvocation } from '../../system/invocation.ts';
@@ -59,17 +61,31 @@ function describeGoal({ examDate, daysLeft, minutes }: StudyPlan): string {
   return `Your exam is ${when}, on ${examDate}. ${daily}`;
 }
 
-function describeTime(time: NonNullable<StudyPlan['time']>): string {
-  const { enough, labs, needed, available, minutesPerDay } = time;
-  if (time.reachesEverySkill) return 'The plan should reach every skill before the exam.';
-  if (needed === 0) return 'You have finished the core path. The remaining time is for tests and repetition.';
-  const work = `The rest of the core path (${formatCount(labs, 'lab')}) takes about ${formatTime(needed)} with repetition and tests, and you have ${formatTime(available)} apart from mock exams.`;
-  if (enough) return `There is enough time. ${work}`;
+/** The number of left-out skills that the text names. `--json` has all. */
+const maxNamedSkills = 3;
+
+const describeRaise = (minutes: number): string =>
+  `${minutes} minutes a day. Run \`cka-lab plan --minutes ${minutes}\` to set that.`;
+
+function describeLeftOut({ skills, minutesPerDay }: NonNullable<TimeBudget['leftOut']>): string {
+  const names = joinWithAnd(skills.slice(-maxNamedSkills).map(({ title }) => `"${title}"`));
+  const list = skills.length > maxNamedSkills ? `, such as ${names}` : `: ${names}`;
   const remedy =
-    minutesPerDay > dailyMinutesRange.maximum
-      ? 'Consider a later date.'
-      : `You would need ${minutesPerDay} minutes a day.`;
-  return `There is not enough time. ${work} ${remedy} Unpracticed and weak skills are planned first.`;
+    minutesPerDay === null
+      ? 'Run `cka-lab plan --minutes N` to change your daily time, or consider a later date.'
+      : `Every skill would fit in ${describeRaise(minutesPerDay)}`;
+  const count = `${skills.length > 1 ? 'up to ' : ''}${formatCount(skills.length, 'skill')}`;
+  return `There is not enough time. The plan may leave out ${count}${list}. ${remedy}`;
+}
+
+function describeTime({ enough, labs, needed, available, minutesPerDay, leftOut }: TimeBudget): string {
+  if (leftOut) return describeLeftOut(leftOut);
+  if (needed === 0) return 'You have finished the core path. The remaining time is for tests and repetition.';
+  if (enough)
+    return `There is enough time. The rest of the core path (${formatCount(labs, 'lab')}) takes about ${formatTime(needed)} with repetition and tests, and you have ${formatTime(available)} apart from mock exams.`;
+
+  const remedy = minutesPerDay > dailyMinutesRange.maximum ? '' : ` They would need ${describeRaise(minutesPerDay)}`;
+  return `The plan should reach every skill before the exam, but it leaves out some labs, drills and retests.${remedy}`;
 }
 
 const itemIndent = ' '.repeat(14);
@@ -77,7 +93,11 @@ const itemIndent = ' '.repeat(14);
 function formatItem(item: PlanItem, number: number, { theme, width }: OutputStyle): string[] {
   const mark = isPending(item) ? `${number}.`.padStart(3) : `  ${renderMark(outcomeMarkOf(item) ?? 'none', theme)}`;
   const name = `${mark} ${kinds[item.kind].label.padEnd(10)}${theme.strong(item.kind === 'exam' ? nameExam(item) : item.title)}`;
-  const heading = alignLeftRight(name, ` ${targetOf(item)} min`, Math.min(width, 80));
+  const heading = alignLeftRight(
+    name,
+    ` ${item.optional && isPending(item) ? 'optional, ' : ''}${targetOf(item)} min`,
+    Math.min(width, 80),
+  );
   const command = substituteInvocation(`\`${planItemCommand(item)}\``).slice(1, -1);
   const why = wrapSpans([{ text: item.why }], width - itemIndent.length).map(theme.quiet);
   const details = isPending(item) ? [...why, theme.code(command)] : item.why === '' ? [] : why;
@@ -89,17 +109,18 @@ export function formatPlan(plan: StudyPlan, style: OutputStyle): string {
   const { items, time, mockExams } = plan;
   const wrap = (text: string): string => formatUserMessage(text, width);
   const pending = items.filter(isPending);
-  const minutes = Math.max(0, pending.reduce((sum, item) => sum + targetOf(item), 0) - plan.extraMinutes);
+  const required = items.filter(isRequired);
+  const minutes = Math.max(0, required.reduce((sum, item) => sum + targetOf(item), 0) - plan.extraMinutes);
   const hasUnsolved = items.some(({ cause }) => cause.kind === 'unsolved' || cause.kind === 'in-progress');
   const ending = hasUnsolved ? 'nothing else is planned' : 'all done';
   const isLonger = pending.some((item) => item.kind === 'exam' && item.minutes > plan.minutes);
   const lines = [
     wrap(describeGoal(plan)),
     ...(time && plan.daysLeft !== 0
-      ? [needsTimeWarning(time) ? theme.warning(wrap(describeTime(time))) : wrap(describeTime(time))]
+      ? [time.leftOut ? theme.warning(wrap(describeTime(time))) : wrap(describeTime(time))]
       : []),
     '',
-    theme.strong(`Today, ${plan.today}: ${pending.length === 0 ? ending : `${formatCount(minutes, 'minute')} to go`}`),
+    theme.strong(`Today, ${plan.today}: ${required.length === 0 ? ending : `${formatCount(minutes, 'minute')} to go`}`),
     ...items.flatMap((item) => formatItem(item, pending.indexOf(item) + 1, style)),
     ...(isLonger ? [wrap('The exam is longer than your daily time, so set aside extra time for it.')] : []),
     ...(mockExams.length > 0

@@ -1,9 +1,10 @@
 // Renders the user's progress for `cka-lab progress`.
 
-import { needsTimeWarning, type Readiness, type StudyCalendar, sumStars } from '#practice/progress/study/index.ts';
+import { type Readiness, type StudyCalendar, sumStars } from '#practice/progress/study/index.ts';
 import type { ProgressOverview } from '#practice/session/index.ts';
 import { formatLocalDate } from '../../system/localTime.ts';
 import { chartMarks, hasTrend, renderChart } from './chart.ts';
+import { describeLeftOut } from './planItem.ts';
 import {
   renderAdvice,
   renderDomainScore,
@@ -47,8 +48,11 @@ function describeStreak({ days, longest }: ProgressOverview['streak'], { transla
 }
 
 function renderTimeWarning({ time, daysLeft }: StudyCalendar, { theme, translations, width }: TextStyle): string[] {
-  if (!time || !needsTimeWarning(time) || daysLeft === 0) return [];
-  return wrapText(translations.format('home.notEnoughTime', { count: time.minutesPerDay }), width).map(theme.warning);
+  if (!time || time.enough || daysLeft === 0) return [];
+
+  const text = translations.format('home.notEnoughTime', { count: time.minutesPerDay });
+  if (!time.leftOut) return wrapText(text, width);
+  return wrapText(`${describeLeftOut(time.leftOut.skills, translations)} ${text}`, width).map(theme.warning);
 }
 
 /** The key to the marks on the chart's axis, with their dates. */

@@ -7,7 +7,7 @@ import { listDueTests, listLeadingRetests } from './dueTests.ts';
 import { planFinalCheckAfterExam } from './finalChecks.ts';
 import { listFirstTests } from './firstTests.ts';
 import { isLabReason, LabPicker, type LabRecommendation } from './labPicker.ts';
-import { type Lesson, listOpenLessons } from './lessons.ts';
+import { listOpenLessons } from './lessons.ts';
 import type { MockExam } from './mockExams.ts';
 import type { StudyModel } from './model.ts';
 import { hasDueRetest, isRetestDue } from './openLosses.ts';
@@ -17,6 +17,7 @@ import {
   isPending,
   isTakingCourse,
   listNeededTutorials,
+  maxCourseShare,
   type PlanItem,
   planExamTechnique,
   planIncident,
@@ -25,6 +26,7 @@ import {
   planTutorial,
 } from './planItems.ts';
 import { sumOf } from './practiceLevel.ts';
+import { countDailyTopics } from './reach.ts';
 import { explain, nameSkill, type PlanExplanation } from './reasons.ts';
 import { listLackingDomains, minEstimateTasks, placementTest } from './requirements.ts';
 import { planCarelessLosses, planSlipPractice } from './slipPractice.ts';
@@ -34,6 +36,7 @@ import { sprintRound } from './sprints.ts';
 import { listUnmetGroups } from './standings.ts';
 import { findTestInDomain, isTestDue, rankSkillsForTest } from './tests.ts';
 import { listCopiedLabs } from './timeline.ts';
+import { hasMetTopicsLately, listUnmetTopics, maxNewShare, meetsTopic, planTopic, type UnmetTopic } from './unmet.ts';
 import { awaitSolutionExpiry } from './waiting.ts';
 
 /** The share of a day that tests can take while the core path has new labs, and afterward. */
@@ -50,9 +53,6 @@ const typicalTest = 7;
 /** The shares of a day up to which groups with new drills are added, and that one round can take. */
 const drillShare = { newGroups: 1 / 6, round: 1 / 2, review: 1 / 6 };
 
-/** The share of a day that offered tutorials can take. */
-const maxLessonShare = 1 / 3;
-
 const isPractice = ({ kind }: PlanItem): boolean => kind === 'lab' || kind === 'incident';
 
 export class DayList {
@@ -60,7 +60,10 @@ export class DayList {
   readonly items: PlanItem[];
   readonly done: readonly DoneItem[];
   private readonly picker: LabPicker;
-  private readonly offers: PlanItem[] = [];
+  /** The day's share of what the user has not met. */
+  private reserved: readonly PlanItem[] = [];
+  /** The unmet topics, and how many of them the day should introduce. */
+  private unmet: { topics: readonly UnmetTopic[]; wanted: number } = { topics: [], wanted: 0 };
   /** The finished and planned tutorials of a beginner who has more to do. The rest of the day keeps to their topics. */
   private course: Tutorial[] | undefined;
 
@@ -145,8 +148,8 @@ export class DayList {
     const skills = rankSkillsForTest(model).filter(
       (skill) => !isBeginner || (isLearned(skill.id) && isTestDue(model, skill)),
     );
-    // They must leave time for a retest or a lesson.
-    const hasSetback = model.losses.open.some((loss) => isRetestDue(model, loss)) || this.listLessons().length > 0;
+    // They must leave time for a retest.
+    const hasSetback = model.losses.open.some((loss) => isRetestDue(model, loss));
     const maxMinutes = hasSetback ? this.minutes * maxTestShare.onPath - typicalTest : Number.POSITIVE_INFINITY;
 
     let count = 0;
@@ -158,6 +161,56 @@ export class DayList {
       this.addTask(task, 'test', explain({ kind: 'missing-domain', domain, ...(skill && nameSkill(skill)) }));
       count += 1;
     }
+  }
+
+  /** Sets time aside for what is new, before repairs and retests can take it. A beginner's share is the tutorials. */
+  reserveShare(practiceDays: number): void {
+    const position = this.items.length;
+    if (isTakingCourse(this.model)) this.addTutorials();
+    else {
+      const topics = listUnmetTopics(this.model);
+      const free = this.minutes - this.minutesOf('exam');
+      this.unmet = { topics, wanted: countDailyTopics(topics.length, practiceDays) };
+      this.addUnmetTopics(Math.min(free, this.minutes * maxNewShare - this.minutesOf('test')));
+    }
+    this.reserved = this.items.slice(position);
+  }
+
+  /** Adds tasks on unmet topics until the day has its number of them, or these minutes are used. */
+  addUnmetTopics(maxMinutes = this.minutesLeft): void {
+    const { model } = this;
+    const { topics, wanted } = this.unmet;
+    const floor = this.minutesLeft - maxMinutes;
+    const fits = ({ minutes }: LabOutline): boolean => this.minutesLeft - model.minutesFor(minutes) >= floor;
+    const isPlanned = (topic: UnmetTopic): boolean =>
+      this.listTasks(this.items.filter(isPending)).some((task) => meetsTopic(model, task, topic));
+
+    let misses = 0;
+    for (const topic of topics) {
+      const count = topics.filter(isPlanned).length;
+      if (count >= wanted || misses >= maxLongTests || this.minutesLeft - floor < shortestTest) return;
+
+      const choice = isPlanned(topic) ? undefined : planTopic(model, topic, fits);
+      // A task that is longer than the share gets the time that the last day has not used.
+      const isOnlyTask = count === 0 && this.minutesOf('exam') === 0 && !hasMetTopicsLately(model, topics);
+      if (choice && (fits(choice.task) || isOnlyTask)) this.addTask(choice.task, choice.reason, choice);
+      else if (choice) misses += 1;
+    }
+  }
+
+  /** Moves the reserved items behind the repairs and retests, as far as the day then still has time for them. */
+  placeReserved(): void {
+    const { items, reserved } = this;
+    if (!reserved[0]) return;
+
+    let position = items.indexOf(reserved[0]);
+    items.splice(position, reserved.length);
+    const fitsAfter = (count: number): boolean =>
+      sumOf([...items.slice(0, count), ...reserved], ({ minutes }) => minutes) <= this.minutes;
+    while (position < items.length && fitsAfter(position + 1)) position += 1;
+    // A tutorial is followed by its round.
+    if (items[position - 1]?.kind === 'tutorial') position -= 1;
+    items.splice(position, 0, ...reserved);
   }
 
   /** Adds tests of untested skills while they fit in a day of `minutes`. Returns false if no such skill is left. */
@@ -266,17 +319,17 @@ export class DayList {
   }
 
   /** A beginner spends up to two thirds of the day on tutorials. Other users get at most one. Each is followed by its round. */
-  addTutorials(tutorials: readonly Tutorial[]): void {
+  addTutorials(): void {
     const { model } = this;
     const isBeginner = model.progress.goal?.experience === 'new';
-    for (const tutorial of tutorials) {
+    for (const tutorial of listNeededTutorials(model)) {
       const used = this.minutesOf('tutorial');
       const round = planTutorialRound(model, tutorial);
       // A beginner's first tutorial of the day is planned even if other items have taken its time.
       const fits =
         tutorial.minutes + round.minutes <= this.minutesLeft ||
         (isBeginner && this.items.every((item) => isPending(item) && item.kind !== 'tutorial' && item.kind !== 'exam'));
-      const isInShare = used === 0 || (isBeginner && used + tutorial.minutes <= (this.minutes * 2) / 3);
+      const isInShare = used === 0 || (isBeginner && used + tutorial.minutes <= this.minutes * maxCourseShare);
       if (!fits || !isInShare) break;
       this.items.push(planTutorial(tutorial));
       this.addRound(round);
@@ -362,11 +415,12 @@ export class DayList {
     this.keepToCourse();
   }
 
-  /** Adds tests up to their share of the day. The first one, and half of a later one, can exceed it. */
+  /** Adds tests up to their share of the day, beside the reserved ones. The first one, and half of a later one, can exceed it. */
   private addTests(list: typeof listDueTests): void {
     const { model, picker } = this;
     const limit = this.minutes * (picker.isOnPath ? maxTestShare.onPath : maxTestShare.afterward);
-    const minutesWithoutTests = this.minutesLeft + this.minutesOf('test');
+    const reservedTests = sumOf(this.reserved, ({ kind, minutes }) => (kind === 'test' ? minutes : 0));
+    const minutesWithoutTests = this.minutesLeft + this.minutesOf('test') - reservedTests;
     const count = this.items.length;
     const fitsTest = (target: number): boolean => {
       const minutes = model.minutesFor(target);
@@ -385,36 +439,24 @@ export class DayList {
     if (!this.course) this.addTests(listDueTests);
   }
 
-  /** If `testsFirst`, any untested skill can get a test today, and otherwise only one that is due. */
-  addLeadingRetests(testsFirst = false): void {
-    this.addTests((model, day) => listLeadingRetests(model, day, (skill) => testsFirst || isTestDue(model, skill)));
+  addLeadingRetests(): void {
+    this.addTests(listLeadingRetests);
   }
 
-  /** A beginner gets every tutorial anyway, and a user whose exam is soon has no time for them. */
-  private listLessons(): Lesson[] {
-    return (this.model.progress.goal?.experience ?? 'some') === 'some' ? listOpenLessons(this.model) : [];
-  }
-
-  /** Offers the tutorials of recent setbacks with their rounds: the first that fits, and more up to their share of the day. */
-  addLessons(): void {
+  /**
+   * Offers the tutorial of the latest setback. A beginner gets every tutorial anyway, and a user whose exam is soon has no
+   * time for them. Call it last, because the offer takes no time from the day.
+   */
+  addOffer(): void {
     const { model } = this;
-    for (const lesson of this.listLessons()) {
-      const item = planLesson(lesson);
-      const round = planTutorialRound(model, lesson.tutorial);
-      const used = this.minutesOf('tutorial');
-      const isInShare = used === 0 || used + item.minutes <= this.minutes * maxLessonShare;
-      if (this.has(item) || !isInShare || item.minutes + round.minutes > this.minutesLeft) continue;
+    if ((model.progress.goal?.experience ?? 'some') !== 'some') return;
 
-      const position = this.items.length;
-      this.items.push(item);
-      this.addRound(round);
-      this.offers.push(...this.items.slice(position));
+    for (const lesson of listOpenLessons(model)) {
+      const offer = planLesson(lesson);
+      if (this.has(offer)) continue;
+      this.items.push(offer);
+      return;
     }
-  }
-
-  /** An offer has its time set aside early, but must not stand between the user and a lost task. */
-  moveOffersLast(): void {
-    this.items.sort((a, b) => Number(this.offers.includes(a)) - Number(this.offers.includes(b)));
   }
 
   /** Fills the rest of the day with labs and an incident. */

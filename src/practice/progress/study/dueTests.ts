@@ -7,14 +7,14 @@ import { findBeginnerSyllabus } from './planItems.ts';
 import type { SkillStanding } from './practiceLevel.ts';
 import { explain, nameSkill, type PlanExplanation } from './reasons.ts';
 import { findRetest } from './retests.ts';
-import { generatedTasksOf, type TaskOutline } from './sources.ts';
-import { hasSubject } from './subjects.ts';
-import { awaitsFirstCoreTest, explainTest, findTest, isTestDue, rankSkillsForTest } from './tests.ts';
+import { isCoreTask, type TaskOutline } from './sources.ts';
+import { hasSubject, listSubjects } from './subjects.ts';
+import { explainTest, findTest, isTestDue, rankSkillsForTest } from './tests.ts';
 
 export interface DueTest extends PlanExplanation {
   task: TaskOutline;
-  /** `new` makes it a lab, for a beginner who has not been taught what the test needs. */
-  reason: 'test' | 'new';
+  /** Any other reason makes it a lab, as for a beginner who has not been taught what the test needs. */
+  reason: 'test' | 'new' | 'retry';
 }
 
 /** What the day's list has so far. It grows while the tests are yielded. */
@@ -32,19 +32,16 @@ const maxOldRetests = 1;
 const isFromMockExam = ({ progress }: StudyModel, { result }: OpenLoss): boolean =>
   result.kind === 'exam' && progress.exams.some((exam) => exam.startedAt === result.startedAt && !exam.part);
 
-/** The due losses, oldest first: the recent ones of mock exams and core goals, the other recent ones, and the old ones. */
-function groupDueLosses(model: StudyModel): Record<'urgent' | 'recent' | 'old', OpenLoss[]> {
-  const { core } = generatedTasksOf(model.sources);
+/** The due losses, oldest first, except that those of mock exams and of core goals and faults precede the others. */
+function groupDueLosses(model: StudyModel): Record<'recent' | 'old', OpenLoss[]> {
   const isImportant = (loss: OpenLoss): boolean =>
-    isFromMockExam(model, loss) || core?.hasTask(loss.result.lab) === true;
+    isFromMockExam(model, loss) || isCoreTask(model.sources, loss.result.lab);
   const isOld = ({ result }: OpenLoss): boolean => model.daysSince(result.at) > retentionDays;
 
-  const due = model.losses.open.filter((loss) => isRetestDue(model, loss));
-  return {
-    urgent: due.filter((loss) => !isOld(loss) && isImportant(loss)),
-    recent: due.filter((loss) => !isOld(loss) && !isImportant(loss)),
-    old: due.filter(isOld).sort((a, b) => Number(isImportant(b)) - Number(isImportant(a))),
-  };
+  const due = model.losses.open
+    .filter((loss) => isRetestDue(model, loss))
+    .sort((a, b) => Number(isImportant(b)) - Number(isImportant(a)));
+  return { recent: due.filter((loss) => !isOld(loss)), old: due.filter(isOld) };
 }
 
 const explainRetest = (model: StudyModel, { result }: OpenLoss): PlanExplanation =>
@@ -70,55 +67,37 @@ function* listRetests(
   }
 }
 
-/** Returns false once a test does not fit. `tested` collects the skills of the yielded tasks. */
-function* listSkillTests(
-  model: StudyModel,
-  day: PlannedDay,
-  skills: readonly SkillStanding[],
-  tested: Set<string>,
-): Generator<DueTest, boolean> {
+/** Ends once a test does not fit. */
+function* listSkillTests(model: StudyModel, day: PlannedDay): Generator<DueTest> {
+  const skills = rankSkillsForTest(model).filter((skill) => isTestDue(model, skill));
+  const tested = new Set<string>();
+  const taken = [...model.losses.open.map(({ subject }) => subject), ...day.listTasks().flatMap(listSubjects)];
   const syllabus = skills.length > 0 ? findBeginnerSyllabus(model) : undefined;
   const accepts = (task: TaskOutline): boolean =>
-    !task.skills?.some((id) => tested.has(id)) && !model.losses.open.some(({ subject }) => hasSubject(task, subject));
+    !task.skills?.some((id) => tested.has(id)) && !taken.some((subject) => hasSubject(task, subject));
 
   for (const skill of skills) {
-    if (!day.fitsTest(0)) return false;
+    if (!day.fitsTest(0)) return;
     if (tested.has(skill.id) || day.stuck.includes(skill)) continue;
 
     const test = findTest(model, { skill: skill.id, accepts, syllabus, isAfterCourse: true });
     const task = test ?? (syllabus && findTest(model, { skill: skill.id, accepts }));
     if (!task || (!test && model.history.isRecent(task, model.dayStart))) continue;
-    if (!day.fitsTest(task.minutes)) return false;
+    if (!day.fitsTest(task.minutes)) return;
 
     if (test) yield { task, reason: 'test', ...explainTest(model, skill, task) };
     else yield { task, reason: 'new', ...explain({ kind: 'untaught-test', ...nameSkill(skill) }) };
     for (const id of task.skills ?? []) tested.add(id);
   }
-  return true;
 }
 
-/** The retests that need not wait for the first test of a core goal. `canTest` says whether a skill can get one today. */
-export function* listLeadingRetests(
-  model: StudyModel,
-  day: PlannedDay,
-  canTest: (skill: SkillStanding) => boolean,
-): Generator<DueTest> {
-  const { urgent, recent } = groupDueLosses(model);
-  const mustWait = [...model.skills.values()].some((skill) => awaitsFirstCoreTest(model, skill) && canTest(skill));
-  yield* listRetests(model, day, mustWait ? urgent : [...urgent, ...recent]);
+/** The retests of recent losses, which precede the other work of a day. */
+export function* listLeadingRetests(model: StudyModel, day: PlannedDay): Generator<DueTest> {
+  yield* listRetests(model, day, groupDueLosses(model).recent);
 }
 
-/** The urgent retests, the first tests of core goals, the other retests, and then the tests of the remaining skills. */
+/** The retest of an old loss, and then the tests of the skills. */
 export function* listDueTests(model: StudyModel, day: PlannedDay): Generator<DueTest> {
-  const { urgent, recent, old } = groupDueLosses(model);
-  const skills = rankSkillsForTest(model).filter((skill) => isTestDue(model, skill));
-  const coreSkills = skills.filter((skill) => awaitsFirstCoreTest(model, skill));
-  const otherSkills = skills.filter((skill) => !coreSkills.includes(skill));
-  const tested = new Set<string>();
-
-  yield* listRetests(model, day, urgent);
-  const hasRoom = yield* listSkillTests(model, day, coreSkills, tested);
-  yield* listRetests(model, day, recent);
-  yield* listRetests(model, day, old, maxOldRetests);
-  if (hasRoom) yield* listSkillTests(model, day, otherSkills, tested);
+  yield* listRetests(model, day, groupDueLosses(model).old, maxOldRetests);
+  yield* listSkillTests(model, day);
 }

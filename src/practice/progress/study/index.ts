@@ -33,12 +33,20 @@ export {
   type StudyPlan,
   wasListDone,
 } from './plan.ts';
-export { findExamMinutes, isPending, isTakingCourse, type PlanItem, planLesson, targetOf } from './planItems.ts';
+export {
+  findExamMinutes,
+  isPending,
+  isRequired,
+  isTakingCourse,
+  type PlanItem,
+  planLesson,
+  targetOf,
+} from './planItems.ts';
 export { computeReadiness, type DomainReadiness, estimateScoreAt, type Readiness } from './readiness.ts';
 export { minEstimateTasks, passMark, placementTest, type ReadinessGap } from './requirements.ts';
 export { isFailure, isMiss } from './results.ts';
 export { findRetest } from './retests.ts';
-export { finalDays, formatDay, needsTimeWarning, parseDay } from './schedule.ts';
+export { finalDays, formatDay, parseDay, type TimeBudget } from './schedule.ts';
 export { listDecidedTasks, ranOutOfTime } from './scoring.ts';
 export { rankBySkills, rankLostTasks } from './setbacks.ts';
 export { isProven } from './skillStates.ts';
@@ -52,7 +60,7 @@ export {
   type RecurringSlip,
   type SlipChanges,
 } from './slips.ts';
-export { findEndOfDay, type GeneratedTaskSource } from './sources.ts';
+export { findEndOfDay, type GeneratedTaskSource, isCoreTask } from './sources.ts';
 export {
   computeDrillStatistics,
   computeSkipPenalty,
@@ -74,7 +82,7 @@ export {
   isLabDue,
 } from './standings.ts';
 export { listStarGains, maxStars, sumStars } from './stars.ts';
-export { findTestInDomain, findUnseenIncident, shuffleSkills } from './tests.ts';
+export { findTestInDomain, findUnseenIncident, findWeeklySeed, shuffleSkills } from './tests.ts';
 export {
   explainMissingVim,
   listAvailableDrills,

@@ -53,9 +53,9 @@ function listAssignableLabs(model: StudyModel): Lab[] {
 }
 
 /** The lab that trains a skill best: one that has it as the main skill, is least mastered, and is easiest. */
-export const findLabForSkill = (model: StudyModel, skill: string): Lab | undefined =>
+export const findLabForSkill = (model: StudyModel, skill: string, accepts?: (lab: Lab) => boolean): Lab | undefined =>
   maxBy(
-    listAssignableLabs(model).filter((lab) => model.skillsOf(lab).includes(skill)),
+    listAssignableLabs(model).filter((lab) => model.skillsOf(lab).includes(skill) && (accepts?.(lab) ?? true)),
     (lab) =>
       Number(model.skillsOf(lab)[0] === skill) / 2 -
       (model.labStandings.get(lab.id)?.mastery ?? 0) -

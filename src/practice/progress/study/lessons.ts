@@ -5,6 +5,7 @@ import type { StudyModel } from './model.ts';
 import type { SkillStanding } from './practiceLevel.ts';
 import { isFailure, isTestResult } from './results.ts';
 import { rankBySkills } from './setbacks.ts';
+import { buildTask } from './sources.ts';
 import { sharesSubject } from './subjects.ts';
 import type { TaskResult } from './timeline.ts';
 import { listAvailableTutorials } from './vimLessons.ts';
@@ -24,8 +25,20 @@ export function findUnfinishedTutorial(model: StudyModel, skill: string): Tutori
   return model.tutorialResults.some(({ id }) => id === tutorial?.id) ? undefined : tutorial;
 }
 
-/** The lesson of the first of these skills that has one. */
-function findLessonAmong(model: StudyModel, skills: readonly string[]): Lesson | undefined {
+/** The tutorial of the first symptom that remained. Those of the fault's skills need not show how to find it. */
+function findSymptomLesson(model: StudyModel, { id, lab, lostChecks }: TaskResult): Lesson | undefined {
+  const symptoms = (model.findSameTask(id, lab) && buildTask(model.sources, id)?.symptoms) ?? [];
+  const symptom = symptoms.find(({ checks }) => checks.some((check) => lostChecks?.includes(check))) ?? symptoms[0];
+  const tutorial = listAvailableTutorials(model.sources).find((one) => one.id === symptom?.tutorial);
+  const skill = model.skills.get(tutorial?.skills[0] ?? '');
+  const isFinished = model.tutorialResults.some((one) => one.id === tutorial?.id);
+  return tutorial && skill && !isFinished ? { tutorial, skill } : undefined;
+}
+
+/** The lesson of an incident's symptom, or else of the first of these skills that has one. */
+function findLessonAmong(model: StudyModel, result: TaskResult, skills: readonly string[]): Lesson | undefined {
+  if (result.lab.faults) return skills.length > 0 ? findSymptomLesson(model, result) : undefined;
+
   const [lesson] = skills.flatMap((id) => {
     const skill = model.skills.get(id);
     const tutorial = findUnfinishedTutorial(model, id);
@@ -37,19 +50,25 @@ function findLessonAmong(model: StudyModel, skills: readonly string[]): Lesson |
 /** A lab that was solved with the solution, a test that earned nothing, or a second failed test of a skill gets a lesson. */
 export function findLesson(model: StudyModel, result: TaskResult): Lesson | undefined {
   const { points, helped, skills, isCareless } = result;
-  if (!isTestResult(result)) return helped && points === 100 ? findLessonAmong(model, skills) : undefined;
+  if (!isTestResult(result)) return helped && points === 100 ? findLessonAmong(model, result, skills) : undefined;
   if (!isFailure(result) || isCareless) return undefined;
 
   const lost = skills.filter((id) => countsAgainst(result, id));
-  return findLessonAmong(model, points === 0 ? lost : lost.filter((id) => model.progressOf(id).failedTests > 1));
+  return findLessonAmong(
+    model,
+    result,
+    points === 0 ? lost : lost.filter((id) => model.progressOf(id).failedTests > 1),
+  );
 }
 
-/** The offers of the last week whose subject has not been tested since, newest first. Each tutorial is listed once. */
-export function listOpenLessons(model: StudyModel): Lesson[] {
+/** The offers of the last week whose subject has not been tested since, newest first. */
+export function* listOpenLessons(model: StudyModel): Generator<Lesson> {
   const recent = model.tasks.filter(({ at }) => model.daysSince(at) < offerDays);
   const isRetested = ({ at, lab }: TaskResult): boolean =>
     recent.some((one) => one.at > at && isTestResult(one) && sharesSubject(one.lab, lab));
 
-  const lessons = recent.toReversed().flatMap((result) => (!isRetested(result) && findLesson(model, result)) || []);
-  return lessons.filter(({ tutorial }, i) => lessons.findIndex((one) => one.tutorial === tutorial) === i);
+  for (const result of recent.toReversed()) {
+    const lesson = isRetested(result) ? undefined : findLesson(model, result);
+    if (lesson) yield lesson;
+  }
 }

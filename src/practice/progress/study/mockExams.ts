@@ -2,8 +2,9 @@
 import { type ExamPlan, examMinutes } from '../../labs/index.ts';
 import { isHardExam } from '../index.ts';
 import type { StudyModel } from './model.ts';
+import { listCourseDays } from './planItems.ts';
 import { countDifferentTasks } from './requirements.ts';
-import { finalDays, findExamDay, formatDay } from './schedule.ts';
+import { dailyMinutesOf, finalDays, findExamDay, formatDay } from './schedule.ts';
 import { generatedTasksOf } from './sources.ts';
 
 /** The English name of an exam. Saved results and `--json` keep the titles of earlier releases. */
@@ -36,6 +37,10 @@ function findFirstDay(model: StudyModel): number {
   return model.sources.day(results.reduce((first, { at }) => Math.min(first, at), model.now));
 }
 
+/** Today, or for a beginner the day after the last tutorial, because an exam would ask for what has not been taught. */
+const findFirstFreeDay = (model: StudyModel): number =>
+  model.today + listCourseDays(model, dailyMinutesOf(model)).length;
+
 const shortExam = { minutes: 60, minDays: 7 };
 
 /** With a week or more, the first half of the final days gets a short exam, unless it has a mock exam on one of `days`. */
@@ -47,7 +52,7 @@ function findShortExamDay(model: StudyModel, examDay: number, days: readonly num
   );
   const isInFirstHalf = (day: number): boolean => day >= start && day <= start + length / 2;
   const hasExam = [...days, ...taken.map(({ at }) => model.sources.day(at))].some(isInFirstHalf);
-  const day = Math.max(model.today, start + Math.floor(length / 3));
+  const day = Math.max(findFirstFreeDay(model), start + Math.floor(length / 3));
   return length >= shortExam.minDays && !hasExam && isInFirstHalf(day) ? day : undefined;
 }
 
@@ -58,14 +63,16 @@ function listMockExamDays(model: StudyModel, examDay: number | undefined): numbe
     countDifferentTasks(model.tasks.filter(({ at }) => day > today || at < model.dayStart));
   const lastExam = model.pastExams.findLast(({ part }) => !part);
   const earliest = Math.max(today, lastExam ? model.sources.day(lastExam.at) + minDaysBetweenExams : today);
-  const saturday = nextSaturday(earliest);
+  const firstFreeDay = findFirstFreeDay(model);
+  const saturday = nextSaturday(Math.max(earliest, firstFreeDay));
   const weekly = [saturday, saturday + 7].filter((day) => tasksBy(day) >= tasksBeforeWeeklyExams).slice(0, 1);
   const firstDay = findFirstDay(model);
 
   // A user with few results would learn little from an early mock exam. The limit is measured from the first day of
   // practice, so that an announced exam stays as it comes closer.
   const isUseful = (day: number, i: number): boolean =>
-    i === mockExamLeadDays.length - 1 || day > firstDay + 2 || tasksBy(day) >= tasksBeforeEarlyExam;
+    i === mockExamLeadDays.length - 1 ||
+    (day >= firstFreeDay && (day > firstDay + 2 || tasksBy(day) >= tasksBeforeEarlyExam));
   const days = examDay === undefined ? weekly : mockExamLeadDays.map((lead) => examDay - lead).filter(isUseful);
   return days.filter((day) => day >= earliest);
 }

@@ -5,6 +5,7 @@ import { isFailure, isTestResult } from './results.ts';
 import { generatedTasksOf, type TaskOutline } from './sources.ts';
 import { goalOfShape, hasSubject, listSubjects, toFaultSubject } from './subjects.ts';
 import { listCopiedLabs, type TaskResult, type TaskTimeline } from './timeline.ts';
+import { listAvailableTutorials } from './vimLessons.ts';
 
 interface Loss {
   subject: string;
@@ -39,6 +40,9 @@ export const retestDays = 3;
 /** A retest waits this many days for the repair, so that it still falls within a week of the loss. */
 const repairDays = 5;
 
+/** A beginner's retest waits this many days for the tutorial of its skill. */
+const tutorialDays = 7;
+
 /** A fault whose symptom was cured is not lost. If all were, the points went to a workaround, which can be that of any fault. */
 function listLostFaults({ sources }: TaskTimeline, { lab, lostChecks }: TaskResult): Fault[] {
   const faults = sources.incidents().faults.filter(({ id }) => lab.faults?.includes(id));
@@ -68,6 +72,18 @@ function listLosses(model: TaskTimeline, result: TaskResult): Loss[] {
   return canRetest(model, result) ? listSubjects(result.lab).map((subject) => ({ subject, result, skills })) : [];
 }
 
+/** For a beginner, the day after the first tutorial of the lost skill, but at most a week after the loss. */
+function findTaughtDay(
+  { sources, progress, tutorialResults }: TaskTimeline,
+  { result, skills: [skill = ''] }: Loss,
+): number {
+  const isTaught = listAvailableTutorials(sources).some(({ skills }) => skills.includes(skill));
+  if (progress.goal?.experience !== 'new' || !isTaught) return Number.NEGATIVE_INFINITY;
+
+  const days = tutorialResults.filter(({ skills }) => skills.includes(skill)).map(({ at }) => sources.day(at) + 1);
+  return Math.min(sources.day(result.at) + tutorialDays, ...days);
+}
+
 function scheduleRetest(model: TaskTimeline, loss: Loss): OpenLoss {
   const { subject, result } = loss;
   const { sources, tasks, today } = model;
@@ -83,7 +99,11 @@ function scheduleRetest(model: TaskTimeline, loss: Loss): OpenLoss {
   const returns = isCopied && (practiceDay === today || listCopiedLabs(model).some(({ id }) => id === lastPractice.id));
   const repairDay = returns ? Math.max(today, practiceDay + 1) : practiceDay;
 
-  const retestDay = Math.max(sources.day(lastTest.at) + (awaitsRepair ? repairDays : retestDays), repairDay + 1);
+  const retestDay = Math.max(
+    sources.day(lastTest.at) + (awaitsRepair ? repairDays : retestDays),
+    repairDay + 1,
+    findTaughtDay(model, loss),
+  );
   return { ...loss, next: awaitsRepair && today < retestDay ? 'repair' : 'retest', retestDay };
 }
 

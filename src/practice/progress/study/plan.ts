@@ -6,17 +6,15 @@ import type { LabRecommendation } from './labPicker.ts';
 import { dayLength } from './memory.ts';
 import { type MockExam, needsPlacementTest, scheduleMockExams } from './mockExams.ts';
 import { StudyModel } from './model.ts';
-import { isPending, listNeededTutorials, type PlanItem } from './planItems.ts';
-import { sumOf } from './practiceLevel.ts';
+import { isPending, isRequired, isTakingCourse, listNeededTutorials, type PlanItem } from './planItems.ts';
+import type { TimeLeft } from './reach.ts';
 import { placementTest } from './requirements.ts';
-import { computeTimeBudget, coversNewSkills, finalDays, findExamDay, formatDay, type TimeBudget } from './schedule.ts';
+import { computeTimeBudget, dailyMinutesOf, finalDays, findExamDay, formatDay, type TimeBudget } from './schedule.ts';
 import { findEndOfDay, type StudySources } from './sources.ts';
-import { listUnmetGroups } from './standings.ts';
 import { viewFromToday } from './waiting.ts';
 
-const defaultDailyMinutes = 45;
-/** What drills and labs take of a day that begins with tests, as measured with simulated learners. */
-const otherDailyMinutes = 12;
+/** Without an exam date, the plan spreads the unmet topics over this many days. */
+const assumedDays = 28;
 const drillMinutesBesideTests = 4;
 
 export interface StudyCalendar {
@@ -48,32 +46,28 @@ function startsWithLab(model: StudyModel): boolean {
   return isAfterPlacement || model.progress.goal?.experience === 'exam-soon';
 }
 
+const measureTimeLeft = (daysLeft: number, mockExams: readonly MockExam[]): TimeLeft => ({
+  practiceDays: daysLeft - mockExams.length,
+  mockExams,
+});
+
 /** The dates of the plan, which are much cheaper than its list. */
 export function buildStudyCalendar(model: StudyModel): StudyCalendar {
-  const { examDate = '', minutes = defaultDailyMinutes, experience } = model.progress.goal ?? {};
+  const { examDate = '', experience } = model.progress.goal ?? {};
+  const minutes = dailyMinutesOf(model);
   const examDay = findExamDay(model);
   const daysLeft = examDay === undefined ? null : examDay - model.today;
   const mockExams = scheduleMockExams(model);
   const tutorials = listNeededTutorials(model);
-  const calendar = {
+  return {
     today: formatDay(model.today),
     examDate: daysLeft === null ? null : examDate,
     daysLeft,
     minutes,
     experience: experience ?? null,
     mockExams,
-    time: daysLeft === null ? null : computeTimeBudget(model, tutorials, daysLeft - mockExams.length, minutes),
+    time: daysLeft === null ? null : computeTimeBudget(model, tutorials, measureTimeLeft(daysLeft, mockExams), minutes),
   };
-  const { time } = calendar;
-  if (!time || time.enough || daysLeft === null || daysLeft > finalDays) return calendar;
-  // About half of an exam's tasks are on skills that the user has already met.
-  const testTime =
-    sumOf(mockExams, (exam) => exam.minutes) / 2 +
-    (isShortOfTime(calendar) ? time.available * Math.max(0, 1 - otherDailyMinutes / minutes) : 0);
-  if (!coversNewSkills(model, testTime)) return calendar;
-
-  const mayOmitDrills = listUnmetGroups(model.sources, model.progress).size > 0;
-  return { ...calendar, time: { ...time, reachesEverySkill: true, ...(mayOmitDrills && { mayOmitDrills }) } };
 }
 
 /** In the last two weeks, a user with experience who cannot finish the core path starts with tests. */
@@ -90,8 +84,9 @@ function planTestsFirst(list: DayList): void {
   list.addUndoneTasks();
   list.addLabsForFailedSkills();
   list.addSmallerSteps();
-  list.addLeadingRetests(true);
-  list.addLessons();
+  list.addLeadingRetests();
+  list.placeReserved();
+  list.addUnmetTopics();
   list.addDrillRound(drillMinutesBesideTests);
 
   const hasUntested = list.addFirstTests();
@@ -109,8 +104,9 @@ function planCorePath(model: StudyModel, list: DayList, { time, minutes }: Study
   list.addUndoneTasks();
   list.addSmallerSteps();
   list.addLeadingRetests();
-  list.addLessons();
-  list.addTutorials(listNeededTutorials(model));
+  if (!isTakingCourse(model)) list.addTutorials();
+  list.placeReserved();
+  list.addUnmetTopics();
   list.addDrillRound();
   list.addEasierLab();
   list.addNewGroups(time?.enough ? time.available / minutes : undefined);
@@ -135,13 +131,15 @@ function planDay(model: StudyModel, list: DayList, calendar: StudyCalendar): voi
   if (mockExam || (isBeforeMockExam && !isInFinalDays)) list.addExamTechnique(daysLeft);
   if (mockExam) list.addMockExam(mockExam);
   else if (needsPlacement) list.addPlacementTest();
-  list.addMissedDrills();
   if (!mockExam && !needsPlacement) list.addLackingTests();
+  // The placement test comes before any other test, and its result changes the list.
+  if (!needsPlacement) list.reserveShare(measureTimeLeft(daysLeft ?? assumedDays, mockExams).practiceDays);
+  list.addMissedDrills();
   if (isShortOfTime(calendar)) planTestsFirst(list);
   else planCorePath(model, list, calendar, mockExam !== undefined || needsPlacement);
   // In the final days, the page must not take the place of practice.
   if (isInFinalDays) list.addExamTechnique(daysLeft);
-  list.moveOffersLast();
+  list.addOffer();
 }
 
 /** The list is fixed for the day. New items follow only a planned exam, and a requirement that was left out again. */
@@ -180,5 +178,5 @@ export function buildTomorrowsPlan(sources: StudySources): StudyPlan {
 /** Whether the user finished the list of an earlier day. It is planned again, so this is slow. */
 export function wasListDone(model: StudyModel, daysAgo: number): boolean {
   const end = findEndOfDay(model.sources, daysAgo);
-  return !buildStudyPlan(restrictModel(model, ({ at }) => at <= end, end)).items.some(isPending);
+  return !buildStudyPlan(restrictModel(model, ({ at }) => at <= end, end)).items.some(isRequired);
 }

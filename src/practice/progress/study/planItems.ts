@@ -45,12 +45,17 @@ export interface PlanItem extends PlanExplanation {
   domain?: ExamDomain;
   /** Set if the item cannot count before this time. */
   opensAt?: Instant | 'tomorrow';
+  /** The item takes no time from the day, which is done without it. */
+  optional?: true;
 }
 
 /** The duration that the user is shown. `minutes` includes an allowance for their pace, and only fills the day. */
 export const targetOf = ({ target, minutes }: PlanItem): number => target ?? minutes;
 
 export const isPending = ({ reason }: PlanItem): boolean => reason !== 'done' && reason !== 'failed';
+
+/** Whether the day is not done without the item. */
+export const isRequired = (item: PlanItem): boolean => isPending(item) && !item.optional;
 
 /**
  * The unfinished tutorials that the user needs, in teaching order. A beginner needs all of them. A user with experience
@@ -68,6 +73,23 @@ export function listNeededTutorials(model: StudyModel): Tutorial[] {
 
 export const isTakingCourse = (model: StudyModel): boolean =>
   model.progress.goal?.experience === 'new' && listNeededTutorials(model).length > 0;
+
+/** The share of a day that a beginner spends on tutorials, at most. */
+export const maxCourseShare = 2 / 3;
+
+/** The tutorials of each day of a beginner's course from today on, including those that were finished today. */
+export function listCourseDays(model: StudyModel, minutes: number): Tutorial[][] {
+  if (model.progress.goal?.experience !== 'new') return [];
+
+  const days: Tutorial[][] = [];
+  for (const tutorial of listAvailableTutorials(model.sources)) {
+    if (model.tutorialResults.some(({ id, at }) => id === tutorial.id && at < model.dayStart)) continue;
+    const last = days.at(-1);
+    if (last && sumOf([...last, tutorial], (one) => one.minutes) <= minutes * maxCourseShare) last.push(tutorial);
+    else days.push([tutorial]);
+  }
+  return days;
+}
 
 /** The labs that the user had solved before today, also with the solution. */
 function listSolvedLabs({ tasks, sources, dayStart }: StudyModel): Lab[] {
@@ -180,6 +202,7 @@ export const findSmallerTutorial = (model: StudyModel, { skill }: StuckSkill): T
 export const planLesson = ({ tutorial, skill }: Lesson): PlanItem => ({
   ...planTutorial(tutorial),
   ...explain({ kind: 'offered-tutorial', ...nameSkill(skill) }),
+  optional: true,
 });
 
 /** A documentation page, unless it has been read since, and a drill for a skill on which the user is stuck. */

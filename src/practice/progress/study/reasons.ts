@@ -17,12 +17,12 @@ type PlanCause =
   | ({ kind: 'weak-skill'; domain: ExamDomain; weight: number; strength: number } & SkillName)
   | { kind: 'missing-domain'; domain: ExamDomain }
   | ({ kind: 'missing-domain'; domain: ExamDomain } & SkillName)
-  | { kind: 'failed-lab' | 'copied-lab' | 'due-lab' | 'retest'; daysAgo: number }
+  | { kind: 'failed-lab' | 'copied-lab' | 'due-lab' | 'skipped-task' | 'retest'; daysAgo: number }
   | ({ kind: 'practiced-skill' | 'due-skill'; daysAgo: number } & SkillName)
   /** On the day of the exam, `continues` is the number of a task that the user had begun. */
   | { kind: 'lost-points'; lost: number; weight: number; continues?: number }
   | ({ kind: 'easier-lab' | 'smaller-tutorial' | 'smaller-page' | 'smaller-drill' | 'untaught-test' } & SkillName)
-  | ({ kind: 'new-subject' | 'offered-tutorial' } & SkillName)
+  | ({ kind: 'new-subject' | 'unmet-topic' | 'offered-tutorial' } & SkillName)
   | { kind: 'sprint-record'; record: number }
   | { kind: 'slip-habit'; slip: SlipKind }
   | { kind: 'tutorial'; summary: string }
@@ -102,6 +102,10 @@ function describeCause(cause: PlanCause): string {
       return `You lost points on such a task ${formatDaysAgo(cause.daysAgo)}. Solve this retest to win them back.`;
     case 'new-subject':
       return `This task on "${cause.title}" is new to you. As in the exam, look up what you need.`;
+    case 'unmet-topic':
+      return `You have not met this part of "${cause.title}" yet. As in the exam, look up what you need.`;
+    case 'skipped-task':
+      return `You skipped this task ${formatDaysAgo(cause.daysAgo)}. Now you can solve it with hints.`;
     case 'offered-tutorial':
       return `If "${cause.title}" is new to you, this tutorial teaches it. You can leave it out.`;
     case 'due-skill':

@@ -1,26 +1,18 @@
 // Chooses the task that tests an open loss again: the same subject and the lost items, with other names and values.
 import { fnv32 } from '#lib/sim/index.ts';
-import { formatGeneratedId } from '../../families/id.ts';
 import { drawIncident, isLikelyFirstFault } from '../../labs/incidents/draw.ts';
 import { formatIncidentId, type IncidentCatalog, parseIncidentId } from '../../labs/index.ts';
 import type { StudyModel } from './model.ts';
 import type { OpenLoss } from './openLosses.ts';
-import { buildTask, generatedTasksOf, type TaskOutline } from './sources.ts';
-import { goalOfShape, hasSubject } from './subjects.ts';
-import { findOpenTest } from './tests.ts';
+import { buildTask, type TaskOutline } from './sources.ts';
+import { hasSubject } from './subjects.ts';
+import { findBest, findOpenTest, listTasksOfGoal } from './tests.ts';
 
-/** A search tries at most `seeds`, and `afterMatch` once one has matched. It compares the first `built` matches in full. */
-const searchLength = { seeds: 8000, afterMatch: 200, built: 4 };
+/** A search tries at most `seeds`, and `afterMatch` more tasks once one has matched. It compares `built` matches in full. */
+const searchLength = { seeds: 8000, afterMatch: 20, built: 4 };
 
 /** The seeds follow the lost result, so that a retest stays the same task until it is taken. */
 const findFirstSeed = ({ subject, result }: OpenLoss): number => fnv32(`${subject}/${result.at}`) % 1_000_000;
-
-/** The item with the lowest ranks, of which the first that differs decides. */
-function findBest<Item>(items: readonly Item[], rank: (item: Item) => readonly number[]): Item | undefined {
-  const compare = (a: readonly number[], b: readonly number[]): number =>
-    a.map((value, i) => value - (b[i] ?? 0)).find(Boolean) ?? 0;
-  return items.map((item) => ({ item, ranks: rank(item) })).sort((a, b) => compare(a.ranks, b.ranks))[0]?.item;
-}
 
 /** The choices of a shape follow its family and its goal. */
 const listChoices = (shape = ''): string[] => shape.split('/').slice(2);
@@ -47,21 +39,12 @@ function listNeededChoices({ result }: OpenLoss, { lost, passed }: ReturnType<ty
 }
 
 /** The tasks of the lost goal and level that the user has not met, up to a while after the first with all needed choices. */
-function listTasksOfGoal(model: StudyModel, loss: OpenLoss, isComplete: (task: TaskOutline) => boolean): TaskOutline[] {
-  const [family = '', goal = ''] = loss.subject.split('/');
-  const { drawsGoal } = generatedTasksOf(model.sources);
-  const level = loss.result.lab.difficulty;
-  const first = findFirstSeed(loss);
-
+function listCandidates(model: StudyModel, loss: OpenLoss, isComplete: (task: TaskOutline) => boolean): TaskOutline[] {
   const tasks: TaskOutline[] = [];
-  let end = first + searchLength.seeds;
-  for (let seed = first; seed < end; seed++) {
-    if (drawsGoal?.({ family, level, seed }, goal) === false) continue;
-    const task = model.findOutline(formatGeneratedId({ family, level, seed }));
-    if (!task?.shape || goalOfShape(task.shape) !== loss.subject || model.history.hasMet(task.id)) continue;
-
-    tasks.push(task);
-    if (isComplete(task)) end = Math.min(end, seed + searchLength.afterMatch);
+  let end = Number.POSITIVE_INFINITY;
+  for (const task of listTasksOfGoal(model, loss.subject, loss.result.lab.difficulty, findFirstSeed(loss))) {
+    if (isComplete(task)) end = Math.min(end, tasks.length + searchLength.afterMatch);
+    if (tasks.push(task) > end) break;
   }
   return tasks;
 }
@@ -75,7 +58,7 @@ function findGeneratedRetest(model: StudyModel, loss: OpenLoss): TaskOutline | u
     needed.filter((choice) => !listChoices(shape).includes(choice)).length;
   const lastMet = (task: TaskOutline): number => Math.max(0, history.lastMet(task));
 
-  const tasks = listTasksOfGoal(model, loss, (task) => countMissing(task) === 0);
+  const tasks = listCandidates(model, loss, (task) => countMissing(task) === 0);
   const shortlist = tasks
     .sort((a, b) => countMissing(a) - countMissing(b) || lastMet(a) - lastMet(b) || a.minutes - b.minutes)
     .slice(0, searchLength.built);

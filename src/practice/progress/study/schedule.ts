@@ -1,9 +1,11 @@
 // The calendar up to the exam: dates, and whether the time is enough.
 import type { Tutorial } from '../../labs/index.ts';
+import { dailyMinutesRange } from '../index.ts';
 import { listCoreLabs } from './corePath.ts';
 import { dayLength } from './memory.ts';
 import type { StudyModel } from './model.ts';
 import { sumOf } from './practiceLevel.ts';
+import { forecastUnreachedSkills, type TimeLeft } from './reach.ts';
 import { isFailure } from './results.ts';
 import { isProven } from './skillStates.ts';
 import { listUnmetGroups } from './standings.ts';
@@ -22,15 +24,21 @@ export function findExamDay({ progress, today }: StudyModel): number | undefined
   return day !== undefined && day >= today ? day : undefined;
 }
 
+const defaultDailyMinutes = 45;
+
+export const dailyMinutesOf = ({ progress }: StudyModel): number => progress.goal?.minutes ?? defaultDailyMinutes;
+
 /** The plan changes in this many days before the exam. */
 export const finalDays = 14;
 
 export interface TimeBudget {
   enough: boolean;
-  /** Set in the final days if there is no time for the core path, but the plan still reaches every skill. */
+  /** Set if there is no time for the core path, but the plan still reaches every skill. */
   reachesEverySkill?: true;
   /** Set with `reachesEverySkill` if the user has not met every group of drills. */
   mayOmitDrills?: true;
+  /** The skills that the plan may not reach, and the fewest minutes per day, if any, with which it would. */
+  leftOut?: { skills: readonly { id: string; title: string }[]; minutesPerDay: number | null };
   /** The number of labs on the core path that are not solved yet. */
   labs: number;
   /** The minutes for those labs, repetition, the remaining tutorials and tests. Mock exams have days of their own. */
@@ -44,11 +52,27 @@ export interface TimeBudget {
 const repetitionFactor = 1.5;
 /** The typical target time of a test. */
 const testMinutes = 6;
+/** A daily time that is proposed is a multiple of this. */
+const minutesStep = 5;
+
+function findLeftOut(model: StudyModel, time: TimeLeft, minutes: number): TimeBudget['leftOut'] {
+  const findUnreached = forecastUnreachedSkills(model, time);
+  const skills = findUnreached(minutes).map(({ id, title }) => ({ id, title }));
+  if (skills.length === 0) return undefined;
+
+  for (
+    let more = (Math.floor(minutes / minutesStep) + 1) * minutesStep;
+    more <= dailyMinutesRange.maximum;
+    more += minutesStep
+  )
+    if (findUnreached(more).length === 0) return { skills, minutesPerDay: more };
+  return { skills, minutesPerDay: null };
+}
 
 export function computeTimeBudget(
   model: StudyModel,
   tutorials: readonly Tutorial[],
-  practiceDays: number,
+  time: TimeLeft,
   minutes: number,
 ): TimeBudget {
   const solved = new Set(model.tasks.filter((task) => !isFailure(task)).map(({ id }) => id));
@@ -61,18 +85,13 @@ export function computeTimeBudget(
   const drillMinutes = sumOf(model.sources.drills(), ({ group, par }) => (unmet.has(group) ? par / 60 : 0));
   const practice = Math.max(labMinutes * repetitionFactor, labMinutes + drillMinutes);
   const needed = Math.round(practice + tests + sumOf(tutorials, (tutorial) => tutorial.minutes));
-  const days = Math.max(1, practiceDays);
+  const days = Math.max(1, time.practiceDays);
   const available = days * minutes;
-  return { enough: needed <= available, labs: labs.length, needed, available, minutesPerDay: Math.ceil(needed / days) };
+
+  const leftOut = findLeftOut(model, time, minutes);
+  const enough = needed <= available && !leftOut;
+  const minutesPerDay = Math.max(Math.ceil(needed / days), leftOut?.minutesPerDay ?? 0);
+  const budget = { enough, labs: labs.length, needed, available, minutesPerDay };
+  if (leftOut) return { ...budget, leftOut };
+  return enough ? budget : { ...budget, reachesEverySkill: true, ...(unmet.size > 0 && { mayOmitDrills: true }) };
 }
-
-/** The new skills that a typical test or exam task has. */
-const skillsPerTest = 1.5;
-
-/** Whether tests and exam tasks of this many minutes cover the skills that the user has not met. */
-export function coversNewSkills(model: StudyModel, minutes: number): boolean {
-  const { length } = [...model.skills.values()].filter(({ tasks }) => tasks.length === 0);
-  return model.minutesFor((length / skillsPerTest) * testMinutes) <= minutes;
-}
-
-export const needsTimeWarning = ({ enough, reachesEverySkill }: TimeBudget): boolean => !enough && !reachesEverySkill;

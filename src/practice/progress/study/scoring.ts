@@ -24,6 +24,8 @@ export interface ScoredTask extends PracticeResult {
   /** The user had seen the solution. */
   helped: boolean;
   withdrawn: boolean;
+  /** The test or exam task was at most displayed. */
+  isUntouched?: boolean;
   /** The IDs of the checks that a test or an exam task failed. Undefined if that is unknown. */
   lostChecks?: readonly string[] | undefined;
 }

@@ -1,6 +1,6 @@
 // What the study model reads: the content, the progress and the clock.
 import type { Instant } from '#lib/sim/index.ts';
-import { isCoreGoal, isCoreSkill } from '../../families/core.ts';
+import { coreGoals, hasCoreFault, isCoreGoal } from '../../families/core.ts';
 import { listTaskFamilies } from '../../families/families.ts';
 import { drawsGoal } from '../../families/goalSeeds.ts';
 import { type GeneratedOptions, parseGeneratedId } from '../../families/id.ts';
@@ -37,8 +37,8 @@ export interface GeneratedTaskSource {
   drawsGoal?(options: GeneratedOptions, goal: string): boolean;
   /** Undefined if the ID is not that of a generated task. */
   outline(id: string): TaskOutline | undefined;
-  /** Whether a core goal has this main skill, and whether a task has a core goal. A source without any omits it. */
-  core?: { hasSkill(skill: string): boolean; hasTask(task: TaskOutline): boolean };
+  /** The main skill of each core goal, and whether a task has a core goal or a core fault. A source without any omits it. */
+  core?: { goals: Readonly<Record<string, string>>; hasTask(task: TaskOutline): boolean };
   /** The whole task. A source that has only outlines omits it. */
   build?(id: string): Lab | undefined;
 }
@@ -69,10 +69,12 @@ const builtInTasks: GeneratedTaskSource = {
     return listTaskFamilies();
   },
   core: {
-    hasSkill: (skill) => isCoreSkill(skill),
-    hasTask({ shape = '' }) {
+    get goals() {
+      return coreGoals;
+    },
+    hasTask({ shape = '', faults }) {
       const [family = '', goal = ''] = shape.split('/');
-      return isCoreGoal(family, goal);
+      return faults ? hasCoreFault(faults) : isCoreGoal(family, goal);
     },
   },
   drawsGoal: (options, goal) => drawsGoal(options, goal),
@@ -90,6 +92,10 @@ const builtInTasks: GeneratedTaskSource = {
 
 export const generatedTasksOf = ({ generatedTasks = builtInTasks }: StudySources): GeneratedTaskSource =>
   generatedTasks;
+
+/** Whether the task has a core goal or a core fault. */
+export const isCoreTask = (sources: StudySources, task: TaskOutline): boolean =>
+  generatedTasksOf(sources).core?.hasTask(task) === true;
 
 const incidentCache = new WeakMap<IncidentCatalog, Map<string, TaskOutline | undefined>>();
 

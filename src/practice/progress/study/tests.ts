@@ -9,20 +9,20 @@ import {
   parseIncidentId,
   type Syllabus,
 } from '../../labs/index.ts';
-import { never } from './history.ts';
+import { never, retentionDays } from './history.ts';
 import type { StudyModel } from './model.ts';
 import { retestDays } from './openLosses.ts';
 import type { SkillStanding } from './practiceLevel.ts';
 import { explain, nameSkill, type PlanExplanation } from './reasons.ts';
 import { buildTask, generatedTasksOf, type TaskOutline } from './sources.ts';
-import { sharesSubject } from './subjects.ts';
+import { hasSubject, sharesSubject, toFaultSubject } from './subjects.ts';
 
 interface TestSearch {
   skill?: string;
   family?: string;
   /** Draws the same task for every user. */
   seed?: number | undefined;
-  /** The placement test samples the whole curriculum: it has no preference for core goals, and includes topics. */
+  /** The placement test also finds a task by its topic. Its caller decides whether core goals come first. */
   isPlacement?: boolean;
   /** Set if the user has asked for the skill. */
   prefersGenerated?: boolean;
@@ -33,16 +33,51 @@ interface TestSearch {
   isAfterCourse?: boolean;
 }
 
-/** The number of seeds that a search tries for a test and for any new incident, and of tasks that it builds. */
-const searchLength = { test: 400, incident: 24, built: 8 };
+/** The number of seeds that a search tries for a test, a new incident and a goal, and of tasks that it builds. */
+const searchLength = { test: 400, incident: 96, goal: 8000, built: 8 };
 
-/** The first incident with new faults among a fixed series, so that the choice stays the same until it is done. */
+const compareRanks = (a: readonly number[], b: readonly number[]): number =>
+  a.map((value, i) => value - (b[i] ?? 0)).find(Boolean) ?? 0;
+
+/** The first item with the lowest ranks, of which the first that differs decides. */
+export const findBest = <Item>(items: readonly Item[], rank: (item: Item) => readonly number[]): Item | undefined =>
+  items.map((item) => ({ item, ranks: rank(item) })).sort((a, b) => compareRanks(a.ranks, b.ranks))[0]?.item;
+
+/** The seeds follow the week, so that today's list stays the same and a shape returns with other names. */
+export const findWeeklySeed = ({ today }: StudyModel): number => fnv32(`test/${Math.floor(today / 7)}`) % 1_000_000;
+
+/** The tasks of a goal that the user has not met, from the seed `first` on. */
+export function* listTasksOfGoal(
+  model: StudyModel,
+  subject: string,
+  level: TaskOutline['difficulty'],
+  first: number,
+): Generator<TaskOutline> {
+  const [family = '', goal = ''] = subject.split('/');
+  const { drawsGoal } = generatedTasksOf(model.sources);
+  for (let seed = first; seed < first + searchLength.goal; seed++) {
+    if (drawsGoal?.({ family, level, seed }, goal) === false) continue;
+    const task = model.findOutline(formatGeneratedId({ family, level, seed }));
+    if (task && hasSubject(task, subject) && !model.history.hasMet(task.id)) yield task;
+  }
+}
+
+/**
+ * The first incident with a new core fault among a fixed series, or else with any new faults, so that the choice stays the
+ * same until it is done.
+ */
 export function findUnseenIncident(model: StudyModel, { seed, ...options }: IncidentOptions): TaskOutline | undefined {
+  const { core } = generatedTasksOf(model.sources);
+  let other: TaskOutline | undefined;
   for (let i = 0; i < searchLength.incident; i++) {
     const incident = model.findOutline(formatIncidentId({ ...options, seed: seed + i * 100_000 }));
-    if (incident && model.isUnseen(incident)) return incident;
+    if (!incident || !model.isUnseen(incident)) continue;
+
+    const faults = incident.faults?.filter((fault) => !model.history.hasMet(toFaultSubject(fault))) ?? [];
+    if (core?.hasTask({ ...incident, faults }) ?? true) return incident;
+    other ??= incident;
   }
-  return undefined;
+  return other;
 }
 
 const listTopics = ({ topic, skills = [] }: TaskOutline, { isPlacement }: TestSearch): readonly string[] =>
@@ -67,8 +102,7 @@ function* listCandidates(model: StudyModel, search: TestSearch): Generator<TaskO
     model.skills.get(skill ?? '')?.domain === 'troubleshooting' &&
     model.sources.incidents().faults.some(({ skills }) => skills.some((own) => own === skill));
 
-  // The seeds follow the week, so that today's list stays the same and a shape returns with other names.
-  const first = seed ?? fnv32(`test/${Math.floor(model.today / 7)}`) % 1_000_000;
+  const first = seed ?? findWeeklySeed(model);
   const open = findOpenTest(model, search)?.id ?? '';
   const resumesOpen = parseIncidentId(open)
     ? hasIncidents
@@ -108,16 +142,19 @@ function* listTaughtCandidates(model: StudyModel, search: TestSearch, syllabus: 
   }
 }
 
+const isCoreSkill = ({ sources }: StudyModel, skill: string): boolean =>
+  Object.values(generatedTasksOf(sources).core?.goals ?? {}).includes(skill);
+
 /**
- * Prefers a new task, then one whose main skill it is, then the goal that the user has met least, and then a core goal.
- * If no task is new, it is the one that was met longest ago.
+ * Prefers a new task, then one whose main skill it is, then the goal that the user has met least, and then a core goal or
+ * fault. If no task is new, it is the one that was met longest ago.
  */
 export function findTest(model: StudyModel, search: TestSearch): TaskOutline | undefined {
   const { history } = model;
   let best: { task: TaskOutline; ranks: number[] } | undefined;
   const { skill, syllabus, isPlacement } = search;
   const { core } = generatedTasksOf(model.sources);
-  const prefersCore = !isPlacement && (skill === undefined || core?.hasSkill(skill));
+  const prefersCore = !isPlacement && (skill === undefined || isCoreSkill(model, skill));
   const open = findOpenTest(model, search);
   for (const task of syllabus ? listTaughtCandidates(model, search, syllabus) : listCandidates(model, search)) {
     if (task.id === open?.id) return task;
@@ -126,7 +163,9 @@ export function findTest(model: StudyModel, search: TestSearch): TaskOutline | u
     const position = Number(skill !== undefined && main !== skill);
     // An incident can be repaired without the skill.
     const isIncident = Number(search.prefersGenerated === true && parseIncidentId(task.id) !== undefined);
-    const rarity = Number(prefersCore === true && core?.hasTask(task) === false);
+    const rarity = Number(
+      (prefersCore || (!isPlacement && task.faults !== undefined)) && core?.hasTask(task) === false,
+    );
     const ranks =
       search.seed === undefined
         ? [
@@ -138,19 +177,19 @@ export function findTest(model: StudyModel, search: TestSearch): TaskOutline | u
             Number(history.hasMet(task.id)),
           ]
         : [position];
-    const difference = best && ranks.map((rank, i) => rank - (best?.ranks[i] ?? 0)).find(Boolean);
-    if (!best || (difference ?? 0) < 0) best = { task, ranks };
+    if (!best || compareRanks(ranks, best.ranks) < 0) best = { task, ranks };
     if (ranks.every((rank) => rank === 0)) break;
   }
   return best?.task;
 }
 
-/** A test follows practice on a later day. A skill with an open loss gets its retest instead. */
+/** A test follows practice on a later day. A solved test lasts as long as a proof, even if the skill has an open loss. */
 export function isTestDue(model: StudyModel, skill: SkillStanding): boolean {
-  const { state, nextStep, lastTest, lastSolve, hasOpenLoss } = model.progressOf(skill.id);
-  if (nextStep !== 'test' || state === 'proven' || hasOpenLoss || !lastSolve) return false;
+  const { nextStep, lastTest, lastSolve, failedTests } = model.progressOf(skill.id);
+  if (nextStep !== 'test' || !lastSolve) return false;
 
-  return model.daysSince(lastSolve.at) >= 1 && (!lastTest || model.daysSince(lastTest.at) >= retestDays);
+  const pause = failedTests > 0 ? retestDays : retentionDays;
+  return model.daysSince(lastSolve.at) >= 1 && (!lastTest || model.daysSince(lastTest.at) >= pause);
 }
 
 /** Why this task is the due test of the skill. It tests the user's practice only if that had the task's subject. */
@@ -164,17 +203,14 @@ export function explainTest(model: StudyModel, skill: SkillStanding, task: TaskO
   return explain({ kind: 'practiced-skill', daysAgo: model.daysSince(practice.at), ...nameSkill(skill) });
 }
 
-export const awaitsFirstCoreTest = (model: StudyModel, { id }: SkillStanding): boolean =>
-  generatedTasksOf(model.sources).core?.hasSkill(id) === true && !model.progressOf(id).lastTest;
-
 /**
  * The skills that are due for a test come first, and the proven ones last. Then come the untested skills of core goals,
  * and then the one with the most to gain.
  */
 export function rankSkillsForTest(model: StudyModel): SkillStanding[] {
   const rankOf = (skill: SkillStanding): number => {
-    const { state } = model.progressOf(skill.id);
-    const isCore = awaitsFirstCoreTest(model, skill);
+    const { state, lastTest } = model.progressOf(skill.id);
+    const isCore = isCoreSkill(model, skill.id) && !lastTest;
     const group = isTestDue(model, skill) ? Number(state === 'due') : state === 'proven' ? 3 : 2;
     return group * 100 - (isCore ? 50 : 0) - skill.points * (1 - model.estimate.strengthOf(skill.id));
   };

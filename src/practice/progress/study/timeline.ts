@@ -1,6 +1,7 @@
 // The results of tasks in their order, which the model has before it knows the user's losses.
 import type { Instant } from '#lib/sim/index.ts';
 import type { LabOutline } from '../../labs/index.ts';
+import type { UserProgress } from '../index.ts';
 import type { SkillResult } from './practiceLevel.ts';
 import type { ScoredTask } from './scoring.ts';
 import type { StudySources, TaskOutline } from './sources.ts';
@@ -12,7 +13,9 @@ export interface TaskTimeline {
   readonly now: Instant;
   readonly today: number;
   readonly dayStart: Instant;
+  readonly progress: UserProgress;
   readonly tasks: readonly TaskResult[];
+  readonly tutorialResults: readonly SkillResult[];
   daysSince(at: Instant): number;
   findSameTask(id: string, saved?: Pick<TaskOutline, 'title' | 'faults'>): TaskOutline | undefined;
 }

@@ -1,6 +1,6 @@
 // Plans the exams that consist of generated tasks and incidents.
 import { joinWithAnd } from '#lib/formats/stringFormat.ts';
-import { drawGeneratedExam } from '../../families/exam.ts';
+import { drawGeneratedExam, seenFamiliarity } from '../../families/exam.ts';
 import type { ExamDesign } from '../../families/examDesigns.ts';
 import { domains, type ExamPlan, examMinutes } from '../../labs/index.ts';
 import { StudyModel } from '../../progress/study/index.ts';
@@ -26,10 +26,13 @@ export function planGeneratedExam(
   const rateFamiliarity = (id: string): number => {
     const outline = model?.findOutline(id);
     if (!model || !outline) return 0;
-    // A task that the user has seen is no evidence for the estimate, so it is the last choice.
-    return model.isUnseen(outline) ? model.history.countGoal(outline) : Number.MAX_SAFE_INTEGER;
+    return model.isUnseen(outline) ? model.history.countGoal(outline) : seenFamiliarity;
   };
-  const plan = drawGeneratedExam(store.incidents(), { seed, minutes, rateFamiliarity }, design);
+  const plan = drawGeneratedExam(
+    store.incidents(),
+    { seed, minutes, rateFamiliarity, prefersCoreFaults: preferUnseen },
+    design,
+  );
   const isShort = minutes < examMinutes;
   const missing = Object.entries(domains).flatMap(([id, title]) =>
     isShort || plan.tasks.some(({ domain }) => domain === id) ? [] : title,

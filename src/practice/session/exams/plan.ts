@@ -140,8 +140,14 @@ function planRandomExam(store: SessionStore, { preferUnseen }: ExamSelection, se
   return { ...withIncidentTasks(store, plan, seed, model), title: 'Random exam', notes: [] };
 }
 
-function findFixedExam(store: SessionStore, id: string, seed: number): PlannedExam | undefined {
-  if (id === placementTest.id) return { ...drawPlacementTest(new StudyModel(store), seed), part: true, notes: [] };
+function findFixedExam(
+  store: SessionStore,
+  id: string,
+  seed: number,
+  { preferUnseen }: ExamSelection,
+): PlannedExam | undefined {
+  if (id === placementTest.id)
+    return { ...drawPlacementTest(new StudyModel(store), seed, preferUnseen), part: true, notes: [] };
   const plan = store.exams().find((one) => one.id === id);
   return plan && { ...plan, notes: [] };
 }
@@ -168,7 +174,7 @@ export function planExam(store: SessionStore, id: string, seed: number, choice: 
     // Failed labs stay ordered by the points that were lost.
     return choice.failed ? drawn : mixTasks(drawn, seed);
   }
-  const plan = findFixedExam(store, id, seed);
+  const plan = findFixedExam(store, id, seed, choice);
   if (!plan) throw new SessionError(`Unknown exam "${id}". Run \`cka-lab exam list\` to list the exams.`);
   if (hasSelection(choice))
     throw new SessionError(

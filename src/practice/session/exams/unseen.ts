@@ -14,6 +14,8 @@ import {
 import { examDomains } from '../../labs/lab.ts';
 import {
   findTestInDomain,
+  findWeeklySeed,
+  isCoreTask,
   listHeldLabs,
   placementTest,
   type StudyModel,
@@ -51,20 +53,23 @@ export const keepUnseenForSize = (
 ): Lab[] =>
   keepUnseen(model, labs, seed, (kept) => (tasks === undefined ? sumMinutes(kept) >= minutes : kept.length >= tasks));
 
-/** One test for each domain, short enough to fit in the time limit together. The domains have their weights in the exam. */
-export function drawPlacementTest(model: StudyModel, seed: number): ExamPlan {
-  const skills = shuffleSkills(model, seed);
+/**
+ * One test for each domain, short enough to fit in the time limit together. The domains have their weights in the exam.
+ * With `prefersCore`, the tasks have core goals, and that of troubleshooting is an incident with a core fault.
+ */
+export function drawPlacementTest(model: StudyModel, seed: number, prefersCore = false): ExamPlan {
+  // Every first attempt has the same seed.
+  const skills = shuffleSkills(model, prefersCore ? seed + findWeeklySeed(model) : seed);
   const chosen: LabOutline[] = [];
   for (const [i, domain] of examDomains.toSorted((a, b) => domainWeights[b] - domainWeights[a]).entries()) {
     const share = Math.floor((placementTest.minutes - sumMinutes(chosen)) / (examDomains.length - i));
     const limit = domain === 'troubleshooting' ? Math.max(share, incidentMinutes[1]) : share;
-    const task =
-      findTestInDomain(
-        model,
-        domain,
-        { isPlacement: true, accepts: (one) => nominalMinutesOf(one) <= limit },
-        skills,
-      ) ?? findTestInDomain(model, domain, { isPlacement: true }, skills);
+    const fits = (one: LabOutline): boolean => nominalMinutesOf(one) <= limit;
+    const find = (accepts: (one: LabOutline) => boolean): LabOutline | undefined =>
+      findTestInDomain(model, domain, { isPlacement: true, accepts }, skills);
+
+    const core = prefersCore ? find((one) => fits(one) && isCoreTask(model.sources, one)) : undefined;
+    const task = core ?? find(fits) ?? find(() => true);
     if (task) chosen.push(task);
   }
   const weights = toPercentages(chosen.map(({ domain }) => domainWeights[domain]));

@@ -7,14 +7,7 @@ import { createTheme } from '#app/ui/text/theme.ts';
 import { stripStyles } from '#app/ui/text/width.ts';
 import { drillGroups, type Lab, Syllabus, type Tutorial } from '#practice/labs/index.ts';
 import type { StudyGoal } from '#practice/progress/index.ts';
-import {
-  formatDay,
-  isFailure,
-  isPending,
-  needsTimeWarning,
-  type PlanItem,
-  StudyModel,
-} from '#practice/progress/study/index.ts';
+import { formatDay, isFailure, isPending, type PlanItem, StudyModel } from '#practice/progress/study/index.ts';
 import { buildTask, outlineDrawnTask } from '#practice/progress/study/sources.ts';
 import { ProgressSnapshot } from '#practice/session/progressSnapshot.ts';
 import { readBuiltInCatalog } from './catalog.ts';
@@ -70,7 +63,7 @@ function listUnmet({ store, days }: CourseLog): string[] {
   const budgets = (days.every(({ time }) => time) ? days.slice(0, 1) : days.slice(0, -2)).flatMap(
     ({ time }) => time ?? [],
   );
-  if (budgets.some(needsTimeWarning)) return [];
+  if (budgets.some(({ leftOut }) => leftOut)) return [];
 
   const { skills, progress } = new StudyModel(store);
   const played = catalog.drills.filter(({ id }) => progress.drills.some(({ drill }) => drill === id));
@@ -223,6 +216,67 @@ it.each([
     expect({ unmet, sameDay }).toEqual({ unmet: [], sameDay: [] });
   },
 );
+
+it.each(
+  [40, 75].flatMap((unknown) =>
+    [
+      [28, 60],
+      [14, 90],
+      [42, 30],
+    ].flatMap(([days, minutes]) => [1, 2].map((seed) => ({ days: days!, minutes: minutes!, unknown, seed }))),
+  ),
+)(
+  'meets every skill and core goal: $days days, $minutes minutes, $unknown% unknown, seed $seed',
+  ({ days, minutes, unknown, seed }) => {
+    const learner = new SubjectLearner(seed, unknown);
+    followPlan(learner, { experience: 'some', minutes }, days);
+
+    const { unmet, losses, retested, coreFaults } = summarizeCourse(learner);
+    if (process.env.CKA_LAB_PRINT_FIGURES) console.log(`${retested} of ${losses} retested, ${coreFaults} core faults`);
+    expect(unmet).toEqual([]);
+  },
+);
+
+it.each([
+  [7, 120],
+  [10, 45],
+  [10, 90],
+  [14, 60],
+  [18, 45],
+  [28, 30],
+  [35, 30],
+  [60, 15],
+])('says that it reaches every skill only if it does: %i days, %i minutes', (days, minutes) => {
+  const learner = new SubjectLearner(1, 75, true);
+  const promises: boolean[] = [];
+  followPlan(learner, { experience: 'some', minutes }, days, () =>
+    promises.push(!learner.progress.plan().time?.leftOut),
+  );
+
+  const skills = summarizeCourse(learner).unmet.filter((id) => !id.includes('/'));
+  const { tutorialResults } = new StudyModel(learner.store);
+  const unreached = skills.filter((id) => !tutorialResults.some((one) => one.skills.includes(id)));
+  expect(promises.includes(true) ? unreached : []).toEqual([]);
+  expect(promises.at(-1)).toBe(unreached.length === 0);
+});
+
+it('meets 26 of the 30 core faults in four weeks, if the learner never fails', () => {
+  const learner = new SubjectLearner(1, 0);
+  followPlan(learner, { experience: 'some', minutes: 60 }, 28);
+
+  const { coreFaults } = summarizeCourse(learner);
+  if (process.env.CKA_LAB_PRINT_FIGURES) console.log(`${coreFaults} core faults`);
+  expect(coreFaults).toBeGreaterThanOrEqual(26);
+});
+
+it.each([1, 2, 3])('finishes the tutorials of a weak beginner by day 18 of 28, before any exam: seed %i', (seed) => {
+  const days = followPlan(new SubjectLearner(seed, 90), { experience: 'new', minutes: 60 }, 28, undefined, 19);
+  const lastTutorial = days.findLastIndex((items) => items.some(({ cause }) => cause.kind === 'tutorial')) + 1;
+
+  expect(days.flat().filter(({ kind }) => kind === 'tutorial')).toHaveLength(catalog.tutorials.length);
+  expect(lastTutorial).toBeLessThanOrEqual(18);
+  expect(days.findIndex((items) => items.some(({ kind }) => kind === 'exam')) + 1).toBe(19);
+});
 
 it('keeps marking and teaching a skill whose tests all fail, although each is repaired', () => {
   const student = new OneSkillFailer('rbac');

@@ -144,11 +144,11 @@ it('plans the exam technique early and from two days before the exam, each time 
   expect([5, 1].map(findCauseAfter)).toEqual(['check-in', 'check-in']);
 });
 
-it('plans ten days with an early exam and no warning, and only a warm-up on the day of the exam', () => {
+it('plans ten days with an early exam and a warning, and only a warm-up on the day of the exam', () => {
   const student = studentWith({ experience: 'some', examDate: '2026-03-12' });
   const { mockExams, time } = student.progress.plan();
   expect(mockExams.map(({ date, minutes }) => `${date} ${minutes}`)).toEqual(['2026-03-05 60', '2026-03-09 120']);
-  expect([time?.enough, time?.reachesEverySkill]).toEqual([false, true]);
+  expect([time?.enough, time?.reachesEverySkill, time?.leftOut?.skills.at(-1)?.id]).toEqual([false, undefined, 'pod-security']);
   student.sleep(10);
   expect(listItems(student).map(({ cause }) => cause.kind)).toEqual(['warm-up']);
   expect(student.progress.snapshot().isAfterExam).toBe(false);

@@ -25,7 +25,7 @@ it('the plan follows the core path, and does not assign the labs of the first mo
     .filter(({ reason }) => reason === 'new')
     .map(({ id }) => id);
   // The path is shorter than at first, because tests prove some skills before their labs.
-  expect(labs.slice(0, 35).filter((id) => !core.has(id))).toEqual([]);
+  expect(labs.slice(0, 25).filter((id) => !core.has(id))).toEqual([]);
   expect(labs.filter((id) => firstExamLabs.includes(id))).toEqual([]);
   expect(student.progress.plan().mockExams.map(({ id }) => id)).toEqual(['mock-a', 'generated', 'generated', 'mock-e']);
   student.takeExam('mock-a');
@@ -68,7 +68,7 @@ describe('a skill', () => {
     student.sleep();
     student.attempt('ca-rbac-subresources');
     const listTests = ({ items }: StudyPlan): string[] =>
-      items.flatMap(({ kind, why }) => (kind === 'test' ? why : []));
+      items.flatMap(({ kind, cause, why }) => (kind === 'test' && cause.kind !== 'unmet-topic' ? why : []));
     expect([student.progress.plan(), student.progress.tomorrow()].map(listTests)).toEqual([
       [],
       ['This task on "Roles and bindings" is new to you. As in the exam, look up what you need.'],

@@ -1,17 +1,22 @@
 // Follows lost points to their retest, with the built-in content. courses.proof.ts has whole courses.
 import { describe, expect, it } from 'vitest';
+import { formatPlan } from '#app/cli/text/planText.ts';
+import { createTheme } from '#app/ui/text/theme.ts';
+import { stripStyles } from '#app/ui/text/width.ts';
 import { drawIncident } from '#practice/labs/incidents/draw.ts';
 import { parseIncidentId } from '#practice/labs/index.ts';
 import { drawValues } from '#practice/labs/values.ts';
 import type { LabAttempt } from '#practice/progress/index.ts';
-import { isPending, type PlanItem, StudyModel } from '#practice/progress/study/index.ts';
+import { isPending, isRequired, type PlanItem, StudyModel, wasListDone } from '#practice/progress/study/index.ts';
 import { buildTask } from '#practice/progress/study/sources.ts';
+import { isTestDue } from '#practice/progress/study/tests.ts';
 import { chooseTestVariant } from '#practice/session/labs/selection.ts';
 import { readBuiltInCatalog } from './catalog.ts';
 import { Student } from './student.ts';
 import { followPlan, OneSkillFailer, SubjectLearner, summarizeCourse } from './subjectLearner.ts';
 
 const catalog = readBuiltInCatalog();
+const style = { width: 80, theme: createTheme(0) };
 const restore = 'gen-cluster-2-42110';
 const written = catalog.exams.find(({ id }) => id === 'mock-a')!.tasks.map(({ lab }) => lab);
 
@@ -57,6 +62,22 @@ describe('an open loss', () => {
     expect(listLosses(student)).toEqual([]);
     expect(student.progress.changesOf({ kind: 'test', id: retest!.id }).wonBack).toBe(1);
     expect(student.progress.snapshot().listDayFacts()[0]).toEqual({ kind: 'wonBack', count: 1 });
+  });
+
+  it('does not stop the test of another subject of its skill, which is then not repeated', () => {
+    const student = createStudent(240);
+    const listTests = (): PlanItem[] =>
+      listPending(student).filter(({ kind, cause }) => kind === 'test' && 'skill' in cause && cause.skill === 'helm');
+    for (const id of ['ca-helm-find-remove', 'ca-helm-upgrade-rollback']) student.test(id, { points: 40 });
+    student.attempt('ca-helm-find-remove');
+    student.sleep(3);
+    const isDue = (model: StudyModel) => isTestDue(model, model.skills.get('helm')!);
+    expect(isDue(new StudyModel(student.store))).toBe(true);
+
+    student.complete(listTests()[0]!);
+    student.sleep(4);
+    expect(listLosses(student)).toHaveLength(2);
+    expect(isDue(new StudyModel(student.store))).toBe(false);
   });
 
   it('keeps its skill from being proven by another goal', () => {
@@ -199,14 +220,42 @@ describe('a lesson', () => {
     student.attempt(roles);
 
     student.sleep(3);
-    expect(
-      listPending(student)
-        .slice(-2)
-        .map(({ id }) => id),
-    ).toEqual([lesson.id, `tutorial-${lesson.id}`]);
+    expect(listPending(student).at(-1)).toMatchObject({ id: lesson.id, optional: true });
     student.complete(listRetests(student)[0]!);
     student.sleep();
     expect(listOffers(student)).toEqual([]);
+  });
+
+  it('is the only one of its day, and takes no time from it', () => {
+    const student = createStudent();
+    for (const id of [roles, restore]) student.test(id, { points: 0 });
+    student.sleep();
+    const required = listPending(student).filter(isRequired);
+    expect(listOffers(student)).toEqual(['etcd']);
+    expect(required.reduce((sum, { minutes }) => sum + minutes, 0)).toBeGreaterThan(55);
+
+    for (const item of required) student.complete(item);
+    const lines = stripStyles(formatPlan(student.progress.plan(), style)).split('\n');
+    expect(lines.find((line) => line.startsWith('Today'))).toBe('Today, 2026-03-04: all done');
+    expect(lines.filter((line) => line.includes('optional'))).toEqual([
+      expect.stringMatching(/^ 1\. Tutorial .* optional, 15 min$/),
+    ]);
+    student.sleep();
+    expect(wasListDone(new StudyModel(student.store), 1)).toBe(true);
+  });
+
+  it.each([
+    ['apiserver-certificate-missing', 'repair'],
+    ['kubelet-client-ca', 'node'],
+    ['metrics-server-tls', undefined],
+    ['disruption-budget', undefined],
+  ])('after an incident with the fault %s is that of its symptom: %s', (fault, tutorial) => {
+    const student = createStudent();
+    const id = Array.from({ length: 2000 }, (_, seed) => `incident-1-${seed}`).find(
+      (one) => student.outline(one).faults?.[0] === fault,
+    )!;
+    student.test(id, { points: 0 });
+    expect(student.progress.findLessonAfter('test', id)?.id).toBe(tutorial);
   });
 
   it('follows a solve with the solution for a week, but no partial score', () => {

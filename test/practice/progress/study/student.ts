@@ -104,7 +104,7 @@ export class Student {
 
   /** Any other exam has the layout of the first mock exam, with new tasks as far as there are any. */
   private planExam(exam: string): Pick<ExamPlan, 'minutes' | 'tasks'> {
-    if (exam === 'placement') return drawPlacementTest(new StudyModel(this.store), 1);
+    if (exam === 'placement') return drawPlacementTest(new StudyModel(this.store), 1, true);
     const bundled = this.catalog.exams.find(({ id }) => id === exam);
     const model = new StudyModel(this.store);
     const tasks = (this.catalog.exams[0]?.tasks ?? []).map((task) => {

@@ -1,19 +1,25 @@
 // Students who lose points by subject, and what becomes of their losses in a course.
 import { fnv32 } from '#lib/sim/index.ts';
-import type { LabAttempt, StudyGoal } from '#practice/progress/index.ts';
-import { formatDay, isPending, type PlanItem, StudyModel } from '#practice/progress/study/index.ts';
+import { coreFaults, coreGoals } from '#practice/families/core.ts';
+import { type LabAttempt, type StudyGoal, wasAttempted } from '#practice/progress/index.ts';
+import { formatDay, isRequired, type PlanItem, StudyModel } from '#practice/progress/study/index.ts';
 import type { TaskOutline } from '#practice/progress/study/sources.ts';
-import { listSubjects, sharesSubject } from '#practice/progress/study/subjects.ts';
+import { listSubjects, sharesSubject, toFaultSubject } from '#practice/progress/study/subjects.ts';
 import { readBuiltInCatalog } from './catalog.ts';
 import { minute, Student } from './student.ts';
 
 const catalog = readBuiltInCatalog();
 
-/** Lacks 40% of the subjects, and learns one in a lab with a chance of 60%. Finishes every second failed test at once. */
+/** Lacks a percentage of the subjects, and learns one in a lab with a chance of 60%. Finishes every second failed test at once. */
 export class SubjectLearner extends Student {
   private readonly learned = new Set<string>();
 
-  constructor(private readonly seed: number) {
+  constructor(
+    private readonly seed: number,
+    private readonly unknown = 40,
+    /** Reads an exam task that it lacks, and skips it. */
+    private readonly skips = false,
+  ) {
     super({}, catalog);
   }
 
@@ -22,12 +28,21 @@ export class SubjectLearner extends Student {
   }
 
   knows(task: TaskOutline): boolean {
-    return listSubjects(task).every((subject) => this.learned.has(subject) || !this.chance(40, subject));
+    return listSubjects(task).every((subject) => this.learned.has(subject) || !this.chance(this.unknown, subject));
   }
 
   protected override perform(task: TaskOutline) {
     const points = this.knows(task) ? 100 : this.chance(50, `points/${this.now}`) ? 0 : 40;
     return { points, time: task.minutes * minute };
+  }
+
+  override takeExam(exam: string): void {
+    super.takeExam(exam);
+    this.store.changeProgress(({ exams }) => {
+      for (const task of exams.at(-1)!.tasks)
+        if (this.skips && task.opened && !this.knows(this.outline(task.lab)))
+          Object.assign(task, { attempted: false, points: 0, time: minute / 3 });
+    });
   }
 
   override attempt(id: string, result: Partial<LabAttempt> = {}): void {
@@ -60,19 +75,19 @@ export class OneSkillFailer extends Student {
   }
 }
 
-/** Returns each day's list. The exam is in `days`, of which the student does the first `length`. */
+/** Returns each day's list, without its optional tutorial. The exam is in `days`, of which the student does the first `length`. */
 export function followPlan(
   student: Student,
   goal: StudyGoal,
   days: number,
-  onEvening = () => {},
+  onEvening: () => unknown = () => {},
   length = days,
 ): PlanItem[][] {
   const { store, progress } = student;
   progress.setGoal({ ...goal, examDate: formatDay(store.day(student.now) + days) });
 
   return Array.from({ length }, () => {
-    const items = progress.plan().items.filter(isPending);
+    const items = progress.plan().items.filter(isRequired);
     for (const item of items) student.complete(item);
     onEvening();
     student.sleep();
@@ -80,10 +95,39 @@ export function followPlan(
   });
 }
 
+/** The written labs that have the same kind of fault as a core fault (model-labelled). */
+const labsOfFaults: Readonly<Record<string, readonly string[]>> = {
+  'node-taint': ['ts-pending-maintenance-leftovers'],
+  'kubelet-stopped': ['ts-kubelet-stopped'],
+  'kubelet-client-ca': ['ts-kubelet-client-ca'],
+  'kubelet-server-port': ['ts-kubelet-wrong-endpoint'],
+  'secret-key': ['ts-three-tier-chain'],
+  'readiness-port': ['ts-readiness-no-endpoints'],
+  'scheduler-kubeconfig': ['ts-scheduler-image'],
+  'controller-manager-missing': ['ts-kcm-kubeconfig'],
+  'apiserver-flag': ['ts-apiserver-bad-plugin'],
+  'apiserver-yaml': ['ts-apiserver-manifest-yaml'],
+  'apiserver-etcd-port': ['ts-apiserver-etcd-endpoint'],
+  'etcd-key-path': ['ts-etcd-cert-path'],
+  'memory-limit': ['ts-oomkilled-limit'],
+  'requests-too-large': ['ts-rollout-no-room'],
+  'disk-full': ['ts-node-disk-pressure'],
+  'metrics-server-tls': ['ts-metrics-server-repair'],
+  'service-selector': ['ts-service-selector'],
+  'service-target-port': ['ts-service-named-port'],
+  'cni-config-missing': ['ts-cni-config-missing'],
+  'kube-proxy-config': ['ts-kube-proxy-config'],
+};
+
 /** Reads only the results, and not the model's own account of the losses. Those of the last week are left out. */
 export function summarizeCourse({ store }: Student) {
   const model = new StudyModel(store);
   const tests = model.tasks.filter(({ kind }) => kind === 'test' || kind === 'exam');
+  const skipped = model.progress.exams.flatMap(({ tasks, at }) =>
+    tasks.filter((task) => !wasAttempted(task)).map(({ lab }) => `${lab} ${at}`),
+  );
+  const worked = model.tasks.filter(({ id, at, kind }) => kind !== 'exam' || !skipped.includes(`${id} ${at}`));
+  const subjects = new Set(worked.flatMap(({ lab }) => listSubjects(lab)));
   const daysBetween = (a: { at: number }, b: { at: number }): number => store.day(b.at) - store.day(a.at);
   const losses = tests.filter(({ points, at }) => points < 100 && model.daysSince(at) > 7);
   const retested = losses.filter((loss) =>
@@ -93,8 +137,14 @@ export function summarizeCourse({ store }: Student) {
   return {
     losses: losses.length,
     retested: retested.length,
-    subjects: new Set(model.tasks.flatMap(({ lab }) => listSubjects(lab))).size,
-    unmet: [...model.skills.values()].filter(({ tasks }) => tasks.length === 0).map(({ id }) => id),
+    subjects: subjects.size,
+    unmet: [
+      ...[...model.skills.keys()].filter((id) => !worked.some(({ skills }) => skills.includes(id))),
+      ...Object.keys(coreGoals).filter((goal) => !subjects.has(goal)),
+    ],
+    coreFaults: coreFaults.filter((id) =>
+      [toFaultSubject(id), ...(labsOfFaults[id] ?? [])].some((one) => subjects.has(one)),
+    ).length,
     /** The tests that follow a lab on their subject on the same day. */
     sameDay: tests
       .filter(({ kind }) => kind === 'test')

@@ -1,7 +1,7 @@
 // Divides the rows of the home screen among the figure, the list of the day, the slips and the skills.
 import { Box } from 'ink';
 import { type ComponentProps, useEffect, useState } from 'react';
-import { type DayFact, needsTimeWarning, type StudyPlan } from '#practice/progress/study/index.ts';
+import type { DayFact, StudyPlan } from '#practice/progress/study/index.ts';
 import type { DailyEstimate, ProgressSnapshot } from '#practice/session/index.ts';
 import { useApp } from '../../frame/hooks.ts';
 import { isWide, Panel, panelRows } from '../../frame/panel.tsx';
@@ -10,6 +10,7 @@ import { Lines } from '../../frame/text.tsx';
 import { renderDayFacts } from '../../text/dayFacts.ts';
 import { type DayStrip, hasDayStrip } from '../../text/dayStrip.ts';
 import { describeExamDay, renderStanding, renderTrend, type Standing } from '../../text/estimate.ts';
+import { describeLeftOut } from '../../text/planItem.ts';
 import { nameVerdict } from '../../text/readiness.ts';
 import { groupByDomain, type RatedSkill } from '../../text/skillBars.ts';
 import { type TextStyle, wrapText } from '../../text/textStyle.ts';
@@ -61,11 +62,14 @@ function usePastEstimates(snapshot: ProgressSnapshot, hasTrend: boolean) {
 }
 
 function renderShortage({ time, daysLeft }: StudyPlan, { theme, translations, width }: TextStyle): string[] {
-  if (!time || daysLeft === null || daysLeft < 2) return [];
-  if (time.mayOmitDrills) return wrapText(translations.format('home.drillShortage'), width).map(theme.quiet);
-  if (!needsTimeWarning(time)) return [];
+  if (!time || time.enough || !daysLeft) return [];
+  if (!time.leftOut)
+    return daysLeft < 2 ? [] : wrapText(translations.format('home.reachesSkills'), width).map(theme.quiet);
 
-  return wrapText(translations.format('home.shortage', { count: time.minutesPerDay }), width).map(theme.warning);
+  const { skills, minutesPerDay } = time.leftOut;
+  const remedy = minutesPerDay === null ? 'home.changeTime' : 'home.raiseTime';
+  const text = `${describeLeftOut(skills, translations)} ${translations.format(remedy, { count: minutesPerDay ?? 0 })}`;
+  return wrapText(text, width).map(theme.warning);
 }
 
 /** The past days join the strip after the first frame, because their lists must be planned again. */

@@ -1,7 +1,7 @@
 // The first start: the language, and one question at a time about experience, the exam date and the daily time.
 import { Box } from 'ink';
 import { useMemo, useState } from 'react';
-import { finalDays, needsTimeWarning, parseDay, placementTest } from '#practice/progress/study/index.ts';
+import { finalDays, parseDay, placementTest, type TimeBudget } from '#practice/progress/study/index.ts';
 import type { App, AppScreen } from '../../context.ts';
 import { type Action, appAction, backAction, enterAction } from '../../frame/actions.ts';
 import { useApp, useKeys } from '../../frame/hooks.ts';
@@ -11,6 +11,7 @@ import { Panel, panelRows } from '../../frame/panel.tsx';
 import { bodyHeight, Screen } from '../../frame/screen.tsx';
 import { Line, Lines, Paragraph, useTextStyle } from '../../frame/text.tsx';
 import { renderCell } from '../../text/glyphs.ts';
+import { describeLeftOut } from '../../text/planItem.ts';
 import { wrapText } from '../../text/textStyle.ts';
 import { editText, findFieldError, type SettingsValues } from '../settings/form.ts';
 
@@ -63,6 +64,11 @@ function Languages() {
   );
 }
 
+function describeShortage(app: App, { leftOut, minutesPerDay }: TimeBudget): string {
+  const labs = app.translate('firstStart.shortage', { count: minutesPerDay });
+  return leftOut ? `${describeLeftOut(leftOut.skills, app.deps.translations)} ${labs}` : labs;
+}
+
 function TextAnswer({ field, answers, today }: { field: 'examDate' | 'minutes'; answers: Answers; today: string }) {
   const app = useApp();
   const { experience, examDate, [field]: value } = answers;
@@ -73,7 +79,6 @@ function TextAnswer({ field, answers, today }: { field: 'examDate' | 'minutes'; 
         : null,
     [app, field, experience, examDate, value],
   );
-  const isShort = time !== null && needsTimeWarning(time);
   const placeholder = field === 'examDate' ? app.theme.quiet(app.translate('settings.datePlaceholder')) : '';
   return (
     <>
@@ -81,9 +86,9 @@ function TextAnswer({ field, answers, today }: { field: 'examDate' | 'minutes'; 
         <Line>{value === '' ? placeholder : app.theme.selected(value)}</Line>
       </Region>
       <Paragraph indent={2}>{app.translate(`settings.fields.${field}.about`, { today })}</Paragraph>
-      {isShort && (
+      {time?.enough === false && (
         <Paragraph indent={2} marginTop={1}>
-          {app.translate('firstStart.shortage', { count: time.minutesPerDay })}
+          {describeShortage(app, time)}
         </Paragraph>
       )}
     </>

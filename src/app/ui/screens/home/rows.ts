@@ -72,12 +72,11 @@ export function toItemRow(app: App, item: PlanItem): HomeRow {
     kind === 'tutorial' &&
     app.session.tutorial.list().some(({ tutorial, state }) => tutorial.id === item.id && state === 'started');
   const outcome = mark && cause.kind !== 'done' ? app.translate(`home.states.${cause.kind}`, { ...cause }) : '';
+  const time = app.translate(item.optional ? 'home.optional' : 'home.minutes', { count: targetOf(item) });
   return {
     kind: app.translate(`home.kinds.${kind}`),
     title: formatItemTitle(app, item),
-    right:
-      outcome ||
-      (mark ? '' : isStarted ? app.translate('home.states.in-progress') : formatMinutes(app, targetOf(item))),
+    right: outcome || (mark ? '' : isStarted ? app.translate('home.states.in-progress') : time),
     // A finished exam is not necessarily passed.
     mark: kind === 'exam' && mark === 'passed' ? 'none' : mark,
     isFinished: !isToDo(item),

@@ -16,7 +16,7 @@ import { firstStartScreen } from './firstStart.tsx';
 import { type HomeRow, toLossRow } from './rows.ts';
 import { useSkillChoice } from './skillPanel.tsx';
 import { showSlip } from './slipPanel.tsx';
-import { isToDo, readToday } from './today.ts';
+import { isLeft, isToDo, readToday } from './today.ts';
 import { type DayList, useDayList } from './todayPanel.tsx';
 
 type HomeFocus = 'today' | 'skills' | 'detail';
@@ -132,7 +132,7 @@ export function homeScreen(app: App): AppScreen {
 
   const plan = readToday(app);
   const snapshot = progress.snapshot();
-  const tomorrow = plan.items.some(isToDo) ? undefined : plan.daysLeft === 0 ? [] : progress.tomorrow().items;
+  const tomorrow = plan.items.some(isLeft) ? undefined : plan.daysLeft === 0 ? [] : progress.tomorrow().items;
   const content = {
     plan,
     snapshot,

@@ -16,6 +16,9 @@ import { openTutorial } from '../sandbox/open.ts';
 
 export const isToDo = (item: PlanItem): boolean => isPending(item) || item.cause.kind === 'in-progress';
 
+/** The day is done without an optional item, and no result leads to one. */
+export const isLeft = (item: PlanItem): boolean => isToDo(item) && !item.optional;
+
 /** A lab that the user has left unsolved, perhaps after reading its solution, is neither done nor to do today. */
 export const isUnsolved = ({ cause }: PlanItem): boolean => cause.kind === 'unsolved';
 
@@ -84,7 +87,7 @@ export function findNextItem(items: readonly PlanItem[], left: Pick<PlanItem, 'k
   const position = items.findIndex(({ kind, id }) => kind === left.kind && id === left.id);
   const others = [...items.slice(position + 1), ...items.slice(0, Math.max(0, position))];
   return (
-    others.find(({ cause }) => cause.kind === 'in-progress') ?? others.find((item) => isToDo(item) && !item.opensAt)
+    others.find(({ cause }) => cause.kind === 'in-progress') ?? others.find((item) => isLeft(item) && !item.opensAt)
   );
 }
 

@@ -29,7 +29,8 @@ export interface DayList {
   select(row: HomeRow): void;
 }
 
-const sumTargets = (items: readonly PlanItem[]): number => items.reduce((sum, item) => sum + targetOf(item), 0);
+const sumTargets = (items: readonly PlanItem[]): number =>
+  items.reduce((sum, item) => sum + (item.optional ? 0 : targetOf(item)), 0);
 
 const createNewDateRow = (app: App): HomeRow => ({
   kind: app.translate('home.kinds.exam'),
@@ -112,7 +113,7 @@ function formatTimeLeft(app: App, { items, extraMinutes }: StudyPlan, key: strin
 
 /** One segment for each item of the day, and the time that is left. */
 export function formatDayProgress(app: App, plan: StudyPlan, key: string): string {
-  const { items } = plan;
+  const items = plan.items.filter((item) => isDone(item) || !item.optional);
   const left = app.theme.quiet(formatTimeLeft(app, plan, key));
   return !items.some(isToDo)
     ? ''

@@ -11,7 +11,7 @@ import { isWide, Panel, panelRows } from '../../frame/panel.tsx';
 import { formatReportedTitle } from '../../text/report.ts';
 import { formatItemTitle, formatShortReason } from '../home/itemText.ts';
 import { formatMinutes } from '../home/rows.ts';
-import { continueDay, findNextItem, isDone, isToDo, readToday } from '../home/today.ts';
+import { continueDay, findNextItem, isLeft, isUnsolved, readToday } from '../home/today.ts';
 import { formatDayProgress, padReason } from '../home/todayPanel.tsx';
 import { openRepair } from '../lab/start.ts';
 
@@ -34,7 +34,7 @@ export function nextPlanRow(app: App, left: Pick<PlanItem, 'kind' | 'id'>): Next
   const next = findNextItem(items, left);
   const run = (): void => continueDay(app, next);
   if (!next) {
-    const state = items.every(isDone) ? 'dayDone' : items.some(isToDo) ? 'dayOpen' : 'dayOver';
+    const state = items.some(isLeft) ? 'dayOpen' : items.some(isUnsolved) ? 'dayOver' : 'dayDone';
     return { kind: 'home', title: app.translate(`result.${state}`), run };
   }
   const progress = formatDayProgress(app, plan, 'result.leftToday');
