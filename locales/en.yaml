@@ -69,6 +69,10 @@ home:
   examToday: Exam today
   today: Today
   toGo: '{count} min left'
+  toGoAfterOther: '{count} min left after {other} min of other work'
+  repairs:
+    title: Lost tasks of your last exam
+    about: Opens the exam's result, where you can repair any of its tasks.
   minutes: '{count} min'
   timeUsed: daily time done
   optional: 'optional, {count} min'
@@ -88,6 +92,7 @@ home:
     exam: Exam
     page: Docs
     test: Test
+    retest: Retest
     home: Home
   states:
     in-progress: in progress
@@ -95,6 +100,7 @@ home:
     unsolved: not solved
     lost-test: '{points} of 100'
     missed-mistake: had a mistake
+    skipped: skipped
     withdrawn: withdrawn
     abandoned: not counted
   when:
@@ -114,7 +120,7 @@ home:
     copied-lab: You solved this lab with the solution {when}. Now try it on your own.
     practiced-skill: 'You practiced "{skill}" {when}. A test shows whether you can do it without help.'
     due-lab: You solved this lab {when}, and it is due for review.
-    retest: You lost points on such a task {when}. Solve this retest to win them back.
+    retest: You lost points on such a task {when}. This retest shows whether you can do it now.
     new-subject: 'This task on "{skill}" is new to you. As in the exam, look up what you need.'
     unmet-topic: 'You have not met this part of "{skill}" yet. As in the exam, look up what you need.'
     skipped-task: You skipped this task {when}. Now you can solve it with hints.
@@ -140,6 +146,7 @@ home:
     final-check: Verify a finished answer, as in the last minutes of the exam.
     exam-slips: Finished answers lost points in your last exam. Practice finding such mistakes.
     lost-test: You scored {points} of 100.
+    skipped: You skipped it at no cost.
     withdrawn: You have withdrawn this result.
     copied: Solved with the solution. It returns tomorrow.
     in-progress: In progress. Press Enter to continue.
@@ -188,7 +195,7 @@ home:
     exam-slips: Practice finding mistakes in answers
     copied-lab: Try it without the solution
     practiced-skill: 'Tests your practice of {skill}'
-    retest: Wins back lost points
+    retest: 'You lost points on it {when}'
     new-subject: 'A new task on {skill}'
     unmet-topic: 'New to you: {skill}'
     skipped-task: 'You skipped it {when}'
@@ -214,8 +221,8 @@ home:
     missed-drills: You missed these last time
   facts:
     wonBack:
-      one: You won back a lost task.
-      other: 'You won back {count} lost tasks.'
+      one: You can now do a task that you had lost.
+      other: 'You can now do {count} tasks that you had lost.'
     estimate: 'Your estimate rose from {before} to {after}.'
     repaired:
       one: You repaired a lost exam task.
@@ -343,6 +350,7 @@ result:
     passed: 'All solved in {time}'
     partial: '{done} of {attempted} solved in {time}'
     failed: None solved
+    skipped: Skipped at no cost
     none: Practiced with the solution
   verdicts:
     passed: 'Solved in {time}'
@@ -384,14 +392,14 @@ result:
     taskCount:
       one: '{count} task'
       other: '{count} tasks'
-    wonBack: '{count} won back'
+    wonBack: '{count} lost before, now solved'
     skipped: You did not attempt this task, so it counts as 0.
     noSolution: The report has no solution for this task. Start it as a lab to see one.
     about: '{title} (task {n})'
   gains:
     first: 'Your first solved lab'
     firstUnaided: 'Your first solved lab, without hints'
-    wonBack: You won back the lost points
+    wonBack: You can now do this without help
     repaired: Repaired. The exam's score stays
     unaided: 'Without hints'
   failedMark: '! failed'
@@ -460,13 +468,18 @@ map:
     lostPoints: Your last test lost points. Solve a lab, and then take another test.
     passed: 'You had full points in your latest test of this skill.'
     repair: Next, solve the task that lost points. A retest follows.
-    retest: Solve the retest to win back the lost points.
+    retest: Solve the retest to show that you can do it now.
   noTest: No test of this skill fits what you have learned so far.
 
 losses:
-  title: Lost points to win back
+  title: Open losses
   repair: repair next
-  retestToday: retest today
+  retestDue: retest is due
+  noTime: no retest before the exam
+  more: '{count} more. Today''s list takes them in turn, and the skills on the home screen have all of them.'
+  sameItem: This retest lost points on the same item as before.
+  sameSubject: This retest lost points too.
+  returns: 'If you repair it today, its next retest is on {date}.'
   retestOn: 'retest on {date}'
   noRetest: This release has no task that can retest this one.
 
@@ -1500,7 +1513,7 @@ help:
   atPrompt: At the prompt
   menu: On every screen, {menuKey} opens a menu of the available actions. Function keys are optional.
   review: Beside each command are the points that it gained or lost. × marks a command that broke a check, and ! a slip or a failed command.
-  home: 'Stars measure practice, and the estimate measures readiness. You do not need all stars to pass. A tutorial, or a task that you solve without its solution, earns one star for each of its skills. A solved test or exam task lifts them to three, and allows a fifth. Lost points mark a skill with × until you practice it, and after two failed tests until you solve one. Your slips are the mistakes and the undone items that occurred in at least two recent tasks. Each bar has one cell for each skill of its domain. Tab lists the skills, each with the tasks whose lost points you can win back. `cka-lab progress` explains the estimate.'
+  home: 'Stars measure practice, and the estimate measures readiness. You do not need all stars to pass. A tutorial, or a task that you solve without its solution, earns one star for each of its skills. A solved test or exam task lifts them to three, and allows a fifth. Lost points mark a skill with × until you practice it, and after two failed tests until you solve one. Your slips are the mistakes and the undone items that occurred in at least two recent tasks. Each bar has one cell for each skill of its domain. Tab lists the skills, each with the lost tasks that you have yet to repair or retest. `cka-lab progress` explains the estimate.'
   steps: >-
     A command with a number such as [►1] can be typed for you. Review it, and press Enter to run it. Typing the next one
     replaces a command that you have not run. At the prompt, `cka-lab check` checks the step too.

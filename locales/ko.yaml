@@ -60,6 +60,10 @@ home:
   examToday: 오늘 시험
   today: 오늘 할 일
   toGo: '{count}분 남음'
+  toGoAfterOther: '다른 연습 {other}분을 빼고 {count}분 남음'
+  repairs:
+    title: 지난 시험에서 감점된 문제
+    about: 시험 결과를 엽니다. 거기에서 원하는 문제를 만회할 수 있습니다.
   minutes: '{count}분'
   timeUsed: 오늘 학습 시간 채움
   optional: '선택, {count}분'
@@ -78,6 +82,7 @@ home:
     exam: 시험
     page: 문서
     test: 테스트
+    retest: 재테스트
     home: 홈
   states:
     in-progress: 진행 중
@@ -85,6 +90,7 @@ home:
     unsolved: 미해결
     lost-test: '{points}/100점'
     missed-mistake: 실수 있음
+    skipped: 건너뜀
     withdrawn: 철회됨
     abandoned: 반영 안 됨
   when:
@@ -103,7 +109,7 @@ home:
     copied-lab: '{when} 풀이를 보고 해결한 랩입니다. 이번에는 스스로 풀어 보세요.'
     practiced-skill: '{when} "{skill}" 역량을 연습했습니다. 도움 없이 풀 수 있는지 테스트로 확인하세요.'
     due-lab: '{when} 해결한 랩이며, 복습할 때가 되었습니다.'
-    retest: '{when} 이런 문제에서 감점되었습니다. 이 재테스트를 풀어 점수를 되찾으세요.'
+    retest: '{when} 이런 문제에서 감점되었습니다. 이제 풀 수 있는지 이 재테스트로 확인하세요.'
     new-subject: '"{skill}" 중 처음 보는 문제입니다. 시험에서처럼 필요한 내용을 찾아보세요.'
     unmet-topic: '"{skill}" 중 아직 다루지 않은 부분입니다. 시험에서처럼 필요한 내용을 찾아보세요.'
     skipped-task: '{when} 건너뛴 문제입니다. 이제 힌트를 보면서 풀 수 있습니다.'
@@ -129,6 +135,7 @@ home:
     final-check: 시험 막바지처럼 완성된 답안을 검증합니다.
     exam-slips: 지난 시험에서 다 푼 답안이 감점되었습니다. 그런 실수를 찾는 연습을 하세요.
     lost-test: 100점 중 {points}점을 받았습니다.
+    skipped: 불이익 없이 건너뛰었습니다.
     withdrawn: 이의를 제기해 철회한 결과입니다.
     copied: 풀이를 보고 해결했습니다. 내일 다시 나옵니다.
     in-progress: 진행 중입니다. Enter를 눌러 계속하세요.
@@ -172,7 +179,7 @@ home:
     failed-lab: '{when} 해결하지 못함'
     copied-lab: 이번에는 풀이 없이
     practiced-skill: '{skill} 테스트'
-    retest: 잃은 점수 되찾기
+    retest: '{when} 감점된 문제'
     new-subject: '{skill}의 새 문제'
     unmet-topic: '처음 다루는 내용: {skill}'
     skipped-task: '{when} 건너뛴 문제'
@@ -197,7 +204,7 @@ home:
     missed-drills: 지난번에 놓침
   facts:
     wonBack:
-      other: '감점된 문제 {count}개를 되찾았습니다.'
+      other: '감점됐던 문제 {count}개를 이제 풀 수 있습니다.'
     estimate: '예상 점수가 {before}점에서 {after}점으로 올랐습니다.'
     repaired:
       other: '감점된 시험 문제 {count}개를 해결했습니다.'
@@ -309,6 +316,7 @@ result:
     passed: '{time} 만에 모두 해결'
     partial: '{time} 만에 {attempted}개 중 {done}개 해결'
     failed: 해결한 드릴 없음
+    skipped: 불이익 없이 건너뜀
     none: 풀이를 보고 연습함
   verdicts:
     passed: '{time} 만에 해결'
@@ -338,7 +346,7 @@ result:
   inEditor: '편집기 {time}'
   finishedIn: '{time} 만에 완료'
   exam:
-    wonBack: '{count}개 되찾음'
+    wonBack: '감점됐던 {count}개 해결'
     verdicts:
       passed:
         other: '{count}점 차로 합격'
@@ -354,7 +362,7 @@ result:
   gains:
     first: '처음으로 해결한 랩'
     firstUnaided: '처음으로 해결한 랩, 힌트 없이 성공'
-    wonBack: 잃은 점수를 되찾았습니다
+    wonBack: 이제 도움 없이 풀 수 있습니다
     repaired: 만회 완료. 시험 점수는 그대로
     unaided: '힌트 없이 해결'
   failedMark: '! 실패한 명령'
@@ -416,13 +424,18 @@ map:
     lostPoints: 지난 테스트에서 점수를 잃었습니다. 랩을 해결한 뒤 테스트를 다시 치르세요.
     passed: '이 역량의 최근 테스트에서 만점을 받았습니다.'
     repair: 다음으로, 감점된 문제를 해결하세요. 그 뒤에 재테스트가 있습니다.
-    retest: 재테스트를 풀어 잃은 점수를 되찾으세요.
+    retest: 재테스트를 풀어 이제 할 수 있는지 확인하세요.
   noTest: 지금까지 배운 내용에 맞는 테스트가 이 역량에는 없습니다.
 
 losses:
-  title: 되찾을 점수
+  title: 감점된 문제
   repair: 다음은 만회
-  retestToday: 오늘 재테스트
+  retestDue: 재테스트할 차례
+  noTime: 시험 전 재테스트 없음
+  more: '{count}개가 더 있습니다. 오늘 목록에 차례로 나오며, 홈 화면의 역량 목록에서 모두 볼 수 있습니다.'
+  sameItem: 이번 재테스트도 지난번과 같은 항목에서 감점되었습니다.
+  sameSubject: 이번 재테스트에서도 감점되었습니다.
+  returns: '오늘 만회하면 다음 재테스트는 {date}입니다.'
   retestOn: '{date} 재테스트'
   noRetest: 이 릴리스에는 이 문제를 재테스트할 문제가 없습니다.
 
@@ -1425,7 +1438,7 @@ help:
   review: 명령 옆의 숫자는 그 명령으로 얻거나 잃은 점수입니다. ×는 통과하던 항목을 깨뜨린 명령, !는 실수나 실패한 명령입니다.
   atPrompt: 프롬프트에서
   menu: 모든 화면에서 {menuKey} 키를 누르면 사용 가능한 동작의 메뉴가 열립니다. 기능 키는 없어도 됩니다.
-  home: '별은 연습량을, 예상 점수는 시험 준비 정도를 나타냅니다. 합격하는 데 모든 별이 필요하지는 않습니다. 튜토리얼을 마치거나 풀이 없이 문제를 해결하면 해당 역량마다 별을 하나 받습니다. 테스트나 시험 문제를 해결하면 별이 최소 세 개가 되고 다섯 번째 별도 받을 수 있습니다. 감점된 역량은 다시 연습할 때까지, 테스트에 두 번 연속 실패했다면 테스트를 해결할 때까지 ×로 표시됩니다. "나의 실수"는 최근 두 문제 이상에서 나온 실수와 수행하지 않은 항목입니다. Tab을 누르면 역량과, 점수를 되찾을 수 있는 문제가 나옵니다. 막대의 한 칸은 그 영역의 역량 하나입니다. 예상 점수의 근거는 `cka-lab progress`로 볼 수 있습니다.'
+  home: '별은 연습량을, 예상 점수는 시험 준비 정도를 나타냅니다. 합격하는 데 모든 별이 필요하지는 않습니다. 튜토리얼을 마치거나 풀이 없이 문제를 해결하면 해당 역량마다 별을 하나 받습니다. 테스트나 시험 문제를 해결하면 별이 최소 세 개가 되고 다섯 번째 별도 받을 수 있습니다. 감점된 역량은 다시 연습할 때까지, 테스트에 두 번 연속 실패했다면 테스트를 해결할 때까지 ×로 표시됩니다. "나의 실수"는 최근 두 문제 이상에서 나온 실수와 수행하지 않은 항목입니다. Tab을 누르면 역량과, 만회하거나 재테스트할 문제가 나옵니다. 막대의 한 칸은 그 영역의 역량 하나입니다. 예상 점수의 근거는 `cka-lab progress`로 볼 수 있습니다.'
   steps: >-
     [►1]처럼 번호가 붙은 명령은 자동으로 입력할 수 있습니다. 내용을 확인한 뒤 Enter를 눌러 실행하세요. 다음 명령을 입력하면
     실행하지 않은 명령은 대체됩니다. 프롬프트에서 `cka-lab check`로도 단계를 채점할 수 있습니다.

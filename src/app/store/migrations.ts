@@ -64,6 +64,8 @@ export const migrationSteps = (): readonly MigrationStep[] => [
   {},
   // A written lab can be a test, and a test saves its `lostChecks`.
   {},
+  // A test can be `untouched` or await its diagnosis, and a task names its `passages` and `symptoms`.
+  {},
 ];
 
 export const migrateSaved = <Kind extends keyof SavedKinds>(

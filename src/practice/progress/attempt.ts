@@ -26,6 +26,8 @@ export interface SavedResult {
   disputedAt?: Instant;
   /** Undefined until the result has been diagnosed, and in results from before 1.3. */
   slips?: readonly SavedSlip[];
+  /** A test or an exam task has lost points, and the search for its slips is still to run. */
+  awaitsDiagnosis?: true;
   /** In a test or an exam, the skills whose own checks failed. Without it, as before 1.4, a loss counts against all. */
   lostSkills?: readonly string[];
   /** The other skills whose checks earned nothing, because they waited for another item. The result does not mark them. */
@@ -39,6 +41,8 @@ export interface LabAttempt extends SavedResult {
   mode?: 'test';
   /** `time` counts neither for the pace nor as a best time: the test was resumed after a pause. */
   untimed?: true;
+  /** The test was only displayed. Releases before 1.9 did not record it. */
+  untouched?: true;
   /** The IDs of the checks that a test failed. Releases before 1.8 did not record it. */
   lostChecks?: readonly string[];
   /** Set for a generated task. */

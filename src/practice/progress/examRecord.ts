@@ -46,8 +46,6 @@ export interface TaskRecord extends SavedResult {
   changed?: true;
   /** What the user did for this task on the hosts of other tasks. */
   wrongHost?: readonly WrongHostWrite[];
-  /** The task has lost points, and the search for its slips is still to run. */
-  awaitsDiagnosis?: true;
   flagged: boolean;
   answered: boolean;
   /** The user had opened the lab before. Older versions did not record it, so use `ExamReport` to find out. */
@@ -96,6 +94,10 @@ export const hasPointsOrTime = ({ opened, points, time, minutes }: TaskRecord): 
 /** Whether the user has worked on the task. Investigating on its host is an attempt, but reading it is not. */
 export const wasAttempted = (task: TaskRecord): boolean =>
   task.attempted ?? (task.changed === true || task.wrongHost !== undefined || hasPointsOrTime(task));
+
+/** Whether the user has read the task and passed over it. The hard exam asks for that, so it shows nothing there. */
+export const wasSkipped = (exam: ExamRecord, task: TaskRecord): boolean =>
+  task.opened && !wasAttempted(task) && !isHardExam(exam) && exam.tasks.some(wasAttempted);
 
 /** The reports of earlier releases could display any task without recording that. */
 export const wasDisplayed = ({ opened, attempted }: TaskRecord): boolean => opened || attempted === undefined;

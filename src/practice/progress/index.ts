@@ -9,6 +9,7 @@ export {
   type TaskRecord,
   wasAttempted,
   wasDisplayed,
+  wasSkipped,
 } from './examRecord.ts';
 export { failedLabs } from './failed.ts';
 export { upgradeLegacyProgress } from './migrations/index.ts';

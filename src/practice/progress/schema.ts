@@ -69,6 +69,7 @@ const slips = each(
 );
 const resultFields = {
   slips,
+  awaitsDiagnosis: bool,
   lostSkills: each(line),
   untestedSkills: each(line),
   shape: text,
@@ -97,7 +98,6 @@ const task = shape(
     pages: each(text),
     attempted: bool,
     changed: bool,
-    awaitsDiagnosis: bool,
     wrongHost: each(
       shape(
         { action: { type: 'string', enum: ['created', 'changed', 'deleted'] }, target: text, host: line, task: count },
@@ -119,6 +119,7 @@ const attempts = each(
       maxPoints: points,
       mode: { type: 'string', enum: ['test'] },
       untimed: bool,
+      untouched: bool,
       lostChecks: each(line),
       ...helpFields,
       ...resultFields,

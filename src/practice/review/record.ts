@@ -144,6 +144,8 @@ export interface SavedDiagnosis extends DiagnosisResult {
   chain?: FaultChain | null;
   /** Undefined if nothing had to be diagnosed, or if an earlier release saved the diagnosis. */
   slips?: readonly SavedSlip[];
+  /** The number of each slip's command in the review, or 0 if no command has caused it. */
+  slipCommands?: Readonly<Partial<Record<SavedSlip['kind'], number>>>;
   /** The mistake in one sentence, whether or not it is a slip. */
   mistake?: SlipSentence | undefined;
 }

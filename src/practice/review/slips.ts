@@ -1,8 +1,8 @@
-// Finds slips: work with the right intent that went to the wrong place or was not verified. A wrong report costs the
-// user's trust, so every rule needs proof from a check or from the user's own correction.
+// The slips of a review: those that its diagnosis has proved, and those that the user has corrected, which the
+// diagnosis of the last state cannot see.
 import { deepEqual } from '#lib/json.ts';
 import type { Finding } from '../labs/index.ts';
-import type { SlipKind } from '../labs/slips.ts';
+import { type SlipKind, slipDescriptions } from '../labs/slips.ts';
 import type { StateGrade } from './record.ts';
 import type { TimelineStep } from './timeline.ts';
 import type { Slip } from './types.ts';
@@ -16,41 +16,33 @@ const stoppedStatuses = new Set([130, 141, 143, 148]);
 export const isFailureStatus = (status: number | null | undefined): boolean =>
   status ? !stoppedStatuses.has(status) : false;
 
-/** Only right work in the wrong place is reported, because the checks of a review list any other mistake. */
-const toReviewKind = (kind: SlipKind | undefined): Slip['kind'] | undefined =>
-  kind === 'machine' ? 'host' : kind === 'namespace' || kind === 'name' || kind === 'file' ? kind : undefined;
-
 /** An object of the same name may also belong in another namespace that the task names. */
 const endsWithNameIn = (task: string, found: string): boolean => task.includes(`\`${found.split(' ').at(-1)}\``);
 
 export const slipKindOf = ({ slip, found }: Finding, task: string): SlipKind | undefined =>
   slip === 'namespace' && endsWithNameIn(task, found) ? undefined : slip;
 
-/** `key` identifies what is expected, whether or not the check recognizes a mistake. */
-const listFindings = (grade: StateGrade | undefined, task: string) =>
-  (grade?.checks ?? []).flatMap(({ id, findings }) =>
-    findings.map((finding) => ({
-      key: `${id} ${finding.expected}`,
-      kind: toReviewKind(slipKindOf(finding, task)),
-      message: `Expected: ${finding.expected}. Found: ${finding.found}.`,
-    })),
-  );
+const describeFinding = ({ expected, found }: Finding): string => `Expected: ${expected}. Found: ${found}.`;
 
 /**
- * A mistake that a check recognizes belongs to the step with which it appeared, provided that the work was simply
- * missing before. A file may be somewhere else on purpose before it is copied or renamed, so only a wrong namespace
- * counts if it was corrected later.
+ * A wrong namespace belongs to the step with which a check began to report it, provided that the work was simply missing
+ * before. No other kind counts, because a file may be somewhere else on purpose before it is copied or renamed.
  */
-function findGradedSlips(steps: readonly TimelineStep[], grades: GradeSeries, task: string): Slip[] {
-  const findings = grades.map((grade) => listFindings(grade, task));
+function findCorrectedObjects(steps: readonly TimelineStep[], grades: GradeSeries, task: string): Slip[] {
+  const findings = grades.map((grade) =>
+    (grade?.checks ?? []).flatMap(({ id, findings: own }) =>
+      own.map((finding) => ({
+        key: `${id} ${finding.expected}`,
+        isSlip: slipKindOf(finding, task) === 'namespace',
+        finding,
+      })),
+    ),
+  );
   return steps.flatMap(({ hasBackgroundJobs }, i) =>
-    (findings[i + 1] ?? []).flatMap(({ key, kind, message }) => {
-      const history = findings.map((all) => all.find((finding) => finding.key === key));
-      const isNew = history[i] !== undefined && history[i].kind !== kind && history[0]?.kind !== kind;
-      const isLasting = history.slice(i + 1).every((finding) => finding?.kind === kind);
-      return kind && isNew && !hasBackgroundJobs && (kind === 'namespace' || isLasting)
-        ? [{ kind, command: i + 1, message }]
-        : [];
+    (findings[i + 1] ?? []).flatMap(({ key, isSlip, finding }): Slip[] => {
+      const history = findings.map((all) => all.find((one) => one.key === key)?.isSlip);
+      const isCorrected = isSlip && history[i] === false && !history[0] && !history.at(-1) && !hasBackgroundJobs;
+      return isCorrected ? [{ kind: 'namespace', command: i + 1, message: describeFinding(finding) }] : [];
     }),
   );
 }
@@ -87,7 +79,7 @@ function explainCorrection(failed: TimelineStep, next: TimelineStep): Omit<Slip,
   return undefined;
 }
 
-function findCorrectedSlips(steps: readonly TimelineStep[]): Slip[] {
+function findCorrectedCommands(steps: readonly TimelineStep[]): Slip[] {
   return steps.flatMap((step, i) => {
     if (!isFailureStatus(step.end?.status) || !step.effects?.error) return [];
     const next = steps.slice(i + 1).find((later) => !isNavigation(later));
@@ -104,26 +96,38 @@ export function findUnverifiedCommand(steps: readonly TimelineStep[]): number | 
   return last.effects?.endsWithChange ? index + 1 : undefined;
 }
 
-/** Skipping the verification is a slip only if it cost points. */
-function findUnverifiedChange(steps: readonly TimelineStep[], grades: GradeSeries): Slip[] {
-  const command = findUnverifiedCommand(steps);
-  const points = grades.at(-1)?.points;
-  if (command === undefined || points === undefined || points === 100) return [];
-  const message = 'No command checked the result of this last change, and the task was not complete.';
-  return [{ kind: 'unverified', command, message }];
+/** A slip that the diagnosis has proved, with the number of its command. */
+export interface DecidedSlip {
+  kind: SlipKind;
+  command: number;
 }
 
-/** `isSubmitted` is set for a test or an exam task. In a lab, the ticks verify each change. */
-export function findSlips(
+/** Only a wrong place and a missing verification are listed, because the checks of a review show any other mistake. */
+function describeDecidedSlip({ kind, command }: DecidedSlip, last: StateGrade | undefined): Slip | undefined {
+  if (kind === 'unverified')
+    return {
+      kind,
+      command,
+      message: 'No command checked the result of this last change, and the task was not complete.',
+    };
+  if (command === 0 || (kind !== 'machine' && kind !== 'namespace' && kind !== 'name' && kind !== 'file'))
+    return undefined;
+
+  const finding = last?.checks.flatMap(({ findings }) => findings).find(({ slip }) => slip === kind);
+  const message = finding ? describeFinding(finding) : `${slipDescriptions[kind].mistake}.`;
+  return { kind: kind === 'machine' ? 'host' : kind, command, message };
+}
+
+export function listReviewSlips(
   steps: readonly TimelineStep[],
   grades: GradeSeries,
   task: string,
-  isSubmitted: boolean,
+  decided: readonly DecidedSlip[],
 ): Slip[] {
   const all = [
-    ...findGradedSlips(steps, grades, task),
-    ...findCorrectedSlips(steps),
-    ...(isSubmitted ? findUnverifiedChange(steps, grades) : []),
+    ...decided.flatMap((slip) => describeDecidedSlip(slip, grades.at(-1)) ?? []),
+    ...findCorrectedObjects(steps, grades, task),
+    ...findCorrectedCommands(steps),
   ];
   return all
     .filter((slip) => all.find(({ kind, command }) => kind === slip.kind && command === slip.command) === slip)

@@ -42,7 +42,7 @@ export type { RevealedHint, RevealedSolution } from './labs/help.ts';
 export type { OpenLab } from './labs/openLab.ts';
 export type { WorkedSolution } from './labs/solution.ts';
 export type { OpenTutorial, TutorialSummary } from './labs/tutorials.ts';
-export type { LossView } from './lossView.ts';
+export type { FailedRetest, LossView } from './lossView.ts';
 export type { ProgressOverview, ProgressTracker, ResultSlips } from './progress.ts';
 export type { DailyEstimate, ProgressSnapshot, SkillDetail } from './progressSnapshot.ts';
 export type { ProgressView } from './progressView.ts';

@@ -43,7 +43,7 @@ import {
 import { listSkillDrills } from './drills/skillRound.ts';
 import { classifyAttempt, rulesOf } from './labs/attemptKinds.ts';
 import { refuseReservedLab } from './labs/selection.ts';
-import type { LossView } from './lossView.ts';
+import { type FailedRetest, findFailedRetest, type LossView } from './lossView.ts';
 import { formatProgressExport, parseProgressExport } from './progressExport.ts';
 import { type DailyEstimate, ProgressSnapshot } from './progressSnapshot.ts';
 import { buildProgressView, computeStreak, type ProgressView, type Streak } from './progressView.ts';
@@ -179,11 +179,11 @@ export class ProgressTracker {
   }
 
   /** How the latest test of a task has counted. */
-  describeTest(id: string): { isEvidence: boolean } {
+  describeTest(id: string): { isEvidence: boolean; failedRetest?: FailedRetest | undefined } {
     const model = new StudyModel(this.store);
     const test = model.tasks.findLast((task) => task.id === id && task.kind === 'test');
     const isEvidence = model.estimate.results.some((one) => one.id === id && one.startedAt === test?.startedAt);
-    return { isEvidence };
+    return { isEvidence, failedRetest: findFailedRetest(model, id) };
   }
 
   /** The tutorial that the latest result of this kind and task offers, if any. */

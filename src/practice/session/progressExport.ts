@@ -12,8 +12,8 @@ import {
 } from '../progress/index.ts';
 import { SessionError } from './sessionStore.ts';
 
-/** Formats 2, 3 and 5 to 11 added optional fields. In format 4, results say what their task was and whether they are evidence. */
-const exportFormatVersion = 11;
+/** Formats 2, 3 and 5 to 12 added optional fields. In format 4, results say what their task was and whether they are evidence. */
+const exportFormatVersion = 12;
 
 const sortKeys = (value: unknown): UserProgress => JSON.parse(toCanonicalJson(value));
 

@@ -1,6 +1,5 @@
 // The progress at one instant, for screens that ask many questions about it without building the model again.
 import { type LabOutline, parseIncidentId } from '../labs/index.ts';
-import type { ExamRecord } from '../progress/index.ts';
 import {
   type Answer,
   computeReadiness,
@@ -64,11 +63,6 @@ export class ProgressSnapshot {
     this.practiceDays = [...new Set(listPracticeDays(model))].sort((a, b) => a - b);
     this.slips = listRecurringSlips(model.progress, model.sources.day);
     this.losses = listOpenLosses(model);
-  }
-
-  /** The latest exam that has tasks whose slips are still to be found. */
-  findUndiagnosedExam(): ExamRecord | undefined {
-    return this.model.progress.exams.findLast(({ tasks }) => tasks.some((task) => task.awaitsDiagnosis));
   }
 
   findSlipPractice(slip: RecurringSlip): PlanItem {

@@ -71,10 +71,10 @@ it('keeps the finished tutorial and the repair of 1.7.0', () => {
 
 it('keeps the open loss, the solved retest and the open record of 1.8.0', () => {
   const { store, session } = openSaved('1.8.0-format-12.json.br', 'lab');
-  const { open, wonBack } = new StudyModel(store).losses;
+  const { open, retests } = new StudyModel(store).losses;
 
   expect(open).toMatchObject([{ subject: 'wl-hpa-behavior', next: 'repair' }]);
-  expect(wonBack).toMatchObject([{ subject: 'st-default-class', closedBy: { points: 100 } }]);
+  expect(retests).toMatchObject([{ loss: { subject: 'st-default-class' }, result: { points: 100 }, hasClosed: true }]);
   // Without the saved states of the record, there is no diagnosis.
   expect(session.reviews.diagnoseOpenLab(session.check().results).diagnosis?.kind).toBe('unfinished');
 });

@@ -32,6 +32,7 @@ import { formatExamReport, reportMarkdown, type TaskSolutions } from '../text/re
 import { describeReplacedLab } from '../text/resultText.ts';
 import { reportJson } from '../text/reviewText.ts';
 import { isBriefOutput } from './check.ts';
+import { openDiagnosedSession } from './diagnosedSession.ts';
 import { rejectUnknownCommand } from './help.ts';
 import { parseNumber } from './parseNumber.ts';
 import { repair } from './repair.ts';
@@ -41,11 +42,11 @@ import { createYesOption } from './yesOption.ts';
 
 /** Also diagnoses the tasks, which takes some seconds the first time. */
 function readReport(n: number | undefined): ExamReport {
-  const { exam, reviews } = openSession();
-  const report = exam.report(n);
   const showStatus = (text: string): void => void (isStderrTerminal() && writeError(`\r\x1b[K${text}`));
   showStatus('Looking for your mistakes...');
   try {
+    const { exam, reviews } = openDiagnosedSession();
+    const report = exam.report(n);
     const diagnoses = completeStagedResult(reviews.openExamDiagnoses(report));
     // The slips that they have found are part of the report.
     return addDiagnoses(diagnoses.size > 0 ? exam.report(report.number) : report, diagnoses);

@@ -1,10 +1,10 @@
 // cka-lab next: recommends the next lab and gives the reason. Also names what precedes it in today's plan.
 import { isRequired, type PlanItem } from '#practice/progress/study/index.ts';
-import { openSession } from '../../session/diskSessionStore.ts';
 import { formatUserMessage } from '../../system/invocation.ts';
 import { writeOut } from '../../system/stdio.ts';
 import { detectOutputStyle } from '../text/outputStyle.ts';
 import { planItemCommand } from '../text/planText.ts';
+import { openDiagnosedSession } from './diagnosedSession.ts';
 import type { AddCommand } from './types.ts';
 
 function describeOtherSteps(items: readonly PlanItem[]): string[] {
@@ -24,7 +24,7 @@ export const next: AddCommand = (program) => {
     .description('recommend a lab based on your skills, exams, and due reviews')
     .action(() => {
       const { theme } = detectOutputStyle();
-      const { progress, exam } = openSession();
+      const { progress, exam } = openDiagnosedSession();
       if (exam.isRunning) {
         writeOut(formatUserMessage('An exam is in progress. Run `cka-lab exam next` to show its next task.\n'));
         return;

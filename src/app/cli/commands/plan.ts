@@ -1,11 +1,11 @@
 // cka-lab plan: shows today's list, and saves the exam date and the daily time if they are given.
 import { Option } from 'commander';
 import { experienceLevels, type StudyGoal } from '#practice/progress/index.ts';
-import { openSession } from '../../session/diskSessionStore.ts';
 import { formatUserMessage } from '../../system/invocation.ts';
 import { writeOut } from '../../system/stdio.ts';
 import { detectOutputStyle } from '../text/outputStyle.ts';
 import { formatPlan, planJson } from '../text/planText.ts';
+import { openDiagnosedSession } from './diagnosedSession.ts';
 import { parseNumber } from './parseNumber.ts';
 import type { AddCommand } from './types.ts';
 
@@ -14,7 +14,7 @@ interface PlanFlags extends Omit<StudyGoal, 'examDate'> {
 }
 
 function showPlan(examDate: string | undefined, { json, ...flags }: PlanFlags): void {
-  const { progress } = openSession();
+  const { progress } = openDiagnosedSession();
   const goal = { ...flags, ...(examDate === undefined ? {} : { examDate }) };
   const isChanged = Object.keys(goal).length > 0;
   if (isChanged) progress.setGoal(goal);

@@ -4,7 +4,6 @@ import { errorMessage } from '#lib/errors.ts';
 import { decodeText } from '#lib/formats/encoding.ts';
 import { SessionError } from '#practice/session/index.ts';
 import { isProgressExport } from '#practice/session/progressExport.ts';
-import { completeStagedResult } from '#practice/session/review/index.ts';
 import { openSession } from '../../session/diskSessionStore.ts';
 import { overwriteFile } from '../../store/atomicWrite.ts';
 import { ignoreErrors } from '../../store/attempts/journal.ts';
@@ -15,6 +14,7 @@ import { readUserFile, readUserInput } from '../../system/userFile.ts';
 import { formatCount } from '../../ui/text/inlineText.ts';
 import { detectTextStyle } from '../text/outputStyle.ts';
 import { formatProgress, lossFields, slipFields } from '../text/progressText.ts';
+import { openDiagnosedSession } from './diagnosedSession.ts';
 import type { AddCommand } from './types.ts';
 import { createYesOption } from './yesOption.ts';
 
@@ -50,10 +50,7 @@ export const progress: AddCommand = (program) => {
     .description('show your progress by domain and skill, and over time')
     .option('--json', 'print as JSON')
     .action(({ json }: { json?: boolean }) => {
-      const { progress: tracker, reviews, exam } = openSession();
-      const undiagnosed = exam.reports().findLast(({ tasks }) => tasks.some((task) => task.awaitsDiagnosis));
-      // `exam finish` does not wait for the diagnoses, which find the slips.
-      if (undiagnosed && !exam.isRunning) completeStagedResult(reviews.openPendingDiagnoses(undiagnosed));
+      const tracker = openDiagnosedSession().progress;
       if (!json) return writeOut(formatProgress(tracker.overview(), detectTextStyle(program.opts().lang)));
       const { next, slips, losses, ...view } = tracker.view();
       const fields = {
@@ -70,7 +67,7 @@ export const progress: AddCommand = (program) => {
     .argument('<file>', 'the file, or - for standard output')
     .addOption(createYesOption())
     .action((file: string) => {
-      const text = openSession().progress.exported();
+      const text = openDiagnosedSession().progress.exported();
       if (file === '-') return writeOut(text);
       if (isOtherFile(file) && !confirm(`${file} exists and is not an export of cka-lab. Overwrite it?`)) {
         process.exitCode = 1;

@@ -42,6 +42,7 @@ import { formatRealClusterInstructions, formatRealClusterPlan } from '../text/re
 import { describeReplacedLab, nameOpenLab } from '../text/resultText.ts';
 import { formatOpenedPage } from '../text/stepText.ts';
 import { formatLabTask } from '../text/taskText.ts';
+import { openDiagnosedSession } from './diagnosedSession.ts';
 import { createLevelOption } from './levelOption.ts';
 import { parseNumber } from './parseNumber.ts';
 import type { AddCommand } from './types.ts';
@@ -156,9 +157,11 @@ function startOnSimulatedCluster(id: string | undefined): boolean {
     );
 
   if (!confirmDiscard(session)) return false;
-  const { lab, why } = isLabId(id) ? { lab: { id }, why: undefined } : session.progress.next();
-  const lost = isLabId(id) ? undefined : session.reviews.repairs.findLostToday(lab.id);
-  if (lost && before?.lab.id !== lab.id) session.reviews.repairs.open(lost);
+  const { repairs } = session.reviews;
+  const next = isLabId(id) ? undefined : openDiagnosedSession().progress.next();
+  const { lab, why } = next ?? { lab: { id: id ?? '' }, why: undefined };
+  const lost = next && (repairs.findWork(next.cause) ?? repairs.findLostToday(lab.id));
+  if (lost && before?.lab.id !== lab.id) repairs.open(lost);
   else session.start(lab.id);
   session.leaveIntro();
   if (why) writeOut(formatUserMessage(`Recommended lab: ${lab.id}\n${why}\n\n`));

@@ -11,6 +11,7 @@ import { describeStrayFiles } from '../text/localPaths.ts';
 import { detectOutputStyle } from '../text/outputStyle.ts';
 import { describeTestResult } from '../text/resultText.ts';
 import { isBriefOutput, printScore, verboseDescription } from './check.ts';
+import { openDiagnosedSession } from './diagnosedSession.ts';
 import { confirmDiscard, parseSeed, printStartedLab } from './start.ts';
 import type { AddCommand } from './types.ts';
 import { createYesOption } from './yesOption.ts';
@@ -26,7 +27,7 @@ function describeRepeat({ isPractice, isRetest, task }: TestChoice): string {
 }
 
 function startTest(subject: string | undefined, { seed }: { seed?: number }): void {
-  const session = openSession();
+  const session = openDiagnosedSession();
   session.refuseInExam();
   const before = session.current();
   const choice = session.progress.pickTest({ subject, seed });

@@ -2,6 +2,7 @@
 import { joinWithAnd } from '#lib/formats/stringFormat.ts';
 import { dailyMinutesRange } from '#practice/progress/index.ts';
 import {
+  type ExamWork,
   finalCheckItem,
   findExamMinutes,
   isPending,
@@ -31,9 +32,12 @@ const kinds: Readonly<Record<PlanItem['kind'], { label: string; command: string 
   page: { label: 'Docs', command: 'docs' },
 };
 
+export const formatRepairCommand = ({ exam, continues }: Partial<ExamWork>): string =>
+  `cka-lab exam repair${exam === undefined ? '' : ` ${exam}`} --task ${continues}`;
+
 export function planItemCommand(item: Pick<PlanItem, 'kind' | 'id' | 'minutes' | 'cause'>): string {
   const { kind, id, cause } = item;
-  if (cause.kind === 'lost-points' && cause.continues) return `cka-lab exam repair --task ${cause.continues}`;
+  if (cause.continues) return formatRepairCommand(cause);
 
   const minutes = findExamMinutes(item);
   return `cka-lab ${id === finalCheckItem.id ? 'start' : kinds[kind].command} ${id}${minutes ? ` --minutes ${minutes}` : ''}`;
@@ -92,7 +96,7 @@ const itemIndent = ' '.repeat(14);
 
 function formatItem(item: PlanItem, number: number, { theme, width }: OutputStyle): string[] {
   const mark = isPending(item) ? `${number}.`.padStart(3) : `  ${renderMark(outcomeMarkOf(item) ?? 'none', theme)}`;
-  const name = `${mark} ${kinds[item.kind].label.padEnd(10)}${theme.strong(item.kind === 'exam' ? nameExam(item) : item.title)}`;
+  const name = `${mark} ${(item.isRetest ? 'Retest' : kinds[item.kind].label).padEnd(10)}${theme.strong(item.kind === 'exam' ? nameExam(item) : item.title)}`;
   const heading = alignLeftRight(
     name,
     ` ${item.optional && isPending(item) ? 'optional, ' : ''}${targetOf(item)} min`,
@@ -113,6 +117,7 @@ export function formatPlan(plan: StudyPlan, style: OutputStyle): string {
   const minutes = Math.max(0, required.reduce((sum, item) => sum + targetOf(item), 0) - plan.extraMinutes);
   const hasUnsolved = items.some(({ cause }) => cause.kind === 'unsolved' || cause.kind === 'in-progress');
   const ending = hasUnsolved ? 'nothing else is planned' : 'all done';
+  const otherWork = plan.extraMinutes > 0 ? `, after ${formatCount(plan.extraMinutes, 'minute')} of other work` : '';
   const isLonger = pending.some((item) => item.kind === 'exam' && item.minutes > plan.minutes);
   const lines = [
     wrap(describeGoal(plan)),
@@ -120,7 +125,9 @@ export function formatPlan(plan: StudyPlan, style: OutputStyle): string {
       ? [time.leftOut ? theme.warning(wrap(describeTime(time))) : wrap(describeTime(time))]
       : []),
     '',
-    theme.strong(`Today, ${plan.today}: ${required.length === 0 ? ending : `${formatCount(minutes, 'minute')} to go`}`),
+    theme.strong(
+      `Today, ${plan.today}: ${required.length === 0 ? ending : `${formatCount(minutes, 'minute')} to go${otherWork}`}`,
+    ),
     ...items.flatMap((item) => formatItem(item, pending.indexOf(item) + 1, style)),
     ...(isLonger ? [wrap('The exam is longer than your daily time, so set aside extra time for it.')] : []),
     ...(mockExams.length > 0

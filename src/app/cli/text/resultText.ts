@@ -2,6 +2,7 @@
 
 import { findSequel, type OpenLab, type RepairProgress, rulesOf, type Session } from '#practice/session/index.ts';
 import { loadTranslations } from '../../content/translations.ts';
+import { describeFailedRetest } from '../../ui/text/losses.ts';
 import { listSlipNotes } from '../../ui/text/slips.ts';
 import { sumGains } from '../../ui/text/stars.ts';
 
@@ -42,11 +43,12 @@ export function describeCheckResult(session: Session, open: OpenLab, passed: boo
 }
 
 export function describeTestResult(session: Session, { lab }: OpenLab, passed: boolean): string {
-  const { isEvidence } = session.progress.describeTest(lab.id);
+  const { isEvidence, failedRetest } = session.progress.describeTest(lab.id);
   const changes = passed ? session.progress.changesOf({ kind: 'test', id: lab.id }) : undefined;
   const gain = changes ? sumGains(changes.skills) : 0;
   return [
-    ...(changes?.wonBack ? ['You have won back the points that you lost on such a task.'] : []),
+    ...(changes?.wonBack ? ['You had lost points on such a task, and can now do it without help.'] : []),
+    ...(failedRetest ? [describeFailedRetest(failedRetest, loadTranslations('en'))] : []),
     ...describeSlips(session, passed),
     isEvidence
       ? 'This test counts toward your estimate.'

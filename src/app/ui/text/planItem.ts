@@ -10,6 +10,7 @@ const outcomeMarks: Partial<Record<PlanItem['cause']['kind'], MarkName>> = {
   unsolved: 'failed',
   'lost-test': 'failed',
   'missed-mistake': 'failed',
+  skipped: 'none',
   withdrawn: 'partial',
   abandoned: 'partial',
   'in-progress': 'current',

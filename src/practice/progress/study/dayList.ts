@@ -118,6 +118,7 @@ export class DayList {
       cause,
       why,
       domain,
+      ...(cause.kind === 'retest' && { isRetest: true }),
     };
     if (this.has(item)) return;
     this.items.push(cause.kind === 'copied-lab' ? awaitSolutionExpiry(this.model, item) : item);

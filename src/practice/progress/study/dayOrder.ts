@@ -77,7 +77,12 @@ export function mergeDoneItems(
     const planned = earlier[position];
     // An exam shows the time that was spent on it.
     const { title, minutes } = planned && isPending(planned) && item.kind !== 'exam' ? planned : item;
-    items.splice(items.findLastIndex(precedes) + 1, 0, { ...item, title, minutes });
+    items.splice(items.findLastIndex(precedes) + 1, 0, {
+      ...item,
+      title,
+      minutes,
+      ...(planned?.isRetest && { isRetest: true }),
+    });
   }
   return items;
 }

@@ -29,7 +29,10 @@ const toDoneItem = (
   item: Omit<PlanItem, 'reason' | keyof PlanExplanation>,
   at: Instant,
   cause: ResultCause = { kind: 'done' },
-): DoneItem => ({ at, item: { ...item, reason: cause.kind === 'done' ? 'done' : 'failed', ...explain(cause) } });
+): DoneItem => ({
+  at,
+  item: { ...item, reason: cause.kind === 'done' || cause.kind === 'skipped' ? 'done' : 'failed', ...explain(cause) },
+});
 
 function classifyResult({ progress: { opened } }: StudyModel, task: ScoredTask): ResultCause {
   if (task.withdrawn) return { kind: 'withdrawn' };
@@ -106,7 +109,7 @@ function listDoneRounds(model: StudyModel, planned: readonly PlanItem[]): DoneIt
   const finished = rounds
     .filter(({ solved, needed }) => solved >= needed)
     .map(({ item, runs }) => ({
-      ...toDoneItem(item, runs[0]?.at ?? 0),
+      ...toDoneItem(item, runs[0]?.at ?? 0, { kind: runs.some(({ done }) => done) ? 'done' : 'skipped' }),
       worked: sumMinutes(runs.filter((run) => findPlanned(run)?.item === item)),
     }));
 

@@ -32,7 +32,7 @@ const maxOldRetests = 1;
 const isFromMockExam = ({ progress }: StudyModel, { result }: OpenLoss): boolean =>
   result.kind === 'exam' && progress.exams.some((exam) => exam.startedAt === result.startedAt && !exam.part);
 
-/** The due losses, oldest first, except that those of mock exams and of core goals and faults precede the others. */
+/** The due losses: first those of mock exams and of core goals and faults, and then those that cost the most points. */
 function groupDueLosses(model: StudyModel): Record<'recent' | 'old', OpenLoss[]> {
   const isImportant = (loss: OpenLoss): boolean =>
     isFromMockExam(model, loss) || isCoreTask(model.sources, loss.result.lab);
@@ -40,7 +40,7 @@ function groupDueLosses(model: StudyModel): Record<'recent' | 'old', OpenLoss[]>
 
   const due = model.losses.open
     .filter((loss) => isRetestDue(model, loss))
-    .sort((a, b) => Number(isImportant(b)) - Number(isImportant(a)));
+    .sort((a, b) => Number(isImportant(b)) - Number(isImportant(a)) || b.result.cost - a.result.cost);
   return { recent: due.filter((loss) => !isOld(loss)), old: due.filter(isOld) };
 }
 

@@ -9,6 +9,7 @@ import {
   type UserProgress,
   wasAttempted,
   wasDisplayed,
+  wasSkipped,
 } from '../index.ts';
 import { dayLength } from './memory.ts';
 import { discountRepeats, treatFutureAsNow, undatedAge } from './results.ts';
@@ -83,7 +84,7 @@ function timeOf(record: LabAttempt | ExamRecord | Opening): Instant {
 }
 
 export class TaskHistory {
-  /** Every attempt and every exam task that the user worked on, oldest first. Includes the withdrawn ones. */
+  /** Every attempt and every exam task that the user worked on or skipped, oldest first. Includes the withdrawn ones. */
   readonly results: readonly ScoredTask[];
   /** Oldest first. Includes the withdrawn results. */
   readonly evidence: readonly Evidence[];
@@ -189,8 +190,8 @@ export class TaskHistory {
 
       const result = scoreExamTask(exam, task, lab);
       if (wasDisplayed(task)) this.meet(lab, exam.at);
-      if (wasAttempted(task)) this.found.results.add(result);
-      else if (task.attempted === undefined && task.opened && !task.withdrawn && !isAbandoned(exam))
+      if (wasAttempted(task) || wasSkipped(exam, task)) this.found.results.add(result);
+      if (task.attempted === undefined && task.opened && !wasAttempted(task) && !task.withdrawn && !isAbandoned(exam))
         this.legacyReadTasks.push(result);
       if (isNew && decided.includes(task)) this.addEvidence(result, task, !exam.part);
     }

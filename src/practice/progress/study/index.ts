@@ -24,7 +24,7 @@ export {
   type TestChoice,
   type TestRequest,
 } from './nextStep.ts';
-export { isRetestDue, type OpenLoss } from './openLosses.ts';
+export { findExamWork, findRetestDayAfterRepair, isRetestDue, type OpenLoss } from './openLosses.ts';
 export {
   buildStudyCalendar,
   buildStudyPlan,
@@ -43,6 +43,7 @@ export {
   targetOf,
 } from './planItems.ts';
 export { computeReadiness, type DomainReadiness, estimateScoreAt, type Readiness } from './readiness.ts';
+export type { ExamWork } from './reasons.ts';
 export { minEstimateTasks, passMark, placementTest, type ReadinessGap } from './requirements.ts';
 export { isFailure, isMiss } from './results.ts';
 export { findRetest } from './retests.ts';

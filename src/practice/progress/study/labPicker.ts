@@ -11,12 +11,11 @@ import {
   type Tutorial,
 } from '../../labs/index.ts';
 import { examDomains } from '../../labs/lab.ts';
-import { wasAttempted } from '../index.ts';
 import { listCoreLabs } from './corePath.ts';
 import { grades } from './memory.ts';
 import { listHeldLabs } from './mockExams.ts';
 import type { StudyModel } from './model.ts';
-import { hasDueRetest } from './openLosses.ts';
+import { findExamWork, hasDueRetest } from './openLosses.ts';
 import { type SkillStanding, sumOf } from './practiceLevel.ts';
 import { explain, nameSkill, type PlanExplanation } from './reasons.ts';
 import { placementTest } from './requirements.ts';
@@ -105,7 +104,7 @@ export class LabPicker {
       this.countMinutes(model.minutesFor(target), kind === 'lab' && isRepeat === true);
     this.stuck = findStuckSkills(model);
     const isWonBack = (id: string, at: Instant): boolean =>
-      model.losses.wonBack.some(({ result, closedBy }) => result.id === id && closedBy.at > at);
+      model.losses.retests.some(({ loss, result, hasClosed }) => hasClosed && loss.result.id === id && result.at > at);
     this.failed = [...model.labStandings].flatMap(([id, { last }]) => {
       const task = isFailure(last) && last.at < model.dayStart ? model.findSameTask(id) : undefined;
       return task && this.isAssignable(task) && !isWonBack(id, last.at) ? [task] : [];
@@ -165,7 +164,7 @@ export class LabPicker {
     const needsLab = (id = ''): boolean =>
       model.progressOf(id).awaitsPractice && !this.picked.some((lab) => model.skillsOf(lab)[0] === id);
     const lost = this.lostTasks.find(
-      ({ task, lab }) => wasAttempted(task) && !this.isPicked(lab) && needsLab(model.skillsOf(lab)[0]),
+      ({ task, lab }) => task.opened && !this.isPicked(lab) && needsLab(model.skillsOf(lab)[0]),
     );
     if (lost) return this.describeLostTask(lost);
     const failed = [...model.skills.values()]
@@ -176,7 +175,7 @@ export class LabPicker {
   }
 
   /**
-   * The oldest task that has lost points in a test or an exam, and that the user has not continued. After the first one, they
+   * The task that has lost the most points in a test or an exam, and that the user has not continued. After the first one, they
    * must fit in the time for repetition.
    */
   pickUndoneTask(): LabRecommendation | undefined {
@@ -184,7 +183,10 @@ export class LabPicker {
     const isUndone = ({ id }: TaskOutline): boolean =>
       model.labStandings.get(id)?.last.loss !== undefined ||
       model.losses.open.some(({ result }) => result === model.labStandings.get(id)?.last);
-    const lab = this.failed.find((one) => isUndone(one) && !this.isPicked(one));
+    const lab = maxBy(
+      this.failed.filter((one) => isUndone(one) && !this.isPicked(one)),
+      ({ id }) => model.tasks.findLast((one) => one.id === id)?.cost ?? 0,
+    );
     if (!lab || (this.minutes.repeated > 0 && !this.canLead(lab))) return undefined;
 
     const lost = this.lostTasks.find((one) => one.lab.id === lab.id);
@@ -320,9 +322,8 @@ export class LabPicker {
   }
 
   private describeLostTask({ task, lab, lost }: LostTask): LabRecommendation {
-    const exam = this.model.pastExams.at(-1);
-    const continues = exam && this.model.wasDoneToday(exam) && wasAttempted(task) && { continues: task.n };
-    return { lab, reason: 'exam', ...explain({ kind: 'lost-points', lost, weight: task.weight, ...continues }) };
+    const work = findExamWork(this.model, lab.id);
+    return { lab, reason: 'exam', ...explain({ kind: 'lost-points', lost, weight: task.weight, ...work }) };
   }
 
   private describeLab(lab: LabOutline): LabRecommendation {
@@ -330,8 +331,9 @@ export class LabPicker {
     const last = model.labStandings.get(lab.id)?.last;
     if (last) {
       const daysAgo = model.daysSince(last.at);
+      const kind = model.tasks.findLast(({ id }) => id === lab.id)?.isUntouched ? 'skipped-task' : 'failed-lab';
       return isFailure(last)
-        ? { lab, reason: 'retry', ...explain({ kind: 'failed-lab', daysAgo }) }
+        ? { lab, reason: 'retry', ...explain({ kind, daysAgo, ...findExamWork(model, lab.id) }) }
         : { lab, reason: 'due', ...explain({ kind: 'due-lab', daysAgo }) };
     }
     const skill = model.skills.get(model.skillsOf(lab)[0] ?? '');

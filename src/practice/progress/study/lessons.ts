@@ -35,9 +35,11 @@ function findSymptomLesson(model: StudyModel, { id, lab, lostChecks }: TaskResul
   return tutorial && skill && !isFinished ? { tutorial, skill } : undefined;
 }
 
-/** The lesson of an incident's symptom, or else of the first of these skills that has one. */
+/** The lesson of the symptom of an incident or of a fault that the user has not looked for, or else of the first of these skills that has one. */
 function findLessonAmong(model: StudyModel, result: TaskResult, skills: readonly string[]): Lesson | undefined {
-  if (result.lab.faults) return skills.length > 0 ? findSymptomLesson(model, result) : undefined;
+  const isHidden =
+    result.lab.faults ?? (result.isUntouched ? buildTask(model.sources, result.id)?.symptoms : undefined);
+  if (isHidden) return skills.length > 0 ? findSymptomLesson(model, result) : undefined;
 
   const [lesson] = skills.flatMap((id) => {
     const skill = model.skills.get(id);

@@ -45,6 +45,8 @@ export interface PlanItem extends PlanExplanation {
   domain?: ExamDomain;
   /** Set if the item cannot count before this time. */
   opensAt?: Instant | 'tomorrow';
+  /** The test was planned as a retest. Unlike its cause, this stays set when the item is done. */
+  isRetest?: true;
   /** The item takes no time from the day, which is done without it. */
   optional?: true;
 }

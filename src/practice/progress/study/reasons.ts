@@ -19,8 +19,7 @@ type PlanCause =
   | ({ kind: 'missing-domain'; domain: ExamDomain } & SkillName)
   | { kind: 'failed-lab' | 'copied-lab' | 'due-lab' | 'skipped-task' | 'retest'; daysAgo: number }
   | ({ kind: 'practiced-skill' | 'due-skill'; daysAgo: number } & SkillName)
-  /** On the day of the exam, `continues` is the number of a task that the user had begun. */
-  | { kind: 'lost-points'; lost: number; weight: number; continues?: number }
+  | { kind: 'lost-points'; lost: number; weight: number }
   | ({ kind: 'easier-lab' | 'smaller-tutorial' | 'smaller-page' | 'smaller-drill' | 'untaught-test' } & SkillName)
   | ({ kind: 'new-subject' | 'unmet-topic' | 'offered-tutorial' } & SkillName)
   | { kind: 'sprint-record'; record: number }
@@ -32,7 +31,7 @@ type PlanCause =
   /** Today's round of drills, of which too few are solved. */
   | { kind: 'unfinished-drills'; solved: number; needed: number }
   /** Today's results. `in-progress` is the open lab before it is solved, and `copied` a solve with the solution. */
-  | { kind: 'done' | 'unsolved' | 'copied' | 'in-progress' | 'abandoned' | 'withdrawn' }
+  | { kind: 'done' | 'unsolved' | 'copied' | 'in-progress' | 'skipped' | 'abandoned' | 'withdrawn' }
   | { kind: 'lost-test'; points: number }
   /** Today's last final check ended with a mistake in the answer. */
   | { kind: 'missed-mistake' };
@@ -64,6 +63,7 @@ const fixedTexts = {
   copied: 'Solved with the solution. It returns tomorrow.',
   'in-progress': 'In progress.',
   'missed-mistake': 'The answer that you submitted had a mistake.',
+  skipped: 'You skipped it at no cost.',
   withdrawn: 'You have withdrawn this result.',
   abandoned: 'You ended this exam at its start, so it does not count toward your estimate.',
 };
@@ -99,7 +99,7 @@ function describeCause(cause: PlanCause): string {
     case 'due-lab':
       return `You solved this lab ${formatDaysAgo(cause.daysAgo)}, and it is due for review.`;
     case 'retest':
-      return `You lost points on such a task ${formatDaysAgo(cause.daysAgo)}. Solve this retest to win them back.`;
+      return `You lost points on such a task ${formatDaysAgo(cause.daysAgo)}. This retest shows whether you can do it now.`;
     case 'new-subject':
       return `This task on "${cause.title}" is new to you. As in the exam, look up what you need.`;
     case 'unmet-topic':
@@ -129,10 +129,16 @@ function describeCause(cause: PlanCause): string {
   }
 }
 
+/** The task of an exam whose work a lab continues, and the number of that exam unless it is the latest. */
+export interface ExamWork {
+  continues: number;
+  exam?: number;
+}
+
 export interface PlanExplanation {
-  cause: PlanCause;
+  cause: PlanCause & Partial<ExamWork>;
   /** The cause in one line of English. */
   why: string;
 }
 
-export const explain = (cause: PlanCause): PlanExplanation => ({ cause, why: describeCause(cause) });
+export const explain = (cause: PlanExplanation['cause']): PlanExplanation => ({ cause, why: describeCause(cause) });

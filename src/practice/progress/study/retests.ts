@@ -1,42 +1,23 @@
 // Chooses the task that tests an open loss again: the same subject and the lost items, with other names and values.
-import { fnv32 } from '#lib/sim/index.ts';
+
+import { withoutComments } from '../../labs/difference.ts';
 import { drawIncident, isLikelyFirstFault } from '../../labs/incidents/draw.ts';
 import { formatIncidentId, type IncidentCatalog, parseIncidentId } from '../../labs/index.ts';
+import { fillPlaceholders } from '../../labs/values.ts';
+import { findRetestSeed, hasLostItems, listMissingChoices, retestSeeds, splitChecks } from './lostItems.ts';
 import type { StudyModel } from './model.ts';
 import type { OpenLoss } from './openLosses.ts';
 import { buildTask, type TaskOutline } from './sources.ts';
 import { hasSubject } from './subjects.ts';
 import { findBest, findOpenTest, listTasksOfGoal } from './tests.ts';
 
-/** A search tries at most `seeds`, and `afterMatch` more tasks once one has matched. It compares `built` matches in full. */
-const searchLength = { seeds: 8000, afterMatch: 20, built: 4 };
+/**
+ * A search tries `afterMatch` more tasks once one has matched. It compares `built` matches in full, and up to `maxBuilt`
+ * while all of them repeat the lost task.
+ */
+const searchLength = { afterMatch: 20, built: 4, maxBuilt: 12 };
 
-/** The seeds follow the lost result, so that a retest stays the same task until it is taken. */
-const findFirstSeed = ({ subject, result }: OpenLoss): number => fnv32(`${subject}/${result.at}`) % 1_000_000;
-
-/** The choices of a shape follow its family and its goal. */
-const listChoices = (shape = ''): string[] => shape.split('/').slice(2);
-
-/** A choice that has a check of its own shares its name: `spec.minReadySeconds` has the check `min-ready-seconds`. */
-function isCheckOfChoice(check: string, choice: string): boolean {
-  const name = choice.replace(/.*\./, '').replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`);
-  return `-${check}-`.includes(`-${name}-`);
-}
-
-/** The IDs of the checks of the lost task's items, if its ID still draws it. Without a record of the lost ones, all count as lost. */
-function splitChecks(model: StudyModel, { result }: OpenLoss): Record<'lost' | 'passed', string[]> {
-  const lab = model.findSameTask(result.id, result.lab) && buildTask(model.sources, result.id);
-  const ids = lab?.checks.filter(({ items }) => items?.length).map(({ id }) => id) ?? [];
-  const lost = [...(result.lostChecks ?? ids)];
-  return { lost, passed: ids.filter((id) => !lost.includes(id)) };
-}
-
-/** Any choice can shape a lost item, unless its own checks have all passed. */
-function listNeededChoices({ result }: OpenLoss, { lost, passed }: ReturnType<typeof splitChecks>): string[] {
-  const hasCheck = (checks: readonly string[], choice: string): boolean =>
-    checks.some((check) => isCheckOfChoice(check, choice));
-  return listChoices(result.lab.shape).filter((choice) => hasCheck(lost, choice) || !hasCheck(passed, choice));
-}
+const findFirstSeed = ({ subject, result }: OpenLoss): number => findRetestSeed(subject, result);
 
 /** The tasks of the lost goal and level that the user has not met, up to a while after the first with all needed choices. */
 function listCandidates(model: StudyModel, loss: OpenLoss, isComplete: (task: TaskOutline) => boolean): TaskOutline[] {
@@ -49,46 +30,53 @@ function listCandidates(model: StudyModel, loss: OpenLoss, isComplete: (task: Ta
   return tasks;
 }
 
-/** Prefers a task with the lost items, then a new shape, then another namespace, and then a short task. */
+/** Prefers a task with the lost items, then one that the repair's commands do not solve, a new shape, and a short task. */
 function findGeneratedRetest(model: StudyModel, loss: OpenLoss): TaskOutline | undefined {
   const { sources, history } = model;
-  const checks = splitChecks(model, loss);
-  const needed = listNeededChoices(loss, checks);
-  const countMissing = ({ shape }: TaskOutline): number =>
-    needed.filter((choice) => !listChoices(shape).includes(choice)).length;
+  const { result } = loss;
+  const countMissing = (task: TaskOutline): number => listMissingChoices(model, result, task).length;
   const lastMet = (task: TaskOutline): number => Math.max(0, history.lastMet(task));
+  const listRepeats = ({ id }: TaskOutline): number[] => {
+    const [own, lost] = [id, result.id].map((one) => buildTask(sources, one));
+    if (!own || !lost) return [0, 0];
+    const hasSameNames = own.namespace !== undefined && own.namespace === lost.namespace;
+    return [Number(withoutComments(own.solution) === withoutComments(lost.solution)), Number(hasSameNames)];
+  };
 
-  const tasks = listCandidates(model, loss, (task) => countMissing(task) === 0);
-  const shortlist = tasks
+  const tasks = listCandidates(model, loss, (task) => countMissing(task) === 0)
     .sort((a, b) => countMissing(a) - countMissing(b) || lastMet(a) - lastMet(b) || a.minutes - b.minutes)
-    .slice(0, searchLength.built);
+    .slice(0, searchLength.maxBuilt);
+  const firstOther = tasks.findIndex((task) => !listRepeats(task).includes(1));
+  const shortlist = firstOther < 0 ? tasks : tasks.slice(0, Math.max(searchLength.built, firstOther + 1));
 
-  const lostNamespace = buildTask(sources, loss.result.id)?.namespace;
+  const lostChecks = splitChecks(model, result).lost;
   return findBest(shortlist, (task) => {
-    const { checks: own = [], namespace } = buildTask(sources, task.id) ?? {};
-    const hasSameNames = namespace !== undefined && namespace === lostNamespace;
-    const missingChecks = checks.lost.filter((id) => !own.some((check) => check.id === id));
-    return [countMissing(task), Number(hasSameNames), missingChecks.length, lastMet(task)];
+    const own = buildTask(sources, task.id)?.checks ?? [];
+    const missingChecks = lostChecks.filter((id) => !own.some((check) => check.id === id));
+    return [countMissing(task), ...listRepeats(task), missingChecks.length, lastMet(task)];
   });
 }
 
-/** The application of an incident, and the namespace, which stands for all of its names. */
-function describeSetting(catalog: IncidentCatalog, id: string): (string | undefined)[] {
+/** The repair of the fault in an incident, its application, and its namespace, which stands for all of its names. */
+function describeSetting(catalog: IncidentCatalog, id: string, fault: string): (string | undefined)[] {
   const options = parseIncidentId(id);
   const draw = options && drawIncident(catalog, options);
-  return [draw?.application.id, draw && String(draw.values.ns)];
+  const repair = draw?.faults.find((one) => one.id === fault)?.repair;
+  return draw
+    ? [JSON.stringify(fillPlaceholders(repair, draw.values)), draw.application.id, String(draw.values.ns)]
+    : [];
 }
 
 /** An incident with only the lost fault. Its ID has no layer, which would tell the user where to look. */
 function findIncidentRetest(model: StudyModel, loss: OpenLoss, fault: string): TaskOutline | undefined {
   const catalog = model.sources.incidents();
-  const lost = describeSetting(catalog, loss.result.id);
+  const lost = describeSetting(catalog, loss.result.id, fault);
   const listRepeats = ({ id }: TaskOutline): number[] =>
-    describeSetting(catalog, id).map((part, i) => Number(part === lost[i]));
+    describeSetting(catalog, id, fault).map((part, i) => Number(part === lost[i]));
   const first = findFirstSeed(loss);
 
   const tasks: TaskOutline[] = [];
-  for (let seed = first; seed < first + searchLength.seeds && tasks.length < searchLength.built; seed++) {
+  for (let seed = first; seed < first + retestSeeds && tasks.length < searchLength.maxBuilt; seed++) {
     if (!isLikelyFirstFault(catalog, { level: 1, seed }, fault)) continue;
     const task = model.findOutline(formatIncidentId({ level: 1, seed }));
     if (!task || task.faults?.[0] !== fault || model.history.hasMet(task.id)) continue;
@@ -103,7 +91,7 @@ function findIncidentRetest(model: StudyModel, loss: OpenLoss, fault: string): T
 export function findRetest(model: StudyModel, loss: OpenLoss): TaskOutline | undefined {
   const { id, lab } = loss.result;
   const open = findOpenTest(model);
-  if (open && hasSubject(open, loss.subject)) return open;
+  if (open && hasSubject(open, loss.subject) && hasLostItems(model, loss.subject, loss.result, open)) return open;
 
   if (loss.fault !== undefined) return findIncidentRetest(model, loss, loss.fault) ?? model.findSameTask(id, lab);
   return (lab.shape === undefined ? undefined : findGeneratedRetest(model, loss)) ?? model.findSameTask(id, lab);

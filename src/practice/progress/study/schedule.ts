@@ -19,7 +19,7 @@ export function parseDay(date: string): number | undefined {
 }
 
 /** The day of the exam, unless none is set or it has passed. */
-export function findExamDay({ progress, today }: StudyModel): number | undefined {
+export function findExamDay({ progress, today }: Pick<StudyModel, 'progress' | 'today'>): number | undefined {
   const day = parseDay(progress.goal?.examDate ?? '');
   return day !== undefined && day >= today ? day : undefined;
 }

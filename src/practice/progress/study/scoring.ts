@@ -1,5 +1,6 @@
 // Scores an attempt or an exam task for the plan, and decides which tasks of an exam show what the user can do.
 import type { Instant } from '#lib/sim/index.ts';
+import { examMinutes } from '../../labs/index.ts';
 import { listFailedChecks } from '../../labs/score.ts';
 import {
   type ExamRecord,
@@ -25,7 +26,9 @@ export interface ScoredTask extends PracticeResult {
   helped: boolean;
   withdrawn: boolean;
   /** The test or exam task was at most displayed. */
-  isUntouched?: boolean;
+  isUntouched: boolean;
+  /** The exam points that were lost. A test is worth as much as an exam task with its target time. */
+  cost: number;
   /** The IDs of the checks that a test or an exam task failed. Undefined if that is unknown. */
   lostChecks?: readonly string[] | undefined;
 }
@@ -49,6 +52,8 @@ export function scoreAttempt(attempt: LabAttempt, lab: TaskOutline): ScoredTask 
     points,
     helped,
     withdrawn: attempt.withdrawn === true,
+    isUntouched: attempt.untouched === true,
+    cost: ((100 - points) * target) / examMinutes,
     score: (points / 100) * (helped ? masteryAfter.solution : hints > 0 ? masteryAfter.hints : 1),
     grade: points < 100 || helped ? grades.again : hints === 0 && minutes <= target ? grades.easy : grades.hard,
     minutes,
@@ -72,6 +77,8 @@ export const scoreExamTask = (
   kind: 'exam',
   lostChecks: task.results.length > 0 ? listFailedChecks(task.results) : undefined,
   withdrawn: task.withdrawn === true,
+  isUntouched: !wasAttempted(task),
+  cost: ((100 - task.points) * task.weight) / 100,
   lab,
   weight: practice ? weights.practiceExam : weights.exam,
 });

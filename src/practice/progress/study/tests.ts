@@ -10,6 +10,7 @@ import {
   type Syllabus,
 } from '../../labs/index.ts';
 import { never, retentionDays } from './history.ts';
+import { retestSeeds } from './lostItems.ts';
 import type { StudyModel } from './model.ts';
 import { retestDays } from './openLosses.ts';
 import type { SkillStanding } from './practiceLevel.ts';
@@ -33,8 +34,8 @@ interface TestSearch {
   isAfterCourse?: boolean;
 }
 
-/** The number of seeds that a search tries for a test, a new incident and a goal, and of tasks that it builds. */
-const searchLength = { test: 400, incident: 96, goal: 8000, built: 8 };
+/** The number of seeds that a search tries for a test and for a new incident, and of tasks that it builds. */
+const searchLength = { test: 400, incident: 96, built: 8 };
 
 const compareRanks = (a: readonly number[], b: readonly number[]): number =>
   a.map((value, i) => value - (b[i] ?? 0)).find(Boolean) ?? 0;
@@ -55,7 +56,7 @@ export function* listTasksOfGoal(
 ): Generator<TaskOutline> {
   const [family = '', goal = ''] = subject.split('/');
   const { drawsGoal } = generatedTasksOf(model.sources);
-  for (let seed = first; seed < first + searchLength.goal; seed++) {
+  for (let seed = first; seed < first + retestSeeds; seed++) {
     if (drawsGoal?.({ family, level, seed }, goal) === false) continue;
     const task = model.findOutline(formatGeneratedId({ family, level, seed }));
     if (task && hasSubject(task, subject) && !model.history.hasMet(task.id)) yield task;

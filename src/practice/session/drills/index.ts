@@ -132,6 +132,11 @@ export class DrillRunner {
     };
   }
 
+  /** A drill that needs the internet can be skipped at no cost. */
+  isFreeToSkip(id: string): boolean {
+    return this.store.drills().some((drill) => drill.id === id && !worksOffline(drill));
+  }
+
   /** Returns the results of the current round so far. */
   summary(): DrillRound {
     return summarizeRound(this.requireDrill().round);

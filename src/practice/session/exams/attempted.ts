@@ -1,4 +1,4 @@
-// Decides from the records of an exam which tasks the user has attempted.
+// Decides from the records of an exam or a test which tasks the user has attempted.
 
 import type { ProgramRun } from '#lib/effects.ts';
 import type { Lab } from '../../labs/index.ts';
@@ -46,3 +46,11 @@ export function listTasksOfStep(exam: RunningExam, own: RunningTask, lab: Lab, s
     isOtherWork ? findTask(host) : undefined,
   ].filter((n) => n !== undefined);
 }
+
+/** Like `listTasksOfStep`, for a test, whose cluster has all hosts. */
+export const isWorkStep = ({ kind, effects, change }: TimelineStep): boolean =>
+  change !== undefined ||
+  kind !== 'command' ||
+  !effects ||
+  effects.filesWritten.length > 0 ||
+  omitTaskReaders(effects.programs).some(isWork);

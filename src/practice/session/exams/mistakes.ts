@@ -1,8 +1,10 @@
 // Finds recurring mistakes by comparing an exam with earlier exams and lab attempts.
+import type { Instant } from '#lib/sim/index.ts';
 import type { CheckResult, LabScore } from '../../labs/index.ts';
-import { isSlipKind, type SavedSlip, slipDescriptions } from '../../labs/slips.ts';
-import { classifyMistakes, type ExamRecord, wasAttempted } from '../../progress/index.ts';
-import { isFailure, type StudyModel } from '../../progress/study/index.ts';
+import { type SavedSlip, slipDescriptions } from '../../labs/slips.ts';
+import type { ExamRecord } from '../../progress/index.ts';
+import { listAttemptSlips, listExamTaskSlips } from '../../progress/mistakes.ts';
+import type { StudyModel } from '../../progress/study/index.ts';
 import { formatTaskNumbers } from './advice.ts';
 
 export interface MistakeReport {
@@ -45,43 +47,29 @@ function describePlaces({ tasks, before }: Pick<MistakeReport, 'tasks' | 'before
   return `${formatTaskNumbers(tasks).replace(/^T/, 't')}${before > 0 ? `, and ${times(before)} in earlier attempts` : ''}`;
 }
 
-const kindOf = ({ kind }: SavedSlip): string => kind;
-
-/** A check of unfinished work often reports what is left undone, so that counts only as a proved slip. */
-const isWrongAction = (fault: string): boolean => isSlipKind(fault) && !slipDescriptions[fault].isOmission;
-
-function listCarelessMistakes(record: ExamRecord, { progress: { exams, attempts } }: StudyModel): MistakeReport[] {
-  const inExam = ({ tasks }: ExamRecord): { n: number; faults: readonly string[] }[] =>
-    tasks
-      .filter((task) => wasAttempted(task) && !task.withdrawn)
-      .map(({ n, results, wrongHost, slips = [] }) => ({
-        n,
-        faults: [...new Set([...classifyMistakes(results), ...(wrongHost ? ['machine'] : []), ...slips.map(kindOf)])],
-      }));
-  const now = inExam(record);
+/** The slips that the user's progress has saved for the exam's tasks. */
+function listSlips(record: ExamRecord, { progress: { exams, attempts } }: StudyModel): MistakeReport[] {
+  const isEarlier = ({ at }: { at: Instant }): boolean => at < record.startedAt;
+  const counts = ({ withdrawn }: { withdrawn?: true }): boolean => !withdrawn;
   const earlier = [
-    ...exams
-      .filter(({ at }) => at < record.startedAt)
-      .flatMap(inExam)
-      .flatMap(({ faults }) => faults),
-    ...attempts
-      .filter(({ at, withdrawn }) => at < record.startedAt && !withdrawn)
-      .flatMap(({ faults = [], slips = [] }) => [...new Set([...faults.filter(isWrongAction), ...slips.map(kindOf)])]),
+    ...exams.filter(isEarlier).flatMap(({ tasks }) => tasks.filter(counts).flatMap(listExamTaskSlips)),
+    ...attempts.filter(isEarlier).filter(counts).flatMap(listAttemptSlips),
   ];
+
   return Object.entries(slipDescriptions).flatMap(([fault, { mistake: what, habit, examTip: help = habit }]) => {
-    const tasks = now.filter(({ faults }) => faults.includes(fault)).map(({ n }) => n);
-    const places = { tasks, before: earlier.filter((one) => one === fault).length };
+    const isOwn = ({ kind }: SavedSlip): boolean => kind === fault;
+    const tasks = record.tasks.filter((task) => counts(task) && listExamTaskSlips(task).some(isOwn)).map(({ n }) => n);
+    const places = { tasks, before: earlier.filter(isOwn).length };
     return tasks.length > 0 ? [{ fault, ...places, text: `${what} (${describePlaces(places)}). ${help}` }] : [];
   });
 }
 
-/** Counts tests and exam tasks by their main skill. A failed check in practice is part of learning. */
+/** Counts the tests and exam tasks that have opened a loss, by the main skill of that loss. */
 function listRepeatedLosses(record: ExamRecord, model: StudyModel): MistakeReport[] {
-  const losses = model.tasks.filter((task) => task.kind !== 'lab' && isFailure(task));
   return [...model.skills.values()].flatMap(({ id, title }) => {
-    const own = losses.filter(({ skills }) => skills[0] === id);
+    const own = [...new Set(model.losses.all.filter(({ skills }) => skills[0] === id).map(({ result }) => result))];
     const isLost = (lab: string): boolean => own.some((one) => one.id === lab && one.startedAt === record.startedAt);
-    const tasks = record.tasks.filter((task) => wasAttempted(task) && isLost(task.lab)).map(({ n }) => n);
+    const tasks = record.tasks.filter(({ lab }) => isLost(lab)).map(({ n }) => n);
     const places = { tasks, before: own.filter(({ at }) => at < record.startedAt).length };
     if (tasks.length === 0 || tasks.length + places.before < 2) return [];
     const text = `You repeatedly lost points on "${title}" (${describePlaces(places)}).`;
@@ -91,6 +79,6 @@ function listRepeatedLosses(record: ExamRecord, model: StudyModel): MistakeRepor
 
 /** Lists an exam's mistakes, most frequent first. */
 export const findMistakes = (record: ExamRecord, model: StudyModel): MistakeReport[] =>
-  [...listCarelessMistakes(record, model), ...listRepeatedLosses(record, model)].sort(
+  [...listSlips(record, model), ...listRepeatedLosses(record, model)].sort(
     (a, b) => b.tasks.length + b.before - a.tasks.length - a.before,
   );

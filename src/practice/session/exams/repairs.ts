@@ -2,6 +2,7 @@
 import type { Instant } from '#lib/sim/index.ts';
 import { addTaskPoints, roundToTenth } from '../../progress/examPoints.ts';
 import { isRepaired, listLossesFirst, type RepairedTask, wasAttempted } from '../../progress/index.ts';
+import type { ExamWork } from '../../progress/study/index.ts';
 import { isGeneratedLabId } from '../generatedLabs.ts';
 import { classifyAttempt, rulesOf } from '../labs/attemptKinds.ts';
 import { commitAttempt, enterLab, type PreparedAttempt, refuseInExam } from '../labs/enter.ts';
@@ -37,6 +38,9 @@ export const toRepairedTask = ({ exam, task, skipped }: RepairedTask): RepairedT
   task,
   ...(skipped?.length && { skipped }),
 });
+
+/** Home leads to an exam's repairs for this many days. */
+const openDays = 7;
 
 const isWaiting = ({ isOnWay, isRepaired }: LostExamTask): boolean => isOnWay && !isRepaired;
 
@@ -96,6 +100,14 @@ export class ExamRepairs {
     };
   }
 
+  /** Whether the exam that started at this time has ended today. */
+  isOfToday({ exam }: RepairedTask): boolean {
+    const { store } = this;
+    return store
+      .readProgress()
+      .exams.some(({ startedAt, at }) => startedAt === exam && store.day(at) === store.day(store.now()));
+  }
+
   /** The task with this lab that has lost points in an exam of today, unless it is repaired. */
   findLostToday(lab: string): LostExamTask | undefined {
     const { store } = this;
@@ -103,10 +115,20 @@ export class ExamRepairs {
     return today.flatMap(({ startedAt }) => this.list(startedAt)).findLast((one) => one.lab === lab && !one.isRepaired);
   }
 
-  /** The task with this lab that has lost points in the exam that ended at this time, unless it is repaired. */
-  findUnrepaired(lab: string, end: Instant): LostExamTask | undefined {
-    const exam = this.store.readProgress().exams.find(({ at }) => at === end);
-    return exam && this.list(exam.startedAt).find((one) => one.lab === lab && !one.isRepaired);
+  /** The task whose work a lab of the plan or the next step of a loss continues. */
+  findWork({ exam = 0, continues }: Partial<ExamWork>): LostExamTask | undefined {
+    const record = continues === undefined ? undefined : this.store.readProgress().exams.at(exam - 1);
+    return record && this.list(record.startedAt).find(({ task }) => task === continues);
+  }
+
+  /** The latest exam, while it is recent and has tasks to repair. */
+  findOpen(): (RepairProgress & { next: LostExamTask }) | undefined {
+    const { store } = this;
+    const { exams } = store.readProgress();
+    const exam = exams.at(-1);
+    const isRecent = exam !== undefined && store.day(store.now()) - store.day(exam.at) <= openDays;
+    const next = isRecent && exam.tasks.some(wasAttempted) ? this.findFirst(exam.startedAt) : undefined;
+    return next && { ...this.findNext(next), next };
   }
 
   /** What a retry of this attempt repairs. A solved or repaired task has nothing to win back, and would be a free solve. */

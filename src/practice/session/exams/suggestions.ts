@@ -94,7 +94,11 @@ export function suggestPractice(record: ExamRecord, { model, goalOf }: PracticeS
         ...explainLoss(task, lost),
       }),
     ),
-    ...pickOnePerLab(own, listTutorials, most.tutorials).map(
+    ...pickOnePerLab(
+      chosen.map(({ lab }) => lab),
+      listTutorials,
+      most.tutorials,
+    ).map(
       ({ lab, found }): PracticeSuggestion => ({
         kind: 'tutorial',
         id: found.id,

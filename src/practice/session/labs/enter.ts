@@ -21,7 +21,7 @@ import { SessionError, type SessionStore } from '../sessionStore.ts';
 import { loadOrPrepareStart } from '../starts/setup.ts';
 import { classifyAttempt, rulesOf } from './attemptKinds.ts';
 import { endAttempt } from './grading.ts';
-import { chooseTestVariant, countAttempts } from './selection.ts';
+import { chooseLabVariant, chooseTestVariant } from './selection.ts';
 import { stepStartName } from './steps.ts';
 import { leaveTutorialCluster } from './tutorialCluster.ts';
 
@@ -79,7 +79,7 @@ export function prepareAttempt(
   store: SessionStore,
   template: Lab,
   kept?: PlaceholderValues,
-  variant: number = countAttempts(store, template.id),
+  variant: number = chooseLabVariant(store, template),
 ): PreparedAttempt {
   const values = kept ?? drawValues(template, variant);
   const lab = withValues(template, values);

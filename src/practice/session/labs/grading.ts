@@ -3,7 +3,9 @@ import { setSlowApiServer } from '#cluster/apiServerOutage.ts';
 import type { Instant } from '#lib/sim/index.ts';
 import type { Lab, LabScore } from '../../labs/index.ts';
 import type { Opened } from '../../progress/index.ts';
+import { buildTimeline } from '../../review/timeline.ts';
 import { scoreLab } from '../../runner/score.ts';
+import { isWorkStep } from '../exams/attempted.ts';
 import type { SessionStore } from '../sessionStore.ts';
 import { summarizeChanges } from '../ticks/changes.ts';
 import { classifyAttempt, rulesOf } from './attemptKinds.ts';
@@ -22,6 +24,18 @@ export function recordCheck({ attempts }: SessionStore, { attempt, mode }: Opene
   else attempts?.append(attempt, event);
 }
 
+/** The slips are found after the score, perhaps by a later command, and they decide whether the test opens a loss. */
+function markLostTest(store: SessionStore, { attempt, lab }: Opened, { points }: LabScore): void {
+  const events = attempt === undefined ? undefined : store.attempts?.readEvents(attempt);
+  if (!events) return;
+
+  const isUntouched = points === 0 && !buildTimeline(events, () => true).steps.some(isWorkStep);
+  store.changeProgress(({ attempts, opened }) => {
+    const result = opened?.finalCheck ? undefined : attempts.findLast((one) => one.lab === lab && one.mode === 'test');
+    if (result) Object.assign(result, isUntouched ? { untouched: true } : { awaitsDiagnosis: true });
+  });
+}
+
 /**
  * Grades the open test as its cluster is, and continues it as practice. Returns undefined if no test is open. Call it
  * first in the transaction that replaces the cluster, because it saves the files of open editors.
@@ -37,6 +51,7 @@ export function endTest(store: SessionStore): LabScore | undefined {
     store.withCluster(({ state }) => setSlowApiServer(state.hosts, false));
     recordCheck(store, opened, score);
     recordScore(store, lab, score);
+    if (!score.passed) markLostTest(store, opened, score);
     return score;
   });
 }

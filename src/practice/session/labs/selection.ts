@@ -61,32 +61,56 @@ export function fillOpenedLab(template: Lab, { values = {}, retry }: Opened): La
 
 export const countAttempts = (store: SessionStore, id: string): number => store.readProgress().labs[id]?.attempts ?? 0;
 
-/** Each attempt gets different values, determined by the lab and the attempt number. */
+/** A result or an open attempt with the values that it had. */
+type VariantUse = Pick<LabAttempt, 'values'> & { points?: number; isGraded?: boolean };
+
+/** The results of the lab, oldest first. */
+function listResults({ attempts, exams }: UserProgress, id: string): VariantUse[] {
+  const tasks = exams.flatMap(({ at, tasks: own }) => own.map((task) => ({ ...task, at, isGraded: true })));
+  return [...tasks, ...attempts.map((attempt) => ({ ...attempt, isGraded: attempt.mode === 'test' }))]
+    .filter(({ lab }) => lab === id)
+    .sort((a, b) => a.at - b.at);
+}
+
+/** The next attempt numbers, which have every variant of the lab once. */
+const listNextVariants = (store: SessionStore, { id, values = {} }: Lab): number[] =>
+  Array.from({ length: countVariants(values) }, (_, i) => countAttempts(store, id) + i);
+
+/**
+ * The attempt number whose values practice gets. Each attempt has other values, except that the repair of a test or an
+ * exam task keeps those of the loss, which leaves the others to its retest.
+ */
+export function chooseLabVariant(store: SessionStore, labTemplate: Lab): number {
+  const last = listResults(store.readProgress(), labTemplate.id).findLast((one) => one.isGraded || one.points === 100);
+  const isLost = (number: number): boolean => deepEqual(last?.values, drawValues(labTemplate, number));
+  const kept = last && last.points !== 100 ? listNextVariants(store, labTemplate).find(isLost) : undefined;
+  return kept ?? countAttempts(store, labTemplate.id);
+}
+
 export const drawNextAttemptValues = (store: SessionStore, labTemplate: Lab): PlaceholderValues =>
-  drawValues(labTemplate, countAttempts(store, labTemplate.id));
+  drawValues(labTemplate, chooseLabVariant(store, labTemplate));
 
 /**
  * The attempt number whose values a test gets. An exam draws its values by its seed, so the next number could repeat them.
- * Values that the user has not had come first, and those of a test or an exam last.
+ * Values that the user has not had come first. Those of a test or an exam come last, and then those of the latest repair.
  */
 export function chooseTestVariant(store: SessionStore, labTemplate: Lab): number {
-  const { attempts, exams, opened } = store.readProgress();
-  const { id, values: lists = {} } = labTemplate;
-  const graded = [
-    ...exams.flatMap(({ at, tasks }) => tasks.map((task) => ({ ...task, at }))),
-    ...attempts.filter(({ mode }) => mode),
+  const progress = store.readProgress();
+  const { opened } = progress;
+  const results = listResults(progress, labTemplate.id);
+  const uses: VariantUse[] = [
+    ...results,
+    ...(opened?.lab === labTemplate.id ? [opened] : []),
+    ...results.filter(({ isGraded }) => isGraded),
+    ...results.filter((one) => one.isGraded || one.points === 100).slice(-1),
   ];
-  const uses = [...attempts, ...(opened ? [opened] : []), ...graded.sort((a, b) => a.at - b.at)].filter(
-    ({ lab }) => lab === id,
-  );
 
-  const first = countAttempts(store, id);
-  const numbers = Array.from({ length: countVariants(lists) }, (_, i) => first + i);
   const findLastUse = (number: number): number => {
     const values = drawValues(labTemplate, number);
     return uses.findLastIndex((use) => deepEqual(use.values, values));
   };
-  return numbers.sort((a, b) => findLastUse(a) - findLastUse(b))[0] ?? first;
+  const [variant] = listNextVariants(store, labTemplate).sort((a, b) => findLastUse(a) - findLastUse(b));
+  return variant ?? countAttempts(store, labTemplate.id);
 }
 
 export function withPlausibleBestTime(record: LabRecord | undefined, { minutes }: Lab): LabRecord | undefined {

@@ -3,7 +3,13 @@ import { type Instant, runCancelable } from '#lib/sim/index.ts';
 import { reduceToFailure, withoutAnswer } from '../../diagnosis/phrases.ts';
 import type { CheckDiagnosis, DiagnosedScore, Diagnosis, DiagnosisResult } from '../../diagnosis/types.ts';
 import type { CheckResult, Lab, LabScore } from '../../labs/index.ts';
-import { type ExamRecord, findReservingExam } from '../../progress/index.ts';
+import {
+  createEmptyProgress,
+  type ExamRecord,
+  findReservingExam,
+  type LabAttempt,
+  type TaskRecord,
+} from '../../progress/index.ts';
 import type { AttemptHeader, AttemptStore, SavedDiagnosis } from '../../review/record.ts';
 import type { AttemptReview, GradingProgress, LabAlternatives } from '../../review/types.ts';
 import { ExamRepairs } from '../exams/repairs.ts';
@@ -21,6 +27,7 @@ import {
 } from './diagnosis.ts';
 import { Disputes } from './disputes.ts';
 import { RecordedAttempt } from './grading.ts';
+import { joinStagedResults, stageTestDiagnosis } from './pending.ts';
 import { loadStateBefore, prepareRetry } from './retry.ts';
 import { saveExamSlips, trackOpenSlips } from './slipRecording.ts';
 import {
@@ -62,9 +69,7 @@ export class AttemptReviews {
   private readonly checked = new WeakMap<LabScore, RecordedAttempt>();
 
   constructor(private readonly store: SessionStore) {
-    const listHeaders = (): AttemptHeader[] =>
-      store.attempts ? listAttempts(store.attempts).flatMap(({ header }) => header ?? []) : [];
-    this.disputes = new Disputes(store, listHeaders);
+    this.disputes = new Disputes(store, () => listHeaders(store));
     this.repairs = new ExamRepairs(store, (exam, task) => this.findExamTask(exam, task));
   }
 
@@ -249,9 +254,18 @@ export class AttemptReviews {
     return stageExamDiagnoses(store, tasks, openAttempt, (n, found) => saveExamSlips(store, startedAt, n, found));
   }
 
-  /** Finds the slips of an exam whose report the user has left early, or has not read. */
-  openPendingDiagnoses({ startedAt, tasks }: ExamRecord): StagedResult<unknown> {
-    return this.openExamDiagnoses({ startedAt, tasks: tasks.filter(({ awaitsDiagnosis }) => awaitsDiagnosis) });
+  /**
+   * Finds the slips of the tests and exams that the user has left early. Complete it before reading the losses, because
+   * points that were lost only to slips open none. Nothing is pending during an exam.
+   */
+  openPendingDiagnoses(): StagedResult<undefined> {
+    const { store } = this;
+    const { exams, attempts } = store.readExam() ? createEmptyProgress() : store.readProgress();
+    const isPending = ({ awaitsDiagnosis }: LabAttempt | TaskRecord): boolean => awaitsDiagnosis === true;
+    return joinStagedResults(store, [
+      ...attempts.filter(isPending).map((test) => stageTestDiagnosis(store, test, () => listHeaders(store))),
+      ...exams.map(({ startedAt, tasks }) => this.openExamDiagnoses({ startedAt, tasks: tasks.filter(isPending) })),
+    ]);
   }
 
   /** Returns the common mistakes and other solutions of the open lab. Call it only after the solution was revealed. */
@@ -306,6 +320,9 @@ const selectForCheck = (result: DiagnosisResult | undefined): CheckDiagnosis => 
   diagnosis: result?.diagnosis && (withoutAnswer(result.diagnosis) ?? reduceToFailure(result.diagnosis)),
   ...(result?.hasStarted && !result.isComplete && { hasStoppedEarly: true }),
 });
+
+const listHeaders = ({ attempts }: SessionStore): AttemptHeader[] =>
+  attempts ? listAttempts(attempts).flatMap(({ header }) => header ?? []) : [];
 
 function listAttempts(store: AttemptStore): AttemptListing[] {
   return store.ids().map((id) => {

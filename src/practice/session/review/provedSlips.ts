@@ -111,7 +111,7 @@ export function proveSlips(
   results: readonly CheckResult[],
   isGradedOnce: boolean,
   omitted: TaskItem | undefined,
-): Pick<SavedDiagnosis, 'slips' | 'mistake'> {
+): Pick<SavedDiagnosis, 'slips' | 'slipCommands' | 'mistake'> {
   const diagnosis = found?.isHidden ? undefined : found;
   const own = diagnosis && findDiagnosedSlip(attempt, diagnosis, results, isGradedOnce);
   const checked = listCheckedSlips(attempt, results, own?.kind)
@@ -140,5 +140,10 @@ export function proveSlips(
     const { line, effects } = findTypedStep(timeline.steps, command) ?? {};
     return toSavedSlip({ ...slip, line, effects, isAboutSecret }, mask);
   });
-  return { slips: mergeSlips(slips), mistake: mistake && !isAboutSecret ? maskSentence(mistake, mask) : undefined };
+  const slipCommands = Object.fromEntries(proved.toReversed().map(({ kind, command }) => [kind, command]));
+  return {
+    slips: mergeSlips(slips),
+    slipCommands,
+    mistake: mistake && !isAboutSecret ? maskSentence(mistake, mask) : undefined,
+  };
 }

@@ -4,7 +4,7 @@ import type { Lab } from '../../labs/index.ts';
 import { groupByItem } from '../../labs/items/results.ts';
 import { timeFaults } from '../../review/evidence.ts';
 import type { StateGrade } from '../../review/record.ts';
-import { findSlips, type GradeSeries } from '../../review/slips.ts';
+import { type DecidedSlip, type GradeSeries, listReviewSlips } from '../../review/slips.ts';
 import { type AttemptClock, computeTimeBreakdown, createAttemptClock } from '../../review/time.ts';
 import type { TimelineStep } from '../../review/timeline.ts';
 import type {
@@ -92,19 +92,18 @@ interface ReviewInputs {
   /** Also hides which output was the evidence of a fault. */
   hidesSolution: boolean;
   shorter: readonly ShorterCommand[];
+  slips: readonly DecidedSlip[];
   /** Set while some states are still to be graded. */
   grading: GradingProgress | undefined;
 }
 
 export function buildReview(
   attempt: RecordedAttempt,
-  { hidesSolution, shorter, grading }: ReviewInputs,
+  { hidesSolution, shorter, slips, grading }: ReviewInputs,
 ): Omit<AttemptReview, keyof LabAlternatives> {
   const { record, lab, timeline, isInProgress, gradeSeries: grades } = attempt;
   const { steps, events } = timeline;
   const clock = createAttemptClock(timeline, attempt.record.header.exam !== undefined);
-  const last = events.findLast(({ type }) => type === 'check' || type === 'start');
-  const isSubmitted = record.header.exam !== undefined || (last?.type === 'check' && last.score?.mode === 'test');
   return {
     ...record.header,
     inProgress: isInProgress,
@@ -121,7 +120,7 @@ export function buildReview(
       return [{ kind: event.type, at: clock(event.at), command, ...('text' in event && { text: event.text }) }];
     }),
     // A slip or a repair is proven only by the whole series of grades.
-    slips: grading ? [] : findSlips(steps, grades, lab.task, isSubmitted),
+    slips: grading ? [] : listReviewSlips(steps, grades, lab.task, slips),
     shorter,
     time: { ...computeTimeBreakdown(timeline, clock, record.header.exam !== undefined), target: lab.minutes * 60_000 },
     faults: hidesSolution || grading ? [] : timeFaults(lab.incident?.faults ?? [], steps, grades, clock),

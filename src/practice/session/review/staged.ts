@@ -15,6 +15,7 @@ import { diagnoseGradedAttempt, readGradedDiagnosis } from './diagnosis.ts';
 import { type AttemptSnapshot, type GradingTarget, RecordedAttempt } from './grading.ts';
 import { buildReview } from './report.ts';
 import { canHaveSideEffects, findAttemptSideEffects } from './sideEffects.ts';
+import { listDecidedSlips } from './slipRecording.ts';
 
 export interface ReviewJob {
   attempt: number;
@@ -200,7 +201,12 @@ export class StagedReview implements StagedResult<AttemptReview> {
 
     const left = attempt.listUngraded().length;
     const grading = left > 0 ? { n: stateCount - left + 1, of: stateCount } : undefined;
-    const review = buildReview(attempt, { hidesSolution: this.hidesSolution, shorter: this.shorter ?? [], grading });
+    const review = buildReview(attempt, {
+      hidesSolution: this.hidesSolution,
+      shorter: this.shorter ?? [],
+      slips: listDecidedSlips(this.store, attempt, this.diagnosis),
+      grading,
+    });
     const diagnosis = addressRetry(this.diagnosis?.diagnosis, attempt.id, attempt.lab.id);
     this.review = {
       ...review,

@@ -2,7 +2,7 @@
 import { type Drill, drawValues, drillToLab, type Lab, withValues } from '../../labs/index.ts';
 import type { RunningTask } from '../../progress/index.ts';
 import { labForTask } from '../exams/hosts.ts';
-import { chooseTestVariant, countAttempts, requireLabById } from '../labs/selection.ts';
+import { chooseLabVariant, chooseTestVariant, countAttempts, requireLabById } from '../labs/selection.ts';
 import { SessionError, type SessionStore } from '../sessionStore.ts';
 import type { StartInput, TaskHosts } from './cache.ts';
 import { runStartSetup } from './setup.ts';
@@ -73,7 +73,12 @@ export class StartRequests {
 
   /** Also accepts the ID of a generated task or an incident. */
   ofLab(id: string): StartRequest {
-    return { kind: 'lab', id, attempt: countAttempts(this.store, id) };
+    const written = this.store.findLab(id);
+    return {
+      kind: 'lab',
+      id,
+      attempt: written ? chooseLabVariant(this.store, written) : countAttempts(this.store, id),
+    };
   }
 
   ofTest(id: string): StartRequest {

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { DiskAttemptStore } from '#app/store/attempts/store.ts';
 import type { CommandEffects, FileAccess, ObjectTarget } from '#lib/effects.ts';
 import { SecretMask } from '#practice/review/secretMask.ts';
-import { findSlips, isFailureStatus } from '#practice/review/slips.ts';
+import { isFailureStatus, listReviewSlips } from '#practice/review/slips.ts';
 import { buildTimeline } from '#practice/review/timeline.ts';
 import { AttemptFixture } from './fixture.ts';
 import { reviewLabs } from './reviewLab.ts';
@@ -196,7 +196,7 @@ test.each<[name: string, lines: string[], slips: string[]]>([
   ['a status on two hosts', ['systemctl is-active kubelet', 'ssh node01', 'systemctl is-active kubelet'], []],
   ['a request on two hosts', ['curl localhost:10248/healthz', 'ssh node01', 'curl localhost:10248/healthz'], []],
 ])('finds the slips in %s', async (_, lines, slips) => {
-  expect(findSlips(await recordSteps(lines), [], '', true).map(({ kind }) => kind)).toEqual(slips);
+  expect(listReviewSlips(await recordSteps(lines), [], '', []).map(({ kind }) => kind)).toEqual(slips);
 });
 
 test('masks the values in failed commands on Secrets', async () => {

@@ -210,17 +210,78 @@ it('exports slips without the values of Secrets', async () => {
   ]);
 });
 
+it.each<[string, (learner: Learner) => unknown]>([
+  ['submits it', (learner) => learner.grade()],
+  ['stops it', ({ session }) => session.stop()],
+  ['starts another lab', ({ session }) => session.start(offers.id)],
+  ['interrupts the diagnosis', ({ session }) => session.submit()],
+  [
+    'interrupts the diagnosis and corrects the mistake',
+    async ({ session, fixture }) => {
+      session.submit();
+      await fixture.type('k delete cm offer -n shop', create);
+    },
+  ],
+])('saves the slip of a test, and opens no loss, if the user %s', async (_, leave) => {
+  const learner = new Learner();
+  const { reviews, progress } = learner.session;
+  await learner.begin({ ...work.name, isTest: true });
+  await leave(learner);
+  completeStagedResult(reviews.openPendingDiagnoses());
+
+  const [test] = learner.fixture.store.readProgress().attempts;
+  expect(test).toMatchObject({ mode: 'test', slips: [{ kind: 'name', command: 'k create cm offer -n shop' }] });
+  expect([test?.awaitsDiagnosis, progress.snapshot().losses]).toEqual([undefined, []]);
+});
+
+it.each([
+  [[], true],
+  [['cd /tmp', 'clear'], true],
+  [['k get cm -n shop'], undefined],
+])('records whether a test was only displayed: %j', async (lines, untouched) => {
+  const learner = new Learner();
+  await learner.begin({ lab: stated, lines, isTest: true });
+  learner.session.stop();
+  expect(learner.fixture.store.readProgress().attempts.map((test) => test.untouched)).toEqual([untouched]);
+});
+
+it.each([
+  ['a slip', work.unverified.lab, ['unverified']],
+  ['a gap in knowledge', unstated, []],
+])('lists in a review the slips that the progress has for %s', async (_, lab, kinds) => {
+  const learner = new Learner();
+  const { reviews } = learner.session;
+  await learner.answer({ lab, lines: [create], isTest: true });
+
+  const { slips } = completeStagedResult(reviews.open(reviews.resolve()));
+  const saved = learner.fixture.store.readProgress().attempts[0]?.slips ?? [];
+  expect([slips, saved].map((list) => list.map(({ kind }) => kind))).toEqual([kinds, kinds]);
+});
+
+it('blames no skill in a report for points that two exams lost to slips', async () => {
+  const { fixture, session } = new Learner();
+  const { exam, reviews } = session;
+  for (const _ of [1, 2]) {
+    const [task] = exam.start('mock-x').tasks;
+    exam.open(1);
+    await fixture.type(`ssh ${task?.hosts[0]}`, ...work.namespace.lines);
+    fixture.wait(30);
+    exam.finish();
+    completeStagedResult(reviews.openPendingDiagnoses());
+  }
+  expect(exam.report().faults.map(({ fault, before }) => [fault, before])).toEqual([['namespace', 1]]);
+});
+
 it('finds the slips of an exam after it has ended, and suggests those tasks first', async () => {
   const { fixture, session } = new Learner();
-  const { exam, reviews, progress } = session;
+  const { exam, reviews } = session;
   const hosts = exam.start('mock-x').tasks.map((task) => task.hosts[0]);
   exam.open(1);
   exam.open(2);
   await fixture.type(`ssh ${hosts[1]}`, ...work.error.lines);
   exam.finish();
-  const record = progress.snapshot().findUndiagnosedExam();
-  if (record) completeStagedResult(reviews.openPendingDiagnoses(record));
-  expect(progress.snapshot().findUndiagnosedExam()).toBeUndefined();
+  completeStagedResult(reviews.openPendingDiagnoses());
+  expect(reviews.openPendingDiagnoses().nextJob()).toBeUndefined();
   const { tasks, faults, next } = exam.report();
   expect(tasks.map(({ slips }) => slips?.map(({ kind }) => kind))).toEqual([undefined, ['error']]);
   expect(faults).toContainEqual(expect.objectContaining({ fault: 'error', tasks: [2] }));
@@ -286,15 +347,14 @@ it('marks only the skills that have failed, also with an item that was left out'
 
 it('finds an item that was left out in an exam, unless its task is flagged', async () => {
   const fixture = new AttemptFixture(reviewLabs.map(({ id }) => ({ ...itemized, id })));
-  const { exam, reviews, progress } = fixture.session;
+  const { exam, reviews } = fixture.session;
   for (const { n, hosts } of exam.start('mock-x').tasks) {
     exam.open(n);
     await fixture.type(`ssh ${hosts[0]}`, createSize, 'exit');
   }
   exam.flag(2);
   exam.finish();
-  const record = progress.snapshot().findUndiagnosedExam();
-  if (record) completeStagedResult(reviews.openPendingDiagnoses(record));
+  completeStagedResult(reviews.openPendingDiagnoses());
   expect(exam.report().tasks.map(({ points, slips }) => [points, slips?.map(({ kind }) => kind)])).toEqual([
     [70, ['omitted']],
     [70, []],

@@ -1,4 +1,4 @@
-// The laws of the transitions between activities. Each is checked from the screens and the keys alone.
+// The laws of the transitions between activities. Each is checked from the screens, the keys and `--json` alone.
 import { type FooterKey, findSelectedRow, type HomeRow, isToDo, type SeenScreen } from './screen.ts';
 
 const laws = {
@@ -10,6 +10,7 @@ const laws = {
   6: 'Only help is called help',
   7: 'Back goes back',
   8: 'One row for each task',
+  9: 'Reports blame only what the progress has',
 };
 
 const isLab = ({ kind, label }: SeenScreen): boolean => kind === 'task' && label === 'LAB';

@@ -49,7 +49,7 @@ function readDayList(lines: readonly string[]): HomeRow[] {
   const start = lines.findIndex((line) => /^ (Today|Tomorrow) ─/.test(line));
   const end = lines.findIndex((line, i) => i > start && /^ \S.* ─/.test(line));
   return lines.slice(start + 1, end < 0 ? -1 : end).flatMap((line) => {
-    const [, kind, rest] = /^ .{2,4}?(Lab|Test|Exam|Drills|Tutorial|Docs) {2,}(.*)$/.exec(line) ?? [];
+    const [, kind, rest] = /^ .{2,4}?(Lab|Test|Retest|Exam|Drills|Tutorial|Docs) {2,}(.*)$/.exec(line) ?? [];
     const [title = '', ...others] = rest?.split(/ {2,}/) ?? [];
     return kind ? { kind, title: shortenTitle(title), right: others.at(-1) ?? '', isSelected: line.includes('▌') } : [];
   });

@@ -1,6 +1,7 @@
 // A user who reads only the screen. They mostly press the highlighted key, and solve, half solve, copy or abandon tasks.
 import type { Choices } from '../../../practice/diagnosis/mutation/random.ts';
 import { keys } from '../window.tsx';
+import { listFalseBlame } from './blame.ts';
 import type { Computer } from './computer.ts';
 import { Laws } from './laws.ts';
 import { type FooterKey, findSelectedRow, readScreen, type SeenScreen } from './screen.ts';
@@ -38,6 +39,7 @@ export class SimulatedUser {
     }
     for (const days of [1, 7]) await this.returnAfter(days);
     this.computer.quitApp();
+    for (const text of await listFalseBlame(this.computer)) this.laws.report(9, text, { text: '' });
   }
 
   private async returnAfter(days: number): Promise<void> {

@@ -223,17 +223,18 @@ it.each(
       [28, 60],
       [14, 90],
       [42, 30],
-    ].flatMap(([days, minutes]) => [1, 2].map((seed) => ({ days: days!, minutes: minutes!, unknown, seed }))),
+    ].flatMap(([days, minutes]) => [false, true].map((skips) => ({ days: days!, minutes: minutes!, unknown, skips }))),
   ),
 )(
-  'meets every skill and core goal: $days days, $minutes minutes, $unknown% unknown, seed $seed',
-  ({ days, minutes, unknown, seed }) => {
-    const learner = new SubjectLearner(seed, unknown);
+  'meets every skill and core goal: $days days, $minutes minutes, $unknown% unknown, skips $skips',
+  ({ days, minutes, unknown, skips }) => {
+    const learner = new SubjectLearner(skips ? 2 : 1, unknown, skips);
     followPlan(learner, { experience: 'some', minutes }, days);
 
     const { unmet, losses, retested, coreFaults } = summarizeCourse(learner);
     if (process.env.CKA_LAB_PRINT_FIGURES) console.log(`${retested} of ${losses} retested, ${coreFaults} core faults`);
     expect(unmet).toEqual([]);
+    if (minutes === 60 && unknown === 40) expect(retested / losses).toBeGreaterThanOrEqual(0.85);
   },
 );
 

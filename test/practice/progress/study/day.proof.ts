@@ -148,7 +148,11 @@ it('plans ten days with an early exam and a warning, and only a warm-up on the d
   const student = studentWith({ experience: 'some', examDate: '2026-03-12' });
   const { mockExams, time } = student.progress.plan();
   expect(mockExams.map(({ date, minutes }) => `${date} ${minutes}`)).toEqual(['2026-03-05 60', '2026-03-09 120']);
-  expect([time?.enough, time?.reachesEverySkill, time?.leftOut?.skills.at(-1)?.id]).toEqual([false, undefined, 'pod-security']);
+  expect([time?.enough, time?.reachesEverySkill, time?.leftOut?.skills.at(-1)?.id]).toEqual([
+    false,
+    undefined,
+    'pod-security',
+  ]);
   student.sleep(10);
   expect(listItems(student).map(({ cause }) => cause.kind)).toEqual(['warm-up']);
   expect(student.progress.snapshot().isAfterExam).toBe(false);

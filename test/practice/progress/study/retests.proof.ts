@@ -1,16 +1,26 @@
 // Follows lost points to their retest, with the built-in content. courses.proof.ts has whole courses.
 import { describe, expect, it } from 'vitest';
-import { formatPlan } from '#app/cli/text/planText.ts';
+import { formatPlan, planItemCommand } from '#app/cli/text/planText.ts';
+import { formatProgress, lossFields } from '#app/cli/text/progressText.ts';
+import { loadTranslations } from '#app/content/translations.ts';
 import { createTheme } from '#app/ui/text/theme.ts';
 import { stripStyles } from '#app/ui/text/width.ts';
+import { deepEqual } from '#lib/json.ts';
 import { drawIncident } from '#practice/labs/incidents/draw.ts';
 import { parseIncidentId } from '#practice/labs/index.ts';
 import { drawValues } from '#practice/labs/values.ts';
 import type { LabAttempt } from '#practice/progress/index.ts';
-import { isPending, isRequired, type PlanItem, StudyModel, wasListDone } from '#practice/progress/study/index.ts';
+import {
+  formatDay,
+  isPending,
+  isRequired,
+  type PlanItem,
+  StudyModel,
+  wasListDone,
+} from '#practice/progress/study/index.ts';
 import { buildTask } from '#practice/progress/study/sources.ts';
 import { isTestDue } from '#practice/progress/study/tests.ts';
-import { chooseTestVariant } from '#practice/session/labs/selection.ts';
+import { chooseLabVariant, chooseTestVariant } from '#practice/session/labs/selection.ts';
 import { readBuiltInCatalog } from './catalog.ts';
 import { Student } from './student.ts';
 import { followPlan, OneSkillFailer, SubjectLearner, summarizeCourse } from './subjectLearner.ts';
@@ -205,6 +215,157 @@ describe('a retest', () => {
     expect(() => createStudent().progress.pickTest({ subject: tasks[0]!.lab })).toThrow(
       `is reserved for the exam ${id}`,
     );
+  });
+});
+
+describe('a skipped exam task', () => {
+  /** Reads every task, solves the first `solved` ones, and skips the others. */
+  function skipTasks(exam: string, solved: number): Student {
+    const student = createStudent(45);
+    student.takeExam(exam);
+    student.store.changeProgress(({ exams }) => {
+      for (const task of exams.at(-1)!.tasks)
+        Object.assign(task, task.n <= solved ? { attempted: true } : { attempted: false, points: 0, time: 20_000 });
+    });
+    return student;
+  }
+
+  it.each([
+    ['mock-a', 7, 10],
+    ['mock-a', 0, 0],
+    ['hard', 7, 0],
+  ])('in %s with %i solved tasks opens %i losses', (exam, solved, count) => {
+    expect(listLosses(skipTasks(exam, solved))).toHaveLength(count);
+  });
+
+  it('opens no loss if it was never displayed', () => {
+    const student = skipTasks('mock-a', 7);
+    student.store.changeProgress(({ exams }) => void Object.assign(exams.at(-1)!.tasks[16]!, { opened: false }));
+    expect(listLosses(student)).toHaveLength(9);
+  });
+
+  it('offers its tutorial, and returns in the order of its points beside something new', () => {
+    const student = skipTasks('mock-a', 7);
+    const skipped = student.store.readProgress().exams.at(-1)!.tasks.slice(7);
+    const weightOf = (id: string): number[] => skipped.filter(({ lab }) => lab === id).map(({ weight }) => weight);
+    expect(skipped.filter(({ lab }) => student.progress.findLessonAfter('exam', lab)).length).toBeGreaterThan(6);
+
+    student.sleep();
+    const { days } = student.study(4);
+    const weights = days.flat().flatMap(({ kind, id }) => (kind === 'lab' ? weightOf(id) : []));
+    expect(weights.slice(0, 6)).toEqual(
+      skipped
+        .map(({ weight }) => weight)
+        .sort((a, b) => b - a)
+        .slice(0, 6),
+    );
+    expect(days.map((items) => items.some(({ cause }) => cause.kind === 'unmet-topic'))).toEqual(Array(4).fill(true));
+  });
+});
+
+describe('a solve closes a loss', () => {
+  const drain = { withBarePod: 'gen-cluster-2-5014', without: 'gen-cluster-2-755453' };
+
+  it.each([
+    ['on the day of the repair', 0, true, 1],
+    ['without the lost item', 1, false, 1],
+    ['on a later day with the lost item', 1, true, 0],
+  ])('only if it could be its retest: %s', (_, days, hasItem, open) => {
+    const { student, retest } = loseAndFindRetest(drain.withBarePod, { points: 0 });
+    if (days > 0) student.sleep(days);
+    student.test(hasItem ? retest.id : drain.without);
+    expect(listLosses(student)).toHaveLength(open);
+  });
+
+  it('not in the exam that opened it', () => {
+    const student = createStudent();
+    student.takeExam('mock-a', { [written[0]!]: 40 });
+    student.store.changeProgress(({ exams }) => {
+      const [first, second] = exams.at(-1)!.tasks;
+      Object.assign(second!, { lab: first!.lab });
+    });
+    expect(listLosses(student)).toEqual([`${written[0]} repair`]);
+  });
+});
+
+describe('the next step of a loss', () => {
+  it.each([
+    [4, '2026-03-06'],
+    [3, '2026-03-04'],
+    [1, 'retest'],
+  ])('is no retest on the day of an exam in %i days, or later', (days, expected) => {
+    const student = createStudent();
+    student.progress.setGoal({ examDate: formatDay(student.store.day(student.now) + days) });
+    student.test(restore, { points: 40 });
+    student.attempt(restore);
+    expect(listLosses(student)).toEqual([`${restore} ${expected}`]);
+  });
+
+  it("continues the exam's work, in Today and in `progress`", () => {
+    const student = createStudent();
+    student.takeExam('mock-a', { [written[2]!]: 40 });
+    student.sleep();
+    student.takeExam('hard');
+    student.sleep();
+
+    const item = listPending(student).find(({ id }) => id === written[2])!;
+    const [{ command }] = lossFields(student.progress.snapshot().losses) as [{ command: string }];
+    expect([planItemCommand(item), command]).toEqual(Array(2).fill('cka-lab exam repair 2 --task 3'));
+    expect(student.session.reviews.repairs.findWork(item.cause)).toMatchObject({ lab: written[2], task: 3 });
+  });
+
+  it('is listed for the five largest losses, and the others are counted', () => {
+    const student = createStudent();
+    student.takeExam('mock-a', 40);
+    const text = stripStyles(
+      formatProgress(student.progress.overview(), { ...style, translations: loadTranslations('en') }),
+    );
+    expect(text.match(/repair next/g)).toHaveLength(5);
+    expect(text).toContain("  12 more. Today's list takes them in turn");
+    expect(lossFields(student.progress.snapshot().losses)).toHaveLength(17);
+  });
+
+  it('is named by a failed retest', () => {
+    const student = createStudent();
+    student.test(written[0], { points: 40, lostChecks: ['a', 'b'] });
+    student.sleep(3);
+    student.test(written[0], { points: 60, lostChecks: ['b'] });
+    expect(student.progress.describeTest(written[0]!).failedRetest).toEqual({
+      isSameMistake: true,
+      retestDate: '2026-03-09',
+    });
+  });
+});
+
+describe('a retest differs from its repair', () => {
+  it('in a written lab with two variants', () => {
+    const student = createStudent();
+    const lab = student.store.findLab('ca-cri-shim-package')!;
+    const values = drawValues(lab, chooseTestVariant(student.store, lab));
+    student.test(lab.id, { points: 0, values });
+    expect(drawValues(lab, chooseLabVariant(student.store, lab))).toEqual(values);
+
+    student.attempt(lab.id, { values });
+    expect(drawValues(lab, chooseTestVariant(student.store, lab))).not.toEqual(values);
+  });
+
+  it('in tasks on hosts, and in incidents on a worker', () => {
+    const incidents = Array.from({ length: 400 }, (_, seed) => `incident-1-${seed}`).filter((id) =>
+      ['kubelet-stopped', 'swap-enabled', 'cni-config-missing'].includes(
+        drawIncident(catalog.incidents, parseIncidentId(id)!)!.faults[0]!.id,
+      ),
+    );
+    const repeated = [...[5003, 5004, 5005, 5006, 5014].map((seed) => `gen-cluster-2-${seed}`), ...incidents].filter(
+      (id) => {
+        const { student, retest } = loseAndFindRetest(id, { points: 0 });
+        const [lost, next] = [id, retest.id].map((one) => buildTask(student.store, one)!);
+        return lost!.incident
+          ? deepEqual(lost!.incident.faults[0]!.repair, next!.incident!.faults[0]!.repair)
+          : lost!.solution === next!.solution;
+      },
+    );
+    expect(incidents.length).toBeGreaterThan(3);
+    expect(repeated).toEqual([]);
   });
 });
 

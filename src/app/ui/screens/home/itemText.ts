@@ -11,6 +11,9 @@ import { tutorialText } from '../tutorial/text.ts';
 const findTutorial = ({ session }: App, id: string): Tutorial | undefined =>
   session.tutorial.list().find(({ tutorial }) => tutorial.id === id)?.tutorial;
 
+/** The key of the item's label in `home.kinds`. */
+export const labelOf = ({ kind, isRetest }: PlanItem): PlanItem['kind'] | 'retest' => (isRetest ? 'retest' : kind);
+
 export function formatItemTitle(app: App, item: PlanItem): string {
   const { translations } = app.deps;
   const { kind, id, title } = item;

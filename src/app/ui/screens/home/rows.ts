@@ -19,9 +19,10 @@ import { formatReportedTitle } from '../../text/report.ts';
 import { formatTaskTitle } from '../../text/titles.ts';
 import { startDrills } from '../drill/start.ts';
 import { openLab, openRepair, openTest } from '../lab/start.ts';
+import { resultsScreen } from '../results/exam.tsx';
 import { openTutorial } from '../sandbox/open.ts';
 import { tutorialText } from '../tutorial/text.ts';
-import { describeItem, formatItemTitle, formatShortReason } from './itemText.ts';
+import { describeItem, formatItemTitle, formatShortReason, labelOf } from './itemText.ts';
 import { continueExam, isToDo, openPlanItem } from './today.ts';
 
 export interface HomeRow {
@@ -74,11 +75,10 @@ export function toItemRow(app: App, item: PlanItem): HomeRow {
   const outcome = mark && cause.kind !== 'done' ? app.translate(`home.states.${cause.kind}`, { ...cause }) : '';
   const time = app.translate(item.optional ? 'home.optional' : 'home.minutes', { count: targetOf(item) });
   return {
-    kind: app.translate(`home.kinds.${kind}`),
+    kind: app.translate(`home.kinds.${labelOf(item)}`),
     title: formatItemTitle(app, item),
     right: outcome || (mark ? '' : isStarted ? app.translate('home.states.in-progress') : time),
-    // A finished exam is not necessarily passed.
-    mark: kind === 'exam' && mark === 'passed' ? 'none' : mark,
+    mark,
     isFinished: !isToDo(item),
     isNext: cause.kind === 'in-progress',
     reason: mark ? '' : formatShortReason(app, item),
@@ -120,13 +120,31 @@ export function findOpenWork(app: App): HomeRow | undefined {
   return row(kind, title, inProgress, () => app.work('lab', open.lab.id));
 }
 
+/** Leads back to the result of the latest exam, which lists its lost tasks. */
+export function findRepairsRow(app: App): (HomeRow & { isOfToday: boolean }) | undefined {
+  const { exam, reviews } = app.session;
+  const open = exam.isRunning ? undefined : reviews.repairs.findOpen();
+  return (
+    open && {
+      kind: app.translate('home.kinds.exam'),
+      title: app.translate('home.repairs.title'),
+      right: app.translate('result.repairs.count', { repaired: open.repaired, total: open.total }),
+      isOfToday: reviews.repairs.isOfToday(open.next),
+      reason: '',
+      about: app.translate('home.repairs.about'),
+      run: () =>
+        app.busy(app.translate('app.opening'), () => app.show(resultsScreen(app, exam.report(open.next.examNumber)))),
+    }
+  );
+}
+
 export const markOf = (app: App, { mark }: HomeRow): string | undefined => mark && renderMark(mark, app.theme);
 
 /** A repair continues the open lab or the exam's work, if there is any. */
 function openLoss(app: App, loss: LossView): void {
   const { repairs } = app.session.reviews;
   const task = loss.findTask();
-  const lost = loss.next === 'repair' ? repairs.findUnrepaired(loss.lab, loss.at) : undefined;
+  const lost = loss.work && repairs.findWork(loss.work);
 
   if (!task) app.showMessage(app.translate('losses.noRetest'));
   else if (lost) openRepair(app, lost);
@@ -135,7 +153,7 @@ function openLoss(app: App, loss: LossView): void {
 }
 
 export const toLossRow = (app: App, loss: LossView): HomeRow => ({
-  kind: app.translate(`home.kinds.${loss.next === 'repair' ? 'lab' : 'test'}`),
+  kind: app.translate(`home.kinds.${loss.next === 'repair' ? 'lab' : 'retest'}`),
   title: formatReportedTitle(loss),
   right: describeNextStep(loss, app.deps.translations),
   mark: 'failed',

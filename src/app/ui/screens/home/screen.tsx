@@ -119,7 +119,7 @@ function Home({ content }: { content: HomeContent }) {
 }
 
 function findNextTest(plan: StudyPlan, tomorrow: HomeContent['tomorrow'], isBeginner: boolean): Standing['nextTest'] {
-  const isEvidence = ({ kind }: PlanItem): boolean => kind === 'test' || kind === 'exam';
+  const isEvidence = ({ kind, isRetest }: PlanItem): boolean => (kind === 'test' && !isRetest) || kind === 'exam';
   const next = plan.items.filter(isToDo).find(isEvidence);
   if (next) return next.kind === 'exam' ? 'exam' : 'today';
   if (tomorrow?.some(isEvidence)) return 'tomorrow';
@@ -143,9 +143,13 @@ export function homeScreen(app: App): AppScreen {
     },
     facts: tomorrow ? snapshot.listDayFacts() : [],
   };
-  const exam = snapshot.findUndiagnosedExam();
-  return {
-    view: () => <Home content={content} />,
-    shown: () => exam && completeInBackground(app, app.session.reviews.openPendingDiagnoses(exam)),
+  // A loss that turns out to be a slip leaves the plan.
+  const refresh = (): void => {
+    if (progress.snapshot().losses.length !== snapshot.losses.length) app.navigate('home');
   };
+  const screen: AppScreen = {
+    view: () => <Home content={content} />,
+    shown: () => completeInBackground(app, app.session.reviews.openPendingDiagnoses(), screen, refresh),
+  };
+  return screen;
 }

@@ -57,7 +57,8 @@ function openPage(app: App, item: PlanItem): void {
 function openPlannedTask(app: App, item: PlanItem): void {
   const { session } = app;
   const open = session.current();
-  const lost = session.reviews.repairs.findLostToday(item.id);
+  const { repairs } = session.reviews;
+  const lost = repairs.findWork(item.cause) ?? repairs.findLostToday(item.id);
   if (open && isAttemptAt(open, item) && !(open.solved && isToDo(item)))
     app.busy(app.translate('app.opening'), () => app.work('lab', item.id));
   else if (item.kind === 'test' && isToDo(item)) openTest(app, item);

@@ -15,7 +15,7 @@ import { measureList, renderListRows } from '../../text/listRows.ts';
 import { hangIndent, type TextStyle, wrapText } from '../../text/textStyle.ts';
 import { formatExamTitle } from '../../text/titles.ts';
 import { fitToWidth, widthOf } from '../../text/width.ts';
-import { findOpenWork, formatMinutes, type HomeRow, markOf, toItemRow } from './rows.ts';
+import { findOpenWork, findRepairsRow, formatMinutes, type HomeRow, markOf, toItemRow } from './rows.ts';
 import { isDone, isToDo, isUnsolved } from './today.ts';
 
 export interface DayList {
@@ -64,11 +64,17 @@ export function useDayList(plan: StudyPlan, tomorrow: DayList['tomorrow'], snaps
     const items = listed.filter((item) => !open || !isOpen(item));
     const done = tomorrow ? [] : plan.items.filter((item) => !listed.includes(item));
     const stars = snapshot.countStars(done);
+    const repairs = findRepairsRow(app);
+    // An exam that has used up the day leaves its repairs as the only work of today.
+    const leads = tomorrow !== undefined && repairs?.isOfToday;
     return {
       rows: [
         ...(open ? [open] : []),
         ...(snapshot.isAfterExam ? [createNewDateRow(app)] : []),
-        ...items.map((item) => toItemRow(app, item)),
+        ...(repairs && leads ? [repairs] : []),
+        ...items.filter(({ optional }) => !optional).map((item) => toItemRow(app, item)),
+        ...(repairs && !leads ? [repairs] : []),
+        ...items.filter(({ optional }) => optional).map((item) => toItemRow(app, item)),
       ],
       finished: done.map((item, i) => addStars(app, toItemRow(app, item), stars[i])),
     };
@@ -102,13 +108,13 @@ function formatNote(app: App, { plan, tomorrow }: DayList, shownCount: number): 
   if (tomorrow) return formatMinutes(app, sumTargets(tomorrow));
   const { length: count } = plan.items.filter(isDone);
   const done = count > shownCount ? `${app.translate('home.done', { count })} · ` : '';
-  return app.theme.quiet(done + formatTimeLeft(app, plan, 'home.toGo'));
+  return app.theme.quiet(done + formatTimeLeft(app, plan, plan.extraMinutes > 0 ? 'home.toGoAfterOther' : 'home.toGo'));
 }
 
 /** The time also falls with work that is not on the list. */
 function formatTimeLeft(app: App, { items, extraMinutes }: StudyPlan, key: string): string {
   const count = sumTargets(items.filter(isToDo)) - extraMinutes;
-  return count > 0 ? app.translate(key, { count }) : app.translate('home.timeUsed');
+  return count > 0 ? app.translate(key, { count, other: extraMinutes }) : app.translate('home.timeUsed');
 }
 
 /** One segment for each item of the day, and the time that is left. */

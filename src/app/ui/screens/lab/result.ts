@@ -2,13 +2,14 @@
 
 import type { ProgressChanges } from '#practice/progress/study/index.ts';
 import { listResultHints } from '#practice/session/hints/text.ts';
-import { type ResultSlips, rulesOf } from '#practice/session/index.ts';
+import { type FailedRetest, type ResultSlips, rulesOf } from '#practice/session/index.ts';
 import type { App } from '../../context.ts';
 import { closeAction, homeAction } from '../../frame/actions.ts';
 import { formatSpokenDuration, subtractDurations } from '../../text/duration.ts';
 import { markOfPoints } from '../../text/glyphs.ts';
+import { describeFailedRetest } from '../../text/losses.ts';
 import { renderSlipNotes } from '../../text/slips.ts';
-import type { TextStyle } from '../../text/textStyle.ts';
+import { type TextStyle, wrapText } from '../../text/textStyle.ts';
 import { completeInBackground } from '../results/background.ts';
 import { hintAt } from '../results/hints.tsx';
 import { listLessonRows, type NextRow, nextRowAfter } from '../results/next.tsx';
@@ -42,7 +43,7 @@ function describeOutcome(app: App, outcome: LabOutcome): { verdict: string; line
       time: formatSpokenDuration(time, app.deps.translations),
     },
   );
-  const isEvidence = isTest && app.session.progress.describeTest(lab.id).isEvidence;
+  const { isEvidence } = isTest ? app.session.progress.describeTest(lab.id) : {};
   const caveat = isTest ? !isEvidence && 'seen' : kind === 'retry' ? 'retry' : helped && 'solution';
 
   // The target is for the whole task.
@@ -59,12 +60,22 @@ function describeOutcome(app: App, outcome: LabOutcome): { verdict: string; line
   };
 }
 
-/** The slips are known once the diagnosis has ended, and are then read only once. */
-function createSlipRenderer({ session }: App, { score, diagnosis }: LabOutcome): (style: TextStyle) => string[] {
-  let slips: ResultSlips | undefined;
+/** The slips, and with them the loss of a retest, are known once the diagnosis has ended, and are then read only once. */
+function createNoteRenderer(
+  { session }: App,
+  { open, score, diagnosis, isTest }: LabOutcome,
+): (style: TextStyle) => string[] {
+  let notes: { slips: ResultSlips; retest: FailedRetest | undefined } | undefined;
   return (style) => {
-    if (!diagnosis.nextJob()) slips ??= session.progress.slipsOfOpenLab();
-    return slips ? renderSlipNotes(slips, score.passed, style) : [];
+    if (!diagnosis.nextJob())
+      notes ??= {
+        slips: session.progress.slipsOfOpenLab(),
+        retest: isTest && !score.passed ? session.progress.describeTest(open.lab.id).failedRetest : undefined,
+      };
+    if (!notes) return [];
+
+    const retest = notes.retest ? wrapText(describeFailedRetest(notes.retest, style.translations), style.width) : [];
+    return [...retest, ...renderSlipNotes(notes.slips, score.passed, style)];
   };
 }
 
@@ -98,7 +109,7 @@ export function showLabResult(app: App, outcome: LabOutcome, resume: (withSoluti
       task: lab.task,
       results: score.results,
       checked: score,
-      renderNotes: createSlipRenderer(app, outcome),
+      renderNotes: createNoteRenderer(app, outcome),
       renderPreface: () => renderPendingDiagnosis(app, diagnosis),
       hasPoints: isTest,
       hints: score.passed

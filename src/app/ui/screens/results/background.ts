@@ -3,7 +3,12 @@ import type { ReviewJobResult, StagedResult } from '#practice/session/review/ind
 import type { App } from '../../context.ts';
 
 /** Redraws after each job, and stops when the user leaves the current screen, unless that is the open task. */
-export function completeInBackground(app: App, staged: StagedResult<unknown>, screen = app.screen): void {
+export function completeInBackground(
+  app: App,
+  staged: StagedResult<unknown>,
+  screen = app.screen,
+  onAccepted?: () => void,
+): void {
   const isOpen = (): boolean => screen === app.screen || screen === app.working?.screen;
   const job = staged.nextJob();
   if (!job) return;
@@ -14,7 +19,8 @@ export function completeInBackground(app: App, staged: StagedResult<unknown>, sc
     }
     staged.accept(job, result);
     app.changed();
-    completeInBackground(app, staged, screen);
+    onAccepted?.();
+    if (isOpen()) completeInBackground(app, staged, screen, onAccepted);
   };
   // A job that fails in the background runs again here, where its error is reported.
   const runHere = (): void => {

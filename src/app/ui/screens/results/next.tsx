@@ -9,14 +9,14 @@ import { useApp } from '../../frame/hooks.ts';
 import { List } from '../../frame/list.tsx';
 import { isWide, Panel, panelRows } from '../../frame/panel.tsx';
 import { formatReportedTitle } from '../../text/report.ts';
-import { formatItemTitle, formatShortReason } from '../home/itemText.ts';
+import { formatItemTitle, formatShortReason, labelOf } from '../home/itemText.ts';
 import { formatMinutes } from '../home/rows.ts';
 import { continueDay, findNextItem, isLeft, isUnsolved, readToday } from '../home/today.ts';
 import { formatDayProgress, padReason } from '../home/todayPanel.tsx';
 import { openRepair } from '../lab/start.ts';
 
 export interface NextRow {
-  kind: PlanItem['kind'] | 'home';
+  kind: PlanItem['kind'] | 'retest' | 'home';
   title: string;
   reason?: string;
   minutes?: number | undefined;
@@ -39,7 +39,7 @@ export function nextPlanRow(app: App, left: Pick<PlanItem, 'kind' | 'id'>): Next
   }
   const progress = formatDayProgress(app, plan, 'result.leftToday');
   return {
-    kind: next.kind,
+    kind: labelOf(next),
     title: formatItemTitle(app, next),
     reason: formatShortReason(app, next),
     minutes: targetOf(next),
@@ -89,7 +89,13 @@ export function listLessonRows(app: App, kind: 'lab' | 'test' | 'exam', id: stri
 /** What follows the open lab. */
 export function nextRowAfter(app: App, open: OpenLab): NextRow {
   const sequel = findSequel(open);
-  return 'repair' in sequel ? nextRepairRow(app, sequel.repair) : nextPlanRow(app, sequel.planItem);
+  if ('planItem' in sequel) return nextPlanRow(app, sequel.planItem);
+
+  // From the day after the exam, its repairs share the day with other items.
+  const left = { kind: open.lab.incident ? 'incident' : 'lab', id: open.lab.id } as const;
+  const planned =
+    open.solved && !app.session.reviews.repairs.isOfToday(sequel.repair) ? nextPlanRow(app, left) : undefined;
+  return planned && planned.kind !== 'home' ? planned : nextRepairRow(app, sequel.repair);
 }
 
 /** Empty within Drills, where Enter always means more of the same. */

@@ -111,10 +111,11 @@ function summarize(app: App, { name, results, totals, earlier, unplayed }: Drill
   const times = earlier.flatMap((one) =>
     one.done === totals.done && one.attempted === one.done ? (one.time ?? []) : [],
   );
-  const markWithoutSuccess = results.some(({ isPracticed }) => isPracticed) ? 'none' : 'failed';
+  const isFree = results.length > 0 && results.every(({ drill }) => app.session.drills.isFreeToSkip(drill));
+  const markWithoutSuccess = isFree || results.some(({ isPracticed }) => isPracticed) ? 'none' : 'failed';
   const mark = isComplete ? 'passed' : totals.done > 0 ? 'partial' : markWithoutSuccess;
   const best = isComplete && isRepeatable && times.length > 0 ? Math.min(...times) : undefined;
-  const verdict = app.translate(`result.round.${mark}`, {
+  const verdict = app.translate(`result.round.${isFree && mark === 'none' ? 'skipped' : mark}`, {
     done: totals.done,
     attempted,
     time: formatSpokenDuration(time, app.deps.translations),
