@@ -9,6 +9,7 @@ import { explainMissingImage, formatSandboxImageNotice } from '#lib/unsimulated/
 import { type Image, type ImageRepository, unknownImage } from './images/image.ts';
 import * as images from './images/index.ts';
 import { placeholderImage } from './images/placeholder.ts';
+import { hasTag } from './images/tags.ts';
 import type { ContainerStartContext } from './program.ts';
 
 /** Registry prefixes that mirror another registry. */
@@ -188,7 +189,7 @@ export function lookUpImage(text: string): RegistryImage | { name: string; error
     };
   }
 
-  if (tag && !known.tags.test(tag)) return { name, error: notFound(name) };
+  if (tag && !hasTag(known, tag)) return { name, error: notFound(name) };
   const bytes =
     Math.round(known.megabytes * 1_048_576 * (/alpine|slim/.test(tag) ? 0.3 : 1)) +
     (Number.parseInt(hex(name).slice(0, 4), 16) % 60_000);

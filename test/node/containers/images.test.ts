@@ -26,7 +26,23 @@ describe('image lookup across registries', () => {
     'k8s.gcr.io/pause:3.9',
     'gcr.io/google_containers/pause:3.1',
     'quay.io/prometheus/prometheus',
+    'nginx:1.30',
+    'nginx:1.31.2-alpine3.23-slim',
+    'nginx:alpine-slim',
+    'nginx:trixie',
+    'nginxinc/nginx-unprivileged:1.27-alpine3.21',
+    'busybox:1.40',
+    'postgres:19-forky',
+    'redis:9-alpine',
+    'node:24-bookworm-slim',
+    'memcached:1.6-trixie',
+    'rancher/kubectl:v1.38.0',
   ])('%s', (name) => expect(canBePulled(name)).toBe(true));
+
+  test.each(['nginx:1.92', 'nginx:1.29-alpne', 'nginx:1.99-alpine3.21', 'busybox:1.63', 'mysql:8-alpine', 'redis:99'])(
+    'has no tag %s',
+    (name) => expect(canBePulled(name)).toBe(false),
+  );
 
   test.each(['nginx:1.99', 'nginx:latst', 'bitnami/kubectl:1.29', 'registry.k8s.io/httpd', 'myapp:1.0'])(
     'does not find %s',

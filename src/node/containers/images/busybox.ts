@@ -1,7 +1,7 @@
 // The BusyBox image: a shell and basic utilities.
 import type { Image } from './image.ts';
 
-const tags = /^(latest|stable|unstable|glibc|musl|uclibc|1(\.[23]\d(\.\d+)?)?)(-(glibc|musl|uclibc))?$/;
+const tags = /^(latest|stable|unstable|glibc|musl|uclibc|1(\.[2-4]\d(\.\d+)?)?)(-(glibc|musl|uclibc))?$/;
 
 export const busybox: Image = {
   repositories: {

@@ -5,7 +5,7 @@ import { defineServerImage } from './server.ts';
 const root = '/usr/share/caddy';
 
 export const caddy = defineServerImage({
-  repositories: { caddy: { tags: /^(latest|alpine|2(\.\d+){0,2})(-alpine)?$/, megabytes: 21 } },
+  repositories: { caddy: { tags: /^(latest|[23](\.\d+){0,2})$/, distributions: ['alpine'], megabytes: 21 } },
   system: 'alpine',
   program: 'caddy',
   entrypoint: [],

@@ -2,7 +2,7 @@
 import type { Image } from './image.ts';
 
 export const curl: Image = {
-  repositories: { 'curlimages/curl': { tags: /^(latest|[78]\.\d+\.\d+)$/, megabytes: 9.5 } },
+  repositories: { 'curlimages/curl': { tags: /^(latest|[7-9]\.\d+\.\d+)$/, megabytes: 9.5 } },
   system: 'alpine',
   entrypoint: ['/entrypoint.sh'],
   command: ['curl'],
@@ -16,7 +16,7 @@ export const curl: Image = {
 export const alpineCurl: Image = {
   ...curl,
   repositories: {
-    'alpine/curl': { tags: /^(latest|3\.14|[78]\.\d+\.\d+)$/, megabytes: 5.5 },
+    'alpine/curl': { tags: /^(latest|3\.14|[7-9]\.\d+\.\d+)$/, megabytes: 5.5 },
     'byrnedo/alpine-curl': { tags: /^(latest|0\.1\.\d)$/, megabytes: 3 },
   },
   entrypoint: ['/usr/bin/curl'],

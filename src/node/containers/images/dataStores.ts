@@ -13,7 +13,7 @@ const debianBase = {
 export const cassandra = defineServerImage({
   ...debianBase,
   repositories: {
-    cassandra: { tags: /^(latest|[2-5](\.\d+){0,2})$/, megabytes: 150 },
+    cassandra: { tags: /^(latest|[2-7](\.\d+){0,2})$/, distributions: ['debian', 'ubuntu'], megabytes: 150 },
     'gcr.io/google-samples/cassandra': { tags: /^v1[1-5]$/, megabytes: 120 },
   },
   program: 'cassandra',
@@ -31,8 +31,8 @@ export const cassandra = defineServerImage({
 export const elasticsearch = defineServerImage({
   ...debianBase,
   repositories: {
-    elasticsearch: { tags: /^([5-9](\.\d+){2})$/, megabytes: 620 },
-    'docker.elastic.co/elasticsearch/elasticsearch': { tags: /^([5-9](\.\d+){2})$/, megabytes: 620 },
+    elasticsearch: { tags: /^(([5-9]|10)(\.\d+){2})$/, megabytes: 620 },
+    'docker.elastic.co/elasticsearch/elasticsearch': { tags: /^(([5-9]|10)(\.\d+){2})$/, megabytes: 620 },
     'quay.io/pires/docker-elasticsearch-kubernetes': { tags: /^[156]\.\d\.\d$/, megabytes: 90 },
   },
   program: 'eswrapper',
@@ -52,7 +52,7 @@ export const elasticsearch = defineServerImage({
 export const hazelcast = defineServerImage({
   repositories: {
     'quay.io/pires/hazelcast-kubernetes': { tags: /^(latest|[0-3]\.\d(\.\d)?)$/, megabytes: 60 },
-    'hazelcast/hazelcast': { tags: /^(latest(-slim)?|[3-5]\.\d+(\.\d+)?(-slim)?)$/, megabytes: 290 },
+    'hazelcast/hazelcast': { tags: /^(latest(-slim)?|[3-6]\.\d+(\.\d+)?(-slim)?)$/, megabytes: 290 },
   },
   system: 'alpine',
   bash: true,
@@ -108,12 +108,12 @@ export const cockroach = defineServerImage({
 export const kafka = defineServerImage({
   ...debianBase,
   repositories: {
-    'apache/kafka': { tags: /^(latest|[34]\.\d\.\d)$/, megabytes: 220 },
+    'apache/kafka': { tags: /^(latest|[3-5]\.\d\.\d)$/, megabytes: 220 },
     'quay.io/strimzi/kafka': {
       tags: /^(latest|latest-kafka-\d\.\d\.\d|\d\.\d+\.\d-kafka-\d\.\d\.\d)$/,
       megabytes: 330,
     },
-    'confluentinc/cp-kafka': { tags: /^(latest|[5-8]\.\d\.\d+)$/, megabytes: 400 },
+    'confluentinc/cp-kafka': { tags: /^(latest|[5-9]\.\d\.\d+)$/, megabytes: 400 },
   },
   program: '/etc/kafka/docker/run',
   entrypoint: [],
@@ -129,7 +129,7 @@ export const kafka = defineServerImage({
 
 export const zookeeper = defineServerImage({
   ...debianBase,
-  repositories: { zookeeper: { tags: /^(latest|3(\.\d+){0,2})$/, megabytes: 115 } },
+  repositories: { zookeeper: { tags: /^(latest|[34](\.\d+){0,2})$/, megabytes: 115 } },
   program: 'zkServer.sh',
   entrypoint: ['/docker-entrypoint.sh'],
   command: ['zkServer.sh', 'start-foreground'],

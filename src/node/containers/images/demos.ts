@@ -82,7 +82,7 @@ export const kuard = defineServerImage({
   },
 });
 
-const podinfoTags = { tags: /^(latest|v?[3-6]\.\d+\.\d+)$/, megabytes: 24 };
+const podinfoTags = { tags: /^(latest|v?[3-7]\.\d+\.\d+)$/, megabytes: 24 };
 const podinfoPaths =
   /^\/(api\/echo|cache|chunked|configs|delay|echo|headers|metrics|panic|readyz|store|swagger|token|ws)\b/;
 const podinfoVersion = (image: string): string => resolveImageVersion(image, ['6.9.2']);

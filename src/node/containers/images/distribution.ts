@@ -3,7 +3,7 @@ import { defineServerImage } from './server.ts';
 import { formatIsoTime } from './timestamps.ts';
 
 export const registry = defineServerImage({
-  repositories: { registry: { tags: /^(latest|[23](\.\d+){0,2})$/, megabytes: 10 } },
+  repositories: { registry: { tags: /^(latest|[2-4](\.\d+){0,2})$/, megabytes: 10 } },
   system: 'alpine',
   program: 'registry',
   entrypoint: ['/entrypoint.sh'],

@@ -12,14 +12,18 @@ const debianLikeImage = (repositories: Image['repositories'], rest: Partial<Imag
 
 export const debian = debianLikeImage({
   debian: {
-    tags: /^(latest|stable|testing|buster|stretch|bullseye|bookworm|trixie|9|1[0-3](\.\d+)?)(-slim)?$|^(stable|testing)-slim$/,
+    tags: /^(latest|(old)?stable|testing|unstable|sid|9|1[0-5](\.\d+)?)(-slim)?$/,
+    distributions: ['debian'],
     megabytes: 48,
   },
-  'registry.k8s.io/build-image/debian-base': { tags: /^(bookworm|bullseye|buster)-v1\.\d+\.\d+$/, megabytes: 29 },
+  'registry.k8s.io/build-image/debian-base': {
+    tags: /^(trixie|bookworm|bullseye|buster)-v1\.\d+\.\d+$/,
+    megabytes: 29,
+  },
 });
 export const ubuntu = debianLikeImage({
   ubuntu: {
-    tags: /^(latest|devel|rolling|trusty|xenial|bionic|focal|jammy|noble|1[2468]\.04|2[0-6]\.\d\d)$/,
+    tags: /^(latest|devel|rolling|trusty|xenial|bionic|focal|jammy|noble|oracular|plucky|questing|resolute|1[2468]\.04|2\d\.\d\d)$/,
     megabytes: 29,
   },
 });
@@ -32,16 +36,16 @@ export const centos = debianLikeImage(
   fedoraOverrides,
 );
 export const fedora = debianLikeImage(
-  { fedora: { tags: /^(latest|rawhide|[2-4]\d)$/, megabytes: 61 } },
+  { fedora: { tags: /^(latest|rawhide|[2-5]\d)$/, megabytes: 61 } },
   fedoraOverrides,
 );
 export const amazonLinux = debianLikeImage(
-  { amazonlinux: { tags: /^(latest|[12]|2023(\.\d+\.\d+\.\d+)?)$/, megabytes: 53 } },
+  { amazonlinux: { tags: /^(latest|[12]|202[3-9](\.\d+\.\d+\.\d+)?)$/, megabytes: 53 } },
   fedoraOverrides,
 );
 export const suse = debianLikeImage(
   {
-    'opensuse/leap': { tags: /^(latest|15(\.\d)?)$/, megabytes: 45 },
+    'opensuse/leap': { tags: /^(latest|1[5-7](\.\d)?)$/, megabytes: 45 },
     'opensuse/tumbleweed': { tags: /^latest$/, megabytes: 45 },
     'mstormo/suse': { tags: /^latest$/, megabytes: 100 },
   },
@@ -49,8 +53,8 @@ export const suse = debianLikeImage(
 );
 export const rocky = debianLikeImage(
   {
-    rockylinux: { tags: /^(8|9)(\.\d+)?(-minimal)?$/, megabytes: 65 },
-    almalinux: { tags: /^(latest|8|9|10)(\.\d+)?(-minimal)?$/, megabytes: 68 },
+    rockylinux: { tags: /^(8|9|1[01])(\.\d+)?(-minimal)?$/, megabytes: 65 },
+    almalinux: { tags: /^(latest|8|9|1[01])(\.\d+)?(-minimal)?$/, megabytes: 68 },
   },
   fedoraOverrides,
 );
@@ -59,5 +63,5 @@ export const arch = debianLikeImage(
   fedoraOverrides,
 );
 export const minideb = debianLikeImage({
-  'bitnami/minideb': { tags: /^(latest|bullseye|bookworm|trixie)$/, megabytes: 35 },
+  'bitnami/minideb': { tags: /^latest$/, distributions: ['debian'], megabytes: 35 },
 });

@@ -6,6 +6,7 @@ export const docker: Image = {
   repositories: {
     docker: {
       tags: /^(latest|dind|cli|git|\d\d(\.\d+){0,2})(-(dind|cli|git|rootless|dind-rootless))?$/,
+      distributions: ['alpine'],
       megabytes: 130,
     },
   },

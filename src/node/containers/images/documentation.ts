@@ -53,7 +53,7 @@ const runAutoscaler: ProgramFactory = (start) => {
 
 export const proportionalAutoscaler: Image = {
   repositories: {
-    'registry.k8s.io/cpa/cluster-proportional-autoscaler': { tags: /^v?1\.([89]|10)\.\d$/, megabytes: 15 },
+    'registry.k8s.io/cpa/cluster-proportional-autoscaler': { tags: /^v?1\.([89]|1\d)\.\d$/, megabytes: 15 },
   },
   system: 'scratch',
   command: ['/cluster-proportional-autoscaler'],

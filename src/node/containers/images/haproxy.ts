@@ -85,7 +85,7 @@ const run: ProgramFactory = (start) => {
 
 export const haproxy: Image = {
   repositories: {
-    haproxy: { tags: /^(latest|lts|alpine|[123]\.\d+(\.\d+)?)(-(alpine|bookworm|trixie)[\d.]*)?$/, megabytes: 44 },
+    haproxy: { tags: /^(latest|lts|[1-4]\.\d+(\.\d+)?)$/, distributions: ['alpine', 'debian'], megabytes: 44 },
   },
   system: 'debian',
   entrypoint: ['docker-entrypoint.sh'],

@@ -1,7 +1,7 @@
 // The Consul and Vault images, which start in development mode by default.
 import { defineServerImage } from './server.ts';
 
-const tags = /^(latest|[01](\.\d+){1,2}(-ent)?)$/;
+const tags = /^(latest|[0-2](\.\d+){1,2}(-ent)?)$/;
 
 export const consul = defineServerImage({
   repositories: {

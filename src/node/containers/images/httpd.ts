@@ -212,7 +212,8 @@ const runHttpd: ProgramFactory = (start) => {
 export const httpd: Image = {
   repositories: {
     httpd: {
-      tags: /^(latest|2(\.4(\.\d+)?)?)(-(alpine|bookworm|trixie)[\d.]*)?$|^(alpine|bookworm|trixie)$/,
+      tags: /^(latest|2(\.[46](\.\d+)?)?)$/,
+      distributions: ['alpine', 'debian'],
       megabytes: 58,
     },
     'ubuntu/apache2': { tags: /^(latest|edge|2\.4-\d\d\.\d\d_(edge|beta|stable))$/, megabytes: 68 },

@@ -7,10 +7,17 @@ import type { ContainerProgram, ContainerStartContext } from '../program.ts';
 import { createServingProgram } from '../serving.ts';
 import type { ClientRepl } from '../shell/repl.ts';
 
+export type Distribution = 'alpine' | 'debian' | 'ubuntu' | 'oracle';
+
 /** An image's repository in a registry. */
 export interface ImageRepository {
-  /** Matches the tags that exist. A pattern, because registries hold hundreds. */
+  /**
+   * Matches the tags that exist. If the project is maintained, include the versions of the next years, but no absurd
+   * ones: tasks rely on tags such as `nginx:1.92` and `busybox:1.63` being missing.
+   */
   tags: RegExp;
+  /** Each tag also exists with the name of a release of these distributions, as in `1.27-alpine3.21`. */
+  distributions?: readonly Distribution[];
   /** The download size. */
   megabytes: number;
 }
@@ -145,7 +152,15 @@ const parseTagVersion = (image: string): string | undefined => /:v?(\d+(?:\.\d+)
 export function resolveImageVersion(image: string, releases: readonly string[]): string {
   const series = parseTagVersion(image);
   if (series === undefined) return releases[0] as string;
-  return releases.find((release) => release === series || release.startsWith(`${series}.`)) ?? series;
+  const known = releases.find((release) => release === series || release.startsWith(`${series}.`));
+  if (known) return known;
+
+  // A later series is at its first release.
+  const newest = (releases[0] ?? '').split('.').map(Number);
+  const parts = series.split('.').map(Number);
+  const differences = newest.map((part, i) => (parts[i] ?? 0) - part);
+  const isLater = (differences.find(Boolean) ?? 0) > 0;
+  return isLater ? series + '.0'.repeat(Math.max(newest.length - parts.length, 0)) : series;
 }
 
 /** Matches tags such as `latest`, `1.27` and `1.27-alpine`. */

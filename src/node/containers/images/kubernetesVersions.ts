@@ -2,11 +2,11 @@
 import { releases } from '#releases/index.ts';
 import { resolveImageVersion } from './image.ts';
 
-/** Matches the patch versions of every minor version from `oldestMinor` to the newest release. */
-export function kubernetesTags(oldestMinor = 0, prefix = 'v'): RegExp {
+/** Matches the patch versions of every minor version up to the newest release. */
+export function kubernetesTags(): RegExp {
   const newestMinor = Number(releases.at(-1)?.name.split('.')[1]);
-  const minors = Array.from({ length: newestMinor - oldestMinor + 1 }, (_, i) => oldestMinor + i);
-  return new RegExp(`^${prefix}1\\.(${minors.join('|')})\\.\\d+$`);
+  const minors = Array.from({ length: newestMinor + 1 }, (_, i) => i);
+  return new RegExp(`^v1\\.(${minors.join('|')})\\.\\d+$`);
 }
 
 /** Returns the version in an image's tag, without the `v` prefix. */

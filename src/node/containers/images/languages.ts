@@ -50,7 +50,8 @@ const goVersions = ['1.25.4', '1.24.10', '1.23.12', '1.22.12', '1.21.13', '1.20.
 export const golang = defineDebianImage(
   {
     golang: {
-      tags: /^(latest|alpine|bookworm|trixie|1(\.\d+){1,2})(-(alpine|bookworm|bullseye|trixie)[\d.]*)?$/,
+      tags: /^(latest|1(\.\d+){0,2})$/,
+      distributions: ['alpine', 'debian'],
       megabytes: 298,
     },
   },
@@ -83,7 +84,8 @@ const nodeVersions = [
 export const node = defineDebianImage(
   {
     node: {
-      tags: /^(latest|lts|slim|alpine|current|\d\d?(\.\d+){0,2})(-(slim|alpine|bookworm|bullseye|trixie|buster)[\d.]*)?$/,
+      tags: /^(latest|lts|slim|current|hydrogen|iron|jod|krypton|\d\d?(\.\d+){0,2})(-slim)?$/,
+      distributions: ['alpine', 'debian'],
       megabytes: 55,
     },
   },
@@ -133,7 +135,7 @@ const perlRun: ShellCommand = function* (call) {
 };
 const perlVersions = ['5.42.0', '5.40.3', '5.38.5', '5.36.3', '5.34.3', '5.32.1', '5.30.3'];
 export const perl = defineDebianImage(
-  { perl: { tags: anyVersionTags, megabytes: 360 } },
+  { perl: { tags: anyVersionTags, distributions: ['debian'], megabytes: 360 } },
   {
     perl: withVersionFlag(
       perlVersions,
@@ -162,7 +164,10 @@ const jdkVersions = ['25.0.1', '21.0.9', '17.0.17', '11.0.29', '8.0.472'];
 const jdkTags =
   /^(latest|\d+(\.\d+){0,2})(-(jdk|jre|slim|alpine|bookworm|bullseye|jammy|noble|oraclelinux\d|ubi\d+))*$/;
 export const java = defineDebianImage(
-  { openjdk: { tags: jdkTags, megabytes: 230 }, 'eclipse-temurin': { tags: jdkTags, megabytes: 150 } },
+  {
+    openjdk: { tags: jdkTags, distributions: ['alpine', 'debian', 'ubuntu', 'oracle'], megabytes: 230 },
+    'eclipse-temurin': { tags: jdkTags, distributions: ['alpine', 'debian', 'ubuntu', 'oracle'], megabytes: 150 },
+  },
   {
     java: withVersionFlag(
       jdkVersions,
@@ -176,7 +181,8 @@ export const java = defineDebianImage(
 export const ruby = defineDebianImage(
   {
     ruby: {
-      tags: /^(latest|alpine|slim|\d+(\.\d+){0,2})(-(slim|alpine|bookworm|bullseye|trixie)[\d.]*)*$/,
+      tags: /^(latest|slim|\d+(\.\d+){0,2})(-slim)?$/,
+      distributions: ['alpine', 'debian'],
       megabytes: 380,
     },
   },

@@ -3,7 +3,7 @@ import { missingFromDebianSlim } from './image.ts';
 import { defineServerImage } from './server.ts';
 
 export const memcached = defineServerImage({
-  repositories: { memcached: { tags: /^(latest|alpine|1(\.\d+){0,2})(-alpine[\d.]*)?$/, megabytes: 33 } },
+  repositories: { memcached: { tags: /^(latest|1(\.\d+){0,2})$/, distributions: ['alpine', 'debian'], megabytes: 33 } },
   system: 'debian',
   bash: true,
   missingTools: missingFromDebianSlim,

@@ -18,7 +18,7 @@ const dataFiles = [
 ];
 
 export const mongo = defineServerImage({
-  repositories: { mongo: { tags: /^(latest|[3-8](\.\d+){0,2})(-[a-z0-9]+)?$/, megabytes: 281 } },
+  repositories: { mongo: { tags: /^(latest|([3-9]|10)(\.\d+){0,2})(-[a-z0-9]+)?$/, megabytes: 281 } },
   system: 'debian',
   bash: true,
   missingTools: missingFromDebianSlim,

@@ -139,7 +139,11 @@ const oracleLinux: Partial<Image> = {
 
 export const mysql: Image = {
   repositories: {
-    mysql: { tags: /^(latest|lts|innovation|[589](\.\d+){0,2})(-(debian|oracle|oraclelinux9))?$/, megabytes: 242 },
+    mysql: {
+      tags: /^(latest|lts|innovation|([589]|10|2[6-9])(\.\d+){0,2})(-debian)?$/,
+      distributions: ['debian', 'oracle'],
+      megabytes: 242,
+    },
   },
   system: 'debian',
   entrypoint: ['docker-entrypoint.sh'],
@@ -174,7 +178,9 @@ const mariadbDialogue = createMysqlRepl((image) => resolveImageVersion(image, ve
 
 export const mariadb: Image = {
   ...mysql,
-  repositories: { mariadb: { tags: /^(latest|lts|1[012](\.\d+){0,2})(-[a-z0-9]+)?$/, megabytes: 123 } },
+  repositories: {
+    mariadb: { tags: /^(latest|lts|1[0-5](\.\d+){0,2})(-[a-z0-9]+)?$/, distributions: ['ubuntu'], megabytes: 123 },
+  },
   variant: () => ({}),
   command: ['mariadbd'],
   programs: { mariadbd: run, mysqld: run },

@@ -4,7 +4,7 @@ import { formatGoLogTime } from './timestamps.ts';
 
 export const nats = defineServerImage({
   repositories: {
-    nats: { tags: /^(latest|alpine|scratch|[12](\.\d+){0,2})(-(alpine|scratch)[\d.]*)?$/, megabytes: 7 },
+    nats: { tags: /^(latest|scratch|[1-3](\.\d+){0,2})(-scratch)?$/, distributions: ['alpine'], megabytes: 7 },
   },
   program: '/nats-server',
   command: ['--config', 'nats-server.conf'],

@@ -19,7 +19,7 @@ export const netshoot: Image = {
 
 export const dnsutils: Image = {
   repositories: {
-    'registry.k8s.io/e2e-test-images/jessie-dnsutils': { tags: /^1\.[0-7]$/, megabytes: 48 },
+    'registry.k8s.io/e2e-test-images/jessie-dnsutils': { tags: /^1\.1?\d$/, megabytes: 48 },
     'registry.k8s.io/e2e-test-images/dnsutils': { tags: /^1\.[1-3]$/, megabytes: 48 },
     'tutum/dnsutils': { tags: /^latest$/, megabytes: 68 },
     'infoblox/dnstools': { tags: /^(latest|v[23]|1)$/, megabytes: 6 },

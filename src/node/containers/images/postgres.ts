@@ -110,7 +110,8 @@ const run: ProgramFactory = (start) => {
 export const postgres: Image = {
   repositories: {
     postgres: {
-      tags: /^(latest|alpine|(9|1[0-8])(\.\d+){0,2})(-(alpine|bookworm|trixie|bullseye)[\d.]*)?$/,
+      tags: /^(latest|(9|1\d|2[0-2])(\.\d+){0,2})$/,
+      distributions: ['alpine', 'debian'],
       megabytes: 157,
     },
   },

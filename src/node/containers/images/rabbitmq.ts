@@ -5,7 +5,8 @@ import { defineServerImage } from './server.ts';
 export const rabbitmq = defineServerImage({
   repositories: {
     rabbitmq: {
-      tags: /^(latest|management|[34](\.\d+){0,2})(-(management|alpine|management-alpine))?$/,
+      tags: /^(latest|management|[3-5](\.\d+){0,2})(-management)?$/,
+      distributions: ['alpine'],
       megabytes: 108,
     },
   },

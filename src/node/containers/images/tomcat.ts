@@ -6,7 +6,7 @@ const versions = ['11.0.14', '10.1.49', '9.0.112', '8.5.100', '7.0.109'];
 
 export const tomcat = defineServerImage({
   repositories: {
-    tomcat: { tags: /^(latest|[789]|1[01])(\.\d+){0,2}(-[a-z0-9-]+)?$/, megabytes: 205 },
+    tomcat: { tags: /^(latest|[789]|1[0-2])(\.\d+){0,2}(-[a-z0-9-]+)?$/, megabytes: 205 },
     'lerndevops/tomcat': { tags: /^(latest|[789](\.\d)*)$/, megabytes: 205 },
     'resouer/mytomcat': { tags: /^(latest|7\.0)$/, megabytes: 140 },
   },

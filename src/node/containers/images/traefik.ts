@@ -60,7 +60,7 @@ const run: ProgramFactory = (start) => {
 };
 
 export const traefik: Image = {
-  repositories: { traefik: { tags: /^(latest|v?[123](\.\d+){0,2})(-alpine)?$/, megabytes: 49 } },
+  repositories: { traefik: { tags: /^(latest|v?[1-4](\.\d+){0,2})$/, distributions: ['alpine'], megabytes: 49 } },
   system: 'alpine',
   entrypoint: ['/entrypoint.sh'],
   command: ['traefik'],

@@ -7,7 +7,9 @@ import { createServerProgram, defineServerImage, foregroundNginx } from './serve
 import { formatAccessLogTime, formatDateTimeSeconds, formatIsoTime } from './timestamps.ts';
 
 export const ghost = defineServerImage({
-  repositories: { ghost: { tags: /^(latest|alpine|[1-6](\.\d+){0,2})(-alpine)?$/, megabytes: 190 } },
+  repositories: {
+    ghost: { tags: /^(latest|[1-8](\.\d+){0,2})$/, distributions: ['alpine', 'debian'], megabytes: 190 },
+  },
   system: 'debian',
   bash: true,
   missingTools: missingFromDebianSlim,
@@ -29,7 +31,8 @@ const phpVersions = ['8.4.14', '8.3.27', '8.2.29', '8.1.33', '8.0.30', '7.4.33',
 export const php: Image = {
   repositories: {
     php: {
-      tags: /^(latest|apache|fpm|cli|alpine|[578](\.\d+){0,2})(-(apache|fpm|cli|zts))?(-(alpine|bookworm|trixie|bullseye)[\d.]*)?$/,
+      tags: /^(latest|apache|fpm|cli|zts|[5789](\.\d+){0,2})(-(apache|fpm|cli|zts))?$/,
+      distributions: ['alpine', 'debian'],
       megabytes: 175,
     },
   },

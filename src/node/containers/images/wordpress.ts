@@ -10,7 +10,8 @@ const databaseErrorPage =
 export const wordpress = defineServerImage({
   repositories: {
     wordpress: {
-      tags: /^(latest|[456](\.\d+){0,2}|php[78]\.\d)(-(apache|fpm|php[78]\.\d)(-(apache|fpm))?)?$|^apache$/,
+      tags: /^(latest|apache|fpm|[4-8](\.\d+){0,2}|php[7-9]\.\d)(-(apache|fpm|php[7-9]\.\d)(-(apache|fpm))?)?$/,
+      distributions: ['alpine'],
       megabytes: 246,
     },
   },

@@ -53,7 +53,7 @@ function findDataDirectoryError(flags: DeclaredFlags<'etcd'>, start: ContainerSt
   return reason && `cannot access data directory: open ${path}: ${reason}`;
 }
 
-const image = controlPlaneImage('etcd', { megabytes: 23.6, tags: /^3\.[2-7]\.\d+(-\d+)?$/ }, [22, 58], {
+const image = controlPlaneImage('etcd', { megabytes: 23.6, tags: /^3\.[2-9]\.\d+(-\d+)?$/ }, [22, 58], {
   flags: etcdFlags.split(' '),
   removedFlags: (image) => releaseOfEtcd(versionOf(image)).tools.etcd.removedFlags,
   featureGates: etcdFeatureGates,

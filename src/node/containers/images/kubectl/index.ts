@@ -5,7 +5,6 @@ import type { Program } from '#lib/sim/index.ts';
 import { type CommandCall, readAll, readLine, type ShellCommand, type ShellProgram } from '#linux/shell/index.ts';
 import { worldOf } from '../../shell/tools/common.ts';
 import { type Image, releaseTags } from '../image.ts';
-import { kubernetesTags } from '../kubernetesVersions.ts';
 import { connectFromContainer, resolveFromContainer } from './connect.ts';
 import { createKubectlEnvironment } from './environment.ts';
 
@@ -62,7 +61,7 @@ export const kubectlImage: Image = {
   repositories: {
     'bitnami/kubectl': { tags: /^latest$/, megabytes: 70 },
     'bitnamilegacy/kubectl': { tags: /^(latest|1\.([12]\d|3[0-3])(\.\d+)?)$/, megabytes: 110 },
-    'public.ecr.aws/bitnami/kubectl': { tags: /^(latest|1\.[23]\d(\.\d+)?)$/, megabytes: 70 },
+    'public.ecr.aws/bitnami/kubectl': { tags: /^(latest|1\.[2-4]\d(\.\d+)?)$/, megabytes: 70 },
   },
 };
 
@@ -71,8 +70,8 @@ export const kubectlAlone: Image = {
   ...image,
   system: 'scratch',
   repositories: {
-    'rancher/kubectl': { tags: /^v1\.(1\d|2\d|3[0-5])\.\d+$/, megabytes: 18 },
-    'registry.k8s.io/kubectl': { tags: kubernetesTags(28), megabytes: 19 },
+    'rancher/kubectl': { tags: /^v1\.[1-4]\d\.\d+$/, megabytes: 18 },
+    'registry.k8s.io/kubectl': { tags: /^v1\.(2[89]|[34]\d)\.\d+$/, megabytes: 19 },
   },
 };
 
@@ -83,7 +82,7 @@ export const kubectlOnAlpine: Image = {
   bash: true,
   has: ['curl'],
   repositories: {
-    'alpine/kubectl': { tags: /^(latest|1\.3\d\.\d+)$/, megabytes: 25 },
+    'alpine/kubectl': { tags: /^(latest|1\.[34]\d\.\d+)$/, megabytes: 25 },
     'lachlanevenson/k8s-kubectl': { tags: /^(latest|v1\.(\d|1\d|2[0-5])\.\d+)$/, megabytes: 18 },
   },
 };
@@ -95,7 +94,7 @@ export const helmOnAlpine: Image = {
   command: ['bash'],
   commands: { kubectl, helm },
   repositories: {
-    'alpine/k8s': { tags: kubernetesTags(10, ''), megabytes: 260 },
+    'alpine/k8s': { tags: /^1\.[1-4]\d\.\d+$/, megabytes: 260 },
     'dtzar/helm-kubectl': { tags: releaseTags, megabytes: 60 },
   },
 };
@@ -104,5 +103,5 @@ export const helmAlone: Image = {
   ...helmOnAlpine,
   entrypoint: ['helm'],
   commands: { helm },
-  repositories: { 'alpine/helm': { tags: /^(latest|[234]\.\d+\.\d+)$/, megabytes: 78 } },
+  repositories: { 'alpine/helm': { tags: /^(latest|[2-5]\.\d+\.\d+)$/, megabytes: 78 } },
 };

@@ -12,8 +12,8 @@ import {
 } from './files.ts';
 import { createNginxProgram, nginxVersions } from './program.ts';
 
-const tags =
-  /^(latest|stable|mainline|alpine|perl|1(\.(7\.9|9\.\d+|[12]\d)(\.\d+)?)?)(-(alpine|perl|alpine-slim|alpine-perl|bookworm|trixie|otel|slim))*$|^(stable|mainline)-alpine$/;
+const tags = /^(latest|stable|mainline|perl|otel|1(\.(7\.9|9\.\d+|[1-4]\d)(\.\d+)?)?)(-(perl|otel|slim))*$/;
+const distributions = ['alpine', 'debian'] as const;
 
 const commonFiles = {
   '/var/log/nginx/access.log': formatStreamLink('/dev/stdout'),
@@ -31,8 +31,8 @@ const run = createNginxProgram({ site: renderDefaultSite(80), scratch: '/var/cac
 
 export const nginx: Image = {
   repositories: {
-    nginx: { tags, megabytes: 72 },
-    'public.ecr.aws/nginx/nginx': { tags, megabytes: 72 },
+    nginx: { tags, distributions, megabytes: 72 },
+    'public.ecr.aws/nginx/nginx': { tags, distributions, megabytes: 72 },
     'lerndevops/nginx': { tags: /^latest$/, megabytes: 72 },
     'mcr.microsoft.com/oss/nginx/nginx': { tags: /^1\.\d+\.\d+(-alpine)?$/, megabytes: 54 },
   },
@@ -72,7 +72,7 @@ export const nginxUnprivileged: Image = {
   ...nginx,
   user: 101,
   repositories: {
-    'nginxinc/nginx-unprivileged': { tags, megabytes: 72 },
+    'nginxinc/nginx-unprivileged': { tags, distributions, megabytes: 72 },
     'bitnami/nginx': { tags: /^latest$/, megabytes: 94 },
   },
   programs: { nginx: runUnprivileged, '/docker-entrypoint.sh': runUnprivileged },

@@ -97,7 +97,8 @@ const names = [
 export const pythonImage: Image = {
   repositories: {
     python: {
-      tags: /^(latest|slim|alpine|[23](\.\d+){0,2})(-(slim|alpine|bookworm|bullseye|trixie|buster|slim-(bookworm|bullseye|trixie|buster))[\d.]*)?$/,
+      tags: /^(latest|slim|[23](\.\d+){0,2})(-slim)?$/,
+      distributions: ['alpine', 'debian'],
       megabytes: 45,
     },
   },

@@ -144,7 +144,8 @@ const run: ProgramFactory = (start) => {
 export const redis: Image = {
   repositories: {
     redis: {
-      tags: /^(latest|alpine|[3-8](\.\d+){0,2})(-(alpine|bookworm|trixie|bullseye|buster)[\d.]*)?$/,
+      tags: /^(latest|([3-9]|10)(\.\d+){0,2})$/,
+      distributions: ['alpine', 'debian'],
       megabytes: 52,
     },
   },
