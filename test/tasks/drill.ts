@@ -2,6 +2,7 @@
 // completed by a wrong answer.
 import { expect } from 'vitest';
 import { type GeneratedProof, generatedProofs } from '#app/proofs/generated.ts';
+import { listImageProblems } from '#app/proofs/imageProof.ts';
 import { type ProofScript, type ProofStart, scriptsOf } from '#app/proofs/scriptProof.ts';
 import { listNotices } from '#cluster/notices.ts';
 import { conditionNotMet } from '#practice/labs/checks/condition.ts';
@@ -41,7 +42,8 @@ export function createDrillProver({ load }: Task, seed: number): TaskProver {
     const screen = `${name}\n${text === '' ? '' : typeScript(run, text)}`;
     runs.byName.set(name, run);
     const missing = run.listFindings().map(({ expected, found }) => `${expected} | ${found}`);
-    if (kind === 'solution' || kind === 'also') expect(missing, screen).toEqual([]);
+    if (kind === 'solution' || kind === 'also')
+      expect([...missing, ...listImageProblems(runs, run)], screen).toEqual([]);
     else expect(missing, screen).not.toEqual([]);
     if (kind === 'wrong') expect(missing.join('\n'), screen).not.toContain(conditionNotMet);
     else expect(listNotices(run.cluster.state), screen).toEqual([]);

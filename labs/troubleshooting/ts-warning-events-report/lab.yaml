@@ -129,6 +129,7 @@ checks:
         found: value
 exemptions:
   - {proof: findings, scripts: [last-seen.sh, unsorted.sh], reason: Only the order differs and it is the answer.}
+  - {proof: images, reason: Two other solutions cause Warning events with an image that does not exist.}
 explanation: |
   By default, `kubectl get events` lists events by name, which starts with the name of the involved object. Neither
   `--sort-by=.lastTimestamp` nor `kubectl events` gives the creation order, because both use the time when an event

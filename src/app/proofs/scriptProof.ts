@@ -5,6 +5,7 @@ import { checkStatusOf, isQuickCheck, type Lab, type LabScore } from '#practice/
 import type { BrokenItem } from '#practice/labs/lab.ts';
 import { EndlessWait } from '#practice/terminal/scripts/driver.ts';
 import { runScript } from '#practice/terminal/scripts/userScript.ts';
+import { listImageProblems } from './imageProof.ts';
 import { listLabelMismatches } from './labelProof.ts';
 import type { ProofRun, ProofRuns } from './runs.ts';
 
@@ -146,6 +147,10 @@ export function proveScript(
   const { points, results, failedChecks } = score;
   const isSolution = expectations[kind] === fullScore;
   if (accepts(points)) {
+    const images = isSolution ? listImageProblems(runs, run) : [];
+    if (images.length > 0)
+      return { name, points, passed: false, expected: 'images that can be pulled', details: images, failedChecks };
+
     const unexpected = isSolution ? stderr.filter((line) => !expectedStderr.test(line)) : [];
     const warnings = [
       ...unexpected.map((line) => `printed on standard error: ${line}`),

@@ -10,6 +10,7 @@ const exemptProofs = [
   'test-pods',
   'test-objects',
   'walkthrough',
+  'images',
 ] as const;
 
 /** The lists of NetworkPolicies, roles and bindings that the widening proof extends, by field name. */
