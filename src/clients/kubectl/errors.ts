@@ -104,6 +104,8 @@ export function withMessage(error: Error, message: string): Error {
 export class Unreachable extends CommandError {
   /** The failed request in Go's format: `Get "https://172.30.1.2:6443/api?timeout=32s"`. */
   request = '';
+  /** How many milliseconds an attempt to connect takes, if it does not fail at once. */
+  dialTime = 0;
 
   /** `why` describes the connection failure. It defaults to a refused connection. */
   constructor(host: string, reason?: string) {

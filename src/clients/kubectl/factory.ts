@@ -44,6 +44,7 @@ class LazyFactory implements KubectlFactory {
   private hasLoggedFeatures = false;
   private discoveryErrorCount = 0;
   waited = 0;
+  readonly delayedLog: { at: number; text: string }[] = [];
 
   constructor(
     private readonly flags: KubectlFlags,
@@ -154,13 +155,20 @@ class LazyFactory implements KubectlFactory {
    * Converts a delayed response to an error: its eventual outcome, or a client timeout if --request-timeout expires
    * first. Records the time waited.
    */
-  private waitFor({ after, outcome }: RequestTimeoutError): Error {
+  private waitFor({ after, outcome, isDial }: RequestTimeoutError): Error {
     const { host } = splitAddress(this.access().server);
     const limit = parseRequestTimeout(this.flags.string('request-timeout'));
-    this.waited += Math.min(after, limit ?? after);
-    if (limit !== undefined && limit < after)
-      return new Unreachable(host, 'net/http: request canceled (Client.Timeout exceeded while awaiting headers)');
-    return typeof outcome === 'string' ? new Unreachable(host, outcome) : new ApiError(outcome.body);
+    const duration = Math.min(after, limit ?? after);
+    this.waited += duration;
+
+    const phase = isDial ? ' while waiting for connection' : '';
+    const canceled = `net/http: request canceled${phase} (Client.Timeout exceeded while awaiting headers)`;
+    const result = duration < after ? canceled : outcome;
+    if (typeof result !== 'string') return new ApiError(result.body);
+
+    const error = new Unreachable(host, result);
+    if (isDial) error.dialTime = duration;
+    return error;
   }
 
   /** Runs a request and, if the server is unreachable, records the method and URL in the error. */
@@ -231,7 +239,7 @@ class LazyFactory implements KubectlFactory {
     this.discovery ??= new DiscoveryMapper(
       new DiscoveryDocuments((path) => this.discover(path), this.cache()),
       (text) => this.printWarning(text),
-      ({ sentence }) => this.logDiscoveryError(sentence),
+      (error) => this.logDiscoveryError(error),
       clientReleaseOf(this.environment),
     );
     return this.discovery;
@@ -274,17 +282,16 @@ class LazyFactory implements KubectlFactory {
   }
 
   /** Logs the klog error that kubectl prints for each failed discovery attempt. */
-  private logDiscoveryError(reason: string): void {
-    const at = this.environment.now() + this.discoveryErrorCount;
+  private logDiscoveryError({ sentence, dialTime }: Unreachable): void {
+    // Each line stands for one attempt to connect.
+    if (dialTime > 0) this.waited = (this.delayedLog.length + 1) * dialTime;
+    const at = this.environment.now() + (dialTime > 0 ? this.waited : this.discoveryErrorCount);
     this.discoveryErrorCount += 1;
-    this.environment.stderr(
-      logLine(
-        'E',
-        at,
-        'memcache.go:265',
-        `"Unhandled Error" err=${goQuote(`couldn't get current server API group list: ${reason}`)}`,
-      ),
-    );
+
+    const reason = goQuote(`couldn't get current server API group list: ${sentence}`);
+    const text = logLine('E', at, 'memcache.go:265', `"Unhandled Error" err=${reason}`);
+    if (dialTime > 0) this.delayedLog.push({ at, text });
+    else this.environment.stderr(text);
   }
 
   client(): Client {

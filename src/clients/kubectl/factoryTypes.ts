@@ -48,6 +48,8 @@ export interface KubectlFactory {
    * much simulated time pass.
    */
   readonly waited: number;
+  /** The log lines of that time, which the caller prints when each is due. */
+  readonly delayedLog: { at: number; text: string }[];
   /** How many warnings the server sent. */
   warningCount(): number;
 }

@@ -120,13 +120,23 @@ function* runCommand({ found, options }: CommandWithPreferences, environment: Ku
 
   try {
     const status = yield* runVerb(command, call);
+    yield* printDelayedLog(call);
     if (status === 0) writeProfile();
     failOnWarnings(call);
     return status;
   } catch (error) {
-    if (call.factory.waited > 0) yield { for: 'instant', at: environment.now() + call.factory.waited };
+    const failsAt = environment.now() + call.factory.waited;
+    yield* printDelayedLog(call);
+    if (call.factory.waited > 0) yield { for: 'instant', at: failsAt };
     if (call.flags.int('v') >= 4) environment.stderr(formatServerResponses(error, environment.now()));
     throw error;
+  }
+}
+
+function* printDelayedLog({ factory, environment }: KubectlCall): Program<void> {
+  for (const { at, text } of factory.delayedLog.splice(0)) {
+    yield { for: 'instant', at };
+    environment.stderr(text);
   }
 }
 

@@ -5,11 +5,12 @@ import type { ApiResponse } from './types.ts';
 export class RequestTimeoutError extends Error {
   /**
    * `after` is how long the client waits, in milliseconds. `outcome` is the result: a timeout response, or the
-   * connection error from Go's HTTP client.
+   * connection error from Go's HTTP client. With `isDial`, no connection was established, so a retry takes as long.
    */
   constructor(
     readonly after: number,
     readonly outcome: ApiResponse | string,
+    readonly isDial = false,
   ) {
     super(typeof outcome === 'string' ? outcome : outcome.body.message);
   }

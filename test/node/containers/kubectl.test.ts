@@ -45,3 +45,24 @@ test('programs in Pods change the cluster once their ServiceAccount has the perm
   );
   expect(type("get secret hook '-o=go-template={{len .data}}'")).toBe('3');
 });
+
+test('kubectl waits for a server whose packets a NetworkPolicy drops', () => {
+  type('create namespace shut');
+  type('run ops -n shut --image=alpine/k8s:1.37.1 --command -- sleep 1d');
+  apply(`
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata: {name: shut, namespace: shut}
+spec: {podSelector: {}, policyTypes: [Egress]}
+`);
+  pass(40);
+  const exec = (script: string): string => type(`exec ops -n shut -- bash -c '${script}'`);
+  const reason = 'dial tcp 10.96.0.1:443: i/o timeout';
+  const logLine = `"Unhandled Error" err="couldn't get current server API group list: Get \\"https://10.96.0.1:443/api?timeout=32s\\": ${reason}"\n`;
+
+  expect(exec('timeout 2 kubectl get pods; echo $?')).toMatch(/^(124|143)\n$/);
+  expect(exec('kubectl get pods 2>&1; echo $SECONDS').replace(/^E\d{4} .*?\] /gm, '')).toBe(
+    `${logLine.repeat(5)}Unable to connect to the server: ${reason}\n150\n`,
+  );
+  expect(exec('kubectl get --raw /version 2>&1; echo $SECONDS')).toBe(`Unable to connect to the server: ${reason}\n30\n`);
+});

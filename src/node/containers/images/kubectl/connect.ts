@@ -1,5 +1,9 @@
 // Connects programs in containers to the API server.
+
+import { createHttpTransport } from '#kubernetes/client/http.ts';
 import { ApiClient, type Client, type Transport } from '#kubernetes/client/index.ts';
+import { RequestTimeoutError } from '#kubernetes/client/requestTimeout.ts';
+import { dialErrorMessages } from '#lib/wire/index.ts';
 import { resolveInGo } from '../../nameResolution.ts';
 import type { ContainerWorld } from '../../shell/world.ts';
 import { createNetworkTransport } from './transport.ts';
@@ -11,13 +15,35 @@ type ContainerClientContext = Pick<ContainerWorld, 'start' | 'clock' | 'textOf' 
 export const resolveFromContainer = (world: ContainerClientContext, name: string): ReturnType<typeof resolveInGo> =>
   resolveInGo({ ...world.start, file: (path) => world.textOf(path) }, name, world.clock);
 
-export function connectFromContainer(world: ContainerClientContext, server: string): Transport | undefined {
+/** How long each failure takes, in milliseconds: client-go's dial timeout, and the kernel's ARP probes. */
+const dialDurations = { timeout: 30_000, unreachable: 3_000 };
+
+function dialServer(world: ContainerClientContext, server: string): { transport: Transport } | { error?: Error } {
   const [, host = '', port = '443'] = /^https?:\/\/([^/:]+)(?::(\d+))?/.exec(server) ?? [];
   const found = resolveFromContainer(world, host);
   const address = 'ip' in found && found.ip;
   const connect = () =>
     (address && world.network()?.connect(address, Number(port), world.clock)) || { outcome: 'refused' as const };
-  return connect().outcome === 'open' ? createNetworkTransport(`${host}:${port}`, world.start.ip, connect) : undefined;
+  const { outcome } = connect();
+  if (outcome === 'open') return { transport: createNetworkTransport(`${host}:${port}`, world.start.ip, connect) };
+  if (outcome === 'refused') return {};
+
+  const reason = `dial tcp ${address}:${port}: ${dialErrorMessages[outcome]}`;
+  return { error: new RequestTimeoutError(dialDurations[outcome], reason, true) };
+}
+
+/** Returns undefined if the connection is refused. If its packets are lost, each request fails after a wait. */
+export function connectFromContainer(world: ContainerClientContext, server: string): Transport | undefined {
+  const dialed = dialServer(world, server);
+  if ('transport' in dialed) return dialed.transport;
+
+  const { error } = dialed;
+  return (
+    error &&
+    createHttpTransport(() => {
+      throw error;
+    })
+  );
 }
 
 /**
@@ -32,6 +58,6 @@ export function createInClusterClient(
   const { KUBERNETES_SERVICE_HOST: host, KUBERNETES_SERVICE_PORT: port } = env;
   const token = world.textOf('/var/run/secrets/kubernetes.io/serviceaccount/token');
   if (!host || !token) return undefined;
-  const transport = connectFromContainer(world, `https://${host}:${port}`);
-  return transport && new ApiClient(transport, { kind: 'token', token }, userAgent);
+  const dialed = dialServer(world, `https://${host}:${port}`);
+  return 'transport' in dialed ? new ApiClient(dialed.transport, { kind: 'token', token }, userAgent) : undefined;
 }
