@@ -60,7 +60,7 @@ function createExternalHost(
   const [first] = hosts;
   if (!first) throw new Error('a cluster without machines');
   const host: HostState = {
-    ...structuredClone({ ...first, files: {}, pods: {}, processes: {}, images: [], packages: {} }),
+    ...structuredClone({ ...first, files: {}, pods: {}, processes: {}, images: [], packages: {}, journal: [] }),
     name: 'base',
     facts: {
       ...first.facts,

@@ -37,6 +37,7 @@ import { isPreinstalled, packagesProviding } from './packages/debian.ts';
 import { createHostSystem } from './system.ts';
 import { caBundlePath } from './updateCaCertificates.ts';
 
+const clients = ['kubectl', 'helm', 'etcdctl', 'etcdutl'];
 const runtimes = ['containerd', 'containerd.io'];
 /** The packages that provide each program. An empty list means that every cluster host has it. */
 const packagesByProgram = new Map<string, readonly string[]>([
@@ -173,15 +174,17 @@ export class SimulatedHostMachine implements HostMachine {
   }
 
   /**
-   * Whether a program is not installed. Nodes get programs from packages; the workstation has all of them, and a host
-   * in front of it has no cluster tools.
+   * Whether a program is not installed. Nodes get programs from packages. The workstation has the clients, and cannot
+   * become a node. A host in front of it has no cluster tools.
    */
   private lacks(name: string): boolean {
     const providingPackages = packagesByProgram.get(name);
     if (!providingPackages) return this.lacksPackageFor(name);
     const { host } = this;
     const { packages } = host;
-    if (host === this.environment.workstation()) return false;
+    const isWorkstation = host === this.environment.workstation();
+    if (isWorkstation && clients.includes(name)) return false;
+    if (isWorkstation && (name === 'kubeadm' || name === 'kubelet')) return true;
     return providingPackages.length === 0
       ? !this.isNode() && !host.files[`/usr/local/bin/${name}`]
       : packages !== undefined && !providingPackages.some((each) => packages[each]);
