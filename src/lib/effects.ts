@@ -1,6 +1,8 @@
 // What one command line did. The shell, the file system and the API clients report each fact where it arises, so that
 // nothing has to be inferred from the text of the line.
 
+import type { Json } from './json.ts';
+
 export interface ObjectTarget {
   /** Such as `Deployment`. If a command failed before it reached the server, a type that is not built in is as typed. */
   kind: string;
@@ -65,6 +67,27 @@ export interface EtcdDialError {
   text: string;
 }
 
+/** A patch that `kubectl patch` or a kustomization has tried to apply. */
+export interface PatchAttempt {
+  type: 'strategic' | 'merge' | 'json';
+  patch: Json;
+  /** The object before the patch. Undefined if no resource of a kustomization matches. */
+  target: Json;
+  /** A part of the patch is lost, although the command may succeed. */
+  isIgnored: boolean;
+  kustomization?: {
+    /** Relative to the working directory, if it is below it. */
+    directory: string;
+    /** The file of the patch, relative to `directory`. Undefined for an inline patch. */
+    path: string | undefined;
+    text: string;
+    /** The `target` of its entry. */
+    selector: Json;
+    /** The resources of the build at that moment. */
+    resources: readonly Json[];
+  };
+}
+
 /** A list has no duplicates, and at most 50 entries. */
 export interface CommandEffects {
   /** Without builtins, in the order in which they ended: `sudo` and `ssh` follow the program that they ran. */
@@ -89,6 +112,7 @@ type EffectList = 'programs' | 'kubectl' | 'writes' | FileList;
 type FileList = 'filesRead' | 'filesWritten' | 'filesRefused';
 
 const maxEntries = 50;
+const maxLookups = 1_000;
 const maxArguments = 40;
 const maxTextLength = 400;
 const maxErrorOutput = 8 * 1024;
@@ -153,6 +177,9 @@ export class EffectLog {
   readonly errorOutput = new ErrorOutput();
   /** The line has named a command of cka-lab without the program, and the shell has said so. */
   hasSuggestedLabCommand = false;
+  hasIgnoredPatch = false;
+  /** The files that were read, or only tested for. The record of a command line does not keep these. */
+  readonly lookups: FileAccess[] = [];
 
   private add<List extends EffectList>(list: List, entry: CommandEffects[List][number]): void {
     if (this.lists[list].size < maxEntries) this.lists[list].set(JSON.stringify(entry), entry);
@@ -170,8 +197,14 @@ export class EffectLog {
     if (list === 'filesWritten') this.noteChange();
   }
 
-  /** Called for every file that is read, or only tested for. The record of a command line does not keep these. */
-  noteLookup(_file: FileAccess): void {}
+  noteLookup(file: FileAccess): void {
+    if (this.lookups.length < maxLookups) this.lookups.push(file);
+  }
+
+  /** The objects of `attempt` may change after the call. */
+  notePatch(attempt: PatchAttempt): void {
+    this.hasIgnoredPatch ||= attempt.isIgnored;
+  }
 
   addWrite(write: WriteRequest): void {
     this.add('writes', { ...write, name: write.name && shorten(write.name) });

@@ -48,6 +48,7 @@ colon: A key needs a colon after it, and a space before its value. Write `{line}
 dashSpace: The dash of a list item needs a space after it. Write `{line}`.
 addDash: A list is needed here. Write `{line}`.
 removeDash: This line does not start a list item. Replace its dash with a space.
+extraDash: This dash starts a new list item, but the line belongs to the item above it. Replace the dash with a space.
 quote: The value needs quotes. Write `{line}`.
 unquote: The value must not have quotes. Write `{line}`.
 closeQuote: The closing quote is missing. Write `{line}`.
@@ -66,6 +67,14 @@ patchTarget: The patch applies to the object in {file}.
 patchObject: The patch applies to {object}.
 patchContainer: 'The patch names container {name}, which {object} does not have. Containers are merged by name, so the patch adds one without an image. Use one of these names: {names}.'
 patchMissingPath: The path {path} of the patch needs {missing}, which {object} does not have. An `add` operation creates only the last part of its path, and `replace` and `remove` need the whole path.
+patchNoTarget: The patch names {target}, and no resource matches it.
+patchSelector: 'No resource matches the target of the patch ({target}), so the patch changes nothing.'
+patchResources: 'When the patch is applied, the kustomization has: {resources}.'
+patchResourcesWithoutResources: The kustomization has no resources.
+patchAffix: A patch is applied before the namePrefix and nameSuffix of its own kustomization, so use the name without them.
+patchMergeKey: 'The item {item} of the patch needs the field {key}, because the items of this list are merged by it. The target has these values: {values}.'
+patchMergeKeyWithoutValues: The item {item} of the patch needs the field {key}, because the items of this list are merged by it.
+patchLevel: 'The kind {kind} has no field {field}, so the patch cannot set it. Move it to: {homes}.'
 patchType:
   json: This patch is a list of operations, so it needs --type=json.
   notJson: With --type=json, a patch is a list of operations, but this one is a part of an object.
@@ -73,4 +82,7 @@ patchType:
   strategic: With --type=merge, a list in the patch replaces the whole list. The default type merges the items by their key, such as the name of a container.
 onControlPlane: '{host} has no file {path}, but the control plane node {node} has it.'
 wrongHost: The command ran on {host}, which is not a control plane node. Log in with `ssh {node}` from the base host, and run it there.
+notNode: The command ran on {host}, which is not a node of the cluster. It needs {needed} on a node.
+logIn: Log in with `ssh {node}`, and run it there.
+logInToOne: 'Log in to the node that you mean, and run it there: {logins}.'
 upgradeNode: To upgrade a worker node, run `sudo kubeadm upgrade node` on it instead.

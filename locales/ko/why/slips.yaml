@@ -47,6 +47,7 @@ colon: '키 뒤에는 콜론이, 값 앞에는 공백이 필요합니다. 이렇
 dashSpace: '리스트 항목의 대시 뒤에는 공백이 필요합니다. 이렇게 쓰세요: `{line}`'
 addDash: '여기에는 리스트가 필요합니다. 이렇게 쓰세요: `{line}`'
 removeDash: 이 줄은 리스트 항목의 시작이 아닙니다. 대시를 공백으로 바꾸세요.
+extraDash: 이 대시는 새 목록 항목을 시작하지만, 이 줄은 바로 위 항목에 속합니다. 대시를 공백으로 바꾸세요.
 quote: '값에 따옴표가 필요합니다. 이렇게 쓰세요: `{line}`'
 unquote: '값에 따옴표가 없어야 합니다. 이렇게 쓰세요: `{line}`'
 closeQuote: '닫는 따옴표가 없습니다. 이렇게 쓰세요: `{line}`'
@@ -65,6 +66,14 @@ patchTarget: 패치는 {file}의 오브젝트에 적용됩니다.
 patchObject: 패치는 {object}에 적용됩니다.
 patchContainer: '패치에 적힌 {name} 컨테이너가 {object}에 없습니다. 컨테이너는 이름으로 병합되므로 이미지가 없는 컨테이너가 추가됩니다. 다음 이름 중 하나를 사용하세요: {names}.'
 patchMissingPath: 패치의 경로 {path}에는 {missing}이(가) 필요하지만 {object}에는 없습니다. `add` 연산은 경로의 마지막 부분만 만들고, `replace`와 `remove`에는 전체 경로가 있어야 합니다.
+patchNoTarget: 패치가 {target} 오브젝트를 지정하는데 일치하는 리소스가 없습니다.
+patchSelector: '패치의 target({target})과 일치하는 리소스가 없어서 패치가 아무것도 바꾸지 않습니다.'
+patchResources: '패치가 적용되는 시점에 kustomization에 있는 리소스: {resources}.'
+patchResourcesWithoutResources: kustomization에 리소스가 없습니다.
+patchAffix: 패치는 같은 kustomization의 namePrefix와 nameSuffix보다 먼저 적용되므로, 이를 붙이지 않은 이름을 사용하세요.
+patchMergeKey: '이 목록의 항목은 {key} 필드로 병합되므로 패치의 {item} 항목에도 이 필드가 필요합니다. 대상에 있는 값: {values}.'
+patchMergeKeyWithoutValues: 이 목록의 항목은 {key} 필드로 병합되므로 패치의 {item} 항목에도 이 필드가 필요합니다.
+patchLevel: '{kind}에는 {field} 필드가 없어서 패치로 설정할 수 없습니다. 다음 위치로 옮기세요: {homes}.'
 patchType:
   json: 이 패치는 연산의 목록이므로 --type=json이 필요합니다.
   notJson: --type=json의 패치는 연산의 목록이어야 하지만 이 패치는 오브젝트의 일부입니다.
@@ -72,4 +81,7 @@ patchType:
   strategic: --type=merge에서는 패치의 목록이 전체 목록을 대체합니다. 기본 유형은 컨테이너 이름 같은 키로 항목을 병합합니다.
 onControlPlane: '{host}에는 {path} 파일이 없지만 컨트롤 플레인 노드 {node}에는 있습니다.'
 wrongHost: 명령이 컨트롤 플레인 노드가 아닌 {host}에서 실행되었습니다. 기본 호스트에서 `ssh {node}`(으)로 로그인한 뒤 실행하세요.
+notNode: 명령이 클러스터의 노드가 아닌 {host}에서 실행되었습니다. 이 명령에는 노드의 {needed}이(가) 필요합니다.
+logIn: '`ssh {node}`(으)로 로그인한 뒤 실행하세요.'
+logInToOne: '작업할 노드에 로그인한 뒤 실행하세요: {logins}.'
 upgradeNode: 워커 노드를 업그레이드하려면 그 노드에서 `sudo kubeadm upgrade node`를 실행하세요.

@@ -72,6 +72,10 @@ function* recordFailure(
     output = (output + text).slice(-maxFailureOutput);
     stderr(text);
   };
+  let hasIgnoredPatch = false;
+  environment.notePatch = ({ isIgnored }) => {
+    hasIgnoredPatch ||= isIgnored;
+  };
   const describe = () => ({ command: { argv, cwd: process.cwd(), kubeconfig: process.env.KUBECONFIG, input }, output });
   let endWaiting: (() => void) | undefined;
 
@@ -85,7 +89,7 @@ function* recordFailure(
       step = program.next(result);
     }
     endWaiting?.();
-    recordOutcome(lease, argv.join(' '), step.value, describe);
+    recordOutcome(lease, argv.join(' '), step.value || Number(hasIgnoredPatch), describe);
     const note = step.value === 0 ? '' : explainPowerShellChanges(argv, output);
     if (note) stderr(note);
     return step.value;

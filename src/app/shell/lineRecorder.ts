@@ -1,5 +1,6 @@
 // Records the command lines of a terminal on the simulated hosts, if its cluster belongs to an attempt.
 
+import type { ClusterState } from '#cluster/state.ts';
 import { EffectLog } from '#lib/effects.ts';
 import { parseLimitNotice } from '#lib/unsimulated/notice.ts';
 import { type DriverProgram, type DriverWait, resolveShellPath } from '#linux/shell/index.ts';
@@ -8,6 +9,7 @@ import type { UserTerminal } from '#practice/session/index.ts';
 import type { SavedShell } from '#practice/terminal/index.ts';
 import { classifyHelpRequest, classifyOutcome } from '#practice/terminal/lineOutcome.ts';
 import { isReadOnly } from '#practice/walkthrough/readOnly.ts';
+import { findHostMismatch } from '#practice/why/hosts/roles.ts';
 import { ignoreErrors } from '../store/attempts/journal.ts';
 import { recordLocalInput } from '../store/attempts/localCommand.ts';
 import { type RecordedLease, recordStep, type StepRecorder } from '../store/attempts/stepRecorder.ts';
@@ -110,11 +112,15 @@ function classifyLine(
   line: string | undefined,
   status: number,
   effects: EffectLog,
+  { state, output }: { state: ClusterState; output: string },
 ): ReturnType<typeof classifyOutcome> {
   if (line === undefined) return status === 0 ? 'succeeded' : 'failed';
   if (/\bcka-lab\b/.test(line)) return 'ordinary';
 
   const summary = effects.summarize(status);
+  const activity = { effects: summary, lookups: effects.lookups, output };
+  if (effects.hasIgnoredPatch || findHostMismatch(state, activity)) return 'failed';
+
   return effects.hasSuggestedLabCommand ? classifyHelpRequest(status, summary) : classifyOutcome(status, summary);
 }
 
@@ -164,7 +170,7 @@ export function* recordLine(
   // the user wants explained.
   const hasLimit =
     isWork && output.split('\n').some(parseLimitNotice) && (status !== 0 || lease.cluster.state.isSandbox);
-  const outcome = hasLimit ? 'failed' : classifyLine(line, status, effects);
+  const outcome = hasLimit ? 'failed' : classifyLine(line, status, effects, { state: lease.cluster.state, output });
   const shown = recorded.isLocal ? recorded.line : (line ?? '');
   if (shell && outcome !== 'ordinary')
     recordOutcome(lease, `${line}\n${input}`, outcome === 'failed' ? status || 1 : 0, () => ({

@@ -91,6 +91,7 @@ function localCommand(
         files: withoutWrites(files, cwd),
         connect: connectToCopy(lease.directory, cluster),
         now: () => cluster.now,
+        notePatch: (attempt) => effects.notePatch(attempt),
       });
       effects.endProgram({ argv, status }, errors);
       return status;

@@ -1,7 +1,7 @@
 // The environment that the caller provides to kubectl: output streams, file system and server connections.
 
 import type { Transport } from '#kubernetes/client/index.ts';
-import type { EffectLog, ObjectTarget } from '#lib/effects.ts';
+import type { EffectLog, ObjectTarget, PatchAttempt } from '#lib/effects.ts';
 import type { Download } from '#lib/wire/index.ts';
 import { baselineRelease, type Release, releaseOf } from '#releases/index.ts';
 
@@ -74,6 +74,8 @@ export interface KubectlEnvironment {
   width?: number;
   /** Connects to the API server at `https://host:port`. Returns undefined if no server is listening there. */
   connect(server: string): Transport | undefined;
+  /** Called for each patch and target, whether or not the patch can be applied. */
+  notePatch?(attempt: PatchAttempt): void;
   /** Resolves a hostname, in environments with name resolution beyond /etc/hosts. `error` is that of Go's resolver. */
   resolve?(name: string): { ip: string } | { error: string };
   /** Fetches a URL, as for `-f https://...`. Returns undefined if the server is unreachable. */

@@ -31,6 +31,7 @@ function* runApiClient(call: CommandCall, run: Run, path: string): ShellProgram<
     keepsDiscovery: 'list',
     isSandbox: machine.environment.isSandbox?.(),
     effects: machine.effects,
+    notePatch: (attempt) => machine.effects?.notePatch(attempt),
   };
   const program = run(call.args, environment);
   let edited: string | undefined;

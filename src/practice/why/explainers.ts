@@ -13,10 +13,10 @@ import { explainRefusedRequest, listRefusalSymptoms } from './hosts/refusals.ts'
 import { explainMirrorPod, explainStaticPod } from './hosts/staticPod.ts';
 import { listHostSymptoms } from './hosts/symptoms.ts';
 import { findCommandError } from './input/command.ts';
+import { findExtraDash } from './input/extraDash.ts';
 import { findKustomizationError } from './input/kustomization.ts';
 import { findManifestError, findStaleVersion } from './input/manifest.ts';
 import { findPatchError } from './input/patches.ts';
-import { findWrongHost } from './input/wrongHost.ts';
 import { explainConnection } from './network/connection.ts';
 import { explainLookup, explainSearchErrors } from './network/dns.ts';
 import { findFailedConnection } from './network/flows.ts';
@@ -39,11 +39,11 @@ export const explainers: { readonly [Kind in QuestionKind]?: Explainer<Kind> } =
     const rejected =
       trace.shell &&
       (findCommandError(trace, trace.shell, context) ??
-        findWrongHost(trace, context) ??
         findManifestError(trace, context) ??
         findKustomizationError(trace, context) ??
         findPatchError(trace, context) ??
-        findStaleVersion(trace, context));
+        findStaleVersion(trace, context) ??
+        findExtraDash(trace, trace.shell, context));
     if (rejected) return rejected;
 
     const next = findCommandFailure(trace, context);

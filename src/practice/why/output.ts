@@ -12,8 +12,6 @@ const clientErrors: readonly (readonly [pattern: RegExp, key: string, list?: str
   [/the path "(?<path>.+?)" does not exist/, 'noFile', 'ls'],
   [/unable to find one of 'kustomization\.yaml'.* in directory '(?<path>.+?)'/, 'noKustomization'],
   [/accumulating resources.*lstat (?<path>\S+): no such file/, 'noResource'],
-  [/no matches for Id (?<kind>\w+)\.\S*?\/(?<name>\S+)\.\[noNs\];/, 'patchOmitsNamespace'],
-  [/no matches for Id (?<kind>\w+)\.\S*?\/(?<name>\S+)\.(?<namespace>[\w-]+);/, 'patchTarget'],
   [/conflicting environment variable.*?(?<name>ETCDCTL_\w+)/, 'conflictingVariable'],
   [/taint "node-role\.kubernetes\.io\/master\S*" not found/, 'masterTaint'],
 ];

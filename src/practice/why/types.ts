@@ -4,7 +4,7 @@ import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
 import type { PersistentVolumeClaim, Pod, Service } from '#kubernetes/apis/types.ts';
 import type { AuthorizationAttributes } from '#kubernetes/apiserver/authorization/types.ts';
 import type { ApiRequest, ApiResponse, Client } from '#kubernetes/client/index.ts';
-import type { CommandEffects, FileAccess } from '#lib/effects.ts';
+import type { CommandEffects, FileAccess, PatchAttempt } from '#lib/effects.ts';
 import type { NetworkFlow } from '#lib/wire/flow.ts';
 
 /** A message of `locales/LANGUAGE/why/TOPIC.yaml`. Its key is `TOPIC.NAME`. */
@@ -46,7 +46,7 @@ export interface Cause {
   /** Alternatives: if two objects disagree, either one may be wrong. */
   where: readonly Location[];
   /** A `limit` is one of the lab, an `echo` only repeats the command's error, and `wrongPort` is a Service's target port. */
-  kind?: 'limit' | 'echo' | 'wrongPort' | 'immutable';
+  kind?: 'limit' | 'echo' | 'wrongPort' | 'immutable' | 'wrongHost';
   /** The user's command without the mistake. */
   fix?: string | undefined;
 }
@@ -78,6 +78,7 @@ export interface CommandTrace {
   effects?: Pick<CommandEffects, 'programs' | 'kubectl' | 'error' | 'writes' | 'dialError'>;
   /** The files of hosts that it has read or tested for, whether or not they exist. */
   lookups?: readonly FileAccess[];
+  patches?: readonly PatchAttempt[];
   /** Set if the command ran in the user's own shell, with this file instead of the kubeconfig of `host`. */
   kubeconfig?: { path: string; text: string | undefined } | undefined;
   /** Set for a command that the user has typed. */

@@ -62,6 +62,25 @@ function mergeItems(live: Json[] | undefined, patch: Json[], keys: readonly stri
   return [...merged, ...rest.map(deepCopy)];
 }
 
+/** Returns the first list item of a strategic merge patch that lacks the key by which its list is merged. */
+export function findKeylessItem(patch: Json, schema: Lookup, path = ''): { path: string; key: string } | undefined {
+  if (!schema || typeof patch !== 'object' || patch === null || patch.$patch !== undefined) return undefined;
+  if (!Array.isArray(patch))
+    return Object.keys(patch)
+      .map((field) => findKeylessItem(patch[field], schema.child(field), path ? `${path}.${field}` : field))
+      .find(Boolean);
+
+  const key = schema.mergeKey;
+  if (!key || !schema.strategy?.includes('merge') || patch.some((item) => item?.$patch === 'replace')) return undefined;
+  return patch
+    .map((item, i) =>
+      isObject(item) && item[key] === undefined
+        ? { path: `${path}[${i}]`, key }
+        : findKeylessItem(item, schema.items(), `${path}[${i}]`),
+    )
+    .find(Boolean);
+}
+
 const nodeKindOf = (value: Json): string =>
   Array.isArray(value) ? 'SequenceNode' : isObject(value) ? 'MappingNode' : 'ScalarNode';
 

@@ -10,8 +10,8 @@ import { parseYamlPatch, splitYamlDocuments, toYaml } from '#lib/yaml/yaml.ts';
 import type { KubectlEnvironment } from '../environment.ts';
 import { CommandError } from '../errors.ts';
 import type { Patch } from './fields.ts';
-import { loadFile } from './files.ts';
-import { mergeValue } from './merge.ts';
+import { loadFile, resolveKustomizePath } from './files.ts';
+import { findKeylessItem, mergeValue } from './merge.ts';
 import {
   formatResourceId,
   idOf,
@@ -24,6 +24,31 @@ import {
 import { matchesResourceSelector } from './selectors.ts';
 
 type ParsedPatch = { merges: Json[] } | { operations: Json[] } | undefined;
+
+/** Reports a patch before it is applied to `target`, or that it has none. */
+type PatchReporter = (patch: Json, target: KustomizeResource | undefined) => void;
+
+const lookupOf = ({ apiVersion, kind }: Json) => patchLookupForKind(scalarText(apiVersion), scalarText(kind));
+
+function createReporter(
+  environment: KubectlEnvironment,
+  directory: string,
+  resources: readonly KustomizeResource[],
+  source: { path: string | undefined; text: string; selector: Patch['target'] },
+): PatchReporter {
+  const below = `${resolveKustomizePath(environment.cwd, '.').replace(/\/$/, '')}/`;
+  const relative = `${directory}/`.startsWith(below) ? directory.slice(below.length) || '.' : directory;
+  return (patch, target) => {
+    const type = Array.isArray(patch) ? 'json' : 'strategic';
+    environment.notePatch?.({
+      type,
+      patch,
+      target: target?.object,
+      isIgnored: !target || (type === 'strategic' && findKeylessItem(patch, lookupOf(target.object)) !== undefined),
+      kustomization: { ...source, directory: relative, resources: target ? [] : resources.map(({ object }) => object) },
+    });
+  };
+}
 
 const isResource = (document: Json): boolean =>
   isObject(document) && scalarText(document.kind) !== '' && scalarText(document.metadata?.name) !== '';
@@ -50,7 +75,7 @@ function mergeInto(
   options: Patch['options'] = {},
 ): void {
   const { apiVersion, kind, metadata } = target.object;
-  const merged = mergeValue(target.object, patch, patchLookupForKind(scalarText(apiVersion), scalarText(kind)));
+  const merged = mergeValue(target.object, patch, lookupOf(target.object));
   if (merged === undefined) {
     resources.splice(resources.indexOf(target), 1);
     return;
@@ -76,11 +101,17 @@ function applyOperations(target: KustomizeResource, operations: readonly Json[])
 }
 
 /** Returns the object that a strategic merge patch names. Throws unless exactly one matches. */
-function findPatchTarget(resources: readonly KustomizeResource[], patch: Json): KustomizeResource {
+function findPatchTarget(
+  resources: readonly KustomizeResource[],
+  patch: Json,
+  report: PatchReporter,
+): KustomizeResource {
   const id = idOf(newResource(patch));
   const found = resources.filter((resource) =>
     [idOf(resource), ...resource.previous].some((known) => sameId(known, id)),
   );
+  if (found.length === 0) report(patch, undefined);
+
   const reason =
     found.length === 0
       ? `no matches for Id ${formatResourceId(id)}`
@@ -129,6 +160,9 @@ export function applyPatch(
 
   const selector = entry.target;
   const targets = selector && resources.filter((resource) => matchesResourceSelector(selector, resource));
+  const report = createReporter(environment, directory, resources, { path: entry.path || undefined, text, selector });
+  if (targets?.length === 0) report('operations' in parsed ? parsed.operations : parsed.merges[0], undefined);
+
   if ('operations' in parsed) {
     if (!targets) throw new CommandError(`must specify a target for JSON patch ${origin}`);
     for (const target of targets) {
@@ -137,14 +171,17 @@ export function applyPatch(
         storePreviousId(target);
         target.object.metadata.annotations ??= {};
       }
+      report(parsed.operations, target);
       applyOperations(target, parsed.operations);
     }
     return;
   }
 
   for (const patch of parsed.merges)
-    for (const target of targets ?? [findPatchTarget(resources, patch)])
+    for (const target of targets ?? [findPatchTarget(resources, patch, report)]) {
+      report(patch, target);
       mergeInto(resources, target, patch, entry.options);
+    }
 }
 
 /** Applies one entry of the deprecated `patchesStrategicMerge`: a file path or an inline patch. */
@@ -168,5 +205,12 @@ export function applyMergePatch(
       { paths: [entry] },
       `unable to parse SM patch from [${entry}]`,
     );
-  for (const patch of parsed.merges) mergeInto(resources, findPatchTarget(resources, patch), patch);
+
+  const source = { path: inline ? undefined : entry, text, selector: undefined };
+  const report = createReporter(environment, directory, resources, source);
+  for (const patch of parsed.merges) {
+    const target = findPatchTarget(resources, patch, report);
+    report(patch, target);
+    mergeInto(resources, target, patch);
+  }
 }

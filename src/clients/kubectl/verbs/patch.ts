@@ -94,7 +94,21 @@ function patchOne(call: KubectlCall, info: ResourceInfo, type: PatchType, given:
   const patch = requireValidPatch(given, type, isLocal);
   const before = info.object;
   const options = subresource ? { subresource } : {};
-  const patched = isLocal ? applyLocally(before, type, patch) : patchInfo(call, info, type, patch, options);
+  const warnings = call.factory.warningCount();
+  let patched: Json;
+  try {
+    patched = isLocal ? applyLocally(before, type, patch) : patchInfo(call, info, type, patch, options);
+  } finally {
+    // The server drops an unknown field with a warning. A JSON patch that has changed something cannot be repeated.
+    const isIgnored = call.factory.warningCount() > warnings && (type !== 'json' || deepEqual(before, patched));
+    call.environment.notePatch?.({
+      type: type === 'json' || type === 'merge' ? type : 'strategic',
+      patch,
+      target: before,
+      isIgnored,
+    });
+  }
+
   const cause = isLocal ? undefined : changeCausePatch(call);
   const after = cause ? patchInfo(call, info, 'merge', cause, options) : patched;
 

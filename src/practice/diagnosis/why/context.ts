@@ -6,8 +6,9 @@ import type { Cluster, ClusterState } from '#cluster/index.ts';
 import { workHostOf } from '#cluster/state.ts';
 import { observeTraffic } from '#cluster/trafficLog.ts';
 import type { ApiRequest, ApiResponse } from '#kubernetes/client/index.ts';
-import { EffectLog, type FileAccess } from '#lib/effects.ts';
+import { EffectLog, type PatchAttempt } from '#lib/effects.ts';
 import { quoteWord } from '#lib/formats/stringFormat.ts';
+import { deepCopy } from '#lib/json.ts';
 import { maxScriptWork } from '#lib/limits.ts';
 import { WorkBudget } from '#lib/sim/index.ts';
 import { CallbackSink, type DriverProgram, type ShellIo, TextSource } from '#linux/shell/index.ts';
@@ -35,6 +36,8 @@ export interface UserCommand {
   recordedOutput?: string | undefined;
   /** Set if it runs on the user's own computer, and so does not use the kubeconfig of `host`. */
   kubeconfig?: CommandTrace['kubeconfig'];
+  /** The host that the open task names. */
+  taskHost?: string | undefined;
 }
 
 /** How long a command may run, in simulated milliseconds. A TCP connection times out sooner. */
@@ -76,13 +79,13 @@ export const commandInShell = (shell: SavedShell, line: string, input?: string):
   },
 });
 
-const maxLookups = 1_000;
+const maxPatches = 200;
 
-class LookupLog extends EffectLog {
-  readonly lookups: FileAccess[] = [];
+class PatchLog extends EffectLog {
+  readonly patches: PatchAttempt[] = [];
 
-  override noteLookup(file: FileAccess): void {
-    if (this.lookups.length < maxLookups) this.lookups.push(file);
+  override notePatch(attempt: PatchAttempt): void {
+    if (this.patches.length < maxPatches) this.patches.push(deepCopy(attempt));
   }
 }
 
@@ -111,7 +114,7 @@ export function traceCommand(cluster: Cluster, command: UserCommand): CommandTra
   const { line, host, input = '', recordedOutput, kubeconfig } = command;
   const requests: CommandTrace['requests'][number][] = [];
   const denials: CommandTrace['denials'][number][] = [];
-  const effects = new LookupLog();
+  const effects = new PatchLog();
   let output = '';
   let status: number | undefined;
   let isExternal = false;
@@ -159,6 +162,7 @@ export function traceCommand(cluster: Cluster, command: UserCommand): CommandTra
     denials,
     effects: effects.summarize(status),
     lookups: effects.lookups,
+    patches: effects.patches,
     kubeconfig,
   };
 }

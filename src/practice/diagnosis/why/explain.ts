@@ -14,9 +14,11 @@ import { explainMissingMirrorPod } from '../../why/hosts/missingMirror.ts';
 import { listRefusalSymptoms } from '../../why/hosts/refusals.ts';
 import { listHostSymptoms } from '../../why/hosts/symptoms.ts';
 import { followChain } from '../../why/index.ts';
+import { findPatchError } from '../../why/input/patches.ts';
 import { inCommand } from '../../why/input/proposals.ts';
 import { findRemovedUsage } from '../../why/input/removed.ts';
 import { retryAsRoot, retryInReleaseNamespace } from '../../why/input/retries.ts';
+import { findWrongHost } from '../../why/input/wrongHost.ts';
 import { explainObjectLimit, findCommandLimit, isLimitCause } from '../../why/limits.ts';
 import { explainPendingAddress } from '../../why/network/loadBalancer.ts';
 import { subjectOf } from '../../why/objects.ts';
@@ -173,10 +175,16 @@ export function askAboutCommand(state: ClusterState, command: UserCommand): Expl
   const context = createWhyContext(cluster.state);
   const subject = command.line;
   const shell = trace.status || trace.effects?.error ? openUserShell(state, command) : undefined;
-  const cause =
-    findCommandLimit(trace, context) ??
-    findRemovedUsage(trace) ??
-    (shell && (retryAsRoot(trace, shell) ?? retryInReleaseNamespace(trace, shell, context)));
+  const unavailable = findCommandLimit(trace, context) ?? findRemovedUsage(trace);
+  if (unavailable) return { steps: [], cause: unavailable, state: 'failing', subject };
+
+  // A command on the wrong host, or with a patch that is ignored, can exit with 0.
+  const unnoticed =
+    findWrongHost(trace, context, command.taskHost) ??
+    (trace.status === 0 ? findPatchError({ ...trace, shell: openUserShell(state, command) }, context) : undefined);
+  if (unnoticed) return { steps: unnoticed.steps, cause: unnoticed.cause, state: 'failing', subject };
+
+  const cause = shell && (retryAsRoot(trace, shell) ?? retryInReleaseNamespace(trace, shell, context));
   if (cause) return { steps: [], cause, state: 'failing', subject };
 
   const question = findCommandFailure(trace, context);
@@ -225,7 +233,8 @@ export function explainCommand(state: ClusterState, command: UserCommand): Expla
   const edit = explainRejectedEdit(state, command);
   if (edit) return edit;
   const first = askAboutCommand(state, command);
-  return isHealthy(first) || first.cause?.fix || (isLimitCause(first.cause) && first.steps.length === 0)
+  const isFinal = first.cause?.fix || first.cause?.kind === 'wrongHost';
+  return isHealthy(first) || isFinal || (isLimitCause(first.cause) && first.steps.length === 0)
     ? first
     : explainOverTime(state, first, (later) => askAboutCommand(later, command));
 }

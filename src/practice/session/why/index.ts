@@ -84,6 +84,11 @@ function isInTroubleshooting(store: SessionStore): boolean {
   return lab ? hidesFault(lab) : false;
 }
 
+function findTaskHost(store: SessionStore): string | undefined {
+  const { opened } = store.readProgress();
+  return opened && store.labInUse(opened.lab)?.host;
+}
+
 type ChosenExplanation = Omit<WhyReport, 'base'>;
 
 /** Lists the unhealthy objects that `chain` does not explain. */
@@ -121,16 +126,21 @@ function addOpenTask(
 function explainWithoutTarget(
   store: SessionStore,
   cluster: Cluster,
-  failure: RecordedFailure | undefined,
+  caller: WhyCaller,
   step: TutorialStep | undefined,
 ): ChosenExplanation {
   const { state } = cluster;
+  const failure = caller.readFailure();
   const symptoms = explainSymptoms(state);
   for (const { command, isLatest } of failure ? [failure, ...(failure.earlier ?? [])] : []) {
     const isIntended = step?.output && matchesStepOutput(step, command.recordedOutput ?? '');
     if (isIntended || (!isLatest && changesConfiguration(state, command))) continue;
 
-    const failed = explainUserCommand(state, command);
+    const failed = explainUserCommand(state, { ...command, taskHost: findTaskHost(store) });
+    const { host } = caller.command(['true']);
+    const hasLoggedIn = host !== command.host && state.hosts.some(({ name }) => name === host);
+    if (hasLoggedIn && failed.explanation.cause?.kind === 'wrongHost') continue;
+
     if (isStillRelevant(failed.explanation, isLatest))
       return {
         ...verifyChain(state, failed.explanation, failed),
@@ -141,9 +151,17 @@ function explainWithoutTarget(
   return addOpenTask(store, cluster, symptoms, step !== undefined || store.readProgress().opened !== undefined);
 }
 
-function explainTarget(state: ClusterState, target: NonNullable<WhyTarget>, caller: WhyCaller): Explanation | Sentence {
+function explainTarget(
+  store: SessionStore,
+  state: ClusterState,
+  target: NonNullable<WhyTarget>,
+  caller: WhyCaller,
+): Explanation | Sentence {
   if ('argv' in target) {
-    const { explanation, command } = explainUserCommand(state, caller.command(target.argv));
+    const { explanation, command } = explainUserCommand(state, {
+      ...caller.command(target.argv),
+      taskHost: findTaskHost(store),
+    });
     return verifyChain(state, explanation, { command });
   }
   const found = explainObject(state, {
@@ -157,6 +175,9 @@ function explainTarget(state: ClusterState, target: NonNullable<WhyTarget>, call
 function limitLinks(store: SessionStore, report: WhyReport): WhyReport {
   const { opened } = store.readProgress();
   if (!opened || !isInTroubleshooting(store) || report.state !== 'failing') return report;
+  // The wrong host is not the task's fault.
+  if (report.cause?.kind === 'wrongHost') return report;
+
   // Names of Pods change, so a chain is recognized by its sentences and its cause.
   const chain = JSON.stringify([report.steps.map(({ text }) => text.key), report.cause?.where]);
   const links = (opened.whyShown?.[chain] ?? 0) + 1;
@@ -206,9 +227,7 @@ export function explainForUser(
   const chosen = store.withCluster((cluster): WhyReport | Sentence => {
     const { state } = cluster;
     const found = runCancelable(() =>
-      target
-        ? explainTarget(state, target, caller)
-        : explainWithoutTarget(store, cluster, caller.readFailure(), open?.step),
+      target ? explainTarget(store, state, target, caller) : explainWithoutTarget(store, cluster, caller, open?.step),
     );
     if ('key' in found) return found;
     const suggestsRestore = open?.isDone === false && found.state === 'failing' && found.cause?.fix === undefined;

@@ -13,14 +13,10 @@ import type { Answer, Question, WhyContext } from '../types.ts';
 import { explainApiClient, explainTokenKeys, findDeniedRequest, locateFlag, showFlag } from './apiClient.ts';
 import { type HostContainer, showContainerLog } from './containers.ts';
 import { listRefusals } from './refusals.ts';
+import { isControlPlaneHost } from './roles.ts';
 
-/** The hosts that kubeadm has set up as control plane nodes, whatever runs there now. */
 export const listControlPlaneHosts = ({ cluster }: WhyContext): HostState[] =>
-  cluster.state.hosts.filter(
-    (host) =>
-      host.runtime !== 'hollow' &&
-      ['scheduler.conf', 'controller-manager.conf'].some((file) => host.files[`/etc/kubernetes/${file}`]),
-  );
+  cluster.state.hosts.filter(isControlPlaneHost);
 
 /** Returns undefined unless the container runs kube-scheduler or kube-controller-manager and cannot use the API server. */
 export function explainCandidate(

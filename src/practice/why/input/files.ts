@@ -21,7 +21,7 @@ export interface ManifestDocument extends CheckedDocument {
 }
 
 /** The documents of a kustomization and of its bases. */
-export interface KustomizationFiles {
+interface KustomizationFiles {
   kustomizations: ManifestDocument[];
   resources: ManifestDocument[];
   patches: ManifestDocument[];

@@ -8,7 +8,6 @@ import { findFieldLine, joinField, listLinePaths } from './document.ts';
 import { listEditsNear } from './edits.ts';
 import { type ManifestDocument, readKustomizationFiles } from './files.ts';
 import { type Diagnosis, diagnoseManifest, diagnoseSyntax, explainDiagnosis } from './manifest.ts';
-import { findAddedContainer } from './patches.ts';
 
 /** Lists a value and everything in it, from the top down. */
 function listValues(value: Json, path = ''): { path: string; value: Json }[] {
@@ -71,8 +70,7 @@ export function findKustomizationError(trace: CommandTrace, context: WhyContext)
   const output = trace.output.replaceAll('\\"', '"');
   if (!/^error|is invalid/im.test(output)) return undefined;
 
-  const files = readKustomizationFiles(trace, context);
-  const { kustomizations, resources, patches } = files;
+  const { kustomizations, resources, patches } = readKustomizationFiles(trace, context);
   for (const document of [...kustomizations, ...resources, ...patches]) {
     if (document.error === undefined || !output.includes(document.error)) continue;
 
@@ -81,5 +79,5 @@ export function findKustomizationError(trace: CommandTrace, context: WhyContext)
       : diagnoseManifest(document, context);
     if (found) return explainDiagnosis(document, found, trace.host);
   }
-  return findAddedContainer(trace, files);
+  return undefined;
 }

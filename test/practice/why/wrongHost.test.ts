@@ -1,0 +1,49 @@
+// Commands of the built-in solutions on a host with the wrong role, with the whole answer of `why`.
+import { expect, it } from 'vitest';
+import { commandInShell, commandOnHost, copyCluster, traceCommand } from '#practice/diagnosis/why/context.ts';
+import { findHostMismatch } from '#practice/why/hosts/roles.ts';
+import { askWhy, newSandbox } from './sandbox.ts';
+
+const sandbox = newSandbox();
+const typeOn = (host: string, line: string) => commandInShell({ host, user: 'candidate', cwd: '/tmp' }, line);
+
+it.each([
+  ['base', 'sudo journalctl -u kubelet | tail'],
+  ['base', 'sudo crictl ps'],
+  ['base', 'sudo cat /var/lib/kubelet/config.yaml'],
+  ['base', 'sudo kubeadm upgrade plan'],
+  ['node01', 'sudo kubeadm certs renew all'],
+  ['node01', 'sudo kubeadm token create --print-join-command'],
+  ['node01', 'sudo crictl ps -a --name kube-apiserver'],
+  ['node01', 'sudo ls /etc/kubernetes/pki/etcd'],
+])('names the login for a command on %s: %s', (host, line) => {
+  expect(askWhy(sandbox, '', { command: typeOn(host, line), isLatest: true })).toMatchSnapshot();
+});
+
+it('names only the host of the task', () => {
+  const cluster = copyCluster(sandbox.state);
+  cluster.state.examTask = { host: 'node02', otherTasks: {} };
+  const command = typeOn('base', 'systemctl status kubelet');
+  expect(askWhy(cluster, '', { command, isLatest: true })).toMatchSnapshot();
+});
+
+it.each([
+  ['base', 'ssh node01 sudo systemctl restart kubelet'],
+  ['base', 'systemctl status ssh; cat /etc/missing'],
+  ['node01', 'sudo kubeadm upgrade node'],
+  ['node01', 'sudo kubeadm certs renew --help'],
+  ['node01', 'sudo crictl ps | grep -v etcd'],
+  ['node01', 'sudo rm /var/lib/kubelet/config.yaml; sudo cat /var/lib/kubelet/config.yaml'],
+  ['controlplane', 'sudo rm /etc/kubernetes/admin.conf; sudo kubeadm upgrade plan'],
+])('accepts a command on %s: %s', (host, line) => {
+  const cluster = copyCluster(sandbox.state);
+  const trace = traceCommand(cluster, typeOn(host, line));
+  expect(findHostMismatch(cluster.state, trace)?.needed).toBeUndefined();
+});
+
+it('shows no trace of a node on the base host', () => {
+  const line = 'sudo journalctl -u kubelet -u containerd; which kubeadm kubelet crictl ctr containerd kubectl';
+  expect(traceCommand(copyCluster(sandbox.state), commandOnHost('base', line)).output).toBe(
+    '-- No entries --\n/usr/bin/kubectl\n',
+  );
+});
