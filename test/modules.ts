@@ -265,7 +265,7 @@ export const modules: Readonly<Record<string, ModuleRule>> = {
     packages: [...files, 'cross-spawn', 'node:net', 'node:tls', 'node:worker_threads'],
   },
   'app/proofs': {
-    imports: [...below('app/run'), ...api, 'linux', 'cluster', 'practice/i18n', ...session, 'app/ui'],
+    imports: [...below('app/run'), ...api, 'linux', 'node', 'cluster', 'practice/i18n', ...session, 'app/ui'],
     packages: [...files, 'node:util'],
   },
   'app/serve': {

@@ -1,5 +1,6 @@
 // Records the command lines of a terminal on the simulated hosts, if its cluster belongs to an attempt.
 
+import { findHostMismatch } from '#cluster/hostRoles.ts';
 import type { ClusterState } from '#cluster/state.ts';
 import { EffectLog } from '#lib/effects.ts';
 import { parseLimitNotice } from '#lib/unsimulated/notice.ts';
@@ -9,7 +10,6 @@ import type { UserTerminal } from '#practice/session/index.ts';
 import type { SavedShell } from '#practice/terminal/index.ts';
 import { classifyHelpRequest, classifyOutcome } from '#practice/terminal/lineOutcome.ts';
 import { isReadOnly } from '#practice/walkthrough/readOnly.ts';
-import { findHostMismatch } from '#practice/why/hosts/roles.ts';
 import { ignoreErrors } from '../store/attempts/journal.ts';
 import { recordLocalInput } from '../store/attempts/localCommand.ts';
 import { type RecordedLease, recordStep, type StepRecorder } from '../store/attempts/stepRecorder.ts';

@@ -64,5 +64,7 @@ spec: {podSelector: {}, policyTypes: [Egress]}
   expect(exec('kubectl get pods 2>&1; echo $SECONDS').replace(/^E\d{4} .*?\] /gm, '')).toBe(
     `${logLine.repeat(5)}Unable to connect to the server: ${reason}\n150\n`,
   );
-  expect(exec('kubectl get --raw /version 2>&1; echo $SECONDS')).toBe(`Unable to connect to the server: ${reason}\n30\n`);
+  expect(exec('kubectl get --raw /version 2>&1; echo $SECONDS')).toBe(
+    `Unable to connect to the server: ${reason}\n30\n`,
+  );
 });

@@ -66,7 +66,10 @@ it.each([
   ['an image', `${pod}  - image: nginx`],
   ['two variables', `${pod}    image: nginx\n    env:\n    - name: A\n    - value: a\n    - name: B\n    - value: b`],
   ['a second document', `${header('ConfigMap')}---\n${pod}    image: busybox\n  - command: [date]`],
-  ['nothing, if the items are valid', `${policy}    - podSelector: {}\n    - namespaceSelector: {}\n    ports: [{port: 0}]`],
+  [
+    'nothing, if the items are valid',
+    `${policy}    - podSelector: {}\n    - namespaceSelector: {}\n    ports: [{port: 0}]`,
+  ],
 ])('finds the dash that splits %s', (_, manifest) => {
   expect(explain('kubectl apply -f new.yaml', { 'new.yaml': manifest })).toMatchSnapshot();
 });

@@ -4,6 +4,13 @@ import { commandOnHost } from '#practice/diagnosis/why/context.ts';
 import { askWhy, newSandbox, runSetup } from './sandbox.ts';
 
 const client = 'kubectl run client --image=busybox:1.37 -- sleep 3600; sleep 20';
+const isolatedKubectl = `kubectl run ops --image=alpine/k8s:1.37.1 --command -- sleep 3600; sleep 20
+kubectl apply -f - <<EOF
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata: {name: shut}
+spec: {podSelector: {}, policyTypes: [Egress]}
+EOF`;
 const grant = `kubectl create role reader --verb=get,list --resource=configmaps --resource-name=app
 kubectl create rolebinding reader --role=reader --user=tester --serviceaccount=default:alice`;
 const moveCniConfig = `ssh node01 sudo mv /etc/cni/net.d/10-flannel.conflist /root/; sleep 30
@@ -19,6 +26,7 @@ it.each([
   ['a lookup that fails despite an answer', client, '-- kubectl exec client -- nslookup kubernetes'],
   ['a list under a rule with resourceNames', grant, '-- kubectl get configmaps --as=tester'],
   ['a ServiceAccount that is impersonated as a user', grant, '-- kubectl auth can-i get configmap/app --as=alice'],
+  ['kubectl in a Pod behind a NetworkPolicy', isolatedKubectl, '-- kubectl exec ops -- kubectl get --raw /version'],
   ['a CNI configuration that was moved back', moveCniConfig, 'node/node01'],
   ["a loop through the kubelet's resolvConf", loop, 'deployment/coredns -n kube-system'],
   [

@@ -1,7 +1,7 @@
 // Commands of the built-in solutions on a host with the wrong role, with the whole answer of `why`.
 import { expect, it } from 'vitest';
+import { findHostMismatch } from '#cluster/hostRoles.ts';
 import { commandInShell, commandOnHost, copyCluster, traceCommand } from '#practice/diagnosis/why/context.ts';
-import { findHostMismatch } from '#practice/why/hosts/roles.ts';
 import { askWhy, newSandbox } from './sandbox.ts';
 
 const sandbox = newSandbox();
@@ -16,6 +16,7 @@ it.each([
   ['node01', 'sudo kubeadm token create --print-join-command'],
   ['node01', 'sudo crictl ps -a --name kube-apiserver'],
   ['node01', 'sudo ls /etc/kubernetes/pki/etcd'],
+  ['node01', 'sudo etcdctl snapshot save /tmp/etcd.db'],
 ])('names the login for a command on %s: %s', (host, line) => {
   expect(askWhy(sandbox, '', { command: typeOn(host, line), isLatest: true })).toMatchSnapshot();
 });

@@ -21,6 +21,7 @@ import type { Location, Sentence } from '../../why/types.ts';
 import { summarizeWhy } from '../hints/chain.ts';
 import { refuseHelp } from '../labs/enter.ts';
 import { recordForReview } from '../labs/help.ts';
+import { fillOpenedLab } from '../labs/selection.ts';
 import type { SessionStore } from '../sessionStore.ts';
 import { findOpenDiagnosis } from './diagnosis.ts';
 import { explainOpenTask, explainWorkaround, findOpenTutorialStep, isRelatedToCheck } from './requirement.ts';
@@ -86,7 +87,8 @@ function isInTroubleshooting(store: SessionStore): boolean {
 
 function findTaskHost(store: SessionStore): string | undefined {
   const { opened } = store.readProgress();
-  return opened && store.labInUse(opened.lab)?.host;
+  const template = opened && store.labInUse(opened.lab);
+  return template && fillOpenedLab(template, opened).host;
 }
 
 type ChosenExplanation = Omit<WhyReport, 'base'>;

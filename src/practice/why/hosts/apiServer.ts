@@ -8,6 +8,7 @@ import { decodeKubeconfig, loadKubeconfig } from '#kubernetes/componentconfig/ku
 import type { Json } from '#lib/json.ts';
 import { type HostState, readFile } from '#linux/host/index.ts';
 import { findNamedValue, listTracedCommands } from '../commandLine.ts';
+import { findFailedConnection } from '../network/flows.ts';
 import { formatList } from '../network/peers.ts';
 import { sentence, step } from '../steps.ts';
 import type { Answer, CommandTrace, Question, WhyContext } from '../types.ts';
@@ -20,7 +21,12 @@ const connectionErrors =
 
 export function findApiFailure(trace: CommandTrace, context: WhyContext): Question | undefined {
   if (trace.status === 0 || !trace.command) return undefined;
-  if (connectionErrors.test(trace.output)) return { about: 'apiServer', host: trace.host, trace };
+  if (connectionErrors.test(trace.output)) {
+    // kubectl may have run in a Pod, whose packets take another way than those of a host.
+    const failed = findFailedConnection(trace, context);
+    return failed?.about === 'connection' && failed.pod ? failed : { about: 'apiServer', host: trace.host, trace };
+  }
+
   // With an empty database, every object and every permission is missing.
   const host = listControlPlaneHosts(context).find((each) => explainEmptyDatabase(each, context));
   return host && { about: 'staticPod', host: host.name, name: 'etcd' };

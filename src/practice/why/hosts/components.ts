@@ -2,6 +2,7 @@
 import { leaderWatches } from '#cluster/apiClients/programs.ts';
 import { findApiConnectionError, type RequiredRequest } from '#cluster/apiServerConnectivity.ts';
 import { leaderOf, readCandidateOptions, usesLeaderElection } from '#cluster/election/candidates.ts';
+import { isControlPlaneHost } from '#cluster/hostRoles.ts';
 import { getProgramCommandLine } from '#cluster/profiles/programs.ts';
 import { isControllerEnabled } from '#kubernetes/client/controllerNames.ts';
 import { credentialFromKubeconfig, loadCurrentContext } from '#kubernetes/client/kubeconfig.ts';
@@ -13,7 +14,6 @@ import type { Answer, Question, WhyContext } from '../types.ts';
 import { explainApiClient, explainTokenKeys, findDeniedRequest, locateFlag, showFlag } from './apiClient.ts';
 import { type HostContainer, showContainerLog } from './containers.ts';
 import { listRefusals } from './refusals.ts';
-import { isControlPlaneHost } from './roles.ts';
 
 export const listControlPlaneHosts = ({ cluster }: WhyContext): HostState[] =>
   cluster.state.hosts.filter(isControlPlaneHost);

@@ -40,8 +40,9 @@ function describeMissingTarget({ patch, kustomization }: PatchAttempt): PatchMis
   const { selector, resources = [] } = kustomization ?? {};
   const { kind, name = '' } = selector ?? { kind: patch.kind, name: patch.metadata.name };
   const similar = resources.filter((each) => each.kind === kind || each.metadata?.name === name);
-  const listed = (similar.length > 0 ? similar : resources).slice(0, maxListed).map(formatId);
-  const hasAffix = similar.some(({ metadata }) => name !== metadata?.name && String(name).includes(metadata?.name));
+  const candidates = similar.length > 0 ? similar : resources;
+  const listed = candidates.slice(0, maxListed).map(formatId);
+  const hasAffix = candidates.some(({ metadata }) => name !== metadata?.name && String(name).includes(metadata?.name));
 
   const target = Object.entries(selector ?? {}).map(([key, value]) => `${key}: ${value}`);
   const wanted = selector

@@ -1,8 +1,8 @@
 // Explains a command that ran on the wrong kind of host, and names the login that it needs.
 
+import { findHostMismatch } from '#cluster/hostRoles.ts';
 import { quoteWord } from '#lib/formats/stringFormat.ts';
 import { isDirectory } from '#linux/host/index.ts';
-import { findHostMismatch } from '../hosts/roles.ts';
 import { joinSentences } from '../objects.ts';
 import { sentence, step } from '../steps.ts';
 import type { Answer, Cause, CommandTrace, Sentence, WhyContext } from '../types.ts';

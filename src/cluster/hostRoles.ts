@@ -1,10 +1,10 @@
 // Decides whether a command ran on a host whose role cannot serve it: the base host is not a node, and a worker node
 // is not a control plane node. It only reads the state, so that it can run after every command line.
 
-import { type ClusterState, workHostOf } from '#cluster/state.ts';
 import type { CommandEffects, FileAccess, ProgramRun } from '#lib/effects.ts';
 import { textAfterLast } from '#lib/strings.ts';
 import { exists, type HostState } from '#linux/host/index.ts';
+import { type ClusterState, workHostOf } from './state.ts';
 
 /** What a command line has done. */
 export interface HostActivity {
@@ -114,11 +114,13 @@ function findFileNeed({ state, host, isNode, runs, missing, activity }: HostVisi
 }
 
 /** etcd and the containers of the other components are only on a control plane node. */
-function findComponentNeed({ host, runs, activity: { effects, output } }: HostVisit): Need | undefined {
+function findComponentNeed({ host, runs, activity: { effects, lookups = [], output } }: HostVisit): Need | undefined {
   const commands = runs.map(readCommand);
   const { reason, endpoint = '' } = effects?.dialError ?? {};
   const isLocal = reason === 'unreachable' && /\b(127\.0\.0\.1|localhost):2379$/.test(endpoint);
-  if (isLocal && commands.some(([program]) => program === 'etcdctl') && !exists(host, etcdManifest) && !host.units.etcd)
+  // A program that hangs is not logged, but the shell has looked it up.
+  const hasRunEtcdctl = lookups.some((file) => file.host === host.name && file.path.endsWith('/etcdctl'));
+  if (isLocal && hasRunEtcdctl && !exists(host, etcdManifest) && !host.units.etcd)
     return { role: 'controlPlane', needed: 'etcd', isOn: (node) => exists(node, etcdManifest) };
 
   if (!commands.some(([program]) => program === 'crictl')) return undefined;
@@ -138,7 +140,8 @@ function findSoftwareNeed({ state, host, isNode, runs }: HostVisit): Need | unde
       return { role: 'node', needed: program };
 
     const needed = manager.test(program) && args.map((arg) => nodeSoftware.exec(arg)?.[1]).find(Boolean);
-    if (needed && !host.units[needed]) return { role: 'node', needed };
+    // The user can install a container runtime on the base host.
+    if (needed && (needed.startsWith('kube') || !host.units[needed])) return { role: 'node', needed };
   }
   return undefined;
 }
