@@ -397,3 +397,18 @@ it('keeps the last failure after a command of cka-lab that lacks the name of the
   lease.suspend();
   expect(failures[0]?.command).toMatchObject({ shown: 'kubectl get configmap b' });
 });
+
+it.each([
+  'systemctl status kubelet',
+  'ssh node01 sudo kubeadm certs renew all',
+  `kubectl patch service kubernetes -p '{"type":"NodePort"}'`,
+])('keeps a command that fails unnoticed: %s', async (line) => {
+  const fixture = new TerminalFixture({}, 'standard');
+  await fixture.start(line).done;
+
+  const lease = fixture.openLease();
+  lease.resume();
+  const failures = listLastFailures(lease);
+  lease.suspend();
+  expect(failures).toMatchObject([{ command: { shown: line }, isLatest: true }]);
+});

@@ -21,7 +21,10 @@ export class TerminalFixture {
   readonly keptStates: TerminalState[] = [];
   readonly shell: InteractiveShell;
 
-  constructor(private readonly env: Readonly<Record<string, string>> = {}) {
+  constructor(
+    private readonly env: Readonly<Record<string, string>> = {},
+    private readonly profile: 'plain' | 'standard' = 'plain',
+  ) {
     mkdirSync(join(this.folder, 'bin'));
     mkdirSync(join(this.folder, 'tmp'));
     vi.stubEnv('TMPDIR', join(this.folder, 'tmp'));
@@ -35,7 +38,7 @@ export class TerminalFixture {
 
   /** Each lease represents a separate window. */
   openLease(): LabLease {
-    return openLab(this.home, 'plain');
+    return openLab(this.home, this.profile);
   }
 
   openShell(): InteractiveShell {
