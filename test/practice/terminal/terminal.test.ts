@@ -347,7 +347,7 @@ it('creates a key and a CSR, has it signed, and inspects the certificate', async
 
 it('completes command, resource, object and file names', () => {
   const { terminal } = driver();
-  expect(terminal.complete('kub')).toEqual({ from: 0, words: ['kubeadm ', 'kubectl ', 'kubelet '] });
+  expect(terminal.complete('kub')).toEqual({ from: 0, words: ['kubectl '] });
   expect(terminal.complete('k get deploym')).toEqual({ from: 6, words: ['deployments.apps '] });
   expect(terminal.complete('kubectl describe node node0').words).toEqual(['node01 ', 'node02 ']);
   expect(terminal.complete('cat /etc/hostn').words).toEqual(['/etc/hostname ']);
