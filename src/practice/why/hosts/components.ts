@@ -2,6 +2,7 @@
 import { leaderWatches } from '#cluster/apiClients/programs.ts';
 import { findApiConnectionError, type RequiredRequest } from '#cluster/apiServerConnectivity.ts';
 import { leaderOf, readCandidateOptions, usesLeaderElection } from '#cluster/election/candidates.ts';
+import { isControlPlaneHost } from '#cluster/hostRoles.ts';
 import { getProgramCommandLine } from '#cluster/profiles/programs.ts';
 import { isControllerEnabled } from '#kubernetes/client/controllerNames.ts';
 import { credentialFromKubeconfig, loadCurrentContext } from '#kubernetes/client/kubeconfig.ts';
@@ -14,13 +15,8 @@ import { explainApiClient, explainTokenKeys, findDeniedRequest, locateFlag, show
 import { type HostContainer, showContainerLog } from './containers.ts';
 import { listRefusals } from './refusals.ts';
 
-/** The hosts that kubeadm has set up as control plane nodes, whatever runs there now. */
 export const listControlPlaneHosts = ({ cluster }: WhyContext): HostState[] =>
-  cluster.state.hosts.filter(
-    (host) =>
-      host.runtime !== 'hollow' &&
-      ['scheduler.conf', 'controller-manager.conf'].some((file) => host.files[`/etc/kubernetes/${file}`]),
-  );
+  cluster.state.hosts.filter(isControlPlaneHost);
 
 /** Returns undefined unless the container runs kube-scheduler or kube-controller-manager and cannot use the API server. */
 export function explainCandidate(
