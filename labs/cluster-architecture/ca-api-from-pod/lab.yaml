@@ -36,6 +36,10 @@ task: |
      `~/denied.json`.
 
   Do not change any permissions.
+passages:
+  1: service-accounts#overview
+  2: service-accounts#call-the-api-from-a-pod
+  3: service-accounts#call-the-api-from-a-pod
 hints:
   - items: [2, 3]
     text: The token and the cluster's CA certificate are mounted in `/var/run/secrets/kubernetes.io/serviceaccount`.

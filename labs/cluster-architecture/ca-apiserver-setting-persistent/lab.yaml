@@ -33,6 +33,10 @@ task: |
   3. Change the node port of the Service `lamps` to `__PORT__`.
 
   Do not recreate the Service. Do not change its other settings or those of the cluster.
+passages:
+  1: control-plane-settings#find-the-flag
+  2: control-plane-settings#update-the-clusterconfiguration
+  3: services#nodeport-services
 hints:
   - items: [1]
     text: The range is set by the kube-apiserver flag `--service-node-port-range`. The API server is a static Pod, so it restarts when its manifest changes.

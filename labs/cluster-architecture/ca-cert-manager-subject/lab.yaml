@@ -31,6 +31,9 @@ task: |
      - its subject has the organizational unit `__UNIT__`
 
   Do not create the Secret yourself.
+passages:
+  1: custom-resources#explore-an-unfamiliar-api
+  2: operators#create-a-custom-resource
 hints:
   - items: [1]
     text: '`kubectl explain` also documents custom resources. `kubectl api-resources --api-group=cert-manager.io` lists their names.'

@@ -30,6 +30,12 @@ task: |
   3. `service-cidr`: the IP range for Services, in CIDR notation.
   4. `pod-cidr`: the IP range for the Pods on the node `__NODE__`, in CIDR notation.
   5. `static-pod-suffix`: the suffix that is appended to the names of static Pods on `__NODE__`.
+passages:
+  1: output#filter-results
+  2: output#filter-results
+  3: services#add-a-range-of-cluster-ips
+  4: pod-connectivity#pod-ip-ranges
+  5: static-pods#overview
 hints:
   - items: [1, 2]
     text: Control plane nodes have the label `node-role.kubernetes.io/control-plane`. Worker nodes do not need a role label.

@@ -34,6 +34,8 @@ task: |
   - the NetworkPolicy in namespace `__NS__` is enforced
 
   Do not install both plugins. Do not modify or delete the NetworkPolicy.
+passages:
+  1: pod-networks#overview
 hints:
   - Only one of the two plugins enforces NetworkPolicies. The other allows all traffic.
   - The cluster's Pod CIDR is `podSubnet` in the ConfigMap `kubeadm-config` in `kube-system`. Compare it with the IP pool in `custom-resources.yaml`.

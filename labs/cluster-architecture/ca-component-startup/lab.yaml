@@ -34,6 +34,8 @@ task: |
   ```
 
   `METHOD` is `systemd`, `static-pod`, `daemonset` or `deployment`.
+passages:
+  1: architecture#overview
 hints:
   - Start with `kubectl get pods -A`. For a component that has no Pod, try `systemctl status` on a node.
   - A Pod's owner shows how it was started. See `Controlled By` in `kubectl describe pod`, or `.metadata.ownerReferences`.

@@ -34,6 +34,11 @@ task: |
   2. Configure `crictl` so that it connects to containerd without flags and prints no warnings.
   3. Install version `__PATCH__` of `kubelet`, `kubeadm` and `kubectl`.
   4. Hold the three packages so that a system upgrade does not change them.
+passages:
+  1: prepare-machines#install-a-container-runtime
+  2: prepare-machines#install-a-container-runtime
+  3: prepare-machines#install-kubeadm-kubelet-and-kubectl
+  4: prepare-machines#install-kubeadm-kubelet-and-kubectl
 hints:
   - items: [1]
     text: '`containerd config default` prints a complete configuration. Create `/etc/containerd` and save it there as `config.toml`. The setting is `SystemdCgroup`, and containerd reads its configuration only at startup.'

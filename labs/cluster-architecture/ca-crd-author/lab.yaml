@@ -40,6 +40,9 @@ task: |
      - `kubectl get beacons` shows the color in a column named `COLOR`
      - the status subresource is enabled, and `status` preserves arbitrary fields
   2. Create a Beacon named `__NAME__` in namespace `__SPACE__` with the color `__COLOR__` and the range `12`.
+passages:
+  1: custom-resources#overview
+  2: custom-resources#overview
 hints:
   - items: [1]
     text: A CRD must be named `PLURAL.GROUP`. `kubectl explain crd.spec --recursive` shows the available fields.

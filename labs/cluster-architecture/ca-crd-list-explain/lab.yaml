@@ -25,6 +25,9 @@ task: |
      `~/crds.txt`.
   2. Using kubectl, extract the documentation (type and description) of only the field `spec.irrigation.__FIELD__` of the
      kind `Plot` in that group. Save it to `~/field.txt`.
+passages:
+  1: custom-resources#explore-an-unfamiliar-api
+  2: custom-resources#explore-an-unfamiliar-api
 hints:
   - items: [1]
     text: '`kubectl get crd` lists all CRDs. Each name ends with the API group.'

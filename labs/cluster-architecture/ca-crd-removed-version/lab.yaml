@@ -31,6 +31,10 @@ task: |
   3. Convert the manifest to a served version, keeping the meaning of all its settings, and create the object.
 
   Do not modify the CRDs.
+passages:
+  1: custom-resources#explore-an-unfamiliar-api
+  2: custom-resources#versions
+  3: custom-resources#versions
 hints:
   - items: [1, 2]
     text: A CRD has the fields `spec.group`, `spec.scope` and `spec.versions`. Exactly one version has `storage` set to true.

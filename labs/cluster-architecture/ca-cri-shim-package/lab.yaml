@@ -29,6 +29,10 @@ task: |
      - `net.ipv4.ip_forward` to `1`
      - `net.ipv6.conf.all.forwarding` to `1`
      - `net.netfilter.nf_conntrack_max` to `__CONNTRACK__`
+passages:
+  1: prepare-machines#install-a-runtime-from-a-package-file
+  2: prepare-machines#install-a-runtime-from-a-package-file
+  3: prepare-machines#disable-swap-and-configure-the-kernel
 hints:
   - items: [1]
     text: '`sudo dpkg -i FILE` installs a package from a file. This package does not start its service.'

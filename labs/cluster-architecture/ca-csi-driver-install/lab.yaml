@@ -32,6 +32,10 @@ task: |
   3. Ensure that the PVC is bound and that the Deployment `counter`, which mounts it, is available.
 
   Do not modify or recreate the PVC. Do not create a PersistentVolume manually.
+passages:
+  1: extension-interfaces#storage-drivers
+  2: storage-classes#overview
+  3: persistent-volumes#if-a-pvc-stays-pending
 hints:
   - items: [1]
     text: '`kubectl apply -f csi` applies every manifest in the directory. Verify the result with `kubectl get csidriver,csinode`.'

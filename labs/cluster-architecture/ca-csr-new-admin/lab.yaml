@@ -38,6 +38,10 @@ task: |
      `__SPACE__`.
 
   Do not grant permissions to her group. Do not modify your own kubeconfig or include your credentials in hers.
+passages:
+  1: certificate-signing#submit-the-certificatesigningrequest
+  2: certificate-signing#create-or-read-another-kubeconfig-file
+  3: rbac#create-roles-and-bindings-with-kubectl
 hints:
   - items: [1]
     text: See `kubectl explain csr.spec`. `request` is the PEM file, base64-encoded on a single line. You also need the right signer and usage for a client certificate.

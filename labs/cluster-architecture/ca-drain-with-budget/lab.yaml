@@ -29,6 +29,9 @@ task: |
 
   Do not modify or delete the PodDisruptionBudget, even temporarily. Do not leave any other node unschedulable.
   Do not delete or scale down the Deployment `pigeonhole`.
+passages:
+  1: node-maintenance#overview
+  2: node-maintenance#poddisruptionbudgets
 hints:
   - items: [1]
     text: '`kubectl drain` reports each obstacle and the flag that overrides it. One obstacle needs more than a flag.'

@@ -36,6 +36,10 @@ task: |
   3. Ensure that the existing Secrets in namespace `vineyard` are also encrypted in etcd.
 
   Do not change the data of any Secret. The Secrets in all namespaces must remain readable.
+passages:
+  1: control-plane-settings#give-a-component-a-file-encryption-at-rest
+  2: control-plane-settings#give-a-component-a-file-encryption-at-rest
+  3: control-plane-settings#give-a-component-a-file-encryption-at-rest
 hints:
   - items: [1]
     text: Generate a key with `head -c 32 /dev/urandom | base64`. The first provider encrypts, and `identity` after it lets the API server read unencrypted Secrets.

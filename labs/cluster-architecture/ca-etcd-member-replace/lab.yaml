@@ -32,6 +32,10 @@ task: |
   3. Ensure that the node is `Ready` and not cordoned, and that etcd has three healthy members.
 
   Do not stop or restart etcd on the other two control plane nodes.
+passages:
+  1: high-availability#remove-a-control-plane-node
+  2: high-availability#add-a-control-plane-node
+  3: high-availability#check-members-and-leaders
 hints:
   - items: [1]
     text: etcd listens on `127.0.0.1:2379` on each control plane node and requires a client certificate. Use `ca.crt`, `server.crt` and `server.key` in `/etc/kubernetes/pki/etcd`.

@@ -29,6 +29,8 @@ task: |
   3. Ensure that the control plane is working and that the namespace `archive` and its resources are available again.
 
   Do not delete or overwrite the original data directory, `/var/lib/etcd`.
+passages:
+  1: etcd-backup#restore-a-snapshot
 hints:
   - items: [1]
     text: You cannot load a snapshot into a running etcd. `etcdutl snapshot restore` creates a new data directory, and etcd must then be started with it.

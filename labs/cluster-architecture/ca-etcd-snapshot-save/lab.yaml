@@ -26,6 +26,8 @@ task: |
 
   1. Create a new snapshot of the cluster's etcd and save it to `/srv/backup/__NAME__.db` on `controlplane`.
   2. Write the revision of that snapshot (the number only) to `/srv/backup/revision.txt` on the same node.
+passages:
+  1: etcd-backup#save-a-snapshot
 hints:
   - items: [1]
     text: etcd requires a client certificate signed by the etcd CA. `sudo grep file= /etc/kubernetes/manifests/etcd.yaml` shows the paths of suitable files.

@@ -29,6 +29,10 @@ task: |
   1. Set `runtime` to the container runtime and version of the node `__NODE__`.
   2. Set `cni` to the `type` of the first plugin in the nodes' CNI configuration.
   3. Add one `csi` line for each CSI driver that is installed in the cluster.
+passages:
+  1: extension-interfaces#container-runtime
+  2: extension-interfaces#network-plugin
+  3: extension-interfaces#storage-drivers
 hints:
   - items: [1]
     text: Each node reports its container runtime. See `kubectl get nodes -o wide` or `.status.nodeInfo`.

@@ -27,6 +27,9 @@ task: |
   3. Ensure that any change that you make on a node persists across reboots.
 
   Do not install another CNI plugin.
+passages:
+  1: pod-networks#install-flannel-with-a-custom-cidr
+  3: prepare-machines#disable-swap-and-configure-the-kernel
 hints:
   - items: [1]
     text: The Pod CIDR is `podSubnet` in the ConfigMap `kubeadm-config` in `kube-system`. Compare it with `net-conf.json` in the manifest.

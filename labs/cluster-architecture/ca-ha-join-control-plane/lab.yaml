@@ -32,6 +32,8 @@ task: |
   2. Ensure that the new node is `Ready`.
 
   Do not remove the default control plane label or taint from the new node.
+passages:
+  1: high-availability#add-a-control-plane-node
 hints:
   - items: [1]
     text: 'Two things expire: the bootstrap token after 24 hours, and the shared control plane certificates in the Secret `kubeadm-certs` after two hours.'

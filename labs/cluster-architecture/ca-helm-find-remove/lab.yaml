@@ -27,6 +27,9 @@ task: |
      `~/pending.txt`.
 
   Do not modify or uninstall any other release, including the pending one.
+passages:
+  1: helm#uninstall-a-release
+  2: helm#inspect-releases-and-render-templates
 hints:
   - items: [1, 2]
     text: '`helm list` and `helm uninstall` work on one namespace. `helm list -A` shows the releases in all namespaces.'

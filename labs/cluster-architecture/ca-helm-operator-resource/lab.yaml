@@ -31,6 +31,10 @@ task: |
   2. Using the operator's custom resource, create a secret store `payroll` in namespace `__NS__`. Set its number of
      members to `__MEMBERS__`, and have it unsealed (unlocked after each start) automatically by __METHOD__.
   3. Ensure that the operator reports the store as `Ready`.
+passages:
+  1: helm#find-and-install-a-chart
+  2: operators#create-a-custom-resource
+  3: operators#check-the-status
 hints:
   - items: [1]
     text: Add the repository with `helm repo add`. `helm install` has the flags `--version` and `--create-namespace`.

@@ -29,6 +29,8 @@ task: |
   2. Create the namespace `__TARGET__` and apply the file with kubectl.
 
   Do not install `annex` as a Helm release. Do not change the release `lobby`.
+passages:
+  1: helm#inspect-releases-and-render-templates
 hints:
   - items: [1]
     text: '`helm list -n hotel` shows the chart version. Without `--version`, Helm uses the latest one.'

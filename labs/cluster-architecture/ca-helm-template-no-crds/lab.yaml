@@ -28,6 +28,9 @@ task: |
      `__SPACE__`.
 
   Do not change other values. Do not modify the existing CRDs or make them part of the release.
+passages:
+  1: helm#inspect-releases-and-render-templates
+  2: helm#find-and-install-a-chart
 hints:
   - items: [1, 2]
     text: Add the repository with `helm repo add`. `helm search repo --versions` lists all versions of its charts.

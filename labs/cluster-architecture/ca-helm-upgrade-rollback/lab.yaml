@@ -31,6 +31,9 @@ task: |
   3. Ensure that all replicas are available.
 
   Do not uninstall the release.
+passages:
+  1: helm#upgrade-and-roll-back
+  2: helm#upgrade-and-roll-back
 hints:
   - items: [1]
     text: '`helm history` shows the status and chart version of each revision.'

@@ -32,6 +32,10 @@ task: |
   2. Ensure that the user `candidate` can run `kubectl` on `n1` without `sudo` or extra flags, including in new shells.
   3. Install the Pod network add-on from `/opt/network/kube-flannel.yml`. Ensure that the node is `Ready` and that
      CoreDNS is available.
+passages:
+  1: kubeadm-init#overview
+  2: kubeadm-init#configure-kubectl
+  3: kubeadm-init#install-a-pod-network-add-on
 hints:
   - items: [1]
     text: '`kubeadm init --help` lists a flag for each of the three settings.'

@@ -30,6 +30,10 @@ task: |
   3. Add the label `role=__ROLE__` to the node.
 
   Do not create a bootstrap token that never expires. Do not copy admin credentials to the node.
+passages:
+  1: kubeadm-join#remove-a-node
+  2: kubeadm-join#join-a-node
+  3: kubectl#update-and-delete-objects
 hints:
   - items: [2]
     text: Run `sudo kubeadm token list` on `controlplane`. Bootstrap tokens expire after 24 hours by default.

@@ -33,6 +33,11 @@ task: |
   4. Write only the common name (CN) of this certificate's subject to `~/username.txt`.
 
   Do not modify `~/vineyard.conf`.
+passages:
+  1: certificate-signing#create-or-read-another-kubeconfig-file
+  2: certificate-signing#create-or-read-another-kubeconfig-file
+  3: certificate-signing#create-or-read-another-kubeconfig-file
+  4: certificates#check-expiration
 hints:
   - items: [1, 2]
     text: Every `kubectl config` command accepts `--kubeconfig FILE`. See `get-contexts` and `current-context`.

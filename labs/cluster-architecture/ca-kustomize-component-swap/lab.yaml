@@ -39,6 +39,11 @@ task: |
   3. Patch the maximum to __PRODMOST__ replicas in the `prod` overlay.
   4. Apply both overlays. Ensure that the ConfigMap no longer exists in either namespace and that the Deployments are
      still running.
+passages:
+  1: kustomize#create-a-base
+  2: autoscaling#overview
+  3: kustomize#create-an-overlay
+  4: kustomize#preview-and-apply
 hints:
   - items: [2]
     text: '`kubectl autoscale deployment __APP__ -n __APP__-stage --dry-run=client -o yaml`, with `--min`, `--max` and `--cpu`, generates the manifest. List the new file under `resources` in the base.'

@@ -42,6 +42,9 @@ task: |
   2. Apply the overlay. Ensure that the Service routes to all of the new Pods.
 
   Do not modify the base, the `stage` overlay or the resources in `stage-line`.
+passages:
+  1: kustomize#create-an-overlay
+  2: kustomize#preview-and-apply
 hints:
   - items: [1]
     text: '`kubectl kustomize overlays/stage` prints what an overlay generates without applying it. Use it to preview your own overlay too.'

@@ -29,6 +29,9 @@ task: |
      for example `deployments` or `deployments.apps`.
   2. Find the `team-` namespace that contains the most __KIND__s. Write its name and its number of __KIND__s to
      `~/crowded.txt` on one line, for example `team-example 3`.
+passages:
+  1: kubectl#view-objects
+  2: output#print-one-line-per-object
 hints:
   - items: [1]
     text: '`kubectl api-resources` lists the resource types that the API server serves. Its `--help` shows how to filter them.'

@@ -30,6 +30,10 @@ task: |
   3. Ensure that all changes are active now and persist across reboots.
 
   Do not initialize or join a cluster. Do not remove the root filesystem from `/etc/fstab`.
+passages:
+  1: prepare-machines#disable-swap-and-configure-the-kernel
+  2: prepare-machines#disable-swap-and-configure-the-kernel
+  3: prepare-machines#disable-swap-and-configure-the-kernel
 hints:
   - items: [1]
     text: '`sudo kubeadm init phase preflight` lists the problems. `swapon --show` and `/etc/fstab` show where swap is configured.'

@@ -29,6 +29,11 @@ task: |
   4. Ensure that `kubectl get vaultlet -n strongroom` shows `3/3` members ready.
 
   Do not grant any other permissions. Do not modify the CustomResourceDefinition.
+passages:
+  1: operators#install-an-operator
+  2: rbac#overview
+  3: operators#create-a-custom-resource
+  4: operators#check-the-status
 hints:
   - items: [2, 4]
     text: 'If an operator does nothing, check its logs: `kubectl logs deployment/keeper -n keeper-system`.'

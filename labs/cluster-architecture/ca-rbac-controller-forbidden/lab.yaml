@@ -29,6 +29,12 @@ task: |
 
   Do not modify the ServiceAccount or the Deployment `display`, which also uses it and must not receive a token. Do
   not annotate the Pods manually.
+passages:
+  1: service-accounts#disable-the-token-mount
+  2: rbac#create-roles-and-bindings-with-kubectl
+symptoms:
+  - {passage: logs#overview, tutorial: troubleshooting}
+  - {items: [2], passage: rbac#create-roles-and-bindings-with-kubectl, tutorial: rbac}
 hints:
   - items: [1]
     text: Check `kubectl logs deployment/trimmer -n lantern`. kubectl falls back to `localhost:8080` when it has no credentials. Is a token mounted in the Pod?

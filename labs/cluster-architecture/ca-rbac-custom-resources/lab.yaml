@@ -34,6 +34,9 @@ task: |
   2. Bind the Role to the ServiceAccount with a RoleBinding named `__ROLE__`.
 
   Do not grant any other permissions.
+passages:
+  1: rbac#create-roles-and-bindings-with-kubectl
+  2: rbac#create-roles-and-bindings-with-kubectl
 hints:
   - items: [1]
     text: A rule names an API group and a plural resource name, not a kind. `kubectl api-resources` lists all three.

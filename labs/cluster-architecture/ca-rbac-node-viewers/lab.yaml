@@ -26,6 +26,9 @@ task: |
   2. Grant this ClusterRole cluster-wide to all current and future members of the group.
 
   Do not grant any other permissions. Do not grant access to individual users or to other groups.
+passages:
+  1: rbac#create-roles-and-bindings-with-kubectl
+  2: rbac#create-roles-and-bindings-with-kubectl
 hints:
   - items: [2]
     text: Cluster-scoped resources are not in any namespace. Only one kind of binding can grant access to them.

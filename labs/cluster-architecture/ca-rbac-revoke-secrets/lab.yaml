@@ -30,6 +30,10 @@ task: |
 
   Do not grant it any other permissions. Do not modify existing Roles or ClusterRoles. Do not change the permissions of
   any other subject.
+passages:
+  1: rbac#revoke-a-permission
+  2: rbac#revoke-a-permission
+  3: rbac#create-roles-and-bindings-with-kubectl
 hints:
   - items: [1, 2]
     text: '`kubectl get rolebindings,clusterrolebindings -A -o wide` shows the role and the subjects of every binding.'

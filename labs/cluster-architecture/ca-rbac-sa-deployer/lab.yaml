@@ -30,6 +30,10 @@ task: |
   3. Bind the ClusterRole to the ServiceAccount, limited to namespace `__SPACE__`. Name the binding `__ACCOUNT__`.
 
   Do not grant any other permissions.
+passages:
+  1: rbac#create-roles-and-bindings-with-kubectl
+  2: rbac#create-roles-and-bindings-with-kubectl
+  3: rbac#create-roles-and-bindings-with-kubectl
 hints:
   - items: [3]
     text: Two kinds of bindings can refer to a ClusterRole. Only one of them is limited to a namespace.

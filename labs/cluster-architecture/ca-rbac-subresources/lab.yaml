@@ -33,6 +33,8 @@ task: |
   - run commands in Pods with `kubectl exec`
 
   Do not grant any other permissions. Do not modify the RoleBinding.
+passages:
+  1: rbac#create-roles-and-bindings-with-kubectl
 hints:
   - Each of these actions uses a subresource, written as `RESOURCE/SUBRESOURCE` in a rule. `kubectl get --raw /apis/apps/v1` lists those of the `apps` group.
   - '`kubectl scale` sends a patch to `deployments/scale`. Logs and exec are subresources of `pods`.'

@@ -31,6 +31,9 @@ task: |
      `__IMAGE__`, container port `80` and a CPU request of `50m`.
   2. Expose the Pod's port `80` with a NodePort Service named `beacon-svc` in namespace `default`. Use `80` as the
      Service port.
+passages:
+  1: static-pods#overview
+  2: services#nodeport-services
 hints:
   - items: [1]
     text: The kubelet starts static Pods from one directory on its node, and the path can differ between nodes. Check `/var/lib/kubelet/config.yaml`.

@@ -32,6 +32,10 @@ task: |
   4. Ensure that the three packages are held afterward.
 
   Do not upgrade the worker nodes. Do not let the Deployment `grinder` in namespace `mill` drop below 2 ready replicas.
+passages:
+  1: kubeadm-upgrade#upgrade-the-control-plane
+  2: kubeadm-upgrade#upgrade-the-kubelet-on-every-node
+  4: kubeadm-upgrade#upgrade-the-kubelet-on-every-node
 hints:
   - items: [1, 2]
     text: Each minor version has its own package repository. Update `/etc/apt/sources.list.d/kubernetes.list` and run `apt-get update`.

@@ -35,6 +35,11 @@ task: |
   4. Ensure that the node is `Ready` and that no node is left cordoned.
 
   Do not modify the Deployment `blade` in namespace `sawmill`.
+passages:
+  1: kubeadm-upgrade#upgrade-the-kubelet-on-every-node
+  2: kubeadm-upgrade#upgrade-the-kubelet-on-every-node
+  3: kubeadm-upgrade#upgrade-a-worker-node
+  4: kubeadm-upgrade#upgrade-the-kubelet-on-every-node
 hints:
   - items: [1]
     text: '`kubectl` is not configured on the worker node, so run `kubectl drain` on `controlplane`. It reports which flags it needs for DaemonSet Pods and `emptyDir` volumes.'

@@ -30,6 +30,9 @@ task: |
   2. Write the IP addresses of the Service's ready endpoints to `~/endpoints.txt`, one per line, without ports.
 
   Do not scale the Deployments or change the readiness of their Pods.
+passages:
+  1: services#overview
+  2: services#inspect-and-test-a-service
 hints:
   - items: [1]
     text: You can create the Service with `kubectl create service clusterip` or `kubectl expose`. Check which selector each one generates.

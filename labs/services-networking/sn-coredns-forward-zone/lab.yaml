@@ -30,6 +30,9 @@ task: |
      zone.
 
   Do not change how other names are resolved.
+passages:
+  1: coredns#overview
+  2: coredns#overview
 hints:
   - items: [1, 2]
     text: CoreDNS reads its Corefile from the ConfigMap `coredns` in namespace `kube-system`.

@@ -26,6 +26,8 @@ task: |
   this cluster, including Services that are created later.
 
   Do not change how `cluster.local` names and external names are resolved.
+passages:
+  1: coredns#overview
 hints:
   - CoreDNS reads its Corefile from the ConfigMap `coredns` in namespace `kube-system`.
   - The `kubernetes` plugin can serve several zones. Alternatively, the `rewrite` plugin can change a query before other plugins see it.

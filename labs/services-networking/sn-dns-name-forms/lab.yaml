@@ -33,6 +33,9 @@ task: |
   You can run `nslookup` in the Pod `switchboard`.
 
   Do not modify the headless Service `trunks`.
+passages:
+  1: dns#overview
+  2: dns#overview
 hints:
   - items: [1]
     text: Look at `hostname`, `subdomain` and the labels of `line-b`. A Pod gets such a record only if the headless Service selects it.

@@ -36,6 +36,9 @@ task: |
      `/__PATH__` to `menu`, and all other paths to `drinks`.
 
   Do not attach any other route to the Gateway.
+passages:
+  1: gateway-api#overview
+  2: gateway-api#create-an-httproute
 hints:
   - items: [1, 2]
     text: '`kubectl explain gateway.spec.listeners` and `kubectl explain httproute.spec.rules` list the fields that you need.'

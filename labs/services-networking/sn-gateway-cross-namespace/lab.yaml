@@ -36,6 +36,10 @@ task: |
   3. Ensure that `http://ward.lab/` responds at the Gateway's address.
 
   Do not modify the HTTPRoute.
+passages:
+  1: gateway-api#overview
+  2: gateway-api#route-to-another-namespace
+  3: gateway-api#check-the-status
 hints:
   - items: [1, 2, 3]
     text: The conditions in `kubectl describe httproute supply -n ward` show why the route does not work. There are two problems.

@@ -34,6 +34,9 @@ task: |
      others.
   2. Look up the DNS name of each Pod and write the IP addresses to `~/members.txt`, one per line, in ordinal order (0,
      1, 2).
+passages:
+  1: services#headless-services
+  2: statefulsets#overview
 hints:
   - items: [1]
     text: Check `spec.serviceName` of the StatefulSet. Its Pods get DNS records from a headless Service with that name.

@@ -36,6 +36,9 @@ task: |
   2. Send __SHARE__% of the remaining traffic to `till-v2`, and the rest to `till-v1`.
 
   Do not create any other HTTPRoute, and do not scale the Deployments.
+passages:
+  1: gateway-api#match-headers-and-split-traffic
+  2: gateway-api#match-headers-and-split-traffic
 hints:
   - items: [1, 2]
     text: Each rule has `matches`, which select requests, and `backendRefs`, each of which can have a `weight`.

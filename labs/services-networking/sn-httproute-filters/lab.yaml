@@ -36,6 +36,10 @@ task: |
   3. Send a copy of each of these requests to `catalog-next`. Clients must only get the responses of `catalog`.
 
   Create both routes in namespace `museum`.
+passages:
+  1: gateway-api#redirect-rewrite-and-mirror-requests
+  2: gateway-api#redirect-rewrite-and-mirror-requests
+  3: gateway-api#redirect-rewrite-and-mirror-requests
 hints:
   - items: [1, 2, 3]
     text: '`kubectl explain httproute.spec.rules.filters` lists the filter types. `sectionName` in `parentRefs` attaches a route to a single listener.'

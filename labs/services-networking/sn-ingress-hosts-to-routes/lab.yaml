@@ -35,6 +35,10 @@ task: |
   3. Delete the Ingress.
 
   Do not modify the Gateway, the existing HTTPRoute or the Services.
+passages:
+  1: gateway-api#create-an-httproute
+  2: gateway-api#redirect-rewrite-and-mirror-requests
+  3: kubectl#update-and-delete-objects
 hints:
   - items: [1]
     text: The `hostnames` of an HTTPRoute apply to all of its rules, so hosts with different rules need separate routes.

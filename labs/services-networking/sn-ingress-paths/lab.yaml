@@ -32,6 +32,10 @@ task: |
   3. For the same host, route the path prefix `/coffee` to the Service `coffee` on port `__COFFEE__`.
 
   Do not add rules for any other host.
+passages:
+  1: ingress#overview
+  2: ingress#overview
+  3: ingress#overview
 hints:
   - items: [1, 2, 3]
     text: '`kubectl create ingress --help` has examples with a class, a host and paths.'

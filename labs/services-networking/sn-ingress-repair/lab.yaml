@@ -29,6 +29,10 @@ task: |
   external IP of the controller's Service: `curl --resolve tea.lab:80:ADDRESS http://tea.lab`
 
   Do not create additional Ingresses or change the hosts of the existing ones. Do not modify the Deployment `coffee`.
+passages:
+  1: ingress#overview
+symptoms:
+  - {passage: ingress#troubleshooting, tutorial: ingress}
 hints:
   - The controller returns 404 for a host that it does not know. Compare the classes in `kubectl get ingress,ingressclass -A`.
   - A 503 response means that the backend has no endpoints. `kubectl describe ingress coffee -n bar` shows the endpoints of each backend.

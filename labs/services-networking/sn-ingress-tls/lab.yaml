@@ -33,6 +33,10 @@ task: |
 
   Do not change the rules or the class of the Ingress. Do not remove its backend or the IngressClass.
 given: [star.crt, star.key]
+passages:
+  1: ingress#terminate-tls
+  2: ingress#terminate-tls
+  3: kubectl#update-and-delete-objects
 hints:
   - items: [1]
     text: '`kubectl create secret --help` lists three types of Secret. An Ingress can only use a Secret in the same namespace.'

@@ -37,6 +37,10 @@ task: |
   3. Verify that the Gateway serves all paths of the Ingress, then delete the Ingress.
 
   Do not modify or recreate the Secret.
+passages:
+  1: gateway-api#terminate-tls
+  2: gateway-api#create-an-httproute
+  3: gateway-api#check-the-status
 hints:
   - items: [1, 2]
     text: '`kubectl get ingress parcel -n post -o yaml` shows the Secret, the paths and the backends.'

@@ -27,6 +27,10 @@ task: |
   1. Expose the Deployment on port `80` with a Service of type LoadBalancer named `kiosk-lb`.
   2. Configure the Service to preserve the source IP address of external clients.
   3. Write only the external IP address of the Service to `~/lb.txt`.
+passages:
+  1: services#overview
+  2: services#keep-traffic-on-the-same-node
+  3: services#inspect-and-test-a-service
 hints:
   - items: [1]
     text: '`kubectl expose deployment` accepts `--name`, `--type`, `--port` and `--target-port`.'

@@ -36,6 +36,10 @@ task: |
   3. Send connections from the same client IP address to the same Pod, with a timeout of __MINUTES__ minutes.
 
   Do not expose the Deployment outside the cluster, on additional ports, or with a second Service.
+passages:
+  1: services#overview
+  2: services#overview
+  3: services#send-each-client-to-the-same-pod
 hints:
   - items: [3]
     text: '`kubectl explain service.spec` lists two fields that start with `sessionAffinity`.'

@@ -36,6 +36,8 @@ task: |
   through the Service name `__APP__.__NS__`.
 
   Do not allow or block any other traffic. Do not modify or delete the existing NetworkPolicies.
+passages:
+  1: network-policies#allow-ingress-from-another-namespace
 hints:
   - A connection must be allowed as egress from the client and as ingress to the server. Check what the existing policies deny in each direction.
   - NetworkPolicies are additive, so you need one more policy in each of the two namespaces.

@@ -32,6 +32,9 @@ task: |
   Do not allow any other traffic.
 given: [__JOINED__.yaml, __PORTED__.yaml, __FITS__.yaml, __WIDE__.yaml]
 ungradedItems: [1]
+passages:
+  1: network-policies#allow-ingress-from-another-namespace
+  2: network-policies#allow-ingress-from-another-namespace
 hints:
   - items: [2]
     text: 'Compare three things in each file: the Pods that it selects, the peers that it allows, and the ports.'

@@ -38,6 +38,9 @@ task: |
 
   Do not add the label to the namespace `__LOBBY__`. Do not restrict egress traffic or traffic to other Pods in
   `__NS__`.
+passages:
+  1: kubectl#update-and-delete-objects
+  2: network-policies#allow-ingress-from-another-namespace
 hints:
   - items: [2]
     text: A `namespaceSelector` matches the labels of namespaces, and a `podSelector` matches the labels of Pods. You need both.

@@ -35,6 +35,9 @@ task: |
      `53`, only to the Pods labeled `k8s-app=kube-dns` in namespace `kube-system`.
 
   Do not restrict the Pods in other namespaces.
+passages:
+  1: network-policies#deny-all-traffic-by-default
+  2: network-policies#allow-egress-to-an-ip-range-and-to-dns
 hints:
   - items: [1]
     text: A policy isolates the Pods that it selects for each direction in `policyTypes`. Only traffic that matches an `ingress` or `egress` rule is then allowed.

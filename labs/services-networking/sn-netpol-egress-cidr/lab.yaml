@@ -34,6 +34,10 @@ task: |
   3. Deny all other egress traffic.
 
   Do not restrict ingress traffic or the traffic of other Pods.
+passages:
+  1: network-policies#allow-egress-to-an-ip-range-and-to-dns
+  2: network-policies#allow-egress-to-an-ip-range-and-to-dns
+  3: network-policies#overview
 hints:
   - items: [3]
     text: Only egress must be restricted, so set `policyTypes` explicitly. If you omit it, it always includes `Ingress`.

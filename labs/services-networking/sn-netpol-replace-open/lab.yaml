@@ -28,6 +28,9 @@ task: |
      one that keeps the backup connections working.
 
   Do not edit the drafts or the policy that you apply. Do not modify the other NetworkPolicies or any labels.
+passages:
+  1: network-policies#inspect-and-test-policies
+  2: network-policies#allow-ingress-from-another-namespace
 hints:
   - items: [1, 2]
     text: Separate items under `from` are alternatives, and an empty `namespaceSelector` matches every namespace.

@@ -30,6 +30,8 @@ task: |
   Pods labeled `job=__CLIENT__` in the same namespace, and only on TCP port `__PORT__`.
 
   Do not restrict egress traffic or traffic to other Pods.
+passages:
+  1: network-policies#allow-ingress-from-specific-pods
 hints:
   - '`spec.podSelector` selects the Pods to protect. The selectors in `from` select the clients.'
   - Traffic must match both `from` and `ports` of an ingress rule. A `podSelector` alone matches Pods in the policy's namespace.

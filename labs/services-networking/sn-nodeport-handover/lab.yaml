@@ -32,6 +32,10 @@ task: |
      only to the Pods of the Deployment `seeds`.
 
   Do not modify the Deployments in `__NS__`.
+passages:
+  1: services#nodeport-services
+  2: services#overview
+  3: services#nodeport-services
 hints:
   - items: [1]
     text: Node ports are unique across all namespaces. `kubectl get services -A` shows them.

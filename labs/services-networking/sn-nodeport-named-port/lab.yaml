@@ -36,6 +36,9 @@ task: |
      refer to the target port by its name.
 
   Do not make any other changes to the Deployment.
+passages:
+  1: services#overview
+  2: services#nodeport-services
 hints:
   - items: [1]
     text: '`kubectl explain deployment.spec.template.spec.containers.ports` lists the fields of a container port.'

@@ -31,6 +31,10 @@ task: |
   2. Write the name and Pod CIDR of each node in the cluster to `~/cidrs.txt`, one node per line, in the format
      `NAME CIDR`.
   3. Find the Pod that does not accept connections on port `__PORT__` and write its name to `~/silent.txt`.
+passages:
+  1: output#print-one-line-per-object
+  2: pod-connectivity#pod-ip-ranges
+  3: pod-connectivity#overview
 hints:
   - items: [1]
     text: '`kubectl get pods -o wide` prints too many columns. Select the fields with `-o custom-columns` or `-o jsonpath`.'

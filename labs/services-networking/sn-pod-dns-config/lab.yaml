@@ -39,6 +39,9 @@ task: |
      the Pod.
 
   Do not remove `__HOST__` from the host network, and do not change its labels or its container.
+passages:
+  1: dns#customize-dns-for-a-pod
+  2: dns#customize-dns-for-a-pod
 hints:
   - items: [1, 2]
     text: Compare `/etc/resolv.conf` in both workloads, then read `kubectl explain pod.spec.dnsConfig` and `kubectl explain pod.spec.dnsPolicy`.

@@ -37,6 +37,11 @@ task: |
 
   Do not rename the Pod or its containers, and do not remove a container.
 statedItems: [2]
+passages:
+  1: pod-connectivity#common-mistakes
+  2: services#overview
+symptoms:
+  - {passage: pods#overview, tutorial: troubleshooting}
 hints:
   - items: [1]
     text: '`kubectl logs -n __NS__ __POD__ -c __SECOND__ --previous` shows why the container exited.'

@@ -32,6 +32,9 @@ task: |
   2. Ensure that connections to the Service are balanced across port `443` of both hosts.
 
   Do not use an ExternalName Service or proxy Pods.
+passages:
+  1: services#services-without-selectors
+  2: services#services-without-selectors
 hints:
   - items: [1, 2]
     text: The control plane creates endpoints from the selector of a Service. For a Service without a selector, you create them yourself.

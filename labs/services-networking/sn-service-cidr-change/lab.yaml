@@ -34,6 +34,10 @@ task: |
      cluster IP must be in the new range.
 
   Do not delete or recreate the existing Service `timetable`.
+passages:
+  1: control-plane-settings#find-the-flag
+  2: services#add-a-range-of-cluster-ips
+  3: services#add-a-range-of-cluster-ips
 hints:
   - items: [1]
     text: Both static Pod manifests in `/etc/kubernetes/manifests` have the flag `--service-cluster-ip-range`. Wait for both components to restart.

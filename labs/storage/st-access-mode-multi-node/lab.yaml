@@ -35,6 +35,9 @@ task: |
   3. Ensure that both replicas are available.
 
   Do not change the anti-affinity rule. Do not modify or delete the PVC `hymns`.
+passages:
+  1: access-modes#overview
+  2: persistent-volumes#overview
 hints:
   - items: [1, 3]
     text: Describe the pending Pod to see why each node is ruled out. Then check the `nodeAffinity` of the PersistentVolume that `hymns` is bound to.

@@ -33,6 +33,9 @@ task: |
 
   Do not create, modify or delete any PersistentVolume.
 ungradedItems: [1]
+passages:
+  1: persistent-volumes#if-a-pvc-stays-pending
+  2: persistent-volumes#if-a-pvc-stays-pending
 hints:
   - items: [2]
     text: Compare the PVC with the output of `kubectl get pv -o wide`.

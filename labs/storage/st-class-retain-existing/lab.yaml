@@ -34,6 +34,9 @@ task: |
   2. Ensure that the existing PersistentVolumes of this class are also retained when their PVCs are deleted.
 
   Do not delete any PVC or PersistentVolume. Do not modify the volumes of other classes.
+passages:
+  1: storage-classes#overview
+  2: access-modes#overview
 hints:
   - items: [1]
     text: The reclaim policy of a StorageClass is immutable. Deleting a class does not affect its existing volumes.

@@ -30,6 +30,9 @@ task: |
 
   Do not delete or recreate the existing StorageClasses. Do not modify the PersistentVolumeClaim `inbox` in namespace
   `__SPACE__`.
+passages:
+  1: storage-classes#overview
+  2: storage-classes#default-storageclass
 hints:
   - items: [2]
     text: '`kubectl get storageclass` marks the default. Inspect that StorageClass with `-o yaml` to see where this is set.'

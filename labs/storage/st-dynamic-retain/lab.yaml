@@ -39,6 +39,10 @@ task: |
      `ReadWriteOnce`.
   3. Update the Deployment to persist `__MOUNT__` on this PVC instead of the emptyDir volume. Ensure that its Pod is
      running.
+passages:
+  1: storage-classes#overview
+  2: storage-classes#overview
+  3: storage-classes#overview
 hints:
   - items: [1]
     text: '`kubectl explain storageclass` lists the fields for the reclaim policy, volume expansion and the binding mode.'

@@ -34,6 +34,10 @@ task: |
   3. Ensure that `vintner` is still running with this PVC and its data.
 
   Do not delete or recreate the PVC.
+passages:
+  1: storage-classes#expand-a-volume
+  2: storage-classes#expand-a-volume
+  3: storage-classes#expand-a-volume
 hints:
   - items: [1]
     text: Try to increase the storage request of the PVC and read the error from the API server.

@@ -38,6 +38,9 @@ task: |
 
   Do not delete or recreate the PersistentVolume, and do not change its reclaim policy, class, capacity, access modes or
   path.
+passages:
+  1: persistent-volumes#bind-to-a-specific-volume
+  2: persistent-volumes#overview
 hints:
   - items: [1]
     text: Inspect `kubectl get pv __DISK__ -o yaml`. Which PVC does the volume still refer to?

@@ -37,6 +37,10 @@ task: |
      Ensure that it binds to the same PV, and that the data is still there.
 
   Do not delete or recreate the PV.
+passages:
+  1: access-modes#overview
+  2: kubectl#update-and-delete-objects
+  3: persistent-volumes#bind-to-a-specific-volume
 hints:
   - items: [1]
     text: Check the reclaim policy in `kubectl get pv`. What would happen to the volume if you deleted the PVC now?

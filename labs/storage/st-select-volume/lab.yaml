@@ -35,6 +35,9 @@ task: |
   2. Create a Pod named `keeper` in `__SPACE__` that uses the image `nginx:1.29` and mounts the PVC at `/treasure`.
 
   Do not create, modify or delete any PersistentVolume.
+passages:
+  1: persistent-volumes#bind-to-a-specific-volume
+  2: persistent-volumes#overview
 hints:
   - items: [1]
     text: List the volumes with `kubectl get pv -L tier`. Without further constraints, the PVC can bind to any of them.

@@ -43,6 +43,9 @@ task: |
   3. Ensure that the Pod is ready.
 
   Do not change the commands of the containers.
+passages:
+  1: volumes#overview
+  2: volumes#combine-sources-in-one-directory
 hints:
   - items: [1]
     text: '`kubectl explain pod.spec.volumes.emptyDir` describes `medium` and `sizeLimit`.'

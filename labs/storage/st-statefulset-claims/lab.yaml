@@ -39,6 +39,10 @@ task: |
   3. Scale it to 1 replica. Ensure that only the PVC of that Pod remains.
 
   Do not change the StatefulSet's name, Service name, image or Pod labels.
+passages:
+  1: statefulsets#overview
+  2: statefulsets#updates-and-retention
+  3: statefulsets#updates-and-retention
 hints:
   - items: [1]
     text: '`volumeClaimTemplates` is immutable. Export the StatefulSet, edit the file, then delete and recreate it.'

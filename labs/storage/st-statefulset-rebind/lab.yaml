@@ -29,6 +29,9 @@ task: |
   2. Ensure that both Pods are ready, and that each uses the same PersistentVolume as before.
 
   Do not edit the manifest. Do not delete any PersistentVolume, and do not modify the third one.
+passages:
+  1: persistent-volumes#bind-to-a-specific-volume
+  2: persistent-volumes#bind-to-a-specific-volume
 hints:
   - items: [2]
     text: '`kubectl get pv` still shows the PVC to which each Released volume was bound. The number in its name is the ordinal of the Pod.'

@@ -40,6 +40,10 @@ task: |
   3. Create a Pod named `miller` in namespace `__SPACE__` that uses the image `busybox:1.37` and mounts the PVC at
      `__MOUNT__`. On startup, its container must write the word `__WORD__` to `__MOUNT__/first.txt` and then keep
      running.
+passages:
+  1: persistent-volumes#overview
+  2: persistent-volumes#overview
+  3: persistent-volumes#overview
 hints:
   - items: [2]
     text: A PVC binds to a volume with a matching class, access mode and capacity. A PVC that omits the class gets the default StorageClass.

@@ -40,6 +40,10 @@ task: |
      at `/data`.
 
   Do not set `nodeName`, `nodeSelector` or `affinity` on the Pod. Do not modify or recreate the PVC.
+passages:
+  1: storage-classes#static-provisioning
+  2: access-modes#local-volumes
+  3: persistent-volumes#overview
 hints:
   - items: [1]
     text: The `provisioner` field is required. For a class without dynamic provisioning, use `kubernetes.io/no-provisioner`.

@@ -28,6 +28,10 @@ task: |
      `controlplane`.
 
   Do not modify or move the policy file.
+passages:
+  1: control-plane-settings#give-a-component-a-file-encryption-at-rest
+symptoms:
+  - {passage: control-plane#if-kubectl-cannot-connect, tutorial: repair}
 hints:
   - items: [1]
     text: Without an API server, use `sudo crictl ps -a` and `sudo crictl logs` to see why its container exits.

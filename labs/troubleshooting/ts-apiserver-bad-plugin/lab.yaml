@@ -29,6 +29,11 @@ task: |
   1. Find the log line that reports why kube-apiserver exits. Write only that line to
      `/opt/report/apiserver-error.txt` on `controlplane`.
   2. Fix kube-apiserver. Ensure that it enforces both admission rules.
+passages:
+  1: control-plane#if-kubectl-cannot-connect
+  2: control-plane-settings#find-the-flag
+symptoms:
+  - {passage: control-plane#if-kubectl-cannot-connect, tutorial: repair}
 hints:
   - items: [1, 2]
     text: '`kubectl logs` needs the API server. On the node, `sudo crictl ps -a` lists all containers, including those that have exited.'

@@ -28,6 +28,10 @@ task: |
   2. Ensure that all control plane components are running and that the existing cluster data is available.
 
   Do not reinitialize the cluster.
+passages:
+  1: certificates#who-presents-which-certificate
+symptoms:
+  - {passage: control-plane#if-kubectl-cannot-connect, tutorial: repair}
 hints:
   - items: [1]
     text: '`sudo crictl ps -a` shows which containers have exited, and `sudo crictl logs CONTAINER` shows why. Check the log again after each fix.'

@@ -27,6 +27,10 @@ task: |
 
   Do not change any other kube-apiserver flag. Do not leave any files other than the four control plane manifests in
   `/etc/kubernetes/manifests`.
+passages:
+  1: control-plane#fix-a-manifest
+symptoms:
+  - {passage: control-plane#if-kubectl-cannot-connect, tutorial: repair}
 hints:
   - items: [1]
     text: '`sudo crictl ps -a` lists no kube-apiserver container, not even an exited one. Which component reads the manifests, and where does it log errors?'

@@ -26,6 +26,10 @@ task: |
 
   Do not remove any probe or increase its thresholds, delays, periods or timeouts. Do not change the port that the API
   server listens on.
+passages:
+  1: probes#overview
+symptoms:
+  - {passage: control-plane#if-kubectl-cannot-connect, tutorial: repair}
 hints:
   - The kube-apiserver log shows no error. While the API server is up, the Events in `kubectl describe pod` show why its container is stopped.
   - Compare the three probes in the kube-apiserver manifest.

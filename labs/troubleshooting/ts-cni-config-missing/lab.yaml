@@ -28,6 +28,10 @@ task: |
   2. Ensure that the Pods `north` and `south` in namespace `strait` can reach each other.
 
   Do not delete the Pod `north`. Do not delete the Node object or change its Pod CIDR.
+passages:
+  1: extension-interfaces#network-plugin
+symptoms:
+  - {passage: nodes#check-the-node, tutorial: node}
 hints:
   - items: [1]
     text: '`kubectl describe node __NODE__` shows the reason in the Ready condition. Which Pod writes the configuration in `/etc/cni/net.d` on each node?'

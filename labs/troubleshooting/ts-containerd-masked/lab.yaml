@@ -28,6 +28,10 @@ task: |
   1. Investigate and fix `__NODE__` so that it is `Ready`.
   2. Ensure that the fix persists across reboots.
   3. Ensure that `__APP__` has a ready Pod on both worker nodes.
+passages:
+  1: nodes#repair-a-service
+symptoms:
+  - {passage: nodes#check-the-node, tutorial: node}
 hints:
   - items: [1]
     text: '`systemctl status kubelet` shows that the kubelet keeps restarting. `sudo journalctl -u kubelet` shows which socket it cannot connect to.'

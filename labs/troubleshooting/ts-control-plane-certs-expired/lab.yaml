@@ -29,6 +29,10 @@ task: |
      `~/.kube/config`, and owns that file.
 
   Do not replace the cluster CA. Do not disable TLS verification.
+passages:
+  1: certificates#renew-certificates
+symptoms:
+  - {passage: certificates#renew-certificates, tutorial: users}
 hints:
   - items: [1]
     text: '`sudo kubeadm certs check-expiration` lists all control plane certificates. It works without the API server.'

@@ -26,6 +26,11 @@ task: |
   1. Investigate and fix the cluster DNS. Ensure that both of its replicas are available.
   2. Ensure that Pods can resolve Service names and internet names.
   3. Ensure that Pods resolve `__HOST__` to `172.30.8.20`.
+passages:
+  1: coredns#edit-the-corefile
+  3: coredns#overview
+symptoms:
+  - {passage: coredns#overview, tutorial: repair-network}
 hints:
   - items: [1]
     text: Run `kubectl get pods -n kube-system -l k8s-app=kube-dns`, then read the logs of one Pod. The error names a line of the configuration.

@@ -37,6 +37,11 @@ task: |
   Do not copy the value into the Deployment. Do not change the container's command or either ConfigMap in the
   namespace.
 ungradedItems: [1]
+passages:
+  2: configmaps#use-a-configmap-in-a-pod
+symptoms:
+  - {passage: logs#overview, tutorial: troubleshooting}
+  - {items: [2], passage: configmaps#use-a-configmap-in-a-pod, tutorial: configuration}
 hints:
   - items: [2]
     text: Read the logs of the container that crashed. Which flag of `kubectl logs` shows the previous container?

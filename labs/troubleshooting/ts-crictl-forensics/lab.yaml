@@ -28,6 +28,9 @@ task: |
   1. Write the container ID and its runtime type, as reported by `crictl inspect`, to `/opt/report/container.txt`. Use
      one line, with a space between the two values.
   2. Write the container's complete log, both stdout and stderr, to `/opt/report/container.log`.
+passages:
+  1: crictl#overview
+  2: crictl#overview
 hints:
   - items: [1, 2]
     text: '`kubectl get pods -A -l probe=tide -o wide` shows the node.'

@@ -28,6 +28,10 @@ task: |
   Investigate and fix the problem. Ensure that Pods on different nodes can reach each other.
 
   Do not unblock TCP port `__CLOSED__`. Do not modify the Deployments `north` and `south`.
+passages:
+  1: service-faults#check-the-firewall
+symptoms:
+  - {passage: service-faults#overview, tutorial: repair-network}
 hints:
   - Send a request to each Pod's IP address, from the other Pod and from each node. Which connections work?
   - flannel sends traffic between nodes as VXLAN on UDP port 8472. Run `sudo tcpdump -ni any port 80 or port 8472` on both workers. On one of them, packets arrive on `eth0` but never reach `flannel.1`.

@@ -32,6 +32,9 @@ task: |
   2. Write the session ID to `~/session-id.txt`.
 
   Do not restart or recreate the Pod, because that would end the session.
+passages:
+  1: pods#debug-a-container-without-a-shell
+  2: pods#debug-a-container-without-a-shell
 hints:
   - items: [1]
     text: '`kubectl debug` adds an ephemeral container to a running Pod. `--target` shares the process namespace of another container.'

@@ -33,6 +33,10 @@ task: |
   2. Ensure that the request succeeds.
 
   Do not allow any other traffic. Do not modify the existing NetworkPolicies or Pods.
+passages:
+  1: network-policies#allow-egress-to-an-ip-range-and-to-dns
+symptoms:
+  - {passage: network-policies#allow-egress-to-an-ip-range-and-to-dns, tutorial: network-policies}
 hints:
   - items: [1, 2]
     text: Run the request in the Pod twice, first with the Service's name and then with its cluster IP. Which step fails?

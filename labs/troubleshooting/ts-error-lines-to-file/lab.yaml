@@ -27,6 +27,8 @@ task: |
 
   Write all log lines of the container `__CHECKER__` that contain the error code `__CODE__` to `~/failures.log`. Keep
   the lines unchanged and in their original order. The file must contain no other lines.
+passages:
+  1: logs#overview
 hints:
   - '`kubectl logs` shows one container of a Pod by default. `kubectl logs --help` shows how to select it.'
   - Filter the output with `grep` and redirect it to the file.

@@ -26,6 +26,10 @@ task: |
   2. Ensure that the API server is available and serves the existing cluster data.
 
   Do not move or rename these files, or replace the cluster CA. Do not disable client certificate authentication in etcd.
+passages:
+  1: control-plane#fix-a-manifest
+symptoms:
+  - {passage: control-plane#if-kubectl-cannot-connect, tutorial: repair}
 hints:
   - items: [1]
     text: 'kube-apiserver exits because it cannot connect to port 2379. Start with etcd: run `sudo crictl ps -a --name etcd`, then `sudo crictl logs CONTAINER`.'

@@ -26,6 +26,11 @@ task: |
   1. Recover the cluster's original data, instead of recreating the objects. Ensure that both replicas of the
      Deployment `globe` in namespace `atlas` are available.
   2. Ensure that etcd stores its data in `/var/lib/etcd` on the node.
+passages:
+  1: etcd-backup#restore-a-snapshot
+  2: etcd-backup#restore-a-snapshot
+symptoms:
+  - {passage: control-plane#if-kubectl-cannot-connect, tutorial: control-plane}
 hints:
   - items: [1]
     text: The admin user's permissions are stored in etcd too. `sudo kubectl --kubeconfig /etc/kubernetes/super-admin.conf get ns` bypasses RBAC. Look at the age of the namespaces.

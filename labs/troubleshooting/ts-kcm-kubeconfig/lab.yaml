@@ -28,6 +28,10 @@ task: |
   2. Ensure that `poster` has __REPLICAS__ available replicas and that `attic` is deleted with all of its contents.
 
   Do not remove finalizers manually. Do not configure the component to authenticate as a different user.
+passages:
+  1: control-plane#fix-a-manifest
+symptoms:
+  - {passage: control-plane#if-kubectl-works, tutorial: control-plane}
 hints:
   - items: [1]
     text: Which component creates the Pods for a Deployment and deletes the contents of a terminating namespace?

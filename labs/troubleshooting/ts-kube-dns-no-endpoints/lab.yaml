@@ -27,6 +27,10 @@ task: |
   2. Ensure that CoreDNS has 2 replicas and that both receive queries.
 
   Do not change the cluster IP or ports of the DNS Service. Do not change the labels or the Pod template of CoreDNS.
+passages:
+  1: coredns#troubleshooting
+symptoms:
+  - {passage: coredns#overview, tutorial: repair-network}
 hints:
   - items: [1]
     text: '`kubectl exec -n __NS__ client -- cat /etc/resolv.conf` shows the DNS server that Pods use. Which Service has that address?'

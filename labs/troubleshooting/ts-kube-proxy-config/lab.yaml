@@ -27,6 +27,10 @@ task: |
   2. Ensure that `__APP__` responds at its cluster IP and at node port `30095` on every node.
 
   Do not modify or recreate the Service.
+passages:
+  1: service-faults#check-kube-proxy
+symptoms:
+  - {passage: service-faults#overview, tutorial: repair-network}
 hints:
   - items: [1]
     text: Which component programs the rules on each node that forward Service traffic to Pods?

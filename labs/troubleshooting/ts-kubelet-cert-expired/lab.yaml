@@ -30,6 +30,12 @@ task: |
      that Kubernetes supports.
 
   Do not use the admin credentials for the kubelet. Do not replace the cluster CA.
+passages:
+  1: certificates#kubelet-client-certificate
+  2: certificates#kubelet-client-certificate
+symptoms:
+  - {passage: nodes#check-the-node, tutorial: node}
+  - {items: [2], passage: certificates#kubelet-client-certificate, tutorial: users}
 hints:
   - items: [1]
     text: Run `sudo journalctl -u kubelet` on the node. Which error does the kubelet log just before it exits?

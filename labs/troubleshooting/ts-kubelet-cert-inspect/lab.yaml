@@ -31,6 +31,8 @@ task: |
   server-issuer=NAME
   server-usage=USAGE
   ```
+passages:
+  1: certificates#check-expiration
 hints:
   - '`/etc/kubernetes/kubelet.conf` on the node names the client certificate. The server certificate is in the same directory.'
   - The files are `kubelet-client-current.pem` and `kubelet.crt` in `/var/lib/kubelet/pki`.

@@ -28,6 +28,10 @@ task: |
   2. Ensure that `kubectl logs` and `kubectl exec` work for Pods on this node, such as `lamp` in namespace `pier`.
 
   Do not enable anonymous authentication on the kubelet, and do not copy certificate files.
+passages:
+  1: kubelet#the-kubelet-s-api
+symptoms:
+  - {passage: nodes#check-the-node, tutorial: node}
 hints:
   - items: [1]
     text: Run `sudo journalctl -u kubelet` on the node. The last line before each exit names a file.

@@ -27,6 +27,10 @@ task: |
   2. Ensure that the node reports a capacity of __PODS__ Pods.
 
   Do not change any unrelated kubelet settings.
+passages:
+  1: kubelet#overview
+symptoms:
+  - {passage: nodes#check-the-node, tutorial: node}
 hints:
   - items: [1]
     text: Run `sudo journalctl -u kubelet` on the node. The error names a field and the type that it requires.

@@ -29,6 +29,12 @@ task: |
   2. Write the log lines of the Pod `stocktake` in namespace `__NS__` that contain `MISMATCH` to `~/mismatches.txt`.
 
   Do not weaken the kubelet's authentication or authorization. Do not delete the Pod.
+passages:
+  1: kubelet#overview
+  2: logs#overview
+symptoms:
+  - {passage: kubelet#the-kubelet-s-api, tutorial: request}
+  - {items: [2], passage: logs#overview, tutorial: inspect}
 hints:
   - items: [1]
     text: The API server connects to the kubelet for both commands. The error message shows the address and the port.

@@ -25,6 +25,10 @@ task: |
   2. Ensure that the fix persists across reboots.
 
   Do not downgrade the kubelet. Do not remove or change any kubelet setting that is unrelated to the failure.
+passages:
+  1: kubelet#overview
+symptoms:
+  - {passage: nodes#check-the-node, tutorial: node}
 hints:
   - items: [1]
     text: Run `sudo journalctl -u kubelet` on the node. The last line before each exit names the problem.

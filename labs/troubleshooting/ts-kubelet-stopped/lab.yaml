@@ -26,6 +26,10 @@ task: |
   2. Ensure that the fix persists across reboots.
 
   Do not delete the Node object or change its labels.
+passages:
+  1: nodes#repair-a-service
+symptoms:
+  - {passage: nodes#check-the-node, tutorial: node}
 hints:
   - items: [1]
     text: '`kubectl describe node __NODE__` shows when the node last reported its status. Which component sends those reports?'

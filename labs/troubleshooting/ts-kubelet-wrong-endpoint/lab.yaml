@@ -27,6 +27,10 @@ task: |
 
   Do not use the admin credentials for the kubelet; it must authenticate as this node. Do not change the API
   server's configuration.
+passages:
+  1: nodes#common-causes
+symptoms:
+  - {passage: nodes#check-the-node, tutorial: node}
 hints:
   - The kubelet logs why it cannot report its status. Run `sudo journalctl -u kubelet` on the node.
   - Compare the address that the kubelet connects to with the output of `kubectl cluster-info`.

@@ -25,6 +25,12 @@ task: |
   2. Write the `kubectl top` output for all nodes to `~/nodes.txt`, sorted by memory usage with the highest first.
 
   Do not remove or change the readiness probe of metrics-server.
+passages:
+  1: usage#repair-metrics-server
+  2: usage#overview
+symptoms:
+  - {passage: usage#if-metrics-are-missing}
+  - {items: [2], passage: usage#overview, tutorial: autoscaling}
 hints:
   - items: [1]
     text: '`kubectl get apiservice v1beta1.metrics.k8s.io` shows why the API is unavailable. Also check the status and logs of the metrics-server Pod.'

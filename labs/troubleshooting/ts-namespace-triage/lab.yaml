@@ -30,6 +30,13 @@ task: |
   3. The Pod of `dispatch` cannot start. Fix its Secret.
 
   Do not change the value of the token. Do not modify the Deployments. The other three do not need to be fixed.
+passages:
+  1: pods#find-out-why-a-container-exited
+  2: pods#find-out-why-a-container-exited
+  3: secrets#use-a-secret-in-a-pod
+symptoms:
+  - {passage: pods#find-out-why-a-container-exited, tutorial: troubleshooting}
+  - {items: [3], passage: pods#overview, tutorial: troubleshooting}
 hints:
   - items: [1, 2]
     text: '`kubectl describe pod` shows the state and the last state of each container, with a reason and an exit code.'

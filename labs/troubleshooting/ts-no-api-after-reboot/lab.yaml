@@ -28,6 +28,10 @@ task: |
   2. Ensure that the fix persists across reboots.
 
   Do not reinitialize the cluster, and do not copy or move any program.
+passages:
+  1: nodes#repair-a-service
+symptoms:
+  - {passage: control-plane#if-kubectl-cannot-connect, tutorial: repair}
 hints:
   - items: [1]
     text: '`sudo crictl ps` shows no containers at all. Which service starts the static Pods?'

@@ -27,6 +27,12 @@ task: |
   3. Delete the evicted Pods in namespace `batch`.
 
   Do not change the kubelet's eviction thresholds. Do not modify or delete `/var/log/batch/summary.log` on `node01`.
+passages:
+  1: nodes#free-disk-space
+  3: nodes#free-disk-space
+symptoms:
+  - {passage: nodes#overview, tutorial: node}
+  - {items: [3], passage: kubectl#update-and-delete-objects}
 hints:
   - items: [1]
     text: '`kubectl describe node node01` shows the node''s conditions, taints and events.'

@@ -27,6 +27,10 @@ task: |
   2. Ensure that the fix persists across reboots.
 
   Do not change the kubelet's configuration or flags. Do not change which filesystems the node mounts at boot.
+passages:
+  1: prepare-machines#disable-swap-and-configure-the-kernel
+symptoms:
+  - {passage: nodes#check-the-node, tutorial: node}
 hints:
   - items: [1]
     text: '`systemctl status kubelet` shows that the kubelet keeps restarting. `sudo journalctl -u kubelet` shows why.'

@@ -29,6 +29,11 @@ task: |
 
   Do not change the image, command, arguments or number of replicas. Do not modify the namespace's LimitRange.
 ungradedItems: [1]
+passages:
+  2: resources#overview
+symptoms:
+  - {passage: pods#find-out-why-a-container-exited, tutorial: troubleshooting}
+  - {items: [2], passage: resources#overview, tutorial: autoscaling}
 hints:
   - items: [2]
     text: In `kubectl describe pod`, `Last State` shows why the previous container was terminated.

@@ -30,6 +30,10 @@ task: |
   2. Ensure that all __REPLICAS__ replicas of `__APP__` are available.
 
   Do not modify the Deployment or the control plane node.
+passages:
+  1: taints#overview
+symptoms:
+  - {passage: pods#if-a-pod-stays-pending, tutorial: troubleshooting}
 hints:
   - items: [1, 2]
     text: Run `kubectl describe pod` for a Pending Pod, and read the scheduler's message in the events.

@@ -34,6 +34,9 @@ task: |
   Use one line per Event that includes the reason and the Pod's name, as `kubectl get events` prints it.
 
   Do not delete the Pod on `__SECOND__`.
+passages:
+  1: usage#events
+  2: crictl#stop-a-container-and-remove-unused-images
 hints:
   - items: [1]
     text: '`kubectl get pods -o wide` shows which Pod is on which node. Save the first file before you start the second step.'

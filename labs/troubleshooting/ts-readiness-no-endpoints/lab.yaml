@@ -30,6 +30,12 @@ task: |
   2. Ensure that the Pods have an HTTP readiness probe that uses the application's health endpoint.
 
   Do not modify the Service or the application's ConfigMap.
+passages:
+  1: probes#overview
+  2: probes#overview
+symptoms:
+  - {passage: service-faults#overview, tutorial: troubleshooting}
+  - {items: [2], passage: probes#overview, tutorial: deployments}
 hints:
   - items: [1]
     text: The events in `kubectl describe pod` show which probe fails, and with which status code.

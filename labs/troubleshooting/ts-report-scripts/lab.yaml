@@ -33,6 +33,9 @@ task: |
      the oldest first. Print one line per __KIND__ that includes its name. A header and other columns are allowed.
   2. Write a `kubectl` command to `~/on-node.sh` that prints only the names of the Pods in namespace `__NS__` that are
      assigned to the node `__NODE__`, one per line.
+passages:
+  1: output#sort-results
+  2: output#filter-results
 hints:
   - items: [1, 2]
     text: The files must contain the commands, not their output. Test them with `bash FILE`.

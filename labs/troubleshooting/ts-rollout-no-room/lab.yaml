@@ -28,6 +28,10 @@ task: |
   2. Ensure that all 3 replicas are updated and available. You may scale the Deployment to 0 temporarily.
 
   Do not change the Deployment's strategy, image, limits or node selector. Do not modify or move other workloads.
+passages:
+  1: resources#overview
+symptoms:
+  - {passage: resources#overview, tutorial: autoscaling}
 hints:
   - items: [1]
     text: The Events of the Pending Pod name the resource. The Deployment's strategy determines how many Pods exist during an update.

@@ -27,6 +27,10 @@ task: |
   1. Identify the cluster component that is failing, and fix it.
   2. Ensure that it runs the same version as the other control plane components.
   3. Ensure that all 3 replicas of `trays` are available.
+passages:
+  1: control-plane#fix-a-manifest
+symptoms:
+  - {passage: control-plane#if-kubectl-works, tutorial: control-plane}
 hints:
   - items: [1]
     text: A Pending Pod without a node and without events has not been processed yet. Which component assigns Pods to nodes?

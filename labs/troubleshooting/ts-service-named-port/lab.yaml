@@ -31,6 +31,11 @@ task: |
 
   Do not change or remove the container port that is already declared. Do not modify the application's ConfigMap or
   add ports to the Service.
+passages:
+  1: services#overview
+  2: services#overview
+symptoms:
+  - {passage: services#overview, tutorial: services}
 hints:
   - items: [2]
     text: '`kubectl describe service __APP__ -n __NS__` shows the endpoints and their port. Which container port is that?'

@@ -29,6 +29,10 @@ task: |
   other Pods, including after the Pods are recreated.
 
   Do not recreate the Service or change its ports. Do not modify the Deployment.
+passages:
+  1: services#common-mistakes
+symptoms:
+  - {passage: service-faults#overview, tutorial: troubleshooting}
 hints:
   - Does the Service have endpoints? Check with `kubectl get endpointslices -n __NS__` or `kubectl describe service __APP__ -n __NS__`.
   - Compare the Service's selector with the output of `kubectl get pods -n __NS__ --show-labels`.

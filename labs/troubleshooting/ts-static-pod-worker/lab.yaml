@@ -46,6 +46,10 @@ task: |
   2. Ensure that the Pod also runs after a reboot of the node.
 
   Do not create the Pod through the API server.
+passages:
+  1: static-pods#common-mistakes
+symptoms:
+  - {passage: static-pods#overview, tutorial: node}
 hints:
   - items: [1]
     text: Run `kubectl get pods -o wide` on `controlplane`. If there is a mirror Pod, describe it. If there is none, the kubelet has not loaded the manifest.

@@ -28,6 +28,12 @@ task: |
   2. Complete the deletion of the PVC `ticket-scans`. Any Pod that uses it is no longer needed, and must not remain.
 
   Do not delete any other object in namespace `fair`.
+passages:
+  1: custom-resources#objects-that-are-stuck-in-terminating
+  2: persistent-volumes#common-mistakes
+symptoms:
+  - {passage: custom-resources#objects-that-are-stuck-in-terminating}
+  - {items: [2], passage: persistent-volumes#check-the-status}
 hints:
   - items: [1, 2]
     text: An object stays `Terminating` until its finalizers are removed. `kubectl describe` shows the conditions of the namespace, and the Pods that use the PVC.

@@ -35,6 +35,12 @@ task: |
 
   Do not modify the Secret, the ConfigMaps, or the Deployments `web` and `store`. Do not change the image, command or
   volumes of `api`.
+passages:
+  1: service-faults#overview
+  2: dns#overview
+symptoms:
+  - {passage: service-faults#overview, tutorial: troubleshooting}
+  - {items: [2], passage: dns#overview, tutorial: services}
 hints:
   - items: [1]
     text: Follow the request from `web` to `store`. For each tier, check whether its Pods are running, what it returns (`kubectl exec ... -- curl -i http://store.__NS__`), and where it forwards requests.

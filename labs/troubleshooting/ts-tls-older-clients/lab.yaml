@@ -29,6 +29,10 @@ task: |
   2. Ensure that the running application uses the new configuration.
 
   Do not change the Deployment's containers or volumes. You may restart it.
+passages:
+  1: configmaps#change-a-configmap
+symptoms:
+  - {passage: configmaps#change-a-configmap, tutorial: configuration}
 hints:
   - items: [1]
     text: '`kubectl describe deployment` lists the ConfigMaps that are mounted. Look for `ssl_protocols` in each of them.'

@@ -25,6 +25,8 @@ task: |
 
   Find the Pod with the label `line=__LINE__` that currently uses the most CPU. Write only its name to
   `~/hot-pod.txt`.
+passages:
+  1: usage#overview
 hints:
   - Which command shows the resource usage of Pods, and how do you include all namespaces?
   - See the flags `-A`, `-l` and `--sort-by` in `kubectl top pods --help`.

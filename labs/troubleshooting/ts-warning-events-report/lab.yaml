@@ -30,6 +30,9 @@ task: |
      first. Use one line per event, with the kind and name of the involved object and the event's reason, for example
      `Pod lighthouse-1 FailedMount`.
   2. Count the distinct objects that have `Warning` events. Write only the number to `~/warn-count.txt`.
+passages:
+  1: usage#events
+  2: usage#events
 hints:
   - items: [1]
     text: Events are ordinary API objects. `kubectl get events` supports `--field-selector` and `--sort-by`.

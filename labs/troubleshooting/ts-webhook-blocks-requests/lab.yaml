@@ -30,6 +30,11 @@ task: |
   2. Scale the Deployment `ovens` in namespace `bakery` to __COUNT__ replicas, and ensure that they are available.
 
   Do not change the configuration of kube-apiserver, or any object that belongs to another add-on.
+passages:
+  1: control-plane#if-the-api-server-rejects-changes
+symptoms:
+  - {passage: control-plane#if-kubectl-works, tutorial: control-plane}
+  - {items: [2], passage: kubectl#update-and-delete-objects}
 hints:
   - items: [1, 2]
     text: Try to scale the Deployment, and read the error. It names the component that the API server cannot reach.

@@ -35,6 +35,9 @@ task: |
   3. Ensure that both Deployments are fully rolled out.
 
   Do not modify `frame-cache`.
+passages:
+  1: topology-spread#run-at-most-one-replica-per-node
+  2: node-affinity#overview
 hints:
   - items: [1, 2]
     text: Pod affinity selects nodes by the Pods that run on them, and node affinity by their labels. See `kubectl explain pod.spec.affinity`.

@@ -44,6 +44,13 @@ task: |
 
   Do not add any other environment variables.
 given: [oven.properties, pantry.pass]
+passages:
+  1: configmaps#overview
+  2: secrets#overview
+  3: configmaps#use-a-configmap-in-a-pod
+  4: configmaps#use-a-configmap-in-a-pod
+  5: secrets#use-a-secret-in-a-pod
+  6: deployments#update-a-deployment
 hints:
   - items: [1, 2]
     text: '`kubectl create configmap` and `kubectl create secret generic` both accept `--from-file=[KEY=]FILE` and `--from-literal=KEY=VALUE`.'

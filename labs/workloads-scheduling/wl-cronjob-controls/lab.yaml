@@ -37,6 +37,9 @@ task: |
      - Limit the number of retries to __RETRIES__, and use a new Pod for each retry.
      - Keep __KEPT__ successful Jobs and 1 failed Job.
   2. Then manually create a Job named `__JOB__-now` from the CronJob, and ensure that it completes successfully.
+passages:
+  1: jobs#overview
+  2: jobs#overview
 hints:
   - items: [1]
     text: Generate a manifest with `kubectl create cronjob ... --dry-run=client -o yaml`, then add the remaining fields.

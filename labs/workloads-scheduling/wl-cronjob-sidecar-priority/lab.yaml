@@ -36,6 +36,10 @@ task: |
   3. Create a Job named `almanac-trial` from the CronJob, and ensure that it completes.
 
   Do not change the schedule, or the containers' images, commands or mounts.
+passages:
+  1: sidecars#overview
+  2: priority#overview
+  3: jobs#overview
 hints:
   - items: [1]
     text: 'A sidecar container is an entry in `initContainers` with `restartPolicy: Always`.'

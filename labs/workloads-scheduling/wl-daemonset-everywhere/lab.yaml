@@ -36,6 +36,9 @@ task: |
   2. Ensure that one Pod is running and ready on each node.
 
   Do not change or remove any existing node taints.
+passages:
+  1: daemonsets#overview
+  2: daemonsets#select-the-nodes
 hints:
   - items: [1]
     text: kubectl cannot generate a DaemonSet. Generate a Deployment with `--dry-run=client -o yaml`, change its `kind`, and remove `replicas` and `strategy`.

@@ -38,6 +38,11 @@ task: |
   4. Ensure that the only other Pods on `__NODE__` belong to DaemonSets, and that the Deployments `ledger` and `porter` remain available.
 
   Do not modify `ledger` or `porter`. Do not cordon the node or set `nodeName`.
+passages:
+  1: node-affinity#overview
+  2: taints#overview
+  3: taints#overview
+  4: taints#overview
 hints:
   - items: [3]
     text: A taint repels Pods, and a toleration only allows a Pod onto a tainted node. Neither one attracts Pods to the node.

@@ -39,6 +39,11 @@ task: |
   4. Limit scale-down to 1 Pod every __PERIOD__ seconds.
 
   Do not change the default scale-up behavior.
+passages:
+  1: autoscaling#overview
+  2: autoscaling#overview
+  3: autoscaling#overview
+  4: autoscaling#overview
 hints:
   - items: [1, 2]
     text: '`kubectl autoscale` sets the replica range and the CPU target. Add `--dry-run=client -o yaml` to get a manifest that you can extend.'

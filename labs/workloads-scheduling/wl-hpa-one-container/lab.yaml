@@ -42,6 +42,11 @@ task: |
   4. Disable scale-down completely.
 
   Do not change the Deployment's Pod template.
+passages:
+  1: autoscaling#overview
+  2: autoscaling#scale-on-one-container-or-in-one-direction
+  3: autoscaling#overview
+  4: autoscaling#scale-on-one-container-or-in-one-direction
 hints:
   - items: [2]
     text: '`kubectl explain hpa.spec.metrics` lists the metric types. `Resource` measures the whole Pod.'

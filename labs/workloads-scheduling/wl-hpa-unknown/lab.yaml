@@ -30,6 +30,12 @@ task: |
   2. If a container has no CPU request, set it to `__REQUEST__`.
 
   Do not change existing CPU requests. Do not change the metric, its target value, or the minimum and maximum number of replicas.
+passages:
+  1: autoscaling#overview
+  2: resources#overview
+symptoms:
+  - {passage: autoscaling#overview, tutorial: autoscaling}
+  - {items: [2], passage: resources#overview, tutorial: autoscaling}
 hints:
   - items: [1]
     text: Read the conditions in the output of `kubectl describe hpa`, starting with `AbleToScale`.

@@ -35,6 +35,9 @@ task: |
   3. Ensure that both replicas of `__APP__` are available.
 
   Do not change the Pod spec in the Deployment.
+passages:
+  1: secrets#pull-images-from-a-private-registry
+  2: secrets#pull-images-from-a-private-registry
 hints:
   - items: [1]
     text: Registry credentials need a specific type of Secret. See `kubectl create secret docker-registry --help`.

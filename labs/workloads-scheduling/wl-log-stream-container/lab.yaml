@@ -48,6 +48,10 @@ task: |
   3. Configure `__NAME__` to stream the log file to its standard output.
 
   Do not modify the `gauge` container, other than to add the volume mount.
+passages:
+  1: sidecars#overview
+  2: sidecars#overview
+  3: sidecars#overview
 hints:
   - items: [1]
     text: 'A sidecar container is an entry in `initContainers` with `restartPolicy: Always`. A co-located container is another entry in `containers`.'

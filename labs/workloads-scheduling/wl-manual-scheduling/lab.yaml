@@ -27,6 +27,11 @@ task: |
   2. Create a Pod `pinned` without assigning it to a node, and confirm that it stays `Pending`.
   3. While the scheduler is still stopped, get `pinned` running on the node `__NODE__`. You may recreate the Pod.
   4. Start kube-scheduler again. Create a Pod `scheduled`, and let the scheduler assign it to a node.
+passages:
+  1: static-pods#overview
+  2: kubectl#create-objects
+  3: node-affinity#bypass-the-scheduler
+  4: static-pods#overview
 hints:
   - items: [1]
     text: kube-scheduler is a static Pod. The kubelet stops it when you move its manifest out of `/etc/kubernetes/manifests`.

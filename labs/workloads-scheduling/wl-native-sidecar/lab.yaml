@@ -31,6 +31,10 @@ task: |
   3. Share the log directory between the two containers, using a volume that is deleted together with the Pod.
 
   Do not change the replica count. Do not modify the `scribe` container, other than to add the volume mount.
+passages:
+  1: sidecars#overview
+  2: sidecars#overview
+  3: sidecars#overview
 hints:
   - items: [1]
     text: A native sidecar is an init container with one additional field. See `kubectl explain pod.spec.initContainers.restartPolicy`.

@@ -30,6 +30,8 @@ task: |
   worker node must run one Pod, and the remaining Pods must stay `Pending`.
 
   Do not run the Pods on the control plane node.
+passages:
+  1: topology-spread#run-at-most-one-replica-per-node
 hints:
   - See `kubectl explain pod.spec.affinity.podAntiAffinity`. A preferred rule lets Pods share a node when no other node is available.
   - The rule's `labelSelector` must match the Deployment's own Pods, and its `topologyKey` must be a label that is different on every node.

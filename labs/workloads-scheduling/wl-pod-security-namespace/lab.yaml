@@ -36,6 +36,9 @@ task: |
   3. Ensure that both replicas are available and that new Pods of the Deployment are admitted.
 
   Do not move the Deployment to another namespace. Do not change the name or the image of its container.
+passages:
+  1: pod-security#overview
+  2: pod-security#a-pod-that-meets-the-restricted-standard
 hints:
   - items: [1]
     text: Pod Security Admission is configured with namespace labels of the form `pod-security.kubernetes.io/MODE=LEVEL`. Only one of the three modes rejects Pods.

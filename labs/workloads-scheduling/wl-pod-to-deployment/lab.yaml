@@ -30,6 +30,10 @@ task: |
   2. Delete the Pod `sorter`.
   3. Change the environment variable `RATE` of the Pod `stamper` to `__RATE__`. It must remain a standalone Pod with the
      same name, labels and other settings.
+passages:
+  1: deployments#overview
+  2: kubectl#update-and-delete-objects
+  3: changing#immutable-fields
 hints:
   - items: [1]
     text: '`kubectl get pod sorter -n post-office -o yaml` prints the labels and the spec for the Pod template. Leave out `nodeName`.'

@@ -32,6 +32,9 @@ task: |
   2. Update `__APP__` to use this PriorityClass, and ensure that its Pod is running. It must be able to preempt Pods with a lower priority.
 
   Do not make `__CLASS__` the global default. Do not modify the other Deployments or the existing PriorityClasses.
+passages:
+  1: priority#overview
+  2: priority#overview
 hints:
   - items: [1]
     text: List the PriorityClasses with `kubectl get priorityclasses --sort-by=.value`. A larger value is more important.

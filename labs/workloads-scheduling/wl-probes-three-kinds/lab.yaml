@@ -33,6 +33,10 @@ task: |
   1. Add a startup probe that allows a total of 150 seconds for startup.
   2. Ensure that the liveness probe restarts the container after 3 consecutive failures when the application hangs.
   3. Add a readiness probe that removes the Pod from the Service `boiler` after 1 failure when the application cannot serve traffic. This alone must not restart the container.
+passages:
+  1: probes#overview
+  2: probes#overview
+  3: probes#overview
 hints:
   - items: [1, 2, 3]
     text: Read the log with `kubectl logs`. If the current container has not logged anything yet, add `--previous`.

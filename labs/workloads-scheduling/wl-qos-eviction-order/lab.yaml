@@ -29,6 +29,9 @@ task: |
   2. Change the Deployment `__CRITICAL__` so that its Pods have the QoS class that is evicted last.
 
   Do not change any resource requests, and do not modify the other workloads.
+passages:
+  1: resources#overview
+  2: resources#overview
 hints:
   - items: [1, 2]
     text: Kubernetes derives a Pod's QoS class from the requests and limits of all of its containers, and stores it in `.status.qosClass`.

@@ -32,6 +32,9 @@ task: |
   3. With only these 4 Pods in the namespace, write the unused amount of the quota's `requests.cpu` to `~/left.txt`, as a quantity (for example, `50m`).
 
   Do not modify the ResourceQuota. Do not set requests or limits in the Deployment.
+passages:
+  1: quotas#overview
+  3: quotas#overview
 hints:
   - items: [2]
     text: The ReplicaSet creates the Pods. Run `kubectl describe replicaset` to see why the API server rejects them.

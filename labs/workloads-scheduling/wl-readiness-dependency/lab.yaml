@@ -30,6 +30,9 @@ task: |
   2. Scale the Deployment `__BACK__` to 1 replica, and ensure that `box-office` becomes ready.
 
   Do not let an outage of `__BACK__` restart the container.
+passages:
+  1: probes#overview
+  2: kubectl#update-and-delete-objects
 hints:
   - items: [1]
     text: A readiness probe controls whether a Pod receives traffic. A liveness probe restarts the container.

@@ -32,6 +32,9 @@ task: |
   3. Ensure that all __REPLICAS__ replicas are updated and available on `node01`.
 
   Do not change the resource limits. Do not uncordon `node02` or change the taints of the control plane node.
+passages:
+  1: resources#overview
+  2: resources#overview
 hints:
   - items: [1, 2]
     text: '`kubectl describe node node01` shows `Allocatable` and, under `Allocated resources`, the current requests. These include any running `__APP__` Pods.'

@@ -29,6 +29,9 @@ task: |
   2. Set its memory request and limit to `__MEMORY__Mi`.
 
   Do not recreate the Pod or restart its containers. Do not change the resources of the container `uploader`.
+passages:
+  1: resources#resize-a-running-pod
+  2: resources#resize-a-running-pod
 hints:
   - items: [1, 2]
     text: A regular update cannot change the resources of a Pod, but the `resize` subresource can.

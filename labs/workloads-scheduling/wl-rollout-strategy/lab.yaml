@@ -33,6 +33,10 @@ task: |
   3. Ensure that the rollout completes.
 
   Do not let the number of available replicas drop below __REPLICAS__ at any time.
+passages:
+  1: deployments#overview
+  2: deployments#combine-changes-in-one-rollout
+  3: deployments#update-a-deployment
 hints:
   - items: [1]
     text: See the two fields in `kubectl explain deployment.spec.strategy.rollingUpdate`. Change them before you change the Pod template.

@@ -32,6 +32,11 @@ task: |
 
   Do not delete or scale the Deployment, change its strategy, or let fewer than 3 replicas be available. Do not change the container's
   environment variables or make them optional.
+passages:
+  1: pods#if-an-image-cannot-be-pulled
+  2: secrets#overview
+symptoms:
+  - {passage: pods#overview, tutorial: troubleshooting}
 hints:
   - items: [1]
     text: Find the Pod of the new ReplicaSet and read its events with `kubectl describe pod`.

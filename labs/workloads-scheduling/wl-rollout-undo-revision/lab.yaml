@@ -24,6 +24,9 @@ task: |
 
   1. Roll back `__APP__` to the revision with the change cause `edition __WANTED__`, and ensure that the rollout completes.
   2. After the rollback, write the Deployment's current revision number to `~/revision.txt`.
+passages:
+  1: deployments#roll-back
+  2: deployments#roll-back
 hints:
   - items: [1]
     text: '`kubectl rollout history` lists the revisions and their change causes. Add `--revision=N` to see the Pod template of one revision.'

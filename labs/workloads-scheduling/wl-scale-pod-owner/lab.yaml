@@ -31,6 +31,9 @@ task: |
   2. Scale the workload that manages the Pods with the label `queue=urgent` up to `__WANTED__`.
 
   Do not scale any other workload.
+passages:
+  1: deployments#find-the-owner-of-a-pod
+  2: deployments#find-the-owner-of-a-pod
 hints:
   - items: [1, 2]
     text: '`kubectl get pods -A --show-labels` finds the Pods. `Controlled By` in `kubectl describe pod` names the owner.'

@@ -36,6 +36,11 @@ task: |
   4. Ensure that the Deployment is rolled out and that its Pod keeps running.
 
   Do not change the container's image or command.
+passages:
+  1: pod-security#a-pod-that-meets-the-restricted-standard
+  2: pod-security#a-pod-that-meets-the-restricted-standard
+  3: pod-security#a-pod-that-meets-the-restricted-standard
+  4: pod-security#a-pod-that-meets-the-restricted-standard
 hints:
   - items: [1, 2, 3]
     text: See `kubectl explain pod.spec.containers.securityContext`. Capabilities and the read-only root file system can only be set on a container.

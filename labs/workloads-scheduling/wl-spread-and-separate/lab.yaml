@@ -33,6 +33,10 @@ task: |
   1. Add a topology spread constraint that spreads the Deployment's Pods across zones with a `maxSkew` of 1. Pods that would violate the constraint must not be scheduled.
   2. Add a Pod anti-affinity rule so that the Deployment's Pods prefer not to share a node (`kubernetes.io/hostname`), but can if necessary.
   3. Ensure that all 4 replicas are available, with 2 in each zone.
+passages:
+  1: topology-spread#overview
+  2: topology-spread#run-at-most-one-replica-per-node
+  3: topology-spread#overview
 hints:
   - items: [1]
     text: See `kubectl explain pod.spec.topologySpreadConstraints`. The `whenUnsatisfiable` field determines whether the constraint is mandatory.

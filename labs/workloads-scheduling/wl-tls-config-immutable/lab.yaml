@@ -32,6 +32,10 @@ task: |
 
   Do not rename the ConfigMap or change anything else in it. Do not change the Deployment's container or volumes. A short outage
   is acceptable.
+passages:
+  1: configmaps#change-a-configmap
+  2: configmaps#overview
+  3: configmaps#change-a-configmap
 hints:
   - items: [1]
     text: The data of an immutable ConfigMap cannot be edited, and `immutable` cannot be unset. You have to recreate the ConfigMap.

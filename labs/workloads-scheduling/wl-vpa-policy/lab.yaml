@@ -36,6 +36,10 @@ task: |
   3. Exclude the container `__AGENT__` from autoscaling.
 
   Do not modify the Deployment.
+passages:
+  1: autoscaling#vertical-pod-autoscaling
+  2: autoscaling#vertical-pod-autoscaling
+  3: autoscaling#vertical-pod-autoscaling
 hints:
   - items: [1, 2, 3]
     text: '`kubectl explain vpa.spec --recursive` lists the fields, and `kubectl explain vpa.spec.updatePolicy.updateMode` describes the modes.'

@@ -8,7 +8,7 @@ import { presentItems } from './text.ts';
 
 /** A subtask whose result is a file. Its commands print the content, and are redirected to the file. */
 export interface FileQuestion
-  extends Pick<Subtask, 'inspect' | 'run' | 'verify' | 'also' | 'wrong' | 'hint' | 'explanation'> {
+  extends Pick<Subtask, 'passage' | 'inspect' | 'run' | 'verify' | 'also' | 'wrong' | 'hint' | 'explanation'> {
   /** A file name in the home directory. */
   file: string;
   step: string;
@@ -72,6 +72,7 @@ export function askForFile(question: FileQuestion): Subtask {
   return {
     id,
     steps: [step],
+    passage: question.passage,
     checks: [
       {
         id,

@@ -46,8 +46,8 @@ export function linkTaskPassages(
   { task, symptoms }: Pick<TaskContent, 'task' | 'symptoms'>,
   checks: readonly TaskCheck[],
 ): Pick<Lab, 'passages' | 'symptoms'> {
-  const passages = presentItems(task.steps).flatMap((step, i) =>
-    typeof step !== 'string' && step.passage ? [[i + 1, step.passage] as const] : [],
+  const passages = linkSteps(task.steps, checks).flatMap(({ passage = task.passage }, i) =>
+    passage ? [[i + 1, passage] as const] : [],
   );
   const written = presentItems(symptoms).map(({ checks: names, ...help }) => ({
     ...help,

@@ -2,6 +2,7 @@
 
 import type { CheckCondition } from '../labs/checks/condition.ts';
 import type { CheckTarget } from '../labs/checks/target.ts';
+import type { PassageId } from '../labs/pages/references.ts';
 import { expectValue, objectCheck, type TaskCheck } from './checks.ts';
 import { type Fields, fieldsAt, mergeFields } from './manifests.ts';
 import { spareScript, taskScript } from './scripts.ts';
@@ -11,6 +12,8 @@ import { code, type OptionalItems, paragraph, presentItems } from './text.ts';
 export interface Requirement {
   id: string;
   step: string;
+  /** Set if another passage teaches it than the rest of the manifest. */
+  passage?: PassageId;
   /** Names the field or the command. It must make sense without the other hints, and defaults to the explanation. */
   hint?: string;
   explanation: string;
@@ -22,6 +25,7 @@ export interface Requirement {
 
 /** `render` turns the merged fields of all requirements into a script. */
 export function combineRequirements(
+  passage: PassageId,
   optional: OptionalItems<Requirement>,
   render: (fields: Fields) => string,
 ): Subtask & { fields: Fields; explanation: string } {
@@ -29,7 +33,8 @@ export function combineRequirements(
   const fields = mergeFields(...requirements.map((each) => each.fields));
   return {
     fields,
-    steps: requirements.map(({ step, checks }) => linkToChecks(step, checks)),
+    steps: requirements.map((each) => ({ ...linkToChecks(each.step, each.checks), passage: each.passage ?? passage })),
+    passage,
     checks: requirements.flatMap(({ checks }) => checks),
     run: render(fields),
     wrong: requirements.map(({ id, mistake, checks }, missed) => {
@@ -61,7 +66,7 @@ export const requireFields = (
   checks: [objectCheck(target, requirement.id, title, why, ...conditions)],
 });
 
-export interface Setting extends Pick<ObjectRequirement, 'step' | 'title' | 'why'> {
+export interface Setting extends Pick<ObjectRequirement, 'step' | 'passage' | 'title' | 'why'> {
   path: string;
   value: string | number | boolean;
   /** A wrong value, and a sentence on it. */

@@ -13,8 +13,7 @@ export interface Subtask {
   /** Prefixes the names of its scripts. */
   id?: string;
   steps: TaskText['steps'];
-  /** The passage that teaches its steps, or the cause of their hidden fault. `taughtIn` gives a step another one. */
-  passage?: PassageId;
+  passage: PassageId;
   checks: OptionalItems<TaskCheck>;
   /** Titled steps that only investigate. The other scripts leave them out. */
   inspect?: string;
@@ -35,7 +34,7 @@ export interface Subtask {
   explanation: string | string[];
 }
 
-type SharedContent = Omit<TaskText, 'steps'> &
+type SharedContent = Omit<TaskText, 'steps' | 'passage'> &
   Omit<TaskContent, 'task' | 'docs' | 'hints' | 'checks' | 'solution' | 'also' | 'wrong' | 'explanation'> & {
     docs?: TaskContent['docs'];
     hints?: TaskContent['hints'];
@@ -68,7 +67,7 @@ function listMistakes({ steps, checks, wrong, breaks }: Subtask): TaskScript[] {
 }
 
 const listSteps = ({ steps, checks, passage }: Subtask): GradedStep[] =>
-  linkSteps(steps, checks).map((step) => ({ passage, ...step }));
+  linkSteps(steps, checks).map((step) => ({ ...step, passage: step.passage ?? passage }));
 
 export const linkToChecks = (text: string, checks: OptionalItems<TaskCheck>): GradedStep => ({
   text,

@@ -39,7 +39,7 @@ export type TaskStep = string | GradedStep | (Omit<GradedStep, 'checks'> & { che
 export const gradedBy = (text: string | false | undefined, ...checks: string[]): GradedStep | undefined =>
   text ? { text, checks } : undefined;
 
-/** Gives a step another passage than that of its subtask. */
+/** Gives a step another passage than that of its task or subtask. */
 export function taughtIn(passage: PassageId, step: TaskStep | false | undefined): TaskStep | undefined {
   if (!step) return undefined;
   return typeof step === 'string' ? { text: step, passage } : { ...step, passage };
@@ -52,6 +52,8 @@ export interface TaskText {
   lead?: string;
   /** Imperatives. They are numbered if there are several. */
   steps: OptionalItems<TaskStep>;
+  /** The passage that teaches the steps, or the cause of their hidden fault. `taughtIn` gives a step another one. */
+  passage?: PassageId;
   /** A remark that refers to the steps, and so follows them. */
   note?: string | false | undefined;
   /** Sentences that start with "Do not". */

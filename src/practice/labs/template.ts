@@ -27,6 +27,9 @@ task: |
   2. Write the cluster IP of the Service \`gate\` to \`~/gate.txt\`.
 
   Do not recreate the Deployment or change its containers.
+passages:
+  1: kubectl#update-and-delete-objects
+  2: output#print-a-field
 hints:
   - items: [1]
     text: kubectl has a command that changes only the number of replicas.

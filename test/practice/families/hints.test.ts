@@ -9,7 +9,9 @@ it('links the hint of each requirement to its own check', () => {
     requireSetting(target, { path: `spec.${field}`, value: 1, step: field, title: field, why: field }),
   );
 
-  const { hints } = composeTask([combineRequirements(requirements, JSON.stringify)], { profile: 'solo' });
+  const { hints } = composeTask([combineRequirements('jobs#overview', requirements, JSON.stringify)], {
+    profile: 'solo',
+  });
   expect(hints).toEqual([
     { text: 'Set `spec.replicas`.', checks: ['replicas'] },
     { text: 'Set `spec.paused`.', checks: ['paused'] },

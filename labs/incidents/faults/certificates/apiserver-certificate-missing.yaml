@@ -5,6 +5,7 @@ skills: [certificates, apiserver]
 title: The serving certificate of kube-apiserver is missing
 symptom: api
 observed: {as: api-unavailable}
+passage: certificates#add-a-name-to-the-api-server-s-certificate
 changes: [kube-apiserver, etcd]
 inject:
   - host: controlplane

@@ -5,6 +5,7 @@ skills: [certificates, apiserver]
 title: kube-apiserver verifies etcd with the wrong CA
 symptom: api
 observed: {as: api-unavailable}
+passage: certificates#who-presents-which-certificate
 changes: [kube-apiserver, etcd]
 inject:
   - host: controlplane

@@ -5,6 +5,7 @@ skills: [certificates, kubelet]
 title: The client certificate of a kubelet is missing
 symptom: node
 observed: {as: node-not-ready, subject: __NODE__}
+passage: certificates#kubelet-client-certificate
 changes: [kubelet]
 inject:
   - host: __NODE__

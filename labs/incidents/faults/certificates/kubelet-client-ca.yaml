@@ -5,6 +5,7 @@ skills: [certificates, kubelet]
 title: The kubelet cannot find the CA certificate for its clients
 symptom: node
 observed: {as: node-not-ready, subject: __NODE__}
+passage: kubelet#the-kubelet-s-api
 changes: [kubelet]
 inject:
   - host: __NODE__

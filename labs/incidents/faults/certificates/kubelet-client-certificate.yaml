@@ -4,6 +4,7 @@ layer: certificates
 title: The API server presents no client certificate to the kubelets
 symptom: logs
 observed: {as: logs-fail}
+passage: certificates#who-presents-which-certificate
 changes: [kube-apiserver]
 inject:
   - host: controlplane

@@ -5,6 +5,7 @@ skills: [certificates, kubeconfig]
 title: The kubelet verifies the API server with the wrong CA
 symptom: node
 observed: {as: node-not-ready, subject: __NODE__}
+passage: certificates#common-errors
 changes: [kubelet]
 inject:
   - host: __NODE__

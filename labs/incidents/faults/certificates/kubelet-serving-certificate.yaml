@@ -4,6 +4,7 @@ layer: certificates
 title: The serving certificate of a kubelet has not been approved
 symptom: logs
 observed: {as: logs-fail-on-node, subject: __NODE__}
+passage: certificate-signing#approve-the-request-and-get-the-certificate
 changes: [kubelet, hosts]
 inject:
   - host: __NODE__

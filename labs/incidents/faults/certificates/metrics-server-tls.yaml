@@ -5,6 +5,7 @@ skills: [resource-usage, certificates]
 title: metrics-server does not trust the certificates of the kubelets
 symptom: metrics
 observed: {as: metrics-unavailable}
+passage: usage#repair-metrics-server
 changes: [kubelet, hosts]
 inject:
   - kubectl scale deployment metrics-server -n kube-system --replicas=0

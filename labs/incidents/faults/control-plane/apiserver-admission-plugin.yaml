@@ -5,6 +5,7 @@ skills: [apiserver, crictl]
 title: kube-apiserver enables an admission plugin that does not exist
 symptom: api
 observed: {as: api-unavailable}
+passage: control-plane#fix-a-manifest
 changes: [kube-apiserver]
 inject:
   - host: controlplane

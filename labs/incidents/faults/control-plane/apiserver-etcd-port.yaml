@@ -5,6 +5,7 @@ skills: [apiserver, etcd]
 title: kube-apiserver connects to the wrong etcd port
 symptom: api
 observed: {as: api-unavailable}
+passage: control-plane#fix-a-manifest
 changes: [kube-apiserver]
 inject:
   - host: controlplane

@@ -5,6 +5,7 @@ skills: [apiserver, crictl]
 title: kube-apiserver is started with an unknown flag
 symptom: api
 observed: {as: api-unavailable}
+passage: control-plane#fix-a-manifest
 changes: [kube-apiserver]
 inject:
   - host: controlplane

@@ -5,6 +5,7 @@ skills: [apiserver, crictl]
 title: The memory limit of kube-apiserver is too low
 symptom: api
 observed: {as: api-unavailable}
+passage: control-plane#fix-a-manifest
 changes: [kube-apiserver]
 inject:
   - host: controlplane

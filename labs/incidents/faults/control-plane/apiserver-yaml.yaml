@@ -5,6 +5,7 @@ skills: [apiserver, static-pods]
 title: The manifest of kube-apiserver is not valid YAML
 symptom: api
 observed: {as: api-unavailable}
+passage: control-plane#fix-a-manifest
 changes: [kube-apiserver]
 inject:
   - host: controlplane

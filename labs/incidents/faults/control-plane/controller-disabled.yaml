@@ -5,6 +5,7 @@ skills: [scheduler-controllers, static-pods]
 title: The ReplicaSet controller is disabled
 symptom: pods
 observed: {as: no-pods}
+passage: control-plane#fix-a-manifest
 inject:
   - host: controlplane
     run: sed -i 's/tokencleaner/tokencleaner,-replicaset/' /etc/kubernetes/manifests/kube-controller-manager.yaml

@@ -5,6 +5,7 @@ skills: [scheduler-controllers, static-pods]
 title: The manifest of kube-controller-manager is missing
 symptom: pods
 observed: {as: no-pods}
+passage: control-plane#fix-a-manifest
 inject:
   # If another fault has stopped a kubelet, the controller must first mark its node as NotReady.
   - sleep 45

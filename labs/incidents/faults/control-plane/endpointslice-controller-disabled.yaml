@@ -5,6 +5,7 @@ skills: [scheduler-controllers, static-pods]
 title: The EndpointSlice controller is disabled
 symptom: network
 observed: {as: services-unreachable}
+passage: control-plane#fix-a-manifest
 inject:
   - host: controlplane
     run: sed -i 's/tokencleaner/tokencleaner,-endpointslice/' /etc/kubernetes/manifests/kube-controller-manager.yaml

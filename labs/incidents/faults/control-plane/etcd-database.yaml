@@ -4,6 +4,7 @@ layer: control-plane
 title: The database file of etcd is corrupted
 symptom: api
 observed: {as: api-unavailable}
+passage: etcd-backup#restore-a-snapshot
 changes: [etcd]
 inject:
   - host: controlplane

@@ -5,6 +5,7 @@ skills: [etcd, static-pods]
 title: The image of etcd does not exist
 symptom: api
 observed: {as: api-unavailable}
+passage: control-plane#fix-a-manifest
 changes: [etcd]
 inject:
   - host: controlplane

@@ -5,6 +5,7 @@ skills: [etcd, crictl]
 title: etcd cannot find its private key
 symptom: api
 observed: {as: api-unavailable}
+passage: control-plane#fix-a-manifest
 changes: [etcd]
 inject:
   - host: controlplane

@@ -4,6 +4,7 @@ layer: control-plane
 title: The API server has no permission to use the kubelet API
 symptom: logs
 observed: {as: logs-fail}
+passage: rbac#create-roles-and-bindings-with-kubectl
 inject:
   - kubectl delete clusterrolebinding kubeadm:apiserver-kubelet-client
 evidence:

@@ -5,6 +5,7 @@ skills: [resource-usage, service-failures]
 title: The metrics API is registered with the wrong Service
 symptom: metrics
 observed: {as: metrics-unavailable}
+passage: usage#repair-metrics-server
 inject:
   - |-
     kubectl patch apiservice v1beta1.metrics.k8s.io -p '{"spec": {"service": {"namespace": "monitoring"}}}'

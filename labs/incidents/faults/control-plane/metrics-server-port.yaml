@@ -4,6 +4,7 @@ layer: control-plane
 title: metrics-server listens on a different port than its probes and Service use
 symptom: metrics
 observed: {as: metrics-unavailable}
+passage: usage#repair-metrics-server
 inject:
   - kubectl scale deployment metrics-server -n kube-system --replicas=0
   - |

@@ -4,6 +4,7 @@ layer: control-plane
 title: metrics-server is scaled to zero
 symptom: metrics
 observed: {as: metrics-unavailable}
+passage: kubectl#update-and-delete-objects
 inject:
   - kubectl scale deployment metrics-server -n kube-system --replicas=0
 evidence:

@@ -5,6 +5,7 @@ skills: [resource-usage, service-failures]
 title: The Service of the metrics API selects no Pods
 symptom: metrics
 observed: {as: metrics-unavailable}
+passage: usage#repair-metrics-server
 inject:
   - kubectl set selector service metrics-server -n kube-system k8s-app=metrics
 evidence:

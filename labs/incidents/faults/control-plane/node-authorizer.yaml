@@ -5,6 +5,7 @@ skills: [apiserver, static-pods]
 title: The Node authorizer is not enabled
 symptom: node
 observed: {as: nodes-not-ready}
+passage: control-plane#fix-a-manifest
 changes: [kube-apiserver]
 inject:
   - host: controlplane

@@ -5,6 +5,7 @@ skills: [scheduler-controllers, rbac]
 title: kube-scheduler has lost its permissions
 symptom: pods
 observed: {as: pod-pending}
+passage: rbac#overview
 changes: [kube-apiserver]
 inject:
   - |

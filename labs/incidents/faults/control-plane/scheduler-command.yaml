@@ -5,6 +5,7 @@ skills: [scheduler-controllers, static-pods]
 title: The manifest of kube-scheduler runs a command that does not exist
 symptom: pods
 observed: {as: pod-pending}
+passage: control-plane#fix-a-manifest
 changes: [kube-scheduler]
 inject:
   - host: controlplane

@@ -5,6 +5,7 @@ skills: [scheduler-controllers, static-pods]
 title: kube-scheduler cannot find its kubeconfig
 symptom: pods
 observed: {as: pod-pending}
+passage: control-plane#fix-a-manifest
 changes: [kube-scheduler]
 inject:
   - host: controlplane

@@ -5,6 +5,7 @@ skills: [kubelet, static-pods]
 title: The kubelet reads static Pods from the wrong directory
 symptom: api
 observed: {as: api-unavailable}
+passage: kubelet#overview
 inject:
   - host: controlplane
     run: |

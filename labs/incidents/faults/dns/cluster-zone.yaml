@@ -5,6 +5,7 @@ skills: [dns-failures, coredns]
 title: CoreDNS serves the wrong cluster domain
 symptom: outage
 observed: {as: http-status, subject: 502}
+passage: coredns#overview
 inject:
   - kubectl get configmap coredns -n kube-system -o yaml | sed 's/kubernetes cluster.local/kubernetes cluster.internal/' | kubectl replace -f -
   - kubectl delete pods -n kube-system -l k8s-app=kube-dns --wait=false

@@ -5,6 +5,7 @@ skills: [dns-failures, rbac]
 title: CoreDNS is not allowed to list Services
 symptom: outage
 observed: {as: failing-requests}
+passage: rbac#overview
 inject:
   - |
     kubectl patch clusterrolebinding system:coredns --type=json \

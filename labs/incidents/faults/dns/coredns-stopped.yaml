@@ -5,6 +5,7 @@ skills: [dns-failures]
 title: CoreDNS is scaled to zero
 symptom: outage
 observed: {as: failing-requests}
+passage: coredns#overview
 inject:
   - kubectl scale deployment coredns -n kube-system --replicas=0
 evidence:

@@ -5,6 +5,7 @@ skills: [dns-failures, coredns]
 title: The Corefile has an unknown directive
 symptom: outage
 observed: {as: failing-requests}
+passage: coredns#edit-the-corefile
 inject:
   - kubectl get configmap coredns -n kube-system -o yaml | sed 's/loadbalance/loadbalancer/' | kubectl replace -f -
   - kubectl delete pods -n kube-system -l k8s-app=kube-dns --wait=false

@@ -5,6 +5,7 @@ skills: [dns-failures, service-dns]
 title: A Pod uses the DNS server of its node
 symptom: outage
 observed: {as: http-status, subject: 502}
+passage: dns#customize-dns-for-a-pod
 changes: [deployment]
 mayChange:
   - {object: Deployment __FRONT__, field: ^dns(Policy|Config)}

@@ -5,6 +5,7 @@ skills: [dns-failures, coredns]
 title: CoreDNS forwards queries to itself
 symptom: outage
 observed: {as: failing-requests}
+passage: coredns#overview
 inject:
   - kubectl get configmap coredns -n kube-system -o yaml | sed 's,forward . /etc/resolv.conf,forward . 127.0.0.1,' | kubectl replace -f -
   - kubectl delete pods -n kube-system -l k8s-app=kube-dns --wait=false

@@ -5,6 +5,7 @@ skills: [dns-failures, service-failures]
 title: The kube-dns Service forwards to the wrong port
 symptom: outage
 observed: {as: failing-requests}
+passage: services#overview
 inject:
   - |
     kubectl patch service kube-dns -n kube-system --type=json \

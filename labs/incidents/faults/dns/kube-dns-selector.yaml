@@ -5,6 +5,7 @@ skills: [dns-failures, service-failures]
 title: The kube-dns Service selects no Pods
 symptom: outage
 observed: {as: failing-requests}
+passage: coredns#troubleshooting
 inject:
   - kubectl set selector service kube-dns -n kube-system k8s-app=coredns
 evidence:

@@ -5,6 +5,7 @@ skills: [dns-failures, kubelet]
 title: A kubelet gives its Pods the wrong DNS server
 symptom: network
 observed: {as: services-unreachable-from-node, subject: __NODE__}
+passage: kubelet#overview
 changes: [kubelet, deployment]
 inject:
   - host: __NODE__

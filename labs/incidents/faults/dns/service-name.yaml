@@ -5,6 +5,7 @@ skills: [dns-failures, service-dns]
 title: A client uses a Service name in the wrong namespace
 symptom: outage
 observed: {as: http-status, subject: 502}
+passage: dns#overview
 changes: [deployment]
 inject:
   - |

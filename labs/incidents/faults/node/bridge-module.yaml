@@ -5,6 +5,7 @@ skills: [node-networking, host-preparation]
 title: The br_netfilter module is not loaded at boot
 symptom: pods
 observed: {as: pods-not-starting, subject: __NODE__}
+passage: prepare-machines#disable-swap-and-configure-the-kernel
 changes: [kubelet, hosts]
 inject:
   - host: __NODE__

@@ -5,6 +5,7 @@ skills: [node-health, resource-usage]
 title: The disk of a node is almost full
 symptom: node
 observed: {as: node-pressure, subject: __NODE__}
+passage: nodes#free-disk-space
 changes: [kubelet, hosts]
 inject:
   - host: __NODE__

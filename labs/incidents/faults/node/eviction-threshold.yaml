@@ -5,6 +5,7 @@ skills: [node-health, kubelet]
 title: The memory eviction threshold of a kubelet is always exceeded
 symptom: node
 observed: {as: node-pressure, subject: __NODE__}
+passage: kubelet#overview
 changes: [kubelet, hosts]
 inject:
   - host: __NODE__

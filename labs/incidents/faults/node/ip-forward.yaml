@@ -5,6 +5,7 @@ skills: [node-networking, host-preparation]
 title: IP forwarding is disabled on a node
 symptom: network
 observed: {as: services-unreachable-from-node, subject: __NODE__}
+passage: prepare-machines#disable-swap-and-configure-the-kernel
 changes: [hosts]
 inject:
   - host: __NODE__

@@ -5,6 +5,7 @@ skills: [kubelet]
 title: A setting of the kubelet has the wrong type
 symptom: node
 observed: {as: node-not-ready, subject: __NODE__}
+passage: kubelet#overview
 changes: [kubelet]
 inject:
   - host: __NODE__

@@ -5,6 +5,7 @@ skills: [kubelet]
 title: The kubelet is started with a flag that was removed
 symptom: node
 observed: {as: node-not-ready, subject: __NODE__}
+passage: kubelet#overview
 changes: [kubelet]
 inject:
   - host: __NODE__

@@ -5,6 +5,7 @@ skills: [kubelet]
 title: The kubelet runs under another node name
 symptom: node
 observed: {as: node-not-ready, subject: __NODE__}
+passage: kubelet#overview
 changes: [kubelet, hosts]
 inject:
   - host: __NODE__

@@ -5,6 +5,7 @@ skills: [node-health, kubelet]
 title: A firewall rule blocks the port of a kubelet
 symptom: logs
 observed: {as: logs-fail-on-node, subject: __NODE__}
+passage: service-faults#check-the-firewall
 changes: [hosts]
 inject:
   - host: __NODE__

@@ -5,6 +5,7 @@ skills: [kubelet]
 title: The resolver file of the kubelet does not exist
 symptom: pods
 observed: {as: pods-not-starting, subject: __NODE__}
+passage: kubelet#overview
 changes: [kubelet, hosts]
 inject:
   - host: __NODE__

@@ -5,6 +5,7 @@ skills: [kubelet, kubeconfig]
 title: The kubelet connects to the wrong API server port
 symptom: node
 observed: {as: node-not-ready, subject: __NODE__}
+passage: nodes#common-causes
 changes: [kubelet]
 inject:
   - host: __NODE__

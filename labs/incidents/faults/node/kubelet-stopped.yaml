@@ -5,6 +5,7 @@ skills: [kubelet]
 title: The kubelet is stopped and disabled
 symptom: node
 observed: {as: node-not-ready, subject: __NODE__}
+passage: nodes#repair-a-service
 changes: [kubelet]
 inject:
   - host: __NODE__

@@ -5,6 +5,7 @@ skills: [kubelet]
 title: A kubelet allows too few Pods
 symptom: pods
 observed: {as: pod-pending}
+passage: kubelet#overview
 changes: [kubelet, hosts]
 inject:
   - host: __NODE__

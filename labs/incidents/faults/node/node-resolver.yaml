@@ -5,6 +5,7 @@ skills: [node-health, dns-failures]
 title: The DNS server of a node does not respond
 symptom: pods
 observed: {as: pods-not-starting, subject: __NODE__}
+passage: pods#if-an-image-cannot-be-pulled
 changes: [hosts]
 inject:
   - host: __NODE__

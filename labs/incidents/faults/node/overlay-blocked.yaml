@@ -5,6 +5,7 @@ skills: [node-networking, pod-connectivity]
 title: A firewall rule drops the traffic of the overlay network
 symptom: network
 observed: {as: services-unreachable-from-node, subject: __NODE__}
+passage: service-faults#check-the-firewall
 changes: [hosts]
 inject:
   - host: __NODE__

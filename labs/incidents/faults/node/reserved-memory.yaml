@@ -5,6 +5,7 @@ skills: [kubelet, node-health]
 title: The kubelet reserves more memory than the node has
 symptom: node
 observed: {as: node-not-ready, subject: __NODE__}
+passage: kubelet#overview
 changes: [kubelet]
 inject:
   - host: __NODE__

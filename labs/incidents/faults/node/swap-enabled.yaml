@@ -5,6 +5,7 @@ skills: [node-health, kubelet]
 title: Swap is enabled on a node
 symptom: node
 observed: {as: node-not-ready, subject: __NODE__}
+passage: prepare-machines#disable-swap-and-configure-the-kernel
 changes: [kubelet]
 inject:
   - host: __NODE__

@@ -5,6 +5,7 @@ skills: [dns-failures, egress-policies]
 title: An egress policy does not allow DNS
 symptom: outage
 observed: {as: failing-requests}
+passage: network-policies#allow-egress-to-an-ip-range-and-to-dns
 keep: [networkpolicies.networking.k8s.io/restrict-egress]
 mayAllow:
   - {from: {namespace: __NS__, pods: app=__FRONT__}, ports: [UDP/53, 53]}

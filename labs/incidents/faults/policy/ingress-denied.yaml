@@ -5,6 +5,7 @@ skills: [service-failures, network-policies]
 title: A NetworkPolicy isolates Pods, and no policy allows their clients
 symptom: outage
 observed: {as: http-status, subject: 504}
+passage: network-policies#allow-ingress-from-specific-pods
 needs: [gateway]
 changes: [service, deployment, endpoints]
 keep: [networkpolicies.networking.k8s.io/restrict-api]

@@ -5,6 +5,7 @@ skills: [inspect-resources, resources]
 title: The default limit of a LimitRange is lower than the requests of the Pods
 symptom: outage
 observed: {as: no-ready-pods, subject: __TIER__}
+passage: quotas#overview
 changes: [deployment]
 keep: [limitranges/cpu]
 inject:

@@ -5,6 +5,7 @@ skills: [service-failures, network-policies]
 title: A namespace lacks the label that a NetworkPolicy selects
 symptom: outage
 observed: {as: http-status, subject: 504}
+passage: network-policies#allow-ingress-from-another-namespace
 needs: [network-policy]
 inject:
   - kubectl label namespace ingress-nginx network.example.com/role-

@@ -5,6 +5,7 @@ skills: [inspect-resources, pod-security]
 title: A Pod template violates the Pod Security Standard of its namespace
 symptom: rollout
 observed: {as: rollout-stuck, subject: __TIER__}
+passage: pod-security#a-pod-that-meets-the-restricted-standard
 needs: [pod-security]
 changes: [deployment]
 mayChange:

@@ -5,6 +5,7 @@ skills: [service-failures, network-policies]
 title: A NetworkPolicy allows a label that the client does not have
 symptom: outage
 observed: {as: no-ready-pods, subject: __BACK__}
+passage: network-policies#allow-ingress-from-specific-pods
 needs: [network-policy]
 changes: [deployment]
 mayAllow:

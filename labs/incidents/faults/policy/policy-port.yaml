@@ -5,6 +5,7 @@ skills: [service-failures, network-policies]
 title: A NetworkPolicy allows the Service port instead of the Pod port
 symptom: outage
 observed: {as: failing-requests}
+passage: network-policies#common-mistakes
 needs: [network-policy]
 inject:
   - |

@@ -5,6 +5,7 @@ skills: [inspect-resources, resources]
 title: A ResourceQuota leaves no room for the extra Pod of a rollout
 symptom: rollout
 observed: {as: rollout-stuck, subject: __TIER__}
+passage: quotas#overview
 changes: [deployment, job]
 keep: [resourcequotas/pod-count]
 inject:

@@ -5,6 +5,7 @@ skills: [inspect-resources, resources]
 title: A ResourceQuota requires a CPU limit that the Pods do not set
 symptom: outage
 observed: {as: no-ready-pods, subject: __TIER__}
+passage: quotas#overview
 changes: [deployment, job]
 keep: [resourcequotas/cpu]
 inject:

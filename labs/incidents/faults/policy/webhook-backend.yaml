@@ -5,6 +5,7 @@ skills: [inspect-resources, pod-security]
 title: An admission webhook that fails closed has no backend
 symptom: outage
 observed: {as: no-ready-pods, subject: __TIER__}
+passage: control-plane#if-the-api-server-rejects-changes
 changes: [deployment]
 inject:
   - |

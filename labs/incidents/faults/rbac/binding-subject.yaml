@@ -5,6 +5,7 @@ skills: [container-logs, rbac, service-accounts]
 title: A RoleBinding names a ServiceAccount in the wrong namespace
 symptom: job
 observed: {as: job-incomplete}
+passage: rbac#overview
 needs: [api-client]
 changes: [job]
 inject:

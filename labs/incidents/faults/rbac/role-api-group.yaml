@@ -5,6 +5,7 @@ skills: [container-logs, rbac]
 title: A Role names the wrong API group
 symptom: job
 observed: {as: job-incomplete}
+passage: rbac#common-mistakes
 needs: [api-client]
 changes: [job]
 inject:

@@ -5,6 +5,7 @@ skills: [container-logs, rbac]
 title: A Role lacks a verb that the application needs
 symptom: job
 observed: {as: job-incomplete}
+passage: rbac#overview
 needs: [api-client]
 changes: [job]
 inject:

@@ -5,6 +5,7 @@ skills: [inspect-resources, service-accounts]
 title: The ServiceAccount of a Deployment does not exist
 symptom: rollout
 observed: {as: rollout-stuck, subject: __TIER__}
+passage: service-accounts#common-mistakes
 changes: [deployment]
 inject:
   - |

@@ -5,6 +5,7 @@ skills: [container-logs, service-accounts]
 title: The ServiceAccount token is not mounted
 symptom: job
 observed: {as: job-incomplete}
+passage: service-accounts#disable-the-token-mount
 needs: [api-client]
 changes: [job]
 inject:

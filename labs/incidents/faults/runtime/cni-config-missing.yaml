@@ -5,6 +5,7 @@ skills: [node-networking, extension-interfaces]
 title: A node has no CNI configuration
 symptom: node
 observed: {as: node-not-ready, subject: __NODE__}
+passage: extension-interfaces#network-plugin
 changes: [kubelet, hosts]
 inject:
   - host: __NODE__

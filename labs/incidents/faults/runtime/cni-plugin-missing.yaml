@@ -5,6 +5,7 @@ skills: [node-networking, extension-interfaces]
 title: A CNI plugin binary is missing from a node
 symptom: pods
 observed: {as: pods-not-starting, subject: __NODE__}
+passage: extension-interfaces#network-plugin
 changes: [hosts]
 inject:
   - host: __NODE__

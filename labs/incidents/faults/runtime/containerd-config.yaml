@@ -5,6 +5,7 @@ skills: [node-health]
 title: The configuration of containerd is not valid TOML
 symptom: node
 observed: {as: node-not-ready, subject: __NODE__}
+passage: extension-interfaces#container-runtime
 changes: [kubelet]
 inject:
   - host: __NODE__

@@ -5,6 +5,7 @@ skills: [node-health]
 title: containerd is masked
 symptom: node
 observed: {as: node-not-ready, subject: __NODE__}
+passage: nodes#repair-a-service
 changes: [kubelet]
 inject:
   - host: __NODE__

@@ -5,6 +5,7 @@ skills: [node-health, extension-interfaces]
 title: The CRI plugin of containerd is disabled
 symptom: node
 observed: {as: node-not-ready, subject: __NODE__}
+passage: extension-interfaces#container-runtime
 changes: [kubelet]
 inject:
   - host: __NODE__

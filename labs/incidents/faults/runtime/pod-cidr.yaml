@@ -5,6 +5,7 @@ skills: [node-networking, extension-interfaces]
 title: The network plugin is configured with the wrong Pod CIDR
 symptom: pods
 observed: {as: pods-not-starting, subject: __NODE__}
+passage: pod-networks#install-flannel-with-a-custom-cidr
 changes: [kubelet, hosts]
 inject:
   - kubectl get configmap kube-flannel-cfg -n kube-flannel -o yaml | sed 's,10.244.0.0/16,10.42.0.0/16,' | kubectl replace -f -

@@ -5,6 +5,7 @@ skills: [kubelet, extension-interfaces]
 title: The kubelet connects to the wrong runtime socket
 symptom: node
 observed: {as: node-not-ready, subject: __NODE__}
+passage: extension-interfaces#container-runtime
 changes: [kubelet]
 inject:
   - host: __NODE__

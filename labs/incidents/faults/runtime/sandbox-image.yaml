@@ -5,6 +5,7 @@ skills: [node-health]
 title: The sandbox image does not exist
 symptom: pods
 observed: {as: pods-not-starting, subject: __NODE__}
+passage: extension-interfaces#container-runtime
 changes: [hosts]
 inject:
   - host: __NODE__

@@ -5,6 +5,7 @@ skills: [pod-failures, pod-placement]
 title: Required anti-affinity leaves no node for the extra Pod of a rollout
 symptom: rollout
 observed: {as: rollout-stuck, subject: __FRONT__}
+passage: topology-spread#common-mistakes
 changes: [deployment, hosts]
 inject:
   - |

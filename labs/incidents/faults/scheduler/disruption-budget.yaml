@@ -5,6 +5,7 @@ skills: [inspect-resources, node-maintenance]
 title: A PodDisruptionBudget allows no disruptions
 symptom: drain
 observed: {as: eviction-refused}
+passage: node-maintenance#poddisruptionbudgets
 changes: [deployment]
 inject:
   - |-

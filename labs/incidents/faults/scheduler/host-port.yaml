@@ -5,6 +5,7 @@ skills: [pod-failures, pod-placement]
 title: A host port leaves no node for the extra Pod of a rollout
 symptom: rollout
 observed: {as: rollout-stuck, subject: __FRONT__}
+passage: pod-connectivity#use-the-node-s-network
 needs: [gateway]
 changes: [deployment, hosts]
 mayChange:

@@ -5,6 +5,7 @@ skills: [inspect-resources, node-maintenance]
 title: A node is still cordoned after maintenance
 symptom: pods
 observed: {as: pod-pending}
+passage: node-maintenance#overview
 inject:
   - kubectl cordon __NODE__
   - |

@@ -5,6 +5,7 @@ skills: [pod-failures, pod-placement]
 title: A node selector matches no node
 symptom: outage
 observed: {as: no-ready-pods, subject: __TIER__}
+passage: node-affinity#overview
 changes: [deployment]
 inject:
   - |

@@ -5,6 +5,7 @@ skills: [inspect-resources, taints]
 title: A node still has a maintenance taint
 symptom: pods
 observed: {as: pod-pending}
+passage: taints#overview
 inject:
   - kubectl taint node __NODE__ maintenance=disks:NoSchedule
   - |

@@ -5,6 +5,7 @@ skills: [inspect-resources, node-maintenance]
 title: Two PodDisruptionBudgets select the same Pods
 symptom: drain
 observed: {as: eviction-refused}
+passage: node-maintenance#poddisruptionbudgets
 changes: [deployment]
 inject:
   - kubectl create pdb web-tier -n __NS__ --selector=app=__FRONT__ --max-unavailable=1

@@ -5,6 +5,7 @@ skills: [pod-failures, resources]
 title: The resource requests of a Pod fit on no node
 symptom: rollout
 observed: {as: rollout-stuck, subject: __TIER__}
+passage: resources#overview
 changes: [deployment]
 inject:
   - kubectl set resources deployment __TIER__ -n __NS__ -c __TIER__ --requests=cpu=20

@@ -5,6 +5,7 @@ skills: [pod-failures, pod-placement]
 title: A Pod names a scheduler that is not running
 symptom: outage
 observed: {as: no-ready-pods, subject: __TIER__}
+passage: pods#if-a-pod-stays-pending
 changes: [deployment]
 inject:
   - |

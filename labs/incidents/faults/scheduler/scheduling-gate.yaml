@@ -5,6 +5,7 @@ skills: [pod-failures, pod-placement]
 title: A scheduling gate holds back new Pods
 symptom: rollout
 observed: {as: rollout-stuck, subject: __TIER__}
+passage: pods#if-a-pod-stays-pending
 changes: [deployment]
 inject:
   - |

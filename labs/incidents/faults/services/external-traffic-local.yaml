@@ -5,6 +5,7 @@ skills: [service-failures, external-services]
 title: A Service accepts external traffic only on nodes that run its Pods
 symptom: outage
 observed: {as: no-response}
+passage: services#keep-traffic-on-the-same-node
 needs: [node-port]
 changes: [service]
 inject:

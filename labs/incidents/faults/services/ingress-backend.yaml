@@ -5,6 +5,7 @@ skills: [service-failures, ingress]
 title: An Ingress refers to a port that its Service does not have
 symptom: outage
 observed: {as: http-status, subject: 503}
+passage: ingress#overview
 needs: [ingress]
 inject:
   - |

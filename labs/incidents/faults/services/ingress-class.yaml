@@ -5,6 +5,7 @@ skills: [service-failures, ingress]
 title: An Ingress refers to an IngressClass that does not exist
 symptom: outage
 observed: {as: http-status, subject: 404}
+passage: ingress#overview
 needs: [ingress]
 inject:
   - |-

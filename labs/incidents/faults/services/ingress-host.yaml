@@ -5,6 +5,7 @@ skills: [service-failures, ingress]
 title: An Ingress rule has the wrong host name
 symptom: outage
 observed: {as: http-status, subject: 404}
+passage: ingress#overview
 needs: [ingress]
 inject:
   - |

@@ -5,6 +5,7 @@ skills: [node-networking]
 title: kube-proxy cannot read its configuration
 symptom: network
 observed: {as: services-unreachable}
+passage: service-faults#check-kube-proxy
 changes: [endpoints, hosts]
 inject:
   - |-

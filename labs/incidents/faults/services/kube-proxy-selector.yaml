@@ -5,6 +5,7 @@ skills: [node-networking]
 title: kube-proxy does not run on every node
 symptom: network
 observed: {as: services-unreachable-from-node, subject: __NODE__}
+passage: daemonsets#select-the-nodes
 changes: [endpoints, hosts]
 inject:
   - kubectl label nodes controlplane __OTHER_NODE__ network.example.com/proxy=true

@@ -5,6 +5,7 @@ skills: [node-networking, kubeconfig]
 title: kube-proxy connects to the wrong API server port
 symptom: network
 observed: {as: services-unreachable}
+passage: service-faults#check-kube-proxy
 changes: [endpoints, hosts]
 inject:
   - kubectl get configmap kube-proxy -n kube-system -o yaml | sed s/:6443/:8443/ | kubectl replace -f -

@@ -5,6 +5,7 @@ skills: [service-failures, gateways]
 title: The listener of a Gateway accepts a different domain
 symptom: outage
 observed: {as: http-status, subject: 404}
+passage: gateway-api#common-mistakes
 needs: [gateway]
 inject:
   - |

@@ -5,6 +5,7 @@ skills: [service-failures, external-services]
 title: A NodePort Service has a different port than its clients use
 symptom: outage
 observed: {as: no-response}
+passage: services#nodeport-services
 needs: [node-port]
 changes: [service]
 inject:

@@ -5,6 +5,7 @@ skills: [service-failures, http-routes]
 title: No ReferenceGrant allows a route to use its backend
 symptom: outage
 observed: {as: http-status, subject: 500}
+passage: gateway-api#route-to-another-namespace
 needs: [gateway]
 inject:
   - |

@@ -5,6 +5,7 @@ skills: [service-failures, http-routes]
 title: An HTTPRoute refers to a listener that does not exist
 symptom: outage
 observed: {as: http-status, subject: 404}
+passage: gateway-api#create-an-httproute
 needs: [gateway]
 inject:
   - |

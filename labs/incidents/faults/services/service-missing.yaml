@@ -5,6 +5,7 @@ skills: [service-failures, services]
 title: A Service does not exist
 symptom: outage
 observed: {as: http-status, subject: 502}
+passage: services#overview
 changes: [service]
 inject:
   - kubectl delete service __BACK__ -n __NS__

@@ -5,6 +5,7 @@ skills: [service-failures, services]
 title: A Service refers to a port name that its Pods do not define
 symptom: outage
 observed: {as: failing-requests}
+passage: services#overview
 changes: [service]
 inject:
   - |

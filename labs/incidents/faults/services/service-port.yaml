@@ -5,6 +5,7 @@ skills: [service-failures, services]
 title: A Service listens on a different port than its clients use
 symptom: outage
 observed: {as: http-status, subject: 504}
+passage: services#overview
 changes: [service]
 mayChange:
   - {object: Deployment __FRONT__, field: ^directive (proxy_pass|set), to: '(\$backend|HOST\}):8080'}

@@ -5,6 +5,7 @@ skills: [service-failures, services]
 title: A Service uses UDP for a TCP application
 symptom: outage
 observed: {as: http-status, subject: 504}
+passage: services#overview
 changes: [service]
 inject:
   - |

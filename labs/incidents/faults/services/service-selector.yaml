@@ -5,6 +5,7 @@ skills: [service-failures, services]
 title: The selector of a Service matches no Pods
 symptom: outage
 observed: {as: failing-requests}
+passage: services#common-mistakes
 changes: [service]
 inject:
   - kubectl set selector service __TIER__ -n __NS__ app=__TIER__,track=stable

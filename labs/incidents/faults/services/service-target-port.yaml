@@ -5,6 +5,7 @@ skills: [service-failures, services]
 title: A Service forwards to a port on which nothing listens
 symptom: outage
 observed: {as: failing-requests}
+passage: services#overview
 changes: [service]
 inject:
   - |

@@ -5,6 +5,7 @@ skills: [inspect-resources, access-modes]
 title: A PVC requests an access mode that the PersistentVolume does not offer
 symptom: outage
 observed: {as: no-ready-pods, subject: __STORE__}
+passage: persistent-volumes#if-a-pvc-stays-pending
 needs: [static-volume]
 changes: [deployment]
 inject:

@@ -5,6 +5,7 @@ skills: [inspect-resources, storage-classes]
 title: A PVC requests a StorageClass that does not exist
 symptom: outage
 observed: {as: no-ready-pods, subject: __STORE__}
+passage: persistent-volumes#if-a-pvc-stays-pending
 needs: [static-volume]
 changes: [deployment]
 inject:

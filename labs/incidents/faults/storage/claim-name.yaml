@@ -5,6 +5,7 @@ skills: [pod-failures, persistent-volumes]
 title: A Pod refers to a PersistentVolumeClaim that does not exist
 symptom: outage
 observed: {as: no-ready-pods, subject: __STORE__}
+passage: persistent-volumes#overview
 needs: [store-deployment]
 changes: [deployment]
 inject:

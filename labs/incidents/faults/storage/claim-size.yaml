@@ -5,6 +5,7 @@ skills: [inspect-resources, persistent-volumes]
 title: A PVC requests more storage than the PersistentVolume has
 symptom: outage
 observed: {as: no-ready-pods, subject: __STORE__}
+passage: persistent-volumes#if-a-pvc-stays-pending
 needs: [static-volume]
 changes: [deployment]
 inject:

@@ -5,6 +5,7 @@ skills: [pod-failures, volumes, configmaps]
 title: A volume refers to a ConfigMap that does not exist
 symptom: outage
 observed: {as: no-ready-pods, subject: __TIER__}
+passage: configmaps#use-a-configmap-in-a-pod
 changes: [deployment]
 inject:
   - |

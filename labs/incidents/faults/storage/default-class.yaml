@@ -5,6 +5,7 @@ skills: [inspect-resources, storage-classes]
 title: The cluster has no default StorageClass
 symptom: volumes
 observed: {as: claim-pending}
+passage: storage-classes#default-storageclass
 inject:
   - kubectl annotate storageclass local-path storageclass.kubernetes.io/is-default-class-
   - |

@@ -5,6 +5,7 @@ skills: [pod-failures, volumes]
 title: A volume is mounted at the wrong path
 symptom: rollout
 observed: {as: rollout-stuck, subject: __TIER__}
+passage: volumes#overview
 changes: [deployment]
 inject:
   - |

@@ -4,6 +4,7 @@ layer: storage
 title: The volume provisioner has no permissions
 symptom: volumes
 observed: {as: claim-pending}
+passage: rbac#overview
 inject:
   - |
     kubectl patch clusterrolebinding local-path-provisioner-bind --type=json \

@@ -4,6 +4,7 @@ layer: storage
 title: The ConfigMap of the volume provisioner is missing
 symptom: volumes
 observed: {as: claim-pending}
+passage: persistent-volumes#if-a-pvc-stays-pending
 inject:
   - |
     kubectl get configmap local-path-config -n local-path-storage -o yaml |

@@ -4,6 +4,7 @@ layer: storage
 title: The default StorageClass names a provisioner that does not exist
 symptom: volumes
 observed: {as: claim-pending}
+passage: storage-classes#common-mistakes
 inject:
   - kubectl get storageclass local-path -o yaml | sed 's,rancher.io/local-path,rancher.io/localpath,' | kubectl replace --force -f -
   - |

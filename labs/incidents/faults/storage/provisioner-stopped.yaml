@@ -5,6 +5,7 @@ skills: [inspect-resources, storage-classes]
 title: The volume provisioner is not running
 symptom: volumes
 observed: {as: claim-pending}
+passage: persistent-volumes#if-a-pvc-stays-pending
 inject:
   - |
     kubectl scale deployment local-path-provisioner -n local-path-storage --replicas=0

@@ -5,6 +5,7 @@ skills: [pod-failures, persistent-volumes]
 title: A Pod is restricted to a node that cannot access its volume
 symptom: outage
 observed: {as: no-ready-pods, subject: __STORE__}
+passage: access-modes#local-volumes
 needs: [static-volume]
 changes: [deployment]
 inject:

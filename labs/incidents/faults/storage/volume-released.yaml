@@ -5,6 +5,7 @@ skills: [inspect-resources, reclaim-policies]
 title: A PersistentVolume is still reserved for a deleted PVC
 symptom: outage
 observed: {as: no-ready-pods, subject: __STORE__}
+passage: persistent-volumes#bind-to-a-specific-volume
 needs: [static-volume]
 changes: [deployment]
 inject:

@@ -5,6 +5,7 @@ skills: [pod-failures, container-logs, configmaps]
 title: The configuration of the application has a syntax error
 symptom: outage
 observed: {as: no-ready-pods, subject: __TIER__}
+passage: configmaps#change-a-configmap
 changes: [deployment]
 inject:
   - kubectl get configmap __TIER__-config -n __NS__ -o yaml | sed 's/access_log off/acess_log off/' | kubectl replace -f -

@@ -5,6 +5,7 @@ skills: [pod-failures]
 title: The command of a container does not exist in its image
 symptom: outage
 observed: {as: no-ready-pods, subject: __TIER__}
+passage: pod-spec#overview
 changes: [deployment]
 mayChange:
   - {object: Deployment __TIER__, field: ^command of container __TIER__, to: docker-entrypoint}

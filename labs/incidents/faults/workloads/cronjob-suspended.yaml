@@ -5,6 +5,7 @@ skills: [inspect-resources, jobs]
 title: The CronJob is suspended
 symptom: job
 observed: {as: job-incomplete}
+passage: jobs#common-mistakes
 changes: [job]
 inject:
   - |-

@@ -5,6 +5,7 @@ skills: [pod-failures, secrets]
 title: A Secret contains the wrong database password
 symptom: outage
 observed: {as: no-ready-pods, subject: __BACK__}
+passage: secrets#use-a-secret-in-a-pod
 needs: [postgres]
 changes: [deployment]
 inject:

@@ -5,6 +5,7 @@ skills: [inspect-resources, rollouts]
 title: The Deployment is paused
 symptom: rollout
 observed: {as: rollout-stuck, subject: __TIER__}
+passage: deployments#combine-changes-in-one-rollout
 changes: [deployment]
 inject:
   - kubectl rollout pause deployment __TIER__ -n __NS__

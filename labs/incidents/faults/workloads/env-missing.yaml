@@ -5,6 +5,7 @@ skills: [pod-failures, container-logs]
 title: A required environment variable is not set
 symptom: outage
 observed: {as: no-ready-pods, subject: __TIER__}
+passage: secrets#use-a-secret-in-a-pod
 changes: [deployment]
 mayChange:
   - {object: Deployment __TIER__, field: ^envFrom, to: secretRef}

@@ -5,6 +5,7 @@ skills: [pod-failures]
 title: The pull policy forbids pulling an image that is not on the node
 symptom: rollout
 observed: {as: rollout-stuck, subject: __TIER__}
+passage: pods#if-an-image-cannot-be-pulled
 changes: [deployment]
 inject:
   - |

@@ -5,6 +5,7 @@ skills: [pod-failures]
 title: The image tag does not exist
 symptom: rollout
 observed: {as: rollout-stuck, subject: __TIER__}
+passage: pods#if-an-image-cannot-be-pulled
 changes: [deployment]
 inject:
   - kubectl set image deployment __TIER__ -n __NS__ __TIER__=nginxinc/nginx-unprivileged:1.29-alpne

@@ -5,6 +5,7 @@ skills: [pod-failures, service-dns]
 title: An init container looks up a Service that does not exist
 symptom: rollout
 observed: {as: rollout-stuck, subject: __FRONT__}
+passage: dns#overview
 changes: [deployment]
 mayChange:
   - {object: Deployment __FRONT__, field: ^command of container wait, to: '__BACK__(?!-svc)'}

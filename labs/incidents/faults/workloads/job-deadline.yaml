@@ -5,6 +5,7 @@ skills: [inspect-resources, jobs]
 title: The deadline of a Job expires before its Pod can finish
 symptom: job
 observed: {as: job-incomplete}
+passage: jobs#overview
 changes: [job]
 mayChange:
   - {object: CronJob __JOB__, field: ^activeDeadlineSeconds, to: '\d'}

@@ -5,6 +5,7 @@ skills: [pod-failures, jobs, pods]
 title: A second container keeps a Job from completing
 symptom: job
 observed: {as: job-incomplete}
+passage: sidecars#overview
 changes: [job]
 mayChange:
   - {object: CronJob __JOB__, field: ^command of container log-agent, to: while|until}

@@ -5,6 +5,7 @@ skills: [pod-failures, resources]
 title: The memory limit is too low for the container
 symptom: outage
 observed: {as: no-ready-pods, subject: __TIER__}
+passage: resources#overview
 changes: [deployment]
 inject:
   - |

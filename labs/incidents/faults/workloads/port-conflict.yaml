@@ -5,6 +5,7 @@ skills: [pod-failures, pod-connectivity]
 title: Two containers in a Pod listen on the same port
 symptom: rollout
 observed: {as: rollout-stuck, subject: __TIER__}
+passage: pod-connectivity#common-mistakes
 changes: [deployment]
 mayChange:
   - {object: Deployment __TIER__, field: ^command of container status, to: -text}

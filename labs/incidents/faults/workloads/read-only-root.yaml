@@ -5,6 +5,7 @@ skills: [pod-failures, pod-security]
 title: The application writes to a read-only root file system
 symptom: outage
 observed: {as: no-ready-pods, subject: __TIER__}
+passage: pod-security#a-pod-that-meets-the-restricted-standard
 changes: [deployment]
 mayChange:
   - {object: Deployment __TIER__, field: 'container (?!__TIER__$|warm-cache$)'}

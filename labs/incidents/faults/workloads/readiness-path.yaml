@@ -5,6 +5,7 @@ skills: [pod-failures, probes]
 title: The readiness probe requests a path that requires authentication
 symptom: rollout
 observed: {as: rollout-stuck, subject: __BACK__}
+passage: probes#overview
 changes: [deployment]
 mayChange:
   - {object: Deployment __BACK__, field: '^directive .* location .*(ready|healthz)'}

@@ -5,6 +5,7 @@ skills: [pod-failures, probes]
 title: The readiness probe checks the wrong port
 symptom: outage
 observed: {as: no-ready-pods, subject: __TIER__}
+passage: probes#overview
 changes: [deployment]
 inject:
   - |

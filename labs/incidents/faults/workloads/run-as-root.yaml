@@ -5,6 +5,7 @@ skills: [pod-failures, pod-security]
 title: A container that must not run as root is configured with user 0
 symptom: rollout
 observed: {as: rollout-stuck, subject: __FRONT__}
+passage: pod-security#a-pod-that-meets-the-restricted-standard
 changes: [deployment]
 inject:
   - |

@@ -5,6 +5,7 @@ skills: [inspect-resources, deployments]
 title: A Deployment is scaled to zero
 symptom: outage
 observed: {as: no-ready-pods, subject: __BACK__}
+passage: kubectl#update-and-delete-objects
 changes: [deployment]
 inject:
   - kubectl scale deployment __BACK__ -n __NS__ --replicas=0

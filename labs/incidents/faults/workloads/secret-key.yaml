@@ -5,6 +5,7 @@ skills: [pod-failures, secrets]
 title: A container refers to a Secret key that does not exist
 symptom: outage
 observed: {as: no-ready-pods, subject: __TIER__}
+passage: secrets#use-a-secret-in-a-pod
 changes: [deployment]
 mayChange:
   - {object: Deployment __TIER__, field: ^envFrom, to: secretRef}

@@ -5,6 +5,7 @@ skills: [pod-failures, secrets]
 title: Running Pods still have the previous value of a Secret
 symptom: outage
 observed: {as: http-status, subject: 401}
+passage: configmaps#change-a-configmap
 changes: [deployment, hosts]
 inject:
   - |-

@@ -6,7 +6,7 @@ import { defineGoal, type TaskContent } from '../family.ts';
 import { namespaceNames } from '../names.ts';
 import { adminKubectl, onHost, script, spareScript, stepComment, taskScript, withOutput } from '../scripts.ts';
 import { composeTask, type Subtask } from '../subtasks.ts';
-import { code, gradedBy, paragraph } from '../text.ts';
+import { code, gradedBy, paragraph, taughtIn } from '../text.ts';
 import { certificateFiles, describeFile, linesOf } from './common.ts';
 
 const host = 'controlplane';
@@ -58,6 +58,7 @@ function renewCertificate({ certificate: { name, file, role } }: CertificatesSpe
     id: 'renew',
     breaks: { all: ['constraints'], other: ['renewed', 'constraints'] },
     steps: [`Using kubeadm, renew ${role}. It must be valid for one year. You do not need to restart any component.`],
+    passage: 'certificates#renew-certificates',
     checks: [
       {
         id: 'renewed',
@@ -158,8 +159,12 @@ function addName({ dnsName }: CertificatesSpec): Subtask {
         `Reissue the serving certificate of the API server so that it is also valid for ${code(dnsName)}. Keep all of its current names and addresses.`,
         'names',
       ),
-      gradedBy('Ensure that the API server presents the new certificate.', 'served'),
+      taughtIn(
+        'certificates#renew-certificates',
+        gradedBy('Ensure that the API server presents the new certificate.', 'served'),
+      ),
     ],
+    passage: 'certificates#add-a-name-to-the-api-server-s-certificate',
     checks: listNameChecks(dnsName),
     inspect: script(
       stepComment(
@@ -252,6 +257,7 @@ function reportCertificate(spec: CertificatesSpec): Subtask {
         isExpiry && 'Use the format that `openssl x509` prints.',
       ),
     ],
+    passage: 'certificates#check-expiration',
     checks: [
       {
         id: 'report',
@@ -308,6 +314,17 @@ function buildCertificatesTask(spec: CertificatesSpec): TaskContent {
     ],
     {
       profile: 'solo',
+      // Its domain makes the task hide a fault, but its items say what to do.
+      symptoms: [
+        change && {
+          passage:
+            change === 'name'
+              ? 'certificates#add-a-name-to-the-api-server-s-certificate'
+              : 'certificates#renew-certificates',
+          tutorial: 'users',
+        },
+        report && { passage: 'certificates#check-expiration', tutorial: 'users', checks: ['report'] },
+      ],
       host,
       context: [context[change ?? 'report']],
       constraints: [`Do not renew or replace any ${change ? 'other ' : ''}certificate.`],

@@ -159,6 +159,10 @@ function installPlugin(spec: CniSpec): Subtask {
   return {
     id: 'plugin',
     steps: listPluginSteps(spec),
+    passage:
+      spec.plugin === 'Flannel' && !spec.requirement
+        ? 'pod-networks#install-flannel-with-a-custom-cidr'
+        : 'pod-networks#overview',
     checks: listPluginChecks(spec),
     run: solveInstallation(spec),
     also: [
@@ -199,6 +203,7 @@ const loadModule: Subtask = {
   id: 'module',
   verify: onHost(hosts[1], 'grep -r br_netfilter /etc/modules-load.d'),
   steps: ['Fix any problem on a node that keeps the plugin from running. The fix must persist across reboots.'],
+  passage: 'prepare-machines#disable-swap-and-configure-the-kernel',
   checks: [
     {
       id: 'persistent',
@@ -277,6 +282,12 @@ function buildCniTask(spec: CniSpec): TaskContent {
   const calicoFiles = listFiles(spec, 'Calico');
   return composeTask([installPlugin(spec), lacksModule && loadModule], {
     hidesFault: lacksModule,
+    symptoms: lacksModule
+      ? [
+          { passage: 'pods#overview', tutorial: 'install', checks: ['persistent'] },
+          { passage: 'pod-networks#overview', tutorial: 'install' },
+        ]
+      : [],
     profile: 'bare',
     verify: verifyNetwork(spec),
     host: first,

@@ -5,7 +5,7 @@ import { kubernetesDocs } from '../docs.ts';
 import { defineGoal, type TaskContent } from '../family.ts';
 import { onHost, script, spareScript, stepComment, tableColumns, taskScript, withOutput } from '../scripts.ts';
 import { composeTask, type Subtask } from '../subtasks.ts';
-import { code, gradedBy } from '../text.ts';
+import { code, gradedBy, taughtIn } from '../text.ts';
 import { etcdctl } from './common.ts';
 import {
   createNodeCheck,
@@ -92,14 +92,22 @@ function addControlPlaneNode(spec: ControlPlaneSpec): Subtask {
   return {
     id: 'join',
     steps: [
-      action === 'replace' && gradedBy('Remove the failed member from the etcd cluster.', 'old-member'),
+      action === 'replace' &&
+        taughtIn(
+          'high-availability#remove-a-control-plane-node',
+          gradedBy('Remove the failed member from the etcd cluster.', 'old-member'),
+        ),
       gradedBy(`Join ${code(node)} to the cluster as a control plane node with its own etcd member.`, 'joined'),
-      gradedBy(
-        'Ensure that the node is `Ready` and not cordoned, and that etcd has three healthy members.',
-        'ready',
-        'members',
+      taughtIn(
+        'high-availability#check-members-and-leaders',
+        gradedBy(
+          'Ensure that the node is `Ready` and not cordoned, and that etcd has three healthy members.',
+          'ready',
+          'members',
+        ),
       ),
     ],
+    passage: 'high-availability#add-a-control-plane-node',
     checks: [
       action === 'replace' && createOldMemberCheck(node),
       { ...createNodeCheck(node, true), needs: ['old-member'] },
@@ -146,6 +154,7 @@ function removeControlPlaneNode(spec: ControlPlaneSpec): Subtask {
       `Remove the node ${code(node)} from the cluster, including its etcd member.`,
       gradedBy('Ensure that the host no longer has the static Pod manifests or the CA key of the cluster.', 'host'),
     ],
+    passage: 'high-availability#remove-a-control-plane-node',
     checks: [
       createMembersCheck(spec),
       {

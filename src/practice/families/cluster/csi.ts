@@ -28,7 +28,7 @@ import {
   mountedApp,
 } from '../storage/volumes.ts';
 import { composeTask, type Subtask } from '../subtasks.ts';
-import { code, gradedBy, paragraph } from '../text.ts';
+import { code, gradedBy, paragraph, taughtIn } from '../text.ts';
 import { workerNodes } from './common.ts';
 import { type CsiSpec, listDriverFiles, tiers } from './csiManifests.ts';
 
@@ -114,6 +114,7 @@ function installDriver(spec: CsiSpec): Subtask {
   return {
     id: 'driver',
     steps: ['Install the CSI driver. Ensure that it is registered on both worker nodes.'],
+    passage: 'extension-interfaces#storage-drivers',
     checks: listDriverChecks(driver),
     run: script(
       stepComment('Apply the manifests, and see where the driver runs'),
@@ -218,8 +219,12 @@ function createClass(spec: CsiSpec): Subtask {
         `Create the StorageClass ${code(className)} for this driver, with the single parameter ${code(`kind: ${tier}`)}. Volumes must be provisioned only when a Pod needs them, and be ${retains ? 'kept' : 'deleted'} when they are released.`,
         'class*',
       ),
-      `Ensure that the Deployment ${code(app)}, which mounts the PVC, is available.`,
+      taughtIn(
+        'persistent-volumes#if-a-pvc-stays-pending',
+        `Ensure that the Deployment ${code(app)}, which mounts the PVC, is available.`,
+      ),
     ],
+    passage: 'storage-classes#overview',
     checks: listClassChecks(spec, policy),
     inspect: script(
       stepComment('Look up the name of the driver'),
@@ -272,6 +277,7 @@ function makeDefault({ className }: CsiSpec): Subtask {
   return {
     id: 'default',
     steps: [`Make ${code(className)} the only default StorageClass.`],
+    passage: 'storage-classes#default-storageclass',
     checks: [
       {
         id: 'default',

@@ -15,7 +15,7 @@ import { clientNames, namespaceNames, serverNames } from '../names.ts';
 import { requireToPass } from '../points.ts';
 import { script, stepComment, tableColumns, taskScript, withOutput } from '../scripts.ts';
 import { composeTask, type Subtask } from '../subtasks.ts';
-import { code, gradedBy, paragraph, presentItems } from '../text.ts';
+import { code, gradedBy, paragraph, presentItems, taughtIn } from '../text.ts';
 
 const obstacles = ['bare-pod', 'local-data', 'cordoned', 'budget'] as const;
 
@@ -180,12 +180,16 @@ function drainNode(spec: DrainSpec): Subtask {
     breaks: { '*': ['moved'], cordon: ['drained'] },
     steps: [
       gradedBy(`Drain ${code(node)}, so that it is unschedulable and runs only DaemonSet Pods.`, 'drained'),
-      gradedBy(
-        `Ensure that the Deployment ${code(app)} in namespace ${code(namespace)} has at least 2 ready replicas ${has('budget') ? 'at all times' : 'afterward'}.`,
-        'moved',
-        'available',
+      taughtIn(
+        has('budget') ? 'node-maintenance#poddisruptionbudgets' : 'node-maintenance#overview',
+        gradedBy(
+          `Ensure that the Deployment ${code(app)} in namespace ${code(namespace)} has at least 2 ready replicas ${has('budget') ? 'at all times' : 'afterward'}.`,
+          'moved',
+          'available',
+        ),
       ),
     ],
+    passage: 'node-maintenance#overview',
     checks: listDrainChecks(spec),
     ...solveDrain(spec, drain),
     wrong: [

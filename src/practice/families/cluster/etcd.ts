@@ -45,6 +45,7 @@ function reportStatus(path: string, report: keyof typeof statusFields): Subtask 
   return {
     id: 'status',
     steps: [`Write only the ${subject} of that snapshot to ${code(file)} on the same node.`],
+    passage: 'etcd-backup#save-a-snapshot',
     checks: [
       {
         id: 'status',
@@ -151,6 +152,7 @@ function buildBackupTask({ name, namespace, hasOtherPort, report }: BackupSpec):
   const save: Subtask = {
     id: 'snapshot',
     steps: [`Create a snapshot of the cluster's etcd, and save it to ${code(path)} on \`controlplane\`.`],
+    passage: 'etcd-backup#save-a-snapshot',
     checks: listSnapshotChecks(path, namespace),
     inspect: inspectEtcd(hasOtherPort),
     run: script(

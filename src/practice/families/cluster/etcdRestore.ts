@@ -190,6 +190,7 @@ function restoreSnapshot(spec: RestoreSpec): Subtask {
         'directories',
       ),
     ],
+    passage: 'etcd-backup#restore-a-snapshot',
     checks: listRestoreChecks(spec),
     ...(mustChoose && {
       inspect: script(

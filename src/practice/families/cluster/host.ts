@@ -49,6 +49,7 @@ function configureKernel({ host, parameters }: HostSpec): Subtask {
   return {
     id: 'kernel',
     steps: [`Set the kernel ${parameters.length > 1 ? 'parameters' : 'parameter'} ${codeList(assignments)}.`],
+    passage: 'prepare-machines#disable-swap-and-configure-the-kernel',
     checks: checkPersistently(
       'kernel',
       host,
@@ -100,6 +101,7 @@ function configureKernel({ host, parameters }: HostSpec): Subtask {
 const disableSwap = ({ host }: HostSpec): Subtask => ({
   id: 'swap',
   steps: ['Disable swap.'],
+  passage: 'prepare-machines#disable-swap-and-configure-the-kernel',
   checks: checkPersistently(
     'swap',
     host,
@@ -141,6 +143,7 @@ function configureContainerd({ host }: HostSpec): Subtask {
   return {
     id: 'containerd',
     steps: ['Configure containerd to use the `systemd` cgroup driver.'],
+    passage: 'prepare-machines#install-a-container-runtime',
     checks: [
       {
         id: 'containerd',
@@ -193,6 +196,7 @@ function installCriDockerd({ host }: HostSpec): Subtask {
   return {
     id: 'cri-dockerd',
     steps: ['Install the `cri-dockerd` package from `/opt/packages`, and enable and start the service `cri-docker`.'],
+    passage: 'prepare-machines#install-a-runtime-from-a-package-file',
     checks: checkPersistently(
       'cri-dockerd',
       host,
@@ -229,6 +233,7 @@ function installPackages({ host }: HostSpec): Subtask {
   return {
     id: 'packages',
     steps: [`Install version ${code(version)} of ${codeList(kubernetesPackages)}, and hold the packages.`],
+    passage: 'prepare-machines#install-kubeadm-kubelet-and-kubectl',
     checks: [createPackagesCheck(host, version)],
     run: script(
       stepComment(

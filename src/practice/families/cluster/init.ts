@@ -51,6 +51,7 @@ function initialize({ settings }: InitSpec): Subtask {
     steps: [
       `Initialize a cluster on ${code(host)} with ${joinWithAnd(settings.map(({ name, value }) => `${name} ${code(value)}`))}.`,
     ],
+    passage: 'kubeadm-init#overview',
     checks: [
       {
         id: 'settings',
@@ -103,6 +104,7 @@ const configureKubectl: Subtask = {
   steps: [
     `Ensure that the user \`candidate\` can run \`kubectl\` on ${code(host)} without \`sudo\` or flags, also in a new shell.`,
   ],
+  passage: 'kubeadm-init#configure-kubectl',
   checks: [
     {
       id: 'kubeconfig',
@@ -151,6 +153,7 @@ function installNetwork({ podCidr }: InitSpec): Subtask {
     steps: [
       `Install the Pod network add-on from ${code(manifestPath)}, which is configured for this Pod CIDR. Ensure that CoreDNS is available.`,
     ],
+    passage: 'kubeadm-init#install-a-pod-network-add-on',
     checks: [
       {
         id: 'network',
@@ -198,6 +201,7 @@ function installNetwork({ podCidr }: InitSpec): Subtask {
 const allowPods: Subtask = {
   id: 'taint',
   steps: [`Allow Pods without tolerations to run on ${code(host)}.`],
+  passage: 'kubeadm-init#common-mistakes',
   checks: [
     {
       id: 'schedulable',
@@ -240,6 +244,7 @@ const allowPods: Subtask = {
 const joinWorker: Subtask = {
   id: 'join',
   steps: [`Join ${code(worker)} to the cluster as a worker node.`],
+  passage: 'kubeadm-join#join-a-node',
   checks: [
     {
       id: 'worker',

@@ -15,18 +15,21 @@ const obstacles = {
     inject: 'kubeadm init phase certs ca && kubeadm init phase kubeconfig kubelet',
     repair: 'sudo kubeadm reset --force',
     note: 'The host has files from another cluster, which `kubeadm reset` removes.',
+    passage: 'kubeadm-join#common-mistakes',
   },
   runtime: {
     inject: 'systemctl disable --now containerd',
     repair: 'sudo systemctl enable --now containerd 2>&1',
     note: 'containerd is not running. `enable --now` starts it now and at boot.',
+    passage: 'nodes#repair-a-service',
   },
   forwarding: {
     inject: 'sed -i /ip_forward/d /etc/sysctl.d/k8s.conf && sysctl -w net.ipv4.ip_forward=0',
     repair: 'echo net.ipv4.ip_forward=1 | sudo tee /etc/sysctl.d/forwarding.conf && sudo sysctl --system',
     note: 'IP forwarding is disabled. A file in `/etc/sysctl.d` enables it persistently.',
+    passage: 'prepare-machines#disable-swap-and-configure-the-kernel',
   },
-};
+} as const;
 
 interface JoinSpec {
   node: string;
@@ -106,6 +109,8 @@ export const formatJoin = (node: string, flags = ''): string =>
 
 export const waitForNode = (node: string): string => `kubectl wait --for=condition=Ready node/${node} --timeout=90s`;
 
+const markPassages = { label: 'node-affinity#overview', taint: 'taints#overview' } as const;
+
 function markNode({ node, mark, team }: JoinSpec): Subtask {
   const isLabel = mark === 'label';
   const text = isLabel ? `team=${team}` : `team=${team}:NoSchedule`;
@@ -115,6 +120,7 @@ function markNode({ node, mark, team }: JoinSpec): Subtask {
   return {
     id: 'mark',
     steps: [`Add the ${mark} ${code(text)} to the node.`],
+    passage: markPassages[mark ?? 'label'],
     checks: [
       {
         id: 'mark',
@@ -184,6 +190,7 @@ function joinWorker(spec: JoinSpec): Subtask {
   return {
     id: 'join',
     steps: listJoinSteps(spec, mustPersist),
+    passage: present[0]?.passage ?? 'kubeadm-join#join-a-node',
     checks: [
       createNodeCheck(node, false),
       createReadyCheck(node),
@@ -238,6 +245,13 @@ function buildWorkerTask(spec: JoinSpec): TaskContent {
   const subtask = joinWorker(spec);
   return composeTask([subtask, mark && markNode(spec)], {
     hidesFault: present.length > 0,
+    symptoms:
+      present.length > 0
+        ? [
+            { passage: 'kubeadm-join#join-a-node', tutorial: 'install' },
+            spec.mark && { passage: markPassages[spec.mark], checks: ['mark'] },
+          ]
+        : [],
     host: node,
     verify: stepComment(
       'Verify the node',

@@ -54,6 +54,7 @@ function listQuestions({ contexts, clusters, users, servers }: KubeconfigSpec): 
     server: askForFile({
       file: 'server.txt',
       step: `Write only the API server URL that the context ${code(contexts[1] ?? '')} uses to \`~/server.txt\`.`,
+      passage: 'certificate-signing#create-or-read-another-kubeconfig-file',
       subject: 'the URL of the API server',
       why,
       as: 'word',
@@ -75,6 +76,7 @@ function listQuestions({ contexts, clusters, users, servers }: KubeconfigSpec): 
     contexts: askForFile({
       file: 'contexts.txt',
       step: `Write the names of the contexts that use the user ${code(users[0] ?? '')} to \`~/contexts.txt\`, one per line.`,
+      passage: 'certificate-signing#create-or-read-another-kubeconfig-file',
       subject: 'the contexts of that user',
       why,
       as: 'column',
@@ -110,6 +112,7 @@ function addUser({ clusters, newUser }: KubeconfigSpec): Subtask {
     steps: [
       `Add the user ${code(newUser)} with the bearer token from \`~/token.txt\` embedded. Add a context with the same name for this user and the cluster ${code(clusters[0] ?? '')}.`,
     ],
+    passage: 'certificate-signing#create-or-read-another-kubeconfig-file',
     checks: [
       {
         ...fileCheck,
@@ -157,6 +160,7 @@ function switchContext({ contexts }: KubeconfigSpec): Subtask {
   return {
     id: 'switch',
     steps: [`Make ${code(other)} the current context.`],
+    passage: 'certificate-signing#create-or-read-another-kubeconfig-file',
     checks: [
       {
         ...fileCheck,
@@ -192,6 +196,7 @@ function listChanges(spec: KubeconfigSpec): Record<'namespace' | 'user' | 'switc
       id: 'namespace',
       breaks: { '*': ['namespace', 'constraints'] },
       steps: [`Set the default namespace of the context ${code(other)} to ${code(namespace)}.`],
+      passage: 'certificate-signing#create-or-read-another-kubeconfig-file',
       checks: [
         {
           ...fileCheck,

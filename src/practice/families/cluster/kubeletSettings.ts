@@ -165,6 +165,7 @@ export function buildKubeletTask(node: string, settings: readonly KubeletSetting
       ),
       'Ensure that the change is active and that the node is `Ready`.',
     ],
+    passage: 'kubelet#overview' as const,
     checks: listKubeletChecks(node, settings),
     ...solveKubelet(node, settings, restart),
     wrong: [

@@ -136,6 +136,7 @@ function setFlag(setting: FlagSetting): Subtask {
   return {
     id: 'flag',
     steps: [`Configure ${code(component)} to ${effect}. Ensure that the component is running with the new setting.`],
+    passage: 'control-plane-settings#find-the-flag',
     breaks: { verbose: ['constraints'] },
     checks: listFlagChecks(setting, manifest),
     run: script(
@@ -184,6 +185,7 @@ function persistFlag({ component, flag, value, accepts }: FlagSetting): Subtask 
   return {
     id: 'persist',
     steps: ['Ensure that the setting persists after the next `kubeadm upgrade`.'],
+    passage: 'control-plane-settings#update-the-clusterconfiguration',
     checks: [
       {
         id: 'upgrade',

@@ -134,6 +134,7 @@ function createStaticPod(spec: StaticPodSpec): Subtask {
         ? `Run the same static Pod on ${code(node)}.`
         : `Create a static Pod named ${code(name)} in namespace \`default\` on ${code(node)}. It must have one container with the image ${code(image)} and ${text}.`,
     ],
+    passage: 'static-pods#overview',
     checks,
     inspect: script(stepComment(`Look up the manifest directory of ${node}`), showDirectory(node)),
     run: script(
@@ -193,6 +194,7 @@ function removeStaticPod(spec: StaticPodSpec): Subtask {
   return {
     id: 'remove',
     steps: [`Remove the Pod from ${code(host)} permanently.`],
+    passage: 'static-pods#overview',
     checks: [
       {
         id: 'removed',

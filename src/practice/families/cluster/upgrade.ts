@@ -8,7 +8,7 @@ import { namespaceNames, serverNames } from '../names.ts';
 import { requireToPass } from '../points.ts';
 import { onHost, script, spareScript, stepComment, tableColumns, taskScript, withOutput } from '../scripts.ts';
 import { composeTask, type Subtask } from '../subtasks.ts';
-import { code, gradedBy, paragraph } from '../text.ts';
+import { code, gradedBy, paragraph, taughtIn } from '../text.ts';
 import {
   certificateFiles,
   createPackagesCheck,
@@ -251,7 +251,11 @@ function upgradeNode(spec: UpgradeSpec): Subtask {
   return {
     id: 'upgrade',
     steps: [
-      isMain && gradedBy(`Using kubeadm, upgrade the control plane to ${code(`v${version}`)}.`, 'components'),
+      isMain &&
+        taughtIn(
+          'kubeadm-upgrade#upgrade-the-control-plane',
+          gradedBy(`Using kubeadm, upgrade the control plane to ${code(`v${version}`)}.`, 'components'),
+        ),
       mustDrain &&
         gradedBy(
           `Drain the node before you upgrade its kubelet.${mayLoseLocalData(spec) ? ' Losing `emptyDir` data is acceptable.' : ''}`,
@@ -261,8 +265,12 @@ function upgradeNode(spec: UpgradeSpec): Subtask {
         `Upgrade \`kubeadm\`, \`kubelet\` and \`kubectl\` on ${code(node)} to ${isMain ? 'the same version' : code(version)}, and ensure that the packages are held afterward.`,
         'packages',
       ),
-      `Ensure that the node is \`Ready\` and not cordoned, and runs the new kubelet${isMain ? '' : " with the cluster's current kubelet configuration"}.`,
+      taughtIn(
+        isMain ? 'kubeadm-upgrade#upgrade-the-kubelet-on-every-node' : 'kubeadm-upgrade#upgrade-a-worker-node',
+        `Ensure that the node is \`Ready\` and not cordoned, and runs the new kubelet${isMain ? '' : " with the cluster's current kubelet configuration"}.`,
+      ),
     ],
+    passage: 'kubeadm-upgrade#upgrade-the-kubelet-on-every-node',
     checks: listUpgradeChecks(spec),
     run: formatUpgrade(spec),
     breaks: {

@@ -21,6 +21,7 @@ import {
   noteUnreachableRanges,
   outlinePolicy,
   policyDocs,
+  selectPolicyPassage,
 } from './content.ts';
 import { bothTypesMistake, listMistakes, type PolicyMistake } from './mistakes.ts';
 import { describePeer, describeSelection, flowsOf, listRules, oppositeOf, type Peer, type Policy } from './policy.ts';
@@ -117,6 +118,7 @@ export const extendGoal = defineGoal<ExtensionSpec>({
             ? `Change the policy so that it also allows ${traffic}`
             : `Create a NetworkPolicy named ${code(addition.name)} for the same Pods that allows ${traffic}`,
         ],
+        passage: selectPolicyPassage(addition),
         constraints: [
           'Do not allow or block any other traffic.',
           mayEdit
@@ -214,6 +216,7 @@ export const repairGoal = defineGoal<RepairSpec>({
     return {
       ...describeEnvironment([broken], [policy]),
       hidesFault: true,
+      symptoms: [{ passage: 'network-policies#inspect-and-test-policies', tutorial: 'network-policies' }],
       task: {
         context: [`The NetworkPolicy ${code(name)} for ${describeSelection(policy)} does not work as intended.`],
         note: noteUnreachableRanges(policy),
@@ -226,6 +229,7 @@ export const repairGoal = defineGoal<RepairSpec>({
             'other-*',
           ),
         ],
+        passage: 'network-policies#overview',
         constraints: ['Do not create other NetworkPolicies or modify the Pods.'],
       },
       minPoints: [
@@ -372,6 +376,7 @@ export const revokeGoal = defineGoal<RevocationSpec>({
         steps: [
           `Change the NetworkPolicies in ${code(policy.namespace)} so that ${client} can no longer connect to ${server} on any port.`,
         ],
+        passage: 'network-policies#overview',
         constraints: ['Do not allow or block any other traffic.', 'Do not modify the Pods.'],
       },
       hints: [

@@ -16,6 +16,7 @@ import {
   listBluntMistakes,
   noteUnreachableRanges,
   outlinePolicy,
+  selectPolicyPassage,
 } from './content.ts';
 import { bothTypesMistake, listMistakes, type PolicyMistake } from './mistakes.ts';
 import { listRules, type Policy, policyManifest } from './policy.ts';
@@ -94,6 +95,7 @@ export const chooseGoal = defineGoal<ChoiceSpec>({
         ],
         note: noteUnreachableRanges(correct),
         steps: [`Apply exactly one of the drafts. It must allow only ${listRules(correct)}`],
+        passage: selectPolicyPassage(correct),
         constraints: [
           'Do not allow or block any other traffic.',
           'Do not modify the files, the Pods or the existing NetworkPolicy.',

@@ -1,11 +1,12 @@
 // What the goals of the family have in common: the outline, scripts, hints and explanations that follow from the rules.
 
 import type { DocsLink } from '../../labs/lab.ts';
+import type { PassageId } from '../../labs/pages/references.ts';
 import type { TaskCheck } from '../checks.ts';
 import { kubernetesDocs } from '../docs.ts';
 import type { ScriptLabels, TaskContent, TaskOutline, TaskScript } from '../family.ts';
 import { applyCommand, taskScript } from '../scripts.ts';
-import { code, gradedBy, type OptionalItems, paragraph, presentItems } from '../text.ts';
+import { code, gradedBy, type OptionalItems, paragraph, presentItems, taughtIn } from '../text.ts';
 import { policyResource } from './checks.ts';
 import type { PolicyMistake } from './mistakes.ts';
 import { describeRule, type Policy, policyManifest, policySpec, servicePort, shapeOfRule } from './policy.ts';
@@ -23,8 +24,24 @@ export const outlinePolicy = (
   shape: [direction, ...rules.map(shapeOfRule), ...shape],
 });
 
+/** Returns the passage with the least common field of these rules. */
+export function selectPolicyPassage({ direction, rules }: Pick<Policy, 'direction' | 'rules'>): PassageId {
+  const scopes = rules.flatMap(({ peers }) => peers.map(({ scope }) => scope));
+  if (rules.some(({ ports }) => ports.some(({ endPort }) => endPort))) return 'network-policies#allow-a-range-of-ports';
+  if (direction === 'egress' || scopes.includes('cidr'))
+    return 'network-policies#allow-egress-to-an-ip-range-and-to-dns';
+  return scopes.every((scope) => scope === 'own')
+    ? 'network-policies#allow-ingress-from-specific-pods'
+    : 'network-policies#allow-ingress-from-another-namespace';
+}
+
 export const allowSteps = ({ rules, direction }: Policy) =>
-  rules.map((rule, i) => gradedBy(`Allow ${describeRule(rule, direction)}.`, `rule-${i + 1}`));
+  rules.map((rule, i) =>
+    taughtIn(
+      selectPolicyPassage({ direction, rules: [rule] }),
+      gradedBy(`Allow ${describeRule(rule, direction)}.`, `rule-${i + 1}`),
+    ),
+  );
 
 /** External hosts accept only web traffic, so a correct rule would seem to block a test connection. */
 export const noteUnreachableRanges = ({ direction, rules }: Policy): string | false =>

@@ -5,7 +5,7 @@ import { defineGoal, type ScriptLabels, type TaskContent, type TaskGoal } from '
 import { clientNames, namespaceNames } from '../names.ts';
 import { requireToPass } from '../points.ts';
 import { script, taskScript } from '../scripts.ts';
-import { code, codeList, gradedBy, paragraph } from '../text.ts';
+import { code, codeList, gradedBy, paragraph, taughtIn } from '../text.ts';
 import { createPolicyCheck, createTrafficChecks, denialPoints, expectSelection } from './checks.ts';
 import {
   allowSteps,
@@ -21,6 +21,7 @@ import {
   mistakeScript,
   noteUnreachableRanges,
   outlinePolicy,
+  selectPolicyPassage,
 } from './content.ts';
 import { bothTypesMistake, listMistakes } from './mistakes.ts';
 import {
@@ -67,8 +68,12 @@ export const restrictGoal = (direction: Direction): TaskGoal =>
           steps: [
             gradedBy(`Create a NetworkPolicy named ${code(name)} for ${describeSelection(policy)}.`, 'policy-*'),
             ...allowSteps(policy),
-            gradedBy(`Deny all other ${direction} traffic${blocksDns ? ', including DNS' : ''}.`, 'denied'),
+            taughtIn(
+              'network-policies#overview',
+              gradedBy(`Deny all other ${direction} traffic${blocksDns ? ', including DNS' : ''}.`, 'denied'),
+            ),
           ],
+          passage: selectPolicyPassage(policy),
           constraints: [
             `Do not restrict ${oppositeOf(direction)} traffic or the traffic of other Pods.`,
             'Do not modify the Pods.',
@@ -224,8 +229,11 @@ export const isolateGoal = defineGoal<IsolationSpec>({
         context: [`The namespace ${code(deny.namespace)} has no NetworkPolicies.`],
         steps: [
           `Create a NetworkPolicy named ${code(deny.name)} that denies all ${directions} traffic for all current and future Pods in ${code(deny.namespace)}.`,
-          ...exceptions.map((policy, i) => gradedBy(except(policy), `policy-${policy.name}`, `rule-${i + 1}`)),
+          ...exceptions.map((policy, i) =>
+            taughtIn(selectPolicyPassage(policy), gradedBy(except(policy), `policy-${policy.name}`, `rule-${i + 1}`)),
+          ),
         ],
+        passage: 'network-policies#deny-all-traffic-by-default',
         constraints: [
           last && 'Do not allow any other traffic.',
           `Do not restrict ${deny.hasBothTypes ? '' : `${oppositeOf(deny.direction)} traffic or `}the Pods of other namespaces.`,
@@ -341,6 +349,7 @@ export const connectGoal = defineGoal<ConnectionSpec>({
           `All ingress and egress traffic is denied by default in ${namespaces.length > 1 ? 'the namespaces' : 'namespace'} ${codeList(namespaces)}.`,
         ],
         steps: listConnectionSteps({ ingress, egress, dns }),
+        passage: 'network-policies#allow-egress-to-an-ip-range-and-to-dns',
         constraints: [
           'Do not allow or block any other traffic.',
           'Do not modify the Pods or the existing NetworkPolicies.',

@@ -7,7 +7,7 @@ import { constraintCheck, expectNone, expectValue, objectCheck, type TaskCheck }
 import { kubernetesDocs } from '../docs.ts';
 import { defineGoal, type TaskContent } from '../family.ts';
 import { applyCommand, script, stepComment, taskScript, withOutput } from '../scripts.ts';
-import { composeTask } from '../subtasks.ts';
+import { composeTask, type Subtask } from '../subtasks.ts';
 import { code, codeList, gradedBy, type OptionalItems, paragraph, presentItems } from '../text.ts';
 import { apiGroupNames, type CustomKind, customKinds, definitionManifest } from './customKinds.ts';
 
@@ -280,9 +280,10 @@ function listDefinitionSteps(spec: DefinitionSpec) {
 function buildDefinitionTask(spec: DefinitionSpec): TaskContent {
   const { isNamespaced } = spec;
   const described = spec.features.map((feature) => describeFeatures(spec)[feature]);
-  const subtask = {
+  const subtask: Subtask = {
     id: 'definition',
     steps: listDefinitionSteps(spec),
+    passage: 'custom-resources#overview',
     breaks: {
       'extra-rule': ['constraints'],
       ...Object.fromEntries(spec.features.map((each) => [`no-${each}`, [each]])),

@@ -30,7 +30,7 @@ interface DiscoverySpec {
   questions: (typeof questions)[number][];
 }
 
-type DiscoveryQuestion = Omit<FileQuestion, 'file' | 'why' | 'hint'>;
+type DiscoveryQuestion = Omit<FileQuestion, 'passage' | 'file' | 'why' | 'hint'>;
 
 function describeCrdsQuestion(group: string, kinds: readonly CustomKind[]): DiscoveryQuestion {
   const crds = 'kubectl get crds --no-headers -o custom-columns=:.metadata.name';
@@ -203,6 +203,7 @@ function buildDiscoveryTask(spec: DiscoverySpec): TaskContent {
     askForFile({
       ...described[question],
       file: `${question}.txt`,
+      passage: 'custom-resources#explore-an-unfamiliar-api',
       why: 'The API server publishes the names and schemas of all resources, including those that CRDs add.',
       hint:
         question === 'explain' || question === 'field'

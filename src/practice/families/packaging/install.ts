@@ -169,13 +169,14 @@ function buildInstallTask(spec: InstallSpec): TaskContent {
   const { version, values, command, explanation, shared, constraints } = describeInstall(spec);
   const flags = hasNamespace ? '' : '--create-namespace';
   const extra = { key: 'image.pullPolicy', value: 'Always', effect: '', line: '' };
-  const subtask = {
+  const subtask: Subtask = {
     id: 'install',
     steps: [
       `Install ${version} as the release ${code(release.name)} in the ${hasNamespace ? 'existing' : 'new'} namespace ${code(release.namespace)}.`,
       gradedBy(values, 'values'),
       gradedBy('Ensure that the Pods of the release are available.', 'available'),
     ],
+    passage: 'helm#find-and-install-a-chart',
     checks: [
       createVersionCheck(release),
       createInstalledValuesCheck(release),
@@ -402,6 +403,7 @@ function buildTemplateTask(spec: InstallSpec): TaskContent {
   const question = askForFile({
     file,
     step: `Render ${version} for the release ${code(release.name)} in namespace ${code(release.namespace)}, and save the manifests to ${code(`~/${file}`)}.`,
+    passage: 'helm#inspect-releases-and-render-templates',
     subject: 'the rendered manifests',
     why: 'The release name, the namespace, the version and the values all end up in the manifests that are applied later.',
     as: 'lines',

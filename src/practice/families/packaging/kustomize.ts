@@ -10,7 +10,7 @@ import { namespaceNames, serverNames, teamNames } from '../names.ts';
 import { requireToPass } from '../points.ts';
 import { heredoc, onHost, script, spareScript, stepComment, taskScript, withOutput } from '../scripts.ts';
 import { composeTask, type Subtask } from '../subtasks.ts';
-import { code, gradedBy, paragraph } from '../text.ts';
+import { code, gradedBy, paragraph, taughtIn } from '../text.ts';
 import {
   advancedFeatures,
   builtLines,
@@ -219,9 +219,10 @@ function writeOverlay(spec: OverlaySpec): Subtask {
           `Use the existing namespace ${code(namespace)}${spec.hasPrefix ? ` and the name prefix ${code(prefixOf(spec))}` : ''}.`,
           'overlay',
         ),
-      ...features.map((feature, i) => gradedBy(described[i]?.step, feature)),
-      'Apply the overlay, and ensure that its Pods are available.',
+      ...described.map(({ step, passage }, i) => ({ text: step, passage, checks: features.slice(i, i + 1) })),
+      taughtIn('kustomize#preview-and-apply', 'Apply the overlay, and ensure that its Pods are available.'),
     ],
+    passage: 'kustomize#create-an-overlay',
     breaks: {
       'not-applied': ['applied'],
       incomplete: features.slice(-1),

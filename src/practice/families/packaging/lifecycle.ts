@@ -6,7 +6,7 @@ import { defineGoal, type TaskContent } from '../family.ts';
 import { defeatedPoints } from '../points.ts';
 import { proofScript, script, spareScript, stepComment, tableColumns, taskScript, withOutput } from '../scripts.ts';
 import { composeTask, type Subtask } from '../subtasks.ts';
-import { code, gradedBy } from '../text.ts';
+import { code, gradedBy, taughtIn } from '../text.ts';
 import {
   addRepository,
   type ChartValue,
@@ -70,9 +70,12 @@ function listUpgradeSteps({ version, added, removed }: UpgradeSpec, target: Helm
       ),
     added.length > 0 && gradedBy(`Using Helm, configure ${joinWithAnd(added.map(({ effect }) => effect))}.`, 'values'),
     ...removed.map(({ key }) =>
-      gradedBy(
-        `Remove the custom value ${code(key)} from the release, so that the chart's default applies.`,
-        'removed',
+      taughtIn(
+        'helm#common-mistakes',
+        gradedBy(
+          `Remove the custom value ${code(key)} from the release, so that the chart's default applies.`,
+          'removed',
+        ),
       ),
     ),
     gradedBy(
@@ -111,6 +114,7 @@ function upgradeRelease(spec: UpgradeSpec): Subtask {
   return {
     id: 'upgrade',
     steps: listUpgradeSteps(spec, target),
+    passage: 'helm#upgrade-and-roll-back',
     checks: [
       { ...createVersionCheck(target), ...(version === 'keep' && { kept: true, weight: 20 }) },
       added.length > 0 && createValuesCheck({ ...target, values: added }),
@@ -294,6 +298,7 @@ function rollBackRelease(spec: RollbackSpec): Subtask {
       gradedBy(`Using Helm, roll back the release to ${wanted}.`, 'rollback', 'values', 'other-values'),
       clue !== 'value' && gradedBy('Ensure that the Pods of the release are available.', 'available'),
     ],
+    passage: 'helm#upgrade-and-roll-back',
     checks: [
       createRollbackCheck(target),
       {

@@ -57,6 +57,7 @@ function installOperator({ release }: OperatorSpec): Subtask {
     steps: [
       `Install version ${code(release.version)} of the chart as the release ${code(release.name)} in the new namespace ${code(release.namespace)}.`,
     ],
+    passage: 'helm#find-and-install-a-chart',
     checks: [createVersionCheck(release)],
     verify: listReleases(`-n ${release.namespace}`),
     run: script(
@@ -85,6 +86,7 @@ function configureStore(spec: OperatorSpec): Subtask {
         ? `Change the secret store ${code(name)} in namespace ${code(namespace)} so that it has ${settings}.`
         : `Using the operator's custom resource, create a secret store ${code(name)} in namespace ${code(namespace)} that has ${settings}.`,
     ],
+    passage: 'operators#create-a-custom-resource',
     checks: [
       {
         ...target,
@@ -158,6 +160,7 @@ function ensureReady(spec: OperatorSpec): Subtask {
   return {
     id: 'ready',
     steps: ['Ensure that the operator reports the store as `Ready`, with all of its members.'],
+    passage: 'operators#check-the-status',
     checks: [
       {
         id: 'ready',

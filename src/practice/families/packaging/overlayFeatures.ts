@@ -1,4 +1,5 @@
 // The changes that a task can require of a Kustomize overlay.
+import type { PassageId } from '../../labs/pages/references.ts';
 import { normalizeQuantity } from '../checks.ts';
 import { toYaml } from '../manifests.ts';
 import { code } from '../text.ts';
@@ -23,6 +24,7 @@ export interface OverlaySpec {
 }
 
 export interface OverlayFeature {
+  passage: PassageId;
   step: string;
   /** The fields of the kustomization. */
   fields: { patches?: unknown[]; [field: string]: unknown };
@@ -48,6 +50,7 @@ const readMemory = (kind: 'limit' | 'request', required: string): string =>
 function describeConfigFeature(app: string): OverlayFeature {
   return {
     step: 'Set `LOG_LEVEL` to `debug` in the generated ConfigMap, and keep its other key.',
+    passage: 'kustomize#other-fields',
     fields: { configMapGenerator: [{ name: `${app}-settings`, behavior: 'merge', literals: ['LOG_LEVEL=debug'] }] },
     actual: `maps.filter(m, m.metadata.name == ${container}.envFrom[0].configMapRef.name).map(m, ["LOG_LEVEL", "REGION"].map(k, k + "=" + m.data[?k].orValue("(not set)"))).flatten()`,
     expected: ['LOG_LEVEL=debug', 'REGION=west'],
@@ -60,6 +63,7 @@ export function describeFeatures({ app, replicas, tag, team, limit }: OverlaySpe
   return {
     replicas: {
       step: `Run ${replicas} replicas.`,
+      passage: 'kustomize#create-an-overlay',
       fields: createPatch(app, 'Deployment', '/spec/replicas', replicas),
       actual: 'd.spec.replicas',
       expected: replicas,
@@ -68,6 +72,7 @@ export function describeFeatures({ app, replicas, tag, team, limit }: OverlaySpe
     },
     image: {
       step: `Use the image ${code(`nginx:${tag}`)}.`,
+      passage: 'kustomize#create-an-overlay',
       fields: { images: [{ name: 'nginx', newTag: tag }] },
       actual: 'd.spec.template.spec.containers.map(c, shortImage(c.image))',
       expected: [`nginx:${tag}`],
@@ -76,6 +81,7 @@ export function describeFeatures({ app, replicas, tag, team, limit }: OverlaySpe
     },
     annotation: {
       step: `Add the annotation ${code(`owner=${team}`)} to the Deployment and the Service.`,
+      passage: 'kustomize#other-fields',
       fields: { commonAnnotations: { owner: team } },
       actual: readAll('d, s', 'annotations', 'owner'),
       expected: ['Deployment', 'Service'].map((kind) => `${kind}: ${team}`),
@@ -84,6 +90,7 @@ export function describeFeatures({ app, replicas, tag, team, limit }: OverlaySpe
     },
     label: {
       step: `Add the label ${code(`team=${team}`)} to the Deployment, its Pods and the Service, but not to any selector.`,
+      passage: 'kustomize#other-fields',
       fields: { labels: [{ pairs: { team }, includeTemplates: true }] },
       actual: `${readAll('d, d.spec.template, s', 'labels', 'team')} + ("team" in s.spec.selector || requirements(d.spec.selector).exists(e, e.key == "team") ? ["also in a selector"] : [])`,
       expected: ['Deployment', 'Pods', 'Service'].map((kind) => `${kind}: ${team}`),
@@ -92,6 +99,7 @@ export function describeFeatures({ app, replicas, tag, team, limit }: OverlaySpe
     },
     limit: {
       step: `Set the container's memory limit to ${code(limit)}, and keep its requests.`,
+      passage: 'kustomize#other-fields',
       fields: createPatch(app, 'Deployment', '/spec/template/spec/containers/0/resources/limits', { memory: limit }),
       actual: `[${readMemory('limit', limit)}, ${readMemory('request', '16Mi')}]`,
       expected: [limit, '16Mi'],
@@ -100,6 +108,7 @@ export function describeFeatures({ app, replicas, tag, team, limit }: OverlaySpe
     },
     service: {
       step: 'Change the type of the Service to `NodePort`.',
+      passage: 'kustomize#other-fields',
       fields: createPatch(app, 'Service', '/spec/type', 'NodePort'),
       actual: 's.spec.?type.orValue("ClusterIP")',
       expected: 'NodePort',

@@ -77,6 +77,7 @@ function uninstallRelease(spec: UninstallSpec): Subtask {
         keepsHistory && 'Keep its history, so that it can be rolled back later.',
       ),
     ],
+    passage: 'helm#uninstall-a-release',
     checks: listUninstallChecks(spec),
     breaks: { namesake: ['constraints'] },
     inspect: script(

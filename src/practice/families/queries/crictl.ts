@@ -109,6 +109,7 @@ function askForFact(spec: CrictlSpec, fact: Fact): Subtask {
   return {
     id: fact,
     steps: [`Write ${fact === 'log' ? '' : 'only '}${subject} to ${code(path)}.`],
+    passage: fact === 'pid' ? 'crictl#find-the-container-of-a-pod' : 'crictl#overview',
     checks: [
       {
         id: fact,

@@ -53,6 +53,7 @@ const askForPods = (spec: EventsSpec): Subtask =>
   askForFile({
     file: 'pods.txt',
     step: `Write the names of the Pods that have an Event with exactly the reason ${code(spec.reason)} to \`~/pods.txt\`, one per line and without duplicates.`,
+    passage: 'usage#events',
     subject: 'the Pods that have such an Event',
     why: 'Pods are Pending for different reasons, and only their Events tell the causes apart.',
     as: 'column',
@@ -90,6 +91,7 @@ function askForReason(spec: EventsSpec): Subtask {
   return askForFile({
     file: 'reason.txt',
     step: `Write only the reason of the \`Warning\` Event of the Pod ${code(pod)} to \`~/reason.txt\`.`,
+    passage: 'usage#events',
     subject: 'the reason of the Event',
     why: 'The status of a Pod shows that it is waiting, and the reason of its Event shows which step failed.',
     as: 'word',
@@ -119,6 +121,7 @@ function askForVolume(spec: EventsSpec): Subtask {
   return askForFile({
     file: 'missing.txt',
     step: `The Pod ${code(pod)} is waiting for an object that does not exist. Write only the name of that object to \`~/missing.txt\`.`,
+    passage: 'pods#overview',
     subject: 'the name of the missing object',
     why: 'The kubelet does not start any container until it has mounted all volumes of the Pod.',
     as: 'names',
@@ -187,6 +190,7 @@ function askForScript(spec: EventsSpec): Subtask {
     steps: [
       `Write a \`kubectl\` command to \`~/events.sh\` that lists all ${events} in this namespace and no others, with the default columns. The script will be run later with \`bash\`.`,
     ],
+    passage: 'usage#events',
     checks: [
       {
         id: 'script',

@@ -178,6 +178,7 @@ function buildFieldsTask(spec: FieldsSpec): TaskContent {
         '`-o jsonpath` prints exactly one field, which suits scripts. For a single short value, copying it from `-o yaml` is just as valid.',
       file: `${field}.txt`,
       step: `Write only ${question.subject} to ${code(`~/${field}.txt`)}.`,
+      passage: field === 'password' ? 'secrets#overview' : 'output#print-a-field',
       subject: plainText(question.subject),
       why: 'A script that reads the file needs the value of exactly this field, and no other text.',
       as: 'word',

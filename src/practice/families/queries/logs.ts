@@ -211,6 +211,7 @@ function buildLogsTask(spec: LogsSpec): TaskContent {
       ? {
           file: 'count.txt',
           step: `Count the lines that contain ${code(spec.errorCode)} in ${log}. Write only the number to \`~/count.txt\`.`,
+          passage: 'logs#overview',
           subject: 'the number of matching lines',
           as: 'word',
           answer: String(lines.length),
@@ -218,6 +219,7 @@ function buildLogsTask(spec: LogsSpec): TaskContent {
       : {
           file: 'extract.log',
           step: `From ${log}, write ${filter.lines} to \`~/extract.log\`. ${order}`,
+          passage: 'logs#overview',
           subject: 'the requested log lines',
           as: 'lines',
           answer: source === 'selector' ? { names: lines } : { lines },

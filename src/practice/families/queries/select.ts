@@ -1,4 +1,5 @@
 // The goal `select`: list or count the Pods that match a label selector, a field selector or a value in their spec.
+import type { PassageId } from '../../labs/pages/references.ts';
 import { kubernetesDocs } from '../docs.ts';
 import { defineGoal, type TaskContent } from '../family.ts';
 import { askForFile } from '../fileQuestions.ts';
@@ -139,6 +140,10 @@ function buildSelectTask(spec: SelectSpec): TaskContent {
     .filter((pod) => pod.isInTeam && pod.matches && (isClusterWide || !pod.isElsewhere))
     .map(({ name }) => name);
   const find = `Among the Pods with the label ${code(`team=${team}`)} in ${isClusterWide ? 'all namespaces' : `namespace ${code(namespaces[0])}`}, find those ${text}.`;
+  // No selector matches the QoS class or an image, so they are printed as a column.
+  const passage: PassageId = ['qos', 'image'].includes(spec.criterion)
+    ? 'output#print-one-line-per-object'
+    : 'output#filter-results';
   const countNote = isCount
     ? '${value} of them match.'
     : 'With so few Pods, copying the names is faster than a pipeline.';
@@ -147,6 +152,7 @@ function buildSelectTask(spec: SelectSpec): TaskContent {
       ? {
           file: 'count.txt',
           step: `${find} Write only the number of these Pods to \`~/count.txt\`.`,
+          passage,
           subject: 'the number of matching Pods',
           as: 'word',
           answer: String(names.length),
@@ -154,6 +160,7 @@ function buildSelectTask(spec: SelectSpec): TaskContent {
       : {
           file: 'pods.txt',
           step: `${find} Write only their names to \`~/pods.txt\`, one per line.`,
+          passage,
           subject: 'the names of the matching Pods',
           as: 'column',
           nameKind: 'pod',

@@ -162,6 +162,7 @@ function askForTable(spec: TableSpec): Subtask {
     source: '',
     file: 'report.txt',
     step: describeTable(spec),
+    passage: 'output#print-one-line-per-object',
     subject: 'the requested rows and columns',
     why: 'A program that reads the report depends on its exact columns and order.',
     as: 'lines',

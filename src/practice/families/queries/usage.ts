@@ -116,6 +116,7 @@ function askForExtreme(spec: UsageSpec, metric: Metric): Subtask {
   return askForFile({
     file: `${metric}.txt`,
     step: `Find the ${[noun, which].join(' ').trim()} that currently uses the ${extreme}. Write only its name to ${code(`~/${metric}.txt`)}.`,
+    passage: 'usage#overview',
     subject: `the name of the ${noun} that uses the ${extreme}`,
     why: 'Requests and limits are only settings. The actual usage comes from the Metrics API.',
     as: 'names',

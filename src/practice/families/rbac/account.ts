@@ -18,7 +18,7 @@ import { kubernetesDocs, seeExplain } from '../docs.ts';
 import { defineGoal, type TaskContent } from '../family.ts';
 import { requireToPass } from '../points.ts';
 import { script, spareScript, stepComment, taskScript } from '../scripts.ts';
-import { code, gradedBy, type OptionalItems, paragraph } from '../text.ts';
+import { code, gradedBy, type OptionalItems, paragraph, taughtIn } from '../text.ts';
 import {
   type Access,
   describeAccesses,
@@ -140,18 +140,27 @@ const listAccountSteps = (spec: AccountSpec) => [
     'rollout',
   ),
   spec.accesses.length > 0 &&
-    gradedBy(
-      `Grant the ServiceAccount ${describeAccesses(spec.accesses)}, in that namespace only.`,
-      'allowed-*',
-      'scope',
+    taughtIn(
+      'rbac#create-roles-and-bindings-with-kubectl',
+      gradedBy(
+        `Grant the ServiceAccount ${describeAccesses(spec.accesses)}, in that namespace only.`,
+        'allowed-*',
+        'scope',
+      ),
     ),
-  spec.accesses.length > 0
-    ? 'Ensure that its API token is mounted in the Pods.'
-    : 'Ensure that no API token is mounted automatically in these Pods.',
+  taughtIn(
+    'service-accounts#disable-the-token-mount',
+    spec.accesses.length > 0
+      ? 'Ensure that its API token is mounted in the Pods.'
+      : 'Ensure that no API token is mounted automatically in these Pods.',
+  ),
   spec.token === 'projected' &&
-    gradedBy(
-      `Mount a token of the ServiceAccount as the file ${code(`${tokenDirectory}/token`)}. It must have the audience ${code(spec.audience)} and be valid for ${spec.hours} hours.`,
-      'projected',
+    taughtIn(
+      'service-accounts#tokens',
+      gradedBy(
+        `Mount a token of the ServiceAccount as the file ${code(`${tokenDirectory}/token`)}. It must have the audience ${code(spec.audience)} and be valid for ${spec.hours} hours.`,
+        'projected',
+      ),
     ),
 ];
 
@@ -254,6 +263,7 @@ export const accountGoal = defineGoal<AccountSpec>({
       task: {
         context: [`The ${describeApp(spec)} runs with the \`default\` ServiceAccount.`],
         steps: listAccountSteps(spec),
+        passage: 'service-accounts#overview',
         constraints: [`Do not grant any ${grant ? 'other ' : ''}permissions.`],
       },
       minPoints: [

@@ -5,7 +5,7 @@ import type { Manifest } from '../manifests.ts';
 import { namespaceNames } from '../names.ts';
 import { requireToPass } from '../points.ts';
 import { proofScript, script, stepComment, taskScript, withOutput } from '../scripts.ts';
-import { code, gradedBy, paragraph } from '../text.ts';
+import { code, gradedBy, paragraph, taughtIn } from '../text.ts';
 import {
   type Access,
   describeAccesses,
@@ -148,13 +148,17 @@ export const aggregateGoal = defineGoal<AggregationSpec>({
           `The ${nameSubject(subject)} is bound to the aggregated ClusterRole ${code(parent)} in namespace ${code(namespace)}.`,
         ],
         steps: [
-          gradedBy(
-            `Create a ClusterRole named ${code(role.name)} that allows only ${describeAccesses(accesses)}.`,
-            'role',
-            'allowed-*',
+          taughtIn(
+            'rbac#create-roles-and-bindings-with-kubectl',
+            gradedBy(
+              `Create a ClusterRole named ${code(role.name)} that allows only ${describeAccesses(accesses)}.`,
+              'role',
+              'allowed-*',
+            ),
           ),
           `Ensure that ${code(parent)} includes the rules of the new ClusterRole.`,
         ],
+        passage: 'rbac#aggregated-clusterroles',
         constraints: [
           'Do not create any other role or binding, and do not modify the existing ones.',
           'Do not extend the default roles.',

@@ -166,6 +166,7 @@ export const grantGoal = defineGoal<GrantSpec & { createsAccount: boolean }>({
       setup: listSetup(spec, createsAccount ? [] : [subject]),
       task: {
         steps: listGrantSteps(spec, place),
+        passage: 'rbac#create-roles-and-bindings-with-kubectl',
         constraints: ['Do not grant any other permissions.'],
       },
       hints: [
@@ -258,6 +259,7 @@ export const bindGoal = defineGoal<GrantSpec & { rejected: { name: string; flaw:
       task: {
         context: [`One of the ClusterRoles ${codeList(names)} allows exactly ${describeAccesses(accesses)}.`],
         steps: [describeBindingStep(spec, 'that ClusterRole')],
+        passage: 'rbac#create-roles-and-bindings-with-kubectl',
         constraints: ['Do not grant any other permissions.', 'Do not create, modify or delete any role.'],
       },
       minPoints: [requireToPass('binding-*', 'no-excess')],

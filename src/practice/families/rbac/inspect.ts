@@ -101,6 +101,7 @@ const describeRepairTask = (
       'no-excess',
     ),
   ],
+  passage: 'rbac#overview',
   constraints: ['Do not create or modify other roles or bindings.'],
 });
 
@@ -185,6 +186,7 @@ export const repairGoal = defineGoal<RepairSpec>({
         bindingManifest(breakBinding(binding, spec)),
       ],
       hidesFault: true,
+      symptoms: [{ passage: 'rbac#check-permissions', tutorial: 'rbac' }],
       task: describeRepairTask(spec, role),
       minPoints: [requireToPass('no-excess')],
       hints: [
@@ -298,6 +300,7 @@ const describeAuditTask = ({ namespace, access, isInverted }: AuditSpec): TaskCo
       'Write their names to `~/accounts.txt`, one per line.',
     ),
   ],
+  passage: 'rbac#check-permissions',
   constraints: ['Do not create, modify or delete any role or binding.'],
 });
 

@@ -6,7 +6,7 @@ import { defineGoal } from '../family.ts';
 import { type Manifest, toYaml } from '../manifests.ts';
 import { namespaceNames, teamNames } from '../names.ts';
 import { heredoc, onHost, script, spareScript, stepComment, taskScript, withOutput } from '../scripts.ts';
-import { code, gradedBy } from '../text.ts';
+import { code, gradedBy, taughtIn } from '../text.ts';
 import { describeSubject, drawSubject, listPrerequisites, type Subject, usernameOf } from './access.ts';
 
 interface KubeconfigSpec {
@@ -332,10 +332,16 @@ export const kubeconfigGoal = defineGoal<KubeconfigSpec>({
       prepare: [`ssh ${host} mkdir -m 777 ${directory}`],
       task: {
         steps: [
-          gradedBy(describeCredential(spec), 'lifetime', 'identity'),
+          taughtIn(
+            spec.credential === 'certificate'
+              ? 'certificate-signing#submit-the-certificatesigningrequest'
+              : 'service-accounts#tokens',
+            gradedBy(describeCredential(spec), 'lifetime', 'identity'),
+          ),
           `On ${code(host)}, create the kubeconfig ${code(pathOf(spec))}. Its current context must connect to this cluster with that credential, and use the namespace ${code(namespace)} by default.`,
           gradedBy('Embed the credential and the CA certificate in the file.', 'portable'),
         ],
+        passage: 'certificate-signing#create-or-read-another-kubeconfig-file',
         constraints: ['Do not include any other credentials.'],
       },
       hints: [

@@ -207,6 +207,7 @@ export const narrowGoal = defineGoal<NarrowingSpec>({
             'allowed-*',
           ),
         ],
+        passage: 'rbac#revoke-a-permission',
         constraints: ['Do not change the permissions of any other subject.'],
       },
       minPoints: [requireToPass('allowed-*')],
@@ -375,6 +376,7 @@ export const revokeGoal = defineGoal<RevocationSpec>({
         steps: [
           `Ensure that this ${nameSubject(subject).replace(/ .*/, '')} has no access to ${revoked.noun} in any namespace.`,
         ],
+        passage: 'rbac#revoke-a-permission',
         constraints: [
           `Do not change the other permissions of ${code(subject.name)}, or the permissions of any other subject.`,
         ],

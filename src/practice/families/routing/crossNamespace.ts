@@ -1,12 +1,13 @@
 // The goal that permits references between namespaces: from a route to a Gateway or a Service, or from a Gateway to a
 // Secret.
 
+import type { PassageId } from '../../labs/pages/references.ts';
 import { protectObjects, type TaskCheck } from '../checks.ts';
 import { defineGoal, type TaskScript } from '../family.ts';
 import { type Fields, namespaceManifest } from '../manifests.ts';
 import { namespaceNames } from '../names.ts';
 import { applyCommand, script, spareScript, stepComment, taskScript, withOutput } from '../scripts.ts';
-import { code, gradedBy, paragraph, presentItems } from '../text.ts';
+import { code, gradedBy, paragraph, presentItems, taughtIn } from '../text.ts';
 import { createRuleChecks, resourceOf } from './checks.ts';
 import {
   createSecretStep,
@@ -37,6 +38,7 @@ interface SharingSpec {
 
 interface Obstacle {
   step: string;
+  passage: PassageId;
   note: string;
   title: string;
   check: TaskCheck;
@@ -73,6 +75,7 @@ function describeAccess(site: Site, isLabeled: boolean): Obstacle {
     step: isLabeled
       ? `Configure the Gateway to accept routes only from namespaces labeled ${code(label)}, and add this label to ${code(site.namespace)}.`
       : 'Configure the Gateway to accept routes from all namespaces.',
+    passage: 'gateway-api#overview',
     note: `By default, a listener accepts routes only from its own namespace. Set \`allowedRoutes.namespaces.from\` to ${code(isLabeled ? 'Selector' : 'All')}.`,
     check: {
       id: 'allowed-routes',
@@ -122,6 +125,7 @@ function describeGrant({ from, to }: Reference): Obstacle {
   return {
     title: `Grant access to the ${to.kind}`,
     step: `Allow ${from.kind}s in ${code(from.namespace)} to reference the ${to.kind} ${code(to.name)} in namespace ${code(to.namespace)}. Allow no other references to objects there.`,
+    passage: 'gateway-api#route-to-another-namespace',
     note: `A reference to a ${to.kind} in another namespace needs a ReferenceGrant in the namespace of the ${to.kind}. Without a \`name\` in \`to\`, it covers every ${to.kind} there.`,
     check: {
       id: `${id}-grant`,
@@ -272,9 +276,10 @@ export const crossNamespaceGoal = defineGoal<SharingSpec>({
         ],
         note: noDnsRecordNote,
         steps: [
-          ...obstacles.map(({ step, check }) => gradedBy(step, check.id)),
+          ...obstacles.map(({ step, passage, check }) => taughtIn(passage, gradedBy(step, check.id))),
           'Ensure that requests for that URL succeed.',
         ],
+        passage: 'gateway-api#check-the-status',
         constraints: [
           'Do not create other routes.',
           `Do not modify the HTTPRoute or ${access ? 'any other setting of ' : ''}the Gateway.`,

@@ -4,7 +4,7 @@ import { expectThat, expectValue, type TaskCheck } from '../checks.ts';
 import { defineGoal, type TaskContent } from '../family.ts';
 import type { Manifest } from '../manifests.ts';
 import { applyCommand, script, spareScript, stepComment, taskScript, withOutput } from '../scripts.ts';
-import { code, gradedBy, paragraph, presentItems } from '../text.ts';
+import { code, gradedBy, paragraph, presentItems, taughtIn } from '../text.ts';
 import {
   createDefinitionChecks,
   createOtherRulesCheck,
@@ -297,16 +297,23 @@ export const gatewayGoal = defineGoal<GatewaySpec>({
             `Create a Gateway named ${code(parent.name)} of the class ${code(controllerClass)}. Give it ${describeListeners(spec)}.`,
             'gateway',
           ),
-          paragraph(
-            `Create an HTTPRoute named ${code(name)} for the host ${code(host)}, and attach it ${redirects ? 'only to the listener `https`' : 'to the Gateway'}.`,
-            ...rules.map((rule) => describeRule(rule)),
+          taughtIn(
+            'gateway-api#create-an-httproute',
+            paragraph(
+              `Create an HTTPRoute named ${code(name)} for the host ${code(host)}, and attach it ${redirects ? 'only to the listener `https`' : 'to the Gateway'}.`,
+              ...rules.map((rule) => describeRule(rule)),
+            ),
           ),
           redirects &&
-            gradedBy(
-              `Create an HTTPRoute named ${code(`${name}-redirect`)} that redirects all requests for that host on the listener \`http\` to HTTPS, with status \`301\`.`,
-              'redirect*',
+            taughtIn(
+              'gateway-api#redirect-rewrite-and-mirror-requests',
+              gradedBy(
+                `Create an HTTPRoute named ${code(`${name}-redirect`)} that redirects all requests for that host on the listener \`http\` to HTTPS, with status \`301\`.`,
+                'redirect*',
+              ),
             ),
         ],
+        passage: spec.site.secret ? 'gateway-api#terminate-tls' : 'gateway-api#overview',
         constraints: [forbidOtherRules(site), protectSite(site, false).constraint],
       },
     };
@@ -372,9 +379,13 @@ export const migrateGoal = defineGoal<{ site: Site; deletesIngress: boolean }>({
               `of the Ingress.`,
             'gateway',
           ),
-          `Create an HTTPRoute named ${code(name)} in that namespace. Attach it to the Gateway, and give it the same routing rules as the Ingress.`,
-          deletesIngress && gradedBy('Delete the Ingress.', 'ingress'),
+          taughtIn(
+            'gateway-api#create-an-httproute',
+            `Create an HTTPRoute named ${code(name)} in that namespace. Attach it to the Gateway, and give it the same routing rules as the Ingress.`,
+          ),
+          deletesIngress && taughtIn('kubectl#update-and-delete-objects', gradedBy('Delete the Ingress.', 'ingress')),
         ],
+        passage: secret ? 'gateway-api#terminate-tls' : 'gateway-api#overview',
         constraints: [
           forbidOtherRules(site),
           !deletesIngress && 'Do not modify or delete the Ingress.',

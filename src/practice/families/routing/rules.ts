@@ -1,5 +1,6 @@
 // The goals that create, extend or repair one Ingress or HTTPRoute.
 
+import type { PassageId, SymptomHelp } from '../../labs/pages/references.ts';
 import type { TaskCheck } from '../checks.ts';
 import type { TaskDraw } from '../draw.ts';
 import {
@@ -12,7 +13,16 @@ import {
 } from '../family.ts';
 import { defeatedPoints } from '../points.ts';
 import { applyCommand, script, spareScript, stepComment, tableColumns, taskScript, withOutput } from '../scripts.ts';
-import { code, codeList, gradedBy, type OptionalItems, paragraph, presentItems, type TaskText } from '../text.ts';
+import {
+  code,
+  codeList,
+  gradedBy,
+  type OptionalItems,
+  paragraph,
+  presentItems,
+  type TaskText,
+  taughtIn,
+} from '../text.ts';
 import {
   createDefinitionChecks,
   createIngressChecks,
@@ -88,8 +98,17 @@ function listListeners({ parent }: Site): Listener[] {
 const describeGateway = ({ parent: { name, namespace, listener } }: Site): string =>
   `${listener ? `only the listener ${code(listener)} of ` : ''}the Gateway ${code(name)}${namespace ? ` in namespace ${code(namespace)}` : ''}`;
 
-const gradeRule = (step: string, { canary }: Site['rules'][number], index: number) =>
-  gradedBy(step, canary ? 'split' : `rule-${index + 1}`, `rule-${index + 1}-definition`);
+const gradeRule = (kind: SiteKind, step: string, rule: Rule, index: number) =>
+  taughtIn(
+    selectRulePassage(kind, rule),
+    gradedBy(step, rule.canary ? 'split' : `rule-${index + 1}`, `rule-${index + 1}-definition`),
+  );
+
+function selectRulePassage(kind: SiteKind, { condition, canary, rewrite }: Rule): PassageId {
+  if (kind === 'Ingress') return 'ingress#overview';
+  if (rewrite) return 'gateway-api#redirect-rewrite-and-mirror-requests';
+  return condition || canary ? 'gateway-api#match-headers-and-split-traffic' : 'gateway-api#create-an-httproute';
+}
 
 const describeTls = (site: Site): string | undefined =>
   site.secret && `Terminate TLS for ${codeList(hostsOf(site))} with the existing Secret ${code(site.secret)}.`;
@@ -192,10 +211,11 @@ export const createGoal = (kind: SiteKind): TaskGoal =>
           lead: `Create an ${kind} named ${code(name)} in namespace ${code(namespace)} for the host ${code(host)}:`,
           steps: [
             gradedBy(`${attachment}.`, 'definition'),
-            ...rules.map((rule, i) => gradeRule(describeRule(rule, showsPorts), rule, i)),
-            gradedBy(describeTls(site), 'tls'),
+            ...rules.map((rule, i) => gradeRule(kind, describeRule(rule, showsPorts), rule, i)),
+            taughtIn('ingress#terminate-tls', gradedBy(describeTls(site), 'tls')),
             gradedBy(describeDefault(site), 'default-backend*'),
           ],
+          passage: isIngress ? 'ingress#overview' : 'gateway-api#create-an-httproute',
         },
         hint:
           `${code(`kubectl get services -n ${namespace}`)} shows the ports. ` +
@@ -237,10 +257,11 @@ export const extendGoal = (kind: SiteKind): TaskGoal =>
           context: [`The ${kind} ${code(name)} in namespace ${code(namespace)} serves ${code(`http://${host}`)}.`],
           lead: `Extend the ${kind} as follows:`,
           steps: [
-            ...rules.slice(1).map((rule, i) => gradeRule(describeRule(rule, false, true), rule, i + 1)),
-            gradedBy(describeTls(site), 'tls'),
+            ...rules.slice(1).map((rule, i) => gradeRule(kind, describeRule(rule, false, true), rule, i + 1)),
+            taughtIn('ingress#terminate-tls', gradedBy(describeTls(site), 'tls')),
             gradedBy(describeDefault(site), 'default-backend*'),
           ],
+          passage: 'ingress#overview',
           constraints: ['Do not remove the existing rule or change its effect.'],
         },
         hint: `Use ${code(`kubectl edit ${kind.toLowerCase()} ${name} -n ${namespace}`)}, and start from a copy of the existing rule.`,
@@ -341,7 +362,7 @@ export const repairGoal = (kind: SiteKind): TaskGoal =>
             `The ${kind} ${code(name)} in namespace ${code(namespace)} is meant to serve ${url} through ${entry}, but it does not work as intended.`,
           ],
           lead: `Fix the ${kind} so that it routes requests as follows:`,
-          steps: rules.map((rule, i) => gradeRule(describeRule(rule), rule, i)),
+          steps: rules.map((rule, i) => gradeRule(kind, describeRule(rule), rule, i)),
         },
         hint: `Compare ${code(`kubectl describe ${kind.toLowerCase()} ${name} -n ${namespace}`)} with the task, the Services and the ${kind === 'Ingress' ? 'IngressClasses' : 'Gateway'}.`,
         ruleChecks: [
@@ -358,6 +379,10 @@ export const repairGoal = (kind: SiteKind): TaskGoal =>
         breaks: { '*': ['rule-*'] },
         solution: solveRepair(site, faults),
       });
-      return { ...task, hidesFault: true };
+      const symptom: SymptomHelp =
+        kind === 'Ingress'
+          ? { passage: 'ingress#troubleshooting', tutorial: 'ingress' }
+          : { passage: 'gateway-api#check-the-status', tutorial: 'gateway' };
+      return { ...task, hidesFault: true, symptoms: [symptom] };
     },
   });

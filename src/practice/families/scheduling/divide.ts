@@ -213,6 +213,7 @@ export const divideGoal = defineGoal<DivisionSpec>({
           `The ${describeApp(spec)} must run on node ${code(target)}, but only one of its ${replicas} Pods fits.`,
         ],
         steps: listDivisionSteps(spec),
+        passage: 'resources#overview',
         constraints: ['Do not modify the nodes, or any other settings of the Deployment.'],
       },
       hints: [

@@ -201,6 +201,7 @@ export const requireGoal = defineGoal<NodeRuleSpec>({
           `Configure the ${describeApp(spec)} so that its Pods can be scheduled on all worker nodes that ${rule.text}, and on no others. This must also hold for nodes that are added later.`,
           gradedBy(ensureAvailable(spec), 'rollout'),
         ],
+        passage: 'node-affinity#overview',
         constraints,
       },
       hints: [
@@ -313,6 +314,7 @@ export const preferGoal = defineGoal<NodeRuleSpec>({
           `Configure the ${describeApp(spec)} to prefer nodes that ${rule.text}. Use the weight ${code(weight)}. Its Pods must still be scheduled if no such node is available.`,
           gradedBy('Ensure that its Pod is updated, and runs on a preferred node.', 'rollout'),
         ],
+        passage: 'node-affinity#overview',
         constraints,
       },
       hints: [

@@ -1,5 +1,7 @@
 // The goal that finds out why the Pods of a Deployment are not scheduled.
+
 import type { PodSpec } from '#kubernetes/apis/types.ts';
+import type { PassageId } from '../../labs/pages/references.ts';
 import { appArguments, createRolloutCheck, describeApp, expectOfPods, patchApp } from '../deployment.ts';
 import { defineGoal, type TaskContent } from '../family.ts';
 import { namespaceManifest, toYaml } from '../manifests.ts';
@@ -62,6 +64,17 @@ function templateWith({ app, label, cpu, causes }: PendingSpec, faults: PendingS
   };
 }
 
+const causePassages: Record<keyof typeof pendingCauses, PassageId> = {
+  selector: 'node-affinity#overview',
+  toleration: 'taints#overview',
+  request: 'resources#overview',
+  scheduler: 'pods#if-a-pod-stays-pending',
+};
+
+/** Only the passage of the symptom covers several causes. */
+const selectCausePassage = ({ causes: [cause, other] }: PendingSpec): PassageId =>
+  cause && !other ? causePassages[cause] : 'pods#if-a-pod-stays-pending';
+
 function describePendingTask(spec: PendingSpec): TaskContent['task'] {
   const { label, cpu } = spec;
   return {
@@ -70,6 +83,7 @@ function describePendingTask(spec: PendingSpec): TaskContent['task'] {
       `They must run only on nodes with the label ${code(pairOf(label))}, and each must request ${code(`${cpu}m`)} CPU.`,
     ],
     steps: [`Fix the Deployment. ${ensureAvailable(spec)}`],
+    passage: selectCausePassage(spec),
     constraints: ['Do not modify the nodes.', 'Do not bypass the scheduler.'],
   };
 }
@@ -153,6 +167,7 @@ export const pendingGoal = defineGoal<PendingSpec>({
       files: { 'app.yaml': toYaml(recreatedApp(spec, broken.pod, broken.container)) },
       prepare: preparePending(spec),
       hidesFault: true,
+      symptoms: [{ passage: 'pods#if-a-pod-stays-pending', tutorial: 'scheduling' }],
       task: describePendingTask(spec),
       hints: [
         'Read the events in `kubectl describe pod`. They show only the first reason for each node, so read them again after each change.',

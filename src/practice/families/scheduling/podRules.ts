@@ -196,6 +196,7 @@ export const affinityGoal = defineGoal<AffinitySpec>({
           `Add one affinity or anti-affinity rule to the ${describeApp(spec)}, so that ${describeAffinity(spec)}.${hasAnchor ? ' This must also hold if that Pod moves to another node.' : ''}`,
           gradedBy(ensureAvailable(spec), 'rollout'),
         ],
+        passage: 'topology-spread#run-at-most-one-replica-per-node',
         constraints: [
           otherRulesConstraint,
           `Do not modify the nodes${hasAnchor ? ` or the Deployment ${code(anchor.app)}` : ''}.`,

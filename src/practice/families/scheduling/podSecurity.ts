@@ -16,7 +16,7 @@ import { kubernetesDocs, seeExplain } from '../docs.ts';
 import { defineGoal } from '../family.ts';
 import { namespaceManifest } from '../manifests.ts';
 import { script, stepComment, taskScript, withOutput } from '../scripts.ts';
-import { code, gradedBy, type OptionalItems, paragraph, presentItems } from '../text.ts';
+import { code, gradedBy, type OptionalItems, paragraph, presentItems, taughtIn } from '../text.ts';
 import { ensureAvailable, recreatedApp, scaleApp, stopApp } from './placement.ts';
 
 interface Violation {
@@ -222,11 +222,15 @@ export const securityGoal = defineGoal<SecuritySpec>({
               `Configure the namespace so that violations of the \`restricted\` standard ${reporting === 'warn' ? 'return a warning to the user' : 'are recorded in the audit log'}.`,
               'reporting',
             ),
-          gradedBy(
-            `Update the Deployment so that its Pods comply with the ${code(standard)} standard. ${ensureAvailable(spec)}`,
-            'rollout',
+          taughtIn(
+            'pod-security#a-pod-that-meets-the-restricted-standard',
+            gradedBy(
+              `Update the Deployment so that its Pods comply with the ${code(standard)} standard. ${ensureAvailable(spec)}`,
+              'rollout',
+            ),
           ),
         ],
+        passage: 'pod-security#overview',
         constraints: ['Do not change the image or the number of replicas.'],
       },
       hints: [

@@ -140,6 +140,7 @@ function defineClass(spec: PrioritySpec): Subtask {
         isDefault && 'It must apply to all new Pods that name no PriorityClass.',
       ),
     ],
+    passage: 'priority#overview',
     checks: [
       { ...check, weight: 45 },
       !isDefault &&
@@ -177,6 +178,7 @@ function defineClass(spec: PrioritySpec): Subtask {
 
 const assignClass = (spec: PrioritySpec): Subtask => ({
   steps: [`Run the Pods of the ${describeApp(spec)} with this PriorityClass. ${ensureAvailable(spec)}`],
+  passage: 'priority#overview',
   checks: [
     {
       ...createRolloutCheck(

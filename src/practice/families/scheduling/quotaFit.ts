@@ -104,6 +104,7 @@ function fitQuota(spec: QuotaFitSpec): Subtask {
       ),
       gradedBy(ensureAvailable(spec), 'rollout'),
     ],
+    passage: 'quotas#overview',
     checks: createFitChecks(spec),
     inspect: script(
       stepComment('See what the quota covers', 'Each Pod must set every request and limit in this list.'),

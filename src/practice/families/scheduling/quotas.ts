@@ -161,6 +161,7 @@ function setQuota(spec: LimitsSpec): Subtask {
   return {
     id: 'quota',
     steps: [`Create a ResourceQuota named \`budget\` in namespace ${code(namespace)}. Limit ${joinWithAnd(limits)}.`],
+    passage: 'quotas#overview',
     checks: createQuotaChecks(spec),
     run: script(
       stepComment(
@@ -211,6 +212,7 @@ function setRange(namespace: string, range: NonNullable<LimitsSpec['range']>): S
         range.max && `No container may have limits above ${describeAmounts(range.max)}.`,
       ),
     ],
+    passage: 'quotas#overview',
     checks: createRangeChecks(namespace, range),
     run: script(
       stepComment(

@@ -122,6 +122,7 @@ function describeSpreadTask(spec: SpreadSpec): TaskContent['task'] {
       ),
       gradedBy(`${ensureAvailable(spec).slice(0, -1)} on the worker nodes.`, 'rollout'),
     ],
+    passage: 'topology-spread#overview',
     constraints: ['Do not add a second constraint, and do not modify the nodes.'],
   };
 }

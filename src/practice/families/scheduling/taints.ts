@@ -155,6 +155,7 @@ function describeTaintTask(spec: TaintSpec) {
       `Configure the ${describeApp(spec)} so that its Pods run only on ${nodes}.`,
       gradedBy(ensureAvailable(spec), 'rollout'),
     ],
+    passage: 'taints#overview' as const,
     constraints: [
       `Do not ${mode === 'reserve' ? 'make other changes to' : 'modify'} the nodes.`,
       'Do not bypass the scheduler, or add a toleration that matches every taint key.',

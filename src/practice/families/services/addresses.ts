@@ -5,7 +5,7 @@ import { defineGoal } from '../family.ts';
 import { idleContainer, type Manifest, namespaceManifest, podManifest, serviceManifest } from '../manifests.ts';
 import { clientNames, namespaceNames } from '../names.ts';
 import { script, stepComment, tableColumns, taskScript, withOutput } from '../scripts.ts';
-import { code, gradedBy, paragraph } from '../text.ts';
+import { code, gradedBy, paragraph, taughtIn } from '../text.ts';
 import { dnsDocs, drawServer, type Server, serviceTarget } from './server.ts';
 
 type Question = 'pod-ip' | 'response' | 'service-name' | 'pod-name' | 'srv-name';
@@ -174,7 +174,12 @@ export const addressesGoal = defineGoal<AddressSpec>({
           `In namespace ${code(namespace)}, the Pod ${code(name)} serves HTTP behind the Service ${code(name)}. ` +
             `The Pod ${code(client.name)} in namespace ${code(client.namespace)} has \`wget\` and \`nslookup\`.`,
         ],
-        steps: answers.map(({ id, step, path }) => gradedBy(`${step} to ${code(`~/${path}`)}.`, id)),
+        steps: answers.map(({ id, step, path }) =>
+          taughtIn(
+            id === 'pod-ip' || id === 'response' ? 'pod-connectivity#overview' : 'dns#overview',
+            gradedBy(`${step} to ${code(`~/${path}`)}.`, id),
+          ),
+        ),
         constraints: ['Do not modify the Pods or the Service.'],
       },
       hints: [

@@ -331,6 +331,7 @@ export const corednsGoal = defineGoal<CorednsSpec>({
             gradedBy('Before you make any changes, save its ConfigMap as YAML to `~/coredns-backup.yaml`.', 'backup'),
           ...changes.map(({ step }, i) => gradedBy(step, `${features[i]}*`)),
         ],
+        passage: 'coredns#overview',
         constraints: ['Do not change how any other name is resolved, inside or outside the cluster.'],
       },
       hints: [

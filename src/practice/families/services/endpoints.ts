@@ -210,6 +210,7 @@ export const headlessGoal = defineGoal<HeadlessSpec>({
           isUnready && 'The Pods are not ready, and are not expected to become ready during this task.',
         ],
         steps: listHeadlessSteps(spec),
+        passage: 'services#headless-services',
         constraints: ['Do not modify the StatefulSet.'],
       },
       hints: [

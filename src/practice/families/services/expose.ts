@@ -119,6 +119,7 @@ function requirePortFeature(spec: ExposureSpec, feature: 'port-name' | 'node-por
   return requireFields(targetOf(spec), {
     id: feature,
     step,
+    passage: feature === 'node-port' ? 'services#nodeport-services' : 'services#overview',
     title,
     why,
     conditions: [expectValue(`string(${mainPort}.${field})`, String(value), `${field}: ${value}`)],
@@ -132,6 +133,7 @@ const settings = {
     path: 'spec.sessionAffinity',
     value: 'ClientIP',
     step: 'Send all connections from one client IP address to the same Pod, with the default timeout.',
+    passage: 'services#send-each-client-to-the-same-pod' as const,
     title: 'Each client stays with one Pod',
     why: 'Without `sessionAffinity`, or after its timeout, each connection can go to a different Pod.',
     wrong: 'None',
@@ -151,6 +153,7 @@ const settings = {
     path: 'spec.externalTrafficPolicy',
     value: 'Local',
     step: 'Preserve the source IP address of clients outside the cluster.',
+    passage: 'services#keep-traffic-on-the-same-node' as const,
     title: 'The source IP address is preserved',
     why: 'With the `externalTrafficPolicy` Local, a node forwards only to its own Pods and does not replace the source address.',
     wrong: 'Cluster',
@@ -159,6 +162,7 @@ const settings = {
     path: 'spec.internalTrafficPolicy',
     value: 'Local',
     step: "Send traffic from inside the cluster only to Pods on the client's node.",
+    passage: 'services#keep-traffic-on-the-same-node' as const,
     title: "Internal traffic stays on the client's node",
     why: 'With the `internalTrafficPolicy` Local, kube-proxy uses only the endpoints on its own node.',
     wrong: 'Cluster',
@@ -290,6 +294,7 @@ export const exposeGoal = (type: ServiceType): TaskGoal =>
     build(spec) {
       const { name, namespace, hasLookalike } = spec;
       const task = combineRequirements(
+        'services#overview',
         [
           requireType(
             spec,
@@ -362,6 +367,7 @@ export const changeGoal = defineGoal<ExposureSpec>({
   build(spec) {
     const { name, namespace, type, features } = spec;
     const task = combineRequirements(
+      'services#overview',
       [requireType(spec, `Change its type to ${code(type)}.`), ...requireFeatures(spec)],
       (fields) => applyFields(manifestOf(spec), fields),
     );

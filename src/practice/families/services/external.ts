@@ -31,6 +31,7 @@ function buildAliasTask({ name, namespace }: ExternalSpec): TaskContent {
         `Applications in namespace ${code(namespace)} connect to the hostname ${code(name)}. That server has moved out of the cluster, to ${code(host)}.`,
       ],
       steps: [`Create a Service named ${code(name)} in this namespace that is a DNS alias for ${code(host)}.`],
+      passage: 'services#overview',
     },
     hints: ['`kubectl create service --help` lists the types of Service.', why],
     checks: [
@@ -196,6 +197,7 @@ function buildSliceTask(spec: ExternalSpec): TaskContent {
           ),
         `Create an EndpointSlice, so that the Service forwards connections to ${addresses.length > 1 ? 'both hosts' : 'this host'}.`,
       ],
+      passage: 'services#services-without-selectors',
       constraints: [hasService && 'Do not modify the Service.'],
     },
     hints: [

@@ -155,6 +155,7 @@ function requireHostAlias({ app, namespace, server, ndots }: PodDnsSpec): Requir
   return requireFields(deploymentTarget(app, namespace), {
     id: 'host-alias',
     step: `Map the hostname ${code(host)} to ${code(ip)} in the \`/etc/hosts\` file of every Pod.`,
+    passage: 'dns#add-entries-to-etc-hosts',
     title: `${host} has a fixed address`,
     why: 'The kubelet writes `hostAliases` to `/etc/hosts`, whereas manual edits are lost when a Pod is replaced.',
     conditions: [expectValue(actual, [ip], ip)],
@@ -236,6 +237,7 @@ export const podDnsGoal = defineGoal<PodDnsSpec>({
     const { app, namespace, features } = spec;
     const subject = appArguments(spec);
     const task = combineRequirements(
+      'dns#customize-dns-for-a-pod',
       features.map((feature) => requirements[feature](spec)),
       (fields) => patchCommand(subject, fields),
     );
@@ -245,50 +247,53 @@ export const podDnsGoal = defineGoal<PodDnsSpec>({
       'The kubelet writes `/etc/resolv.conf` and `/etc/hosts` from the spec of a Pod when it starts the Pod, so these settings affect only new Pods.';
     const changed = new Set(features.flatMap((feature) => changedFields[feature]));
     const hostNetwork = features.includes('host-network');
-    return composeTask([{ ...task, run, explanation, steps: [...task.steps, rolloutStep] }], {
-      profile: 'solo',
-      exemptions,
-      namespace,
-      docs,
-      verify: verifyPodDns(spec),
-      setup: listObjects(spec),
-      lead: `Update the ${describeApp(spec)}:`,
-      constraints: [otherSettingsConstraint],
-      hints: [
-        `The settings are in the Pod template. Check the result with ${code(`kubectl exec -n ${namespace} deploy/${app} -- cat /etc/resolv.conf /etc/hosts`)}.`,
-      ],
-      checks: [
-        { ...createKeptRolloutCheck(spec), needs: [] },
-        protectOtherSettings(
-          deploymentTarget(app, namespace),
-          'Deployment',
-          [...changed].map((field) => `spec.template.spec.${field}`),
-        ),
-        protectOtherEntries(spec),
-      ],
-      violations: [
-        taskScript(
-          'other-option',
-          'You also added a resolver option.',
-          patchCommand(
-            subject,
-            podFields({ dnsConfig: { options: [{ name: 'ndots', value: String(spec.ndots) }, { name: 'edns0' }] } }),
+    return composeTask(
+      [{ ...task, run, explanation, steps: [...task.steps, rolloutStep], passage: 'deployments#update-a-deployment' }],
+      {
+        profile: 'solo',
+        exemptions,
+        namespace,
+        docs,
+        verify: verifyPodDns(spec),
+        setup: listObjects(spec),
+        lead: `Update the ${describeApp(spec)}:`,
+        constraints: [otherSettingsConstraint],
+        hints: [
+          `The settings are in the Pod template. Check the result with ${code(`kubectl exec -n ${namespace} deploy/${app} -- cat /etc/resolv.conf /etc/hosts`)}.`,
+        ],
+        checks: [
+          { ...createKeptRolloutCheck(spec), needs: [] },
+          protectOtherSettings(
+            deploymentTarget(app, namespace),
+            'Deployment',
+            [...changed].map((field) => `spec.template.spec.${field}`),
           ),
-        ),
-      ],
-      breaks: {
-        paused: ['rolled-out', 'constraints', hostNetwork ? 'host-network' : 'search'],
-        'other-setting': ['constraints', !hostNetwork && 'search'],
+          protectOtherEntries(spec),
+        ],
+        violations: [
+          taskScript(
+            'other-option',
+            'You also added a resolver option.',
+            patchCommand(
+              subject,
+              podFields({ dnsConfig: { options: [{ name: 'ndots', value: String(spec.ndots) }, { name: 'edns0' }] } }),
+            ),
+          ),
+        ],
+        breaks: {
+          paused: ['rolled-out', 'constraints', hostNetwork ? 'host-network' : 'search'],
+          'other-setting': ['constraints', !hostNetwork && 'search'],
+        },
+        mistakes: [
+          pausedScript(spec, task.run),
+          taskScript(
+            'other-setting',
+            'You also switched the network namespace of the Pods.',
+            task.run,
+            patchCommand(subject, podFields({ hostNetwork: !hostNetwork })),
+          ),
+        ],
       },
-      mistakes: [
-        pausedScript(spec, task.run),
-        taskScript(
-          'other-setting',
-          'You also switched the network namespace of the Pods.',
-          task.run,
-          patchCommand(subject, podFields({ hostNetwork: !hostNetwork })),
-        ),
-      ],
-    });
+    );
   },
 });

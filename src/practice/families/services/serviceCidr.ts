@@ -133,6 +133,7 @@ function assignAddress(spec: ServiceCidrSpec): Subtask {
     // The deletion of a range that is still in use never returns, so the script does not reach the flags.
     breaks: { patched: ['address', use === 'retire' && 'flags'] },
     steps: [gradedBy(steps[use], 'address', 'traffic', 'same-ports')],
+    passage: 'services#add-a-range-of-cluster-ips',
     checks: [...listServiceChecks(spec), isRecreated(spec) && protectPorts(spec)],
     inspect: inspectService(spec),
     run: script(
@@ -190,6 +191,7 @@ function setFlags(spec: ServiceCidrSpec): Subtask {
     steps: [
       'Configure kube-apiserver and kube-controller-manager to use only the new range as their Service IP range.',
     ],
+    passage: 'control-plane-settings#find-the-flag',
     checks: [
       {
         id: 'flags',

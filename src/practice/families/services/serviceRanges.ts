@@ -52,6 +52,7 @@ export function createRange(spec: ServiceCidrSpec): Subtask {
   return {
     id: 'range',
     steps: [`Create a ServiceCIDR named ${code(range)} for ${extent}.`],
+    passage: 'services#add-a-range-of-cluster-ips',
     checks: [
       {
         id: 'range',
@@ -104,6 +105,7 @@ export function createRange(spec: ServiceCidrSpec): Subtask {
 export const retireRange = ({ oldRange }: ServiceCidrSpec): Subtask => ({
   id: 'retire',
   steps: [`Delete the ServiceCIDR ${code(oldRange)}.`],
+  passage: 'services#add-a-range-of-cluster-ips',
   checks: [
     {
       id: 'retired',

@@ -1,13 +1,14 @@
 // The goals that bind a PVC to an available volume: a particular one, or one that a faulty PVC misses.
 
 import type { CheckCondition } from '../../labs/checks/condition.ts';
+import type { PassageId } from '../../labs/pages/references.ts';
 import { expectNone, expectValue, type TaskCheck } from '../checks.ts';
 import { appArguments, deploymentTarget, describeApp, showRollout } from '../deployment.ts';
 import { defineGoal, type TaskContent, type TaskScript } from '../family.ts';
 import { namespaceManifest } from '../manifests.ts';
 import { neutralNames, teamNames } from '../names.ts';
 import { applyCommand, script, spareScript, stepComment, tableColumns, taskScript, withOutput } from '../scripts.ts';
-import { code, formatLabels, gradedBy, paragraph } from '../text.ts';
+import { code, formatLabels, gradedBy, paragraph, taughtIn } from '../text.ts';
 import {
   applyClaim,
   type Claim,
@@ -159,9 +160,16 @@ const solveSelection = (spec: SelectionSpec, own: Claim): string =>
     showClaim(own),
   );
 
+const criterionPassages: Record<SelectionSpec['criterion'], PassageId> = {
+  name: 'persistent-volumes#bind-to-a-specific-volume',
+  labels: 'persistent-volumes#bind-to-a-specific-volume',
+  'single-pod': 'access-modes#overview',
+  block: 'persistent-volumes#overview',
+};
+
 const listSelectionSteps = (spec: SelectionSpec) => [
   gradedBy(`Create ${describeNewClaim(spec.claim)} that requests ${code(`${spec.claim.size}Gi`)}.`, 'request'),
-  describeCriterion(spec),
+  taughtIn(criterionPassages[spec.criterion], describeCriterion(spec)),
 ];
 
 export const selectGoal = defineGoal<SelectionSpec>({
@@ -191,11 +199,16 @@ export const selectGoal = defineGoal<SelectionSpec>({
     const notes = paragraph(selectionNotes[criterion], !claim.className && emptyClassNote);
     return {
       hidesFault: true,
+      symptoms: [
+        { passage: 'persistent-volumes#overview', tutorial: 'storage', checks: ['request'] },
+        { passage: criterionPassages[spec.criterion], tutorial: 'storage' },
+      ],
       namespace,
       docs: [volumeDocs('PersistentVolumeClaims')],
       setup: [namespaceManifest(namespace), ...volumes.map(volumeManifest)],
       task: {
         steps: listSelectionSteps(spec),
+        passage: 'persistent-volumes#overview',
         constraints: ['Do not create, modify or delete any PersistentVolume.'],
       },
       hints: [
@@ -270,6 +283,7 @@ function describeRepairTask(spec: ClaimRepairSpec): TaskContent['task'] {
       `Fix or replace the PVC so that it is bound to the PersistentVolume ${code(volume)}. Keep its name.`,
       gradedBy('Ensure that the Pod is running.', 'rollout'),
     ],
+    passage: 'persistent-volumes#if-a-pvc-stays-pending',
     constraints: ['Do not modify the Deployment.', 'Do not create, modify or delete any PersistentVolume.'],
   };
 }
@@ -325,6 +339,7 @@ export const repairGoal = defineGoal<ClaimRepairSpec>({
     const causes = paragraph(...faults.map((fault) => claimFaults[fault]), !claim.className && emptyClassNote);
     return {
       hidesFault: true,
+      symptoms: [{ passage: 'persistent-volumes#if-a-pvc-stays-pending', tutorial: 'storage' }],
       namespace,
       docs: [volumeDocs('PersistentVolumeClaims')],
       setup: [

@@ -6,7 +6,7 @@ import { kubernetesDocs } from '../docs.ts';
 import { defineGoal } from '../family.ts';
 import { namespaceManifest } from '../manifests.ts';
 import { applyCommand, script, spareScript, stepComment, tableColumns, taskScript, withOutput } from '../scripts.ts';
-import { code, gradedBy, paragraph, presentItems } from '../text.ts';
+import { code, gradedBy, paragraph, presentItems, taughtIn } from '../text.ts';
 import {
   applyClaim,
   claimDocs,
@@ -169,7 +169,8 @@ const listClassSteps = (spec: ClassSpec) => [
       `${spec.expands ? 'be expandable, ' : ''}and be ${spec.retains ? 'kept' : 'deleted'} when they are released.`,
     'class*',
   ),
-  spec.isDefault && gradedBy('Make it the only default StorageClass.', 'default'),
+  spec.isDefault &&
+    taughtIn('storage-classes#default-storageclass', gradedBy('Make it the only default StorageClass.', 'default')),
   spec.isUsed &&
     gradedBy(
       `Create ${describeNewClaim(spec.claim)} that requests ${code(`${spec.claim.size}Gi`)} of this class with the access mode ${code(spec.claim.mode)}.`,
@@ -207,6 +208,7 @@ export const classGoal = defineGoal<ClassSpec>({
       docs: [classDocs, isUsed && claimDocs, isUsed && mountDocs],
       task: {
         steps: listClassSteps(spec),
+        passage: 'storage-classes#overview',
         constraints: [
           isDefault
             ? `Do not delete ${code(defaultClass)} or change its other settings.`

@@ -110,6 +110,7 @@ function expandClaim(spec: ExpansionSpec): Subtask {
       ),
       isTemporary && gradedBy('Afterward, ensure that the StorageClass does not allow further expansions.', 'class'),
     ],
+    passage: 'storage-classes#expand-a-volume',
     checks: createExpansionChecks(spec),
     inspect: script(
       findClaimStep(spec),

@@ -121,6 +121,7 @@ const ownVolumeCheck = (claim: Claim) =>
 
 const retainOwnVolume = (spec: ReclaimSpec): Subtask => ({
   steps: ['Ensure that this PersistentVolume still exists after its PersistentVolumeClaim (PVC) is deleted.'],
+  passage: 'access-modes#overview',
   checks: [
     {
       id: 'retained',
@@ -182,6 +183,7 @@ const removeApp = ({ app, namespace, claim }: ReclaimSpec): string =>
 
 const deleteApp = (spec: ReclaimSpec): Subtask => ({
   steps: ['Delete the Deployment and the PVC.'],
+  passage: 'kubectl#update-and-delete-objects',
   checks: [
     createDeletionCheck(spec.namespace, 'no-app', 'deployments.apps', spec.app, `Deployment ${spec.app} is deleted`),
     createDeletionCheck(spec.namespace, 'no-claim', 'persistentvolumeclaims', spec.claim.name, 'Its PVC is deleted'),
@@ -200,6 +202,7 @@ const releasedNote = 'A released volume still refers to the deleted PVC, so no o
 
 const freeVolume = ({ claim }: ReclaimSpec): Subtask => ({
   steps: ['Make the volume available to new PVCs.'],
+  passage: 'persistent-volumes#bind-to-a-specific-volume',
   checks: [
     {
       id: 'available',
@@ -240,6 +243,7 @@ function moveVolume({ claim, destination }: ReclaimSpec): Subtask {
   });
   return {
     steps: [`Create a PVC with the same name in namespace ${code(destination)}, and bind it to that volume.`],
+    passage: 'persistent-volumes#bind-to-a-specific-volume',
     checks: [
       {
         ...check,

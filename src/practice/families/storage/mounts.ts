@@ -2,6 +2,7 @@
 
 import type { PersistentVolumeClaimSpec, Volume as PodVolume, VolumeMount } from '#kubernetes/apis/types.ts';
 import type { DocsLink } from '../../labs/lab.ts';
+import type { PassageId } from '../../labs/pages/references.ts';
 import { limitChanges, type TaskCheck } from '../checks.ts';
 import {
   appImage,
@@ -19,7 +20,7 @@ import { kubernetesDocs, seeExplain } from '../docs.ts';
 import { defineGoal, type TaskContent } from '../family.ts';
 import { idleContainer, namespaceManifest } from '../manifests.ts';
 import { script, spareScript, stepComment, taskScript, withOutput } from '../scripts.ts';
-import { code, gradedBy, paragraph } from '../text.ts';
+import { code, gradedBy, paragraph, taughtIn } from '../text.ts';
 import { claimManifest, defaultClass, drawStorageApp, expectMount, type StorageApp, usesClaim } from './volumes.ts';
 
 type MountType = 'scratch' | 'memory' | 'host' | 'sub-path' | 'ephemeral';
@@ -33,6 +34,8 @@ interface MountSpec extends StorageApp {
 }
 
 interface MountPlan {
+  /** Set if the overview of volumes lacks this type. */
+  passage?: PassageId;
   source: Omit<PodVolume, 'name'>;
   mount: Omit<VolumeMount, 'name'>;
   /** Completes "Mount". */
@@ -82,6 +85,7 @@ function planMount({ app, claim, limit }: MountSpec, type: MountType): MountPlan
       section: 'hostPath',
     },
     'sub-path': {
+      passage: 'volumes#mount-one-file-or-subdirectory',
       source: { persistentVolumeClaim: { claimName: claim.name } },
       mount: { mountPath: '/uploads', subPath: 'incoming' },
       text: `only the directory \`incoming\` of the PersistentVolumeClaim ${code(claim.name)}`,
@@ -90,6 +94,7 @@ function planMount({ app, claim, limit }: MountSpec, type: MountType): MountPlan
       section: 'Using subPath',
     },
     ephemeral: {
+      passage: 'volumes#use-a-pvc-or-create-one-for-each-pod',
       source: { ephemeral: { volumeClaimTemplate: { spec: request } } },
       mount: { mountPath: '/work' },
       text: `a ${code(size)} \`ReadWriteOnce\` volume of the StorageClass ${code(defaultClass)} that is created and deleted with each Pod`,
@@ -300,8 +305,11 @@ export const mountGoal = defineGoal<MountSpec>({
       task: {
         lead: `Update the ${describeApp(spec)}:`,
         steps: [
-          ...plans.map(({ text, mount }, i) =>
-            gradedBy(`At ${code(mount.mountPath)} in the container ${code(app)}, mount ${text}.`, `mount-${i + 1}`),
+          ...plans.map(({ text, mount, passage = 'volumes#overview' }, i) =>
+            taughtIn(
+              passage,
+              gradedBy(`At ${code(mount.mountPath)} in the container ${code(app)}, mount ${text}.`, `mount-${i + 1}`),
+            ),
           ),
           isShared &&
             gradedBy(
@@ -310,6 +318,7 @@ export const mountGoal = defineGoal<MountSpec>({
             ),
           gradedBy('Ensure that the updated Pod is running.', 'rolled-out'),
         ],
+        passage: 'volumes#overview',
         constraints: ['Do not add other mounts, or change any image, command or arguments.'],
       },
       hints: [

@@ -6,7 +6,7 @@ import { defineGoal, type TaskContent } from '../family.ts';
 import { namespaceManifest } from '../manifests.ts';
 import { neutralNames } from '../names.ts';
 import { script, spareScript, stepComment, tableColumns, taskScript, withOutput } from '../scripts.ts';
-import { code, gradedBy, paragraph, presentItems } from '../text.ts';
+import { code, gradedBy, paragraph, presentItems, taughtIn } from '../text.ts';
 import { volumeFor } from './bind.ts';
 import {
   applyClaim,
@@ -52,9 +52,13 @@ function describeRebindTask(spec: RebindSpec): TaskContent['task'] {
       `Its PersistentVolume${rival ? '' : `, ${code(volume)},`} was retained and still has the data.`,
     ],
     steps: [
-      gradedBy('Create the PVC again, and bind it to that volume. Request its full capacity.', 'bound'),
+      taughtIn(
+        'persistent-volumes#bind-to-a-specific-volume',
+        gradedBy('Create the PVC again, and bind it to that volume. Request its full capacity.', 'bound'),
+      ),
       describeMountStep(spec),
     ],
+    passage: 'persistent-volumes#overview',
     constraints: [
       'Do not create or delete any PersistentVolume, or change its source, capacity, access modes, class or reclaim policy.',
       rival !== undefined && 'Do not modify the other PersistentVolume.',

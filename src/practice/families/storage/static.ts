@@ -8,7 +8,7 @@ import { defineGoal, type TaskContent } from '../family.ts';
 import { namespaceManifest } from '../manifests.ts';
 import { neutralNames } from '../names.ts';
 import { applyCommand, script, spareScript, stepComment, tableColumns, taskScript, withOutput } from '../scripts.ts';
-import { code, gradedBy, paragraph, presentItems } from '../text.ts';
+import { code, gradedBy, paragraph, presentItems, taughtIn } from '../text.ts';
 import {
   type AccessMode,
   applyClaim,
@@ -85,11 +85,18 @@ function describeStaticTask(spec: StaticSpec) {
   return {
     note: type === 'nfs' && 'The nodes have no NFS client yet, so Pods cannot mount NFS volumes.',
     steps: [
-      gradedBy(
-        `Create a PersistentVolume named ${code(volume.name)} for ${sources[type]}. ` +
-          `Give it a capacity of ${code(`${volume.size}Gi`)}, ${describeClass(claim.className)}, and ${mode}. ` +
-          `Its data must be kept when it is released.`,
-        'volume',
+      taughtIn(
+        type === 'local'
+          ? 'access-modes#local-volumes'
+          : type === 'nfs'
+            ? 'access-modes#overview'
+            : 'persistent-volumes#overview',
+        gradedBy(
+          `Create a PersistentVolume named ${code(volume.name)} for ${sources[type]}. ` +
+            `Give it a capacity of ${code(`${volume.size}Gi`)}, ${describeClass(claim.className)}, and ${mode}. ` +
+            `Its data must be kept when it is released.`,
+          'volume',
+        ),
       ),
       gradedBy(
         `Create ${describeNewClaim(claim)} that requests ${code(`${claim.size}Gi`)} and is bound to this volume.`,
@@ -97,6 +104,7 @@ function describeStaticTask(spec: StaticSpec) {
       ),
       isMounted && describeMountStep(spec),
     ],
+    passage: 'persistent-volumes#overview' as const,
     constraints: [rival !== undefined && 'Do not modify or use the existing PersistentVolume.'],
   };
 }

@@ -307,13 +307,14 @@ export const autoscaleGoal = defineGoal<AutoscaleSpec>({
     const request =
       lacksRequest && `kubectl set resources ${appArguments(spec)} --requests=${metric}=${requests[metric]}`;
     const task = combineRequirements(
+      'autoscaling#overview',
       [requireRange(spec), requireMetric(spec), ...behaviors.map((behavior) => requireBehavior(spec, behavior))],
       (fields) => script(request, applyFields(fields)),
     );
     const why = 'Without a request for the resource, the autoscaler cannot compute a utilization or react to load.';
     const { also = [], wrong } = listSelectPolicyScripts(spec, task.run);
     const container = { ...webContainer(app), ...(!lacksRequest && { resources: { requests } }) };
-    const subtask = {
+    const subtask: Subtask = {
       ...task,
       ...solveAutoscale(spec, request),
       also,
@@ -327,6 +328,7 @@ export const autoscaleGoal = defineGoal<AutoscaleSpec>({
             'request',
           ),
       ],
+      passage: 'resources#overview',
       explanation:
         'The autoscaler compares the average usage of the Pods with their requests, and changes `replicas` of the Deployment within the range. Scaling up and scaling down each have their own `behavior`.',
     };

@@ -147,6 +147,7 @@ function changeConfiguration(spec: ConfigFileSpec): Subtask {
         'running',
       ),
     ],
+    passage: 'configmaps#change-a-configmap',
     checks: [...changes.map((change) => createBehaviorCheck(spec, change)), createBehaviorCheck(spec)],
     breaks: { '*': ['running'], 'other-directive': ['constraints'] },
     ...solveConfigFile(spec, edit),
@@ -215,6 +216,7 @@ function requireImmutable({ configMap, namespace, immutable }: ConfigFileSpec): 
   return {
     id: 'immutable',
     steps: [isKept ? 'Ensure that the ConfigMap is still immutable when you finish.' : 'Make the ConfigMap immutable.'],
+    passage: 'configmaps#overview',
     checks: [{ ...check, ...(isKept && { kept: true, weight: 10 }) }],
     run: isKept
       ? ''

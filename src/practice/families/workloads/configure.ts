@@ -27,7 +27,7 @@ import { neutralNames } from '../names.ts';
 import { combineRequirements, type Requirement } from '../requirements.ts';
 import { adminKubectl, patchCommand, script, spareScript, stepComment, taskScript } from '../scripts.ts';
 import { composeTask, type Subtask } from '../subtasks.ts';
-import { code, codeList, gradedBy, paragraph } from '../text.ts';
+import { code, codeList, gradedBy, paragraph, taughtIn } from '../text.ts';
 import { listApplicationObjects } from './application.ts';
 
 type Kind = 'ConfigMap' | 'Secret';
@@ -67,7 +67,7 @@ function describeSource(spec: ConfigurationSpec): { text: string; flags: string;
   };
 }
 
-interface UsageDetails extends Pick<Requirement, 'step' | 'fields'> {
+interface UsageDetails extends Pick<Requirement, 'step' | 'passage' | 'fields'> {
   why: string;
   wrong: [comment: string, fields: Fields];
   /** CEL for the setting in the Pod template. */
@@ -151,6 +151,7 @@ function describeMounts(spec: ConfigurationSpec): Record<'directory' | 'single-f
     },
     'single-file': {
       step: `Mount only the key ${code(key)} as the file ${code(file)}, without hiding the other files in that directory.`,
+      passage: 'volumes#mount-one-file-or-subdirectory',
       why: 'A mount with `subPath` adds a single file. Without it, the mount path becomes a directory.',
       fields: mount({ mountPath: file, subPath: key }),
       wrong: ['The mount has no `subPath`, so the path becomes a directory.', mount({ mountPath: file })],
@@ -215,7 +216,7 @@ function forbidOtherEntries({ app, namespace, usages }: ConfigurationSpec): Task
 function requireUsage(spec: ConfigurationSpec, usage: Usage): Requirement {
   const { app, kind, namespace } = spec;
   const source = objectName(spec);
-  const { step, why, fields, wrong, that } = detailUsage(spec, usage);
+  const { step, passage, why, fields, wrong, that } = detailUsage(spec, usage);
   const check = objectCheck(
     deploymentTarget(app, namespace),
     usage,
@@ -230,6 +231,7 @@ function requireUsage(spec: ConfigurationSpec, usage: Usage): Requirement {
   return {
     id: usage,
     step,
+    ...(passage && { passage }),
     explanation: why,
     checks: [check],
     fields,
@@ -356,6 +358,7 @@ export const configureGoal = (kind: Kind): TaskGoal =>
       const create = `kubectl create ${kind === 'Secret' ? 'secret generic' : 'configmap'}`;
       const freeze = isImmutable && `kubectl patch ${kind.toLowerCase()} ${subject} -p '{"immutable":true}'`;
       const task = combineRequirements(
+        kind === 'Secret' ? 'secrets#use-a-secret-in-a-pod' : 'configmaps#use-a-configmap-in-a-pod',
         usages.map((usage) => requireUsage(spec, usage)),
         (fields) => script(`${create} ${subject} ${flags}`, freeze, patchCommand(appArguments(spec), fields)),
       );
@@ -363,7 +366,7 @@ export const configureGoal = (kind: Kind): TaskGoal =>
       const paths = lists.map((field) => `spec.template.spec.containers.*.${field}`);
       if (lists.includes('volumeMounts')) paths.push('spec.template.spec.volumes');
 
-      const subtask = {
+      const subtask: Subtask = {
         ...task,
         steps: [
           gradedBy(
@@ -371,8 +374,9 @@ export const configureGoal = (kind: Kind): TaskGoal =>
             'data',
           ),
           ...task.steps,
-          rolloutStep,
+          taughtIn('deployments#update-a-deployment', rolloutStep),
         ],
+        passage: kind === 'Secret' ? 'secrets#overview' : 'configmaps#overview',
         checks: [createDataCheck(spec), ...task.checks, ...usages.map((usage) => createEffectCheck(spec, usage))],
         ...solveConfiguration(spec, `${create} ${subject} ${flags}`, freeze, task),
         explanation: `A container reads its variables only when it starts. The kubelet updates the files of a mounted ${kind} when its data changes, unless the mount has a \`subPath\`.`,

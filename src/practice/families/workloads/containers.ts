@@ -267,6 +267,7 @@ export const sidecarGoal = defineGoal<SidecarSpec>({
             : `Mount one \`emptyDir\` volume at ${code(directory)} in both containers.`,
           rolloutStep,
         ],
+        passage: 'sidecars#overview',
         constraints: ['Do not change the image or the command of the existing container.'],
       },
       hints: [

@@ -166,6 +166,7 @@ export const parallelPodsSetting: Setting = {
   path: 'spec.podManagementPolicy',
   value: 'Parallel',
   step: 'Start all Pods at the same time instead of one after another.',
+  passage: 'statefulsets#common-mistakes',
   title: 'The Pods start at the same time',
   why: 'The default `podManagementPolicy` waits for each Pod to be ready before it creates the next one.',
   wrong: ['OrderedReady', 'The StatefulSet has the default policy, which starts the Pods in order.'],

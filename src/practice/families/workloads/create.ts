@@ -2,6 +2,7 @@
 
 import type { CheckCondition } from '../../labs/checks/condition.ts';
 import type { DocsLink } from '../../labs/lab.ts';
+import type { PassageId } from '../../labs/pages/references.ts';
 import { constraintCheck, expectValue, type NamedTarget, protectObjects, type TaskCheck } from '../checks.ts';
 import { drawTaskApp, type TaskApp } from '../deployment.ts';
 import { kubernetesDocs } from '../docs.ts';
@@ -62,6 +63,15 @@ const targetOf = ({ kind, app, namespace }: CreationSpec): NamedTarget => ({
   name: app,
 });
 
+const passagesOfKinds: Record<Kind, PassageId> = {
+  Pod: 'pod-spec#overview',
+  Deployment: 'deployments#overview',
+  DaemonSet: 'daemonsets#overview',
+  StatefulSet: 'statefulsets#overview',
+  Job: 'jobs#overview',
+  CronJob: 'jobs#overview',
+};
+
 function drawSettings(draw: TaskDraw, kind: Kind, level: TaskLevel): Setting[] {
   if (kind === 'Job')
     return [
@@ -75,7 +85,10 @@ function drawSettings(draw: TaskDraw, kind: Kind, level: TaskLevel): Setting[] {
     ];
   const [minReady, history, ...rest] = drawRolloutSettings(draw);
   const own = { Pod: [], Deployment: [minReady, history, ...rest], DaemonSet: [minReady, onDeleteSetting] };
-  const pool = kind === 'StatefulSet' ? [history, onDeleteSetting, parallelPodsSetting] : own[kind];
+  const updates = [history, onDeleteSetting].map(
+    (setting): Setting | undefined => setting && { ...setting, passage: 'statefulsets#updates-and-retention' },
+  );
+  const pool = kind === 'StatefulSet' ? [...updates, parallelPodsSetting] : own[kind];
   return draw.sample(
     pool.flatMap((setting) => setting ?? []),
     level - 1,
@@ -95,6 +108,7 @@ function requireAllNodes(spec: CreationSpec): Requirement {
   return requireFields(targetOf(spec), {
     id: 'control-plane',
     step: 'Run a Pod on every node, including the control plane node.',
+    passage: 'daemonsets#select-the-nodes',
     title: 'The DaemonSet covers all nodes',
     why: `A DaemonSet needs a toleration for the taint ${code(key)} to run on that node.`,
     conditions: [
@@ -119,7 +133,15 @@ function requireExtra(spec: CreationSpec, extra: Extra): Requirement {
   const variable = (key: string): string => `${main}.env.filter(e, e.name == "${key}").reverse()[0]`;
   const ports = `${main}.ports.map(p, p.?name.orValue("") + " " + string(p.containerPort) + "/" + p.protocol)`;
   const describe = (step: string, title: string, why: string, fields: Fields, ...conditions: CheckCondition[]) =>
-    requireFields(targetOf(spec), { id: extra, step, title, why, conditions, fields });
+    requireFields(targetOf(spec), {
+      id: extra,
+      step,
+      passage: extra === 'second-container' ? 'sidecars#overview' : 'pod-spec#overview',
+      title,
+      why,
+      conditions,
+      fields,
+    });
   switch (extra) {
     case 'variable':
       return describe(
@@ -315,7 +337,7 @@ function addContainerLater({ app, namespace }: CreationSpec, requirements: reado
   return taskScript(
     'recreated',
     'Create the Pod, add the second container to its export, and recreate it.',
-    combineRequirements(others, applyFields).run,
+    combineRequirements(passagesOfKinds.Pod, others, applyFields).run,
     `kubectl get pod ${app} -n ${namespace} -o json | jq '.spec.containers += [${JSON.stringify(toolsContainer)}]' > live.json`,
     'kubectl replace --force -f live.json',
   );
@@ -357,7 +379,11 @@ export const createGoal = (kind: Kind): TaskGoal =>
         ...settings.map((setting) => requireSetting(targetOf(spec), setting)),
       ];
       const basics = requireBasics(spec);
-      const task = combineRequirements([basics, kind === 'CronJob' && requireSchedule(spec), ...added], applyFields);
+      const task = combineRequirements(
+        passagesOfKinds[spec.kind],
+        [basics, kind === 'CronJob' && requireSchedule(spec), ...added],
+        applyFields,
+      );
       const run = writeWorkload(spec, added, kinds[kind], task.run);
       const generator = kind === 'Pod' ? 'run' : `create ${isBatch(kind) ? kind.toLowerCase() : 'deployment'}`;
       const peers = { clusterIP: 'None', selector: { app }, ports: [{ port: 80 }] };

@@ -129,6 +129,7 @@ export const probesGoal = defineGoal<TaskApp & { probes: ProbeChoice[] }>({
   build(spec) {
     const { namespace, probes } = spec;
     const task = combineRequirements(
+      'probes#overview',
       probes.map((probe) => requireProbe(spec, probe)),
       (fields) => patchCommand(appArguments(spec), fields),
     );

@@ -153,6 +153,7 @@ export const rollbackGoal = defineGoal<RollbackSpec>({
             'rolled-out',
           ),
         ],
+        passage: 'deployments#roll-back',
         constraints: ['Do not recreate or scale the Deployment, or change any other settings of its Pods.'],
       },
       hints: [

@@ -84,6 +84,7 @@ function requireImage(spec: UpdateSpec): Requirement[] {
   const image = requireFields(target, {
     id: 'image',
     step: 'Roll out the image `nginx:1.29`.',
+    passage: 'deployments#update-a-deployment',
     hint: '`kubectl set image` changes the image of a container.',
     title: 'The Deployment uses the new image',
     why: 'Only a change to the Pod template starts a rollout and creates a revision.',
@@ -100,6 +101,7 @@ function requireImage(spec: UpdateSpec): Requirement[] {
     recordsCause && {
       id: 'cause',
       step: `Record ${code(cause)} as the change cause of the new revision.`,
+      passage: 'deployments#update-a-deployment',
       explanation: causeWhy,
       checks: [
         {
@@ -205,6 +207,7 @@ export const updateGoal = defineGoal<UpdateSpec>({
       path: 'spec.replicas',
       value: replicas,
       step: `Scale the Deployment to ${replicas} replicas.`,
+      passage: 'kubectl#update-and-delete-objects',
       title: 'The Deployment has the required number of replicas',
       why: 'Scaling resizes existing ReplicaSets, and does not create a revision.',
     };
@@ -225,6 +228,7 @@ export const updateGoal = defineGoal<UpdateSpec>({
     const { app, namespace, strategy, settings } = spec;
     const target = deploymentTarget(app, namespace);
     const task = combineRequirements(
+      'deployments#overview',
       [
         strategy && requireStrategy(spec, strategy),
         ...settings.map((setting) => requireSetting(target, setting)),

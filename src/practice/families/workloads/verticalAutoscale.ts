@@ -280,6 +280,7 @@ function buildVerticalTask(spec: VerticalSpec): TaskContent {
   const { kind, app, namespace, name, bounds, sidecar, minReplicas } = spec;
   const [bound] = bounds;
   const autoscaler = combineRequirements(
+    'autoscaling#vertical-pod-autoscaling',
     [
       requireTarget(spec),
       requireMode(spec),

@@ -72,6 +72,7 @@ export const observations = {
     symptom: 'pods',
     text: `${previewPod} stays \`Pending\`.`,
     endState: `this Pod is running and ${podsStart}`,
+    help: { passage: 'pods#if-a-pod-stays-pending', tutorial: 'control-plane' },
   },
   'pods-not-starting': {
     symptom: 'pods',

@@ -68,6 +68,7 @@ export const faultSchema = objectSchema(
     title: stringField('The cause, in one sentence without placeholders or a final period'),
     symptom: { type: 'string', enum: symptomNames, description: 'What the ticket reports' },
     observed,
+    passage: passageField('The passage of the built-in documentation that teaches the cause and its repair'),
     inject,
     evidence: expectedOutputField('Matches while the fault is present, and no longer after a repair'),
     investigation: stringField('The read-only steps from the symptom to the cause, with the comments of a solution'),
@@ -75,7 +76,6 @@ export const faultSchema = objectSchema(
     explanation: stringField('How the evidence leads to the cause, and why the repair works, in Markdown'),
   },
   {
-    passage: passageField('The passage of the built-in documentation that teaches the cause and its repair'),
     skills: { ...skillsField, description: `${skillsField.description}; defaults to those of the layer` },
     initClient: stringField(
       'The tier whose init container fails to use the network; the solution restarts it after an earlier repair',

@@ -102,7 +102,7 @@ export const symptoms = {
       'Monitoring reports that CronJob `__JOB__` is overdue.',
     ],
     aspect: 'jobs',
-    help: { passage: 'jobs#overview', tutorial: 'workloads' },
+    help: { passage: 'jobs#if-a-job-does-not-complete', tutorial: 'workloads' },
     confirm: 'kubectl get cronjobs,jobs -n __NS__',
   },
   volumes: {
@@ -113,7 +113,7 @@ export const symptoms = {
       'The analytics team cannot start a workload that needs persistent storage.',
     ],
     aspect: 'pods',
-    help: { passage: 'storage-classes#overview', tutorial: 'storage-classes' },
+    help: { passage: 'persistent-volumes#if-a-pvc-stays-pending', tutorial: 'storage-classes' },
     confirm: 'kubectl get pvc -A',
   },
   logs: {
@@ -147,7 +147,7 @@ export const symptoms = {
       'An upgrade of the worker nodes is blocked, because `kubectl drain` keeps retrying.',
     ],
     aspect: 'operations',
-    help: { passage: 'node-maintenance#poddisruptionbudgets' },
+    help: { passage: 'node-maintenance#overview' },
     confirm: 'kubectl drain __NODE__ --ignore-daemonsets --delete-emptydir-data --dry-run=server --timeout=5s',
   },
 } as const satisfies Record<string, Symptom>;

@@ -64,7 +64,7 @@ export interface Fault {
   symptom: SymptomName;
   observed: FaultObservation;
   /** The passage that teaches the cause and its repair. */
-  passage?: PassageId;
+  passage: PassageId;
   /** The features that the application must have. */
   needs: readonly string[];
   /** What the fault modifies. Two faults that modify the same thing are never combined. */
@@ -149,7 +149,7 @@ export interface PlannedFault
   /** The commands that show its symptom. Incidents that an earlier release generated do not have them. */
   symptom?: string;
   /** The passage of its cause. Incidents that an earlier release generated do not have it. */
-  passage?: PassageId | undefined;
+  passage?: PassageId;
 }
 
 /** The part of a generated lab that is specific to incidents. It is saved with the lab, so it outlives the catalog. */
