@@ -149,7 +149,12 @@ export class PositionedYaml {
   }
 
   private valueAt(path: SchemaValuePath): number {
-    const node = path.length === 0 ? this.document.contents : this.document.getIn(path, true);
+    // A key such as `1` is a number in the document, but a string in its value.
+    const withNumbers = path.map((step) => (/^\d+$/.test(String(step)) ? Number(step) : step));
+    const node =
+      path.length === 0
+        ? this.document.contents
+        : (this.document.getIn(path, true) ?? this.document.getIn(withNumbers, true));
     return isNode(node) ? (node.range?.[0] ?? 0) : 0;
   }
 

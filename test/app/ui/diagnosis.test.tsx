@@ -4,6 +4,7 @@ import { readPages } from '#app/content/labs.ts';
 import { createLabCommandHandler, sandboxCommands } from '#app/ui/screens/lab/commands.ts';
 import { phrase } from '#practice/diagnosis/phrases.ts';
 import type { DocsPage } from '#practice/labs/index.ts';
+import { findPassage } from '#practice/labs/pages/passages.ts';
 import { listDiagnosisHints } from '#practice/session/hints/text.ts';
 import type { ReviewJob, ReviewJobResult } from '#practice/session/review/index.ts';
 import { sampleDiagnosis } from '../../practice/diagnosis/sample.ts';
@@ -67,6 +68,25 @@ it('opens Docs at the passage of a hint', async () => {
   await type(keys.f8);
   expect(frame()).toMatch(/Common mistakes[\s\S]*volumeBindingMode are/);
   expect(frame()).not.toContain('A StorageClass defines');
+});
+
+it('opens Docs once at the passage of each open item, and then where the user left off', async () => {
+  const { app, deps, frame, type } = await openLab();
+  const findOpenPassage = vi.spyOn(deps.session.pages, 'findOpenPassage');
+  vi.spyOn(deps.session.pages, 'all').mockReturnValue(readPages());
+
+  findOpenPassage.mockReturnValue(findPassage(readPages(), 'storage-classes#expand-a-volume'));
+  await type(keys.f8);
+  expect(frame()).toContain('Expand a volume');
+  expect(frame()).not.toContain('A StorageClass defines');
+
+  app.docs.reading = { page: readPages().find(({ id }) => id === 'helm') as DocsPage, words: [] };
+  await type(keys.f8, keys.f8);
+  expect(frame()).toContain('Helm installs');
+
+  findOpenPassage.mockReturnValue(findPassage(readPages(), 'rbac#check-permissions'));
+  await type(keys.f8, keys.f8);
+  expect(frame()).toContain('kubectl auth can-i list pods');
 });
 
 it('goes back from a hint with one key', async () => {

@@ -11,6 +11,7 @@ import type { GeneratedOptions } from '#practice/families/id.ts';
 import { generateTask, outlineGeneratedTask } from '#practice/families/index.ts';
 import { presentItems } from '#practice/families/text.ts';
 import { explainLab, type Lab, loadLab } from '#practice/labs/index.ts';
+import { listPassageProblems } from '../labs/passageRules.ts';
 import { tasksOfSeeds } from './seeds.ts';
 import { listContradictions } from './statedValues.ts';
 
@@ -96,6 +97,7 @@ function listTextProblems(lab: Lab): string[] {
     ...findConventionWarnings(lab),
     ...listContradictions(lab),
     ...listLinkProblems(lab),
+    ...listPassageProblems(lab),
     ...listWordingProblems(lab),
     ...(prose.match(/.{0,30}(undefined|NaN|\[object |\w {2,}[a-z]+ [a-z]|\w ,|\w\.\.\s).{0,30}/g) ?? []),
     ...(hints.length < 2 || hints.includes('') ? ['there should be at least two hints, and no empty one'] : []),

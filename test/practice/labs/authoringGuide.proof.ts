@@ -122,7 +122,7 @@ it('reports a failed setup step with its position', () => {
     if (error instanceof PreparationError) message = formatSetupError(error, 'labs/mine', spoiled);
   }
   expect(message.split('\n')[0]).toBe(
-    'labs/mine/lab.yaml:33:5: "kubectl aply -f orchard.yaml" failed: error: unknown command "aply" for "kubectl"',
+    'labs/mine/lab.yaml:36:5: "kubectl aply -f orchard.yaml" failed: error: unknown command "aply" for "kubectl"',
   );
 });
 

@@ -201,6 +201,16 @@ describe('errors', () => {
     ]);
   });
 
+  it('rejects an unknown passage, and one for an item that the task lacks', () => {
+    const fields = 'passages: {1: claims#unbind, 2: claims#bind-a-claim}\nsymptoms: [{passage: disks#overview}]';
+    const texts = folder(good.replace('minutes: 3', `minutes: 3\n${fields}`));
+    expect(faults(texts, 'labs/storage/demo', [claims])).toEqual([
+      'labs/storage/demo/lab.yaml:7:15: the documentation has no passage "claims#unbind"',
+      'labs/storage/demo/lab.yaml:7:33: the task has no item 2',
+      'labs/storage/demo/lab.yaml:8:22: the documentation has no passage "disks#overview"',
+    ]);
+  });
+
   it('rejects an unknown documentation page', () => {
     const texts = folder(good.replace('minutes: 3', 'minutes: 3\npages: [claims, disks]'));
     expect(faults(texts, 'labs/storage/demo', [claims])).toEqual([

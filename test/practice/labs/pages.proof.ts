@@ -141,6 +141,7 @@ describe('search', () => {
 
   it.each([
     ['preserve source ip', 'services'],
+    ['API server no response', 'control-plane'],
     ['top pod containers', 'usage'],
     ['netpol zeppelin', 'network-policies'],
     ['do not renew the certificates in an upgrade', 'kubeadm-upgrade'],

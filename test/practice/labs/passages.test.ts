@@ -42,5 +42,5 @@ it('finds a passage by its ID, with the first term that it has', () => {
 it('finds the first passage with a field, in the order of the pages', () => {
   expect(findPassageWith([volumes, claims], 'subPath')?.section.id).toBe('mount-a-subpath');
   expect(findPassageWith([claims, volumes], 'subPath')?.section.id).toBe('overview');
-  expect(findPassageWith([claims, volumes], 'other')).toBeUndefined();
+  expect(findPassageWith([claims, volumes], 'claim')).toBeUndefined();
 });

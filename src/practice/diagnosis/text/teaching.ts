@@ -10,7 +10,7 @@ import type { Statement } from '../explain/statement.ts';
 import { isAnswerFile } from '../files.ts';
 import { hidesFault } from '../hidden.ts';
 import type { GradedState } from '../inputs.ts';
-import { selectPassages } from '../passages.ts';
+import { listOpenChecks, selectPassages } from '../passages.ts';
 import type { ScriptStep } from '../scripts.ts';
 import type { Comparison } from '../search/comparison.ts';
 import type { Diagnosis, KnowledgeGap } from '../types.ts';
@@ -87,7 +87,9 @@ function findGapPassage(context: TeachingContext, check: CheckResult, statement:
   const fields = edit && !isAnswerFile(task, edit) ? listNames(edit) : [];
   const terms = fields.length > 0 ? fields : listUnusedFlags(context, statement);
   const { first, cause } = selectPassages(task.lab, [check]);
-  const own = findPassage(docs.all, (statement.isHidden && cause) || first, terms);
+  // A constraint has no passage, so it gets the one with which the task begins.
+  const id = (statement.isHidden && cause) || (first ?? selectPassages(task.lab, listOpenChecks(task.lab)).first);
+  const own = findPassage(docs.all, id, terms);
 
   const [field] = own ? fields : terms;
   if (field === undefined || own?.term) return own;

@@ -63,9 +63,10 @@ export function findPassage(
   return page && section && toPassage(page, section, terms);
 }
 
-/** Returns the first passage of these pages that has a field or a flag. */
+/** Returns the first passage of these pages that shows a field or a flag. The same word in a sentence does not count. */
 export function findPassageWith(pages: readonly DocsPage[], term: string): DocsPassage | undefined {
+  const pattern = new RegExp(`(?<!\\w)${escapeRegExp(term)}${term.startsWith('--') ? '(?![\\w-])' : '[:`]'}`);
   return pages.flatMap((page) =>
-    listSections(page).flatMap((section) => (hasTerm(section, term) ? toPassage(page, section, [term]) : [])),
+    listSections(page).flatMap((section) => (pattern.test(section.text) ? toPassage(page, section, [term]) : [])),
   )[0];
 }
