@@ -36,16 +36,16 @@ describe('the catalog', () => {
 
   it.each([
     ['layer: services', 'layer: service', `3:8: must be one of ${faultLayerNames.join(', ')}`],
-    ['changes: [service]', 'needs: [mesh]', '8:8: no application has all of these features'],
+    ['changes: [service]', 'needs: [mesh]', '9:8: no application has all of these features'],
     [
       'set selector service __TIER__',
       'set selector service __DB__',
-      '10:3: __DB__ is not defined by the application shop',
+      '11:3: __DB__ is not defined by the application shop',
     ],
     ['as: failing-requests', 'as: no-pods', '7:16: belongs to the symptom pods'],
     ['as: failing-requests', 'as: http-status', '7:11: http-status needs a subject'],
-    ['changes: [service]', "mayChange: [{object: Deployment web, field: '('}]", '8:45: Invalid regular expression'],
-    ['changes: [service]', 'candidates: {other-side: {}}', '8:26: must have either right or wrong'],
+    ['changes: [service]', "mayChange: [{object: Deployment web, field: '('}]", '9:45: Invalid regular expression'],
+    ['changes: [service]', 'candidates: {other-side: {}}', '9:26: must have either right or wrong'],
   ])('reports the position of an error: %s to %s', (from, to, message) => {
     const text = readLabsFile('faults/services/service-selector.yaml').replace(from, to);
     expect(() => loadFault('service-selector.yaml', text, catalog.applications)).toThrow(
