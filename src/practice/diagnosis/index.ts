@@ -172,6 +172,7 @@ export function diagnose(
       evidence,
       ...(statement.unexplained && { unexplained: statement.unexplained }),
       key: String(fnv32(key)),
+      ...(statement.lacksOnlyAnswers && { lacksOnlyAnswers: true }),
       ...(statement.slip && { slip: statement.slip }),
       ...(statement.gain && { gain: statement.gain }),
       command: findStepNumber(work, step),

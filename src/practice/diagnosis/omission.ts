@@ -60,7 +60,9 @@ function readsOnlyUnsetFields({ task, state }: GradedState, result: CheckResult,
 export function findOmittedItem(view: GradedState, diagnosis: Diagnosis | undefined): TaskItem | undefined {
   const { task, state, results } = view;
   const { lab } = task;
-  if (hidesFault(lab) || !hasItems(lab.checks) || !results.some(({ points }) => points > 0)) return undefined;
+  const lacksOnlyAnswers = diagnosis?.lacksOnlyAnswers === true;
+  if ((hidesFault(lab) && !lacksOnlyAnswers) || !hasItems(lab.checks) || !results.some(({ points }) => points > 0))
+    return undefined;
 
   const failureOf = ({ id }: CheckSpec): CheckResult | undefined =>
     results.find((result) => result.id === id && isCrossed(result));
@@ -70,6 +72,8 @@ export function findOmittedItem(view: GradedState, diagnosis: Diagnosis | undefi
     return hasAllFailures && own.length > 0 && own.every(failureOf);
   });
   if (!item || item.isWholeTask || others.length > 0) return undefined;
+  // The right answer can depend on the user's other work, which its check then reads too.
+  if (lacksOnlyAnswers) return item;
 
   const isUnfinished = diagnosis?.kind === 'unfinished';
   const changes = findUserChanges(task, state);

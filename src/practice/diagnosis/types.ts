@@ -102,6 +102,8 @@ export interface Diagnosis {
   checks: readonly string[];
   /** The place is the fault that the task hides, so only the last hint and reports may show it. */
   isHidden: boolean;
+  /** All that remains is to write answer files, which do not exist yet. */
+  lacksOnlyAnswers?: boolean | undefined;
   where: Phrase;
   /** The IDs of the objects, and the paths, that the repair changes. */
   subjects: readonly string[];

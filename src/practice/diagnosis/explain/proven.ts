@@ -242,7 +242,12 @@ export function explainRepair(verifier: Verifier, context: BlameContext, repair:
   const failures = context.attempts.listRelevantFailures().filter((step) => later.includes(step));
   const origin =
     (['untouched', 'ineffective'].includes(linked.kind) && traceAttempts(context.work, failures)) || linked;
-  const isHidden = hidesCauseOf(context.task.lab, verifier.results) && !(first && isOwnPlace(first.edit, origin));
+  const lacksOnlyAnswers =
+    !isWrong &&
+    repair.commands.length === 0 &&
+    repair.proof.edits.every((edit) => isMissing(edit) && isAnswerFile(context.task, edit));
+  const isHidden =
+    hidesCauseOf(context.task.lab, verifier.results) && !lacksOnlyAnswers && !(first && isOwnPlace(first.edit, origin));
 
   // The check that an edit protects may still pass, or only wait for another item.
   const crossed = verifier.results.filter(isCrossed);
@@ -254,6 +259,7 @@ export function explainRepair(verifier: Verifier, context: BlameContext, repair:
     kind: isWrong ? 'mistake' : 'unfinished',
     key: `${first ? signatureOf(first.edit) : repair.proof.lines.join()} ${isWrong}`,
     isHidden,
+    lacksOnlyAnswers,
     slip,
     unstated,
     commands: repair.commands,

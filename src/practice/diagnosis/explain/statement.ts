@@ -7,7 +7,9 @@ import type { UnstatedAnswer } from './gaps.ts';
 
 export interface Statement
   extends Pick<Diagnosis, 'kind' | 'key' | 'where' | 'what'>,
-    Partial<Pick<Diagnosis, 'isHidden' | 'subjects' | 'others' | 'unexplained' | 'concept' | 'evidence'>> {
+    Partial<
+      Pick<Diagnosis, 'isHidden' | 'lacksOnlyAnswers' | 'subjects' | 'others' | 'unexplained' | 'concept' | 'evidence'>
+    > {
   /** The first command that `what` names. */
   step?: WorkStep | undefined;
   /** The mistake cannot be undone, unless `typeRepair` finds a way. */

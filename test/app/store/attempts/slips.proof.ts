@@ -258,6 +258,23 @@ it.each([
   expect([slips, saved].map((list) => list.map(({ kind }) => kind))).toEqual([kinds, kinds]);
 });
 
+it.each([
+  ['forgotten', [], ['omitted'], 'unfinished'],
+  ['empty', ['touch answer.txt'], ['unwritten'], 'mistake'],
+])('finds an answer file that is %s after a hidden fault was repaired', async (_, more, kinds, kind) => {
+  const learner = new Learner();
+  const { session } = learner;
+  const task = 'In namespace `shop`:\n\n1. Restore what is missing.\n2. Write `done` to `answer.txt`.\n';
+  const checks = offers.checks.map((check) => ({
+    ...check,
+    items: check.kind === 'file' ? [2] : check.kind === 'object' ? [1] : [],
+  }));
+  await learner.begin({ lab: { ...offers, task, checks, hidesFault: true }, lines: [create, ...more], isTest: true });
+
+  expect(session.reviews.addDiagnosis(session.submit()).diagnosis?.kind).toBe(kind);
+  expect(learner.fixture.store.readProgress().attempts[0]?.slips?.map((slip) => slip.kind)).toEqual(kinds);
+});
+
 it('blames no skill in a report for points that two exams lost to slips', async () => {
   const { fixture, session } = new Learner();
   const { exam, reviews } = session;
@@ -268,6 +285,7 @@ it('blames no skill in a report for points that two exams lost to slips', async 
     fixture.wait(30);
     exam.finish();
     completeStagedResult(reviews.openPendingDiagnoses());
+    fixture.wait(30);
   }
   expect(exam.report().faults.map(({ fault, before }) => [fault, before])).toEqual([['namespace', 1]]);
 });
