@@ -229,6 +229,10 @@ export class LabPicker {
     return this.model.labStandings.has(id);
   }
 
+  private isSkipped({ id }: LabOutline): boolean {
+    return this.model.tasks.findLast((one) => one.id === id)?.isUntouched === true;
+  }
+
   private isPicked({ id }: LabOutline): boolean {
     return this.picked.some((other) => other.id === id);
   }
@@ -241,7 +245,7 @@ export class LabPicker {
     const isAllowed = (lab: LabOutline): boolean =>
       model.minutesFor(lab.minutes) <= minutesLeft &&
       !this.isPicked(lab) &&
-      (!this.isTried(lab) || canRepeat(model.minutesFor(lab.minutes)));
+      (!this.isTried(lab) || this.isSkipped(lab) || canRepeat(model.minutesFor(lab.minutes)));
     const allowed = untried.filter(isAllowed);
     const easier = this.pickEasierLab(allowed);
     if (easier) return easier;
@@ -331,7 +335,7 @@ export class LabPicker {
     const last = model.labStandings.get(lab.id)?.last;
     if (last) {
       const daysAgo = model.daysSince(last.at);
-      const kind = model.tasks.findLast(({ id }) => id === lab.id)?.isUntouched ? 'skipped-task' : 'failed-lab';
+      const kind = this.isSkipped(lab) ? 'skipped-task' : 'failed-lab';
       return isFailure(last)
         ? { lab, reason: 'retry', ...explain({ kind, daysAgo, ...findExamWork(model, lab.id) }) }
         : { lab, reason: 'due', ...explain({ kind: 'due-lab', daysAgo }) };

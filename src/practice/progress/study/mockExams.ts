@@ -60,7 +60,9 @@ function listMockExamDays(model: StudyModel, examDay: number | undefined): numbe
   const { today } = model;
   // Today's work does not add a mock exam to today's list, where it would replace everything else.
   const tasksBy = (day: number): number =>
-    countDifferentTasks(model.tasks.filter(({ at }) => day > today || at < model.dayStart));
+    countDifferentTasks(
+      model.tasks.filter(({ at, isUntouched }) => !isUntouched && (day > today || at < model.dayStart)),
+    );
   const lastExam = model.pastExams.findLast(({ part }) => !part);
   const earliest = Math.max(today, lastExam ? model.sources.day(lastExam.at) + minDaysBetweenExams : today);
   const firstFreeDay = findFirstFreeDay(model);

@@ -19,12 +19,12 @@ const searchLength = { afterMatch: 20, built: 4, maxBuilt: 12 };
 
 const findFirstSeed = ({ subject, result }: OpenLoss): number => findRetestSeed(subject, result);
 
-/** The tasks of the lost goal and level that the user has not met, up to a while after the first with all needed choices. */
-function listCandidates(model: StudyModel, loss: OpenLoss, isComplete: (task: TaskOutline) => boolean): TaskOutline[] {
+/** The tasks of the lost goal and level that the user has not met, up to a while after the first match. */
+function listCandidates(model: StudyModel, loss: OpenLoss, isMatch: (task: TaskOutline) => boolean): TaskOutline[] {
   const tasks: TaskOutline[] = [];
   let end = Number.POSITIVE_INFINITY;
   for (const task of listTasksOfGoal(model, loss.subject, loss.result.lab.difficulty, findFirstSeed(loss))) {
-    if (isComplete(task)) end = Math.min(end, tasks.length + searchLength.afterMatch);
+    if (end === Number.POSITIVE_INFINITY && isMatch(task)) end = tasks.length + searchLength.afterMatch;
     if (tasks.push(task) > end) break;
   }
   return tasks;
@@ -43,11 +43,13 @@ function findGeneratedRetest(model: StudyModel, loss: OpenLoss): TaskOutline | u
     return [Number(withoutComments(own.solution) === withoutComments(lost.solution)), Number(hasSameNames)];
   };
 
-  const tasks = listCandidates(model, loss, (task) => countMissing(task) === 0)
-    .sort((a, b) => countMissing(a) - countMissing(b) || lastMet(a) - lastMet(b) || a.minutes - b.minutes)
-    .slice(0, searchLength.maxBuilt);
-  const firstOther = tasks.findIndex((task) => !listRepeats(task).includes(1));
-  const shortlist = firstOther < 0 ? tasks : tasks.slice(0, Math.max(searchLength.built, firstOther + 1));
+  let repeats = 0;
+  const isMatch = (task: TaskOutline): boolean =>
+    countMissing(task) === 0 && (!listRepeats(task).includes(1) || ++repeats >= searchLength.maxBuilt);
+  const tasks = listCandidates(model, loss, isMatch).sort(
+    (a, b) => countMissing(a) - countMissing(b) || lastMet(a) - lastMet(b) || a.minutes - b.minutes,
+  );
+  const shortlist = tasks.slice(0, searchLength.built + repeats);
 
   const lostChecks = splitChecks(model, result).lost;
   return findBest(shortlist, (task) => {

@@ -35,7 +35,7 @@ it.each([
   expect(exam.finish().tasks.map(({ attempted }) => attempted)).toEqual([isAttempted, false]);
 });
 
-it('counts a task that was only read as 0, in one line, and without marking its skill', async () => {
+it('counts a task that was only read as 0, in one line, and as a loss', async () => {
   const { fixture, exam } = await work(2, 'ssh HOST', 'k create cm offers -n shop', 'echo done > answer.txt');
   exam.display(1);
   fixture.wait(300);
@@ -43,7 +43,8 @@ it('counts a task that was only read as 0, in one line, and without marking its 
   const model = new StudyModel(fixture.store);
 
   expect(model.evidence.map(({ examScore }) => examScore)).toEqual([0, 1]);
-  expect(model.skills.get('configmaps')?.results.map(({ score }) => score)).toEqual([1]);
+  expect(model.skills.get('configmaps')?.results.map(({ score }) => score)).toEqual([0, 1]);
+  expect(model.losses.open.map(({ subject }) => subject)).toEqual(['wl-offers']);
   expect(report.next[0]).toMatchObject({ id: 'wl-offers', why: '50 points, not attempted' });
   expect(formatExamReport(report, { theme: plainTheme, width: 100, translations: loadTranslations('en') })).toMatch(
     /\nTask 2: [\s\S]+\nTask 1: .* {2}0 of 50 points, not attempted\n\nAnalysis/,

@@ -1,6 +1,6 @@
 // The saved states from which the simulated user starts. A user who never loses a point would meet few transitions.
 import { recordDrillRun } from '#practice/progress/index.ts';
-import { finalCheckItem, isPending, type PlanItem } from '#practice/progress/study/index.ts';
+import { finalCheckItem, isRequired, type PlanItem } from '#practice/progress/study/index.ts';
 import type { Choices } from '../../../practice/diagnosis/mutation/random.ts';
 import type { Computer } from './computer.ts';
 
@@ -50,7 +50,7 @@ function finishItem(computer: Computer, choices: Choices, { kind, id }: PlanItem
 function finishDay(computer: Computer, choices: Choices): void {
   const { progress } = computer.session;
   for (let count = 0; count < 12; count++) {
-    const item = progress.plan().items.find(isPending);
+    const item = progress.plan().items.find(isRequired);
     if (!item) return;
     finishItem(computer, choices, item);
   }

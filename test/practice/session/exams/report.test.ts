@@ -269,7 +269,6 @@ describe('mistakes', () => {
     };
     expect(listMistakes(6 * minute)).toEqual([
       'You repeatedly lost points on "Roles and bindings" (task 1, and once in earlier attempts).',
-      'More permissions were granted than required (task 1). Use `kubectl auth can-i --as` to verify that other actions are denied.',
     ]);
     expect(listMistakes(5000)).toEqual([]);
   });
