@@ -13,7 +13,7 @@ export interface TaskPassages {
   /** Undefined if the task was never displayed. */
   passages?: CheckPassages;
   /** Those of hidden faults. They replace `passages` once the report names the cause of a task that the user has changed. */
-  causePassages?: CheckPassages;
+  causePassages?: CheckPassages | undefined;
 }
 
 const listFailures = (results: readonly CheckResult[]): CheckResult[] =>

@@ -202,10 +202,15 @@ export function buildExamReport(
 /** `diagnoses` are keyed by task number. */
 export const addDiagnoses = (report: ExamReport, diagnoses: ReadonlyMap<number, SavedDiagnosis>): ExamReport => ({
   ...report,
-  tasks: report.tasks.map((task) => {
+  tasks: report.tasks.map(({ causePassages, ...task }) => {
     const found = diagnoses.get(task.n);
     return found
-      ? { ...task, ...addDiagnosedPassages(task, found), diagnosis: found.diagnosis, chain: found.chain ?? undefined }
+      ? {
+          ...task,
+          ...addDiagnosedPassages({ ...task, causePassages }, found),
+          diagnosis: found.diagnosis,
+          chain: found.chain ?? undefined,
+        }
       : task;
   }),
 });
