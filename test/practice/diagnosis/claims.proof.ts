@@ -39,6 +39,16 @@ it('names the field of a wrong selector in Docs, and not the key of a label', ()
   expect(diagnosis?.gap?.passage).toMatchObject({ page: { id: 'services' }, term: 'selector' });
 });
 
+it.each([
+  ["the item's passage lacks the field", 'ca-kustomize-overlay', 'not-on-pods.sh', 'kustomize', 'other-fields'],
+  ['a constraint is broken', 'sn-ingress-repair', 'default-backend.sh', 'ingress', 'troubleshooting'],
+])('names a passage if %s', (_, id, script, page, section) => {
+  const lab = fillFirstValues(getTask(id).load(0));
+  const { diagnosis } = new ScriptedTask(lab).diagnoseScript(lab.wrong[script] ?? '');
+
+  expect(diagnosis?.gap?.passage).toMatchObject({ page: { id: page }, section: { id: section } });
+});
+
 it('does not blame a command that was repeated with more flags', () => {
   const script = 'kubectl drain node01\nkubectl drain node01 --ignore-daemonsets --delete-emptydir-data';
   expect(openTask('gen-cluster-2-755453').diagnoseScript(script).text).toMatchInlineSnapshot(

@@ -365,8 +365,6 @@ it('gives the chain of `why` as the last hint for a mistake without a repair', a
     "1 of 2: \`containers.image\` of Pod web in namespace default was changed from \`nginx:1.999\` to \`nginx:nope\`, and the present failure leads back to this value. You set it at 0:00, with \`kubectl set image pod web web=nginx:nope\`.
 
     Use kubectl create.
-
-    In Docs, read about \`image\` in "Static Pods".
     2 of 2: Container web of Pod web does not start because the kubelet cannot get the image nginx:nope. See for yourself:
 
     \`\`\`
