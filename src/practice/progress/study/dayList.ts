@@ -172,7 +172,7 @@ export class DayList {
       const topics = listUnmetTopics(this.model);
       const free = this.minutes - this.minutesOf('exam');
       this.unmet = { topics, wanted: countDailyTopics(topics.length, practiceDays) };
-      this.addUnmetTopics(Math.min(free, this.minutes * maxNewShare - this.minutesOf('test')));
+      this.addUnmetTopics(free * maxNewShare - this.minutesOf('test'));
     }
     this.reserved = this.items.slice(position);
   }

@@ -63,13 +63,13 @@ export function findLesson(model: StudyModel, result: TaskResult): Lesson | unde
   );
 }
 
-/** The offers of the last week whose subject has not been tested since, newest first. */
+/** The offers of the last week whose subject has not been tested since, newest first, and in an exam the largest loss. */
 export function* listOpenLessons(model: StudyModel): Generator<Lesson> {
   const recent = model.tasks.filter(({ at }) => model.daysSince(at) < offerDays);
   const isRetested = ({ at, lab }: TaskResult): boolean =>
     recent.some((one) => one.at > at && isTestResult(one) && sharesSubject(one.lab, lab));
 
-  for (const result of recent.toReversed()) {
+  for (const result of recent.toSorted((a, b) => b.at - a.at || b.cost - a.cost)) {
     const lesson = isRetested(result) ? undefined : findLesson(model, result);
     if (lesson) yield lesson;
   }

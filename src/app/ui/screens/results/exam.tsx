@@ -39,7 +39,7 @@ import {
   showTaskResult,
 } from './examTask.ts';
 import { allChecksAction, PartsPanel, useResultHint } from './hints.tsx';
-import { nextPlanRow } from './next.tsx';
+import { listLessonRows, nextPlanRow } from './next.tsx';
 import { describeExamChanges, renderSummary, type Summary } from './summary.tsx';
 
 /** The first exam only shows where to start, so it has no verdict. */
@@ -243,9 +243,17 @@ function ExamResult({ initial, readMistakes, onShown, back, notice }: ExamResult
   const task = readTask();
   const { help, actions: hintActions } = useResultHint(listTaskHints(subject), n);
   const style = app.textStyle(app.size.columns - 2);
+  const lessons = useMemo(
+    () => (task.attempted ? [] : listLessonRows(app, 'exam', task.lab)),
+    [app, task.attempted, task.lab],
+  );
+  const skipped = [
+    app.translate('result.exam.skipped'),
+    ...lessons.map(({ title }) => `${title} ${app.theme.quiet('(→)')}`),
+  ];
   const checks = task.attempted
     ? renderTaskGrading(task, help !== undefined, style)
-    : [{ lines: [app.translate('result.exam.skipped')] }, ...renderSkippedPassages(app, task)];
+    : [{ lines: skipped }, ...renderSkippedPassages(app, task)];
   const parts = help
     ? [...help.render(style), ...[{ lines: [''] }, ...checks].map(({ lines }) => ({ lines, rank: optionalRank }))]
     : checks;

@@ -125,7 +125,7 @@ export function showTaskResult(subject: ReportedTask, dispute: Action, onShown: 
       weight,
       hints: listTaskHints(subject),
       attempt: attempted ? findAttempt(subject) : undefined,
-      next: [finishAsLab(subject), ...(attempted ? listLessonRows(app, 'exam', task.lab) : [])],
+      next: [finishAsLab(subject), ...listLessonRows(app, 'exam', task.lab)],
       actions: [examSolutionAction(subject), dispute, backAction(() => app.show(screen), 'back', ['left'])],
       onShown,
     }),
