@@ -127,7 +127,7 @@ checks:
     namespace: __NS__
     name: __APP__
     conditions:
-      - that: 'scalesLike(object, "scaleDown", [{"type": "Pods", "value": 1, "periodSeconds": __PERIOD__}])'
+      - that: 'scalesLike(object, "scaleDown", [{"type": "Pods", "value": 1, "periodSeconds": __PERIOD__}], 2, __MAX__)'
         expect: a scale-down rate of 1 Pod per __PERIOD__ seconds
         found: describeScaling(object, "scaleDown")
         why: With several policies, the one that allows the largest change applies, unless selectPolicy says otherwise.

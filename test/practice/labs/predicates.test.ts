@@ -114,6 +114,7 @@ const variables = toCelVariables({
     { policies: [{ ...onePod, value: 2, periodSeconds: 60 }] },
     { policies: [onePod], selectPolicy: 'Disabled' },
   ].map(autoscaler),
+  narrow: { spec: { minReplicas: 2, maxReplicas: 3 } },
   done: workload('Deployment', { replicas: 2, template: { spec: podSpec } }, counts(2, 2, 2)),
   stuck: workload('Deployment', { replicas: 1 }, counts(2, 1, 1)),
   paused: workload('Deployment', { replicas: 2, paused: true }, counts(2, 0, 2)),
@@ -210,6 +211,7 @@ const bare = 'container(pod, "bare")';
 const cases: [expression: string, result: string][] = [
   ['conditions(plain)', 'none'],
   ['autoscalers.map(h, scalesLike(h, "scaleDown", [onePod]))', 'true, true, true, false, false, false'],
+  ['[scalesLike(narrow, "scaleDown", [onePod]), scalesLike(narrow, "scaleDown", [onePod], 2, 8)]', 'true, false'],
   ['[scalesLike(autoscalers[0], "scaleUp"), scalesLike(autoscalers[3], "scaleDown")]', 'true, true'],
   [
     'describeScaling(autoscalers[1], "scaleDown")',

@@ -46,13 +46,14 @@ const readRules = ({ spec }: HorizontalPodAutoscaler, direction: Direction): HPA
   ...spec.behavior?.[direction],
 });
 
-/** Whether the autoscaler scales as these policies would, from every count in its range. They default to the API's. */
+/** Whether the autoscaler scales as these policies would, from every count in the range. They default to the API's, and the range to its own. */
 export function scalesLike(
   autoscaler: HorizontalPodAutoscaler,
   direction: Direction,
   policies: Policies = defaultPolicies[direction],
+  min = autoscaler.spec.minReplicas ?? 1,
+  maxReplicas = autoscaler.spec.maxReplicas,
 ): boolean {
-  const { minReplicas: min = 1, maxReplicas } = autoscaler.spec;
   const max = Math.min(maxReplicas, min + maxComparedReplicas);
   const rules = readRules(autoscaler, direction);
   const to = direction === 'scaleUp' ? max : min;

@@ -37,6 +37,7 @@ export const predicates: Readonly<Record<string, (...args: never[]) => unknown>>
   'ownedPods(dyn, list): list': workloads.listOwnedPods,
   'scalesLike(dyn, string): bool': autoscaling.scalesLike,
   'scalesLike(dyn, string, list): bool': autoscaling.scalesLike,
+  'scalesLike(dyn, string, list, int, int): bool': autoscaling.scalesLike,
   'describeScaling(dyn, string): string': autoscaling.describeScaling,
 
   'container(dyn, string): dyn': containers.getContainer,
