@@ -120,10 +120,24 @@ checks:
       front: {resource: networkpolicies.networking.k8s.io, namespace: __FRONT__}
     conditions:
       - that: >-
-          objects.filter(p, p.metadata.name == "__FITS__-in").all(p, p.spec.podSelector == {"matchLabels": {"app": "props"}} && p.spec.ingress == [{"from":
-          [{"namespaceSelector": {"matchLabels": {"kubernetes.io/metadata.name": "__FRONT__"}}, "podSelector": {"matchLabels": {"app": "usher"}}}], "ports": [{"port": 8080, "protocol": "TCP"}]}]) &&
-          front.filter(p, p.metadata.name == "__FITS__-out").all(p, p.spec.podSelector == {"matchLabels": {"app": "usher"}} && p.spec.egress == [{"to":
-          [{"namespaceSelector": {"matchLabels": {"kubernetes.io/metadata.name": "__BACK__"}}, "podSelector": {"matchLabels": {"app": "props"}}}], "ports": [{"port": 8080, "protocol": "TCP"}]}])
+          (objects + front).all(p, p.spec == {
+          "__FITS__-in": {"podSelector": {"matchLabels": {"app": "props"}}, "policyTypes": ["Ingress"], "ingress":
+          [{"from": [{"namespaceSelector": {"matchLabels": {"kubernetes.io/metadata.name": "__FRONT__"}}, "podSelector": {"matchLabels": {"app": "usher"}}}], "ports": [{"port": 8080, "protocol": "TCP"}]}]},
+          "__FITS__-out": {"podSelector": {"matchLabels": {"app": "usher"}}, "policyTypes": ["Egress"], "egress":
+          [{"to": [{"namespaceSelector": {"matchLabels": {"kubernetes.io/metadata.name": "__BACK__"}}, "podSelector": {"matchLabels": {"app": "props"}}}], "ports": [{"port": 8080, "protocol": "TCP"}]}]},
+          "__JOINED__-in": {"podSelector": {"matchLabels": {"app": "props"}}, "policyTypes": ["Ingress"], "ingress":
+          [{"from": [{"namespaceSelector": {"matchLabels": {"kubernetes.io/metadata.name": "__FRONT__"}}}, {"podSelector": {"matchLabels": {"app": "usher"}}}], "ports": [{"port": 8080, "protocol": "TCP"}]}]},
+          "__JOINED__-out": {"podSelector": {}, "policyTypes": ["Egress"], "egress":
+          [{"to": [{"namespaceSelector": {"matchLabels": {"kubernetes.io/metadata.name": "__BACK__"}}, "podSelector": {"matchLabels": {"app": "props"}}}], "ports": [{"port": 8080, "protocol": "TCP"}]}]},
+          "__PORTED__-in": {"podSelector": {"matchLabels": {"app": "props"}}, "policyTypes": ["Ingress"], "ingress":
+          [{"from": [{"namespaceSelector": {"matchLabels": {"kubernetes.io/metadata.name": "__FRONT__"}}, "podSelector": {"matchLabels": {"app": "usher"}}}], "ports": [{"port": 80, "protocol": "TCP"}]}]},
+          "__PORTED__-out": {"podSelector": {"matchLabels": {"app": "usher"}}, "policyTypes": ["Egress"], "egress":
+          [{"to": [{"namespaceSelector": {"matchLabels": {"kubernetes.io/metadata.name": "__BACK__"}}, "podSelector": {"matchLabels": {"app": "props"}}}], "ports": [{"port": 80, "protocol": "TCP"}]}]},
+          "__WIDE__-in": {"podSelector": {"matchLabels": {"app": "props"}}, "policyTypes": ["Ingress"], "ingress":
+          [{}]},
+          "__WIDE__-out": {"podSelector": {"matchLabels": {"app": "usher"}}, "policyTypes": ["Egress"], "egress":
+          [{}]}
+          }[?p.metadata.name].orValue(p.spec))
         expect: the policies as the file defines them
         found: (front + objects).filter(p, !(p.metadata.name in ["closed", "lookups"])).map(p, p.metadata.name).join(" or ") + " with other rules"
   - id: lookups-kept

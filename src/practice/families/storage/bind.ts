@@ -2,7 +2,7 @@
 
 import type { CheckCondition } from '../../labs/checks/condition.ts';
 import type { PassageId } from '../../labs/pages/references.ts';
-import { expectNone, expectValue, type TaskCheck } from '../checks.ts';
+import { expectNone, expectThat, expectValue, type TaskCheck } from '../checks.ts';
 import { appArguments, deploymentTarget, describeApp, showRollout } from '../deployment.ts';
 import { defineGoal, type TaskContent, type TaskScript } from '../family.ts';
 import { namespaceManifest } from '../manifests.ts';
@@ -13,6 +13,7 @@ import {
   applyClaim,
   type Claim,
   claimManifest,
+  clearClaimRef,
   createBoundCheck,
   createClaimCheck,
   createMountCheck,
@@ -63,6 +64,26 @@ const unreservedCheck: TaskCheck = {
     ),
   ],
 };
+
+/** A volume that is bound again has no trace of this edit, so only its history shows it. */
+const createReleaseCheck = ({ name, namespace }: Claim, volume: string): TaskCheck => ({
+  id: 'not-freed',
+  kind: 'history',
+  title: 'No released PersistentVolume is freed manually',
+  why: 'Removing the claimRef of a released volume modifies it, and gives its data to the next PVC.',
+  weight: 2,
+  resource: 'persistentvolumes',
+  name: volume,
+  with: { claim: { resource: 'persistentvolumeclaims', namespace, name } },
+  always: [
+    expectThat(
+      'object == null || object.?status.?phase.orValue("") != "Released" || ' +
+        '!(object.spec.?claimRef.?uid.orValue("") in ["", claim == null ? "" : claim.metadata.uid])',
+      'the claimRef that the controller has set',
+      'it was removed or replaced',
+    ),
+  ],
+});
 
 interface SelectionSpec extends StorageApp {
   /** What identifies the volume in the task. */
@@ -336,6 +357,7 @@ export const repairGoal = defineGoal<ClaimRepairSpec>({
   build(spec) {
     const { app, namespace, claim, volume, faults } = spec;
     const replace = (fixed: Claim): string => script(deleteClaim(claim), applyClaim(fixed));
+    const misplaced = { ...claim, namespace: 'default' };
     const causes = paragraph(...faults.map((fault) => claimFaults[fault]), !claim.className && emptyClassNote);
     return {
       hidesFault: true,
@@ -356,7 +378,8 @@ export const repairGoal = defineGoal<ClaimRepairSpec>({
       ],
       checks: [
         createBoundCheck(claim, expectVolume(volume)),
-        unreservedCheck,
+        { ...unreservedCheck, weight: 3 },
+        createReleaseCheck(claim, volume),
         createMountCheck(spec),
         protectStorage(
           'The volume and the Deployment are unchanged',
@@ -379,6 +402,16 @@ export const repairGoal = defineGoal<ClaimRepairSpec>({
           applyCommand(volumeManifest({ ...volumeFor(breakClaim(claim, faults), volume), labels: { tier: 'gold' } })),
         ),
         { ...reserveVolume(claim, volume), run: script(deleteClaim(claim), reserveVolume(claim, volume).run) },
+        taskScript(
+          'freed-volume',
+          'A PVC in the wrong namespace took the volume, and you modified the volume to free it.',
+          replace(misplaced),
+          'sleep 20',
+          deleteClaim(misplaced),
+          'sleep 5',
+          clearClaimRef(volume),
+          applyClaim(claim),
+        ),
         faults.length > 1 &&
           taskScript(
             'one-cause',
@@ -390,7 +423,7 @@ export const repairGoal = defineGoal<ClaimRepairSpec>({
           breaks: ['rollout', 'constraints'],
         },
       ],
-      breaks: { 'changed-volume': ['constraints'], 'claim-ref': ['constraints'] },
+      breaks: { 'changed-volume': ['constraints'], 'freed-volume': ['constraints'], 'claim-ref': ['constraints'] },
       explanation: [
         'A PVC stays Pending if a single one of its requirements does not fit, so compare all of them. The Pod needs no change: it is scheduled as soon as the PVC is bound.',
       ],
