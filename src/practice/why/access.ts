@@ -253,11 +253,15 @@ export const explainAccess: Explainer<'access'> = (given, context) => {
     })
     .filter(({ cost }) => cost <= (isSystem ? 2 : maxCost))
     .sort((a, b) => a.cost - b.cost);
-  const unbound = isSystem || (closest && closest.cost < 3) ? undefined : findUnboundRole(attributes, context);
+  const roles = isSystem || (closest && closest.cost < 3) ? [] : listUnboundRoles(attributes, context);
+  const unbound = roles.find(({ rules }) => rules.some((rule: RbacRule) => ruleAllows(rule, attributes)));
   const unselected = unbound && explainAggregation(unbound, attributes, context);
   if (unselected) return withSteps([first], unselected);
+
+  // One request does not show which of several roles is the right one.
+  const onlyRole = roles.length === 1 ? unbound : undefined;
   if (unbound || !closest)
-    return withSteps([first], isSystem ? { steps: [] } : explainNoBinding(question, unbound, context));
+    return withSteps([first], isSystem ? { steps: [] } : explainNoBinding(question, onlyRole, context));
 
   const [one, two] = closest.defects.map(({ answer }) => answer());
   if (!one?.cause) return { steps: [first] };
@@ -287,8 +291,8 @@ function describeDenial(attributes: AuthorizationAttributes): Step {
   return step(sentence(namespace ? 'access.deniedIn' : 'access.denied', params), command, /^no\b/m);
 }
 
-/** Finds a role of the user's own that would allow the request, but that no binding refers to. */
-function findUnboundRole(attributes: AuthorizationAttributes, { client }: WhyContext): KubeObject | undefined {
+/** Returns the custom roles that have a rule for the resource of the request, but that no binding refers to. */
+function listUnboundRoles(attributes: AuthorizationAttributes, { client }: WhyContext): KubeObject[] {
   const { namespace } = attributes;
   const bindings = [...client.list(`rolebindings.${rbac}`), ...client.list(`clusterrolebindings.${rbac}`)];
   const isBound = ({ kind, metadata }: KubeObject): boolean =>
@@ -302,9 +306,9 @@ function findUnboundRole(attributes: AuthorizationAttributes, { client }: WhyCon
     ...(namespace ? client.list(`roles.${rbac}`, { namespace }) : []),
     ...client.list(`clusterroles.${rbac}`),
   ];
-  return roles.find(
-    (role) => !isBuiltIn(role) && !isBound(role) && role.rules?.some((rule: RbacRule) => ruleAllows(rule, attributes)),
-  );
+  const coversResource = (rule: RbacRule): boolean =>
+    ruleAllows({ ...rule, verbs: ['*'], resourceNames: [] }, attributes);
+  return roles.filter((role) => !isBuiltIn(role) && !isBound(role) && role.rules?.some(coversResource));
 }
 
 /** If the user is bound to a custom aggregated ClusterRole, a role needs that role's labels instead of a binding. */

@@ -135,6 +135,10 @@ const mistakes: Readonly<Record<string, readonly [setup: string, args: string]>>
     `-- kubectl get pods ${asCi}`,
   ],
   'no binding': [role, `-- kubectl get pods ${asCi}`],
+  'no binding, and several roles to choose from': [
+    `${role}\nkubectl create clusterrole viewer --verb=watch --resource=pods`,
+    `-- kubectl get pods ${asCi}`,
+  ],
   'a budget': [
     `${deployment}kubectl create pdb web --selector=app=web --min-available=1`,
     '-- kubectl drain node01 node02 --ignore-daemonsets --delete-emptydir-data --timeout=20s',
