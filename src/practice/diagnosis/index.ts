@@ -7,7 +7,7 @@ import { type CheckResult, checkStatusOf, sortFailures } from '../labs/index.ts'
 import { Attempts, isAttempt } from './blame/attempts.ts';
 import type { BlameContext } from './blame/index.ts';
 import { listStateDifferences, listUserChanges } from './compare/index.ts';
-import { describeFinding, explainLoss, observe, observeHarm } from './explain/observed.ts';
+import { describeFinding, explainLoss, observe, observeHarm, observeWrongNamespace } from './explain/observed.ts';
 import { explainOwnChanges } from './explain/ownChanges.ts';
 import { explainRepair, typeProvenRepair } from './explain/proven.ts';
 import type { Statement } from './explain/statement.ts';
@@ -65,7 +65,8 @@ function explainFailures(
 
   const search = new RepairSearch(verifier, context, results);
   const repair = tryWithinBudget(() => search.find());
-  if (isQuick && !repair?.proof.necessary.length && !verifier.mayContinue()) return observeHarm(context, results);
+  if (isQuick && !repair?.proof.necessary.length && !verifier.mayContinue())
+    return observeWrongNamespace(context, results) ?? observeHarm(context, results);
 
   // Narrowing down a large manifest can spend the budget before the solution's commands are tried.
   if (!repair && verifier.hasStoppedEarly)
@@ -81,7 +82,10 @@ function explainFailures(
     };
   }
 
-  const statement = explainRepair(verifier, { ...context, comparison: repair.comparison }, repair);
+  const proven = explainRepair(verifier, { ...context, comparison: repair.comparison }, repair);
+  // The user's own slip comes before a hidden fault, and the same repair corrects both.
+  const misplaced = proven.isHidden ? observeWrongNamespace(context, results) : undefined;
+  const statement = misplaced ? { ...misplaced, typeRepair: () => proven.typeRepair?.() } : proven;
   // A user cannot type every edit, such as that of a certificate.
   const typeRepair = () =>
     statement.typeRepair?.() ?? (repair.commands.length === 0 ? typeCommands(verifier, context, results) : undefined);

@@ -4,6 +4,7 @@ import { escapeRegExp } from '#lib/strings.ts';
 import { appendPath } from '../labs/checks/differences.ts';
 import { coversObject, type ObjectInput } from '../labs/checks/inputs.ts';
 import type { CheckResult } from '../labs/index.ts';
+import { readStatement, statesPath, statesValue } from '../labs/stated.ts';
 import { readsFile } from '../runner/gradedFiles.ts';
 import { type Difference, isMissing, isPart, pathOf } from './compare/difference.ts';
 import { objectsOf, parseObjectId } from './compare/objects.ts';
@@ -49,9 +50,7 @@ export function isRequired({ task: { lab }, results }: GradedState, value: unkno
   // A literal can join several values, such as a chart and its version.
   const pattern = new RegExp(`(?<![\\w.])(${forms.join('|')})(?![\\w-]|\\.\\w)`);
   return (
-    typeof value !== 'object' &&
-    hasValue(lab.task.replace(/^ *\d+\. /gm, ''), spelling) &&
-    expected.some((text) => pattern.test(text))
+    typeof value !== 'object' && hasValue(readStatement(lab), spelling) && expected.some((text) => pattern.test(text))
   );
 }
 
@@ -59,6 +58,16 @@ export function isInGivenFile({ lab }: DiagnosedTask, id: string): boolean {
   const { kind, name } = parseObjectId(id);
   const given = Object.values(lab.files).flatMap(parseDocuments);
   return given.some((each) => valueAt(each, ['kind']) === kind && valueAt(each, ['metadata', 'name']) === name);
+}
+
+/** Whether the user has to choose this object among those of several given files. */
+export function isCandidate(task: DiagnosedTask, id: string): boolean {
+  const { kind, name } = parseObjectId(id);
+  if (statesValue(task.lab, name) || !isInGivenFile(task, id) || objectsOf(task.start).has(id)) return false;
+
+  const hasKind = (text: string): boolean => parseDocuments(text).some((each) => valueAt(each, ['kind']) === kind);
+  const offered = Object.entries(task.lab.files).filter(([path]) => statesPath(task.lab, path));
+  return offered.filter(([, text]) => hasKind(text)).length > 1;
 }
 
 /** Whether a missing object or drop-in file has a name that only the solution has chosen. */
@@ -81,3 +90,8 @@ export function hasFreeName(view: GradedState, difference: Difference): boolean 
     !isInGivenFile(task, subject)
   );
 }
+
+/** Whether a sentence may name what is missing. The name could be only the solution's, or the answer to a choice. */
+export const mayName = (view: GradedState, difference: Difference): boolean =>
+  !hasFreeName(view, difference) &&
+  !(difference.type === 'object' && isMissing(difference) && isCandidate(view.task, difference.subject));

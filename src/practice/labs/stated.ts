@@ -5,12 +5,19 @@ import type { Lab } from './lab.ts';
 
 type TaskStatement = Pick<Lab, 'task' | 'namespace'>;
 
+/** Such as "one of the ClusterRoles `elm`, `oak` and `pine`". */
+const candidateList = /\b(?:one of|which of|either)\b[^`.]*`[^`]+`(?:(?:,|,?\s+(?:and|or))\s+`[^`]+`)+/gi;
+
+/** Returns the text in which a value counts as stated. The number of an item does not, and neither does a mere candidate. */
+export const readStatement = ({ task }: Pick<Lab, 'task'>): string =>
+  task.replace(/^ *\d+\. /gm, '').replace(candidateList, '');
+
 /** A value can be a part of a path, an image or an address in the task, but not of a longer word or number. */
 export function statesValue({ task, namespace }: TaskStatement, value: string): boolean {
   if (value === '' || value.length > 500) return false;
   if (value === namespace) return true;
 
-  const text = task.replace(/^ *\d+\. /gm, '');
+  const text = readStatement({ task });
   return new RegExp(`(?<![\\w.-])${escapeRegExp(value)}(?![\\w-]|\\.\\w)`).test(text);
 }
 

@@ -120,6 +120,15 @@ function traceRestart({ task, work }: BlameContext, restart: Restart): Origin | 
   return undefined;
 }
 
+/** For work that is known to be in the wrong place. */
+export function traceMisplacement(work: Work, actual: Difference): Origin | undefined {
+  const origin = traceWriter(work, actual);
+  if (origin?.kind !== 'wrote') return origin;
+
+  const step = origin.via?.reader ?? origin.step;
+  return toOrigin({ kind: 'misplaced', step, actual, writer: toOrigin({ kind: 'wrote', step }) });
+}
+
 function traceMisplaced(
   { task, work, comparison }: BlameContext,
   edit: Difference,
@@ -146,11 +155,7 @@ function traceMisplaced(
 
   // If the user has applied the wrong one of several given files, the right name would be the answer.
   if (hasOtherName && (hasFreeName || (!isPart(actual) && isInGivenFile(task, actual.subject)))) return undefined;
-  const origin = actual && traceWriter(work, actual);
-  if (!actual || origin?.kind !== 'wrote') return origin;
-
-  const step = origin.via?.reader ?? origin.step;
-  return toOrigin({ kind: 'misplaced', step, actual, writer: toOrigin({ kind: 'wrote', step }) });
+  return actual && traceMisplacement(work, actual);
 }
 
 export function traceOrigin(context: BlameContext, edit: Difference, hasFreeName: boolean): Origin {

@@ -1,7 +1,8 @@
 // Treats the credentials of a kubeconfig's user as one value, because a certificate is of no use without its key.
 import { isObject } from '#lib/json.ts';
-import type { Difference, FieldChange, LinesChange } from './difference.ts';
-import { valueAt } from './values.ts';
+import type { Difference, FieldChange, FieldDifference, LinesChange } from './difference.ts';
+import { parseObjectId } from './objects.ts';
+import { listScalars, subtract, valueAt } from './values.ts';
 
 const encodedKeys = ['client-certificate-data', 'client-key-data', 'token'];
 
@@ -11,9 +12,22 @@ export const isCredentialLine = (line: string): boolean => encodedKeys.some((key
 export const isCredentials = (difference: Difference): boolean =>
   difference.type === 'field' && difference.host !== undefined && /^users,\d+,user$/.test(difference.path.join());
 
-/** Only a command can make such an edit, because nobody types a key or a token. */
-export const needsEncodedCredentials = (edit: Difference): boolean =>
-  edit.type === 'field' && isCredentials(edit) && encodedKeys.some((key) => valueAt(edit.reference, [key]));
+/** About one line of base64. */
+const maxTypedLength = 80;
+
+function isEncoded({ subject, path }: FieldDifference, value: string): boolean {
+  // The comparison decodes the data of a Secret, but an editor shows it encoded.
+  const isSecretData = parseObjectId(subject).kind === 'Secret' && path[0] === 'data';
+  if (isSecretData) return Buffer.from(value).toString('base64').length > maxTypedLength;
+  return value.length > maxTypedLength && /^[A-Za-z\d+/]+=*$/.test(value);
+}
+
+/** Only a command can make such an edit, because nobody types a certificate, a key or a token. */
+export function needsEncodedValue(edit: Difference): boolean {
+  if (edit.type !== 'field' || edit.reference === undefined) return false;
+  if (isCredentials(edit) && encodedKeys.some((key) => valueAt(edit.reference, [key]))) return true;
+  return subtract(listScalars(edit.reference), listScalars(edit.mine)).some((value) => isEncoded(edit, value));
+}
 
 /** Replaces the changes in a user that has, or gets, encoded credentials with one change of that whole user. */
 export function joinCredentials(

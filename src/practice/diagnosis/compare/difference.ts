@@ -104,6 +104,13 @@ export const isSwap = (a: Difference, b: Difference): boolean =>
   a.mine === b.reference &&
   a.reference === b.mine;
 
+/** Whether the user has one key of a map instead of another. */
+export const isKeyReplacement = (a: Difference, b: Difference): boolean =>
+  isSameSubject(a, b) &&
+  [a, b].every((each) => each.type === 'field' && typeof each.path.at(-1) === 'string') &&
+  pathOf(a).slice(0, -1).join() === pathOf(b).slice(0, -1).join() &&
+  ((isMissing(a) && isExtra(b)) || (isExtra(a) && isMissing(b)));
+
 export const isSameSection = (a: Difference, b: Difference): boolean =>
   isSameSubject(a, b) && sectionOf(a).join() === sectionOf(b).join();
 

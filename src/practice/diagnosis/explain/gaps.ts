@@ -5,7 +5,16 @@ import { protects } from '../../labs/grade.ts';
 import { taskHosts } from '../../labs/index.ts';
 import { statesNamespace, statesPath, statesValue } from '../../labs/stated.ts';
 import type { Origin } from '../blame/index.ts';
-import { type Difference, isMissing, isPart, isSameSubject, keyOf, pathOf } from '../compare/difference.ts';
+import {
+  type Difference,
+  isExtra,
+  isKeyReplacement,
+  isMissing,
+  isPart,
+  isSameSubject,
+  keyOf,
+  pathOf,
+} from '../compare/difference.ts';
 import { parseObjectId } from '../compare/objects.ts';
 import { listScalars, subtract } from '../compare/values.ts';
 import { baseNameOf, directoryOf, isAnswerFile, shortenPath } from '../files.ts';
@@ -14,7 +23,7 @@ import { type GradedState, hasFreeName } from '../inputs.ts';
 import { findOtherNamespace } from '../text/origins.ts';
 import { findReleaseChange } from '../text/states.ts';
 import { judgeEdit, splitSettings } from '../text/verdicts.ts';
-import type { NeededEdit } from './slipKinds.ts';
+import { isWrittenValue, type NeededEdit } from './slipKinds.ts';
 
 /** What the user has to know or find out. */
 export interface UnstatedAnswer {
@@ -50,7 +59,6 @@ function listUnstatedFileParts(view: GradedState, edit: Difference, actual: Diff
 /** Returns the parts of a place that the task leaves open. With `actual`, only those in which the user's place differs. */
 function listUnstatedPlace(view: GradedState, edit: Difference, actual?: Difference): string[] {
   const { lab } = view.task;
-  if (actual && isSameSubject(edit, actual)) return statesValue(lab, keyOf(edit)) ? [] : [keyOf(edit)];
   if (edit.host !== undefined) return listUnstatedFileParts(view, edit, actual);
 
   const { kind, name, namespace = '' } = parseObjectId(edit.subject);
@@ -108,6 +116,30 @@ function listUnstatedContent(view: GradedState, origin: Origin | undefined, need
   return isCreation ? unlessEmpty(listUnstatedPlace(view, edit)) : listUnstatedValues(view, needed);
 }
 
+const listKeys = (difference: Difference): string[] => pathOf(difference).filter((key) => typeof key === 'string');
+
+/** Whether `actual` is under another key, or at another depth. In another object or file, the same field is only misplaced. */
+const isOtherField = (edit: Difference, actual: Difference): boolean =>
+  isSameSubject(edit, actual) || listKeys(edit).join() !== listKeys(actual).join();
+
+/** If the user has written another field instead of the right one, returns the edit that sets the right one. */
+function findMissedField(origin: Origin, edit: Difference, differences: readonly Difference[]): Difference | undefined {
+  if (origin.kind === 'misplaced') return isOtherField(edit, origin.actual) ? edit : undefined;
+  if (origin.kind !== 'wrote' || edit.type !== 'field') return undefined;
+
+  // Generators repeat the name of an object in its labels.
+  const hasValueOf = (own: Difference, right: Difference): boolean =>
+    isSameSubject(own, right) &&
+    pathOf(own).includes('metadata') === pathOf(right).includes('metadata') &&
+    listKeys(own).join() !== listKeys(right).join() &&
+    listValues(right, 'reference').some((value) => listValues(own, 'mine').includes(value));
+  const replaces = (own: Difference, right: Difference): boolean =>
+    isKeyReplacement(own, right) || hasValueOf(own, right);
+
+  if (isExtra(edit)) return differences.find((right) => isMissing(right) && replaces(edit, right));
+  return !isWrittenValue(origin, edit) && differences.some((own) => replaces(own, edit)) ? edit : undefined;
+}
+
 function listUnstated(view: GradedState, origin: Origin | undefined, needed: NeededEdit | undefined): UnstatedValues {
   // The user has written the right thing, and has only not put it into effect.
   if (origin?.kind === 'dryRun' || origin?.kind === 'reconfigured') return undefined;
@@ -124,12 +156,18 @@ function listUnstated(view: GradedState, origin: Origin | undefined, needed: Nee
   return isSetting ? listUnstatedValues(view, needed) : undefined;
 }
 
-/** Returns undefined if the task states the right value, name or place. */
+/** Returns undefined if the task states the right value, name or place. `differences` are those from the solution. */
 export function findUnstatedAnswer(
   view: GradedState,
   origin: Origin | undefined,
   needed: NeededEdit | undefined,
+  differences: readonly Difference[] = [],
 ): UnstatedAnswer | undefined {
+  const check = needed?.necessary.check.id;
+  // Choosing the field takes knowledge, whatever the task says about its value.
+  const missed = origin && needed && findMissedField(origin, needed.edit, differences);
+  if (missed) return { edit: missed, check, values: [keyOf(missed)].filter((key) => !statesValue(view.task.lab, key)) };
+
   const values = listUnstated(view, origin, needed);
-  return values && { edit: needed?.edit, check: needed?.necessary.check.id, values };
+  return values && { edit: needed?.edit, check, values };
 }

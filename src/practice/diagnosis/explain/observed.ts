@@ -8,18 +8,23 @@ import { coversObject } from '../../labs/checks/inputs.ts';
 import type { CheckSpec } from '../../labs/checks/kind.ts';
 import { protects } from '../../labs/grade.ts';
 import { type CheckResult, isQuickCheck } from '../../labs/index.ts';
-import { type BlameContext, traceWriter } from '../blame/index.ts';
+import { type BlameContext, traceOrigin, traceWriter } from '../blame/index.ts';
+import { isMissing, signatureOf } from '../compare/difference.ts';
 import { isAnswerFile } from '../files.ts';
 import { hidesCauseOf } from '../hidden.ts';
 import { listReadObjects, readsSubject } from '../inputs.ts';
+import { locateSlip } from '../ownSteps.ts';
 import { phrase } from '../phrases.ts';
 import { forkCluster } from '../scripts.ts';
 import { findBreakingStep } from '../search/losses.ts';
 import { describeFailure, describeOrigin, nameStep, narrowToWriter } from '../text/origins.ts';
+import { namePlace } from '../text/places.ts';
 import { citeRequirement, nameRequirement } from '../text/requirements.ts';
 import { describeState } from '../text/states.ts';
+import { describeWrongNamespace } from '../text/verdicts.ts';
 import { listFailures } from '../trial.ts';
 import type { Phrase, Work, WorkStep } from '../types.ts';
+import { describeMisplacement } from './slipKinds.ts';
 import type { Statement } from './statement.ts';
 
 interface Observation {
@@ -104,7 +109,37 @@ function hasLostVolume({ task, work }: BlameContext): boolean {
   return listStoredObjects(task.start, 'PersistentVolume').some(({ metadata }) => !uids.includes(metadata.uid));
 }
 
+/** A check that finds its object in another namespace needs no repair as proof. The user has named that object, so it is no secret. */
+export function observeWrongNamespace(context: BlameContext, results: readonly CheckResult[]): Statement | undefined {
+  const { task, work, comparison } = context;
+  const view = { task, state: work.state, results };
+  const absent = comparison.differences.filter((each) => each.type === 'object' && isMissing(each));
+
+  for (const result of results.filter(({ findings }) => findings.some(({ slip }) => slip === 'namespace')))
+    for (const edit of absent.filter((each) => readsSubject({ ...view, results: [result] }, each))) {
+      const origin = traceOrigin(context, edit, false);
+      const verdict = origin.kind === 'misplaced' && describeWrongNamespace(edit, origin.actual);
+      if (!verdict) continue;
+
+      const { step, actual, writer } = origin;
+      const sentence = describeMisplacement(view, edit, actual);
+      return {
+        kind: 'mistake',
+        key: `${signatureOf(edit)} true`,
+        step,
+        subjects: [edit.subject],
+        slip: { kind: 'namespace', sentence, ...locateSlip(work, step), check: result.id },
+        where: namePlace(view, edit, [], true),
+        what: [verdict, ...describeOrigin(view, writer, actual)],
+      };
+    }
+  return undefined;
+}
+
 export function observe(context: BlameContext, results: readonly [CheckResult, ...CheckResult[]]): Statement {
+  const misplaced = observeWrongNamespace(context, results);
+  if (misplaced) return misplaced;
+
   const isHidden = hidesCauseOf(context.task.lab, results);
   const harm = isHidden && observeHarm(context, results);
   if (harm) return harm;

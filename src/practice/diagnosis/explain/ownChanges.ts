@@ -3,7 +3,7 @@
 import { groupBy } from '#lib/groupBy.ts';
 import type { CheckResult } from '../../labs/index.ts';
 import type { Cause } from '../../why/types.ts';
-import { traceWriter } from '../blame/index.ts';
+import { traceMisplacement, traceWriter } from '../blame/index.ts';
 import { findOwnValue, findWriter, isTarget } from '../blame/writers.ts';
 import {
   type Difference,
@@ -23,13 +23,21 @@ import { phrase } from '../phrases.ts';
 import { typeRepair } from '../repair/index.ts';
 import { listSlipCorrections, tryCorrections } from '../search/corrections.ts';
 import { listTouchedFaults, type TouchedFault } from '../search/faults.ts';
+import { findNamesake, listMoves } from '../search/moves.ts';
 import { listReaders } from '../search/restarts.ts';
 import { findLesson } from '../text/lessons.ts';
 import { describeOrigin } from '../text/origins.ts';
 import { findEvidence } from '../text/patterns.ts';
 import { namePlace } from '../text/places.ts';
 import { describeState } from '../text/states.ts';
-import { describePartialRepair, describeUndoing, describeVerdict, judgeEdit } from '../text/verdicts.ts';
+import {
+  describePartialRepair,
+  describeUndoing,
+  describeVerdict,
+  describeWrongNamespace,
+  failsNow,
+  judgeEdit,
+} from '../text/verdicts.ts';
 import type { Phrase, Work, WorkStep } from '../types.ts';
 import { type Necessary, type ProvenRepair, type TypedRepair, tryWithinBudget, type Verifier } from '../verifier.ts';
 import { findFailureChain } from '../why/failure.ts';
@@ -81,11 +89,37 @@ function explainChange(
   };
 }
 
-function classifyChange(verifier: Verifier, work: Work, necessary: Necessary): Pick<Statement, 'slip' | 'unstated'> {
-  const origin = traceWriter(work, necessary.edit);
+function classifyChange(
+  verifier: Verifier,
+  work: Work,
+  necessary: Necessary,
+  origin = traceWriter(work, necessary.edit),
+): Pick<Statement, 'slip' | 'unstated'> {
   const needed = { necessary, edit: necessary.edit };
   const unstated = findUnstatedAnswer(verifier, origin, needed);
   return unstated ? { unstated } : { slip: findSlip(verifier, work, origin, needed) };
+}
+
+/** The user may have created what the repair needs, but in another namespace. The repair then removes that too. */
+function explainWrongNamespace(
+  verifier: Verifier,
+  work: Work,
+  proof: ProvenRepair,
+  necessary: Necessary,
+): Statement | undefined {
+  const changes = listChanges(verifier, work);
+  const actual = findNamesake(changes, necessary.edit);
+  const verdict = actual && describeWrongNamespace(necessary.edit, actual);
+  if (!actual || !verdict) return undefined;
+
+  const context = { task: verifier.task, work, script: undefined, recreated: proof.trial.recreated };
+  const removals = proof.edits.flatMap((edit) => findNamesake(changes, edit) ?? []);
+  return {
+    ...classifyChange(verifier, work, necessary, traceMisplacement(work, actual)),
+    gain: verifier.measureGain(proof),
+    ...explainChange(verifier, work, actual, [verdict]),
+    typeRepair: () => typeRepair(verifier, context, { groups: [[...removals, ...proof.edits]] }),
+  };
 }
 
 function explainProof(
@@ -94,15 +128,19 @@ function explainProof(
   proof: ProvenRepair | undefined,
   describe: (necessary: Necessary) => Sentences,
 ): Statement | undefined {
-  const necessary = proof?.necessary.find(({ edit }) => !isRestart(edit));
+  const edits = proof?.necessary.filter(({ edit }) => !isRestart(edit)) ?? [];
+  const necessary = edits.find((each) => failsNow(verifier, each)) ?? edits[0];
   if (!proof || !necessary) return undefined;
+
   const context = { task: verifier.task, work, script: undefined, recreated: proof.trial.recreated };
-  return {
-    ...classifyChange(verifier, work, necessary),
-    gain: verifier.measureGain(proof),
-    ...explainChange(verifier, work, necessary.edit, describe(necessary)),
-    typeRepair: () => typeRepair(verifier, context, { groups: [proof.edits] }),
-  };
+  return (
+    explainWrongNamespace(verifier, work, proof, necessary) ?? {
+      ...classifyChange(verifier, work, necessary),
+      gain: verifier.measureGain(proof),
+      ...explainChange(verifier, work, necessary.edit, describe(necessary)),
+      typeRepair: () => typeRepair(verifier, context, { groups: [proof.edits] }),
+    }
+  );
 }
 
 /** A failing unit keeps restarting, so it can come up after any change. */
@@ -123,7 +161,7 @@ function explainTouchedFault(
     (reader, i) => ![...edits, ...readers.slice(0, i)].some((each) => isSameSubject(each, reader)),
   );
   const proof = tryWithinBudget(() => verifier.proveGain([...edits, ...unlisted]));
-  const [first] = proof?.necessary ?? [];
+  const first = proof?.necessary.find((each) => failsNow(verifier, each));
   if (!proof || !first) return undefined;
 
   const context = { task, work, script, recreated: proof.trial.recreated };
@@ -196,7 +234,7 @@ export function explainOwnChanges(
   const undo = (alternatives: Difference[][]): Statement | undefined =>
     explainProof(verifier, work, test(alternatives), (necessary) => [
       phrase('verdict.none', { state: describeState(verifier, necessary.edit) }),
-      describeUndoing(necessary),
+      ...describeUndoing(verifier, necessary),
     ]);
   const completeRepair = (): Statement | undefined => {
     for (const fault of verifier.mayContinue() ? listTouchedFaults(verifier.task, verifier.state, changes) : []) {
@@ -207,11 +245,15 @@ export function explainOwnChanges(
   };
   // The command that has left a copy behind may also have made the right change.
   const copies = changes.filter((each) => isCopyOfEditedFile(each, changes));
+  // A new object is rather a scratch object than a misplaced one, unless it replaces one that the user has deleted.
+  const moves = listMoves(verifier, changes);
+  const reverts = groupChanges(work, changes).slice(0, maxReverts);
+  const isReplacement = changes.some((each) => findNamesake(changes, each));
   const proven =
     undo(copies.length > 0 ? [copies] : []) ??
     correct() ??
     completeRepair() ??
-    undo(groupChanges(work, changes).slice(0, maxReverts));
+    undo(isReplacement ? [...moves, ...reverts] : [...reverts, ...moves]);
   if (proven || !changes.some(isPart) || (isQuick && !verifier.mayContinue())) return proven;
   const { cause } = findFailureChain(verifier.state, verifier.task.lab, results) ?? {};
   const change = cause && changes.find((each) => endsAt(cause, each));

@@ -15,6 +15,7 @@ import { findOwnValue, hasTyped } from '../blame/writers.ts';
 import {
   type Difference,
   isExtra,
+  isKeyReplacement,
   isMissing,
   isPart,
   isRestart,
@@ -28,7 +29,7 @@ import { subtract } from '../compare/values.ts';
 import { needsLostData } from '../damage.ts';
 import { isAnswerFile } from '../files.ts';
 import { hidesCauseOf } from '../hidden.ts';
-import { type GradedState, hasFreeName } from '../inputs.ts';
+import { type GradedState, hasFreeName, mayName } from '../inputs.ts';
 import { createTypist, typeRepair } from '../repair/index.ts';
 import { isWrittenByTool, listLines, listNecessaryChanges, type Repair } from '../search/commands.ts';
 import { addTypes } from '../search/edits.ts';
@@ -129,7 +130,7 @@ function describeEdit(view: GradedState, [first, ...others]: readonly TracedEdit
   const partner = others.find((other) => isSwap(edit, other.edit));
   if (partner) return [describeSwap(view, necessary, partner.necessary), ...describeOrigin(view, origin, edit, true)];
   if (origin.kind === 'misplaced') {
-    const moved = describeWrongNamespace(necessary, origin.actual);
+    const moved = describeWrongNamespace(necessary.edit, origin.actual);
     if (moved) return [moved, ...describeOrigin(view, origin.writer, origin.actual)];
   }
   const verdict = isRecreation
@@ -212,10 +213,17 @@ function traceEarlierFailure({ work, attempts }: BlameContext, origin: Origin, e
   return traceAttempts(work, failures) ?? origin;
 }
 
+const isMovedFrom = (origin: Origin, edit: Difference): boolean =>
+  origin.kind === 'misplaced' && origin.actual === edit;
+
 /** A further value of the user's is a mistake of its own if correcting only that value removes a finding. */
 function listOtherMistakes(verifier: Verifier, { proof }: Repair, traced: readonly TracedEdit[]): TracedEdit[] {
   const isSeparate = ({ edit, origin }: TracedEdit, earlier: TracedEdit): boolean =>
     !isOneChange(edit, earlier.edit) &&
+    // Work in the wrong place takes two edits: it is removed there, and added here.
+    !isKeyReplacement(edit, earlier.edit) &&
+    !isMovedFrom(earlier.origin, edit) &&
+    !isMovedFrom(origin, earlier.edit) &&
     // An answer reports a state, one argument can set several fields, and a wrong file misleads its reader.
     (!isAnswerFile(verifier.task, edit) || isAnswerFile(verifier.task, earlier.edit)) &&
     (origin.step === earlier.origin.step
@@ -253,7 +261,7 @@ export function explainRepair(verifier: Verifier, context: BlameContext, repair:
   const crossed = verifier.results.filter(isCrossed);
   const requirement = crossed.find(({ id }) => id === first?.necessary.check.id) ?? crossed[0] ?? { title: '' };
   const next: Phrase = { ...citeRequirement(context.task, 'next', requirement), role: 'heading' };
-  const unstated = findUnstatedAnswer(verifier, linked, first);
+  const unstated = findUnstatedAnswer(verifier, linked, first, context.comparison.differences);
   const slip = unstated ? undefined : findSlip(verifier, context.work, linked, first);
   const statement: Statement = {
     kind: isWrong ? 'mistake' : 'unfinished',
@@ -283,7 +291,7 @@ export function explainRepair(verifier: Verifier, context: BlameContext, repair:
   const isEvident = origin.kind === 'wrote' || origin.kind === 'misplaced';
   return {
     ...statement,
-    ...(!hasFreeName(verifier, edit) && { where: namePlace(verifier, edit, sectionOf(edit), true) }),
+    ...(mayName(verifier, edit) && { where: namePlace(verifier, edit, sectionOf(edit), true) }),
     what: [
       ...(linked.kind === 'untouched' && !isHidden ? [next] : []),
       ...(describeMergedRule(verifier, first.necessary, repair.proof.edits, origin) ??

@@ -4,7 +4,7 @@ import { type SlipKind, type SlipSentence, slipSentence } from '../../labs/slips
 import { hasError } from '../blame/attempts.ts';
 import type { Origin } from '../blame/index.ts';
 import { findOwnValue, hasTyped } from '../blame/writers.ts';
-import { type Difference, isPart, isSameSubject } from '../compare/difference.ts';
+import { type Difference, isMissing, isPart, isSameSubject } from '../compare/difference.ts';
 import { parseObjectId } from '../compare/objects.ts';
 import { isAnswerFile, isEnablement } from '../files.ts';
 import type { GradedState } from '../inputs.ts';
@@ -38,7 +38,7 @@ function classifyPlace(edit: Difference, actual: Difference): SlipKind | undefin
   return wanted.kind === 'Node' ? 'machine' : wanted.namespace === found.namespace ? 'name' : 'namespace';
 }
 
-function describeMisplacement(view: GradedState, edit: Difference, actual: Difference): SlipSentence {
+export function describeMisplacement(view: GradedState, edit: Difference, actual: Difference): SlipSentence {
   const wanted = parseObjectId(edit.subject);
   const found = parseObjectId(actual.subject);
   if (edit.host === undefined && !isPart(actual) && wanted.name === found.name)
@@ -63,12 +63,18 @@ function classifyFailure({ steps }: Work, step: WorkStep, edit: Difference | und
   return { kind: 'error', step, sentence: slipSentence('error', { error: quoteMessage(error.text) }) };
 }
 
-/** A value that the user has not typed may only be work that remains. */
+type WriterOrigin = Extract<Origin, { kind: 'wrote' }>;
+
+/** Whether the user has written this very field. A missing or a default value may only be work that remains. */
+export const isWrittenValue = ({ step, via }: WriterOrigin, edit: Difference): boolean =>
+  !isMissing(edit) && (via !== undefined || hasTyped(step, findOwnValue(edit)));
+
 function classifyValue(
   view: GradedState,
-  { step, via }: Extract<Origin, { kind: 'wrote' }>,
+  origin: WriterOrigin,
   { necessary, edit }: NeededEdit,
 ): SlipFacts | undefined {
+  const { step } = origin;
   if (edit.type === 'file' && edit.reference && edit.mine?.text.trim() === '' && isAnswerFile(view.task, edit))
     return {
       kind: 'unwritten',
@@ -77,7 +83,7 @@ function classifyValue(
     };
   const verdict = judgeEdit(view, necessary, edit, true);
   const differsFromTask = verdict.kind === 'stated' || verdict.kind === 'typo';
-  return (via || hasTyped(step, findOwnValue(edit))) && differsFromTask
+  return isWrittenValue(origin, edit) && differsFromTask
     ? { kind: 'value', step, sentence: toSlipSentence(describeVerdict(verdict)) }
     : undefined;
 }

@@ -5,7 +5,7 @@ import { normalizeLines } from '../../labs/checks/file.ts';
 import { correctManifest } from '../../why/input/manifest.ts';
 import { kubectlCommand, namespaceFlag } from '../../why/steps.ts';
 import { isSavedOutput, listScriptWriters } from '../blame/writers.ts';
-import { needsEncodedCredentials } from '../compare/credentials.ts';
+import { needsEncodedValue } from '../compare/credentials.ts';
 import {
   type Difference,
   type FileDifference,
@@ -184,7 +184,7 @@ export class RepairDraft {
     const needsCommand = isRendered || (writers.length > 0 && isSavedOutput(work, first));
     const answer = needsCommand ? [] : this.editAnswer(first);
     if (answer.length > 0) return answer;
-    if (edits.some(needsEncodedCredentials)) return this.borrow(writers);
+    if (edits.some(needsEncodedValue)) return this.borrow(writers);
 
     const own = first.host ? changeHost(work.state, first, edits) : this.changeObject(first, edits.filter(isPart));
     if (own.length > 0) return own;

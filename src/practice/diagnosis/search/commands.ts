@@ -4,7 +4,7 @@ import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
 import { WorkBudget } from '#lib/sim/index.ts';
 import type { BlameContext } from '../blame/index.ts';
 import { isTarget, listScriptWriters } from '../blame/writers.ts';
-import { needsEncodedCredentials } from '../compare/credentials.ts';
+import { needsEncodedValue } from '../compare/credentials.ts';
 import { type Difference, isExtra, isPart, isRestart, isSameSubject, pathOf } from '../compare/difference.ts';
 import { listStateDifferences } from '../compare/index.ts';
 import {
@@ -37,7 +37,7 @@ export function isWrittenByTool({ task, comparison }: BlameContext, edit: Differ
   if (isRestart(edit))
     return !edit.host && reference.steps.some(({ effects }) => effects?.kubectl.some(({ verb }) => verb === 'drain'));
   if (isAnswerFile(task, edit)) return false;
-  if (needsEncodedCredentials(edit) || pathOf(edit).at(-1) === 'helm.sh/chart') return true;
+  if (needsEncodedValue(edit) || pathOf(edit).at(-1) === 'helm.sh/chart') return true;
   const { programs = [], kubectl = [] } = listScriptWriters(reference, edit).at(-1)?.effects ?? {};
   return (
     programs.some(({ argv }) => tools.test(argv[0] ?? '')) ||

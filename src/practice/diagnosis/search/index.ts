@@ -5,6 +5,7 @@ import { WorkBudget } from '#lib/sim/index.ts';
 import { type CheckResult, isCrossed } from '../../labs/index.ts';
 import type { BlameContext } from '../blame/index.ts';
 import { type Difference, isPart, isRestart, isSameSubject } from '../compare/difference.ts';
+import { isCandidate } from '../inputs.ts';
 import { recordReference } from '../scripts.ts';
 import { type ProvenRepair, tryWithinBudget, type Verifier } from '../verifier.ts';
 import { isWrittenByTool, listLines, listUndoings, type Repair, searchCommands } from './commands.ts';
@@ -52,7 +53,9 @@ export class RepairSearch {
   /** A correction that the solution makes too is left to the search that also finds the rest of the work. */
   private correct(list: typeof listSlipCorrections): FoundRepair | undefined {
     const { verifier, written } = this;
-    const corrections = list(verifier, written).filter(
+    // The wrong one of several given files is replaced, and not edited.
+    const editable = written.filter(({ subject }) => !isCandidate(verifier.task, subject));
+    const corrections = list(verifier, editable).filter(
       ([edit]) =>
         edit &&
         !written.some(

@@ -19,7 +19,7 @@ import { readDocument } from '../compare/index.ts';
 import { findOwnedObject, objectsOf, parseObjectId } from '../compare/objects.ts';
 import { applyLines, compareValues, listScalars, subtract, valueAt } from '../compare/values.ts';
 import { baseNameOf, findFile, findHost, isAnswerFile, isEnablement } from '../files.ts';
-import { type GradedState, hasFreeName, isRequired } from '../inputs.ts';
+import { type GradedState, isRequired, mayName } from '../inputs.ts';
 import { asCode, phrase } from '../phrases.ts';
 import type { Phrase } from '../types.ts';
 import { describeAnswer } from './answers.ts';
@@ -185,7 +185,7 @@ function describePresence(view: GradedState, difference: Difference, subject: Ph
 
   const nameOnHost = (name: string): Phrase => nameSubject(view, { ...difference, subject: name });
   if (isEnablement(difference)) return phrase('state.notEnabled', { subject: nameOnHost(baseNameOf(id)) });
-  if (!hasFreeName(view, difference)) return phrase('state.missing', { subject });
+  if (mayName(view, difference)) return phrase('state.missing', { subject });
 
   return host
     ? phrase('state.missingFile', { subject: nameOnHost(id.slice(0, id.lastIndexOf('/') + 1)) })

@@ -65,6 +65,10 @@ function hasUntestedChanges({ results }: GradedState, edit: Difference): boolean
   return changes.filter(({ mine }) => mine !== undefined).length > 1 || (changes.length > 1 && items.size > 1);
 }
 
+/** The check that needs an edit can be one that passes now, and that only the rest of the repair would break. */
+export const failsNow = ({ results }: GradedState, { check }: Necessary): boolean =>
+  results.some(({ id }) => id === check.id);
+
 /** What is wrong with a place. Its sentence and its slip are both derived from this. */
 type Verdict = { state: Phrase } & (
   | { kind: 'stated'; value: string }
@@ -82,7 +86,6 @@ export function judgeEdit(view: GradedState, { check }: Necessary, shown: Differ
   if (typo) return { kind: 'typo', state, word: asCode(typo) };
   if (hasUntestedChanges(view, shown)) return { kind: 'none', state };
 
-  // The check can be one that passes now, and that only the rest of the repair would break.
   const failed = isOwn && view.results.find(({ id }) => id === check.id);
   if (failed) return { kind: 'fails', state, sentence: citeRequirement(view.task, 'fails', failed, { state }) };
 
@@ -127,11 +130,11 @@ export function describePartialRepair(
 }
 
 /** For an edit that only undoes the user's change. */
-export const describeUndoing = ({ check }: Necessary): Phrase =>
-  phrase('verdict.undo', { title: printable(check.title) });
+export const describeUndoing = (view: GradedState, necessary: Necessary): Phrase[] =>
+  failsNow(view, necessary) ? [phrase('verdict.undo', { title: printable(necessary.check.title) })] : [];
 
-/** Returns undefined unless `actual` is the needed object in another namespace. */
-export function describeWrongNamespace({ edit }: Necessary, actual: Difference): Phrase | undefined {
+/** Returns undefined unless `actual` is the needed object in another namespace. A trial or a check must have shown the need. */
+export function describeWrongNamespace(edit: Difference, actual: Difference): Phrase | undefined {
   const wanted = parseObjectId(edit.subject);
   const found = parseObjectId(actual.subject);
   if (isPart(edit) || edit.host || wanted.kind !== found.kind || wanted.name !== found.name) return undefined;
