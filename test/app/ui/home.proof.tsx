@@ -39,7 +39,7 @@ it('opens a section without an answer, and does not ask a user with progress', a
   student.drill('dr-role');
   app.navigate('home');
   await waitForStableFrame();
-  expect(frame()).toMatch(/ Today ─.* 1 done · \d+ min left\n/);
+  expect(frame()).toMatch(/ Today ─.* 1 done · \d+ min left after 1 min of other work\n/);
 });
 
 it.each([
@@ -155,8 +155,12 @@ it('offers a test while the estimate needs more, unless the plan has one', async
   student.takeExam('placement');
   expect(await readLine()).toEqual([
     'After 5 more tests, this line estimates your exam score.',
-    'To take a test now, press 5 and select Test.',
+    "Your next test is on today's list.",
   ]);
+
+  // Without an experience, the plan introduces new topics with labs.
+  student.store.changeProgress(({ goal }) => void delete goal?.experience);
+  expect((await readLine())?.[1]).toBe('To take a test now, press 5 and select Test.');
 
   student.progress.setGoal({ experience: 'exam-soon', examDate: '2026-03-12', minutes: 20 });
   for (const item of student.progress.plan().items.filter(isPending)) student.complete(item);
@@ -185,7 +189,7 @@ it('lists an open loss below its skill, and starts its next step on Enter', asyn
   student.attempt(lab);
   expect(await selectLoss()).toEqual(['▌ TITLE retest on Mar 5', [], []]);
   student.sleep(3);
-  expect(await selectLoss()).toEqual(['▌ TITLE retest today', [], [lab]]);
+  expect(await selectLoss()).toEqual(['▌ TITLE retest is due', [], [lab]]);
 });
 
 it('has a short name for every skill that fits beside its bar', () => {

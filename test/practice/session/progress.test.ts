@@ -232,7 +232,7 @@ describe('export and import', () => {
     const other = createMemorySessionStore(labs, initialClusterState, () => now);
     const there = new Session(other).progress;
     there.setGoal({ minutes: 60 });
-    expect(JSON.parse(session.progress.exported()).format).toBe(11);
+    expect(JSON.parse(session.progress.exported()).format).toBe(12);
     there.imported(session.progress.exported(), 'p.json');
     expect(other.readProgress()).toEqual({ ...store.readProgress(), goal: { examDate: '2026-04-01', minutes: 60 } });
   });
@@ -329,8 +329,8 @@ describe('export and import', () => {
     ],
     [
       'of a later version',
-      (text) => text.replace('"format": 11', '"format": 12'),
-      'Cannot import p.json: it was exported by a newer version of cka-lab (format 12; this version supports formats 1 to 11).',
+      (text) => text.replace('"format": 12', '"format": 13'),
+      'Cannot import p.json: it was exported by a newer version of cka-lab (format 13; this version supports formats 1 to 12).',
     ],
   ])('rejects a file that was %s with a one-line error', (_, change, line) => {
     recordAttempts(attempt('ts-1', 3));

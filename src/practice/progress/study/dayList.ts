@@ -1,5 +1,6 @@
 // The list of one day while it is planned. Each method adds one kind of item, as far as the time allows.
 import { domainWeights, type LabOutline, parseIncidentId, type Tutorial } from '../../labs/index.ts';
+import { maxCourseShare } from './course.ts';
 import { isSameItem } from './dayOrder.ts';
 import { checkPlannedRound, type DoneItem, listDoneItems } from './doneItems.ts';
 import { listSkippedRounds, planMissedRound, planRotation, planTutorialRound, rankGroupRounds } from './drillRounds.ts';
@@ -17,7 +18,6 @@ import {
   isPending,
   isTakingCourse,
   listNeededTutorials,
-  maxCourseShare,
   type PlanItem,
   planExamTechnique,
   planIncident,
@@ -116,7 +116,8 @@ export class DayList {
       ...(minutes > target && { target }),
       reason,
       cause,
-      why,
+      // The skill of an incident would give its fault away.
+      why: parseIncidentId(id) && 'skill' in cause ? explain({ kind: 'incident' }).why : why,
       domain,
       ...(cause.kind === 'retest' && { isRetest: true }),
     };

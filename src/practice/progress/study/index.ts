@@ -1,5 +1,6 @@
 // The public API of the skill model: standings, readiness, and the study plan.
 export { dailyMinutesRange, experienceLevels } from '../index.ts';
+export { finalDays, formatDay, parseDay } from './calendar.ts';
 export {
   type ChangeSubject,
   computeChanges,
@@ -47,7 +48,7 @@ export type { ExamWork } from './reasons.ts';
 export { minEstimateTasks, passMark, placementTest, type ReadinessGap } from './requirements.ts';
 export { isFailure, isMiss } from './results.ts';
 export { findRetest } from './retests.ts';
-export { finalDays, formatDay, parseDay, type TimeBudget } from './schedule.ts';
+export type { TimeBudget } from './schedule.ts';
 export { listDecidedTasks, ranOutOfTime } from './scoring.ts';
 export { rankBySkills, rankLostTasks } from './setbacks.ts';
 export { isProven } from './skillStates.ts';

@@ -1,10 +1,10 @@
 // Schedules the placement test and the mock exams, and keeps the labs of a planned exam unseen.
 import { type ExamPlan, examMinutes } from '../../labs/index.ts';
 import { isHardExam } from '../index.ts';
+import { dailyMinutesOf, finalDays, findExamDay, formatDay } from './calendar.ts';
+import { listCourseDays } from './course.ts';
 import type { StudyModel } from './model.ts';
-import { listCourseDays } from './planItems.ts';
 import { countDifferentTasks } from './requirements.ts';
-import { dailyMinutesOf, finalDays, findExamDay, formatDay } from './schedule.ts';
 import { generatedTasksOf } from './sources.ts';
 
 /** The English name of an exam. Saved results and `--json` keep the titles of earlier releases. */

@@ -1,10 +1,10 @@
 // The subjects on which the user has lost points in a test or an exam, and their retests. README.md has the rules.
 import { symptoms } from '../../labs/incidents/symptoms.ts';
 import type { Fault } from '../../labs/incidents/types.ts';
+import { findExamDay } from './calendar.ts';
 import { hasLostItems } from './lostItems.ts';
 import type { ExamWork } from './reasons.ts';
 import { isFailure, isTestResult } from './results.ts';
-import { findExamDay } from './schedule.ts';
 import { generatedTasksOf, type TaskOutline } from './sources.ts';
 import { goalOfShape, hasSubject, listSubjects, toFaultSubject } from './subjects.ts';
 import { listCopiedLabs, type TaskResult, type TaskTimeline } from './timeline.ts';

@@ -1,5 +1,6 @@
 // Builds today's list from the model and the user's goal. The first lab of the list is the recommended lab.
 import type { StudyGoal } from '../index.ts';
+import { dailyMinutesOf, finalDays, findExamDay, formatDay } from './calendar.ts';
 import { DayList } from './dayList.ts';
 import { buildEarlierModel, mergeDoneItems, restrictModel, sumExtraMinutes } from './dayOrder.ts';
 import type { LabRecommendation } from './labPicker.ts';
@@ -9,7 +10,7 @@ import { StudyModel } from './model.ts';
 import { isPending, isRequired, isTakingCourse, listNeededTutorials, type PlanItem } from './planItems.ts';
 import type { TimeLeft } from './reach.ts';
 import { placementTest } from './requirements.ts';
-import { computeTimeBudget, dailyMinutesOf, finalDays, findExamDay, formatDay, type TimeBudget } from './schedule.ts';
+import { computeTimeBudget, type TimeBudget } from './schedule.ts';
 import { findEndOfDay, type StudySources } from './sources.ts';
 import { viewFromToday } from './waiting.ts';
 

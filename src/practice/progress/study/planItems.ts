@@ -15,13 +15,13 @@ import {
   type Tutorial,
   worksOffline,
 } from '../../labs/index.ts';
+import { finalDays } from './calendar.ts';
 import { type LabRecommendation, maxBy } from './labPicker.ts';
 import { findUnfinishedTutorial, type Lesson } from './lessons.ts';
 import type { StudyModel } from './model.ts';
 import { sumOf } from './practiceLevel.ts';
 import { explain, nameSkill, type PlanExplanation } from './reasons.ts';
 import { isFailure } from './results.ts';
-import { finalDays } from './schedule.ts';
 import { rankBySkills, type StuckSkill } from './setbacks.ts';
 import type { TaskOutline } from './sources.ts';
 import { buildTask } from './sources.ts';
@@ -75,23 +75,6 @@ export function listNeededTutorials(model: StudyModel): Tutorial[] {
 
 export const isTakingCourse = (model: StudyModel): boolean =>
   model.progress.goal?.experience === 'new' && listNeededTutorials(model).length > 0;
-
-/** The share of a day that a beginner spends on tutorials, at most. */
-export const maxCourseShare = 2 / 3;
-
-/** The tutorials of each day of a beginner's course from today on, including those that were finished today. */
-export function listCourseDays(model: StudyModel, minutes: number): Tutorial[][] {
-  if (model.progress.goal?.experience !== 'new') return [];
-
-  const days: Tutorial[][] = [];
-  for (const tutorial of listAvailableTutorials(model.sources)) {
-    if (model.tutorialResults.some(({ id, at }) => id === tutorial.id && at < model.dayStart)) continue;
-    const last = days.at(-1);
-    if (last && sumOf([...last, tutorial], (one) => one.minutes) <= minutes * maxCourseShare) last.push(tutorial);
-    else days.push([tutorial]);
-  }
-  return days;
-}
 
 /** The labs that the user had solved before today, also with the solution. */
 function listSolvedLabs({ tasks, sources, dayStart }: StudyModel): Lab[] {

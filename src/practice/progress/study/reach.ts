@@ -1,8 +1,8 @@
 // How fast the plan must introduce the unmet topics, and which skills it may not reach before the exam.
 import type { Tutorial } from '../../labs/index.ts';
+import { listCourseDays } from './course.ts';
 import type { MockExam } from './mockExams.ts';
 import type { StudyModel } from './model.ts';
-import { isTakingCourse, listCourseDays } from './planItems.ts';
 import { type SkillStanding, sumOf } from './practiceLevel.ts';
 import { listMetSkills, listUnmetTopics, maxNewShare } from './unmet.ts';
 
@@ -44,14 +44,15 @@ export function forecastUnreachedSkills(model: StudyModel, time: TimeLeft): (min
     tutorials.some(({ skills }) => skills.includes(id));
   const isNew = (skill: SkillStanding): boolean => !met.has(skill.id) && !isTaughtBy(model.tutorialResults, skill);
 
-  if (isTakingCourse(model))
-    return (minutes) => {
-      const reached = listCourseDays(model, minutes).slice(0, time.practiceDays).flat();
-      return [...model.skills.values()].filter((skill) => isNew(skill) && !isTaughtBy(reached, skill));
-    };
-
   const earlier = model.tasks.filter(({ at }) => at < model.dayStart);
   const skills = listUnmetTopics(model, earlier).map(({ skill }) => skill);
-  return (minutes) =>
-    [...new Set(skills.slice(countReachableTopics(model, time, minutes, skills.length)))].filter(isNew);
+
+  return (minutes) => {
+    const course = listCourseDays(model, minutes).slice(0, time.practiceDays);
+    const rest = skills.filter((skill) => !isTaughtBy(course.flat(), skill));
+    const afterCourse = { ...time, practiceDays: time.practiceDays - course.length };
+    // The skills that tutorials have taught also get tasks after the course.
+    const reached = skills.slice(0, countReachableTopics(model, afterCourse, minutes, skills.length));
+    return [...new Set(rest)].filter((skill) => isNew(skill) && !reached.includes(skill));
+  };
 }

@@ -1,35 +1,13 @@
-// The calendar up to the exam: dates, and whether the time is enough.
+// Whether the time until the exam is enough.
 import type { Tutorial } from '../../labs/index.ts';
 import { dailyMinutesRange } from '../index.ts';
 import { listCoreLabs } from './corePath.ts';
-import { dayLength } from './memory.ts';
 import type { StudyModel } from './model.ts';
 import { sumOf } from './practiceLevel.ts';
 import { forecastUnreachedSkills, type TimeLeft } from './reach.ts';
 import { isFailure } from './results.ts';
 import { isProven } from './skillStates.ts';
 import { listUnmetGroups } from './standings.ts';
-
-export const formatDay = (day: number): string => new Date(day * dayLength).toISOString().slice(0, 10);
-
-/** Returns the day number of a YYYY-MM-DD date, or undefined if there is no such date. */
-export function parseDay(date: string): number | undefined {
-  const day = /^\d{4}-\d{2}-\d{2}$/.test(date) ? Date.parse(date) / dayLength : Number.NaN;
-  return Number.isNaN(day) || formatDay(day) !== date ? undefined : day;
-}
-
-/** The day of the exam, unless none is set or it has passed. */
-export function findExamDay({ progress, today }: Pick<StudyModel, 'progress' | 'today'>): number | undefined {
-  const day = parseDay(progress.goal?.examDate ?? '');
-  return day !== undefined && day >= today ? day : undefined;
-}
-
-const defaultDailyMinutes = 45;
-
-export const dailyMinutesOf = ({ progress }: StudyModel): number => progress.goal?.minutes ?? defaultDailyMinutes;
-
-/** The plan changes in this many days before the exam. */
-export const finalDays = 14;
 
 export interface TimeBudget {
   enough: boolean;

@@ -19,7 +19,6 @@ import { formatReportedTitle } from '../../text/report.ts';
 import { formatTaskTitle } from '../../text/titles.ts';
 import { startDrills } from '../drill/start.ts';
 import { openLab, openRepair, openTest } from '../lab/start.ts';
-import { resultsScreen } from '../results/exam.tsx';
 import { openTutorial } from '../sandbox/open.ts';
 import { tutorialText } from '../tutorial/text.ts';
 import { describeItem, formatItemTitle, formatShortReason, labelOf } from './itemText.ts';
@@ -42,6 +41,11 @@ export interface HomeRow {
   /** The item cannot count yet, so the row is not offered. */
   isWaiting?: boolean;
   run(): void;
+}
+
+export interface RepairsRow extends HomeRow {
+  /** Whether its exam has ended today. */
+  isOfToday: boolean;
 }
 
 export const formatMinutes = (app: App, count: number | undefined): string =>
@@ -118,24 +122,6 @@ export function findOpenWork(app: App): HomeRow | undefined {
   const title = isFinalCheck(open) ? `${app.translate('drills.groups.final-check')}: ${task}` : task;
   const kind = isFinalCheck(open) ? 'drill' : open.kind === 'test' ? 'test' : 'lab';
   return row(kind, title, inProgress, () => app.work('lab', open.lab.id));
-}
-
-/** Leads back to the result of the latest exam, which lists its lost tasks. */
-export function findRepairsRow(app: App): (HomeRow & { isOfToday: boolean }) | undefined {
-  const { exam, reviews } = app.session;
-  const open = exam.isRunning ? undefined : reviews.repairs.findOpen();
-  return (
-    open && {
-      kind: app.translate('home.kinds.exam'),
-      title: app.translate('home.repairs.title'),
-      right: app.translate('result.repairs.count', { repaired: open.repaired, total: open.total }),
-      isOfToday: reviews.repairs.isOfToday(open.next),
-      reason: '',
-      about: app.translate('home.repairs.about'),
-      run: () =>
-        app.busy(app.translate('app.opening'), () => app.show(resultsScreen(app, exam.report(open.next.examNumber)))),
-    }
-  );
 }
 
 export const markOf = (app: App, { mark }: HomeRow): string | undefined => mark && renderMark(mark, app.theme);

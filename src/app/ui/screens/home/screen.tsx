@@ -13,6 +13,7 @@ import type { RatedSkill } from '../../text/skillBars.ts';
 import { completeInBackground } from '../results/background.ts';
 import { HomeBody, type HomeContent, SkillsBody } from './body.tsx';
 import { firstStartScreen } from './firstStart.tsx';
+import { findRepairsRow } from './repairsRow.ts';
 import { type HomeRow, toLossRow } from './rows.ts';
 import { useSkillChoice } from './skillPanel.tsx';
 import { showSlip } from './slipPanel.tsx';
@@ -76,7 +77,8 @@ function Home({ content }: { content: HomeContent }) {
   const [focus, setFocus] = useState<HomeFocus>('today');
   const [chosen, setChosen] = useState<RatedSkill>();
   const [selectedLoss, setLoss] = useState<LossView>();
-  const { day, slips } = useSlipChoice(content, useDayList(plan, tomorrow, snapshot), focus === 'today');
+  const [repairs] = useState(() => findRepairsRow(app));
+  const { day, slips } = useSlipChoice(content, useDayList(plan, tomorrow, snapshot, repairs), focus === 'today');
 
   // The skills open where the user is working.
   const skill = focus === 'today' ? undefined : (chosen ?? skills.find(({ id }) => id === planned[0]) ?? skills[0]);

@@ -15,7 +15,7 @@ import { measureList, renderListRows } from '../../text/listRows.ts';
 import { hangIndent, type TextStyle, wrapText } from '../../text/textStyle.ts';
 import { formatExamTitle } from '../../text/titles.ts';
 import { fitToWidth, widthOf } from '../../text/width.ts';
-import { findOpenWork, findRepairsRow, formatMinutes, type HomeRow, markOf, toItemRow } from './rows.ts';
+import { findOpenWork, formatMinutes, type HomeRow, markOf, type RepairsRow, toItemRow } from './rows.ts';
 import { isDone, isToDo, isUnsolved } from './today.ts';
 
 export interface DayList {
@@ -49,7 +49,12 @@ function addStars({ theme }: App, row: HomeRow, count = 0): HomeRow {
 }
 
 /** Work in progress gets a row unless it is on the list. A submitted test keeps its row until it is continued. */
-export function useDayList(plan: StudyPlan, tomorrow: DayList['tomorrow'], snapshot: ProgressSnapshot): DayList {
+export function useDayList(
+  plan: StudyPlan,
+  tomorrow: DayList['tomorrow'],
+  snapshot: ProgressSnapshot,
+  repairs: RepairsRow | undefined,
+): DayList {
   const app = useApp();
   const [chosen, select] = useState<HomeRow>();
   const { rows, finished } = useMemo(() => {
@@ -64,7 +69,6 @@ export function useDayList(plan: StudyPlan, tomorrow: DayList['tomorrow'], snaps
     const items = listed.filter((item) => !open || !isOpen(item));
     const done = tomorrow ? [] : plan.items.filter((item) => !listed.includes(item));
     const stars = snapshot.countStars(done);
-    const repairs = findRepairsRow(app);
     // An exam that has used up the day leaves its repairs as the only work of today.
     const leads = tomorrow !== undefined && repairs?.isOfToday;
     return {
@@ -78,7 +82,7 @@ export function useDayList(plan: StudyPlan, tomorrow: DayList['tomorrow'], snaps
       ],
       finished: done.map((item, i) => addStars(app, toItemRow(app, item), stars[i])),
     };
-  }, [app, plan, tomorrow, snapshot]);
+  }, [app, plan, tomorrow, snapshot, repairs]);
   const selected =
     rows.find((row) => row === chosen) ??
     rows.find(({ isNext }) => isNext) ??
@@ -103,12 +107,22 @@ export function renderDayDone({ items }: StudyPlan, { theme, translations, width
   return items.length === 0 ? [] : ['', ...hangIndent(`${renderMark(count > 0 ? 'partial' : 'passed', theme)} `, text)];
 }
 
+/** A narrower window has no room to say where the time has gone. */
+const minNoteColumns = 76;
+
 /** Counts the finished items unless all of them are shown. */
 function formatNote(app: App, { plan, tomorrow }: DayList, shownCount: number): string {
   if (tomorrow) return formatMinutes(app, sumTargets(tomorrow));
   const { length: count } = plan.items.filter(isDone);
   const done = count > shownCount ? `${app.translate('home.done', { count })} · ` : '';
-  return app.theme.quiet(done + formatTimeLeft(app, plan, plan.extraMinutes > 0 ? 'home.toGoAfterOther' : 'home.toGo'));
+  return app.theme.quiet(
+    done +
+      formatTimeLeft(
+        app,
+        plan,
+        plan.extraMinutes > 0 && app.size.columns >= minNoteColumns ? 'home.toGoAfterOther' : 'home.toGo',
+      ),
+  );
 }
 
 /** The time also falls with work that is not on the list. */
