@@ -15,7 +15,7 @@ import {
   keyOf,
   pathOf,
 } from '../compare/difference.ts';
-import { parseObjectId } from '../compare/objects.ts';
+import { objectsOf, parseObjectId } from '../compare/objects.ts';
 import { listScalars, subtract } from '../compare/values.ts';
 import { baseNameOf, directoryOf, isAnswerFile, shortenPath } from '../files.ts';
 import { hidesFault } from '../hidden.ts';
@@ -101,8 +101,9 @@ function listUnstatedContent(view: GradedState, origin: Origin | undefined, need
   const { task } = view;
   const { necessary, edit } = needed;
   const check = task.lab.checks.find(({ id }) => id === necessary.check.id);
-  // The constraints say what to leave as it is.
-  if (check && protects(check) && !hidesFault(task.lab)) return undefined;
+  // The constraints say what to leave as it is, but not how to write a new object.
+  const isInNewObject = isPart(edit) && !edit.host && !objectsOf(task.start).has(edit.subject);
+  if (check && protects(check) && !isInNewObject && !hidesFault(task.lab)) return undefined;
   if (edit.type === 'bootstrap') return edit.mistake.startsWith('--') ? undefined : [];
 
   // The task may list the possible answers, but the user has to find the right one.
