@@ -19,10 +19,11 @@ import { objectsOf, parseObjectId } from '../compare/objects.ts';
 import { listScalars, subtract } from '../compare/values.ts';
 import { baseNameOf, directoryOf, isAnswerFile, shortenPath } from '../files.ts';
 import { hidesFault } from '../hidden.ts';
-import { type GradedState, hasFreeName } from '../inputs.ts';
+import { type GradedState, hasFreeName, isInGivenFile } from '../inputs.ts';
 import { findOtherNamespace } from '../text/origins.ts';
 import { findReleaseChange } from '../text/states.ts';
 import { judgeEdit, splitSettings } from '../text/verdicts.ts';
+import type { DiagnosedTask } from '../types.ts';
 import { isWrittenValue, type NeededEdit } from './slipKinds.ts';
 
 /** What the user has to know or find out. */
@@ -97,13 +98,19 @@ function listUnstatedValues(view: GradedState, { necessary, edit }: NeededEdit):
   return isShortened && !kept.some(isUnstated) ? undefined : [];
 }
 
+/** The constraints say what to leave as it is and what not to add, but not how to write a new object. */
+function isStatedByConstraints(task: DiagnosedTask, edit: Difference): boolean {
+  if (!isPart(edit) || edit.host !== undefined) return true;
+
+  const isSurplusEntry = isExtra(edit) && typeof edit.path.at(-1) === 'number';
+  return isSurplusEntry || objectsOf(task.start).has(edit.subject) || isInGivenFile(task, edit.subject);
+}
+
 function listUnstatedContent(view: GradedState, origin: Origin | undefined, needed: NeededEdit): UnstatedValues {
   const { task } = view;
   const { necessary, edit } = needed;
   const check = task.lab.checks.find(({ id }) => id === necessary.check.id);
-  // The constraints say what to leave as it is, but not how to write a new object.
-  const isInNewObject = isPart(edit) && !edit.host && !objectsOf(task.start).has(edit.subject);
-  if (check && protects(check) && !isInNewObject && !hidesFault(task.lab)) return undefined;
+  if (check && protects(check) && !hidesFault(task.lab) && isStatedByConstraints(task, edit)) return undefined;
   if (edit.type === 'bootstrap') return edit.mistake.startsWith('--') ? undefined : [];
 
   // The task may list the possible answers, but the user has to find the right one.
