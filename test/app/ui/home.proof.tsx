@@ -158,8 +158,7 @@ it('offers a test while the estimate needs more, unless the plan has one', async
     "Your next test is on today's list.",
   ]);
 
-  // Without an experience, the plan introduces new topics with labs.
-  student.store.changeProgress(({ goal }) => void delete goal?.experience);
+  student.progress.setGoal({ examDate: '2026-03-02' });
   expect((await readLine())?.[1]).toBe('To take a test now, press 5 and select Test.');
 
   student.progress.setGoal({ experience: 'exam-soon', examDate: '2026-03-12', minutes: 20 });
