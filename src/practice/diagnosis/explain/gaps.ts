@@ -102,7 +102,7 @@ function listUnstatedValues(view: GradedState, { necessary, edit }: NeededEdit):
 function isStatedByConstraints(task: DiagnosedTask, edit: Difference): boolean {
   if (!isPart(edit) || edit.host !== undefined) return true;
 
-  const isSurplusEntry = isExtra(edit) && typeof edit.path.at(-1) === 'number';
+  const isSurplusEntry = isExtra(edit) && (typeof edit.path.at(-1) === 'number' || Array.isArray(edit.mine));
   return isSurplusEntry || objectsOf(task.start).has(edit.subject) || isInGivenFile(task, edit.subject);
 }
 
