@@ -1491,13 +1491,15 @@ actions:
     label: Live
     help: Show pictures of the cluster that follow your commands
   hints:
-    after:
-      where:
-        label: What differs
-        help: Show the next hint
-      what:
-        label: Repair
-        help: Show the last hint
+    what:
+      label: What differs
+      help: Show the next hint
+    cause:
+      label: Cause
+      help: Show the next hint
+    repair:
+      label: Repair
+      help: Show the last hint
     next:
       label: Next hint
     whole:

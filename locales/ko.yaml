@@ -1417,13 +1417,15 @@ actions:
     label: 실시간
     help: 명령에 따라 바뀌는 클러스터 그림을 봅니다
   hints:
-    after:
-      where:
-        label: 다른 점
-        help: 다음 힌트를 봅니다
-      what:
-        label: 수정 방법
-        help: 마지막 힌트를 봅니다
+    what:
+      label: 다른 점
+      help: 다음 힌트를 봅니다
+    cause:
+      label: 원인
+      help: 다음 힌트를 봅니다
+    repair:
+      label: 수정 방법
+      help: 마지막 힌트를 봅니다
     next:
       label: 다음 힌트
     whole:

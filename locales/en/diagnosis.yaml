@@ -191,6 +191,7 @@ hint:
   where: where to look
   what: what differs
   rule: the rule
+  cause: the cause
   repair: the repair
   passage: In Docs, read "{passage}".
   passageOn: In Docs, read about {term} in "{passage}".
@@ -198,8 +199,13 @@ hint:
   goBack: Press {key} to go back.
   look: Look at {place}.
   find: Find what is wrong there, with a command of your own.
-  findCause: Follow the failure from there, with a command of your own.
   found: 'You found it:'
   compare: Compare this line with the task.
   sideEffects: '`cka-lab review` lists your commands, and can retry from any of them.'
-  noRepair: No small repair was found. Compare your work with the solution.
+  repaired: The evidence of the original causes is gone. Check your work.
+  backup: You left {backup} among the static Pod manifests on {host}. The kubelet reads files with any extension, and runs this one instead of {original}. Move it out of the directory.
+  tutorial: If this topic is new to you, take the tutorial "{title}".
+  actions: 'What to do: {actions}.'
+  solution: The solution has the commands. If you open them, the lab earns no star this time.
+  solutionStep: The solution has the commands, in the step "{title}". If you open them, the lab earns no star this time.
+  openSolution: Press {key} to open the solution.

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { expect } from 'vitest';
 import { maskIncidental } from '../masks.ts';
 import { describeWrongScripts } from '../practice/diagnosis/scripts.ts';
-import { expectMistakeToBeTaught } from '../practice/session/hints/teaching.ts';
+import { proveHintsOfScript } from '../practice/session/hints/teaching.ts';
 import type { Task } from './catalog.ts';
 
 /** Two for each domain, with repairs of objects, files on hosts, Helm releases and answer files, and then the cases of fixes. */
@@ -34,6 +34,6 @@ export async function expectSavedDiagnosis({ id, kind, load }: Task): Promise<vo
   expect(existsSync(diagnosisPathOf(id)), advice).toBe(true);
 
   // A goal is diagnosed at its lowest level, because the other proofs have level 2.
-  const diagnoses = describeWrongScripts(load(kind === 'goal' ? 1 : 0), expectMistakeToBeTaught);
+  const diagnoses = describeWrongScripts(load(kind === 'goal' ? 1 : 0), proveHintsOfScript);
   await expect(`${maskIncidental(diagnoses)}\n`).toMatchFileSnapshot(diagnosisPathOf(id), advice);
 }

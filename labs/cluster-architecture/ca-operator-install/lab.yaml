@@ -40,7 +40,7 @@ hints:
   - items: [3]
     text: '`kubectl explain vaultlet.spec` shows the fields of the new kind and which of them are required.'
   - items: [2]
-    text: The log reports one missing permission at a time. Add a rule to the ClusterRole `keeper` that allows `get`, `list`, `watch`, `create` and `update` on `statefulsets` in the API group `apps`.
+    text: The operator's log reports one missing permission at a time. Add a rule to the ClusterRole `keeper` that allows `get`, `list`, `watch`, `create` and `update` on `statefulsets` in the API group `apps`.
 prepare:
   - kubectl apply -f strongroom.yaml
 checks:

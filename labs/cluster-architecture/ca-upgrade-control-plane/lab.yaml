@@ -42,7 +42,7 @@ hints:
   - items: [1]
     text: Upgrade kubeadm first, with `apt-mark unhold`, `apt-get install` and `apt-mark hold`. Then run `kubeadm upgrade plan` and `kubeadm upgrade apply v__PATCH__`.
   - items: [2]
-    text: Run `kubectl drain controlplane --ignore-daemonsets` and upgrade the kubelet and kubectl packages in the same way.
+    text: Run `kubectl drain controlplane --ignore-daemonsets` and upgrade the kubelet and kubectl packages with `apt-mark unhold` and `apt-get install`.
   - items: [3]
     text: Finish with `systemctl daemon-reload`, `systemctl restart kubelet` and `kubectl uncordon controlplane`.
   - items: [4]

@@ -42,7 +42,7 @@ hints:
   - items: [1]
     text: Both static Pod manifests in `/etc/kubernetes/manifests` have the flag `--service-cluster-ip-range`. Wait for both components to restart.
   - items: [2]
-    text: The API server allocates cluster IPs from the ServiceCIDR objects, and the flag does not update them. See `kubectl get servicecidrs,ipaddresses`.
+    text: The API server allocates cluster IPs from the ServiceCIDR objects, and `--service-cluster-ip-range` does not update them. See `kubectl get servicecidrs,ipaddresses`.
   - items: [3]
     text: While two ServiceCIDRs are ready, a new Service can get an address from either. Request one with `kubectl expose --cluster-ip`.
 prepare:

@@ -39,7 +39,7 @@ hints:
   - items: [1]
     text: '`kubectl debug` adds an ephemeral container to a running Pod. `--target` shares the process namespace of another container.'
   - items: [2]
-    text: The ephemeral container has its own file system. The files of another process are available under `/proc/PID/root`.
+    text: An ephemeral container has its own file system. The files of another process are available under `/proc/PID/root`.
   - items: [1, 2]
     text: Run `kubectl debug __POD__ -n arcade -it --image=busybox:1.37 --target=app --profile=general`, and then `cat /proc/1/root/run/app/session-id`.
 prepare:

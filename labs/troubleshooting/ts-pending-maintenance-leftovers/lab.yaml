@@ -38,7 +38,7 @@ hints:
   - items: [1, 2]
     text: Run `kubectl describe pod` for a Pending Pod, and read the scheduler's message in the events.
   - items: [1]
-    text: The message counts the nodes that were rejected for each reason. The taint on the control plane node is normal, but the worker nodes should accept the Pod.
+    text: The `FailedScheduling` event of a Pending Pod counts the nodes that were rejected for each reason. The taint on the control plane node is normal, but the worker nodes should accept the Pod.
   - items: [1]
     text: Check the STATUS column of `kubectl get nodes` and the taints of each worker node. Use `kubectl uncordon` and `kubectl taint`.
 prepare:

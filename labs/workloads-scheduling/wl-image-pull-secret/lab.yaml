@@ -44,7 +44,7 @@ hints:
   - items: [2]
     text: Add the Secret to the ServiceAccount's `imagePullSecrets` list with `kubectl patch` or `kubectl edit`.
   - items: [3]
-    text: The list is copied into a Pod only when the Pod is created. Replace the existing Pods with `kubectl rollout restart`.
+    text: The `imagePullSecrets` of a ServiceAccount are copied into a Pod only when the Pod is created. Replace the existing Pods with `kubectl rollout restart`.
 prepare:
   - kubectl apply -f house.yaml
   - sleep 40

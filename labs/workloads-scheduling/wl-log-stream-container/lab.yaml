@@ -56,7 +56,7 @@ hints:
   - items: [1]
     text: 'A sidecar container is an entry in `initContainers` with `restartPolicy: Always`. A co-located container is another entry in `containers`.'
   - items: [2]
-    text: Add the volume to `volumes`, and to the `volumeMounts` of both containers.
+    text: Add the shared volume to `volumes`, and to the `volumeMounts` of both containers.
   - items: [3]
     text: Add `__NAME__` to `__FIELD__` with the command `tail -n +1 -F /var/log/gauge/readings.log`. `-F` waits until the file exists.
 prepare:

@@ -102,11 +102,11 @@ function createBlameContext(
   return { task, work, comparison, attempts: new Attempts(task, work, solution) };
 }
 
-/** A mistake without a repair ends with the offer to go back. A lab with steps has no record to go back in. */
+/** A mistake or a blamed command without a repair ends with the offer to go back. A lab with steps has no record to go back in. */
 function typeRepairOrRetry(task: DiagnosedTask, work: Work, statement: Statement, solution?: ScriptRun): RepairStep[] {
   const { kind, isPermanent, step, typeRepair } = statement;
   const typed = typeRepair?.();
-  if (typed || task.lab.steps || !(isPermanent || kind === 'mistake')) return listRepairSteps(typed);
+  if (typed || task.lab.steps || !(isPermanent || step || kind === 'mistake')) return listRepairSteps(typed);
 
   return listRepairSteps(adviseRetry(task, work, step, solution));
 }

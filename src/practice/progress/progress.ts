@@ -119,8 +119,11 @@ export interface Opened {
   /** The hints shown for the present mistake or fault, and how many it has. Neither is set in a lab with steps. */
   incidentHints?: string[];
   hintTotal?: number;
-  /** How many hints were shown for each diagnosis, by its key. Missing in saves from older versions. */
+  /** The IDs of the hints that were shown. Earlier releases saved how many were shown for each diagnosis, by its key. */
+  hintsRead?: string[];
   hintCounts?: Record<string, number>;
+  /** The step of the solution that the latest hint has named. */
+  offeredStep?: { title: string; skipped: number };
   /** How many steps of the solution were shown, and how many of them counted as hints. */
   solutionSteps?: number;
   stepHints?: number;

@@ -19,6 +19,7 @@ import {
   type HintOptions,
   type RevealedHint,
   type RevealedSolution,
+  resumeSolution,
   revealHint,
   revealSolution,
   revealSolutionStep,
@@ -235,8 +236,7 @@ export class Session {
     refuseHelp(this.store, 'solution');
     const { lab, hintsShown } = this.opened();
     const solution = this.solutions.ofOpenLab(lab, hintsShown);
-    const shown = this.store.readProgress().opened?.solutionSteps ?? 0;
-    return { ...solution, shown: Math.min(shown, solution.steps.length) };
+    return resumeSolution(solution, this.store.readProgress().opened);
   }
 
   revealSolutionStep(): RevealedSolution {

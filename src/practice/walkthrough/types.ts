@@ -28,6 +28,13 @@ export interface WalkthroughStep {
   actions: WalkthroughAction[];
 }
 
+/** Names a step before the steps are derived, which can drop some. */
+export interface StepReference {
+  title: string;
+  /** The number of earlier steps with the same title. */
+  skipped: number;
+}
+
 export interface Walkthrough {
   steps: WalkthroughStep[];
   /** What the script's author should fix, such as a command that changes nothing. */

@@ -5,7 +5,8 @@ import { createLabCommandHandler, sandboxCommands } from '#app/ui/screens/lab/co
 import { phrase } from '#practice/diagnosis/phrases.ts';
 import type { DocsPage } from '#practice/labs/index.ts';
 import { findPassage } from '#practice/labs/pages/passages.ts';
-import { listDiagnosisHints } from '#practice/session/hints/text.ts';
+import { listResultHints } from '#practice/session/hints/result.ts';
+import { hintAt } from '#practice/session/labs/help.ts';
 import type { ReviewJob, ReviewJobResult } from '#practice/session/review/index.ts';
 import { sampleDiagnosis } from '../../practice/diagnosis/sample.ts';
 import { keys, openTestApp, waitForStableFrame } from './window.tsx';
@@ -44,9 +45,9 @@ it('shows the verdict first, and accepts keys until the diagnosis arrives', asyn
 it("marks the line of the user's output that a hint has asked for", async () => {
   const { deps, frame, type } = await openLab();
   const evidence = { name: 'data', patterns: ['slow'] };
-  const { hints } = listDiagnosisHints({ ...sampleDiagnosis, evidence }, deps.translations);
+  const hints = listResultHints({ ...sampleDiagnosis, evidence }, deps.translations);
   let number = 0;
-  vi.spyOn(deps.session, 'hint').mockImplementation(() => ({ text: '', ...hints[number], number: ++number, of: 3 }));
+  vi.spyOn(deps.session, 'hint').mockImplementation(() => hintAt(hints, ++number) ?? expect.unreachable());
   await type(keys.f3, 'cat other slow\r');
   expect(frame()).toMatchSnapshot('where to look');
   await type('cat data slow\r');

@@ -96,7 +96,7 @@ function fakeSession(now: () => number): Session {
     return opened();
   };
   let shownSteps = 0;
-  const peekSolution = () => ({ ...solutionOf(opened().lab), shown: shownSteps });
+  const peekSolution = () => ({ ...solutionOf(opened().lab), shown: shownSteps, next: shownSteps });
   const fake: Partial<Session> = {
     labs: () => labs.map((lab) => ({ lab, state: open?.lab === lab ? 'open' : 'new', record: undefined })),
     current: () => open,

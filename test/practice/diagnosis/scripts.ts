@@ -112,8 +112,8 @@ export interface DiagnosedScript {
   diagnosis: Diagnosis;
 }
 
-/** Returns what a user reads for each script: the sentences of the diagnosis, and the repair. */
-export function describeWrongScripts(lab: Lab, visit?: (script: DiagnosedScript) => void): string {
+/** Returns what a user reads for each script: the sentences of the diagnosis, a line about its hints, and the repair. */
+export function describeWrongScripts(lab: Lab, describeHints?: (script: DiagnosedScript) => string): string {
   // The search for the author's sentence would only run each script a second time.
   const scripted = new ScriptedTask({ ...lab, wrong: {} }, prepareLabCached(lab));
   const lines = Object.entries(lab.wrong).flatMap(([name, script]) => {
@@ -121,11 +121,12 @@ export function describeWrongScripts(lab: Lab, visit?: (script: DiagnosedScript)
     const { diagnosis, text, results } = scripted.diagnoseWork(work);
     if (!diagnosis) return `${name}: none`;
 
-    visit?.({ name, task: scripted.task, work, results, diagnosis });
+    const hints = describeHints?.({ name, task: scripted.task, work, results, diagnosis });
     const { isHidden, kind, repair, gap } = diagnosis;
     const notes = [
       ...(gap ? ['(not stated in the task)'] : []),
       ...listCheckNotes({ diagnosis }, loadTranslations('en')),
+      ...(hints ? [hints] : []),
     ];
     const steps = [...notes, ...repair.flatMap(formatStep)].map((line) => `  ${line}`.trimEnd());
     return [`${name}: ${isHidden ? 'hidden ' : ''}${kind}: ${text}`, ...steps];

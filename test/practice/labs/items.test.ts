@@ -11,7 +11,7 @@ import { listTaskItems } from '#practice/labs/items/text.ts';
 import { toSingleFileLab } from '#practice/labs/labFiles.ts';
 import { attributeResult, describeLoss } from '#practice/progress/study/losses.ts';
 import type { PracticeResult } from '#practice/progress/study/results.ts';
-import { listOwnHints } from '#practice/session/hints/order.ts';
+import { listOwnHints } from '#practice/session/hints/sources/task.ts';
 import { runScript } from '#practice/terminal/scripts/userScript.ts';
 import { createProofRuns } from './learner.ts';
 

@@ -3,8 +3,6 @@
 import { formatDiagnosis, formatPhrase, formatPhrases } from '#practice/diagnosis/phrases.ts';
 import type { CheckDiagnosis, Diagnosis, RepairStep } from '#practice/diagnosis/types.ts';
 import type { Translations } from '#practice/i18n/index.ts';
-import type { DocsPassage } from '#practice/labs/pages/passages.ts';
-import { describePassage } from '#practice/session/hints/text.ts';
 import { printable } from '#practice/session/index.ts';
 import { renderCommand } from './commands.ts';
 import { renderEditDiff } from './editDiff.ts';
@@ -18,7 +16,7 @@ export const describeDiagnosis = ({ what }: Diagnosis, translations: Translation
 export const labelDiagnosis = ({ kind, isHidden }: Diagnosis, translations: Translations): string =>
   translations.format(`diagnosis.label.${isHidden && kind === 'unfinished' ? 'hidden' : kind}`);
 
-const renderText = (text: string, { width, theme }: TextStyle, label = ''): string[] =>
+export const renderText = (text: string, { width, theme }: TextStyle, label = ''): string[] =>
   wrapSpans([...(label ? [{ text: `${label} `, style: theme.strong }] : []), ...splitInlineCode(text, theme)], width);
 
 export const renderDiagnosis = (diagnosis: Diagnosis | undefined, style: TextStyle): string[] =>
@@ -52,9 +50,6 @@ export const renderRepairStep = ({ text, command, edit = [] }: RepairStep, style
   ...(command === undefined ? [] : renderCommand(printable(command), style)),
   ...renderEditDiff(edit, style),
 ];
-
-export const renderPassage = (passage: DocsPassage, style: TextStyle, suffix = ''): string[] =>
-  renderText(`${describePassage(passage, style.translations)} ${suffix}`.trim(), style);
 
 /** The repair of unfinished work is a part of the solution, which a report shows only on request. */
 export function renderRepair(diagnosis: Diagnosis | undefined, style: TextStyle): string[] {

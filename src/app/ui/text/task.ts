@@ -46,7 +46,6 @@ export function docsLinkLines(
 /** A task as one line, without its headings. */
 export const taskSummary = (task: string): string => plainText(task.replace(/^\*\*(Context|Task)\*\*$/gm, ''));
 
-/** `topic` is set for the hints of a diagnosis. */
 export function formatHintTitle(number: number, total: number, translations: Translations, topic?: string): string {
   const title = translations.format('lab.hintOf', { number, total });
   return topic ? `${title}: ${translations.format(`diagnosis.hint.${topic}`)}` : title;

@@ -1,4 +1,5 @@
 // Selects what a user needs who does not know the answer: the rule in the task's own words, and a passage of Docs.
+import { escapeRegExp } from '#lib/strings.ts';
 import type { CheckResult, DocsPage, Lab } from '../../labs/index.ts';
 import { type DocsPassage, findPassage, findPassageWith } from '../../labs/pages/passages.ts';
 import { hasError } from '../blame/attempts.ts';
@@ -79,12 +80,15 @@ function listUnusedFlags({ comparison }: TeachingContext, { unstated, commands =
 }
 
 /** Returns the passage of the item. If that lacks the wrong field, another one of the task's pages may have it. */
-function findGapPassage(context: TeachingContext, check: CheckResult, statement: Statement): DocsPassage | undefined {
+function findGapPassage(
+  context: TeachingContext,
+  check: CheckResult,
+  statement: Statement,
+  fields: readonly string[],
+): DocsPassage | undefined {
   const { task, docs } = context;
   if (!docs) return undefined;
 
-  const edit = statement.unstated?.edit;
-  const fields = edit && !isAnswerFile(task, edit) ? listNames(edit) : [];
   const terms = fields.length > 0 ? fields : listUnusedFlags(context, statement);
   const { first, cause } = selectPassages(task.lab, [check]);
   // A constraint has no passage, so it gets the one with which the task begins.
@@ -96,14 +100,48 @@ function findGapPassage(context: TeachingContext, check: CheckResult, statement:
   return findPassageWith([...docs.all.filter(({ id }) => id === own?.page.id), ...docs.related], field) ?? own;
 }
 
-/** The first hint has the check's reason and one hint of the task. Whatever has the answer follows later. */
-function describeGap(lab: Lab, check: CheckResult, { values }: UnstatedAnswer): Omit<KnowledgeGap, 'passage'> {
+/** A text can also name a field in words, such as the "binding mode" for `volumeBindingMode`. */
+function namesTerm(text: string, term: string): boolean {
+  const words = term.split(/(?=[A-Z][a-z])/);
+  const isSpelledOut = words.length > 1 && text.toLowerCase().includes(words.slice(-2).join(' ').toLowerCase());
+  return isSpelledOut || new RegExp(`(?<![\\w-])${escapeRegExp(term)}(?![\\w-])`).test(text);
+}
+
+/** A later sentence may not make sense by itself. */
+const firstSentenceOf = (text: string): string => text.split(/(?<=\.) (?=[A-Z`])/)[0] ?? '';
+
+/** Returns what these texts say about the first term that any of them names without the answer. */
+function selectRule(
+  texts: readonly string[],
+  terms: readonly string[],
+  hasNoAnswer: (text: string) => boolean,
+): string[] {
+  const withoutAnswer = (text: string): string => [text, firstSentenceOf(text)].find(hasNoAnswer) ?? '';
+  const rules = terms.map((term) => texts.map(withoutAnswer).filter((text) => namesTerm(text, term)));
+
+  return rules.find(({ length }) => length > 0)?.slice(0, 2) ?? [];
+}
+
+/**
+ * The rule has the texts of the task that are about the wrong field. If that is unknown, it has the check's
+ * reason and one hint. Whatever has the answer follows later.
+ */
+function describeGap(
+  lab: Lab,
+  check: CheckResult,
+  { values }: UnstatedAnswer,
+  terms: readonly string[],
+): Omit<KnowledgeGap, 'passage'> {
   const hasNoAnswer = (text: string): boolean => !values.some((value) => hasValue(text, value));
   const reasons = check.why ? [check.why] : [];
   const hints = subtract(listHintsFor(lab, check), reasons);
+  const texts = [...reasons, ...hints];
 
-  const rule = [...reasons.filter(hasNoAnswer), ...hints.filter(hasNoAnswer).slice(0, 1)];
-  return { rule, details: subtract([...reasons, ...hints], rule) };
+  const rule =
+    terms.length > 0
+      ? selectRule(texts, terms, hasNoAnswer)
+      : [...reasons.filter(hasNoAnswer), ...hints.filter(hasNoAnswer).slice(0, 1)];
+  return { rule, details: subtract(texts, rule) };
 }
 
 export function teach(context: TeachingContext, statement: Statement): Pick<Diagnosis, 'gap'> {
@@ -112,6 +150,8 @@ export function teach(context: TeachingContext, statement: Statement): Pick<Diag
   const check = results.find(({ id }) => id === unstated?.check) ?? results[0];
   if (!unstated || !check) return {};
 
-  const passage = findGapPassage(context, check, statement);
-  return { gap: { ...describeGap(task.lab, check, unstated), passage, check: check.id } };
+  const { edit } = unstated;
+  const fields = edit && !isAnswerFile(task, edit) ? listNames(edit) : [];
+  const passage = findGapPassage(context, check, statement, fields);
+  return { gap: { ...describeGap(task.lab, check, unstated, fields), passage, check: check.id } };
 }

@@ -1,62 +1,73 @@
-// Presents a chain of `why` as hints, and as a line of the review.
+// Presents a chain of `why` as the parts of hints, and as a line of the review.
 
+import { workHostOf } from '#cluster/state.ts';
 import { formatPhrases } from '../../diagnosis/phrases.ts';
 import type { Diagnosis } from '../../diagnosis/types.ts';
+import { findFailureChain } from '../../diagnosis/why/failure.ts';
 import type { Translations } from '../../i18n/index.ts';
-import { formatCause, formatFullSentence, formatSentence, formatWhere } from '../../why/format.ts';
+import type { PlannedFault } from '../../labs/index.ts';
+import { formatCause, formatFullSentence, formatSentence } from '../../why/format.ts';
 import type { Chain, Step } from '../../why/types.ts';
-import { escapeText, fence, type Hint, type HintSeries, joinParagraphs } from './text.ts';
+import { escapeText, fence, joinParagraphs } from './text.ts';
+import type { Hint, HintContext } from './types.ts';
 
 /** A saved chain has no evidence. */
 type HintLink = Omit<Step, 'evidence'> & Partial<Pick<Step, 'evidence'>>;
 
+export interface ChainHints {
+  key: string;
+  /** The first link, and the command that shows the last one. Undefined if the chain has only its cause. */
+  way: Hint | undefined;
+  /** The other links, and the cause. */
+  cause: Hint;
+  /** The shortest forms of both, as Markdown: the first link, the command that shows the last one, and the cause. */
+  brief: { symptom: string; command: string; cause: string };
+  /** The open fault of an incident. */
+  fault?: PlannedFault | undefined;
+}
+
 /** A shorter pattern, such as that of a number, matches too many lines. */
 const minPatternLength = 6;
 
-/**
- * `base` is the host on which the user works. The last of several links often names the cause, so only its command is
- * given. A short chain has two hints instead of three.
- */
-export function listChainHints(
+/** `base` is the host on which the user works. The last link often names the cause, so the way has only its command. */
+export function describeChain(
   { steps: all, cause }: { steps: readonly HintLink[]; cause: Chain['cause'] | null },
   base: string,
   words: Translations,
-): HintSeries {
+): ChainHints {
+  const key = JSON.stringify(cause?.where.map((place) => ('text' in place ? place.text.key : place)));
   const steps = all.filter(({ isHealthy }) => !isHealthy);
+  const [first, ...later] = steps.filter(({ text }) => text !== cause?.text);
   const last = steps.at(-1);
-  const links = steps.filter(({ text }) => text !== cause?.text);
-  const stated = links.filter((link, i) => i === 0 || link !== last);
-  const isRepeated = stated.some(({ host, command }) => host === last?.host && command === last.command);
-  const trail = last && !isRepeated ? [...stated, last] : stated;
 
   const say = ({ text }: HintLink): string => escapeText(formatFullSentence(text, words));
-  const formatLink = (link: HintLink): string => {
+  const show = (link: HintLink, message: 'link' | 'command'): string => {
     const { host, command } = link;
-    const key = `why.hints.${stated.includes(link) ? 'link' : 'command'}${host === base ? '' : 'OnHost'}`;
-    return joinParagraphs([words.format(key, { text: say(link), host }), fence(command)]);
+    const lead = words.format(`why.hints.${message}${host === base ? '' : 'OnHost'}`, { text: say(link), host });
+    return joinParagraphs([lead, fence(command)]);
   };
-  const look = cause && words.format('diagnosis.hint.look', { place: escapeText(formatWhere(cause.where, words)) });
-  const commands = joinParagraphs(trail.map(formatLink)) || (look ?? '');
 
-  const [first] = stated;
+  const hasOwnCommand = last && (last.host !== first?.host || last.command !== first.command);
+  const trail = joinParagraphs([first && show(first, 'link'), hasOwnCommand && show(last, 'command')]);
   const pattern = last?.evidence?.source ?? '';
   const evidence = pattern.length >= minPatternLength && { evidence: { name: '', patterns: [pattern] } };
-  const leads: Hint[] =
-    first && trail.length > 1
-      ? [
-          { topic: 'where', text: `${say(first)} ${words.format('diagnosis.hint.findCause')}`, ...evidence },
-          { topic: 'what', text: commands },
-        ]
-      : [{ topic: 'where', text: commands }];
 
-  const answer = cause ? escapeText(formatCause(cause, words)) : undefined;
-  const isUnsaid = last && links.includes(last) && !stated.includes(last) && !answer?.includes(say(last));
-  const end: Hint = { topic: 'repair', text: joinParagraphs([isUnsaid && say(last), answer]) };
+  const answer = cause ? escapeText(formatCause(cause, words)) : '';
+  const links = later.map(say).filter((link) => !answer.includes(link));
   return {
-    key: JSON.stringify(cause?.where.map((place) => ('text' in place ? place.text.key : place))),
-    hints: [...leads, end].filter(({ text }) => text !== ''),
+    key,
+    way: trail ? { topic: 'where', text: trail, ids: [`${key} way`], ...evidence } : undefined,
+    cause: { topic: 'cause', text: joinParagraphs([links.join(' '), answer]), ids: [`${key} cause`] },
+    brief: { symptom: first ? say(first) : '', command: last ? show(last, 'command') : '', cause: answer },
   };
 }
+
+/** Slow. Returns undefined unless the chain reaches a cause. */
+export const findChainHints = ({ lab, results, words, withState }: HintContext): ChainHints | undefined =>
+  withState((state) => {
+    const chain = findFailureChain(state, lab, results);
+    return chain && { ...describeChain(chain, workHostOf(state).name, words), fault: chain.fault };
+  });
 
 /** What `why` has shown, as Markdown for the review: the diagnosis, and the cause or else the last link. */
 export function summarizeWhy(

@@ -1,39 +1,10 @@
-// The three hints for the present state: where to look, what differs, and the repair.
+// Writes the parts of a hint as Markdown.
 import { printable } from '#lib/formats/printable.ts';
 import { asCode, formatDiagnosis, formatPhrase, formatPhrases, phrase } from '../../diagnosis/phrases.ts';
-import type { Diagnosis, Evidence, RepairStep } from '../../diagnosis/types.ts';
+import type { Diagnosis, RepairStep } from '../../diagnosis/types.ts';
 import type { Translations } from '../../i18n/index.ts';
 import type { DocsPassage } from '../../labs/pages/passages.ts';
-import type { PassageId } from '../../labs/pages/references.ts';
-
-const hintTopics = ['where', 'what', 'repair'] as const;
-
-export interface Hint {
-  /** Markdown. */
-  text: string;
-  /** Undefined for a lab's own hints. */
-  topic?: (typeof hintTopics)[number] | 'rule';
-  /** Set for a lab's own hints: the IDs of the checks that it helps with. Empty if it is about the whole task. */
-  checks?: readonly string[];
-  /** Follows the text. */
-  repair?: readonly RepairStep[];
-  /** Set if the hint asks the user to find this. */
-  evidence?: Evidence;
-  /** Where Docs explains the rule. It follows the text. */
-  passage?: DocsPassage | undefined;
-}
-
-/** The count of hints restarts with each new key. */
-export interface HintSeries {
-  key: string;
-  hints: readonly Hint[];
-  /** Set if the hints are about the user's own mistake, and so say nothing about a hidden fault. */
-  isOwn?: boolean;
-  /** Set if the hints correct a slip, which needs no passage. */
-  isSlip?: boolean;
-  /** Set if the last hint names the cause of a hidden fault: the passage of an incident's fault, or else `ofItem`. */
-  cause?: PassageId | 'ofItem' | undefined;
-}
+import type { Hint, SolutionOffer } from './types.ts';
 
 /** Hints are Markdown, and names and messages from the cluster must stay text. */
 export const escapeText = (text: string): string =>
@@ -73,39 +44,56 @@ export function describePassage(passage: DocsPassage, words: Translations): stri
   });
 }
 
-/** Returns the whole hint as Markdown. */
-export const formatHint = ({ text, passage, repair = [] }: Hint, words: Translations): string =>
-  joinParagraphs([text, passage && describePassage(passage, words), formatRepairMarkdown(repair, words)]);
+export const listPassagesOf = ({ passage, furtherPassages = [] }: Hint): DocsPassage[] =>
+  passage ? [passage, ...furtherPassages] : [];
 
-export const withTopics = (key: string, hints: readonly Hint[]): HintSeries => ({
-  key,
-  hints: hintTopics.map((topic, i) => ({ text: '', ...hints[i], topic })),
-});
-
-export function listDiagnosisHints(diagnosis: Diagnosis, words: Translations): HintSeries {
-  const { key, where, what, repair, evidence } = diagnosis;
-  const asks = evidence !== undefined;
-  const next = what.filter((each) => each.role === 'heading');
-  const differs = what.filter((each) => each.role !== 'heading');
-  const look = [...next, phrase('hint.look', { place: where }), ...(asks ? [phrase('hint.find')] : [])];
-  const series = withTopics(key, [
-    { text: escapeText(formatPhrases(look, words)), ...(asks && { evidence }) },
-    { text: joinParagraphs(formatDiagnosis({ ...diagnosis, what: differs }, words).map(escapeText)) },
-    { text: repair.length > 0 ? '' : words.format('diagnosis.hint.noRepair'), repair },
-  ]);
-  return { ...series, isOwn: true };
+export function describeTutorial({ id, title }: NonNullable<Hint['tutorial']>, words: Translations): string {
+  const key = `tutorialText.${id}.title`;
+  return words.format('diagnosis.hint.tutorial', { title: words.has(key) ? words.format(key) : title });
 }
 
-/** The hints of a result, which opens at what differs. For a gap in knowledge, that hint also has the rule. */
-export function listResultHints(diagnosis: Diagnosis, words: Translations): HintSeries {
-  const { gap } = diagnosis;
-  const series = listDiagnosisHints(diagnosis, words);
-  const addRule = (hint: Hint): Hint =>
-    gap && hint.topic === 'what'
-      ? { ...hint, text: joinParagraphs([hint.text, ...gap.rule]), passage: gap.passage }
-      : hint;
+/** Returns plain text, which may have inline code. */
+export const describeActions = ({ actions = [] }: SolutionOffer, words: Translations): string =>
+  actions.length > 0 ? words.format('diagnosis.hint.actions', { actions: actions.join('. ') }) : '';
 
-  return { ...series, hints: series.hints.map(addRule) };
+export const describeSolution = ({ step }: SolutionOffer, words: Translations): string =>
+  step ? words.format('diagnosis.hint.solutionStep', { title: step.title }) : words.format('diagnosis.hint.solution');
+
+/** Returns the whole hint as Markdown. */
+export function formatHint(hint: Hint, words: Translations): string {
+  const { text, tutorial, repair = [], solution } = hint;
+  return joinParagraphs([
+    text,
+    solution && escapeText(describeActions(solution, words)),
+    ...listPassagesOf(hint).map((passage) => describePassage(passage, words)),
+    tutorial && describeTutorial(tutorial, words),
+    formatRepairMarkdown(repair, words),
+    solution && escapeText(describeSolution(solution, words)),
+  ]);
+}
+
+/** The result has the topic of the first hint. It is about the whole task if any of them is. */
+export function mergeHints(hints: readonly Hint[]): Hint {
+  const lists = hints.flatMap(({ checks }) => (checks ? [checks] : []));
+  return {
+    ...hints[0],
+    text: joinParagraphs(hints.map(({ text }) => text)),
+    ids: hints.flatMap(({ ids = [] }) => ids),
+    ...(lists.length > 0 && { checks: lists.some(({ length }) => length === 0) ? [] : lists.flat() }),
+  };
+}
+
+/** Names the place of a mistake, and asks the user to find it there if the output would show it. */
+export function describePlace({ key, where, what, evidence }: Diagnosis, words: Translations): Hint {
+  const next = what.filter(({ role }) => role === 'heading');
+  const look = [...next, phrase('hint.look', { place: where }), ...(evidence ? [phrase('hint.find')] : [])];
+  const text = escapeText(formatPhrases(look, words));
+  return { topic: 'where', text, ids: [`${key} place`], ...(evidence && { evidence }) };
+}
+
+export function describeDifference(diagnosis: Diagnosis, words: Translations): string {
+  const what = diagnosis.what.filter(({ role }) => role !== 'heading');
+  return joinParagraphs(formatDiagnosis({ ...diagnosis, what }, words).map(escapeText));
 }
 
 /** For the command line. */

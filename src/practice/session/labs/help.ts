@@ -3,11 +3,13 @@
 import type { Translations } from '../../i18n/index.ts';
 import { explainLab, type Lab } from '../../labs/index.ts';
 import type { Opened } from '../../progress/index.ts';
-import { listWrittenHints } from '../hints/order.ts';
-import { formatHint, type Hint, type HintSeries } from '../hints/text.ts';
+import { chooseHints } from '../hints/choose.ts';
+import { findNextHint } from '../hints/order.ts';
+import { listWrittenHints } from '../hints/sources/task.ts';
+import { formatHint } from '../hints/text.ts';
+import type { Hint, HintSeries } from '../hints/types.ts';
 import type { AttemptReviews } from '../review/index.ts';
 import { SessionError, type SessionStore } from '../sessionStore.ts';
-import { chooseHints } from './hintSeries.ts';
 import { recordHint, recordSolution } from './results.ts';
 import type { WorkedSolution } from './solution.ts';
 import { isStillAt } from './steps.ts';
@@ -15,6 +17,14 @@ import { isStillAt } from './steps.ts';
 export interface RevealedHint extends Hint {
   number: number;
   of: number;
+  nextTopic?: Hint['topic'];
+}
+
+/** Returns undefined if the series has no hint with this number. */
+export function hintAt(hints: readonly Hint[], number: number): RevealedHint | undefined {
+  const hint = hints[number - 1];
+  const nextTopic = hints[number]?.topic;
+  return hint && { ...hint, number, of: hints.length, ...(nextTopic && { nextTopic }) };
 }
 
 export interface HintOptions {
@@ -25,6 +35,8 @@ export interface HintOptions {
 export interface RevealedSolution extends WorkedSolution {
   /** The number of steps that the user has seen. */
   shown: number;
+  /** The index of the step to show next. */
+  next: number;
 }
 
 /** Adds help to the attempt's record, for its review. */
@@ -46,26 +58,36 @@ function revealStepHint(store: SessionStore, lab: Lab, { hints: shown }: Opened)
   return { ...hint, number, of: lab.hints.length };
 }
 
+/** An earlier release saved only how many hints of a series, or of the whole attempt, it had shown. */
+function listReadHints(opened: Opened, { key, hints }: HintSeries): readonly string[] {
+  const { hintsRead, hintCounts, position } = opened;
+  const count = hintCounts || position ? (hintCounts?.[key] ?? 0) : opened.hints;
+  return hintsRead ?? hints.slice(0, count).flatMap(({ ids = [] }) => ids);
+}
+
 function revealFromSeries(
   store: SessionStore,
   lab: Lab,
-  { key, hints, isOwn }: HintSeries,
+  series: HintSeries,
   words: Translations | undefined,
   { atLeast = 1 }: HintOptions,
 ): RevealedHint {
-  const opened = store.readProgress().opened as Opened;
-  // An earlier release saved one count, which continues.
-  const shown = opened.hintCounts || lab.steps ? (opened.hintCounts?.[key] ?? 0) : opened.hints;
-  const number = Math.min(Math.max(shown + 1, atLeast), hints.length);
-  const hint = hints[number - 1];
+  const { hints } = series;
+  const read = listReadHints(store.readProgress().opened as Opened, series);
+  const number = Math.min(Math.max(findNextHint(series, read) + 1, atLeast), hints.length);
+  const hint = hintAt(hints, number);
   if (!hint) throw new SessionError(`The lab ${lab.id} has no hints.`);
 
-  const texts = hints.slice(0, number).map((each) => (words ? formatHint(each, words) : each.text));
-  const isNew = number > shown;
+  const shown = hints.slice(0, number);
+  const texts = shown.map((each) => (words ? formatHint(each, words) : each.text));
+  const unread = (hint.ids ?? []).filter((id) => !read.includes(id));
+  const isNew = unread.length > 0;
   store.changeProgress(({ opened: draft }) => {
     if (!draft) return;
-    draft.hintCounts = { ...draft.hintCounts, [key]: number };
-    if (number === hints.length && !isOwn) draft.isFaultShown = true;
+    draft.hintsRead = [...read, ...unread];
+    if (shown.some(({ revealsFault }) => revealsFault)) draft.isFaultShown = true;
+    if (hint.solution?.step) draft.offeredStep = hint.solution.step;
+    else delete draft.offeredStep;
     // In a lab with steps, `hints` is the position in the step's own hints.
     if (draft.position)
       draft.position = { ...draft.position, earlierHints: draft.position.earlierHints + Number(isNew) };
@@ -77,7 +99,7 @@ function revealFromSeries(
     recordForReview(store, 'hint', texts.at(-1));
   }
 
-  return { ...hint, number, of: hints.length };
+  return hint;
 }
 
 /** Reveals the next hint for the present state, or repeats the last one. */
@@ -112,18 +134,32 @@ export function revealSolution(
   return { script: lab.solution, explanation: explainLab(lab, hintsShown) };
 }
 
+/** After a hint that names a step, the solution continues there. */
+export function resumeSolution(solution: WorkedSolution, opened: Opened | undefined): RevealedSolution {
+  const { steps } = solution;
+  const { solutionSteps = 0, offeredStep } = opened ?? {};
+  const shown = Math.min(solutionSteps, steps.length);
+  const offered = steps.filter(({ title }) => title === offeredStep?.title)[offeredStep?.skipped ?? 0];
+
+  return { ...solution, shown, next: Math.max(shown, offered ? steps.indexOf(offered) : 0) };
+}
+
+/** Whether the next step is the first one that changes something, and so costs the star. */
+export const reachesAnswer = ({ shown, next, investigationSteps }: RevealedSolution): boolean =>
+  shown <= investigationSteps && next >= investigationSteps;
+
 /** Records one more step: as a hint while it only investigates, and otherwise as the solution. */
 export function revealSolutionStep(store: SessionStore, solution: RevealedSolution): RevealedSolution {
-  const { lab, steps, shown, investigationSteps } = solution;
-  const step = steps[shown];
+  const { lab, steps, next, investigationSteps } = solution;
+  const step = steps[next];
   if (!step) return solution;
-  const isHint = shown < investigationSteps;
+  const isHint = next < investigationSteps;
   store.changeProgress(({ opened }) => {
-    if (opened) Object.assign(opened, { solutionSteps: shown + 1 }, isHint && { stepHints: shown + 1 });
+    if (opened) Object.assign(opened, { solutionSteps: next + 1 }, isHint && { stepHints: next + 1 });
   });
   if (isHint) {
     recordHint(store, lab);
     recordForReview(store, 'hint', step.title);
-  } else if (shown === investigationSteps) revealSolution(store, { lab, hintsShown: [] });
-  return { ...solution, shown: shown + 1 };
+  } else if (reachesAnswer(solution)) revealSolution(store, { lab, hintsShown: [] });
+  return { ...solution, shown: next + 1, next: next + 1 };
 }

@@ -16,7 +16,7 @@ import {
 } from '../../labs/index.ts';
 import { createAnswerFileReader } from '../../runner/userFiles.ts';
 import { createLabWorld } from '../../runner/world.ts';
-import { commandNameOf, usesCluster } from './stepHint.ts';
+import { commandNameOf, usesCluster } from '../hints/stepHint.ts';
 import { findStepTypo, type StepTypo } from './stepTypo.ts';
 
 export interface TypedCommand {

@@ -29,7 +29,7 @@ export {
 } from '../../labs/index.ts';
 export { viewedPageOf } from '../../progress/index.ts';
 
-export { formatStepHint } from './stepHint.ts';
+export { formatStepHint } from '../hints/stepHint.ts';
 
 export const checkScriptsOf = ({ checks }: Lab): string[] => checks.filter(isScriptCheck).map(({ file }) => file);
 

@@ -1,4 +1,5 @@
 // The user's actions on recorded attempts: list, review, retry and delete them.
+import type { ClusterState } from '#cluster/index.ts';
 import { type Instant, runCancelable } from '#lib/sim/index.ts';
 import { reduceToFailure, withoutAnswer } from '../../diagnosis/phrases.ts';
 import type { CheckDiagnosis, DiagnosedScore, Diagnosis, DiagnosisResult } from '../../diagnosis/types.ts';
@@ -22,6 +23,7 @@ import {
   diagnoseAttempt,
   diagnoseGradedAttempt,
   loadUserChanges,
+  loadWork,
   maxDiagnosisWork,
   mayHaveStarted,
 } from './diagnosis.ts';
@@ -162,6 +164,12 @@ export class AttemptReviews {
   mayHaveStarted(): boolean {
     const attempt = this.openCurrent();
     return attempt !== undefined && mayHaveStarted(attempt);
+  }
+
+  /** Returns the cluster of the open lab before the user's first change, if the attempt is recorded. */
+  loadOpenStart(): ClusterState | undefined {
+    const attempt = this.openCurrent();
+    return attempt && loadWork(this.store, attempt)?.task.start;
   }
 
   /** Whether the user has checked the open lab since its last change. */

@@ -1,7 +1,7 @@
 // Decides whether a check or a hint still applies after the user has changed something.
 import type { Diagnosis } from '../../diagnosis/types.ts';
 import { type CheckResult, checkStatusOf, isCrossed, type LabScore, sortFailures } from '../../labs/index.ts';
-import type { Hint } from '../hints/text.ts';
+import type { Hint } from '../hints/types.ts';
 import type { WorkChanges } from './changes.ts';
 
 export interface GradedWork {
@@ -91,7 +91,7 @@ export function isHintOutdated(
     return open.length > 0 ? open.every(isFixed) : latest.score.passed && !shown.score.passed;
   }
 
-  const isConcealed = keepsSecret && !diagnosis && hint.topic !== 'repair';
+  const isConcealed = keepsSecret && !diagnosis && !hint.revealsFault && hint.topic !== 'repair';
   const concealed = Object.fromEntries(isConcealed ? failed.map(({ id }) => [id, 'symptom' as const]) : []);
   return hasItemChanged({ ...shown, score: { ...shown.score, concealed } }, latest, diagnosis);
 }

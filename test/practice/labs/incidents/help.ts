@@ -8,8 +8,8 @@ import { loadIncidentBaseline } from '#practice/labs/incidents/health/baseline.t
 import { listFields, podSpecOf } from '#practice/labs/incidents/health/workarounds/fields.ts';
 import { findSameObject } from '#practice/labs/incidents/health/workarounds/objects.ts';
 import type { PreparedLabCluster } from '#practice/runner/prepare.ts';
+import { chooseHints } from '#practice/session/hints/choose.ts';
 import { formatHint } from '#practice/session/hints/text.ts';
-import { chooseHints } from '#practice/session/labs/hintSeries.ts';
 import { createMemorySessionStore } from '#practice/session/memoryStore.ts';
 import type { SessionStore } from '#practice/session/sessionStore.ts';
 import { explainForUser, type WhyReport } from '#practice/session/why/index.ts';
@@ -38,6 +38,7 @@ export function readIncidentHints(lab: Incident, present: PreparedLabCluster): {
   const words = loadTranslations('en');
   const reviews = {
     mayHaveStarted: () => true,
+    loadOpenStart: () => undefined,
     isChecked: () => true,
     diagnoseOpenLab: () => ({ diagnosis: undefined, hasStarted: true, isComplete: true }),
   };

@@ -1,5 +1,6 @@
 // Proves that the hints which a user gets for a hidden fault are never empty, and that each says more than the one before.
 import { expect } from 'vitest';
+import { readPages } from '#app/content/labs.ts';
 import { loadTranslations } from '#app/content/translations.ts';
 import { copyClusterState } from '#cluster/copy.ts';
 import { diagnose } from '#practice/diagnosis/index.ts';
@@ -9,8 +10,9 @@ import type { Diagnosis, DiagnosisResult, Work } from '#practice/diagnosis/types
 import type { CheckResult, Lab } from '#practice/labs/index.ts';
 import type { Opened } from '#practice/progress/index.ts';
 import type { PreparedLabCluster } from '#practice/runner/prepare.ts';
-import { formatHint, type Hint } from '#practice/session/hints/text.ts';
-import { chooseHints } from '#practice/session/labs/hintSeries.ts';
+import { chooseHints } from '#practice/session/hints/choose.ts';
+import { formatHint } from '#practice/session/hints/text.ts';
+import type { Hint } from '#practice/session/hints/types.ts';
 import { createMemorySessionStore } from '#practice/session/memoryStore.ts';
 import { maxDiagnosisWork } from '#practice/session/review/diagnosis.ts';
 import { ScriptedTask } from '../../diagnosis/scripts.ts';
@@ -25,10 +27,11 @@ export function listHints(
   diagnoseOpenLab?: Diagnoser,
   shown?: Diagnosis,
 ): readonly Hint[] {
-  const store = createMemorySessionStore([], initialClusterState, () => state.sim.now);
+  const store = createMemorySessionStore([], initialClusterState, () => state.sim.now, { pages: readPages() });
   store.enter(copyClusterState(state));
   const reviews = {
     mayHaveStarted: () => diagnoseOpenLab !== undefined,
+    loadOpenStart: () => undefined,
     isChecked: () => shown !== undefined,
     diagnoseOpenLab: diagnoseOpenLab ?? (() => expect.unreachable()),
   };
@@ -37,15 +40,17 @@ export function listHints(
   return chooseHints(store, reviews, lab, opened, loadTranslations('en'))?.hints ?? [];
 }
 
-/** Returns each hint as Markdown. */
+/** Returns each hint as Markdown, without what it names to read. */
 const readHints = (lab: Lab, start: PreparedLabCluster, diagnoseOpenLab?: Diagnoser): string[] =>
-  listHints(lab, start, diagnoseOpenLab).map((hint) => formatHint(hint, loadTranslations('en')));
+  listHints(lab, start, diagnoseOpenLab).map(({ text, repair = [] }) =>
+    formatHint({ text, repair }, loadTranslations('en')),
+  );
 
 const commandBlock = /^(`{3,})\w*\n([\s\S]*?)\n\1$/gm;
 
 /** The sentences that only introduce a command, or ask for one. */
 const filler =
-  /^(See for yourself|Read the output of this command|This command shows the evidence|Follow the failure|Find what is wrong|Something still fails|Start with)\b/;
+  /^(See for yourself|Read the output of this command|This command shows the evidence|Find what is wrong|Something still fails|Start with)\b/;
 
 function parseHint(hint: string): { facts: string[]; commands: string[] } {
   const sentences = hint.replace(commandBlock, '').split(/(?<=[.:])\s+|\n+/);

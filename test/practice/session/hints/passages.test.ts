@@ -9,7 +9,7 @@ import type { Opened, TaskRecord } from '#practice/progress/index.ts';
 import type { SavedDiagnosis } from '#practice/review/record.ts';
 import { DocsCatalog } from '#practice/session/docsCatalog.ts';
 import { addDiagnosedPassages, listLostPassages, listTaskPassages } from '#practice/session/exams/passages.ts';
-import { chooseHints } from '#practice/session/labs/hintSeries.ts';
+import { chooseHints } from '#practice/session/hints/choose.ts';
 import { createMemorySessionStore } from '#practice/session/memoryStore.ts';
 import { sampleDiagnosis } from '../../diagnosis/sample.ts';
 import { initialClusterState } from '../../labs/learner.ts';
@@ -39,6 +39,7 @@ describe('the hints before any work', () => {
     const store = createMemorySessionStore([], initialClusterState, () => 0, { pages });
     const reviews = {
       mayHaveStarted: () => false,
+      loadOpenStart: () => undefined,
       isChecked: () => false,
       diagnoseOpenLab: () => expect.unreachable(),
     };

@@ -1,8 +1,12 @@
-// Proves that the hints for a mistake can be followed, and that they teach an answer which the task does not state.
+// Proves that the hints for a mistake can be followed, and describes them for the saved diagnoses.
 import { expect } from 'vitest';
+import { readPages } from '#app/content/labs.ts';
 import { loadTranslations } from '#app/content/translations.ts';
-import { orderDiagnosisHints } from '#practice/session/hints/order.ts';
-import type { Hint } from '#practice/session/hints/text.ts';
+import { hidesFault } from '#practice/diagnosis/hidden.ts';
+import { findHintSteps } from '#practice/session/hints/choose.ts';
+import { orderHints } from '#practice/session/hints/order.ts';
+import { listPassagesOf } from '#practice/session/hints/text.ts';
+import type { Hint, HintContext } from '#practice/session/hints/types.ts';
 import type { DiagnosedScript } from '../../diagnosis/scripts.ts';
 import { listHints } from './growth.ts';
 
@@ -10,26 +14,66 @@ import { listHints } from './growth.ts';
 function listHintsAfterCheck({ diagnosis, work, task, results }: DiagnosedScript): readonly Hint[] {
   const { lab, before } = task;
   const found = { diagnosis, hasStarted: true, isComplete: true };
-  if (diagnosis.isHidden) return listHints(lab, { state: work.state, before }, () => found, diagnosis);
+  if (hidesFault(lab))
+    return listHints(lab, { state: work.state, before }, () => found, diagnosis.isHidden ? undefined : diagnosis);
 
-  // This saves grading the state again. The chain of `why` can only add to these hints.
-  const context = { lab, results, opened: { diagnosisShown: diagnosis.key }, findChain: () => undefined };
-  return orderDiagnosisHints({ ...context, words: loadTranslations('en') }, diagnosis).hints;
+  // Other hints need only the failed checks, which saves grading the state again.
+  const context: HintContext = {
+    ...{ lab, results, diagnosis, hasStarted: true, isChecked: true },
+    opened: { before, diagnosisShown: diagnosis.key },
+    pages: readPages(),
+    words: loadTranslations('en'),
+    withState: (use) => use(work.state),
+    loadStart: () => task.start,
+    findTutorial: () => undefined,
+  };
+  return orderHints(context, findHintSteps(context) ?? expect.unreachable()).hints;
 }
 
-export function expectMistakeToBeTaught(script: DiagnosedScript): void {
-  const { name, diagnosis } = script;
-  const { kind, gap, slip, repair, isHidden } = diagnosis;
-  if (kind !== 'mistake') return;
+function expectMistakeToBeTaught({ name, diagnosis, task }: DiagnosedScript, hints: readonly Hint[]): void {
+  const { kind, gap, slip, repair, command } = diagnosis;
+  const { lab } = task;
+  const [first] = hints;
+  const last = hints.at(-1);
 
-  expect(repair, `${name} has a repair, or the offer to go back`).not.toEqual([]);
+  if (kind === 'mistake' || command !== undefined)
+    expect(repair, `${name} has a repair, or the offer to go back`).not.toEqual([]);
+  if (repair.length > 0) expect(last?.repair?.length, `${name} ends with a repair`).toBeGreaterThan(0);
+  else expect(last?.solution, `${name} ends by naming the solution`).toBeDefined();
   if (!gap) return;
 
-  const [first, ...later] = listHintsAfterCheck(script);
   expect(slip, `${name} is no slip`).toBeUndefined();
+  if (hidesFault(lab))
+    expect([...gap.rule, ...gap.details], `${name} keeps the fault secret`).not.toContain(lab.hints.at(-1));
+  if (kind !== 'mistake') return;
+
   expect(first?.text, `${name} begins with a hint`).toMatch(/\w/);
   expect(first?.repair, `${name} does not begin with its repair`).toBeUndefined();
-  expect(later.at(-1)?.repair, `${name} ends with its repair`).toEqual(repair);
-  // The passage would reveal a hidden fault.
-  if (!isHidden) expect(first?.passage, `${name} names a passage`).toBeDefined();
+  expect(first?.passage, `${name} names a passage`).toBeDefined();
+}
+
+/** Such as `rule (why, hint 2, taints#overview)`. `why` is that of a failed check, and a `*` marks a part of a text. */
+function describeHint({ task: { lab }, results }: DiagnosedScript, hint: Hint): string {
+  const { topic = 'way', text, revealsFault, solution } = hint;
+  const paragraphs = text.split('\n\n').filter(Boolean);
+  const cite = (label: string, source = ''): string[] => {
+    if (source !== '' && text.includes(source)) return [label];
+    return paragraphs.some((paragraph) => source.startsWith(paragraph)) ? [`${label}*`] : [];
+  };
+
+  const parts = new Set([
+    ...results.flatMap(({ why }) => cite('why', why)),
+    ...lab.hints.flatMap((source, i) => cite(`hint ${i + 1}`, source)),
+    ...listPassagesOf(hint).map(({ page, section }) => `${page.id}#${section.id}`),
+    ...(revealsFault ? ['ends the secret'] : []),
+    ...(solution ? ['solution'] : []),
+  ]);
+  return parts.size > 0 ? `${topic} (${[...parts].join(', ')})` : topic;
+}
+
+/** Returns the line of a saved diagnosis. */
+export function proveHintsOfScript(script: DiagnosedScript): string {
+  const hints = listHintsAfterCheck(script);
+  expectMistakeToBeTaught(script, hints);
+  return `Hints: ${hints.map((hint) => describeHint(script, hint)).join('; ')}`;
 }

@@ -5,7 +5,7 @@ import { loadTranslations } from '#app/content/translations.ts';
 import { applyEdit, isTutorial, loadLab, type Tutorial } from '#practice/labs/index.ts';
 import { createEmptyProgress, mergeProgress } from '#practice/progress/index.ts';
 import { createLabWorld } from '#practice/runner/world.ts';
-import { formatStepHint } from '#practice/session/labs/stepHint.ts';
+import { formatStepHint } from '#practice/session/hints/stepHint.ts';
 import { typeCommand } from '#practice/session/labs/tutorialReplay.ts';
 import { TutorialRunner } from '#practice/session/labs/tutorials.ts';
 import { createMemorySessionStore } from '#practice/session/memoryStore.ts';

@@ -4,10 +4,16 @@ import { formatDiagnosis } from '#practice/diagnosis/phrases.ts';
 import type { RepairStep } from '#practice/diagnosis/types.ts';
 import { type CheckResult, checkStatusOf, type LabScore } from '#practice/labs/index.ts';
 import { groupByItem, type ItemResult } from '#practice/labs/items/results.ts';
-import type { DocsPassage } from '#practice/labs/pages/passages.ts';
 import { type CheckPassages, listLostPassages } from '#practice/session/exams/passages.ts';
 import { findEvidenceLine } from '#practice/session/hints/evidence.ts';
-import { namePassageWithTerm } from '#practice/session/hints/text.ts';
+import {
+  describeActions,
+  describePassage,
+  describeSolution,
+  describeTutorial,
+  listPassagesOf,
+  namePassageWithTerm,
+} from '#practice/session/hints/text.ts';
 import {
   type CheckDiagnosis,
   type Diagnosis,
@@ -18,7 +24,7 @@ import {
 import type { StagedResult } from '#practice/session/review/index.ts';
 import { nameKeyFor } from '../../../system/keyNames.ts';
 import type { App } from '../../context.ts';
-import { listCheckNotes, renderPassage, renderRepairStep } from '../../text/diagnosis.ts';
+import { listCheckNotes, renderRepairStep, renderText } from '../../text/diagnosis.ts';
 import { type MarkName, renderMark, renderSegments } from '../../text/glyphs.ts';
 import { splitInlineCode } from '../../text/inlineCode.ts';
 import { renderItemNumber, renderItemRow } from '../../text/items.ts';
@@ -231,9 +237,23 @@ function renderFound(line: string, { width, theme, translations }: TextStyle): s
   return hangIndent(`${renderMark('pointer', theme)} `, rows);
 }
 
-function renderPassageOffer(passage: DocsPassage, style: TextStyle): string[] {
-  const offer = style.translations.format('diagnosis.hint.openPassage', { key: nameKeyFor('docs') });
-  return hangIndent('  ', renderPassage(passage, { ...style, width: style.width - 2 }, offer));
+/** The key opens the first passage. */
+function renderReading(hint: RevealedHint, style: TextStyle): HelpPart[] {
+  const { translations } = style;
+  const { tutorial, solution } = hint;
+  const offer = (message: string, key: 'docs' | 'solution'): string =>
+    translations.format(`diagnosis.hint.${message}`, { key: nameKeyFor(key) });
+  const toPart = (text: string | undefined): HelpPart[] =>
+    text ? [{ lines: hangIndent('  ', renderText(text, { ...style, width: style.width - 2 })) }] : [];
+
+  const [passage, ...others] = listPassagesOf(hint).map((each) => describePassage(each, translations));
+  return [
+    ...toPart(solution && describeActions(solution, translations)),
+    ...toPart(passage && `${passage} ${offer('openPassage', 'docs')}`),
+    ...toPart(others.join(' ')),
+    ...toPart(tutorial && describeTutorial(tutorial, translations)),
+    ...toPart(solution && `${describeSolution(solution, translations)} ${offer('openSolution', 'solution')}`),
+  ];
 }
 
 /** A key goes back, in place of the command that does so outside the app. */
@@ -246,10 +266,9 @@ function renderHintStep({ command, ...step }: RepairStep, style: TextStyle): Hel
 }
 
 /** The name of the action that shows the next hint, if there is one. */
-function nameNextHint({ number, of, topic }: RevealedHint): string | undefined {
+function nameNextHint({ number, of, nextTopic }: RevealedHint): string | undefined {
   if (number >= of) return undefined;
-  if (topic && number === of - 1) return 'hints.after.what';
-  return topic && topic !== 'rule' ? `hints.after.${topic}` : 'hints.next';
+  return nextTopic === 'what' || nextTopic === 'cause' || nextTopic === 'repair' ? `hints.${nextTopic}` : 'hints.next';
 }
 
 /** If the hint asks for evidence, the panel says when the user's output has shown it. `earlier` hints follow it. */
@@ -279,7 +298,7 @@ export function hintHelp(app: App, hint: RevealedHint, earlier: readonly string[
             ? renderHint(text, topic && topic !== 'where' ? 'cause' : 'link', style)
             : renderFound(found, style),
       },
-      ...(passage ? [{ lines: renderPassageOffer(passage, style) }] : []),
+      ...renderReading(hint, style),
       ...repair.map((step) => renderHintStep(step, style)),
       ...earlier.toReversed().map((one) => ({ lines: ['', ...renderHint(one, 'none', style)], rank: optionalRank })),
     ],

@@ -1,8 +1,9 @@
 // The result of the open lab, or of the test that has become it.
 
 import type { ProgressChanges } from '#practice/progress/study/index.ts';
-import { listResultHints } from '#practice/session/hints/text.ts';
+import { listResultHints } from '#practice/session/hints/result.ts';
 import { type FailedRetest, type ResultSlips, rulesOf } from '#practice/session/index.ts';
+import { hintAt } from '#practice/session/labs/help.ts';
 import type { App } from '../../context.ts';
 import { closeAction, homeAction } from '../../frame/actions.ts';
 import { formatSpokenDuration, subtractDurations } from '../../text/duration.ts';
@@ -11,7 +12,6 @@ import { describeFailedRetest } from '../../text/losses.ts';
 import { renderSlipNotes } from '../../text/slips.ts';
 import { type TextStyle, wrapText } from '../../text/textStyle.ts';
 import { completeInBackground } from '../results/background.ts';
-import { hintAt } from '../results/hints.tsx';
 import { listLessonRows, type NextRow, nextRowAfter } from '../results/next.tsx';
 import { describeEstimateChange, describeTime } from '../results/summary.tsx';
 import { taskResultScreen } from '../results/task.tsx';

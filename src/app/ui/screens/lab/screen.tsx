@@ -156,7 +156,7 @@ function submit(context: LabContext): LabScore {
 function hint({ app, panes, grader }: LabContext): RevealedHint {
   const revealed = app.session.hint(app.deps.translations);
   const open = app.session.opened();
-  const help = hintHelp(app, revealed, revealed.topic ? [] : open.hintsShown.slice(0, -1));
+  const help = hintHelp(app, revealed, revealed.checks ? open.hintsShown.slice(0, -1) : []);
 
   panes.showHelp({ ...help, isOutdated: followHint(grader, open, revealed) });
   return revealed;

@@ -1,5 +1,6 @@
 // Reveals a worked solution one step at a time: in a panel of the open lab, or on a page after an attempt.
 import type { RevealedSolution, WorkedSolution } from '#practice/session/index.ts';
+import { reachesAnswer } from '#practice/session/labs/help.ts';
 import type { LabAlternatives } from '#practice/session/review/index.ts';
 import type { App } from '../../context.ts';
 import type { Action } from '../../frame/actions.ts';
@@ -13,7 +14,7 @@ import type { Panes } from '../work/panes.ts';
 
 /** The newest step is the anchor. The explanation follows the last step. */
 function listParts(
-  { steps, explanation, shown }: RevealedSolution,
+  { steps, explanation, shown }: Omit<RevealedSolution, 'next'>,
   alternatives: LabAlternatives,
   style: TextStyle,
 ): HelpPart[] {
@@ -44,17 +45,20 @@ function showPanel(app: App, panes: Panes, solution: RevealedSolution): void {
   if (earlier.length > 0) panes.change({ inserted: earlier.length - 1 });
 }
 
-/** A closed panel opens with the steps that were shown before. The first step with the answer needs a confirmation. */
+/**
+ * A closed panel opens with the steps that were shown before, unless a hint has named a later one. The first step with
+ * the answer needs a confirmation.
+ */
 export function revealSolutionStep(app: App, panes: Panes): void {
   const { session } = app;
   const solution = session.peekSolution();
-  if (solution.shown > 0 && panes.help?.series?.key !== 'solution') {
+  if (solution.shown > 0 && solution.next === solution.shown && panes.help?.series?.key !== 'solution') {
     showPanel(app, panes, solution);
     return;
   }
   const { solved, helped } = session.opened();
   const reveal = (): void => showPanel(app, panes, session.revealSolutionStep());
-  if (solved || helped || solution.shown !== solution.investigationSteps) reveal();
+  if (solved || helped || !reachesAnswer(solution)) reveal();
   else app.confirm(app.translate('walkthrough.reveal'), () => app.busy('', reveal));
 }
 

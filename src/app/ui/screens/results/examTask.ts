@@ -1,9 +1,9 @@
 // What the exam report offers for one task: its hints, its solution, its result, and finishing it as a lab.
 
 import { groupByItem } from '#practice/labs/items/results.ts';
-import { listChainHints } from '#practice/session/hints/chain.ts';
-import { listResultHints } from '#practice/session/hints/text.ts';
+import { listChainHints, listResultHints } from '#practice/session/hints/result.ts';
 import type { ExamReport, RevealedHint, TaskReport } from '#practice/session/index.ts';
+import { hintAt } from '#practice/session/labs/help.ts';
 import type { App } from '../../context.ts';
 import { type Action, backAction } from '../../frame/actions.ts';
 import { formatSpokenDuration } from '../../text/duration.ts';
@@ -15,7 +15,7 @@ import { renderChecks, renderItems, renderLostPassages } from '../lab/help.ts';
 import { readSolution } from '../lab/solution.ts';
 import { goBack, openLab, openRepair } from '../lab/start.ts';
 import type { HelpPart } from '../work/fit.ts';
-import { type HintSource, hintAt } from './hints.tsx';
+import type { HintSource } from './hints.tsx';
 import { listLessonRows, type NextRow } from './next.tsx';
 import { describeTime } from './summary.tsx';
 import { taskResultScreen } from './task.tsx';
@@ -50,13 +50,13 @@ export function renderTaskGrading(task: TaskReport, isDiagnosed: boolean, style:
 export function listTaskHints(subject: ReportedTask): HintSource | undefined {
   const { app, readTask } = subject;
   const { translations } = app.deps;
-  // The result begins with the hint before the repair.
+  // The result begins with the hint before the last one.
   const reveal = (number?: number): RevealedHint | undefined => {
     const { diagnosis, chain, hosts: [host = 'base'] = [] } = readTask();
-    const series = diagnosis
+    const hints = diagnosis
       ? listResultHints(diagnosis, translations)
       : chain && listChainHints(chain, host, translations);
-    return series && hintAt(series, number ?? Math.max(1, series.hints.length - 1));
+    return hints && hintAt(hints, number ?? Math.max(1, hints.length - 1));
   };
 
   const { opened, attempted, points, lab, title } = readTask();

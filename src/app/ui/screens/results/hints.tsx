@@ -1,7 +1,6 @@
 // The hint and the checks of a result. The hint opens at what differs, and F3 shows the repair.
 import { useState } from 'react';
 import type { CheckResult } from '#practice/labs/index.ts';
-import type { HintSeries } from '#practice/session/hints/text.ts';
 import type { RevealedHint } from '#practice/session/index.ts';
 import type { App } from '../../context.ts';
 import { type Action, docsAction } from '../../frame/actions.ts';
@@ -19,11 +18,6 @@ export interface HintSource {
   reveal(atLeast: number): RevealedHint | undefined;
   /** Returns to the state before the command with this number, or with 0 to the start. */
   goBack(command: number): void;
-}
-
-export function hintAt({ hints }: HintSeries, number: number): RevealedHint | undefined {
-  const hint = hints[number - 1];
-  return hint && { ...hint, number, of: hints.length };
 }
 
 /** Starts again when `subject` changes. After the last hint, F3 opens it as a page. */

@@ -1,0 +1,75 @@
+// Grades and diagnoses the open lab, and chooses the source of its hints.
+import { hidesCauseOf, hidesFault } from '../../diagnosis/hidden.ts';
+import type { Translations } from '../../i18n/index.ts';
+import { isCrossed, type Lab, type Tutorial } from '../../labs/index.ts';
+import type { Opened } from '../../progress/index.ts';
+import { listAvailableTutorials, listStarGains, StudyModel, sumStars } from '../../progress/study/index.ts';
+import { findUnfinishedTutorial } from '../../progress/study/lessons.ts';
+import { gradeOpenLab } from '../labs/grading.ts';
+import type { AttemptReviews } from '../review/index.ts';
+import type { SessionStore } from '../sessionStore.ts';
+import { orderHints } from './order.ts';
+import { followBackup } from './sources/backup.ts';
+import { followHiddenFault } from './sources/hiddenFault.ts';
+import { followIncident, followOpenFault } from './sources/incident.ts';
+import { followOwnWork } from './sources/ownWork.ts';
+import { followOpenItems, followWrittenHints } from './sources/task.ts';
+import type { HintContext, HintSeries, HintSteps, TaskContext } from './types.ts';
+
+/** The user's own work comes before the task's fault. Returns undefined if a step's own hints apply. */
+export function findHintSteps(context: HintContext): HintSteps | undefined {
+  const { lab, results, diagnosis } = context;
+  const ofWork = followBackup(context) ?? (diagnosis && !diagnosis.isHidden && followOwnWork(context, diagnosis));
+  if (ofWork || lab.steps) return ofWork || undefined;
+  if (lab.incident) return followIncident(context, lab.incident);
+
+  const isHidden = diagnosis?.isHidden ?? hidesCauseOf(lab, results.filter(isCrossed));
+  return isHidden ? followHiddenFault(context) : followOpenItems(context);
+}
+
+/** A user who has a star for the skill, or has finished the tutorial, does not need it. */
+function findNeededTutorial(store: SessionStore, skill?: string, id?: string): Tutorial | undefined {
+  const model = new StudyModel(store);
+  const tutorial = id
+    ? listAvailableTutorials(store).find((each) => each.id === id)
+    : findUnfinishedTutorial(model, skill ?? '');
+  const isFinished = model.tutorialResults.some((result) => result.id === tutorial?.id);
+  const stars = sumStars(listStarGains(model).get(skill ?? tutorial?.skills[0] ?? ''));
+
+  return isFinished || stars > 0 ? undefined : tutorial;
+}
+
+export type HintReviews = Pick<AttemptReviews, 'mayHaveStarted' | 'diagnoseOpenLab' | 'isChecked' | 'loadOpenStart'>;
+
+/** Without `words`, and on a real cluster, the hints do not follow the user's work. Returns undefined for those of a step. */
+export function chooseHints(
+  store: SessionStore,
+  reviews: HintReviews,
+  lab: Lab,
+  opened: Opened,
+  words: Translations | undefined,
+): HintSeries | undefined {
+  const task: TaskContext = {
+    lab,
+    opened,
+    results: [],
+    pages: store.pages(),
+    withState: (use) => store.withCluster(({ state }) => use(state)),
+    findTutorial: (skill, id) => findNeededTutorial(store, skill, id),
+  };
+  if (!words || opened.real) {
+    const ofFault = lab.incident && followOpenFault(task, lab.incident);
+    return lab.steps ? undefined : orderHints(task, ofFault ?? followWrittenHints(task));
+  }
+
+  const mayHaveStarted = lab.steps !== undefined || reviews.mayHaveStarted();
+  // The cause of a lab's fault is found from its failed checks. An incident has its symptom instead.
+  const isGraded = mayHaveStarted || (hidesFault(lab) && !lab.incident);
+  const { results = [] } = isGraded ? gradeOpenLab(store, lab, opened) : {};
+  const { diagnosis, hasStarted = false } = mayHaveStarted ? reviews.diagnoseOpenLab(results) : {};
+
+  const loadStart = () => reviews.loadOpenStart();
+  const context = { ...task, results, words, diagnosis, hasStarted, isChecked: reviews.isChecked(), loadStart };
+  const steps = findHintSteps(context);
+  return steps && orderHints(context, steps);
+}

@@ -1,0 +1,61 @@
+// The hints for a copy that the user has left among the static Pod manifests. While the kubelet runs it, no edit of the
+// original has any effect, so it comes before the task's fault.
+import type { ClusterState } from '#cluster/index.ts';
+import { quoteWord } from '#lib/formats/stringFormat.ts';
+import { type HostState, listDirectory } from '#linux/host/index.ts';
+import { loadManifest } from '#node/kubelet/manifest.ts';
+import { manifestDirectory, staticPodsOf } from '#node/kubelet/staticPods.ts';
+import { asCode } from '../../../diagnosis/phrases.ts';
+import { runOnHost } from '../../../diagnosis/repair/hostSteps.ts';
+import { escapeText } from '../text.ts';
+import type { HintContext, HintSteps } from '../types.ts';
+
+interface Backup {
+  host: string;
+  path: string;
+  /** The file that the kubelet ignores. */
+  original: string;
+}
+
+function listManifests(host: HostState | undefined): string[] {
+  const directory = host && manifestDirectory(host);
+  const files = directory ? (listDirectory(host, directory) ?? []) : [];
+  return files.filter((file) => !file.startsWith('.')).map((file) => `${directory}/${file}`);
+}
+
+/** Lists the files that the kubelet runs, although another one defines the same Pod. */
+function listOverridingFiles(host: HostState): Backup[] {
+  return staticPodsOf(host).flatMap(({ path, pod: { metadata } }) => {
+    const original = listManifests(host).find((other) => {
+      const { name, namespace } = loadManifest(host, other)?.pod?.metadata ?? {};
+      return other !== path && name === metadata.name && namespace === metadata.namespace;
+    });
+    return original ? { host: host.name, path, original } : [];
+  });
+}
+
+/** A file that was there at the start is the task's own fault. */
+function findBackup(state: ClusterState, loadStart: HintContext['loadStart']): Backup | undefined {
+  return state.hosts.flatMap(listOverridingFiles).find(({ host, path, original }) => {
+    const initial = listManifests(loadStart()?.hosts.find(({ name }) => name === host));
+    return initial.includes(original) && !initial.includes(path);
+  });
+}
+
+/** Returns undefined if the diagnosis is about the backup, because its repair has been tested against the checks. */
+export function followBackup({ withState, loadStart, diagnosis, words }: HintContext): HintSteps | undefined {
+  return withState((state) => {
+    const backup = findBackup(state, loadStart);
+    if (!backup || (diagnosis?.subjects.includes(backup.path) && diagnosis.repair.length > 0)) return undefined;
+
+    const { host, path, original } = backup;
+    const params = { host, backup: asCode(path, 200), original: asCode(original, 200) };
+    return {
+      key: `backup ${host}:${path}`,
+      way: [],
+      differs: escapeText(words.format('diagnosis.hint.backup', params)),
+      repair: [runOnHost(state, { host, subject: path }, `mv ${quoteWord(path)} /root/`)],
+      isSlip: true,
+    };
+  });
+}

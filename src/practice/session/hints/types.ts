@@ -1,0 +1,87 @@
+// A hint, a series of hints, and what they are chosen from.
+import type { ClusterState } from '#cluster/index.ts';
+import type { Diagnosis, Evidence, RepairStep } from '../../diagnosis/types.ts';
+import type { Translations } from '../../i18n/index.ts';
+import type { CheckResult, DocsPage, Lab, Tutorial } from '../../labs/index.ts';
+import type { DocsPassage } from '../../labs/pages/passages.ts';
+import type { PassageId } from '../../labs/pages/references.ts';
+import type { Opened } from '../../progress/index.ts';
+import type { StepReference } from '../../walkthrough/types.ts';
+
+/** What the solution does about the open fault. Both fields are missing if that is unknown. */
+export interface SolutionOffer {
+  /** The titles of its steps. */
+  actions?: readonly string[];
+  /** The first of them. */
+  step?: StepReference;
+}
+
+/** Its parts are displayed in this order. */
+export interface Hint {
+  /** Markdown. */
+  text: string;
+  /** Undefined for the hints of a task that says what to do. */
+  topic?: 'where' | 'rule' | 'what' | 'cause' | 'repair';
+  passage?: DocsPassage | undefined;
+  /** Those of the other items that the hint is about. */
+  furtherPassages?: readonly DocsPassage[];
+  tutorial?: Pick<Tutorial, 'id' | 'title'> | undefined;
+  repair?: readonly RepairStep[];
+  /** Set for the last hint of a series without a repair. */
+  solution?: SolutionOffer;
+  /** Set for a lab's own hints: the IDs of the checks that it helps with. Empty if it is about the whole task. */
+  checks?: readonly string[];
+  /** Set if the hint asks the user to find this. */
+  evidence?: Evidence;
+  /** Identifies each of its parts, so that another series does not repeat what the user has read. */
+  ids?: readonly string[];
+  /** After this hint, checks no longer keep the task's fault secret. */
+  revealsFault?: boolean;
+}
+
+export interface HintSeries {
+  /** Names the mistake, the fault or the check that the hints are about. */
+  key: string;
+  hints: readonly Hint[];
+}
+
+/** What a source knows for each step of the order. */
+export interface HintSteps {
+  key: string;
+  /** What to use, or where to look. */
+  way: readonly Hint[];
+  /** The sentences of a diagnosis that a check or a result may have shown. */
+  differs?: string | undefined;
+  /** The cause, or whatever else has the answer. */
+  cause?: Hint | undefined;
+  /** Tested on a copy, or the way back. */
+  repair?: readonly RepairStep[];
+  solution?: SolutionOffer | undefined;
+  /** Set if the hints before the repair name the task's hidden fault. By default, its passage is that of the item. */
+  fault?: { passage?: PassageId | undefined } | undefined;
+  /** A slip needs only its correction. */
+  isSlip?: boolean;
+}
+
+/** What is known without grading. */
+export interface TaskContext {
+  lab: Lab;
+  /** Empty if the work has not been graded. */
+  results: readonly CheckResult[];
+  opened: Pick<Opened, 'before' | 'diagnosisShown' | 'testTime' | 'retry'>;
+  pages: readonly DocsPage[];
+  withState<Result>(use: (state: ClusterState) => Result): Result;
+  /** Returns the tutorial with this ID, or else the one for the skill, if the user may need it. */
+  findTutorial(skill: string | undefined, id: string | undefined): Tutorial | undefined;
+}
+
+export interface HintContext extends TaskContext {
+  words: Translations;
+  diagnosis: Diagnosis | undefined;
+  /** The user has changed something, or has tried to. */
+  hasStarted: boolean;
+  /** The user has checked the work since its last change. */
+  isChecked: boolean;
+  /** The cluster before the user's first change, if the attempt is recorded. */
+  loadStart(): ClusterState | undefined;
+}
