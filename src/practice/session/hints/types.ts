@@ -70,6 +70,7 @@ export interface TaskContext {
   results: readonly CheckResult[];
   opened: Pick<Opened, 'before' | 'diagnosisShown' | 'testTime' | 'retry'>;
   pages: readonly DocsPage[];
+  /** Holds the cluster's lock, which `loadStart` takes too. */
   withState<Result>(use: (state: ClusterState) => Result): Result;
   /** Returns the tutorial with this ID, or else the one for the skill, if the user may need it. */
   findTutorial(skill: string | undefined, id: string | undefined): Tutorial | undefined;

@@ -1,7 +1,6 @@
 // Tests which passage of Docs the hints, F8 and an exam's report name, and that none reveals a hidden fault.
 import { describe, expect, it } from 'vitest';
 import { readIncidentCatalog, readLabs, readPages } from '#app/content/labs.ts';
-import { loadTranslations } from '#app/content/translations.ts';
 import { generateIncident } from '#practice/labs/incidents/generate.ts';
 import type { CheckResult, Lab } from '#practice/labs/index.ts';
 import type { DocsPassage } from '#practice/labs/pages/passages.ts';
@@ -43,7 +42,7 @@ describe('the hints before any work', () => {
       isChecked: () => false,
       diagnoseOpenLab: () => expect.unreachable(),
     };
-    const series = chooseHints(store, reviews, lab, {} as Opened, loadTranslations('en'));
+    const series = chooseHints(store, reviews, lab, {} as Opened, undefined);
     return series?.hints.map(({ passage }) => idOf(passage));
   }
 

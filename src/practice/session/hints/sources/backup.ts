@@ -35,27 +35,24 @@ function listOverridingFiles(host: HostState): Backup[] {
 }
 
 /** A file that was there at the start is the task's own fault. */
-function findBackup(state: ClusterState, loadStart: HintContext['loadStart']): Backup | undefined {
-  return state.hosts.flatMap(listOverridingFiles).find(({ host, path, original }) => {
-    const initial = listManifests(loadStart()?.hosts.find(({ name }) => name === host));
-    return initial.includes(original) && !initial.includes(path);
-  });
+function isUsersCopy({ host, path, original }: Backup, start: ClusterState | undefined): boolean {
+  const initial = listManifests(start?.hosts.find(({ name }) => name === host));
+  return initial.includes(original) && !initial.includes(path);
 }
 
 /** Returns undefined if the diagnosis is about the backup, because its repair has been tested against the checks. */
 export function followBackup({ withState, loadStart, diagnosis, words }: HintContext): HintSteps | undefined {
-  return withState((state) => {
-    const backup = findBackup(state, loadStart);
-    if (!backup || (diagnosis?.subjects.includes(backup.path) && diagnosis.repair.length > 0)) return undefined;
+  const files = withState((state) => state.hosts.flatMap(listOverridingFiles));
+  const backup = files.find((file) => isUsersCopy(file, loadStart()));
+  if (!backup || (diagnosis?.subjects.includes(backup.path) && diagnosis.repair.length > 0)) return undefined;
 
-    const { host, path, original } = backup;
-    const params = { host, backup: asCode(path, 200), original: asCode(original, 200) };
-    return {
-      key: `backup ${host}:${path}`,
-      way: [],
-      differs: escapeText(words.format('diagnosis.hint.backup', params)),
-      repair: [runOnHost(state, { host, subject: path }, `mv ${quoteWord(path)} /root/`)],
-      isSlip: true,
-    };
-  });
+  const { host, path, original } = backup;
+  const params = { host, backup: asCode(path, 200), original: asCode(original, 200) };
+  return {
+    key: `backup ${host}:${path}`,
+    way: [],
+    differs: escapeText(words.format('diagnosis.hint.backup', params)),
+    repair: [withState((state) => runOnHost(state, { host, subject: path }, `mv ${quoteWord(path)} /root/`))],
+    isSlip: true,
+  };
 }

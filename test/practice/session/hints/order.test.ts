@@ -1,0 +1,185 @@
+// Tests the order of hints in each state of a lab, as a user gets them one after another.
+import { describe, expect, it } from 'vitest';
+import { loadTranslations } from '#app/content/translations.ts';
+import type { Lab } from '#practice/labs/index.ts';
+import { formatHint } from '#practice/session/hints/text.ts';
+import { AttemptFixture } from '../../../app/store/attempts/fixture.ts';
+import { reviewLabs } from '../../../app/store/attempts/reviewLab.ts';
+
+const words = loadTranslations('en');
+
+const createClass = (fields: string): string =>
+  `echo '{apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: {name: archive}, provisioner: a.io/b, ${fields}}' | kubectl apply -f -`;
+
+const check = {
+  id: 'class',
+  kind: 'object',
+  title: 'The class is right',
+  why: 'The reclaim policy decides whether the data outlives a PVC.',
+  weight: 100,
+  resource: 'storageclasses.storage.k8s.io',
+  name: 'archive',
+  conditions: [
+    { that: 'object.reclaimPolicy == "Retain"', expect: 'the required policy' },
+    { that: 'object.volumeBindingMode == "WaitForFirstConsumer"', expect: 'the required mode' },
+  ],
+};
+
+const lab: Lab = {
+  ...(reviewLabs[0] as Lab),
+  task: 'Create the class `archive` with the policy `Retain`. It must wait for a Pod.',
+  skills: ['storage-classes'],
+  passages: { 1: 'storage-classes#overview' },
+  solution: `# Create the class\n${createClass('reclaimPolicy: Retain, volumeBindingMode: WaitForFirstConsumer')}`,
+  checks: [check],
+  hints: ['Write a manifest.', 'The binding mode decides when a volume is created. Use `WaitForFirstConsumer`.'],
+};
+
+const hidden: Partial<Lab> = {
+  hidesFault: true,
+  symptoms: [{ passage: 'pods#overview', tutorial: 'troubleshooting', checks: ['class'] }],
+  hints: ['List the classes.', 'Each class has a `volumeBindingMode`.', 'The class is missing.'],
+};
+
+const wrongMode = createClass('reclaimPolicy: Retain, volumeBindingMode: Immediate');
+
+function open(fields: Partial<Lab> = {}): AttemptFixture {
+  const fixture = new AttemptFixture([{ ...lab, ...fields }]);
+  fixture.session.start(lab.id);
+  return fixture;
+}
+
+/** A repair is only named, because the tests of the diagnosis compare it. */
+function readHint({ session }: AttemptFixture): string {
+  const { number, of, topic = 'way', repair, ...hint } = session.hint(words);
+  const text = formatHint(hint, words).replace(/\d:\d\d/g, '0:00');
+  return [`${number} of ${of}, ${topic}:`, text.replaceAll('\n\n', '\n  '), repair && '(steps)'].filter(Boolean).join(' ');
+}
+
+const readHints = (fixture: AttemptFixture): string => [...new Set([1, 2, 3].map(() => readHint(fixture)))].join('\n');
+
+describe('before any work', () => {
+  it('begins with the passage and the tutorial, and ends with the solution', () => {
+    expect(readHints(open())).toMatchInlineSnapshot(`
+      "1 of 2, way: Write a manifest.
+        In Docs, read "StorageClasses".
+        If this topic is new to you, take the tutorial "StorageClasses".
+      2 of 2, way: The binding mode decides when a volume is created. Use \`WaitForFirstConsumer\`.
+        The solution has the commands. If you open them, the lab earns no star this time."
+    `);
+  });
+
+  it('names no tutorial for a skill that has a star', async () => {
+    const fixture = open();
+    await fixture.type(lab.solution.split('\n')[1] ?? '');
+    fixture.session.check();
+    fixture.session.start(lab.id);
+
+    expect(readHint(fixture)).toMatchInlineSnapshot(`
+      "1 of 2, way: Write a manifest.
+        In Docs, read "StorageClasses"."
+    `);
+  });
+
+  it('begins with the symptom of a hidden fault, and ends the secret with its cause', () => {
+    const fixture = open(hidden);
+    const read = () => `${readHint(fixture)}\n  secret: ${fixture.session.opened().keepsSecret}`;
+
+    expect([read(), read(), read()].join('\n')).toMatchInlineSnapshot(`
+      "1 of 3, where: List the classes.
+        In Docs, read "Troubleshoot Pods".
+        If this topic is new to you, take the tutorial "A method for troubleshooting".
+        secret: true
+      2 of 3, way: Each class has a \`volumeBindingMode\`.
+        secret: true
+      3 of 3, cause: The class is missing.
+        What to do: Create the class.
+        In Docs, read "StorageClasses".
+        The solution has the commands, in the step "Create the class". If you open them, the lab earns no star this time.
+        secret: undefined"
+    `);
+  });
+
+  it('continues after the hints that an earlier release has counted', () => {
+    const fixture = open();
+    fixture.store.changeProgress(({ opened }) => opened && Object.assign(opened, { hints: 1, hintCounts: { lab: 1 } }));
+
+    expect(readHint(fixture)).toMatch(/^2 of 2, way: The binding mode/);
+  });
+});
+
+describe('after a mistake', () => {
+  it('gives the rule of the wrong field, what differs, and the repair', async () => {
+    const fixture = open();
+    await fixture.type(wrongMode);
+
+    expect(readHints(fixture)).toMatchInlineSnapshot(`
+      "1 of 3, rule: The binding mode decides when a volume is created.
+        In Docs, read about \`volumeBindingMode\` in "StorageClasses".
+        If this topic is new to you, take the tutorial "StorageClasses".
+      2 of 3, what: StorageClass archive has \`volumeBindingMode: Immediate\`, which fails the check "The class is right". You set it at 0:00, with \`kubectl apply\`.
+        Write a manifest.
+        The binding mode decides when a volume is created. Use \`WaitForFirstConsumer\`.
+      3 of 3, repair: (steps)"
+    `);
+  });
+
+  it('corrects a slip at once', async () => {
+    const fixture = open();
+    await fixture.type(createClass('reclaimPolicy: Delete, volumeBindingMode: WaitForFirstConsumer'));
+
+    expect(readHints(fixture)).toMatchInlineSnapshot(`"1 of 1, repair: StorageClass archive has \`reclaimPolicy: Delete\`, but the task asks for \`Retain\`. You set it at 0:00, with \`kubectl apply\`. (steps)"`);
+  });
+
+  it('does not repeat the hints that the user has read before the work', async () => {
+    const fixture = open();
+    readHints(fixture);
+    await fixture.type('kubectl create configmap notes');
+
+    expect(readHints(fixture)).toBe('3 of 3, repair: (steps)');
+  });
+
+  it('says as much as the result of the test that the lab continues', async () => {
+    const fixture = new AttemptFixture([lab]);
+    fixture.session.startTest(lab.id);
+    await fixture.type(wrongMode);
+    fixture.session.reviews.addDiagnosis(fixture.session.submit());
+
+    expect(readHint(fixture)).toMatchInlineSnapshot(`
+      "1 of 3, rule: StorageClass archive has \`volumeBindingMode: Immediate\`, which fails the check "The class is right". You set it at 0:00, with \`kubectl apply\`.
+        The binding mode decides when a volume is created.
+        In Docs, read about \`volumeBindingMode\` in "StorageClasses".
+        If this topic is new to you, take the tutorial "StorageClasses"."
+    `);
+  });
+
+  it('ends with the way back if a command is blamed and no repair is found', async () => {
+    const fixture = open({ solution: '# Look\nkubectl get storageclass' });
+    await fixture.type(wrongMode);
+    readHints(fixture);
+
+    expect(fixture.session.hint(words)).toMatchObject({ topic: 'repair', repair: [{ retry: expect.any(Number) }] });
+  });
+
+  it("ends the secret with the lab's leads for the user's own mistake, and keeps its last hint", async () => {
+    const prices = (value: string) => `kubectl patch configmap prices -n shop -p '{"data":{"apple":"${value}"}}'`;
+    const conditions = [{ that: 'object.data.apple == "5"', expect: 'the price' }];
+    const target = { resource: 'configmaps', namespace: 'shop', name: 'prices', conditions, why: 'Prices are read.' };
+    const fixture = open({ ...hidden, solution: prices('5'), checks: [{ ...check, ...target }] });
+    await fixture.type(prices('4'));
+    const read = () => `${readHint(fixture)}\n  secret: ${fixture.session.opened().keepsSecret}`;
+
+    expect([read(), read()].join('\n')).toMatchInlineSnapshot(`
+      "1 of 3, where: Look at \`apple\` of ConfigMap prices in namespace shop. Find what is wrong there, with a command of your own.
+        In Docs, read "Troubleshoot Pods".
+        If this topic is new to you, take the tutorial "A method for troubleshooting".
+        secret: true
+      2 of 3, what: ConfigMap prices in namespace shop has \`apple: 4\` under \`data\`, which fails the check "The class is right". You set it at 0:00, with \`kubectl patch … -p '{"data":{"apple":"4"}}'\`.
+        Prices are read.
+        List the classes.
+        Each class has a \`volumeBindingMode\`.
+        In Docs, read "StorageClasses".
+        secret: undefined"
+    `);
+  });
+});
