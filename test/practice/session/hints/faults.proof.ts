@@ -15,17 +15,16 @@ import { listHints } from './growth.ts';
 /** They only run another command, or stand for an edit, which a user makes in an editor. */
 const incidentalPrograms = ['ssh', 'sudo', 'sh', 'bash', 'xargs', 'sleep', 'sed', 'tee', 'cat', 'echo', 'printf', 'jq'];
 
-/** Any command of a group does the work of the others. */
-const equivalents = [
-  ['kubectl patch', 'kubectl edit'],
-  ['kubectl apply', 'kubectl create -f', 'kubectl replace'],
-];
+/** These only change fields of an object, which `kubectl edit` does too. */
+const fieldChanges = /^kubectl (patch|set \w+|scale|label|annotate|replace)$/;
 
 /** Such as `kubeadm init phase`, `iptables -D` or `swapoff`. */
 function nameCommand(argv: readonly string[]): string {
   const [program = ''] = argv;
   const action = program === 'iptables' ? argv.find((word) => /^-[ADFIP]$/.test(word)) : undefined;
   const [known] = extractCommands(argv.join(' '));
+  if (known === 'kubectl replace' && argv.includes('--force')) return `${known} --force`;
+
   return known?.startsWith(program) ? known : [program, action].filter(Boolean).join(' ');
 }
 
@@ -51,7 +50,7 @@ function readCode(hints: readonly Hint[]): string {
 }
 
 function showsCommand(code: string, command: string): boolean {
-  const names = equivalents.find((group) => group.includes(command)) ?? [command];
+  const names = fieldChanges.test(command) ? [command, 'kubectl edit'] : [command];
   const known = extractCommands(code);
   return names.some((name) => known.has(name) || new RegExp(`(?<![\\w/-])${name}(?![\\w/.-])`).test(code));
 }
