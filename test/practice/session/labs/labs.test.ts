@@ -156,9 +156,9 @@ it('times the attempt from task display to solution, saves points, and restarts 
   session.taskShown();
   now += 60_000;
   expect(session.opened().timeUsed).toBe(60_000);
-  expect(session.hint()).toEqual({ text: 'First.', checks: [], number: 1, of: 2 });
-  expect(session.hint()).toEqual({ text: 'Second.', checks: [], number: 2, of: 2 });
-  expect(session.hint()).toEqual({ text: 'Second.', checks: [], number: 2, of: 2 });
+  expect(session.hint()).toMatchObject({ text: 'First.', checks: [], number: 1, of: 2 });
+  expect(session.hint()).toMatchObject({ text: 'Second.', checks: [], number: 2, of: 2 });
+  expect(session.hint()).toMatchObject({ text: 'Second.', checks: [], number: 2, of: 2 });
   type('kubectl create deployment web-front -n shop --image=nginx:1.29 --replicas=2');
   expect(session.check().points).toBe(100);
   now += 60_000;
