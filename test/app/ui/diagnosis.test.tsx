@@ -62,7 +62,14 @@ it('opens Docs at the passage of a hint', async () => {
   const section = { id: 'common-mistakes', heading: 'Common mistakes' };
   const passage = { page, section, term: 'volumeBindingMode' };
   vi.spyOn(deps.session.pages, 'all').mockReturnValue([page]);
-  vi.spyOn(deps.session, 'hint').mockReturnValue({ topic: 'rule', text: 'A rule.', passage, number: 1, of: 2 });
+  vi.spyOn(deps.session, 'hint').mockReturnValue({
+    topic: 'rule',
+    text: 'A rule.',
+    passage,
+    number: 1,
+    of: 2,
+    nextTopic: 'repair',
+  });
 
   await type(keys.f3);
   expect(frame()).toMatchSnapshot('the rule');

@@ -141,7 +141,11 @@ function describeGap(
     terms.length > 0
       ? selectRule(texts, terms, hasNoAnswer)
       : [...reasons.filter(hasNoAnswer), ...hints.filter(hasNoAnswer).slice(0, 1)];
-  return { rule, details: subtract(texts, rule) };
+  // Other texts would only lead to a hidden fault.
+  const isRelevant = (text: string): boolean =>
+    !hidesFault(lab) || terms.length === 0 || !hasNoAnswer(text) || terms.some((term) => namesTerm(text, term));
+
+  return { rule, details: subtract(texts, rule).filter(isRelevant) };
 }
 
 export function teach(context: TeachingContext, statement: Statement): Pick<Diagnosis, 'gap'> {

@@ -32,15 +32,16 @@ function listSteps({ key, way, differs, cause, repair = [], isSlip }: HintSteps,
 function continueResult(steps: HintSteps): HintSteps {
   const [first, ...rest] = steps.way;
   if (!first || !steps.differs) return steps;
-  if (steps.fault && first.topic === 'where') return { ...steps, way: [] };
 
-  return { ...steps, way: [prependText(steps.differs, first), ...rest], differs: undefined };
+  return { ...steps, way: steps.cause?.topic === 'cause' ? [] : [prependText(steps.differs, first), ...rest] };
 }
 
 export function orderHints(context: TaskContext, found: HintSteps): HintSeries {
   const { opened, lab } = context;
-  const steps = (opened.testTime ?? opened.retry?.host) === undefined ? found : continueResult(found);
-  const ordered = listSteps(steps, opened.diagnosisShown === steps.key);
+  const followsResult = (opened.testTime ?? opened.retry?.host) !== undefined;
+  const steps = followsResult ? continueResult(found) : found;
+  const isDifferenceShown = opened.diagnosisShown === steps.key || (followsResult && steps.way.length > 0);
+  const ordered = listSteps(steps, isDifferenceShown);
   const hints = steps.isSlip ? ordered : addReading(context, ordered, steps.fault);
 
   const last = hints.at(-1);

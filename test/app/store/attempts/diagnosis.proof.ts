@@ -188,7 +188,7 @@ it("gives the cause of a rejected manifest, and a repair of the user's file", as
   const manifest = 'apiVersion: v1\\nkind: ConfigMap\\nmetadata:\\n  name: offers\\n  namespace:shop\\n';
   const fixture = await attempt([answer, `printf '${manifest}' > my.yaml`, 'kubectl apply -f my.yaml']);
   expect(readHints(fixture)).toMatchInlineSnapshot(`
-    "1 of 2: Your \`kubectl apply -f my.yaml\` at 0:00 failed. A key needs a colon after it, and a space before its value. Write \`namespace: shop\`. Look at my.yaml, line 5.
+    "1 of 2: ConfigMap offers does not exist. Your \`kubectl apply -f my.yaml\` at 0:00 failed. A key needs a colon after it, and a space before its value. Write \`namespace: shop\`. Look at my.yaml, line 5.
     2 of 2: \`\`\`
     vim my.yaml
     \`\`\`
@@ -225,28 +225,32 @@ it.each([
   expect(readHints(fixture)).toBe('1 of 3: First.\n2 of 3: Second.\n3 of 3: Last.');
 });
 
-it('has three hints for each mistake, and lists them and `why` in the review', async () => {
+it('has hints for each mistake, and lists them and `why` in the review', async () => {
   const fixture = await attempt([]);
   const hints = [readHint(fixture)];
   await fixture.type(...misplace);
-  hints.push(...[1, 2, 3, 4].map(() => readHint(fixture)));
+  hints.push(...[1, 2].map(() => readHint(fixture)));
   await fixture.type(create, 'echo undone > answer.txt');
   hints.push(readHint(fixture));
   expect(hints.join('\n')).toMatchInlineSnapshot(`
     "1 of 1: Use kubectl create.
-    1 of 3: Look at ConfigMap offers in namespace shop. Find what is wrong there, with a command of your own.
-    2 of 3: ConfigMap offers is in namespace default, but it belongs in shop. You created it at 0:02, with \`kubectl create cm offers -n default\`.
+
+    The solution has the commands. If you open them, the lab earns no star this time.
+    1 of 1: ConfigMap offers is in namespace default, but it belongs in shop. You created it at 0:02, with \`kubectl create cm offers -n default\`.
 
     You used the default namespace.
-    3 of 3: \`\`\`
-    kubectl create configmap offers -n shop
-    \`\`\`
-    3 of 3: \`\`\`
-    kubectl create configmap offers -n shop
-    \`\`\`
-    1 of 2: \`answer.txt\` contains \`undone\`, which fails the check "The answer is written". This comes from your \`echo undone > answer.txt\` at 0:10.
 
-    Use kubectl create."
+    \`\`\`
+    kubectl create configmap offers -n shop
+    \`\`\`
+    1 of 1: ConfigMap offers is in namespace default, but it belongs in shop. You created it at 0:02, with \`kubectl create cm offers -n default\`.
+
+    You used the default namespace.
+
+    \`\`\`
+    kubectl create configmap offers -n shop
+    \`\`\`
+    1 of 3: Use kubectl create."
   `);
 
   const store = { ...createDiskSessionStore(fixture.home, fixture.terminal.openLease()), labInUse: () => lab };
@@ -257,19 +261,16 @@ it('has three hints for each mistake, and lists them and `why` in the review', a
     "Checks and help that you requested
     • 0:00: a hint, before any command.
       Use kubectl create.
-    • 0:00: a hint, after command 2.
-      Look at ConfigMap offers in namespace shop. Find what is wrong there, with a command of your own.
+
+      The solution has the commands. If you open them, the lab earns no star this time.
     • 0:00: a hint, after command 2.
       ConfigMap offers is in namespace default, but it belongs in shop. You created it at 0:00, with
       \`kubectl create cm offers -n default\`.
 
       You used the default namespace.
-    • 0:00: a hint, after command 2.
+
         kubectl create configmap offers -n shop
     • 0:00: a hint, after command 4.
-      \`answer.txt\` contains \`undone\`, which fails the check "The answer is written". This comes from
-      your \`echo undone > answer.txt\` at 0:00.
-
       Use kubectl create.
     • 0:00: why, after command 4.
       \`answer.txt\` contains \`undone\`, which fails the check "The answer is written". This comes from
@@ -350,7 +351,7 @@ it('finds the harmful change among many harmless ones in a lab without a solutio
   `);
 });
 
-it('gives the chain of `why` as the last hint for a mistake without a repair', async () => {
+it('gives the chain of `why` before the way back for a mistake without a repair', async () => {
   const conditions = [{ that: 'object.status.phase == "Running"', expect: 'a running Pod' }];
   const target = { resource: 'pods', namespace: 'default', name: 'web', conditions };
   const fixture = await attempt(['kubectl set image pod web web=nginx:nope'], {
@@ -362,31 +363,17 @@ it('gives the chain of `why` as the last hint for a mistake without a repair', a
   fixture.wait(30);
   const hints = [1, 2, 3].map(() => readHint(fixture));
   expect(hints.join('\n').replace(/\d:\d\d/g, '0:00')).toMatchInlineSnapshot(`
-    "1 of 2: \`containers.image\` of Pod web in namespace default was changed from \`nginx:1.999\` to \`nginx:nope\`, and the present failure leads back to this value. You set it at 0:00, with \`kubectl set image pod web web=nginx:nope\`.
+    "1 of 3: Container web of Pod web does not start because the kubelet cannot get the image nginx:nope. See for yourself:
+
+    \`\`\`
+    kubectl describe pod web -n default
+    \`\`\`
+    2 of 3: \`containers.image\` of Pod web in namespace default was changed from \`nginx:1.999\` to \`nginx:nope\`, and the present failure leads back to this value. You set it at 0:00, with \`kubectl set image pod web web=nginx:nope\`.
 
     Use kubectl create.
-    2 of 2: Container web of Pod web does not start because the kubelet cannot get the image nginx:nope. See for yourself:
-
-    \`\`\`
-    kubectl describe pod web -n default
-    \`\`\`
 
     The image nginx:nope does not exist: its repository has no such tag. Look at pod/web -n default, spec.containers\\[0\\].image.
-
-    Continue from the state before your \`kubectl set image pod web web=nginx:nope\` at 0:00. The task can be solved from there.
-
-    \`\`\`
-    cka-lab review --retry 1
-    \`\`\`
-    2 of 2: Container web of Pod web does not start because the kubelet cannot get the image nginx:nope. See for yourself:
-
-    \`\`\`
-    kubectl describe pod web -n default
-    \`\`\`
-
-    The image nginx:nope does not exist: its repository has no such tag. Look at pod/web -n default, spec.containers\\[0\\].image.
-
-    Continue from the state before your \`kubectl set image pod web web=nginx:nope\` at 0:00. The task can be solved from there.
+    3 of 3: Continue from the state before your \`kubectl set image pod web web=nginx:nope\` at 0:00. The task can be solved from there.
 
     \`\`\`
     cka-lab review --retry 1

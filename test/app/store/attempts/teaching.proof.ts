@@ -74,19 +74,20 @@ const describing = 'Create the class `archive`, which waits for a Pod.';
 const stating = 'Create the class `archive` with `WaitForFirstConsumer`.';
 const immediate = createClass('archive', 'Immediate');
 
-it.each(Object.entries(routes))('teaches a value that the task only describes, in a %s', async (_, route) => {
+it.each(Object.entries(routes))('teaches a value that the task only describes, in a %s', async (name, route) => {
+  const differs =
+    'StorageClass archive has `volumeBindingMode: Immediate`, which fails the check "The class has the binding mode". You set it at 0:00, with `kubectl apply`.';
+
   expect(await lose(describing, immediate, route)).toEqual({
     slips: [],
     hints: [
       [
+        // The exam's result has shown this, so the first hint must not say less.
+        ...(name === 'repair' ? [differs] : []),
         'The binding mode decides when a volume is provisioned.',
-        '`kubectl explain storageclass` lists the fields.',
         'In Docs, read about `volumeBindingMode` in "StorageClasses".',
       ].join('\n\n'),
-      [
-        'StorageClass archive has `volumeBindingMode: Immediate`, which fails the check "The class has the binding mode". You set it at 0:00, with `kubectl apply`.',
-        'Use `WaitForFirstConsumer`.',
-      ].join('\n\n'),
+      [differs, 'Use `WaitForFirstConsumer`.', '`kubectl explain storageclass` lists the fields.'].join('\n\n'),
       'the repair',
     ],
   });

@@ -1,10 +1,10 @@
 // Tests the hints of an incident after the user's first changes, and the step of the solution to which they lead.
 import { expect, it } from 'vitest';
 import { loadTranslations } from '#app/content/translations.ts';
-import { formatHint } from '#practice/session/hints/text.ts';
-import { reachesAnswer, resumeSolution } from '#practice/session/labs/help.ts';
 import type { Opened } from '#practice/progress/index.ts';
 import { offerRepairOf } from '#practice/session/hints/solution.ts';
+import { formatHint } from '#practice/session/hints/text.ts';
+import { reachesAnswer, resumeSolution } from '#practice/session/labs/help.ts';
 import { listScriptSteps } from '#practice/walkthrough/derive.ts';
 import { AttemptFixture } from '../../../app/store/attempts/fixture.ts';
 import { createIncidentWith } from '../../labs/incidents/proof.ts';

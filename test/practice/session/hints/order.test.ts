@@ -53,7 +53,9 @@ function open(fields: Partial<Lab> = {}): AttemptFixture {
 function readHint({ session }: AttemptFixture): string {
   const { number, of, topic = 'way', repair, ...hint } = session.hint(words);
   const text = formatHint(hint, words).replace(/\d:\d\d/g, '0:00');
-  return [`${number} of ${of}, ${topic}:`, text.replaceAll('\n\n', '\n  '), repair && '(steps)'].filter(Boolean).join(' ');
+  return [`${number} of ${of}, ${topic}:`, text.replaceAll('\n\n', '\n  '), repair && '(steps)']
+    .filter(Boolean)
+    .join(' ');
 }
 
 const readHints = (fixture: AttemptFixture): string => [...new Set([1, 2, 3].map(() => readHint(fixture)))].join('\n');
@@ -128,7 +130,9 @@ describe('after a mistake', () => {
     const fixture = open();
     await fixture.type(createClass('reclaimPolicy: Delete, volumeBindingMode: WaitForFirstConsumer'));
 
-    expect(readHints(fixture)).toMatchInlineSnapshot(`"1 of 1, repair: StorageClass archive has \`reclaimPolicy: Delete\`, but the task asks for \`Retain\`. You set it at 0:00, with \`kubectl apply\`. (steps)"`);
+    expect(readHints(fixture)).toMatchInlineSnapshot(
+      `"1 of 1, repair: StorageClass archive has \`reclaimPolicy: Delete\`, but the task asks for \`Retain\`. You set it at 0:00, with \`kubectl apply\`. (steps)"`,
+    );
   });
 
   it('does not repeat the hints that the user has read before the work', async () => {
@@ -161,11 +165,12 @@ describe('after a mistake', () => {
     expect(fixture.session.hint(words)).toMatchObject({ topic: 'repair', repair: [{ retry: expect.any(Number) }] });
   });
 
-  it("ends the secret with the lab's leads for the user's own mistake, and keeps its last hint", async () => {
+  it("ends the secret with a hint that has the answer to the user's own mistake, and never adds the last one", async () => {
     const prices = (value: string) => `kubectl patch configmap prices -n shop -p '{"data":{"apple":"${value}"}}'`;
     const conditions = [{ that: 'object.data.apple == "5"', expect: 'the price' }];
     const target = { resource: 'configmaps', namespace: 'shop', name: 'prices', conditions, why: 'Prices are read.' };
-    const fixture = open({ ...hidden, solution: prices('5'), checks: [{ ...check, ...target }] });
+    const hints = ['List the ConfigMaps.', 'An `apple` costs 5.', 'Set `apple` to 5 in `prices`.'];
+    const fixture = open({ ...hidden, hints, solution: prices('5'), checks: [{ ...check, ...target }] });
     await fixture.type(prices('4'));
     const read = () => `${readHint(fixture)}\n  secret: ${fixture.session.opened().keepsSecret}`;
 
@@ -175,9 +180,7 @@ describe('after a mistake', () => {
         If this topic is new to you, take the tutorial "A method for troubleshooting".
         secret: true
       2 of 3, what: ConfigMap prices in namespace shop has \`apple: 4\` under \`data\`, which fails the check "The class is right". You set it at 0:00, with \`kubectl patch … -p '{"data":{"apple":"4"}}'\`.
-        Prices are read.
-        List the classes.
-        Each class has a \`volumeBindingMode\`.
+        An \`apple\` costs 5.
         In Docs, read "StorageClasses".
         secret: undefined"
     `);

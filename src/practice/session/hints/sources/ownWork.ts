@@ -1,4 +1,5 @@
 // The hints for a diagnosis of the user's own work, which reveals no hidden fault.
+import { subtract } from '../../../diagnosis/compare/values.ts';
 import { hidesFault } from '../../../diagnosis/hidden.ts';
 import type { Diagnosis, KnowledgeGap } from '../../../diagnosis/types.ts';
 import type { Lab } from '../../../labs/index.ts';
@@ -24,18 +25,25 @@ export const needsChain = ({ kind, repair }: Diagnosis): boolean =>
 const hasNews = ({ kind, command, what }: Diagnosis): boolean =>
   kind !== 'unfinished' || command !== undefined || what.some(({ role }) => role === 'failure');
 
-/** If the task has no words for the rule, the place and the passage show the way. */
-function describeRule(context: HintContext, diagnosis: Diagnosis, { rule, passage }: KnowledgeGap): Hint {
-  const ids = [`${diagnosis.key} rule`];
-  return rule.length > 0
-    ? { topic: 'rule', text: joinParagraphs(rule), passage, ids }
-    : { ...describePlace(diagnosis, context.words), passage, ids };
+/** If the task has no words for the rule, the `place` and the passage show the way. */
+function describeRule({ key }: Diagnosis, { rule, passage }: KnowledgeGap, place: Hint): Hint {
+  const lead: Hint = rule.length > 0 ? { topic: 'rule', text: joinParagraphs(rule) } : place;
+  return { ...lead, passage, ids: [`${key} rule`] };
 }
 
-/** A check that has shown what differs has named the place too, and a requirement is no place. */
-function listPlaces({ opened, words }: HintContext, diagnosis: Diagnosis): Hint[] {
-  const { key, subjects } = diagnosis;
-  return opened.diagnosisShown === key || subjects.length === 0 ? [] : [describePlace(diagnosis, words)];
+/** A check that has shown the mistake has named its place too. A command that has failed has left nothing to look at. */
+const hasPlaceToFind = ({ opened }: HintContext, { key, kind, subjects, what }: Diagnosis): boolean =>
+  opened.diagnosisShown !== key &&
+  kind === 'mistake' &&
+  subjects.length > 0 &&
+  !what.some(({ role }) => role === 'failure');
+
+function listWay(context: HintContext, diagnosis: Diagnosis, own: Hint[], ofChain: Hint | undefined): Hint[] {
+  const place = ofChain ?? describePlace(diagnosis, context.words);
+  if (diagnosis.gap) return [describeRule(diagnosis, diagnosis.gap, place)];
+  if (own.length > 0) return own;
+
+  return ofChain || hasPlaceToFind(context, diagnosis) ? [place] : [];
 }
 
 export function followOwnWork(context: HintContext, diagnosis: Diagnosis): HintSteps {
@@ -43,15 +51,16 @@ export function followOwnWork(context: HintContext, diagnosis: Diagnosis): HintS
   const { key, repair, gap, slip } = diagnosis;
   const own = needsOwnHints(lab, diagnosis) ? listOwnHints(context) : [];
   const chain = needsChain(diagnosis) ? findChainHints(context) : undefined;
+  const way = listWay(context, diagnosis, own, chain?.way);
 
-  const leads = own.length > 0 ? own : listPlaces(context, diagnosis);
-  const unsaid = gap ? [...gap.details, ...own.map(({ text }) => text)].filter((text) => !gap.rule.includes(text)) : [];
-  const text = joinParagraphs([...new Set(unsaid), chain?.cause.text]);
+  // The rule is about one field, so the task's hints for the remaining work follow with what differs.
+  const details = gap ? subtract([...gap.details, ...own.map(({ text }) => text)], gap.rule) : [];
+  const text = joinParagraphs([...new Set(details), chain?.cause.text]);
 
   return {
     key,
-    way: gap ? [describeRule(context, diagnosis, gap)] : leads,
-    differs: hasNews(diagnosis) || gap || leads.length === 0 ? describeDifference(diagnosis, words) : undefined,
+    way,
+    differs: hasNews(diagnosis) || own.length === 0 || gap ? describeDifference(diagnosis, words) : undefined,
     cause: text ? { text } : undefined,
     repair,
     fault: hidesFault(lab) && (text || own.length > 0) ? {} : undefined,
