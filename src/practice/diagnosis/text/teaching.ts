@@ -103,7 +103,8 @@ function findGapPassage(
 /** A text can also name a field in words, such as the "binding mode" for `volumeBindingMode`. */
 function namesTerm(text: string, term: string): boolean {
   const words = term.split(/(?=[A-Z][a-z])/);
-  const isSpelledOut = words.length > 1 && text.toLowerCase().includes(words.slice(-2).join(' ').toLowerCase());
+  const isSpelledOut =
+    words.length > 1 && text.toLowerCase().includes(words.slice(-2).join(' ').toLowerCase().replace(/s$/, ''));
   return isSpelledOut || new RegExp(`(?<![\\w-])${escapeRegExp(term)}(?![\\w-])`).test(text);
 }
 
@@ -137,9 +138,11 @@ function describeGap(
   const hints = subtract(listHintsFor(lab, check), reasons);
   const texts = [...reasons, ...hints];
 
+  // The reason for a constraint applies to whatever violates it.
+  const ofConstraint = check.items?.length === 0 ? reasons.filter(hasNoAnswer) : [];
   const rule =
     terms.length > 0
-      ? selectRule(texts, terms, hasNoAnswer)
+      ? [...new Set([...ofConstraint, ...selectRule(texts, terms, hasNoAnswer)])]
       : [...reasons.filter(hasNoAnswer), ...hints.filter(hasNoAnswer).slice(0, 1)];
   // Other texts would only lead to a hidden fault.
   const isRelevant = (text: string): boolean =>

@@ -10,6 +10,12 @@ type OpenChecks = ReturnType<typeof listOpenChecks>;
 
 const idOf = ({ page, section }: DocsPassage): PassageId => `${page.id}#${section.id}`;
 
+/** A constraint has no passage. If only constraints fail, the hints have those with which the task begins. */
+function listOpenItems({ lab, results }: TaskContext): OpenChecks {
+  const open = listOpenChecks(lab, results).filter(({ items }) => items?.length !== 0);
+  return open.length > 0 ? open : listOpenChecks(lab).slice(0, 1);
+}
+
 /** Returns the passages of each item that has one of these checks. */
 const listItemPassages = ({ lab }: TaskContext, checks: OpenChecks) =>
   checks.map((check) =>
@@ -49,7 +55,7 @@ function listCauseIds(context: TaskContext, hint: Hint, open: OpenChecks): (Pass
 
 /** The passage of an item is named once. The last hint before the repair has that of a hidden `fault`. */
 export function addReading(context: TaskContext, hints: readonly Hint[], fault: HintSteps['fault']): Hint[] {
-  const open = listOpenChecks(context.lab, context.results);
+  const open = listOpenItems(context);
   const end = hints.findLastIndex(({ repair }) => !repair);
   const named: (PassageId | undefined)[] = [];
 

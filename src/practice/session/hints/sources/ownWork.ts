@@ -39,11 +39,13 @@ const hasPlaceToFind = ({ opened }: HintContext, { key, kind, subjects, what }: 
   !what.some(({ role }) => role === 'failure');
 
 function listWay(context: HintContext, diagnosis: Diagnosis, own: Hint[], ofChain: Hint | undefined): Hint[] {
-  const place = ofChain ?? describePlace(diagnosis, context.words);
+  const isToBeFound = hasPlaceToFind(context, diagnosis);
+  const place =
+    ofChain ?? describePlace(isToBeFound ? diagnosis : { ...diagnosis, evidence: undefined }, context.words);
   if (diagnosis.gap) return [describeRule(diagnosis, diagnosis.gap, place)];
   if (own.length > 0) return own;
 
-  return ofChain || hasPlaceToFind(context, diagnosis) ? [place] : [];
+  return ofChain || isToBeFound ? [place] : [];
 }
 
 export function followOwnWork(context: HintContext, diagnosis: Diagnosis): HintSteps {
