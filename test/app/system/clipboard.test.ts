@@ -40,6 +40,7 @@ skipsOnWindows.each([
   ['linux', {}, all, 'sent'],
   ['linux', { DISPLAY: ':0', VTE_VERSION: '7006' }, [], 'failed'],
   ['linux', { KITTY_WINDOW_ID: '1' }, [], 'copied'],
+  ['linux', { KITTY_WINDOW_ID: '1', TMUX: '/tmp/tmux-0/default,1,0' }, [], 'sent'],
   ['linux', { KITTY_WINDOW_ID: '1', STY: '1.pts-0' }, [], 'failed'],
 ] as const)(
   'on %s with %j and %j, only the terminal gets the text, which is %s',
