@@ -202,7 +202,6 @@ hint:
   found: 'You found it:'
   compare: Compare this line with the task.
   sideEffects: '`cka-lab review` lists your commands, and can retry from any of them.'
-  repaired: The evidence of the original causes is gone. Check your work.
   backup: You left {backup} among the static Pod manifests on {host}. The kubelet reads files with any extension, and runs this one instead of {original}. Move it out of the directory.
   tutorial: If this topic is new to you, take the tutorial "{title}".
   actions: 'What to do: {actions}.'

@@ -192,7 +192,6 @@ hint:
   found: '찾았습니다:'
   compare: 이 줄을 문제와 비교해 보세요.
   sideEffects: '`cka-lab review`에서 실행한 명령을 보고 원하는 명령부터 다시 시도할 수 있습니다.'
-  repaired: 원래 원인의 흔적이 사라졌습니다. 작업을 검사해 보세요.
   backup: '{host}의 스태틱 파드 매니페스트 디렉터리에 {backup} 파일을 남겨 두었습니다. kubelet은 확장자와 관계없이 파일을 읽으므로 {original} 대신 이 파일을 실행합니다. 디렉터리 밖으로 옮기세요.'
   tutorial: 이 주제가 처음이라면 "{title}" 튜토리얼을 해 보세요.
   actions: '할 일: {actions}.'

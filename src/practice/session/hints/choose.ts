@@ -10,7 +10,7 @@ import type { AttemptReviews } from '../review/index.ts';
 import type { SessionStore } from '../sessionStore.ts';
 import { orderHints } from './order.ts';
 import { followBackup } from './sources/backup.ts';
-import { followHiddenFault } from './sources/hiddenFault.ts';
+import { followHiddenFault, repairedSteps } from './sources/hiddenFault.ts';
 import { followIncident, followOpenFault } from './sources/incident.ts';
 import { followOwnWork } from './sources/ownWork.ts';
 import { followOpenItems, followWrittenHints } from './sources/task.ts';
@@ -58,7 +58,7 @@ export function chooseHints(
     findTutorial: (skill, id) => findNeededTutorial(store, skill, id),
   };
   if (!words || opened.real) {
-    const ofFault = lab.incident && followOpenFault(task, lab.incident);
+    const ofFault = lab.incident && (followOpenFault(task, lab.incident) ?? repairedSteps);
     return lab.steps ? undefined : orderHints(task, ofFault ?? followWrittenHints(task));
   }
 

@@ -17,10 +17,10 @@ function listRejections({ opened, words }: HintContext, diagnosis: Diagnosis): H
 }
 
 /** For a task whose symptoms are gone. */
-export const followRepairedTask = ({ words }: HintContext): HintSteps => ({
+export const repairedSteps: HintSteps = {
   key: 'repaired',
-  way: [{ text: words.format('diagnosis.hint.repaired'), ids: ['repaired'] }],
-});
+  way: [{ text: 'The evidence of the original causes is gone. Check your work.', ids: ['repaired'] }],
+};
 
 /** Once the user has changed something, the chain is about the present state, and the task's own leads may not be. */
 function listLeads(context: HintContext, written: readonly Hint[], ofChain: Hint | undefined): readonly Hint[] {
@@ -41,7 +41,7 @@ function listLeads(context: HintContext, written: readonly Hint[], ofChain: Hint
 export function followHiddenFault(context: HintContext): HintSteps {
   const { lab, results, diagnosis, hasStarted, words } = context;
   const failed = findFirstFailure(context);
-  if (!failed) return followRepairedTask(context);
+  if (!failed) return repairedSteps;
 
   // A restart is no change, but it can remove a symptom.
   const isUntouched = !hasStarted && !results.some(({ passed }) => passed);

@@ -10,7 +10,7 @@ import { type ChainHints, findChainHints } from '../chain.ts';
 import { offerRepairOf } from '../solution.ts';
 import { joinParagraphs } from '../text.ts';
 import type { Hint, HintContext, HintSteps, TaskContext } from '../types.ts';
-import { followRepairedTask } from './hiddenFault.ts';
+import { repairedSteps } from './hiddenFault.ts';
 import { describeRequirement, findFirstFailure } from './task.ts';
 
 const revertibleAspects = ['safeguards', 'permissions', 'workarounds'];
@@ -88,5 +88,5 @@ export function followIncident(context: HintContext, plan: IncidentPlan): HintSt
   const visible = chain ? followChain(context, chain) : (followOpenFault(context, plan) ?? followReboot(context, plan));
   const failed = findFirstFailure(context);
 
-  return visible ?? (failed ? followWorkaround(context, plan, failed) : followRepairedTask(context));
+  return visible ?? (failed ? followWorkaround(context, plan, failed) : repairedSteps);
 }
