@@ -45,3 +45,27 @@ export function addDuplicateManifest(chain: Chain, { cluster }: WhyContext): Cha
   }
   return chain;
 }
+
+export interface OverridingFile {
+  host: string;
+  path: string;
+  /** The file that the kubelet ignores. */
+  original: string;
+}
+
+export function listManifests(host: HostState | undefined): string[] {
+  const directory = host && manifestDirectory(host);
+  const files = directory ? (listDirectory(host, directory) ?? []) : [];
+  return files.filter((file) => !file.startsWith('.')).map((file) => `${directory}/${file}`);
+}
+
+/** Lists the files that the kubelet runs, although another one defines the same Pod. */
+export function listOverridingFiles(host: HostState): OverridingFile[] {
+  return staticPodsOf(host).flatMap(({ path, pod: { metadata } }) => {
+    const original = listManifests(host).find((other) => {
+      const { name, namespace } = loadManifest(host, other)?.pod?.metadata ?? {};
+      return other !== path && name === metadata.name && namespace === metadata.namespace;
+    });
+    return original ? { host: host.name, path, original } : [];
+  });
+}

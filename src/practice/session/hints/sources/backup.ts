@@ -2,40 +2,14 @@
 // original has any effect, so it comes before the task's fault.
 import type { ClusterState } from '#cluster/index.ts';
 import { quoteWord } from '#lib/formats/stringFormat.ts';
-import { type HostState, listDirectory } from '#linux/host/index.ts';
-import { loadManifest } from '#node/kubelet/manifest.ts';
-import { manifestDirectory, staticPodsOf } from '#node/kubelet/staticPods.ts';
 import { asCode } from '../../../diagnosis/phrases.ts';
 import { runOnHost } from '../../../diagnosis/repair/hostSteps.ts';
+import { listManifests, listOverridingFiles, type OverridingFile } from '../../../why/hosts/duplicateManifests.ts';
 import { escapeText } from '../text.ts';
 import type { HintContext, HintSteps } from '../types.ts';
 
-interface Backup {
-  host: string;
-  path: string;
-  /** The file that the kubelet ignores. */
-  original: string;
-}
-
-function listManifests(host: HostState | undefined): string[] {
-  const directory = host && manifestDirectory(host);
-  const files = directory ? (listDirectory(host, directory) ?? []) : [];
-  return files.filter((file) => !file.startsWith('.')).map((file) => `${directory}/${file}`);
-}
-
-/** Lists the files that the kubelet runs, although another one defines the same Pod. */
-function listOverridingFiles(host: HostState): Backup[] {
-  return staticPodsOf(host).flatMap(({ path, pod: { metadata } }) => {
-    const original = listManifests(host).find((other) => {
-      const { name, namespace } = loadManifest(host, other)?.pod?.metadata ?? {};
-      return other !== path && name === metadata.name && namespace === metadata.namespace;
-    });
-    return original ? { host: host.name, path, original } : [];
-  });
-}
-
 /** A file that was there at the start is the task's own fault. */
-function isUsersCopy({ host, path, original }: Backup, start: ClusterState | undefined): boolean {
+function isUsersCopy({ host, path, original }: OverridingFile, start: ClusterState | undefined): boolean {
   const initial = listManifests(start?.hosts.find(({ name }) => name === host));
   return initial.includes(original) && !initial.includes(path);
 }
