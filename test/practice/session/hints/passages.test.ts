@@ -1,7 +1,6 @@
 // Tests which passage of Docs the hints, F8 and an exam's report name, and that none reveals a hidden fault.
 import { describe, expect, it } from 'vitest';
 import { readIncidentCatalog, readLabs, readPages } from '#app/content/labs.ts';
-import { loadTranslations } from '#app/content/translations.ts';
 import { generateIncident } from '#practice/labs/incidents/generate.ts';
 import type { CheckResult, Lab } from '#practice/labs/index.ts';
 import type { DocsPassage } from '#practice/labs/pages/passages.ts';
@@ -9,7 +8,7 @@ import type { Opened, TaskRecord } from '#practice/progress/index.ts';
 import type { SavedDiagnosis } from '#practice/review/record.ts';
 import { DocsCatalog } from '#practice/session/docsCatalog.ts';
 import { addDiagnosedPassages, listLostPassages, listTaskPassages } from '#practice/session/exams/passages.ts';
-import { chooseHints } from '#practice/session/labs/hintSeries.ts';
+import { chooseHints } from '#practice/session/hints/choose.ts';
 import { createMemorySessionStore } from '#practice/session/memoryStore.ts';
 import { sampleDiagnosis } from '../../diagnosis/sample.ts';
 import { initialClusterState } from '../../labs/learner.ts';
@@ -39,10 +38,11 @@ describe('the hints before any work', () => {
     const store = createMemorySessionStore([], initialClusterState, () => 0, { pages });
     const reviews = {
       mayHaveStarted: () => false,
+      loadOpenStart: () => undefined,
       isChecked: () => false,
       diagnoseOpenLab: () => expect.unreachable(),
     };
-    const series = chooseHints(store, reviews, lab, {} as Opened, loadTranslations('en'));
+    const series = chooseHints(store, reviews, lab, {} as Opened, undefined);
     return series?.hints.map(({ passage }) => idOf(passage));
   }
 

@@ -1,0 +1,71 @@
+// The hints for a diagnosis of the user's own work, which reveals no hidden fault.
+import { subtract } from '../../../diagnosis/compare/values.ts';
+import { hidesFault } from '../../../diagnosis/hidden.ts';
+import type { Diagnosis, KnowledgeGap } from '../../../diagnosis/types.ts';
+import type { Lab } from '../../../labs/index.ts';
+import { findChainHints } from '../chain.ts';
+import { describeDifference, describePlace, joinParagraphs } from '../text.ts';
+import type { Hint, HintContext, HintSteps } from '../types.ts';
+import { listOwnHints } from './task.ts';
+
+/** Whether the user has yet to find the way. Otherwise, only a correction, a restart, a retry or a wait remains. */
+function needsOwnHints(lab: Lab, { kind, what, repair, slip, command: blamed }: Diagnosis): boolean {
+  if (repair.length === 0 || kind === 'probable') return true;
+  // A final check starts from a finished answer.
+  if (lab.answerFiles) return false;
+  if (slip?.kind === 'unapplied' || repair.every(({ command, retry }) => !command || retry !== undefined)) return false;
+  return kind !== 'mistake' && blamed === undefined && !what.some(({ role }) => role === 'failure');
+}
+
+/** An observation has no cause of its own, and a mistake may have no typed repair. */
+export const needsChain = ({ kind, repair }: Diagnosis): boolean =>
+  kind === 'probable' || (kind !== 'irreversible' && repair.every(({ retry }) => retry !== undefined));
+
+/** The user has already read the task, so unfinished work differs from it only if a command has gone wrong. */
+const hasNews = ({ kind, command, what }: Diagnosis): boolean =>
+  kind !== 'unfinished' || command !== undefined || what.some(({ role }) => role === 'failure');
+
+/** If the task has no words for the rule, the `place` and the passage show the way. */
+function describeRule({ key }: Diagnosis, { rule, passage }: KnowledgeGap, place: Hint): Hint {
+  const lead: Hint = rule.length > 0 ? { topic: 'rule', text: joinParagraphs(rule) } : place;
+  return { ...lead, passage, ids: [`${key} rule`] };
+}
+
+/** A check that has shown the mistake has named its place too. A command that has failed has left nothing to look at. */
+const hasPlaceToFind = ({ opened }: HintContext, { key, kind, subjects, what }: Diagnosis): boolean =>
+  opened.diagnosisShown !== key &&
+  kind === 'mistake' &&
+  subjects.length > 0 &&
+  !what.some(({ role }) => role === 'failure');
+
+function listWay(context: HintContext, diagnosis: Diagnosis, own: Hint[], ofChain: Hint | undefined): Hint[] {
+  const isToBeFound = hasPlaceToFind(context, diagnosis);
+  const place =
+    ofChain ?? describePlace(isToBeFound ? diagnosis : { ...diagnosis, evidence: undefined }, context.words);
+  if (diagnosis.gap) return [describeRule(diagnosis, diagnosis.gap, place)];
+  if (own.length > 0) return own;
+
+  return ofChain || isToBeFound ? [place] : [];
+}
+
+export function followOwnWork(context: HintContext, diagnosis: Diagnosis): HintSteps {
+  const { lab, words } = context;
+  const { key, repair, gap, slip } = diagnosis;
+  const own = needsOwnHints(lab, diagnosis) ? listOwnHints(context) : [];
+  const chain = needsChain(diagnosis) ? findChainHints(context) : undefined;
+  const way = listWay(context, diagnosis, own, chain?.way);
+
+  // The rule is about one field, so the task's hints for the remaining work follow with what differs.
+  const details = gap ? subtract([...gap.details, ...own.map(({ text }) => text)], gap.rule) : [];
+  const text = joinParagraphs([...new Set(details), chain?.cause.text]);
+
+  return {
+    key,
+    way,
+    differs: hasNews(diagnosis) || own.length === 0 || gap ? describeDifference(diagnosis, words) : undefined,
+    cause: text ? { text } : undefined,
+    repair,
+    fault: hidesFault(lab) && (text || own.length > 0) ? {} : undefined,
+    isSlip: slip !== undefined && own.length === 0,
+  };
+}
