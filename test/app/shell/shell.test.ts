@@ -320,6 +320,8 @@ itWithScripts("pages with the user's less, or prints all output if it is not ins
       .split('\n')
       .slice(98),
   ).toEqual(['99', 'Connection to controlplane closed.', '']);
+  // The journal of the base host would fit the screen.
+  await typed('for n in 1 2 3 4; do sudo systemctl restart cron; done');
   expect((await typed('journalctl; journalctl -n 1 -o cat; journalctl --no-pager | tail -n 1 | wc -l')).text).toMatch(
     /^.+\n1\n$/,
   );
