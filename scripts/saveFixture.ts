@@ -107,7 +107,7 @@ run('exam finish');
 run(`ssh ${findHost(run('exam repair --task 5'))}`, { input: demoteClass });
 run('check');
 
-// The retest wins back the StorageClass, and the autoscaler remains an open loss.
+// The retest closes the loss of the StorageClass, and the autoscaler remains an open loss.
 daysAgo = 0;
 run('ssh base', { input: solveDefaultClass(run('test st-default-class')) });
 run('submit');
