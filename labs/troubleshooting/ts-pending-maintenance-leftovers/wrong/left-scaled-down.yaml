@@ -1,3 +1,3 @@
-description: You fixed the nodes, but also scaled the Deployment down.
+description: You scaled the Deployment down, although all of its replicas must run.
 breaks: [2, constraints]
 after: kubectl scale deployment __APP__ -n __NS__ --replicas=2

@@ -243,7 +243,7 @@ function buildWorkerTask(spec: JoinSpec): TaskContent {
   const { node, mark } = spec;
   const present = spec.obstacles.map((id) => obstacles[id]);
   const subtask = joinWorker(spec);
-  return composeTask([subtask, mark && markNode(spec)], {
+  const task = composeTask([subtask, mark && markNode(spec)], {
     hidesFault: present.length > 0,
     symptoms:
       present.length > 0
@@ -285,6 +285,10 @@ function buildWorkerTask(spec: JoinSpec): TaskContent {
     checks: [tokenCheck],
     violations: [tokenViolation],
   });
+
+  // The last hint of a task with a hidden fault is shown as its cause.
+  const cause = present.length > 0 && gradedBy(paragraph(...present.map(({ note }) => note)), 'joined', 'persistent');
+  return { ...task, hints: [...task.hints, cause] };
 }
 
 export const joinWorkerGoal = defineGoal<JoinSpec>({

@@ -304,6 +304,9 @@ export const extendGoal = (kind: SiteKind): TaskGoal =>
     },
   });
 
+const describeFaults = (kind: SiteKind, faults: readonly SiteMistake[]): string =>
+  paragraph(...faults.map(({ effect }, i) => `${i === 0 ? `The ${kind}` : 'It also'} ${effect}.`));
+
 function solveRepair(site: Site, faults: readonly SiteMistake[]): string {
   const { kind } = site;
   const broken = site.rules.filter((rule) => faults.some((fault) => fault.broken.includes(rule)));
@@ -311,10 +314,7 @@ function solveRepair(site: Site, faults: readonly SiteMistake[]): string {
     stepComment('Reproduce the failure', `${explainRequest(site)} A backend responds with its name.`),
     findAddress(site),
     ...broken.slice(0, 1).map((rule) => withOutput(requestRule(site, rule, 'i'), '^HTTP/|^[a-z-]+(?: received .*)?$')),
-    stepComment(
-      `Compare the ${kind} with the task and the Services`,
-      paragraph(...faults.map(({ effect }, i) => `${i === 0 ? `The ${kind}` : 'It also'} ${effect}.`)),
-    ),
+    stepComment(`Compare the ${kind} with the task and the Services`, describeFaults(kind, faults)),
     showSite(site),
     showServices(site),
     faults.some(({ name }) => name === 'class') && withOutput('kubectl get ingressclasses', tableColumns('CONTROLLER')),
@@ -383,6 +383,7 @@ export const repairGoal = (kind: SiteKind): TaskGoal =>
         kind === 'Ingress'
           ? { passage: 'ingress#troubleshooting', tutorial: 'ingress' }
           : { passage: 'gateway-api#check-the-status', tutorial: 'gateway' };
-      return { ...task, hidesFault: true, symptoms: [symptom] };
+      const cause = `${describeFaults(kind, faults)} Correct that with ${code(`kubectl edit ${kind.toLowerCase()} ${name} -n ${namespace}`)}.`;
+      return { ...task, hints: [...task.hints, cause], hidesFault: true, symptoms: [symptom] };
     },
   });
