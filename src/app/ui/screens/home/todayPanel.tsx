@@ -66,7 +66,10 @@ export function useDayList(
     const isOpen = (item: PlanItem): boolean =>
       exam ? item.id === exam : current !== undefined && isAttemptAt(current, item);
     const listed = tomorrow ?? [...plan.items.filter(isToDo), ...plan.items.filter(canContinue)];
-    const items = listed.filter((item) => !open || !isOpen(item));
+    // A test that was left open on an earlier day stands for today's draw of the same task.
+    const isRedrawn = (item: PlanItem): boolean =>
+      item.kind === 'test' && current?.kind === 'test' && toItemRow(app, item).title === open?.title;
+    const items = listed.filter((item) => !open || !(isOpen(item) || isRedrawn(item)));
     const done = tomorrow ? [] : plan.items.filter((item) => !listed.includes(item));
     const stars = snapshot.countStars(done);
     // An exam that has used up the day leaves its repairs as the only work of today.
