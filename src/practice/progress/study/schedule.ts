@@ -13,7 +13,7 @@ export interface TimeBudget {
   enough: boolean;
   /** Set if there is no time for the core path, but the plan still reaches every skill. */
   reachesEverySkill?: true;
-  /** Set with `reachesEverySkill` if the user has not met every group of drills. */
+  /** Set if the time is not enough, and the user has not met every group of drills. */
   mayOmitDrills?: true;
   /** The skills that the plan may not reach, and the fewest minutes per day, if any, with which it would. */
   leftOut?: { skills: readonly { id: string; title: string }[]; minutesPerDay: number | null };
@@ -70,6 +70,10 @@ export function computeTimeBudget(
   const enough = needed <= available && !leftOut;
   const minutesPerDay = Math.max(Math.ceil(needed / days), leftOut?.minutesPerDay ?? 0);
   const budget = { enough, labs: labs.length, needed, available, minutesPerDay };
-  if (leftOut) return { ...budget, leftOut };
-  return enough ? budget : { ...budget, reachesEverySkill: true, ...(unmet.size > 0 && { mayOmitDrills: true }) };
+  if (enough) return budget;
+  return {
+    ...budget,
+    ...(leftOut ? { leftOut } : { reachesEverySkill: true }),
+    ...(unmet.size > 0 && { mayOmitDrills: true }),
+  };
 }
