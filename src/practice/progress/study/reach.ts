@@ -22,16 +22,17 @@ export const countDailyTopics = (unmet: number, practiceDays: number): number =>
 
 /**
  * Measured with simulated learners who lack most subjects, so they have only the reserved time and skip most exam tasks.
- * `lostMinutes` is the rest of a day's share in which no task fits. `bonus` is the further topics that a task meets while
- * all skills are new, and `examShare` the time of an exam that meets new topics.
+ * `lostMinutes` is the rest of a day's share in which no task fits. While all skills are new, `bonus` is the further topics
+ * that a task meets, and `examShare` the time of an exam that meets new topics. Both shrink with the unmet topics.
  */
 const pace = { taskMinutes: 7, lostMinutes: 2, bonus: 0.25, examShare: 1 / 8 };
 
 function countReachableTopics(model: StudyModel, time: TimeLeft, minutes: number, unmet: number): number {
   const taskMinutes = (model.minutesFor(60) / 60) * pace.taskMinutes;
   const daily = Math.max(taskMinutes / 2, minutes * maxNewShare - pace.lostMinutes);
-  const total = time.practiceDays * daily + sumOf(time.mockExams, (exam) => exam.minutes) * pace.examShare;
-  return Math.floor((total / taskMinutes) * (1 + (pace.bonus * unmet) / model.skills.size));
+  const newShare = unmet / model.skills.size;
+  const inExams = sumOf(time.mockExams, (exam) => exam.minutes) * pace.examShare * Math.min(1, newShare);
+  return Math.floor(((time.practiceDays * daily + inExams) / taskMinutes) * (1 + pace.bonus * newShare));
 }
 
 /**
