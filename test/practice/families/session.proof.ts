@@ -166,9 +166,10 @@ describe('the generated exam', () => {
       });
       return tasks.map(({ lab }) => (parseGeneratedId(lab.id) ? outlineOf(lab.id).shape : lab.id));
     };
-    const first = takeExam({});
+    const seed = now % 1_000_000;
+    const first = takeExam({ seed });
     expect(takeExam({}).filter((shape) => first.includes(shape))).toEqual([]);
-    expect(takeExam({ seed: now % 1_000_000 })).toEqual(first);
+    expect(takeExam({ seed })).toEqual(first);
   });
 
   it('refuses other limits, and the options of a random exam', () => {
