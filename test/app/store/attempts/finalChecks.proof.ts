@@ -111,9 +111,13 @@ it('continues as a lab that does not blame the user, and that counts for nothing
   start(roleTask, 'wrong/all-verbs.sh', fixture);
   await fixture.type('kubectl create configmap notes');
   session.finalChecks.submit();
-  expect(session.hint(undefined, { atLeast: 2 }).text).toMatchInlineSnapshot(
-    `"Role omar-role has \`verbs: [*]\` under \`rules\`, which has to change."`,
-  );
+  const { topic, text } = session.hint();
+  expect({ topic, text }).toMatchInlineSnapshot(`
+    {
+      "text": "Role omar-role has \`verbs: [*]\` under \`rules\`, which has to change.",
+      "topic": "what",
+    }
+  `);
   expect(JSON.stringify(listTypedLines(session.peekSolution().steps))).not.toContain('already exists');
   await fixture.type(setVerbs('get,list,watch'));
   expect(session.check().points).toBe(100);
