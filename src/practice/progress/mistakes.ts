@@ -54,9 +54,16 @@ export const sumPointsLostTo = (kind: SlipKind, results: readonly CheckResult[])
 export const listAttemptSlips = ({ slips, faults = [] }: LabAttempt): readonly SavedSlip[] =>
   slips ?? listWrongActions(faults).map((kind) => ({ kind, points: 0 }));
 
+/** A task from before release 1.5 never gets a diagnosis, so it keeps the omissions that its report listed. */
+function listRecognizedSlips({ results, attempted }: TaskRecord): SavedSlip[] {
+  const mistakes = classifyMistakes(results);
+  const kinds = attempted === undefined ? mistakes.filter(isSlipKind) : listWrongActions(mistakes);
+  return kinds.map((kind) => ({ kind, points: sumPointsLostTo(kind, results) }));
+}
+
 /** Like `listAttemptSlips`. Work on the host of another task counts only if it was not repeated on the right one. */
 export function listExamTaskSlips(record: TaskRecord): readonly SavedSlip[] {
-  const { slips, results, points, wrongHost = [] } = record;
+  const { slips, points, wrongHost = [] } = record;
   if (points === 100 || !wasAttempted(record)) return [];
 
   const elsewhere = wrongHost.map(
@@ -67,6 +74,5 @@ export function listExamTaskSlips(record: TaskRecord): readonly SavedSlip[] {
       points: 100 - points,
     }),
   );
-  const toSlip = (kind: SlipKind): SavedSlip => ({ kind, points: sumPointsLostTo(kind, results) });
-  return mergeSlips(elsewhere, slips ?? listWrongActions(classifyMistakes(results)).map(toSlip));
+  return mergeSlips(elsewhere, slips ?? listRecognizedSlips(record));
 }

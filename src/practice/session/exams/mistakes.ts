@@ -2,8 +2,8 @@
 import type { Instant } from '#lib/sim/index.ts';
 import type { CheckResult, LabScore } from '../../labs/index.ts';
 import { type SavedSlip, slipDescriptions } from '../../labs/slips.ts';
-import { type ExamRecord, type TaskRecord, wasAttempted } from '../../progress/index.ts';
-import { classifyMistakes, listAttemptSlips, listExamTaskSlips } from '../../progress/mistakes.ts';
+import type { ExamRecord } from '../../progress/index.ts';
+import { listAttemptSlips, listExamTaskSlips } from '../../progress/mistakes.ts';
 import type { StudyModel } from '../../progress/study/index.ts';
 import { formatTaskNumbers } from './advice.ts';
 
@@ -47,12 +47,6 @@ function describePlaces({ tasks, before }: Pick<MistakeReport, 'tasks' | 'before
   return `${formatTaskNumbers(tasks).replace(/^T/, 't')}${before > 0 ? `, and ${times(before)} in earlier attempts` : ''}`;
 }
 
-/** A task from a release without diagnoses will never get one, so its report keeps what its checks recognized. */
-function listSlipKinds(task: TaskRecord): string[] {
-  const isUndiagnosed = task.attempted === undefined && task.slips === undefined && wasAttempted(task);
-  return [...listExamTaskSlips(task).map(({ kind }) => kind), ...(isUndiagnosed ? classifyMistakes(task.results) : [])];
-}
-
 /** The slips that the user's progress has saved for the exam's tasks. */
 function listSlips(record: ExamRecord, { progress: { exams, attempts } }: StudyModel): MistakeReport[] {
   const isEarlier = ({ at }: { at: Instant }): boolean => at < record.startedAt;
@@ -64,7 +58,7 @@ function listSlips(record: ExamRecord, { progress: { exams, attempts } }: StudyM
 
   return Object.entries(slipDescriptions).flatMap(([fault, { mistake: what, habit, examTip: help = habit }]) => {
     const isOwn = ({ kind }: SavedSlip): boolean => kind === fault;
-    const tasks = record.tasks.filter((task) => counts(task) && listSlipKinds(task).includes(fault)).map(({ n }) => n);
+    const tasks = record.tasks.filter((task) => counts(task) && listExamTaskSlips(task).some(isOwn)).map(({ n }) => n);
     const places = { tasks, before: earlier.filter(isOwn).length };
     return tasks.length > 0 ? [{ fault, ...places, text: `${what} (${describePlaces(places)}). ${help}` }] : [];
   });

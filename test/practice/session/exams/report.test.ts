@@ -60,6 +60,7 @@ const exam = (startedAt: number, tasks: TaskFixture[], passed = 120): ExamRecord
       },
       ...{
         opened: true,
+        attempted: true,
         flagged: false,
         answered: false,
         points: task.results.reduce((sum, { points }) => sum + points, 0),
@@ -234,7 +235,7 @@ it.each<[string, ExamRecord, string[], string[]]>([
     'one that was finished after a minute',
     exam(
       began,
-      labs.map(({ id }) => ({ lab: id, results: [], opened: false, time: 0 })),
+      labs.map(({ id }) => ({ lab: id, results: [], opened: false, attempted: false, time: 0 })),
       1,
     ),
     ['You finished the exam after 1 minute and opened no tasks, so there is not enough data to analyze.'],
@@ -263,14 +264,21 @@ describe('mistakes', () => {
   });
 
   it('name the skill of the tasks that lost points, not the kind of their checks, and none of a task that was only read', () => {
-    const listMistakes = (time: number): string[] => {
+    const listMistakes = (attempted: boolean): string[] => {
       const results = [result('host', 'It runs', 50, closed), result('authz', 'Access', 50, excess)];
-      return reportAfter(exam(began, [{ lab: 'roles', results, time }]), before).faults.map(({ text }) => text);
+      return reportAfter(exam(began, [{ lab: 'roles', results, attempted }]), before).faults.map(({ text }) => text);
     };
-    expect(listMistakes(6 * minute)).toEqual([
+    expect(listMistakes(true)).toEqual([
       'You repeatedly lost points on "Roles and bindings" (task 1, and once in earlier attempts).',
     ]);
-    expect(listMistakes(5000)).toEqual([]);
+    expect(listMistakes(false)).toEqual([]);
+  });
+
+  it('include an undiagnosed omission only if the task is from a release without diagnoses', () => {
+    const current = exam(began, [{ lab: 'web', results: [result('authz', 'Access', 50, excess)] }]);
+    const old = { ...current, tasks: current.tasks.map(({ attempted: _, ...task }) => task) };
+    const listKinds = (record: ExamRecord) => reportAfter(record).faults.map(({ fault }) => fault);
+    expect([listKinds(current), listKinds(old)]).toEqual([[], ['allowed']]);
   });
 
   it('a missing file counts as a careless mistake only if the task was started', () => {
