@@ -285,6 +285,7 @@ describe('a solve closes a loss', () => {
       Object.assign(second!, { lab: first!.lab });
     });
     expect(listLosses(student)).toEqual([`${written[0]} repair`]);
+    expect(new StudyModel(student.store).losses.retests).toEqual([]);
   });
 });
 
