@@ -33,7 +33,7 @@ passages:
   2: resources#overview
 symptoms:
   - {passage: pods#find-out-why-a-container-exited, tutorial: troubleshooting}
-  - {items: [2], passage: resources#overview, tutorial: autoscaling}
+  - {items: [2], passage: pods#find-out-why-a-container-exited, tutorial: autoscaling}
 hints:
   - items: [2]
     text: In `kubectl describe pod`, `Last State` shows why the previous container was terminated.

@@ -34,7 +34,7 @@ passages:
   1: control-plane#if-the-api-server-rejects-changes
 symptoms:
   - {passage: control-plane#if-kubectl-works, tutorial: control-plane}
-  - {items: [2], passage: kubectl#update-and-delete-objects}
+  - {items: [2], passage: control-plane#if-kubectl-works}
 hints:
   - items: [1, 2]
     text: Try to scale the Deployment, and read the error. It names the component that the API server cannot reach.

@@ -31,7 +31,7 @@ task: |
 
   Do not change existing CPU requests. Do not change the metric, its target value, or the minimum and maximum number of replicas.
 passages:
-  1: autoscaling#overview
+  1: autoscaling#common-mistakes
   2: resources#overview
 symptoms:
   - {passage: autoscaling#overview, tutorial: autoscaling}
