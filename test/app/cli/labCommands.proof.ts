@@ -102,7 +102,11 @@ Run \`cka-lab check\` to check your work, or \`cka-lab hint\` for a hint.
     // Shows a hint and awards full points for the complete solution.
     expect(collapseWhitespace(type('cka-lab hint'))).toBe(
       collapseWhitespace(`Hint 1 of 3
-      Two kinds of bindings can refer to a ClusterRole. Only one of them is limited to a namespace.`),
+      Two kinds of bindings can refer to a ClusterRole. Only one of them is limited to a namespace.
+      In Docs, read "RBAC: Roles and bindings > Create roles and bindings with kubectl".
+      $ cka-lab docs rbac --section create-roles-and-bindings-with-kubectl
+      If this topic is new to you, take the tutorial "Access control with RBAC".
+      $ cka-lab tutorial rbac`),
     );
     type(
       'kubectl create rolebinding crane-bot -n shipyard --clusterrole=workload-creator --serviceaccount=shipyard:crane-bot',

@@ -203,7 +203,7 @@ it.each([
   [3, 'exam-soon', 28],
   [4, 'new', 59],
 ] as const)(
-  'retests 85%% of the losses within a week, and meets every skill: seed %i, %s, %i days',
+  'retests 85 percent of the losses within a week, and meets every skill: seed %i, %s, %i days',
   (seed, experience, days) => {
     const learner = new SubjectLearner(seed);
     followPlan(learner, { experience, minutes: 60 }, days);
