@@ -57,6 +57,8 @@ function listAggregationSetup({ namespace, subject, accesses, parent, labels }: 
   ];
 }
 
+const defaultRoleLabels = ['admin', 'edit', 'view'].map((role) => `rbac.authorization.k8s.io/aggregate-to-${role}`);
+
 const createAggregationCheck = (name: string): TaskCheck => ({
   ...constraintCheck(
     { resource: 'clusterroles.rbac.authorization.k8s.io', name },
@@ -64,7 +66,7 @@ const createAggregationCheck = (name: string): TaskCheck => ({
     'The new ClusterRole extends no default role',
     'The default roles `admin`, `edit` and `view` also aggregate rules, and many subjects can be bound to them.',
     expectNone(
-      'object.metadata.?labels.orValue({}).filter(key, key.startsWith("rbac.authorization.k8s.io/aggregate-to-") && object.metadata.labels[key] == "true")',
+      `object.metadata.?labels.orValue({}).filter(key, key in ${JSON.stringify(defaultRoleLabels)} && object.metadata.labels[key] == "true")`,
       'no label that a default role selects',
     ),
   ),
@@ -180,6 +182,14 @@ export const aggregateGoal = defineGoal<AggregationSpec>({
         }),
       ],
       solution: solveAggregation(spec, role, label),
+      also: [
+        taskScript(
+          'unused-label',
+          'Also sets a label that no ClusterRole selects.',
+          create,
+          `${label} rbac.authorization.k8s.io/aggregate-to-${parent}=true`,
+        ),
+      ],
       wrong: [
         taskScript('no-label', 'The ClusterRole lacks the labels, so its rules are not aggregated.', create),
         taskScript(
