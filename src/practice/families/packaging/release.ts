@@ -164,7 +164,7 @@ const valueLines = 'values.stdout.split("\\n")';
 const valuesCheck = {
   kind: 'host',
   host: 'controlplane',
-  why: 'The next upgrade starts from the values of the release, and reverts changes that were made without Helm.',
+  why: 'Helm renders the objects of a release from its values, so the next upgrade reverts changes that were made without Helm.',
 } as const;
 
 /** Compares the effective values, so it accepts `--set` and files alike. */
