@@ -31,6 +31,7 @@ passages:
   1: control-plane#fix-a-manifest
 symptoms:
   - {passage: control-plane#if-kubectl-cannot-connect, tutorial: repair}
+  - {items: [2], passage: control-plane-settings#update-the-static-pod-manifest}
 hints:
   - items: [1]
     text: '`sudo crictl ps -a` lists no kube-apiserver container, not even an exited one. Which component reads the manifests, and where does it log errors?'

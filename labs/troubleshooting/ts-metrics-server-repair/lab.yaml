@@ -63,7 +63,7 @@ checks:
         found: '"not available (" + conditions(object).map(c, c.?reason.orValue("no reason")).join(", ") + ")"'
   - id: probed
     kind: converge
-    title: metrics-server is ready
+    title: metrics-server is ready and serves metrics
     why: The Service of the Metrics API sends requests only to Pods that are ready.
     weight: 10
     items: [1]

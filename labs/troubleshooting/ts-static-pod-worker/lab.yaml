@@ -21,18 +21,22 @@ values:
       repair: 'sudo sed -i "s,^staticPodPath:.*,staticPodPath: /etc/kubernetes/manifests," /var/lib/kubelet/config.yaml && sudo systemctl restart kubelet'
       other_repair: sudo mv foghorn.yaml /etc/kubelet.d/
       finding: The kubelet watches `/etc/kubelet.d`, as set by `staticPodPath` in `/var/lib/kubelet/config.yaml`.
+      action: Correct `staticPodPath`, and restart the kubelet
     - fault: 'sed -i "s/^    image:/     image:/" foghorn.yaml'
       repair: 'sudo sed -i "s/^ *image:/    image:/" foghorn.yaml'
       other_repair: 'sudo sed -i "s/^ *image:/    image:/" foghorn.yaml && sudo systemctl restart kubelet'
       finding: The manifest is not valid YAML, because the `image` line is indented too far.
+      action: Correct the indentation of the manifest
     - fault: sed -i s/nginx:/ngnix:/ foghorn.yaml
       repair: sudo sed -i s/ngnix:/nginx:/ foghorn.yaml
       other_repair: sudo sed -i s/ngnix:/nginx:/ foghorn.yaml && sudo systemctl restart kubelet
       finding: The image name in the manifest is misspelled, so the image cannot be pulled.
+      action: Correct the image in the manifest
     - fault: sed -e s/1.29/1.29-rc0/ -e s/coastal/trial/ foghorn.yaml > foghorn.yaml.orig
       repair: sudo mv foghorn.yaml.orig /root/
       other_repair: sudo rm foghorn.yaml.orig
       finding: The kubelet also loads `foghorn.yaml.orig`, which defines a Pod with the same name and an image that does not exist.
+      action: Move the copy out of the directory of manifests
 task: |
   **Context**
 

@@ -14,7 +14,7 @@ ssh __NODE__ sudo cat /etc/kubernetes/manifests/foghorn.yaml
 ssh __NODE__ "sudo journalctl -u kubelet | grep -e 'static pod path' -e foghorn | tail -1"
 #> ("Adding static pod path".*)|(couldn't parse as pod.*context\))|(Back-off pulling image [^ ]*[^ :])
 
-# Fix the cause
+# __ACTION__
 # __FINDING__
 ssh __NODE__ 'cd /etc/kubernetes/manifests && __REPAIR__'
 
