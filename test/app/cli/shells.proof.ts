@@ -55,7 +55,9 @@ describe.runIf(process.platform !== 'win32')('the simulated shell', () => {
     expect(await user.type('cka-lab exam finish')).toMatch(
       /^You have [\d:]+ left, and have not opened 1 of 3 tasks\. Finish the exam\? \[y\/N\]$/,
     );
-    expect(await user.type('y')).toMatch(/\n\nTask 3: .* never opened\nTask 1: .* not attempted\n\nAnalysis/);
+    expect(await user.type('y')).toMatch(
+      /\n\nTask 3: .* never opened\n\nTask 1: .* not attempted\n +Docs .*\n +cka-lab docs control-plane --section if-kubectl-works\n\nAnalysis/,
+    );
   });
 
   it('gives a played lab no command that uses real files', async () => {

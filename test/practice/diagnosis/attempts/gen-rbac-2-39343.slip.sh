@@ -31,6 +31,3 @@ contexts:
 current-context: ctx
 EOF
 exit
-#finish
-token=$(kubectl -n fjord get secret forever-token -o jsonpath='{.data.token}' | base64 -d)
-ssh controlplane sudo kubectl config --kubeconfig=/opt/access/planner.conf set-credentials u1 --token=$token
