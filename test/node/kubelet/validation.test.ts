@@ -103,6 +103,20 @@ it('kubeadm stops at a key without its certificate', async () => {
   `);
 });
 
+it.each(['[{name: v}]', '[{name: v, value: null}]'])(
+  'kubeadm writes an empty flag for the arguments %s',
+  async (args) => {
+    await run(
+      `echo '{apiVersion: kubeadm.k8s.io/v1beta4, kind: ClusterConfiguration, scheduler: {extraArgs: ${args}}}' > /tmp/c.yaml; rm /etc/kubernetes/manifests/kube-scheduler.yaml`,
+    );
+    expect(
+      await run(
+        'kubeadm init phase control-plane scheduler --config /tmp/c.yaml &>/dev/null; grep -e --v= /etc/kubernetes/manifests/kube-scheduler.yaml',
+      ),
+    ).toBe('    - --v=\n');
+  },
+);
+
 it('kubeadm checks the types of a v1beta3 file', async () => {
   const validate = (args: string): Promise<string> =>
     run(

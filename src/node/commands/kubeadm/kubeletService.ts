@@ -107,7 +107,7 @@ export function writeKubeletFlags(
   writeFileWithParents(
     call,
     `${directories.kubelet}/kubeadm-flags.env`,
-    `KUBELET_KUBEADM_ARGS="${all.map((flag) => `--${flag.name}=${flag.value}`).join(' ')}"\n`,
+    `KUBELET_KUBEADM_ARGS="${all.map((flag) => `--${flag.name}=${flag.value ?? ''}`).join(' ')}"\n`,
     0o644,
   );
 }

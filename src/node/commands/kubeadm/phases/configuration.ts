@@ -6,7 +6,7 @@ export const apiVersion = 'kubeadm.k8s.io/v1beta4';
 
 export interface KubeadmArg {
   name: string;
-  value: string;
+  value?: string;
 }
 
 /** Customizations of a control plane component. */

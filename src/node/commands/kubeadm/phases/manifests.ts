@@ -35,7 +35,7 @@ function buildArguments(defaults: Readonly<Record<string, string>>, overrides: r
   const remaining = Object.entries(defaults).filter(([name]) => !overrides.some((each) => each.name === name));
   const all: [string, string][] = [
     ...remaining,
-    ...overrides.map(({ name, value }): [string, string] => [name, value]),
+    ...overrides.map(({ name, value = '' }): [string, string] => [name, value]),
   ];
   return all
     .sort(([a, valueA], [b, valueB]) => compareText(a, b) || compareText(valueA, valueB))
