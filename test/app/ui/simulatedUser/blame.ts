@@ -1,6 +1,7 @@
 // Compares what the last exam's report and the reviews of its tasks blame with `progress --json`.
 import type { AttemptReview } from '#practice/review/types.ts';
 import type { ExamReport } from '#practice/session/index.ts';
+import { rulesOf } from '#practice/session/labs/attemptKinds.ts';
 import type { ProgressView } from '#practice/session/progressView.ts';
 import type { Computer } from './computer.ts';
 
@@ -9,7 +10,8 @@ const lastingKinds = ['name', 'file', 'unverified'];
 
 export async function listFalseBlame(computer: Computer): Promise<string[]> {
   const { session } = computer;
-  if (session.exam.isRunning || session.current()?.kind === 'test' || session.exam.reports().length === 0) return [];
+  const open = session.current();
+  if (session.exam.isRunning || (open && rulesOf(open).isGraded) || session.exam.reports().length === 0) return [];
 
   const read = async (...args: string[]) => JSON.parse((await computer.run(...args, '--json')).output);
   const { faults, startedAt, at }: ExamReport = await read('exam', 'report');
