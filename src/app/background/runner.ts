@@ -136,6 +136,8 @@ export class BackgroundRunner {
   private kill(): void {
     process.off('exit', this.stop);
     this.child?.kill('SIGKILL');
+    // The child's console host can inherit the channel. An unsent job would then keep the app from exiting.
+    if (this.child?.connected) this.child.disconnect();
     this.child = undefined;
     clearTimeout(this.idleTimer);
     this.idleTimer = undefined;

@@ -10,19 +10,25 @@ import type { ReviewJob } from '#practice/session/review/index.ts';
 import { initialClusterState } from '../../practice/labs/learner.ts';
 import { waitUntil } from '../../until.ts';
 
-/** Logs each job. The job `crash` exits, `fail` fails, and `hold` blocks until the file `release` exists. */
+/**
+ * Logs each job. The job `crash` exits, `fail` fails, and `hold` blocks until the file `release` exists. `share` passes the
+ * channel to another process, which logs its end.
+ */
 const program = `
 const { appendFileSync, existsSync, writeFileSync } = require('node:fs');
 writeFileSync(__dirname + '/pid', String(process.pid));
 process.on('message', ({ item, target, goal }) => {
   const name = item ? item.id : (goal ?? target.script ?? 'review');
   if (goal) writeFileSync(__dirname + '/priority-' + goal, String(require('node:os').getPriority()));
+  if (name === 'share') require('node:child_process').spawn(process.execPath, [__dirname + '/reader.cjs'], { stdio: [process.channel.fd] });
   appendFileSync(__dirname + '/log', name + ' ');
   if (name === 'crash') process.exit(1);
   while (name === 'hold' && !existsSync(__dirname + '/release')) Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 10);
   process.send(name === 'fail' ? {} : { result: { shorter: [] }, renewAfter: name === 'expiring' ? 40000 : undefined });
 });
 `;
+
+const reader = `process.stdin.resume().on('close', () => require('node:fs').appendFileSync(__dirname + '/log', 'closed'));`;
 
 const reviewJob = (script = 'review'): ReviewJob => ({
   attempt: 1,
@@ -34,6 +40,7 @@ function openRunner() {
   const directory = mkdtempSync(join(tmpdir(), 'background-'));
   const path = (name: string): string => join(directory, name);
   writeFileSync(path('program.cjs'), program);
+  writeFileSync(path('reader.cjs'), reader);
   const progress = createEmptyProgress();
   const runner = new BackgroundRunner({ readProgress: () => progress, readExam: () => undefined }, path('program.cjs'));
   onTestFinished(() => {
@@ -62,6 +69,18 @@ it('drops obsolete preparations, and runs a review before the others', async () 
   await waitForJob('second');
   expect(read('log')).toBe('hold review first second');
 });
+
+it.runIf(process.platform !== 'win32')(
+  'closes the channel when it stops, even if another process has inherited it',
+  async () => {
+    const { runner, prepare, waitForJob, read } = openRunner();
+    prepare('share');
+    await waitForJob('share');
+    runner.stop();
+    await waitForJob('closed');
+    expect(read('log')).toBe('share closed');
+  },
+);
 
 it('runs the job of a tick while a preparation is still running', async () => {
   const { runner, prepare, waitForJob, read } = openRunner();
