@@ -40,7 +40,13 @@ it('names the field of a wrong selector in Docs, and not the key of a label', ()
 });
 
 it.each([
-  ["the item's passage lacks the field", 'ca-kustomize-overlay', 'not-on-pods.sh', 'kustomize', 'other-fields'],
+  [
+    "the item's passage lacks the field",
+    'ca-csi-driver-install',
+    'class-corrected-late.sh',
+    'access-modes',
+    'overview',
+  ],
   ['a constraint is broken', 'sn-ingress-repair', 'default-backend.sh', 'ingress', 'troubleshooting'],
 ])('names a passage if %s', (_, id, script, page, section) => {
   const lab = fillFirstValues(getTask(id).load(0));
