@@ -136,7 +136,7 @@ export class BackgroundRunner {
   private kill(): void {
     process.off('exit', this.stop);
     this.child?.kill('SIGKILL');
-    // The child's console host can inherit the channel. An unsent job would then keep the app from exiting.
+    // Under Wine, the child's conhost.exe can inherit the IPC channel. A pending write would then block the app's exit.
     if (this.child?.connected) this.child.disconnect();
     this.child = undefined;
     clearTimeout(this.idleTimer);
