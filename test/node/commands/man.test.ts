@@ -42,3 +42,21 @@ it('has pages for installed programs and their subcommands', async () => {
     'No manual entry for kubectl-get-nothing\nNo manual entry for reboot\nNo manual entry for constructor\n16\n',
   );
 });
+
+it.each(['systemctl', 'journalctl', 'iptables'])(
+  '%s describes its commands and options, also with -h',
+  async (name) => {
+    const type = await rootShell('standard', 'controlplane');
+    const help = await type(`${name} --help`);
+
+    expect(help).toMatchSnapshot();
+    expect(await type(`${name} -h`)).toBe(help);
+    expect(await type(`${name} -n --help`)).toBe(help);
+    expect(await type(`man ${name}`)).toContain(help.trimEnd().split('\n').at(-1));
+  },
+);
+
+it('does not take -h for --help in other programs', async () => {
+  const type = await rootShell('standard', 'controlplane');
+  expect(await type('df -h | head -1 | cut -c1-10')).toBe('Filesystem\n');
+});
