@@ -10,6 +10,7 @@ import { isInWorkingDirectory } from './file.ts';
 import type { CheckContext, CheckKind, CheckSpec, Finding } from './kind.ts';
 import { compareSelections, recordSelections } from './protection/compare.ts';
 import { type ProtectedSelection, selectionsField, validateSelections } from './protection/spec.ts';
+import { isSystemAnnotation } from './systemAnnotations.ts';
 import { type CheckTarget, describeTarget, lookUpTarget, targetFields } from './target.ts';
 
 export interface UnchangedSpec extends CheckSpec, Partial<CheckTarget> {
@@ -28,20 +29,13 @@ export interface UnchangedSpec extends CheckSpec, Partial<CheckTarget> {
 /** Metadata fields that the system manages. */
 const systemMetadataFields = new Set(['resourceVersion', 'managedFields', 'generation', 'uid', 'creationTimestamp']);
 
-/**
- * Bookkeeping annotations of kubectl and the Deployment controller. They are ignored, so that a rollout restart or a
- * no-op apply does not count as a change.
- */
-const isBookkeepingAnnotation = (annotation: string): boolean =>
-  /^(kubectl|deployment)\.kubernetes\.io\//.test(annotation);
-
-/** Removes bookkeeping annotations from the object and its Pod template. */
+/** Removes system annotations from the object and its Pod template, so that a rollout restart or a no-op apply is no change. */
 function withoutBookkeeping<Value extends Json>(value: Value): Value {
   if (typeof value !== 'object' || value === null || Array.isArray(value)) return value;
   const entries = Object.entries(value).flatMap(([key, inner]): [string, Json][] => {
     if (key === 'metadata' && inner?.annotations) {
       const { annotations, ...rest } = inner;
-      const kept = Object.entries(annotations).filter(([name]) => !isBookkeepingAnnotation(name));
+      const kept = Object.entries(annotations).filter(([name]) => !isSystemAnnotation(name));
       return [[key, kept.length > 0 ? { ...rest, annotations: Object.fromEntries(kept) } : rest]];
     }
     return [[key, key === 'spec' || key === 'template' || key === 'jobTemplate' ? withoutBookkeeping(inner) : inner]];

@@ -36,3 +36,18 @@ it('a rollout restart or a no-op apply does not count as a change', async () => 
     made: 'passed',
   });
 });
+
+it('a change cause is no setting, neither of one object nor of a selection', async () => {
+  const kept = `
+  - {id: one, kind: unchanged, title: It is as it was, weight: 40, resource: deployments.apps, namespace: default, name: shelf}
+  - {id: all, kind: unchanged, title: All are as they were, weight: 40, objects: [{resource: deployments.apps, namespace: default}]}
+  - {id: made, kind: absent, title: The other is gone, weight: 20, resource: configmaps, namespace: default, name: shelf-z, expect: no shelf-z, goal: true}`;
+  const lab = { checks: kept, prepare: ['kubectl create deployment shelf --image=nginx:1.29'] };
+  const annotate = (key: string) => gradeScript(lab, `kubectl annotate deployment shelf ${key}=update`);
+
+  expect(await annotate('kubernetes.io/change-cause')).toEqual({ one: 'passed', all: 'passed', made: 'passed' });
+  expect(await annotate('kubernetes.io/change-causes')).toMatchObject({
+    one: [expect.any(String)],
+    all: [expect.any(String)],
+  });
+});

@@ -4,11 +4,8 @@ import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
 import { toCanonicalJson } from '#lib/formats/canonicalJson.ts';
 import { deepCopy, isObject, type Json, withoutNulls } from '#lib/json.ts';
 import { fnv32 } from '#lib/sim/index.ts';
+import { isSystemAnnotation } from '../systemAnnotations.ts';
 import type { ProtectedSelection } from './spec.ts';
-
-/** Annotations of kubectl, built-in controllers and network plugins, which do not express a user's intent. */
-const systemAnnotation =
-  /^((kubectl|deployment|pv|volume|volume\.beta|volumes|node\.alpha|batch|endpoints)\.kubernetes\.io|(cni\.)?projectcalico\.org|flannel\.alpha\.coreos\.com)\/|^deprecated\.daemonset\./;
 
 /** Visits the fields at a path, in which `*` matches every key or index, `name=web` an item, and a key may contain dots. */
 function visitPath(value: Json, path: string, visit: (parent: Json, key: string) => void): void {
@@ -47,7 +44,7 @@ function userContentOf(object: KubeObject, ignored: readonly string[]): Json {
   const content = deepCopy(withoutNulls({ ...rest, metadata: { labels, annotations, finalizers, ownerReferences } }));
   for (const path of ignored) visitPath(content, path, (parent, key) => delete parent[key]);
   for (const owner of ['metadata', 'spec.template.metadata', 'spec.jobTemplate.spec.template.metadata']) {
-    removeEntries(content, `${owner}.annotations`, (key) => systemAnnotation.test(key));
+    removeEntries(content, `${owner}.annotations`, isSystemAnnotation);
     removeEntries(content, `${owner}.labels`, () => false);
   }
 
