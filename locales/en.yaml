@@ -438,6 +438,8 @@ slips:
     differs: '{subject} differed from the task.'
     empty: '{subject} was empty.'
     unwanted: '{subject} was changed, although the task did not ask for it.'
+    created: '{subject} was created, although the task did not ask for it.'
+    deleted: '{subject} was deleted, although the task did not ask for it.'
     finding: 'Expected: {expected}. Found: {found}.'
     error: 'The command failed: {error}'
     dryRun: The command was only a dry run.
@@ -1017,6 +1019,8 @@ docs:
   saved: 'Saved to {path}.'
   busy: The terminal is busy, so the commands were not pasted.
   closed: Press F8 to open the pages for this task.
+  memorize: The real exam's documentation lacks this, so memorize it.
+  closedSection: Closed in tests and exams, because the real exam's documentation lacks it.
   match: 'match {n} of {count}'
 
 # The actions of the screens. The footer and the menu show `label`. The help page shows `help`, or else `label`.
@@ -1695,6 +1699,7 @@ drill:
   restored: That cannot be undone, so the cluster has been restored. Try again.
   changeInPlace: 'Change {subject} in place instead of deleting it.'
   hintCost: counts as missed
+  noHint: There is no further hint.
   stillMissing: 'Still missing: {missing}'
 
 # The lab list.
@@ -1851,6 +1856,7 @@ exam:
     over: TIME IS UP
   tooMuchWork: The tasks need more time than you have, so choose what to skip. Use kubernetes.io in a browser instead of Docs, because finding things there is part of the real exam.
   intro: Each task has its own cluster. Your work is graded when you finish, and the passing score is 66.
+  closedDocs: Docs closes the sections that the real exam's documentation lacks.
   list:
     custom: Custom exam
     test: Test

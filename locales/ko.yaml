@@ -397,6 +397,8 @@ slips:
     differs: '{subject}의 내용이 문제와 달랐습니다.'
     empty: '{subject} 파일이 비어 있었습니다.'
     unwanted: '문제가 요구하지 않은 변경: {subject}.'
+    created: '문제가 요구하지 않은 생성: {subject}.'
+    deleted: '문제가 요구하지 않은 삭제: {subject}.'
     finding: '기대: {expected}. 실제: {found}.'
     error: '명령이 실패했습니다: {error}'
     dryRun: 명령이 드라이 런으로만 실행되었습니다.
@@ -944,6 +946,8 @@ docs:
   saved: '저장 위치: {path}'
   busy: 터미널이 사용 중이어서 명령을 붙여 넣지 못했습니다.
   closed: F8을 누르면 이 문제의 문서가 열립니다.
+  memorize: 실제 시험의 문서에는 없는 내용이므로 외워 두세요.
+  closedSection: 실제 시험의 문서에는 없는 내용이므로 테스트와 시험에서는 닫혀 있습니다.
   match: '일치 {n}/{count}'
 
 actions:
@@ -1608,6 +1612,7 @@ drill:
   restored: 되돌릴 수 없어 클러스터를 복원했습니다. 다시 해 보세요.
   changeInPlace: '{subject}: 삭제하지 말고 그대로 수정하세요.'
   hintCost: 놓친 드릴로 기록
+  noHint: 더 이상 힌트가 없습니다.
   stillMissing: '아직 남은 것: {missing}'
 
 labs:
@@ -1753,6 +1758,7 @@ exam:
     warning: '{count}분 남았습니다'
     over: 시간 종료
   intro: 문제마다 클러스터가 따로 있습니다. 시험을 마치면 채점되며, 합격선은 66점입니다.
+  closedDocs: 실제 시험의 문서에 없는 절은 앱의 문서에서도 닫힙니다.
   tooMuchWork: 다 풀기에는 시간이 부족하니 건너뛸 문제를 고르세요. 자료를 찾는 것도 실제 시험의 일부이므로 앱의 문서 대신 브라우저에서 kubernetes.io를 사용하세요.
   list:
     custom: 맞춤 시험

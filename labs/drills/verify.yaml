@@ -124,7 +124,7 @@ drills:
     title: auth can-i --list
     par_seconds: 29
     goal: Write all permissions that the ServiceAccount `__ACCOUNT__` has in its namespace `__SPACE__` to `/opt/drill/out.txt`.
-    tip: '`--list` also reveals permissions that you granted by mistake, which a single `can-i` does not.'
+    tip: '`--list` shows all permissions of the user in `--as`. The username of a ServiceAccount is `system:serviceaccount:NAMESPACE:NAME`.'
     prepare:
       - kubectl create namespace __SPACE__
       - kubectl create serviceaccount __ACCOUNT__ -n __SPACE__

@@ -79,7 +79,7 @@ drills:
         as: yaml
         conditions:
           - {that: 'containerPorts(value.spec.containers[0]).map(p, p.?name.orValue("") + "=" + string(p.containerPort)).sort() == ["admin=__PORT__", "http=80"]', expect: the ports admin=__PORT__ and http=80}
-          - {that: 'containerPorts(value.spec.containers[0]).all(p, type(p.containerPort) != string)', expect: port numbers without quotes, found: '"a quoted port number"'}
+          - {that: 'containerPorts(value.spec.containers[0]).all(p, type(p.?containerPort.orValue(0)) != string)', expect: port numbers without quotes, found: '"a quoted port number"'}
     solution:
       - vim __POD__.yaml
     edited:

@@ -614,7 +614,7 @@ tips:
   dr-describe-node: '"Allocated resources"에는 스케줄러가 사용하는 요청량이 나옵니다. `top`은 실제 사용량을 보여 줍니다.'
   dr-describe-service: '`Endpoints` 줄이 비어 있으면 셀렉터와 일치하는 준비된 파드가 없다는 뜻입니다.'
   dr-describe-policy: '`From:` 하나가 피어 하나입니다. 같은 `From:` 아래의 셀렉터는 모두 일치해야 하고, 서로 다른 `From:`은 하나만 일치하면 됩니다.'
-  dr-can-i-list: '`--list`는 `can-i` 한 번으로는 알 수 없는, 실수로 부여한 권한도 보여 줍니다.'
+  dr-can-i-list: '`--list`는 `--as`에 지정한 사용자의 모든 권한을 보여 줍니다. ServiceAccount의 사용자 이름은 `system:serviceaccount:NAMESPACE:NAME`입니다.'
   dr-rollout-status: '`get`의 READY에는 이전 파드도 포함됩니다. `rollout status`는 모든 파드가 새 템플릿을 사용할 때만 성공합니다.'
   dr-exec-env: '`exec deploy/NAME`은 파드를 자동으로 고릅니다. 컨피그맵이 바뀌어도 실행 중인 컨테이너의 변수는 그대로입니다.'
   dr-pods-wide: '`-o wide`는 주소와 노드를 추가합니다. 스케줄링 문제를 검증할 때 사용하세요.'

@@ -198,6 +198,7 @@ it('keeps the marks below their words when a solution wraps', () => {
     par: 15,
     isRepeat: false,
     isPracticed: false,
+    hasHint: false,
     n: 1,
     elapsed: 0,
     missing: [],
@@ -224,4 +225,17 @@ it('skips a drill that needs the internet with one key', async () => {
 
   await type(`${keys.menu}k`);
   expect(frame()).toMatch(/Enter {2}End|Next ─/);
+});
+
+it('offers no hint after "Not yet" has shown the tip, and repeats nothing in the result of a single drill', async () => {
+  const { frame, type, enter, runner } = await openRound(80, 24, 'dr-can-i-list', 'en', ['dr-can-i-list']);
+  const [account, namespace] = [...runner.view().goal.matchAll(/`(.*?)`/g)].map(([, name]) => name);
+  await enter(5, 'k auth can-i --list > /opt/drill/out.txt');
+  await type(keys.f3);
+  expect(frame()).toMatchSnapshot('F3');
+
+  const user = `system:serviceaccount:${namespace}:${account}`;
+  await enter(5, `k auth can-i --list -n ${namespace} --as ${user} > /opt/drill/out.txt`);
+  await type('\r');
+  expect(frame()).toMatchSnapshot('result');
 });

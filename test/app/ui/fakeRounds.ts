@@ -273,6 +273,7 @@ export function fakeDrills(): DrillRunner {
     phase: 'solving',
     isRepeat: false,
     isPracticed: false,
+    hasHint: true,
     n: 1,
     of: 2,
     elapsed: 0,

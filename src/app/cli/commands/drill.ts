@@ -3,7 +3,7 @@
 import { CanceledError } from '#lib/sim/index.ts';
 import { defaultLanguage } from '#practice/i18n/index.ts';
 import { sprintRound } from '#practice/progress/study/index.ts';
-import { type DrillHint, type DrillRunner, Session, searchDrills } from '#practice/session/index.ts';
+import { type DrillRunner, Session, searchDrills } from '#practice/session/index.ts';
 import type { LabLease } from '../../cluster/index.ts';
 import { loadTranslations } from '../../content/translations.ts';
 import { openUserLab } from '../../run/kubectl.ts';
@@ -74,9 +74,9 @@ class RoundPrinter {
 
   /** Grades a command line, prints the feedback, and continues with the next drill if this one is finished. */
   report(line: string, keys: number | undefined, output: InlineOutput): void {
-    const { view, hasVerdict, hint } = this.shell.grade(line, keys) ?? {};
-    if (hint) this.printHint(hint, output);
-    if (!view || hint) return;
+    const { view, hasVerdict, wantsHint } = this.shell.grade(line, keys) ?? {};
+    if (wantsHint) this.printHint(output);
+    if (!view || wantsHint) return;
 
     const style = detectDrillStyle();
     const rows = (hasVerdict ? renderVerdict : renderNearMiss)(view, style);
@@ -98,8 +98,14 @@ class RoundPrinter {
     else if (isFinished) this.advance(output);
   }
 
-  printHint(hint: DrillHint, output: InlineOutput): void {
+  printHint(output: InlineOutput): void {
     const style = detectDrillStyle();
+    const hint = this.drills.takeHint();
+    if (!hint) {
+      output.printMessage(style.translations.format('drill.noHint'));
+      return;
+    }
+
     const cost = style.translations.format(this.drills.view().isSprint ? 'sprint.hintCost' : 'drill.hintCost');
     output.printMessage(`Hint (${cost}): ${renderDrillHint(hint, style).join('\n')}`);
   }
@@ -147,7 +153,7 @@ async function runInTerminal(drills: DrillRunner, shell: DrillShell): Promise<vo
   if (!shell.isPaused) drills.startTimer();
   await runInline(shell, {
     onCommand: (line, keys, output) => reportErrors(output, () => printer.report(line, keys, output)),
-    showHint: (output) => reportErrors(output, () => printer.printHint(drills.takeHint(), output)),
+    showHint: (output) => reportErrors(output, () => printer.printHint(output)),
     isPaused: () => shell.isPaused && !shell.hasExited,
     resume: (output) => {
       output.clearScreen();

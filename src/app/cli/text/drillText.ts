@@ -3,7 +3,7 @@ import Table from 'cli-table3';
 import { drillGroups } from '#practice/labs/index.ts';
 import type { DrillRound, DrillSummary, DrillView } from '#practice/session/index.ts';
 import { renderCorrection } from '../../ui/text/drillCommands.ts';
-import { renderDrillHeading, renderRoundTotals } from '../../ui/text/drillFeedback.ts';
+import { needsAdvice, renderDrillHeading, renderRoundTotals } from '../../ui/text/drillFeedback.ts';
 import { formatClockDuration, formatShortDuration } from '../../ui/text/duration.ts';
 import { plainText } from '../../ui/text/inlineText.ts';
 import { renderMarkdown } from '../../ui/text/markdown.ts';
@@ -78,9 +78,10 @@ export function formatDrillRound(round: DrillRound, style: TextStyle): string {
     const heading = `${theme.title(`${round.title}:`)} ${speed}${renderSprintMarks(round, theme)}`;
     return ['', heading, '', ...score, '', ...drills, ...offerMissed(round), ''].join('\n');
   }
-  // The verdict of a single solved drill has just shown its correction.
+
   const corrections = round.results
-    .filter(({ correction, done }) => correction && (round.results.length > 1 || !done))
+    .filter((result) => result.correction && needsAdvice(round, result))
     .flatMap((result) => [renderDrillHeading(result, style), ...renderCorrection(result, style)]);
-  return ['', ...renderRoundTotals(round, style), ...corrections, ...offerMissed(round), ''].join('\n');
+  const lines = [...renderRoundTotals(round, style), ...corrections, ...offerMissed(round)];
+  return lines.length === 0 ? '' : ['', ...lines, ''].join('\n');
 }

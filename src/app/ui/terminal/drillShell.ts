@@ -1,7 +1,7 @@
 // The shell of a drill round, shared by the app and `cka-lab drill`. It stays the same for the terminal while the
 // cluster and the shell behind it are replaced for each drill.
 import { EffectLog } from '#lib/effects.ts';
-import type { DrillHint, DrillRunner, DrillView } from '#practice/session/index.ts';
+import type { DrillRunner, DrillView } from '#practice/session/index.ts';
 import type { AppShell, Running, TerminalWindow } from '../appDeps.ts';
 
 /** Whether the line is the request to give up. It is not passed to bash. */
@@ -32,12 +32,12 @@ export class DrillShell implements AppShell {
 
   /**
    * Call after each command line. `hasVerdict` is true if the line solved the drill or gave up on it. Returns undefined
-   * if the line ended the shell or was ignored.
+   * if the line ended the shell or was ignored. The caller takes the hint that a line asks for.
    */
-  grade(line: string, keys?: number): { view: DrillView; hasVerdict: boolean; hint?: DrillHint } | undefined {
+  grade(line: string, keys?: number): { view: DrillView; hasVerdict: boolean; wantsHint?: true } | undefined {
     if (this.hasExited || this.isPaused) return undefined;
     if (isGiveUp(line)) return { view: this.giveUp(), hasVerdict: true };
-    if (isHintRequest(line)) return { hint: this.drills.takeHint(), view: this.drills.view(), hasVerdict: false };
+    if (isHintRequest(line)) return { view: this.drills.view(), hasVerdict: false, wantsHint: true };
     const view = this.drills.ran(line, this.effects.summarize(this.shell.status), keys);
     if (this.drills.needsRestore()) {
       this.reopenAfter(() => this.drills.restore());

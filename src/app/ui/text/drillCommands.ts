@@ -5,7 +5,6 @@ import type { DrillResult } from '#practice/session/index.ts';
 import { breakLines } from './commands.ts';
 import { renderMark } from './glyphs.ts';
 import { renderMarkdown } from './markdown.ts';
-import { formatRecurrence } from './slips.ts';
 import type { TextStyle } from './textStyle.ts';
 import type { Theme } from './theme.ts';
 import { translateContent } from './titles.ts';
@@ -138,7 +137,7 @@ export const renderCommandPair = (wrong: string, right: string, style: TextStyle
   ...renderRightLines(markDifferences([right], [wrong]), style),
 ];
 
-function renderCorrectedLines(result: DrillResult, style: TextStyle): string[] {
+export function renderCorrection(result: DrillResult, style: TextStyle): string[] {
   const { wrong = [], right = [] } = result.correction ?? {};
   const pair = pairFileLines(result);
   const isEdited = right.some(({ diff }) => diff);
@@ -154,12 +153,6 @@ function renderCorrectedLines(result: DrillResult, style: TextStyle): string[] {
     ...pair[0].flatMap((line) => renderWrongLine(line, style, ' ')),
     ...renderRightLines(pair[1], style),
   ];
-}
-
-export function renderCorrection(result: DrillResult, style: TextStyle): string[] {
-  const { recurring } = result;
-  const note = recurring ? [`    ${style.theme.warning(formatRecurrence(recurring, style.translations))}`] : [];
-  return [...renderCorrectedLines(result, style), ...note];
 }
 
 /** The right line is enough for a drill with a wrong one. */

@@ -180,8 +180,17 @@ export function translateRoundTitle(
   return translateContent(translations, kind ? `tutorialText.${id}.title` : `drills.groups.${id}`, title);
 }
 
-/** The totals of a round, compared with earlier rounds of the same kind. */
+export const isSingleDrill = ({ results, unplayed }: DrillRound): boolean => results.length + unplayed === 1;
+
+/** After a single drill, the verdict has just shown the solution or the correction, unless the user quit before it. */
+export const needsAdvice = (round: DrillRound, { isAbandoned }: DrillResult): boolean =>
+  !isSingleDrill(round) || isAbandoned === true;
+
+/** The totals of a round, compared with earlier rounds of the same kind. A single drill has none. */
 export function renderRoundTotals(round: DrillRound, { width, theme, translations }: TextStyle): string[] {
+  const cleared = renderClearedSlips(round.clearedSlips, { width, theme, translations });
+  if (isSingleDrill(round)) return cleared;
+
   const previous = round.earlier.at(-1);
   const comparison = previous
     ? [
@@ -203,6 +212,6 @@ export function renderRoundTotals(round: DrillRound, { width, theme, translation
     ...[describeAccuracy(round.results, translations), ...comparison, ...describeSlowest(round, translations)].flatMap(
       (text) => wrapText(text, width),
     ),
-    ...renderClearedSlips(round.clearedSlips, { width, theme, translations }),
+    ...cleared,
   ];
 }

@@ -38,15 +38,21 @@ const suitsSolution = (task: DrillTask, state: ClusterState): boolean =>
   listFailedChecks(task, forkCluster(state)).length > 0 &&
   listFailedChecks(task, runSolution(task, state).cluster).length === 0;
 
-/** Returns the start with the files that the user has written. If they are in the solution's way, they end in `.draft`. */
+const rename = (draft: Draft): Draft => (draft.file.directory ? draft : { ...draft, path: `${draft.path}.draft` });
+
+/**
+ * Returns the start with the files that the user has written. They end in `.draft` if they are in the solution's way, or
+ * replace a file of the drill, because the solution's changes refer to the original.
+ */
 export function keepDrafts(task: DrillTask, work: ClusterState): ClusterState {
   const drafts = listDrafts(task.start, work);
   if (drafts.length === 0) return task.start;
 
-  const inPlace = addDrafts(task.start, drafts);
+  const edited = drafts.filter(({ host, path }) => findFile(task.start, { host, subject: path }));
+  const created = drafts.filter((draft) => !edited.includes(draft));
+  const inPlace = addDrafts(task.start, [...created, ...edited.map(rename)]);
   if (suitsSolution(task, inPlace)) return inPlace;
 
-  const rename = (draft: Draft): Draft => (draft.file.directory ? draft : { ...draft, path: `${draft.path}.draft` });
   const renamed = addDrafts(task.start, drafts.map(rename));
   return suitsSolution(task, renamed) ? renamed : task.start;
 }

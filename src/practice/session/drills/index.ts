@@ -8,7 +8,6 @@ import { type Drill, listUnmetRequirements, type UnmetRequirement, worksOffline 
 import { mergeSlips } from '../../labs/slips.ts';
 import { recordDrillRun } from '../../progress/index.ts';
 import {
-  type Answer,
   computeDrillStanding,
   explainMissingVim,
   findSlipChanges,
@@ -16,7 +15,6 @@ import {
   listAnswers,
   listBlockedDrills,
   listSprints,
-  type SlipChanges,
   sprintRound,
 } from '../../progress/study/index.ts';
 import { scoreLab } from '../../runner/score.ts';
@@ -40,7 +38,7 @@ import {
 import type { QueuedDrill, RunningDrill, RunningRound } from './running.ts';
 import { planSkillRound } from './skillRound.ts';
 import { addCorrection, chooseAdvice, isSlip, planSlipRound, saveDrillSlip } from './slips.ts';
-import type { DrillHint, DrillRound, DrillSummary, DrillView } from './types.ts';
+import type { DrillHint, DrillResult, DrillRound, DrillSummary, DrillView } from './types.ts';
 
 interface LineGrade {
   passed: boolean;
@@ -51,6 +49,8 @@ interface LineGrade {
 /** The number of other drills between giving up on a drill and its repeat. */
 const repeatDistance = 3;
 const preparedSprintDrills = 3;
+
+const hasHint = ({ isTipShown, result }: RunningDrill): boolean => !isTipShown && !result;
 
 export class DrillRunner {
   /** The name of the last round started: a drill, a group, `mixed`, or `missed`. */
@@ -117,6 +117,7 @@ export class DrillRunner {
       phase,
       isRepeat,
       isPracticed: result?.done === false && running.unmet.length === 0,
+      hasHint: hasHint(running),
       n: round.shown,
       ...(round.until === undefined
         ? { of: round.shown + round.queue.length }
@@ -156,6 +157,7 @@ export class DrillRunner {
 
     const hasChanged = JSON.stringify(unmet) !== JSON.stringify(running.unmet);
     running.isWrong = isWrong && !passed && !running.answers.hasRetracted;
+    if (running.isWrong && running.advice?.tip) running.isTipShown = true;
     running.isIncomplete =
       !running.isWrong && !passed && (hasChanged || running.answers.hasAttempted || running.isIncomplete === true);
     running.unmet = unmet;
@@ -178,13 +180,13 @@ export class DrillRunner {
     if (this.running) this.running.isIncomplete = false;
   }
 
-  /** Counts the run as a miss, unless it has a result already. The timer keeps running. */
-  takeHint(): DrillHint {
+  /** Counts the run as a miss, and the timer keeps running. Returns undefined, at no cost, if there is no further hint. */
+  takeHint(): DrillHint | undefined {
     const { running } = this.requireDrill();
-    if (!running.result) {
-      running.isHinted = true;
-      this.saveRun(this.timeOf(running));
-    }
+    if (!hasHint(running)) return undefined;
+
+    running.isHinted = true;
+    this.saveRun(this.timeOf(running));
 
     const { id, title, tip } = running.drill;
     return { drill: id, title, ...(tip && { tip }) };
@@ -280,9 +282,10 @@ export class DrillRunner {
   stop(): DrillRound {
     const { round, running } = this.requireDrill();
     if (!running.result && (running.lines.length > 0 || running.isHinted))
-      this.recordResult(false, this.timeOf(running));
+      this.recordResult(false, this.timeOf(running)).isAbandoned = true;
 
-    const { cleared } = this.findSlipChanges((answer) => answer.round?.at === round.startedAt);
+    const answers = listAnswers(this.store.readProgress(), this.store.day);
+    const { cleared } = findSlipChanges(answers, (answer) => answer.round?.at === round.startedAt);
     const summary = { ...this.summary(), ...(cleared.length > 0 && { clearedSlips: cleared }) };
     this.round = undefined;
     this.running = undefined;
@@ -400,7 +403,7 @@ export class DrillRunner {
     });
   }
 
-  private recordResult(done: boolean, time: number): void {
+  private recordResult(done: boolean, time: number): DrillResult {
     const { round, running } = this.requireDrill();
     running.result = buildDrillResult(round, running, done, time);
     round.results.push(running.result);
@@ -410,14 +413,7 @@ export class DrillRunner {
     if (slips && correction)
       running.slips = this.store.drillSlot.withCluster(({ state }) => addCorrection(slips, correction, state));
     this.saveRun(time);
-
-    const isOwn = ({ lab, at }: Answer): boolean => lab === running.drill.id && at === running.shownAt;
-    const slip = running.slips && this.findSlipChanges(isOwn).made.find(({ count }) => count > 1);
-    if (slip) running.result.recurring = { kind: slip.kind, count: slip.count };
-  }
-
-  private findSlipChanges(isOwn: (answer: Answer) => boolean): SlipChanges {
-    return findSlipChanges(listAnswers(this.store.readProgress(), this.store.day), isOwn);
+    return running.result;
   }
 
   /** Saves the run after every command line, so a drill abandoned in any way is recorded as not done. */

@@ -62,6 +62,8 @@ export interface RunningDrill {
   /** For the last line, if it was wrong. */
   advice?: MistakeAdvice | undefined;
   isHinted?: true;
+  /** The response to a wrong answer has had the tip, which a hint would only repeat. */
+  isTipShown?: true;
   /** The best time before this run. */
   best: number | undefined;
   result?: DrillResult;

@@ -47,8 +47,8 @@ export function chooseAdvice({ goal, tip }: Drill, mistake: DrillMistake, saved:
   return isMistypedNumber(mistake, goal) ? {} : { tip };
 }
 
-function describeMistake({ kind, subject, field, found, expected }: DrillMistake): SlipSentence {
-  if (kind === 'empty' || kind === 'unwanted') return slipSentence(kind, { subject });
+function describeMistake({ kind, subject, field, found, expected, effect }: DrillMistake): SlipSentence {
+  if (kind === 'empty' || kind === 'unwanted') return slipSentence(effect ?? kind, { subject });
   if (kind === 'missing' && field !== undefined) return slipSentence(kind, { subject, field });
   // A line of a file can be from the manifest of a Secret that has never been applied.
   const isFileContent = kind === 'value' && subject.startsWith('/');

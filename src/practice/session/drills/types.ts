@@ -1,7 +1,7 @@
 // The data that the drill runner gives to the app and the CLI.
 import type { DrillGroup, SolutionLine, UnmetRequirement } from '../../labs/index.ts';
 import type { SavedSlip, SlipKind } from '../../labs/slips.ts';
-import type { CountedSlip, DrillStanding } from '../../progress/study/index.ts';
+import type { DrillStanding } from '../../progress/study/index.ts';
 import type { DrillSlip } from './accuracy/index.ts';
 
 export interface DrillSummary extends DrillStanding {
@@ -45,8 +45,8 @@ export interface DrillResult {
   slips?: readonly DrillSlip[];
   /** Set with `slips`. */
   correction?: DrillCorrection;
-  /** Set if one of the slips has also occurred in other recent answers. */
-  recurring?: Pick<CountedSlip, 'kind' | 'count'>;
+  /** The user quit, and so has seen neither a verdict nor the solution. */
+  isAbandoned?: true;
   /** A missed drill comes first in the next round. */
   missed: boolean;
   /** True for a new best time; false if there is no earlier time. */
@@ -86,6 +86,8 @@ export interface DrillView extends MistakeAdvice {
   isRepeat: boolean;
   /** The user gave up and then typed the solution. */
   isPracticed: boolean;
+  /** False once the tip or the solution has been shown. */
+  hasHint: boolean;
   /** Set once, after a command that made the drill unsolvable. `missing` says what it had broken. */
   isRestored?: boolean;
   /** Set for the user's very first drill until `startTimer` is called, which should wait for a key. */

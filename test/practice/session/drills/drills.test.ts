@@ -1,6 +1,11 @@
 // Tests drills in a session, with a test-controlled clock.
 import { beforeEach, describe, expect, it } from 'vitest';
+import { formatDrillRound } from '#app/cli/text/drillText.ts';
+import { plainTheme } from '#app/cli/text/outputStyle.ts';
 import { readDrills, readLabs, readTutorials } from '#app/content/labs.ts';
+import { loadTranslations } from '#app/content/translations.ts';
+import { renderNearMiss } from '#app/ui/text/drillFeedback.ts';
+import { describeSlip } from '#app/ui/text/slips.ts';
 import { fnv32 } from '#lib/sim/index.ts';
 import { drawValues, type Lab, loadDrills, worksOffline } from '#practice/labs/index.ts';
 import { rankBySkills } from '#practice/progress/study/index.ts';
@@ -405,4 +410,94 @@ it('does not correct a name to the one that Kustomize generates', () => {
 
   const [slip] = session.drills.giveUp().result?.slips ?? [];
   expect(slip?.mistake).toEqual({ kind: 'value', subject: expect.any(String) });
+});
+
+it("restores a given file when it shows the solution, and keeps the user's version", () => {
+  session.drills.start('dr-vim-substitute');
+  const original = readHomeFile('deploy.yaml');
+  type('sed -i s/sample/oops/g deploy.yaml; echo note > notes.txt');
+  session.drills.giveUp();
+
+  expect(['deploy.yaml', 'deploy.yaml.draft', 'notes.txt'].map(readHomeFile)).toEqual([
+    original,
+    original?.replaceAll('sample', 'oops'),
+    'note\n',
+  ]);
+});
+
+describe('the hint', () => {
+  it('is gone, and costs nothing, once a wrong answer has shown the tip', () => {
+    session.drills.start('dr-can-i-list');
+    expect(type('k get sa -A')).toMatchObject({ hasHint: true });
+    expect(type('k auth can-i --list > /opt/drill/out.txt')).toMatchObject({
+      hasHint: false,
+      tip: expect.stringContaining('system:serviceaccount:'),
+    });
+    expect(session.drills.takeHint()).toBeUndefined();
+    expect(session.drills.giveUp().result?.isHinted).toBeUndefined();
+  });
+
+  it('remains after a wrong answer without the tip, until the solution is shown', () => {
+    session.drills.start('dr-label-selector');
+    expect(type(`k delete po sack -n ${namesInGoal()[0]}`)).toMatchObject({ hasHint: true, missing: [{}, {}] });
+    expect(session.drills.giveUp()).toMatchObject({ hasHint: false });
+  });
+});
+
+describe('the text', () => {
+  const style = { theme: plainTheme, width: 120, translations: loadTranslations('en') };
+
+  it.each([
+    ['dr-label-selector', 'k delete po sack -n NAME', 'deleted'],
+    ['dr-label-selector', 'k label po sack -n NAME a=b', undefined],
+    ['dr-vim-substitute', 'rm deploy.yaml', 'deleted'],
+    ['dr-dryrun-yaml', 'k run NAME --image=nginx', 'created'],
+  ])('of a slip in %s says what "%s" did', (id, line, effect) => {
+    session.drills.start(id);
+    type(line.replace('NAME', namesInGoal()[0] ?? ''));
+    const [slip] = store.readProgress().drills[0]?.slips ?? [];
+
+    expect(slip && describeSlip(slip, style.translations).replace(/^.* was /, '')).toBe(
+      `${effect ?? 'changed'}, although the task did not ask for it.`,
+    );
+  });
+
+  it('finds no quotes in a port with a misspelled key', () => {
+    session.drills.start('dr-vim-copy-lines');
+    const view = type("printf '    - name: admin\\n      containerport: 3000\\n' >> $(ls *.yaml)");
+    expect(renderNearMiss(view, style).join('\n')).toMatchInlineSnapshot(`
+      "× Not yet. ~/lantern.yaml: Expected: the ports admin=3000 and http=80. Found: not set; spec.containers[0].ports[1] has
+      the key containerport instead of containerPort.
+        \`Gk\` goes to the first port, \`2yy\` copies it, and \`Gp\` pastes it at the end. \`ciw\` replaces the word under the cursor."
+    `);
+  });
+
+  it('after a single drill has no totals, and the solution only if the user has not seen it', () => {
+    const finish = (givesUp: boolean): string => {
+      session.drills.start('dr-uncordon');
+      type(`k cordon controlplane`);
+      if (givesUp) session.drills.giveUp();
+      return formatDrillRound(session.drills.stop(), style).replace(/ {3,}/g, '  ');
+    };
+    expect(finish(false)).toMatchInlineSnapshot(`
+      "
+      × uncordon  skipped
+        × k cordon controlplane
+        ✓ k uncordon node02
+        ^^^^^^^^^^^^^^^
+      Missed: dr-uncordon
+      These come first in the next round. To retry now, run \`cka-lab drill missed\`.
+      "
+    `);
+    expect(finish(true)).toMatchInlineSnapshot(`
+      "
+      Missed: dr-uncordon
+      These come first in the next round. To retry now, run \`cka-lab drill missed\`.
+      "
+    `);
+
+    session.drills.start('uncordon');
+    solveUncordon(1);
+    expect(formatDrillRound(session.drills.stop(), style)).toBe('');
+  });
 });

@@ -1,9 +1,6 @@
 // Tests that the slips of drills reach Home, with a learner who types commands in the simulated shell.
 import { expect, it } from 'vitest';
-import { plainTheme } from '#app/cli/text/outputStyle.ts';
 import { readDrills } from '#app/content/labs.ts';
-import { loadTranslations } from '#app/content/translations.ts';
-import { renderAdvice } from '#app/ui/text/drillCommands.ts';
 import { drawValues, fillPlaceholders } from '#practice/labs/index.ts';
 import { listSlipKinds, nameSlipRound, type SlipKind, slipDescriptions } from '#practice/labs/slips.ts';
 import { openPrompt } from '#practice/session/drills/accuracy/trial.ts';
@@ -66,13 +63,12 @@ it.each(Object.entries(work))('names %s first, if it is in a third of the answer
   expect(learner.shown).toEqual([kind]);
 });
 
-it('shows none to a careful learner, says when one recurs, and drops it after 30 drills without it', () => {
+it('shows none to a careful learner, and drops one after 30 drills without it', () => {
   const learner = new Learner();
   for (let i = 0; i < 15; i++) learner.answer(careful);
   expect(learner.store.readProgress().drills.filter(({ slips }) => slips)).toEqual([]);
-  const style = { theme: plainTheme, width: 100, translations: loadTranslations('en') };
-  const notes = [1, 2, 3].map(() => renderAdvice(learner.answer(work.namespace).results[0]!, style).at(-1)?.trim());
-  expect(notes.slice(1)).toEqual(['Wrong namespace, for the second time', 'Wrong namespace, for the third time']);
+  for (let i = 0; i < 3; i++) learner.answer(work.namespace);
+  expect(learner.shown).toEqual(['namespace']);
   const cleared = Array.from({ length: 30 }, () => learner.answer(careful).clearedSlips);
   expect(cleared).toEqual([...Array(29).fill(undefined), ['namespace']]);
   expect(learner.shown).toEqual([]);

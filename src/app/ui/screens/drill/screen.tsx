@@ -1,6 +1,6 @@
 // A round of drills: the goal, the last verdict and the terminal.
 import { useLayoutEffect } from 'react';
-import type { DrillHint, DrillRound, DrillView } from '#practice/session/index.ts';
+import type { DrillRound, DrillView } from '#practice/session/index.ts';
 import type { App, AppScreen } from '../../context.ts';
 import { type Action, enterAction } from '../../frame/actions.ts';
 import { useApp } from '../../frame/hooks.ts';
@@ -92,7 +92,13 @@ function showVerdict(context: RoundContext, panes: Panes, view: DrillView): void
   if (goesOn) advance(context);
 }
 
-function showHint(app: App, panes: Panes, hint: DrillHint, { isSprint }: DrillView): void {
+function showHint(app: App, panes: Panes, { isSprint }: DrillView): void {
+  const hint = app.session.drills.takeHint();
+  if (!hint) {
+    app.showMessage(app.translate('drill.noHint'));
+    return;
+  }
+
   panes.showHelp({
     title: app.translate('actions.drill.hint.label'),
     note: app.translate(isSprint ? 'sprint.hintCost' : 'drill.hintCost'),
@@ -103,8 +109,8 @@ function showHint(app: App, panes: Panes, hint: DrillHint, { isSprint }: DrillVi
 function grade(context: RoundContext, panes: Panes, line: string, keys: number): void {
   const { app, shell, terminals } = context;
   const terminal = terminals.tabs.current;
-  const { view, hasVerdict, hint } = shell.grade(line, keys) ?? {};
-  if (view && hint) showHint(app, panes, hint, view);
+  const { view, hasVerdict, wantsHint } = shell.grade(line, keys) ?? {};
+  if (view && wantsHint) showHint(app, panes, view);
   else if (view && hasVerdict) showVerdict(context, panes, view);
   else if (view?.stillMissing)
     shell.remindLater(() => terminal.printMessage(formatStillMissing(view, app.textStyle(terminal.width))));
@@ -145,8 +151,8 @@ function listActions(context: RoundContext, panes: Panes, drill: DrillView): Act
       : {
           name: 'drill.hint',
           key: 'hint',
-          priority: 9,
-          run: () => runReportingErrors(app, () => showHint(app, panes, app.session.drills.takeHint(), drill)),
+          ...(drill.hasHint ? { priority: 9 } : { isUnlisted: true }),
+          run: () => runReportingErrors(app, () => showHint(app, panes, drill)),
         };
 
   // Giving up twice skips a drill.

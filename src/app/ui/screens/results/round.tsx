@@ -8,7 +8,14 @@ import { Panel, panelRows } from '../../frame/panel.tsx';
 import { bodyHeight, Screen } from '../../frame/screen.tsx';
 import { Lines } from '../../frame/text.tsx';
 import { renderCorrection, renderSolution, renderTip } from '../../text/drillCommands.ts';
-import { describeAccuracy, markOfDrill, renderRoundTotals, translateRoundTitle } from '../../text/drillFeedback.ts';
+import {
+  describeAccuracy,
+  isSingleDrill,
+  markOfDrill,
+  needsAdvice,
+  renderRoundTotals,
+  translateRoundTitle,
+} from '../../text/drillFeedback.ts';
 import { formatSpokenDuration } from '../../text/duration.ts';
 import { renderMark } from '../../text/glyphs.ts';
 import { renderTargetBar, targetColumnOf } from '../../text/scales.ts';
@@ -66,14 +73,16 @@ function renderShorter(result: DrillResult, { theme, translations, width }: Text
 }
 
 /** If rows are short, the drills that went best are left out. */
-function renderDrills({ results }: DrillRound, height: number, style: TextStyle): string[] {
+function renderDrills(round: DrillRound, height: number, style: TextStyle): string[] {
+  const { results } = round;
   const { heading, renderRow } = createTable(style);
   const ranked = rankByNeed(results);
   const worst = ranked.find((result) => !result.correction && renderShorter(result, style).length > 0);
   const renderMore = (count: number, name: string): string =>
     `  ${style.theme.quiet(style.translations.format(`result.${name}`, { count }))}`;
   const blocks = ranked.map((result) => {
-    const advice = result === worst ? renderShorter(result, style) : renderCorrection(result, style);
+    const render = result === worst ? renderShorter : renderCorrection;
+    const advice = needsAdvice(round, result) ? render(result, style) : [];
     const shown = advice.length > maxAdviceRows ? advice.slice(0, maxAdviceRows - 1) : advice;
     const cut = advice.length - shown.length;
     return { result, rows: [renderRow(result), ...shown, ...(cut > 0 ? [`  ${renderMore(cut, 'moreLines')}`] : [])] };
@@ -97,11 +106,13 @@ function renderRoundDetails(round: DrillRound, style: TextStyle): string[] {
       : renderSolution(result, style);
     return [renderRow(result), ...solution, ...(solution.length > 0 ? [''] : [])];
   });
-  return ['', ...renderRoundTotals(round, style), '', heading, ...rows];
+  const totals = renderRoundTotals(round, style);
+  return [...(totals.length > 0 ? ['', ...totals] : []), '', heading, ...rows];
 }
 
 /** An earlier round is comparable only if it had the same drills and solved them all. */
-function summarize(app: App, { name, results, totals, earlier, unplayed }: DrillRound): Summary {
+function summarize(app: App, round: DrillRound): Summary {
+  const { name, results, totals, earlier, unplayed } = round;
   const solved = results.filter(({ done }) => done);
   const time = solved.reduce((sum, result) => sum + result.time, 0);
   const target = solved.reduce((sum, { par }) => sum + par * 1000, 0);
@@ -126,11 +137,11 @@ function summarize(app: App, { name, results, totals, earlier, unplayed }: Drill
     app.translate('result.withinTarget', counts),
     ...(speed === undefined ? [] : [app.translate('sprint.pace', { speed })]),
   ];
-  return {
-    mark,
-    verdict,
-    lines: totals.done > 0 ? [isComplete ? describeTime(app, { time, best, target }) : '', figures.join(' · ')] : [],
-  };
+  const lines = [
+    isComplete ? describeTime(app, { time, best, target }) : '',
+    ...(isSingleDrill(round) ? [] : [figures.join(' · ')]),
+  ];
+  return { mark, verdict, lines: totals.done > 0 ? lines : [] };
 }
 
 function RoundResult({ round, rows }: { round: DrillRound; rows: readonly NextRow[] }) {
@@ -153,7 +164,7 @@ function RoundResult({ round, rows }: { round: DrillRound; rows: readonly NextRo
     { name: 'result.commands', keys: ['tab'], priority: 6, run: showDetails },
     backAction(() => app.returnToOrigin()),
   ];
-  const note = app.translate('result.roundNumber', { n: round.earlier.length + 1 });
+  const note = isSingleDrill(round) ? '' : app.translate('result.roundNumber', { n: round.earlier.length + 1 });
   return (
     <Screen label={app.translate('work.labels.drills')} title={title} note={note} actions={actions}>
       <ResultSummary summary={summarize(app, round)} />

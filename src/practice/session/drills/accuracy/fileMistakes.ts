@@ -65,7 +65,7 @@ function judgeAnswerFile(task: DrillTask, step: AnswerStep, file: HostPath): Dri
   if (text === undefined) {
     // A static Pod is restarted by moving its manifest away and back.
     const isMoved = step.files.some((other) => readText(step.after, other) === readText(step.before, file));
-    return original === undefined || isMoved ? undefined : { kind: 'unwanted', subject };
+    return original === undefined || isMoved ? undefined : { kind: 'unwanted', subject, effect: 'deleted' };
   }
 
   if (text === original || text === right) return undefined;

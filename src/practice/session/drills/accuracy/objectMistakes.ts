@@ -126,7 +126,7 @@ function findUnrelatedChange(
   const [only, ...others] = meant;
   return only && others.every((each) => isSameTarget(each, only))
     ? describeMisplacement(write, only)
-    : { kind: 'unwanted', subject: describeWrite(write), isUnrelated: true };
+    : { kind: 'unwanted', subject: describeWrite(write), effect: current ? undefined : 'deleted', isUnrelated: true };
 }
 
 function judgeWrite(task: DrillTask, step: AnswerStep, write: WriteRequest): DrillMistake | undefined {
@@ -147,7 +147,7 @@ function judgeWrite(task: DrillTask, step: AnswerStep, write: WriteRequest): Dri
     const isKept = original?.metadata.uid === wanted.metadata.uid;
     if (!isKept) return undefined;
     const mayRecreate = hasManifest(step.after, write) || (!isDisruptive(wanted) && acceptsRecreation(task, step));
-    return mayRecreate ? undefined : { kind: 'unwanted', subject, isDeletion: true };
+    return mayRecreate ? undefined : { kind: 'unwanted', subject, effect: 'deleted', isDeletion: true };
   }
 
   const found = readDecision(current);

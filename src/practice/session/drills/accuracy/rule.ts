@@ -1,5 +1,6 @@
 // The one rule for a drill's accuracy and for "Not yet": did a command line write something that a right answer must
 // undo or replace? Looking, a dry run, a refused request, a draft and a correct first half do not.
+import type { WriteRequest } from '#lib/effects.ts';
 import type { CheckSpec } from '../../../labs/checks/kind.ts';
 import type { CheckTarget } from '../../../labs/checks/target.ts';
 import { acceptsRecreation, describeMissingField } from './completion.ts';
@@ -15,6 +16,11 @@ import type { AnswerStep, DrillMistake, DrillSlip, DrillTask } from './types.ts'
 const forbidsLeftovers = ({ kind, name }: CheckSpec & Partial<CheckTarget>): boolean =>
   kind === 'absent' && name === undefined;
 
+function findEffect({ before, after }: AnswerStep, write: WriteRequest): DrillMistake['effect'] {
+  if (!findObject(after, write)) return 'deleted';
+  return findObject(before, write) ? undefined : 'created';
+}
+
 /** A check that has passed so far protects something, or forbids it. */
 function findViolation(task: DrillTask, step: AnswerStep, failedEarlier: readonly string[]): DrillMistake | undefined {
   const broken = task.lab.checks.filter(({ id }) => step.failed.includes(id) && !failedEarlier.includes(id));
@@ -26,10 +32,11 @@ function findViolation(task: DrillTask, step: AnswerStep, failedEarlier: readonl
   const subject = describeWrite(write);
   const right = loadRightAnswer(task);
   const hasDeletedTarget = !findObject(step.after, write) && right.writes.some((each) => isSameTarget(each, write));
-  if (!hasDeletedTarget) return { kind: 'unwanted', subject };
+  const effect = findEffect(step, write);
+  if (!hasDeletedTarget) return { kind: 'unwanted', subject, effect };
   // The solution deletes it too, but with other options.
   if (!findObject(right.state, write)) return { kind: 'value', subject };
-  return acceptsRecreation(task, step) ? undefined : { kind: 'unwanted', subject, isDeletion: true };
+  return acceptsRecreation(task, step) ? undefined : { kind: 'unwanted', subject, effect, isDeletion: true };
 }
 
 /** Judges a line that has written something, and has not solved the drill. `previous` is the line before it. */

@@ -43,6 +43,8 @@ export interface DrillMistake {
   expected?: string | undefined;
   /** Set if the command deleted an object that should be changed in place. */
   isDeletion?: true;
+  /** Set for an `unwanted` mistake that did more than change its subject. */
+  effect?: 'created' | 'deleted' | undefined;
   /** Set if the command changed an object that the right answer leaves alone. */
   isUnrelated?: true;
 }
