@@ -24,8 +24,9 @@ export class DocsCatalog {
     return this.store.pages();
   }
 
-  search(query: string): FoundPage[] {
-    return searchPages(this.all(), query);
+  /** `isClosed` is the result of `Session.areDocsSectionsClosed`. */
+  search(query: string, isClosed = false): FoundPage[] {
+    return searchPages(this.all(), query, isClosed);
   }
 
   /** Returns the pages related to a lab. A generated task that lists none gets those for its main skill. */

@@ -5,6 +5,7 @@ import { type Lab, type LabScore, labAtPage, type SetupReport } from '../labs/in
 import { createEmptyProgress, ensureLabRecord, isUnseenExam, type Opened } from '../progress/index.ts';
 import { dueLabs, finalCheckItem } from '../progress/study/index.ts';
 import type { TerminalState } from '../terminal/index.ts';
+import { areSectionsClosed, type DocsReader } from './closedDocs.ts';
 import { DocsCatalog } from './docsCatalog.ts';
 import { DrillRunner } from './drills/index.ts';
 import { ExamRunner } from './exams/index.ts';
@@ -98,6 +99,11 @@ export class Session {
   hasUnsavedWork(): boolean {
     const open = this.current();
     return open !== undefined && hasUnsavedWork(this.store, open, () => this.reviews.mayHaveStarted());
+  }
+
+  /** Whether Docs shows only the headings of the sections to memorize. `pages` always has their text. */
+  areDocsSectionsClosed(reader: DocsReader): boolean {
+    return areSectionsClosed(this.store, reader);
   }
 
   /** Returns the lab in progress, or undefined if there is none. */

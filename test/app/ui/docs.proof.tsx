@@ -1,6 +1,11 @@
 // Tests the documentation overlay in a lab: searching, reading, copying and restoring the position.
 import { expect, it } from 'vitest';
+import { loadTranslations } from '#app/content/translations.ts';
+import { createEditorReference } from '#app/ui/screens/docs/editorReference.ts';
 import { startExam } from '#app/ui/screens/exam/actions.ts';
+import { loadPage } from '#practice/labs/index.ts';
+import type { DocsReader } from '#practice/session/closedDocs.ts';
+import { DocsCatalog } from '#practice/session/index.ts';
 import { keys, openTestApp, sizes, waitForStableFrame } from './window.tsx';
 
 async function openLab(columns: number, rows: number) {
@@ -121,3 +126,42 @@ it.each(['fix', 'xargs', 'fxy'])(
     expect(deps.session.exam.isRunning).toBe(true);
   },
 );
+
+/** Opens a lab whose only page has a section to memorize, and a link below each section. */
+async function openMarkedPage(closedFor: DocsReader | undefined, language = 'en') {
+  const window = openTestApp(80, 30, { translations: loadTranslations(language) });
+  const source = '{title: Disks, url: "https://k8s.io/disks/", search: disks, passages: [overview, repair]}';
+  const page = loadPage(
+    'storage/disks.md',
+    `---\ntitle: Disks\nmemorize: [repair]\nsources: [${source}]\n---\nIntro.\n\n## Repair\n\n\`\`\`bash\nfsck\n\`\`\`\n`,
+  );
+  Object.assign(window.deps.session, {
+    pages: new DocsCatalog({ pages: () => [page] }),
+    areDocsSectionsClosed: (reader: DocsReader) => reader === closedFor,
+  });
+  window.deps.session.start('web');
+  window.app.work('lab', 'web');
+  await window.type('');
+  return window;
+}
+
+it.each([
+  ['atLab', 'en'],
+  ['atLab', 'ko'],
+  ['otherScreen', 'en'],
+] as const)('shows a section to memorize in F8, the panel and vim, if closed for %s (%s)', async (reader, language) => {
+  const { app, frame, type } = await openMarkedPage(reader, language);
+  await type(keys.f8, '/fsck', '\r');
+  expect(frame()).toMatchSnapshot('F8');
+
+  await type(keys.escape);
+  expect(frame()).toMatchSnapshot('panel');
+  expect(createEditorReference(app, [], 0).sections.at(-1)?.pages).toMatchSnapshot('vim');
+});
+
+it('closes nothing on another screen while a test is open', async () => {
+  const { app, frame, type } = await openMarkedPage('atLab');
+  app.navigate('home');
+  await type('', keys.f8, '/fsck', '\r');
+  expect(frame()).toContain('┃ fsck');
+});

@@ -142,6 +142,7 @@ function fakeSession(now: () => number): Session {
       reviews: new AttemptReviews(createMemorySessionStore(labs, initialClusterState, now)),
       progress: fakeProgress(labs),
       pages: new DocsCatalog({ pages: () => pages }),
+      areDocsSectionsClosed: () => false,
     },
   };
   return fake as Session;

@@ -1,26 +1,39 @@
 // cka-lab docs: lists, searches or prints the same documentation pages as the app.
+import { defaultLanguage } from '#practice/i18n/index.ts';
 import type { DocsPage, FoundPage } from '#practice/labs/index.ts';
-import { listSections } from '#practice/labs/pages/passages.ts';
+import { maxPassageLinks } from '#practice/labs/pages/page.ts';
+import { isMemorized } from '#practice/labs/pages/passages.ts';
 import { pickUnambiguousPage } from '#practice/labs/pages/search.ts';
 import { SessionError } from '#practice/session/index.ts';
+import { loadTranslations } from '../../content/translations.ts';
 import { openSession } from '../../session/diskSessionStore.ts';
 import { formatUserMessage, substituteInvocation } from '../../system/invocation.ts';
 import { writeOut } from '../../system/stdio.ts';
+import { formatPageText, listFurtherLinks, listShownSections } from '../../ui/text/docsPage.ts';
 import { formatDocsPage, formatOtherMatches, formatPageList, formatSearchResults } from '../text/docsText.ts';
 import { toJson } from '../text/json.ts';
 import { detectOutputStyle, type OutputStyle } from '../text/outputStyle.ts';
 import type { AddCommand } from './types.ts';
 
 /** The keywords are called `words` in `--json`, which is a stable interface. */
-const pageFields = ({ page: { keywords, ...fields } }: FoundPage) => ({ ...fields, words: keywords });
+function toPageFields(page: DocsPage, isClosed: boolean) {
+  const { keywords, memorize: _, sources: __, ...fields } = page;
+  return { ...fields, text: formatPageText(page, isClosed, loadTranslations(defaultLanguage)), words: keywords };
+}
 
-function selectSection(page: DocsPage, name: string): DocsPage {
-  const sections = listSections(page);
+function formatPage(page: DocsPage, name: string | undefined, isClosed: boolean, style: OutputStyle): string {
+  const sections = listShownSections(page, isClosed, loadTranslations(defaultLanguage));
+  if (name === undefined) return formatDocsPage(page.title, sections, listFurtherLinks(page, sections), style);
+
   const section = sections.find(({ id }) => id === name);
-  if (section) return { ...page, text: section.text };
+  if (!section) {
+    const names = sections.map(({ id }) => id).join(', ');
+    throw new SessionError(`The page ${page.id} has no section ${JSON.stringify(name)}. Its sections are: ${names}.`);
+  }
 
-  const names = sections.map(({ id }) => id).join(', ');
-  throw new SessionError(`The page ${page.id} has no section ${JSON.stringify(name)}. Its sections are: ${names}.`);
+  // The official pages do not have what must be memorized.
+  const needsLinks = section.sources.length === 0 && !isMemorized(page, name);
+  return formatDocsPage(page.title, [section], needsLinks ? page.docs?.slice(0, maxPassageLinks) : undefined, style);
 }
 
 function printMatches(query: string, found: readonly FoundPage[], style: OutputStyle): void {
@@ -42,9 +55,11 @@ export const docs: AddCommand = (program) => {
     .option('--json', 'print the matching pages as JSON, best match first')
     .option('--section <name>', 'print only this section of the page')
     .action((words: string[], { json, section }: { json?: boolean; section?: string }) => {
-      const { pages, exam, progress, reviews } = openSession();
+      const session = openSession();
+      const { pages, exam, progress, reviews } = session;
+      const isClosed = session.areDocsSectionsClosed(process.env.CKA_LAB_SHELL ? 'atLab' : 'otherTerminal');
       const query = words.join(' ');
-      const found = pages.search(query);
+      const found = pages.search(query, isClosed);
       const style = detectOutputStyle();
       const named = found.find(({ page }) => page.id === query);
       const selected = named ?? pickUnambiguousPage(found);
@@ -57,10 +72,12 @@ export const docs: AddCommand = (program) => {
       exam.recordPages(shown.map(({ page }) => page.id));
       reviews.recordDocsVisit();
       if (named && section === undefined && !exam.isRunning) progress.recordPageRead(named.page.id);
-      if (json) writeOut(toJson(shown.map(pageFields)));
+      if (json) writeOut(toJson(shown.map(({ page }) => toPageFields(page, isClosed))));
       else if (query === '') writeOut(formatPageList(pages.all(), style));
       else if (!selected) printMatches(query, found, style);
-      else if (section !== undefined) writeOut(formatDocsPage(selectSection(selected.page, section), style));
-      else writeOut(formatDocsPage(selected.page, style) + (named ? '' : formatOtherMatches(found.slice(1))));
+      else {
+        const others = named || section !== undefined ? '' : formatOtherMatches(found.slice(1));
+        writeOut(formatPage(selected.page, section, isClosed, style) + others);
+      }
     });
 };

@@ -2,14 +2,17 @@
 import Table from 'cli-table3';
 import {
   codeBlockLines,
+  type DocsLink,
   type DocsPage,
   type FoundPage,
   firstSentence,
+  type PagePart,
   pageGroups,
   splitPageParts,
 } from '#practice/labs/index.ts';
 import { detectInvocation } from '../../system/invocation.ts';
 import { renderCodeLines } from '../../ui/text/code.ts';
+import { renderSources, type ShownSection } from '../../ui/text/docsPage.ts';
 import { renderMarkdown } from '../../ui/text/markdown.ts';
 import { docsLinkLines } from '../../ui/text/task.ts';
 import { truncateToWidth } from '../../ui/text/width.ts';
@@ -54,14 +57,23 @@ export const formatOtherMatches = (others: readonly FoundPage[]): string =>
   others.length === 0 ? '' : `\nOther matching pages: ${others.map(({ page }) => page.id).join(', ')}\n`;
 
 /** Fenced code blocks are printed verbatim so that they can be copied. */
-export function formatDocsPage(page: DocsPage, { theme, width }: OutputStyle): string {
-  const parts = splitPageParts(page).map((part) =>
-    (part.fence === undefined
+export function formatDocsPage(
+  title: string,
+  sections: readonly ShownSection[],
+  links: readonly DocsLink[] | undefined,
+  { theme, width }: OutputStyle,
+): string {
+  const style = inEnglish({ theme, width });
+  const renderPart = (part: PagePart): readonly string[] =>
+    part.fence === undefined
       ? renderMarkdown(part.text, width, theme)
-      : renderCodeLines(codeBlockLines(part), width, theme)
-    ).join('\n'),
-  );
-  return `${[[theme.title(page.title), ...parts].join('\n\n'), ...docsLinkLines(page.docs, inEnglish({ theme, width }))].join('\n')}\n`;
+      : renderCodeLines(codeBlockLines(part), width, theme);
+
+  const blocks = sections
+    .flatMap((section) => [...splitPageParts(section).map(renderPart), renderSources(section, style)])
+    .filter((lines) => lines.length > 0)
+    .map((lines) => lines.join('\n'));
+  return `${[[theme.title(title), ...blocks].join('\n\n'), ...docsLinkLines(links, style)].join('\n')}\n`;
 }
 
 /** Formats the related documentation, printed after a score or a solution. */

@@ -1,5 +1,6 @@
 // Renders the steps of a worked solution. `app/proofs/walkthrough/readBack.ts` reads this text as a user would.
 import { printable } from '#lib/formats/printable.ts';
+import type { Translations } from '#practice/i18n/index.ts';
 import type { DocsLink } from '#practice/labs/index.ts';
 import type { WalkthroughAction, WalkthroughStep } from '#practice/session/labs/solution.ts';
 import { breakAtWords } from './commands.ts';
@@ -20,7 +21,7 @@ export interface RenderedAction {
 const renderText = (text: string, { width, theme }: TextStyle): string[] =>
   wrapSpans(splitInlineCode(printable(text), theme), width - textIndent.length).map((line) => textIndent + line);
 
-function describeLookup(link: DocsLink, previous: DocsLink | undefined, { translations }: TextStyle): string {
+export function describeLookup(link: DocsLink, previous: DocsLink | undefined, translations: Translations): string {
   const { url, title, search = title, section } = link;
   if (section && url === previous?.url) return translations.format('walkthrough.docsSamePage', { section });
   const site = /^https?:\/\/([^/]+)/.exec(url)?.[1] ?? url;
@@ -88,7 +89,7 @@ export function renderStep(steps: readonly WalkthroughStep[], index: number, sty
     ...(title === '' && steps.length === 1
       ? []
       : hangIndent(theme.quiet(position), heading.length > 0 ? heading : [''])),
-    ...[note, outage, ...docs.map((link, i) => describeLookup(link, docs[i - 1], style))]
+    ...[note, outage, ...docs.map((link, i) => describeLookup(link, docs[i - 1], style.translations))]
       .filter(Boolean)
       .flatMap((text) => renderText(text, style)),
   ];

@@ -5,8 +5,9 @@ import type { JsonSchema } from '../checks/kind.ts';
 import { LabError, PositionedYaml } from '../positionedYaml.ts';
 import { docsField, stringField, stringListField } from '../schema.ts';
 import { type Skill, skillsField, validateSkillIds } from '../skills.ts';
-import { validateAgainstSchema } from '../validate.ts';
+import { type SchemaViolation, validateAgainstSchema } from '../validate.ts';
 import { type DocsPage, type PageGroup, pageGroups } from './page.ts';
+import { listSections } from './passages.ts';
 
 /** The schema of the YAML front matter. */
 const frontMatterSchema: JsonSchema = {
@@ -24,6 +25,22 @@ const frontMatterSchema: JsonSchema = {
     seeAlso: stringListField('The IDs of the pages that a task is offered together with this one'),
     ...fieldWithAlias('keywords', 'words', stringListField('Further search keywords')),
     docs: docsField,
+    sources: {
+      type: 'array',
+      description: 'The official pages that tasks cite, which are shown below their passages',
+      items: {
+        type: 'object',
+        properties: {
+          title: stringField('The title of the page'),
+          url: stringField('The URL of the page'),
+          search: stringField('The search term that finds the page on its site'),
+          passages: stringListField('The IDs of the sections that end with this link'),
+        },
+        required: ['title', 'url', 'search', 'passages'],
+        additionalProperties: false,
+      },
+    },
+    memorize: stringListField("The IDs of the sections that the real exam's documentation lacks"),
   },
   required: ['title'],
   additionalProperties: false,
@@ -34,6 +51,25 @@ function validateCodeFences(body: string, before: number): string | undefined {
   const fences = [...body.matchAll(/^```/gm)];
   const last = fences.length % 2 === 1 ? fences.at(-1) : undefined;
   return last && `${before + body.slice(0, last.index).split('\n').length - 1}:1: unterminated code fence`;
+}
+
+/** A section to memorize needs a heading, because that is all that an exam shows of it. */
+function validateSectionIds(page: DocsPage): SchemaViolation[] {
+  const { memorize = [], sources = [] } = page;
+  const sections = listSections(page);
+
+  return [
+    ...memorize.flatMap((id, i) =>
+      sections.some((section) => section.id === id && section.heading !== undefined)
+        ? []
+        : { path: ['memorize', i], message: `the page has no heading with the ID "${id}"` },
+    ),
+    ...sources.flatMap(({ passages }, i) =>
+      passages
+        .filter((id) => !sections.some((section) => section.id === id))
+        .map((id) => ({ path: ['sources', i, 'passages'], message: `the page has no section "${id}"` })),
+    ),
+  ];
 }
 
 /**
@@ -57,7 +93,7 @@ export function loadPage(file: string, source: string, skills?: readonly Skill[]
   if (fence !== undefined) throw new LabError([`${file}:${fence}`]);
 
   const { title, ...more } = resolveAliases(frontMatterSchema, document.value);
-  return {
+  const page: DocsPage = {
     id: name.replace(/\.md$/, ''),
     group: group as PageGroup,
     title,
@@ -66,4 +102,6 @@ export function loadPage(file: string, source: string, skills?: readonly Skill[]
     ...more,
     text: body.trim(),
   };
+  document.throwIfInvalid(validateSectionIds(page));
+  return page;
 }

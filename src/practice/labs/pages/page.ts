@@ -7,6 +7,15 @@ export const pageGroups = { kubectl: 'kubectl', ...domains } as const;
 
 export type PageGroup = keyof typeof pageGroups;
 
+/** An official page that tasks cite, with the term that finds it. */
+export interface PassageSource extends DocsLink {
+  /** The IDs of the sections that end with it. */
+  passages: readonly string[];
+}
+
+/** The most links that are shown below a passage. */
+export const maxPassageLinks = 2;
+
 export interface DocsPage {
   id: string;
   group: PageGroup;
@@ -23,7 +32,11 @@ export interface DocsPage {
   seeAlso?: readonly string[];
   /** Further search keywords. */
   keywords: readonly string[];
+  /** An exam offers the page for the tasks that have one of these links. */
   docs?: readonly DocsLink[];
+  sources?: readonly PassageSource[];
+  /** The IDs of the sections that the real exam's documentation lacks. Tests and exams close them. */
+  memorize?: readonly string[];
   /** Markdown. */
   text: string;
 }

@@ -1,5 +1,6 @@
 // Finds a passage of the documentation by its ID, or by a field that it has. A passage is the text under one heading.
 import { escapeRegExp } from '#lib/strings.ts';
+import type { DocsLink } from '../lab.ts';
 import { type DocsPage, splitPageParts } from './page.ts';
 import type { PassageId } from './references.ts';
 
@@ -41,6 +42,11 @@ export function listSections(page: DocsPage): PageSection[] {
   sectionsOfPages.set(page, sections);
   return sections;
 }
+
+export const isMemorized = ({ memorize = [] }: DocsPage, sectionId: string): boolean => memorize.includes(sectionId);
+
+export const listSources = ({ sources = [] }: DocsPage, sectionId: string): DocsLink[] =>
+  sources.filter(({ passages }) => passages.includes(sectionId));
 
 const hasTerm = ({ text }: PageSection, term: string): boolean =>
   new RegExp(`(?<!\\w)${escapeRegExp(term)}(?!\\w)`).test(text);

@@ -5,6 +5,7 @@ import { editDistance } from '#lib/formats/editDistance.ts';
 import { escapeRegExp } from '#lib/strings.ts';
 import { translateKoreanTerms } from '../koreanTerms.ts';
 import { type DocsPage, splitPageParts } from './page.ts';
+import { type DocsPassage, findPassage, isMemorized, listSections, type PageSection } from './passages.ts';
 
 export interface FoundPage {
   page: DocsPage;
@@ -14,6 +15,8 @@ export interface FoundPage {
   words: readonly string[];
   /** The page lacks one of the terms. */
   isPartial?: boolean | undefined;
+  /** The page opens here instead of at the matches of `words`, such as at a closed section that has them. */
+  passage?: DocsPassage | undefined;
 }
 
 /** Lowercases text and reduces plurals to the singular, so that `policies` matches `policy`. */
@@ -210,13 +213,32 @@ function stripMarkdown(line: string): string {
   return cells.filter((cell) => !/^(?::?-+:?)?$/.test(cell)).join(' · ');
 }
 
-const plainLinesOf = (page: DocsPage): string[] =>
-  splitPageParts(page).flatMap(({ fence, text }) =>
+const plainLinesOf = (section: PageSection): string[] =>
+  splitPageParts(section).flatMap(({ fence, text }) =>
     text.split('\n').map((line) => (fence === undefined ? stripMarkdown(line) : line)),
   );
 
-/** Returns the matching pages, best match first. An empty query returns all pages in their original order. */
-export function searchPages(pages: readonly DocsPage[], query: string): FoundPage[] {
+/** A closed section gives no excerpt. */
+function findExcerpt(page: DocsPage, words: readonly string[], isClosed: boolean): Pick<FoundPage, 'line' | 'passage'> {
+  const lines = listSections(page).flatMap((section) =>
+    plainLinesOf(section).map((text) => ({ id: section.id, text })),
+  );
+  const best = bestMatchingLines(
+    lines.map(({ text }) => text),
+    words,
+  ).flatMap((at) => lines[at] ?? []);
+
+  const shown = best.find(({ id }) => !(isClosed && isMemorized(page, id)));
+  if (shown) return { line: shown.text.trim() };
+
+  return { line: '', passage: best[0] && findPassage([page], `${page.id}#${best[0].id}`) };
+}
+
+/**
+ * Returns the matching pages, best match first. An empty query returns all pages in their original order. `isClosed`
+ * changes only the excerpts.
+ */
+export function searchPages(pages: readonly DocsPage[], query: string, isClosed = false): FoundPage[] {
   const typed = parseQuery(translateKoreanTerms(query));
   const significant = typed.filter((word) => !fillerWords.has(word));
   const terms = significant.length > 0 ? significant : typed;
@@ -226,13 +248,9 @@ export function searchPages(pages: readonly DocsPage[], query: string): FoundPag
 
   return (terms.length > 1 ? rankByPhrase(pages, words) : rankByTerm(pages, first))
     .sort((a, b) => b.total - a.total)
-    .map(({ page, isNamed, isPartial }) => {
-      if (isNamed) return { page, words };
-
-      const lines = plainLinesOf(page);
-      const [best] = bestMatchingLines(lines, words);
-      return { page, line: best === undefined ? '' : (lines[best]?.trim() ?? ''), words, isPartial };
-    });
+    .map(({ page, isNamed, isPartial }) =>
+      isNamed ? { page, words } : { page, words, isPartial, ...findExcerpt(page, words, isClosed) },
+    );
 }
 
 /** Returns the best match if it is the only result, the only page with every term, or the only one whose title or keywords match. */

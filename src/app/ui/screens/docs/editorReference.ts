@@ -2,8 +2,10 @@
 import type { DocsPage } from '#practice/labs/index.ts';
 import type { EditorReference } from '../../../system/terminalWindow.ts';
 import type { App } from '../../context.ts';
+import { formatPageText } from '../../text/docsPage.ts';
 import { formatPageTitle } from '../../text/titles.ts';
 import { stripStyles } from '../../text/width.ts';
+import { areSectionsClosed } from './overlay.ts';
 
 /** `task` starts with its title. `readClock` returns the task's own timer, which an exam's timer replaces. */
 export function createEditorReference(
@@ -14,9 +16,12 @@ export function createEditorReference(
 ): EditorReference {
   const { pages, exam } = app.session;
   const related = app.screen.listPages?.() ?? [];
-  const translatePage = (page: DocsPage): DocsPage => ({
-    ...page,
-    title: formatPageTitle(app.deps.translations, page),
+  const { translations } = app.deps;
+  const isClosed = areSectionsClosed(app);
+  const translatePage = (page: DocsPage) => ({
+    id: page.id,
+    title: formatPageTitle(translations, page),
+    text: formatPageText(page, isClosed, translations),
   });
   const toSection = (key: string, own: readonly DocsPage[]) =>
     own.length === 0 ? [] : [{ title: app.translate(key), pages: own.map(translatePage) }];

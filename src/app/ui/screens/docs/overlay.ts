@@ -5,10 +5,8 @@ import type { DocsPassage } from '#practice/labs/pages/passages.ts';
 import { rulesOf } from '#practice/session/index.ts';
 import type { App, DocsTarget, KeptPage } from '../../context.ts';
 
-export interface OpenPage extends FoundPage {
-  /** The page opens here instead of at the matches of `words`. */
-  passage?: DocsPassage;
-}
+export const areSectionsClosed = ({ session, screen }: App): boolean =>
+  session.areDocsSectionsClosed(screen.isOfLab ? 'atLab' : 'otherScreen');
 
 export class DocsOverlay {
   isOpen = false;
@@ -16,7 +14,7 @@ export class DocsOverlay {
   /** The working view underneath, whose terminal receives copied examples. */
   work: DocsTarget | undefined;
   /** The page that has the focus. */
-  reading: OpenPage | undefined;
+  reading: FoundPage | undefined;
   /** How often it has opened at a passage. Each time, it forgets its position and its search. */
   jumps = 0;
   /** The pages for the current task. */

@@ -1,13 +1,20 @@
 // An open documentation page, with a selected example and the matches of the search.
 import { type ReactNode, useLayoutEffect, useMemo, useState } from 'react';
-import { bestMatchingLines, codeBlockLines, type PagePart, splitPageParts } from '#practice/labs/index.ts';
-import { type DocsPassage, listSections } from '#practice/labs/pages/passages.ts';
+import {
+  bestMatchingLines,
+  codeBlockLines,
+  type FoundPage,
+  type PagePart,
+  splitPageParts,
+} from '#practice/labs/index.ts';
+import type { DocsPassage } from '#practice/labs/pages/passages.ts';
 import type { App, KeptPage } from '../../context.ts';
 import { type Action, closeAction } from '../../frame/actions.ts';
 import { useApp } from '../../frame/hooks.ts';
 import { ScrollView, useScroll } from '../../frame/scrollView.tsx';
 import { Lines } from '../../frame/text.tsx';
 import { renderCodeLines } from '../../text/code.ts';
+import { listFurtherLinks, listShownSections, renderSources } from '../../text/docsPage.ts';
 import { languageOfFence } from '../../text/highlight.ts';
 import { renderMarkdown } from '../../text/markdown.ts';
 import { docsLinkLines } from '../../text/task.ts';
@@ -15,7 +22,7 @@ import type { TextStyle } from '../../text/textStyle.ts';
 import { formatPageTitle } from '../../text/titles.ts';
 import { fitToWidth, stripStyles } from '../../text/width.ts';
 import { DocsFrame, measureDocs } from './frame.tsx';
-import type { DocsOverlay, OpenPage } from './overlay.ts';
+import { areSectionsClosed, type DocsOverlay } from './overlay.ts';
 
 /** A fenced code block and its line range. */
 interface CodeExample {
@@ -40,22 +47,28 @@ function findPassageLines(
   return matches.length > 0 ? matches : [first];
 }
 
-function renderPage({ page, words, passage }: OpenPage, style: TextStyle) {
+function renderPage({ page, words, passage }: FoundPage, isClosed: boolean, style: TextStyle) {
   const { width } = style;
   const theme = { ...style.theme, hasBoldNames: true };
   const lines: string[] = [...renderMarkdown(`# ${formatPageTitle(style.translations, page)}`, width, theme), ''];
   const examples: CodeExample[] = [];
-  const sections = listSections(page);
+  const sections = listShownSections(page, isClosed, style.translations);
   const headings = [0];
-  for (const part of sections.flatMap(splitPageParts)) {
+  const addPart = (part: PagePart): void => {
     const first = lines.length;
     if (part.fence === undefined && part.text.startsWith('## ')) headings.push(first);
     if (part.fence === undefined) lines.push(...renderMarkdown(part.text, width, theme));
     else lines.push(...renderCodeLines(codeBlockLines(part), width, theme, languageOfFence(part.fence)));
     if (/^(yaml|bash)/.test(part.fence ?? '')) examples.push({ part, first, last: lines.length - 1 });
     lines.push('');
+  };
+
+  for (const section of sections) {
+    for (const part of splitPageParts(section)) addPart(part);
+    if (section.sources.length > 0) lines.push(...renderSources(section, style), '');
   }
-  lines.push(...docsLinkLines(page.docs, style).slice(1));
+  lines.push(...docsLinkLines(listFurtherLinks(page, sections), style).slice(1));
+
   if (passage) {
     const index = sections.findIndex(({ id }) => id === passage.section.id);
     const matches = findPassageLines(lines.map(stripStyles), headings, index, passage);
@@ -68,20 +81,22 @@ function renderPage({ page, words, passage }: OpenPage, style: TextStyle) {
 }
 
 /** The page is rendered once for each width, and not for each keystroke in the terminal. */
-function keepPage(app: App, found: OpenPage, first: number, example: number): KeptPage {
+function keepPage(app: App, found: FoundPage, first: number, example: number): KeptPage {
   let rendered: ({ width: number } & ReturnType<typeof renderPage>) | undefined;
   const render = (width: number) => {
-    if (rendered?.width !== width) rendered = { width, ...renderPage(found, app.textStyle(width)) };
+    if (rendered?.width !== width)
+      rendered = { width, ...renderPage(found, areSectionsClosed(app), app.textStyle(width)) };
     return rendered;
   };
   return { first, lines: (width) => render(width).lines, findExample: (width) => render(width).examples[example] };
 }
 
 /** Renders a page, and returns it with the line at which it opens: just above its first match, or the heading of its passage if that match is then in view. */
-function usePage(docs: DocsOverlay, found: OpenPage) {
+function usePage(docs: DocsOverlay, found: FoundPage) {
   const app = useApp();
   const { width, height } = measureDocs(app, docs);
-  const page = useMemo(() => renderPage(found, app.textStyle(width)), [app, found, width]);
+  const isClosed = areSectionsClosed(app);
+  const page = useMemo(() => renderPage(found, isClosed, app.textStyle(width)), [app, found, isClosed, width]);
   const {
     matches: [match = 0],
     heading = -height,
@@ -91,7 +106,7 @@ function usePage(docs: DocsOverlay, found: OpenPage) {
 }
 
 /** The page that is selected in the list. */
-export function PagePreview({ docs, found }: { docs: DocsOverlay; found: OpenPage }) {
+export function PagePreview({ docs, found }: { docs: DocsOverlay; found: FoundPage }) {
   const { lines, start, height } = usePage(docs, found);
   return <Lines lines={lines.slice(start)} height={height} />;
 }
@@ -107,7 +122,7 @@ const nextMatchAction = (run: () => void): Action => ({
 
 interface PageReaderProps {
   docs: DocsOverlay;
-  found: OpenPage;
+  found: FoundPage;
   list: ReactNode;
   /** They follow the page's own. */
   actions: Action[];

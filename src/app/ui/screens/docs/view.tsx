@@ -9,7 +9,7 @@ import { SearchField, useSearch } from '../../frame/search.tsx';
 import { Line } from '../../frame/text.tsx';
 import { formatPageTitle } from '../../text/titles.ts';
 import { DocsFrame, measureDocs } from './frame.tsx';
-import type { DocsOverlay } from './overlay.ts';
+import { areSectionsClosed, type DocsOverlay } from './overlay.ts';
 import { PagePreview, PageReader } from './pageReader.tsx';
 
 /** Without a query, the task's pages come first, and the others are grouped. */
@@ -17,10 +17,11 @@ function useSearchRows(query: string, related: readonly DocsPage[]): ListRow<Fou
   const app = useApp();
   const { translations } = app.deps;
   const { pages } = app.session;
+  const isClosed = areSectionsClosed(app);
   return useMemo(() => {
     const titleOf = (page: DocsPage): string => formatPageTitle(translations, page);
     const toRow = (item: FoundPage) => ({ cells: [titleOf(item.page)], item });
-    const found = pages.search(query);
+    const found = pages.search(query, isClosed);
 
     // The search knows only the English text.
     const matchesTranslation = (page: DocsPage): boolean =>
@@ -37,7 +38,7 @@ function useSearchRows(query: string, related: readonly DocsPage[]): ListRow<Fou
       ...toSection('task', relatedRows),
       ...Object.keys(pageGroups).flatMap((key) => toSection(key, rowsOf(key))),
     ];
-  }, [pages, query, related, translations]);
+  }, [pages, query, isClosed, related, translations]);
 }
 
 /** The app gives it a new key when the task changes, which clears the search. */

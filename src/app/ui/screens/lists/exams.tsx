@@ -66,7 +66,9 @@ function describeItem(app: App, item: Item): string {
   const fixedOrReplaced = tasks === there ? 'fixed' : 'replaced';
   const name = tasks === undefined ? id : unseen ? 'unseen' : fixedOrReplaced;
   const about = app.translate(`exam.list.about.${name}`, { tasks: tasks ?? 0, count: (tasks ?? 0) - there });
-  return id === placementTest.id ? about : `${about} ${app.translate('exam.intro')}`;
+  return id === placementTest.id
+    ? about
+    : `${about} ${app.translate('exam.intro')} ${app.translate('exam.closedDocs')}`;
 }
 
 /** Continues the test that is in progress, or else starts the one that `cka-lab test` would. */
