@@ -1,0 +1,68 @@
+// Tests which sections `cka-lab docs` closes, and when.
+import { expect, it } from 'vitest';
+import { openHome } from './typedHome.ts';
+
+const closedSection = 'cka-lab docs nodes --section repair-a-service';
+const closedText = `Troubleshoot a NotReady node
+
+Repair a service
+
+Closed in tests and exams, because the real exam's documentation lacks it.
+`;
+const openText =
+  /^Troubleshoot a NotReady node\n\nRepair a service\n\nThe real exam's documentation lacks this, so memorize it\.\n\n[\s\S]*systemctl unmask[\s\S]*at every boot\.\n$/;
+
+it('closes a section, its excerpts and its JSON while the clock of an exam runs', () => {
+  const { type } = openHome();
+  expect(type(closedSection)).toMatch(openText);
+  expect(type('cka-lab docs is-enabled')).toMatch(/^ {2}nodes .* systemctl is-enabled kubelet containerd$/m);
+
+  expect(type('cka-lab exam start a --practice').split('\n')[0]).toBe(
+    "Docs closes the sections that the real exam's documentation lacks.",
+  );
+  expect(type(closedSection)).toBe(closedText);
+  expect(type('cka-lab docs is-enabled')).toMatch(/^ {2}nodes +Troubleshoot a NotReady node$/m);
+  for (const line of ['nodes', 'nodes --json', 'unmask', 'unmask --json'])
+    expect(type(`cka-lab docs ${line}`)).toMatch(/^(?![\s\S]*unmask)[\s\S]*Closed in tests and exams/);
+
+  type('cka-lab exam pause');
+  expect(type(closedSection)).toMatch(openText);
+});
+
+it('closes a section in a test, also in its shell', () => {
+  const { type } = openHome();
+  type('cka-lab test');
+  expect(type(closedSection)).toBe(closedText);
+  expect(type('cka-lab shell --simulated', `${closedSection}\n`)).toBe(closedText);
+
+  type('cka-lab submit');
+  expect(type(closedSection)).toMatch(openText);
+});
+
+it("ends a passage with its tasks' official page, or else with two links of its own page", () => {
+  const { type } = openHome();
+  const readEnd = (line: string): string => type(`cka-lab docs ${line}`).split('\n\n').at(-1) ?? '';
+
+  expect(readEnd('resources --section resize-a-running-pod')).toMatchInlineSnapshot(`
+    "On kubernetes.io, search for "resize container", and open "Resize CPU and Memory Resources assigned to
+    Containers".
+    https://kubernetes.io/docs/tasks/configure-pod-container/resize-container-resources/
+    "
+  `);
+  expect(readEnd('kubelet --section cluster-wide-configuration')).toMatchInlineSnapshot(`
+    "Docs
+    Set Kubelet Parameters Via A Configuration File:
+    https://kubernetes.io/docs/tasks/administer-cluster/kubelet-config-file/
+    Configuring each kubelet in your cluster using kubeadm:
+    https://kubernetes.io/docs/setup/production-environment/tools/kubeadm/kubelet-integration/
+    "
+  `);
+  expect(readEnd('kubelet')).toMatchInlineSnapshot(`
+    "Docs
+    Set Kubelet Parameters Via A Configuration File:
+    https://kubernetes.io/docs/tasks/administer-cluster/kubelet-config-file/
+    Configuring each kubelet in your cluster using kubeadm:
+    https://kubernetes.io/docs/setup/production-environment/tools/kubeadm/kubelet-integration/
+    "
+  `);
+});
