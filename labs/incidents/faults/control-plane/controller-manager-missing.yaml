@@ -36,5 +36,6 @@ repair: |
   ssh controlplane sudo mv /etc/kubernetes/kube-controller-manager.yaml /etc/kubernetes/manifests/
   sleep 30
 explanation: >-
-  A new Deployment gets no ReplicaSet, so the controllers are not running. The manifest was left in `/etc/kubernetes`.
+  A new Deployment gets no ReplicaSet, so the controllers are not running. The manifest was left in `/etc/kubernetes`,
+  so `sudo mv` can move it back.
   `kubeadm init phase control-plane controller-manager --pod-network-cidr=10.244.0.0/16` could also generate a new one.

@@ -44,4 +44,4 @@ repair: |
   ssh __NODE__ sudo mv /opt/cni/bin/bridge.dpkg-old /opt/cni/bin/bridge
 explanation: >-
   New Pods on `__NODE__` stay in `ContainerCreating`, and their Events name the plugin. flannel delegates to `bridge`
-  to connect each Pod.
+  to connect each Pod. Give the program its name back with `sudo mv`.

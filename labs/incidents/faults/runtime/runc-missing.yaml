@@ -44,4 +44,4 @@ repair: |
   ssh __NODE__ sudo mv /usr/bin/runc.dpkg-tmp /usr/bin/runc
 explanation: >-
   The node is Ready and its containers keep running, but new Pods stay in `ContainerCreating`. containerd starts every
-  sandbox and container with runc, which an interrupted package upgrade left under another name.
+  sandbox and container with runc, which an interrupted package upgrade left under another name. Rename it with `sudo mv`.

@@ -67,4 +67,4 @@ repair: |
   kubectl delete pods --all -n local-path-storage
 explanation: >-
   The PVC waits for a provisioner whose Pod cannot mount the ConfigMap `local-path-config`. The configuration exists
-  under the name `local-path-settings`.
+  under the name `local-path-settings`. Copy it with `kubectl create -f`, and retry the mount with `kubectl delete pod`.

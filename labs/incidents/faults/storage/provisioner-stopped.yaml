@@ -59,4 +59,4 @@ candidates:
     right: The default is one replica, as before.
 explanation: >-
   The Events of a new PVC report that it is waiting for the external provisioner `rancher.io/local-path`. Existing
-  volumes keep working without it.
+  volumes keep working without it. Start it again with `kubectl scale`.
