@@ -60,7 +60,7 @@ it('opens Docs at the passage of a hint', async () => {
   const { deps, frame, type } = await openLab();
   const page = readPages().find(({ id }) => id === 'storage-classes') as DocsPage;
   const section = { id: 'common-mistakes', heading: 'Common mistakes' };
-  const passage = { page, section, term: 'volumeBindingMode' };
+  const passage = { page, section, term: 'provisioner' };
   vi.spyOn(deps.session.pages, 'all').mockReturnValue([page]);
   vi.spyOn(deps.session, 'hint').mockReturnValue({
     topic: 'rule',
@@ -74,7 +74,7 @@ it('opens Docs at the passage of a hint', async () => {
   await type(keys.f3);
   expect(frame()).toMatchSnapshot('the rule');
   await type(keys.f8);
-  expect(frame()).toMatch(/Common mistakes[\s\S]*volumeBindingMode are/);
+  expect(frame()).toMatch(/Common mistakes[\s\S]*provisioner must be/);
   expect(frame()).not.toContain('A StorageClass defines');
 });
 
