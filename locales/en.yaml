@@ -1856,7 +1856,7 @@ exam:
     over: TIME IS UP
   tooMuchWork: The tasks need more time than you have, so choose what to skip. Use kubernetes.io in a browser instead of Docs, because finding things there is part of the real exam.
   intro: Each task has its own cluster. Your work is graded when you finish, and the passing score is 66.
-  closedDocs: Docs closes the sections that the real exam's documentation lacks.
+  closedDocs: Docs closes what the real exam's documentation lacks.
   list:
     custom: Custom exam
     test: Test
