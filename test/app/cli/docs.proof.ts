@@ -1,5 +1,7 @@
 // Tests which sections `cka-lab docs` closes, and when.
-import { expect, it } from 'vitest';
+import { join } from 'node:path';
+import { expect, it, onTestFinished, vi } from 'vitest';
+import { openSession } from '#app/session/diskSessionStore.ts';
 import { openHome } from './typedHome.ts';
 
 const closedSection = 'cka-lab docs nodes --section repair-a-service';
@@ -36,6 +38,21 @@ it('closes a section in a test, also in its shell', () => {
   expect(type('cka-lab shell --simulated', `${closedSection}\n`)).toBe(closedText);
 
   type('cka-lab submit');
+  expect(type(closedSection)).toMatch(openText);
+});
+
+it.runIf(process.platform !== 'win32')('opens a section when the user has left a test, except in its shell', () => {
+  vi.stubEnv('SHELL', '/bin/bash');
+  onTestFinished(() => void vi.unstubAllEnvs());
+  const { home, type } = openHome();
+  type('cka-lab test');
+
+  // The app does this when it closes the test's screen.
+  vi.stubEnv('CKA_LAB_HOME', join(home, 'lab'));
+  openSession().reviews.recordPresence('pause');
+
+  expect(type(closedSection)).toMatch(openText);
+  expect(type('cka-lab shell', `${closedSection}\n`)).toContain(closedText);
   expect(type(closedSection)).toMatch(openText);
 });
 

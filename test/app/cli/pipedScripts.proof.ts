@@ -32,3 +32,8 @@ it('reviews each command of a piped solution', () => {
     100 kubectl auth can-i list services -n default --as=member --as-group=finance || true"
   `);
 });
+
+it('has no hint in a drill after a wrong answer has shown the tip', () => {
+  const output = openHome().type('cka-lab drill dr-can-i-list', 'k auth can-i --list > /opt/drill/out.txt\nhint\n');
+  expect(output.split('$ ')[2]).toBe('hint\nThere is no further hint.\ncandidate@base:~');
+});

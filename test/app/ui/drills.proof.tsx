@@ -230,7 +230,9 @@ it('skips a drill that needs the internet with one key', async () => {
 it('offers no hint after "Not yet" has shown the tip, and repeats nothing in the result of a single drill', async () => {
   const { frame, type, enter, runner } = await openRound(80, 24, 'dr-can-i-list', 'en', ['dr-can-i-list']);
   const [account, namespace] = [...runner.view().goal.matchAll(/`(.*?)`/g)].map(([, name]) => name);
+  expect(frame()).toMatch(/F3 +Hint/);
   await enter(5, 'k auth can-i --list > /opt/drill/out.txt');
+  expect(frame()).not.toContain('Hint');
   await type(keys.f3);
   expect(frame()).toMatchSnapshot('F3');
 
