@@ -151,8 +151,8 @@ function addStart(command: Command): void {
       exam.start(id, options);
       writeOut(describeReplacedLab(session, before));
       if (id === hardExam.id) writeOut(hardExamNote);
-      writeOut(`${detectTextStyle().translations.format('exam.closedDocs')}\n`);
       writeOut(formatExamStatus(exam.running(), detectOutputStyle()));
+      writeOut(`${detectTextStyle().translations.format('exam.closedDocs')}\n`);
       writeOut(formatUserMessage((detectLabShell() ? '' : shellMessage) + startMessage));
     });
 }
