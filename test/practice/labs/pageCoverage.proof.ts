@@ -1,9 +1,11 @@
 // Docs is the only help in a test or an exam, so the pages that it offers must show what a solution writes.
 import { expect, it } from 'vitest';
 import { readLabs, readPages } from '#app/content/labs.ts';
+import { loadTranslations } from '#app/content/translations.ts';
+import { formatPageText } from '#app/ui/text/docsPage.ts';
 import { listTaskFamilies } from '#practice/families/families.ts';
 import { generateTask } from '#practice/families/index.ts';
-import type { Lab } from '#practice/labs/index.ts';
+import type { DocsPage, Lab } from '#practice/labs/index.ts';
 import { DocsCatalog } from '#practice/session/docsCatalog.ts';
 import { tasksOfShapes } from '../families/seeds.ts';
 import { listNeededOptions, listNeededTerms, listUnexplained } from './neededTerms.ts';
@@ -13,9 +15,14 @@ const docs = new DocsCatalog({ pages: readPages });
 /** The fields of the operator of the chart `keeper`. Reading them from its CRD is part of the task. */
 const customFields = ['members', 'seal'];
 
+const closeSections = (page: DocsPage): DocsPage => ({
+  ...page,
+  text: formatPageText(page, true, loadTranslations('en')),
+});
+
 function listGaps(lab: Lab): string[] {
   const terms = [...listNeededTerms(lab), ...listNeededOptions(lab)].filter((term) => !customFields.includes(term));
-  const offers = { practice: docs.forTask(lab), exam: docs.linkedBy(lab.docs ?? []) };
+  const offers = { practice: docs.forTask(lab), exam: docs.linkedBy(lab.docs ?? []).map(closeSections) };
 
   return Object.entries(offers).flatMap(([mode, pages]) =>
     listUnexplained(terms, pages).map((term) => `${lab.id} (${mode}): ${term} is not in ${pages.map(({ id }) => id)}`),
