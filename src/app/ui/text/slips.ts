@@ -45,10 +45,7 @@ export const describeSlip = (
 ): string => toSentence(formatSentence(sentence, translations) ?? formatSlipText(translations, kind, 'mistake'));
 
 /** Such as "Wrong namespace, for the fourth time". */
-export function formatRecurrence(
-  { kind, count }: Pick<CountedSlip, 'kind' | 'count'>,
-  translations: Translations,
-): string {
+function formatRecurrence({ kind, count }: Pick<CountedSlip, 'kind' | 'count'>, translations: Translations): string {
   const slip = formatSlipText(translations, kind, 'title');
   if (count < 2) return slip;
   const ordinal = translations.format('slips.ordinals').split(' ')[count - 2];

@@ -8,7 +8,7 @@ export const pageGroups = { kubectl: 'kubectl', ...domains } as const;
 export type PageGroup = keyof typeof pageGroups;
 
 /** An official page that tasks cite, with the term that finds it. */
-export interface PassageSource extends DocsLink {
+interface PassageSource extends DocsLink {
   /** The IDs of the sections that end with it. */
   passages: readonly string[];
 }
