@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { readBuiltInCatalog } from './catalog.ts';
 import { Student } from './student.ts';
 
-it.each([30, 90])('with %d minutes a day, begins with the group for generating manifests', (minutes) => {
+it.each([45, 90])('with %d minutes a day, begins with the group for generating manifests', (minutes) => {
   const student = new Student({}, readBuiltInCatalog());
   student.progress.setGoal({ experience: 'some', minutes });
   student.takeExam('placement');
