@@ -10,6 +10,7 @@ import { listStateDifferences, listUserChanges } from './compare/index.ts';
 import { describeFinding, explainLoss, observe, observeHarm, observeWrongNamespace } from './explain/observed.ts';
 import { explainOwnChanges } from './explain/ownChanges.ts';
 import { explainRepair, typeProvenRepair } from './explain/proven.ts';
+import { measureSlipGain } from './explain/slipGain.ts';
 import type { Statement } from './explain/statement.ts';
 import { explainUnapplied } from './explain/unapplied.ts';
 import { parseDocuments } from './files.ts';
@@ -183,6 +184,7 @@ export function diagnose(
       repair: options.isQuick ? [] : typeRepairOrRetry(task, work, statement, comparison?.reference),
       ...teach({ task, state: work.state, results: failures, docs: options.docs, comparison }, statement),
     };
-    return { diagnosis, hasStarted, isComplete };
+    const slipGain = context && measureSlipGain(context, results, statement);
+    return { diagnosis: { ...diagnosis, ...(slipGain !== undefined && { slipGain }) }, hasStarted, isComplete };
   });
 }

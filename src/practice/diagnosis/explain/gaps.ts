@@ -22,7 +22,7 @@ import { hidesFault } from '../hidden.ts';
 import { type GradedState, hasFreeName, isInGivenFile } from '../inputs.ts';
 import { findOtherNamespace } from '../text/origins.ts';
 import { findReleaseChange } from '../text/states.ts';
-import { judgeEdit, splitSettings } from '../text/verdicts.ts';
+import { findStatedValue, judgeEdit, splitSettings } from '../text/verdicts.ts';
 import type { DiagnosedTask } from '../types.ts';
 import { isWrittenValue, type NeededEdit } from './slipKinds.ts';
 
@@ -84,10 +84,18 @@ function listValues(edit: Difference, side: 'mine' | 'reference'): string[] {
 
 const listNewValues = (edit: Difference): string[] => subtract(listValues(edit, 'reference'), listValues(edit, 'mine'));
 
-function listUnstatedValues(view: GradedState, { necessary, edit }: NeededEdit): UnstatedValues {
-  const { lab } = view.task;
-  if (judgeEdit(view, necessary, edit, true).kind === 'stated') return undefined;
+const listUnstatedValues = (view: GradedState, { necessary, edit }: NeededEdit): UnstatedValues =>
+  judgeEdit(view, necessary, edit, true).kind === 'stated' ? undefined : listUnstatedWords(view.task, edit);
 
+/** Whether the task states the place of `edit`, as far as it differs from the user's. */
+export const statesPlace = (view: GradedState, edit: Difference, actual: Difference): boolean =>
+  listUnstatedPlace(view, edit, actual).length === 0;
+
+/** Whether the task states the value of an edit that has not been proved necessary. */
+export const statesCorrection = (view: GradedState, edit: Difference): boolean =>
+  findStatedValue(view, edit) !== undefined || listUnstatedWords(view.task, edit) === undefined;
+
+function listUnstatedWords({ lab }: DiagnosedTask, edit: Difference): UnstatedValues {
   const isUnstated = (value: string): boolean => !statesValue(lab, value);
   const added = listNewValues(edit);
   if (added.length > 0) return unlessEmpty(added.filter(isUnstated));

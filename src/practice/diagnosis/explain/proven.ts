@@ -25,7 +25,7 @@ import {
   sectionOf,
   signatureOf,
 } from '../compare/difference.ts';
-import { subtract } from '../compare/values.ts';
+import { compareValues, subtract } from '../compare/values.ts';
 import { needsLostData } from '../damage.ts';
 import { isAnswerFile } from '../files.ts';
 import { hidesCauseOf } from '../hidden.ts';
@@ -204,6 +204,15 @@ function measureGain(
   return tryWithinBudget(() => createTypist(verifier).measureGain(proof, edits, lines));
 }
 
+/** Whether the solution's command, or its file, has settings that the user has left out. */
+function lacksSettings({ comparison }: BlameContext, { proof }: Repair): boolean {
+  const releases = comparison.differences.filter((each) => each.type === 'release');
+  const own = releases.find(({ mine }) => mine)?.mine;
+  const wanted = releases.find(({ reference }) => reference)?.reference;
+  const values = own && wanted ? compareValues(own.values, wanted.values) : [];
+  return values.some(({ mine }) => mine === undefined) || proof.edits.some((edit) => isPart(edit) && isMissing(edit));
+}
+
 /** If a host needs an edit, a failure on that host explains a later one elsewhere, as that of a join does a missing Node. */
 function traceEarlierFailure({ work, attempts }: BlameContext, origin: Origin, edit: Difference | undefined): Origin {
   const isOnHost = ({ effects }: WorkStep): boolean => effects?.error?.program?.host === edit?.host;
@@ -279,8 +288,19 @@ export function explainRepair(verifier: Verifier, context: BlameContext, repair:
     what: [next, ...describeOrigin(verifier, origin, undefined)],
     typeRepair: () => typeProvenRepair(verifier, context, repair, traced),
   };
-  const measure = () => (slip || isWrong ? measureGain(verifier, context, repair, traced) : undefined);
-  if (!first) return { ...statement, gain: measure() };
+  const measure = (): Pick<Statement, 'gain' | 'correction'> => {
+    const isToolWork = repair.commands.length > 0 && (!first || isWrittenByTool(context, first.edit));
+    if (!slip || slip.kind === 'error')
+      return { gain: isWrong ? measureGain(verifier, context, repair, traced) : undefined };
+    if (isToolWork)
+      return {
+        correction: { gain: lacksSettings(context, repair) ? 0 : measureGain(verifier, context, repair, traced) },
+      };
+    return {
+      correction: { edits: first && ['wrote', 'reconfigured'].includes(linked.kind) ? [first.necessary.edit] : [] },
+    };
+  };
+  if (!first) return { ...statement, ...measure() };
 
   const { edit } = first;
   const concept = verifier.budget.isSpent
@@ -300,7 +320,7 @@ export function explainRepair(verifier: Verifier, context: BlameContext, repair:
     ],
     concept,
     others: others.length,
-    gain: measure(),
+    ...measure(),
     evidence: isEvident ? findEvidence(verifier.state, origin.kind === 'misplaced' ? origin.actual : edit) : undefined,
   };
 }

@@ -29,7 +29,7 @@ export interface NeededEdit {
 }
 
 /** Returns undefined if the work is in the right object or file, but in another field. */
-function classifyPlace(edit: Difference, actual: Difference): SlipKind | undefined {
+export function classifyPlace(edit: Difference, actual: Difference): SlipKind | undefined {
   if (isSameSubject(edit, actual)) return undefined;
   if (edit.host !== undefined) return edit.host === actual.host ? 'file' : 'machine';
   const wanted = parseObjectId(edit.subject);

@@ -1,4 +1,5 @@
 // What a diagnosis says, before its repair has been typed.
+import type { Difference } from '../compare/difference.ts';
 import type { ProvenRetry } from '../repair/retry.ts';
 import type { ScriptStep } from '../scripts.ts';
 import type { Diagnosis, WorkStep } from '../types.ts';
@@ -20,6 +21,8 @@ export interface Statement
   /** The commands of the solution that the repair runs. */
   commands?: readonly ScriptStep[];
   gain?: Diagnosis['gain'];
+  /** What corrects the `slip`, unless that is a move. `gain` replaces both if only a tool, such as Helm, can do it. */
+  correction?: { edits?: readonly Difference[]; lines?: readonly string[]; gain?: number | undefined } | undefined;
   /** Slow. Returns undefined if no steps pass their trial. */
   typeRepair?(): TypedRepair | ProvenRetry | undefined;
 }

@@ -148,6 +148,7 @@ export function explainUnapplied(
       check: undefined,
     },
     gain: verifier.measureGain(proof),
+    correction: { lines },
     typeRepair: () => createTypist(verifier).proveTyped(lines.map((command) => ({ command }))),
   };
 }

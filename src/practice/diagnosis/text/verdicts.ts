@@ -34,7 +34,7 @@ function findNewValue(edit: Difference): unknown {
   return others.length === 0 && subtract(own, wanted).length === 1 && !isMissing(edit) ? added : undefined;
 }
 
-function findStatedValue(view: GradedState, edit: Difference): string | undefined {
+export function findStatedValue(view: GradedState, edit: Difference): string | undefined {
   // The task may list the possible answers, but the user has to find the right one.
   if (isAnswerFile(view.task, edit)) return undefined;
   const value = findNewValue(edit);

@@ -77,9 +77,11 @@ function findDiagnosedSlip(
   const { slip, gap, kind, command, gain = 0 } = diagnosis;
   if (gap || slip?.isInherited) return undefined;
 
+  if (slip && slip.kind !== 'error') return { ...slip, points: Math.max(0, gain) };
+
+  // The other two kinds explain no loss, so they cost their check even if another mistake fails it too.
   const failed = results.filter((result) => checkStatusOf(result) === 'failed');
   const { weight = 0 } = failed.find(({ id }) => id === slip?.check) ?? failed[0] ?? {};
-  // A repair gains nothing by itself if another mistake fails the same check.
   const points = gain > 0 ? gain : weight;
   if (slip) return { ...slip, points };
   const isUnverified = isGradedOnce && kind === 'mistake' && findUnverifiedCommand(timeline.steps) !== undefined;
@@ -94,6 +96,25 @@ const describeOmission = ({ number, text }: TaskItem, results: readonly CheckRes
   sentence: slipSentence('omitted', { number, item: text.replace(/\s+/g, ' ') }),
   points: results.reduce((sum, { weight, points }) => sum + weight - points, 0),
 });
+
+/** The trial of `slipGain` does not correct these kinds. */
+const unmeasuredKinds: readonly SlipKind[] = ['reboot', 'allowed', 'error', 'unverified'];
+
+/** Divides `slipGain` among the slips. Those of the checks get at most their points, and the diagnosed one the rest. */
+function sharePoints(slips: readonly ProvedSlip[], { slipGain, slip: own }: Diagnosis): ProvedSlip[] {
+  const measured = slips.filter(({ kind }) => slipGain !== undefined && !unmeasuredKinds.includes(kind));
+  const diagnosed = measured.find(({ command }) => command === own?.command);
+  const shares = new Map<ProvedSlip, number>();
+
+  let left = slipGain ?? 0;
+  for (const slip of measured.filter((one) => one !== diagnosed)) {
+    shares.set(slip, Math.min(slip.points, left));
+    left -= Math.min(slip.points, left);
+  }
+  if (diagnosed) shares.set(diagnosed, left);
+
+  return slips.map((slip) => ({ ...slip, points: shares.get(slip) ?? slip.points }));
+}
 
 /** A save belongs to the command that opened the editor. */
 function findTypedStep(steps: readonly TimelineStep[], command: number): TimelineStep | undefined {
@@ -126,7 +147,7 @@ export function proveSlips(
   const certain = made.filter((slip) => !mayBeGap(attempt.timeline, slip));
   // Any other slip describes an undone item more exactly.
   const isLeftOut = omitted && !found?.gap && certain.every(({ kind }) => kind === 'unverified');
-  const proved = isLeftOut ? [describeOmission(omitted, results)] : certain;
+  const proved = isLeftOut ? [describeOmission(omitted, results)] : found ? sharePoints(certain, found) : certain;
 
   const mistake = diagnosis && describeMistake(diagnosis);
   if (proved.length === 0 && !mistake) return { slips: [] };

@@ -26,7 +26,7 @@ export function saveTestSlips(store: SessionStore, test: LabAttempt, found: Foun
   const slips = found && selectSlips(found, true, hadTimeLeft(test));
   store.changeProgress(({ attempts }) => {
     const result = attempts.find(({ lab, startedAt }) => lab === test.lab && startedAt === test.startedAt);
-    if (result && slips) result.slips = mergeSlips(result.slips, slips);
+    if (result && slips) result.slips = result.awaitsDiagnosis ? slips : mergeSlips(result.slips, slips);
     if (!found?.isQuick || found.isComplete) delete result?.awaitsDiagnosis;
   });
 }

@@ -1,12 +1,14 @@
 // Tests which slips of labs, tests and exams are saved and shown, with commands that are typed in a terminal.
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { slipFields } from '#app/cli/text/progressText.ts';
 import { describeCheckResult } from '#app/cli/text/resultText.ts';
 import { readLabs } from '#app/content/labs.ts';
 import { loadTranslations } from '#app/content/translations.ts';
 import { describeSlip } from '#app/ui/text/slips.ts';
+import { generateTask } from '#practice/families/index.ts';
 import type { Lab } from '#practice/labs/index.ts';
 import type { SlipKind } from '#practice/labs/slips.ts';
+import type { LabAttempt } from '#practice/progress/index.ts';
 import { enterTest } from '#practice/session/labs/enter.ts';
 import { parseProgressExport } from '#practice/session/progressExport.ts';
 import { completeStagedResult } from '#practice/session/review/index.ts';
@@ -232,6 +234,53 @@ it.each<[string, (learner: Learner) => unknown]>([
   const [test] = learner.fixture.store.readProgress().attempts;
   expect(test).toMatchObject({ mode: 'test', slips: [{ kind: 'name', command: 'k create cm offer -n shop' }] });
   expect([test?.awaitsDiagnosis, progress.snapshot().losses]).toEqual([undefined, []]);
+});
+
+describe('the slips of a test cost only what correcting them gains', () => {
+  const job = (flags: string, image = '1.36'): string =>
+    `k create job ratings ${flags} --image=busybox:${image} -- sleep 2`;
+  const manifest = (namespace: string, spec: string, image = '1.36'): string =>
+    `echo '{apiVersion: batch/v1, kind: Job, metadata: {name: ratings, namespace: ${namespace}}, spec: {${spec}, template: {spec: {restartPolicy: Never, containers: [{name: ratings, image: "busybox:${image}", command: [sleep, "2"]}]}}}}' | sed '1i ---' | k apply -f -`;
+  const complete = 'completions: 3, parallelism: 2, activeDeadlineSeconds: 120';
+
+  it.each([
+    ['a wrong tag beside items that are not begun', job('-n fjord', '1.35'), 'value', 43],
+    ['a wrong namespace beside them', job(''), 'namespace', 43],
+    ['both beside them', job('', '1.35'), 'namespace', 43],
+    ['a wrong tag in a complete answer', manifest('fjord', complete, '1.35'), 'value', 100],
+    ['a wrong namespace in it', manifest('default', complete), 'namespace', 100],
+    ['both in it', manifest('default', complete, '1.35'), 'namespace', 100],
+  ])('with %s', async (_, line, kind, corrected) => {
+    const learner = new Learner();
+    const lab = generateTask({ family: 'gen-workloads', level: 2, seed: 85329 });
+    await learner.answer({ lab, lines: [line], isTest: true });
+
+    const [{ points, slips = [] }] = learner.fixture.store.readProgress().attempts as [LabAttempt];
+    expect(slips.map((slip) => [slip.kind, points + slip.points])).toEqual([[kind, corrected]]);
+    expect(learner.session.progress.snapshot().losses).toHaveLength(corrected < 100 ? 1 : 0);
+  });
+
+  it.each([
+    ['with a command that found nothing in the wrong namespace', ['k label cm prices tier=gold'], 40],
+    ['with two of them', ['k label cm prices tier=gold', 'k annotate cm prices owner=ana -n default'], 100],
+    [
+      'with a second wrong value',
+      ['k label cm prices tier=glod -n shop', 'k annotate cm prices owner=anna -n shop'],
+      100,
+    ],
+  ])('%s', async (_, lines, corrected) => {
+    const task =
+      '1. In namespace `shop`, label the ConfigMap `prices` with `tier=gold`.\n2. Annotate it with `owner=ana`.\n';
+    const solution = 'kubectl label cm prices tier=gold -n shop\nkubectl annotate cm prices owner=ana -n shop\n';
+    const checks = ['labels.tier == "gold"', 'annotations.owner == "ana"'].map((that, i) => ({
+      ...hasData('configmaps', `object.metadata.${that}`),
+      ...{ id: `item-${i + 1}`, title: 'The item is done', name: 'prices', weight: i === 0 ? 40 : 60, items: [i + 1] },
+    })) as readonly object[] as Lab['checks'];
+    const learner = new Learner();
+    await learner.answer({ lab: { ...offers, task, solution, checks }, lines, isTest: true });
+
+    expect(learner.fixture.store.readProgress().attempts[0]?.slips?.map(({ points }) => points)).toEqual([corrected]);
+  });
 });
 
 it.each([
