@@ -11,7 +11,6 @@ import {
   SessionError,
   type WorkedSolution,
 } from '#practice/session/index.ts';
-import { completeStagedResult } from '#practice/session/review/index.ts';
 import { formatConnectQuestion, formatStopQuestion } from '../../cluster/runningCommands.ts';
 import { isServerRunning } from '../../cluster/runningServers.ts';
 import { readExams } from '../../content/labs.ts';
@@ -21,7 +20,7 @@ import { detectLabShell } from '../../system/callingShell.ts';
 import { confirm } from '../../system/confirm.ts';
 import { formatUserMessage } from '../../system/invocation.ts';
 import { nameMenuKey } from '../../system/keyNames.ts';
-import { isStderrTerminal, writeError, writeOut } from '../../system/stdio.ts';
+import { writeOut } from '../../system/stdio.ts';
 import { formatClockDuration } from '../../ui/text/duration.ts';
 import { formatCount } from '../../ui/text/inlineText.ts';
 import { describeVerdict } from '../../ui/text/report.ts';
@@ -32,7 +31,7 @@ import { formatExamReport, reportMarkdown, type TaskSolutions } from '../text/re
 import { describeReplacedLab } from '../text/resultText.ts';
 import { reportJson } from '../text/reviewText.ts';
 import { isBriefOutput } from './check.ts';
-import { openDiagnosedSession } from './diagnosedSession.ts';
+import { completeDiagnoses, openDiagnosedSession } from './diagnosedSession.ts';
 import { rejectUnknownCommand } from './help.ts';
 import { parseNumber } from './parseNumber.ts';
 import { repair } from './repair.ts';
@@ -42,17 +41,11 @@ import { createYesOption } from './yesOption.ts';
 
 /** Also diagnoses the tasks, which takes some seconds the first time. */
 function readReport(n: number | undefined): ExamReport {
-  const showStatus = (text: string): void => void (isStderrTerminal() && writeError(`\r\x1b[K${text}`));
-  showStatus('Looking for your mistakes...');
-  try {
-    const { exam, reviews } = openDiagnosedSession();
-    const report = exam.report(n);
-    const diagnoses = completeStagedResult(reviews.openExamDiagnoses(report));
-    // The slips that they have found are part of the report.
-    return addDiagnoses(diagnoses.size > 0 ? exam.report(report.number) : report, diagnoses);
-  } finally {
-    showStatus('');
-  }
+  const { exam, reviews } = openDiagnosedSession();
+  const report = exam.report(n);
+  const diagnoses = completeDiagnoses(reviews.openExamDiagnoses(report));
+  // The slips that they have found are part of the report.
+  return addDiagnoses(diagnoses.size > 0 ? exam.report(report.number) : report, diagnoses);
 }
 
 /** Returns the solutions of the unsolved tasks, and records them as seen. */
