@@ -76,14 +76,7 @@ home:
   minutes: '{count} min'
   timeUsed: daily time done
   optional: 'optional, {count} min'
-  leftOut:
-    one: 'Time is short: the skill "{skill}" may be left out.'
-    other: 'Time is short: up to {count} skills may be left out, such as "{skill}".'
-  raiseTime: 'Press g to set {count} minutes a day, which would reach every skill.'
-  changeTime: Press g to change your daily time or your exam date.
-  reachesSkills: The plan reaches every skill, but not every exercise. Press g to add time.
   incidentLevel: 'Repair a broken cluster ({level} level)'
-  notEnoughTime: 'The remaining work needs {count} minutes a day. With less, the plan keeps the mock exams and takes new and weak skills first, so some labs, tests and retests are left out.'
   kinds:
     tutorial: Tutorial
     drill: Drills
@@ -128,10 +121,6 @@ home:
     missed-mistake: The answer that you submitted had a mistake.
     due-skill: 'You solved a test of "{skill}" {when}, and it is due again.'
     lost-points: You lost {lost} of {weight} points on this task in your last exam.
-    easier-lab: You did not solve your last two tasks on "{skill}". This lab is easier.
-    smaller-page: You did not solve your last two tasks on "{skill}". This page is a smaller step.
-    smaller-tutorial: 'You did not solve your last two tasks on "{skill}". This tutorial is a smaller step.'
-    smaller-drill: You did not solve your last two tasks on "{skill}". This drill is a smaller step.
     early-review: No lab on your topics so far is new or due. This one is due next.
     new-drills: Short, timed tasks build the speed that the exam requires.
     due-drills: These drills are due for review.
@@ -203,10 +192,6 @@ home:
     due-skill: '{skill} is due for review'
     due-lab: 'Solved {when}, due for review'
     lost-points: 'You lost {lost} of {weight} points in your last exam'
-    easier-lab: 'An easier lab on {skill}'
-    smaller-page: 'The basics of {skill}'
-    smaller-tutorial: 'The basics of {skill}'
-    smaller-drill: 'The basics of {skill}'
     new-drills: Builds speed for the exam
     due-drills: Due for review
     incident: Exam tasks do not name the fault
@@ -478,11 +463,11 @@ losses:
   repair: repair next
   retestDue: retest is due
   noTime: no retest before the exam
-  more: '{count} more. Today''s list takes them in turn, and the skills on the home screen have all of them.'
+  more: '{count} more. The skills on the home screen have all of them.'
   sameItem: This retest lost points on the same item as before.
   sameSubject: This retest lost points too.
-  returns: 'If you repair it today, its next retest is on {date}.'
-  retestOn: 'retest on {date}'
+  returns: If you repair it today, it can be retested from {date}.
+  retestFrom: retest from {date}
   noRetest: This release has no task that can retest this one.
 
 stars:
@@ -507,7 +492,8 @@ firstStart:
   experience:
     new: A {tutorial}-minute tutorial
     some: 'A {placement}-minute first exam'
-  shortage: 'All labs would need {count} minutes a day. With less, new and weak skills come first.'
+  shortage: Time is short, so the plan cannot include everything.
+  advice: That would take {count} minutes a day.
 
 dates:
   months: Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec

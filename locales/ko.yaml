@@ -67,13 +67,7 @@ home:
   minutes: '{count}분'
   timeUsed: 오늘 학습 시간 채움
   optional: '선택, {count}분'
-  leftOut:
-    other: '시간이 부족합니다. "{skill}" 등 역량이 최대 {count}개 빠질 수 있습니다.'
-  raiseTime: 'g를 눌러 하루 {count}분으로 바꾸면 모든 역량을 다룹니다.'
-  changeTime: g를 눌러 하루 연습 시간이나 시험 날짜를 바꾸세요.
-  reachesSkills: 모든 역량을 다루지만 일부 연습은 빠집니다. 시간을 늘리려면 g를 누르세요.
   incidentLevel: '고장 난 클러스터 복구 (난이도: {level})'
-  notEnoughTime: '남은 분량을 모두 마치려면 하루 {count}분이 필요합니다. 시간이 모자라면 모의고사는 그대로 두고 새 역량과 부족한 역량부터 계획하므로, 랩과 테스트, 재테스트는 일부 빠집니다.'
   kinds:
     tutorial: 튜토리얼
     drill: 드릴
@@ -117,10 +111,6 @@ home:
     missed-mistake: 제출한 답에 실수가 있었습니다.
     due-skill: '{when} "{skill}" 테스트를 해결했으며, 다시 테스트할 때가 되었습니다.'
     lost-points: 지난 시험에서 이 문제로 {weight}점 중 {lost}점을 잃었습니다.
-    easier-lab: '"{skill}" 문제를 두 번 연속 풀지 못했습니다. 이 랩은 더 쉽습니다.'
-    smaller-page: '"{skill}" 문제를 두 번 연속 풀지 못했습니다. 이 문서부터 읽어 보세요.'
-    smaller-tutorial: '"{skill}" 문제를 두 번 연속 풀지 못했습니다. 이 튜토리얼부터 해 보세요.'
-    smaller-drill: '"{skill}" 문제를 두 번 연속 풀지 못했습니다. 이 드릴부터 연습해 보세요.'
     early-review: 지금까지 배운 주제에는 새 랩이나 복습할 랩이 없습니다. 다음 복습 차례인 랩입니다.
     new-drills: 짧은 시간제한 문제로 시험에 필요한 속도를 기릅니다.
     due-drills: 복습할 때가 된 드릴입니다.
@@ -187,10 +177,6 @@ home:
     due-skill: '{skill} 재테스트'
     due-lab: '{when} 해결, 복습할 때'
     lost-points: '시험에서 {weight}점 중 {lost}점을 잃은 문제'
-    easier-lab: '더 쉬운 {skill} 랩'
-    smaller-page: '{skill} 기초 다지기'
-    smaller-tutorial: '{skill} 기초 다지기'
-    smaller-drill: '{skill} 기초 다지기'
     new-drills: 속도 향상
     due-drills: 복습할 때
     incident: 주제를 모른 채 원인 찾기
@@ -434,11 +420,11 @@ losses:
   repair: 다음은 만회
   retestDue: 재테스트할 차례
   noTime: 시험 전 재테스트 없음
-  more: '{count}개가 더 있습니다. 오늘 목록에 차례로 나오며, 홈 화면의 역량 목록에서 모두 볼 수 있습니다.'
+  more: '{count}개가 더 있습니다. 홈 화면의 역량 목록에서 모두 볼 수 있습니다.'
   sameItem: 이번 재테스트도 지난번과 같은 항목에서 감점되었습니다.
   sameSubject: 이번 재테스트에서도 감점되었습니다.
-  returns: '오늘 만회하면 다음 재테스트는 {date}입니다.'
-  retestOn: '{date} 재테스트'
+  returns: 오늘 만회하면 {date}부터 다시 재테스트할 수 있습니다.
+  retestFrom: '{date}부터 재테스트'
   noRetest: 이 릴리스에는 이 문제를 재테스트할 문제가 없습니다.
 
 stars:
@@ -460,7 +446,8 @@ firstStart:
   experience:
     new: '{tutorial}분 튜토리얼'
     some: '{placement}분짜리 첫 시험'
-  shortage: '모든 랩을 풀려면 하루 {count}분이 필요합니다. 시간이 모자라면 새 역량과 부족한 역량부터 연습합니다.'
+  shortage: 시간이 부족해서 계획에 모든 것을 넣을 수는 없습니다.
+  advice: 모두 하려면 하루 {count}분이 필요합니다.
 
 dates:
   months: 1월 2월 3월 4월 5월 6월 7월 8월 9월 10월 11월 12월

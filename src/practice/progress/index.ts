@@ -35,7 +35,7 @@ export {
   type StudyGoal,
   type UserProgress,
 } from './progress.ts';
-export { isRepaired, listLossesFirst } from './repairs.ts';
+export { listLossesFirst } from './repairs.ts';
 export { findReservingExam, isUnseenExam, listOfferedLabs } from './reservedExams.ts';
 export type { RunningExam, RunningTask } from './runningExam.ts';
 export { validateProgress } from './schema.ts';

@@ -1,11 +1,6 @@
-// Which tasks of an exam have lost points, and which of them the user has repaired since.
+// The order in which the tasks of an exam are listed and repaired.
 import type { TaskWithPoints } from './examPoints.ts';
-import { type ExamRecord, type TaskRecord, wasAttempted } from './examRecord.ts';
-import type { UserProgress } from './progress.ts';
-
-/** A repair is any later solve of the task's lab, so it has no saved field. */
-export const isRepaired = ({ attempts }: UserProgress, exam: ExamRecord, task: TaskRecord): boolean =>
-  task.points < 100 && attempts.some(({ lab, at, points }) => lab === task.lab && points === 100 && at > exam.at);
+import { wasAttempted } from './examRecord.ts';
 
 /** The losses precede the solved tasks. Those that were attempted come first, and then the largest. */
 export const listLossesFirst = <Task extends TaskWithPoints>(tasks: readonly Task[]): Task[] =>

@@ -5,7 +5,7 @@ import {
   type ExamWork,
   findExamWork,
   findRetest,
-  findRetestDayAfterRepair,
+  findRetestDay,
   formatDay,
   isRetestDue,
   type OpenLoss,
@@ -56,7 +56,7 @@ export const listOpenLosses = (model: StudyModel): LossView[] => model.losses.op
 export interface FailedRetest {
   /** Whether a check has failed again that had failed before. */
   isSameMistake: boolean;
-  /** The day of the next retest after a repair today, as YYYY-MM-DD. Null if no day is left before the exam. */
+  /** The first day for the next retest after a repair today, as YYYY-MM-DD. Null if no day is left before the exam. */
   retestDate: string | null;
 }
 
@@ -67,7 +67,7 @@ export function findFailedRetest(model: StudyModel, id: string): FailedRetest | 
   const loss = model.losses.open.find(({ result }) => result === test);
   if (!retest || !loss) return undefined;
 
-  const day = findRetestDayAfterRepair(model, loss);
+  const day = findRetestDay(model, loss, { awaitsRepair: false, practiceDay: model.today });
   return {
     isSameMistake: loss.result.lostChecks?.some((check) => retest.loss.result.lostChecks?.includes(check)) === true,
     retestDate: day === undefined ? null : formatDay(day),

@@ -107,10 +107,10 @@ export class ProgressTracker {
     return new ProgressSnapshot(new StudyModel(this.store));
   }
 
-  /** The time that the remaining work would need with this goal. Null without an exam date. */
-  previewTime(goal: StudyGoal): StudyCalendar['time'] {
+  /** The dates and the time that the plan would have with this goal. */
+  previewCalendar(goal: StudyGoal): StudyCalendar {
     const progress = { ...this.store.readProgress(), goal };
-    return buildStudyCalendar(new StudyModel({ ...this.store, readProgress: () => progress })).time;
+    return buildStudyCalendar(new StudyModel({ ...this.store, readProgress: () => progress }));
   }
 
   /** The drills of the round `skill-ID`. */
@@ -211,7 +211,7 @@ export class ProgressTracker {
   /** Call when the user opens a documentation page. If it is on Home's list, that item is done. */
   recordPageRead(id: string): void {
     const { attempts, exams, goal } = this.store.readProgress();
-    // A page is planned only after a failed task or before the exam, and building the plan is slow.
+    // A page is planned only before a mock exam or the real one, and building the plan is slow.
     if (attempts.length + exams.length === 0 && !goal?.examDate) return;
     const pending = this.plan().items.filter(isRequired);
     const listed = pending.length > 0 ? pending : this.tomorrow().items;

@@ -8,12 +8,8 @@ import { openDiagnosedSession } from './diagnosedSession.ts';
 import type { AddCommand } from './types.ts';
 
 function describeOtherSteps(items: readonly PlanItem[]): string[] {
-  const pending = items.filter(isRequired);
-  const others = pending.filter(({ kind }) => kind !== 'lab' && kind !== 'incident');
-  const smaller = others.filter(({ reason }) => reason === 'smaller');
-  if (smaller.length > 0) return smaller.map((item) => `${item.why} Run \`${planItemCommand(item)}\`.`);
-  const [first] = pending;
-  return first && others.includes(first)
+  const first = items.find(isRequired);
+  return first && first.kind !== 'lab' && first.kind !== 'incident'
     ? [`Today's plan starts with \`${planItemCommand(first)}\`. Run \`cka-lab plan\` to see all of it.`]
     : [];
 }

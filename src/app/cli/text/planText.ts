@@ -1,16 +1,14 @@
 // Formats the study plan as text and as JSON. The JSON fields are a public interface (docs/scripting.md).
-import { joinWithAnd } from '#lib/formats/stringFormat.ts';
-import { dailyMinutesRange } from '#practice/progress/index.ts';
 import {
   type ExamWork,
   finalCheckItem,
+  findAdvisedMinutes,
   findExamMinutes,
   isPending,
   isRequired,
   nameExam,
   type PlanItem,
   type StudyPlan,
-  type TimeBudget,
   targetOf,
 } from '#practice/progress/study/index.ts';
 import { formatUserMessage, substituteInvocation } from '../../system/invocation.ts';
@@ -43,7 +41,7 @@ export function planItemCommand(item: Pick<PlanItem, 'kind' | 'id' | 'minutes' |
   return `cka-lab ${id === finalCheckItem.id ? 'start' : kinds[kind].command} ${id}${minutes ? ` --minutes ${minutes}` : ''}`;
 }
 
-export const planJson = ({ next, items, extraMinutes: _, ...plan }: StudyPlan): string =>
+export const planJson = ({ next, items, extraMinutes: _, skills: __, ...plan }: StudyPlan): string =>
   toJson({
     ...plan,
     items: items.map((item) => ({
@@ -65,31 +63,26 @@ function describeGoal({ examDate, daysLeft, minutes }: StudyPlan): string {
   return `Your exam is ${when}, on ${examDate}. ${daily}`;
 }
 
-/** The number of left-out skills that the text names. `--json` has all. */
-const maxNamedSkills = 3;
+const describeSkills = ({ skills: { tried, total } }: StudyPlan): string =>
+  tried === total ? 'You have tried every skill.' : `You have not tried ${total - tried} of the ${total} skills.`;
 
-const describeRaise = (minutes: number): string =>
-  `${minutes} minutes a day. Run \`cka-lab plan --minutes ${minutes}\` to set that.`;
+function describeTime(plan: StudyPlan): string[] {
+  if (!plan.time || plan.daysLeft === 0) return [];
 
-function describeLeftOut({ skills, minutesPerDay }: NonNullable<TimeBudget['leftOut']>): string {
-  const names = joinWithAnd(skills.slice(-maxNamedSkills).map(({ title }) => `"${title}"`));
-  const list = skills.length > maxNamedSkills ? `, such as ${names}` : `: ${names}`;
-  const remedy =
-    minutesPerDay === null
-      ? 'Run `cka-lab plan --minutes N` to change your daily time, or consider a later date.'
-      : `Every skill would fit in ${describeRaise(minutesPerDay)}`;
-  const count = `${skills.length > 1 ? 'up to ' : ''}${formatCount(skills.length, 'skill')}`;
-  return `There is not enough time. The plan may leave out ${count}${list}. ${remedy}`;
-}
-
-function describeTime({ enough, labs, needed, available, minutesPerDay, leftOut }: TimeBudget): string {
-  if (leftOut) return describeLeftOut(leftOut);
-  if (needed === 0) return 'You have finished the core path. The remaining time is for tests and repetition.';
+  const { enough, labs, needed, available } = plan.time;
+  if (needed === 0) return ['You have finished the core path. The remaining time is for tests and repetition.'];
   if (enough)
-    return `There is enough time. The rest of the core path (${formatCount(labs, 'lab')}) takes about ${formatTime(needed)} with repetition and tests, and you have ${formatTime(available)} apart from mock exams.`;
+    return [
+      `There is enough time. The rest of the core path (${formatCount(labs, 'lab')}) takes about ${formatTime(needed)} with repetition and tests, and you have ${formatTime(available)} apart from mock exams.`,
+    ];
 
-  const remedy = minutesPerDay > dailyMinutesRange.maximum ? '' : ` They would need ${describeRaise(minutesPerDay)}`;
-  return `The plan should reach every skill before the exam, but it leaves out some labs, drills and retests.${remedy}`;
+  const minutes = findAdvisedMinutes(plan);
+  return [
+    'Time is short, so the plan cannot include everything.',
+    ...(minutes
+      ? [`That would take ${minutes} minutes a day. Run \`cka-lab plan --minutes ${minutes}\` to set that.`]
+      : []),
+  ];
 }
 
 const itemIndent = ' '.repeat(14);
@@ -110,7 +103,7 @@ function formatItem(item: PlanItem, number: number, { theme, width }: OutputStyl
 
 export function formatPlan(plan: StudyPlan, style: OutputStyle): string {
   const { theme, width } = style;
-  const { items, time, mockExams } = plan;
+  const { items, mockExams } = plan;
   const wrap = (text: string): string => formatUserMessage(text, width);
   const pending = items.filter(isPending);
   const required = items.filter(isRequired);
@@ -121,9 +114,7 @@ export function formatPlan(plan: StudyPlan, style: OutputStyle): string {
   const isLonger = pending.some((item) => item.kind === 'exam' && item.minutes > plan.minutes);
   const lines = [
     wrap(describeGoal(plan)),
-    ...(time && plan.daysLeft !== 0
-      ? [time.leftOut ? theme.warning(wrap(describeTime(time))) : wrap(describeTime(time))]
-      : []),
+    wrap([describeSkills(plan), ...describeTime(plan)].join(' ')),
     '',
     theme.strong(
       `Today, ${plan.today}: ${required.length === 0 ? ending : `${formatCount(minutes, 'minute')} to go${otherWork}`}`,

@@ -41,6 +41,7 @@ import { stripStyles, truncateToWidth, widthOf } from '../../ui/text/width.ts';
 import { describeWrongHost } from '../../ui/text/wrongHost.ts';
 import { escapeMarkdown, escapeTags } from './escapeMarkdown.ts';
 import { maxTextLength } from './labList.ts';
+import { formatRepairCommand } from './planText.ts';
 import { renderWorkedSolution } from './solutionText.ts';
 
 /** The solutions that the user has asked for, by task number. */
@@ -73,7 +74,8 @@ function renderTask(task: TaskReport, solution: WorkedSolution | undefined, styl
 
 const subcommands = { lab: 'start', tutorial: 'tutorial', page: 'docs', drill: 'drill' } as const;
 
-const commandOf = ({ kind, id }: PracticeSuggestion): string => `cka-lab ${subcommands[kind]} ${id}`;
+const commandOf = (practice: PracticeSuggestion): string =>
+  practice.continues ? formatRepairCommand(practice) : `cka-lab ${subcommands[practice.kind]} ${practice.id}`;
 
 function renderSuggestions({ next }: ExamReport, { translations, width }: TextStyle): string[] {
   const widest = maxTextLength(next.map(commandOf));

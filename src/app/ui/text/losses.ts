@@ -7,7 +7,7 @@ export function describeNextStep({ next, retestDate, canStart }: LossView, trans
   if (next === 'repair') return translations.format('losses.repair');
   if (retestDate === null) return translations.format('losses.noTime');
   if (canStart) return translations.format('losses.retestDue');
-  return translations.format('losses.retestOn', { date: formatMonthDay(retestDate, translations) });
+  return translations.format('losses.retestFrom', { date: formatMonthDay(retestDate, translations) });
 }
 
 export function describeFailedRetest({ isSameMistake, retestDate }: FailedRetest, translations: Translations): string {

@@ -4,7 +4,6 @@ import { type Readiness, type StudyCalendar, sumStars } from '#practice/progress
 import type { ProgressOverview } from '#practice/session/index.ts';
 import { formatLocalDate } from '../../system/localTime.ts';
 import { chartMarks, hasTrend, renderChart } from './chart.ts';
-import { describeLeftOut } from './planItem.ts';
 import {
   renderAdvice,
   renderDomainScore,
@@ -45,14 +44,6 @@ const listReadinessRows = ({ domains, skills }: Readiness, style: TextStyle): Re
 function describeStreak({ days, longest }: ProgressOverview['streak'], { translations }: TextStyle): string {
   if (longest === 0) return translations.format('progress.noStreak');
   return translations.format(days === 0 ? 'progress.lostStreak' : 'progress.streak', { count: days, longest });
-}
-
-function renderTimeWarning({ time, daysLeft }: StudyCalendar, { theme, translations, width }: TextStyle): string[] {
-  if (!time || time.enough || daysLeft === 0) return [];
-
-  const text = translations.format('home.notEnoughTime', { count: time.minutesPerDay });
-  if (!time.leftOut) return wrapText(text, width);
-  return wrapText(`${describeLeftOut(time.leftOut.skills, translations)} ${text}`, width).map(theme.warning);
 }
 
 /** The key to the marks on the chart's axis, with their dates. */
@@ -98,7 +89,6 @@ export function renderOverview(overview: ProgressOverview, chartHeight: number, 
     '',
     ...(hasTrend(overview) ? [...renderChart(overview, chartHeight, style), ''] : []),
     ...renderExamDates(plan, style),
-    ...renderTimeWarning(plan, style),
     ...wrapText(translations.format('stars.overview', { count: sumStars(readiness.skills) }), width),
     ...wrapText(describeStreak(streak, style), width),
     ...describeDrills(overview, style).flatMap((text) => wrapText(text, width)),

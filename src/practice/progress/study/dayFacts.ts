@@ -1,11 +1,11 @@
 // What today has changed, for the end of the day.
 
 import type { SlipKind } from '../../labs/slips.ts';
-import { isRepaired } from '../repairs.ts';
 import { listSkillChanges } from './changes.ts';
 import type { StudyModel } from './model.ts';
 import { countWonBack } from './openLosses.ts';
 import { estimateScoreAt } from './readiness.ts';
+import { isExamTaskRepaired } from './repairs.ts';
 import { minEstimateTasks } from './requirements.ts';
 import { findSlipChanges, listAnswers } from './slips.ts';
 import { findEndOfDay } from './sources.ts';
@@ -33,11 +33,18 @@ function findWonBack(model: StudyModel, yesterday: number): DayFact[] {
 }
 
 /** A task that lost points in several exams counts once. */
-function findRepairs({ progress }: StudyModel, yesterday: number): DayFact[] {
-  const earlier = { ...progress, attempts: progress.attempts.filter(({ at }) => at <= yesterday) };
+function findRepairs(model: StudyModel, yesterday: number): DayFact[] {
+  const { progress, sources } = model;
+  const isEarlier = ({ at }: { at: number }): boolean => at <= yesterday;
+  const earlier = {
+    ...progress,
+    attempts: progress.attempts.filter(isEarlier),
+    exams: progress.exams.filter(isEarlier),
+  };
+  const before = { sources, progress: earlier, findOutline: (id: string) => model.findOutline(id) };
   const labs = progress.exams.flatMap((exam) =>
     exam.tasks.flatMap((task) =>
-      isRepaired(progress, exam, task) && !isRepaired(earlier, exam, task) ? task.lab : [],
+      isExamTaskRepaired(model, exam, task) && !isExamTaskRepaired(before, exam, task) ? task.lab : [],
     ),
   );
   return labs.length > 0 ? [{ kind: 'repaired', count: new Set(labs).size }] : [];

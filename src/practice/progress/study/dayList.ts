@@ -4,7 +4,7 @@ import { maxCourseShare } from './course.ts';
 import { isSameItem } from './dayOrder.ts';
 import { checkPlannedRound, type DoneItem, listDoneItems } from './doneItems.ts';
 import { listSkippedRounds, planMissedRound, planRotation, planTutorialRound, rankGroupRounds } from './drillRounds.ts';
-import { listDueTests, listLeadingRetests } from './dueTests.ts';
+import { listDueRetests, listDueTests } from './dueTests.ts';
 import { planFinalCheckAfterExam } from './finalChecks.ts';
 import { listFirstTests } from './firstTests.ts';
 import { isLabReason, LabPicker, type LabRecommendation } from './labPicker.ts';
@@ -14,7 +14,6 @@ import type { StudyModel } from './model.ts';
 import { hasDueRetest, isRetestDue } from './openLosses.ts';
 import {
   findBeginnerSyllabus,
-  findSmallerTutorial,
   isPending,
   isTakingCourse,
   listNeededTutorials,
@@ -22,12 +21,11 @@ import {
   planExamTechnique,
   planIncident,
   planLesson,
-  planSmallerSteps,
   planTutorial,
 } from './planItems.ts';
 import { sumOf } from './practiceLevel.ts';
-import { countDailyTopics } from './reach.ts';
 import { explain, nameSkill, type PlanExplanation } from './reasons.ts';
+import { isExamTaskRepaired, isRepaired } from './repairs.ts';
 import { listLackingDomains, minEstimateTasks, placementTest } from './requirements.ts';
 import { planCarelessLosses, planSlipPractice } from './slipPractice.ts';
 import { listRecurringSlips } from './slips.ts';
@@ -36,11 +34,19 @@ import { sprintRound } from './sprints.ts';
 import { listUnmetGroups } from './standings.ts';
 import { findTestInDomain, isTestDue, rankSkillsForTest } from './tests.ts';
 import { listCopiedLabs } from './timeline.ts';
-import { hasMetTopicsLately, listUnmetTopics, maxNewShare, meetsTopic, planTopic, type UnmetTopic } from './unmet.ts';
+import {
+  countDailyTopics,
+  hasMetTopicsLately,
+  listUnmetTopics,
+  maxNewShare,
+  meetsTopic,
+  planTopic,
+  type UnmetTopic,
+} from './unmet.ts';
 import { awaitSolutionExpiry } from './waiting.ts';
 
-/** The share of a day that tests can take while the core path has new labs, and afterward. */
-const maxTestShare = { onPath: 1 / 3, afterward: 2 / 3 };
+/** The share of a day that tests can take. */
+const maxTestShare = 2 / 3;
 
 /** When tests come first: the share of a day for the labs of failed skills, and for the tests that an estimate needs. */
 const lastWeeksShare = { labs: 1 / 2, estimate: 3 / 2 };
@@ -60,8 +66,8 @@ export class DayList {
   readonly items: PlanItem[];
   readonly done: readonly DoneItem[];
   private readonly picker: LabPicker;
-  /** The day's share of what the user has not met. */
-  private reserved: readonly PlanItem[] = [];
+  /** The minutes of the tests in the day's share of what the user has not met. */
+  private reservedTests = 0;
   /** The unmet topics, and how many of them the day should introduce. */
   private unmet: { topics: readonly UnmetTopic[]; wanted: number } = { topics: [], wanted: 0 };
   /** The finished and planned tutorials of a beginner who has more to do. The rest of the day keeps to their topics. */
@@ -152,7 +158,7 @@ export class DayList {
     );
     // They must leave time for a retest.
     const hasSetback = model.losses.open.some((loss) => isRetestDue(model, loss));
-    const maxMinutes = hasSetback ? this.minutes * maxTestShare.onPath - typicalTest : Number.POSITIVE_INFINITY;
+    const maxMinutes = hasSetback ? this.minutes * maxTestShare - typicalTest : Number.POSITIVE_INFINITY;
 
     let count = 0;
     for (const domain of domains) {
@@ -165,17 +171,17 @@ export class DayList {
     }
   }
 
-  /** Sets time aside for what is new, before repairs and retests can take it. A beginner's share is the tutorials. */
+  /** Begins the day with what is new, before repairs and retests can take it. A beginner's share is the tutorials. */
   reserveShare(practiceDays: number): void {
-    const position = this.items.length;
+    const earlierTests = this.minutesOf('test');
     if (isTakingCourse(this.model)) this.addTutorials();
     else {
       const topics = listUnmetTopics(this.model);
       const free = this.minutes - this.minutesOf('exam');
       this.unmet = { topics, wanted: countDailyTopics(topics.length, practiceDays) };
-      this.addUnmetTopics(free * maxNewShare - this.minutesOf('test'));
+      this.addUnmetTopics(free * maxNewShare - earlierTests);
     }
-    this.reserved = this.items.slice(position);
+    this.reservedTests = this.minutesOf('test') - earlierTests;
   }
 
   /** Adds tasks on unmet topics until the day has its number of them, or these minutes are used. */
@@ -198,21 +204,6 @@ export class DayList {
       if (choice && (fits(choice.task) || isOnlyTask)) this.addTask(choice.task, choice.reason, choice);
       else if (choice) misses += 1;
     }
-  }
-
-  /** Moves the reserved items behind the repairs and retests, as far as the day then still has time for them. */
-  placeReserved(): void {
-    const { items, reserved } = this;
-    if (!reserved[0]) return;
-
-    let position = items.indexOf(reserved[0]);
-    items.splice(position, reserved.length);
-    const fitsAfter = (count: number): boolean =>
-      sumOf([...items.slice(0, count), ...reserved], ({ minutes }) => minutes) <= this.minutes;
-    while (position < items.length && fitsAfter(position + 1)) position += 1;
-    // A tutorial is followed by its round.
-    if (items[position - 1]?.kind === 'tutorial') position -= 1;
-    items.splice(position, 0, ...reserved);
   }
 
   /** Adds tests of untested skills while they fit in a day of `minutes`. Returns false if no such skill is left. */
@@ -300,26 +291,6 @@ export class DayList {
     }
   }
 
-  /** Adds a lab on a weak skill, even if it is longer than the time that is left. */
-  addFirstLab(): void {
-    const choice = this.picker.pickForWeakSkill(this.minutesLeft);
-    if (choice) this.addTask(choice.lab, choice.reason, choice);
-  }
-
-  /** A tutorial with its round replaces the other steps, if it fits. */
-  addSmallerSteps(): void {
-    const { model } = this;
-    const stuck = this.picker.stuck.find(({ needsSmallerStep }) => needsSmallerStep);
-    if (!stuck) return;
-
-    const tutorial = findSmallerTutorial(model, stuck);
-    if (tutorial && tutorial.minutes <= this.minutesLeft) {
-      const explanation = explain({ kind: 'smaller-tutorial', ...nameSkill(stuck.skill) });
-      this.items.push({ ...planTutorial(tutorial), reason: 'smaller', ...explanation });
-      this.addRound(planTutorialRound(model, tutorial));
-    } else this.items.push(...planSmallerSteps(model, stuck).filter((item) => !this.has(item)));
-  }
-
   /** A beginner spends up to two thirds of the day on tutorials. Other users get at most one. Each is followed by its round. */
   addTutorials(): void {
     const { model } = this;
@@ -379,7 +350,7 @@ export class DayList {
       round !== undefined && this.fitsRound(round) && this.minutesOf('drill') + round.minutes <= maxDrillMinutes;
     for (const round of this.earlierRounds)
       if (checkPlannedRound(model, round).cause.kind === 'unfinished-drills') this.addRound(round);
-    if (this.items.some((item) => item.kind === 'drill' && (item.reason === 'smaller' || !isPending(item)))) return;
+    if (this.items.some((item) => item.kind === 'drill' && !isPending(item))) return;
 
     if (course) this.addRound(listSkippedRounds(model, course).find(fits));
     else
@@ -402,27 +373,39 @@ export class DayList {
     }
   }
 
-  addEasierLab(): void {
-    const isStuck = this.picker.stuck.some(({ needsSmallerStep }) => needsSmallerStep);
-    const easier = isStuck ? this.picker.pick(this.minutesLeft) : undefined;
-    if (easier?.reason === 'smaller' && this.fits(easier.lab)) this.addTask(easier.lab, easier.reason, easier);
+  /**
+   * A retest is obsolete if its subject was practiced or tested in between, and the lab of a lost task if another task has
+   * repaired it.
+   */
+  private isObsolete({ id, cause }: PlanItem): boolean {
+    const { model } = this;
+    if (cause.kind === 'retest') {
+      const task = model.findOutline(id);
+      return !task || !hasDueRetest(model, task);
+    }
+    if (cause.kind === 'lost-points') {
+      const exam = model.pastExams.findLast(({ tasks }) => tasks.some(({ lab }) => lab === id));
+      return exam?.tasks.some((task) => task.lab === id && isExamTaskRepaired(model, exam, task)) === true;
+    }
+
+    const last = model.labStandings.get(id)?.last;
+    return (
+      (cause.kind === 'failed-lab' || cause.kind === 'skipped-task') && last !== undefined && isRepaired(model, last)
+    );
   }
 
-  /** Adds what remains of the earlier list. A retest leaves it if its subject was practiced or tested in between. */
+  /** Adds what remains of the earlier list. */
   keep(earlier: readonly PlanItem[]): void {
-    const isObsolete = (item: PlanItem): boolean =>
-      item.cause.kind === 'retest' && !this.listTasks([item]).some((task) => hasDueRetest(this.model, task));
-    for (const item of earlier.filter((one) => isPending(one) && !this.has(one) && !isObsolete(one)))
+    for (const item of earlier.filter((one) => isPending(one) && !this.has(one) && !this.isObsolete(one)))
       this.items.push(this.earlierRounds.includes(item) ? checkPlannedRound(this.model, item) : item);
     this.keepToCourse();
   }
 
   /** Adds tests up to their share of the day, beside the reserved ones. The first one, and half of a later one, can exceed it. */
   private addTests(list: typeof listDueTests): void {
-    const { model, picker } = this;
-    const limit = this.minutes * (picker.isOnPath ? maxTestShare.onPath : maxTestShare.afterward);
-    const reservedTests = sumOf(this.reserved, ({ kind, minutes }) => (kind === 'test' ? minutes : 0));
-    const minutesWithoutTests = this.minutesLeft + this.minutesOf('test') - reservedTests;
+    const { model } = this;
+    const limit = this.minutes * maxTestShare;
+    const minutesWithoutTests = this.minutesLeft + this.minutesOf('test') - this.reservedTests;
     const count = this.items.length;
     const fitsTest = (target: number): boolean => {
       const minutes = model.minutesFor(target);
@@ -431,8 +414,7 @@ export class DayList {
       return minutes <= this.minutesLeft && used < limit && (isFirst || used + minutes / 2 <= limit);
     };
 
-    const stuck = picker.stuck.map(({ skill }) => skill);
-    for (const test of list(model, { listTasks: () => this.listTasks(), fitsTest, stuck }))
+    for (const test of list(model, { listTasks: () => this.listTasks(), fitsTest }))
       this.addTask(test.task, test.reason, test);
   }
 
@@ -441,17 +423,15 @@ export class DayList {
     if (!this.course) this.addTests(listDueTests);
   }
 
-  addLeadingRetests(): void {
-    this.addTests(listLeadingRetests);
+  addRetests(): void {
+    this.addTests(listDueRetests);
   }
 
-  /**
-   * Offers the tutorial of the latest setback. A beginner gets every tutorial anyway, and a user whose exam is soon has no
-   * time for them. Call it last, because the offer takes no time from the day.
-   */
+  /** Offers the tutorial of the latest setback. Call it last, because the offer takes no time from the day. */
   addOffer(): void {
     const { model } = this;
-    if ((model.progress.goal?.experience ?? 'some') !== 'some') return;
+    // A beginner gets every tutorial anyway.
+    if (model.progress.goal?.experience === 'new') return;
 
     for (const lesson of listOpenLessons(model)) {
       const offer = planLesson(lesson);
@@ -481,7 +461,7 @@ export class DayList {
   /** A setback of today is not on a list that was kept, but its lab is recommended first. */
   findNextLab(items: readonly PlanItem[], isKept: boolean): LabRecommendation | undefined {
     const picked = isKept ? this.picker.pick(this.minutes) : undefined;
-    if (picked && /^(lost-points|easier-lab)$/.test(picked.cause.kind)) return picked;
+    if (picked?.cause.kind === 'lost-points') return picked;
     const [first] = items.filter(isPractice).flatMap(({ id, reason, cause, why }) => {
       const lab = this.model.findOutline(id);
       return lab && isLabReason(reason) ? [{ lab, reason, cause, why }] : [];

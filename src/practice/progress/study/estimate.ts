@@ -121,7 +121,7 @@ export class Estimate {
     evidence: readonly SkillEvidence[],
     now: Instant,
   ) {
-    this.results = weighByRecency(evidence.filter(({ isSkipped }) => !isSkipped));
+    this.results = weighByRecency(evidence.filter(({ isUnopened }) => !isUnopened));
     this.attempts = this.results.filter(({ isUntouched }) => !isUntouched);
     this.strengths = estimateStrengths(skills, this.attempts, now);
     this.expectedShares =

@@ -24,7 +24,7 @@ export interface Evidence extends ScoredTask {
   /** False for an easy task outside a full exam. */
   isExamLevel: boolean;
   /** An exam task that was never opened. */
-  isSkipped: boolean;
+  isUnopened: boolean;
   /** An exam task that was not attempted. It lowers the expected score, but says nothing about its skills. */
   isUntouched: boolean;
 }
@@ -155,7 +155,7 @@ export class TaskHistory {
       ...result,
       examScore: saved.legacy?.score ?? result.points / 100,
       isExamLevel: isFullExam || result.lab.difficulty > 1 || result.lab.faults !== undefined,
-      isSkipped: isExamTask && !saved.opened,
+      isUnopened: isExamTask && !saved.opened,
       isUntouched: isExamTask && !wasAttempted(saved),
     });
   }

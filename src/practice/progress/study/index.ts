@@ -25,7 +25,7 @@ export {
   type TestChoice,
   type TestRequest,
 } from './nextStep.ts';
-export { findExamWork, findRetestDayAfterRepair, isRetestDue, type OpenLoss } from './openLosses.ts';
+export { findExamWork, findRetestDay, isRetestDue, type OpenLoss } from './openLosses.ts';
 export {
   buildStudyCalendar,
   buildStudyPlan,
@@ -45,10 +45,11 @@ export {
 } from './planItems.ts';
 export { computeReadiness, type DomainReadiness, estimateScoreAt, type Readiness } from './readiness.ts';
 export type { ExamWork } from './reasons.ts';
+export { isExamTaskRepaired } from './repairs.ts';
 export { minEstimateTasks, passMark, placementTest, type ReadinessGap } from './requirements.ts';
 export { isFailure, isMiss } from './results.ts';
 export { findRetest } from './retests.ts';
-export type { TimeBudget } from './schedule.ts';
+export { findAdvisedMinutes } from './schedule.ts';
 export { listDecidedTasks, ranOutOfTime } from './scoring.ts';
 export { rankBySkills, rankLostTasks } from './setbacks.ts';
 export { isProven } from './skillStates.ts';
@@ -62,7 +63,7 @@ export {
   type RecurringSlip,
   type SlipChanges,
 } from './slips.ts';
-export { findEndOfDay, type GeneratedTaskSource, isCoreTask } from './sources.ts';
+export { findEndOfDay, type GeneratedTaskSource, isCoreTask, outlineDrawnTask } from './sources.ts';
 export {
   computeDrillStatistics,
   computeSkipPenalty,

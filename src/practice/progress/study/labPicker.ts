@@ -1,6 +1,5 @@
 // Picks practice labs one after another, so that each domain gets its share of the time and repetition stays limited.
 
-import type { Instant } from '#lib/sim/index.ts';
 import { findFollowUp } from '../../families/followUp.ts';
 import {
   domainWeights,
@@ -11,19 +10,18 @@ import {
   type Tutorial,
 } from '../../labs/index.ts';
 import { examDomains } from '../../labs/lab.ts';
-import { listCoreLabs } from './corePath.ts';
-import { grades } from './memory.ts';
 import { listHeldLabs } from './mockExams.ts';
 import type { StudyModel } from './model.ts';
 import { findExamWork, hasDueRetest } from './openLosses.ts';
 import { type SkillStanding, sumOf } from './practiceLevel.ts';
 import { explain, nameSkill, type PlanExplanation } from './reasons.ts';
+import { isRepaired } from './repairs.ts';
 import { placementTest } from './requirements.ts';
 import { isFailure } from './results.ts';
-import { findStuckSkills, type LostTask, rankLostTasks, type StuckSkill } from './setbacks.ts';
+import { type LostTask, rankLostTasks } from './setbacks.ts';
 import { isDrawn, type TaskOutline } from './sources.ts';
 
-const labReasons = ['new', 'due', 'retry', 'exam', 'smaller', 'early'] as const;
+const labReasons = ['new', 'due', 'retry', 'exam', 'early'] as const;
 
 export const isLabReason = (reason: string): reason is LabRecommendation['reason'] =>
   labReasons.some((known) => known === reason);
@@ -37,8 +35,6 @@ export interface LabRecommendation extends PlanExplanation {
 const maxRepeatShare = 1 / 3;
 /** The number of recent labs over which the domains are balanced. */
 const balanceWindow = 40;
-/** A domain in which every task fails gets this much more time, relative to its weight. */
-const weaknessBoost = 2;
 /** The tasks that lost points in an exam have priority for this many days. */
 const examFollowUpDays = 7;
 
@@ -61,14 +57,6 @@ export const findLabForSkill = (model: StudyModel, skill: string, accepts?: (lab
       lab.difficulty / 10,
   );
 
-/** From 0 to 1: how far the last ten tasks in the domain were from a success. */
-function weaknessOf(model: StudyModel, domain: ExamDomain): number {
-  const recent = model.tasksIn(domain).slice(-10);
-  return (
-    sumOf(recent, ({ grade, score }) => (grade === grades.easy ? 0 : Math.max(0.25, 1 - score))) / (recent.length + 1)
-  );
-}
-
 function explainSkill({ estimate }: StudyModel, skill: SkillStanding): PlanExplanation {
   const about = { domain: skill.domain, weight: domainWeights[skill.domain], ...nameSkill(skill) };
   if (!estimate.attempts.some(({ skills }) => skills.includes(skill.id)))
@@ -77,10 +65,7 @@ function explainSkill({ estimate }: StudyModel, skill: SkillStanding): PlanExpla
 }
 
 export class LabPicker {
-  readonly stuck: readonly StuckSkill[];
   private labs: readonly Lab[];
-  /** The labs that come before other new ones. */
-  private path: ReadonlySet<string>;
   private readonly failed: readonly TaskOutline[];
   private readonly history: LabOutline[];
   private readonly picked: TaskOutline[] = [];
@@ -98,27 +83,19 @@ export class LabPicker {
     const labResults = model.tasks.filter(({ kind }) => kind !== 'exam');
     const sinceExam = labResults.filter(({ kind, at }) => kind === 'lab' && at > (exam?.at ?? 0));
     this.labs = listAssignableLabs(model).filter((lab) => !hasDueRetest(model, lab));
-    this.path = listCoreLabs(model);
     this.history = labResults.map(({ lab }) => lab);
     for (const { kind, isRepeat, target } of model.tasks.filter((task) => model.wasDoneToday(task)))
       this.countMinutes(model.minutesFor(target), kind === 'lab' && isRepeat === true);
-    this.stuck = findStuckSkills(model);
-    const isWonBack = (id: string, at: Instant): boolean =>
-      model.losses.retests.some(({ loss, result, hasClosed }) => hasClosed && loss.result.id === id && result.at > at);
     this.failed = [...model.labStandings].flatMap(([id, { last }]) => {
       const task = isFailure(last) && last.at < model.dayStart ? model.findSameTask(id) : undefined;
-      return task && this.isAssignable(task) && !isWonBack(id, last.at) ? [task] : [];
+      return task && this.isAssignable(task) && !isRepaired(model, last) ? [task] : [];
     });
     this.isAfterExam = sinceExam.length === 0;
 
-    this.lostTasks = (exam && model.daysSince(exam.at) <= examFollowUpDays ? rankLostTasks(model, exam) : []).filter(
+    const isRecent = exam !== undefined && model.daysSince(exam.at) <= examFollowUpDays;
+    this.lostTasks = (isRecent ? rankLostTasks(model, exam) : []).filter(
       ({ lab }) => !sinceExam.some(({ id }) => id === lab.id) && this.isAssignable(lab),
     );
-  }
-
-  /** Whether the core path has a lab that the user has not tried. */
-  get isOnPath(): boolean {
-    return this.labs.some((lab) => this.path.has(lab.id) && !this.isTried(lab));
   }
 
   /** Limits the choice to the labs of a beginner's tutorials, and the easy labs that need only what they teach. */
@@ -133,7 +110,6 @@ export class LabPicker {
     const followUps = course.flatMap((tutorial) => findFollowUp(sources, tutorial) ?? []);
     const taught = [...new Set([...this.labs.filter((lab) => followUps.includes(lab) || isTaught(lab)), ...followUps])];
     if (taught.length > 0) this.labs = taught;
-    this.path = new Set(this.labs.map(({ id }) => id));
   }
 
   /** Prefers labs that take at most `minutesLeft`. Undefined if every lab has been taken. */
@@ -142,20 +118,6 @@ export class LabPicker {
     if (first && this.isAfterExam && this.picked.length === 0 && this.canLead(first.lab))
       return this.describeLostTask(first);
     return this.pickWithin(minutesLeft) ?? this.pickWithin(Number.POSITIVE_INFINITY) ?? this.pickAhead();
-  }
-
-  /** The next task that the last exam's report recommends, or else a new lab on the weakest skill that lost points. */
-  pickForWeakSkill(minutesLeft: number): LabRecommendation | undefined {
-    const { model } = this;
-    const lost = this.lostTasks.find(({ lab }) => !this.isPicked(lab));
-    if (lost) return this.describeLostTask(lost);
-    const mainSkillOf = (lab: Lab): string => model.skillsOf(lab)[0] ?? '';
-    const isWeak = (lab: Lab): boolean => {
-      const { lastTest } = model.progressOf(mainSkillOf(lab));
-      return lastTest !== undefined && isFailure(lastTest) && !this.isTried(lab);
-    };
-    const lab = maxBy(this.labs.filter(isWeak), (one) => -model.estimate.strengthOf(mainSkillOf(one)));
-    return lab ? this.describeLab(lab) : this.pick(minutesLeft);
   }
 
   /** A lab on a skill that has lost points and has none yet: the exam's task itself, or else the best lab for the skill. */
@@ -246,16 +208,12 @@ export class LabPicker {
       model.minutesFor(lab.minutes) <= minutesLeft &&
       !this.isPicked(lab) &&
       (!this.isTried(lab) || this.isSkipped(lab) || canRepeat(model.minutesFor(lab.minutes)));
-    const allowed = untried.filter(isAllowed);
-    const easier = this.pickEasierLab(allowed);
-    if (easier) return easier;
 
     const isAfterPlacement = model.pastExams.at(-1)?.exam === placementTest.id;
     const lost = this.lostTasks.find(({ task, lab }) => (task.opened || isAfterPlacement) && isAllowed(lab));
     if (lost) return this.describeLostTask(lost);
 
-    const isOnPath = untried.some(({ id }) => this.path.has(id));
-    const fresh = allowed.filter(({ id }) => !isOnPath || this.path.has(id));
+    const fresh = untried.filter(isAllowed);
     const failed = this.failed.filter(isAllowed);
     for (const domain of this.rankDomains()) {
       const own = [failed, fresh].map((labs) => labs.filter((one) => one.domain === domain));
@@ -266,28 +224,13 @@ export class LabPicker {
     return undefined;
   }
 
-  private isPlanned({ id }: SkillStanding): boolean {
-    return this.picked.some((lab) => this.model.skillsOf(lab).includes(id));
-  }
-
-  private pickEasierLab(untried: readonly Lab[]): LabRecommendation | undefined {
-    const stuck = this.stuck.find(({ needsSmallerStep }) => needsSmallerStep);
-    if (!stuck || this.isPlanned(stuck.skill)) return undefined;
-    const easier = untried.filter(
-      (lab) => this.model.skillsOf(lab).includes(stuck.skill.id) && lab.difficulty < stuck.lab.difficulty,
-    );
-    const lab = maxBy(easier, ({ minutes }) => -minutes);
-    return lab && { lab, reason: 'smaller', ...explain({ kind: 'easier-lab', ...nameSkill(stuck.skill) }) };
-  }
-
   /** The domain that is furthest below its share of the time comes first, as in the Sainte-Laguë method. */
   private rankDomains(): ExamDomain[] {
     const recent = [...this.history, ...this.picked].slice(-balanceWindow);
     const halfLabMinutes = 3;
     const claims = examDomains.map((domain) => {
       const spent = sumOf(recent, (lab) => (lab.domain === domain ? lab.minutes : 0));
-      const weight = domainWeights[domain] * (1 + weaknessBoost * weaknessOf(this.model, domain));
-      return { domain, claim: weight / (spent + halfLabMinutes) };
+      return { domain, claim: domainWeights[domain] / (spent + halfLabMinutes) };
     });
     return claims.sort((a, b) => b.claim - a.claim).map(({ domain }) => domain);
   }

@@ -49,17 +49,21 @@ function findLessonAmong(model: StudyModel, result: TaskResult, skills: readonly
   return lesson;
 }
 
-/** A lab that was solved with the solution, a test that earned nothing, or a second failed test of a skill gets a lesson. */
+/**
+ * A lab that was solved with the solution gets a lesson. So does a test that earned nothing, a failed retest, and the
+ * second failed test of a skill.
+ */
 export function findLesson(model: StudyModel, result: TaskResult): Lesson | undefined {
   const { points, helped, skills, isCareless } = result;
   if (!isTestResult(result)) return helped && points === 100 ? findLessonAmong(model, result, skills) : undefined;
   if (!isFailure(result) || isCareless) return undefined;
 
   const lost = skills.filter((id) => countsAgainst(result, id));
+  const isRetest = model.losses.retests.some((retest) => retest.result === result);
   return findLessonAmong(
     model,
     result,
-    points === 0 ? lost : lost.filter((id) => model.progressOf(id).failedTests > 1),
+    points === 0 || isRetest ? lost : lost.filter((id) => model.progressOf(id).failedTests > 1),
   );
 }
 

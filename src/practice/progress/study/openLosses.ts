@@ -1,9 +1,8 @@
 // The subjects on which the user has lost points in a test or an exam, and their retests. README.md has the rules.
-import { symptoms } from '../../labs/incidents/symptoms.ts';
-import type { Fault } from '../../labs/incidents/types.ts';
 import { findExamDay } from './calendar.ts';
 import { hasLostItems } from './lostItems.ts';
 import type { ExamWork } from './reasons.ts';
+import { isRepaired, listLostFaults } from './repairs.ts';
 import { isFailure, isTestResult } from './results.ts';
 import { generatedTasksOf, type TaskOutline } from './sources.ts';
 import { goalOfShape, hasSubject, listSubjects, toFaultSubject } from './subjects.ts';
@@ -53,13 +52,6 @@ const repairDays = 5;
 /** A beginner's retest waits this many days for the tutorial of its skill. */
 const tutorialDays = 7;
 
-/** A fault whose symptom was cured is not lost. If all were, the points went to a workaround, which can be that of any fault. */
-function listLostFaults({ sources }: TaskTimeline, { lab, lostChecks }: TaskResult): Fault[] {
-  const faults = sources.incidents().faults.filter(({ id }) => lab.faults?.includes(id));
-  const uncured = faults.filter(({ symptom }) => lostChecks?.includes(symptoms[symptom].aspect));
-  return uncured.length > 0 ? uncured : faults;
-}
-
 /** Whether this release can still test the subject of a written lab or a generated task. */
 function canRetest(model: TaskTimeline, { id, lab: { shape } }: TaskResult): boolean {
   if (shape === undefined) return model.findSameTask(id) !== undefined;
@@ -98,43 +90,44 @@ function findTaughtDay(
 const listLaterResults = ({ tasks }: TaskTimeline, { subject, result }: Loss): TaskResult[] =>
   tasks.slice(tasks.indexOf(result) + 1).filter(({ lab }) => hasSubject(lab, subject));
 
-function scheduleRetest(model: TaskTimeline, loss: Loss): OpenLoss {
-  const { result } = loss;
+/** A lab that was solved with the solution returns on the next day with practice, which is then the day of practice. */
+function findPracticeDay(model: TaskTimeline, loss: Loss): number {
   const { sources, today } = model;
-  const later = listLaterResults(model, loss);
-  const practice = later.filter((one) => !isTestResult(one));
-  const lastTest = later.findLast(isTestResult) ?? result;
-  const awaitsRepair = !practice.some(({ points }) => points === 100) && model.findSameTask(result.id, result.lab);
+  const last = listLaterResults(model, loss).findLast((one) => !isTestResult(one));
+  if (!last) return Number.NEGATIVE_INFINITY;
 
-  // A lab that was solved with the solution returns on the next day with practice, which is then a day of repair.
-  const lastPractice = practice.at(-1);
-  const practiceDay = lastPractice ? sources.day(lastPractice.at) : Number.NEGATIVE_INFINITY;
-  const isCopied = lastPractice?.helped === true && lastPractice.points === 100;
-  const returns = isCopied && (practiceDay === today || listCopiedLabs(model).some(({ id }) => id === lastPractice.id));
-  const repairDay = returns ? Math.max(today, practiceDay + 1) : practiceDay;
-
-  const testDay = sources.day(lastTest.at);
-  const usualDay = Math.max(
-    testDay + (awaitsRepair ? repairDays : retestDays),
-    repairDay + 1,
-    findTaughtDay(model, loss),
-  );
-  const examDay = findExamDay(model) ?? Number.POSITIVE_INFINITY;
-  const day = usualDay < examDay || awaitsRepair ? usualDay : Math.max(testDay, repairDay) + 1;
-  const retestDay = Math.max(day, today) < examDay ? day : undefined;
-  return {
-    ...loss,
-    next: awaitsRepair && (retestDay === undefined || today < retestDay) ? 'repair' : 'retest',
-    retestDay,
-  };
+  const day = sources.day(last.at);
+  const isCopied = last.helped && last.points === 100;
+  const returns = isCopied && (day === today || listCopiedLabs(model).some(({ id }) => id === last.id));
+  return returns ? Math.max(today, day + 1) : day;
 }
 
-/** The day on which the retest of an unrepaired loss would come after a repair today. Undefined if that is too late. */
-export function findRetestDayAfterRepair(model: TaskTimeline, { result }: Loss): number | undefined {
-  const examDay = findExamDay(model) ?? Number.POSITIVE_INFINITY;
-  return [Math.max(model.sources.day(result.at) + retestDays, model.today + 1), model.today + 1].find(
-    (day) => day < examDay,
+/** The first day for the retest, which follows the last day of practice. Undefined if none is left before the exam. */
+export function findRetestDay(
+  model: TaskTimeline,
+  loss: Loss,
+  { awaitsRepair, practiceDay }: { awaitsRepair: boolean; practiceDay: number },
+): number | undefined {
+  const lastTest = listLaterResults(model, loss).findLast(isTestResult) ?? loss.result;
+  const testDay = model.sources.day(lastTest.at);
+  const usualDay = Math.max(
+    testDay + (awaitsRepair ? repairDays : retestDays),
+    practiceDay + 1,
+    findTaughtDay(model, loss),
   );
+
+  const examDay = findExamDay(model) ?? Number.POSITIVE_INFINITY;
+  const day = usualDay < examDay || awaitsRepair ? usualDay : Math.max(testDay, practiceDay) + 1;
+  return Math.max(day, model.today) < examDay ? day : undefined;
+}
+
+function scheduleRetest(model: TaskTimeline, loss: Loss): OpenLoss {
+  const { result, subject } = loss;
+  const awaitsRepair = !isRepaired(model, result, [subject]) && model.findSameTask(result.id, result.lab) !== undefined;
+  const retestDay = findRetestDay(model, loss, { awaitsRepair, practiceDay: findPracticeDay(model, loss) });
+
+  const isRepairNext = awaitsRepair && (retestDay === undefined || model.today < retestDay);
+  return { ...loss, next: isRepairNext ? 'repair' : 'retest', retestDay };
 }
 
 /** A solve shows that the lesson has lasted only on a later day than the loss and its repair, and with the lost items. */

@@ -8,10 +8,9 @@ import { dayLength } from './memory.ts';
 import { type MockExam, needsPlacementTest, scheduleMockExams } from './mockExams.ts';
 import { StudyModel } from './model.ts';
 import { isPending, isRequired, isTakingCourse, listNeededTutorials, type PlanItem } from './planItems.ts';
-import type { TimeLeft } from './reach.ts';
-import { placementTest } from './requirements.ts';
-import { computeTimeBudget, type TimeBudget } from './schedule.ts';
+import { computeTimeBudget, describeCoverage, type SkillCoverage, type TimeBudget } from './schedule.ts';
 import { findEndOfDay, type StudySources } from './sources.ts';
+import { listTriedSkills } from './unmet.ts';
 import { viewFromToday } from './waiting.ts';
 
 /** Without an exam date, the plan spreads the unmet topics over this many days. */
@@ -32,6 +31,8 @@ export interface StudyCalendar {
 }
 
 export interface StudyPlan extends StudyCalendar {
+  time: (TimeBudget & SkillCoverage) | null;
+  skills: { tried: number; total: number };
   /** Today's results and what is still to do. An item keeps its position when it is done. */
   items: readonly PlanItem[];
   /** The minutes of today's work that the list did not ask for. They count against the time that is left. */
@@ -39,18 +40,6 @@ export interface StudyPlan extends StudyCalendar {
   /** The first practice lab that is still to do, or else the one that would follow the list. Undefined if there are no labs. */
   next: LabRecommendation | undefined;
 }
-
-/** A user whose exam is soon starts every day with a lab. Others do so after losing points in the placement test. */
-function startsWithLab(model: StudyModel): boolean {
-  const exam = model.pastExams.at(-1);
-  const isAfterPlacement = exam?.exam === placementTest.id && exam.score < 100 && model.wasDoneToday(exam);
-  return isAfterPlacement || model.progress.goal?.experience === 'exam-soon';
-}
-
-const measureTimeLeft = (daysLeft: number, mockExams: readonly MockExam[]): TimeLeft => ({
-  practiceDays: daysLeft - mockExams.length,
-  mockExams,
-});
 
 /** The dates of the plan, which are much cheaper than its list. */
 export function buildStudyCalendar(model: StudyModel): StudyCalendar {
@@ -67,7 +56,7 @@ export function buildStudyCalendar(model: StudyModel): StudyCalendar {
     minutes,
     experience: experience ?? null,
     mockExams,
-    time: daysLeft === null ? null : computeTimeBudget(model, tutorials, measureTimeLeft(daysLeft, mockExams), minutes),
+    time: daysLeft === null ? null : computeTimeBudget(model, tutorials, daysLeft - mockExams.length, minutes),
   };
 }
 
@@ -84,9 +73,7 @@ function planTestsFirst(list: DayList): void {
   list.addCopiedLabs();
   list.addUndoneTasks();
   list.addLabsForFailedSkills();
-  list.addSmallerSteps();
-  list.addLeadingRetests();
-  list.placeReserved();
+  list.addRetests();
   list.addUnmetTopics();
   list.addDrillRound(drillMinutesBesideTests);
 
@@ -99,17 +86,13 @@ function planTestsFirst(list: DayList): void {
   list.addLabs();
 }
 
-function planCorePath(model: StudyModel, list: DayList, { time, minutes }: StudyCalendar, hasExam: boolean): void {
+function planCorePath(model: StudyModel, list: DayList, { time, minutes }: StudyCalendar): void {
   list.addCopiedLabs();
-  if (!hasExam && startsWithLab(model)) list.addFirstLab();
   list.addUndoneTasks();
-  list.addSmallerSteps();
-  list.addLeadingRetests();
+  list.addRetests();
   if (!isTakingCourse(model)) list.addTutorials();
-  list.placeReserved();
   list.addUnmetTopics();
   list.addDrillRound();
-  list.addEasierLab();
   list.addNewGroups(time?.enough ? time.available / minutes : undefined);
   list.addDueTests();
   list.addLabs();
@@ -134,13 +117,13 @@ function planDay(model: StudyModel, list: DayList, calendar: StudyCalendar): voi
   else if (needsPlacement) list.addPlacementTest();
   if (!mockExam && !needsPlacement) list.addLackingTests();
   // The placement test comes before any other test, and its result changes the list.
-  if (!needsPlacement) list.reserveShare(measureTimeLeft(daysLeft ?? assumedDays, mockExams).practiceDays);
+  if (!needsPlacement) list.reserveShare((daysLeft ?? assumedDays) - mockExams.length);
   list.addMissedDrills();
   if (isShortOfTime(calendar)) planTestsFirst(list);
-  else planCorePath(model, list, calendar, mockExam !== undefined || needsPlacement);
+  else planCorePath(model, list, calendar);
   // In the final days, the page must not take the place of practice.
   if (isInFinalDays) list.addExamTechnique(daysLeft);
-  list.addOffer();
+  if (daysLeft !== 1) list.addOffer();
 }
 
 /** The list is fixed for the day. New items follow only a planned exam, and a requirement that was left out again. */
@@ -162,7 +145,9 @@ export function buildStudyPlan(model: StudyModel): StudyPlan {
 
   const items = mergeDoneItems(list.done, list.items.filter(isPending), earlier);
   const extraMinutes = isKept ? earlierExtra + sumExtraMinutes(list.done, earlier) : 0;
-  return { ...calendar, items, extraMinutes, next: list.findNextLab(items, isKept) };
+  const time = calendar.time && { ...calendar.time, ...describeCoverage(model, calendar.time, items) };
+  const skills = { tried: listTriedSkills(model).size, total: model.skills.size };
+  return { ...calendar, time, skills, items, extraMinutes, next: list.findNextLab(items, isKept) };
 }
 
 /** The plan as it would be tomorrow without further practice today. Its reasons are worded for today. */

@@ -1,4 +1,4 @@
-// The planned items of a day's list other than labs and rounds: tutorials, incidents, pages and smaller steps.
+// The planned items of a day's list other than labs and rounds: tutorials, incidents and pages.
 import type { Instant } from '#lib/sim/index.ts';
 import {
   chooseIncidentSeed,
@@ -13,20 +13,18 @@ import {
   parseIncidentId,
   Syllabus,
   type Tutorial,
-  worksOffline,
 } from '../../labs/index.ts';
 import { finalDays } from './calendar.ts';
-import { type LabRecommendation, maxBy } from './labPicker.ts';
-import { findUnfinishedTutorial, type Lesson } from './lessons.ts';
+import type { LabRecommendation } from './labPicker.ts';
+import type { Lesson } from './lessons.ts';
 import type { StudyModel } from './model.ts';
 import { sumOf } from './practiceLevel.ts';
 import { explain, nameSkill, type PlanExplanation } from './reasons.ts';
 import { isFailure } from './results.ts';
-import { rankBySkills, type StuckSkill } from './setbacks.ts';
 import type { TaskOutline } from './sources.ts';
 import { buildTask } from './sources.ts';
 import { findUnseenIncident } from './tests.ts';
-import { listAvailableDrills, listAvailableTutorials, listBlockedTutorials } from './vimLessons.ts';
+import { listAvailableTutorials, listBlockedTutorials } from './vimLessons.ts';
 
 export interface PlanItem extends PlanExplanation {
   kind: 'tutorial' | 'drill' | 'lab' | 'incident' | 'test' | 'exam' | 'page';
@@ -61,7 +59,7 @@ export const isRequired = (item: PlanItem): boolean => isPending(item) && !item.
 
 /**
  * The unfinished tutorials that the user needs, in teaching order. A beginner needs all of them. A user with experience
- * gets one only as a smaller step. Otherwise, those with mostly unsolved skills remain.
+ * gets one only as an offer. Otherwise, those with mostly unsolved skills remain.
  */
 export function listNeededTutorials(model: StudyModel): Tutorial[] {
   const experience = model.progress.goal?.experience;
@@ -180,42 +178,11 @@ export function planExamTechnique(model: StudyModel, daysLeft: number | null): P
   return page && { kind: 'page', id, title: page.title, minutes: pageMinutes, reason: 'rehearse', ...explanation };
 }
 
-/** Only a user with some experience gets a tutorial as a smaller step. */
-export const findSmallerTutorial = (model: StudyModel, { skill }: StuckSkill): Tutorial | undefined =>
-  model.progress.goal?.experience === 'some' ? findUnfinishedTutorial(model, skill.id) : undefined;
-
 export const planLesson = ({ tutorial, skill }: Lesson): PlanItem => ({
   ...planTutorial(tutorial),
   ...explain({ kind: 'offered-tutorial', ...nameSkill(skill) }),
   optional: true,
 });
-
-/** A documentation page, unless it has been read since, and a drill for a skill on which the user is stuck. */
-export function planSmallerSteps(model: StudyModel, stuck: StuckSkill): PlanItem[] {
-  const skills = [stuck.skill.id];
-  const [page] = rankBySkills(model.sources.pages(), skills);
-  const readAt = page && model.progress.readPages?.[page.id];
-  const isRead = readAt !== undefined && (readAt >= stuck.at || model.daysSince(readAt) === 0);
-  const lastRunOf = ({ id }: Drill): number => model.drillResults.findLast((result) => result.id === id)?.at ?? 0;
-  const syllabus = isTakingCourse(model) ? findBeginnerSyllabus(model) : undefined;
-  const related = rankBySkills(listAvailableDrills(model.sources).filter(worksOffline), skills).filter(
-    (candidate) => !syllabus || syllabus.findDrillGaps(candidate).length === 0,
-  );
-  const closest = related.filter((candidate) => candidate.skills[0] === stuck.skill.id);
-  const drill = maxBy(closest.length > 0 ? closest : related, (candidate) => -lastRunOf(candidate));
-  const step = (kind: 'page' | 'drill', { id, title }: Pick<Drill, 'id' | 'title'>, minutes: number): PlanItem => ({
-    kind,
-    id,
-    title,
-    minutes,
-    reason: 'smaller',
-    ...explain({ kind: `smaller-${kind}`, ...nameSkill(stuck.skill) }),
-  });
-  return [
-    ...(page && !isRead ? [step('page', page, pageMinutes)] : []),
-    ...(drill ? [step('drill', drill, estimateDrillMinutes([drill]))] : []),
-  ];
-}
 
 /** The time limit to request for a planned exam that is drawn, if it is not the default. */
 export const findExamMinutes = ({

@@ -22,7 +22,7 @@ type ScoreEstimate = Record<keyof ScoreRange, number | null>;
 
 /** The evidence that is not a result of the user's work, as numbers of tasks. */
 interface EvidenceNotes {
-  /** Exam tasks that were never opened, and count as 0. */
+  /** Exam tasks that were at most read, and count as 0. */
   skipped: number;
   /** Results that do not count. */
   withdrawn: number;
@@ -132,7 +132,7 @@ function listGains(model: StudyModel, hasLostPoints: (skill: SkillStanding) => b
 }
 
 const countEvidenceNotes = (evidence: readonly SkillEvidence[]): EvidenceNotes => ({
-  skipped: evidence.filter(({ isSkipped, withdrawn }) => isSkipped && !withdrawn).length,
+  skipped: evidence.filter(({ isUntouched, withdrawn }) => isUntouched && !withdrawn).length,
   withdrawn: evidence.filter(({ withdrawn }) => withdrawn).length,
 });
 
@@ -164,7 +164,7 @@ export function computeReadiness(model: StudyModel): Readiness {
   const tested = skills.some(hasLostPoints) ? skills.filter(({ id }) => latest.has(id)) : [];
   const [weakest] = tested.sort((a, b) => estimate.strengthOf(a.id) - estimate.strengthOf(b.id));
   const counted = evidence.filter(({ withdrawn }) => !withdrawn);
-  const worked = counted.filter(({ isSkipped }) => !isSkipped);
+  const worked = counted.filter(({ isUntouched }) => !isUntouched);
   const total = sumOf(counted, ({ examScore }) => examScore * 100);
   const hasOtherScore = judged.expected !== null && counted.length < evidence.length;
   return {

@@ -20,8 +20,7 @@ type PlanCause =
   | { kind: 'failed-lab' | 'copied-lab' | 'due-lab' | 'skipped-task' | 'retest'; daysAgo: number }
   | ({ kind: 'practiced-skill' | 'due-skill'; daysAgo: number } & SkillName)
   | { kind: 'lost-points'; lost: number; weight: number }
-  | ({ kind: 'easier-lab' | 'smaller-tutorial' | 'smaller-page' | 'smaller-drill' | 'untaught-test' } & SkillName)
-  | ({ kind: 'new-subject' | 'unmet-topic' | 'offered-tutorial' } & SkillName)
+  | ({ kind: 'new-subject' | 'unmet-topic' | 'offered-tutorial' | 'untaught-test' } & SkillName)
   | { kind: 'sprint-record'; record: number }
   | { kind: 'slip-habit'; slip: SlipKind }
   | { kind: 'tutorial'; summary: string }
@@ -40,8 +39,6 @@ const formatDaysAgo = (days: number): string => (days < 1 ? 'today' : days === 1
 
 const describeDomain = ({ domain, weight }: { domain: ExamDomain; weight: number }): string =>
   `${domains[domain]} is ${weight}% of the exam.`;
-
-const describeSetback = ({ title }: SkillName): string => `You did not solve your last two tasks on "${title}".`;
 
 const fixedTexts = {
   'early-review': 'No lab on your topics so far is new or due. This one is due next.',
@@ -112,14 +109,6 @@ function describeCause(cause: PlanCause): string {
       return `You solved a test of "${cause.title}" ${formatDaysAgo(cause.daysAgo)}, and it is due again.`;
     case 'lost-points':
       return `You lost ${cause.lost} of ${cause.weight} points on this task in your last exam.`;
-    case 'easier-lab':
-      return `${describeSetback(cause)} This lab is easier.`;
-    case 'smaller-tutorial':
-      return `${describeSetback(cause)} This tutorial is a smaller step.`;
-    case 'smaller-page':
-      return `${describeSetback(cause)} This page is a smaller step.`;
-    case 'smaller-drill':
-      return `${describeSetback(cause)} This drill is a smaller step.`;
     case 'unfinished-drills':
       return `Skipped drills do not count. You have solved ${cause.solved} of the ${cause.needed} that complete this item.`;
     case 'tutorial':

@@ -3,20 +3,18 @@ import type { Tutorial } from '../../labs/index.ts';
 import { dailyMinutesRange } from '../index.ts';
 import { listCoreLabs } from './corePath.ts';
 import type { StudyModel } from './model.ts';
+import type { PlanItem } from './planItems.ts';
 import { sumOf } from './practiceLevel.ts';
-import { forecastUnreachedSkills, type TimeLeft } from './reach.ts';
 import { isFailure } from './results.ts';
 import { isProven } from './skillStates.ts';
 import { listUnmetGroups } from './standings.ts';
+import { listTriedSkills } from './unmet.ts';
 
 export interface TimeBudget {
+  /** Whether `needed` is at most `available`. */
   enough: boolean;
-  /** Set if there is no time for the core path, but the plan still reaches every skill. */
-  reachesEverySkill?: true;
   /** Set if the time is not enough, and the user has not met every group of drills. */
   mayOmitDrills?: true;
-  /** The skills that the plan may not reach, and the fewest minutes per day, if any, with which it would. */
-  leftOut?: { skills: readonly { id: string; title: string }[]; minutesPerDay: number | null };
   /** The number of labs on the core path that are not solved yet. */
   labs: number;
   /** The minutes for those labs, repetition, the remaining tutorials and tests. Mock exams have days of their own. */
@@ -26,31 +24,26 @@ export interface TimeBudget {
   minutesPerDay: number;
 }
 
+/** What `plan --json` adds to a time that is not enough. It has one of the two fields. */
+export interface SkillCoverage {
+  /** Set if the user has tried every skill. */
+  reachesEverySkill?: true;
+  /** The untried skills that are not on today's list. `minutesPerDay` is null if it is more than the user can set. */
+  leftOut?: { skills: readonly { id: string; title: string }[]; minutesPerDay: number | null };
+}
+
 /** Repetition and drills take a third of the time. */
 const repetitionFactor = 1.5;
 /** The typical target time of a test. */
 const testMinutes = 6;
-/** A daily time that is proposed is a multiple of this. */
-const minutesStep = 5;
 
-function findLeftOut(model: StudyModel, time: TimeLeft, minutes: number): TimeBudget['leftOut'] {
-  const findUnreached = forecastUnreachedSkills(model, time);
-  const skills = findUnreached(minutes).map(({ id, title }) => ({ id, title }));
-  if (skills.length === 0) return undefined;
-
-  for (
-    let more = (Math.floor(minutes / minutesStep) + 1) * minutesStep;
-    more <= dailyMinutesRange.maximum;
-    more += minutesStep
-  )
-    if (findUnreached(more).length === 0) return { skills, minutesPerDay: more };
-  return { skills, minutesPerDay: null };
-}
+/** More than these minutes are no advice that a user can follow, and in these last days a daily time changes little. */
+const advice = { maxMinutes: 240, lastDays: 3 };
 
 export function computeTimeBudget(
   model: StudyModel,
   tutorials: readonly Tutorial[],
-  time: TimeLeft,
+  practiceDays: number,
   minutes: number,
 ): TimeBudget {
   const solved = new Set(model.tasks.filter((task) => !isFailure(task)).map(({ id }) => id));
@@ -63,17 +56,43 @@ export function computeTimeBudget(
   const drillMinutes = sumOf(model.sources.drills(), ({ group, par }) => (unmet.has(group) ? par / 60 : 0));
   const practice = Math.max(labMinutes * repetitionFactor, labMinutes + drillMinutes);
   const needed = Math.round(practice + tests + sumOf(tutorials, (tutorial) => tutorial.minutes));
-  const days = Math.max(1, time.practiceDays);
+  const days = Math.max(1, practiceDays);
   const available = days * minutes;
 
-  const leftOut = findLeftOut(model, time, minutes);
-  const enough = needed <= available && !leftOut;
-  const minutesPerDay = Math.max(Math.ceil(needed / days), leftOut?.minutesPerDay ?? 0);
-  const budget = { enough, labs: labs.length, needed, available, minutesPerDay };
-  if (enough) return budget;
-  return {
-    ...budget,
-    ...(leftOut ? { leftOut } : { reachesEverySkill: true }),
-    ...(unmet.size > 0 && { mayOmitDrills: true }),
-  };
+  const enough = needed <= available;
+  const budget = { enough, labs: labs.length, needed, available, minutesPerDay: Math.ceil(needed / days) };
+  return { ...budget, ...(!enough && unmet.size > 0 && { mayOmitDrills: true }) };
+}
+
+/** The daily time that a text may recommend. Undefined if the time is enough. */
+export function findAdvisedMinutes({
+  time,
+  daysLeft,
+}: {
+  time: TimeBudget | null;
+  daysLeft: number | null;
+}): number | undefined {
+  if (!time || time.enough || (daysLeft ?? 0) <= advice.lastDays) return undefined;
+  return time.minutesPerDay <= advice.maxMinutes ? time.minutesPerDay : undefined;
+}
+
+function listSkillsOfItem(model: StudyModel, { kind, id, domain }: PlanItem): readonly string[] {
+  if (kind === 'tutorial') return model.sources.tutorials().find((tutorial) => tutorial.id === id)?.skills ?? [];
+
+  const task = domain && model.findOutline(id);
+  return task ? model.skillsOf(task) : [];
+}
+
+export function describeCoverage(model: StudyModel, time: TimeBudget, items: readonly PlanItem[]): SkillCoverage {
+  if (time.enough) return {};
+
+  const tried = listTriedSkills(model);
+  if (tried.size === model.skills.size) return { reachesEverySkill: true };
+
+  const listed = items.flatMap((item) => listSkillsOfItem(model, item));
+  const skills = [...model.skills.values()]
+    .filter(({ id }) => !tried.has(id) && !listed.includes(id))
+    .map(({ id, title }) => ({ id, title }));
+  const minutesPerDay = time.minutesPerDay <= dailyMinutesRange.maximum ? time.minutesPerDay : null;
+  return { leftOut: { skills, minutesPerDay } };
 }

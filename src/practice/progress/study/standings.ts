@@ -4,20 +4,21 @@ import { type Drill, type DrillGroup, type Lab, worksOffline } from '../../labs/
 import type { DrillRun, UserProgress } from '../index.ts';
 import { TaskHistory } from './history.ts';
 import { dueTimeOf, type Memory, recallOf, reviewMemory } from './memory.ts';
-import { gradeDrillRun, isFailure, isMiss, type PracticeResult } from './results.ts';
+import { gradeDrillRun, isFailure, isMiss } from './results.ts';
+import type { ScoredTask } from './scoring.ts';
 import type { StudySources } from './sources.ts';
 import { listAvailableDrills } from './vimLessons.ts';
 
 export interface LabStanding {
-  last: PracticeResult;
+  last: ScoredTask;
   /** The last score times the probability of recall, from 0 to 1. */
   mastery: number;
   due: Instant;
 }
 
 /** Has an entry for each lab that has a result. `results` must be sorted by time. */
-export function computeLabStandings(results: readonly PracticeResult[], now: Instant): Map<string, LabStanding> {
-  const memories = new Map<string, { last: PracticeResult; memory: Memory }>();
+export function computeLabStandings(results: readonly ScoredTask[], now: Instant): Map<string, LabStanding> {
+  const memories = new Map<string, { last: ScoredTask; memory: Memory }>();
   for (const last of results)
     memories.set(last.id, { last, memory: reviewMemory(memories.get(last.id)?.memory, last.at, last.grade) });
   return new Map(

@@ -17,6 +17,7 @@ export interface TaskTimeline {
   readonly tasks: readonly TaskResult[];
   readonly tutorialResults: readonly SkillResult[];
   daysSince(at: Instant): number;
+  findOutline(id: string): TaskOutline | undefined;
   findSameTask(id: string, saved?: Pick<TaskOutline, 'title' | 'faults'>): TaskOutline | undefined;
 }
 

@@ -7,7 +7,9 @@ import type { StudyModel } from './model.ts';
 import type { OpenLoss } from './openLosses.ts';
 import type { SkillStanding } from './practiceLevel.ts';
 import { explain, nameSkill } from './reasons.ts';
+import { isRepaired } from './repairs.ts';
 import { generatedTasksOf, type TaskOutline } from './sources.ts';
+import { listStarGains, sumStars } from './stars.ts';
 import { hasSubject, listSubjects } from './subjects.ts';
 import { findBest, findTest, findWeeklySeed, listTasksOfGoal } from './tests.ts';
 import type { TaskResult } from './timeline.ts';
@@ -23,20 +25,34 @@ export interface UnmetTopic {
 /** The share of a day that is reserved for unmet topics, at most. */
 export const maxNewShare = 1 / 3;
 
+/** The plan aims to have met every topic this many days early, which leaves room for missed days and long tasks. */
+const spareDays = 4;
+
+/** The number of unmet topics that a day should introduce. In the last days, it is all of them. */
+export const countDailyTopics = (unmet: number, practiceDays: number): number =>
+  Math.ceil(unmet / Math.max(1, practiceDays - spareDays));
+
 /** The number of tasks of a goal among which one is chosen. */
 const goalCandidates = 12;
 
 /** A task that was only displayed does not make its skills or its goal met. */
-export const listMetSkills = (model: StudyModel, results: readonly TaskResult[] = model.tasks): Set<string> =>
+const listMetSkills = (model: StudyModel, results: readonly TaskResult[] = model.tasks): Set<string> =>
   new Set(
     results.flatMap(({ skills, loss, isUntouched }) =>
       isUntouched ? [] : skills.filter((id) => !loss?.untested?.includes(id)),
     ),
   );
 
+/** The skills that have a star, or on which the user has worked in a task. */
+export function listTriedSkills(model: StudyModel): Set<string> {
+  const met = listMetSkills(model);
+  const gains = listStarGains(model);
+  return new Set([...model.skills.keys()].filter((id) => met.has(id) || sumStars(gains.get(id)) > 0));
+}
+
 /**
- * The domains take turns by their weight, as in the Sainte-Laguë method, each with its core goals first. Topics with an
- * open loss come last, because its repair usually meets them.
+ * Core goals come before other skills, and the domains take turns by their weight, as in the Sainte-Laguë method. Topics
+ * with an open loss come last, because its repair usually meets them.
  */
 export function listUnmetTopics(model: StudyModel, results: readonly TaskResult[] = model.tasks): UnmetTopic[] {
   const metSkills = listMetSkills(model, results);
@@ -52,7 +68,7 @@ export function listUnmetTopics(model: StudyModel, results: readonly TaskResult[
     loss: open.find(({ result }) => result.skills.includes(skill.id)),
   }));
   const unmetGoals = goals.filter(({ goal }) => !metSubjects.has(goal));
-  const unmet = [
+  const unmet: UnmetTopic[] = [
     ...unmetGoals.sort((a, b) => Number(metSkills.has(a.skill.id)) - Number(metSkills.has(b.skill.id))),
     ...skills.filter(({ skill }) => !metSkills.has(skill.id) && !unmetGoals.some((one) => one.skill === skill)),
   ];
@@ -64,7 +80,12 @@ export function listUnmetTopics(model: StudyModel, results: readonly TaskResult[
   };
   return unmet
     .map((topic, index) => ({ topic, turn: findTurn(topic, index) }))
-    .sort((a, b) => Number(a.topic.loss !== undefined) - Number(b.topic.loss !== undefined) || a.turn - b.turn)
+    .sort(
+      (a, b) =>
+        Number(a.topic.loss !== undefined) - Number(b.topic.loss !== undefined) ||
+        Number(a.topic.goal === undefined) - Number(b.topic.goal === undefined) ||
+        a.turn - b.turn,
+    )
     .map(({ topic }) => topic);
 }
 
@@ -110,7 +131,7 @@ export function planTopic(
   { skill, goal, loss }: UnmetTopic,
   fits: (task: TaskOutline) => boolean,
 ): DueTest | undefined {
-  const skipped = loss && model.findSameTask(loss.result.id, loss.result.lab);
+  const skipped = loss && !isRepaired(model, loss.result) && model.findSameTask(loss.result.id, loss.result.lab);
   if (skipped)
     return {
       task: skipped,

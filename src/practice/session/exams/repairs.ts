@@ -1,8 +1,8 @@
 // The way through the tasks that lost points in an exam: their order, which one is next, and how each is opened.
 import type { Instant } from '#lib/sim/index.ts';
 import { addTaskPoints, roundToTenth } from '../../progress/examPoints.ts';
-import { isRepaired, listLossesFirst, type RepairedTask, wasAttempted } from '../../progress/index.ts';
-import type { ExamWork } from '../../progress/study/index.ts';
+import { listLossesFirst, type RepairedTask, wasAttempted } from '../../progress/index.ts';
+import { type ExamWork, isExamTaskRepaired, outlineDrawnTask } from '../../progress/study/index.ts';
 import { isGeneratedLabId } from '../generatedLabs.ts';
 import { classifyAttempt, rulesOf } from '../labs/attemptKinds.ts';
 import { commitAttempt, enterLab, type PreparedAttempt, refuseInExam } from '../labs/enter.ts';
@@ -22,6 +22,8 @@ export interface LostExamTask extends RepairedTask {
   weight: number;
   isAttempted: boolean;
   isRepaired: boolean;
+  /** The user has since solved this very task, so the work from the exam has nothing left to do. */
+  isSolved: boolean;
   /** False if the user has disputed the result, or if this release lacks the lab. The way then passes over the task. */
   isOnWay: boolean;
 }
@@ -57,6 +59,7 @@ export class ExamRepairs {
     const record = progress.exams[index];
     if (!record) return [];
 
+    const sources = { sources: this.store, progress, findOutline: (id: string) => outlineDrawnTask(this.store, id) };
     return listLossesFirst(addTaskPoints(record.tasks).filter(({ points }) => points < 100)).map((task) => {
       const { n, lab, title, minutes, weight, earned, withdrawn } = task;
       return {
@@ -69,7 +72,8 @@ export class ExamRepairs {
         weight,
         lost: roundToTenth(weight - earned),
         isAttempted: wasAttempted(task),
-        isRepaired: isRepaired(progress, record, task),
+        isRepaired: isExamTaskRepaired(sources, record, task),
+        isSolved: progress.attempts.some((one) => one.lab === lab && one.points === 100 && one.at > record.at),
         isOnWay: !withdrawn && (isGeneratedLabId(lab) || this.store.findLab(lab) !== undefined),
       };
     });
@@ -108,11 +112,11 @@ export class ExamRepairs {
       .exams.some(({ startedAt, at }) => startedAt === exam && store.day(at) === store.day(store.now()));
   }
 
-  /** The task with this lab that has lost points in an exam of today, unless it is repaired. */
+  /** The task with this lab that has lost points in an exam of today, unless it is solved. */
   findLostToday(lab: string): LostExamTask | undefined {
     const { store } = this;
     const today = store.readProgress().exams.filter(({ at }) => store.day(at) === store.day(store.now()));
-    return today.flatMap(({ startedAt }) => this.list(startedAt)).findLast((one) => one.lab === lab && !one.isRepaired);
+    return today.flatMap(({ startedAt }) => this.list(startedAt)).findLast((one) => one.lab === lab && !one.isSolved);
   }
 
   /** The task whose work a lab of the plan or the next step of a loss continues. */
@@ -131,7 +135,7 @@ export class ExamRepairs {
     return next && { ...this.findNext(next), next };
   }
 
-  /** What a retry of this attempt repairs. A solved or repaired task has nothing to win back, and would be a free solve. */
+  /** What a retry of this attempt repairs. A solved task has nothing to win back, and would be a free solve. */
   findRetried({ record: { header } }: RecordedAttempt): RepairedTask | undefined {
     const { attempts } = this.store;
     const { opened } = this.store.readProgress();
@@ -141,7 +145,7 @@ export class ExamRepairs {
 
     const recorded = first.exam && { exam: first.exam.startedAt, task: first.exam.task };
     const repair = opened?.lab === header.lab && opened.attempt === header.id ? (opened.repair ?? recorded) : recorded;
-    return repair && this.list(repair.exam).some((one) => one.task === repair.task && !one.isRepaired)
+    return repair && this.list(repair.exam).some((one) => one.task === repair.task && !one.isSolved)
       ? repair
       : undefined;
   }
@@ -163,7 +167,7 @@ export class ExamRepairs {
   open(lost: LostExamTask, heading?: string): void {
     const { store } = this;
     refuseInExam(store);
-    const repair = lost.isRepaired ? undefined : toRepairedTask(lost);
+    const repair = lost.isSolved ? undefined : toRepairedTask(lost);
 
     if (this.isInProgress(lost)) {
       store.changeProgress(({ opened }) => opened && repair && Object.assign(opened, { repair }));

@@ -12,15 +12,8 @@ import {
   type Lab,
 } from '../../labs/index.ts';
 import { addCheckPoints, addTaskPoints, roundToTenth, type TaskWithPoints } from '../../progress/examPoints.ts';
-import {
-  type ExamRecord,
-  isHardExam,
-  isRepaired,
-  type TaskRecord,
-  type UserProgress,
-  wasAttempted,
-} from '../../progress/index.ts';
-import { estimateScoreAt, type ScoreRange } from '../../progress/study/index.ts';
+import { type ExamRecord, isHardExam, type TaskRecord, type UserProgress, wasAttempted } from '../../progress/index.ts';
+import { estimateScoreAt, isExamTaskRepaired, type ScoreRange } from '../../progress/study/index.ts';
 import type { FaultChain, SavedDiagnosis } from '../../review/record.ts';
 import { buildExamAdvice, type ReportCause } from './advice.ts';
 import { labForTask } from './hosts.ts';
@@ -30,7 +23,7 @@ import { type PracticeSources, type PracticeSuggestion, suggestPractice, tasksWi
 
 export interface TaskReport extends TaskWithPoints, TaskPassages {
   attempted: boolean;
-  /** The task has lost points, and the user has solved it since. */
+  /** The task has lost points, and the user has solved it or another task on its subject since. */
   repaired: boolean;
   /** An earlier release saved the task, and did not record that it was not attempted. */
   mayBeAttempted?: true;
@@ -174,7 +167,7 @@ export function buildExamReport(
       seen: seen.has(task.n),
       pages: task.pages ?? [],
       attempted: wasAttempted(task),
-      repaired: isRepaired(progress, record, task),
+      repaired: isExamTaskRepaired(sources.model, record, task),
       ...(task.attempted === undefined && !wasAttempted(task) && { mayBeAttempted: true }),
       results: addCheckPoints(task),
       ...readLabTexts(task, labs, pages),

@@ -1,9 +1,11 @@
 // Suggests practice after an exam: the labs that lost the most points, with related documentation pages and drills.
 
 import { type Lab, type LabOutline, type Tutorial, worksOffline } from '../../labs/index.ts';
-import { type ExamRecord, isRepaired, type TaskRecord, wasAttempted } from '../../progress/index.ts';
+import { type ExamRecord, type TaskRecord, wasAttempted } from '../../progress/index.ts';
 import {
   buildStudyPlan,
+  type ExamWork,
+  findExamWork,
   findLesson,
   listAvailableDrills,
   rankBySkills,
@@ -12,7 +14,8 @@ import {
 } from '../../progress/study/index.ts';
 import type { ReportCause } from './advice.ts';
 
-export interface PracticeSuggestion {
+/** A lab has the fields of `ExamWork` if starting it anew would drop the work of an exam. */
+export interface PracticeSuggestion extends Partial<ExamWork> {
   kind: 'lab' | 'tutorial' | 'page' | 'drill';
   /** For `cka-lab start`, `cka-lab tutorial`, `cka-lab docs` or `cka-lab drill`. */
   id: string;
@@ -65,14 +68,13 @@ function pickOnePerLab<Found extends { id: string }>(
 export function suggestPractice(record: ExamRecord, { model, goalOf }: PracticeSources): PracticeSuggestion[] {
   const pages = model.sources.pages();
   const drills = listAvailableDrills(model.sources).filter(worksOffline);
-  const chosen = rankLostTasks(model, record)
-    .filter(({ task }) => !isRepaired(model.progress, record, task))
-    .slice(0, most.labs);
+  const chosen = rankLostTasks(model, record).slice(0, most.labs);
   if (chosen.length === 0) {
     const { next } = buildStudyPlan(model);
-    return next
-      ? [{ kind: 'lab', id: next.lab.id, title: next.lab.title, why: 'recommended', cause: { kind: 'recommended' } }]
-      : [];
+    if (!next) return [];
+
+    const { id, title } = next.lab;
+    return [{ kind: 'lab', id, title, why: 'recommended', cause: { kind: 'recommended' }, ...findExamWork(model, id) }];
   }
 
   // A page or a drill would reveal the cause of a fault that the user has not looked for.
@@ -85,6 +87,9 @@ export function suggestPractice(record: ExamRecord, { model, goalOf }: PracticeS
     const lesson = result && findLesson(model, result);
     return lesson ? [lesson.tutorial] : [];
   };
+  const { exams } = model.progress;
+  const examNumber = exams.findIndex(({ startedAt }) => startedAt === record.startedAt) + 1;
+  const isLatest = examNumber === exams.length;
   return [
     ...chosen.map(
       ({ task, lab, lost }): PracticeSuggestion => ({
@@ -92,6 +97,7 @@ export function suggestPractice(record: ExamRecord, { model, goalOf }: PracticeS
         id: lab.id,
         title: lab.title,
         ...explainLoss(task, lost),
+        ...(wasAttempted(task) && { continues: task.n, ...(!isLatest && { exam: examNumber }) }),
       }),
     ),
     ...pickOnePerLab(

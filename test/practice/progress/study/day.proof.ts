@@ -86,19 +86,6 @@ it('an extra lab neither takes the place of a started tutorial nor adds drills',
   expect(listItems(student).filter(isPending)).toEqual(before);
 });
 
-it('a user whose exam is soon starts each day with a lab, first with those that the placement test recommends', () => {
-  const student = studentWith({ experience: 'exam-soon', minutes: 20 });
-  student.takeExam('placement', 0);
-  const recommended = student.session.exam.report().next.flatMap(({ kind, id }) => (kind === 'lab' ? [id] : []));
-  const { days } = student.study(8);
-  expect(days.map(([first]) => first?.kind)).toEqual(Array(8).fill(expect.stringMatching(/^(lab|incident)$/)));
-  expect(days.flat().filter(({ kind }) => kind === 'tutorial')).toEqual([]);
-  expect(days[0]?.[0]?.id).toBe(recommended[0]);
-  const lost = days.flat().filter(({ reason }) => reason === 'exam');
-  expect(lost.map(({ id }) => id)).toEqual(expect.arrayContaining(recommended));
-  expect(days.map(([first]) => first?.cause.kind)).toContain('weak-skill');
-});
-
 it('an announced mock exam stays as it comes closer', () => {
   const student = studentWith({ experience: 'exam-soon', examDate: '2026-03-22', minutes: 20 });
   const announced = student.progress.plan().mockExams.map(({ date }) => date);
@@ -113,17 +100,16 @@ it('an announced mock exam stays as it comes closer', () => {
 });
 
 it('a planned page stays done after a restart, and is not planned again the next day', () => {
-  const student = studentWith({ experience: 'exam-soon' });
+  const student = new Student({}, readBuiltInCatalog());
+  student.progress.setGoal({ experience: 'exam-soon', examDate: '2026-03-12' });
   const listPages = () => listItems(student).flatMap(({ kind, id, reason }) => (kind === 'page' ? [[id, reason]] : []));
-  for (const points of [40, 30]) student.attempt('ca-rbac-subresources', { points });
-  student.sleep();
   student.progress.recordPageRead('ingress');
-  expect(listPages()).toEqual([['rbac', 'smaller']]);
-  student.progress.recordPageRead('rbac');
-  expect(listPages()).toEqual([['rbac', 'done']]);
+  expect(listPages()).toEqual([['exam-technique', 'rehearse']]);
+  student.progress.recordPageRead('exam-technique');
+  expect(listPages()).toEqual([['exam-technique', 'done']]);
   const other = new Student();
   other.progress.imported(student.progress.exported(), 'progress.json');
-  expect(other.store.readProgress().readPages).toEqual({ rbac: student.now });
+  expect(other.store.readProgress().readPages).toEqual({ 'exam-technique': student.now });
   student.sleep();
   expect(listPages()).toEqual([]);
 });
@@ -144,15 +130,11 @@ it('plans the exam technique early and from two days before the exam, each time 
   expect([5, 1].map(findCauseAfter)).toEqual(['check-in', 'check-in']);
 });
 
-it('plans ten days with an early exam and a warning, and only a warm-up on the day of the exam', () => {
+it('plans ten days with an early exam, and only a warm-up on the day of the exam', () => {
   const student = studentWith({ experience: 'some', examDate: '2026-03-12' });
   const { mockExams, time } = student.progress.plan();
   expect(mockExams.map(({ date, minutes }) => `${date} ${minutes}`)).toEqual(['2026-03-05 60', '2026-03-09 120']);
-  expect([time?.enough, time?.reachesEverySkill, time?.leftOut?.skills.at(-1)?.id]).toEqual([
-    false,
-    undefined,
-    'pod-security',
-  ]);
+  expect(time?.enough).toBe(false);
   student.sleep(10);
   expect(listItems(student).map(({ cause }) => cause.kind)).toEqual(['warm-up']);
   expect(student.progress.snapshot().isAfterExam).toBe(false);

@@ -15,17 +15,14 @@ it('the core path has about 60 built-in labs, and covers every skill', () => {
   expect(Math.abs(core.size - 60)).toBeLessThanOrEqual(8);
 });
 
-it('the plan follows the core path, and does not assign the labs of the first mock exam before it', () => {
+it('the plan does not assign the labs of the first mock exam before it', () => {
   const student = new Student();
   student.progress.setGoal({ experience: 'some', examDate: '2026-04-13' });
-  const core = listCoreLabs(new StudyModel(student.store));
   const labs = student
     .study(18)
     .days.flat()
     .filter(({ reason }) => reason === 'new')
     .map(({ id }) => id);
-  // The path is shorter than at first, because tests prove some skills before their labs.
-  expect(labs.slice(0, 25).filter((id) => !core.has(id))).toEqual([]);
   expect(labs.filter((id) => firstExamLabs.includes(id))).toEqual([]);
   expect(student.progress.plan().mockExams.map(({ id }) => id)).toEqual(['mock-a', 'generated', 'generated', 'mock-e']);
   student.takeExam('mock-a');

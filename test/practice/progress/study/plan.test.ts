@@ -6,7 +6,14 @@ import { formatReadiness } from '#app/cli/text/readinessText.ts';
 import { loadTranslations } from '#app/content/translations.ts';
 import type { DrillGroup } from '#practice/labs/index.ts';
 import type { StudyGoal } from '#practice/progress/index.ts';
-import { finalCheckItem, isPending, nameExam } from '#practice/progress/study/index.ts';
+import {
+  finalCheckItem,
+  findAdvisedMinutes,
+  formatDay,
+  isPending,
+  nameExam,
+  parseDay,
+} from '#practice/progress/study/index.ts';
 import { fixedCatalog } from './catalog.ts';
 import { Student } from './student.ts';
 
@@ -15,9 +22,6 @@ const style = { theme: plainTheme, width: 80, translations: loadTranslations('en
 // In the lab's shell, messages name the program `cka-lab`.
 beforeAll(() => void vi.stubEnv('CKA_LAB_SHELL', 'test'));
 afterAll(() => void vi.unstubAllEnvs());
-
-const listToday = ({ progress }: Student): string[] =>
-  progress.plan().items.map(({ kind, id, reason }) => `${kind} ${id} ${reason}`);
 
 function studentWith(goal: StudyGoal): Student {
   const student = new Student();
@@ -126,28 +130,6 @@ describe("today's list", () => {
     expect(minutes).toBeLessThanOrEqual(45);
   });
 
-  it.each([
-    ['some', ['tutorial rbac smaller']],
-    ['exam-soon', ['page rbac smaller', 'drill dr-role smaller']],
-  ] as const)(
-    'recommends an easier lab after two failures, and plans smaller steps from the next day, until one is done: %s',
-    (experience, steps) => {
-      const student = studentWith({ experience });
-      const smaller = (): string[] => listToday(student).filter((item) => item.endsWith('smaller'));
-      student.attempt('ca-rbac-subresources', { points: 40 });
-      student.attempt('ca-rbac-subresources', { points: 30 });
-      expect(smaller()).toEqual([]);
-      expect(student.progress.next().why).toBe(
-        'You did not solve your last two tasks on "Roles and bindings". This lab is easier.',
-      );
-      student.sleep();
-      expect(smaller()).toEqual(steps);
-      student.drill('dr-role');
-      student.sleep();
-      expect(smaller()).toEqual([]);
-    },
-  );
-
   it('stays the same after other labs, drills and exams', () => {
     const student = studentWith({ experience: 'some' }).study(3);
     const listPending = () => student.progress.plan().items.filter(isPending);
@@ -166,12 +148,8 @@ describe("today's list", () => {
       );
       student.progress.setGoal({ experience: 'some' });
       student.takeExam('mock-a', { 'st-default-class': 0 });
-      student.sleep();
-      for (const points of [40, 30]) student.attempt('ca-rbac-subresources', { points });
       const advice = student.session.exam.report().next.map(({ kind, id }) => `${kind} ${id}`);
-      student.sleep();
-      const smallerSteps = listToday(student).filter((item) => item.endsWith(' smaller'));
-      return [...smallerSteps, ...advice].filter((item) => item.startsWith('drill'));
+      return advice.filter((item) => item.startsWith('drill'));
     };
     expect(suggestDrills('rbac')).not.toEqual([]);
     expect(suggestDrills('lookup')).toEqual([]);
@@ -212,6 +190,62 @@ describe('the exam date', () => {
     expect(planJson(plan)).toMatchSnapshot('JSON');
     student.progress.setGoal({ minutes: plan.time?.minutesPerDay as number });
     expect(student.progress.plan()).toMatchObject({ examDate: '2026-03-16', time: { enough: true } });
+  });
+
+  it.each([
+    [14, 'That would take 78 minutes a day. Run `cka-lab plan --minutes 78` to set that.'],
+    [4, ''],
+    [1, ''],
+  ])('advises no more than 240 minutes a day: %i days left', (days, advice) => {
+    const student = studentWith({
+      experience: 'some',
+      examDate: formatDay(parseDay('2026-03-02')! + days),
+      minutes: 20,
+    });
+    const text = formatPlan(student.progress.plan(), { ...style, width: 300 }).split('\n')[1];
+    expect(text).toBe(
+      `You have not tried 60 of the 60 skills. Time is short, so the plan cannot include everything. ${advice}`.trim(),
+    );
+  });
+
+  it.each([
+    [4, 240, 240],
+    [4, 241, undefined],
+    [3, 100, undefined],
+  ])(
+    'advises no daily time in the last three days: %i days left, %i minutes needed',
+    (daysLeft, minutesPerDay, advice) => {
+      const time = { enough: false, labs: 1, needed: minutesPerDay * daysLeft, available: 10, minutesPerDay };
+      expect(findAdvisedMinutes({ time, daysLeft })).toBe(advice);
+      expect(findAdvisedMinutes({ time: { ...time, enough: true }, daysLeft })).toBeUndefined();
+    },
+  );
+
+  it('lists as left out the untried skills that are not on the list, and only if the time is short', () => {
+    const student = studentWith({ experience: 'new', examDate: '2026-03-03', minutes: 30 });
+    student.attempt('ts-top-pod-to-file', { points: 0 });
+    student.complete({ kind: 'tutorial', id: 'rbac' });
+    const { time, skills, items } = student.progress.plan();
+    const { tried } = student.progress.snapshot();
+    const skillsOfTutorial = (id: string) => fixedCatalog.tutorials.find((one) => one.id === id)!.skills;
+    expect([...tried].sort()).toEqual(
+      [...student.outline('ts-top-pod-to-file').skills!, ...skillsOfTutorial('rbac')].sort(),
+    );
+    expect(skills).toEqual({ tried: tried.size, total: 60 });
+
+    const listed = items.flatMap(({ kind, id, domain }) =>
+      kind === 'tutorial' ? skillsOfTutorial(id) : domain ? student.outline(id).skills! : [],
+    );
+    const rest = fixedCatalog.skills.filter(({ id }) => !tried.has(id) && !listed.includes(id));
+    expect(rest.length).toBeLessThan(60 - tried.size);
+    expect(time).toMatchObject({
+      enough: false,
+      leftOut: { skills: rest.map(({ id }) => ({ id })), minutesPerDay: null },
+    });
+
+    for (const { id } of fixedCatalog.labs) student.attempt(id, { points: 0 });
+    expect(student.progress.plan().time).toMatchObject({ enough: false, reachesEverySkill: true });
+    expect(student.progress.plan().time?.leftOut).toBeUndefined();
   });
 
   it('has a mock exam every week, until three days before', () => {

@@ -2,6 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { formatPlan, planItemCommand } from '#app/cli/text/planText.ts';
 import { formatProgress, lossFields } from '#app/cli/text/progressText.ts';
+import { reportMarkdown } from '#app/cli/text/reportText.ts';
 import { loadTranslations } from '#app/content/translations.ts';
 import { createTheme } from '#app/ui/text/theme.ts';
 import { stripStyles } from '#app/ui/text/width.ts';
@@ -133,12 +134,70 @@ describe('an open loss', () => {
     expect(student.progress.tomorrow().items.find(({ cause }) => cause.kind === 'retest')?.opensAt).toBe('tomorrow');
   });
 
-  it('does not flood the plan after months', () => {
-    const student = createStudent();
-    student.takeExam('mock-a', 30);
-    student.sleep(90);
-    expect(listLosses(student).length).toBeGreaterThan(10);
-    expect(listRetests(student)).toHaveLength(1);
+  it('is retested in the order of the lost points, however old it is', () => {
+    const student = createStudent(240);
+    const losses = { [written[0]!]: 90, [written[1]!]: 0, [written[2]!]: 50 };
+    student.takeExam('mock-a', losses);
+    for (const id of Object.keys(losses)) student.attempt(id);
+
+    for (const days of [3, 90]) {
+      student.sleep(days);
+      expect(listRetests(student).map(({ id }) => id)).toEqual([written[1], written[2], written[0]]);
+    }
+  });
+});
+
+describe('a repair', () => {
+  const twins = ['gen-packaging-2-755406', 'gen-packaging-2-108924'] as const;
+  const listLabs = (student: Student): string[] =>
+    listPending(student).flatMap(({ kind, id }) => (kind === 'lab' && twins.some((one) => one === id) ? id : []));
+
+  function loseTwins(): Student {
+    const student = createStudent(120);
+    for (const id of twins) student.test(id, { points: 40, lostSkills: ['helm'] });
+    student.sleep();
+    return student;
+  }
+
+  it('removes the lab of another lost task on its subject, at once and on later days', () => {
+    const student = loseTwins();
+    expect(listLabs(student).sort()).toEqual(twins.toSorted());
+
+    student.attempt(twins[0]);
+    expect(listLabs(student)).toEqual([]);
+    student.sleep();
+    expect([listLabs(student), listLosses(student)]).toEqual([[], [`${twins[1]} 2026-03-06`]]);
+  });
+
+  it('with the solution still returns on the next day', () => {
+    const student = loseTwins();
+    student.attempt(twins[0], { helped: true });
+    student.sleep();
+    expect(listLabs(student)).toEqual([twins[0]]);
+  });
+
+  it.each<[string, Partial<LabAttempt>, boolean]>([
+    ['a solve', {}, true],
+    ['a failure', { points: 40 }, false],
+    ['a withdrawn solve', { mode: 'test', withdrawn: true }, false],
+  ])('is the same in the plan, in `progress` and in the report after %s of another task', (_, result, isRepaired) => {
+    const student = createStudent(120);
+    student.takeExam('mock-a', { [written[0]!]: 40 });
+    student.store.changeProgress(({ exams }) => {
+      const { id: lab, ...outline } = student.outline(twins[0]);
+      Object.assign(exams.at(-1)!.tasks[0]!, { lab, outline });
+    });
+    student.sleep();
+    student.attempt(twins[1], result);
+
+    const { repairs } = student.session.reviews;
+    const report = student.session.exam.report();
+    expect({
+      plan: !listLabs(student).includes(twins[0]),
+      progress: student.progress.snapshot().losses[0]?.next !== 'repair',
+      report: report.tasks[0]?.repaired,
+      way: repairs.list(report.startedAt).map((lost) => [lost.isRepaired, lost.isSolved]),
+    }).toEqual({ plan: isRepaired, progress: isRepaired, report: isRepaired, way: [[isRepaired, false]] });
   });
 });
 
@@ -238,6 +297,12 @@ describe('a skipped exam task', () => {
     expect(listLosses(skipTasks(exam, solved))).toHaveLength(count);
   });
 
+  it('counts as skipped in the estimate, whether it was read or not', () => {
+    const student = skipTasks('mock-a', 7);
+    student.store.changeProgress(({ exams }) => void Object.assign(exams.at(-1)!.tasks[16]!, { opened: false }));
+    expect(student.progress.readiness()).toMatchObject({ skipped: 10, unseen: { tasks: 12 } });
+  });
+
   it('opens no loss if it was never displayed', () => {
     const student = skipTasks('mock-a', 7);
     student.store.changeProgress(({ exams }) => void Object.assign(exams.at(-1)!.tasks[16]!, { opened: false }));
@@ -275,6 +340,15 @@ describe('a solve closes a loss', () => {
     if (days > 0) student.sleep(days);
     student.test(hasItem ? retest.id : drain.without);
     expect(listLosses(student)).toHaveLength(open);
+  });
+
+  it('not on the day of a repair that is later than the loss', () => {
+    const student = new Student({}, catalog);
+    student.test(drain.withBarePod, { points: 0 });
+    student.sleep(2);
+    student.attempt(drain.withBarePod);
+    student.test(student.progress.snapshot().losses[0]!.findTask()!.id);
+    expect(listLosses(student)).toHaveLength(1);
   });
 
   it('not in the exam that opened it', () => {
@@ -315,6 +389,30 @@ describe('the next step of a loss', () => {
     expect(student.session.reviews.repairs.findWork(item.cause)).toMatchObject({ lab: written[2], task: 3 });
   });
 
+  it("is the exam's work in the report too, unless the task was skipped", () => {
+    const student = createStudent();
+    student.takeExam('mock-a', { [written[2]!]: 40, [written[3]!]: 0 });
+    student.store.changeProgress(({ exams }) => void Object.assign(exams.at(-1)!.tasks[3]!, { attempted: false }));
+    const listCommands = (): string[] =>
+      reportMarkdown(student.session.exam.report(2), loadTranslations('en'))
+        .match(/(?<=`cka-lab )(exam|start) [^`]+/g)!
+        .sort();
+    expect(listCommands()).toEqual(['exam repair --task 3', `start ${written[3]}`]);
+
+    student.takeExam('hard');
+    expect(listCommands()).toEqual(['exam repair 2 --task 3', `start ${written[3]}`]);
+  });
+
+  it("has the same day in a beginner's result as after the repair", () => {
+    const student = new Student({}, catalog);
+    student.progress.setGoal({ experience: 'new' });
+    student.test('ca-helm-find-remove', { points: 0 });
+    student.test('ca-helm-find-remove', { points: 40 });
+    const { retestDate } = student.progress.describeTest('ca-helm-find-remove').failedRetest!;
+    student.attempt('ca-helm-find-remove');
+    expect([retestDate, ...listLosses(student)]).toEqual(['2026-03-09', 'ca-helm-find-remove 2026-03-09']);
+  });
+
   it('is listed for the five largest losses, and the others are counted', () => {
     const student = createStudent();
     student.takeExam('mock-a', 40);
@@ -322,7 +420,7 @@ describe('the next step of a loss', () => {
       formatProgress(student.progress.overview(), { ...style, translations: loadTranslations('en') }),
     );
     expect(text.match(/repair next/g)).toHaveLength(5);
-    expect(text).toContain("  12 more. Today's list takes them in turn");
+    expect(text).toContain('  12 more. The skills on the home screen have all of them.\n');
     expect(lossFields(student.progress.snapshot().losses)).toHaveLength(17);
   });
 
@@ -386,6 +484,29 @@ describe('a lesson', () => {
     student.complete(listRetests(student)[0]!);
     student.sleep();
     expect(listOffers(student)).toEqual([]);
+  });
+
+  it('follows a failed retest, even if another test of its skill was solved in between', () => {
+    const student = createStudent();
+    student.test(restore, { points: 40 });
+    student.attempt(restore);
+    student.test('etcd-backup');
+    student.sleep(3);
+
+    const retest = student.test(listRetests(student)[0]!.id, { points: 40 });
+    expect(student.progress.findLessonAfter('test', retest)?.id).toBe('etcd');
+  });
+
+  it.each([
+    ['exam-soon', 2, ['etcd']],
+    ['exam-soon', 1, []],
+    ['new', 20, []],
+  ] as const)('is listed for %s with %i days left: %j', (experience, days, offers) => {
+    const student = createStudent();
+    student.test(restore, { points: 0 });
+    student.sleep();
+    student.progress.setGoal({ experience, examDate: formatDay(student.store.day(student.now) + days) });
+    expect(listOffers(student)).toEqual(offers);
   });
 
   it('is the only one of its day, and takes no time from it', () => {
@@ -457,7 +578,7 @@ it('retests the losses of a learner who lacks single subjects', () => {
   expect({ retested, sameDay }).toEqual({ retested: losses, sameDay: [] });
 });
 
-it('keeps the mark and adds smaller steps after two failed tests, although both were repaired', () => {
+it('keeps the mark and offers the tutorial after two failed tests, although both were repaired', () => {
   const student = new OneSkillFailer('rbac');
   const isMarked = (): boolean => new StudyModel(student.store).progressOf('rbac').hasLostPoints;
   student.progress.setGoal({ experience: 'some', minutes: 60 });
@@ -468,9 +589,5 @@ it('keeps the mark and adds smaller steps after two failed tests, although both 
   student.complete(listRetests(student)[0]!);
   student.sleep();
   expect(isMarked()).toBe(true);
-  expect(
-    listPending(student)
-      .filter(({ reason }) => reason === 'smaller')
-      .map(({ cause }) => cause.kind),
-  ).toContain('smaller-tutorial');
+  expect(listPending(student).at(-1)).toMatchObject({ id: 'rbac', optional: true });
 });

@@ -286,6 +286,7 @@ it('the report includes points, findings with reasons, times, domain shares, adv
   expect(report.again).toEqual(['ts-a', 'st-c']);
   expect(report.next).toEqual([
     {
+      continues: 1,
       kind: 'lab',
       id: 'ts-a',
       title: 'About ts-a',

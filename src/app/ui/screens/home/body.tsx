@@ -10,10 +10,9 @@ import { Lines } from '../../frame/text.tsx';
 import { renderDayFacts } from '../../text/dayFacts.ts';
 import { type DayStrip, hasDayStrip } from '../../text/dayStrip.ts';
 import { describeExamDay, renderStanding, renderTrend, type Standing } from '../../text/estimate.ts';
-import { describeLeftOut } from '../../text/planItem.ts';
 import { nameVerdict } from '../../text/readiness.ts';
 import { groupByDomain, type RatedSkill } from '../../text/skillBars.ts';
-import { type TextStyle, wrapText } from '../../text/textStyle.ts';
+import type { TextStyle } from '../../text/textStyle.ts';
 import { alignLeftRight, widthOf } from '../../text/width.ts';
 import { DomainPanel, type SkillSelection } from './domainPanel.tsx';
 import { measureSkillList, SkillList } from './skillList.tsx';
@@ -59,17 +58,6 @@ function usePastEstimates(snapshot: ProgressSnapshot, hasTrend: boolean) {
     return () => clearTimeout(timer);
   }, [snapshot, hasTrend]);
   return past;
-}
-
-function renderShortage({ time, daysLeft }: StudyPlan, { theme, translations, width }: TextStyle): string[] {
-  if (!time || time.enough || !daysLeft) return [];
-  if (!time.leftOut)
-    return daysLeft < 2 ? [] : wrapText(translations.format('home.reachesSkills'), width).map(theme.quiet);
-
-  const { skills, minutesPerDay } = time.leftOut;
-  const remedy = minutesPerDay === null ? 'home.changeTime' : 'home.raiseTime';
-  const text = `${describeLeftOut(skills, translations)} ${translations.format(remedy, { count: minutesPerDay ?? 0 })}`;
-  return wrapText(text, width).map(theme.warning);
 }
 
 /** The past days join the strip after the first frame, because their lists must be planned again. */
@@ -119,7 +107,7 @@ export function HomeBody({ content, day, slips, selection }: BodyProps) {
 
   const notes = day.tomorrow
     ? [...renderDayDone(day.plan, style).slice(1), ...renderDayFacts(content.facts, style)]
-    : renderShortage(day.plan, style);
+    : [];
   const strip = useDayStrip(content);
   const top = chooseTop(renderStanding({ ...content.standing, before, strip }, style), notes, {
     needed: free - list.needed - day.finished.length,

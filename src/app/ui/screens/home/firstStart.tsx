@@ -1,7 +1,13 @@
 // The first start: the language, and one question at a time about experience, the exam date and the daily time.
 import { Box } from 'ink';
 import { useMemo, useState } from 'react';
-import { finalDays, parseDay, placementTest, type TimeBudget } from '#practice/progress/study/index.ts';
+import {
+  finalDays,
+  findAdvisedMinutes,
+  parseDay,
+  placementTest,
+  type StudyCalendar,
+} from '#practice/progress/study/index.ts';
 import type { App, AppScreen } from '../../context.ts';
 import { type Action, appAction, backAction, enterAction } from '../../frame/actions.ts';
 import { useApp, useKeys } from '../../frame/hooks.ts';
@@ -11,7 +17,6 @@ import { Panel, panelRows } from '../../frame/panel.tsx';
 import { bodyHeight, Screen } from '../../frame/screen.tsx';
 import { Line, Lines, Paragraph, useTextStyle } from '../../frame/text.tsx';
 import { renderCell } from '../../text/glyphs.ts';
-import { describeLeftOut } from '../../text/planItem.ts';
 import { wrapText } from '../../text/textStyle.ts';
 import { editText, findFieldError, type SettingsValues } from '../settings/form.ts';
 
@@ -64,18 +69,20 @@ function Languages() {
   );
 }
 
-function describeShortage(app: App, { leftOut, minutesPerDay }: TimeBudget): string {
-  const labs = app.translate('firstStart.shortage', { count: minutesPerDay });
-  return leftOut ? `${describeLeftOut(leftOut.skills, app.deps.translations)} ${labs}` : labs;
+function describeShortage(app: App, calendar: StudyCalendar): string {
+  const count = findAdvisedMinutes(calendar);
+  return [app.translate('firstStart.shortage'), ...(count ? [app.translate('firstStart.advice', { count })] : [])].join(
+    ' ',
+  );
 }
 
 function TextAnswer({ field, answers, today }: { field: 'examDate' | 'minutes'; answers: Answers; today: string }) {
   const app = useApp();
   const { experience, examDate, [field]: value } = answers;
-  const time = useMemo(
+  const calendar = useMemo(
     () =>
       field === 'minutes' && examDate
-        ? app.session.progress.previewTime({ experience, examDate, minutes: Number(value) })
+        ? app.session.progress.previewCalendar({ experience, examDate, minutes: Number(value) })
         : null,
     [app, field, experience, examDate, value],
   );
@@ -86,9 +93,9 @@ function TextAnswer({ field, answers, today }: { field: 'examDate' | 'minutes'; 
         <Line>{value === '' ? placeholder : app.theme.selected(value)}</Line>
       </Region>
       <Paragraph indent={2}>{app.translate(`settings.fields.${field}.about`, { today })}</Paragraph>
-      {time?.enough === false && (
+      {calendar?.time?.enough === false && (
         <Paragraph indent={2} marginTop={1}>
-          {describeShortage(app, time)}
+          {describeShortage(app, calendar)}
         </Paragraph>
       )}
     </>
