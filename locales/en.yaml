@@ -102,12 +102,12 @@ home:
     earlier: '{days} days ago'
   # Why an item is in today's list, or how it ended.
   causes:
-    new-lab: '{domain} is {weight}% of the exam. You have not tried this lab yet.'
-    first-test: '{domain} is {weight}% of the exam. This test shows whether you need a lab on its skill.'
+    new-lab: 'You have not tried this lab yet.'
+    first-test: 'This test shows whether you need a lab on its skill.'
     sprint-record: A sprint builds the speed that the exam requires. Your record is {record}.
     slip-habit: '{slip} is one of your slips. {habit}'
-    untested-skill: '{domain} is {weight}% of the exam. The skill "{skill}" is untested.'
-    weak-skill: '{domain} is {weight}% of the exam. The skill "{skill}" is at {strength}%.'
+    untested-skill: This lab practices "{skill}".
+    weak-skill: 'The skill "{skill}" is at {strength}%.'
     missing-domain: 'Your estimate needs a test in {domain}.'
     failed-lab: You tried this task {when} but did not solve it on your own.
     copied-lab: You solved this lab with the solution {when}. Now try it on your own.
@@ -172,38 +172,6 @@ home:
       other: '{count} exams'
     drill: the drills
     page: the docs
-  reasons:
-    new-lab: '{domain} is {weight}% of the exam'
-    first-test: This skill has had no test yet
-    sprint-record: Beat your record speed of {record}
-    slip-habit: Avoids a mistake that you repeat
-    untested-skill: 'No test of {skill} yet'
-    weak-skill: 'Weak skill: {skill}'
-    missing-domain: 'Your estimate lacks {domain}'
-    failed-lab: 'You did not solve it {when}'
-    exam-slips: Practice finding mistakes in answers
-    copied-lab: Try it without the solution
-    practiced-skill: 'Tests your practice of {skill}'
-    retest: 'You lost points on it {when}'
-    new-subject: 'A new task on {skill}'
-    unmet-topic: 'New to you: {skill}'
-    skipped-task: 'You skipped it {when}'
-    offered-tutorial: 'If {skill} is new to you'
-    due-skill: '{skill} is due for review'
-    due-lab: 'Solved {when}, due for review'
-    lost-points: 'You lost {lost} of {weight} points in your last exam'
-    new-drills: Builds speed for the exam
-    due-drills: Due for review
-    incident: Exam tasks do not name the fault
-    mock-exam: Counts most for your estimate
-    check-in: Prepare for the exam's check-in
-    exam-technique: How the exam works
-    warm-up: A warm-up for the exam
-    omitted-items:
-      one: Your answers missed {count} requirement
-      other: Your answers missed {count} requirements
-    untaught-test: 'Prepares for a test of {skill}'
-    missed-drills: You missed these last time
   facts:
     wonBack:
       one: You can now do a task that you had lost.
@@ -410,6 +378,10 @@ slips:
   recurring: '{slip}, for the {ordinal} time'
   frequent: '{slip}, {count} times recently'
   repaired: 'You repaired: {mistake}'
+  past:
+    had: '{subject} had {value}'
+    lacked: '{subject} lacked {value}'
+    asked: '{past}, but the task asked for {wanted}'
   cleared: 'No longer among your slips: {slips}.'
   # Results are saved with these keys and their placeholders.
   sentences:
@@ -437,10 +409,10 @@ map:
   title: Skills
   domains: Domains
   lostPoints: 'lost points'
-  hasStar: has a star
-  hasThree: has three
-  next: 'Next:'
-  moreLost: '{name}, and {count} more'
+  tried: tried
+  threeStars: three stars
+  notTried: not tried
+  triedCount: '{count} of {total} tried'
   drills:
     one: '{count} short, timed task'
     other: '{count} short, timed tasks'
@@ -471,13 +443,6 @@ losses:
   noRetest: This release has no task that can retest this one.
 
 stars:
-  unit:
-    one: 'star'
-    other: 'stars'
-  total:
-    one: '{count} star'
-    other: '{count} stars'
-  howToEarn: 'A tutorial or a solved task earns a star.'
   overview: 'Stars for practice: {count}. They do not affect the estimate.'
 
 # The questions of the first start.
@@ -1505,7 +1470,7 @@ help:
   atPrompt: At the prompt
   menu: On every screen, {menuKey} opens a menu of the available actions. Function keys are optional.
   review: Beside each command are the points that it gained or lost. × marks a command that broke a check, and ! a slip or a failed command.
-  home: 'Stars measure practice, and the estimate measures readiness. You do not need all stars to pass. A tutorial, or a task that you solve without its solution, earns one star for each of its skills. A solved test or exam task lifts them to three, and allows a fifth. Lost points mark a skill with × until you practice it, and after two failed tests until you solve one. Your slips are the mistakes and the undone items that occurred in at least two recent tasks. Each bar has one cell for each skill of its domain. Tab lists the skills, each with the lost tasks that you have yet to repair or retest. `cka-lab progress` explains the estimate.'
+  home: 'The large number is your estimated exam score, out of 100. Stars measure practice, and you do not need all of them to pass. A tutorial, or a task that you solve without its solution, earns one star for each of its skills. A solved test or exam task lifts them to three, and allows a fifth. Each cell is one skill: ■ has three stars, □ is tried, × has lost points, and · is not tried. The × stays until you practice the skill, and after two failed tests until you solve one. Your slips are the mistakes and the undone items that occurred in at least two recent tasks. Tab lists the skills, each with the lost tasks that you have yet to repair or retest. `cka-lab progress` explains the estimate.'
   steps: >-
     A command with a number such as [►1] can be typed for you. Review it, and press Enter to run it. Typing the next one
     replaces a command that you have not run. At the prompt, `cka-lab check` checks the step too.
@@ -2120,34 +2085,24 @@ incident:
   level3: Three or more faults, a hidden one, and distractions
 
 estimate:
-  title: Estimate
+  title: Estimate ({low} to {high})
   trend: Estimate by day
   pass: 'pass {pass}'
-  range: '({low} to {high})'
   today: today
-  thisWeek: this week
-  afterTests: 'After {count} tests, this line estimates your exam score.'
+  afterTests: After {count} tests, your estimated exam score appears here.
   afterMoreTests:
-    one: After 1 more test, this line estimates your exam score.
-    other: 'After {count} more tests, this line estimates your exam score.'
-  nextTest:
-    today: Your next test is on today's list.
-    exam: Each task of today's exam counts as a test.
-    tomorrow: Your next test is tomorrow.
-    afterLabs: Your tests begin after your first labs.
-    onRequest: 'To take a test now, press 5 and select Test.'
+    one: After 1 more test, your estimated exam score appears here.
+    other: After {count} more tests, your estimated exam score appears here.
   needsDomain: 'To estimate your score, take a test in {domain}.'
   needsExamLevel: To estimate your exam score, take more tests.
   verdicts:
-    early: too early to tell
-    not-ready: not ready yet
-    close: close to passing
-    on-track: on track
-    unconfirmed: needs a timed exam
-    withdrawn: depends on disputes
-    ready: likely to pass
+    not-ready: Not ready yet
+    close: Close to passing
+    on-track: On track
+    unconfirmed: Needs a timed exam
+    withdrawn: Depends on disputes
+    ready: Likely to pass
   next:
-    score: 'To be likely to pass, raise the low end to {pass}.'
     withdrawn: 'With your withdrawn results, it could be below {pass}.'
     exam-minutes: To be likely to pass, take a timed exam.
     exam-score: To be likely to pass, pass a timed exam.

@@ -92,12 +92,12 @@ home:
     yesterday: 어제
     earlier: '{days}일 전에'
   causes:
-    new-lab: '{domain} 영역은 시험의 {weight}%입니다. 아직 풀지 않은 랩입니다.'
-    first-test: '{domain} 영역은 시험의 {weight}%입니다. 이 역량에 랩이 필요한지 테스트로 알아봅니다.'
+    new-lab: '아직 풀지 않은 랩입니다.'
+    first-test: '이 역량에 랩이 필요한지 테스트로 알아봅니다.'
     sprint-record: 스프린트로 시험에 필요한 속도를 기릅니다. 최고 기록은 {record}입니다.
     slip-habit: '반복되는 실수: {slip}. {habit}'
-    untested-skill: '{domain} 영역은 시험의 {weight}%입니다. "{skill}" 역량은 아직 평가되지 않았습니다.'
-    weak-skill: '{domain} 영역은 시험의 {weight}%입니다. "{skill}" 역량의 수준은 {strength}%입니다.'
+    untested-skill: '"{skill}" 역량을 연습하는 랩입니다.'
+    weak-skill: '"{skill}" 역량의 수준은 {strength}%입니다.'
     missing-domain: '예상 점수를 내려면 {domain} 테스트가 필요합니다.'
     failed-lab: '{when} 시도했지만 스스로 풀지는 못한 문제입니다.'
     copied-lab: '{when} 풀이를 보고 해결한 랩입니다. 이번에는 스스로 풀어 보세요.'
@@ -157,37 +157,6 @@ home:
       other: '시험 {count}회'
     drill: 드릴
     page: 문서
-  reasons:
-    exam-slips: 답안에서 실수 찾기 연습
-    new-lab: '{domain}: 시험의 {weight}%'
-    first-test: 아직 테스트하지 않음
-    sprint-record: 최고 속도 {record}에 도전
-    slip-habit: 반복하는 실수 예방
-    untested-skill: '테스트하지 않은 역량: {skill}'
-    weak-skill: '약한 역량: {skill}'
-    missing-domain: '{domain} 영역 평가'
-    failed-lab: '{when} 해결하지 못함'
-    copied-lab: 이번에는 풀이 없이
-    practiced-skill: '{skill} 테스트'
-    retest: '{when} 감점된 문제'
-    new-subject: '{skill}의 새 문제'
-    unmet-topic: '처음 다루는 내용: {skill}'
-    skipped-task: '{when} 건너뛴 문제'
-    offered-tutorial: '{skill} 주제가 처음이라면'
-    due-skill: '{skill} 재테스트'
-    due-lab: '{when} 해결, 복습할 때'
-    lost-points: '시험에서 {weight}점 중 {lost}점을 잃은 문제'
-    new-drills: 속도 향상
-    due-drills: 복습할 때
-    incident: 주제를 모른 채 원인 찾기
-    mock-exam: 예상 점수에 가장 크게 반영
-    check-in: 체크인 준비
-    exam-technique: 시험 진행 방식
-    warm-up: 시험 전 손 풀기
-    omitted-items:
-      other: 요구 사항 {count}개 누락
-    untaught-test: '테스트 준비: {skill}'
-    missed-drills: 지난번에 놓침
   facts:
     wonBack:
       other: '감점됐던 문제 {count}개를 이제 풀 수 있습니다.'
@@ -371,6 +340,10 @@ slips:
   recurring: '{slip}, {ordinal} 번째'
   frequent: '{slip}, 최근 {count}회'
   repaired: '고친 실수: {mistake}'
+  past:
+    had: '{subject}에 {value}이(가) 있었습니다'
+    lacked: '{subject}에 {value}이(가) 없었습니다'
+    asked: '{past}. 문제에서 요구한 값은 {wanted}입니다'
   cleared: '더 이상 반복하지 않는 실수: {slips}.'
   sentences:
     namespace: '{subject}의 네임스페이스는 {expected}이어야 하지만 {found}였습니다.'
@@ -396,10 +369,10 @@ map:
   title: 역량
   domains: 영역
   lostPoints: '감점됨'
-  hasStar: 별 1개 이상
-  hasThree: 3개 이상
-  next: '다음:'
-  moreLost: '{name} 외 {count}개'
+  tried: 시도함
+  threeStars: 별 3개
+  notTried: 시도 안 함
+  triedCount: '{total}개 중 {count}개 시도함'
   drills:
     other: 짧은 시간제한 문제 {count}개
   test: 도움 없이 푸는 새 문제
@@ -428,11 +401,6 @@ losses:
   noRetest: 이 릴리스에는 이 문제를 재테스트할 문제가 없습니다.
 
 stars:
-  unit:
-    other: '별'
-  total:
-    other: '별 {count}개'
-  howToEarn: '튜토리얼을 마치거나 문제를 해결하면 별을 받습니다.'
   overview: '연습으로 받은 별: {count}개. 예상 점수에는 반영되지 않습니다.'
 
 firstStart:
@@ -1431,7 +1399,7 @@ help:
   review: 명령 옆의 숫자는 그 명령으로 얻거나 잃은 점수입니다. ×는 통과하던 항목을 깨뜨린 명령, !는 실수나 실패한 명령입니다.
   atPrompt: 프롬프트에서
   menu: 모든 화면에서 {menuKey} 키를 누르면 사용 가능한 동작의 메뉴가 열립니다. 기능 키는 없어도 됩니다.
-  home: '별은 연습량을, 예상 점수는 시험 준비 정도를 나타냅니다. 합격하는 데 모든 별이 필요하지는 않습니다. 튜토리얼을 마치거나 풀이 없이 문제를 해결하면 해당 역량마다 별을 하나 받습니다. 테스트나 시험 문제를 해결하면 별이 최소 세 개가 되고 다섯 번째 별도 받을 수 있습니다. 감점된 역량은 다시 연습할 때까지, 테스트에 두 번 연속 실패했다면 테스트를 해결할 때까지 ×로 표시됩니다. "나의 실수"는 최근 두 문제 이상에서 나온 실수와 수행하지 않은 항목입니다. Tab을 누르면 역량과, 만회하거나 재테스트할 문제가 나옵니다. 막대의 한 칸은 그 영역의 역량 하나입니다. 예상 점수의 근거는 `cka-lab progress`로 볼 수 있습니다.'
+  home: 큰 숫자는 100점 만점의 시험 예상 점수입니다. 별은 연습량을 나타내며, 합격하는 데 모든 별이 필요하지는 않습니다. 튜토리얼을 마치거나 풀이 없이 문제를 해결하면 해당 역량마다 별을 하나 받습니다. 테스트나 시험 문제를 해결하면 별이 최소 세 개가 되고 다섯 번째 별도 받을 수 있습니다. 한 칸은 역량 하나입니다. ■는 별 3개 이상, □는 시도함, ×는 감점됨, ·는 시도 안 함입니다. ×는 다시 연습할 때까지, 테스트에 두 번 연속 실패했다면 테스트를 해결할 때까지 남습니다. "나의 실수"는 최근 두 문제 이상에서 나온 실수와 수행하지 않은 항목입니다. Tab을 누르면 역량과, 만회하거나 재테스트할 문제가 나옵니다. 예상 점수의 근거는 `cka-lab progress`로 볼 수 있습니다.
   steps: >-
     [►1]처럼 번호가 붙은 명령은 자동으로 입력할 수 있습니다. 내용을 확인한 뒤 Enter를 눌러 실행하세요. 다음 명령을 입력하면
     실행하지 않은 명령은 대체됩니다. 프롬프트에서 `cka-lab check`로도 단계를 채점할 수 있습니다.
@@ -1991,25 +1959,16 @@ incident:
   level3: 숨은 장애를 포함한 셋 이상의 장애와 무관한 단서
 
 estimate:
-  title: 예상 점수
+  title: 예상 점수 ({low}~{high})
   trend: 날짜별 예상 점수
   pass: '합격 {pass}'
-  range: '({low}~{high})'
   today: 오늘
-  thisWeek: 이번 주
   afterTests: '테스트 {count}개를 치르면 여기에 시험 예상 점수가 나옵니다.'
   afterMoreTests:
     other: '테스트 {count}개를 더 치르면 여기에 시험 예상 점수가 나옵니다.'
-  nextTest:
-    today: 다음 테스트는 오늘 목록에 있습니다.
-    exam: 오늘 시험의 각 문제가 테스트 하나로 계산됩니다.
-    tomorrow: 다음 테스트는 내일입니다.
-    afterLabs: 테스트는 랩을 푼 뒤에 시작됩니다.
-    onRequest: 지금 치르려면 5를 누르고 테스트를 선택하세요.
   needsDomain: '예상 점수를 내려면 {domain} 테스트를 치르세요.'
   needsExamLevel: 시험 예상 점수를 내려면 테스트를 더 치르세요.
   verdicts:
-    early: 아직 판단 불가
     not-ready: 아직 준비 부족
     close: 합격선에 가까움
     on-track: 순조로움
@@ -2017,7 +1976,6 @@ estimate:
     withdrawn: 이의 제기에 따라 다름
     ready: 합격 유력
   next:
-    score: '합격권에 들려면 하한을 {pass}점으로 올리세요.'
     withdrawn: '철회한 결과를 포함하면 {pass}점 미만일 수 있습니다.'
     exam-minutes: 합격권에 들려면 시간제한 시험을 치르세요.
     exam-score: 합격권에 들려면 시간제한 시험에 합격하세요.

@@ -51,7 +51,7 @@ const labSteps: readonly Step[] = [
   [keys.f3, /Hint: the repair ─.*Menu *$/s, 5],
   ...typeCommand('k -n arcade set selector svc hatter-svc shop=hatter', 'selector updated', 0),
   ['', /✓ Solved[^.].*Enter +Result.*Menu *$/s, 4],
-  ['\r', /Solved.*Your commands ─+ ! failed · Tab Select *\n.*F6 Home.*Menu *$/s, 5],
+  ['\r', /Solved.*Your commands ─+ ! failed *\n.*F6 Home.*Menu *$/s, 5],
   [keys.f6, /Skills.*Menu *$/s, 5],
 ];
 
@@ -122,7 +122,7 @@ const openRepair: readonly Step[] = [
 ];
 const solveRepair: readonly Step[] = [
   [`${setStrategy}\r`, /Enter +Result.*Menu *$/s, 0],
-  ['\r', /Solved.*Tab Select *\n.*\+22.*F6 Home.*Menu *$/s, 1],
+  ['\r', /Solved.*Your commands.*\+22.*F6 Home.*Menu *$/s, 1],
 ];
 const firstExam = { columns: 100, setup: takeExam, args: ['open'] };
 const homeScreen: readonly Step[] = [['', /Skills.*Menu/s, 1]];

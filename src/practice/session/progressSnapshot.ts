@@ -16,6 +16,7 @@ import {
   listRecurringSlips,
   listSkillChanges,
   listStarGains,
+  listTriedSkills,
   minEstimateTasks,
   type PlanItem,
   parseDay,
@@ -57,12 +58,15 @@ export class ProgressSnapshot {
   readonly practiceDays: readonly number[];
   readonly slips: readonly RecurringSlip[];
   readonly losses: readonly LossView[];
+  /** The IDs of the skills that the user has tried. */
+  readonly tried: ReadonlySet<string>;
 
   constructor(private readonly model: StudyModel) {
     this.readiness = computeReadiness(model);
     this.practiceDays = [...new Set(listPracticeDays(model))].sort((a, b) => a - b);
     this.slips = listRecurringSlips(model.progress, model.sources.day);
     this.losses = listOpenLosses(model);
+    this.tried = listTriedSkills(model);
   }
 
   findSlipPractice(slip: RecurringSlip): PlanItem {
@@ -162,11 +166,14 @@ export class ProgressSnapshot {
     return findSkillTest(this.model, skill);
   }
 
-  /** The skills whose state an item can change, main skill first. Those of an incident would give its cause away. */
-  listSkillsOf({ kind, id }: Pick<PlanItem, 'kind' | 'id'>): readonly string[] {
+  /** The skills whose state an item can change, main skill first. Those of a hidden fault would give its cause away. */
+  listSkillsOf({ kind, id, cause }: PlanItem): readonly string[] {
     const { model } = this;
     if (kind === 'tutorial') return model.sources.tutorials().find((tutorial) => tutorial.id === id)?.skills ?? [];
-    const task = (kind === 'lab' || kind === 'test') && !parseIncidentId(id) ? model.findOutline(id) : undefined;
+    const task =
+      (kind === 'lab' || kind === 'test') && !parseIncidentId(id) && !cause.hidesFault
+        ? model.findOutline(id)
+        : undefined;
     return task ? model.skillsOf(task) : [];
   }
 }

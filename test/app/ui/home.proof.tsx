@@ -3,8 +3,10 @@ import { expect, it, vi } from 'vitest';
 import { loadTranslations } from '#app/content/translations.ts';
 import { describeItem } from '#app/ui/screens/home/itemText.ts';
 import { continueDay, isToDo, readToday } from '#app/ui/screens/home/today.ts';
-import { widthOf } from '#app/ui/text/width.ts';
-import { isPending } from '#practice/progress/study/index.ts';
+import { renderStanding } from '#app/ui/text/estimate.ts';
+import { createTheme } from '#app/ui/text/theme.ts';
+import { stripStyles, widthOf } from '#app/ui/text/width.ts';
+import { isPending, type Readiness } from '#practice/progress/study/index.ts';
 import { Student } from '../../practice/progress/study/student.ts';
 import { fakeMachine } from './fakes.ts';
 import { createBusyStudent, openHome } from './study.ts';
@@ -70,25 +72,32 @@ it('counts skills after the first exam, and says what the estimate needs', async
   expect(frame()).toMatchSnapshot();
 });
 
-it('gives the domains that the estimate lacks as the reasons for tests without practice', async () => {
+it('gives the reason of the selected row only, below the list', async () => {
   const student = new Student();
   student.attempt('ca-rbac-subresources');
-  const { frame } = await openHome(student, 160, 45);
-  expect(frame().match(/(?<= Test +\S.*\S {2,})\S.*\S(?= {2,}\d+ min$)/gm)).toEqual([
-    'Exam tasks do not name the fault',
-    'Your estimate lacks Cluster Architecture',
-    'Your estimate lacks Services & Networking',
-    'Your estimate lacks Workloads & Scheduling',
-    'Your estimate lacks Storage',
-  ]);
+  const { frame, type } = await openHome(student, 160, 45);
+  const readReasons = () => frame().match(/(?<=^ +)(Your estimate needs|As in the exam).*/gm);
+  expect(readReasons()).toEqual(['As in the exam, you have to find the cause without knowing the topic.']);
+  await type(keys.down);
+  expect(readReasons()).toEqual(['Your estimate needs a test in Cluster Architecture.']);
 });
 
-it('says once, in the question about minutes, that the time is short', async () => {
+it.each([
+  ['2026-03-30', /Time is short, so the plan cannot include everything\. That\s+would take \d+ minutes a day\.\n/],
+  ['2026-03-03', /Time is short, so the plan cannot include everything\.\n/],
+])('says once, in the question about minutes, that the time until %s is short', async (date, text) => {
   const { frame, type } = await openHome(new Student(), 80, 24);
-  await type('\r2026-03-12\r');
-  expect(frame()).toMatch(/All labs would need \d+ minutes a day\./);
-  await type('720');
-  expect(frame()).not.toContain('All labs');
+  await type(`\r${date}\r`);
+  expect(frame()).toMatch(text);
+  await type('\r');
+  expect(frame()).toMatch(/ Today ─/);
+  expect(frame()).not.toContain('Time is short');
+});
+
+it('says nothing about a time that is enough', async () => {
+  const { frame, type } = await openHome(new Student(), 80, 24);
+  await type('\r2026-03-12\r720');
+  expect(frame()).not.toContain('Time is short');
 });
 
 it.each([
@@ -136,34 +145,57 @@ it.each([
   await click('Storage  ');
   await click('← ');
   expect(frame()).toContain('← Workloads & Scheduling →');
-  await click('→ ──');
+  await click('ing →');
   await click('Access modes');
   expect(frame()).toMatch(/← Storage →.*▌ Access modes /s);
   await click('▌ Access modes');
   expect(frame()).toMatch(/ Access modes ─.*▌ Lab .*Enter {2}Start/s);
 });
 
-it('offers a test while the estimate needs more, unless the plan has one', async () => {
+it('has no large number until ten tasks count, and then the estimate', async () => {
   const student = new Student();
   student.progress.setGoal({ experience: 'some' });
-  const readLine = async () => /(After .*)\n.* {3}(.*)/.exec((await openHome(student, 80, 24)).frame())?.slice(1);
-  expect(await readLine()).toEqual([
-    'After 10 tests, this line estimates your exam score.',
-    "Each task of today's exam counts as a test.",
-  ]);
+  const readTop = async () => (await openHome(student, 80, 24)).frame().split('\n').slice(2, 4);
+  expect(await readTop()).toEqual(['   After 10 tests, your estimated exam score appears here.', '']);
 
   student.takeExam('placement');
-  expect(await readLine()).toEqual([
-    'After 5 more tests, this line estimates your exam score.',
-    "Your next test is on today's list.",
-  ]);
+  expect(await readTop()).toEqual(['   After 5 more tests, your estimated exam score appears here.', '']);
+});
 
-  student.progress.setGoal({ examDate: '2026-03-02' });
-  expect((await readLine())?.[1]).toBe('To take a test now, press 5 and select Test.');
-
-  student.progress.setGoal({ experience: 'exam-soon', examDate: '2026-03-12', minutes: 20 });
-  for (const item of student.progress.plan().items.filter(isPending)) student.complete(item);
-  expect((await readLine())?.[1]).toBe('Your next test is tomorrow.');
+it.each<[string, Partial<Readiness>, string[]]>([
+  [
+    'a low score',
+    { expected: 52, low: 36, high: 69, missing: [{ kind: 'score', low: 36, needed: 66 }] },
+    [
+      '     Estimate (36 to 69)                 ────────────━━━━━━●━━━┃━───────────',
+      '52   Not ready yet                       0                pass 66        100',
+      '',
+    ],
+  ],
+  [
+    'no timed exam',
+    { missing: [{ kind: 'exam-score', score: 50, needed: 66 }] },
+    ['     Estimate (70 to 90)', '80   Needs a timed exam · To be likely to pass, pass a timed exam.', ''],
+  ],
+  [
+    'withdrawn results',
+    { missing: [{ kind: 'withdrawn', low: 60, needed: 66 }] },
+    [
+      '     Estimate (70 to 90)',
+      '80   Depends on disputes · With your withdrawn results, it could be below',
+      '     66.',
+    ],
+  ],
+  [
+    'nothing missing',
+    { verdict: 'ready', missing: [] },
+    ['     Estimate (70 to 90)', '80   Likely to pass · This is not calibrated against real exams.', ''],
+  ],
+])('keeps the advice beside the verdict with %s', (_, changes, expected) => {
+  const readiness = { ...createBusyStudent().progress.readiness(), expected: 80, low: 70, high: 90, ...changes };
+  const style = { width: 76, theme: { ...createTheme(0), isAscii: true }, translations: loadTranslations('en') };
+  const lines = renderStanding({ readiness, coursePosition: undefined }, style);
+  expect(lines.map((line) => stripStyles(line).trimEnd())).toEqual(expected);
 });
 
 it('lists an open loss below its skill, and starts its next step on Enter', async () => {
@@ -186,12 +218,12 @@ it('lists an open loss below its skill, and starts its next step on Enter', asyn
   expect(await selectLoss()).toEqual(['▌ TITLE repair next', [lab], []]);
 
   student.attempt(lab);
-  expect(await selectLoss()).toEqual(['▌ TITLE retest on Mar 5', [], []]);
+  expect(await selectLoss()).toEqual(['▌ TITLE retest from Mar 5', [], []]);
   student.sleep(3);
   expect(await selectLoss()).toEqual(['▌ TITLE retest is due', [], [lab]]);
 });
 
-it('has a short name for every skill that fits beside its bar', () => {
+it('has a short name for every skill that fits in a result', () => {
   const skills = new Student().store.skills();
   for (const translations of ['en', 'ko'].map((code) => loadTranslations(code)))
     expect(skills.filter(({ id }) => widthOf(translations.format(`skillNames.${id}`)) > 24)).toEqual([]);
@@ -202,7 +234,6 @@ it("opens each kind of item in today's list", async () => {
   student.progress.setGoal({ minutes: 90 });
   for (const skill of ['helm', 'volumes', 'jobs', 'ingress', 'kubelet']) student.test(skill);
   for (const lab of ['ts-top-pod-to-file', 'ts-kubelet-stopped', 'ts-service-selector']) student.attempt(lab);
-  for (let i = 0; i < 2; i++) student.attempt('ca-rbac-subresources', { points: 0 });
   student.sleep();
   const { session } = student;
   // Opening an item needs a cluster, so each runner only reports what it was asked to open.
@@ -214,14 +245,11 @@ it("opens each kind of item in today's list", async () => {
   vi.spyOn(session.drills, 'start').mockImplementation(report);
   vi.spyOn(session.tutorial, 'enter').mockImplementation(report);
   vi.spyOn(session.tutorial, 'isPossible', 'get').mockReturnValue(true);
-  const { app, frame, type } = await openHome(student, 140, 45);
+  const { frame, type } = await openHome(student, 140, 45);
   const { items } = student.progress.plan();
-  await type('\r');
-  expect(app.docs.reading?.page.title).toBe('RBAC: Roles and bindings');
   for (const kind of ['drill', 'tutorial', 'test', 'lab', 'incident']) {
-    // The page is done, and has left the list.
     const index = items.findIndex((item) => item.kind === kind);
-    await type(keys.escape, keys.escape, `\x1b[H${keys.down.repeat(index - 1)}\r`);
+    await type(keys.escape, keys.escape, `\x1b[H${keys.down.repeat(index)}\r`);
     expect(/\n +opens (\S+).*$/.exec(frame())?.[1]).toBe(items[index]?.id ?? kind);
   }
 });
@@ -264,8 +292,8 @@ it('gives the same reasons as the plan command', async () => {
   const student = createBusyStudent();
   const { app } = await openHome(student, 80, 24);
   const items = [...student.days.flat(), ...student.progress.plan().items.filter(isPending)];
-  // The app shortens the names of domains, rounds points, and does not name the skill of an incident.
-  const same = items.filter(({ id, cause }) => !('domain' in cause || 'lost' in cause || id.startsWith('incident')));
+  // The app shortens the names of domains, and rounds points.
+  const same = items.filter(({ cause }) => cause.kind !== 'missing-domain' && !('lost' in cause));
   expect(same.map((item) => describeItem(app, item))).toEqual(same.map(({ why }) => why));
 });
 

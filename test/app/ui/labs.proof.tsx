@@ -90,7 +90,7 @@ it('selects a lab with one click and opens it with another', async () => {
     .split('\n')
     .findIndex((row) => row.includes('A claim that is bound'));
   await type(click(10, y));
-  expect(frame()).toContain('\n claim ──');
+  expect(frame()).toMatch(/\n Task ─.*\n Create the Deployment `?claim/);
   expect(app.session.current()).toBeUndefined();
   await type(click(10, y));
   expect(app.session.current()?.lab.id).toBe('claim');

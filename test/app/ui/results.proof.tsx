@@ -176,11 +176,11 @@ it("gives the first exam no verdict, and continues with today's list", async () 
   student.progress.setGoal({ experience: 'some', minutes: 90 });
   student.takeExam('placement', 10);
   const next = student.progress.plan().items.find(isPending);
-  const start = vi.spyOn(student.session.reviews.repairs, 'open').mockImplementation(refuse);
+  const start = vi.spyOn(student.session, 'startTest').mockImplementation(refuse);
   const { app, frame, type } = await openHome(student, 80, 24);
   app.show(resultsScreen(app, student.session.exam.report()));
   await waitForStableFrame();
   expect(frame()).toMatchSnapshot();
-  await type(keys.f7);
-  expect(start.mock.calls.map(([{ lab }]) => lab)).toEqual([next?.id]);
+  await type(keys.f7, '\r');
+  expect(start.mock.calls.map(([id]) => id)).toEqual([next?.id]);
 });

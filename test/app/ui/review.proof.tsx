@@ -4,6 +4,7 @@ import { plainTheme } from '#app/cli/text/outputStyle.ts';
 import { formatReview, reviewJson } from '#app/cli/text/reviewText.ts';
 import { loadTranslations } from '#app/content/translations.ts';
 import { renderHeadline, renderSummary } from '#app/ui/text/review.ts';
+import type { CountedSlip } from '#practice/progress/study/index.ts';
 import type { AttemptReview, ReviewedCommand } from '#practice/session/review/index.ts';
 import { keys, openTestApp, sizes, waitForStableFrame } from './window.tsx';
 
@@ -118,6 +119,64 @@ it('fills in the points while the user reads, and runs a job itself if it fails 
   await waitForStableFrame();
   expect(run).toHaveBeenCalledOnce();
   expect(frame()).toMatch(/k apply -f web.yaml +\+70\n.*▌ 4:50 +k delete svc web -n shop +-20\n/s);
+});
+
+const solved: AttemptReview = {
+  ...review,
+  commands: [
+    { line: 'k create cm offers', changed: true },
+    { line: 'clear' },
+    { line: 'k edit deploy web -n shop', duration: 60_000 },
+    { line: '/tmp/edit.yaml', kind: 'save', status: null, duration: null, changed: true, points: 30 } as const,
+    { line: 'k edit deploy web -n shop', continued: true, changed: true, points: 100 },
+    { line: 'exit', points: 100 },
+    { line: 'k get deploy web', status: 1, points: 100 },
+  ].map((command, i) => ({ ...review.commands[1]!, number: i + 1, at: i * 20_000, ...command })),
+  slips: [
+    { kind: 'namespace', command: 1, message: 'ConfigMap offers is in namespace default.' },
+    { kind: 'namespace', command: 7, message: 'It failed, and then worked in namespace shop.' },
+  ],
+  shorter: [],
+};
+
+async function solve(kind: 'practice' | 'test', made: CountedSlip[], lab?: { id: string; title: string }) {
+  const window = openApp(80, 24);
+  const { session } = window.deps;
+  const staged = { read: () => solved, nextJob: () => undefined };
+  Object.assign(session.reviews, { open: () => staged });
+  session.progress.slipsOfOpenLab = () => ({ made, cleared: [] });
+  session.start('web');
+  const open = session.opened();
+  const results = session.check().results.map((result) => ({ ...result, passed: true, findings: [] }));
+  session.check = session.submit = () =>
+    Object.assign(open, { solved: true }) && { points: 100, passed: true, results };
+  Object.assign(open, { lab: { ...open.lab, ...lab } }, kind === 'test' && { kind });
+  window.app.work('lab', open.lab.id);
+  await window.type('ls\r');
+
+  const header = window.frame().split('\n')[0];
+  await window.type(keys.f2, ...(kind === 'test' ? ['\r'] : []));
+  return { ...window, header };
+}
+
+it('shows the commands of a solved lab instead of its task, and explains a slip once', async () => {
+  const { frame, type } = await solve('practice', [
+    { kind: 'namespace', command: 'k create cm offers', points: 0, count: 1 },
+  ]);
+  expect(frame()).toMatchSnapshot('result');
+  await type('\t');
+  expect(frame()).toMatchSnapshot('all commands');
+});
+
+it('keeps the task of a solved test, and the note on a slip that nothing else names', async () => {
+  expect((await solve('test', [])).frame()).toMatchSnapshot();
+});
+
+it('leaves the number out of the title of an incident', async () => {
+  const title = 'Incident 755414, easy level: The cluster cannot be managed';
+  const { header, frame } = await solve('practice', [], { id: 'incident-1-755414', title });
+  expect(header).toMatch(/^ LAB {2}The cluster cannot be managed /);
+  expect(frame().split('\n')[0]).toBe(' LAB  The cluster cannot be managed');
 });
 
 it('has a Korean footer and menu', async () => {

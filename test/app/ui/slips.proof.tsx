@@ -17,7 +17,7 @@ it.each([
   const home = frame();
   expect(home).toMatchSnapshot('home');
   await type(end, keys.down, keys.down);
-  expect(frame()).toMatch(/↑ \d.*▌ .*vim deploy\.yaml/s);
+  expect(frame()).toMatch(/▌ .*vim deploy\.yaml/);
   await type(keys.up, '\r');
   expect(frame()).toMatchSnapshot('slip');
   await type('\r');

@@ -34,7 +34,7 @@ globalThis.Date = class extends Date {
 }
 
 const f6 = '\x1b[17~';
-const filledCells = /Workloads & Scheduling +□□·+ +2 ★/;
+const filledCells = /Workloads & Scheduling +□ □( ·)+ *\n/;
 
 it.skipIf(!pty || process.platform === 'win32')(
   'fills cells and keeps the list on the first day, and has a new list on the second',
@@ -44,7 +44,7 @@ it.skipIf(!pty || process.platform === 'win32')(
     await first.see('Where do you want to begin?');
     await first.press('\x1b[B\r', 'When is your exam?');
     await first.press('2031-04-14\r', 'How many minutes a day?');
-    await first.press('14\r', / stars *\n.*▌ Exam +First exam.*Menu/s);
+    await first.press('14\r', /appears here.*▌ Exam +First exam.*Menu/s);
     await first.press('\r', 'Start the 25-minute exam?');
     await first.press('\r', 'base:~$');
     await first.press('\x07x', 'Discard the exam');
@@ -65,15 +65,15 @@ it.skipIf(!pty || process.platform === 'win32')(
     await first.press('k -n studio rollout undo deploy leaflet --to-revision=3\r', 'rolled back');
     await first.see('✓ 1. ');
     await first.press('echo 6 > ~/revision.txt\r', /✓ Solved.*Enter {2}Result/s);
-    await first.press('\r', /2 stars \+2 +Deployments ★☆☆☆☆ +Rollouts ★☆☆☆☆.*F6 Home/s);
-    await first.press(f6, /stars +\+2 today.*✓ Lab +Roll back[^\n]* ★★.*Menu/s);
+    await first.press('\r', /\+2 ★ +Deployments ★☆☆☆☆ +Rollouts ★☆☆☆☆.*F6 Home/s);
+    await first.press(f6, /✓ Lab +Roll back[^\n]* ★★.*\+2 ★ today.*Menu/s);
     expect(first.seen()).toMatch(filledCells);
     expect(first.listItems('Today')).toEqual(planned);
     first.child.write('q');
     expect(await first.exit()).toBe(0);
 
     const second = startOnDay(home, '2031-03-04');
-    await second.see(/ stars *\n.* Today ─.*Menu/s);
+    await second.see(/appears here.* Today ─.*Menu/s);
     expect(second.seen()).toMatch(filledCells);
     expect(second.seen()).not.toContain(' done ');
   },

@@ -94,21 +94,13 @@ const next = (): string => {
 
 describe('next', () => {
   it.each<[string, LabAttempt[], string]>([
-    [
-      'starts with an easy lab in the largest domain',
-      [],
-      'ts-2: Troubleshooting is 30% of the exam. You have not tried this lab yet.',
-    ],
+    ['starts with an easy lab in the largest domain', [], 'ts-2: You have not tried this lab yet.'],
     [
       'does not start the day with a repeat while there are new labs',
       [attempt('ts-1', 1, 40)],
-      'ts-2: Troubleshooting is 30% of the exam. You have not tried this lab yet.',
+      'ts-2: You have not tried this lab yet.',
     ],
-    [
-      'moves on to another domain',
-      [attempt('ts-1', 0), attempt('ts-2', 0)],
-      'st-1: Storage is 10% of the exam. You have not tried this lab yet.',
-    ],
+    ['moves on to another domain', [attempt('ts-1', 0), attempt('ts-2', 0)], 'st-1: You have not tried this lab yet.'],
     [
       'repeats a lab on the day after its solution was viewed',
       [attempt('ts-1', 1), attempt('ts-2', 1, 100, { helped: true }), attempt('st-1', 1)],
@@ -352,5 +344,5 @@ it('loads records from older versions that have no attempts', () => {
   expect(session.progress.view().total).toMatchObject({ solved: 1, tried: 1 });
   expect(session.progress.readiness().tasks).toBe(1);
   expect(session.progress.view().due).toEqual(['ts-1']);
-  expect(next()).toBe('ts-2: Troubleshooting is 30% of the exam. You have not tried this lab yet.');
+  expect(next()).toBe('ts-2: You have not tried this lab yet.');
 });

@@ -2,6 +2,7 @@
 
 import { findSequel, type OpenLab, type RepairProgress, rulesOf, type Session } from '#practice/session/index.ts';
 import { loadTranslations } from '../../content/translations.ts';
+import { formatCount } from '../../ui/text/inlineText.ts';
 import { describeFailedRetest } from '../../ui/text/losses.ts';
 import { listSlipNotes } from '../../ui/text/slips.ts';
 import { sumGains } from '../../ui/text/stars.ts';
@@ -53,7 +54,7 @@ export function describeTestResult(session: Session, { lab }: OpenLab, passed: b
     isEvidence
       ? 'This test counts toward your estimate.'
       : 'You had recently seen a task like this one, so this test does not change your estimate.',
-    ...(gain > 0 ? [`It earns ${loadTranslations('en').format('stars.total', { count: gain })}.`] : []),
+    ...(gain > 0 ? [`It earns ${formatCount(gain, 'star')}.`] : []),
     ...(passed
       ? []
       : [

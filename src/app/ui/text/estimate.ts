@@ -1,23 +1,21 @@
-// Renders where the user stands: the stars, the estimate, the remaining days, and the trend of the estimate.
+// Renders where the user stands: the estimate, the remaining days, and the trend of the estimate.
 
 import {
   minEstimateTasks,
   parseDay,
   passMark,
   type Readiness,
-  type SkillChange,
   type StudyPlan,
-  sumStars,
 } from '#practice/progress/study/index.ts';
 import type { DailyEstimate, ProgressSnapshot } from '#practice/session/index.ts';
 import { formatMonthDay } from './dates.ts';
 import { type DayStrip, renderDayStrip } from './dayStrip.ts';
 import { renderLargeNumber } from './glyphs.ts';
 import { nameVerdict } from './readiness.ts';
-import { type FigureParts, renderDifference, renderEstimateScale, renderFigure } from './scales.ts';
-import { sumGains } from './stars.ts';
-import type { TextStyle } from './textStyle.ts';
+import { renderEstimateScale, renderFigure } from './scales.ts';
+import { type TextStyle, wrapText } from './textStyle.ts';
 import { alignLeftRight, widthOf } from './width.ts';
+import { wrapSpans } from './wrap.ts';
 
 /** Counts the days with practice, including today. */
 export const describeDay = ({ practiceDays, today }: ProgressSnapshot, { translations }: TextStyle): string =>
@@ -26,88 +24,61 @@ export const describeDay = ({ practiceDays, today }: ProgressSnapshot, { transla
 export const describeExamDay = ({ daysLeft }: StudyPlan, { translations }: TextStyle): string =>
   daysLeft === null ? '' : translations.format(daysLeft === 0 ? 'home.examToday' : 'home.examIn', { count: daysLeft });
 
-export interface Standing {
-  readiness: Readiness;
-  /** With today's gains. */
-  skills: readonly SkillChange[];
-  course?: ProgressSnapshot['coursePosition'];
-  /** When the plan has a test or an exam. */
-  nextTest?: 'today' | 'exam' | 'tomorrow' | 'afterLabs' | 'onRequest' | undefined;
+export interface Standing extends Pick<ProgressSnapshot, 'readiness' | 'coursePosition'> {
   /** Set in the last two weeks. */
   strip?: DayStrip | undefined;
-  /** The estimate of a week ago. */
-  before?: number | null | undefined;
 }
 
-export const readStanding = (snapshot: ProgressSnapshot): Standing => ({
-  readiness: snapshot.readiness,
-  skills: snapshot.listTodaysChanges(),
-  course: snapshot.coursePosition,
-});
-
-/** The tasks that count toward the estimate, including the skipped ones. */
-const countEvidence = ({ unseen, skipped }: Readiness): number => unseen.tasks + skipped;
-
-/** What the estimate is, and what it still needs. */
-function describeWait({ readiness }: Standing, { theme, translations }: TextStyle): string {
-  const done = countEvidence(readiness);
+/** What the estimate still needs. Skipped tasks count toward it too. */
+function describeWait({ unseen, skipped, missing }: Readiness, { translations }: TextStyle): string {
+  const done = unseen.tasks + skipped;
   const count = minEstimateTasks - done;
-  if (count > 0)
-    return theme.strong(translations.format(done === 0 ? 'estimate.afterTests' : 'estimate.afterMoreTests', { count }));
+  if (count > 0) return translations.format(done === 0 ? 'estimate.afterTests' : 'estimate.afterMoreTests', { count });
 
-  const [domain] = readiness.missing.flatMap((gap) => (gap.kind === 'domains' ? gap.domains : []));
-  if (!domain) return theme.strong(translations.format('estimate.needsExamLevel'));
-  return theme.strong(
-    translations.format('estimate.needsDomain', { domain: translations.format(`home.domains.${domain}`) }),
-  );
+  const [domain] = missing.flatMap((gap) => (gap.kind === 'domains' ? gap.domains : []));
+  if (!domain) return translations.format('estimate.needsExamLevel');
+  return translations.format('estimate.needsDomain', { domain: translations.format(`home.domains.${domain}`) });
 }
 
-/** How to earn the first star, a beginner's place in the course, or when the next test comes. */
-function describeNextStep({ readiness, skills, course, nextTest }: Standing, { translations }: TextStyle): string {
-  const isUntried = sumStars(skills) + countEvidence(readiness) === 0;
-  if (isUntried && nextTest !== 'exam') return translations.format('stars.howToEarn');
-  if (course) return translations.format('result.nextTutorial', course);
-  return nextTest ? translations.format(`estimate.nextTest.${nextTest}`) : '';
+function renderWait({ readiness, coursePosition, strip }: Standing, style: TextStyle): string[] {
+  const { theme, translations, width } = style;
+  return [
+    ...(coursePosition ? [theme.strong(translations.format('result.tutorialPosition', coursePosition))] : []),
+    ...wrapText(describeWait(readiness, style), width),
+    ...(strip ? [renderDayStrip(strip, style)] : []),
+  ];
 }
 
-const formatGain = (gain: number, period: string, { theme, translations }: TextStyle): string =>
-  gain === 0 ? '' : `   ${renderDifference(gain, theme)} ${theme.quiet(translations.format(`estimate.${period}`))}`;
-
-/** Two lines, and the gauge. A narrow window keeps the score and the verdict. */
-function describeEstimate(standing: Standing, style: TextStyle): FigureParts {
-  const { theme, translations } = style;
-  const { readiness, before } = standing;
-  const { expected, low, high, missing, pass } = readiness;
-  const name = nameVerdict(readiness);
-  const title = translations.format('estimate.title');
-  const verdict = translations.format(`estimate.verdicts.${name}`);
-  const range = low === null || high === null ? '' : ` ${translations.format('estimate.range', { low, high })}`;
-  if (name === 'early' || expected === null || low === null || high === null)
-    return { lines: [describeWait(standing, style), theme.quiet(describeNextStep(standing, style))] };
-
-  const whole = theme.strong(`${title} ${expected}${range}: ${verdict}`);
-  const forms = [whole + formatGain(expected - (before ?? expected), 'thisWeek', style), whole];
-  return {
-    lines: [
-      forms.find((form) => widthOf(form) <= style.width) ?? theme.strong(`${title} ${expected}: ${verdict}`),
-      theme.quiet(translations.format(`estimate.next.${missing[0]?.kind ?? 'none'}`, { low, pass })),
-    ],
-    renderSide: (width) => ['', ...renderEstimateScale({ expected, low, high }, { ...style, width })],
-  };
+/** The verdict, followed by the evidence that it lacks or by its limit. A score that is too low needs no advice. */
+function renderVerdict(readiness: Readiness, { theme, translations, width }: TextStyle): string[] {
+  const gap = readiness.missing[0]?.kind ?? 'none';
+  const verdict = { text: translations.format(`estimate.verdicts.${nameVerdict(readiness)}`), style: theme.strong };
+  const advice = gap === 'score' ? '' : ` · ${translations.format(`estimate.next.${gap}`, { pass: readiness.pass })}`;
+  return wrapSpans([verdict, { text: advice, style: theme.quiet }], width);
 }
 
-/** The large number is always the total of stars. It has no maximum, because passing does not need all of them. */
+/** The large number is the estimate. There is none until enough tasks count. */
 export function renderStanding(standing: Standing, style: TextStyle): string[] {
-  const { skills, strip } = standing;
-  const value = sumStars(skills);
-  const indent = widthOf(`${renderLargeNumber(value, style.theme)[0]}   `);
-  const beside = { ...style, width: style.width - indent };
+  const { readiness, strip } = standing;
+  const { expected, low, high } = readiness;
+  if (nameVerdict(readiness) === 'early' || expected === null || low === null || high === null)
+    return renderWait(standing, style);
 
-  const title =
-    style.translations.format('stars.unit', { count: value }) + formatGain(sumGains(skills), 'today', style);
-  const estimate = describeEstimate(standing, beside);
-  const figure = renderFigure({ ...estimate, value, lines: [title, ...estimate.lines] }, style);
-  return strip ? [...figure, ' '.repeat(indent) + renderDayStrip(strip, beside)] : figure;
+  const indent = ' '.repeat(widthOf(`${renderLargeNumber(expected, style.theme)[0]}   `));
+  const beside = { ...style, width: style.width - indent.length };
+  const [verdict = '', ...advice] = renderVerdict(readiness, beside);
+  const [third = '', ...rest] = [...advice, ...(strip ? [renderDayStrip(strip, beside)] : [])];
+
+  // The scale takes the room that the first two lines leave.
+  const figure = renderFigure(
+    {
+      value: expected,
+      lines: [style.translations.format('estimate.title', { low, high }), verdict],
+      renderSide: (width) => renderEstimateScale({ expected, low, high }, { ...style, width }),
+    },
+    style,
+  );
+  return [...figure.with(2, figure[2] + third), ...rest.map((line) => indent + line)];
 }
 
 const labelWidth = 4;

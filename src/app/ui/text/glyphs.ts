@@ -24,13 +24,15 @@ export function renderMark(name: MarkName, theme: Theme): string {
   return style(glyph);
 }
 
-/** The stars from which a skill's cell is filled. */
-export const fullCellStars = 3;
+/** In the order in which they fill a bar. */
+export const cellKinds = ['threeStars', 'tried', 'lostPoints', 'notTried'] as const;
 
-/** Renders a skill's cell in the bar of its domain. Its shape shows the stars without colors. */
-export function renderCell(stars: number, theme: Theme, width = 1): string {
-  if (stars === 0) return theme.quiet('·'.repeat(width));
-  return theme.success((stars >= fullCellStars ? '■' : '□').repeat(width));
+export type CellKind = (typeof cellKinds)[number];
+
+/** Renders a skill's cell in the bar of its domain. Its shape shows the kind without colors. */
+export function renderCell(kind: CellKind, theme: Theme): string {
+  if (kind === 'threeStars' || kind === 'tried') return theme.success(kind === 'tried' ? '□' : '■');
+  return renderMark(kind === 'lostPoints' ? 'failed' : 'none', theme);
 }
 
 export const renderStars = (stars: number, theme: Theme, total = maxStars): string =>

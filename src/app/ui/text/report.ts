@@ -1,7 +1,7 @@
 // Renders the parts of an exam report, for the results screen and for `cka-lab report`.
 
 import type { Translations } from '#practice/i18n/index.ts';
-import { type CheckResult, checkStatusOf, parseIncidentId } from '#practice/labs/index.ts';
+import { type CheckResult, checkStatusOf } from '#practice/labs/index.ts';
 import { groupByItem } from '#practice/labs/items/results.ts';
 import { isSlipKind } from '#practice/labs/slips.ts';
 import { isHardExam } from '#practice/progress/index.ts';
@@ -23,6 +23,7 @@ import { hangIndent, renderSection, type TextStyle, wrapText } from './textStyle
 import {
   formatDomainTitle,
   formatExamTitle,
+  formatLabTitle,
   formatPageTitle,
   formatSkillTitle,
   translateContent,
@@ -112,9 +113,8 @@ export const renderDomainPoints = (
 export const listAttemptedFirst = (tasks: readonly TaskReport[]): TaskReport[] =>
   tasks.toSorted((a, b) => Number(b.attempted) - Number(a.attempted));
 
-/** The title of an incident is its number and level, followed by its symptom. */
 export const formatReportedTitle = ({ lab, title }: Pick<TaskReport, 'lab' | 'title'>): string =>
-  parseIncidentId(lab) ? title.replace(/^.*?: /, '') : title;
+  formatLabTitle({ id: lab, title });
 
 /** The points, the time, the hosts, and whether the task was seen before, withdrawn or repaired. */
 export function describeTaskResult(task: TaskReport, translations: Translations): string {

@@ -154,9 +154,11 @@ const describeRequest = ({ kind, at }: AttemptReview['requests'][number], transl
   request: translations.format(`review.request.${kind}`),
 });
 
+export type CommandAdvice = Pick<AttemptReview, 'slips' | 'shorter'>;
+
 /** Renders the slips and the shorter commands. */
 export const renderAdvice = (
-  { slips, shorter }: AttemptReview,
+  { slips, shorter }: CommandAdvice,
   { width, theme, translations }: TextStyle,
 ): string[] => [
   ...slips.flatMap(({ kind, message }) =>

@@ -1,9 +1,15 @@
 // Renders the user's slips for Home, the results and `cka-lab progress`.
 import { printable } from '#lib/formats/printable.ts';
-import { isObject, mapValues } from '#lib/json.ts';
+import { getOwn, isObject, mapValues } from '#lib/json.ts';
 import type { Translations } from '#practice/i18n/index.ts';
 import { markDifferences } from '#practice/labs/index.ts';
-import { type SavedSlip, type SlipKind, slipDescriptions } from '#practice/labs/slips.ts';
+import {
+  type SavedSlip,
+  type SlipKind,
+  type SlipSentence,
+  slipDescriptions,
+  slipSentence,
+} from '#practice/labs/slips.ts';
 import type { CountedSlip, RecurringSlip } from '#practice/progress/study/index.ts';
 import type { ResultSlips } from '#practice/session/index.ts';
 import { renderMark } from './glyphs.ts';
@@ -43,6 +49,35 @@ export const describeSlip = (
   { kind, sentence }: Pick<SavedSlip, 'kind' | 'sentence'>,
   translations: Translations,
 ): string => toSentence(formatSentence(sentence, translations) ?? formatSlipText(translations, kind, 'mistake'));
+
+/** What a state of the diagnosis becomes in the past tense, and the parameter that has the value. */
+const pastStates: Readonly<Record<string, readonly [message: string, value: string]>> = {
+  'diagnosis.state.field': ['had', 'setting'],
+  'diagnosis.state.noField': ['lacked', 'setting'],
+  'diagnosis.state.line': ['had', 'line'],
+  'diagnosis.state.entry': ['had', 'value'],
+  'diagnosis.answer.value': ['had', 'line'],
+};
+
+/** A diagnosis describes a state that still fails. Returns what that state was, or undefined if it names no place. */
+function toPastTense(sentence: SlipSentence): SlipSentence | undefined {
+  const { key, params } = sentence;
+  if (!/^diagnosis\.(verdict|item)\./.test(key)) return sentence;
+  if (key === 'diagnosis.verdict.namespace')
+    return slipSentence('namespace', { ...params, expected: params?.wanted ?? '' });
+
+  const state = typeof params?.state === 'object' ? params.state : sentence;
+  const subject = state.params?.subject ?? state.params?.place ?? state.params?.name;
+  if (subject === undefined) return undefined;
+
+  const [message, name = ''] = getOwn(pastStates, state.key) ?? [];
+  const value = state.params?.[name];
+  if (!message || value === undefined) return slipSentence('differs', { subject });
+
+  const past = { key: `slips.past.${message}`, params: { subject, value } };
+  const wanted = key === 'diagnosis.verdict.stated' ? params?.value : undefined;
+  return wanted === undefined ? past : { key: 'slips.past.asked', params: { past, wanted } };
+}
 
 /** Such as "Wrong namespace, for the fourth time". */
 function formatRecurrence({ kind, count }: Pick<CountedSlip, 'kind' | 'count'>, translations: Translations): string {
@@ -98,13 +133,13 @@ export function listSlipNotes(
   isSolved: boolean,
   translations: Translations,
 ): { mark: 'passed' | 'partial'; text: string }[] {
-  const other = made.length === 0 ? formatSentence(mistake, translations) : undefined;
+  const other = made.length === 0 ? formatSentence(mistake && toPastTense(mistake), translations) : undefined;
   const repaired = [
-    ...made.map((slip) =>
-      slip.kind === 'unverified'
-        ? describeSlip(slip, translations)
-        : `${formatRecurrence(slip, translations)}. ${describeSlip(slip, translations)}`,
-    ),
+    ...made.map((slip) => {
+      const sentence = slip.sentence && toPastTense(slip.sentence);
+      const text = describeSlip({ kind: slip.kind, ...(sentence && { sentence }) }, translations);
+      return slip.kind === 'unverified' ? text : `${formatRecurrence(slip, translations)}. ${text}`;
+    }),
     ...(other === undefined ? [] : [toSentence(other)]),
   ];
   const texts = isSolved

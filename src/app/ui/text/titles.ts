@@ -56,6 +56,10 @@ export function translateSentence(translations: Translations, text: string): str
 export const formatLevel = (translations: Translations, level: number): string =>
   translations.format(`labs.levels.${levelNameOf(level)}`);
 
+/** The stored title of an incident is its number and level, followed by its symptom. The app shows only the symptom. */
+export const formatLabTitle = ({ id, title }: Titled): string =>
+  parseIncidentId(id) ? title.replace(/^Incident \d+, .*?: /, '') : title;
+
 export function formatTaskTitle(translations: Translations, { id, title }: Titled): string {
   const incident = parseIncidentId(id);
   if (!incident) return title;

@@ -24,7 +24,7 @@ import {
   planTutorial,
 } from './planItems.ts';
 import { sumOf } from './practiceLevel.ts';
-import { explain, nameSkill, type PlanExplanation } from './reasons.ts';
+import { concealFault, explain, nameSkill, type PlanExplanation } from './reasons.ts';
 import { isExamTaskRepaired, isRepaired } from './repairs.ts';
 import { listLackingDomains, minEstimateTasks, placementTest } from './requirements.ts';
 import { planCarelessLosses, planSlipPractice } from './slipPractice.ts';
@@ -110,7 +110,8 @@ export class DayList {
     return this.items.some((other) => isSameItem(other, item));
   }
 
-  private addTask(task: LabOutline, reason: PlanItem['reason'], { cause, why }: PlanExplanation): void {
+  private addTask(task: LabOutline, reason: PlanItem['reason'], explanation: PlanExplanation): void {
+    const { cause, why } = concealFault(this.model.sources, task.id, explanation);
     const { id, title, domain, minutes: target } = task;
     const kind = reason === 'test' ? reason : parseIncidentId(id) ? 'incident' : 'lab';
     const minutes = this.model.minutesFor(target);
@@ -122,8 +123,7 @@ export class DayList {
       ...(minutes > target && { target }),
       reason,
       cause,
-      // The skill of an incident would give its fault away.
-      why: parseIncidentId(id) && 'skill' in cause ? explain({ kind: 'incident' }).why : why,
+      why,
       domain,
       ...(cause.kind === 'retest' && { isRetest: true }),
     };

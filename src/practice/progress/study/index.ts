@@ -86,6 +86,7 @@ export {
 } from './standings.ts';
 export { listStarGains, maxStars, sumStars } from './stars.ts';
 export { findTestInDomain, findUnseenIncident, findWeeklySeed, shuffleSkills } from './tests.ts';
+export { listTriedSkills } from './unmet.ts';
 export {
   explainMissingVim,
   listAvailableDrills,

@@ -14,7 +14,7 @@ import { listHeldLabs } from './mockExams.ts';
 import type { StudyModel } from './model.ts';
 import { findExamWork, hasDueRetest } from './openLosses.ts';
 import { type SkillStanding, sumOf } from './practiceLevel.ts';
-import { explain, nameSkill, type PlanExplanation } from './reasons.ts';
+import { concealFault, explain, nameSkill, type PlanExplanation } from './reasons.ts';
 import { isRepaired } from './repairs.ts';
 import { placementTest } from './requirements.ts';
 import { isFailure } from './results.ts';
@@ -288,6 +288,6 @@ export class LabPicker {
     const explanation = skill
       ? explainSkill(model, skill)
       : explain({ kind: 'new-lab', domain, weight: domainWeights[domain] });
-    return { lab, reason: 'new', ...explanation };
+    return { lab, reason: 'new', ...concealFault(model.sources, lab.id, explanation) };
   }
 }

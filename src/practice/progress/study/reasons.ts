@@ -1,6 +1,7 @@
 // Why an item is in the plan, as a value that can be translated, and in English.
-import { domains, type ExamDomain } from '../../labs/index.ts';
+import { domains, type ExamDomain, parseIncidentId } from '../../labs/index.ts';
 import { type SlipKind, slipDescriptions } from '../../labs/slips.ts';
+import { buildTask, type StudySources } from './sources.ts';
 
 interface SkillName {
   /** The skill's ID and its English title. */
@@ -37,9 +38,6 @@ type PlanCause =
 
 const formatDaysAgo = (days: number): string => (days < 1 ? 'today' : days === 1 ? 'yesterday' : `${days} days ago`);
 
-const describeDomain = ({ domain, weight }: { domain: ExamDomain; weight: number }): string =>
-  `${domains[domain]} is ${weight}% of the exam.`;
-
 const fixedTexts = {
   'early-review': 'No lab on your topics so far is new or due. This one is due next.',
   'new-drills': 'Short, timed tasks build the speed that the exam requires.',
@@ -68,9 +66,9 @@ const fixedTexts = {
 function describeCause(cause: PlanCause): string {
   switch (cause.kind) {
     case 'new-lab':
-      return `${describeDomain(cause)} You have not tried this lab yet.`;
+      return 'You have not tried this lab yet.';
     case 'first-test':
-      return `${describeDomain(cause)} This test shows whether you need a lab on its skill.`;
+      return 'This test shows whether you need a lab on its skill.';
     case 'sprint-record':
       return `A sprint builds the speed that the exam requires. Your record is ${cause.record}.`;
     case 'slip-habit':
@@ -80,9 +78,9 @@ function describeCause(cause: PlanCause): string {
     case 'untaught-test':
       return `This lab teaches what a test of "${cause.title}" needs.`;
     case 'untested-skill':
-      return `${describeDomain(cause)} The skill "${cause.title}" is untested.`;
+      return `This lab practices "${cause.title}".`;
     case 'weak-skill':
-      return `${describeDomain(cause)} The skill "${cause.title}" is at ${cause.strength}%.`;
+      return `The skill "${cause.title}" is at ${cause.strength}%.`;
     case 'missing-domain':
       return `Your estimate needs a test in ${domains[cause.domain]}.`;
     case 'failed-lab':
@@ -125,9 +123,20 @@ export interface ExamWork {
 }
 
 export interface PlanExplanation {
-  cause: PlanCause & Partial<ExamWork>;
+  /** With `hidesFault`, no text names the cause's skill, which would give the task's fault away. */
+  cause: PlanCause & Partial<ExamWork> & { hidesFault?: true };
   /** The cause in one line of English. */
   why: string;
 }
 
-export const explain = (cause: PlanExplanation['cause']): PlanExplanation => ({ cause, why: describeCause(cause) });
+export const explain = (cause: PlanExplanation['cause']): PlanExplanation => ({
+  cause,
+  why: describeCause(cause.hidesFault ? { kind: 'incident' } : cause),
+});
+
+/** Call for every task that is recommended. */
+export function concealFault(sources: StudySources, id: string, { cause }: PlanExplanation): PlanExplanation {
+  const hidesFault =
+    'skill' in cause && (parseIncidentId(id) !== undefined || buildTask(sources, id)?.symptoms !== undefined);
+  return explain({ ...cause, ...(hidesFault && { hidesFault }) });
+}

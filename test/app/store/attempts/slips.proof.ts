@@ -192,7 +192,7 @@ it('saves a slip that a hint has found, and names a repaired mistake that is no 
   const learner = new Learner();
   await learner.answer({ lab: unstated, lines: [`${create} --from-literal=size=small`] });
   await learner.fixture.type('k delete cm offers -n shop', createSize);
-  expect(learner.grade()).toMatch(/^You repaired: ConfigMap offers .*small/);
+  expect(learner.grade()).toBe('You repaired: ConfigMap offers had `size: small` under `data`.');
   await learner.begin(work.name);
   learner.session.hint();
   expect(learner.saved).toEqual([expect.stringMatching(/^name, 50: k create cm offer -n shop /)]);

@@ -1,15 +1,19 @@
 // Proves the promises of the plan, as docs/readiness.md states them, for whole courses with the built-in content.
 // @module-tag nightly
 import { expect, it } from 'vitest';
-import { loadTranslations } from '#app/content/translations.ts';
-import { readStanding, renderStanding } from '#app/ui/text/estimate.ts';
-import { createTheme } from '#app/ui/text/theme.ts';
-import { stripStyles } from '#app/ui/text/width.ts';
 import { drillGroups, type Lab, Syllabus, type Tutorial } from '#practice/labs/index.ts';
 import type { StudyGoal } from '#practice/progress/index.ts';
-import { formatDay, isFailure, isPending, type PlanItem, StudyModel } from '#practice/progress/study/index.ts';
+import {
+  computeReadiness,
+  formatDay,
+  isFailure,
+  isPending,
+  isRequired,
+  type PlanItem,
+  StudyModel,
+  sumStars,
+} from '#practice/progress/study/index.ts';
 import { buildTask, outlineDrawnTask } from '#practice/progress/study/sources.ts';
-import { ProgressSnapshot } from '#practice/session/progressSnapshot.ts';
 import { readBuiltInCatalog } from './catalog.ts';
 import { Learner } from './learner.ts';
 import { Student } from './student.ts';
@@ -30,13 +34,7 @@ type Course = [
   pattern: keyof typeof attendance,
 ];
 
-const style = { width: 76, theme: { ...createTheme(0), isAscii: true }, translations: loadTranslations('en') };
-
-/** The large number on Home. Its ASCII form is in the middle row. */
-function readHomeNumber(model: StudyModel): number {
-  const [, row = ''] = renderStanding(readStanding(new ProgressSnapshot(model)), style);
-  return Number(/^\d+/.exec(stripStyles(row))![0]);
-}
+const countStars = (model: StudyModel): number => sumStars(computeReadiness(model).skills);
 
 function followCourse(...[experience, minutes, length, pattern]: Course) {
   const student = new Student({ missesOneIn: 7, pace: 1 }, catalog);
@@ -49,7 +47,7 @@ function followCourse(...[experience, minutes, length, pattern]: Course) {
     for (const item of items) student.complete(item);
 
     const model = new StudyModel(store);
-    const stars = readHomeNumber(model);
+    const stars = countStars(model);
     student.sleep();
     return { day: model.today, time: plan?.time, items, stars };
   });
@@ -58,12 +56,11 @@ function followCourse(...[experience, minutes, length, pattern]: Course) {
 
 type CourseLog = ReturnType<typeof followCourse>;
 
-/** Home must have warned on the first day. Missed days cannot be foreseen, so a later warning is then enough. */
+/** A short time excuses only groups of drills. Missed days cannot be foreseen, so a later warning is then enough. */
 function listUnmet({ store, days }: CourseLog): string[] {
   const budgets = (days.every(({ time }) => time) ? days.slice(0, 1) : days.slice(0, -2)).flatMap(
     ({ time }) => time ?? [],
   );
-  if (budgets.some(({ leftOut }) => leftOut)) return [];
 
   const { skills, progress } = new StudyModel(store);
   const played = catalog.drills.filter(({ id }) => progress.drills.some(({ drill }) => drill === id));
@@ -149,7 +146,7 @@ it.each<Course>([
   }).toEqual({ unmet: [], lateDrills: [], untaught: [], withoutRound: [], falls: [], hasReadTechnique: true });
 });
 
-it('never lowers the number on Home for learners who also fail, and raises it with two of three solved labs', () => {
+it('never lowers the stars of learners who also fail, and raises them with two of three solved labs', () => {
   const courses = [
     ['improving', 4, 'new', 59],
     ['improving', 5, 'some', 28],
@@ -161,7 +158,7 @@ it('never lowers the number on Home for learners who also fail, and raises it wi
     new Learner(learner, seed).runCourse({ experience, minutes: 45 }, days, ({ kind, id }, sources) => {
       const model = new StudyModel(sources);
       const task = model.tasks.findLast((one) => one.id === id);
-      const stars = readHomeNumber(model);
+      const stars = countStars(model);
       results.push({ kind, isFailed: task !== undefined && isFailure(task), gain: stars - before });
       before = stars;
     });
@@ -169,32 +166,11 @@ it('never lowers the number on Home for learners who also fail, and raises it wi
 
   const solved = results.filter(({ kind, isFailed }) => (kind === 'lab' || kind === 'incident') && !isFailed);
   const raising = solved.filter(({ gain }) => gain > 0);
-  if (process.env.CKA_LAB_PRINT_FIGURES)
-    console.log(`${raising.length} of ${solved.length} solved labs raise the number`);
+  if (process.env.CKA_LAB_PRINT_FIGURES) console.log(`${raising.length} of ${solved.length} solved labs earn a star`);
 
   expect(results.filter(({ isFailed }) => isFailed).length).toBeGreaterThan(50);
   expect(results.filter(({ gain }) => gain < 0)).toEqual([]);
   expect(raising.length / solved.length).toBeGreaterThanOrEqual(2 / 3);
-});
-
-it.each([
-  ['solved', 100, []],
-  ['failed', 60, ['smaller-tutorial']],
-])('gives an experienced user a missed task as a lab, which is then %s', (_, points, causes) => {
-  const id = 'gen-cluster-2-755453';
-  const student = new Student({}, catalog);
-  const listTutorials = (): PlanItem[] => student.progress.plan().items.filter(({ kind }) => kind === 'tutorial');
-  student.progress.setGoal({ experience: 'some', minutes: 45 });
-  student.takeExam('placement');
-  student.test(id, { points: 60, lostSkills: outlineDrawnTask(student.store, id)!.skills!.slice(-1) });
-  student.sleep();
-  expect(student.progress.plan().items).toContainEqual(expect.objectContaining({ kind: 'lab', id }));
-  expect(listTutorials()).toEqual([]);
-
-  student.attempt(id, { points });
-  student.sleep();
-  expect(listTutorials().map(({ cause }) => cause.kind)).toEqual(causes);
-  expect(listTutorials().map((item) => item.id)).not.toContain('first');
 });
 
 it.each([
@@ -238,28 +214,24 @@ it.each(
   },
 );
 
-it.each([
-  [7, 120],
-  [10, 45],
-  [10, 90],
-  [14, 60],
-  [18, 45],
-  [28, 30],
-  [35, 30],
-  [60, 15],
-])('says that it reaches every skill only if it does: %i days, %i minutes', (days, minutes) => {
-  const learner = new SubjectLearner(1, 75, true);
-  const promises: boolean[] = [];
-  followPlan(learner, { experience: 'some', minutes }, days, () =>
-    promises.push(!learner.progress.plan().time?.leftOut),
-  );
+it.each([1, 2, 3])(
+  'leaves at most one skill unmet if the learner does the first half of each list: seed %i',
+  (seed) => {
+    const learner = new SubjectLearner(seed);
+    const { store, progress } = learner;
+    progress.setGoal({ experience: 'some', minutes: 60, examDate: formatDay(store.day(learner.now) + 28) });
 
-  const skills = summarizeCourse(learner).unmet.filter((id) => !id.includes('/'));
-  const { tutorialResults } = new StudyModel(learner.store);
-  const unreached = skills.filter((id) => !tutorialResults.some((one) => one.skills.includes(id)));
-  expect(promises.includes(true) ? unreached : []).toEqual([]);
-  expect(promises.at(-1)).toBe(unreached.length === 0);
-});
+    for (let day = 0; day < 28; day++) {
+      const items = progress.plan().items.filter(isRequired);
+      for (const item of items.slice(0, Math.ceil(items.length / 2))) learner.complete(item);
+      learner.sleep();
+    }
+
+    const skills = summarizeCourse(learner).unmet.filter((id) => !id.includes('/'));
+    if (process.env.CKA_LAB_PRINT_FIGURES) console.log(`Half of each list leaves unmet: ${skills.length}`);
+    expect(skills.slice(1)).toEqual([]);
+  },
+);
 
 it('meets 26 of the 30 core faults in four weeks, if the learner never fails', () => {
   const learner = new SubjectLearner(1, 0);
@@ -279,10 +251,10 @@ it.each([1, 2, 3])('finishes the tutorials of a weak beginner by day 18 of 28, b
   expect(days.findIndex((items) => items.some(({ kind }) => kind === 'exam')) + 1).toBe(19);
 });
 
-it('keeps marking and teaching a skill whose tests all fail, although each is repaired', () => {
+it('keeps marking a skill whose tests all fail, although each is repaired', () => {
   const student = new OneSkillFailer('rbac');
   const evenings: { failed: number; state: string; isMarked: boolean }[] = [];
-  const days = followPlan(student, { experience: 'some', minutes: 60 }, 28, () => {
+  followPlan(student, { experience: 'some', minutes: 60 }, 28, () => {
     const { failedTests, state, hasLostPoints } = new StudyModel(student.store).progressOf('rbac');
     evenings.push({ failed: failedTests, state, isMarked: hasLostPoints });
   });
@@ -290,9 +262,5 @@ it('keeps marking and teaching a skill whose tests all fail, although each is re
   const afterSecond = evenings.filter(({ failed }) => failed > 1);
   expect(evenings.at(-1)!.failed).toBeGreaterThan(4);
   expect(afterSecond.filter(({ state, isMarked }) => state === 'proven' || !isMarked)).toEqual([]);
-  const lessons = days
-    .flat()
-    .filter(({ cause }) => 'skill' in cause && cause.skill === 'rbac' && /^(smaller|offered)-/.test(cause.kind));
-  expect(new Set(lessons.map(({ kind }) => kind))).toEqual(new Set(['tutorial', 'page', 'drill']));
   expect(summarizeCourse(student).unmet).toEqual([]);
 });

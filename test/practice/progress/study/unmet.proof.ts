@@ -1,7 +1,9 @@
 // The time that the plan keeps for what is new, with the built-in content. courses.proof.ts has whole courses.
 import { describe, expect, it } from 'vitest';
+import { hidesFault } from '#practice/diagnosis/hidden.ts';
 import { coreFaults, hasCoreFault } from '#practice/families/core.ts';
 import { formatDay, isCoreTask, isPending, type PlanItem, StudyModel } from '#practice/progress/study/index.ts';
+import { buildTask } from '#practice/progress/study/sources.ts';
 import { listUnmetTopics } from '#practice/progress/study/unmet.ts';
 import { planExam } from '#practice/session/exams/plan.ts';
 import { readBuiltInCatalog } from './catalog.ts';
@@ -25,7 +27,7 @@ describe('the share of what is new', () => {
     [60, 1],
     [2, 3],
     [0, 0],
-  ])('follows the repairs, and takes at most a third of the day: %s days left, %i tasks', (days, count) => {
+  ])('begins the day, and takes at most a third of the day: %s days left, %i tasks', (days, count) => {
     const student = new Student({}, catalog);
     student.takeExam('mock-a', 40);
     student.sleep();
@@ -39,7 +41,14 @@ describe('the share of what is new', () => {
     const reserved = items.filter(({ cause }) => cause.kind === 'unmet-topic').slice(0, count || undefined);
     expect(reserved.map(({ kind }) => kind)).toEqual(Array(count).fill('test'));
     expect(reserved.reduce((sum, { minutes }) => sum + minutes, 0)).toBeLessThanOrEqual(20);
-    expect(items[0]?.cause.kind).toBe(days === 0 ? 'warm-up' : 'lost-points');
+    expect(items[0]?.cause.kind).toBe(days === 0 ? 'warm-up' : 'unmet-topic');
+  });
+
+  it('goes to the core goals before the other skills', () => {
+    const isGoal = listUnmetTopics(new StudyModel(new Student({}, catalog).store)).map(
+      ({ goal }) => goal !== undefined,
+    );
+    expect(isGoal.indexOf(false)).toBe(isGoal.lastIndexOf(true) + 1);
   });
 
   it('does not count a task that was only displayed', () => {
@@ -81,6 +90,23 @@ describe('a beginner', () => {
     student.complete({ kind: 'tutorial', id: 'helm' });
     expect(findRetestDate()).toBe(dateIn(student, 1));
   });
+});
+
+it('names no skill in the reason for a task with a hidden fault', () => {
+  const student = new Student({}, catalog);
+  student.progress.setGoal({ minutes: 720 });
+  for (const { id } of catalog.tutorials) student.complete({ kind: 'tutorial', id });
+  student.takeExam('placement');
+  student.sleep();
+
+  const named = listPending(student).filter(({ kind, cause }) => kind === 'lab' && 'skill' in cause);
+  const listReasons = (isHidden: boolean): string[] =>
+    named.filter(({ id }) => hidesFault(buildTask(student.store, id)!) === isHidden).map(({ why }) => why);
+  expect(listReasons(true).length).toBeGreaterThan(5);
+  expect(new Set(listReasons(true))).toEqual(
+    new Set(['As in the exam, you have to find the cause without knowing the topic.']),
+  );
+  expect(listReasons(false).filter((why) => !why.includes('"'))).toEqual([]);
 });
 
 describe('the core faults', () => {

@@ -1,8 +1,10 @@
 // What the user can do with an exam: start it, open and mark its tasks, and finish it.
+
 import { hardExam } from '#practice/labs/index.ts';
 import { type ExamOptions, rulesOf } from '#practice/session/index.ts';
 import type { App } from '../../context.ts';
 import type { Action } from '../../frame/actions.ts';
+import { formatLabTitle } from '../../text/titles.ts';
 import { hasUnsavedWork } from '../lab/start.ts';
 import { confirmIfRunning } from './commands.ts';
 
@@ -14,7 +16,7 @@ export function startExam(app: App, id: string, minutes: number, chosen: ExamOpt
   const discardsWork = hasUnsavedWork(app, open);
   const question = discardsWork
     ? app.translate(rulesOf(open).isGraded ? 'test.endForExam' : 'exam.confirm.discard', {
-        title: open.lab.title,
+        title: formatLabTitle(open.lab),
         minutes,
       })
     : app.translate(options.practice ? 'exam.confirm.practice' : 'exam.confirm.start', { minutes });

@@ -77,7 +77,9 @@ export function finishAction(app: App, priority: number): Action {
   const count = tasks.filter(({ answered }) => !answered).length;
   const flagged = tasks.filter((task) => task.flagged).map(({ n }) => n);
   const question = [
-    app.translate(count === 0 ? 'exam.confirm.finish' : 'exam.confirm.finishEarly', { count }),
+    app.translate(count === 0 || count === tasks.length ? 'exam.confirm.finish' : 'exam.confirm.finishEarly', {
+      count,
+    }),
     ...(flagged.length > 0 ? [app.translate('exam.confirm.flagged', { tasks: flagged.join(', ') })] : []),
   ].join(' ');
   const discardQuestion = [

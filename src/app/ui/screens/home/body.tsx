@@ -1,7 +1,7 @@
 // Divides the rows of the home screen among the figure, the list of the day, the slips and the skills.
 import { Box } from 'ink';
 import { type ComponentProps, useEffect, useState } from 'react';
-import type { DayFact, StudyPlan } from '#practice/progress/study/index.ts';
+import type { DayFact, SkillChange, StudyPlan } from '#practice/progress/study/index.ts';
 import type { DailyEstimate, ProgressSnapshot } from '#practice/session/index.ts';
 import { useApp } from '../../frame/hooks.ts';
 import { isWide, Panel, panelRows } from '../../frame/panel.tsx';
@@ -9,7 +9,7 @@ import { bodyHeight } from '../../frame/screen.tsx';
 import { Lines } from '../../frame/text.tsx';
 import { renderDayFacts } from '../../text/dayFacts.ts';
 import { type DayStrip, hasDayStrip } from '../../text/dayStrip.ts';
-import { describeExamDay, renderStanding, renderTrend, type Standing } from '../../text/estimate.ts';
+import { describeExamDay, renderStanding, renderTrend } from '../../text/estimate.ts';
 import { nameVerdict } from '../../text/readiness.ts';
 import { groupByDomain, type RatedSkill } from '../../text/skillBars.ts';
 import type { TextStyle } from '../../text/textStyle.ts';
@@ -22,7 +22,8 @@ import { type DayList, measureDayList, renderDayDone, TodayPanel } from './today
 
 export interface HomeContent extends Pick<DayList, 'plan' | 'tomorrow'> {
   snapshot: ProgressSnapshot;
-  standing: Standing;
+  /** All skills, with today's gains. */
+  changes: readonly SkillChange[];
   /** What the day has changed, once its list is done. */
   facts: readonly DayFact[];
 }
@@ -45,19 +46,16 @@ const minListHeight = panelRows + 3;
 const skillListWidth = 64;
 const trendWidth = 44;
 const maxTrendRows = 10;
-const daysPerWeek = 7;
 
-/** Undefined at first, because estimating the earlier days would delay the first frame. */
-function usePastEstimates(snapshot: ProgressSnapshot, hasTrend: boolean) {
-  const [past, setPast] = useState<{ history: DailyEstimate[]; before: number | null }>();
+/** Empty at first, because estimating the earlier days would delay the first frame. */
+function useHistory(snapshot: ProgressSnapshot, hasTrend: boolean): DailyEstimate[] {
+  const [history, setHistory] = useState<DailyEstimate[]>([]);
   useEffect(() => {
-    if (nameVerdict(snapshot.readiness) === 'early') return undefined;
-    const timer = setTimeout(() =>
-      setPast({ history: hasTrend ? snapshot.listHistory() : [], before: snapshot.expectedAfter(daysPerWeek) }),
-    );
+    if (!hasTrend || nameVerdict(snapshot.readiness) === 'early') return undefined;
+    const timer = setTimeout(() => setHistory(snapshot.listHistory()));
     return () => clearTimeout(timer);
   }, [snapshot, hasTrend]);
-  return past;
+  return hasTrend ? history : [];
 }
 
 /** The past days join the strip after the first frame, because their lists must be planned again. */
@@ -97,10 +95,11 @@ export function HomeBody({ content, day, slips, selection }: BodyProps) {
   const app = useApp();
   const { size } = app;
   const hasTrend = size.columns >= 160 && size.rows >= 45;
-  const { history = [], before } = usePastEstimates(content.snapshot, hasTrend) ?? {};
+  const { readiness, coursePosition } = content.snapshot;
+  const history = useHistory(content.snapshot, hasTrend);
   const body = bodyHeight(size) - 1;
   const style = app.textStyle(size.columns - 4);
-  const list = measureDayList(app, day, size.columns - 2);
+  const list = measureDayList(day);
   const slipHeight = slips.slips.length > 0 ? panelRows + slips.slips.length : 0;
   const hasBars = body - figureRows - slipHeight - measureBars(selection) >= minListHeight;
   const free = body - slipHeight - (hasBars ? measureBars(selection) : 0);
@@ -109,7 +108,7 @@ export function HomeBody({ content, day, slips, selection }: BodyProps) {
     ? [...renderDayDone(day.plan, style).slice(1), ...renderDayFacts(content.facts, style)]
     : [];
   const strip = useDayStrip(content);
-  const top = chooseTop(renderStanding({ ...content.standing, before, strip }, style), notes, {
+  const top = chooseTop(renderStanding({ readiness, coursePosition, strip }, style), notes, {
     needed: free - list.needed - day.finished.length,
     list: free - list.list,
   }).slice(0, Math.max(figureRows, free - minListHeight));
@@ -127,7 +126,7 @@ export function HomeBody({ content, day, slips, selection }: BodyProps) {
 
   return (
     <>
-      <Lines lines={isWide(size) ? top : addDaysLeft(top, day.plan, style)} marginLeft={2} />
+      <Lines lines={isWide(size) || strip ? top : addDaysLeft(top, day.plan, style)} marginLeft={2} />
       <Box columnGap={3} flexShrink={0}>
         <TodayPanel day={day} width={width} height={height} isFocused={!slips.selected} />
         {trend.length > 0 && (
@@ -150,7 +149,7 @@ export function SkillsBody({ content, selection, detail }: SkillsBodyProps) {
   const app = useApp();
   const { size } = app;
   const style = app.textStyle(size.columns - 4);
-  const top = ['', ...renderStanding(content.standing, style)];
+  const top = ['', ...renderStanding(content.snapshot, style)];
   const height = Math.min(bodyHeight(size), measureSkillList(selection));
   const hasTop = bodyHeight(size) - height >= top.length;
   const hasBars = bodyHeight(size) - height - top.length > measureBars(selection);

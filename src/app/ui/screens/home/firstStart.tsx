@@ -16,7 +16,7 @@ import { List, selectAction } from '../../frame/list.tsx';
 import { Panel, panelRows } from '../../frame/panel.tsx';
 import { bodyHeight, Screen } from '../../frame/screen.tsx';
 import { Line, Lines, Paragraph, useTextStyle } from '../../frame/text.tsx';
-import { renderCell } from '../../text/glyphs.ts';
+import { type CellKind, renderCell } from '../../text/glyphs.ts';
 import { wrapText } from '../../text/textStyle.ts';
 import { editText, findFieldError, type SettingsValues } from '../settings/form.ts';
 
@@ -34,7 +34,8 @@ const maxWidth = 62;
 const logoRows = 4;
 
 /** Bars that fill from the left, as on Home. */
-const logoStars = [4, 4, 4, 3, 3, 2, 2, 1, 1, 0, 0, 0];
+const chooseLogoCell = (position: number): CellKind =>
+  position < 5 ? 'threeStars' : position < 9 ? 'tried' : 'notTried';
 
 function Logo({ skillCount }: { skillCount: number }) {
   const app = useApp();
@@ -43,10 +44,7 @@ function Logo({ skillCount }: { skillCount: number }) {
   const [first = '', second = ''] = wrapText(app.translate('firstStart.intro'), hasCells ? 40 : width);
   const facts = theme.quiet(app.translate('firstStart.facts', { count: skillCount, version: app.deps.kubernetes }));
   const renderCells = (y: number): string =>
-    logoStars
-      .slice(y, y + 9)
-      .map((stars) => renderCell(stars, theme))
-      .join(' ');
+    Array.from({ length: 9 }, (_, x) => renderCell(chooseLogoCell(x + y), theme)).join(' ');
   const lines = [theme.strong('cka-lab'), first, second, facts];
   return <Lines lines={lines.map((line, y) => (hasCells ? `${renderCells(y)}     ${line}` : line))} marginBottom={2} />;
 }

@@ -1,9 +1,8 @@
 // The title and the reason of an item of the plan, in the user's language.
-import { parseIncidentId, type Tutorial } from '#practice/labs/index.ts';
+import type { Tutorial } from '#practice/labs/index.ts';
 import type { PlanItem } from '#practice/progress/study/index.ts';
 import type { App } from '../../context.ts';
 import { translateRoundTitle } from '../../text/drillFeedback.ts';
-import { formatShortName } from '../../text/skillBars.ts';
 import { formatSlipText } from '../../text/slips.ts';
 import { formatExamTitle, formatPageTitle, formatSkillTitle, formatTaskTitle } from '../../text/titles.ts';
 import { tutorialText } from '../tutorial/text.ts';
@@ -26,33 +25,26 @@ export function formatItemTitle(app: App, item: PlanItem): string {
   return tutorial ? tutorialText(translations, tutorial, 'title') : formatTaskTitle(translations, item);
 }
 
-function formatCause(app: App, group: 'causes' | 'reasons', { id, cause }: Pick<PlanItem, 'id' | 'cause'>): string {
+function formatCause(app: App, { hidesFault, ...cause }: PlanItem['cause']): string {
   const { translations } = app.deps;
-  // The skill of an incident would give its fault away.
-  if (parseIncidentId(id) && 'skill' in cause) return app.translate(`home.${group}.incident`);
+  if (hidesFault) return app.translate('home.causes.incident');
+
   const days = 'daysAgo' in cause ? cause.daysAgo : 0;
-  const formatSkill = group === 'causes' ? formatSkillTitle : formatShortName;
-  return app.translate(`home.${group}.${cause.kind}`, {
+  return app.translate(`home.causes.${cause.kind}`, {
     ...cause,
     ...('slip' in cause && {
       slip: formatSlipText(translations, cause.slip, 'title'),
       habit: formatSlipText(translations, cause.slip, 'habit'),
     }),
     ...('domain' in cause && { domain: app.translate(`home.domains.${cause.domain}`) }),
-    ...('skill' in cause && { skill: formatSkill(translations, { id: cause.skill, title: cause.title }) }),
+    ...('skill' in cause && { skill: formatSkillTitle(translations, { id: cause.skill, title: cause.title }) }),
     when: app.translate(`home.when.${days < 1 ? 'today' : days === 1 ? 'yesterday' : 'earlier'}`, { days }),
   });
 }
 
 /** Why the item is in the plan, or how it ended. */
 export function describeItem(app: App, item: Pick<PlanItem, 'id' | 'cause'>): string {
-  if (item.cause.kind !== 'tutorial') return formatCause(app, 'causes', item);
+  if (item.cause.kind !== 'tutorial') return formatCause(app, item.cause);
   const tutorial = findTutorial(app, item.id);
   return tutorial ? tutorialText(app.deps.translations, tutorial, 'summary') : item.cause.summary;
 }
-
-/** Fits beside the title. Empty if the kind and the title say enough. */
-export const formatShortReason = (app: App, item: PlanItem): string =>
-  ['', '.other'].some((form) => app.deps.translations.has(`home.reasons.${item.cause.kind}${form}`))
-    ? formatCause(app, 'reasons', item)
-    : '';

@@ -12,7 +12,6 @@ export function findRepairsRow(app: App): RepairsRow | undefined {
       title: app.translate('home.repairs.title'),
       right: app.translate('result.repairs.count', { repaired: open.repaired, total: open.total }),
       isOfToday: reviews.repairs.isOfToday(open.next),
-      reason: '',
       about: app.translate('home.repairs.about'),
       run: () =>
         app.busy(app.translate('app.opening'), () => app.show(resultsScreen(app, exam.report(open.next.examNumber)))),

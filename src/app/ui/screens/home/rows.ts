@@ -21,7 +21,7 @@ import { startDrills } from '../drill/start.ts';
 import { openLab, openRepair, openTest } from '../lab/start.ts';
 import { openTutorial } from '../sandbox/open.ts';
 import { tutorialText } from '../tutorial/text.ts';
-import { describeItem, formatItemTitle, formatShortReason, labelOf } from './itemText.ts';
+import { describeItem, formatItemTitle, labelOf } from './itemText.ts';
 import { continueExam, isToDo, openPlanItem } from './today.ts';
 
 export interface HomeRow {
@@ -33,8 +33,7 @@ export interface HomeRow {
   isFinished?: boolean;
   /** Whether the row is selected at first. The first such row applies. */
   isNext?: boolean;
-  /** Why it is on the list: in a few words beside it, or else as a sentence below the list. */
-  reason?: string;
+  /** Why it is on the list, as a sentence below it. */
   about?: string;
   /** Set if the row practices a slip, whose habit Home shows first. */
   slip?: SlipKind;
@@ -57,7 +56,6 @@ function describeWait(app: App, { opensAt }: PlanItem): Partial<HomeRow> {
     return {
       isWaiting: true,
       right: app.translate('home.waits.tomorrow'),
-      reason: '',
       about: app.translate('home.waits.day'),
     };
 
@@ -65,7 +63,6 @@ function describeWait(app: App, { opensAt }: PlanItem): Partial<HomeRow> {
   return {
     isWaiting: true,
     right: app.translate('home.waits.from', { time }),
-    reason: '',
     about: app.translate('home.waits.solution', { time }),
   };
 }
@@ -76,7 +73,8 @@ export function toItemRow(app: App, item: PlanItem): HomeRow {
   const isStarted =
     kind === 'tutorial' &&
     app.session.tutorial.list().some(({ tutorial, state }) => tutorial.id === item.id && state === 'started');
-  const outcome = mark && cause.kind !== 'done' ? app.translate(`home.states.${cause.kind}`, { ...cause }) : '';
+  const points = 'points' in cause ? cause.points : 0;
+  const outcome = mark && cause.kind !== 'done' ? app.translate(`home.states.${cause.kind}`, { points }) : '';
   const time = app.translate(item.optional ? 'home.optional' : 'home.minutes', { count: targetOf(item) });
   return {
     kind: app.translate(`home.kinds.${labelOf(item)}`),
@@ -85,7 +83,6 @@ export function toItemRow(app: App, item: PlanItem): HomeRow {
     mark,
     isFinished: !isToDo(item),
     isNext: cause.kind === 'in-progress',
-    reason: mark ? '' : formatShortReason(app, item),
     about: describeItem(app, item),
     ...(cause.kind === 'slip-habit' && { slip: cause.slip }),
     ...describeWait(app, item),

@@ -1,6 +1,6 @@
 // The home screen: one figure, the list of the day, the slips that recur, and the skills.
 import { useMemo, useState } from 'react';
-import { type PlanItem, type RecurringSlip, rankBySkills, type StudyPlan } from '#practice/progress/study/index.ts';
+import { type RecurringSlip, rankBySkills } from '#practice/progress/study/index.ts';
 import type { LossView } from '#practice/session/index.ts';
 import type { App, AppScreen, TerminalSize } from '../../context.ts';
 import { type Action, appAction, closeAction, docsAction, enterAction } from '../../frame/actions.ts';
@@ -8,7 +8,7 @@ import { useApp, useKeys } from '../../frame/hooks.ts';
 import { selectAction } from '../../frame/list.tsx';
 import { isWide } from '../../frame/panel.tsx';
 import { Screen } from '../../frame/screen.tsx';
-import { describeDay, describeExamDay, readStanding, type Standing } from '../../text/estimate.ts';
+import { describeDay, describeExamDay } from '../../text/estimate.ts';
 import type { RatedSkill } from '../../text/skillBars.ts';
 import { completeInBackground } from '../results/background.ts';
 import { HomeBody, type HomeContent, SkillsBody } from './body.tsx';
@@ -71,7 +71,8 @@ const listPlannedSkills = ({ plan, tomorrow, snapshot }: HomeContent): string[] 
 
 function Home({ content }: { content: HomeContent }) {
   const app = useApp();
-  const { plan, tomorrow, snapshot } = content;
+  const { plan, tomorrow, snapshot, changes } = content;
+  const { tried, losses } = snapshot;
   const { skills } = snapshot.readiness;
   const planned = useMemo(() => listPlannedSkills(content), [content]);
   const [focus, setFocus] = useState<HomeFocus>('today');
@@ -101,7 +102,7 @@ function Home({ content }: { content: HomeContent }) {
     setLoss(loss);
     setFocus('skills');
   };
-  const selection = { skills, losses: snapshot.losses, planned, selected: skill, selectedLoss, onSelect };
+  const selection = { skills, tried, changes, losses, planned, selected: skill, selectedLoss, onSelect };
   const style = app.textStyle(app.size.columns);
   const note = isWide(app.size) ? [describeDay(snapshot, style), describeExamDay(plan, style)] : [];
 
@@ -120,14 +121,6 @@ function Home({ content }: { content: HomeContent }) {
   );
 }
 
-function findNextTest(plan: StudyPlan, tomorrow: HomeContent['tomorrow'], isBeginner: boolean): Standing['nextTest'] {
-  const isEvidence = ({ kind, isRetest }: PlanItem): boolean => (kind === 'test' && !isRetest) || kind === 'exam';
-  const next = plan.items.filter(isToDo).find(isEvidence);
-  if (next) return next.kind === 'exam' ? 'exam' : 'today';
-  if (tomorrow?.some(isEvidence)) return 'tomorrow';
-  return isBeginner ? 'afterLabs' : 'onRequest';
-}
-
 export function homeScreen(app: App): AppScreen {
   const { progress } = app.session;
   if (progress.isNewUser) return firstStartScreen(app);
@@ -139,10 +132,7 @@ export function homeScreen(app: App): AppScreen {
     plan,
     snapshot,
     tomorrow,
-    standing: {
-      ...readStanding(snapshot),
-      nextTest: findNextTest(plan, tomorrow, snapshot.coursePosition !== undefined),
-    },
+    changes: snapshot.listTodaysChanges(),
     facts: tomorrow ? snapshot.listDayFacts() : [],
   };
   // A loss that turns out to be a slip leaves the plan.

@@ -10,13 +10,7 @@ import { renderStars } from '../../text/glyphs.ts';
 import { renderListRows } from '../../text/listRows.ts';
 import { describeNextStep } from '../../text/losses.ts';
 import { formatReportedTitle } from '../../text/report.ts';
-import {
-  findNamedSkill,
-  formatDomainStars,
-  groupByDomain,
-  type RatedSkill,
-  renderLostPoints,
-} from '../../text/skillBars.ts';
+import { findFirstSkill, groupByDomain, type RatedSkill, renderLostPoints } from '../../text/skillBars.ts';
 import type { TextStyle } from '../../text/textStyle.ts';
 import { formatSkillTitle } from '../../text/titles.ts';
 import { widthOf } from '../../text/width.ts';
@@ -48,7 +42,7 @@ export const measureSkillList = ({ skills, losses }: SkillSelection): number =>
   panelRows + Math.max(0, ...groupByDomain(skills).map((row) => listEntries(row.skills, losses).length));
 
 /** A loss has no stars, so its row spans their column. */
-function toRow(entry: SkillEntry, style: TextStyle): ListRow<SkillEntry> {
+function toRow(entry: SkillEntry, tried: ReadonlySet<string>, style: TextStyle): ListRow<SkillEntry> {
   const { skill, loss } = entry;
   const { theme, translations } = style;
   if (loss)
@@ -59,11 +53,14 @@ function toRow(entry: SkillEntry, style: TextStyle): ListRow<SkillEntry> {
     };
 
   const mark = skill.hasLostPoints ? renderLostPoints(style) : '';
-  return { item: entry, cells: [formatSkillTitle(translations, skill), mark, renderStars(skill.stars, theme)] };
+  const stars = tried.has(skill.id)
+    ? renderStars(skill.stars, theme)
+    : theme.quiet(translations.format('map.notTried'));
+  return { item: entry, cells: [formatSkillTitle(translations, skill), mark, stars] };
 }
 
 export function SkillList(props: SkillListProps) {
-  const { skills, losses, planned, selected, selectedLoss, onSelect, isFocused, width, height } = props;
+  const { skills, tried, losses, planned, selected, selectedLoss, onSelect, isFocused, width, height } = props;
   const app = useApp();
   const { theme } = app;
   const style = app.textStyle(width);
@@ -73,17 +70,16 @@ export function SkillList(props: SkillListProps) {
 
   const turn = (step: number): void => {
     const row = domains.at((index + step) % domains.length);
-    onSelect((row && findNamedSkill(row, planned)) ?? selected);
+    onSelect((row && findFirstSkill(row, planned)) ?? selected);
   };
   useKeys(({ name }) => {
     if (name === 'left' || name === 'right') turn(name === 'left' ? -1 : 1);
   });
 
   const chooser = `← ${theme.strong(app.translate(`home.domains.${own.domain}`))} →`;
-  const stars = ` ${theme.quiet('──')} ${formatDomainStars(own, style)}`;
   const entries = listEntries(own.skills, losses);
   const current = entries.find(({ skill, loss }) => skill === selected && loss === selectedLoss);
-  const rows = entries.map((entry) => toRow(entry, style));
+  const rows = entries.map((entry) => toRow(entry, tried, style));
   const listHeight = height - panelRows;
   const first = firstVisibleRow(rows.length, listHeight, current ? entries.indexOf(current) : 0);
   const select = ({ skill, loss }: SkillEntry): void => onSelect(skill, loss);
@@ -92,18 +88,12 @@ export function SkillList(props: SkillListProps) {
   const click = ({ x, y }: { x: number; y: number }): void => {
     const entry = y >= panelRows ? entries[first + y - panelRows] : undefined;
     if (entry) select(entry);
-    else if (y === panelRows - 1) turn(x < width - widthOf(stars) - widthOf(chooser) / 2 ? -1 : 1);
+    else if (y === panelRows - 1) turn(x < width - widthOf(chooser) / 2 ? -1 : 1);
   };
 
   return (
     <Region onClick={click} flexShrink={0}>
-      <Panel
-        title={app.translate('map.title')}
-        note={chooser + stars}
-        isFocused={isFocused}
-        width={width}
-        height={height}
-      >
+      <Panel title={app.translate('map.title')} note={chooser} isFocused={isFocused} width={width} height={height}>
         {isFocused ? (
           <List rows={rows} columns={columns} selected={current} onSelect={select} height={listHeight} />
         ) : (

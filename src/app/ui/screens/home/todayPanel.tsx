@@ -8,13 +8,9 @@ import { List } from '../../frame/list.tsx';
 import { isWide, Panel, panelRows } from '../../frame/panel.tsx';
 import { firstVisibleRow } from '../../frame/scrollView.tsx';
 import { Lines } from '../../frame/text.tsx';
-import { formatMonthDay } from '../../text/dates.ts';
-import { hasDayStrip } from '../../text/dayStrip.ts';
 import { renderMark, renderSegments, renderStars } from '../../text/glyphs.ts';
-import { measureList, renderListRows } from '../../text/listRows.ts';
+import { renderListRows } from '../../text/listRows.ts';
 import { hangIndent, type TextStyle, wrapText } from '../../text/textStyle.ts';
-import { formatExamTitle } from '../../text/titles.ts';
-import { fitToWidth, widthOf } from '../../text/width.ts';
 import { findOpenWork, formatMinutes, type HomeRow, markOf, type RepairsRow, toItemRow } from './rows.ts';
 import { isDone, isToDo, isUnsolved } from './today.ts';
 
@@ -36,7 +32,6 @@ const createNewDateRow = (app: App): HomeRow => ({
   kind: app.translate('home.kinds.exam'),
   title: app.translate('home.newDate'),
   right: '',
-  reason: app.translate('home.examPassed'),
   about: `${app.translate('home.examPassed')}.`,
   run: () => app.openSettings('examDate'),
 });
@@ -143,35 +138,27 @@ export function formatDayProgress(app: App, plan: StudyPlan, key: string): strin
     : `${renderSegments(items.filter(isDone).length, items.length, 24, app.theme)} ${left}`;
 }
 
-/** Moves the column of the reasons toward the titles. */
-export const padReason = (reason: string, width: number): string =>
-  fitToWidth(reason, Math.max(widthOf(reason), Math.min(width - 78, Math.floor(width / 2))));
-
-const columns = ['kind', 'fill', 'left', 'right'] as const;
-/** Further rows are shown only if nothing else needs the room. Tomorrow's list leaves one to the end of the day. */
-const countPreferredRows = ({ tomorrow }: DayList): number => (tomorrow ? 4 : 5);
+/** Today shows further rows if nothing else needs the room, and tomorrow's list scrolls. */
+const preferredRows = { today: 5, tomorrow: 3 };
 /** The lines of the sentence below the list. */
 const aboutRows = 2;
 
-const toListRows = (app: App, { rows }: DayList, width: number, hasReasons: boolean) =>
+const toListRows = (app: App, rows: readonly HomeRow[]) =>
   rows.map((item) => ({
     item,
     mark: markOf(app, item),
     isFinished: item.isFinished,
-    cells: [item.kind, item.title, hasReasons ? padReason(item.reason ?? '', width) : '', item.right],
+    cells: [item.kind, item.title, item.right],
   }));
 
-/** Whether the reasons fit beside the titles. */
-const fitsReasons = (app: App, day: DayList, width: number): boolean =>
-  measureList({ columns, rows: toListRows(app, day, width, true).filter(({ isFinished }) => !isFinished) }) + 2 <=
-  width;
+const countMaxRows = ({ rows, tomorrow }: DayList): number =>
+  tomorrow ? Math.min(preferredRows.tomorrow, rows.length) : rows.length;
 
-/** The rows of the panel with only its list, with the sentence that the list needs, and with all items and margins. */
-export function measureDayList(app: App, day: DayList, width: number): Record<'list' | 'needed' | 'full', number> {
-  const preferredRows = countPreferredRows(day);
-  const list = panelRows + Math.max(1, Math.min(preferredRows, day.rows.length));
-  const further = Math.max(0, day.rows.length - preferredRows);
-  return { list, needed: list + (fitsReasons(app, day, width) ? 0 : aboutRows), full: list + further + aboutRows + 2 };
+/** The rows of the panel with only its list, with the sentence below it, and with all items and margins. */
+export function measureDayList(day: DayList): Record<'list' | 'needed' | 'full', number> {
+  const count = Math.max(1, countMaxRows(day));
+  const list = panelRows + Math.min(preferredRows.today, count);
+  return { list, needed: list + aboutRows, full: panelRows + count + aboutRows + 2 };
 }
 
 /** Counts the rows below the visible ones, or at the end of the list those above. */
@@ -191,52 +178,33 @@ interface TodayProps {
 
 export function TodayPanel({ day, isFocused, width, height }: TodayProps) {
   const app = useApp();
-  const { plan, tomorrow, rows, selected, select } = day;
-  const hasReasons = fitsReasons(app, day, width);
-  const visible = Math.min(rows.length, Math.max(countPreferredRows(day), height - panelRows - aboutRows));
+  const { tomorrow, rows, selected, select } = day;
+  const visible = Math.min(countMaxRows(day), Math.max(preferredRows.today, height - panelRows - aboutRows));
   const gap = isWide(app.size) && height > panelRows + visible + aboutRows ? 1 : 0;
   const spare = height - panelRows - gap - visible - aboutRows;
   const finished = spare > 0 ? day.finished.slice(-spare) : [];
   const room = height - panelRows - gap - finished.length;
   const listHeight = Math.min(visible, room);
-  const exam = hasDayStrip(plan) ? undefined : plan.mockExams.find(({ date }) => date > plan.today);
-  const date = exam && fitToWidth(formatMonthDay(exam.date, app.deps.translations), 10);
 
-  // Without a blank row above it, the exam would look like an item of the list.
-  const hasRoom = room - listHeight > 1;
-  const nextExam = exam && hasRoom ? [date + formatExamTitle(app.deps.translations, exam).replace(/:.*/, '')] : [];
   const about = wrapText((isFocused && selected?.about) || '', width - 2);
-  const below =
-    rows.length === 0 ? [app.translate('home.nothingPlanned')] : hasReasons && selected?.reason ? nextExam : about;
+  const below = rows.length === 0 ? [app.translate('home.nothingPlanned')] : about;
   const margin = room - listHeight > below.length ? 1 : 0;
 
-  // Without a row for the sentence, the selected item gives its reason in the title line.
-  const reason = !hasReasons && room === listHeight && isFocused ? selected?.reason : undefined;
-  const title = app.translate(tomorrow ? 'home.tomorrow' : 'home.today');
-  const note = formatHiddenRows(app, day, listHeight) + formatNote(app, day, finished.length);
-  const fitsReason = reason && widthOf(title + reason + note) + 8 <= width;
   return (
     <Panel
-      title={title}
-      note={fitsReason ? `${app.theme.quiet(reason)}  ${note}` : note}
+      title={app.translate(tomorrow ? 'home.tomorrow' : 'home.today')}
+      note={formatHiddenRows(app, day, listHeight) + formatNote(app, day, finished.length)}
       gaps={[1, gap]}
       isFocused={isFocused}
       width={width}
       height={height}
     >
-      <Lines
-        lines={renderListRows(
-          { columns, rows: toListRows(app, { ...day, rows: finished }, width, false) },
-          width,
-          app.theme,
-        )}
-      />
+      <Lines lines={renderListRows({ rows: toListRows(app, finished) }, width, app.theme)} />
       <List
         selected={selected}
         isFocused={isFocused}
-        columns={columns}
         onSelect={select}
-        rows={toListRows(app, day, width, hasReasons)}
+        rows={toListRows(app, rows)}
         height={listHeight}
         isContinued
       />

@@ -1,7 +1,9 @@
 // `cka-lab check`, `submit`, `why`, `hint`, `task`, `next`, `review` and `reset` at the app's prompt.
+
 import type { LabCommandHandler, LabCommandResult } from '../../appDeps.ts';
 import type { App } from '../../context.ts';
 import { describeError, isPromptCommand, type PromptCommand, promptCommands } from '../../text/promptCommands.ts';
+import { formatLabTitle } from '../../text/titles.ts';
 import { describeItem } from '../home/itemText.ts';
 import { startLab } from './start.ts';
 import { whyCommand } from './why.ts';
@@ -74,7 +76,7 @@ export function sandboxCommands(app: App): LabCommands {
   };
   const next = (): LabCommandResult => {
     const { lab, cause } = app.session.progress.next();
-    app.confirm(app.translate('lab.start', { title: lab.title }), () => startLab(app, lab));
+    app.confirm(app.translate('lab.start', { title: formatLabTitle(lab) }), () => startLab(app, lab));
     return { status: 0, stdout: `${lab.id}  ${lab.title}\n${describeItem(app, { id: lab.id, cause })}\n` };
   };
   return { check: refuse, hint: refuse, task: refuse, next };

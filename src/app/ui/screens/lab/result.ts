@@ -11,6 +11,7 @@ import { markOfPoints } from '../../text/glyphs.ts';
 import { describeFailedRetest } from '../../text/losses.ts';
 import { renderSlipNotes } from '../../text/slips.ts';
 import { type TextStyle, wrapText } from '../../text/textStyle.ts';
+import { formatLabTitle } from '../../text/titles.ts';
 import { completeInBackground } from '../results/background.ts';
 import { listLessonRows, type NextRow, nextRowAfter } from '../results/next.tsx';
 import { describeEstimateChange, describeTime } from '../results/summary.tsx';
@@ -61,12 +62,12 @@ function describeOutcome(app: App, outcome: LabOutcome): { verdict: string; line
 }
 
 /** The slips, and with them the loss of a retest, are known once the diagnosis has ended, and are then read only once. */
-function createNoteRenderer(
+function createNotes(
   { session }: App,
   { open, score, diagnosis, isTest }: LabOutcome,
-): (style: TextStyle) => string[] {
+): { renderNotes(style: TextStyle): string[]; listNotedSlips(): ResultSlips['made'] } {
   let notes: { slips: ResultSlips; retest: FailedRetest | undefined } | undefined;
-  return (style) => {
+  const renderNotes = (style: TextStyle): string[] => {
     if (!diagnosis.nextJob())
       notes ??= {
         slips: session.progress.slipsOfOpenLab(),
@@ -77,6 +78,7 @@ function createNoteRenderer(
     const retest = notes.retest ? wrapText(describeFailedRetest(notes.retest, style.translations), style.width) : [];
     return [...retest, ...renderSlipNotes(notes.slips, score.passed, style)];
   };
+  return { renderNotes, listNotedSlips: () => (score.passed && notes ? notes.slips.made : []) };
 }
 
 /** `resume` returns to the terminal. */
@@ -99,7 +101,7 @@ export function showLabResult(app: App, outcome: LabOutcome, resume: (withSoluti
     taskResultScreen(app, {
       label: app.translate(isTest ? 'work.labels.test' : 'work.labels.lab'),
       isGraded: isTest,
-      title: lab.title,
+      title: formatLabTitle(lab),
       summary: {
         ...describeOutcome(app, outcome),
         value: isTest ? score.points : undefined,
@@ -109,7 +111,7 @@ export function showLabResult(app: App, outcome: LabOutcome, resume: (withSoluti
       task: lab.task,
       results: score.results,
       checked: score,
-      renderNotes: createNoteRenderer(app, outcome),
+      ...createNotes(app, outcome),
       renderPreface: () => renderPendingDiagnosis(app, diagnosis),
       hasPoints: isTest,
       hints: score.passed

@@ -1,4 +1,5 @@
 // The open lab, with checks, hints and the solution, or a test, which is submitted once.
+
 import { useRef } from 'react';
 import { joinLines } from '#lib/strings.ts';
 import { type LabScore, taskHosts } from '#practice/labs/index.ts';
@@ -14,6 +15,7 @@ import { useApp } from '../../frame/hooks.ts';
 import { formatClockDuration } from '../../text/duration.ts';
 import { renderMark } from '../../text/glyphs.ts';
 import { connectionNote, formatHintTitle } from '../../text/task.ts';
+import { formatLabTitle } from '../../text/titles.ts';
 import { stripStyles } from '../../text/width.ts';
 import { ConnectionPicture, hidesConnection } from '../components/connection.tsx';
 import { renderCompleteScore } from '../pager/failures.ts';
@@ -290,7 +292,7 @@ function LabScreen({ initial, terminals, grader }: { initial: OpenLab; terminals
       status={status}
       label={app.translate(`work.labels.${isTest ? open.kind : 'lab'}`)}
       isGraded={isTest}
-      title={lab.title}
+      title={formatLabTitle(lab)}
       readTimer={() => bar + clock()}
       onCommand={() => grader.poll()}
       allowsBoxes

@@ -4,11 +4,11 @@ import { finalCheckItem } from '#practice/progress/study/index.ts';
 import { type LostExamTask, type OpenLab, rulesOf } from '#practice/session/index.ts';
 import type { App } from '../../context.ts';
 import type { Action } from '../../frame/actions.ts';
-import { formatReportedTitle } from '../../text/report.ts';
+import { formatLabTitle } from '../../text/titles.ts';
 
 /** Closes the terminals, lets `prepare` replace the cluster, and shows the lab. */
-export function enterLab(app: App, { title }: Pick<Lab, 'title'>, prepare: () => void): void {
-  app.busy(app.translate('lab.preparing', { title }), () => {
+export function enterLab(app: App, lab: Pick<Lab, 'id' | 'title'>, prepare: () => void): void {
+  app.busy(app.translate('lab.preparing', { title: formatLabTitle(lab) }), () => {
     app.closeWork();
     prepare();
     app.work('lab', app.session.opened().lab.id);
@@ -76,7 +76,7 @@ export function stopAction(app: App, open: OpenLab, onStopped: () => void): Acti
 
 /** The question before the open lab is left. `key` is that for practice. */
 export const formatLeaveQuestion = (app: App, open: OpenLab, key: string): string =>
-  app.translate(rulesOf(open).isGraded ? `${open.kind}.end` : key, { title: open.lab.title });
+  app.translate(rulesOf(open).isGraded ? `${open.kind}.end` : key, { title: formatLabTitle(open.lab) });
 
 export function startLab(
   app: App,
@@ -121,7 +121,7 @@ export function openLab(app: App, lab: Pick<Lab, 'id' | 'title'>): void {
 export function openRepair(app: App, lost: LostExamTask): void {
   const { repairs } = app.session.reviews;
   const open = (): void => repairs.open(lost, app.translate('review.earlierCommands'));
-  if (!repairs.isInProgress(lost)) startLab(app, { id: lost.lab, title: formatReportedTitle(lost) }, open);
+  if (!repairs.isInProgress(lost)) startLab(app, { id: lost.lab, title: lost.title }, open);
   else
     app.busy(app.translate('app.opening'), () => {
       open();

@@ -59,14 +59,19 @@ function describeSelection(app: App, { selected, selectedFamily, selectedId }: L
       render: (width) => (selectedId ? wrapText(app.translate(about), width) : []),
     };
   }
-  const { id, title, task } = selected.state === 'open' && open ? open.lab : previewLab(selected);
+  const { title, task } = selected.state === 'open' && open ? open.lab : previewLab(selected);
   const fastest = selected.record?.fastest;
   const best = fastest === undefined ? [] : [app.translate('labs.fastest', { time: formatClockDuration(fastest) })];
   const render = (width: number): string[] =>
     isWide(app.size)
       ? [...wrapText(title, width).map(theme.title), '', ...renderMarkdown(task, width, theme)]
       : renderMarkdown(task.replace(/^\*\*(Context|Task)\*\*$/gm, ''), width, theme).filter(Boolean);
-  return { title: id, note: [formatLabState(app, selected), ...best].join(' · '), render };
+  // An ID often names the hidden fault.
+  return {
+    title: app.translate('work.notes.task'),
+    note: [formatLabState(app, selected), ...best].join(' · '),
+    render,
+  };
 }
 
 function Labs({ initial }: { initial: ReturnType<typeof readLabs> }) {

@@ -9,10 +9,17 @@ import { Lines } from '../../frame/text.tsx';
 import { formatClockDuration } from '../../text/duration.ts';
 import { renderMark } from '../../text/glyphs.ts';
 import { renderListRows } from '../../text/listRows.ts';
-import { formatCommandLine, renderAdvice, renderCommandDetails, renderCommandNotes } from '../../text/review.ts';
+import {
+  type CommandAdvice,
+  formatCommandLine,
+  renderAdvice,
+  renderCommandDetails,
+  renderCommandNotes,
+} from '../../text/review.ts';
 import type { TextStyle } from '../../text/textStyle.ts';
 import { alignLeftRight, alignRight, fitToWidth } from '../../text/width.ts';
 import { startLab } from '../lab/start.ts';
+import { type CommandRow, condenseCommands } from './commandRows.ts';
 
 function retryAttempt(app: App, { id, lab, title }: AttemptReview, command: number): void {
   startLab(app, { id: lab, title }, () =>
@@ -37,57 +44,59 @@ export function listCommandActions(app: App, review: AttemptReview, command: Rev
   return [{ name: 'review.details', keys: ['enter'], isMain: true, run: read }, ...(review.canRetry ? [retry] : [])];
 }
 
-/** The points that a command has gained or lost, in a task that is worth `weight`. They need the grades before and after it. */
-function computeGain(
-  { commands, startPoints }: AttemptReview,
-  { number, points, changed }: ReviewedCommand,
-  weight = 100,
-): number {
-  const before = number === 1 ? startPoints : (commands[number - 2]?.points ?? null);
-  return changed && points !== null && before !== null
-    ? (Math.round((points * weight) / 10) - Math.round((before * weight) / 10)) / 10
-    : 0;
+/** The points that a row has gained or lost, in a task that is worth `weight`. They need the grades before and after it. */
+function computeGain({ commands, startPoints }: AttemptReview, row: CommandRow, weight = 100): number {
+  const tenths = row.map(({ number, points, changed }) => {
+    const before = number === 1 ? startPoints : (commands[number - 2]?.points ?? null);
+    return changed && points !== null && before !== null
+      ? Math.round((points * weight) / 10) - Math.round((before * weight) / 10)
+      : 0;
+  });
+  return tenths.reduce((sum, one) => sum + one, 0) / 10;
 }
 
-/** The gain of a command, or a mark if it failed. */
-function formatEffect({ slips }: AttemptReview, command: ReviewedCommand, gain: number, { theme }: TextStyle): string {
-  const { number, status } = command;
+const hasFailed = (row: CommandRow): boolean => row.some(({ status }) => isFailureStatus(status));
+
+const hasCommand = (row: CommandRow, command: number | undefined): boolean =>
+  row.some(({ number }) => number === command);
+
+/** The gain of a row, or a mark if it failed. */
+function formatEffect({ slips }: AttemptReview, row: CommandRow, gain: number, { theme }: TextStyle): string {
   if (gain !== 0) return gain > 0 ? theme.success(`+${gain}`) : theme.failure(String(gain));
-  if (command.broke.length > 0) return renderMark('failed', theme);
-  return isFailureStatus(status) || slips.some((slip) => slip.command === number) ? theme.warning('!') : '';
+  if (row.some(({ broke }) => broke.length > 0)) return renderMark('failed', theme);
+  return hasFailed(row) || slips.some(({ command }) => hasCommand(row, command)) ? theme.warning('!') : '';
 }
 
-/** Only a command that has changed the score or caused the mistake has a colored bar. */
-function chooseBarColor(review: AttemptReview, command: ReviewedCommand, { theme }: TextStyle) {
-  const gain = computeGain(review, command);
+/** Only a row that has changed the score or caused the mistake has a colored bar. */
+function chooseBarColor(review: AttemptReview, row: CommandRow, { theme }: TextStyle) {
+  const gain = computeGain(review, row);
   if (gain < 0) return theme.failure;
-  if (review.diagnosis?.command === command.number) return theme.warning;
+  if (hasCommand(row, review.diagnosis?.command)) return theme.warning;
   return gain > 0 ? theme.success : theme.quiet;
 }
 
 /** From 120 columns, a bar spans the time from each command to the next, and a line marks the target. */
-function listRows(app: App, review: AttemptReview, weight: number, style: TextStyle) {
+function listRows(app: App, review: AttemptReview, all: readonly CommandRow[], weight: number, style: TextStyle) {
   const { theme, translations } = style;
-  const { commands, time } = review;
+  const { time } = review;
   const width = isWide(app.size) ? Math.floor(style.width * 0.36) : 0;
   const columnOf = (at: number): number => Math.round((at / Math.max(1, time.total, time.target)) * (width - 1));
-  const renderBar = (command: ReviewedCommand): string => {
-    const { at, number } = command;
-    const color = chooseBarColor(review, command, style);
-    const from = columnOf(at);
-    const to = columnOf(commands[number]?.at ?? time.total);
+  const renderBar = (row: CommandRow, next: CommandRow | undefined): string => {
+    const color = chooseBarColor(review, row, style);
+    const from = columnOf(row[0].at);
+    const to = columnOf(next?.[0].at ?? time.total);
     const cells = Array.from({ length: width }, (_, x) =>
       x === from || (x > from && x < to) ? color('━') : x === columnOf(time.target) ? theme.quiet('│') : ' ',
     );
     return cells.join('');
   };
-  const rows = commands.map((command) => ({
-    item: command.number,
+  const rows = all.map((row, y) => ({
+    item: row[0].number,
     cells: [
-      formatClockDuration(command.at),
-      formatCommandLine(command, translations),
-      alignRight(formatEffect(review, command, computeGain(review, command, weight), style), 4),
-      renderBar(command),
+      formatClockDuration(row[0].at),
+      formatCommandLine(row[0], translations),
+      alignRight(formatEffect(review, row, computeGain(review, row, weight), style), 4),
+      renderBar(row, all[y + 1]),
     ],
   }));
   const target = translations.format('result.target', { time: formatClockDuration(time.target) });
@@ -99,20 +108,16 @@ function listRows(app: App, review: AttemptReview, weight: number, style: TextSt
 
 const columns = ['right', 'fill', 'right', 'left'] as const;
 
-/** Without a selection, the advice on all commands follows the list. */
-const renderNotes = (review: AttemptReview, selected: ReviewedCommand | undefined, style: TextStyle): string[] =>
-  selected ? renderCommandNotes(review, selected, style) : renderAdvice(review, style);
-
-export const measureCommands = (app: App, review: AttemptReview): number =>
-  review.commands.length === 0
-    ? 0
-    : panelRows +
-      review.commands.length +
-      Number(isWide(app.size)) +
-      renderAdvice(review, app.textStyle(app.size.columns - 4)).length;
+export function measureCommands(app: App, review: AttemptReview, advice: CommandAdvice): number {
+  const { length: count } = condenseCommands(review);
+  const notes = renderAdvice(advice, app.textStyle(app.size.columns - 4));
+  return count === 0 ? 0 : panelRows + count + Number(isWide(app.size)) + notes.length;
+}
 
 interface CommandsPanelProps {
   review: AttemptReview;
+  /** Follows the list while no command is selected. */
+  advice: CommandAdvice;
   /** Undefined while the panel does not have the focus. It then shows the last commands. */
   selected: ReviewedCommand | undefined;
   onSelect(number: number): void;
@@ -120,14 +125,17 @@ interface CommandsPanelProps {
   height: number;
 }
 
-export function CommandsPanel({ review, selected, onSelect, weight, height }: CommandsPanelProps) {
+export function CommandsPanel({ review, advice, selected, onSelect, weight, height }: CommandsPanelProps) {
   const app = useApp();
   if (height <= panelRows) return null;
 
   const style = app.textStyle(app.size.columns - 2);
-  const { rows, axis } = listRows(app, review, weight, style);
+  const all = selected ? review.commands.map((command): CommandRow => [command]) : condenseCommands(review);
+  const { rows, axis } = listRows(app, review, all, weight, style);
   const room = height - panelRows;
-  const notes = renderNotes(review, selected, { ...style, width: style.width - 2 }).slice(0, Math.floor(room / 2));
+  const inner = { ...style, width: style.width - 2 };
+  const allNotes = selected ? renderCommandNotes(review, selected, inner) : renderAdvice(advice, inner);
+  const notes = allNotes.slice(0, Math.floor(room / 2));
 
   // With a selection, rows are kept free for its notes, so that the list does not move.
   const spare = room - (selected ? Math.min(4, Math.floor(room / 2)) : notes.length);
@@ -137,11 +145,9 @@ export function CommandsPanel({ review, selected, onSelect, weight, height }: Co
   const facts = [
     review.grading && app.translate('lab.checking'),
     // The advice explains the mark of a slip.
-    review.commands.some((one) => isFailureStatus(one.status) && computeGain(review, one, weight) === 0) &&
-      app.translate('result.failedMark'),
+    all.some((row) => hasFailed(row) && computeGain(review, row, weight) === 0) && app.translate('result.failedMark'),
     count < rows.length && app.translate('review.headline.commands', { count: rows.length }),
     editor >= 1000 && app.translate('result.inEditor', { time: formatClockDuration(editor) }),
-    !selected && `Tab ${app.translate('actions.select.label')}`,
   ];
   return (
     <Panel

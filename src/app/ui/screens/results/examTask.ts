@@ -68,17 +68,17 @@ export function listTaskHints(subject: ReportedTask): HintSource | undefined {
   };
 }
 
-/** A task that is solved or repaired starts anew, unless it is in progress. */
+/** A task that is solved starts anew, unless it is in progress. */
 export function finishAsLab({ app, report, readTask }: ReportedTask): NextRow {
-  const { n, lab, title, attempted, points, repaired } = readTask();
+  const { n, lab, title } = readTask();
   const { repairs } = app.session.reviews;
+  const lost = repairs.list(report.startedAt).find(({ task }) => task === n);
   const run = (): void => {
-    const lost = repairs.list(report.startedAt).find(({ task }) => task === n);
     if (lost) openRepair(app, lost);
     else openLab(app, { id: lab, title });
   };
 
-  const isUnfinished = (attempted && points < 100 && !repaired) || repairs.isInProgress({ lab });
+  const isUnfinished = (lost?.isAttempted && !lost.isSolved) || repairs.isInProgress({ lab });
   const name = isUnfinished ? 'result.finish' : 'result.startLab';
   return { kind: 'lab', title: app.translate(name), action: name, run };
 }
@@ -108,7 +108,7 @@ export function showTaskResult(subject: ReportedTask, dispute: Action, onShown: 
       isGraded: true,
       title: app.translate('report.task.title', { n: task.n, title: formatReportedTitle(task) }),
       summary: {
-        value: earned,
+        value: points,
         mark: markOfPoints(points),
         verdict,
         lines: [

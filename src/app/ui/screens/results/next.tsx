@@ -7,18 +7,17 @@ import type { App } from '../../context.ts';
 import { type Action, enterAction } from '../../frame/actions.ts';
 import { useApp } from '../../frame/hooks.ts';
 import { List } from '../../frame/list.tsx';
-import { isWide, Panel, panelRows } from '../../frame/panel.tsx';
+import { Panel, panelRows } from '../../frame/panel.tsx';
 import { formatReportedTitle } from '../../text/report.ts';
-import { formatItemTitle, formatShortReason, labelOf } from '../home/itemText.ts';
+import { formatItemTitle, labelOf } from '../home/itemText.ts';
 import { formatMinutes } from '../home/rows.ts';
 import { continueDay, findNextItem, isLeft, isUnsolved, readToday } from '../home/today.ts';
-import { formatDayProgress, padReason } from '../home/todayPanel.tsx';
+import { formatDayProgress } from '../home/todayPanel.tsx';
 import { openRepair } from '../lab/start.ts';
 
 export interface NextRow {
   kind: PlanItem['kind'] | 'retest' | 'home';
   title: string;
-  reason?: string;
   minutes?: number | undefined;
   /** The name of Enter's action, unless it is Next. */
   action?: string;
@@ -41,7 +40,6 @@ export function nextPlanRow(app: App, left: Pick<PlanItem, 'kind' | 'id'>): Next
   return {
     kind: labelOf(next),
     title: formatItemTitle(app, next),
-    reason: formatShortReason(app, next),
     minutes: targetOf(next),
     progress,
     run,
@@ -70,7 +68,6 @@ function nextRepairRow(app: App, left: RepairedTask): NextRow {
   return {
     kind: 'lab',
     title: formatReportedTitle(next),
-    reason: app.translate('home.reasons.lost-points', { lost: next.lost, weight: next.weight }),
     minutes: next.minutes,
     progress,
     run: () => openRepair(app, next),
@@ -106,14 +103,9 @@ export const listPlanRows = (app: App, left: Pick<PlanItem, 'kind' | 'id'>): Nex
 export function useNextPanel(rows: readonly NextRow[], isFocused = true) {
   const app = useApp();
   const [selected, setSelected] = useState(0);
-  const content = rows.map(({ kind, title, reason = '', minutes }, item) => ({
+  const content = rows.map(({ kind, title, minutes }, item) => ({
     item,
-    cells: [
-      app.translate(`home.kinds.${kind}`),
-      title,
-      isWide(app.size) ? padReason(reason, app.size.columns - 2) : '',
-      formatMinutes(app, minutes),
-    ],
+    cells: [app.translate(`home.kinds.${kind}`), title, formatMinutes(app, minutes)],
   }));
   const action: Action = enterAction(() => rows[selected]?.run(), rows[selected]?.action ?? 'result.next');
   const panel = (
@@ -122,14 +114,7 @@ export function useNextPanel(rows: readonly NextRow[], isFocused = true) {
       note={rows.find(({ progress }) => progress)?.progress}
       isFocused={isFocused}
     >
-      <List
-        rows={content}
-        columns={['kind', 'fill', 'left', 'right']}
-        selected={selected}
-        isFocused={isFocused}
-        onSelect={setSelected}
-        height={rows.length}
-      />
+      <List rows={content} selected={selected} isFocused={isFocused} onSelect={setSelected} height={rows.length} />
     </Panel>
   );
   return { panel, action, height: panelRows + rows.length };

@@ -6,7 +6,7 @@ import { Lines } from '../../frame/text.tsx';
 import { formatSpokenDuration, subtractDurations } from '../../text/duration.ts';
 import { renderMark } from '../../text/glyphs.ts';
 import { type FigureParts, renderFigure } from '../../text/scales.ts';
-import { formatStarTotal, renderStarFigure, sumGains } from '../../text/stars.ts';
+import { formatStarGain, renderStarFigure } from '../../text/stars.ts';
 
 export interface Summary extends Pick<FigureParts, 'value' | 'renderSide'> {
   mark: 'passed' | 'partial' | 'failed' | 'none';
@@ -56,7 +56,7 @@ export function describeEstimateChange(app: App, changes: ProgressChanges | unde
 
 /** What an exam has changed, in one line. */
 export function describeExamChanges(app: App, changes: ProgressChanges): string {
-  const stars = sumGains(changes.skills) > 0 && formatStarTotal(changes.skills, app.textStyle(app.size.columns));
+  const stars = formatStarGain(changes.skills, app);
   const wonBack = changes.wonBack > 0 && app.translate('result.exam.wonBack', { count: changes.wonBack });
   return [stars, describeEstimateChange(app, changes), wonBack].filter(Boolean).join(' · ');
 }

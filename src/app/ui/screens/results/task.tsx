@@ -2,6 +2,7 @@
 import { useState } from 'react';
 import type { CheckResult, LabScore } from '#practice/labs/index.ts';
 import { groupByItem } from '#practice/labs/items/results.ts';
+import type { SavedSlip } from '#practice/labs/slips.ts';
 import type { CheckPassages } from '#practice/session/exams/passages.ts';
 import { SessionError } from '#practice/session/index.ts';
 import type { AttemptReview, StagedResult } from '#practice/session/review/index.ts';
@@ -13,6 +14,7 @@ import { selectAction } from '../../frame/list.tsx';
 import { panelRows } from '../../frame/panel.tsx';
 import { bodyHeight, Screen } from '../../frame/screen.tsx';
 import { Lines } from '../../frame/text.tsx';
+import type { CommandAdvice } from '../../text/review.ts';
 import { renderSideEffects } from '../../text/sideEffects.ts';
 import type { TextStyle } from '../../text/textStyle.ts';
 import { formatCheckCount, renderChecks, renderItems } from '../lab/help.ts';
@@ -38,6 +40,8 @@ interface TaskResultContent {
   weight?: number;
   /** Returns the rows below the summary. */
   renderNotes?(style: TextStyle): string[];
+  /** Returns the slips that those rows explain. */
+  listNotedSlips?(): readonly SavedSlip[];
   /** Returns what precedes the checks. */
   renderPreface?(): HelpPart[];
   /** Set to name the passage of Docs for each lost item. */
@@ -74,14 +78,25 @@ const findNotable = ({ commands, checks, slips, diagnosis }: AttemptReview): num
   slips[0]?.command ??
   commands.length;
 
-function renderTop(app: App, { summary, renderNotes }: TaskResultContent, review: AttemptReview | undefined): string[] {
+/** One task saves one slip of each kind, so its command tells several of the same kind apart. */
+function omitSlips({ slips, commands }: AttemptReview, noted: readonly SavedSlip[]): AttemptReview['slips'] {
+  const omitted = noted.map(({ kind, command: line }) => {
+    const own = slips.filter((slip) => slip.kind === (kind === 'machine' ? 'host' : kind));
+    return own.length === 1 ? own[0] : own.find(({ command }) => commands[command - 1]?.line === line);
+  });
+  return slips.filter((slip) => !omitted.includes(slip));
+}
+
+/** The rows above the panels, and the advice on the commands that they have not given. */
+function renderTop(app: App, content: TaskResultContent, review: AttemptReview | undefined) {
   const style = app.textStyle(app.size.columns - 4);
-  const notes = renderNotes?.(style) ?? [];
-  return [
-    ...renderSummary(app, summary),
-    ...renderSideEffects(review?.sideEffects, style),
-    ...notes.slice(0, Math.floor(app.size.rows / 6)),
-  ];
+  const notes = content.renderNotes?.(style) ?? [];
+  const shown = notes.slice(0, Math.floor(app.size.rows / 6));
+  const noted = shown.length === notes.length ? (content.listNotedSlips?.() ?? []) : [];
+
+  const advice: CommandAdvice = { slips: review ? omitSlips(review, noted) : [], shorter: review?.shorter ?? [] };
+  const summary = [...renderSummary(app, content.summary), ...renderSideEffects(review?.sideEffects, style), ...shown];
+  return { summary, advice };
 }
 
 /** The task's own items, or its checks if they are not linked to items. */
@@ -109,7 +124,7 @@ function TaskResult({ content, review }: { content: TaskResultContent; review: A
   const next = useNextPanel(content.next, !selected);
   const { help, actions: hintActions } = useResultHint(content.hints);
   const style = app.textStyle(app.size.columns - 2);
-  const summary = renderTop(app, content, review);
+  const { summary, advice } = renderTop(app, content, review);
   const shown = listShownResults({ ...content.checked, results }, style.translations);
   const hint = help?.render(style) ?? [];
   const { parts: checks, hasItems, ...heading } = describeGrading(app, content, shown, help !== undefined);
@@ -118,14 +133,13 @@ function TaskResult({ content, review }: { content: TaskResultContent; review: A
   const room = bodyHeight(app.size) - summary.length - (selected ? 0 : next.height);
   const hintRows = Math.min(measureParts(hint), selected ? Math.floor(room / 3) : room);
 
-  // The task's items leave the commands one row.
-  const maxCommandRows = hasItems ? Math.max(panelRows + 1, room - hintRows - measureParts(checks)) : room;
+  // The commands replace the task of a solved lab. Otherwise, the task's items leave them one row.
+  const neededRows = review ? measureCommands(app, review, advice) : 0;
+  const taskRows = !isGraded && content.summary.mark === 'passed' && neededRows > 0 ? 0 : measureParts(checks);
+  const maxCommandRows = hasItems ? Math.max(panelRows + 1, room - hintRows - taskRows) : room;
   const [checkRows = 0, commandRows = 0] = selected
     ? [0, room - hintRows]
-    : shareRows(
-        [measureParts(checks), review ? Math.min(maxCommandRows, measureCommands(app, review)) : 0],
-        room - hintRows,
-      );
+    : shareRows([taskRows, Math.min(maxCommandRows, neededRows)], room - hintRows);
   const unfocus = (): void => setNumber(undefined);
   const focus: Action = {
     name: 'result.commands',
@@ -156,7 +170,14 @@ function TaskResult({ content, review }: { content: TaskResultContent; review: A
       )}
       <PartsPanel {...heading} parts={checks} height={checkRows} moreKey="d" />
       {review && (
-        <CommandsPanel review={review} selected={selected} weight={weight} onSelect={setNumber} height={commandRows} />
+        <CommandsPanel
+          review={review}
+          advice={advice}
+          selected={selected}
+          weight={weight}
+          onSelect={setNumber}
+          height={commandRows}
+        />
       )}
       {!selected && next.panel}
     </Screen>
