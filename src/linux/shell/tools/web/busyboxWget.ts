@@ -36,6 +36,13 @@ const optionSpec = [
   ],
 ];
 
+const usage = `BusyBox v1.37.0 multi-call binary.
+
+Usage: wget [-cqS] [--spider] [-O FILE] [-o LOGFILE] [--header STR]
+\t[--post-data STR | --post-file FILE] [-Y on/off]
+\t[--no-check-certificate] [-P DIR] [-U AGENT] [-T SEC] URL...
+`;
+
 /** Each `--header` adds a header, or replaces the default header of that name. */
 function buildHeaders(options: ToolOptions): Record<string, string> {
   const headers: Record<string, string> = { 'User-Agent': options.value('U') ?? 'Wget', Connection: 'close' };
@@ -71,7 +78,12 @@ function* fetchWithRedirects(
 export const busyboxWget: ShellCommand = defineTool(optionSpec, function* (call, options) {
   const { err } = call;
   const quiet = options.has('q');
-  const [address = ''] = options.words;
+  const [address] = options.words;
+  if (address === undefined) {
+    err.push(usage);
+    return 1;
+  }
+
   const url = parseUrl(address);
   const timeoutMs = parseSecondsToMs(options.value('T'));
   const post = options.value('post-data');
