@@ -1,10 +1,11 @@
-// Decides whether a command ran on a host whose role cannot serve it: the base host is not a node, and a worker node
-// is not a control plane node. It only reads the state, so that it can run after every command line.
+// Decides whether a command ran on a host that cannot serve it: the base host is not a node, a worker node is not a
+// control plane node, and only the task's host has the task's files. It only reads the state, so that it can run after every command line.
 
 import type { CommandEffects, FileAccess, ProgramRun } from '#lib/effects.ts';
 import { textAfterLast } from '#lib/strings.ts';
-import { exists, type HostState } from '#linux/host/index.ts';
+import { exists, type HostState, nodeNameOf } from '#linux/host/index.ts';
 import { type ClusterState, workHostOf } from './state.ts';
+import { listStoredObjects } from './storedObjects.ts';
 
 /** What a command line has done. */
 export interface HostActivity {
@@ -15,7 +16,8 @@ export interface HostActivity {
 
 export interface HostMismatch {
   host: HostState;
-  role: 'node' | 'controlPlane';
+  /** What the right host is. A `newNode` has yet to join the cluster. */
+  role: 'node' | 'controlPlane' | 'taskHost' | 'newNode';
   /** The hosts on which the command can work. Never empty. */
   nodes: readonly HostState[];
   /** The program, unit, package or file that the host lacks. */
@@ -27,6 +29,7 @@ export interface HostMismatch {
 }
 
 const nodeProgram = /^(kubeadm|kubelet|crictl|ctr|nerdctl|containerd|runc)$/;
+const editorProgram = /^(vim?|view|nano|editor)$/;
 const clientProgram = /^(kubectl|helm|etcdctl|etcdutl)$/;
 /** These programs take the names of units, processes or packages. */
 const manager = /^(systemctl|journalctl|service|pgrep|pidof|apt|apt-get|apt-mark|dpkg)$/;
@@ -58,6 +61,7 @@ interface HostVisit {
   state: ClusterState;
   host: HostState;
   isNode: boolean;
+  taskHost: HostState | undefined;
   runs: readonly ProgramRun[];
   /** The files that it has looked for, and that still do not exist. */
   missing: readonly string[];
@@ -87,18 +91,52 @@ function findKubeadmNeed({ isNode, runs, missing, state }: HostVisit): Need | un
 
 const isKubeconfig = (path: string): boolean => path.endsWith('/.kube/config');
 
-function findFileNeed({ state, host, isNode, runs, missing, activity }: HostVisit): Need | undefined {
-  const { effects, output } = activity;
+/** Returns the missing files that the user has asked for. A program also looks for others, which it does not need. */
+function listWantedFiles({ state, host, isNode, runs, missing, activity: { effects, output } }: HostVisit): string[] {
   // A node that kubeadm sets up, upgrades or resets is expected to lack files.
-  if (!effects?.error || (isNode && runs.some(({ argv }) => argv[0] === 'kubeadm'))) return undefined;
+  if (isNode && runs.some(({ argv }) => argv[0] === 'kubeadm')) return [];
 
-  for (const path of missing) {
+  return missing.filter((path) => {
+    const naming = runs.filter(({ argv }) =>
+      argv.some((word) => `/${path}`.endsWith(`/${word.replace(/^\.\/|\/$/g, '')}`)),
+    );
+    // An editor opens an empty file without an error.
+    if (naming.some((run) => editorProgram.test(readCommand(run)[0] ?? ''))) return true;
+    if (!effects?.error) return false;
+
     // Without a kubeconfig, kubectl connects to this address.
-    const isReported = isKubeconfig(path)
-      ? host !== workHostOf(state) && output.includes('localhost:8080')
-      : output.includes(path);
-    if (!isReported) continue;
+    if (isKubeconfig(path)) return host !== workHostOf(state) && output.includes('localhost:8080');
+    return output.includes(path) || naming.some(({ status }) => status !== 0);
+  });
+}
 
+/** Every node has its own copy of the system files that a control plane node has, so their absence is a fault. */
+function findTaskFileNeed(visit: HostVisit): Need | undefined {
+  const { state, host, isNode, taskHost } = visit;
+  if (!isNode || !taskHost) return undefined;
+
+  const isOwnFile = (path: string): boolean =>
+    !isControlPlaneHost(host) &&
+    systemFile.test(path) &&
+    state.hosts.some((node) => isControlPlaneHost(node) && exists(node, path));
+  const needed = listWantedFiles(visit).find((path) => exists(taskHost, path) && !isOwnFile(path));
+  return needed ? { role: 'taskHost', needed, isFile: true, isOn: (node) => node === taskHost } : undefined;
+}
+
+/** Another control plane node may be the one that joins, so only the first one counts. */
+function findJoinNeed({ state, host, runs }: HostVisit): Need | undefined {
+  const hasTried = runs.some(({ argv, status }) => argv[0] === 'kubeadm' && argv[1] === 'join' && status !== 0);
+  if (!hasTried || host !== state.hosts.find(isControlPlaneHost)) return undefined;
+
+  const joined = listStoredObjects(state).flatMap(({ kind, metadata }) => (kind === 'Node' ? metadata.name : []));
+  const isOn = (node: HostState): boolean =>
+    node !== host && !(joined.includes(nodeNameOf(node)) && exists(node, '/etc/kubernetes/kubelet.conf'));
+  return { role: 'newNode', needed: 'kubeadm', isOn };
+}
+
+function findFileNeed(visit: HostVisit): Need | undefined {
+  const { state, isNode } = visit;
+  for (const path of listWantedFiles(visit)) {
     const isOn = (node: HostState): boolean => exists(node, path);
     const holders = state.hosts.filter(isOn);
     const file = { needed: path, isFile: true, isOn };
@@ -139,7 +177,9 @@ function findSoftwareNeed({ state, host, isNode, runs }: HostVisit): Need | unde
     if (clientProgram.test(program) && run.status === 127 && host !== workHostOf(state))
       return { role: 'node', needed: program };
 
-    const needed = manager.test(program) && args.map((arg) => nodeSoftware.exec(arg)?.[1]).find(Boolean);
+    const searchesProcesses = program === 'grep' && runs.some(({ argv }) => argv[0] === 'ps');
+    const needed =
+      (manager.test(program) || searchesProcesses) && args.map((arg) => nodeSoftware.exec(arg)?.[1]).find(Boolean);
     // The user can install a container runtime on the base host.
     if (needed && (needed.startsWith('kube') || !host.units[needed])) return { role: 'node', needed };
   }
@@ -147,21 +187,29 @@ function findSoftwareNeed({ state, host, isNode, runs }: HostVisit): Need | unde
 }
 
 /** `state` is that after the command line. */
-export function findHostMismatch(state: ClusterState, activity: HostActivity): HostMismatch | undefined {
+export function findHostMismatch(
+  state: ClusterState,
+  activity: HostActivity,
+  taskHostName = state.attempt?.host,
+): HostMismatch | undefined {
   const { effects, lookups = [] } = activity;
+  const taskHost = state.hosts.find(({ name }) => name === taskHostName);
   for (const host of [state.base, ...state.hosts]) {
     const runs = effects?.programs.filter((run) => run.host === host.name) ?? [];
     const paths = new Set(lookups.filter((file) => file.host === host.name).map(({ path }) => path));
-    if (runs.length + paths.size === 0 || isControlPlaneHost(host)) continue;
+    if (runs.length + paths.size === 0) continue;
 
     const missing = [...paths].filter((path) => !/^\/(proc|sys|dev)\/|\/s?bin\//.test(path) && !exists(host, path));
-    const visit = { state, host, isNode: host !== state.base, runs, missing, activity };
-    const need = findKubeadmNeed(visit) ?? findComponentNeed(visit) ?? findFileNeed(visit) ?? findSoftwareNeed(visit);
+    const visit = { state, host, isNode: host !== state.base, taskHost, runs, missing, activity };
+    const ofRole = isControlPlaneHost(host)
+      ? findJoinNeed(visit)
+      : (findKubeadmNeed(visit) ?? findComponentNeed(visit) ?? findFileNeed(visit) ?? findSoftwareNeed(visit));
+    const need = ofRole ?? findTaskFileNeed(visit);
     if (!need) continue;
 
     const { isOn = () => true, ...rest } = need;
     const hasRole = (node: HostState): boolean =>
-      need.role === 'node' ? node.runtime !== 'hollow' : isControlPlaneHost(node);
+      need.role === 'controlPlane' ? isControlPlaneHost(node) : node.runtime !== 'hollow';
     const nodes = state.hosts.filter((node) => hasRole(node) && isOn(node));
     if (nodes.length > 0) return { ...rest, host, nodes };
   }

@@ -53,6 +53,8 @@ export interface AttemptTag {
   isExamTask?: true;
   /** For each fault of an incident, the pattern of its evidence. */
   evidence?: string[];
+  /** The host that the task names. */
+  host?: string;
 }
 
 /** What a lab's script changed in the user's shell. */

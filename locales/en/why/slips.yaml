@@ -6,6 +6,7 @@ program: There is no program {word}. Its name is kubectl.
 subcommand: '`{command}` has no command {word}. The closest is {meant}.'
 noSubcommand: '`{command}` needs one of these words before the name: {names}.'
 createPod: '`kubectl create` has no command for a Pod. `kubectl run` creates one.'
+needsManifest: '`kubectl create` has no command for the kind {kind}. Write a manifest, and run `kubectl apply -f` with its file.'
 separator: '`kubectl exec` needs `--`, with a space on each side, before the command that runs in the container.'
 bracket: A closing bracket is missing. Each `{` needs a `}`, and each `[` needs a `]`.
 dashes: The flag --{name} needs two dashes.
@@ -82,6 +83,9 @@ patchType:
   strategic: With --type=merge, a list in the patch replaces the whole list. The default type merges the items by their key, such as the name of a container.
 onControlPlane: '{host} has no file {path}, but the control plane node {node} has it.'
 wrongHost: The command ran on {host}, which is not a control plane node. Log in with `ssh {node}` from the base host, and run it there.
+onTaskHost: '{host} has no file {path}, but {node} has it.'
+notTaskHost: The command ran on {host}, but the task is on {node}. Log in with `ssh {node}` from the base host, and run it there.
+alreadyJoined: The command ran on {host}, which is already a control plane node. `kubeadm join` must run on the host that should join.
 notNode: The command ran on {host}, which is not a node of the cluster. It needs {needed} on a node.
 logIn: Log in with `ssh {node}`, and run it there.
 logInToOne: 'Log in to the node that you mean, and run it there: {logins}.'

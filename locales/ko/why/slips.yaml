@@ -5,6 +5,7 @@ program: '{word} 프로그램은 없습니다. 올바른 이름은 kubectl입니
 subcommand: '`{command}`에는 {word} 명령이 없습니다. 가장 비슷한 명령은 {meant}입니다.'
 noSubcommand: '`{command}` 명령은 이름 앞에 다음 중 하나가 필요합니다: {names}.'
 createPod: '`kubectl create`에는 파드를 생성하는 명령이 없습니다. 파드는 `kubectl run`으로 생성합니다.'
+needsManifest: '`kubectl create`에는 {kind}을(를) 생성하는 명령이 없습니다. 매니페스트를 작성한 뒤 그 파일로 `kubectl apply -f`를 실행하세요.'
 separator: '`kubectl exec`에서는 컨테이너에서 실행할 명령 앞에 `--`를 쓰고, 그 양쪽을 띄어야 합니다.'
 bracket: 닫는 괄호가 빠졌습니다. `{`에는 `}`가, `[`에는 `]`가 필요합니다.
 dashes: --{name} 플래그에는 대시가 두 개 필요합니다.
@@ -81,6 +82,9 @@ patchType:
   strategic: --type=merge에서는 패치의 목록이 전체 목록을 대체합니다. 기본 유형은 컨테이너 이름 같은 키로 항목을 병합합니다.
 onControlPlane: '{host}에는 {path} 파일이 없지만 컨트롤 플레인 노드 {node}에는 있습니다.'
 wrongHost: 명령이 컨트롤 플레인 노드가 아닌 {host}에서 실행되었습니다. 기본 호스트에서 `ssh {node}`(으)로 로그인한 뒤 실행하세요.
+onTaskHost: '{host}에는 {path} 파일이 없지만 {node}에는 있습니다.'
+notTaskHost: 명령이 {host}에서 실행되었지만 문제의 호스트는 {node}입니다. 기본 호스트에서 `ssh {node}`(으)로 로그인한 뒤 실행하세요.
+alreadyJoined: 명령이 이미 컨트롤 플레인 노드인 {host}에서 실행되었습니다. `kubeadm join`은 클러스터에 참여할 호스트에서 실행해야 합니다.
 notNode: 명령이 클러스터의 노드가 아닌 {host}에서 실행되었습니다. 이 명령에는 노드의 {needed}이(가) 필요합니다.
 logIn: '`ssh {node}`(으)로 로그인한 뒤 실행하세요.'
 logInToOne: '작업할 노드에 로그인한 뒤 실행하세요: {logins}.'

@@ -29,6 +29,9 @@ export const editor: ShellCommand = function* (call) {
       .subshell()
       .call([program, ...options, ...args], { input: call.input, out: call.out, err: call.err, more: new Map() });
   const input = args.includes('-') && !call.input.terminal ? { input: yield* readAll(call.input) } : {};
+  // `why` repeats the command without an editor, and must still see which files it was for.
+  for (const arg of args.filter((each) => !/^[-+]/.test(each))) shell.machine.files.stat(shell.resolve(arg));
+
   const done = yield {
     for: 'editing',
     command: editorFor(call),

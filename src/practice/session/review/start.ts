@@ -18,7 +18,7 @@ export function startRecording(
   delete state.attempt;
   if (!store.attempts) return undefined;
 
-  const { id: lab, title, incident } = labForTask(setup.template, setup);
+  const { id: lab, title, incident, host } = labForTask(setup.template, setup);
   // A retry and a final check do not begin at the task's start.
   const start = about.retryOf || setup.template.answerFiles ? undefined : state;
   const id = store.attempts.create({ lab, title, startedAt: store.now(), ...about }, setup, place, start);
@@ -28,6 +28,7 @@ export function startRecording(
     id,
     place,
     ...(about.exam && { isExamTask: true }),
+    ...(host !== undefined && { host }),
     ...(incident && { evidence: incident.faults.map(({ evidence }) => evidence.pattern) }),
   };
 

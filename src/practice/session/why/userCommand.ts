@@ -36,7 +36,7 @@ function findRemoteCommand(
       ? commandInShell(shell, line, command.input)
       : command.withLine?.(line, command.input);
   const wrap = (fix: string): string => ssh.replace([...ssh.words.slice(0, -rest.length), quoteWord(fix)]);
-  return remote && { remote: { ...remote, recordedOutput: command.recordedOutput }, wrap };
+  return remote && { remote: { ...remote, recordedOutput: command.recordedOutput, taskHost: command.taskHost }, wrap };
 }
 
 /** The links are not verified yet. `command` is the one in whose shell they run. */

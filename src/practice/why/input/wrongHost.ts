@@ -14,9 +14,9 @@ const maxLogins = 4;
 export function findWrongHost(
   trace: CommandTrace,
   { cluster: { state } }: WhyContext,
-  taskHost = state.examTask?.host,
+  taskHost = state.attempt?.host ?? state.examTask?.host,
 ): Answer | undefined {
-  const mismatch = findHostMismatch(state, trace);
+  const mismatch = findHostMismatch(state, trace, taskHost);
   if (!mismatch) return undefined;
 
   const { host, role, needed, isFile, kubeadmCommand } = mismatch;
@@ -25,19 +25,21 @@ export function findWrongHost(
   const [node = ''] = names;
   const params = { host: host.name, node, path: needed };
   const blame = (text: Sentence): Cause => ({ kind: 'wrongHost', text, where: [inCommand] });
-  if (role === 'node') {
+  if (role === 'node' || role === 'newNode') {
     const logins = names.map((name) => `\`ssh ${name}\``).join(', ');
     const login = names.length > 1 ? sentence('slips.logInToOne', { logins }) : sentence('slips.logIn', { node });
-    return { steps: [], cause: blame(joinSentences(sentence('slips.notNode', { host: host.name, needed }), login)) };
+    const reason = sentence(role === 'node' ? 'slips.notNode' : 'slips.alreadyJoined', { host: host.name, needed });
+    return { steps: [], cause: blame(joinSentences(reason, login)) };
   }
 
   const isUpgrade = kubeadmCommand?.startsWith('upgrade') && state.hosts.includes(host);
   const flags = mismatch.nodes.some((each) => isDirectory(each, needed)) ? '-ld' : '-l';
-  const shown = step(sentence('slips.onControlPlane', params), `sudo ls ${flags} ${quoteWord(needed)}`, needed, node);
+  const [place, reason] = role === 'taskHost' ? ['onTaskHost', 'notTaskHost'] : ['onControlPlane', 'wrongHost'];
+  const shown = step(sentence(`slips.${place}`, params), `sudo ls ${flags} ${quoteWord(needed)}`, needed, node);
   return {
     steps: isFile ? [shown] : [],
     cause: blame(
-      joinSentences(sentence('slips.wrongHost', params), isUpgrade ? sentence('slips.upgradeNode') : undefined),
+      joinSentences(sentence(`slips.${reason}`, params), isUpgrade ? sentence('slips.upgradeNode') : undefined),
     ),
   };
 }
