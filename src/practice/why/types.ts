@@ -22,6 +22,8 @@ export interface Demonstration {
   evidence: RegExp;
   /** Set if the command prints this file, which may be on the user's own computer. It is a word of a command line. */
   file?: string;
+  /** The output reports the failure, and does not only show a setting. The first hint leads to such a command. */
+  printsError?: true;
 }
 
 /** One link of a chain. */
@@ -45,8 +47,11 @@ export interface Cause {
   text: Sentence;
   /** Alternatives: if two objects disagree, either one may be wrong. */
   where: readonly Location[];
-  /** A `limit` is one of the lab, an `echo` only repeats the command's error, and `wrongPort` is a Service's target port. */
-  kind?: 'limit' | 'echo' | 'wrongPort' | 'immutable' | 'wrongHost';
+  /**
+   * A `limit` is one of the lab, an `echo` only repeats the command's error, and `wrongPort` is a Service's target port.
+   * A `syntax` error is in a manifest that cannot be parsed, or that one small edit makes valid.
+   */
+  kind?: 'limit' | 'echo' | 'wrongPort' | 'immutable' | 'wrongHost' | 'syntax';
   /** The user's command without the mistake. */
   fix?: string | undefined;
 }

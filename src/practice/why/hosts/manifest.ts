@@ -39,6 +39,14 @@ export const listIgnoredManifests = (host: HostState): string[] =>
     .filter((file) => file.endsWith('.yaml'))
     .map((file) => file.replace('.yaml', ''));
 
+/** The manifest may be invalid, or in a directory that the kubelet ignores. Returns undefined if there is none. */
+export function findManifestNamespace(host: HostState, name: string): string | undefined {
+  const path =
+    listInvalidManifests(host).find((each) => each.name === name)?.path ?? `${standardManifestDirectory}/${name}.yaml`;
+  const text = readFile(host, path);
+  return text && (/^[^#\n]*\bnamespace"?: *["']?([\w-]+)/m.exec(text)?.[1] ?? 'default');
+}
+
 export function explainMissingPod(host: HostState, name: string): Answer {
   const directory = manifestDirectory(host);
   const standard = `${standardManifestDirectory}/${name}.yaml`;

@@ -6,7 +6,7 @@ import type { Symptom, WhyContext } from '../types.ts';
 import { explainComponent, listControlPlaneHosts } from './components.ts';
 import { explainEmptyDatabase } from './etcd.ts';
 import { explainKubeletApi } from './kubeletApi.ts';
-import { listIgnoredManifests, listInvalidManifests } from './manifest.ts';
+import { findManifestNamespace, listIgnoredManifests, listInvalidManifests } from './manifest.ts';
 import { explainLostNode, explainNode } from './node.ts';
 import { findProgramQuestion } from './program.ts';
 import { explainMirrorPod, explainStaticPod } from './staticPod.ts';
@@ -20,13 +20,16 @@ const hasStaticPod = (host: HostState, name: string): boolean =>
 function listStaticPodSymptoms(context: WhyContext): Symptom[] {
   const controlPlane = listControlPlaneHosts(context);
   const expected = context.cluster.state.hosts.flatMap((host) => {
+    const components = controlPlane.includes(host) ? ['kube-apiserver', ...leaders] : [];
+    const namespaceOf = (name: string): string =>
+      (!components.includes(name) && findManifestNamespace(host, name)) || 'kube-system';
     const names = [
-      ...(controlPlane.includes(host) ? ['kube-apiserver', ...leaders] : []),
+      ...components,
       ...listInvalidManifests(host).flatMap(({ name, podName }) => (hasStaticPod(host, podName) ? [] : name)),
       ...(controlPlane.includes(host) ? [] : listIgnoredManifests(host)),
     ];
     return names.map((name) => ({
-      subject: `pod/${name}-${nodeNameOf(host)} -n kube-system`,
+      subject: `pod/${name}-${nodeNameOf(host)} -n ${namespaceOf(name)}`,
       question: { about: 'staticPod', host: host.name, name } as const,
     }));
   });

@@ -3,6 +3,7 @@
 import { commandPath, findChild, rootCommand } from '#clients/kubectl/grammar/commands.ts';
 import { findCommand } from '#clients/kubectl/grammar/find.ts';
 import { FlagSet } from '#clients/kubectl/grammar/flagTypes.ts';
+import type { ResourceDefinition } from '#kubernetes/apis/resources.ts';
 import type { Container } from '#kubernetes/apis/types.ts';
 import { findTypo } from '#lib/formats/editDistance.ts';
 import { quoteWord } from '#lib/formats/stringFormat.ts';
@@ -97,9 +98,14 @@ function proposeFlag(command: TypedCommand): Proposal[] {
   return respell(command, 'flag', flags.byShort.has(name) ? `-${name}` : meant && `--${meant}`);
 }
 
+/** kubectl accepts any string as an image. */
+const fileName = /^(\.{0,2}|~)\/|\.(ya?ml|json|txt)$/i;
+
 function proposeRequiredFlag(command: TypedCommand): Proposal[] {
   const { args, word } = command;
   const last = listPositionals(command).at(-1) ?? 0;
+  if (word === 'image' && fileName.test(args[last] ?? '')) return [];
+
   return [propose(splice(args, last, 1, `--${word}=${args[last]}`), 'required', { word })];
 }
 
@@ -238,6 +244,25 @@ function findVerb(args: readonly string[], { cluster }: WhyContext): Pick<TypedC
   }
 }
 
+/** kubectl blames a flag or an argument, although the subcommand is what does not exist. */
+function findKindWithoutCommand({ effects }: CommandTrace, context: WhyContext): string | undefined {
+  const [program, ...args] = effects?.error?.program?.argv ?? [];
+  const create = findChild(rootCommand, 'create');
+  if (program !== 'kubectl' || !create || normalizeFileFlags(args).includes('-f')) return undefined;
+
+  const [verb, word = ''] = listPositionals({ args, flags: new FlagSet(create) }).map((index) => args[index]);
+  const type = word.toLowerCase().replace(/[./].*/, '');
+  const namesOf = ({ resource, singular, shortNames }: ResourceDefinition): string[] => [
+    resource,
+    singular,
+    ...shortNames,
+  ];
+  const served = context.cluster.server.resources().find((each) => namesOf(each).includes(type));
+  if (verb !== 'create' || !served || served.kind === 'Pod') return undefined;
+
+  return namesOf(served).some((name) => findChild(create, name)) ? undefined : served.kind;
+}
+
 const isKubectl = (word: string): boolean => word === 'kubectl' || word === 'k';
 
 export function findCommandError(trace: CommandTrace, shell: UserShell, context: WhyContext): Answer | undefined {
@@ -250,6 +275,9 @@ export function findCommandError(trace: CommandTrace, shell: UserShell, context:
   }
 
   if (!context.cluster.transport) return undefined;
+  const kind = findKindWithoutCommand(trace, context);
+  if (kind) return { steps: [], cause: { text: sentence('slips.needsManifest', { kind }), where: [inCommand] } };
+
   for (const command of commands.filter(({ words }) => words.some(isKubectl))) {
     const correction = correctArguments(command, { trace, shell, context });
     if (correction) return blame(correction.text, correction.line);

@@ -110,6 +110,32 @@ function diagnoseKind({ lines, value }: ManifestDocument, { cluster }: WhyContex
   return { text: sentence('slips.noKind'), index: undefined, edits };
 }
 
+/** For a served kind whose manifest has further mistakes, so that no edit can be tested. */
+function diagnoseHeader({ lines, value }: ManifestDocument, { cluster }: WhyContext): Diagnosis | undefined {
+  const resources = cluster.server.resources();
+  const [, group = ''] = /^(.*)\//.exec(value.apiVersion ?? '') ?? [];
+  const groups = resources.map((each) => each.group);
+  // Custom resources reuse the names of built-in kinds, such as Service and NetworkPolicy.
+  const isForeign = group.includes('.') && !group.endsWith('.k8s.io') && !groups.includes(group);
+  if (isForeign && !findTypo(group, groups)) return undefined;
+
+  const namesakes = resources.filter(({ kind }) => kind.toLowerCase() === String(value.kind).toLowerCase());
+  const served =
+    namesakes.find((each) => formatGroupVersion(each) === value.apiVersion) ??
+    namesakes.find((each) => each.group === group) ??
+    namesakes[0];
+  if (!served) return undefined;
+
+  const header = { apiVersion: formatGroupVersion(served), kind: served.kind };
+  const [key, right] = Object.entries(header).find(([name, text]) => value[name] !== text) ?? [];
+  return key === undefined
+    ? undefined
+    : {
+        text: joinSentences(sentence('slips.noKind'), sentence('slips.header', { line: `${key}: ${right}` })),
+        index: findFieldLine(lines, key),
+      };
+}
+
 /** `kubectl explain` shows the preferred version of a kind, whose fields can differ from those of the manifest's. */
 function diagnoseVersion(
   { lines, value, check }: ManifestDocument,
@@ -150,6 +176,7 @@ export function explainDiagnosis(document: ManifestDocument, found: Diagnosis, h
   const edit = chooseEdit(found.edits ?? [], document.check);
   const index = edit?.index ?? found.index;
   const line = document.lines[index ?? 0] ?? '';
+  const isSyntax = (edit ?? found.corrected ?? document.stoppedAt) !== undefined;
   const summary = edit ? found.text : sentence('slips.rejected', { file: document.file });
   return {
     steps: [
@@ -158,7 +185,11 @@ export function explainDiagnosis(document: ManifestDocument, found: Diagnosis, h
         file: document.file,
       },
     ],
-    cause: { text: edit?.text ?? found.text, where: [locateLine(document, index)] },
+    cause: {
+      text: edit?.text ?? found.text,
+      where: [locateLine(document, index)],
+      ...(isSyntax && { kind: 'syntax' }),
+    },
   };
 }
 
@@ -205,7 +236,8 @@ export function findManifestError(trace: CommandTrace, context: WhyContext): Ans
     if (schema || !value || !/no (matches for )?kind "|(apiVersion|kind) not set|'Kind' is missing/.test(output))
       continue;
     const kind = diagnoseKind(document, context);
-    if (chooseEdit(kind.edits ?? [], document.check)) return explainDiagnosis(document, kind, trace.host);
+    const found = chooseEdit(kind.edits ?? [], document.check) ? kind : diagnoseHeader(document, context);
+    if (found) return explainDiagnosis(document, found, trace.host);
   }
   return undefined;
 }

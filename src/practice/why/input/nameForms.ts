@@ -48,6 +48,7 @@ const syntaxByVerb: Readonly<Record<string, NameSyntax>> = {
   attach: { forms: ['TYPE/NAME', 'TYPE NAME', 'NAME'], resources: ['pods', ...workloads] },
   debug: podOr('nodes'),
   taint: { forms: ['TYPE NAME'], resources: ['nodes'] },
+  explain: { forms: ['TYPE NAME'], resources: [] },
   'auth can-i': { forms: ['TYPE/NAME'], resources: [], skipped: 1 },
   events: { forms: ['TYPE/NAME'], resources: commonResources, flag: '--for' },
   'create job': { forms: ['TYPE/NAME'], resources: ['cronjobs.batch'], flag: '--from' },

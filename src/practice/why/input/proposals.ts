@@ -39,7 +39,7 @@ export const splice = (args: readonly string[], index: number, count: number, ..
 ];
 
 /** Returns the indexes of the words that are neither flags nor their values. */
-export function listPositionals({ args, flags }: TypedCommand): number[] {
+export function listPositionals({ args, flags }: Pick<TypedCommand, 'args' | 'flags'>): number[] {
   const found: number[] = [];
   for (let next = 0, offset = 0; offset >= 0; next += offset + 1) {
     offset = firstPositionalIndex(args.slice(next), flags);
