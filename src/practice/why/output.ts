@@ -2,7 +2,7 @@
 import { textAfterLast } from '#lib/strings.ts';
 import { joinSentences, quoteMessage } from './objects.ts';
 import { locateInput } from './requests.ts';
-import { sentence, step } from './steps.ts';
+import { printingError, sentence, step } from './steps.ts';
 import type { Answer, Cause, CommandTrace, WhyContext } from './types.ts';
 
 /** Errors that a client finds by itself, with the sentence for each, and a command that lists what exists. */
@@ -82,7 +82,7 @@ export function explainOutput(trace: CommandTrace, context: WhyContext): Answer 
 
   // Times and process IDs differ in the next run.
   const evidence = first.split(/\d+/).reduce((longest, part) => (part.length > longest.length ? part : longest));
-  const steps = [step(text, command, evidence.slice(0, 40), host)];
+  const steps = [printingError(step(text, command, evidence.slice(0, 40), host))];
   if (!program) return { steps };
 
   const checks = lines.flatMap((each) => /\[ERROR (\S+)\]/.exec(each)?.[1] ?? []).join(', ');

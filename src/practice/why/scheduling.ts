@@ -13,7 +13,7 @@ import { getSchedulerProfiles } from '#kubernetes/scheduler/profiles.ts';
 import { createCachingLister, takeSnapshot } from '#kubernetes/scheduler/snapshot.ts';
 import { explainNodeRejection, listUntoleratedTaints, type NodeRejection } from './nodeFit.ts';
 import { describeStep, explainMissingObject, joinSentences, locatePodField, withSteps, yamlStep } from './objects.ts';
-import { sentence } from './steps.ts';
+import { printingError, sentence } from './steps.ts';
 import type { Answer, Explainer, WhyContext } from './types.ts';
 
 export const explainScheduling: Explainer<'scheduling'> = ({ pod }, context) => {
@@ -45,7 +45,7 @@ export const explainScheduling: Explainer<'scheduling'> = ({ pod }, context) => 
       next: { about: 'component', name: 'kube-scheduler' },
     };
 
-  const first = describeStep(sentence('scheduling.noNode', { name }), pod, 'FailedScheduling');
+  const first = printingError(describeStep(sentence('scheduling.noNode', { name }), pod, 'FailedScheduling'));
   return withSteps([first], combine(rejections.map((rejection) => explainNodeRejection(rejection, cycle, context))));
 };
 
@@ -111,7 +111,7 @@ function explainClaims(pod: Pod, context: WhyContext): Answer {
     const claimName = claimNameOf(pod, volume);
     if (claimName === undefined) continue;
     const claim = context.client.find('persistentvolumeclaims', claimName, namespace);
-    const first = describeStep(sentence('scheduling.claim', { name, claim: claimName }), pod, claimName);
+    const first = printingError(describeStep(sentence('scheduling.claim', { name, claim: claimName }), pod, claimName));
     if (!claim) {
       if (volume.ephemeral) return { steps: [first], next: { about: 'component', name: 'kube-controller-manager' } };
       const missing = { kind: 'PersistentVolumeClaim', resource: 'persistentvolumeclaims', name: claimName, namespace };

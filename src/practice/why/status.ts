@@ -3,7 +3,7 @@ import { listServedObjects } from '#cluster/storedObjects.ts';
 import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
 import { explainObjectLimit } from './limits.ts';
 import { type Condition, nameOf, quoteMessage, subjectOf, yamlStep } from './objects.ts';
-import { locate, namespaceFlag, sentence, step } from './steps.ts';
+import { locate, namespaceFlag, printingError, sentence, step } from './steps.ts';
 import type { Explainer, Step, Symptom, WhyContext } from './types.ts';
 
 /** The types of conditions that report a problem when they are true. */
@@ -43,7 +43,9 @@ export function showStatus(object: KubeObject, { client }: WhyContext): Step[] {
     ...warnings
       .slice(-maxEvents)
       .map(({ reason = '', message }) =>
-        step(sentence('objects.warning', { ...params, reason, message: quote(message) }), listEvents, reason),
+        printingError(
+          step(sentence('objects.warning', { ...params, reason, message: quote(message) }), listEvents, reason),
+        ),
       ),
   ];
 }

@@ -18,6 +18,9 @@ export const step = (text: Sentence, command: string, evidence: RegExp | string,
   ...demonstrate(command, evidence, host),
 });
 
+/** Marks a command whose output reports the failure, as a log, an Event or a failed request does. */
+export const printingError = <Shown extends Demonstration>(shown: Shown): Shown => ({ ...shown, printsError: true });
+
 /** Returns one step that uses the first of these commands that shows its evidence, or no step if there are none. */
 export const stepWithAlternatives = (text: Sentence, [first, ...alternatives]: readonly Demonstration[]): Step[] =>
   first ? [{ text, ...first, alternatives }] : [];

@@ -10,7 +10,7 @@ import { type HostState, readFile } from '#linux/host/index.ts';
 import { findNamedValue, listTracedCommands } from '../commandLine.ts';
 import { findFailedConnection } from '../network/flows.ts';
 import { formatList } from '../network/peers.ts';
-import { sentence, step } from '../steps.ts';
+import { printingError, sentence, step } from '../steps.ts';
 import type { Answer, CommandTrace, Question, WhyContext } from '../types.ts';
 import { explainApiClient, sudoFor } from './apiClient.ts';
 import { listControlPlaneHosts } from './components.ts';
@@ -152,10 +152,8 @@ export function explainApiServer({ host, trace }: Question<'apiServer'>, context
     return used.status === 0 ? { steps: [], state: 'healthy' } : explainKubeconfig(used, context);
   }
   const [first] = listControlPlaneHosts(context);
-  const down = step(
-    sentence('controlPlane.down'),
-    'kubectl get nodes',
-    /refused|Unable to connect|Error from server|error/,
+  const down = printingError(
+    step(sentence('controlPlane.down'), 'kubectl get nodes', /refused|Unable to connect|Error from server|error/),
   );
   // etcd gets its first objects when an API server first runs.
   if (!first && context.cluster.state.etcd.revision === 1) {

@@ -16,7 +16,7 @@ import {
   type PodSyncContext,
 } from '#node/kubelet/podSyncContext.ts';
 import { predictProgram } from '#node/kubelet/programs.ts';
-import { sentence, step } from '../steps.ts';
+import { printingError, sentence, step } from '../steps.ts';
 import type { Sentence, Step, WhyContext } from '../types.ts';
 
 /** Works while no API server is serving. */
@@ -98,15 +98,19 @@ export const findLogFragment = (error: string): string =>
 /** crictl reads a container's log without the API server. */
 export function showContainerLog(host: HostState, container: string, text: Sentence, error: string): Step {
   const command = `sudo crictl logs --tail=8 $(sudo crictl ps -a -q --name '^${container}$' | head -n 1)`;
-  return step(text, command, findLogFragment(error), host.name);
+  return printingError(step(text, command, findLogFragment(error), host.name));
 }
 
 export const showJournal = (host: HostState, unit: string, text: Sentence, error: string, filter?: string): Step =>
-  step(
-    text,
-    filter ? `sudo journalctl -u ${unit} | grep ${filter} | tail -n 3` : `sudo journalctl -u ${unit} -n 20 --no-pager`,
-    findLogFragment(error),
-    host.name,
+  printingError(
+    step(
+      text,
+      filter
+        ? `sudo journalctl -u ${unit} | grep ${filter} | tail -n 3`
+        : `sudo journalctl -u ${unit} -n 20 --no-pager`,
+      findLogFragment(error),
+      host.name,
+    ),
   );
 
 export const showExitedContainer = (host: HostState, name: string): Step =>

@@ -1,7 +1,7 @@
 // Explains the NOSPACE alarm, during which etcd refuses writes.
 import { findRunningInstance } from '#cluster/profiles/programs.ts';
 import { nodeNameOf } from '#linux/host/index.ts';
-import { sentence, step } from '../steps.ts';
+import { printingError, sentence, step } from '../steps.ts';
 import type { CommandTrace, Explainer, Question, Symptom, WhyContext } from '../types.ts';
 
 const noSpaceAlarm = 1;
@@ -20,7 +20,7 @@ export const findAlarmFailure = ({ output, status }: CommandTrace, context: WhyC
   status && /database space exceeded|NOSPACE/.test(output) ? listAlarmSymptoms(context)[0]?.question : undefined;
 
 export const explainEtcdAlarm: Explainer<'etcdAlarm'> = ({ host }) => ({
-  steps: [step(sentence('controlPlane.alarm'), listAlarms, 'NOSPACE', host)],
+  steps: [printingError(step(sentence('controlPlane.alarm'), listAlarms, 'NOSPACE', host))],
   cause: {
     text: sentence('controlPlane.quotaExceeded'),
     where: [

@@ -9,7 +9,7 @@ import { lacksServingCertificate } from '#node/kubelet/servingCertificate.ts';
 import { isKubeletOnNodeAddress, kubeletBindAddressOf } from '#node/kubelet/settings.ts';
 import { findOnly } from '../network/peers.ts';
 import { withSteps } from '../objects.ts';
-import { locate, logsCommand, sentence, step } from '../steps.ts';
+import { locate, logsCommand, printingError, sentence, step } from '../steps.ts';
 import type { Answer, CommandTrace, Question, WhyContext } from '../types.ts';
 import { locateFlag, showFlag } from './apiClient.ts';
 import { explainBlockedPort } from './firewall.ts';
@@ -103,7 +103,7 @@ export function explainKubeletApi({ node, pod }: Question<'kubeletApi'>, context
   const answer = host && explainAccess(host, context);
   if (!answer) return { steps: [], state: 'healthy' };
   const command = pod ? logsCommand(pod, 1) : `kubectl get --raw /api/v1/nodes/${node}/proxy/healthz`;
-  return withSteps([step(sentence('hosts.kubeletApi', { node }), command, /error/i)], answer);
+  return withSteps([printingError(step(sentence('hosts.kubeletApi', { node }), command, /error/i))], answer);
 }
 
 /** Recognizes a request that the API server could not pass on to a kubelet or to an aggregated API. */
@@ -139,7 +139,9 @@ export function explainApiService({ name }: Question<'apiService'>, { client }: 
 
   const { name: wanted = '', namespace = '', port = 443 } = object.spec.service;
   const params = { name, reason: condition?.reason ?? '', service: wanted, namespace, port };
-  const steps = [step(sentence('controlPlane.unavailable', params), `kubectl get apiservice ${name}`, params.reason)];
+  const steps = [
+    printingError(step(sentence('controlPlane.unavailable', params), `kubectl get apiservice ${name}`, params.reason)),
+  ];
   const service = client.find('services', wanted, namespace);
   if (service && params.reason !== 'ServicePortError') return { steps, next: { about: 'service', service } };
   if (service)

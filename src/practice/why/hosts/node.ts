@@ -9,7 +9,7 @@ import { evictionThresholdsOf } from '#node/kubelet/allocatable.ts';
 import { loadKubeletClient } from '#node/kubelet/clientConfig.ts';
 import { getKubeletSetting, kubeletFlagsOf } from '#node/kubelet/settings.ts';
 import { withSteps } from '../objects.ts';
-import { kubectlCommand, sentence, step } from '../steps.ts';
+import { kubectlCommand, printingError, sentence, step } from '../steps.ts';
 import type { Answer, Question, Step, WhyContext } from '../types.ts';
 import { explainApiClient, locateFlag, showFlag } from './apiClient.ts';
 import { showJournal } from './containers.ts';
@@ -161,13 +161,23 @@ function describeCondition(node: Node | undefined): Step[] {
   const params = { name: node.metadata.name, type: condition.type };
   return condition.type === 'Ready'
     ? [
-        step(
-          sentence(condition.status === 'Unknown' ? 'hosts.silent' : 'hosts.notReady', params),
-          kubectlCommand('describe', node),
-          condition.reason ?? 'Ready',
+        printingError(
+          step(
+            sentence(condition.status === 'Unknown' ? 'hosts.silent' : 'hosts.notReady', params),
+            kubectlCommand('describe', node),
+            condition.reason ?? 'Ready',
+          ),
         ),
       ]
-    : [step(sentence('hosts.condition', params), kubectlCommand('describe', node), condition.reason ?? condition.type)];
+    : [
+        printingError(
+          step(
+            sentence('hosts.condition', params),
+            kubectlCommand('describe', node),
+            condition.reason ?? condition.type,
+          ),
+        ),
+      ];
 }
 
 export function explainNode({ name, pod }: Question<'node'>, context: WhyContext): Answer {

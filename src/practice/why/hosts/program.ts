@@ -13,7 +13,7 @@ import { parseResolvConf } from '#linux/shell/resolver.ts';
 import { resolvConf } from '#node/kubelet/kubeletFiles.ts';
 import { predictProgram } from '#node/kubelet/programs.ts';
 import { withSteps } from '../objects.ts';
-import { kubectlCommand, locate, logsCommand, sentence, step } from '../steps.ts';
+import { kubectlCommand, locate, logsCommand, printingError, sentence, step } from '../steps.ts';
 import type { Answer, Location, Question, Step, WhyContext } from '../types.ts';
 import { explainApiClient, explainTokenKeys, findDeniedRequest } from './apiClient.ts';
 import { asNewRun, findContainer, findLogFragment, type HostContainer, predictStartError } from './containers.ts';
@@ -51,7 +51,9 @@ export const findProgramQuestion = (pod: Pod, context: WhyContext): Question | u
   findFailingContainer(pod, context) && { about: 'program', pod };
 
 const showLog = ({ sync: { pod } }: HostContainer, key: string, error: string): Step =>
-  step(sentence(`controlPlane.${key}`, { pod: pod.metadata.name }), logsCommand(pod, 10), findLogFragment(error));
+  printingError(
+    step(sentence(`controlPlane.${key}`, { pod: pod.metadata.name }), logsCommand(pod, 10), findLogFragment(error)),
+  );
 
 const findLoopbackServer = (text: string | undefined): string | undefined =>
   parseResolvConf(text).servers.find((server) => server.startsWith('127.'));

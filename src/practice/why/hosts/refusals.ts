@@ -2,7 +2,7 @@
 import type { ContainerRun, HostPod } from '#linux/host/index.ts';
 import { findDeniedRequest } from '../access.ts';
 import { quoteMessage } from '../objects.ts';
-import { sentence, step } from '../steps.ts';
+import { printingError, sentence, step } from '../steps.ts';
 import type { Explainer, Question, Symptom, WhyContext } from '../types.ts';
 import { extractLogMessage, findLogFragment } from './containers.ts';
 
@@ -40,7 +40,11 @@ export const explainRefusedRequest: Explainer<'refusal'> = ({ name, namespace, c
   const text = sentence('controlPlane.refusedRequest', { pod: name, message: quoteMessage(message, 1_000) });
   const pod = client.find('pods', name, namespace);
   return {
-    steps: [step(text, `kubectl logs ${name} -n ${namespace} -c ${container} --tail=10`, findLogFragment(message))],
+    steps: [
+      printingError(
+        step(text, `kubectl logs ${name} -n ${namespace} -c ${container} --tail=10`, findLogFragment(message)),
+      ),
+    ],
     next: findDeniedRequest(message, pod?.spec.serviceAccountName ? pod : undefined),
   };
 };

@@ -13,7 +13,7 @@ import { getContainerdConfig } from '#node/runtime/configuration.ts';
 import { findTaskError } from '#node/runtime/executables.ts';
 import { findLimitCause } from '../limits.ts';
 import { withSteps } from '../objects.ts';
-import { kubectlCommand, sentence, step } from '../steps.ts';
+import { kubectlCommand, printingError, sentence, step } from '../steps.ts';
 import type { Answer, Step, WhyContext } from '../types.ts';
 import { createKubeletContext, showJournal } from './containers.ts';
 import { explainBlockedPort } from './firewall.ts';
@@ -33,7 +33,9 @@ function explainMissingPlugin({ client }: WhyContext): Answer {
     };
   return {
     steps: [
-      step(sentence('hosts.calicoDegraded'), 'kubectl describe tigerastatus calico', 'InvalidConfigurationError'),
+      printingError(
+        step(sentence('hosts.calicoDegraded'), 'kubectl describe tigerastatus calico', 'InvalidConfigurationError'),
+      ),
     ],
     cause: {
       text: sentence('hosts.calicoRejects', { message }),
@@ -95,7 +97,9 @@ function explainRegistryConnection(host: HostState, image: string, context: WhyC
   if (!('error' in pulled) || !('digest' in lookUpImage(image))) return undefined;
 
   const params = { host: host.name, server: /lookup \S+ on ([\d.]+)/.exec(pulled.error)?.[1] ?? '' };
-  const steps = [step(sentence('hosts.pullFails', params), `sudo crictl pull ${image}`, /dial tcp/, host.name)];
+  const steps = [
+    printingError(step(sentence('hosts.pullFails', params), `sudo crictl pull ${image}`, /dial tcp/, host.name)),
+  ];
   if (pulled.error.includes('proxyconnect'))
     return {
       steps,
@@ -184,7 +188,7 @@ export function explainPodSetup(host: HostState, pod: Pod, context: WhyContext):
   if (!record || host.runtime === 'hollow') return undefined;
   const show = (key: string, evidence: string): Step[] => {
     const text = sentence(key, { pod: pod.metadata.name, host: host.name });
-    return record.manifest ? [] : [step(text, kubectlCommand('describe', pod), evidence)];
+    return record.manifest ? [] : [printingError(step(text, kubectlCommand('describe', pod), evidence))];
   };
   if (!record.sandbox) {
     const [evidence, answer] = (record.mounted && explainSandboxError(host, pod, context)) || [];

@@ -12,7 +12,7 @@ import { findPluginMountBlocker, volumeSourceOf } from '#node/kubelet/volumePlug
 import { withSteps } from '../objects.ts';
 import { explainExit } from '../pods/exits.ts';
 import { explainProbes as explainPodProbes, isFailingProbe } from '../pods/probes.ts';
-import { sentence, step } from '../steps.ts';
+import { printingError, sentence, step } from '../steps.ts';
 import type { Answer, Location, Question, WhyContext } from '../types.ts';
 import { explainCandidate } from './components.ts';
 import {
@@ -91,11 +91,13 @@ function explainRuntimeExit({ sync, container, run }: HostContainer): Answer | u
     limit: container.resources?.limits?.memory ?? '',
   };
   const inspect = (key: string, evidence: string) =>
-    step(
-      sentence(`controlPlane.${key}`, params),
-      `sudo crictl inspect $(sudo crictl ps -q --state exited --name '^${container.name}$' | head -n 1) | grep -e reason -e message`,
-      evidence,
-      host.name,
+    printingError(
+      step(
+        sentence(`controlPlane.${key}`, params),
+        `sudo crictl inspect $(sudo crictl ps -q --state exited --name '^${container.name}$' | head -n 1) | grep -e reason -e message`,
+        evidence,
+        host.name,
+      ),
     );
   if ((reason === 'OOMKilled' || message.includes('OOM-killed')) && params.limit)
     return {

@@ -22,7 +22,7 @@ import { getKubeletMapSetting } from '#node/kubelet/settings.ts';
 import { findStartupError } from '#node/kubelet/startup.ts';
 import { findConfigError, isCriAvailable } from '#node/runtime/configuration.ts';
 import { withSteps } from '../objects.ts';
-import { sentence, step } from '../steps.ts';
+import { printingError, sentence, step } from '../steps.ts';
 import type { Answer, Cause, Location, Step, WhyContext } from '../types.ts';
 import { showJournal } from './containers.ts';
 import { locateInUnit, locateKubeletSetting } from './locations.ts';
@@ -213,11 +213,13 @@ export function explainUnit(host: HostState, unit: UnitName, context: WhyContext
   const params = { unit, host: host.name, active };
   const where = { host: host.name, path: `${unit}.service` };
   const steps: Step[] = [
-    step(
-      sentence('hosts.notRunning', params),
-      `systemctl status ${unit}`,
-      /inactive|activating|failed|could not be found/,
-      host.name,
+    printingError(
+      step(
+        sentence('hosts.notRunning', params),
+        `systemctl status ${unit}`,
+        /inactive|activating|failed|could not be found/,
+        host.name,
+      ),
     ),
   ];
   if (fileState === undefined) return { steps, cause: cause('notInstalled', params, where) };
@@ -249,7 +251,9 @@ export function explainRuntime(host: HostState, context: WhyContext): Answer | u
   if (host.runtime === 'hollow' || isCriAvailable(host)) return undefined;
   const where = { host: host.name, path: containerdConfigPath, field: 'disabled_plugins' };
   if (!isActive(host, 'containerd')) return explainUnit(host, 'containerd', context);
-  const steps = [step(sentence('hosts.noCri', { host: host.name }), 'sudo crictl ps', 'unknown service', host.name)];
+  const steps = [
+    printingError(step(sentence('hosts.noCri', { host: host.name }), 'sudo crictl ps', 'unknown service', host.name)),
+  ];
   return {
     steps,
     cause:

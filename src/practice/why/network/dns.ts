@@ -9,7 +9,16 @@ import { listSearchNames, parseResolvConf } from '#linux/shell/resolver.ts';
 import { getKubeletSetting } from '#node/kubelet/settings.ts';
 import { locateInPod, locateKubeletSetting } from '../hosts/locations.ts';
 import { findProgramQuestion } from '../hosts/program.ts';
-import { demonstrate, execCommand, kubectlCommand, locate, sentence, step, stepWithAlternatives } from '../steps.ts';
+import {
+  demonstrate,
+  execCommand,
+  kubectlCommand,
+  locate,
+  printingError,
+  sentence,
+  step,
+  stepWithAlternatives,
+} from '../steps.ts';
 import type { Answer, Explainer, Location, Question, Step, WhyContext } from '../types.ts';
 import { isDnsFlow, isUnknownName, listDnsQueries, type RecordedQuery } from './flows.ts';
 import { findHostAt, findOnly, findPodAt, formatList, locateInClient, podExists } from './peers.ts';
@@ -298,11 +307,14 @@ function showUnansweredLookup({ name: given, pod, flow }: PodLookup): Step[] {
   const name = quoteWord(given || 'kubernetes.default');
   const noAnswer = /timed out|no servers could be reached|connection refused/i;
   const run = `kubectl run dns-test -n ${pod.metadata.namespace} --rm -i --restart=Never --image=busybox:1.37`;
-  return stepWithAlternatives(sentence('dns.noResponse', { pod: pod.metadata.name, server: flow.asked.ip }), [
-    demonstrate(execCommand(pod, `nslookup ${name}`), noAnswer),
-    demonstrate(execCommand(pod, `curl -sS ${name}`), /Could not resolve|Resolving timed out/),
-    demonstrate(`${run} -- nslookup ${name}`, noAnswer),
-  ]);
+  return stepWithAlternatives(
+    sentence('dns.noResponse', { pod: pod.metadata.name, server: flow.asked.ip }),
+    [
+      demonstrate(execCommand(pod, `nslookup ${name}`), noAnswer),
+      demonstrate(execCommand(pod, `curl -sS ${name}`), /Could not resolve|Resolving timed out/),
+      demonstrate(`${run} -- nslookup ${name}`, noAnswer),
+    ].map(printingError),
+  );
 }
 
 export function explainLookup(question: Question<'lookup'>, context: WhyContext): Answer {

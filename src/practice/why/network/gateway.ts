@@ -12,7 +12,7 @@ import type { Json } from '#lib/json.ts';
 import { findRefusalOf } from '../hosts/refusals.ts';
 import { findCondition, withSteps } from '../objects.ts';
 import { showStatus } from '../status.ts';
-import { kubectlCommand, locate, sentence, step } from '../steps.ts';
+import { kubectlCommand, locate, printingError, sentence, step } from '../steps.ts';
 import type { Answer, Location, Step, WhyContext } from '../types.ts';
 import { explainBackend } from './ingress.ts';
 import { findOnly, formatList } from './peers.ts';
@@ -65,7 +65,11 @@ function explainGateway(
 
   const params = { name, listener: listener.spec.name, reason: problem.reason, message: problem.message };
   return {
-    steps: [step(sentence('routes.listenerInvalid', params), kubectlCommand('describe', object), problem.reason)],
+    steps: [
+      printingError(
+        step(sentence('routes.listenerInvalid', params), kubectlCommand('describe', object), problem.reason),
+      ),
+    ],
     cause: {
       text: sentence('routes.listener', params),
       where: [locate(object, `spec.listeners[${all.indexOf(listener)}]`)],
@@ -111,7 +115,9 @@ function explainParent({ object }: GraphRoute, parent: GraphRoute['parents'][num
     hostnames: formatList(object.spec.hostnames ?? []),
     accepted: formatList(specs.flatMap(({ hostname }) => hostname ?? [])),
   };
-  const steps: Step[] = [step(sentence('routes.notAccepted', params), kubectlCommand('describe', object), reason)];
+  const steps: Step[] = [
+    printingError(step(sentence('routes.notAccepted', params), kubectlCommand('describe', object), reason)),
+  ];
   const ofListener = (field: string): Location =>
     locate(gateway.object, `spec.listeners[${specs.length === 1 ? 0 : ''}].${field}`);
   const where: Record<string, Location[]> = {
@@ -139,7 +145,9 @@ function explainMissingGrant(route: KubeObject, ref: Json, context: WhyContext):
   );
   return {
     steps: [
-      step(sentence('routes.notPermitted', params), kubectlCommand('describe', route), 'RefNotPermitted'),
+      printingError(
+        step(sentence('routes.notPermitted', params), kubectlCommand('describe', route), 'RefNotPermitted'),
+      ),
       step(
         sentence('routes.grants', { ...params, names: formatList(grants.map(({ metadata }) => metadata.name)) }),
         `kubectl get referencegrants -n ${ref.namespace} -o yaml`,
@@ -170,7 +178,11 @@ export function explainRouteBackends(
       if (problem && problem.reason !== 'BackendNotFound') {
         const params = { kind: object.kind, name: object.metadata.name, message: problem.message };
         return {
-          steps: [step(sentence('routes.unresolved', params), kubectlCommand('describe', object), problem.reason)],
+          steps: [
+            printingError(
+              step(sentence('routes.unresolved', params), kubectlCommand('describe', object), problem.reason),
+            ),
+          ],
           cause: { text: sentence('routes.invalidBackend', params), where: [locate(object, field)] },
         };
       }

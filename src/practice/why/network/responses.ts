@@ -4,7 +4,7 @@ import { quoteWord } from '#lib/formats/stringFormat.ts';
 import type { FlowExchange, NetworkFlow } from '#lib/wire/flow.ts';
 import { findHostOfNode } from '#linux/host/index.ts';
 import { getRequestHost } from '#node/containers/images/proxy/routeMatching.ts';
-import { demonstrate, execCommand, logsCommand, stepWithAlternatives } from '../steps.ts';
+import { demonstrate, execCommand, logsCommand, printingError, stepWithAlternatives } from '../steps.ts';
 import type { Sentence, Step, WhyContext } from '../types.ts';
 import { findHostAt, findPodAt } from './peers.ts';
 
@@ -35,12 +35,15 @@ export function showResponse(
   const source = findHostAt(flow.client, context);
   const client = findPodAt(flow.client, context);
   const node = findHostOfNode(context.cluster.state.hosts, server.spec.nodeName);
-  return stepWithAlternatives(text, [
-    ...(source
-      ? [demonstrate(curl(flow.asked), status, source === context.cluster.state.base ? 'base' : source.name)]
-      : []),
-    ...(node ? [demonstrate(curl(flow.server ?? flow.asked), status, node.name)] : []),
-    ...(client ? [demonstrate(execCommand(client, curl(flow.asked)), status)] : []),
-    demonstrate(logsCommand(server, 5), ` ${answer?.status} `),
-  ]);
+  return stepWithAlternatives(
+    text,
+    [
+      ...(source
+        ? [demonstrate(curl(flow.asked), status, source === context.cluster.state.base ? 'base' : source.name)]
+        : []),
+      ...(node ? [demonstrate(curl(flow.server ?? flow.asked), status, node.name)] : []),
+      ...(client ? [demonstrate(execCommand(client, curl(flow.asked)), status)] : []),
+      demonstrate(logsCommand(server, 5), ` ${answer?.status} `),
+    ].map(printingError),
+  );
 }

@@ -14,7 +14,7 @@ import { syncVolumes } from '#node/kubelet/volumeSync.ts';
 import { findDeniedRequest } from '../access.ts';
 import { findLimitCause } from '../limits.ts';
 import { containerField, describeStep, locatePodField, quoteMessage, withSteps } from '../objects.ts';
-import { namespaceFlag, sentence, step } from '../steps.ts';
+import { namespaceFlag, printingError, sentence, step } from '../steps.ts';
 import type { Answer, Question, Sentence, Step, WhyContext } from '../types.ts';
 import { findCauseInLog } from './logs.ts';
 import { hasEnvironmentError } from './start.ts';
@@ -79,7 +79,7 @@ function quoteLog({ pod }: PodSyncContext, container: Container, log: readonly s
   const command = `kubectl logs ${name}${namespaceFlag(namespace)} -c ${container.name}${flags}`;
   // Times and addresses differ between runs.
   const longest = line.split(/\S*\d\S*/).reduce((a, b) => (b.length > a.length ? b : a));
-  return [step(sentence('exits.log', { line: quoteMessage(line) }), command, longest.trim())];
+  return [printingError(step(sentence('exits.log', { line: quoteMessage(line) }), command, longest.trim()))];
 }
 
 /** Returns undefined unless the container has exited when it should not have. */
@@ -90,7 +90,7 @@ export function explainExit(sync: PodSyncContext, container: Container, context:
 
   const { code, reason, message = '' } = run.exit;
   const params = { container: container.name, name: pod.metadata.name, code, reason };
-  const first = describeStep(sentence('exits.exited', params), pod, new RegExp(`Exit Code: +${code}`));
+  const first = printingError(describeStep(sentence('exits.exited', params), pod, new RegExp(`Exit Code: +${code}`)));
   const blame = (key: string, field: string, more: Sentence['params'] = {}): Answer => ({
     steps: [first],
     cause: {

@@ -5,7 +5,7 @@ import { findHostOfNode } from '#linux/host/index.ts';
 import { createPodSyncContext, type PodSyncContext } from '#node/kubelet/podSyncContext.ts';
 import { findHostQuestion } from '../hosts/node.ts';
 import { describeStep, explainMissingObject, locatePodField, quoteMessage, withSteps, yamlStep } from '../objects.ts';
-import { kubectlCommand, locate, sentence, step } from '../steps.ts';
+import { kubectlCommand, locate, printingError, sentence, step } from '../steps.ts';
 import type { Answer, Explainer, WhyContext } from '../types.ts';
 import { explainExit, explainWaitingProgram, hasFailedRun } from './exits.ts';
 import { explainMounts } from './mounts.ts';
@@ -108,7 +108,7 @@ function explainFinalizers(pod: Pod): Answer {
 function explainRejection(pod: Pod, node: string, context: WhyContext): Answer {
   const { reason = '', message = '' } = pod.status ?? {};
   const params = { name: pod.metadata.name, node, reason, message: quoteMessage(message) };
-  const steps = [describeStep(sentence('pods.failed', params), pod, reason)];
+  const steps = [printingError(describeStep(sentence('pods.failed', params), pod, reason))];
   const blame = (key: string, field: string): Answer => ({
     steps,
     cause: { text: sentence(`pods.${key}`, params), where: [locatePodField(pod, field, context)] },

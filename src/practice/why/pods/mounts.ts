@@ -5,7 +5,7 @@ import type { PodSyncContext } from '#node/kubelet/podSyncContext.ts';
 import { volumeSourceOf } from '#node/kubelet/volumePlugins.ts';
 import { configSourcesOf, findMountBlocker, missingSourceError } from '#node/kubelet/volumes.ts';
 import { describeStep, explainMissingObject, locatePodField, quoteMessage, withSteps } from '../objects.ts';
-import { locate, sentence } from '../steps.ts';
+import { locate, printingError, sentence } from '../steps.ts';
 import type { Answer, Location, WhyContext } from '../types.ts';
 import { explainReference } from './references.ts';
 
@@ -16,7 +16,7 @@ export function explainMounts(sync: PodSyncContext, context: WhyContext): Answer
     const blocker = findMountBlocker(sync, volume);
     if (!blocker) continue;
     const text = sentence('pods.mount', { name: pod.metadata.name, volume: volume.name });
-    const first = describeStep(text, pod, blocker.message ? 'FailedMount' : volume.name);
+    const first = printingError(describeStep(text, pod, blocker.message ? 'FailedMount' : volume.name));
     const at = (field: string): Location => locatePodField(pod, `volumes[${index}]${field && `.${field}`}`, context);
     return withSteps([first], explainVolume(sync, volume, blocker.message, at, context));
   }

@@ -10,7 +10,7 @@ import { runProbe } from '#node/kubelet/probes.ts';
 import { predictProgram } from '#node/kubelet/programs.ts';
 import { findDeniedRequest } from '../access.ts';
 import { containerField, describeStep, locatePodField, quoteMessage, withSteps } from '../objects.ts';
-import { sentence } from '../steps.ts';
+import { printingError, sentence } from '../steps.ts';
 import type { Answer, Sentence, WhyContext } from '../types.ts';
 import { explainWaitingProgram, stableRunTime } from './exits.ts';
 
@@ -54,7 +54,7 @@ export function explainProbes(sync: PodSyncContext, container: Container, contex
     const answer = isRemote && probe.exec ? { steps: [] } : explainProbe(sync, container, failure, context);
     if (!answer) continue;
     const text = sentence(`probes.${type}`, { container: container.name, name: sync.pod.metadata.name });
-    return withSteps([describeStep(text, sync.pod, /probe failed|failed \w+ probe/)], answer);
+    return withSteps([printingError(describeStep(text, sync.pod, /probe failed|failed \w+ probe/))], answer);
   }
 
   return undefined;

@@ -19,7 +19,7 @@ import {
   quoteMessage,
   withSteps,
 } from '../objects.ts';
-import { sentence } from '../steps.ts';
+import { printingError, sentence } from '../steps.ts';
 import type { Answer, Location, WhyContext } from '../types.ts';
 import { explainReference } from './references.ts';
 
@@ -33,11 +33,15 @@ export function explainStart(sync: PodSyncContext, container: Container, context
     locatePodField(sync.pod, `${containerField(sync.pod, container)}.${field}`, context);
   return reason.includes('Image')
     ? withSteps(
-        [describeStep(sentence('pods.noImage', params), sync.pod, /ErrImage|ImagePullBackOff|InvalidImageName/)],
+        [
+          printingError(
+            describeStep(sentence('pods.noImage', params), sync.pod, /ErrImage|ImagePullBackOff|InvalidImageName/),
+          ),
+        ],
         explainImage(sync, container, at, context),
       )
     : withSteps(
-        [describeStep(sentence('pods.notCreated', params), sync.pod, reason)],
+        [printingError(describeStep(sentence('pods.notCreated', params), sync.pod, reason))],
         explainEnvironment(sync, container, at, context) ?? explainSecurity(sync, container, at, context),
       );
 }

@@ -12,7 +12,7 @@ import {
   quoteMessage,
   withSteps,
 } from '../objects.ts';
-import { locate, sentence } from '../steps.ts';
+import { locate, printingError, sentence } from '../steps.ts';
 import type { Answer, Explainer, WhyContext } from '../types.ts';
 
 const findFailedCondition = (object: KubeObject, types: readonly string[]): Condition | undefined =>
@@ -37,10 +37,8 @@ export const explainAutoscaler: Explainer<'autoscaler'> = ({ object }, context) 
       next: { about: 'component', name: 'kube-controller-manager', controller: 'horizontal-pod-autoscaler-controller' },
     };
   const { reason = '', message = '' } = condition;
-  const first = describeStep(
-    sentence('autoscaling.inactive', { name, message: quoteMessage(message) }),
-    object,
-    reason,
+  const first = printingError(
+    describeStep(sentence('autoscaling.inactive', { name, message: quoteMessage(message) }), object, reason),
   );
   return withSteps(
     [first],

@@ -16,7 +16,7 @@ import {
   yamlStep,
 } from '../objects.ts';
 import { explainPod, isPodHealthy } from '../pods/index.ts';
-import { locate, namespaceFlag, sentence, step } from '../steps.ts';
+import { locate, namespaceFlag, printingError, sentence, step } from '../steps.ts';
 import type { Answer, WhyContext } from '../types.ts';
 import { explainMissingPods, listOwnedPods } from './replicas.ts';
 
@@ -125,7 +125,7 @@ export function explainJob(job: KubeObject, context: WhyContext): Answer {
   const object = nameOf(job);
   const reason = findCondition(job, 'Failed')?.reason;
   const first = reason
-    ? describeStep(sentence('workloads.jobFailed', { object, reason }), job, reason)
+    ? printingError(describeStep(sentence('workloads.jobFailed', { object, reason }), job, reason))
     : describeStep(sentence('workloads.jobIncomplete', { object }), job, 'Pods Statuses');
   const pods = listOwnedPods(job, context).filter((pod) => !isPodHealthy(pod, context));
   const pod = pods.find(isActive) ?? pods.find(({ metadata }) => !metadata.deletionTimestamp);

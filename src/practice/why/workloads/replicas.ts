@@ -5,7 +5,7 @@ import { isControlledBy } from '#kubernetes/controllers/shared/owners.ts';
 import { podFromTemplate } from '#kubernetes/controllers/shared/pods.ts';
 import { explainRefusal } from '../admission.ts';
 import { describeStep, locatePodField, nameOf, quoteMessage, withSteps } from '../objects.ts';
-import { sentence } from '../steps.ts';
+import { printingError, sentence } from '../steps.ts';
 import type { Answer, Location, WhyContext } from '../types.ts';
 
 export const listOwnedPods = (owner: KubeObject, { client }: WhyContext): Pod[] =>
@@ -41,7 +41,11 @@ export function explainMissingPods(owner: KubeObject, context: WhyContext): Answ
     where: [locateField(invalid.replace(/^spec\./, ''))],
   };
   return withSteps(
-    [describeStep(sentence('workloads.cannotCreate', { object: nameOf(owner), message }), owner, 'FailedCreate')],
+    [
+      printingError(
+        describeStep(sentence('workloads.cannotCreate', { object: nameOf(owner), message }), owner, 'FailedCreate'),
+      ),
+    ],
     explainRefusal({ response, object: body, namespace, locateField }, context) ?? { steps: [], cause },
   );
 }
