@@ -67,13 +67,13 @@ function renderDetail(text: string, { width, theme, translations }: TextStyle, k
   return hangIndent(mark, wrapSpans(splitDetail(text, theme, key), width - widthOf(mark)));
 }
 
-/** The key of the label and the text of each line. The fixed text may describe another mistake, so a cause replaces it. */
+/**
+ * The key of the label and the text of each line. The fixed text may describe another mistake, so a cause replaces it.
+ * The place of a cause is left to `why`, because it can be one that the task forbids changing.
+ */
 export function listReasons({ cause, why }: CheckResult): [key: string, text: string][] {
-  if (!cause) return why ? [['check.why', why]] : [];
-  return [
-    ['why.output.cause', cause.text],
-    ['why.output.where', cause.where],
-  ];
+  if (cause) return [['why.output.cause', cause.text]];
+  return why ? [['check.why', why]] : [];
 }
 
 function renderDetails(result: ShownResult, style: TextStyle): string[] {
