@@ -15,6 +15,7 @@ inject:
 evidence:
   run: ssh controlplane 'sudo crictl logs --tail=5 $(sudo crictl ps -aq --name kube-apiserver | head -n 1)'
   pattern: 'apiserver.crt: no such file'
+  isError: true
 investigation: |
   # List the containers of the control plane
   # kube-apiserver has exited, while etcd is running.

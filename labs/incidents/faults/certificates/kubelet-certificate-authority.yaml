@@ -13,6 +13,7 @@ inject:
 evidence:
   run: kubectl logs -n kube-system kube-scheduler-controlplane --tail=1
   pattern: failed to verify certificate
+  isError: true
 investigation: |
   # Look at how the API server connects to the kubelets
   # The error is about the kubelet's certificate. kubeadm's kubelets sign their own, so the cluster CA cannot verify it.

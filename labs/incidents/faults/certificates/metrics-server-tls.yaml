@@ -16,6 +16,7 @@ inject:
 evidence:
   run: kubectl logs -n kube-system -l k8s-app=metrics-server --tail=3
   pattern: x509
+  isError: true
 investigation: |
   # Look at metrics-server, which provides the Metrics API
   # It runs, but is not ready.

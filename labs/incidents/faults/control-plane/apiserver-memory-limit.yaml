@@ -14,6 +14,7 @@ inject:
 evidence:
   run: ssh controlplane 'sudo crictl inspect $(sudo crictl ps -q --state exited --name kube-apiserver | head -n 1) | grep -E "exitCode|reason"'
   pattern: OOMKilled
+  isError: true
 investigation: |
   # List the containers of the control plane
   # kube-apiserver keeps exiting, while etcd is running.

@@ -13,6 +13,7 @@ inject:
 evidence:
   run: ssh controlplane sudo journalctl -u kubelet --since=-1min --no-pager | grep manifest
   pattern: Could not process manifest file
+  isError: true
 investigation: |
   # List the containers of the control plane
   # There is no container for kube-apiserver, so there is no log to read.

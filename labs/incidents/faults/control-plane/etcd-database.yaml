@@ -17,6 +17,7 @@ inject:
 evidence:
   run: ssh controlplane 'sudo crictl logs $(sudo crictl ps -aq --name etcd | head -n 1) 2>&1 | grep panic'
   pattern: open database
+  isError: true
 investigation: |
   # List the containers of the control plane
   # Both have exited. Start with etcd, because the API server depends on it.

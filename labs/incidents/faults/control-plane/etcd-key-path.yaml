@@ -13,6 +13,7 @@ inject:
 evidence:
   run: ssh controlplane 'sudo crictl logs --tail=5 $(sudo crictl ps -aq --name etcd | head -n 1)'
   pattern: server-key.pem
+  isError: true
 investigation: |
   # List the containers of the control plane
   # Both have exited. Start with etcd, because the API server depends on it.

@@ -16,6 +16,7 @@ evidence:
     ssh controlplane 'sudo journalctl -u kubelet | grep "manifest file" | tail -n 1'
     ssh controlplane sudo grep -A 5 resources /etc/kubernetes/manifests/etcd.yaml
   pattern: 'memory: 512m$'
+  isError: true
 investigation: |
   # List the containers of the control plane
   # There is no container for etcd, on which the API server depends.

@@ -12,6 +12,7 @@ inject:
 evidence:
   run: kubectl get apiservice v1beta1.metrics.k8s.io
   pattern: ServiceNotFound
+  isError: true
 investigation: |
   # Look at metrics-server, which provides the Metrics API
   # It is healthy, so check how the API server reaches it.

@@ -30,6 +30,7 @@ inject:
 evidence:
   run: kubectl get pods -n kube-system -l tier=control-plane
   pattern: ^kube-scheduler\S+ +0/1
+  isError: true
 investigation: |
   # Read the Events of the Pod
   # It has no node and no Events, so the scheduler has not looked at it.

@@ -30,6 +30,7 @@ inject:
 evidence:
   run: ssh controlplane 'sudo crictl logs --tail=3 $(sudo crictl ps -aq --name kube-scheduler | head -n 1)'
   pattern: sched.conf
+  isError: true
 investigation: |
   # Read the Events of the Pod
   # It has no node and no Events, so the scheduler has not looked at it.

@@ -12,6 +12,7 @@ inject:
 evidence:
   run: kubectl logs -n kube-system -l k8s-app=kube-dns --tail=5
   pattern: Unknown directive
+  isError: true
 trace: |
   # Read the log of __FRONT__
   # It cannot resolve the name of its backend.

@@ -16,6 +16,7 @@ inject:
 evidence:
   run: kubectl logs -n kube-flannel -l app=flannel -c kube-flannel --tail=3
   pattern: br_netfilter
+  isError: true
 investigation: |
   # Read the log of the network plugin
   # New Pods get their network from Flannel, whose Pod on this node is crashing. Flannel needs this kernel module.

@@ -15,6 +15,7 @@ inject:
 evidence:
   run: ssh __NODE__ sudo journalctl -u kubelet -n 5 --no-pager
   pattern: only its own Node object
+  isError: true
 investigation: |
   # Read the Ready condition
   # `Unknown` means that the kubelet no longer reports to the API server.

@@ -31,6 +31,7 @@ inject:
 evidence:
   run: ssh __NODE__ sudo journalctl -u kubelet -n 5 --no-pager
   pattern: 'resolv.conf: no such file'
+  isError: true
 investigation: |
   # Read the Events of the Pod
   # The kubelet cannot read the file from which it takes DNS settings.

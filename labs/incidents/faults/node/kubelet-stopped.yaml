@@ -13,6 +13,7 @@ inject:
 evidence:
   run: ssh __NODE__ systemctl status kubelet
   pattern: 'Active: inactive'
+  isError: true
 investigation: |
   # Read the Ready condition
   # `Unknown` means that the kubelet no longer reports to the API server.

@@ -25,6 +25,7 @@ inject:
 evidence:
   run: kubectl exec -n __NS__ deployment/__FRONT__ -- curl -sS -m 2 __BACK__/healthz
   pattern: timed out|Timeout
+  isError: true
 trace: |
   # Read the log of __FRONT__
   # It resolves the name of its backend, but cannot connect.

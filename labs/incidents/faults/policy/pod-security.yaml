@@ -17,6 +17,7 @@ inject:
 evidence:
   run: kubectl get deployment __TIER__ -n __NS__ -o jsonpath='{.status.conditions[?(@.type=="ReplicaFailure")].message}'
   pattern: violates PodSecurity
+  isError: true
 investigation: |
   # Look at the ReplicaSets
   # The new one has no Pods, so it cannot create them.

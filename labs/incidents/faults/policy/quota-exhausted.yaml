@@ -17,6 +17,7 @@ evidence:
     kubectl get deployment __TIER__ -n __NS__ -o jsonpath='{.status.conditions[?(@.type=="ReplicaFailure")].message}'
     kubectl run extra -n __NS__ --image=busybox:1.37 --dry-run=server 2>&1
   pattern: exceeded quota
+  isError: true
 investigation: |
   # Look at the ReplicaSets
   # The new one has no Pods, so it cannot create them.

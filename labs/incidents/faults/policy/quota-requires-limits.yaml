@@ -14,6 +14,7 @@ inject:
 evidence:
   run: kubectl get deployment __TIER__ -n __NS__ -o jsonpath='{.status.conditions[?(@.type=="ReplicaFailure")].message}'
   pattern: must specify limits.cpu
+  isError: true
 investigation: |
   # List the Deployments
   # `__TIER__` has no Pods at all, so its ReplicaSet cannot create them.

@@ -13,6 +13,7 @@ inject:
 evidence:
   run: kubectl describe node __NODE__ | grep KubeletNotReady
   pattern: ^ +Ready .*cni plugin not initialized
+  isError: true
 investigation: |
   # Read the Ready condition
   # The kubelet runs, and reports that the node has no Pod network.

@@ -15,6 +15,7 @@ inject:
 evidence:
   run: ssh __NODE__ systemctl status containerd
   pattern: 'Loaded: masked'
+  isError: true
 investigation: |
   # Read the Ready condition
   # `Unknown` means that the kubelet no longer reports to the API server.

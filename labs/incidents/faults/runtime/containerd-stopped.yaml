@@ -13,6 +13,7 @@ inject:
 evidence:
   run: ssh __NODE__ systemctl status containerd
   pattern: 'Active: inactive'
+  isError: true
 investigation: |
   # Read the Ready condition
   # The kubelet runs, and reports a problem with the container runtime.

@@ -16,6 +16,7 @@ inject:
 evidence:
   run: ssh __NODE__ sudo crictl ps
   pattern: unknown service
+  isError: true
 investigation: |
   # Read the Ready condition
   # `Unknown` means that the kubelet no longer reports to the API server.

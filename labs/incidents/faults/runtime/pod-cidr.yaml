@@ -15,6 +15,7 @@ inject:
 evidence:
   run: kubectl logs -n kube-flannel -l app=flannel -c kube-flannel --tail=3
   pattern: does not contain|doesn't contain
+  isError: true
 investigation: |
   # Read the log of the network plugin
   # New Pods get their network from Flannel, whose Pod on this node is crashing. Flannel's network must contain the Pod

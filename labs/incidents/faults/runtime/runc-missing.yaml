@@ -29,6 +29,7 @@ inject:
 evidence:
   run: ssh __NODE__ sudo journalctl -u kubelet --since -1min --no-pager
   pattern: 'runc.*executable file not found'
+  isError: true
 investigation: |
   # Read the Events of the Pod
   # containerd needs runc to start any container.

@@ -21,6 +21,7 @@ inject:
 evidence:
   run: kubectl get pods -n __NS__ -l app=__FRONT__ -o jsonpath='{..conditions[*].message}'
   pattern: free ports
+  isError: true
 investigation: |
   # List the Pods
   # The new Pod of `__FRONT__` is Pending.

@@ -16,6 +16,7 @@ inject:
 evidence:
   run: kubectl get pods -n __NS__ -l app=__TIER__ -o jsonpath='{..conditions[*].message}'
   pattern: didn't match Pod's node affinity/selector
+  isError: true
 investigation: |
   # List the Pods
   # `__TIER__` has no scheduled Pod.

@@ -12,6 +12,7 @@ inject:
 evidence:
   run: kubectl get pods -n __NS__ -l app=__TIER__ -o jsonpath='{..conditions[*].message}'
   pattern: Insufficient cpu
+  isError: true
 investigation: |
   # List the Pods
   # The new Pod of `__TIER__` is Pending.

@@ -16,6 +16,7 @@ evidence:
     ssh __NODE__ curl -sS localhost:10249/proxyMode
     kubectl logs -n kube-system -l k8s-app=kube-proxy --tail=3
   pattern: 'ProxyMode: Invalid value'
+  isError: true
 investigation: |
   # Look at kube-proxy, which implements Services on each node
   # They are crashing, so new Services get no rules.

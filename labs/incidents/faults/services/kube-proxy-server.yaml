@@ -13,6 +13,7 @@ inject:
 evidence:
   run: kubectl logs -n kube-system -l k8s-app=kube-proxy --tail=3
   pattern: ':8443: connect: connection refused'
+  isError: true
 investigation: |
   # Look at kube-proxy, which implements Services on each node
   # They are running, so read their log.

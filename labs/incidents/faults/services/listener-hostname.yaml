@@ -14,6 +14,7 @@ inject:
 evidence:
   run: kubectl describe httproute __NS__ -n edge
   pattern: NoMatchingListenerHostname
+  isError: true
 investigation: |
   # Read the status of the route
   # No listener accepts the route's hostname, `__NS__.example.com`.

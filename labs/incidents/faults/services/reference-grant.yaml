@@ -14,6 +14,7 @@ inject:
 evidence:
   run: kubectl describe httproute __NS__ -n edge
   pattern: RefNotPermitted
+  isError: true
 investigation: |
   # Read the status of the route
   # A backend in another namespace needs a ReferenceGrant there.

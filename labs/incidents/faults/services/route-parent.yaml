@@ -14,6 +14,7 @@ inject:
 evidence:
   run: kubectl describe httproute __NS__ -n edge
   pattern: NoMatchingParent
+  isError: true
 investigation: |
   # Read the status of the route
   # The Gateway has no listener with this name.

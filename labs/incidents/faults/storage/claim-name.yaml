@@ -18,6 +18,7 @@ inject:
 evidence:
   run: kubectl get pods -n __NS__ -l app=__STORE__ -o jsonpath='{..conditions[*].message}'
   pattern: persistentvolumeclaim "__STORE__-pvc" not found
+  isError: true
 investigation: |
   # List the Pods
   # `__STORE__`, on which the other Pods depend, is Pending.

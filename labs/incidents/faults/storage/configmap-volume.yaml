@@ -16,6 +16,7 @@ inject:
 evidence:
   run: kubectl describe pods -n __NS__ -l app=__TIER__ --show-events=true
   pattern: FailedMount
+  isError: true
 investigation: |
   # List the Pods
   # `__TIER__` does not start.

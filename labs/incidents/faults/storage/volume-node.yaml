@@ -17,6 +17,7 @@ inject:
 evidence:
   run: kubectl get pods -n __NS__ -l app=__STORE__ -o jsonpath='{..conditions[*].message}'
   pattern: node affinity
+  isError: true
 investigation: |
   # List the Pods
   # `__STORE__`, on which the other Pods depend, is Pending.

@@ -13,6 +13,7 @@ inject:
 evidence:
   run: kubectl logs -n __NS__ -l app=__TIER__ --tail=5
   pattern: unknown directive
+  isError: true
 investigation: |
   # List the Pods
   # `__TIER__` is crashing.

@@ -18,6 +18,7 @@ inject:
 evidence:
   run: kubectl describe pods -n __NS__ -l app=__TIER__
   pattern: 'Reason: +StartError'
+  isError: true
 investigation: |
   # List the Pods
   # `__TIER__` is crashing.

@@ -18,6 +18,7 @@ inject:
 evidence:
   run: kubectl logs -n __NS__ -l app=__BACK__ -c warm-cache --tail=5
   pattern: password authentication failed
+  isError: true
 initClient: __BACK__
 investigation: |
   # List the Pods

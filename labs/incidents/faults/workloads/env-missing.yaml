@@ -17,6 +17,7 @@ inject:
 evidence:
   run: kubectl logs -n __NS__ -l app=__TIER__ --tail=5
   pattern: unknown ".*" variable
+  isError: true
 investigation: |
   # List the Pods
   # `__TIER__` is crashing.

@@ -14,6 +14,7 @@ inject:
 evidence:
   run: kubectl get pods -n __NS__ -l app=__TIER__
   pattern: ErrImageNeverPull
+  isError: true
 investigation: |
   # List the Pods
   # The new Pod of `__TIER__` cannot get its image.

@@ -12,6 +12,7 @@ inject:
 evidence:
   run: kubectl describe pods -n __NS__ -l app=__TIER__
   pattern: 'Reason: +(ImagePullBackOff|ErrImagePull)'
+  isError: true
 investigation: |
   # List the Pods
   # The new Pod of `__TIER__` cannot get its image.

@@ -19,6 +19,7 @@ evidence:
     kubectl get pods -n __NS__ -l app=__FRONT__
     kubectl logs -n __NS__ -l app=__FRONT__ --all-containers --ignore-errors | grep NXDOMAIN
   pattern: Init:(Error|CrashLoopBackOff)
+  isError: true
 initClient: __FRONT__
 investigation: |
   # List the Pods

@@ -15,6 +15,7 @@ inject:
 evidence:
   run: kubectl describe pods -n __NS__ -l app=__TIER__
   pattern: OOMKilled|OOM-killed
+  isError: true
 investigation: |
   # List the Pods
   # `__TIER__` is crashing.

@@ -17,6 +17,7 @@ inject:
 evidence:
   run: kubectl logs -n __NS__ -l app=__TIER__ --all-containers --tail=5
   pattern: '[Aa]ddress already in use'
+  isError: true
 investigation: |
   # List the Pods
   # The new Pod of `__TIER__` has a second container, and one of them fails.

@@ -20,6 +20,7 @@ inject:
 evidence:
   run: kubectl logs -n __NS__ -l app=__TIER__ --tail=5
   pattern: Read-only file system
+  isError: true
 investigation: |
   # List the Pods
   # `__TIER__` is crashing.

@@ -14,6 +14,7 @@ inject:
 evidence:
   run: kubectl get pods -n __NS__ -l app=__FRONT__
   pattern: CreateContainerConfigError
+  isError: true
 investigation: |
   # List the Pods
   # The kubelet refuses to create the new container of `__FRONT__`.

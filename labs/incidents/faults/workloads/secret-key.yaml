@@ -19,6 +19,7 @@ inject:
 evidence:
   run: kubectl get pods -n __NS__ -l app=__TIER__
   pattern: CreateContainerConfigError
+  isError: true
 investigation: |
   # List the Pods
   # The kubelet cannot create the container of `__TIER__`.

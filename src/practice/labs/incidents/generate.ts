@@ -2,7 +2,7 @@
 
 import type { Lab, LabOutline } from '../lab.ts';
 import { levelNameOf } from '../levels.ts';
-import type { LabSymptom } from '../pages/references.ts';
+import type { LabSymptom, SymptomHelp } from '../pages/references.ts';
 import { fillPlaceholders } from '../values.ts';
 import { drawIncident, type IncidentDraw } from './draw.ts';
 import { createHealthChecks } from './health/check.ts';
@@ -30,11 +30,18 @@ const listSymptoms = (faults: readonly Fault[]): SymptomName[] =>
 
 const codeBlock = (commands: string): string => `\`\`\`bash\n${commands.trim()}\n\`\`\``;
 
-function planFault(fault: Fault): PlannedFault {
+/** A ticket of level 1 reports an observation, and the others only the symptoms. */
+const helpOfFault = ({ observed, symptom }: Fault, { level }: IncidentOptions): SymptomHelp =>
+  (level === 1 ? helpOfObservation(observed.as) : undefined) ?? symptoms[symptom].help;
+
+function planFault(fault: Fault, options: IncidentOptions): PlannedFault {
   const { id, layer, title, inject, evidence, repair, also, wrong, temporary, explanation, passage } = fault;
+  const symptom = failingCommandOf(fault.symptom);
   const hints = [
     `${faultLayers[layer].advice} Start with:\n\n${codeBlock(faultLayers[layer].overview)}`,
-    `This command shows the evidence:\n\n${codeBlock(evidence.run)}`,
+    evidence.isError
+      ? `This command prints the error:\n\n${codeBlock(evidence.run)}`
+      : `This command shows the symptom:\n\n${codeBlock(symptom)}`,
     `${title}. ${explanation.trim()}`,
   ];
   return {
@@ -47,18 +54,16 @@ function planFault(fault: Fault): PlannedFault {
     temporary,
     hints,
     passage,
-    symptom: failingCommandOf(fault.symptom),
+    symptom,
+    symptomPassage: helpOfFault(fault, options).passage,
   };
 }
 
-/** A ticket of level 1 reports an observation, and the others only the symptoms. */
-function listLabSymptoms({ faults }: IncidentDraw, { level }: IncidentOptions): LabSymptom[] {
-  const observed = level === 1 ? faults[0]?.observed : undefined;
-  return listSymptoms(faults).map((name) => ({
-    ...((observed && helpOfObservation(observed.as)) ?? symptoms[name].help),
-    checks: [symptoms[name].aspect],
-  }));
-}
+const listLabSymptoms = ({ faults }: IncidentDraw, options: IncidentOptions): LabSymptom[] =>
+  listSymptoms(faults).flatMap((name) => {
+    const fault = faults.find(({ symptom }) => symptom === name);
+    return fault ? { ...helpOfFault(fault, options), checks: [symptoms[name].aspect] } : [];
+  });
 
 function formatExplanation({ faults, distractions }: IncidentDraw): string {
   const labelOf = (i: number): string => (faults.length > 1 ? `Cause ${i + 1}` : 'Cause');
@@ -119,7 +124,7 @@ function incidentToLab(draw: IncidentDraw, options: IncidentOptions): Lab {
     wrong: {},
     incident: {
       manifest: application.manifest,
-      faults: faults.map(planFault),
+      faults: faults.map((fault) => planFault(fault, options)),
       distractions: distractions.flatMap(({ inject }) => inject),
     },
   };

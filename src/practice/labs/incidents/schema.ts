@@ -23,11 +23,14 @@ const objectSchema = (
 
 const id: JsonSchema = { type: 'string', pattern: '^[a-z0-9]+(-[a-z0-9]+)*$', description: 'The file name' };
 
-const expectedOutputField = (description: string): JsonSchema => ({
-  ...objectSchema({
-    run: stringField('A command for the base host'),
-    pattern: stringField('A JavaScript regular expression for its output, including stderr'),
-  }),
+const expectedOutputField = (description: string, optional: Record<string, JsonSchema> = {}): JsonSchema => ({
+  ...objectSchema(
+    {
+      run: stringField('A command for the base host'),
+      pattern: stringField('A JavaScript regular expression for its output, including stderr'),
+    },
+    optional,
+  ),
   description,
 });
 
@@ -70,7 +73,12 @@ export const faultSchema = objectSchema(
     observed,
     passage: passageField('The passage of the built-in documentation that teaches the cause and its repair'),
     inject,
-    evidence: expectedOutputField('Matches while the fault is present, and no longer after a repair'),
+    evidence: expectedOutputField('Matches while the fault is present, and no longer after a repair', {
+      isError: {
+        type: 'boolean',
+        description: 'The command prints an error, and not the faulty setting, so the first hint may show it',
+      },
+    }),
     investigation: stringField('The read-only steps from the symptom to the cause, with the comments of a solution'),
     repair: stringField('One repair, as titled steps of a script for the base host'),
     explanation: stringField('How the evidence leads to the cause, and why the repair works, in Markdown'),

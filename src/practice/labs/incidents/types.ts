@@ -16,6 +16,11 @@ export interface ExpectedOutput {
   pattern: string;
 }
 
+interface FaultEvidence extends ExpectedOutput {
+  /** The command prints an error, and not the faulty setting, so the first hint may show it. */
+  isError?: boolean;
+}
+
 /** Selects fields of a workload of the application. */
 export interface FieldRule {
   /** For example `Deployment web`. */
@@ -71,7 +76,7 @@ export interface Fault {
   changes: readonly string[];
   inject: readonly InjectionStep[];
   /** Matches while the fault is present, and no longer after a repair. */
-  evidence: ExpectedOutput;
+  evidence: FaultEvidence;
   /** Steps that follow the failing request. They precede `investigation`, unless another fault breaks the request too. */
   trace?: string;
   /** The tier whose init container fails to use the network, so that its log can also show another fault. */
@@ -144,12 +149,14 @@ export interface IncidentOptions {
 /** A fault whose placeholders have been replaced. */
 export interface PlannedFault
   extends Pick<Fault, 'id' | 'inject' | 'evidence' | 'repair' | 'also' | 'wrong' | 'temporary'> {
-  /** Where to look, the command that shows the evidence, and the cause. */
+  /** Where to look, the command that prints the error or else shows the symptom, and the cause. */
   hints: readonly string[];
   /** The commands that show its symptom. Incidents that an earlier release generated do not have them. */
   symptom?: string;
   /** The passage of its cause. Incidents that an earlier release generated do not have it. */
   passage?: PassageId;
+  /** The passage of its symptom. Incidents that an earlier release generated do not have it. */
+  symptomPassage?: PassageId;
 }
 
 /** The part of a generated lab that is specific to incidents. It is saved with the lab, so it outlives the catalog. */
