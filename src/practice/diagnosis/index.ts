@@ -165,6 +165,9 @@ export function diagnose(
     if (!statement || !hasStarted) return { diagnosis: undefined, hasStarted, isComplete };
 
     const { kind, key, where, what, step, isHidden = false, subjects = [], others = 0, concept, evidence } = statement;
+    const correction = options.isQuick ? undefined : statement.typeCorrection?.();
+    const typeSteps = (): RepairStep[] =>
+      correction ? listRepairSteps(correction) : typeRepairOrRetry(task, work, statement, comparison?.reference);
     const diagnosis: Diagnosis = {
       kind,
       checks,
@@ -181,7 +184,8 @@ export function diagnose(
       ...(statement.slip && { slip: statement.slip }),
       ...(statement.gain && { gain: statement.gain }),
       command: findStepNumber(work, step),
-      repair: options.isQuick ? [] : typeRepairOrRetry(task, work, statement, comparison?.reference),
+      repair: options.isQuick ? [] : typeSteps(),
+      ...(statement.typeCorrection && !correction && { needsWay: true }),
       ...teach({ task, state: work.state, results: failures, docs: options.docs, comparison }, statement),
     };
     const slipGain = context && measureSlipGain(context, results, statement);

@@ -91,6 +91,8 @@ export interface KnowledgeGap {
   passage: DocsPassage | undefined;
   /** The ID of the check that needs the answer. Earlier releases did not save it. */
   check?: string;
+  /** The task states the value, but not its field, so the user may only have overlooked the requirement. */
+  mayBeOmission?: true;
 }
 
 export interface Diagnosis {
@@ -122,6 +124,8 @@ export interface Diagnosis {
   evidence: Evidence | undefined;
   /** Set if the mistake is a careless one. */
   slip?: DiagnosedSlip | undefined;
+  /** Set if a command has failed that is no near miss, so the hints show the way before the repair. */
+  needsWay?: true;
   /** Set if the task does not state the answer. The loss is then no slip. */
   gap?: KnowledgeGap | undefined;
   /** The points that the repair of this mistake alone gains, if they have been measured. */

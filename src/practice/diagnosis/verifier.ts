@@ -40,6 +40,8 @@ export interface ProvenRepair {
 export interface TypedRepair {
   readonly [proof]: true;
   readonly steps: readonly RepairStep[];
+  /** The failed checks that pass afterward. */
+  readonly gained: readonly CheckSpec[];
   /** The number of checks that still fail. */
   readonly remaining: number;
   readonly state: ClusterState;
@@ -330,10 +332,12 @@ export class Verifier {
     for (const seconds of [waits.short, waits.long]) {
       cluster.advance(cluster.now + seconds * 1000);
       verdicts.delete(cluster);
-      const remaining = this.listRemaining(cluster)?.length ?? this.failed.length;
+      const failures = this.listRemaining(cluster);
+      const remaining = failures?.length ?? this.failed.length;
+      const gained = this.failed.filter(({ id }) => failures?.every((each) => each.id !== id));
       const shown = seconds === waits.long ? [...steps, waitFor(seconds)] : steps;
       if (remaining < (best?.remaining ?? this.failed.length) && !this.findFailed(cluster, this.shared.passing))
-        best = { [proof]: true, remaining, steps: shown, state: cluster.state, effects };
+        best = { [proof]: true, gained, remaining, steps: shown, state: cluster.state, effects };
       if (best?.remaining === 0) break;
     }
 

@@ -21,6 +21,18 @@ export function statesValue({ task, namespace }: TaskStatement, value: string): 
   return new RegExp(`(?<![\\w.-])${escapeRegExp(value)}(?![\\w-]|\\.\\w)`).test(text);
 }
 
+/** As ordinary words, these do not refer to a field. */
+const everydayKeys = ['name', 'namespace', 'key', 'value', 'from', 'to'];
+
+/** A task can also name a field in words, such as "restart policy" for `restartPolicy`, or "label" for `labels`. */
+export function namesField({ task }: Pick<Lab, 'task'>, key: string): boolean {
+  const words = escapeRegExp(key)
+    .replace(/(?<=[a-z])(?=[A-Z])/g, ' ?')
+    .replace(/s?$/, 's?');
+  const name = everydayKeys.includes(key) ? `\`${key}\`` : words;
+  return new RegExp(`(?<![\\w-])${name}(?![\\w-])`, 'i').test(task);
+}
+
 /** An object belongs in `default` unless the task says otherwise. */
 export const statesNamespace = (lab: TaskStatement, namespace: string): boolean =>
   namespace === 'default' || statesValue(lab, namespace);

@@ -160,6 +160,14 @@ deletion:
   mistakes:
     an orphan: [web, web --cascade=orphan]
 
+released volume:
+  solution: |
+    echo '{apiVersion: v1, kind: PersistentVolume, metadata: {name: web}, spec: {capacity: {storage: 1Gi}, accessModes: [ReadWriteOnce], hostPath: {path: /srv}}}' | kubectl apply -f -
+  read: kubectl get pv web -o jsonpath={.metadata.name}{.spec.claimRef.name}
+  mistakes:
+    a deleted PVC: ['hostPath:', 'claimRef: {namespace: default, name: data, uid: gone}, hostPath:']
+    a reserved volume: ['hostPath:', 'claimRef: {namespace: default, name: data}, hostPath:']
+
 maintenance:
   prepare:
     - kubectl cordon node01

@@ -7,7 +7,7 @@ import { quoteWord } from '#lib/formats/stringFormat.ts';
 import { listPipelines } from '#linux/shell/syntaxTree.ts';
 import { isReadOnly } from '../../walkthrough/readOnly.ts';
 import { type Difference, isExtra, isSameSubject, keyOf, pathOf } from '../compare/difference.ts';
-import { parseObjectId } from '../compare/objects.ts';
+import { objectsOf, parseObjectId } from '../compare/objects.ts';
 import { subtract } from '../compare/values.ts';
 import { baseNameOf, isScratchFile } from '../files.ts';
 import type { ScriptRun, ScriptStep } from '../scripts.ts';
@@ -212,6 +212,22 @@ export class Attempts {
         hasError(step) === hasError(command) &&
         !isOnOtherHost(step, command),
     );
+  }
+
+  /** Whether a step has every word of a command of the solution, but misspells some, or misspells the name of its object. */
+  isMisspelled(step: WorkStep): boolean {
+    const words = listWords(step);
+    const command = this.intents.get(step)?.command;
+    const matches = command ? listWords(command).map((word) => matchWord(word, words)) : [];
+    if (matches.some((match) => match < 1) && !matches.includes(0)) return true;
+
+    const names = [...objectsOf(this.work.state).keys()].map(parseObjectId);
+    return listWrites(step)
+      .flatMap(({ targets }) => targets)
+      .some(({ kind, name = '' }) => {
+        const known = names.filter((each) => each.kind === kind).map((each) => each.name);
+        return !known.includes(name) && known.some((each) => isTypo(name, each));
+      });
   }
 
   /** Returns the user's last version of each of these commands, if it failed or differs from the solution's. */

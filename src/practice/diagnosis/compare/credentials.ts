@@ -15,10 +15,12 @@ export const isCredentials = (difference: Difference): boolean =>
 /** About one line of base64. */
 const maxTypedLength = 80;
 
-function isEncoded({ subject, path }: FieldDifference, value: string): boolean {
-  // The comparison decodes the data of a Secret, but an editor shows it encoded.
-  const isSecretData = parseObjectId(subject).kind === 'Secret' && path[0] === 'data';
-  if (isSecretData) return Buffer.from(value).toString('base64').length > maxTypedLength;
+/** The comparison decodes the data of a Secret, but an editor shows it encoded. */
+export const isSecretData = (edit: Difference): boolean =>
+  edit.type === 'field' && parseObjectId(edit.subject).kind === 'Secret' && edit.path[0] === 'data';
+
+function isEncoded(edit: FieldDifference, value: string): boolean {
+  if (isSecretData(edit)) return Buffer.from(value).toString('base64').length > maxTypedLength;
   return value.length > maxTypedLength && /^[A-Za-z\d+/]+=*$/.test(value);
 }
 

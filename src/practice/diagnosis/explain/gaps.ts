@@ -3,7 +3,7 @@ import { workHostOf } from '#cluster/state.ts';
 import { normalizeLines } from '../../labs/checks/file.ts';
 import { protects } from '../../labs/grade.ts';
 import { taskHosts } from '../../labs/index.ts';
-import { statesNamespace, statesPath, statesValue } from '../../labs/stated.ts';
+import { namesField, statesNamespace, statesPath, statesValue } from '../../labs/stated.ts';
 import type { Origin } from '../blame/index.ts';
 import {
   type Difference,
@@ -15,19 +15,20 @@ import {
   keyOf,
   pathOf,
 } from '../compare/difference.ts';
+import { readDocument } from '../compare/index.ts';
 import { objectsOf, parseObjectId } from '../compare/objects.ts';
-import { listScalars, subtract } from '../compare/values.ts';
+import { listScalars, subtract, valueAt } from '../compare/values.ts';
 import { baseNameOf, directoryOf, isAnswerFile, shortenPath } from '../files.ts';
 import { hidesFault } from '../hidden.ts';
 import { type GradedState, hasFreeName, isInGivenFile } from '../inputs.ts';
 import { findOtherNamespace } from '../text/origins.ts';
 import { findReleaseChange } from '../text/states.ts';
 import { findStatedValue, judgeEdit, splitSettings } from '../text/verdicts.ts';
-import type { DiagnosedTask } from '../types.ts';
+import type { DiagnosedTask, KnowledgeGap } from '../types.ts';
 import { isWrittenValue, type NeededEdit } from './slipKinds.ts';
 
 /** What the user has to know or find out. */
-export interface UnstatedAnswer {
+export interface UnstatedAnswer extends Pick<KnowledgeGap, 'mayBeOmission'> {
   /** Undefined if the repair is only a command. */
   edit: Difference | undefined;
   /** The ID of a check that needs the edit. */
@@ -114,6 +115,15 @@ function isStatedByConstraints(task: DiagnosedTask, edit: Difference): boolean {
   return isSurplusEntry || objectsOf(task.start).has(edit.subject) || isInGivenFile(task, edit.subject);
 }
 
+/** Whether the user has left out a field of which the task gives only the value or the effect. */
+function lacksUnnamedField({ lab, start }: DiagnosedTask, origin: Origin | undefined, edit: Difference): boolean {
+  if (origin?.kind !== 'wrote' || edit.type !== 'field' || !isMissing(edit)) return false;
+
+  const key = edit.path.at(-1);
+  const wasGiven = valueAt(readDocument(start, edit), edit.path) !== undefined;
+  return typeof key === 'string' && !wasGiven && !namesField(lab, key);
+}
+
 function listUnstatedContent(view: GradedState, origin: Origin | undefined, needed: NeededEdit): UnstatedValues {
   const { task } = view;
   const { necessary, edit } = needed;
@@ -185,5 +195,8 @@ export function findUnstatedAnswer(
   if (missed) return { edit: missed, check, values: [keyOf(missed)].filter((key) => !statesValue(view.task.lab, key)) };
 
   const values = listUnstated(view, origin, needed);
-  return values && { edit: needed?.edit, check, values };
+  if (values) return { edit: needed?.edit, check, values };
+
+  const isUnnamed = needed && lacksUnnamedField(view.task, origin, needed.edit);
+  return isUnnamed ? { edit: needed.edit, check, values: [], mayBeOmission: true } : undefined;
 }

@@ -2,6 +2,7 @@
 
 import { groupBy } from '#lib/groupBy.ts';
 import { isCrossed } from '../../labs/index.ts';
+import { listWrites } from '../blame/attempts.ts';
 import {
   type BlameContext,
   isMistake,
@@ -31,6 +32,7 @@ import { isAnswerFile } from '../files.ts';
 import { hidesCauseOf } from '../hidden.ts';
 import { type GradedState, hasFreeName, mayName } from '../inputs.ts';
 import { createTypist, typeRepair } from '../repair/index.ts';
+import { findOwnManifest } from '../repair/ownManifest.ts';
 import { isWrittenByTool, listLines, listNecessaryChanges, type Repair } from '../search/commands.ts';
 import { addTypes } from '../search/edits.ts';
 import { addPreparation } from '../search/preparation.ts';
@@ -53,6 +55,7 @@ import { creationOrderOf } from '../trial.ts';
 import type { Phrase, WorkStep } from '../types.ts';
 import { isOneChange, type Necessary, type TypedRepair, tryWithinBudget, type Verifier } from '../verifier.ts';
 import { findUnstatedAnswer } from './gaps.ts';
+import { isMeantFor, isNearMiss, typeCorrection } from './nearMiss.ts';
 import { findSlip } from './slipKinds.ts';
 import type { Statement } from './statement.ts';
 
@@ -66,9 +69,11 @@ interface TracedEdit {
 }
 
 /** The oldest mistake comes first, because later ones may follow from it. Remaining work is in the order of the checks. */
-function rankOf({ task, work }: BlameContext, { necessary, edit, origin, isRecreation }: TracedEdit): number[] {
+function rankOf(context: BlameContext, { necessary, edit, origin, isRecreation }: TracedEdit): number[] {
+  const { task, work } = context;
+  const isBystander = origin.kind === 'failed' && !isMeantFor(context, origin.step, edit);
   const isRenewal = isRecreation || isRestart(edit);
-  const signs = [origin.kind !== 'misplaced', isRenewal, isAnswerFile(task, edit)];
+  const signs = [origin.kind !== 'misplaced', isRenewal, isAnswerFile(task, edit), isBystander];
   return [
     origin.step && isMistake(origin) ? work.steps.indexOf(origin.step) : work.steps.length,
     ...signs.map(Number),
@@ -245,6 +250,26 @@ function listOtherMistakes(verifier: Verifier, { proof }: Repair, traced: readon
     .filter(({ necessary }) => tryWithinBudget(() => verifier.helpsAlone(proof, necessary)));
 }
 
+function correctNearMiss(
+  verifier: Verifier,
+  context: BlameContext,
+  repair: Repair,
+  traced: readonly TracedEdit[],
+  step: WorkStep,
+): TypedRepair | undefined {
+  if (!isNearMiss(context, step, traced[0]?.edit)) return undefined;
+
+  // kubectl records no target for a manifest that it cannot parse.
+  const alone = {
+    ...context.work,
+    steps: context.work.steps.filter((each) => each === step || !listWrites(each).length),
+  };
+  const blamed = traced
+    .filter(({ origin, edit }) => origin.step === step || findOwnManifest(alone, edit))
+    .map(({ necessary }) => necessary);
+  return typeCorrection(context, repair, { step, blamed }, (part) => typeProvenRepair(verifier, context, part, traced));
+}
+
 export function explainRepair(verifier: Verifier, context: BlameContext, repair: Repair): Statement {
   const traced = traceEdits(verifier, context, repair);
   const [first] = traced;
@@ -287,6 +312,8 @@ export function explainRepair(verifier: Verifier, context: BlameContext, repair:
     where: nameRequirement(context.task, requirement),
     what: [next, ...describeOrigin(verifier, origin, undefined)],
     typeRepair: () => typeProvenRepair(verifier, context, repair, traced),
+    ...(origin.kind === 'failed' &&
+      !unstated && { typeCorrection: () => correctNearMiss(verifier, context, repair, traced, origin.step) }),
   };
   const measure = (): Pick<Statement, 'gain' | 'correction'> => {
     const isToolWork = repair.commands.length > 0 && (!first || isWrittenByTool(context, first.edit));

@@ -1,11 +1,12 @@
 // Drafts what a user would type to make some edits, and to run some commands of the solution.
 
+import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
 import { groupBy } from '#lib/groupBy.ts';
 import { normalizeLines } from '../../labs/checks/file.ts';
 import { correctManifest } from '../../why/input/manifest.ts';
 import { kubectlCommand, namespaceFlag } from '../../why/steps.ts';
 import { isSavedOutput, listScriptWriters } from '../blame/writers.ts';
-import { needsEncodedValue } from '../compare/credentials.ts';
+import { isSecretData, needsEncodedValue } from '../compare/credentials.ts';
 import {
   type Difference,
   type FileDifference,
@@ -106,6 +107,22 @@ export class RepairDraft {
     return [...editor, ...reason, ...deletion, runOnHost(work.state, file, line)];
   }
 
+  /** An editor would need the values in base64, so the solution's commands write them. */
+  private rewriteSecret(stored: KubeObject, edits: readonly PartDifference[]): Draft {
+    const { task, script } = this.context;
+    const edit = edits.find((each) => isSecretData(each) && !isExtra(each));
+    if (!script || !edit) return [];
+    if (objectsOf(task.start).has(edit.subject))
+      return this.borrow(
+        edits.flatMap((each) => listScriptWriters(script, each)),
+        true,
+      );
+
+    const whole: Difference = { type: 'object', subject: edit.subject, mine: undefined, reference: undefined };
+    const commands = this.borrow(listScriptWriters(script, whole), true);
+    return commands.length > 0 ? [{ command: kubectlCommand('delete', stored) }, ...commands] : [];
+  }
+
   private changeObject(first: Difference, edits: readonly PartDifference[]): Draft {
     const { work, recreated } = this.context;
     const isNew = first.type === 'object' && !first.mine;
@@ -124,11 +141,18 @@ export class RepairDraft {
     if (isRestart(first) && first.method === 'recreate' && stored.status?.phase === 'Bound')
       return recreateObject(work.state, stored, [], true);
     if (isRestart(first)) return restartPods(stored, first);
-    if (recreated.includes(first.subject)) return recreateObject(work.state, stored, edits, this.style === 'literal');
+
+    const isRecreated = recreated.includes(first.subject);
 
     const verbs = edits.flatMap((edit) => formatVerb(stored, edit) ?? []);
-    return this.style === 'natural' && verbs.length === edits.length
-      ? verbs.map((command) => ({ command }))
+    if (this.style === 'natural' && !isRecreated && verbs.length === edits.length)
+      return verbs.map((command) => ({ command }));
+
+    const secret = this.style === 'literal' ? [] : this.rewriteSecret(stored, edits);
+    if (secret.length > 0) return secret;
+
+    return isRecreated
+      ? recreateObject(work.state, stored, edits, this.style === 'literal')
       : editObject(stored, edits);
   }
 

@@ -101,6 +101,16 @@ function describeValue(
     : phrase('state.field', { subject, setting }, 'value');
 }
 
+/** The value of `claimRef` is long, and does not show that its PVC is gone. A check gives the same cause. */
+function describeReleased(view: GradedState, difference: FieldDifference): Phrase | undefined {
+  const objects = objectsOf(view.state);
+  const { uid, namespace, name } = objects.get(difference.subject)?.spec?.claimRef ?? {};
+  if (difference.path[1] !== 'claimRef' || !uid || [...objects.values()].some(({ metadata }) => metadata.uid === uid))
+    return undefined;
+
+  return phrase('state.released', { subject: nameSubject(view, difference), claim: `${namespace}/${name}` });
+}
+
 function describeField(view: GradedState, difference: FieldDifference): Phrase {
   const { task, state } = view;
   const { path, reference } = difference;
@@ -110,6 +120,9 @@ function describeField(view: GradedState, difference: FieldDifference): Phrase {
     const isOld = deepEqual(valueAt(readDocument(task.start, difference), path), difference.mine);
     return isOld ? phrase('state.oldContent', { subject }) : phrase('state.credentials', { subject }, 'value');
   }
+
+  const released = describeReleased(view, difference);
+  if (released) return released;
 
   const { kind, name } = parseObjectId(difference.subject);
   // The comparison leaves out what the cluster has allocated, but kubectl shows it.

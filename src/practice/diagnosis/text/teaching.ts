@@ -157,8 +157,15 @@ export function teach(context: TeachingContext, statement: Statement): Pick<Diag
   const check = results.find(({ id }) => id === unstated?.check) ?? results[0];
   if (!unstated || !check) return {};
 
-  const { edit } = unstated;
+  const { edit, mayBeOmission } = unstated;
   const fields = edit && !isAnswerFile(task, edit) ? listNames(edit) : [];
   const passage = findGapPassage(context, check, statement, fields);
-  return { gap: { ...describeGap(task.lab, check, unstated, fields), passage, check: check.id } };
+  return {
+    gap: {
+      ...describeGap(task.lab, check, unstated, fields),
+      passage,
+      check: check.id,
+      ...(mayBeOmission && { mayBeOmission }),
+    },
+  };
 }

@@ -58,9 +58,12 @@ function listCheckedSlips(attempt: RecordedAttempt, results: readonly CheckResul
   );
 }
 
+const isCertainGap = (diagnosis: Diagnosis | undefined): boolean =>
+  diagnosis?.gap !== undefined && !diagnosis.gap.mayBeOmission;
+
 /** The constraints state what has to stay as it is, even if the same command also shows a gap in knowledge. */
 const isPartOfGap = ({ kind, command }: ProvedSlip, diagnosis: Diagnosis | undefined): boolean =>
-  diagnosis?.gap !== undefined && command === diagnosis.command && kind !== 'changed' && kind !== 'anew';
+  isCertainGap(diagnosis) && command === diagnosis?.command && kind !== 'changed' && kind !== 'anew';
 
 const describeMistake = ({ kind, what, slip }: Diagnosis): SlipSentence | undefined => {
   const verdict = kind === 'mistake' ? what.find(({ role }) => role !== 'heading') : undefined;
@@ -146,7 +149,7 @@ export function proveSlips(
     .filter((slip, i, all) => all.findIndex(({ command }) => command === slip.command) === i);
   const certain = made.filter((slip) => !mayBeGap(attempt.timeline, slip));
   // Any other slip describes an undone item more exactly.
-  const isLeftOut = omitted && !found?.gap && certain.every(({ kind }) => kind === 'unverified');
+  const isLeftOut = omitted && !isCertainGap(found) && certain.every(({ kind }) => kind === 'unverified');
   const proved = isLeftOut ? [describeOmission(omitted, results)] : found ? sharePoints(certain, found) : certain;
 
   const mistake = diagnosis && describeMistake(diagnosis);

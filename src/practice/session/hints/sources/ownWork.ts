@@ -9,10 +9,11 @@ import type { Hint, HintContext, HintSteps } from '../types.ts';
 import { listOwnHints } from './task.ts';
 
 /** Whether the user has yet to find the way. Otherwise, only a correction, a restart, a retry or a wait remains. */
-function needsOwnHints(lab: Lab, { kind, what, repair, slip, command: blamed }: Diagnosis): boolean {
+function needsOwnHints(lab: Lab, { kind, what, repair, slip, needsWay, command: blamed }: Diagnosis): boolean {
   if (repair.length === 0 || kind === 'probable') return true;
   // A final check starts from a finished answer.
   if (lab.answerFiles) return false;
+  if (needsWay) return true;
   if (slip?.kind === 'unapplied' || repair.every(({ command, retry }) => !command || retry !== undefined)) return false;
   return kind !== 'mistake' && blamed === undefined && !what.some(({ role }) => role === 'failure');
 }
@@ -43,20 +44,23 @@ function listWay(context: HintContext, diagnosis: Diagnosis, own: Hint[], ofChai
   const place =
     ofChain ?? describePlace(isToBeFound ? diagnosis : { ...diagnosis, evidence: undefined }, context.words);
   if (diagnosis.gap) return [describeRule(diagnosis, diagnosis.gap, place)];
-  if (own.length > 0) return own;
+  // Together, the task's hints would also solve the items that the user has not begun.
+  const ofCommand = own.filter(({ checks }) => checks?.includes(diagnosis.slip?.check ?? ''));
+  if (own.length > 0) return diagnosis.needsWay ? [...ofCommand, ...own].slice(0, 1) : own;
 
-  return ofChain || isToBeFound ? [place] : [];
+  return ofChain || isToBeFound || diagnosis.needsWay ? [place] : [];
 }
 
 export function followOwnWork(context: HintContext, diagnosis: Diagnosis): HintSteps {
   const { lab, words } = context;
-  const { key, repair, gap, slip } = diagnosis;
+  const { key, repair, gap, slip, needsWay } = diagnosis;
   const own = needsOwnHints(lab, diagnosis) ? listOwnHints(context) : [];
   const chain = needsChain(diagnosis) ? findChainHints(context) : undefined;
   const way = listWay(context, diagnosis, own, chain?.way);
 
-  // The rule is about one field, so the task's hints for the remaining work follow with what differs.
-  const details = gap ? subtract([...gap.details, ...own.map(({ text }) => text)], gap.rule) : [];
+  // The way is about one field or command, so the task's hints for the remaining work follow with what differs.
+  const later = subtract(own, way).map(({ text }) => text);
+  const details = gap ? subtract([...gap.details, ...later], gap.rule) : later;
   const text = joinParagraphs([...new Set(details), chain?.cause.text]);
 
   return {
@@ -66,6 +70,6 @@ export function followOwnWork(context: HintContext, diagnosis: Diagnosis): HintS
     cause: text ? { text } : undefined,
     repair,
     fault: hidesFault(lab) && (text || own.length > 0) ? {} : undefined,
-    isSlip: slip !== undefined && own.length === 0,
+    isSlip: slip !== undefined && own.length === 0 && !needsWay,
   };
 }
