@@ -812,7 +812,7 @@ walkthrough:
     one: Wait about {count} second.
     other: Wait about {count} seconds.
   copy: Copy the {name} from your own output.
-  reveal: The next step shows part of the answer, so it counts as seeing the solution. Show it?
+  reveal: The next step shows part of the answer, so the lab earns no star this time. Show it?
 
 alternatives:
   mistakes: 'You lose points if:'

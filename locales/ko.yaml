@@ -751,7 +751,7 @@ walkthrough:
   wait:
     other: 약 {count}초 기다리세요.
   copy: 직접 실행한 결과에서 {name} 값을 복사하세요.
-  reveal: 다음 단계에는 답의 일부가 있어 풀이를 본 것으로 기록됩니다. 볼까요?
+  reveal: 다음 단계에는 답의 일부가 있어 이번에는 별을 받지 못합니다. 볼까요?
 
 alternatives:
   mistakes: '다음과 같은 경우 감점됩니다:'

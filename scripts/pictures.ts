@@ -113,7 +113,7 @@ const finishExam: readonly Step[] = [
   ['', /Menu *$/, 0],
   ['\x07x', /Finish/, 0],
 ];
-const examResult = /Press F8.*Finish as a lab.*Menu *$/s;
+const examResult = /F8 Docs.*Finish as a lab.*Menu *$/s;
 const openRepair: readonly Step[] = [
   ...finishExam,
   ['y', examResult, 0],

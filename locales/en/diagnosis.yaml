@@ -39,6 +39,7 @@ state:
   order: '{subject} has the entries of {field} in another order'
   split: '{subject} has two separate entries in {field} instead of one combined entry'
   secret: The key {key} of {subject} decodes to {value}
+  released: '{subject} still refers to the deleted PVC {claim}, so no new PVC can bind to it'
   cordoned: '{name} is still cordoned'
   nowCordoned: '{name} is cordoned'
   notCordoned: '{name} is not cordoned'
@@ -193,9 +194,7 @@ hint:
   rule: the rule
   cause: the cause
   repair: the repair
-  passage: In Docs, read "{passage}".
-  passageOn: In Docs, read about {term} in "{passage}".
-  openPassage: Press {key} to open it.
+  passage: Docs > {passage}
   goBack: Press {key} to go back.
   look: Look at {place}.
   find: Find what is wrong there, with a command of your own.
@@ -203,8 +202,6 @@ hint:
   compare: Compare this line with the task.
   sideEffects: '`cka-lab review` lists your commands, and can retry from any of them.'
   backup: You left {backup} among the static Pod manifests on {host}. The kubelet reads files with any extension, and runs this one instead of {original}. Move it out of the directory.
-  tutorial: If this topic is new to you, take the tutorial "{title}".
   actions: 'What to do: {actions}.'
-  solution: The solution has the commands. If you open them, the lab earns no star this time.
-  solutionStep: The solution has the commands, in the step "{title}". If you open them, the lab earns no star this time.
-  openSolution: Press {key} to open the solution.
+  solution: Solution
+  solutionCost: If you open the solution, the lab earns no star this time.

@@ -38,6 +38,7 @@ state:
   order: '{subject}의 {field} 항목 순서가 다릅니다'
   split: '{subject}의 {field}에서 한 항목이 둘로 나뉘어 있습니다'
   secret: '{subject}의 {key} 키를 디코딩한 값은 {value}입니다'
+  released: '{subject}이(가) 삭제된 PVC {claim}을(를) 아직 참조하고 있어 새 PVC를 바인딩할 수 없습니다'
   cordoned: '{name} 노드가 아직 cordon 상태입니다'
   nowCordoned: '{name} 노드가 cordon 상태입니다'
   notCordoned: '{name} 노드가 cordon 상태가 아닙니다'
@@ -183,9 +184,7 @@ hint:
   repair: 수정 방법
   rule: 규칙
   cause: 원인
-  passage: 문서에서 "{passage}" 부분을 읽어 보세요.
-  passageOn: 문서의 "{passage}" 부분에서 {term} 설명을 읽어 보세요.
-  openPassage: '{key} 키를 누르면 열립니다.'
+  passage: 문서 > {passage}
   goBack: '{key} 키를 누르면 되돌아갑니다.'
   look: '{place} 부분을 살펴보세요.'
   find: 직접 명령을 실행하여 무엇이 잘못되었는지 찾아보세요.
@@ -193,8 +192,6 @@ hint:
   compare: 이 줄을 문제와 비교해 보세요.
   sideEffects: '`cka-lab review`에서 실행한 명령을 보고 원하는 명령부터 다시 시도할 수 있습니다.'
   backup: '{host}의 스태틱 파드 매니페스트 디렉터리에 {backup} 파일을 남겨 두었습니다. kubelet은 확장자와 관계없이 파일을 읽으므로 {original} 대신 이 파일을 실행합니다. 디렉터리 밖으로 옮기세요.'
-  tutorial: 이 주제가 처음이라면 "{title}" 튜토리얼을 해 보세요.
   actions: '할 일: {actions}.'
-  solution: 명령은 풀이에 있습니다. 명령을 열어 보면 이번에는 별을 받지 못합니다.
-  solutionStep: 명령은 풀이의 "{title}" 단계에 있습니다. 명령을 열어 보면 이번에는 별을 받지 못합니다.
-  openSolution: '{key} 키를 누르면 풀이가 열립니다.'
+  solution: 풀이
+  solutionCost: 풀이를 열어 보면 이번에는 별을 받지 못합니다.

@@ -10,8 +10,6 @@ export interface ItemPassages {
   first?: PassageId | undefined;
   /** For a hidden fault: display it only once the cause is named. With several faults, each `PlannedFault` has its own. */
   cause?: PassageId | undefined;
-  /** For a hidden fault: the ID of the tutorial for its symptom. */
-  tutorial?: string | undefined;
 }
 
 /** A check or its result. */
@@ -40,11 +38,7 @@ export function selectPassages(lab: Lab, open: readonly OpenCheck[]): ItemPassag
   const ofItem = open.filter((each) => itemOf(each) === item);
   const symptom = lab.symptoms?.find(({ checks }) => ofItem.some(({ id }) => checks.includes(id)));
   const [fault, otherFault] = lab.incident?.faults ?? [];
-  return {
-    first: symptom?.passage,
-    cause: otherFault ? undefined : (fault?.passage ?? own),
-    tutorial: symptom?.tutorial,
-  };
+  return { first: symptom?.passage, cause: otherFault ? undefined : (fault?.passage ?? own) };
 }
 
 /** Whether one named cause leaves no other passage to keep secret. */

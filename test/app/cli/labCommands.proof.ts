@@ -89,7 +89,6 @@ Run \`cka-lab check\` to check your work, or \`cka-lab hint\` for a hint.
       0/30 × failed ${binding?.title}
         Expected: RoleBinding crane-bot in namespace shipyard Found: it does not exist
         Cause: ClusterRole workload-creator would allow the request, but no binding grants it to ServiceAccount shipyard/crane-bot.
-        Where: a new RoleBinding
       ✓ Constraints
       20/20 ✓ passed ${nothingElse?.title}
       70 of 100 points (time 0:00, target 4:00)
@@ -103,10 +102,8 @@ Run \`cka-lab check\` to check your work, or \`cka-lab hint\` for a hint.
     expect(collapseWhitespace(type('cka-lab hint'))).toBe(
       collapseWhitespace(`Hint 1 of 3
       Two kinds of bindings can refer to a ClusterRole. Only one of them is limited to a namespace.
-      In Docs, read "RBAC: Roles and bindings > Create roles and bindings with kubectl".
-      $ cka-lab docs rbac --section create-roles-and-bindings-with-kubectl
-      If this topic is new to you, take the tutorial "Access control with RBAC".
-      $ cka-lab tutorial rbac`),
+      Docs > RBAC: Roles and bindings > Create roles and bindings with kubectl
+      $ cka-lab docs rbac --section create-roles-and-bindings-with-kubectl`),
     );
     type(
       'kubectl create rolebinding crane-bot -n shipyard --clusterrole=workload-creator --serviceaccount=shipyard:crane-bot',

@@ -174,7 +174,7 @@ it('gives no hint about a symptom that is gone', () => {
     "Hint 1 of 3: where to look
     The first requirement that is not met is "kube-apiserver has the new timeout". Expected: kube-apiserver
     running with a request timeout of 45s. Found: a request timeout of 1m0s (the default).
-    In Docs, read "kubeadm: control plane flags > Update the static Pod manifest".
+    Docs > kubeadm: control plane flags > Update the static Pod manifest
     $ cka-lab docs control-plane-settings --section update-the-static-pod-manifest
     "
   `);

@@ -2,9 +2,12 @@
 import { expect, it, vi } from 'vitest';
 import { readPages } from '#app/content/labs.ts';
 import { createLabCommandHandler, sandboxCommands } from '#app/ui/screens/lab/commands.ts';
+import { hintHelp } from '#app/ui/screens/lab/help.ts';
+import { joinParts } from '#app/ui/screens/work/fit.ts';
 import { phrase } from '#practice/diagnosis/phrases.ts';
 import type { DocsPage } from '#practice/labs/index.ts';
 import { findPassage } from '#practice/labs/pages/passages.ts';
+import type { PassageId } from '#practice/labs/pages/references.ts';
 import { listResultHints } from '#practice/session/hints/result.ts';
 import { hintAt } from '#practice/session/labs/help.ts';
 import type { ReviewJob, ReviewJobResult } from '#practice/session/review/index.ts';
@@ -76,6 +79,37 @@ it('opens Docs at the passage of a hint', async () => {
   await type(keys.f8);
   expect(frame()).toMatch(/Common mistakes[\s\S]*provisioner must be/);
   expect(frame()).not.toContain('A StorageClass defines');
+});
+
+it.each([80, 40])('has one dim line of pointers at %i columns, and earlier hints are dim', (width) => {
+  const { app } = openTestApp(80, 24);
+  const [passage, ...furtherPassages] = ['helm#overview', 'rbac#check-permissions'].flatMap(
+    (id) => findPassage(readPages(), id as PassageId) ?? [],
+  );
+  const solution = { actions: ['Correct the port'] };
+  const hint = {
+    text: 'The cause.',
+    passage: furtherPassages[0],
+    furtherPassages: passage && [passage],
+    solution,
+    number: 2,
+    of: 2,
+  };
+  const style = app.textStyle(width);
+  const theme = {
+    ...style.theme,
+    quiet: (text: string) => `\x1b[2m${text}\x1b[22m`,
+    key: (text: string) => `\x1b[1m${text}\x1b[21m`,
+  };
+  const text = joinParts(hintHelp(app, hint, ['The way.']).render({ ...style, theme })).join('\n');
+  const marks: Record<string, string> = { '[2m': '(', '[22m': ')', '[1m': '*', '[21m': '*' };
+
+  expect(
+    text
+      .replaceAll('\x1b', '')
+      .replace(/\[\d+m/g, (code) => marks[code] ?? '')
+      .replaceAll(') (', ' '),
+  ).toMatchSnapshot();
 });
 
 it('opens Docs once at the passage of each open item, and then where the user left off', async () => {

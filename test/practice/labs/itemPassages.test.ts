@@ -35,7 +35,7 @@ describe('incidents', () => {
     expect(helps.filter((help) => 'tutorial' in help && !tutorials.includes(help.tutorial ?? ''))).toEqual([]);
   });
 
-  it('begin with the same passage and tutorial for all faults that a ticket reports alike', () => {
+  it('begin with the same passage for all faults that a ticket reports alike', () => {
     const helpByObservation = new Map<string, unknown>();
     const causes = new Set<string>();
     for (let seed = 0; seed < 25; seed++) {
@@ -62,11 +62,9 @@ describe('incidents', () => {
 
     expect(selectPassages(lab, listOpenChecks(lab))).toEqual({
       first: 'control-plane#if-kubectl-cannot-connect',
-      tutorial: 'repair',
     });
     expect(selectPassages(lab, [{ id: 'application' }])).toEqual({
       first: 'service-faults#overview',
-      tutorial: 'troubleshooting',
     });
   });
 });

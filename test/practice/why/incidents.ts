@@ -13,7 +13,7 @@ import { formatChain, listMissingEvidence } from './evidence.ts';
 /** The workloads that an injection creates only to show its symptom. */
 const bystanders = /^(preview|notebook|scratch)/;
 
-function isChanged(location: Location, states: readonly [ClusterState, ClusterState]): boolean {
+export function isChanged(location: Location, states: readonly [ClusterState, ClusterState]): boolean {
   if ('text' in location) {
     // It may ask for a new object of a kind of which one was deleted.
     const words = formatWhere([location], loadTranslations('en')).split(' ');

@@ -2,12 +2,13 @@
 import type { ClusterState } from '#cluster/index.ts';
 import { Cluster } from '#cluster/index.ts';
 import { workHostOf } from '#cluster/state.ts';
+import { deepEqual } from '#lib/json.ts';
 import { runCancelable } from '#lib/sim/index.ts';
 import { isSymptomAspect } from '../../labs/incidents/health/examination.ts';
 import { type CheckResult, isCrossed, type Lab, type PlannedFault } from '../../labs/index.ts';
 import { namespaceFlag, sentence, step } from '../../why/steps.ts';
 import type { Chain } from '../../why/types.ts';
-import { findOpenFault } from '../incidentHints.ts';
+import { findOpenFault, repairFault } from '../incidentHints.ts';
 import { mayHaveCause } from './awaited.ts';
 import { createCheckContext, explainCheck } from './checks.ts';
 import { commandOnHost, copyCluster, traceCommand } from './context.ts';
@@ -35,7 +36,7 @@ function createsObjects(state: ClusterState, command: string): boolean {
   return requests.some(({ response }) => response.code === 201 && response.body?.kind === 'Pod');
 }
 
-/** In an incident, `fault` is the open one, whose symptom the chain follows. */
+/** In an incident, `fault` is the open one, whose symptom the chain follows. Its cause can be another fault. */
 type FailureChain = Chain & { fault?: PlannedFault | undefined };
 
 interface ChainOptions {
@@ -82,3 +83,10 @@ export function findFailureChain(
   const base = workHostOf(state).name;
   return { ...chain, steps: chain.steps.map((link) => ({ ...link, host: link.host === 'base' ? base : link.host })) };
 }
+
+/** Several faults can have the same symptom. A chain has reached this one if its repair removes the chain's cause. */
+export const reachesFault = (state: ClusterState, { cause }: Chain, fault: PlannedFault): boolean =>
+  runCancelable(() => {
+    const copy = copyCluster(state).state;
+    return repairFault(copy, fault) && !deepEqual(followSymptom(copy, fault.symptom).cause?.where, cause?.where);
+  });

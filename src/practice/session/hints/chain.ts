@@ -5,8 +5,7 @@ import { formatPhrases } from '../../diagnosis/phrases.ts';
 import type { Diagnosis } from '../../diagnosis/types.ts';
 import { findFailureChain } from '../../diagnosis/why/failure.ts';
 import type { Translations } from '../../i18n/index.ts';
-import type { PlannedFault } from '../../labs/index.ts';
-import { formatCause, formatFullSentence, formatSentence } from '../../why/format.ts';
+import { formatCause, formatFullSentence, formatSentence, formatWhere } from '../../why/format.ts';
 import type { Chain, Step } from '../../why/types.ts';
 import { escapeText, fence, joinParagraphs } from './text.ts';
 import type { Hint, HintContext } from './types.ts';
@@ -16,20 +15,18 @@ type HintLink = Omit<Step, 'evidence'> & Partial<Pick<Step, 'evidence'>>;
 
 export interface ChainHints {
   key: string;
-  /** The first link, and the command that shows the last one. Undefined if the chain has only its cause. */
+  /** The first link, and the command that prints the error. Undefined if the chain has no links. */
   way: Hint | undefined;
   /** The other links, and the cause. */
   cause: Hint;
-  /** The shortest forms of both, as Markdown: the first link, the command that shows the last one, and the cause. */
-  brief: { symptom: string; command: string; cause: string };
-  /** The open fault of an incident. */
-  fault?: PlannedFault | undefined;
+  /** Single parts of both, as Markdown. `error` is a command, and is empty if no link prints an error. */
+  brief: { symptom: string; error: string; cause: string; place: string };
 }
 
 /** A shorter pattern, such as that of a number, matches too many lines. */
 const minPatternLength = 6;
 
-/** `base` is the host on which the user works. The last link often names the cause, so the way has only its command. */
+/** `base` is the host on which the user works. The last links often show the faulty setting, so the way stops at the error. */
 export function describeChain(
   { steps: all, cause }: { steps: readonly HintLink[]; cause: Chain['cause'] | null },
   base: string,
@@ -47,8 +44,10 @@ export function describeChain(
     return joinParagraphs([lead, fence(command)]);
   };
 
-  const hasOwnCommand = last && (last.host !== first?.host || last.command !== first.command);
-  const trail = joinParagraphs([first && show(first, 'link'), hasOwnCommand && show(last, 'command')]);
+  const error = steps.findLast(({ printsError }) => printsError);
+  const goal = error ?? first ?? last;
+  const hasOwnCommand = goal && (goal.host !== first?.host || goal.command !== first.command);
+  const trail = joinParagraphs([first && show(first, 'link'), hasOwnCommand && show(goal, 'command')]);
   const pattern = last?.evidence?.source ?? '';
   const evidence = pattern.length >= minPatternLength && { evidence: { name: '', patterns: [pattern] } };
 
@@ -58,7 +57,12 @@ export function describeChain(
     key,
     way: trail ? { topic: 'where', text: trail, ids: [`${key} way`], ...evidence } : undefined,
     cause: { topic: 'cause', text: joinParagraphs([links.join(' '), answer]), ids: [`${key} cause`] },
-    brief: { symptom: first ? say(first) : '', command: last ? show(last, 'command') : '', cause: answer },
+    brief: {
+      symptom: first ? say(first) : '',
+      error: error ? show(error, 'command') : '',
+      cause: cause ? escapeText(formatFullSentence(cause.text, words)) : '',
+      place: cause ? escapeText(words.format('why.hints.place', { where: formatWhere(cause.where, words) })) : '',
+    },
   };
 }
 
@@ -66,7 +70,7 @@ export function describeChain(
 export const findChainHints = ({ lab, results, words, withState }: HintContext): ChainHints | undefined =>
   withState((state) => {
     const chain = findFailureChain(state, lab, results);
-    return chain && { ...describeChain(chain, workHostOf(state).name, words), fault: chain.fault };
+    return chain && describeChain(chain, workHostOf(state).name, words);
   });
 
 /** What `why` has shown, as Markdown for the review: the diagnosis, and the cause or else the last link. */

@@ -1,10 +1,8 @@
 // Grades and diagnoses the open lab, and chooses the source of its hints.
 import { hidesCauseOf, hidesFault } from '../../diagnosis/hidden.ts';
 import type { Translations } from '../../i18n/index.ts';
-import { isCrossed, type Lab, type Tutorial } from '../../labs/index.ts';
+import { isCrossed, type Lab } from '../../labs/index.ts';
 import type { Opened } from '../../progress/index.ts';
-import { listAvailableTutorials, listStarGains, StudyModel, sumStars } from '../../progress/study/index.ts';
-import { findUnfinishedTutorial } from '../../progress/study/lessons.ts';
 import { gradeOpenLab } from '../labs/grading.ts';
 import type { AttemptReviews } from '../review/index.ts';
 import type { SessionStore } from '../sessionStore.ts';
@@ -27,18 +25,6 @@ export function findHintSteps(context: HintContext): HintSteps | undefined {
   return isHidden ? followHiddenFault(context) : followOpenItems(context);
 }
 
-/** A user who has a star for the skill, or has finished the tutorial, does not need it. */
-function findNeededTutorial(store: SessionStore, skill?: string, id?: string): Tutorial | undefined {
-  const model = new StudyModel(store);
-  const tutorial = id
-    ? listAvailableTutorials(store).find((each) => each.id === id)
-    : findUnfinishedTutorial(model, skill ?? '');
-  const isFinished = model.tutorialResults.some((result) => result.id === tutorial?.id);
-  const stars = sumStars(listStarGains(model).get(skill ?? tutorial?.skills[0] ?? ''));
-
-  return isFinished || stars > 0 ? undefined : tutorial;
-}
-
 export type HintReviews = Pick<AttemptReviews, 'mayHaveStarted' | 'diagnoseOpenLab' | 'isChecked' | 'loadOpenStart'>;
 
 /** Without `words`, and on a real cluster, the hints do not follow the user's work. Returns undefined for those of a step. */
@@ -55,7 +41,6 @@ export function chooseHints(
     results: [],
     pages: store.pages(),
     withState: (use) => store.withCluster(({ state }) => use(state)),
-    findTutorial: (skill, id) => findNeededTutorial(store, skill, id),
   };
   if (!words || opened.real) {
     const ofFault = lab.incident && (followOpenFault(task, lab.incident) ?? repairedSteps);

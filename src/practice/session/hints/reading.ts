@@ -1,7 +1,6 @@
-// Adds what to read to a series of hints: the passages of the task's items, and a tutorial.
+// Adds what to read to a series of hints: the passages of the task's items.
 import { subtract } from '../../diagnosis/compare/values.ts';
 import { listOpenChecks, selectPassages } from '../../diagnosis/passages.ts';
-import { skillsOfCheck } from '../../labs/items/links.ts';
 import { type DocsPassage, findPassage } from '../../labs/pages/passages.ts';
 import type { PassageId } from '../../labs/pages/references.ts';
 import type { Hint, HintSteps, TaskContext } from './types.ts';
@@ -31,17 +30,6 @@ function listChecksOf({ checks }: Hint, open: OpenChecks): OpenChecks {
   return own.length > 0 ? own : open.filter(({ items }) => items?.[0] === open[0]?.items?.[0]);
 }
 
-function findTutorial(context: TaskContext, checks: OpenChecks): Hint['tutorial'] {
-  const { lab } = context;
-  const spec = lab.checks.find(({ id }) => id === checks[0]?.id);
-  const { tutorial: ofSymptom, cause } = selectPassages(lab, checks);
-  // The tutorial of the skill would reveal a hidden fault.
-  if (!spec || (!ofSymptom && (cause || lab.incident))) return undefined;
-
-  const tutorial = context.findTutorial(skillsOfCheck(lab, spec)[0], ofSymptom);
-  return tutorial && { id: tutorial.id, title: tutorial.title };
-}
-
 /** A hint of the task at the end of the way also has the passages of the open items that no hint is about. */
 function listWayIds(context: TaskContext, hint: Hint, open: OpenChecks, isEnd: boolean): (PassageId | undefined)[] {
   const checks = [...listChecksOf(hint, open), ...(isEnd && hint.checks ? open : [])];
@@ -58,10 +46,13 @@ export function addReading(context: TaskContext, hints: readonly Hint[], fault: 
   const open = listOpenItems(context);
   const end = hints.findLastIndex(({ repair }) => !repair);
   const named: (PassageId | undefined)[] = [];
+  // The first failed check may then have the symptom of another fault.
+  const hasSeveralFaults = (context.lab.incident?.faults.length ?? 0) > 1;
 
   const addPassages = (hint: Hint, i: number): Hint => {
     const hasWay = !hint.passage && (i === 0 || hint.checks);
-    const ways = hasWay ? subtract(listWayIds(context, hint, open, i === end), named) : [];
+    const wayIds = hasSeveralFaults ? [fault?.symptomPassage] : listWayIds(context, hint, open, i === end);
+    const ways = hasWay ? subtract(wayIds, named) : [];
     const causes = i === end && fault ? [fault.passage, ...listCauseIds(context, hint, open)] : [];
     const own = hint.passage && idOf(hint.passage);
     const ids = subtract([...new Set([...causes, ...ways])], [own]);
@@ -72,14 +63,7 @@ export function addReading(context: TaskContext, hints: readonly Hint[], fault: 
     return { ...hint, passage, ...(furtherPassages.length > 0 && { furtherPassages }) };
   };
 
-  return hints.map((hint, i) => {
-    if (i > end) return hint;
-
-    const tutorial = i === 0 && findTutorial(context, listChecksOf(hint, open));
-    return {
-      ...addPassages(hint, i),
-      ...(tutorial && { tutorial }),
-      ...(i === end && fault && { revealsFault: true }),
-    };
-  });
+  return hints.map((hint, i) =>
+    i > end ? hint : { ...addPassages(hint, i), ...(i === end && fault && { revealsFault: true }) },
+  );
 }

@@ -1,10 +1,10 @@
 // Writes the parts of a hint as Markdown.
 import { printable } from '#lib/formats/printable.ts';
-import { asCode, formatDiagnosis, formatPhrase, formatPhrases, phrase } from '../../diagnosis/phrases.ts';
+import { formatDiagnosis, formatPhrase, formatPhrases, phrase } from '../../diagnosis/phrases.ts';
 import type { Diagnosis, RepairStep } from '../../diagnosis/types.ts';
 import type { Translations } from '../../i18n/index.ts';
 import type { DocsPassage } from '../../labs/pages/passages.ts';
-import type { Hint, SolutionOffer } from './types.ts';
+import type { Hint } from './types.ts';
 
 /** Hints are Markdown, and names and messages from the cluster must stay text. */
 export const escapeText = (text: string): string =>
@@ -28,48 +28,60 @@ export const formatRepairMarkdown = (repair: readonly RepairStep[], words: Trans
     ]),
   );
 
-/** Such as "StorageClasses > Common mistakes". The pages are in English. */
-const namePassage = ({ page, section }: DocsPassage): string =>
-  [page.title, section.heading].filter(Boolean).join(' > ');
-
-export const namePassageWithTerm = (passage: DocsPassage): string =>
-  [namePassage(passage), passage.term].filter(Boolean).join(': ');
-
-/** Returns a sentence, which may have inline code. */
-export function describePassage(passage: DocsPassage, words: Translations): string {
-  const { term } = passage;
-  return words.format(`diagnosis.hint.${term ? 'passageOn' : 'passage'}`, {
-    passage: namePassage(passage),
-    term: asCode(term ?? ''),
-  });
-}
+/** Such as "StorageClasses > Common mistakes: reclaimPolicy". The pages are in English. */
+export const namePassageWithTerm = ({ page, section, term }: DocsPassage): string =>
+  [[page.title, section.heading].filter(Boolean).join(' > '), term].filter(Boolean).join(': ');
 
 export const listPassagesOf = ({ passage, furtherPassages = [] }: Hint): DocsPassage[] =>
   passage ? [passage, ...furtherPassages] : [];
 
-export function describeTutorial({ id, title }: NonNullable<Hint['tutorial']>, words: Translations): string {
-  const key = `tutorialText.${id}.title`;
-  return words.format('diagnosis.hint.tutorial', { title: words.has(key) ? words.format(key) : title });
+/** For the command line. */
+export const formatPassageCommand = ({ page, section }: DocsPassage): string =>
+  `cka-lab docs ${page.id} --section ${section.id}`;
+
+/** Something to open from a hint. */
+export interface HintPointer {
+  target: 'docs' | 'solution';
+  /** Plain text. */
+  label: string;
+  /** Opens it on the command line. */
+  command: string;
 }
 
-/** Returns plain text, which may have inline code. */
-export const describeActions = ({ actions = [] }: SolutionOffer, words: Translations): string =>
-  actions.length > 0 ? words.format('diagnosis.hint.actions', { actions: actions.join('. ') }) : '';
+/** What the app and the command line display, in this order. */
+interface HintParts {
+  /** Markdown. */
+  text: string;
+  /** What the solution does, as plain text with inline code. It may be empty. */
+  actions: string;
+  repair: readonly RepairStep[];
+  /** The passages, and then the solution. */
+  pointers: HintPointer[];
+}
 
-export const describeSolution = ({ step }: SolutionOffer, words: Translations): string =>
-  step ? words.format('diagnosis.hint.solutionStep', { title: step.title }) : words.format('diagnosis.hint.solution');
+export function assembleHint(hint: Hint, words: Translations): HintParts {
+  const { text, repair = [], solution } = hint;
+  const actions = solution?.actions
+    ? words.format('diagnosis.hint.actions', { actions: solution.actions.join('. ') })
+    : '';
 
-/** Returns the whole hint as Markdown. */
+  const pointers = listPassagesOf(hint).map(
+    (passage): HintPointer => ({
+      target: 'docs',
+      label: words.format('diagnosis.hint.passage', { passage: namePassageWithTerm(passage) }),
+      command: formatPassageCommand(passage),
+    }),
+  );
+  if (solution)
+    pointers.push({ target: 'solution', label: words.format('diagnosis.hint.solution'), command: 'cka-lab solution' });
+
+  return { text, actions, repair, pointers };
+}
+
+/** Returns the hint as Markdown, without its pointers. */
 export function formatHint(hint: Hint, words: Translations): string {
-  const { text, tutorial, repair = [], solution } = hint;
-  return joinParagraphs([
-    text,
-    solution && escapeText(describeActions(solution, words)),
-    ...listPassagesOf(hint).map((passage) => describePassage(passage, words)),
-    tutorial && describeTutorial(tutorial, words),
-    formatRepairMarkdown(repair, words),
-    solution && escapeText(describeSolution(solution, words)),
-  ]);
+  const { text, actions, repair } = assembleHint(hint, words);
+  return joinParagraphs([text, escapeText(actions), formatRepairMarkdown(repair, words)]);
 }
 
 /** The result has the topic of the first hint. It is about the whole task if any of them is. */
@@ -95,7 +107,3 @@ export function describeDifference(diagnosis: Diagnosis, words: Translations): s
   const what = diagnosis.what.filter(({ role }) => role !== 'heading');
   return joinParagraphs(formatDiagnosis({ ...diagnosis, what }, words).map(escapeText));
 }
-
-/** For the command line. */
-export const formatPassageCommand = ({ page, section }: DocsPassage): string =>
-  `cka-lab docs ${page.id} --section ${section.id}`;

@@ -2,9 +2,8 @@
 import type { ClusterState } from '#cluster/index.ts';
 import type { Diagnosis, Evidence, RepairStep } from '../../diagnosis/types.ts';
 import type { Translations } from '../../i18n/index.ts';
-import type { CheckResult, DocsPage, Lab, Tutorial } from '../../labs/index.ts';
+import type { CheckResult, DocsPage, Lab, PlannedFault } from '../../labs/index.ts';
 import type { DocsPassage } from '../../labs/pages/passages.ts';
-import type { PassageId } from '../../labs/pages/references.ts';
 import type { Opened } from '../../progress/index.ts';
 import type { StepReference } from '../../walkthrough/types.ts';
 
@@ -16,7 +15,7 @@ export interface SolutionOffer {
   step?: StepReference;
 }
 
-/** Its parts are displayed in this order. */
+/** `assembleHint` turns it into what is displayed. */
 export interface Hint {
   /** Markdown. */
   text: string;
@@ -25,7 +24,6 @@ export interface Hint {
   passage?: DocsPassage | undefined;
   /** Those of the other items that the hint is about. */
   furtherPassages?: readonly DocsPassage[];
-  tutorial?: Pick<Tutorial, 'id' | 'title'> | undefined;
   repair?: readonly RepairStep[];
   /** Set for the last hint of a series without a repair. */
   solution?: SolutionOffer;
@@ -57,8 +55,8 @@ export interface HintSteps {
   /** Tested on a copy, or the way back. */
   repair?: readonly RepairStep[];
   solution?: SolutionOffer | undefined;
-  /** Set if the hints before the repair name the task's hidden fault. By default, its passage is that of the item. */
-  fault?: { passage?: PassageId | undefined } | undefined;
+  /** Set if the hints before the repair name the task's hidden fault. By default, its passages are those of the item. */
+  fault?: Pick<PlannedFault, 'passage' | 'symptomPassage'> | undefined;
   /** A slip needs only its correction. */
   isSlip?: boolean;
 }
@@ -72,8 +70,6 @@ export interface TaskContext {
   pages: readonly DocsPage[];
   /** Holds the cluster's lock, which `loadStart` takes too. */
   withState<Result>(use: (state: ClusterState) => Result): Result;
-  /** Returns the tutorial with this ID, or else the one for the skill, if the user may need it. */
-  findTutorial(skill: string | undefined, id: string | undefined): Tutorial | undefined;
 }
 
 export interface HintContext extends TaskContext {

@@ -234,8 +234,6 @@ it('has hints for each mistake, and lists them and `why` in the review', async (
   hints.push(readHint(fixture));
   expect(hints.join('\n')).toMatchInlineSnapshot(`
     "1 of 1: Use kubectl create.
-
-    The solution has the commands. If you open them, the lab earns no star this time.
     1 of 1: ConfigMap offers is in namespace default, but it belongs in shop. You created it at 0:02, with \`kubectl create cm offers -n default\`.
 
     You used the default namespace.
@@ -261,8 +259,6 @@ it('has hints for each mistake, and lists them and `why` in the review', async (
     "Checks and help that you requested
     • 0:00: a hint, before any command.
       Use kubectl create.
-
-      The solution has the commands. If you open them, the lab earns no star this time.
     • 0:00: a hint, after command 2.
       ConfigMap offers is in namespace default, but it belongs in shop. You created it at 0:00, with
       \`kubectl create cm offers -n default\`.
@@ -363,7 +359,7 @@ it('gives the chain of `why` before the way back for a mistake without a repair'
   fixture.wait(30);
   const hints = [1, 2, 3].map(() => readHint(fixture));
   expect(hints.join('\n').replace(/\d:\d\d/g, '0:00')).toMatchInlineSnapshot(`
-    "1 of 3: Container web of Pod web does not start because the kubelet cannot get the image nginx:nope. See for yourself:
+    "1 of 3: Container web of Pod web does not start because the kubelet cannot get the image nginx:nope. This command shows it:
 
     \`\`\`
     kubectl describe pod web -n default

@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import { loadTranslations } from '#app/content/translations.ts';
 import type { Lab } from '#practice/labs/index.ts';
-import { formatHint } from '#practice/session/hints/text.ts';
+import { formatWholeHint } from '../../../practice/session/hints/format.ts';
 import { AttemptFixture } from './fixture.ts';
 import { reviewLabs } from './reviewLab.ts';
 
@@ -66,7 +66,7 @@ async function lose(task: string, line: string, route = routes.lab): Promise<{ s
   const { slips = [] } = store.readProgress().opened ?? {};
   return {
     slips: slips.map(({ kind }) => kind),
-    hints: hints.map((hint) => (hint.repair ? 'the repair' : formatHint(hint, words))),
+    hints: hints.map((hint) => (hint.repair ? 'the repair' : formatWholeHint(hint))),
   };
 }
 
@@ -85,7 +85,7 @@ it.each(Object.entries(routes))('teaches a value that the task only describes, i
         // The exam's result has shown this, so the first hint must not say less.
         ...(name === 'repair' ? [differs] : []),
         'The binding mode decides when a volume is provisioned.',
-        'In Docs, read about `volumeBindingMode` in "StorageClasses".',
+        '[Docs > StorageClasses: volumeBindingMode]',
       ].join('\n\n'),
       [differs, 'Use `WaitForFirstConsumer`.', '`kubectl explain storageclass` lists the fields.'].join('\n\n'),
       'the repair',

@@ -9,12 +9,12 @@ import { listFields, podSpecOf } from '#practice/labs/incidents/health/workaroun
 import { findSameObject } from '#practice/labs/incidents/health/workarounds/objects.ts';
 import type { PreparedLabCluster } from '#practice/runner/prepare.ts';
 import { chooseHints } from '#practice/session/hints/choose.ts';
-import { formatHint } from '#practice/session/hints/text.ts';
 import { createMemorySessionStore } from '#practice/session/memoryStore.ts';
 import type { SessionStore } from '#practice/session/sessionStore.ts';
 import { explainForUser, type WhyReport } from '#practice/session/why/index.ts';
 import { runScript } from '#practice/terminal/scripts/userScript.ts';
 import { ScriptedTask } from '../../diagnosis/scripts.ts';
+import { formatWholeHint } from '../../session/hints/format.ts';
 import { initialClusterState } from '../learner.ts';
 import { grade, type Incident, listGoals } from './proof.ts';
 
@@ -44,7 +44,7 @@ export function readIncidentHints(lab: Incident, present: PreparedLabCluster): {
   };
   const opened = { lab: lab.id, before: present.before, hints: 0 };
   const { key = '', hints = [] } = chooseHints(openIncident(lab, present), reviews, lab, opened, words) ?? {};
-  return { key, hints: hints.map((hint) => formatHint(hint, words)) };
+  return { key, hints: hints.map(formatWholeHint) };
 }
 
 export function askIncidentWhy(lab: Incident, present: PreparedLabCluster): WhyReport {

@@ -50,7 +50,7 @@ const commandBlock = /^(`{3,})\w*\n([\s\S]*?)\n\1$/gm;
 
 /** The sentences that only introduce a command, or ask for one. */
 const filler =
-  /^(See for yourself|Read the output of this command|This command shows the evidence|Find what is wrong|Something still fails|Start with)\b/;
+  /^(Read the output of this command|This command (shows|prints)|Find what is wrong|Something still fails|Start with)\b/;
 
 function parseHint(hint: string): { facts: string[]; commands: string[] } {
   const sentences = hint.replace(commandBlock, '').split(/(?<=[.:])\s+|\n+/);

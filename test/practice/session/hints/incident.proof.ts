@@ -3,11 +3,14 @@ import { expect, it } from 'vitest';
 import { loadTranslations } from '#app/content/translations.ts';
 import type { Opened } from '#practice/progress/index.ts';
 import { offerRepairOf } from '#practice/session/hints/solution.ts';
-import { formatHint } from '#practice/session/hints/text.ts';
 import { reachesAnswer, resumeSolution } from '#practice/session/labs/help.ts';
 import { listScriptSteps } from '#practice/walkthrough/derive.ts';
 import { AttemptFixture } from '../../../app/store/attempts/fixture.ts';
+import { getTask } from '../../../tasks/catalog.ts';
 import { createIncidentWith } from '../../labs/incidents/proof.ts';
+import { prepareLabCached } from '../../labs/learner.ts';
+import { formatWholeHint } from './format.ts';
+import { listHints } from './growth.ts';
 
 const words = loadTranslations('en');
 
@@ -18,21 +21,48 @@ function open(fault: string): AttemptFixture {
   return fixture;
 }
 
+it.each([
+  ['leads to the journal, and not to the faulty setting', 'kubelet-flag'],
+  ['shows the symptom if no command prints an error', 'cronjob-suspended'],
+  ['leads to the error without a chain', 'database-password'],
+  ['keeps the command that shows the setting for the cause', 'ip-forward'],
+])('%s', (_, fault) => {
+  const { session } = open(fault);
+  expect([session.hint(words), session.hint(words)].map(formatWholeHint).join('\n---\n')).toMatchSnapshot();
+});
+
+it('adds the present cause to the written one once the user has changed something', async () => {
+  const fixture = open('service-protocol');
+  await fixture.type('kubectl scale deployment coredns -n kube-system --replicas=3');
+  fixture.session.hint(words);
+
+  expect(formatWholeHint(fixture.session.hint(words))).toMatchInlineSnapshot(`
+    "The client uses TCP, but port 80 of Service shipments is UDP.
+
+    A Service uses UDP for a TCP application. kube-proxy forwards only the protocol that the Service declares, so TCP connections to \`shipments\` never reach a Pod. Look at service/shipments -n parcels, spec.ports\\[0\\].protocol.
+
+    What to do: Correct the protocol.
+
+    [Docs > Services] [Solution]"
+  `);
+});
+
+it("states the cause of a lab's untouched fault without the links that lead to it", () => {
+  const lab = getTask('ts-apiserver-bad-plugin').load(0);
+  expect(listHints(lab, prepareLabCached(lab)).at(-1)?.text).toMatchSnapshot();
+});
+
 it('opens the solution at the repair that the last hint names, which costs the star', () => {
   const { session } = open('service-protocol');
   session.hint(words);
   expect(session.peekSolution().next).toBe(0);
 
-  expect(formatHint(session.hint(words), words)).toMatchInlineSnapshot(`
-    "The client uses TCP, but port 80 of Service shipments is UDP. Look at service/shipments -n parcels, spec.ports\\[0\\].protocol.
-
-    A Service uses UDP for a TCP application. kube-proxy forwards only the protocol that the Service declares, so TCP connections to \`shipments\` never reach a Pod.
+  expect(formatWholeHint(session.hint(words))).toMatchInlineSnapshot(`
+    "A Service uses UDP for a TCP application. kube-proxy forwards only the protocol that the Service declares, so TCP connections to \`shipments\` never reach a Pod. Look at service/shipments -n parcels, spec.ports\\[0\\].protocol.
 
     What to do: Correct the protocol.
 
-    In Docs, read "Services".
-
-    The solution has the commands, in the step "Correct the protocol". If you open them, the lab earns no star this time."
+    [Docs > Services] [Solution]"
   `);
   expect([reachesAnswer(session.peekSolution()), session.opened().helped]).toEqual([true, false]);
 
@@ -55,7 +85,7 @@ it('moves a backup out of the static Pod manifests before it follows the fault',
   const manifest = '/etc/kubernetes/manifests/kube-apiserver.yaml';
   await fixture.type(`ssh controlplane sudo cp ${manifest} ${manifest}.bak`);
   const hint = fixture.session.hint(words);
-  expect(formatHint(hint, words)).toMatchInlineSnapshot(`
+  expect(formatWholeHint(hint)).toMatchInlineSnapshot(`
     "You left \`/etc/kubernetes/manifests/kube-apiserver.yaml.bak\` among the static Pod manifests on controlplane. The kubelet reads files with any extension, and runs this one instead of \`/etc/kubernetes/manifests/kube-apiserver.yaml\`. Move it out of the directory.
 
     \`\`\`

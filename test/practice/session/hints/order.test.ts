@@ -2,9 +2,9 @@
 import { describe, expect, it } from 'vitest';
 import { loadTranslations } from '#app/content/translations.ts';
 import type { Lab } from '#practice/labs/index.ts';
-import { formatHint } from '#practice/session/hints/text.ts';
 import { AttemptFixture } from '../../../app/store/attempts/fixture.ts';
 import { reviewLabs } from '../../../app/store/attempts/reviewLab.ts';
+import { formatWholeHint } from './format.ts';
 
 const words = loadTranslations('en');
 
@@ -52,7 +52,7 @@ function open(fields: Partial<Lab> = {}): AttemptFixture {
 /** A repair is only named, because the tests of the diagnosis compare it. */
 function readHint({ session }: AttemptFixture): string {
   const { number, of, topic = 'way', repair, ...hint } = session.hint(words);
-  const text = formatHint(hint, words).replace(/\d:\d\d/g, '0:00');
+  const text = formatWholeHint(hint).replace(/\d:\d\d/g, '0:00');
   return [`${number} of ${of}, ${topic}:`, text.replaceAll('\n\n', '\n  '), repair && '(steps)']
     .filter(Boolean)
     .join(' ');
@@ -61,25 +61,12 @@ function readHint({ session }: AttemptFixture): string {
 const readHints = (fixture: AttemptFixture): string => [...new Set([1, 2, 3].map(() => readHint(fixture)))].join('\n');
 
 describe('before any work', () => {
-  it('begins with the passage and the tutorial, and ends with the solution', () => {
+  it('begins with the passage, and ends with the solution', () => {
     expect(readHints(open())).toMatchInlineSnapshot(`
       "1 of 2, way: Write a manifest.
-        In Docs, read "StorageClasses".
-        If this topic is new to you, take the tutorial "StorageClasses".
+        [Docs > StorageClasses]
       2 of 2, way: The binding mode decides when a volume is created. Use \`WaitForFirstConsumer\`.
-        The solution has the commands. If you open them, the lab earns no star this time."
-    `);
-  });
-
-  it('names no tutorial for a skill that has a star', async () => {
-    const fixture = open();
-    await fixture.type(lab.solution.split('\n')[1] ?? '');
-    fixture.session.check();
-    fixture.session.start(lab.id);
-
-    expect(readHint(fixture)).toMatchInlineSnapshot(`
-      "1 of 2, way: Write a manifest.
-        In Docs, read "StorageClasses"."
+        [Solution]"
     `);
   });
 
@@ -89,15 +76,13 @@ describe('before any work', () => {
 
     expect([read(), read(), read()].join('\n')).toMatchInlineSnapshot(`
       "1 of 3, where: List the classes.
-        In Docs, read "Troubleshoot Pods".
-        If this topic is new to you, take the tutorial "A method for troubleshooting".
+        [Docs > Troubleshoot Pods]
         secret: true
       2 of 3, way: Each class has a \`volumeBindingMode\`.
         secret: true
       3 of 3, cause: The class is missing.
         What to do: Create the class.
-        In Docs, read "StorageClasses".
-        The solution has the commands, in the step "Create the class". If you open them, the lab earns no star this time.
+        [Docs > StorageClasses] [Solution]
         secret: undefined"
     `);
   });
@@ -117,8 +102,7 @@ describe('after a mistake', () => {
 
     expect(readHints(fixture)).toMatchInlineSnapshot(`
       "1 of 3, rule: The binding mode decides when a volume is created.
-        In Docs, read about \`volumeBindingMode\` in "StorageClasses".
-        If this topic is new to you, take the tutorial "StorageClasses".
+        [Docs > StorageClasses: volumeBindingMode]
       2 of 3, what: StorageClass archive has \`volumeBindingMode: Immediate\`, which fails the check "The class is right". You set it at 0:00, with \`kubectl apply\`.
         Write a manifest.
         The binding mode decides when a volume is created. Use \`WaitForFirstConsumer\`.
@@ -152,8 +136,7 @@ describe('after a mistake', () => {
     expect(readHint(fixture)).toMatchInlineSnapshot(`
       "1 of 3, rule: StorageClass archive has \`volumeBindingMode: Immediate\`, which fails the check "The class is right". You set it at 0:00, with \`kubectl apply\`.
         The binding mode decides when a volume is created.
-        In Docs, read about \`volumeBindingMode\` in "StorageClasses".
-        If this topic is new to you, take the tutorial "StorageClasses"."
+        [Docs > StorageClasses: volumeBindingMode]"
     `);
   });
 
@@ -176,12 +159,11 @@ describe('after a mistake', () => {
 
     expect([read(), read()].join('\n')).toMatchInlineSnapshot(`
       "1 of 3, where: Look at \`apple\` of ConfigMap prices in namespace shop. Find what is wrong there, with a command of your own.
-        In Docs, read "Troubleshoot Pods".
-        If this topic is new to you, take the tutorial "A method for troubleshooting".
+        [Docs > Troubleshoot Pods]
         secret: true
       2 of 3, what: ConfigMap prices in namespace shop has \`apple: 4\` under \`data\`, which fails the check "The class is right". You set it at 0:00, with \`kubectl patch … -p '{"data":{"apple":"4"}}'\`.
         An \`apple\` costs 5.
-        In Docs, read "StorageClasses".
+        [Docs > StorageClasses]
         secret: undefined"
     `);
   });

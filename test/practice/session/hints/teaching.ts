@@ -25,7 +25,6 @@ function listHintsAfterCheck({ diagnosis, work, task, results }: DiagnosedScript
     words: loadTranslations('en'),
     withState: (use) => use(work.state),
     loadStart: () => task.start,
-    findTutorial: () => undefined,
   };
   return orderHints(context, findHintSteps(context) ?? expect.unreachable()).hints;
 }

@@ -6,14 +6,7 @@ import { type CheckResult, checkStatusOf, type LabScore } from '#practice/labs/i
 import { groupByItem, type ItemResult } from '#practice/labs/items/results.ts';
 import { type CheckPassages, listLostPassages } from '#practice/session/exams/passages.ts';
 import { findEvidenceLine } from '#practice/session/hints/evidence.ts';
-import {
-  describeActions,
-  describePassage,
-  describeSolution,
-  describeTutorial,
-  listPassagesOf,
-  namePassageWithTerm,
-} from '#practice/session/hints/text.ts';
+import { assembleHint, type HintPointer, namePassageWithTerm } from '#practice/session/hints/text.ts';
 import {
   type CheckDiagnosis,
   type Diagnosis,
@@ -29,7 +22,7 @@ import { type MarkName, renderMark, renderSegments } from '../../text/glyphs.ts'
 import { splitInlineCode } from '../../text/inlineCode.ts';
 import { renderItemNumber, renderItemRow } from '../../text/items.ts';
 import { hangIndent, type TextStyle, wrapText } from '../../text/textStyle.ts';
-import { alignLeftRight } from '../../text/width.ts';
+import { alignLeftRight, stripStyles, widthOf } from '../../text/width.ts';
 import { wrapSpans } from '../../text/wrap.ts';
 import { listShownResults, maxFindings, mergeRepeatedFindings, renderLabeled } from '../pager/checks.ts';
 import {
@@ -237,23 +230,22 @@ function renderFound(line: string, { width, theme, translations }: TextStyle): s
   return hangIndent(`${renderMark('pointer', theme)} `, rows);
 }
 
-/** The key opens the first passage. */
-function renderReading(hint: RevealedHint, style: TextStyle): HelpPart[] {
-  const { translations } = style;
-  const { tutorial, solution } = hint;
-  const offer = (message: string, key: 'docs' | 'solution'): string =>
-    translations.format(`diagnosis.hint.${message}`, { key: nameKeyFor(key) });
-  const toPart = (text: string | undefined): HelpPart[] =>
-    text ? [{ lines: hangIndent('  ', renderText(text, { ...style, width: style.width - 2 })) }] : [];
+/** The key of Docs opens the first passage, so each further one has a line without a key. */
+function renderPointers(pointers: readonly HintPointer[], { theme, width }: TextStyle): string[] {
+  const keyed = pointers.filter((each) => each === pointers.find(({ target }) => target === each.target));
+  const blocks = keyed.map(({ target, label }) =>
+    wrapSpans(
+      [
+        { text: `${nameKeyFor(target)} `, style: theme.key },
+        { text: label, style: theme.quiet },
+      ],
+      width,
+    ),
+  );
+  const line = blocks.flat().join('   ');
+  const further = pointers.filter((each) => !keyed.includes(each)).flatMap(({ label }) => wrapText(label, width));
 
-  const [passage, ...others] = listPassagesOf(hint).map((each) => describePassage(each, translations));
-  return [
-    ...toPart(solution && describeActions(solution, translations)),
-    ...toPart(passage && `${passage} ${offer('openPassage', 'docs')}`),
-    ...toPart(others.join(' ')),
-    ...toPart(tutorial && describeTutorial(tutorial, translations)),
-    ...toPart(solution && `${describeSolution(solution, translations)} ${offer('openSolution', 'solution')}`),
-  ];
+  return [...(keyed.length > 0 && widthOf(line) <= width ? [line] : blocks.flat()), ...further.map(theme.quiet)];
 }
 
 /** A key goes back, in place of the command that does so outside the app. */
@@ -273,10 +265,19 @@ function nameNextHint({ number, of, nextTopic }: RevealedHint): string | undefin
 
 /** If the hint asks for evidence, the panel says when the user's output has shown it. `earlier` hints follow it. */
 export function hintHelp(app: App, hint: RevealedHint, earlier: readonly string[] = []): HelpContent {
-  const { text, number, of, topic, repair = [], evidence, passage } = hint;
+  const { number, of, topic, evidence, passage } = hint;
+  const { text, actions, repair, pointers } = assembleHint(hint, app.deps.translations);
   const name = app.translate('actions.lab.hint.label');
   const renderHint = (markdown: string, mark: MarkName, style: TextStyle): string[] =>
     hangIndent(`${renderMark(mark, style.theme)} `, [...renderProse(markdown, { ...style, width: style.width - 2 })]);
+  const renderIndented = (render: (inner: TextStyle) => string[], style: TextStyle): HelpPart => ({
+    lines: render({ ...style, width: style.width - 2 }).map((line) => `  ${line}`),
+  });
+  const renderEarlier = (markdown: string, style: TextStyle): HelpPart => ({
+    lines: ['', ...renderHint(markdown, 'none', style).map((line) => style.theme.quiet(stripStyles(line)))],
+    rank: optionalRank,
+  });
+
   let found: string | undefined;
   return {
     title: topic ? `${name}: ${app.translate(`diagnosis.hint.${topic}`)}` : name,
@@ -298,9 +299,10 @@ export function hintHelp(app: App, hint: RevealedHint, earlier: readonly string[
             ? renderHint(text, topic && topic !== 'where' ? 'cause' : 'link', style)
             : renderFound(found, style),
       },
-      ...renderReading(hint, style),
+      renderIndented((inner) => (actions ? renderText(actions, inner) : []), style),
       ...repair.map((step) => renderHintStep(step, style)),
-      ...earlier.toReversed().map((one) => ({ lines: ['', ...renderHint(one, 'none', style)], rank: optionalRank })),
+      renderIndented((inner) => renderPointers(pointers, inner), style),
+      ...earlier.toReversed().map((one) => renderEarlier(one, style)),
     ],
   };
 }

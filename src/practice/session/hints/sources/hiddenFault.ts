@@ -1,7 +1,7 @@
 // The hints of a lab or a generated task that hides its fault. Only the cause names it.
 import { formatPhrases, reduceToFailure } from '../../../diagnosis/phrases.ts';
 import type { Diagnosis } from '../../../diagnosis/types.ts';
-import { findChainHints } from '../chain.ts';
+import { type ChainHints, findChainHints } from '../chain.ts';
 import { offerAllChanges } from '../solution.ts';
 import { escapeText, mergeHints } from '../text.ts';
 import type { Hint, HintContext, HintSteps } from '../types.ts';
@@ -38,6 +38,10 @@ function listLeads(context: HintContext, written: readonly Hint[], ofChain: Hint
   return candidates.find(({ length }) => length > 0) ?? [];
 }
 
+/** The task's own leads have shown the way to an untouched fault, so the links of its chain would only repeat it. */
+const describeFound = ({ cause, brief }: ChainHints, isUntouched: boolean): Hint =>
+  isUntouched ? { ...cause, text: `${brief.cause} ${brief.place}` } : cause;
+
 export function followHiddenFault(context: HintContext): HintSteps {
   const { lab, results, diagnosis, hasStarted, words } = context;
   const failed = findFirstFailure(context);
@@ -51,7 +55,8 @@ export function followHiddenFault(context: HintContext): HintSteps {
   const way = [...(diagnosis ? listRejections(context, diagnosis) : []), ...leads];
 
   // The last of the task's own hints says what to do about its fault, and so does a typed repair.
-  const causes = diagnosis && !needsChain(diagnosis) ? [] : [...(chain ? [chain.cause] : []), ...own.slice(-1)];
+  const found = chain ? [describeFound(chain, isUntouched)] : [];
+  const causes = diagnosis && !needsChain(diagnosis) ? [] : [...found, ...own.slice(-1)];
   const fault = diagnosis?.what.filter(({ cause }) => !cause) ?? [];
   const isSilent = way.length + causes.length + fault.length === 0;
 
