@@ -37,11 +37,11 @@ const helpOfFault = ({ observed, symptom }: Fault, { level }: IncidentOptions): 
 function planFault(fault: Fault, options: IncidentOptions): PlannedFault {
   const { id, layer, title, inject, evidence, repair, also, wrong, temporary, explanation, passage } = fault;
   const symptom = failingCommandOf(fault.symptom);
+  const { advice, overview } = faultLayers[layer];
+  const [purpose, command] = evidence.isError ? ['prints the error', evidence.run] : ['shows the symptom', symptom];
   const hints = [
-    `${faultLayers[layer].advice} Start with:\n\n${codeBlock(faultLayers[layer].overview)}`,
-    evidence.isError
-      ? `This command prints the error:\n\n${codeBlock(evidence.run)}`
-      : `This command shows the symptom:\n\n${codeBlock(symptom)}`,
+    `${advice} Start with:\n\n${codeBlock(overview)}`,
+    ...(command === overview ? [] : [`This command ${purpose}:\n\n${codeBlock(command)}`]),
     `${title}. ${explanation.trim()}`,
   ];
   return {

@@ -149,7 +149,7 @@ export interface IncidentOptions {
 /** A fault whose placeholders have been replaced. */
 export interface PlannedFault
   extends Pick<Fault, 'id' | 'inject' | 'evidence' | 'repair' | 'also' | 'wrong' | 'temporary'> {
-  /** Where to look, the command that prints the error or else shows the symptom, and the cause. */
+  /** Where to look, the command that prints the error or shows the symptom unless it is the same, and the cause. */
   hints: readonly string[];
   /** The commands that show its symptom. Incidents that an earlier release generated do not have them. */
   symptom?: string;

@@ -31,6 +31,13 @@ it.each([
   expect([session.hint(words), session.hint(words)].map(formatWholeHint).join('\n---\n')).toMatchSnapshot();
 });
 
+it('does not repeat the overview if it also shows the symptom', () => {
+  expect(createIncidentWith('sandbox-image').incident.faults[0]?.hints.map((hint) => hint.includes('```'))).toEqual([
+    true,
+    false,
+  ]);
+});
+
 it('adds the present cause to the written one once the user has changed something', async () => {
   const fixture = open('service-protocol');
   await fixture.type('kubectl scale deployment coredns -n kube-system --replicas=3');

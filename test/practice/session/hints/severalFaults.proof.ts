@@ -30,7 +30,7 @@ function expectOneFault(lab: Incident, present: PreparedLabCluster, hasStarted: 
 
   // Without a place, both hints have only the fault's own texts.
   if (!cause?.text.includes(`${fault.hints.at(-1)} Look at`)) {
-    expect(way?.text).toBe(fault.hints.slice(0, 2).join('\n\n'));
+    expect(way?.text).toBe(fault.hints.slice(0, -1).join('\n\n'));
     return;
   }
 

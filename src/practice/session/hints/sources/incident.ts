@@ -36,11 +36,11 @@ function followFault(
 
 /** The first link may only repeat the task, so the way also has the advice for the fault's layer. */
 function followChain(context: HintContext, { key, way, brief }: ChainHints, fault: PlannedFault): HintSteps {
-  const [advice, command, written] = fault.hints;
+  const { hints } = fault;
   // Without an error, the first link may already be the faulty setting.
-  const lead = brief.error ? [brief.symptom, advice, brief.error] : [advice, command];
+  const lead = brief.error ? [brief.symptom, hints[0], brief.error] : hints.slice(0, -1);
   // The written text describes the fault as it was at the start.
-  const cause = joinParagraphs([context.hasStarted && brief.cause, `${written} ${brief.place}`]);
+  const cause = joinParagraphs([context.hasStarted && brief.cause, `${hints.at(-1)} ${brief.place}`]);
 
   return followFault(context, fault, key, [{ ...way, text: joinParagraphs(lead) }], cause);
 }
