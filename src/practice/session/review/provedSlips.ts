@@ -77,8 +77,8 @@ function findDiagnosedSlip(
   results: readonly CheckResult[],
   isGradedOnce: boolean,
 ): ProvedSlip | undefined {
-  const { slip, gap, kind, command, gain = 0 } = diagnosis;
-  if (gap || slip?.isInherited) return undefined;
+  const { slip, kind, command, gain = 0 } = diagnosis;
+  if (isCertainGap(diagnosis) || slip?.isInherited) return undefined;
 
   if (slip && slip.kind !== 'error') return { ...slip, points: Math.max(0, gain) };
 

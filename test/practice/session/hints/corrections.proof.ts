@@ -175,6 +175,21 @@ it('still counts an item that was left out as a slip, although the task does not
   `);
 });
 
+it('still counts such a field as unverified if its item has other work', async () => {
+  const lab = account('Create the Service `api`. Clients must find its port 80 as `web`.');
+  const fixture = new AttemptFixture([lab]);
+  fixture.session.startTest(lab.id);
+  await fixture.type(createService);
+  fixture.session.reviews.addDiagnosis(fixture.session.submit());
+
+  expect(
+    fixture.store
+      .readProgress()
+      .attempts.at(-1)
+      ?.slips?.map(({ kind }) => kind),
+  ).toEqual(['unverified']);
+});
+
 it('explains a released volume by the cause of its check', async () => {
   const volume = `{apiVersion: v1, kind: PersistentVolume, metadata: {name: old}, spec: {capacity: {storage: 1Gi}, accessModes: [ReadWriteOnce], storageClassName: manual, hostPath: {path: /srv}}}`;
   const pvc = `{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: data}, spec: {accessModes: [ReadWriteOnce], storageClassName: manual, resources: {requests: {storage: 1Gi}}}}`;
