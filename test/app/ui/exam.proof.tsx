@@ -20,6 +20,15 @@ async function openExam(columns = 80, rows = 24, more: Partial<AppDeps> = {}, pr
   return window;
 }
 
+it('says before any exam what Docs closes, and counts unmarked tasks only once one is marked', async () => {
+  const { app, frame, type } = openTestApp(160, 45);
+  startExam(app, 'mock-a', 120, {});
+  await type('');
+  expect(frame()).toContain("Docs closes what the real exam's");
+  await type('\r', 'k get nodes\r', keys.menu, 'x');
+  expect(frame()).toContain('Finish the exam and view your results?');
+});
+
 it.each(sizes)('shows every screen of an exam without a function key at %dx%d', async (columns, rows) => {
   const { frame, type } = await openExam(columns, rows);
   await type('k get nodes\r');
