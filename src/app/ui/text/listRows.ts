@@ -43,14 +43,6 @@ function measureColumns({ rows, columns = defaultColumns, header = [] }: ListCon
   return columns.map((column, x) => ({ column, width: column === 'fill' ? width - taken : (widths[x] ?? 0) }));
 }
 
-/** The width at which no title is cut. */
-export function measureList(content: ListContent<unknown>): number {
-  const layout = measureColumns(content, 0);
-  const x = layout.findIndex(({ column }) => column === 'fill');
-  const titles = content.rows.filter(isTableRow).map(({ cells }) => widthOf(cells[x] ?? ''));
-  return markWidth + Math.max(0, ...titles) - (layout[x]?.width ?? 0);
-}
-
 interface ListRenderer<Item> {
   /** The row with the titles of the columns, if the list has them. */
   header: string[];

@@ -68,7 +68,3 @@ export function renderFigure({ value, color, lines, renderSide }: FigureParts, {
   const side = width - left >= minSideWidth ? (renderSide?.(width - left) ?? []) : [];
   return rows.map((row, y) => (side[y] ? fitToWidth(row, left) + side[y] : row));
 }
-
-/** A gain is green. */
-export const renderDifference = (points: number, theme: Theme): string =>
-  points > 0 ? theme.success(`+${points}`) : points === 0 ? '+0' : String(points);

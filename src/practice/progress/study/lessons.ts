@@ -19,7 +19,7 @@ export interface Lesson {
 const offerDays = 7;
 
 /** The tutorial that is closest to the skill, unless the user has finished it. */
-export function findUnfinishedTutorial(model: StudyModel, skill: string): Tutorial | undefined {
+function findUnfinishedTutorial(model: StudyModel, skill: string): Tutorial | undefined {
   // The first tutorial of the course explains what a container is.
   const [tutorial] = rankBySkills(listAvailableTutorials(model.sources).slice(1), [skill]);
   return model.tutorialResults.some(({ id }) => id === tutorial?.id) ? undefined : tutorial;
