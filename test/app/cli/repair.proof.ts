@@ -44,6 +44,24 @@ it('names one command that leads through the lost tasks, and reports them as rep
   expect(tasks.map(({ repaired }: { repaired: boolean }) => repaired)).toEqual([false, false, false, true, true]);
 });
 
+it('still opens the work of a task that another one on its subject has repaired', async () => {
+  const computer = new Computer();
+  const { session } = computer;
+  session.exam.start('placement', { seed: 3 });
+  session.exam.open(5);
+  computer.type('touch notes.txt');
+  await computer.run('exam', 'finish', '--yes');
+
+  computer.wait(5);
+  session.start('gen-storage-2-2');
+  computer.work('all');
+  await computer.run('check');
+  expect(session.exam.report().tasks[4]?.repaired).toBe(true);
+
+  const { output } = await computer.run('exam', 'repair', '--task', '5');
+  expect(output.split('\n')[0]).toMatch(/^Task 5 lost (\d+) of \1 points\. It continues from where you stopped\.$/);
+});
+
 it('shows the solutions of unopened tasks, whose setup can use ssh, and names the first exam in the list of reviews', async () => {
   const computer = new Computer();
   const { exam, solutions } = computer.session;

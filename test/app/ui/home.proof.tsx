@@ -182,8 +182,8 @@ it.each<[string, Partial<Readiness>, string[]]>([
     { missing: [{ kind: 'withdrawn', low: 60, needed: 66 }] },
     [
       '     Estimate (70 to 90)',
-      '80   Depends on disputes · With your withdrawn results, it could be below',
-      '     66.',
+      '80   Depends on disputes · With your withdrawn results, it could be',
+      '     below 66.',
     ],
   ],
   [
@@ -192,7 +192,14 @@ it.each<[string, Partial<Readiness>, string[]]>([
     ['     Estimate (70 to 90)', '80   Likely to pass · This is not calibrated against real exams.', ''],
   ],
 ])('keeps the advice beside the verdict with %s', (_, changes, expected) => {
-  const readiness = { ...createBusyStudent().progress.readiness(), expected: 80, low: 70, high: 90, ...changes };
+  const readiness = {
+    ...createBusyStudent().progress.readiness(),
+    verdict: 'borderline' as const,
+    expected: 80,
+    low: 70,
+    high: 90,
+    ...changes,
+  };
   const style = { width: 76, theme: { ...createTheme(0), isAscii: true }, translations: loadTranslations('en') };
   const lines = renderStanding({ readiness, coursePosition: undefined }, style);
   expect(lines.map((line) => stripStyles(line).trimEnd())).toEqual(expected);

@@ -137,6 +137,7 @@ const solved: AttemptReview = {
     { kind: 'namespace', command: 7, message: 'It failed, and then worked in namespace shop.' },
   ],
   shorter: [],
+  checks: [],
 };
 
 async function solve(kind: 'practice' | 'test', made: CountedSlip[], lab?: { id: string; title: string }) {
@@ -148,8 +149,10 @@ async function solve(kind: 'practice' | 'test', made: CountedSlip[], lab?: { id:
   session.start('web');
   const open = session.opened();
   const results = session.check().results.map((result) => ({ ...result, passed: true, findings: [] }));
-  session.check = session.submit = () =>
-    Object.assign(open, { solved: true }) && { points: 100, passed: true, results };
+  session.check = () => Object.assign(open, { solved: true }) && { points: 100, passed: true, results };
+  session.submit = () => ({ ...session.check(), open });
+  session.progress.changesOf = () => ({ skills: [], wonBack: 0 });
+  session.progress.describeTest = () => ({ isEvidence: true });
   Object.assign(open, { lab: { ...open.lab, ...lab } }, kind === 'test' && { kind });
   window.app.work('lab', open.lab.id);
   await window.type('ls\r');
