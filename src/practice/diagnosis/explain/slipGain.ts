@@ -109,7 +109,11 @@ function listCorrections(context: BlameContext, state: ClusterState, results: re
   return differences.filter((edit) => !isPending(edit) && (isUnwanted(edit) || isWrongValue(edit)));
 }
 
-function applyWithRestarts(state: ClusterState, edits: readonly Difference[], lines: readonly string[] = []) {
+function applyWithRestarts(
+  state: ClusterState,
+  edits: readonly Difference[],
+  lines: readonly string[] = [],
+): ClusterState {
   if (edits.length + lines.length === 0) return state;
 
   const readers = edits.flatMap((edit) => listReaders(state, edit));
