@@ -283,6 +283,20 @@ describe('the slips of a test cost only what correcting them gains', () => {
   });
 });
 
+it('charges a dry run only for what its command would have gained', async () => {
+  const learner = new Learner();
+  await learner.answer({ lab: itemized, lines: [`${create} --dry-run=client`], isTest: true });
+  expect(learner.saved).toEqual([expect.stringMatching(/^unapplied, 40: /)]);
+});
+
+it('charges a repair that a reboot would undo with the points that it lost', async () => {
+  const learner = new Learner();
+  await learner.answer(work.reboot);
+
+  const [{ points, slips = [] }] = learner.fixture.store.readProgress().attempts as [LabAttempt];
+  expect(slips.map((slip) => [slip.kind, points + slip.points])).toEqual([['reboot', 100]]);
+});
+
 it.each([
   [[], true],
   [['cd /tmp', 'clear'], true],

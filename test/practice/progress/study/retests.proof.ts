@@ -176,6 +176,17 @@ describe('a repair', () => {
     expect(listLabs(student)).toEqual([twins[0]]);
   });
 
+  it('with the solution puts the retest after the day on which the lab returns, and keeps that date', () => {
+    const student = createStudent();
+    student.test(restore, { points: 40 });
+    student.sleep(2);
+    student.attempt(restore, { helped: true });
+    expect(listLosses(student)).toEqual([`${restore} 2026-03-07`]);
+
+    student.sleep();
+    expect(listLosses(student)).toEqual([`${restore} 2026-03-07`]);
+  });
+
   it.each<[string, Partial<LabAttempt>, boolean]>([
     ['a solve', {}, true],
     ['a failure', { points: 40 }, false],

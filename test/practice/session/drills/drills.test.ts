@@ -400,6 +400,15 @@ it("renames a draft that is in the solution's way", () => {
   expect(readHomeFile('pod.yaml')).toMatch(/^apiVersion: v1\n/);
 });
 
+it('keeps the name of a directory when it renames the drafts', () => {
+  session.drills.start('dr-lookup-kustomization');
+  type('echo draft > kustomization.yml; mkdir notes; echo note > notes/a.txt');
+  session.drills.giveUp();
+  type('find notes* > found.txt');
+
+  expect(readHomeFile('found.txt')).toBe('notes\nnotes/a.txt.draft\n');
+});
+
 it('does not correct a name to the one that Kustomize generates', () => {
   session.drills.start('dr-lookup-kustomization');
   const [, , name, literal] = namesInGoal();

@@ -109,6 +109,26 @@ it.each([
   expect(hints).toMatchSnapshot();
 });
 
+it('starts with a syntax error, and not with the way, even if no single edit repairs it', async () => {
+  const lab = defineLab(['In the ConfigMap `prices`, set `melon` to `7`.'], setPrice('melon', 7), [
+    { ...check(1, 'configmaps', 'prices', 'object.data.?melon.orValue("") == "7"'), weight: 100 },
+  ]);
+  const lines = [manifest('data: [{"a'), 'kubectl apply -n shop -f prices.yaml'];
+
+  expect(await readHints(lab, lines)).toMatch(/^1 of 2: .*The YAML has a mistake/);
+});
+
+it('corrects a misspelled command at once, even if it completes several items', async () => {
+  const addRepository = 'helm repo add lab http://charts.lab:8080';
+  const lab = defineLab(
+    ['Install `keeper` from `http://charts.lab:8080` as `keeper`.', 'Use version `0.6.2`.'],
+    `${addRepository}\n${install('keeper')}`,
+    [1, 2].map((item) => check(item, 'secrets', 'sh.helm.release.v1.keeper.v1', 'true')),
+  );
+
+  expect(await readHints(lab, [addRepository, install('keeper').replace('version', 'versoin')])).toMatch(/^1 of 1: /);
+});
+
 it.each([
   ['a command that lacks an earlier step', charts, [install('keeper').replace('lab/', '')], false],
   ['the same command, after a check', charts, [install('keeper').replace('lab/', '')], true],
