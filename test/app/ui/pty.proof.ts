@@ -219,7 +219,7 @@ describe.skipIf(!pty || process.platform === 'win32')('in the background', () =>
     child.write('\x07u');
     await see(/ Your commands ─+ Checking\.\.\..*create configmap extra/s);
     process.kill(worker, 'SIGCONT');
-    await see(/ Your commands ─+ Tab Select *\n.*create configmap extra/s);
+    await see(/ Your commands ─+ *\n.*create configmap extra/s);
   });
 
   it.each(['q', 'SIGKILL'])('leaves no process after %s', async (how) => {
