@@ -205,7 +205,10 @@ export class SimulatedUser {
     if (this.screen.kind === 'task') await this.solve();
   }
 
-  /** Law 3. The report must show every loss at once, and have its first selection. */
+  /**
+   * Law 3. The report must show every loss at once, and have its first selection. The law holds on the day of the exam:
+   * afterwards, its repairs share the day with other items.
+   */
   private async repairWithEnter(): Promise<void> {
     const report = this.screen;
     const [, solved, total] = /(\d+) of (\d+) tasks solved/.exec(report.text) ?? [];
@@ -213,7 +216,7 @@ export class SimulatedUser {
     const waiting = lost - (report.text.match(/ repaired$|\(withdrawn\)/gm)?.length ?? 0);
     const firstWaiting = /^ (.) +\d+ {2}[^✓] {2}(?!.*( repaired$|\(withdrawn\)))/m.exec(report.text);
     const hasMoved = firstWaiting?.[1] !== '▌' || this.log.at(-1)?.startsWith('report');
-    if (!(lost <= 5 && waiting > 0) || hasMoved) return this.press('Enter');
+    if (!(lost <= 5 && waiting > 0) || hasMoved || !this.laws.isFirstDay) return this.press('Enter');
 
     const visited: SeenScreen[] = [];
     for (let count = 0; count < 4 * lost && this.screen.kind !== 'home' && visited.length <= waiting; count++) {
