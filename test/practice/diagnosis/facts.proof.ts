@@ -54,7 +54,8 @@ it.each<[string, string[]]>([
 ])('diagnoses %s', (_, lines) => {
   const { diagnosis } = scripted.diagnoseScript(lines.join('\n'));
   const text = formatDiagnosis(diagnosis).replace(/\n {2}Keys: .*/, '');
-  expect(`${text}\nSlip: ${diagnosis?.slip?.kind}. Gain: ${diagnosis?.gain}.`).toMatchSnapshot();
+  const gain = diagnosis?.gain ?? diagnosis?.slipGain;
+  expect(`${text}\nSlip: ${diagnosis?.slip?.kind}. Gain: ${gain}.`).toMatchSnapshot();
 });
 
 it.each([
