@@ -16,7 +16,7 @@ export interface HostActivity {
 
 export interface HostMismatch {
   host: HostState;
-  /** What the right host is. A `newNode` has yet to join the cluster. */
+  /** The role of the right host. A `newNode` has yet to join the cluster. */
   role: 'node' | 'controlPlane' | 'taskHost' | 'newNode';
   /** The hosts on which the command can work. Never empty. */
   nodes: readonly HostState[];

@@ -130,7 +130,7 @@ export interface Diagnosis {
   gap?: KnowledgeGap | undefined;
   /** The points that the repair of this mistake alone gains, if they have been measured. */
   gain?: number | undefined;
-  /** The points that correcting all slips, and nothing else, gains. It needs a solution to compare with. */
+  /** The points that correcting only the slips gains. It needs a solution to compare with. */
   slipGain?: number | undefined;
 }
 

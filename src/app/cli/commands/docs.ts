@@ -31,7 +31,7 @@ function formatPage(page: DocsPage, name: string | undefined, isClosed: boolean,
     throw new SessionError(`The page ${page.id} has no section ${JSON.stringify(name)}. Its sections are: ${names}.`);
   }
 
-  // The official pages do not have what must be memorized.
+  // The official pages lack the sections to memorize.
   const needsLinks = section.sources.length === 0 && !isMemorized(page, name);
   return formatDocsPage(page.title, [section], needsLinks ? page.docs?.slice(0, maxPassageLinks) : undefined, style);
 }

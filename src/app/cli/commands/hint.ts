@@ -28,7 +28,7 @@ export const hint: AddCommand = (program) => {
       // A repair names its files relative to the lab's directory.
       const login =
         repair.some(({ command }) => command) && findAvoidedDirectory(lab) ? [{ command: 'cka-lab ssh' }] : [];
-      // Unlike the app, `cka-lab solution` asks for no confirmation, so its cost is stated here.
+      // Unlike the app, `cka-lab solution` has no confirmation, so its cost is stated here.
       const offers = pointers.flatMap(({ target, label, command }) => [
         ...wrapText(
           target === 'solution' ? translations.format('diagnosis.hint.solutionCost') : label,

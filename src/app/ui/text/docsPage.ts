@@ -11,7 +11,7 @@ export interface ShownSection extends PageSection {
   sources: readonly DocsLink[];
 }
 
-/** A section to memorize gets a note below its heading. If `isClosed`, it has nothing else. */
+/** A section to memorize gets a note below its heading. If `isClosed`, it has only the note. */
 export function listShownSections(page: DocsPage, isClosed: boolean, translations: Translations): ShownSection[] {
   return listSections(page).map((section) => {
     const sources = listSources(page, section.id);

@@ -29,7 +29,7 @@ export interface Standing extends Pick<ProgressSnapshot, 'readiness' | 'coursePo
   strip?: DayStrip | undefined;
 }
 
-/** What the estimate still needs. Skipped tasks count toward it too. */
+/** The remaining requirements of the estimate. Skipped tasks count toward them too. */
 function describeWait({ unseen, skipped, missing }: Readiness, { translations }: TextStyle): string {
   const done = unseen.tasks + skipped;
   const count = minEstimateTasks - done;

@@ -50,7 +50,7 @@ export const describeSlip = (
   translations: Translations,
 ): string => toSentence(formatSentence(sentence, translations) ?? formatSlipText(translations, kind, 'mistake'));
 
-/** What a state of the diagnosis becomes in the past tense, and the parameter that has the value. */
+/** The past tense of each state of the diagnosis, and the parameter that has the value. */
 const pastStates: Readonly<Record<string, readonly [message: string, value: string]>> = {
   'diagnosis.state.field': ['had', 'setting'],
   'diagnosis.state.noField': ['lacked', 'setting'],
@@ -59,7 +59,7 @@ const pastStates: Readonly<Record<string, readonly [message: string, value: stri
   'diagnosis.answer.value': ['had', 'line'],
 };
 
-/** A diagnosis describes a state that still fails. Returns what that state was, or undefined if it names no place. */
+/** A diagnosis describes a state that still fails. Returns it in the past tense, or undefined if it names no place. */
 function toPastTense(sentence: SlipSentence): SlipSentence | undefined {
   const { key, params } = sentence;
   if (!/^diagnosis\.(verdict|item)\./.test(key)) return sentence;

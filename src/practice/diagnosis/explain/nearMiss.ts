@@ -11,7 +11,7 @@ import type { WorkStep } from '../types.ts';
 import type { Necessary, TypedRepair } from '../verifier.ts';
 import { hasValue } from '../words.ts';
 
-/** Such as a typo, a missing `-n`, or a syntax error in a manifest. `edit` is what the command should have made. */
+/** Such as a typo, a missing `-n`, or a syntax error in a manifest. `edit` is the command's intended change. */
 export function isNearMiss({ attempts }: BlameContext, step: WorkStep, edit: Difference | undefined): boolean {
   if (findOtherNamespace(step, edit) || attempts.isMisspelled(step)) return true;
 

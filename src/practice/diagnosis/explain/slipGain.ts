@@ -1,4 +1,4 @@
-// Measures what the user's slips cost together. A trial corrects them, and adds no work that the user has left undone.
+// Measures the total cost of the user's slips. A trial corrects them, and adds no work that the user has left undone.
 import type { ClusterState } from '#cluster/index.ts';
 import { scoreFindings } from '../../labs/grade.ts';
 import type { CheckResult } from '../../labs/index.ts';
@@ -91,7 +91,7 @@ function isOwnValue({ task, work }: BlameContext, state: ClusterState, edit: Par
   return valueAt(omitDefaults(state, copy, others), edit.path) !== undefined;
 }
 
-/** The wrong values that the user has typed although the task states them, and the changes to what was to stay as it is. */
+/** The wrong values that the user has typed although the task states them, and the unwanted changes. */
 function listCorrections(context: BlameContext, state: ClusterState, results: readonly CheckResult[]): Difference[] {
   const { task, work, comparison } = context;
   const { differences, isPending } =

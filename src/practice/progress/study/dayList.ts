@@ -66,7 +66,7 @@ export class DayList {
   readonly items: PlanItem[];
   readonly done: readonly DoneItem[];
   private readonly picker: LabPicker;
-  /** The minutes of the tests in the day's share of what the user has not met. */
+  /** The minutes of the tests in the day's share of new subjects. */
   private reservedTests = 0;
   /** The unmet topics, and how many of them the day should introduce. */
   private unmet: { topics: readonly UnmetTopic[]; wanted: number } = { topics: [], wanted: 0 };
@@ -171,7 +171,7 @@ export class DayList {
     }
   }
 
-  /** Begins the day with what is new, before repairs and retests can take it. A beginner's share is the tutorials. */
+  /** Starts the day with new subjects, before repairs and retests can take it. A beginner's share is the tutorials. */
   reserveShare(practiceDays: number): void {
     const earlierTests = this.minutesOf('test');
     if (isTakingCourse(this.model)) this.addTutorials();
@@ -394,7 +394,7 @@ export class DayList {
     );
   }
 
-  /** Adds what remains of the earlier list. */
+  /** Adds the rest of the earlier list. */
   keep(earlier: readonly PlanItem[]): void {
     for (const item of earlier.filter((one) => isPending(one) && !this.has(one) && !this.isObsolete(one)))
       this.items.push(this.earlierRounds.includes(item) ? checkPlannedRound(this.model, item) : item);

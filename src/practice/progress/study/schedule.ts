@@ -24,7 +24,7 @@ export interface TimeBudget {
   minutesPerDay: number;
 }
 
-/** What `plan --json` adds to a time that is not enough. It has one of the two fields. */
+/** Extra output of `plan --json` when time is short. It has one of the two fields. */
 export interface SkillCoverage {
   /** Set if the user has tried every skill. */
   reachesEverySkill?: true;

@@ -22,7 +22,7 @@ export interface LostExamTask extends RepairedTask {
   weight: number;
   isAttempted: boolean;
   isRepaired: boolean;
-  /** The user has since solved this very task, so the work from the exam has nothing left to do. */
+  /** The user has since solved this very task, so the work from the exam is obsolete. */
   isSolved: boolean;
   /** False if the user has disputed the result, or if this release lacks the lab. The way then passes over the task. */
   isOnWay: boolean;

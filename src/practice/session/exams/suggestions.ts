@@ -14,7 +14,7 @@ import {
 } from '../../progress/study/index.ts';
 import type { ReportCause } from './advice.ts';
 
-/** A lab has the fields of `ExamWork` if starting it anew would drop the work of an exam. */
+/** A lab has the fields of `ExamWork` if restarting it would drop the work of an exam. */
 export interface PracticeSuggestion extends Partial<ExamWork> {
   kind: 'lab' | 'tutorial' | 'page' | 'drill';
   /** For `cka-lab start`, `cka-lab tutorial`, `cka-lab docs` or `cka-lab drill`. */

@@ -1,4 +1,4 @@
-// Adds what to read to a series of hints: the passages of the task's items.
+// Adds the passages of the task's items to a series of hints.
 import { subtract } from '../../diagnosis/compare/values.ts';
 import { listOpenChecks, selectPassages } from '../../diagnosis/passages.ts';
 import { type DocsPassage, findPassage } from '../../labs/pages/passages.ts';

@@ -48,11 +48,11 @@ export interface HintPointer {
   command: string;
 }
 
-/** What the app and the command line display, in this order. */
+/** The parts that the app and the command line display, in this order. */
 interface HintParts {
   /** Markdown. */
   text: string;
-  /** What the solution does, as plain text with inline code. It may be empty. */
+  /** A description of the solution, as plain text with inline code. It may be empty. */
   actions: string;
   repair: readonly RepairStep[];
   /** The passages, and then the solution. */

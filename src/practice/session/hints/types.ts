@@ -15,7 +15,7 @@ export interface SolutionOffer {
   step?: StepReference;
 }
 
-/** `assembleHint` turns it into what is displayed. */
+/** `assembleHint` turns it into the displayed hint. */
 export interface Hint {
   /** Markdown. */
   text: string;

@@ -244,7 +244,7 @@ function findVerb(args: readonly string[], { cluster }: WhyContext): Pick<TypedC
   }
 }
 
-/** kubectl blames a flag or an argument, although the subcommand is what does not exist. */
+/** kubectl blames a flag or an argument, although the subcommand does not exist. */
 function findKindWithoutCommand({ effects }: CommandTrace, context: WhyContext): string | undefined {
   const [program, ...args] = effects?.error?.program?.argv ?? [];
   const create = findChild(rootCommand, 'create');

@@ -138,7 +138,7 @@ export function formatDayProgress(app: App, plan: StudyPlan, key: string): strin
     : `${renderSegments(items.filter(isDone).length, items.length, 24, app.theme)} ${left}`;
 }
 
-/** Today shows further rows if nothing else needs the room, and tomorrow's list scrolls. */
+/** Today shows further rows if there is room, and tomorrow's list scrolls. */
 const preferredRows = { today: 5, tomorrow: 3 };
 /** The lines of the sentence below the list. */
 const aboutRows = 2;

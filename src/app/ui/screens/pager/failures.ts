@@ -64,7 +64,7 @@ export function renderFindings(result: ShownResult, style: TextStyle, row?: Item
   return [[...title, ...first, ...lastOutput], ...others];
 }
 
-/** What makes the first of these checks fail, if that is certain. */
+/** The reason that the first of these checks fails, if it is certain. */
 export function renderKnownCause(results: readonly ShownResult[], style: TextStyle): string[] {
   const result = results.find(({ cause }) => cause);
 

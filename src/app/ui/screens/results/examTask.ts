@@ -68,7 +68,7 @@ export function listTaskHints(subject: ReportedTask): HintSource | undefined {
   };
 }
 
-/** A task that is solved starts anew, unless it is in progress. */
+/** A solved task restarts, unless it is in progress. */
 export function finishAsLab({ app, report, readTask }: ReportedTask): NextRow {
   const { n, lab, title } = readTask();
   const { repairs } = app.session.reviews;

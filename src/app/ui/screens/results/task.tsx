@@ -78,7 +78,7 @@ const findNotable = ({ commands, checks, slips, diagnosis }: AttemptReview): num
   slips[0]?.command ??
   commands.length;
 
-/** One task saves one slip of each kind, so its command tells several of the same kind apart. */
+/** One task saves one slip of each kind, so its command distinguishes several of the same kind. */
 function omitSlips({ slips, commands }: AttemptReview, noted: readonly SavedSlip[]): AttemptReview['slips'] {
   const omitted = noted.map(({ kind, command: line }) => {
     const own = slips.filter((slip) => slip.kind === (kind === 'machine' ? 'host' : kind));

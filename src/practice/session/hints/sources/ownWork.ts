@@ -44,7 +44,7 @@ function listWay(context: HintContext, diagnosis: Diagnosis, own: Hint[], ofChai
   const place =
     ofChain ?? describePlace(isToBeFound ? diagnosis : { ...diagnosis, evidence: undefined }, context.words);
   if (diagnosis.gap) return [describeRule(diagnosis, diagnosis.gap, place)];
-  // Together, the task's hints would also solve the items that the user has not begun.
+  // Together, the task's hints would also solve the items that the user has not started.
   const ofCommand = own.filter(({ checks }) => checks?.includes(diagnosis.slip?.check ?? ''));
   if (own.length > 0) return diagnosis.needsWay ? [...ofCommand, ...own].slice(0, 1) : own;
 
