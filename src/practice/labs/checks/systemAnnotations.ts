@@ -5,8 +5,8 @@ const patterns = [
   /^(kubectl|deployment|pv|volume|volume\.beta|volumes|node\.alpha|batch|endpoints)\.kubernetes\.io\//,
   /^deprecated\.daemonset\./,
   /^((cni\.)?projectcalico\.org|flannel\.alpha\.coreos\.com)\//,
-  // It only describes a revision in `kubectl rollout history`.
-  /^kubernetes\.io\/change-cause$/,
 ];
 
-export const isSystemAnnotation = (key: string): boolean => patterns.some((pattern) => pattern.test(key));
+/** A change cause only describes a revision. In a Pod template, it replaces the Pods instead. */
+export const isSystemAnnotation = (key: string, isInTemplate: boolean): boolean =>
+  (key === 'kubernetes.io/change-cause' && !isInTemplate) || patterns.some((pattern) => pattern.test(key));

@@ -30,15 +30,17 @@ export interface UnchangedSpec extends CheckSpec, Partial<CheckTarget> {
 const systemMetadataFields = new Set(['resourceVersion', 'managedFields', 'generation', 'uid', 'creationTimestamp']);
 
 /** Removes system annotations from the object and its Pod template, so that a rollout restart or a no-op apply is no change. */
-function withoutBookkeeping<Value extends Json>(value: Value): Value {
+function withoutBookkeeping<Value extends Json>(value: Value, isInTemplate = false): Value {
   if (typeof value !== 'object' || value === null || Array.isArray(value)) return value;
   const entries = Object.entries(value).flatMap(([key, inner]): [string, Json][] => {
     if (key === 'metadata' && inner?.annotations) {
       const { annotations, ...rest } = inner;
-      const kept = Object.entries(annotations).filter(([name]) => !isSystemAnnotation(name));
+      const kept = Object.entries(annotations).filter(([name]) => !isSystemAnnotation(name, isInTemplate));
       return [[key, kept.length > 0 ? { ...rest, annotations: Object.fromEntries(kept) } : rest]];
     }
-    return [[key, key === 'spec' || key === 'template' || key === 'jobTemplate' ? withoutBookkeeping(inner) : inner]];
+    return [
+      [key, key === 'spec' || key === 'template' || key === 'jobTemplate' ? withoutBookkeeping(inner, true) : inner],
+    ];
   });
   return Object.fromEntries(entries) as Value;
 }

@@ -46,8 +46,9 @@ it('a change cause is no setting, neither of one object nor of a selection', asy
   const annotate = (key: string) => gradeScript(lab, `kubectl annotate deployment shelf ${key}=update`);
 
   expect(await annotate('kubernetes.io/change-cause')).toEqual({ one: 'passed', all: 'passed', made: 'passed' });
-  expect(await annotate('kubernetes.io/change-causes')).toMatchObject({
-    one: [expect.any(String)],
-    all: [expect.any(String)],
-  });
+  const failed = { one: [expect.any(String)], all: [expect.any(String)] };
+  expect(await annotate('kubernetes.io/change-causes')).toMatchObject(failed);
+
+  const patch = { spec: { template: { metadata: { annotations: { 'kubernetes.io/change-cause': 'update' } } } } };
+  expect(await gradeScript(lab, `kubectl patch deployment shelf -p '${JSON.stringify(patch)}'`)).toMatchObject(failed);
 });

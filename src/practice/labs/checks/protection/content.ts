@@ -44,7 +44,7 @@ function userContentOf(object: KubeObject, ignored: readonly string[]): Json {
   const content = deepCopy(withoutNulls({ ...rest, metadata: { labels, annotations, finalizers, ownerReferences } }));
   for (const path of ignored) visitPath(content, path, (parent, key) => delete parent[key]);
   for (const owner of ['metadata', 'spec.template.metadata', 'spec.jobTemplate.spec.template.metadata']) {
-    removeEntries(content, `${owner}.annotations`, isSystemAnnotation);
+    removeEntries(content, `${owner}.annotations`, (key) => isSystemAnnotation(key, owner !== 'metadata'));
     removeEntries(content, `${owner}.labels`, () => false);
   }
 
