@@ -14,9 +14,8 @@ import { maxTextLength } from './labList.ts';
 function formatDomains({ domains }: Readiness, style: TextStyle): string[] {
   const titleWidth = maxTextLength(domains.map(({ title }) => title));
   return domains.map((domain) => {
-    const notes = (['skipped', 'withdrawn'] as const).flatMap((kind) =>
-      domain[kind] > 0 ? `${domain[kind]} ${kind}` : [],
-    );
+    const counts = { skipped: domain.untouched, withdrawn: domain.withdrawn };
+    const notes = Object.entries(counts).flatMap(([kind, count]) => (count > 0 ? `${count} ${kind}` : []));
     return `  ${domain.title.padEnd(titleWidth)}  ${renderDomainScore(domain, style)}  ${notes.join(', ')}`.trimEnd();
   });
 }

@@ -117,12 +117,12 @@ export function renderAdvice(
 
 /** What the estimate is based on. Without an estimate, it is empty unless tasks were skipped or withdrawn. */
 export function renderEvidence(readiness: Readiness, { translations, width }: TextStyle): string[] {
-  const { verdict, unseen, skipped, withdrawn, expectedWithWithdrawn, pace, timed, reached } = readiness;
+  const { verdict, unseen, skipped, untouched, withdrawn, expectedWithWithdrawn, pace, timed, reached } = readiness;
   const hasEstimate = verdict !== 'unknown';
   const speed = { percent: Math.max(1, Math.round(pace * 100)), reached };
   const basis = [
-    (hasEstimate || skipped > 0) && translations.format('progress.unseen', { count: unseen.tasks + skipped }),
-    skipped > 0 && translations.format('progress.skipped', { count: skipped }),
+    (hasEstimate || untouched > 0) && translations.format('progress.unseen', { count: unseen.tasks + skipped }),
+    untouched > 0 && translations.format('progress.skipped', { count: untouched }),
     withdrawn > 0 && translations.format('progress.withdrawn', { count: withdrawn }),
     expectedWithWithdrawn !== null &&
       translations.format('progress.withWithdrawn', { expected: expectedWithWithdrawn }),

@@ -22,8 +22,10 @@ type ScoreEstimate = Record<keyof ScoreRange, number | null>;
 
 /** The evidence that is not a result of the user's work, as numbers of tasks. */
 interface EvidenceNotes {
-  /** Exam tasks that were at most read, and count as 0. */
+  /** Exam tasks that were never opened, and count as 0. */
   skipped: number;
+  /** Those, and the exam tasks that were only read. The user knows all of them as skipped. */
+  untouched: number;
   /** Results that do not count. */
   withdrawn: number;
 }
@@ -132,7 +134,8 @@ function listGains(model: StudyModel, hasLostPoints: (skill: SkillStanding) => b
 }
 
 const countEvidenceNotes = (evidence: readonly SkillEvidence[]): EvidenceNotes => ({
-  skipped: evidence.filter(({ isUntouched, withdrawn }) => isUntouched && !withdrawn).length,
+  skipped: evidence.filter(({ isUnopened, withdrawn }) => isUnopened && !withdrawn).length,
+  untouched: evidence.filter(({ isUntouched, withdrawn }) => isUntouched && !withdrawn).length,
   withdrawn: evidence.filter(({ withdrawn }) => withdrawn).length,
 });
 
@@ -164,7 +167,7 @@ export function computeReadiness(model: StudyModel): Readiness {
   const tested = skills.some(hasLostPoints) ? skills.filter(({ id }) => latest.has(id)) : [];
   const [weakest] = tested.sort((a, b) => estimate.strengthOf(a.id) - estimate.strengthOf(b.id));
   const counted = evidence.filter(({ withdrawn }) => !withdrawn);
-  const worked = counted.filter(({ isUntouched }) => !isUntouched);
+  const worked = counted.filter(({ isUnopened }) => !isUnopened);
   const total = sumOf(counted, ({ examScore }) => examScore * 100);
   const hasOtherScore = judged.expected !== null && counted.length < evidence.length;
   return {

@@ -311,7 +311,7 @@ describe('a skipped exam task', () => {
   it('counts as skipped in the estimate, whether it was read or not', () => {
     const student = skipTasks('mock-a', 7);
     student.store.changeProgress(({ exams }) => void Object.assign(exams.at(-1)!.tasks[16]!, { opened: false }));
-    expect(student.progress.readiness()).toMatchObject({ skipped: 10, unseen: { tasks: 12 } });
+    expect(student.progress.readiness()).toMatchObject({ untouched: 10, skipped: 1, unseen: { tasks: 21 } });
   });
 
   it('opens no loss if it was never displayed', () => {
