@@ -2,7 +2,9 @@
 
 const patterns = [
   // kubectl writes them for `apply` and `rollout restart`, and built-in controllers write the others.
-  /^(kubectl|deployment|pv|volume|volume\.beta|volumes|node\.alpha|batch|endpoints)\.kubernetes\.io\//,
+  /^(kubectl|deployment|pv|volume|volumes|node\.alpha|batch|endpoints)\.kubernetes\.io\//,
+  // Only users write `storage-class` and `mount-options`, the older forms of two fields.
+  /^volume\.beta\.kubernetes\.io\/(?!storage-class$|mount-options$)/,
   /^deprecated\.daemonset\./,
   /^((cni\.)?projectcalico\.org|flannel\.alpha\.coreos\.com)\//,
 ];

@@ -48,6 +48,7 @@ it('a change cause is no setting, neither of one object nor of a selection', asy
   expect(await annotate('kubernetes.io/change-cause')).toEqual({ one: 'passed', all: 'passed', made: 'passed' });
   const failed = { one: [expect.any(String)], all: [expect.any(String)] };
   expect(await annotate('kubernetes.io/change-causes')).toMatchObject(failed);
+  expect(await annotate('volume.beta.kubernetes.io/storage-class')).toMatchObject(failed);
 
   const patch = { spec: { template: { metadata: { annotations: { 'kubernetes.io/change-cause': 'update' } } } } };
   expect(await gradeScript(lab, `kubectl patch deployment shelf -p '${JSON.stringify(patch)}'`)).toMatchObject(failed);
