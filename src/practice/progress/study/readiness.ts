@@ -24,7 +24,7 @@ type ScoreEstimate = Record<keyof ScoreRange, number | null>;
 interface EvidenceNotes {
   /** Exam tasks that were never opened, and count as 0. */
   skipped: number;
-  /** Those, and the exam tasks that were only read. The user knows all of them as skipped. */
+  /** Exam tasks that were never opened or only read. The text output calls all of them "skipped". */
   untouched: number;
   /** Results that do not count. */
   withdrawn: number;

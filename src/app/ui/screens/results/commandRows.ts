@@ -1,7 +1,7 @@
 // The rows of the commands in a result. Until the user selects one, they leave out irrelevant commands.
 import type { AttemptReview, ReviewedCommand } from '#practice/session/review/index.ts';
 
-/** The first command names the row. Any others are its saves, and its end after them. */
+/** The first command names the row. For an editor, the others are its saves and its exit. */
 export type CommandRow = readonly [ReviewedCommand, ...ReviewedCommand[]];
 
 const isTerminalCommand = ({ kind, line, changed }: ReviewedCommand): boolean =>
