@@ -1,5 +1,7 @@
 // The kubelet's admission checks for a Pod, however its node was chosen. They reuse the scheduler's plugins on a single
 // node.
+
+import { toleratesAll } from '../apis/support/selectors.ts';
 import type { Node, Pod } from '../apis/types.ts';
 import { requestsOf } from './amounts.ts';
 import { createSchedulingCycle } from './cycle.ts';
@@ -8,7 +10,6 @@ import { nodeAffinity } from './plugins/nodeAffinity.ts';
 import { nodePorts } from './plugins/nodePorts.ts';
 import { findInsufficientResources, type InsufficientResource } from './plugins/nodeResourcesFit.ts';
 import { taintToleration } from './plugins/taintToleration.ts';
-import { toleratesAll } from './selectors.ts';
 import { createNodeInfo } from './snapshot.ts';
 
 /** A rejection reason and the name of the plugin that reported it. */

@@ -16,10 +16,10 @@ import { findVictims, type PreemptionResult } from './preemption.ts';
 import { getSchedulerProfiles, type SchedulerProfile } from './profiles.ts';
 import { createCachingLister, createNodeInfo, priorityOf, takeSnapshot } from './snapshot.ts';
 
+export { matchesNodeSelector } from '../apis/support/selectors.ts';
 export { findAdmissionFailures } from './admission.ts';
 export { requestsOf } from './amounts.ts';
 export type { InsufficientResource } from './plugins/nodeResourcesFit.ts';
-export { matchesNodeSelector } from './selectors.ts';
 
 /**
  * An unschedulable Pod is retried after this many milliseconds even without a relevant change (upstream:

@@ -1,10 +1,10 @@
 // DefaultPreemption: finds the least disruptive set of lower-priority Pods to evict so that a Pod fits.
 import { parseTime } from '#lib/json.ts';
+import { matchesLabelSelector } from '../apis/support/selectors.ts';
 import type { Pod, PodDisruptionBudget } from '../apis/types.ts';
 import { createSchedulingCycle, type Diagnosis, runFiltersOnNode } from './cycle.ts';
 import type { FilterRejection, NodeInfo, SchedulerLister, SchedulerPlugin } from './framework.ts';
 import { formatUnavailableNodes } from './message.ts';
-import { matchesLabelSelector } from './selectors.ts';
 import { createNodeInfo, priorityOf } from './snapshot.ts';
 
 export interface PreemptionResult {

@@ -1,6 +1,7 @@
 // Explains why one of the scheduler's filter plugins rejects a node for a Pod.
 import { formatLabels, fromLabelSelector } from '#kubernetes/apimachinery/labels.ts';
 import { claimNameOf } from '#kubernetes/apis/core/pod/claims.ts';
+import { matchesLabels } from '#kubernetes/apis/support/selectors.ts';
 import type { Pod, Taint } from '#kubernetes/apis/types.ts';
 import { parseResourceAmounts, requestsOf } from '#kubernetes/scheduler/amounts.ts';
 import { createSchedulingCycle, runFiltersOnNode } from '#kubernetes/scheduler/cycle.ts';
@@ -9,7 +10,6 @@ import { nodePorts } from '#kubernetes/scheduler/plugins/nodePorts.ts';
 import { findInsufficientResources } from '#kubernetes/scheduler/plugins/nodeResourcesFit.ts';
 import { taintToleration } from '#kubernetes/scheduler/plugins/taintToleration.ts';
 import { volumeBinding } from '#kubernetes/scheduler/plugins/volumeBinding.ts';
-import { matchesLabels } from '#kubernetes/scheduler/selectors.ts';
 import { findHostOfNode, readFile } from '#linux/host/index.ts';
 import { describeStep, locatePodField, yamlStep } from './objects.ts';
 import { locate, sentence, step } from './steps.ts';

@@ -1,11 +1,12 @@
 // Decides which nodes a DaemonSet runs on, and builds the Pod for a node.
+
 import { deepCopy } from '#lib/json.ts';
 import { controllerReference } from '../../apimachinery/object.ts';
+import { matchesRequiredNodeAffinity, tolerates } from '../../apis/support/selectors.ts';
 import type { DaemonSet, Node, NodeSelectorTerm, Pod, PodSpec, Taint, Toleration } from '../../apis/types.ts';
-import { matchesNodeSelectorAndAffinity } from '../shared/nodeAffinity.ts';
 import { type NewPod, podFromTemplate } from '../shared/pods.ts';
 import { revisionLabel } from '../shared/revisions.ts';
-import { taintsOf, tolerates } from '../shared/taints.ts';
+import { taintsOf } from '../shared/taints.ts';
 
 const tolerationFor = (key: string, effect: Taint['effect']): Toleration => ({ key, operator: 'Exists', effect });
 
@@ -39,7 +40,8 @@ export interface DaemonPlacement {
 
 export function getDaemonPlacement(set: DaemonSet, node: Node): DaemonPlacement {
   const { spec } = set.spec.template;
-  if ((spec.nodeName && spec.nodeName !== node.metadata.name) || !matchesNodeSelectorAndAffinity(spec, node))
+  const { name, labels = {} } = node.metadata;
+  if ((spec.nodeName && spec.nodeName !== name) || !matchesRequiredNodeAffinity(spec, labels, name))
     return { run: false, keep: false };
   const tolerations = tolerationsOf(spec);
   const refused = taintsOf(node).filter(

@@ -1,21 +1,9 @@
-// Taint and toleration matching for controllers.
+// The taints of a node, and how long a Pod tolerates them.
+import { tolerates } from '../../apis/support/selectors.ts';
 import type { Node, Taint, Toleration } from '../../apis/types.ts';
 
 export const taintsOf = (node: Node): readonly Taint[] => node.spec?.taints ?? [];
 export const noExecuteTaints = (node: Node): Taint[] => taintsOf(node).filter(({ effect }) => effect === 'NoExecute');
-
-export function tolerates(toleration: Toleration, taint: Taint): boolean {
-  if (toleration.effect && toleration.effect !== taint.effect) return false;
-  if (toleration.key && toleration.key !== taint.key) return false;
-  if (!toleration.key && toleration.operator !== 'Exists') return false;
-  if (toleration.operator === 'Exists') return true;
-  if (toleration.operator === 'Gt' || toleration.operator === 'Lt') {
-    const have = Number(taint.value);
-    const bound = Number(toleration.value);
-    return Number.isInteger(have) && (toleration.operator === 'Gt' ? have > bound : have < bound);
-  }
-  return (toleration.value ?? '') === (taint.value ?? '');
-}
 
 /**
  * Returns how long a Pod may stay on a node with these taints: the smallest matching tolerationSeconds, 0 if a taint is

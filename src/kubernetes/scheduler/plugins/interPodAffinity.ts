@@ -1,8 +1,8 @@
 // Pod affinity and anti-affinity: the required and preferred terms of both the incoming Pod and existing Pods.
 import { getOwn } from '#lib/json.ts';
+import { matchesLabelSelector } from '../../apis/support/selectors.ts';
 import type { Pod, PodAffinityTerm } from '../../apis/types.ts';
 import { maxNodeScore, type NodeInfo, type SchedulerPlugin, type SchedulingCycle } from '../framework.ts';
-import { matchesLabelSelector } from '../selectors.ts';
 
 type Labels = Readonly<Record<string, string>>;
 

@@ -1,7 +1,8 @@
 // Applies a Pod's nodeSelector and its required and preferred node affinity.
+
+import { matchesNodeTerm, matchesRequiredNodeAffinity } from '../../apis/support/selectors.ts';
 import type { NodeSelector } from '../../apis/types.ts';
 import { normalizeScores, type SchedulerPlugin } from '../framework.ts';
-import { matchesNodeTerm, matchesRequiredNodeAffinity } from '../selectors.ts';
 
 /** Returns the nodes that the terms name, if every term selects by metadata.name (as DaemonSet Pods do). */
 function namedNodes(required: NodeSelector | undefined): Set<string> | undefined {

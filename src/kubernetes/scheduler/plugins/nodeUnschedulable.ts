@@ -1,7 +1,8 @@
 // Rejects cordoned nodes unless the Pod tolerates the unschedulable taint.
+
+import { tolerates } from '../../apis/support/selectors.ts';
 import type { Taint } from '../../apis/types.ts';
 import type { SchedulerPlugin } from '../framework.ts';
-import { tolerates } from '../selectors.ts';
 
 const taint: Taint = { key: 'node.kubernetes.io/unschedulable', effect: 'NoSchedule' };
 

@@ -1,6 +1,12 @@
 // Spreads matching Pods across topology domains, either strictly or on a best-effort basis.
 import { getOwn } from '#lib/json.ts';
 import { controllerOf } from '../../apimachinery/object.ts';
+import {
+  matchesLabelSelector,
+  matchesLabels,
+  matchesRequiredNodeAffinity,
+  toleratesAll,
+} from '../../apis/support/selectors.ts';
 import type { LabelSelector, Pod, PodSpec, Taint, TopologySpreadConstraint } from '../../apis/types.ts';
 import {
   maxNodeScore,
@@ -9,7 +15,6 @@ import {
   type SchedulerPlugin,
   type SchedulingCycle,
 } from '../framework.ts';
-import { matchesLabelSelector, matchesLabels, matchesRequiredNodeAffinity, toleratesAll } from '../selectors.ts';
 
 interface Constraint {
   key: string;

@@ -1,7 +1,8 @@
 // Rejects nodes with taints that the Pod does not tolerate. PreferNoSchedule taints only lower a node's score.
+
+import { tolerates } from '../../apis/support/selectors.ts';
 import type { Taint, Toleration } from '../../apis/types.ts';
 import { type NodeInfo, normalizeScores, type SchedulerPlugin } from '../framework.ts';
-import { tolerates } from '../selectors.ts';
 
 const taintsOf = (info: NodeInfo): Taint[] => info.node.spec?.taints ?? [];
 

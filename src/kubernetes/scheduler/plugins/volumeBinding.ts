@@ -2,6 +2,7 @@
 // WaitForFirstConsumer PVC is bound for the node that is chosen.
 import { deepCopy } from '#lib/json.ts';
 import { checkEphemeralClaimOwner, claimNameOf } from '../../apis/core/pod/claims.ts';
+import { matchesLabelSelector, matchesNodeSelector, matchesNodeTerm } from '../../apis/support/selectors.ts';
 import type {
   NodeSelectorTerm,
   ObjectReference,
@@ -14,7 +15,6 @@ import type {
 import type { Client } from '../../client/index.ts';
 import { quantityToNumber } from '../amounts.ts';
 import type { FilterRejection, NodeInfo, SchedulerLister, SchedulerPlugin } from '../framework.ts';
-import { matchesLabelSelector, matchesNodeSelector, matchesNodeTerm } from '../selectors.ts';
 
 const boundBy = 'pv.kubernetes.io/bound-by-controller';
 const completed = 'pv.kubernetes.io/bind-completed';

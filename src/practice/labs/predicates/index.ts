@@ -2,8 +2,8 @@
 import type { Environment } from '@marcbachmann/cel-js';
 import { toCel } from '#kubernetes/apimachinery/cel/cel.ts';
 import { parseQuantity } from '#kubernetes/apimachinery/quantity.ts';
+import { matchesLabelSelector } from '#kubernetes/apis/support/selectors.ts';
 import type { Container, LabelSelector, Node, Pod } from '#kubernetes/apis/types.ts';
-import { matchesLabelSelector } from '#kubernetes/scheduler/selectors.ts';
 import { parseImageReference, toFamiliarName } from '#lib/formats/imageReference.ts';
 import { inNetwork } from '#lib/formats/ip.ts';
 import type { Json } from '#lib/json.ts';

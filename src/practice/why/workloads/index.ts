@@ -1,5 +1,6 @@
 // Why a workload lacks ready Pods: follows its controllers down to a Pod, or to the reason that none can be created.
 import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
+import { matchesRequiredNodeAffinity } from '#kubernetes/apis/support/selectors.ts';
 import type { DaemonSet, Deployment, StatefulSet } from '#kubernetes/apis/types.ts';
 import { getDaemonPlacement } from '#kubernetes/controllers/daemonset/placement.ts';
 import { isComplete } from '#kubernetes/controllers/deployment/conditions.ts';
@@ -7,7 +8,6 @@ import { revisionOf } from '#kubernetes/controllers/deployment/revision.ts';
 import { isControlledBy } from '#kubernetes/controllers/shared/owners.ts';
 import { isActive } from '#kubernetes/controllers/shared/pods.ts';
 import { revisionOfPod } from '#kubernetes/controllers/statefulset/identity.ts';
-import { matchesRequiredNodeAffinity } from '#kubernetes/scheduler/selectors.ts';
 import { describeStep, locatePodField, nameOf, withSteps, yamlStep } from '../objects.ts';
 import { isPodHealthy } from '../pods/index.ts';
 import { kubectlCommand, locate, sentence, step } from '../steps.ts';

@@ -1,4 +1,4 @@
-// Matching of label selectors, node selectors and tolerations for the scheduler.
+// Matches label selectors, node selectors and tolerations, for the scheduler and the controllers.
 import type {
   LabelSelector,
   LabelSelectorRequirement,
@@ -7,7 +7,7 @@ import type {
   PodSpec,
   Taint,
   Toleration,
-} from '../apis/types.ts';
+} from '../types.ts';
 
 type Labels = Readonly<Record<string, string>>;
 
