@@ -4,6 +4,7 @@
 import { deepEqual, getOwn, type Json, mapValues } from '#lib/json.ts';
 import type { KubeObject } from '../apimachinery/object.ts';
 import { parseQuantity, Quantity } from '../apimachinery/quantity.ts';
+import { isSidecar } from './core/pod/context.ts';
 import { isPodTerminal } from './core/pod/phase.ts';
 
 export type QuotaUsage = Record<string, Quantity>;
@@ -40,16 +41,21 @@ function raiseToAtLeast(to: Amounts, floor: Amounts): void {
 
 /**
  * Returns a Pod's effective requests or limits: the sum over its containers, or the peak during initialization if that
- * is higher.
+ * is higher. `defaults` applies to each container that does not set a resource.
  */
-export function podResources(pod: Json, which: 'requests' | 'limits'): ReadonlyMap<string, Quantity> {
+export function podResources(
+  pod: Json,
+  which: 'requests' | 'limits',
+  defaults?: ResourceList,
+): ReadonlyMap<string, Quantity> {
+  const amountsOf = (container: Json): Amounts => amounts({ ...defaults, ...container.resources?.[which] });
   const total: Amounts = new Map();
   const sidecars: Amounts = new Map();
   const init: Amounts = new Map();
-  for (const container of pod.spec.containers ?? []) add(total, amounts(container.resources?.[which]));
+  for (const container of pod.spec.containers ?? []) add(total, amountsOf(container));
   for (const container of pod.spec.initContainers ?? []) {
-    const own = amounts(container.resources?.[which]);
-    if (container.restartPolicy === 'Always') {
+    const own = amountsOf(container);
+    if (isSidecar(container)) {
       add(total, own);
       add(sidecars, own);
       raiseToAtLeast(init, sidecars);
