@@ -72,7 +72,7 @@ export function padToFieldWidth(
   return sign + text.slice(sign.length).padStart(width - sign.length, '0');
 }
 
-export const signOf = (isNegative: boolean, flags: string): string => {
+const signOf = (isNegative: boolean, flags: string): string => {
   if (isNegative) return '-';
   if (flags.includes('+')) return '+';
   return flags.includes(' ') ? ' ' : '';
@@ -80,7 +80,8 @@ export const signOf = (isNegative: boolean, flags: string): string => {
 
 /** Formats `%f`, `%e`, `%g` and their uppercase forms. */
 export function formatPrintfFloat(value: number, spec: PrintfSpec): string {
-  const digits = spec.precision ?? 6;
+  // The remaining decimals of a double are zeros, and computing millions of them would block the shell.
+  const digits = Math.min(spec.precision ?? 6, 1074);
   const kind = spec.kind.toLowerCase();
   const magnitude = Math.abs(value);
   const text =

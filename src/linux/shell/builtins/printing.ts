@@ -2,7 +2,7 @@
 
 import { expandEscapes } from '../escapes.ts';
 import type { ShellCommand } from '../machine.ts';
-import { signOf } from '../numberFormat.ts';
+import { formatPrintfFloat, formatPrintfInteger, type PrintfSpec, padToFieldWidth } from '../numberFormat.ts';
 import { write } from '../streams.ts';
 import { dateText } from '../tools/dates.ts';
 import { reportBuiltinError, reportBuiltinUsageError } from './helpers.ts';
@@ -36,11 +36,6 @@ const quoteWord = (text: string): string => {
   return text.replace(/[^\w@%+=:,./-]/g, '\\$&');
 };
 
-interface Formatted {
-  text: string;
-  problems: string[];
-}
-
 /** A leading zero means octal. Returns NaN if the text is not an integer. */
 function readIntegerLiteral(text: string): number {
   if (/^\s*[-+]?0\d+$/.test(text)) return Number.parseInt(text, 8);
@@ -56,31 +51,8 @@ function parseInteger(text: string | undefined, problems: string[]): number {
   return Number.isNaN(value) ? Number.parseInt(text, 10) || 0 : value;
 }
 
-function formatFloat(value: number, kind: string, flags: string, digits: number | undefined): string {
-  const sign = value >= 0 && flags.includes('+') ? '+' : value >= 0 && flags.includes(' ') ? ' ' : '';
-  return (
-    sign +
-    (kind === 'g' || kind === 'G'
-      ? String(Number(value.toPrecision(digits || 6)))
-      : kind === 'e' || kind === 'E'
-        ? value.toExponential(digits ?? 6).replace(/e([-+])(\d)$/, 'e$10$2')
-        : value.toFixed(digits ?? 6))
-  );
-}
-
-function formatInteger(value: number, kind: string, flags: string, digits: number | undefined, width: number): string {
-  const radix = { x: 16, X: 16, o: 8 }[kind] ?? 10;
-  const magnitude = (
-    value < 0 && radix !== 10 ? BigInt.asUintN(64, BigInt(value)).toString(radix) : Math.abs(value).toString(radix)
-  ).padStart(digits ?? 0, '0');
-  const radixPrefix = radix === 16 ? `0${kind}` : radix === 8 ? '0' : '';
-  const prefix = flags.includes('#') ? radixPrefix : '';
-  const sign = radix === 10 ? signOf(value < 0, flags) : '';
-  const shown = sign + prefix + (kind === 'X' ? magnitude.toUpperCase() : magnitude);
-  return flags.includes('0') && !flags.includes('-') && digits === undefined
-    ? sign + prefix + shown.slice((sign + prefix).length).padStart(width - (sign + prefix).length, '0')
-    : shown;
-}
+/** Like bash, uses the nearest limit for a number that is out of range. */
+const toInt64 = (value: number): bigint => (value >= 2 ** 63 ? 2n ** 63n - 1n : BigInt(Math.max(value, -(2 ** 63))));
 
 /** Applies the printf format once. `words` is in reverse order, and arguments are popped from its end as needed. */
 function applyFormat(
@@ -88,7 +60,7 @@ function applyFormat(
   words: string[],
   problems: string[],
   now: number,
-): Formatted & { used: boolean; stop: boolean } {
+): { text: string; used: boolean; stop: boolean } {
   let used = false;
   let stop = false;
   const take = (): string | undefined => {
@@ -96,8 +68,9 @@ function applyFormat(
     return words.pop();
   };
   const number = (text: string | undefined): number => parseInteger(text, problems);
-  const convert = (kind: string, flags: string, digits: number | undefined, width: number): string => {
-    if (kind === 's') return (take() ?? '').slice(0, digits);
+  const convert = (spec: PrintfSpec): string => {
+    const { kind, precision } = spec;
+    if (kind === 's') return (take() ?? '').slice(0, precision);
     if (kind === 'q') return quoteWord(take() ?? '');
     if (kind === 'b') {
       const shown = expandEscapes(take() ?? '', /^0?[0-7]{1,3}/);
@@ -105,20 +78,14 @@ function applyFormat(
       return shown.text;
     }
     if (kind === 'c') return (take() ?? '').slice(0, 1);
-    if ('eEfFgG'.includes(kind)) return formatFloat(Number(take() ?? 0) || 0, kind, flags, digits);
-    return formatInteger(number(take()), kind, flags, digits, width);
+    if ('eEfFgG'.includes(kind)) return formatPrintfFloat(Number(take() ?? 0) || 0, spec);
+    return formatPrintfInteger(toInt64(number(take())), spec);
   };
   const formatTime = (time: string): string => {
     const at = take();
     return dateText(time || '%X', at === undefined || at === '-1' || at === '-2' ? now : Number(at) * 1000);
   };
   const readAmount = (text: string): number => (text === '*' ? number(take()) : Number(text));
-
-  /** A negative width aligns to the left. Integers are already padded with zeros. */
-  function padField(body: string, kind: string, flags: string, width: number): string {
-    if (flags.includes('-') || width < 0) return body.padEnd(Math.abs(width));
-    return body.padStart(width, flags.includes('0') && 'eEfFgG'.includes(kind) ? '0' : ' ');
-  }
 
   const text = format.replace(
     pattern,
@@ -138,11 +105,16 @@ function applyFormat(
       const given = readAmount(width ?? '0');
       const implied = /\.(?=[a-zA-Z])/.test(whole) ? 0 : undefined;
       const digits = precision === undefined ? implied : readAmount(precision);
-      const flags = marks ?? '';
-      return padField(convert(kind, flags, digits, given), kind, flags, given);
+      const spec = {
+        kind,
+        flags: marks ?? '',
+        precision: digits !== undefined && digits < 0 ? undefined : digits,
+        width: given,
+      };
+      return padToFieldWidth(convert(spec), spec);
     },
   );
-  return { text, problems, used, stop };
+  return { text, used, stop };
 }
 
 /** Finds the first invalid conversion specification. printf ignores the format from that point on. */
