@@ -94,10 +94,6 @@ export class Quantity {
     return new Quantity(this.nanos - other.nanos, this.isZero ? other.format : this.format);
   }
 
-  neg(): Quantity {
-    return new Quantity(-this.nanos, this.format);
-  }
-
   /** Whole units, rounded up. */
   value(): number {
     return Number(divideAwayFromZero(this.nanos, nano));

@@ -1,4 +1,4 @@
-// The filesystem interface that a shell and its tools use.
+// The filesystem interface that a shell and its tools use, and operations that are built on it.
 import type { Instant } from '#lib/sim/index.ts';
 
 export interface FileInfo {
@@ -56,3 +56,12 @@ export interface FileGrowth {
 
 export const compareFileContents = (seen: string, text: string): FileGrowth =>
   text.startsWith(seen) ? { added: text.slice(seen.length) } : { added: text, isRewritten: true };
+
+/** Creates a directory and its missing parents. `path` must be absolute. */
+export function makeDirectories(files: ShellFileSystem, path: string): void {
+  for (const { index } of `${path}/`.matchAll(/(?<!^)\//g))
+    if (!files.stat(path.slice(0, index))) files.makeDirectory(path.slice(0, index));
+}
+
+/** Returns the directory of an absolute path. */
+export const parentOf = (path: string): string => path.slice(0, path.lastIndexOf('/')) || '/';

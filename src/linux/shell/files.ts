@@ -21,6 +21,7 @@ import {
 } from '../host/index.ts';
 import { byteLength } from './bytes.ts';
 import type { FillMode } from './fileSystem.ts';
+import { parentOf } from './fileSystem.ts';
 import { binDirectories, binSymlinks, listProgramsIn, programFile } from './installed.ts';
 import { FileError, type FileInfo, type ShellFileSystem } from './machine.ts';
 import { resolveShellPath } from './patterns.ts';
@@ -48,7 +49,6 @@ interface HostFilesOptions {
   hosts?(): readonly HostState[];
 }
 
-const parentOf = (path: string): string => path.slice(0, path.lastIndexOf('/')) || '/';
 const maxSymlinkDepth = 40;
 const bits = { r: 4, w: 2, x: 1 } as const;
 

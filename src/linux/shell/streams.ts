@@ -233,14 +233,6 @@ export class LineReader {
     if (line !== undefined) this.at -= 1;
     return line !== undefined;
   }
-
-  /** Pushes the unconsumed lines back to the stream. */
-  pushBack(): void {
-    const left = this.ready.slice(this.at).map((line) => line + this.delimiter);
-    const text = this.isDone ? left.join('').slice(0, -this.delimiter.length) : left.join('') + this.rest;
-    if (text !== '') this.source.unread(text);
-    this.ready = [];
-  }
 }
 
 /** Buffers a tool's output into large chunks. Callers must flush before waiting for more input. */

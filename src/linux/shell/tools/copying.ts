@@ -1,6 +1,8 @@
 // The cp, mv and rm commands. With -i they prompt before overwriting or removing a file.
+
 import { isEndlessDevice } from '../devices.ts';
 import type { FileInfo } from '../fileSystem.ts';
+import { makeDirectories, parentOf } from '../fileSystem.ts';
 import { type CommandCall, FileError } from '../machine.ts';
 import { readLine } from '../streams.ts';
 import type { ShellProgram } from '../tasks.ts';
@@ -139,13 +141,6 @@ function copyTree(call: CommandCall, options: ToolOptions, from: string, to: str
   if (keeps) files.touch(target, found.at);
 }
 
-function makeParents(call: CommandCall, path: string): void {
-  const { files } = call.shell.machine;
-  const steps = call.shell.resolve(path).split('/').slice(1, -1);
-  for (let i = 1; i <= steps.length; i += 1)
-    if (!files.stat(`/${steps.slice(0, i).join('/')}`)) files.makeDirectory(`/${steps.slice(0, i).join('/')}`);
-}
-
 const cpOptions = [
   'r|R|recursive',
   'a|archive',
@@ -208,7 +203,7 @@ export const cp = defineTool(cpOptions, function* (call, options) {
     const done = tryFileOperation(
       call,
       () => {
-        if (options.has('parents')) makeParents(call, to);
+        if (options.has('parents')) makeDirectories(call.shell.machine.files, parentOf(call.shell.resolve(to)));
         if (options.has('s')) shell.machine.files.link(from, shell.resolve(to));
         else copyTree(call, options, from, to);
       },

@@ -1,4 +1,5 @@
 // Miscellaneous small commands: install, sync, arch, numfmt.
+import { makeDirectories, parentOf } from '../fileSystem.ts';
 import { write } from '../streams.ts';
 import { parseFileMode } from './modes.ts';
 import { printToolError } from './options.ts';
@@ -21,11 +22,6 @@ export const install = defineSyncTool(
     if (mode === undefined) return printToolError(call, `invalid mode ‘${options.value('m')}’`);
     if (options.words.length === 0) return reportMissingOperand(call);
 
-    const makeDirectories = (path: string): void => {
-      const steps = path.split('/').slice(1);
-      for (let i = 1; i <= steps.length; i += 1)
-        if (!files.stat(`/${steps.slice(0, i).join('/')}`)) files.makeDirectory(`/${steps.slice(0, i).join('/')}`);
-    };
     const finish = (path: string): void => {
       files.chmod(path, mode);
       if (options.has('o') || options.has('g')) files.chown(path, options.value('o'), options.value('g'));
@@ -46,9 +42,9 @@ export const install = defineSyncTool(
       const done = tryFileOperation(
         call,
         () => {
-          if (options.has('d')) makeDirectories(path);
+          if (options.has('d')) makeDirectories(files, path);
           else {
-            if (options.has('D')) makeDirectories(path.slice(0, path.lastIndexOf('/')));
+            if (options.has('D')) makeDirectories(files, parentOf(path));
             files.write(path, call.shell.readFile(source));
           }
           finish(path);

@@ -3,6 +3,7 @@
 import { gunzipSync, gzipSync } from 'node:zlib';
 import { packTarFiles, TarError, type TarFile, unpackTarFiles } from '#lib/formats/tar.ts';
 import { fromBytes, toBytes } from '../bytes.ts';
+import { makeDirectories, parentOf } from '../fileSystem.ts';
 import { type CommandCall, FileError, type ShellCommand } from '../machine.ts';
 import { compileGlob } from '../patterns.ts';
 import { readAll, write } from '../streams.ts';
@@ -342,13 +343,7 @@ class Archive {
     const { files } = this.call.shell.machine;
     const { name, directory, mode, at } = entry;
     try {
-      path
-        .split('/')
-        .slice(1, -1)
-        .forEach((_, i, steps) => {
-          const step = `/${steps.slice(0, i + 1).join('/')}`;
-          if (!files.stat(step)) files.makeDirectory(step);
-        });
+      makeDirectories(files, parentOf(path));
       if (directory) {
         if (!files.stat(path)) files.makeDirectory(path);
         return;

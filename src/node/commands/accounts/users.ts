@@ -1,4 +1,5 @@
 // useradd, usermod and userdel, with Debian's defaults.
+import { makeDirectories } from '#linux/shell/fileSystem.ts';
 import { FileError, printToolError, resolveShellPath, type ShellFileSystem } from '#linux/shell/index.ts';
 import { loginUsers } from '../commandEnvironment.ts';
 import {
@@ -63,8 +64,7 @@ function createHome({ call, name, database }: AccountRequest, [, , , gid = '', ,
     return;
   }
   try {
-    for (const { index } of `${home}/`.matchAll(/(?<!^)\//g))
-      if (!files.stat(home.slice(0, index))) files.makeDirectory(home.slice(0, index));
+    makeDirectories(files, home);
     const skeleton = (files.names('/etc/skel') ?? []).filter((file) => !files.stat(`/etc/skel/${file}`)?.directory);
     for (const file of skeleton) files.write(`${home}/${file}`, files.read(`/etc/skel/${file}`));
     for (const owned of [home, ...skeleton.map((file) => `${home}/${file}`)])

@@ -4,6 +4,7 @@ import { elfHeader } from '#lib/formats/elf.ts';
 import type { Instant } from '#lib/sim/index.ts';
 import { textBefore } from '#lib/strings.ts';
 import { listProcDirectory, type ProcFilesystem, processFileAt } from '#linux/host/index.ts';
+import { parentOf } from '#linux/shell/fileSystem.ts';
 import { byteLength, compareFileContents, FileError, type FileGrowth, type FileInfo } from '#linux/shell/index.ts';
 import type { ContainerProgramMount, ContainerStartContext, FileChange } from '../program.ts';
 import type { ReplayLog } from '../replayLog.ts';
@@ -11,7 +12,6 @@ import { hasRootCapability } from '../requirements.ts';
 import { standardDirectoryPaths, worldWritableDirectories } from './directories.ts';
 import { parseStreamLink } from './streamLinks.ts';
 
-export const parentOf = (path: string): string => path.slice(0, path.lastIndexOf('/')) || '/';
 export const isIn = (path: string, directory: string): boolean =>
   path === directory || path.startsWith(directory === '/' ? '/' : `${directory}/`);
 

@@ -3,6 +3,7 @@
 import { maxStoredFileBytes } from '#lib/limits.ts';
 import type { Instant } from '#lib/sim/index.ts';
 import { textBefore } from '#lib/strings.ts';
+import { parentOf } from '#linux/shell/fileSystem.ts';
 import {
   byteLength,
   checkStorageLimit,
@@ -15,7 +16,7 @@ import {
 import type { ContainerStartContext, FileChange } from '../program.ts';
 import { hasRootCapability } from '../requirements.ts';
 import { worldWritableDirectories } from './directories.ts';
-import { ContainerFileTree, type FileEntry, isIn, parentOf, readDevice } from './fileTree.ts';
+import { ContainerFileTree, type FileEntry, isIn, readDevice } from './fileTree.ts';
 import { formatStreamLink, streamOfDevice } from './streamLinks.ts';
 
 /** Returns the entry names of a directory at an instant, or undefined if it does not exist. */

@@ -1,5 +1,6 @@
 // Python's sys, os, pathlib and subprocess modules.
 
+import { makeDirectories } from '../../fileSystem.ts';
 import { findProgram } from '../../lookup.ts';
 import { deriveCall, FileError } from '../../machine.ts';
 import type { ShellProgram } from '../../program.ts';
@@ -49,14 +50,11 @@ const dirname = (path: string): string => path.slice(0, path.lastIndexOf('/') + 
 const joinPaths = (parts: readonly PyValue[]): string =>
   parts.map(str).reduce((all, part) => (part.startsWith('/') || !all ? part : `${all.replace(/\/$/, '')}/${part}`), '');
 
-function makeDirectories({ files, resolve }: PythonProcess, path: PyValue, existOk: boolean): undefined {
+function makedirs({ files, resolve }: PythonProcess, path: PyValue, existOk: boolean): undefined {
   withOsErrors(path, () => {
-    const parts = resolve(str(path)).split('/');
-    if (!existOk && files.stat(parts.join('/'))) throw new FileError('EEXIST');
-    for (let end = 2; end <= parts.length; end++) {
-      const directory = parts.slice(0, end).join('/');
-      if (!files.stat(directory)) files.makeDirectory(directory);
-    }
+    const directory = resolve(str(path));
+    if (!existOk && files.stat(directory)) throw new FileError('EEXIST');
+    makeDirectories(files, directory);
   });
 }
 
@@ -94,7 +92,7 @@ export function createOsModule(process: PythonProcess): PyModule {
         if (!names) throw new FileError('ENOENT');
         return names;
       }),
-    makedirs: ([path = null], named) => makeDirectories(process, path, isTruthy(named.get('exist_ok'))),
+    makedirs: ([path = null], named) => makedirs(process, path, isTruthy(named.get('exist_ok'))),
     remove: ([path = null]) => void withOsErrors(path, () => files.remove(resolve(str(path)))),
     uname: () => new PyTuple(['Linux', machine.hostname, machine.system?.kernel.release ?? '']),
     system: new PyFunction('system', function* ([command = null]) {
@@ -117,7 +115,7 @@ function createPath(process: PythonProcess, path: string): PyInstance {
       exists: () => stat() !== undefined,
       is_file: () => stat()?.directory === false,
       is_dir: () => stat()?.directory === true,
-      mkdir: (_, named) => makeDirectories(process, path, isTruthy(named.get('exist_ok'))),
+      mkdir: (_, named) => makedirs(process, path, isTruthy(named.get('exist_ok'))),
       open: ([mode = 'r']) => openFile(process, path, textOf(mode)),
       read_text: () => withOsErrors(path, () => files.read(resolve(path))),
       write_text: ([text]) => void withOsErrors(path, () => files.write(resolve(path), textOf(text))),

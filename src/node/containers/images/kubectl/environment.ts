@@ -1,6 +1,8 @@
 // Adapts a shell command invocation to kubectl's environment: output goes to the command's streams, and files are those
 // of the host or container.
+
 import type { KubectlEnvironment, KubectlFileSystem } from '#clients/kubectl/index.ts';
+import { makeDirectories } from '#linux/shell/fileSystem.ts';
 import { type CommandCall, FileError, fromBytes, toBytes } from '#linux/shell/index.ts';
 import { fetchOverNetwork } from './fetch.ts';
 
@@ -69,14 +71,7 @@ function createFileSystem({ shell }: CommandCall): KubectlFileSystem {
             resolved: shell.resolve(target.startsWith('/') ? target : `${absolute}/../${target}`),
           };
     },
-    mkdir: (path) =>
-      withGoPathError('mkdir', path, () => {
-        const steps = shell.resolve(path).split('/').slice(1);
-        for (let i = 1; i <= steps.length; i += 1) {
-          const step = `/${steps.slice(0, i).join('/')}`;
-          if (!files.stat(step)) files.makeDirectory(step);
-        }
-      }),
+    mkdir: (path) => withGoPathError('mkdir', path, () => makeDirectories(files, shell.resolve(path))),
     remove: (path) => withGoPathError('remove', path, () => files.remove(shell.resolve(path))),
   };
 }

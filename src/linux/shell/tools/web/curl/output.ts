@@ -1,5 +1,7 @@
 // What curl prints and saves: response bodies and headers, the progress meter, `-v` and `--write-out`.
+
 import type { WebResponse } from '#lib/wire/index.ts';
+import { makeDirectories, parentOf } from '../../../fileSystem.ts';
 import { type CommandCall, FileError } from '../../../machine.ts';
 import type { ToolOptions } from '../../options.ts';
 import { formatCertificateChain, formatHandshakeLines } from '../handshake.ts';
@@ -82,15 +84,6 @@ export function verboseLines(
   ].join('\n');
 }
 
-function createParents({ shell }: CommandCall, path: string): void {
-  const { files } = shell.machine;
-  let directory = '';
-  for (const name of shell.resolve(path).split('/').slice(1, -1)) {
-    directory += `/${name}`;
-    if (!files.stat(directory)) files.makeDirectory(directory);
-  }
-}
-
 /** Writes to a file, or to the stream that the path stands for. */
 export function save(call: CommandCall, options: ToolOptions, path: string, text: string): void {
   const { out, err, shell } = call;
@@ -98,7 +91,7 @@ export function save(call: CommandCall, options: ToolOptions, path: string, text
     if (path === '-' || path === '/dev/stdout') out.push(text);
     else if (path === '/dev/stderr') err.push(text);
     else if (path !== '/dev/null') {
-      if (options.has('create-dirs')) createParents(call, path);
+      if (options.has('create-dirs')) makeDirectories(call.shell.machine.files, parentOf(call.shell.resolve(path)));
       shell.machine.files.write(shell.resolve(path), text);
     }
   } catch (error) {
