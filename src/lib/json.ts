@@ -117,3 +117,7 @@ export const mapValues = <Value = Json, Result = Json>(
 /** Returns a shallow copy with sorted keys. */
 export const sortKeys = <Value>(record: Readonly<Record<string, Value>> = {}): Record<string, Value> =>
   Object.fromEntries(Object.entries(record).sort(([a], [b]) => (a < b ? -1 : 1)));
+
+/** Follows a list of field names. Returns undefined if a field is missing. */
+export const getAtPath = (value: Json, path: readonly string[]): Json =>
+  path.reduce((inner, name) => inner?.[name], value);

@@ -1,5 +1,6 @@
 // etcdctl auth, user and role: manage etcd's authentication and key permissions.
 
+import { joinLines } from '#lib/strings.ts';
 import type {
   AuthStatusResponse,
   EtcdPermission,
@@ -52,8 +53,6 @@ const rpcCommand = <Result extends { header: EtcdResponseHeader }>({
       }),
     );
   };
-
-const lines = (names: readonly string[]): string => names.map((name) => `${name}\n`).join('');
 
 /** If the root user exists without the root role, creates and grants that role before enabling authentication. */
 const authEnable: CobraAction = function* (context) {
@@ -189,7 +188,7 @@ export const authActions: Readonly<Record<string, CobraAction>> = {
     method: 'Auth/UserList',
     words: 0,
     usageError: 'user list command requires no arguments',
-    text: (_, { users }) => lines(users),
+    text: (_, { users }) => joinLines(users),
   }),
   'user passwd': rpcCommand({
     method: 'Auth/UserChangePassword',
@@ -239,7 +238,7 @@ export const authActions: Readonly<Record<string, CobraAction>> = {
     method: 'Auth/RoleList',
     words: 0,
     usageError: 'role list command requires no arguments',
-    text: (_, { roles }) => lines(roles),
+    text: (_, { roles }) => joinLines(roles),
   }),
   'role grant-permission': grantPermission,
   'role revoke-permission': revokePermission,

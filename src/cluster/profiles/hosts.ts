@@ -1,6 +1,8 @@
 // Creates the hosts of a new cluster and boots the control plane before any object is written to it.
+
 import { unreachableClient } from '#kubernetes/client/connectionRefused.ts';
-import { type Instant, type RequeueAt, seededBytes, seededUuid } from '#lib/sim/index.ts';
+import { type Instant, type RequeueAt, seededUuid } from '#lib/sim/index.ts';
+import { seededHex } from '#lib/sim/seededRandom.ts';
 import {
   type HostImage,
   type HostState,
@@ -38,9 +40,6 @@ const controlPlanePrograms = (): Record<string, string[]> => ({
   'kube-scheduler': ['kube-scheduler'],
 });
 
-const hex = (length: number, ...key: string[]): string =>
-  Array.from(seededBytes(length, ...key), (b) => b.toString(16).padStart(2, '0')).join('');
-
 /** The images that `kubeadm config images pull` leaves on a node. */
 function imagesOn(profile: ClusterProfile, node: ProfileNode): HostImage[] {
   const { cluster } = buildProfileInitConfiguration(profile);
@@ -75,7 +74,7 @@ function buildCommonHostState(
   node: Pick<ProfileNode, 'name' | 'address'>,
   now: Instant,
 ): Omit<HostState, 'files'> {
-  const machineID = hex(16, 'machine', node.name, node.address);
+  const machineID = seededHex('machine', node.name, node.address).slice(0, 32);
   return {
     name: node.name,
     release: releaseOfProfile(profile).name,

@@ -1,6 +1,8 @@
 // Feature gates that are disabled by default in some release, and the fields they guard. The API server silently drops
 // such a field unless the existing object already uses it. Mirrors dropDisabledFields in the upstream strategies.
+
 import type { Json } from '#lib/json.ts';
+import { getAtPath } from '#lib/json.ts';
 import type { Release } from '#releases/index.ts';
 import { podSpecPath } from './podSpecs.ts';
 
@@ -80,9 +82,6 @@ function dropField(value: Json, [names = [], ...rest]: PathSteps, emptied: boole
     }
   }
 }
-
-const getAtPath = (object: Json, path: readonly string[]): Json =>
-  path.reduce((value: Json, name) => value?.[name], object);
 
 interface GateSettings {
   /** The values of --feature-gates. */

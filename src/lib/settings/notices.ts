@@ -1,8 +1,9 @@
 // Compares what a program was started with against its declaration, and formats a notice for each setting that the lab
 // would otherwise ignore.
+
 import { printable } from '../formats/printable.ts';
 import { parseGoDuration } from '../go/duration.ts';
-import { getOwn, type Json } from '../json.ts';
+import { getOwn, isObject, type Json } from '../json.ts';
 import { formatLimitNotice } from '../unsimulated/index.ts';
 import type { ProgramSettings, SettingsDeclaration, ValueMatcher } from './declaration.ts';
 import { flagDefaultsOf } from './flagValues.ts';
@@ -17,7 +18,6 @@ export interface StartupSettings extends ProgramSettings {
 
 type Setting = readonly [name: string, value: Json];
 
-const isObject = (value: Json): boolean => typeof value === 'object' && value !== null && !Array.isArray(value);
 const isZero = (value: Json): boolean =>
   typeof value === 'object' && value !== null
     ? Object.values(value).every(isZero)

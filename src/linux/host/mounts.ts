@@ -1,6 +1,8 @@
 // A host's mount table: the root disk, in-memory filesystems, and the mounts that the kubelet and container runtime
 // create for Pods.
-import { type Instant, seededBytes } from '#lib/sim/index.ts';
+
+import type { Instant } from '#lib/sim/index.ts';
+import { seededHex } from '#lib/sim/seededRandom.ts';
 import { parseKibibytes } from './memory.ts';
 import type { HostPod } from './podState.ts';
 import { isAlive } from './processes.ts';
@@ -102,19 +104,18 @@ function volumesOf(host: HostState, { containers }: HostPod): MountEntry[] {
   return [...paths].map((path) => tmpfsMount(path, size, 12, `rw,relatime,size=${size}k,noswap`));
 }
 
-const hex = (length: number, ...key: string[]): string =>
-  Array.from(seededBytes(length, ...key), (byte) => byte.toString(16).padStart(2, '0')).join('');
-
 /** The name of the network namespace of the Pod with this IP. */
 export const netnsNameOf = ({ name }: HostState, ip: string): string =>
-  `cni-${hex(16, name, 'netns', ip).replace(/^(.{8})(.{4})(.{4})(.{4})(.{12})$/, '$1-$2-$3-$4-$5')}`;
+  `cni-${seededHex(name, 'netns', ip)
+    .slice(0, 32)
+    .replace(/^(.{8})(.{4})(.{4})(.{4})(.{12})$/, '$1-$2-$3-$4-$5')}`;
 
 const snapshots = '/var/lib/containerd/io.containerd.snapshotter.v1.overlayfs/snapshots';
 
 /** A container's overlay root filesystem: its writable layer on top of the image layers. */
 function overlayMount(host: HostState, id: string): MountEntry {
   const { size, used, available } = rootDiskOf(host);
-  const number = Number.parseInt(hex(1, 'layer', id), 16) + 20;
+  const number = Number.parseInt(seededHex('layer', id).slice(0, 2), 16) + 20;
   const options = `rw,relatime,lowerdir=${snapshots}/${number - 1}/fs,upperdir=${snapshots}/${number}/fs,workdir=${snapshots}/${number}/work`;
   return {
     source: 'overlay',

@@ -78,3 +78,6 @@ export function buildResourcePath(
   const scope = mapping.namespaced && namespace ? `/namespaces/${namespace}` : '';
   return `${root}${version ? `/${version}` : ''}${scope}/${mapping.resource}${name === undefined ? '' : `/${name}`}${subresource ? `/${subresource}` : ''}`;
 }
+
+/** Formats a kind with its group, such as `Deployment.apps` or `Pod`. */
+export const formatGroupKind = ({ kind, group }: RestMapping): string => (group ? `${kind}.${group}` : kind);

@@ -1,6 +1,6 @@
 // kustomize's built-in transformers: namespace, name prefix and suffix, labels, annotations, replicas and images.
 
-import { isObject, type Json } from '#lib/json.ts';
+import { isObject, type Json, toSortedJson } from '#lib/json.ts';
 import { CommandError } from '../errors.ts';
 import {
   changeAt,
@@ -50,21 +50,10 @@ export function setNamespace(resources: readonly KustomizeResource[], namespace:
     const same = resources.filter((other) => sameId(idOf(other), idOf(resource)));
     if (same.length > 1)
       throw new CommandError(
-        `namespace transformation produces ID conflict: [${same.map((one) => JSON.stringify(sortKeys(withHistory(one)))).join(' ')}]`,
+        `namespace transformation produces ID conflict: [${same.map((one) => toSortedJson(withHistory(one))).join(' ')}]`,
       );
   }
 }
-
-const sortKeys = (value: Json): Json => {
-  if (Array.isArray(value)) return value.map(sortKeys);
-  return isObject(value)
-    ? Object.fromEntries(
-        Object.keys(value)
-          .sort()
-          .map((key) => [key, sortKeys(value[key])]),
-      )
-    : value;
-};
 
 /** Returns the object as upstream stores it during a build, with its previous IDs in annotations. */
 function withHistory({ object, previous }: KustomizeResource): Json {

@@ -4,7 +4,7 @@ import { DecodeError, decode } from '#kubernetes/apis/decode.ts';
 import { getSchemaByName, specialTypeNames } from '#kubernetes/apis/schema.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
 import { jsonKind } from '#lib/go/goJson.ts';
-import { isObject, type Json } from '#lib/json.ts';
+import { isObject, type Json, toSortedJson } from '#lib/json.ts';
 import { hasLength } from '#lib/tuples.ts';
 import { CommandError } from '../errors.ts';
 
@@ -68,15 +68,5 @@ function kindError(document: Json, json?: string): string | undefined {
     if (value !== undefined && value !== null && typeof value !== 'string')
       return mismatch(value, `metadataOnlyObject.${field}`, 'string');
   }
-  return document.kind ? undefined : `Object 'Kind' is missing in '${json ?? JSON.stringify(sortedByKey(document))}'`;
-}
-
-function sortedByKey(value: Json): Json {
-  if (Array.isArray(value)) return value.map(sortedByKey);
-  if (!isObject(value)) return value;
-  return Object.fromEntries(
-    Object.keys(value)
-      .sort()
-      .map((key) => [key, sortedByKey(value[key])]),
-  );
+  return document.kind ? undefined : `Object 'Kind' is missing in '${json ?? toSortedJson(document)}'`;
 }

@@ -25,8 +25,8 @@ function fullyQualified(at: FieldPath, name: string | undefined): FieldError[] {
   return [invalidValue(at, name, 'should be a domain with at least three segments separated by dots')];
 }
 
-function reviewVersions(at: FieldPath, list: readonly string[]): FieldError[] {
-  if (list.length === 0) return [required(at, `must specify one of ${versions.join(', ')}`)];
+export function validateReviewVersions(at: FieldPath, list: readonly string[], detailIfEmpty?: string): FieldError[] {
+  if (list.length === 0) return [required(at, detailIfEmpty)];
   const errors = validateEach(at, list, (item, version, i) =>
     list.indexOf(version) < i
       ? [invalidValue(item, version, 'duplicate version')]
@@ -55,7 +55,11 @@ function webhook(at: FieldPath, hook: Json, mutating: boolean): FieldError[] {
       : []),
     ...clientConfigErrors(at.child('clientConfig'), hook.clientConfig),
     ...validateMatchConditions(at.child('matchConditions'), hook.matchConditions, createAdmissionScope({})),
-    ...reviewVersions(at.child('admissionReviewVersions'), hook.admissionReviewVersions ?? []),
+    ...validateReviewVersions(
+      at.child('admissionReviewVersions'),
+      hook.admissionReviewVersions ?? [],
+      `must specify one of ${versions.join(', ')}`,
+    ),
   ];
 }
 

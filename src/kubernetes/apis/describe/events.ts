@@ -26,8 +26,8 @@ function searchEvents(reader: DescribeReader, references: readonly EventReferenc
   }
 }
 
-function formatEventAge(event: Event, now: number): string {
-  const first = formatTimeSince(event.eventTime ?? event.firstTimestamp, now);
+export function formatEventAge(event: Event, now: number): string {
+  const first = formatTimeSince(event.eventTime || event.firstTimestamp, now);
   if (event.series)
     return `${formatTimeSince(event.series.lastObservedTime, now)} (x${event.series.count ?? 0} over ${first})`;
   return (event.count ?? 0) > 1

@@ -2,13 +2,12 @@
 
 import { seededSuffix } from '#lib/sim/index.ts';
 import { forbidden } from '../../apimachinery/status.ts';
+import { isMirror } from '../../apis/core/pod/drain.ts';
 import type { Pod, Volume } from '../../apis/types.ts';
 import { type AdmissionPlugin, type AdmissionRequest, createAdmissionReader, isRequestFor } from './types.ts';
 
 const mountPath = '/var/run/secrets/kubernetes.io/serviceaccount';
 const volumePrefix = 'kube-api-access-';
-
-const isMirror = (pod: Pod): boolean => pod.metadata.annotations?.['kubernetes.io/config.mirror'] !== undefined;
 
 /** The projected volume with the token, the cluster's CA certificate and the namespace. */
 const tokenVolume = (name: string): Volume => ({

@@ -1,7 +1,9 @@
 // The Node authorizer: grants a kubelet access to its Node, its Lease, its Pods and the objects that those Pods
 // reference.
+
 import type { Json } from '#lib/json.ts';
 import type { KubeObject } from '../../apimachinery/object.ts';
+import { containersOf } from '../../apis/core/pod/context.ts';
 import type { AuthorizationAttributes, AuthorizerObjectLister, RequestAuthorizer } from './types.ts';
 
 const nodePrefix = 'system:node:';
@@ -49,15 +51,10 @@ const isNode = ({ user }: AuthorizationAttributes): boolean =>
 
 const volumesOf = (pod: KubeObject): Json[] =>
   (pod.spec.volumes ?? []).flatMap((volume: Json) => [volume, ...(volume.projected?.sources ?? [])]);
-const containersOf = ({ spec }: KubeObject): Json[] => [
-  ...(spec.initContainers ?? []),
-  ...(spec.containers ?? []),
-  ...(spec.ephemeralContainers ?? []),
-];
 
 /** Returns the names of the Secrets or ConfigMaps that the Pod's containers reference in env and envFrom. */
 const envReferenceNames = (pod: KubeObject, keyRef: string, ref: string): (string | undefined)[] =>
-  containersOf(pod).flatMap((c) => [
+  containersOf(pod.spec).flatMap(({ container: c }) => [
     ...(c.env ?? []).map((e: Json) => e.valueFrom?.[keyRef]?.name),
     ...(c.envFrom ?? []).map((e: Json) => e[ref]?.name),
   ]);

@@ -1,6 +1,6 @@
 // The scale subresource: exposes any resource with replicas as an autoscaling/v1 Scale.
 
-import { deepCopy, type Json } from '#lib/json.ts';
+import { deepCopy, getAtPath, type Json } from '#lib/json.ts';
 import { invalidValue } from '../../apimachinery/fieldErrors.ts';
 import { formatSelector, fromLabelSelector, selectorFromSet } from '../../apimachinery/labels.ts';
 import type { KubeObject } from '../../apimachinery/object.ts';
@@ -17,8 +17,6 @@ import type { SubresourceHandlers } from './types.ts';
 const gvk = { group: 'autoscaling', version: 'v1', kind: 'Scale' };
 
 const defaultScalePaths: ScalePaths = { replicas: ['spec', 'replicas'], statusReplicas: ['status', 'replicas'] };
-const getAt = (object: Json, path: readonly string[]): Json =>
-  path.reduce((value: Json, field) => value?.[field], object);
 
 function setAt(object: Json, [field = '', ...rest]: readonly string[], value: Json): void {
   if (rest.length === 0) {
@@ -30,7 +28,7 @@ function setAt(object: Json, [field = '', ...rest]: readonly string[], value: Js
 }
 
 function selectorOf(object: KubeObject, path: readonly string[] | undefined): string {
-  if (path) return String(getAt(object, path) ?? '');
+  if (path) return String(getAtPath(object, path) ?? '');
   const { selector } = object.spec ?? {};
   // ReplicationControllers use a plain label map as their selector.
   return selector && !selector.matchLabels && !selector.matchExpressions
@@ -40,14 +38,14 @@ function selectorOf(object: KubeObject, path: readonly string[] | undefined): st
 
 function scaleOf(object: KubeObject, paths: ScalePaths = defaultScalePaths): Json {
   const { name, namespace, uid, resourceVersion, creationTimestamp } = object.metadata;
-  const replicas = getAt(object, paths.replicas);
+  const replicas = getAtPath(object, paths.replicas);
   const selector = paths === defaultScalePaths || paths.selector ? selectorOf(object, paths.selector) : '';
   return {
     kind: 'Scale',
     apiVersion: 'autoscaling/v1',
     metadata: { name, namespace, uid, resourceVersion, creationTimestamp },
     spec: replicas ? { replicas } : {},
-    status: { replicas: getAt(object, paths.statusReplicas) ?? 0, ...(selector ? { selector } : {}) },
+    status: { replicas: getAtPath(object, paths.statusReplicas) ?? 0, ...(selector ? { selector } : {}) },
   };
 }
 
@@ -55,7 +53,7 @@ function scaleOf(object: KubeObject, paths: ScalePaths = defaultScalePaths): Jso
 function getScale(context: ResourceContext): Json {
   const object = getObject(context);
   const paths = context.resource.logic.scale;
-  if (paths && getAt(object, paths.replicas) === undefined)
+  if (paths && getAtPath(object, paths.replicas) === undefined)
     throw internalError(`the spec replicas field "${['', ...paths.replicas].join('.')}" does not exist`);
   return scaleOf(object, paths);
 }

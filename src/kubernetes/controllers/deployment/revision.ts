@@ -7,6 +7,7 @@ import { conditionOf } from '../../apimachinery/conditions.ts';
 import { hashText } from '../../apimachinery/hash.ts';
 import { controllerReference } from '../../apimachinery/object.ts';
 import { ApiError, isNamespaceTerminating, isReason } from '../../apimachinery/status.ts';
+import { hashLabel, withoutHash } from '../../apis/apps/deployment/rollout.ts';
 import type { Deployment, NewObject, PodTemplateSpec, ReplicaSet } from '../../apis/types.ts';
 import { eventRecorderFor } from '../shared/events.ts';
 import { isControlledBy } from '../shared/owners.ts';
@@ -25,7 +26,6 @@ const recordEvent = eventRecorderFor(deploymentControllerName);
 
 const revisionAnnotation = 'deployment.kubernetes.io/revision';
 const historyAnnotation = 'deployment.kubernetes.io/revision-history';
-const hashLabel = 'pod-template-hash';
 const historyLimit = 2000;
 
 /** Annotations that a ReplicaSet does not inherit from its Deployment. */
@@ -40,14 +40,6 @@ const notCopied = new Set([
 
 export const revisionOf = (object: Deployment | ReplicaSet): number =>
   Number.parseInt(object.metadata.annotations?.[revisionAnnotation] ?? '0', 10) || 0;
-
-function withoutHash(template: PodTemplateSpec): PodTemplateSpec {
-  const copy = deepCopy(template);
-  const labels = copy.metadata?.labels ?? {};
-  delete labels[hashLabel];
-  copy.metadata = { ...copy.metadata, labels };
-  return copy;
-}
 
 const sameTemplate = (a: PodTemplateSpec, b: PodTemplateSpec): boolean => deepEqual(withoutHash(a), withoutHash(b));
 

@@ -1,4 +1,5 @@
 // The account files of a host: Debian's system accounts and the lab user, `candidate`.
+import { joinLines } from '#lib/strings.ts';
 import { type BaseFileSource, textFile } from './tree.ts';
 
 const noLogin = '/usr/sbin/nologin';
@@ -42,21 +43,23 @@ const groups: Readonly<Record<string, number>> = {
 /** Supplementary group members, keyed by group name. */
 const members: Readonly<Record<string, string>> = { sudo: 'candidate' };
 
-const lines = (all: readonly string[]): string => all.map((line) => `${line}\n`).join('');
-
 export const accountFiles: Readonly<Record<string, BaseFileSource>> = {
   '/etc/passwd': textFile(
-    lines(users.map(([name, id, group, title, home, shell]) => [name, 'x', id, group, title, home, shell].join(':'))),
+    joinLines(
+      users.map(([name, id, group, title, home, shell]) => [name, 'x', id, group, title, home, shell].join(':')),
+    ),
   ),
-  '/etc/group': textFile(lines(Object.entries(groups).map(([name, id]) => `${name}:x:${id}:${members[name] ?? ''}`))),
+  '/etc/group': textFile(
+    joinLines(Object.entries(groups).map(([name, id]) => `${name}:x:${id}:${members[name] ?? ''}`)),
+  ),
   // Password login is disabled for every account.
   '/etc/shadow': textFile(
-    lines(users.map(([name]) => `${name}:${name === 'candidate' ? '!' : '*'}:20223:0:99999:7:::`)),
+    joinLines(users.map(([name]) => `${name}:${name === 'candidate' ? '!' : '*'}:20223:0:99999:7:::`)),
     0o640,
     'shadow',
   ),
   '/etc/gshadow': textFile(
-    lines(Object.keys(groups).map((name) => `${name}:*::${members[name] ?? ''}`)),
+    joinLines(Object.keys(groups).map((name) => `${name}:*::${members[name] ?? ''}`)),
     0o640,
     'shadow',
   ),

@@ -1,7 +1,9 @@
 // Analyzes a regular expression to choose an engine: whether JavaScript's backtracking engine is fast enough, and
 // whether its first match is the longest, as POSIX requires.
+
 import type { RegexNode } from './grammar.ts';
 import type { CodePointRange } from './sets.ts';
+import { complementRanges, maxCodePoint } from './sets.ts';
 
 export interface RegexCost {
   /** The number of repetitions that can backtrack; infinite if one is nested in another. */
@@ -13,19 +15,6 @@ export interface RegexCost {
   hasLookaround: boolean;
 }
 
-const maxCodePoint = 0x10ffff;
-
-function positiveRanges({ ranges, negated }: Extract<RegexNode, { type: 'set' }>): CodePointRange[] {
-  if (!negated) return [...ranges];
-  const out: CodePointRange[] = [];
-  let from = 0;
-  for (const [low, high] of [...ranges].sort((a, b) => a[0] - b[0])) {
-    if (low > from) out.push([from, low - 1]);
-    from = Math.max(from, high + 1);
-  }
-  return from <= maxCodePoint ? [...out, [from, maxCodePoint]] : out;
-}
-
 const overlap = (a: readonly CodePointRange[], b: readonly CodePointRange[]): boolean =>
   a.some(([low, high]) => b.some(([from, to]) => low <= to && from <= high));
 
@@ -33,7 +22,7 @@ const overlap = (a: readonly CodePointRange[], b: readonly CodePointRange[]): bo
 function firstSetOf(tree: RegexNode, next: readonly CodePointRange[]): readonly CodePointRange[] {
   switch (tree.type) {
     case 'set':
-      return positiveRanges(tree);
+      return tree.negated ? complementRanges(tree.ranges) : [...tree.ranges];
     case 'edge':
       return tree.of === '$' || tree.of === "'" ? [] : next;
     case 'look':

@@ -1,8 +1,9 @@
 // Parses Perl-compatible regular expressions for `grep -P` and jq, including shorthand classes, lazy quantifiers and
 // lookaround.
+
 import { getOwn } from '#lib/json.ts';
 import { literalNode, PatternError, type RegexNode } from './grammar.ts';
-import { type CodePointRange, codePointOf, posixClassRanges, wordRanges } from './sets.ts';
+import { type CodePointRange, codePointOf, complementRanges, posixClassRanges, wordRanges } from './sets.ts';
 
 const set = (ranges: readonly CodePointRange[], negated = false): RegexNode => ({ type: 'set', ranges, negated });
 const edge = (of: Extract<RegexNode, { type: 'edge' }>['of']): RegexNode => ({ type: 'edge', of });
@@ -38,16 +39,6 @@ const edges: Readonly<Record<string, RegexNode>> = {
   Z: edge("'"),
   G: edge('`'),
 };
-
-function complementRanges(ranges: readonly CodePointRange[]): CodePointRange[] {
-  const out: CodePointRange[] = [];
-  let from = 0;
-  for (const [low, high] of [...ranges].sort((a, b) => a[0] - b[0])) {
-    if (low > from) out.push([from, low - 1]);
-    from = Math.max(from, high + 1);
-  }
-  return [...out, [from, 0x10ffff]];
-}
 
 export class PerlRegexParser {
   private at = 0;

@@ -113,3 +113,15 @@ export function parseBracketExpression(
  * letter.
  */
 const controls: Readonly<Record<string, number>> = { n: 10, t: 9, r: 13, f: 12, v: 11, a: 7 };
+
+export const maxCodePoint = 0x10ffff;
+
+export function complementRanges(ranges: readonly CodePointRange[]): CodePointRange[] {
+  const out: CodePointRange[] = [];
+  let from = 0;
+  for (const [low, high] of [...ranges].sort((a, b) => a[0] - b[0])) {
+    if (low > from) out.push([from, low - 1]);
+    from = Math.max(from, high + 1);
+  }
+  return from <= maxCodePoint ? [...out, [from, maxCodePoint]] : out;
+}

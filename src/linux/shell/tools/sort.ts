@@ -1,4 +1,5 @@
 // sort: orders lines by keys, numbers, sizes or versions, with byte order as the last resort.
+import { compareText } from '#lib/strings.ts';
 import { write } from '../streams.ts';
 import { printToolError, type ToolOptions } from './options.ts';
 import { shuffleWithSeed } from './textLayout.ts';
@@ -12,7 +13,6 @@ interface Key {
 
 type Compare = (a: string, b: string) => number;
 
-const compareBytes: Compare = (a, b) => (a < b ? -1 : a > b ? 1 : 0);
 const parseGeneralNumber = (text: string): number =>
   Number.parseFloat(/^\s*([-+]?\d*\.?\d*(?:[eE][-+]?\d+)?)/.exec(text)?.[1] || '0') || 0;
 const parseLeadingNumber = (text: string): number => Number.parseFloat(/^\s*(-?\d*\.?\d*)/.exec(text)?.[1] || '0') || 0;
@@ -63,7 +63,7 @@ function createComparator(flags: string): Compare {
         has('g') ? parseGeneralNumber(a) - parseGeneralNumber(b) : parseLeadingNumber(a) - parseLeadingNumber(b);
     if (has('V')) return compareVersionStrings;
     if (has('M')) return (a, b) => parseMonth(a) - parseMonth(b);
-    return (a, b) => compareBytes(foldCase(kept(a)), foldCase(kept(b)));
+    return (a, b) => compareText(foldCase(kept(a)), foldCase(kept(b)));
   };
   const order: Compare = chooseOrder();
   return has('r') ? (a, b) => -order(a, b) : order;
@@ -180,7 +180,7 @@ export const sort = defineTool(
       }
       return ordered.length > 0 ? 0 : whole(a, b);
     };
-    const last: Compare = options.has('r') ? (a, b) => compareBytes(b, a) : compareBytes;
+    const last: Compare = options.has('r') ? (a, b) => compareText(b, a) : compareText;
     const compare: Compare = (a, b) => byKeys(a, b) || (options.has('s') || options.has('u') ? 0 : last(a, b));
     const all = yield* readInputFiles(
       call,

@@ -1,7 +1,7 @@
 // The `unchanged` check: protected objects or a file must be the same as after the lab's setup.
 
 import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
-import { type Json, withoutNulls } from '#lib/json.ts';
+import { getAtPath, type Json, withoutNulls } from '#lib/json.ts';
 import { fieldWithAlias } from '../aliases.ts';
 import { isCelTrue, listCelWords, toCel } from '../cel.ts';
 import { unpackBaseline } from './baseline.ts';
@@ -45,8 +45,6 @@ function withoutBookkeeping<Value extends Json>(value: Value, isInTemplate = fal
   return Object.fromEntries(entries) as Value;
 }
 
-const valueAtPath = (object: Json, path: string): Json => path.split('.').reduce((value, key) => value?.[key], object);
-
 function comparableFields(object: KubeObject): Json {
   const { status: _, metadata, ...rest } = object;
   return {
@@ -87,7 +85,7 @@ function differences(spec: UnchangedSpec, old: KubeObject, object: KubeObject): 
     return fields.flatMap((path) =>
       reportChanges(
         `${path} of ${what} is unchanged`,
-        listDifferences(valueAtPath(old, path), valueAtPath(object, path), path),
+        listDifferences(getAtPath(old, path.split('.')), getAtPath(object, path.split('.')), path),
       ),
     );
   return reportChanges(`${what} is unchanged`, listDifferences(comparableFields(old), comparableFields(object)));

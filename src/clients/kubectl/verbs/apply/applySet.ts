@@ -1,5 +1,6 @@
 // --applyset (alpha, enabled by KUBECTL_APPLYSET): a parent object tracks which objects were applied together, so that
 // those removed from the files can be pruned.
+
 import { createHash } from 'node:crypto';
 import { ApiError, isReason } from '#kubernetes/apimachinery/status.ts';
 import { formatGroupVersion } from '#kubernetes/apis/resources.ts';
@@ -7,6 +8,7 @@ import { errorMessage } from '#lib/errors.ts';
 import { byCodePoint, goQuote } from '#lib/go/goFormat.ts';
 import type { Json } from '#lib/json.ts';
 import { CommandError, type KubectlCall } from '../../call.ts';
+import { formatGroupKind } from '../../discovery/mapping.ts';
 import { clientVersionOf } from '../../environment.ts';
 import { aggregateErrors } from '../../errors.ts';
 import { buildResourcePath, type RestMapping } from '../../factory.ts';
@@ -34,9 +36,6 @@ interface ApplySetScope {
   kinds: Map<string, RestMapping>;
   namespaces: Set<string>;
 }
-
-/** `Deployment.apps`, `Secret` */
-const formatGroupKind = ({ kind, group }: RestMapping): string => (group ? `${kind}.${group}` : kind);
 
 const wrapError = (action: string, error: unknown): CommandError =>
   new CommandError(`${action}: ${errorMessage(error)}`);

@@ -1,5 +1,5 @@
 // kubectl events: lists Events, oldest first.
-import { formatTimeSince } from '#kubernetes/apis/support/columns.ts';
+import { formatEventAge } from '#kubernetes/apis/describe/events.ts';
 import type { WatchCursor } from '#kubernetes/client/index.ts';
 import { goSort } from '#lib/go/goSort.ts';
 import { type Json, parseTime } from '#lib/json.ts';
@@ -58,21 +58,12 @@ const lastSeen = (event: Json): number => {
   return time ? parseTime(time) : Number.NEGATIVE_INFINITY;
 };
 
-function interval(event: Json, now: number): string {
-  const first = formatTimeSince(event.eventTime || event.firstTimestamp, now);
-  if (event.series)
-    return `${formatTimeSince(event.series.lastObservedTime, now)} (x${event.series.count} over ${first})`;
-  return (event.count ?? 0) > 1
-    ? `${formatTimeSince(event.lastTimestamp, now)} (x${event.count} over ${first})`
-    : first;
-}
-
 /** The human-readable Event table. Headers are printed once. */
 function eventTable(call: KubectlCall, options: EventsOptions): ResourcePrinter {
   let headers = !call.flags.bool('no-headers');
   const row = (event: Json): string[] => [
     ...(options.allNamespaces ? [event.metadata?.namespace ?? ''] : []),
-    interval(event, call.environment.now()),
+    formatEventAge(event, call.environment.now()),
     escapeTerminal(event.type ?? ''),
     escapeTerminal(event.reason ?? ''),
     `${event.involvedObject?.kind ?? ''}/${event.involvedObject?.name ?? ''}`,

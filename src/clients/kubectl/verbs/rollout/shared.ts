@@ -9,6 +9,7 @@ import { collectError, withErrorPrefix } from '#lib/errors.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
 import type { Json } from '#lib/json.ts';
 import { CommandError, type KubectlCall, type Program } from '../../call.ts';
+import { formatGroupKind } from '../../discovery/mapping.ts';
 import { buildResourcePath, type RestMapping } from '../../factory.ts';
 import {
   buildResources,
@@ -44,9 +45,6 @@ export function* findRolloutTargets(call: KubectlCall): Program<ResourceResult> 
 
 export const printNoResourcesFound = (call: KubectlCall): void =>
   call.printError(`No resources found in ${call.factory.namespace().namespace} namespace.`);
-
-/** Formats a kind with its group, such as `Deployment.apps` or `Pod`. */
-export const formatGroupKind = ({ kind, group }: RestMapping): string => (group ? `${kind}.${group}` : kind);
 
 export const rolloutFor = (mapping: RestMapping): RolloutHandler | undefined => rolloutOf(formatGroupResource(mapping));
 

@@ -3,16 +3,10 @@
 import type { RolloutHandler } from '#kubernetes/apis/rollouts.ts';
 import type { Json } from '#lib/json.ts';
 import { CommandError, type KubectlCall, type KubectlVerb, type Program } from '../../call.ts';
+import { formatGroupKind } from '../../discovery/mapping.ts';
 import type { ResourceInfo } from '../../resources/index.ts';
 import { watchNamed } from '../../watch.ts';
-import {
-  findRolloutTargets,
-  formatGroupKind,
-  printNoResourcesFound,
-  requireResource,
-  requireRevision,
-  rolloutFor,
-} from './shared.ts';
+import { findRolloutTargets, printNoResourcesFound, requireResource, requireRevision, rolloutFor } from './shared.ts';
 
 function rolloutOrFail({ mapping }: ResourceInfo): RolloutHandler {
   const found = rolloutFor(mapping);

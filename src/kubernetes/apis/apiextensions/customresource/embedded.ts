@@ -1,10 +1,10 @@
 // Validates embedded objects (x-kubernetes-embedded-resource) in custom resources.
 
-import { getOwn, isObject, type Json } from '#lib/json.ts';
+import { isObject, type Json } from '#lib/json.ts';
 import { type FieldError, FieldPath, invalidValue, required } from '../../../apimachinery/fieldErrors.ts';
 import { isDNS1035Label } from '../../../apimachinery/names.ts';
 import { validateMetadata } from '../../validation/metadata.ts';
-import { fieldSchema, type StructuralSchema } from './structural.ts';
+import { type StructuralSchema, validateChildren } from './structural.ts';
 
 function identityErrors(path: string, object: Record<string, Json>): FieldError[] {
   const at = FieldPath.root(path);
@@ -44,21 +44,7 @@ function metadataErrors(path: string, metadata: Json): FieldError[] {
 
 /** Validates apiVersion, kind and metadata of every object embedded in a value. */
 export function embeddedErrors(path: string, value: Json, schema: StructuralSchema): FieldError[] {
-  if (Array.isArray(value)) {
-    const { items } = schema;
-    return items ? value.flatMap((item, i) => embeddedErrors(`${path}[${i}]`, item, items)) : [];
-  }
-  if (!isObject(value)) return [];
-  const own = schema['x-kubernetes-embedded-resource']
-    ? [...identityErrors(path, value), ...metadataErrors(path, value.metadata)]
-    : [];
-  const inner = Object.keys(value)
-    .sort()
-    .flatMap((field) => {
-      const child = fieldSchema(schema, field);
-      const propertyPath = path ? `${path}.${field}` : field;
-      const at = getOwn(schema.properties, field) ? propertyPath : `${path}[${field}]`;
-      return child ? embeddedErrors(at, value[field], child) : [];
-    });
-  return [...own, ...inner];
+  const isEmbedded = isObject(value) && schema['x-kubernetes-embedded-resource'];
+  const own = isEmbedded ? [...identityErrors(path, value), ...metadataErrors(path, value.metadata)] : [];
+  return [...own, ...validateChildren(path, value, schema, embeddedErrors)];
 }

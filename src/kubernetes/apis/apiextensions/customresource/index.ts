@@ -2,6 +2,7 @@
 
 import { isIntegerValue } from '#lib/go/int64.ts';
 import type { Json } from '#lib/json.ts';
+import { getAtPath } from '#lib/json.ts';
 import { type FieldError, invalidValue } from '../../../apimachinery/fieldErrors.ts';
 import { embeddedErrors } from './embedded.ts';
 import { evaluateSchemaRules, hasRules, type RuleValidationResult } from './rules.ts';
@@ -26,8 +27,6 @@ interface CustomResourceScalePaths {
   labelSelectorPath?: string;
 }
 
-const at = (object: Json, path: string): Json => path.split('.').reduce((value: Json, field) => value?.[field], object);
-
 const goTypes: Readonly<Record<string, string>> = {
   string: 'string',
   boolean: 'bool',
@@ -40,7 +39,7 @@ const goType = (value: Json): string =>
 function replicasErrors(object: Json, path: string | undefined): FieldError[] {
   if (!path) return [];
   const plain = path.replace(/^\./, '');
-  const value = at(object, plain);
+  const value = getAtPath(object, plain.split('.'));
   if (value === undefined) return [];
   if (!isIntegerValue(value)) {
     return [

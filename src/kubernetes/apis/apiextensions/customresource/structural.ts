@@ -1,5 +1,7 @@
 // The structural schema of a custom resource, with pruning of unknown fields and defaulting.
+
 import { deepCopy, deepEqual, getOwn, isObject, type Json } from '#lib/json.ts';
+import type { FieldError } from '../../../apimachinery/fieldErrors.ts';
 import { decode } from '../../decode.ts';
 import { type OpenApiSchema, specialTypeNames } from '../../schema.ts';
 
@@ -139,4 +141,26 @@ export function findOldItem(schema: StructuralSchema, item: Json, old: Json): Js
   if (schema['x-kubernetes-list-type'] !== 'map' || !Array.isArray(old)) return undefined;
   const key = itemKey(schema, item);
   return old.find((before) => deepEqual(itemKey(schema, before), key));
+}
+
+/** Calls `validate` for each item of a list or field of an object that has a schema, and joins the errors. */
+export function validateChildren(
+  path: string,
+  value: Json,
+  schema: StructuralSchema,
+  validate: (path: string, value: Json, schema: StructuralSchema) => FieldError[],
+): FieldError[] {
+  if (Array.isArray(value)) {
+    const { items } = schema;
+    return items ? value.flatMap((item, i) => validate(`${path}[${i}]`, item, items)) : [];
+  }
+  if (!isObject(value)) return [];
+  return Object.keys(value)
+    .sort()
+    .flatMap((field) => {
+      const child = fieldSchema(schema, field);
+      const propertyPath = path ? `${path}.${field}` : field;
+      const at = getOwn(schema.properties, field) ? propertyPath : `${path}[${field}]`;
+      return child ? validate(at, value[field], child) : [];
+    });
 }

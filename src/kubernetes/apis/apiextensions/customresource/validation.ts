@@ -15,7 +15,7 @@ import {
   typeInvalid,
 } from '../../../apimachinery/fieldErrors.ts';
 import { hasFormat, inRange } from './formats.ts';
-import { fieldSchema, findOldItem, itemKey, type StructuralSchema } from './structural.ts';
+import { fieldSchema, findOldItem, itemKey, type StructuralSchema, validateChildren } from './structural.ts';
 
 /**
  * The errors and the number of passed checks. Among failing alternatives, the one with the most matches is reported.
@@ -242,20 +242,8 @@ function findDuplicateIndexes(keys: readonly Json[]): number[] {
 
 /** Reports duplicate items in lists of type set or map. */
 export function duplicateErrors(path: string, value: Json, schema: StructuralSchema): FieldError[] {
-  if (Array.isArray(value)) {
-    const { items } = schema;
-    const unique = ['set', 'map'].includes(schema['x-kubernetes-list-type'] ?? '');
-    const keys = value.map((item) => itemKey(schema, item));
-    const twice = unique ? findDuplicateIndexes(keys).map((i) => duplicate(`${path}[${i}]`, keys[i])) : [];
-    return [...twice, ...(items ? value.flatMap((item, i) => duplicateErrors(`${path}[${i}]`, item, items)) : [])];
-  }
-  if (!isObject(value)) return [];
-  return Object.keys(value)
-    .sort()
-    .flatMap((field) => {
-      const child = fieldSchema(schema, field);
-      const propertyPath = path ? `${path}.${field}` : field;
-      const at = getOwn(schema.properties, field) ? propertyPath : `${path}[${field}]`;
-      return child ? duplicateErrors(at, value[field], child) : [];
-    });
+  const isUnique = Array.isArray(value) && ['set', 'map'].includes(schema['x-kubernetes-list-type'] ?? '');
+  const keys = isUnique ? value.map((item) => itemKey(schema, item)) : [];
+  const twice = findDuplicateIndexes(keys).map((i) => duplicate(`${path}[${i}]`, keys[i]));
+  return [...twice, ...validateChildren(path, value, schema, duplicateErrors)];
 }

@@ -11,6 +11,7 @@ import {
 } from '../../../apimachinery/fieldErrors.ts';
 import { isDNS1035Label, isDNS1123Subdomain } from '../../../apimachinery/names.ts';
 import { clientConfigErrors } from '../../admissionregistration/clientConfig.ts';
+import { validateReviewVersions } from '../../admissionregistration/webhooks.ts';
 import { validateImmutableField, validateOneOf } from '../../support/checks.ts';
 import { capitalizeKeys, toGoStruct } from '../../support/goStructs.ts';
 import { validateEach } from '../../validation/each.ts';
@@ -166,18 +167,6 @@ function versionErrors(versions: readonly Json[]): FieldError[] {
   return errors;
 }
 
-function reviewVersions(at: FieldPath, list: readonly string[]): FieldError[] {
-  if (list.length === 0) return [required(at)];
-  const errors = validateEach(at, list, (item, version, i) =>
-    list.indexOf(version) < i
-      ? [invalidValue(item, version, 'duplicate version')]
-      : isDNS1035Label(version).map((detail) => invalidValue(item, version, detail)),
-  );
-  return list.some((version) => version === 'v1' || version === 'v1beta1')
-    ? errors
-    : [...errors, invalidValue(at, list, 'must include at least one of v1, v1beta1')];
-}
-
 function conversion(value: Json): FieldError[] {
   if (!value) return [];
   const at = specAt.child('conversion');
@@ -191,7 +180,7 @@ function conversion(value: Json): FieldError[] {
         ? clientConfigErrors(configAt, webhook.clientConfig)
         : [required(configAt, 'required when strategy is set to Webhook')]),
     );
-    return [...errors, ...reviewVersions(reviewAt, webhook?.conversionReviewVersions ?? [])];
+    return [...errors, ...validateReviewVersions(reviewAt, webhook?.conversionReviewVersions ?? [])];
   }
 
   const detail = 'should not be set when strategy is not set to Webhook';

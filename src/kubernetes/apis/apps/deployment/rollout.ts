@@ -14,7 +14,7 @@ import {
 } from '../rollout.ts';
 
 const revisionAnnotation = 'deployment.kubernetes.io/revision';
-const hashLabel = 'pod-template-hash';
+export const hashLabel = 'pod-template-hash';
 
 /** The annotations that a Deployment keeps on rollback instead of copying them from the ReplicaSet. */
 const preservedAnnotations = [
@@ -93,7 +93,7 @@ function previous(deployment: Json, revisions: readonly WorkloadRevision[]): Wor
   return found;
 }
 
-function withoutHash(template: Json): Json {
+export function withoutHash(template: Json): Json {
   const { [hashLabel]: _, ...labels } = template.metadata?.labels ?? {};
   return { ...template, metadata: { ...template.metadata, labels } };
 }

@@ -1,4 +1,5 @@
 // The output of `kubectl describe pod`.
+
 import { writeShortConditions } from '../../describe/conditions.ts';
 import { writeContainers, writeResources, writeSeccomp } from '../../describe/containers.ts';
 import type { Describer, EventReference } from '../../describe/contract.ts';
@@ -8,6 +9,7 @@ import { writeSchedulingGroup, writeSpreadConstraints, writeTolerations } from '
 import { writeVolumes } from '../../describe/volumes.ts';
 import { formatTimeSince } from '../../support/columns.ts';
 import type { Pod, PodStatus } from '../../types.ts';
+import { mirrorAnnotation } from './annotations.ts';
 import { qosClass } from './qos.ts';
 
 function writeScheduling(out: DescribeWriter, { spec, status = {} }: Pod): void {
@@ -59,8 +61,6 @@ function writeAllContainers(out: DescribeWriter, pod: Pod): void {
       pod,
     });
 }
-
-const mirrorAnnotation = 'kubernetes.io/config.mirror';
 
 /** The Events of a mirror Pod are recorded by the kubelet under the static Pod's UID. */
 function eventsOf({ metadata }: Pod): EventReference[] {

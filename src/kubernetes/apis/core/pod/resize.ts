@@ -10,19 +10,17 @@ import {
 } from '../../../apimachinery/fieldErrors.ts';
 import { goDiff } from '../../support/goStructs.ts';
 import { validateEach } from '../../validation/each.ts';
-import { mirrorAnnotation } from './annotations.ts';
 import { isSidecar } from './context.ts';
+import { isMirror } from './drain.ts';
 import { toGoEphemeralContainer } from './goShapes.ts';
 import { qosClass } from './qos.ts';
-
-const isStatic = (pod: Json): boolean => pod.metadata.annotations?.[mirrorAnnotation] !== undefined;
 
 /**
  * Validates PUT and PATCH of pods/ephemeralcontainers: containers can only be added. The static Pod error replaces all
  * other errors.
  */
 export function validateEphemeralContainersChange(pod: Json, oldPod: Json, others: FieldError[]): FieldError[] {
-  if (isStatic(oldPod)) return [forbiddenField('', 'static pods do not support ephemeral containers')];
+  if (isMirror(oldPod)) return [forbiddenField('', 'static pods do not support ephemeral containers')];
   const at = specPath.child('ephemeralContainers');
   const now: Json[] = pod.spec.ephemeralContainers ?? [];
   const changes = ((oldPod.spec.ephemeralContainers ?? []) as Json[]).flatMap((old) => {
@@ -127,7 +125,7 @@ function canResize(pod: Json): boolean {
  * not.
  */
 export function validateResize(pod: Json, oldPod: Json, others: FieldError[]): FieldError[] {
-  if (isStatic(oldPod)) return [forbiddenField('', 'static pods cannot be resized')];
+  if (isMirror(oldPod)) return [forbiddenField('', 'static pods cannot be resized')];
   if (oldPod.spec.os?.name === 'windows') return [forbiddenField('', 'windows pods cannot be resized')];
 
   const { spec } = pod;

@@ -1,6 +1,7 @@
 // Compares the settings of each component that protect the cluster with those of the healthy cluster.
 
 import { parseQuantity } from '#kubernetes/apimachinery/quantity.ts';
+import { tryOr } from '#lib/errors.ts';
 import { quoteWord } from '#lib/formats/stringFormat.ts';
 import { getOwn, type Json } from '#lib/json.ts';
 import { memoizeByText } from '#lib/memoize.ts';
@@ -24,17 +25,9 @@ const listOf = ({ flags }: ComponentSettings, flag: string): string[] =>
 
 const isTrue = (value: unknown): boolean => /^(1|t|true)$/i.test(String(value));
 
-/** A component does not start with an invalid file, so such a file disables nothing. */
-function parseOrUndefined<Value>(parse: () => Value): Value | undefined {
-  try {
-    return parse();
-  } catch {
-    return undefined;
-  }
-}
-
 /** Several rules read the configuration of each kubelet, which is usually the same on all nodes. */
-const parseConfiguration = memoizeByText((text: string): Json => parseOrUndefined(() => parseYaml(text)));
+/** A component does not start with an invalid file, so such a file disables nothing. */
+const parseConfiguration = memoizeByText((text: string): Json => tryOr(() => parseYaml(text), undefined));
 
 const yamlOf = ({ fileOf }: ComponentSettings, flag: string): Json => parseConfiguration(fileOf(flag) ?? '');
 
@@ -77,7 +70,7 @@ function findLowEvictionThreshold(settings: ComponentSettings): string | false {
     const [percent, quantity] = getOwn(minEvictionThresholds, signal) ?? [0, '0'];
     // Both 0% and 100% disable a threshold.
     if (value.endsWith('%')) return Number.parseFloat(value) % 100 < percent;
-    return parseOrUndefined(() => parseQuantity(value).asNumber() < parseQuantity(quantity).asNumber());
+    return tryOr(() => parseQuantity(value).asNumber() < parseQuantity(quantity).asNumber(), undefined);
   });
   return low !== undefined && `its threshold for ${low[0]} is ${low[1]}`;
 }
