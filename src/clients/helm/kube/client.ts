@@ -64,8 +64,6 @@ export class HelmKubeClient {
       namespace,
       enforceNamespace: false,
       singleItemImplied: false,
-      targetsSingleItems: false,
-      mappings: [],
     });
     const { infos, error } = result.gather();
     if (error) throw new Error(rawErrorMessageOf(error));

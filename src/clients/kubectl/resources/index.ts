@@ -204,8 +204,6 @@ function planFiles(
     sources: files.sources,
     fromFiles: true,
     singleItemImplied: files.single,
-    targetsSingleItems: true,
-    mappings: [],
   };
 }
 
@@ -242,8 +240,6 @@ function planSelector(
     sources,
     fromFiles: false,
     singleItemImplied: false,
-    targetsSingleItems: false,
-    mappings,
   };
 }
 
@@ -268,7 +264,7 @@ function planPairs(
     throw new CommandError('you may only specify a single resource type');
   checkNamed(mappings, common.namespace, options.allNamespaces);
   const sources = parsedArgs.pairs.map((pair, i) =>
-    nameSource(options, mappings[i] as RestMapping, common.namespace, pair.name),
+    nameSource(mappings[i] as RestMapping, common.namespace, pair.name),
   );
   return {
     ...common,
@@ -276,8 +272,6 @@ function planPairs(
     sources,
     fromFiles: false,
     singleItemImplied: parsedArgs.pairs.length === 1,
-    targetsSingleItems: true,
-    mappings,
   };
 }
 
@@ -290,16 +284,12 @@ function planNames(
   if (mappings.length > 1) throw new CommandError('you must specify only one resource');
   const common = namespaceScope(context, options);
   checkNamed(mappings, common.namespace, options.allNamespaces);
-  const sources = parsedArgs.names.map((name) =>
-    nameSource(options, mappings[0] as RestMapping, common.namespace, name),
-  );
+  const sources = parsedArgs.names.map((name) => nameSource(mappings[0] as RestMapping, common.namespace, name));
   return {
     ...common,
     enforceNamespace: false,
     sources,
     fromFiles: false,
     singleItemImplied: parsedArgs.names.length === 1,
-    targetsSingleItems: true,
-    mappings,
   };
 }

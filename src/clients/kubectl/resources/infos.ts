@@ -81,14 +81,12 @@ export function buildResourceInfo(
   source: string,
 ): ResourceInfo {
   context.environment.noteManifest?.({ kind: String(object.kind), ...nameAndNamespaceOf(object) });
-  const info: ResourceInfo = {
+  return {
     mapping: mappingOf(context, options, object, source),
     ...nameAndNamespaceOf(object),
     object,
     source,
   };
-  if (options.subresource) info.subresource = options.subresource;
-  return info;
 }
 
 /** Builds the info for a list item whose kind differs from the list's. */
@@ -105,6 +103,5 @@ export function buildListItemInfo(
     ...nameAndNamespaceOf(item),
     object: item,
     source,
-    ...(options.subresource ? { subresource: options.subresource } : {}),
   };
 }

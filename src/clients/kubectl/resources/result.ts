@@ -5,7 +5,6 @@ import { parseSelector } from '#kubernetes/apimachinery/labels.ts';
 import { errorMessage, toError } from '#lib/errors.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
 import type { Program } from '#lib/sim/index.ts';
-import type { RestMapping } from '../discovery/mapping.ts';
 import { aggregateErrors, CommandError } from '../errors.ts';
 import {
   buildListItemInfo,
@@ -24,14 +23,10 @@ export interface ResourceVisitPlan {
   namespace: string;
   enforceNamespace: boolean;
   singleItemImplied: boolean;
-  targetsSingleItems: boolean;
-  mappings: readonly RestMapping[];
 }
 
 export class VisitorResult implements ResourceResult {
   readonly singleItemImplied: boolean;
-  readonly targetsSingleItems: boolean;
-  readonly mappings: readonly RestMapping[];
 
   constructor(
     private readonly context: ResourceBuilderContext,
@@ -39,8 +34,6 @@ export class VisitorResult implements ResourceResult {
     private readonly plan: ResourceVisitPlan,
   ) {
     this.singleItemImplied = plan.singleItemImplied;
-    this.targetsSingleItems = plan.targetsSingleItems;
-    this.mappings = plan.mappings;
   }
 
   // biome-ignore lint/suspicious/noConfusingVoidType: a visitor may be a program or a plain function

@@ -49,7 +49,7 @@ export const textSource =
 
 /** Yields a named object, which is fetched later if at all. */
 export const nameSource =
-  (options: ResourceBuilderOptions, mapping: RestMapping, namespace: string, name: string): ResourceSource =>
+  (mapping: RestMapping, namespace: string, name: string): ResourceSource =>
   () => [
     {
       info: {
@@ -58,7 +58,6 @@ export const nameSource =
         name,
         object: undefined,
         source: '',
-        ...(options.subresource ? { subresource: options.subresource } : {}),
       },
     },
   ];

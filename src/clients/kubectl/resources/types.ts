@@ -66,7 +66,6 @@ export interface ResourceInfo {
   object: Json;
   /** The file, URL or STDIN, for messages; '' for objects named by arguments. */
   source: string;
-  subresource?: string;
 }
 
 /** The objects that were retrieved, and the error for the rest. */
@@ -78,10 +77,6 @@ export interface GatheredResources {
 export interface ResourceResult {
   /** A single name was requested, so `-o` prints an object instead of a List. */
   readonly singleItemImplied: boolean;
-  /** The request names individual objects, not collections. */
-  readonly targetsSingleItems: boolean;
-  /** The mappings of the requested types, available without fetching. Upstream: ResourceMapping. */
-  readonly mappings: readonly RestMapping[];
   /** Returns all objects. Throws the first error, or with `continueOnError` an AggregateError at the end. */
   infos(): ResourceInfo[];
   /**

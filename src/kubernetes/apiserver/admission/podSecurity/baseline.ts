@@ -235,16 +235,16 @@ function windowsHostProcess(pod: PodLike): PodSecurityViolation | undefined {
 
 /** Sorted by ID, the order in which violations are reported. */
 export const baselineChecks: readonly PodSecurityCheck[] = [
-  { id: 'appArmorProfile', level: 'baseline', find: appArmorProfile },
-  { id: 'capabilities_baseline', level: 'baseline', find: addedCapabilities },
-  { id: 'hostNamespaces', level: 'baseline', find: hostNamespaces },
-  { id: 'hostPathVolumes', level: 'baseline', find: hostPathVolumes },
-  { id: 'hostPorts', level: 'baseline', find: hostPorts },
-  { id: 'hostProbesAndHostLifecycle', level: 'baseline', since: 34, find: probeHosts },
-  { id: 'privileged', level: 'baseline', find: privileged },
-  { id: 'procMount', level: 'baseline', find: procMount },
-  { id: 'seLinuxOptions', level: 'baseline', find: seLinuxOptions },
-  { id: 'seccompProfile_baseline', level: 'baseline', since: 19, find: checkSeccompBaseline },
-  { id: 'sysctls', level: 'baseline', find: sysctls },
-  { id: 'windowsHostProcess', level: 'baseline', find: windowsHostProcess },
+  { id: 'appArmorProfile', find: appArmorProfile },
+  { id: 'capabilities_baseline', find: addedCapabilities },
+  { id: 'hostNamespaces', find: hostNamespaces },
+  { id: 'hostPathVolumes', find: hostPathVolumes },
+  { id: 'hostPorts', find: hostPorts },
+  { id: 'hostProbesAndHostLifecycle', since: 34, find: probeHosts },
+  { id: 'privileged', find: privileged },
+  { id: 'procMount', find: procMount },
+  { id: 'seLinuxOptions', find: seLinuxOptions },
+  { id: 'seccompProfile_baseline', since: 19, find: checkSeccompBaseline },
+  { id: 'sysctls', find: sysctls },
+  { id: 'windowsHostProcess', find: windowsHostProcess },
 ];

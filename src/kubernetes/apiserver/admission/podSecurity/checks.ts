@@ -14,7 +14,6 @@ export type AnyContainer = Container | EphemeralContainer;
 
 export interface PodSecurityCheck {
   readonly id: string;
-  readonly level: 'baseline' | 'restricted';
   /** The Kubernetes minor version that introduced the check. */
   readonly since?: number;
   /** The IDs of the baseline checks that this check replaces. */

@@ -112,20 +112,18 @@ function seccompProfile(pod: PodLike, minor: number): PodSecurityViolation | und
 
 /** Sorted by ID, the order in which violations are reported. */
 export const restrictedChecks: readonly PodSecurityCheck[] = [
-  { id: 'allowPrivilegeEscalation', level: 'restricted', since: 8, find: allowPrivilegeEscalation },
+  { id: 'allowPrivilegeEscalation', since: 8, find: allowPrivilegeEscalation },
   {
     id: 'capabilities_restricted',
-    level: 'restricted',
     since: 22,
     overrides: ['capabilities_baseline'],
     find: capabilities,
   },
-  { id: 'restrictedVolumes', level: 'restricted', overrides: ['hostPathVolumes'], find: volumes },
-  { id: 'runAsNonRoot', level: 'restricted', find: runAsNonRoot },
-  { id: 'runAsUser', level: 'restricted', since: 23, find: runAsUser },
+  { id: 'restrictedVolumes', overrides: ['hostPathVolumes'], find: volumes },
+  { id: 'runAsNonRoot', find: runAsNonRoot },
+  { id: 'runAsUser', since: 23, find: runAsUser },
   {
     id: 'seccompProfile_restricted',
-    level: 'restricted',
     since: 19,
     overrides: ['seccompProfile_baseline'],
     find: seccompProfile,
