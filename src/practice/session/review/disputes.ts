@@ -5,7 +5,8 @@ import type { LabAttempt, TaskRecord, UserProgress } from '../../progress/index.
 import type { AttemptHeader, RecordedScore } from '../../review/record.ts';
 import { refuseHelp } from '../labs/enter.ts';
 import { SessionError, type SessionStore } from '../sessionStore.ts';
-import { RecordedAttempt } from './grading.ts';
+import type { RecordedAttempt } from './grading.ts';
+import { listHeaders, openRecord } from './records.ts';
 import { createSecretMask, listUserChanges, type UserChanges } from './userChanges.ts';
 
 /** An attempt, or an exam task. Its record may have been deleted, and a lab on a real cluster has none. */
@@ -104,10 +105,7 @@ function listAttempts(
 }
 
 export class Disputes {
-  constructor(
-    private readonly store: SessionStore,
-    private readonly listHeaders: () => AttemptHeader[],
-  ) {}
+  constructor(private readonly store: SessionStore) {}
 
   /**
    * `name` is the number of a record, or a lab ID for its latest result. Defaults to the latest result. With `isUndo`,
@@ -116,7 +114,7 @@ export class Disputes {
   find(name?: string, isUndo = false): DisputedAttempt {
     refuseHelp(this.store, 'dispute');
     const progress = this.store.readProgress();
-    const all = listAttempts(progress, this.listHeaders());
+    const all = listAttempts(progress, listHeaders(this.store));
     const named = all.filter(({ record, lab }) => name === undefined || String(record) === name || lab === name);
     if (named.length === 0)
       throw new SessionError(
@@ -153,7 +151,7 @@ export class Disputes {
   buildReport(target: DisputedAttempt): DisputeReport {
     const [result] = listResults(this.store.readProgress(), target);
     const saved = result && 'results' in result ? result.results : undefined;
-    const attempt = this.readRecord(target.record);
+    const attempt = openRecord(this.store, target.record);
     if (!attempt) return { ...target, commands: [], checks: saved ?? [] };
 
     const { lab, timeline } = attempt;
@@ -181,16 +179,6 @@ export class Disputes {
       })),
       changes: listUserChanges(attempt, timeline.steps.filter(({ at }) => at <= (submission?.at ?? at)).length, mask),
     };
-  }
-
-  private readRecord(id: number | undefined): RecordedAttempt | undefined {
-    const { store } = this;
-    try {
-      return id === undefined || !store.attempts ? undefined : new RecordedAttempt(store, store.attempts, id);
-    } catch (error) {
-      if (error instanceof SessionError) return undefined;
-      throw error;
-    }
   }
 }
 

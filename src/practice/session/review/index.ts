@@ -30,6 +30,7 @@ import {
 import { Disputes } from './disputes.ts';
 import { RecordedAttempt } from './grading.ts';
 import { joinStagedResults, stageTestDiagnosis } from './pending.ts';
+import { listHeaders, openRecord, unlessDamaged } from './records.ts';
 import { loadStateBefore, prepareRetry } from './retry.ts';
 import { saveExamSlips, trackOpenSlips } from './slipRecording.ts';
 import {
@@ -71,7 +72,7 @@ export class AttemptReviews {
   private readonly checked = new WeakMap<LabScore, RecordedAttempt>();
 
   constructor(private readonly store: SessionStore) {
-    this.disputes = new Disputes(store, () => listHeaders(store));
+    this.disputes = new Disputes(store);
     this.repairs = new ExamRepairs(store, (exam, task) => this.findExamTask(exam, task));
   }
 
@@ -85,7 +86,8 @@ export class AttemptReviews {
 
   /** Oldest first. */
   list(): AttemptListing[] {
-    return listAttempts(this.attemptStore);
+    const store = this.attemptStore;
+    return store.ids().map((id) => ({ id, header: unlessDamaged(() => store.readHeader(id)) }));
   }
 
   /** Resolves an attempt's number, or a lab's ID or title for its latest attempt. Defaults to the latest attempt. */
@@ -116,8 +118,7 @@ export class AttemptReviews {
 
   /** Returns the attempt at a task of the exam that started at this time, if it is recorded. */
   findExamTask(startedAt: Instant, task: number): number | undefined {
-    const all = this.store.attempts ? listAttempts(this.store.attempts) : [];
-    return all.findLast(({ header }) => header?.exam?.startedAt === startedAt && header.exam.task === task)?.id;
+    return listHeaders(this.store).findLast(({ exam }) => exam?.startedAt === startedAt && exam.task === task)?.id;
   }
 
   /** Yields before each state that has to be graded, so that the caller can show progress. */
@@ -150,14 +151,7 @@ export class AttemptReviews {
 
   /** Returns undefined if the open lab is not recorded, or if its record is damaged. */
   private openCurrent(): RecordedAttempt | undefined {
-    const { store } = this;
-    const id = this.findCurrent();
-    try {
-      return id === undefined ? undefined : store.attempts && new RecordedAttempt(store, store.attempts, id);
-    } catch (error) {
-      if (error instanceof SessionError) return undefined;
-      throw error;
-    }
+    return openRecord(this.store, this.findCurrent());
   }
 
   /** False if the user has certainly changed nothing in the open lab. */
@@ -250,15 +244,7 @@ export class AttemptReviews {
     tasks,
   }: Pick<ExamRecord, 'startedAt' | 'tasks'>): StagedResult<ReadonlyMap<number, SavedDiagnosis>> {
     const { store } = this;
-    const openAttempt = (task: number): RecordedAttempt | undefined => {
-      const id = this.findExamTask(startedAt, task);
-      try {
-        return id === undefined ? undefined : store.attempts && new RecordedAttempt(store, store.attempts, id);
-      } catch (error) {
-        if (error instanceof SessionError) return undefined;
-        throw error;
-      }
-    };
+    const openAttempt = (task: number) => openRecord(store, this.findExamTask(startedAt, task));
     return stageExamDiagnoses(store, tasks, openAttempt, (n, found) => saveExamSlips(store, startedAt, n, found));
   }
 
@@ -271,7 +257,7 @@ export class AttemptReviews {
     const { exams, attempts } = store.readExam() ? createEmptyProgress() : store.readProgress();
     const isPending = ({ awaitsDiagnosis }: LabAttempt | TaskRecord): boolean => awaitsDiagnosis === true;
     return joinStagedResults(store, [
-      ...attempts.filter(isPending).map((test) => stageTestDiagnosis(store, test, () => listHeaders(store))),
+      ...attempts.filter(isPending).map((test) => stageTestDiagnosis(store, test)),
       ...exams.map(({ startedAt, tasks }) => this.openExamDiagnoses({ startedAt, tasks: tasks.filter(isPending) })),
     ]);
   }
@@ -328,17 +314,3 @@ const selectForCheck = (result: DiagnosisResult | undefined): CheckDiagnosis => 
   diagnosis: result?.diagnosis && (withoutAnswer(result.diagnosis) ?? reduceToFailure(result.diagnosis)),
   ...(result?.hasStarted && !result.isComplete && { hasStoppedEarly: true }),
 });
-
-const listHeaders = ({ attempts }: SessionStore): AttemptHeader[] =>
-  attempts ? listAttempts(attempts).flatMap(({ header }) => header ?? []) : [];
-
-function listAttempts(store: AttemptStore): AttemptListing[] {
-  return store.ids().map((id) => {
-    try {
-      return { id, header: store.readHeader(id) };
-    } catch (error) {
-      if (error instanceof SessionError) return { id, header: undefined };
-      throw error;
-    }
-  });
-}

@@ -2,10 +2,10 @@
 import { scoreFindings } from '../../labs/grade.ts';
 import type { CheckResult } from '../../labs/index.ts';
 import type { LabAttempt } from '../../progress/index.ts';
-import type { AttemptHeader } from '../../review/record.ts';
 import { buildTimeline } from '../../review/timeline.ts';
-import { SessionError, type SessionStore } from '../sessionStore.ts';
+import type { SessionStore } from '../sessionStore.ts';
 import { RecordedAttempt } from './grading.ts';
+import { listHeaders, unlessDamaged } from './records.ts';
 import { saveTestSlips } from './slipRecording.ts';
 import { type ReviewJob, runReviewJob, type StagedResult } from './staged.ts';
 
@@ -27,26 +27,17 @@ function createTestJob(store: SessionStore, id: number): ReviewJob | undefined {
 }
 
 /** A test whose record is missing or damaged keeps what its checks have recognized. */
-export function stageTestDiagnosis(
-  store: SessionStore,
-  test: LabAttempt,
-  listHeaders: () => readonly AttemptHeader[],
-): StagedResult<undefined> {
+export function stageTestDiagnosis(store: SessionStore, test: LabAttempt): StagedResult<undefined> {
   let isDone = false;
   const finish = (found?: Parameters<typeof saveTestSlips>[2]): undefined => {
     isDone = true;
     saveTestSlips(store, test, found);
   };
   const createJob = (): ReviewJob | undefined => {
-    const header = listHeaders().findLast(
+    const header = listHeaders(store).findLast(
       ({ lab, startedAt, number }) => lab === test.lab && number !== undefined && startedAt < test.at,
     );
-    try {
-      return header && createTestJob(store, header.id);
-    } catch (error) {
-      if (error instanceof SessionError) return undefined;
-      throw error;
-    }
+    return header && unlessDamaged(() => createTestJob(store, header.id));
   };
   const accept: StagedResult<undefined>['accept'] = (_, { diagnosis }) => finish(diagnosis);
 
