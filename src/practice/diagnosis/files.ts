@@ -1,6 +1,7 @@
 // Tells answer files from scratch files, and moves the user's own directory into a cluster state.
 import type { ClusterState } from '#cluster/index.ts';
 import { allMachines, workHostOf } from '#cluster/state.ts';
+import { tryOr } from '#lib/errors.ts';
 import { isObject } from '#lib/json.ts';
 import { parseYamlDocuments } from '#lib/yaml/yaml.ts';
 import { fileAt } from '#linux/host/index.ts';
@@ -60,11 +61,7 @@ export function findBackup(task: DiagnosedTask, state: ClusterState, host: strin
 
 /** Returns the mappings of a YAML file, or none if it is invalid. */
 export function parseDocuments(text: string): object[] {
-  try {
-    return text.length < maxComparedLength ? parseYamlDocuments(text).filter(isObject) : [];
-  } catch {
-    return [];
-  }
+  return text.length < maxComparedLength ? tryOr(() => parseYamlDocuments(text).filter(isObject), []) : [];
 }
 
 /** Returns undefined unless the file is YAML with one mapping. */

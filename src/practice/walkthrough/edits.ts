@@ -1,6 +1,7 @@
 // The rules that turn a script's ways to change text into what a user does in an editor. Each returns false if it does
 // not apply, and has then changed nothing.
 import type { Command } from 'unbash';
+import { tryOr } from '#lib/errors.ts';
 import { quoteWord } from '#lib/formats/stringFormat.ts';
 import { getOwn, type Json } from '#lib/json.ts';
 import { writePatchedText } from './patchedText.ts';
@@ -36,13 +37,8 @@ const writtenPathsOf = ({ redirects }: Command): string[] =>
 
 const isTee = (stage: Command): boolean => withoutSudo(wordsOf(stage))[0] === 'tee';
 
-function parseOutput({ status, stdout }: { status: number; stdout: string }): Json {
-  try {
-    return status === 0 ? JSON.parse(stdout) : undefined;
-  } catch {
-    return undefined;
-  }
-}
+const parseOutput = ({ status, stdout }: { status: number; stdout: string }): Json =>
+  status === 0 ? tryOr(() => JSON.parse(stdout), undefined) : undefined;
 
 function writeInEditor({ shell, transcript }: Conversion, path: string, text: string): void {
   const before = shell.readFile(path) ?? '';

@@ -1,5 +1,6 @@
 // Selects the lines and columns of a command's output that a walkthrough shows.
 import { RE2JS } from 're2js';
+import { tryOr } from '#lib/errors.ts';
 import { depthOf } from './editDiff.ts';
 
 type Range = [start: number, end: number];
@@ -144,13 +145,7 @@ function expandTabs(line: string): string {
   return text.trimEnd();
 }
 
-function compile(pattern: string): RE2JS[] {
-  try {
-    return [RE2JS.compile(pattern)];
-  } catch {
-    return [];
-  }
-}
+const compile = (pattern: string): RE2JS[] => tryOr(() => [RE2JS.compile(pattern)], []);
 
 /**
  * Keeps the lines that match a pattern, and the header of a table. A pattern's groups select columns of a table, or parts

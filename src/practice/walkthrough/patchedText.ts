@@ -1,4 +1,6 @@
 // Writes a changed object into the text that an editor shows, as a user would: what did not change stays in its place.
+
+import { tryOr } from '#lib/errors.ts';
 import { deepEqual, isObject, type Json } from '#lib/json.ts';
 import { parseYaml } from '#lib/yaml/yaml.ts';
 import { toStyledYaml } from '#lib/yaml/yamlPrint.ts';
@@ -32,13 +34,7 @@ function orderKeys(value: Json, old: Json, authored: readonly Json[], isItem = f
   return Object.fromEntries(keys.map((key) => [key, orderKeys(value[key], old?.[key], authored)]));
 }
 
-function parseIfValid(text: string): Json {
-  try {
-    return parseYaml(text);
-  } catch {
-    return undefined;
-  }
-}
+const parseIfValid = (text: string): Json => tryOr(() => parseYaml(text), undefined);
 
 /** `source` is the patch or the manifest that made the change. Its order of keys and its octal numbers are kept. */
 export function writePatchedText(text: string, object: Json, source: string): string {

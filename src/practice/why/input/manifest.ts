@@ -3,6 +3,7 @@
 import { parseQuantity } from '#kubernetes/apimachinery/quantity.ts';
 import { formatGroupVersion } from '#kubernetes/apis/resources.ts';
 import { specialTypeNames } from '#kubernetes/apis/schema.ts';
+import { succeeds } from '#lib/errors.ts';
 import { findTypo } from '#lib/formats/editDistance.ts';
 import { jsonKind } from '#lib/go/goJson.ts';
 import { getOwn } from '#lib/json.ts';
@@ -82,14 +83,12 @@ function diagnoseType({ lines, value, schema, mistypedField, error = '' }: Manif
 }
 
 function diagnoseQuantity({ lines, value, schema }: ManifestDocument): Diagnosis | undefined {
-  for (const node of listNodes(value, schema).filter(({ type }) => type === specialTypeNames.quantity)) {
-    try {
-      parseQuantity(node.value);
-    } catch {
-      return { text: sentence('slips.needs.quantity', { field: node.path }), index: findFieldLine(lines, node.path) };
-    }
-  }
-  return undefined;
+  const node = listNodes(value, schema).find(
+    (each) => each.type === specialTypeNames.quantity && !succeeds(() => parseQuantity(each.value)),
+  );
+  return (
+    node && { text: sentence('slips.needs.quantity', { field: node.path }), index: findFieldLine(lines, node.path) }
+  );
 }
 
 /** Tries the served kinds with a similar name, and their API versions. */
