@@ -23,7 +23,7 @@ export class Transcript {
   readonly mismatches: string[] = [];
   private readonly terminal: UserTerminal;
   /** The whole output of each line. */
-  readonly outputs = new Map<TypedLine, string>();
+  private readonly outputs = new Map<TypedLine, string>();
   /** What each file contained when its editor opened. */
   private readonly openedTexts = new Map<TypedLine, string>();
   /** The names of the values that the user copies from an output, by value. */

@@ -17,8 +17,6 @@ import { startingTerminalOf } from './typing.ts';
 export interface VerifyingCommand {
   /** What the user types, including a login. Empty for a wait or an assignment. */
   lines: TypedLine[];
-  /** Includes the lines that the walkthrough omits. */
-  fullOutput: string;
   /** False if the command does not end, or if one of its patterns matches nothing. */
   isAsExpected: boolean;
 }
@@ -53,8 +51,7 @@ function runCommand(part: OutlinedCommand, shell: ScriptShell): VerifyingCommand
   } catch (error) {
     if (!(error instanceof EndlessWait)) throw error;
   }
-  const lines = listTypedLines(transcript.steps);
-  return { lines, fullOutput: lines.map((line) => transcript.outputs.get(line) ?? '').join(''), isAsExpected };
+  return { lines: listTypedLines(transcript.steps), isAsExpected };
 }
 
 /** Runs on a copy of `answer`. The result has one entry for each command of the script's final Verify steps. */

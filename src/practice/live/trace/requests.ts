@@ -12,7 +12,6 @@ import type { MessageParams, Translations } from '../../i18n/index.ts';
 import { abbreviateObjectName } from './steps.ts';
 
 export interface TracedRequest {
-  at: number;
   client: string;
   /** The destination as the client addressed it: `web.default:80`, `10.244.1.7:8080`. */
   asked: string;
@@ -116,7 +115,6 @@ function toTracedRequest(lookup: ClusterLookup, flow: NetworkFlow): TracedReques
   const { said, answer } = summarizeExchange(flow.exchanges.at(-1));
   const protocol = flow.protocol.toLowerCase() as 'tcp' | 'udp';
   return {
-    at: flow.at,
     client: nameOf(flow.client),
     asked: `${service ? `${service.service.metadata.name}.${service.service.metadata.namespace}` : nameOf(flow.asked.ip)}${flow.asked.port > 0 ? `:${flow.asked.port}` : ''}`,
     server: to && `${nameOf(to.ip)}${to.port > 0 ? `:${to.port}` : ''}`,

@@ -90,7 +90,7 @@ function followUpstream(
 
 function explainIngressRequest(proxied: ProxiedRequest, context: WhyContext): Answer {
   const all = context.client.list('ingresses.networking.k8s.io');
-  const route = (ingresses: readonly Ingress[], request = proxied.request): ProxyRoute | undefined =>
+  const route = (ingresses: readonly Ingress[]): ProxyRoute | undefined =>
     findRoute(
       buildIngressProxyConfiguration({
         ingresses,
@@ -100,7 +100,7 @@ function explainIngressRequest(proxied: ProxiedRequest, context: WhyContext): An
         settings: {},
         fakeCertificate: '',
       }),
-      { ...proxied, request, port: 443 },
+      { ...proxied, port: 443 },
     );
   const handled = all.filter((ingress) => !explainIngressClass(ingress, context));
   const upstream = route(handled)?.upstreams?.[0]?.name;
