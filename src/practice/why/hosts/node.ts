@@ -8,8 +8,8 @@ import { type ApiConnectionError, findHostOfNode, type HostState, nodeNameOf, ro
 import { evictionThresholdsOf } from '#node/kubelet/allocatable.ts';
 import { loadKubeletClient } from '#node/kubelet/clientConfig.ts';
 import { getKubeletSetting, kubeletFlagsOf } from '#node/kubelet/settings.ts';
-import { withSteps } from '../objects.ts';
-import { kubectlCommand, printingError, sentence, step } from '../steps.ts';
+import { describeStep, withSteps } from '../objects.ts';
+import { printingError, sentence, step } from '../steps.ts';
 import type { Answer, Question, Step, WhyContext } from '../types.ts';
 import { explainApiClient, locateFlag, showFlag } from './apiClient.ts';
 import { showJournal } from './containers.ts';
@@ -159,25 +159,9 @@ function describeCondition(node: Node | undefined): Step[] {
   );
   if (!node || !condition) return [];
   const params = { name: node.metadata.name, type: condition.type };
-  return condition.type === 'Ready'
-    ? [
-        printingError(
-          step(
-            sentence(condition.status === 'Unknown' ? 'hosts.silent' : 'hosts.notReady', params),
-            kubectlCommand('describe', node),
-            condition.reason ?? 'Ready',
-          ),
-        ),
-      ]
-    : [
-        printingError(
-          step(
-            sentence('hosts.condition', params),
-            kubectlCommand('describe', node),
-            condition.reason ?? condition.type,
-          ),
-        ),
-      ];
+  const readiness = condition.status === 'Unknown' ? 'hosts.silent' : 'hosts.notReady';
+  const text = sentence(condition.type === 'Ready' ? readiness : 'hosts.condition', params);
+  return [printingError(describeStep(text, node, condition.reason ?? condition.type))];
 }
 
 export function explainNode({ name, pod }: Question<'node'>, context: WhyContext): Answer {

@@ -12,8 +12,8 @@ import { cniConfigDirectory, getActiveCniConfigPath, listCniConfigFiles } from '
 import { getContainerdConfig } from '#node/runtime/configuration.ts';
 import { findTaskError } from '#node/runtime/executables.ts';
 import { findLimitCause } from '../limits.ts';
-import { withSteps } from '../objects.ts';
-import { kubectlCommand, printingError, sentence, step } from '../steps.ts';
+import { describeStep, withSteps } from '../objects.ts';
+import { printingError, sentence, step } from '../steps.ts';
 import type { Answer, Step, WhyContext } from '../types.ts';
 import { createKubeletContext, showJournal } from './containers.ts';
 import { explainBlockedPort } from './firewall.ts';
@@ -188,7 +188,7 @@ export function explainPodSetup(host: HostState, pod: Pod, context: WhyContext):
   if (!record || host.runtime === 'hollow') return undefined;
   const show = (key: string, evidence: string): Step[] => {
     const text = sentence(key, { pod: pod.metadata.name, host: host.name });
-    return record.manifest ? [] : [printingError(step(text, kubectlCommand('describe', pod), evidence))];
+    return record.manifest ? [] : [printingError(describeStep(text, pod, evidence))];
   };
   if (!record.sandbox) {
     const [evidence, answer] = (record.mounted && explainSandboxError(host, pod, context)) || [];

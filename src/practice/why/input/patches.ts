@@ -5,8 +5,8 @@ import type { PatchAttempt } from '#lib/effects.ts';
 import { quoteWord } from '#lib/formats/stringFormat.ts';
 import { deepEqual, type Json } from '#lib/json.ts';
 import { findNamedValue } from '../commandLine.ts';
-import { nameOf } from '../objects.ts';
-import { kubectlCommand, sentence, step } from '../steps.ts';
+import { nameOf, yamlStep } from '../objects.ts';
+import { sentence, step } from '../steps.ts';
 import type { Answer, CommandTrace, Location, Step, UserShell, WhyContext } from '../types.ts';
 import { findFieldLine } from './document.ts';
 import { findKustomization, locateLine, readDocuments, readKustomizationFiles } from './files.ts';
@@ -88,14 +88,7 @@ function locatePatch(
 /** Shows the object in the cluster, or the file of a kustomization that defines it. */
 function showTarget({ target, kustomization }: PatchAttempt, trace: CommandTrace, context: WhyContext): Step[] {
   if (!target) return [];
-  if (!kustomization)
-    return [
-      step(
-        sentence('slips.patchObject', { object: nameOf(target) }),
-        kubectlCommand('get', target, '-o yaml'),
-        'kind:',
-      ),
-    ];
+  if (!kustomization) return [yamlStep(sentence('slips.patchObject', { object: nameOf(target) }), target, 'kind:')];
 
   const file = readKustomizationFiles(trace, context).resources.find(
     ({ value }) => value?.kind === target.kind && value?.metadata?.name === target.metadata.name,

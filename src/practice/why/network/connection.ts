@@ -6,7 +6,7 @@ import { deepEqual } from '#lib/json.ts';
 import type { NetworkFlow } from '#lib/wire/flow.ts';
 import { findHostOfNode, type HostState, nodeNameOf } from '#linux/host/index.ts';
 import { explainPacketDrop } from '../hosts/firewall.ts';
-import { withSteps } from '../objects.ts';
+import { describeStep, withSteps, yamlStep } from '../objects.ts';
 import { kubectlCommand, locate, sentence, step } from '../steps.ts';
 import type { Answer, Question, Step, WhyContext } from '../types.ts';
 import { findFailedFlow, findHttpExchange, isTlsRefused } from './flows.ts';
@@ -93,11 +93,7 @@ function explainLocalPolicy(service: Service, { asked }: NetworkFlow, rule: Serv
   const nodes = formatList(rule.endpoints.map((each) => each.node ?? each.ip));
   return {
     steps: [
-      step(
-        sentence('network.localPolicy', { name, field }),
-        kubectlCommand('get', service, '-o yaml'),
-        `${field}: Local`,
-      ),
+      yamlStep(sentence('network.localPolicy', { name, field }), service, `${field}: Local`),
       step(
         sentence('network.endpointNodes', { nodes }),
         `kubectl get pods -n ${namespace} -o wide`,
@@ -176,7 +172,7 @@ function explainDelivery(question: ConnectionQuestion, service: Service | undefi
 function describeForwarding(service: Service, { asked, server, outcome }: NetworkFlow): Step[] {
   if (!server) return [];
   const params = { name: service.metadata.name, port: asked.port, endpoint: `${server.ip}:${server.port}` };
-  const link = step(sentence('network.forwards', params), kubectlCommand('describe', service), `:${server.port}`);
+  const link = describeStep(sentence('network.forwards', params), service, `:${server.port}`);
   // If the endpoint refuses the connection, the Service may have the wrong target port.
   return [{ ...link, isHealthy: outcome !== 'refused' }];
 }

@@ -9,6 +9,7 @@ import { listSearchNames, parseResolvConf } from '#linux/shell/resolver.ts';
 import { getKubeletSetting } from '#node/kubelet/settings.ts';
 import { locateInPod, locateKubeletSetting } from '../hosts/locations.ts';
 import { findProgramQuestion } from '../hosts/program.ts';
+import { describeStep, yamlStep } from '../objects.ts';
 import {
   demonstrate,
   execCommand,
@@ -64,9 +65,7 @@ function explainServer({ name, pod, host, flow }: PodLookup, clusterIP: string, 
   const exists = podExists(pod, context);
   if (dnsPolicy === 'Default' || dnsPolicy === 'None' || (hostNetwork && dnsPolicy === 'ClusterFirst'))
     return {
-      steps: exists
-        ? [step(sentence('dns.policy', params), kubectlCommand('get', pod, '-o yaml'), `dnsPolicy: ${dnsPolicy}`)]
-        : [],
+      steps: exists ? [yamlStep(sentence('dns.policy', params), pod, `dnsPolicy: ${dnsPolicy}`)] : [],
       cause: {
         text: sentence(hostNetwork ? 'dns.hostNetwork' : 'dns.wrongPolicy', params),
         where: [locateInPod(pod, 'spec.dnsPolicy', context)],
@@ -188,13 +187,7 @@ function explainName(lookup: PodLookup, context: WhyContext): Answer {
   if (skipped?.steps.length) return skipped;
   if (parent)
     return {
-      steps: [
-        step(
-          sentence('dns.noPodRecord', { label, service: parent.metadata.name }),
-          kubectlCommand('describe', parent),
-          'Endpoints',
-        ),
-      ],
+      steps: [describeStep(sentence('dns.noPodRecord', { label, service: parent.metadata.name }), parent, 'Endpoints')],
       next: { about: 'service', service: parent },
     };
 

@@ -10,7 +10,7 @@ import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
 import { isSimilarName } from '#lib/formats/editDistance.ts';
 import type { Json } from '#lib/json.ts';
 import { findRefusalOf } from '../hosts/refusals.ts';
-import { findCondition, withSteps } from '../objects.ts';
+import { describeStep, findCondition, withSteps, yamlStep } from '../objects.ts';
 import { showStatus } from '../status.ts';
 import { kubectlCommand, locate, printingError, sentence, step } from '../steps.ts';
 import type { Answer, Location, Step, WhyContext } from '../types.ts';
@@ -65,11 +65,7 @@ function explainGateway(
 
   const params = { name, listener: listener.spec.name, reason: problem.reason, message: problem.message };
   return {
-    steps: [
-      printingError(
-        step(sentence('routes.listenerInvalid', params), kubectlCommand('describe', object), problem.reason),
-      ),
-    ],
+    steps: [printingError(describeStep(sentence('routes.listenerInvalid', params), object, problem.reason))],
     cause: {
       text: sentence('routes.listener', params),
       where: [locate(object, `spec.listeners[${all.indexOf(listener)}]`)],
@@ -90,7 +86,7 @@ function explainMissingParent(route: KubeObject, graph: GatewayGraph): Answer {
   };
   return {
     steps: [
-      step(sentence('routes.parent', params), kubectlCommand('get', route, '-o yaml'), 'spec:'),
+      yamlStep(sentence('routes.parent', params), route, 'spec:'),
       step(sentence('routes.gateways', params), 'kubectl get gateways -A', /CLASS|No resources/),
     ],
     cause: {
@@ -115,9 +111,7 @@ function explainParent({ object }: GraphRoute, parent: GraphRoute['parents'][num
     hostnames: formatList(object.spec.hostnames ?? []),
     accepted: formatList(specs.flatMap(({ hostname }) => hostname ?? [])),
   };
-  const steps: Step[] = [
-    printingError(step(sentence('routes.notAccepted', params), kubectlCommand('describe', object), reason)),
-  ];
+  const steps: Step[] = [printingError(describeStep(sentence('routes.notAccepted', params), object, reason))];
   const ofListener = (field: string): Location =>
     locate(gateway.object, `spec.listeners[${specs.length === 1 ? 0 : ''}].${field}`);
   const where: Record<string, Location[]> = {
@@ -129,10 +123,7 @@ function explainParent({ object }: GraphRoute, parent: GraphRoute['parents'][num
   if (!found) return withSteps(steps, explainGateway(gateway, context) ?? { steps: [] });
 
   return {
-    steps: [
-      ...steps,
-      step(sentence('routes.listeners', params), kubectlCommand('get', gateway.object, '-o yaml'), 'listeners:'),
-    ],
+    steps: [...steps, yamlStep(sentence('routes.listeners', params), gateway.object, 'listeners:')],
     cause: { text: sentence(`routes.${reason}`, params), where: found },
   };
 }
@@ -145,9 +136,7 @@ function explainMissingGrant(route: KubeObject, ref: Json, context: WhyContext):
   );
   return {
     steps: [
-      printingError(
-        step(sentence('routes.notPermitted', params), kubectlCommand('describe', route), 'RefNotPermitted'),
-      ),
+      printingError(describeStep(sentence('routes.notPermitted', params), route, 'RefNotPermitted')),
       step(
         sentence('routes.grants', { ...params, names: formatList(grants.map(({ metadata }) => metadata.name)) }),
         `kubectl get referencegrants -n ${ref.namespace} -o yaml`,
@@ -178,11 +167,7 @@ export function explainRouteBackends(
       if (problem && problem.reason !== 'BackendNotFound') {
         const params = { kind: object.kind, name: object.metadata.name, message: problem.message };
         return {
-          steps: [
-            printingError(
-              step(sentence('routes.unresolved', params), kubectlCommand('describe', object), problem.reason),
-            ),
-          ],
+          steps: [printingError(describeStep(sentence('routes.unresolved', params), object, problem.reason))],
           cause: { text: sentence('routes.invalidBackend', params), where: [locate(object, field)] },
         };
       }

@@ -8,6 +8,7 @@ import { CommandLine } from '#kubernetes/client/commandLine.ts';
 import { isSimilarName } from '#lib/formats/editDistance.ts';
 import { listComponentRuns, parseArgvFlags } from '#linux/host/index.ts';
 import { findRefusalOf } from '../hosts/refusals.ts';
+import { describeStep } from '../objects.ts';
 import { kubectlCommand, locate, sentence, step } from '../steps.ts';
 import type { Answer, WhyContext } from '../types.ts';
 import { findOnly, formatList } from './peers.ts';
@@ -25,7 +26,7 @@ interface BackendReference {
 export function explainBackend(reference: BackendReference, { client }: WhyContext): Answer | undefined {
   const { owner, field, namespace, name, port = '' } = reference;
   const params = { kind: owner.kind, owner: owner.metadata.name, name, namespace, port };
-  const steps = [step(sentence('routes.backend', params), kubectlCommand('describe', owner), name)];
+  const steps = [describeStep(sentence('routes.backend', params), owner, name)];
   const services = client.list('services');
   const service = client.find('services', name, namespace);
   if (!service) {
@@ -56,10 +57,7 @@ export function explainBackend(reference: BackendReference, { client }: WhyConte
       (service.spec.ports ?? []).map((each) => (each.name ? `${each.port} (${each.name})` : each.port)),
     );
     return {
-      steps: [
-        ...steps,
-        step(sentence('network.servicePorts', { name, ports }), kubectlCommand('describe', service), 'Port:'),
-      ],
+      steps: [...steps, describeStep(sentence('network.servicePorts', { name, ports }), service, 'Port:')],
       cause: {
         text: sentence('routes.noPort', { ...params, ports }),
         where: [locate(owner, `${field}.port`), locate(service, 'spec.ports')],

@@ -14,7 +14,7 @@ import type { FlowExchange, NetworkFlow } from '#lib/wire/flow.ts';
 import type { WebRequest } from '#lib/wire/index.ts';
 import type { ProxyConfiguration, ProxyRoute } from '#lib/wire/proxy.ts';
 import { getRequestHost, matchesRoute, selectVirtualServer } from '#node/containers/images/proxy/routeMatching.ts';
-import { withSteps } from '../objects.ts';
+import { describeStep, withSteps } from '../objects.ts';
 import { kubectlCommand, locate, sentence, step } from '../steps.ts';
 import type { Answer, Question, WhyContext } from '../types.ts';
 import { buildGraph, explainAttachment, explainRouteBackends, listGatewayObjects } from './gateway.ts';
@@ -82,7 +82,7 @@ function followUpstream(
 ): Answer {
   const params = { kind: owner.kind, owner: owner.metadata.name, name };
   return {
-    steps: [step(sentence('routes.forwards', params), kubectlCommand('describe', owner), name)],
+    steps: [describeStep(sentence('routes.forwards', params), owner, name)],
     next:
       upstream?.about === 'connection' ? { ...upstream, service: client.find('services', name, namespace) } : upstream,
   };

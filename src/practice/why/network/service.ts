@@ -14,17 +14,13 @@ import { findHostOfNode } from '#linux/host/index.ts';
 import { listPodPorts } from '#node/kubelet/listeners.ts';
 import { createKubeletContext } from '../hosts/containers.ts';
 import { locateInPod } from '../hosts/locations.ts';
-import { withSteps } from '../objects.ts';
+import { describeStep, withSteps } from '../objects.ts';
 import { kubectlCommand, locate, sentence, step } from '../steps.ts';
 import type { Answer, Cause, Question, Step, Symptom, WhyContext } from '../types.ts';
 import { createNetworkView, findOnly, formatList, locateInClient } from './peers.ts';
 
 const describeNoEndpoints = (service: Service): Step =>
-  step(
-    sentence('network.noEndpoints', { name: service.metadata.name }),
-    kubectlCommand('describe', service),
-    /^Endpoints: *(<none>)?$/m,
-  );
+  describeStep(sentence('network.noEndpoints', { name: service.metadata.name }), service, /^Endpoints: *(<none>)?$/m);
 
 function listListeningPorts(pod: Pod, context: WhyContext): number[] | undefined {
   const host = findHostOfNode(context.cluster.state.hosts, pod.spec.nodeName ?? '');
@@ -226,7 +222,7 @@ function explainPortName(service: Service, index: number, pod: Pod, context: Why
   const params = { name: service.metadata.name, pod: pod.metadata.name, target: targetPort, protocol, names };
   return {
     steps: [
-      step(sentence('network.namedTarget', params), kubectlCommand('describe', service), `${targetPort}/${protocol}`),
+      describeStep(sentence('network.namedTarget', params), service, `${targetPort}/${protocol}`),
       step(
         sentence('network.portNames', params),
         kubectlCommand('get', pod, "-o jsonpath='{.spec.containers[*].ports}'"),
@@ -300,7 +296,7 @@ export function explainService({ service }: Question<'service'>, context: WhyCon
   const endpoint = `${closed.status?.podIP}:${port.port}`;
   const forwards = sentence('network.forwards', { name, port: service.spec.ports?.[0]?.port ?? port.port, endpoint });
   return withSteps(
-    [step(forwards, kubectlCommand('describe', service), `:${port.port}`)],
+    [describeStep(forwards, service, `:${port.port}`)],
     explainClosedPort(closed, port.port, service, context),
   );
 }
