@@ -1,6 +1,6 @@
 // Why an object stays after it was deleted.
 import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
-import { nameOf, subjectOf, yamlStep } from './objects.ts';
+import { blameField, nameOf, subjectOf, yamlStep } from './objects.ts';
 import { kubectlCommand, locate, sentence, step } from './steps.ts';
 import type { Answer, Explainer, Symptom, WhyContext } from './types.ts';
 
@@ -27,10 +27,7 @@ export const isStuckInDeletion = (object: KubeObject): boolean =>
 function explainFinalizers(object: KubeObject): Answer {
   const finalizers = listForeignFinalizers(object).join(', ');
   const text = sentence('objects.finalizers', { object: nameOf(object), finalizers });
-  return {
-    steps: [yamlStep(text, object, /deletionTimestamp:[\s\S]*finalizers:/)],
-    cause: { text, where: [locate(object, 'metadata.finalizers')] },
-  };
+  return blameField(text, object, 'metadata.finalizers', /deletionTimestamp:[\s\S]*finalizers:/);
 }
 
 export const explainDeletion: Explainer<'deletion'> = ({ object }, context) => {

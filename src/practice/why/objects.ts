@@ -41,6 +41,12 @@ export const describeStep = (text: Sentence, object: KubeObject, evidence: RegEx
 export const yamlStep = (text: Sentence, object: KubeObject, evidence: RegExp | string): Step =>
   step(text, kubectlCommand('get', object, '-o yaml'), evidence);
 
+/** For a field that is the cause by itself, as the object's YAML shows. */
+export const blameField = (text: Sentence, object: KubeObject, field: string, evidence: RegExp | string): Answer => ({
+  steps: [yamlStep(text, object, evidence)],
+  cause: { text, where: [locate(object, field)] },
+});
+
 /** Shortens a message of a program to one line of a sentence. */
 export function quoteMessage(text: string, maxLength = 240): string {
   const line = text.trim().replace(/\s+/g, ' ');

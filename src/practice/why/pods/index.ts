@@ -4,8 +4,8 @@ import type { Container, Pod } from '#kubernetes/apis/types.ts';
 import { findHostOfNode } from '#linux/host/index.ts';
 import { createPodSyncContext, type PodSyncContext } from '#node/kubelet/podSyncContext.ts';
 import { findHostQuestion } from '../hosts/node.ts';
-import { describeStep, explainMissingObject, locatePodField, quoteMessage, withSteps, yamlStep } from '../objects.ts';
-import { kubectlCommand, locate, printingError, sentence, step } from '../steps.ts';
+import { blameField, describeStep, explainMissingObject, locatePodField, quoteMessage, withSteps } from '../objects.ts';
+import { kubectlCommand, printingError, sentence, step } from '../steps.ts';
 import type { Answer, Explainer, WhyContext } from '../types.ts';
 import { explainExit, explainWaitingProgram, hasFailedRun } from './exits.ts';
 import { explainMounts } from './mounts.ts';
@@ -101,7 +101,7 @@ function explainOnNode(sync: PodSyncContext, context: WhyContext): Answer | unde
 function explainFinalizers(pod: Pod): Answer {
   const finalizers = (pod.metadata.finalizers ?? []).join(', ');
   const text = sentence('pods.finalizers', { name: pod.metadata.name, finalizers });
-  return { steps: [yamlStep(text, pod, 'finalizers:')], cause: { text, where: [locate(pod, 'metadata.finalizers')] } };
+  return blameField(text, pod, 'metadata.finalizers', 'finalizers:');
 }
 
 /** The kubelet has rejected, evicted or stopped the whole Pod. */

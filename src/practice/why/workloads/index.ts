@@ -8,7 +8,7 @@ import { revisionOf } from '#kubernetes/controllers/deployment/revision.ts';
 import { isControlledBy } from '#kubernetes/controllers/shared/owners.ts';
 import { isActive } from '#kubernetes/controllers/shared/pods.ts';
 import { revisionOfPod } from '#kubernetes/controllers/statefulset/identity.ts';
-import { describeStep, locatePodField, nameOf, withSteps, yamlStep } from '../objects.ts';
+import { blameField, describeStep, locatePodField, nameOf, withSteps, yamlStep } from '../objects.ts';
 import { isPodHealthy } from '../pods/index.ts';
 import { kubectlCommand, locate, sentence, step } from '../steps.ts';
 import type { Answer, Explainer, WhyContext } from '../types.ts';
@@ -107,21 +107,11 @@ export const explainWorkload: Explainer<'workload'> = ({ object }, context) => {
 };
 
 /** Zero replicas are the cause only for something that needs the Pods. */
-function explainZeroReplicas(object: KubeObject): Answer {
-  const text = sentence('workloads.zero', { object: nameOf(object) });
-  return {
-    steps: [yamlStep(text, object, 'replicas: 0')],
-    cause: { text, where: [locate(object, 'spec.replicas')] },
-  };
-}
+const explainZeroReplicas = (object: KubeObject): Answer =>
+  blameField(sentence('workloads.zero', { object: nameOf(object) }), object, 'spec.replicas', 'replicas: 0');
 
-function explainPaused(object: KubeObject): Answer {
-  const text = sentence('workloads.paused', { object: nameOf(object) });
-  return {
-    steps: [yamlStep(text, object, 'paused: true')],
-    cause: { text, where: [locate(object, 'spec.paused')] },
-  };
-}
+const explainPaused = (object: KubeObject): Answer =>
+  blameField(sentence('workloads.paused', { object: nameOf(object) }), object, 'spec.paused', 'paused: true');
 
 function explainUnplacedDaemonSet(set: DaemonSet, context: WhyContext): Answer {
   const { spec } = set.spec.template;

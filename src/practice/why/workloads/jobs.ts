@@ -6,6 +6,7 @@ import { isActive } from '#kubernetes/controllers/shared/pods.ts';
 import { tryOr } from '#lib/errors.ts';
 import { deepEqual } from '#lib/json.ts';
 import {
+  blameField,
   containerField,
   describeStep,
   findCondition,
@@ -13,7 +14,6 @@ import {
   locatePodField,
   nameOf,
   withSteps,
-  yamlStep,
 } from '../objects.ts';
 import { explainPod, isPodHealthy } from '../pods/index.ts';
 import { locate, namespaceFlag, printingError, sentence, step } from '../steps.ts';
@@ -91,10 +91,8 @@ function hasCurrentTemplate({ spec }: KubeObject, cronJob: KubeObject): boolean 
   );
 }
 
-function explainSuspension(object: KubeObject): Answer {
-  const text = sentence('workloads.suspended', { object: nameOf(object) });
-  return { steps: [yamlStep(text, object, 'suspend: true')], cause: { text, where: [locate(object, 'spec.suspend')] } };
-}
+const explainSuspension = (object: KubeObject): Answer =>
+  blameField(sentence('workloads.suspended', { object: nameOf(object) }), object, 'spec.suspend', 'suspend: true');
 
 export function explainCronJob(cronJob: KubeObject, context: WhyContext): Answer {
   if (cronJob.spec.suspend) return explainSuspension(cronJob);
