@@ -11,10 +11,11 @@ import { findNamedValue, listTracedCommands } from '../commandLine.ts';
 import { findFailedConnection } from '../network/flows.ts';
 import { formatList } from '../network/peers.ts';
 import { printingError, sentence, step } from '../steps.ts';
-import type { Answer, CommandTrace, Question, WhyContext } from '../types.ts';
+import type { Answer, CommandTrace, Question, Sentence, Step, WhyContext } from '../types.ts';
 import { explainApiClient, sudoFor } from './apiClient.ts';
 import { listControlPlaneHosts } from './components.ts';
 import { explainEmptyDatabase } from './etcd.ts';
+import type { HostLocation } from './locations.ts';
 
 const connectionErrors =
   /The connection to the server \S+ was refused|Unable to connect to the server|couldn't get current server API group list|Kubernetes cluster unreachable|must be logged in to the server|error loading config file|context was not found|Error in configuration|invalid configuration|error: stat \S+: no such file|Please enter Username/;
@@ -73,6 +74,11 @@ function findKubeconfig(
   };
 }
 
+const showKubeconfig = (text: Sentence, { host, path }: HostLocation, evidence: RegExp | string): Step => ({
+  ...step(text, `${sudoFor(path)}grep -v -e -data: ${path}`, evidence, host),
+  file: path,
+});
+
 /** Explains a current context that names a cluster or a user that the kubeconfig does not define. */
 function explainUndefinedEntry(config: Json, { host, path }: { host: string; path: string }): Answer | undefined {
   const current: string = config['current-context'] ?? '';
@@ -82,9 +88,8 @@ function explainUndefinedEntry(config: Json, { host, path }: { host: string; pat
     const defined: string[] = (config[`${field}s`] ?? []).map((entry: Json) => entry.name);
     if (!name || defined.includes(name)) continue;
     const params = { context: current, field, name, path, defined: formatList(defined) };
-    const show = `${sudoFor(path)}grep -v -e -data: ${path}`;
     return {
-      steps: [{ ...step(sentence('controlPlane.contextEntry', params), show, name, host), file: path }],
+      steps: [showKubeconfig(sentence('controlPlane.contextEntry', params), { host, path }, name)],
       cause: {
         text: sentence('controlPlane.undefinedEntry', params),
         where: [
@@ -121,17 +126,7 @@ function explainKubeconfig(trace: CommandTrace, context: WhyContext): Answer {
   const { error: invalid } = tryLoad(() => loadKubeconfig(path, read));
   if (invalid)
     return {
-      steps: [
-        {
-          ...step(
-            sentence('controlPlane.kubeconfig', params),
-            `${sudoFor(path)}grep -v -e -data: ${path}`,
-            /^/,
-            host.name,
-          ),
-          file: path,
-        },
-      ],
+      steps: [showKubeconfig(sentence('controlPlane.kubeconfig', params), source, /^/)],
       cause: { text: sentence('hosts.invalidFile', { ...params, error: invalid }), where: [source] },
     };
 

@@ -11,10 +11,10 @@ import {
 } from '#linux/host/index.ts';
 import { findStaticPod } from '#node/kubelet/staticPods.ts';
 import { findTopOwner } from '../objects.ts';
-import { locate } from '../steps.ts';
-import type { Location, WhyContext } from '../types.ts';
+import { locate, step } from '../steps.ts';
+import type { Location, Sentence, Step, WhyContext } from '../types.ts';
 
-type HostLocation = Extract<Location, { host: string }>;
+export type HostLocation = Extract<Location, { host: string }>;
 
 /** Locates a field of a Pod in what defines the Pod. */
 export function locateInPod(pod: KubeObject, field: string, context: WhyContext): Location {
@@ -60,3 +60,11 @@ export function locateKubeletSetting(host: HostState, flag: string, field: strin
   const unitText = readFile(host, locateInUnit(host, 'kubelet', '--config=').path) ?? '';
   return { host: host.name, path: /--config=([^\s"']+)/.exec(unitText)?.[1] ?? '/var/lib/kubelet/config.yaml', field };
 }
+
+/** `options` are those of grep, such as `-A4` for a setting that has several lines. */
+export const showSetting = (text: Sentence, where: HostLocation, evidence: RegExp | string, options = ''): Step =>
+  step(text, `sudo grep ${options && `${options} `}-e ${where.field} ${where.path}`, evidence, where.host);
+
+/** `directory` is a word of a command line, and need not exist. */
+export const showDirectory = (text: Sentence, host: HostState, directory: string): Step =>
+  step(text, `sudo ls -l ${directory}`, /total|No such file/, host.name);

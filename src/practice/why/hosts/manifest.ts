@@ -9,7 +9,7 @@ import { sentence, step } from '../steps.ts';
 import type { Answer, Cause, WhyContext } from '../types.ts';
 import { standardManifestDirectory } from './apiClient.ts';
 import { createKubeletContext, showJournal } from './containers.ts';
-import { locateInUnit, locateKubeletSetting } from './locations.ts';
+import { locateInUnit, locateKubeletSetting, showDirectory, showSetting } from './locations.ts';
 import { explainRestart } from './units.ts';
 
 /** Lists the files in the kubelet's static Pod directory that it cannot load. */
@@ -73,15 +73,7 @@ export function explainMissingPod(host: HostState, name: string): Answer {
     if (text !== host.kubeletConfig && new RegExp(`${standardManifestDirectory}/?$`, 'm').test(text))
       return { steps: [none], cause: explainRestart(host, 'kubelet', where.path) };
     return {
-      steps: [
-        none,
-        step(
-          sentence('controlPlane.watches', params),
-          `sudo grep -e ${where.field} ${where.path}`,
-          directory ?? /^$|: *(""|'')?\n/,
-          host.name,
-        ),
-      ],
+      steps: [none, showSetting(sentence('controlPlane.watches', params), where, directory ?? /^$|: *(""|'')?\n/)],
       cause: { text: sentence('controlPlane.wrongDirectory', params), where: [where] },
     };
   }
@@ -93,12 +85,7 @@ export function explainMissingPod(host: HostState, name: string): Answer {
   return {
     steps: [
       none,
-      step(
-        sentence('controlPlane.noManifest', params),
-        `sudo ls -l ${directory ?? standardManifestDirectory}`,
-        /total|No such file/,
-        host.name,
-      ),
+      showDirectory(sentence('controlPlane.noManifest', params), host, directory ?? standardManifestDirectory),
     ],
     cause: {
       text: sentence(moved ? 'controlPlane.manifestMoved' : 'controlPlane.manifestMissing', {

@@ -7,7 +7,7 @@ import { type MissingObject, withSteps } from '../objects.ts';
 import { namespaceFlag, sentence, step } from '../steps.ts';
 import type { Answer, WhyContext } from '../types.ts';
 import { standardManifestDirectory } from './apiClient.ts';
-import { locateKubeletSetting } from './locations.ts';
+import { locateKubeletSetting, showDirectory, showSetting } from './locations.ts';
 import { listInvalidManifests } from './manifest.ts';
 
 /** `name` is the Pod's name in its manifest. There is a cause only if such a manifest is found. */
@@ -25,12 +25,8 @@ function explainManifests(host: HostState, name: string): Answer {
   const directory = manifestDirectory(host);
   const setting = locateKubeletSetting(host, 'pod-manifest-path', 'staticPodPath');
   const params = { name, directory: directory ?? '<none>' };
-  const showSetting = `sudo grep -e ${setting.field} ${setting.path}`;
-  const steps = [step(sentence('controlPlane.watches', params), showSetting, directory ?? /^/, host.name)];
-  if (directory) {
-    const list = `sudo ls -l ${quoteWord(directory)}`;
-    steps.push(step(sentence('controlPlane.noManifest', params), list, /total|No such file/, host.name));
-  }
+  const steps = [showSetting(sentence('controlPlane.watches', params), setting, directory ?? /^/)];
+  if (directory) steps.push(showDirectory(sentence('controlPlane.noManifest', params), host, quoteWord(directory)));
 
   const [path] = paths;
   if (path === undefined) return { steps };

@@ -13,7 +13,7 @@ import { printingError, sentence, step } from '../steps.ts';
 import type { Answer, Question, Step, WhyContext } from '../types.ts';
 import { explainApiClient, locateFlag, showFlag } from './apiClient.ts';
 import { showJournal } from './containers.ts';
-import { locateInUnit, locateKubeletSetting } from './locations.ts';
+import { locateInUnit, locateKubeletSetting, showSetting } from './locations.ts';
 import { findProgramQuestion } from './program.ts';
 import { explainCniConfig, explainPodSetup } from './sandbox.ts';
 import { explainRestart, explainRuntime, explainUnit } from './units.ts';
@@ -96,15 +96,7 @@ function explainPressure(host: HostState): Answer | undefined {
   if (getKubeletSetting(host, 'eviction-hard', 'evictionHard') === undefined) return { steps };
   const where = locateKubeletSetting(host, 'eviction-hard', 'evictionHard');
   return {
-    steps: [
-      ...steps,
-      step(
-        sentence('hosts.thresholdSet', params),
-        `sudo grep -A4 -e ${where.field} ${where.path}`,
-        /eviction/,
-        host.name,
-      ),
-    ],
+    steps: [...steps, showSetting(sentence('hosts.thresholdSet', params), where, /eviction/, '-A4')],
     cause: { text: sentence('hosts.threshold', params), where: [where, { text: sentence('hosts.usage', params) }] },
   };
 }
@@ -121,14 +113,7 @@ function explainPodLimit(host: HostState, node: Node, { client }: WhyContext): A
   const where = locateKubeletSetting(host, 'max-pods', 'maxPods');
   const params = { host: host.name, limit };
   return {
-    steps: [
-      step(
-        sentence('hosts.podLimit', params),
-        `sudo grep -e ${where.field} ${where.path}`,
-        where.field ?? '',
-        host.name,
-      ),
-    ],
+    steps: [showSetting(sentence('hosts.podLimit', params), where, where.field ?? '')],
     cause: { text: sentence('hosts.maxPods', params), where: [where] },
   };
 }

@@ -25,7 +25,7 @@ import { withSteps } from '../objects.ts';
 import { printingError, sentence, step } from '../steps.ts';
 import type { Answer, Cause, Location, Step, WhyContext } from '../types.ts';
 import { showJournal } from './containers.ts';
-import { locateInUnit, locateKubeletSetting } from './locations.ts';
+import { locateInUnit, locateKubeletSetting, showDirectory, showSetting } from './locations.ts';
 
 type UnitName = 'kubelet' | 'containerd';
 
@@ -65,14 +65,7 @@ export function explainMissingFile(host: HostState, path: string, reference: Loc
   const directory = path.replace(/\/[^/]*$/, '') || '/';
   const setting = ('field' in reference && reference.field) || ('path' in reference ? reference.path : '');
   return {
-    steps: [
-      step(
-        sentence('hosts.noFile', { path, host: host.name }),
-        `sudo ls -l ${directory}`,
-        /total|No such file/,
-        host.name,
-      ),
-    ],
+    steps: [showDirectory(sentence('hosts.noFile', { path, host: host.name }), host, directory)],
     cause: cause('missingFile', { path, setting }, reference, { host: host.name, path }),
   };
 }
@@ -141,12 +134,7 @@ function explainKubeletStart(host: HostState, argv: readonly string[], context: 
 
   if (check === 'runtime') {
     const setting = locateKubeletSetting(host, 'container-runtime-endpoint', 'containerRuntimeEndpoint');
-    const shown = step(
-      sentence('hosts.endpoint', params),
-      `sudo grep -e ${setting.field} ${setting.path}`,
-      path,
-      host.name,
-    );
+    const shown = showSetting(sentence('hosts.endpoint', params), setting, path);
     return withSteps(
       steps,
       explainRuntime(host, context) ?? { steps: [shown], cause: cause('wrongEndpoint', params, setting) },
@@ -169,12 +157,7 @@ function explainKubeletStart(host: HostState, argv: readonly string[], context: 
   }
 
   const where = locateInUnit(host, 'kubelet', flag);
-  const shown = step(
-    sentence('hosts.flagIn', { flag, path: where.path }),
-    `sudo grep -e ${flag} ${where.path}`,
-    flag,
-    host.name,
-  );
+  const shown = showSetting(sentence('hosts.flagIn', { flag, path: where.path }), where, flag);
   return { steps: [...steps, shown], cause: cause('invalidFlag', { ...params, flag }, where) };
 }
 

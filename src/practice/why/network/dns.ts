@@ -7,7 +7,7 @@ import type { NetworkFlow } from '#lib/wire/flow.ts';
 import { findHostOfNode, type HostState } from '#linux/host/index.ts';
 import { listSearchNames, parseResolvConf } from '#linux/shell/resolver.ts';
 import { getKubeletSetting } from '#node/kubelet/settings.ts';
-import { locateInPod, locateKubeletSetting } from '../hosts/locations.ts';
+import { locateInPod, locateKubeletSetting, showSetting } from '../hosts/locations.ts';
 import { findProgramQuestion } from '../hosts/program.ts';
 import { describeStep, yamlStep } from '../objects.ts';
 import {
@@ -80,10 +80,7 @@ function explainServer({ name, pod, host, flow }: PodLookup, clusterIP: string, 
   ) {
     const where = locateKubeletSetting(host, 'cluster-dns', 'clusterDNS');
     return {
-      steps: [
-        ...steps,
-        step(sentence('dns.kubeletServer', params), `sudo grep -A1 -e ${where.field} ${where.path}`, server, host.name),
-      ],
+      steps: [...steps, showSetting(sentence('dns.kubeletServer', params), where, server, '-A1')],
       cause: { text: sentence('dns.wrongServer', params), where: [where, { ...dnsService, field: 'spec.clusterIP' }] },
     };
   }
