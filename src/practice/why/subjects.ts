@@ -1,9 +1,10 @@
 // The first question about an object, and the workloads and PVCs that are unhealthy.
 import { controllerOf, type KubeObject } from '#kubernetes/apimachinery/object.ts';
+import { isMirror } from '#kubernetes/apis/core/pod/drain.ts';
 import type { PersistentVolumeClaim, Pod, Service } from '#kubernetes/apis/types.ts';
 import { isStuckInDeletion } from './deletion.ts';
 import { findTopOwner, subjectOf } from './objects.ts';
-import { isMirrorPod, isPodHealthy } from './pods/index.ts';
+import { isPodHealthy } from './pods/index.ts';
 import { isClaimHealthy } from './storage.ts';
 import type { Question, Symptom, WhyContext } from './types.ts';
 import { isApiServiceHealthy, isAutoscalerHealthy } from './workloads/autoscaling.ts';
@@ -57,7 +58,7 @@ export function listUnhealthyWorkloads(context: WhyContext): Symptom[] {
     /^(kube-|local-path-storage$|calico-|ingress-nginx$)/.test(metadata.namespace ?? '');
   return resources
     .flatMap((resource): KubeObject[] => client.list(resource))
-    .filter((object) => !(isPod(object) && isMirrorPod(object)))
+    .filter((object) => !(isPod(object) && isMirror(object)))
     .filter((object) => !controllerOf(object) || isClaim(object) || findTopOwner(object, client) === object)
     .filter((object) => !isObjectHealthy(object, context))
     .sort((a, b) => Number(isAddOn(b)) - Number(isAddOn(a)))

@@ -1,7 +1,7 @@
 // Classifies a trace step by its actor and the change it made. The first matching kind selects the messages
 // `parts.what.NAME` and `parts.why.NAME`; several kinds may share an explanation.
 
-import { isReady } from '#kubernetes/apimachinery/conditions.ts';
+import { conditionOf, isReady } from '#kubernetes/apimachinery/conditions.ts';
 import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
 import { isPodTerminal } from '#kubernetes/apis/core/pod/phase.ts';
 import type { ObjectChange } from '#kubernetes/client/index.ts';
@@ -34,8 +34,6 @@ const isDeletion = ({ type, object, old }: AttributedChange): boolean =>
   type === 'DELETED' ||
   (object.metadata.deletionTimestamp !== undefined && old?.metadata.deletionTimestamp === undefined);
 
-const conditionOf = (object: KubeObject | undefined, type: string): Json =>
-  object?.status?.conditions?.find((condition: Json) => condition.type === type);
 const containersOf = (pod: KubeObject | undefined): Json[] => [
   ...(pod?.status?.initContainerStatuses ?? []),
   ...(pod?.status?.containerStatuses ?? []),
@@ -99,8 +97,8 @@ const schedulerKinds: readonly StepKind[] = [
     name: 'unschedulable',
     of: (change) =>
       isPodChange(change) &&
-      conditionOf(change.object, 'PodScheduled')?.status === 'False' && {
-        reason: String(conditionOf(change.object, 'PodScheduled').message ?? '').split('. ')[0] ?? '',
+      conditionOf<Json>(change.object, 'PodScheduled')?.status === 'False' && {
+        reason: String(conditionOf<Json>(change.object, 'PodScheduled').message ?? '').split('. ')[0] ?? '',
       },
   },
   { name: 'preempt', of: (change) => isPodChange(change) && isDeletion(change) && none },
@@ -175,8 +173,8 @@ const controllerKinds: readonly StepKind[] = [
     name: 'nodeLost',
     of: ({ resource, object, old }) =>
       resource === 'nodes' &&
-      conditionOf(object, 'Ready')?.status === 'Unknown' &&
-      conditionOf(old, 'Ready')?.status !== 'Unknown' &&
+      conditionOf<Json>(object, 'Ready')?.status === 'Unknown' &&
+      conditionOf<Json>(old, 'Ready')?.status !== 'Unknown' &&
       none,
   },
   {

@@ -5,6 +5,7 @@ import { isReady } from '#kubernetes/apimachinery/conditions.ts';
 import { formatLabels } from '#kubernetes/apimachinery/labels.ts';
 import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
 import { isPodTerminal } from '#kubernetes/apis/core/pod/phase.ts';
+import { matchesLabels } from '#kubernetes/apis/support/selectors.ts';
 import type { Pod, Service } from '#kubernetes/apis/types.ts';
 import { endpointSlice } from '#kubernetes/controllers/endpointslice/index.ts';
 import { hasSelector, podsOfService, resolveEndpointPorts } from '#kubernetes/controllers/shared/endpointPorts.ts';
@@ -99,9 +100,6 @@ export function explainClosedPort(pod: Pod, port: number, service: Service | und
   };
 }
 
-const selects = (service: Service, labels: Record<string, string> | undefined, pod: Pod): boolean =>
-  podsOfService(service, [{ ...pod, metadata: { ...pod.metadata, labels: labels ?? {} } }]).length > 0;
-
 /** Returns the Pods that the selector probably means: it matches them once one label is dropped or corrected. */
 function findIntendedPod(service: Service, pods: readonly Pod[], context: WhyContext): Pod | undefined {
   const entries = Object.entries(service.spec.selector ?? {});
@@ -142,14 +140,7 @@ function findSelectedWorkload(service: Service, { client }: WhyContext): KubeObj
     ...client.list('statefulsets.apps', scope),
     ...client.list('daemonsets.apps', scope),
   ];
-  return workloads.find(({ metadata, spec }) =>
-    selects(service, spec.template.metadata?.labels, {
-      apiVersion: 'v1',
-      kind: 'Pod',
-      metadata,
-      spec: { containers: [] },
-    }),
-  );
+  return workloads.find(({ spec }) => matchesLabels(spec.template.metadata?.labels, service.spec.selector));
 }
 
 function explainSelector(service: Service, context: WhyContext): Answer {

@@ -1,8 +1,10 @@
 // Why a Pod is not ready: finds the first stage of its lifecycle that it has not passed.
 import { conditionOf, isReady } from '#kubernetes/apimachinery/conditions.ts';
+import { isMirror } from '#kubernetes/apis/core/pod/drain.ts';
 import type { Container, Pod } from '#kubernetes/apis/types.ts';
 import { findHostOfNode } from '#linux/host/index.ts';
 import { createPodSyncContext, type PodSyncContext } from '#node/kubelet/podSyncContext.ts';
+import { createKubeletContext } from '../hosts/containers.ts';
 import { findHostQuestion } from '../hosts/node.ts';
 import { blameField, describeStep, explainMissingObject, locatePodField, quoteMessage, withSteps } from '../objects.ts';
 import { kubectlCommand, printingError, sentence, step } from '../steps.ts';
@@ -12,25 +14,15 @@ import { explainMounts } from './mounts.ts';
 import { explainProbes, isFailingProbe } from './probes.ts';
 import { explainStart } from './start.ts';
 
-export const isMirrorPod = (pod: Pod): boolean =>
-  pod.metadata.annotations?.['kubernetes.io/config.mirror'] !== undefined;
-
 /** Returns the kubelet's view of the Pod, if the kubelet has seen it. */
-export function findSyncContext(pod: Pod, { cluster, client }: WhyContext): PodSyncContext | undefined {
-  const { hosts, seed, sim } = cluster.state;
+export function findSyncContext(pod: Pod, context: WhyContext): PodSyncContext | undefined {
   const { uid, name, namespace } = pod.metadata;
-  const host = findHostOfNode(hosts, pod.spec.nodeName);
+  const host = findHostOfNode(context.cluster.state.hosts, pod.spec.nodeName);
   const record =
     host?.pods[uid] ??
     Object.values(host?.pods ?? {}).find((each) => each.manifest && each.name === name && each.namespace === namespace);
   if (!host || !record) return undefined;
-  return createPodSyncContext(host, pod, record, {
-    now: sim.now,
-    sleeps: sim.sleeps ?? [],
-    seed,
-    client,
-    network: (...args) => cluster.network.from(...args),
-  });
+  return createPodSyncContext(host, pod, record, { ...createKubeletContext(host, context), client: context.client });
 }
 
 const containersOf = ({ spec }: Pod): Container[] => [...(spec.initContainers ?? []), ...(spec.containers ?? [])];
@@ -47,7 +39,7 @@ export function isPodHealthy(pod: Pod, context: WhyContext): boolean {
 
 export const explainPod: Explainer<'pod'> = ({ pod }, context) => {
   if (isPodHealthy(pod, context)) return { steps: [], state: 'healthy' };
-  if (isMirrorPod(pod)) return { steps: [], next: { about: 'mirrorPod', pod } };
+  if (isMirror(pod)) return { steps: [], next: { about: 'mirrorPod', pod } };
 
   const { name, deletionTimestamp, finalizers } = pod.metadata;
   const { nodeName } = pod.spec;
