@@ -13,7 +13,7 @@ import type { Answer, CommandTrace, Sentence, UserShell, WhyContext } from '../t
 import { findKustomization, normalizeFileFlags } from './files.ts';
 import { nameFormError, proposeNameForm } from './nameForms.ts';
 import { proposePatchType } from './patches.ts';
-import { inCommand, listPositionals, type Proposal, propose, splice, type TypedCommand } from './proposals.ts';
+import { inCommand, listPositionals, type Proposal, propose, type TypedCommand } from './proposals.ts';
 
 interface CorrectionRule {
   error: RegExp;
@@ -30,8 +30,7 @@ function respell({ args, word }: TypedCommand, key: string, meant: string | unde
   const typed = [`'${word}'`, `"${word}"`].find((quoted) => arg.includes(quoted)) ?? word;
   return [
     propose(
-      splice(
-        args,
+      args.toSpliced(
         index,
         1,
         arg.replace(typed, () => meant),
@@ -56,15 +55,15 @@ function proposeSubcommand(command: TypedCommand): Proposal[] {
     if (parent.subcommands.length === 0) break;
     const params = { command: commandPath(parent), word };
     if (params.command === 'kubectl create' && /^po(ds?)?$/.test(word))
-      return [propose(splice(args, index, 1).with(positionals[0] ?? 0, 'run'), 'createPod')];
+      return [propose(args.toSpliced(index, 1).with(positionals[0] ?? 0, 'run'), 'createPod')];
     const [type = '', name] = word.split('/');
-    if (name && findChild(parent, type)) return [propose(splice(args, index, 1, type, name), 'splitType')];
+    if (name && findChild(parent, type)) return [propose(args.toSpliced(index, 1, type, name), 'splitType')];
     const meant = findTypo(word, parent.subcommands) ?? /Did you mean this\?\s+(\S+)/.exec(trace.output)?.[1];
-    if (meant) return [propose(splice(args, index, 1, meant), 'subcommand', { ...params, meant })];
+    if (meant) return [propose(args.toSpliced(index, 1, meant), 'subcommand', { ...params, meant })];
     // A subcommand may have been left out, such as `generic` after `create secret`.
     const names = parent.subcommands.join(', ');
     return parent.command.includes(' ')
-      ? parent.subcommands.map((name) => propose(splice(args, index, 0, name), 'noSubcommand', { ...params, names }))
+      ? parent.subcommands.map((name) => propose(args.toSpliced(index, 0, name), 'noSubcommand', { ...params, names }))
       : [];
   }
   return [];
@@ -77,18 +76,18 @@ function proposeSeparator(command: TypedCommand): Proposal[] {
 
   const joined = args.indexOf(word);
   if (joined >= 0 && (program === undefined || joined < program))
-    return [propose(splice(args, joined, 1, '--', word.slice(2)), 'separator')];
+    return [propose(args.toSpliced(joined, 1, '--', word.slice(2)), 'separator')];
   if (program === undefined) return [];
 
   const dashes = args[program - 1] === '-' ? 1 : 0;
-  return [propose(splice(args, program - dashes, dashes, '--'), 'separator')];
+  return [propose(args.toSpliced(program - dashes, dashes, '--'), 'separator')];
 }
 
 const proposeDashes = ({ args, flags }: TypedCommand): Proposal[] =>
   args.flatMap((arg, index) => {
     const name = /^-([a-z][a-z-]+)(?:=|$)|^([a-z][a-z-]+)=/.exec(arg)?.slice(1).find(Boolean);
     if (!name || !flags.named(name) || args.slice(0, index).includes('--')) return [];
-    return [propose(splice(args, index, 1, arg.replace(/^-?/, '--')), 'dashes', { name })];
+    return [propose(args.toSpliced(index, 1, arg.replace(/^-?/, '--')), 'dashes', { name })];
   });
 
 function proposeFlag(command: TypedCommand): Proposal[] {
@@ -106,13 +105,13 @@ function proposeRequiredFlag(command: TypedCommand): Proposal[] {
   const last = listPositionals(command).at(-1) ?? 0;
   if (word === 'image' && fileName.test(args[last] ?? '')) return [];
 
-  return [propose(splice(args, last, 1, `--${word}=${args[last]}`), 'required', { word })];
+  return [propose(args.toSpliced(last, 1, `--${word}=${args[last]}`), 'required', { word })];
 }
 
 const proposeFileFlag = (command: TypedCommand): Proposal[] =>
   listPositionals(command)
     .filter((index) => /\.(ya?ml|json)$/.test(command.args[index] ?? ''))
-    .map((index) => propose(splice(command.args, index, 0, '-f'), 'fileFlag'));
+    .map((index) => propose(command.args.toSpliced(index, 0, '-f'), 'fileFlag'));
 
 /** A kustomization needs `-k` and its directory. */
 function proposeKustomize({ args: typed, shell }: TypedCommand): Proposal[] {
@@ -124,7 +123,7 @@ function proposeKustomize({ args: typed, shell }: TypedCommand): Proposal[] {
   const directory = path.replace(/(^|\/)(kustomization\.ya?ml|Kustomization)$/, '') || '.';
   const isCorrect = args[index] === '-k' && directory === path;
   if (isCorrect || path === '-' || !findKustomization(directory, shell)) return [];
-  return [propose(splice(args, index, 2, '-k', directory), 'kustomize')];
+  return [propose(args.toSpliced(index, 2, '-k', directory), 'kustomize')];
 }
 
 function proposeFile(command: TypedCommand): Proposal[] {
@@ -159,7 +158,7 @@ function proposeContainer({ args, trace }: TypedCommand): Proposal[] {
   const [, given = '', image] = /^(?:(.*)=)?(.*)$/.exec(args[index] ?? '') ?? [];
   const name = names.length === 1 ? names[0] : findTypo(given, names);
   if (!name || !args.join(' ').includes('set image ')) return [];
-  return [propose(splice(args, index, 1, `${name}=${image}`), 'container', { names: names.join(', ') })];
+  return [propose(args.toSpliced(index, 1, `${name}=${image}`), 'container', { names: names.join(', ') })];
 }
 
 /** Rewrites `key:value`, `key value` or `key = value` where kubectl takes a pair, starting from the end. */
@@ -180,7 +179,7 @@ function proposePair(command: TypedCommand): Proposal[] {
       const [, key, value] = /^((?:--[\w-]+=)?[\w./-]+)(?: ?[:=] | =|:| )([^\s=-][^\s=]*)$/.exec(text) ?? [];
       // The colon of an image is not a mistake.
       if (!key || index + count > args.length || (count === 1 && args.includes('image'))) return [];
-      return [propose(splice(args, index, count, `${key}=${value}`), 'pair')];
+      return [propose(args.toSpliced(index, count, `${key}=${value}`), 'pair')];
     }),
   );
 }
@@ -202,7 +201,7 @@ const proposeBrackets = ({ args }: TypedCommand): Proposal[] =>
       else if (open.includes(token)) return open.splice(0, open.indexOf(token) + 1).join('');
       return token;
     });
-    return closed === arg ? [] : [propose(splice(args, index, 1, closed), 'bracket')];
+    return closed === arg ? [] : [propose(args.toSpliced(index, 1, closed), 'bracket')];
   });
 
 const rules: readonly CorrectionRule[] = [

@@ -4,7 +4,7 @@ import { formatGroupResource } from '#kubernetes/apis/resources.ts';
 import { parseRequestInfo } from '#kubernetes/apiserver/route.ts';
 import { getOwn } from '#lib/json.ts';
 import { textBefore } from '#lib/strings.ts';
-import { listPositionals, type Proposal, propose, splice, type TypedCommand } from './proposals.ts';
+import { listPositionals, type Proposal, propose, type TypedCommand } from './proposals.ts';
 
 /** How a command takes its object. */
 interface NameSyntax {
@@ -104,8 +104,8 @@ function addType(command: TypedCommand, { forms, resources }: NameSyntax, { inde
   if (forms[0] === 'NAME' || (takesPod && types.includes('pod'))) return [];
 
   const proposals = types.map((type) => {
-    if (forms[0] === 'TYPE NAME') return propose(splice(command.args, index, 0, type), 'noType', { word });
-    const args = splice(command.args, index, 1, `${prefix}${type}/${word}`);
+    if (forms[0] === 'TYPE NAME') return propose(command.args.toSpliced(index, 0, type), 'noType', { word });
+    const args = command.args.toSpliced(index, 1, `${prefix}${type}/${word}`);
     return propose(args, takesPod ? 'notPod' : 'noType', { word, type });
   });
   if (takesPod || proposals.length === 1) return proposals.slice(0, 1);
@@ -122,14 +122,14 @@ function correctSeparateType(command: TypedCommand, syntax: NameSyntax, target: 
   const name = args[next] ?? '';
   const resource = findResource(word, command);
   if (name.includes('/') && findResource(textBefore(name, '/'), command) === resource)
-    return [propose(splice(args, index, 1), 'twoTypes', { word })];
+    return [propose(args.toSpliced(index, 1), 'twoTypes', { word })];
 
   if (forms.includes('TYPE NAME')) return [];
   if (forms.includes('NAME') && !resources.includes(resource ?? '')) return [];
-  if (forms[0] === 'NAME') return [propose(splice(args, index, 1), 'bareName', { word })];
+  if (forms[0] === 'NAME') return [propose(args.toSpliced(index, 1), 'bareName', { word })];
 
   const separator = verb === 'exec' && !args.includes('--') && next < args.length - 1 ? ['--'] : [];
-  const joined = splice(args, next, 1, ...separator).with(index, `${prefix}${word}/${name}`);
+  const joined = args.toSpliced(next, 1, ...separator).with(index, `${prefix}${word}/${name}`);
   return [propose(joined, forms.includes('NAME') ? 'slash' : 'joinType', { word })];
 }
 
@@ -154,6 +154,6 @@ export function proposeNameForm(command: TypedCommand): Proposal[] {
   if (syntax.forms.includes('TYPE/NAME') || !syntax.resources.includes(resource ?? '')) return [];
   const name = path.join('/');
   return syntax.forms.includes('NAME')
-    ? [propose(splice(command.args, index, 1, name), 'onlyName', { word: `${type}/` })]
-    : [propose(splice(command.args, index, 1, type, name), 'splitType')];
+    ? [propose(command.args.toSpliced(index, 1, name), 'onlyName', { word: `${type}/` })]
+    : [propose(command.args.toSpliced(index, 1, type, name), 'splitType')];
 }

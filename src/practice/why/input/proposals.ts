@@ -32,12 +32,6 @@ export const propose = (args: readonly string[], key: string, params: Sentence['
   text: sentence(`slips.${key}`, params),
 });
 
-export const splice = (args: readonly string[], index: number, count: number, ...words: string[]): string[] => [
-  ...args.slice(0, index),
-  ...words,
-  ...args.slice(index + count),
-];
-
 /** Returns the indexes of the words that are neither flags nor their values. */
 export function listPositionals({ args, flags }: Pick<TypedCommand, 'args' | 'flags'>): number[] {
   const found: number[] = [];
