@@ -261,12 +261,10 @@ function explainProvisioner(claim: PersistentVolumeClaim, storageClass: StorageC
   const { provisioner } = storageClass;
   const params = { class: storageClass.metadata.name, provisioner };
   const steps = [step(sentence('storage.provisioner', params), kubectlCommand('get', storageClass), provisioner)];
+  const absent = { text: sentence('storage.noProvisioner', params), where: [locate(storageClass, 'provisioner')] };
   if (provisioner !== localPathProvisionerName) {
     if (client.find('csidrivers.storage.k8s.io', provisioner)) return { steps, next: findRefusalOf(/^csi-/, context) };
-    return {
-      steps,
-      cause: { text: sentence('storage.noProvisioner', params), where: [locate(storageClass, 'provisioner')] },
-    };
+    return { steps, cause: absent };
   }
 
   const error = findProvisioningError(claim);
@@ -291,8 +289,5 @@ function explainProvisioner(claim: PersistentVolumeClaim, storageClass: StorageC
     .find(({ spec }) => spec.template.spec.containers.some(({ image }) => image?.includes('local-path-provisioner')));
   if (object) return { steps, next: { about: 'workload', object } };
 
-  return {
-    steps,
-    cause: { text: sentence('storage.noProvisioner', params), where: [locate(storageClass, 'provisioner')] },
-  };
+  return { steps, cause: absent };
 }

@@ -8,12 +8,12 @@ import { explainMissingFile } from './units.ts';
 
 function listWrongArguments(found: HostContainer, error: string): string[] {
   const argv = found.run?.argv ?? [];
-  const changesError = (argument: string): boolean =>
+  const predictWithout = (argument: string): string | undefined =>
     predictStartError(
       found,
       argv.filter((each) => each !== argument),
-    ) !== error;
-  const changing = argv.filter((argument) => argument.startsWith('-') && changesError(argument));
+    );
+  const changing = argv.filter((argument) => argument.startsWith('-') && predictWithout(argument) !== error);
   // Removing a required flag causes an error that is reported first.
   const isNamed = (argument: string): boolean => {
     const [flag = '', ...value] = argument.replace(/^-+/, '').split('=');
@@ -27,13 +27,7 @@ function listWrongArguments(found: HostContainer, error: string): string[] {
   };
   const named = changing.filter(isNamed);
   if (named.length > 0) return named;
-  return changing.filter(
-    (argument) =>
-      !predictStartError(
-        found,
-        argv.filter((each) => each !== argument),
-      )?.match(/must be specified|required|missing/),
-  );
+  return changing.filter((argument) => !predictWithout(argument)?.match(/must be specified|required|missing/));
 }
 
 /** The file is missing in the container, but it may exist on the host. */
