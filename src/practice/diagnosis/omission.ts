@@ -1,5 +1,5 @@
 // Finds the one item of a task that the user has left out, although all others are finished.
-import { isObject } from '#lib/json.ts';
+
 import { appendPath } from '../labs/checks/differences.ts';
 import type { CheckSpec } from '../labs/checks/kind.ts';
 import type { CheckTarget } from '../labs/checks/target.ts';
@@ -8,6 +8,7 @@ import { type CheckResult, isCrossed, isQuickCheck, type Lab } from '../labs/ind
 import { listTaskItems, type TaskItem } from '../labs/items/text.ts';
 import { listUserChanges } from './compare/index.ts';
 import { toWritten } from './compare/objects.ts';
+import { listPaths } from './compare/values.ts';
 import { hidesFault } from './hidden.ts';
 import { type GradedState, readsSubject } from './inputs.ts';
 import { findUserChanges } from './readChanges.ts';
@@ -21,10 +22,7 @@ function listOwnChecks({ checks }: Lab, { number }: TaskItem): CheckSpec[] {
   return own.length > 0 ? own : linked;
 }
 
-function listFields(value: unknown, path = ''): string[] {
-  const children = Array.isArray(value) ? [...value.entries()] : Object.entries(isObject(value) ? value : {});
-  return [path, ...children.flatMap(([key, child]) => listFields(child, appendPath(path, key)))];
-}
+const listFields = (value: unknown): string[] => listPaths(value, []).map((path) => path.reduce(appendPath, ''));
 
 type TargetedCheck = CheckSpec & Partial<CheckTarget>;
 

@@ -14,6 +14,14 @@ const isContainer = (value: unknown): value is Record<string, unknown> => typeof
 export const valueAt = (value: unknown, path: FieldPath): unknown =>
   path.reduce<unknown>((parent, key) => (isContainer(parent) ? getOwn(parent, String(key)) : undefined), value);
 
+export function listPaths(value: unknown, path: FieldPath): FieldPath[] {
+  const entries = typeof value === 'object' && value !== null ? Object.entries(value) : [];
+  return [
+    path,
+    ...entries.flatMap(([key, each]) => listPaths(each, [...path, Array.isArray(value) ? Number(key) : key])),
+  ];
+}
+
 export function subtract<Item>(items: readonly Item[], others: readonly Item[]): Item[] {
   const excluded = new Set(others);
   return items.filter((item) => !excluded.has(item));

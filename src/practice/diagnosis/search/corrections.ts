@@ -17,7 +17,7 @@ import {
 } from '../compare/difference.ts';
 import { readDocument } from '../compare/index.ts';
 import { objectsOf, toWritten } from '../compare/objects.ts';
-import { subtract, valueAt } from '../compare/values.ts';
+import { listPaths, subtract, valueAt } from '../compare/values.ts';
 import { directoryOf, findFile, findHost, isEditable } from '../files.ts';
 import { isRequired, readsField } from '../inputs.ts';
 import type { DiagnosedTask } from '../types.ts';
@@ -28,14 +28,6 @@ import { listReaders } from './restarts.ts';
 /** Each correction costs a trial. */
 const maxCorrections = 4;
 const maxValues = 300;
-
-export function listPaths(value: unknown, path: FieldPath): FieldPath[] {
-  const entries = typeof value === 'object' && value !== null ? Object.entries(value) : [];
-  return [
-    path,
-    ...entries.flatMap(([key, each]) => listPaths(each, [...path, Array.isArray(value) ? Number(key) : key])),
-  ];
-}
 
 /** Returns each value in and around a difference, as an edit that changes nothing yet. */
 function listWrittenValues(state: ClusterState, difference: Difference): PartDifference[] {

@@ -11,10 +11,9 @@ import {
 } from '../compare/difference.ts';
 import { readDocument } from '../compare/index.ts';
 import { objectsOf } from '../compare/objects.ts';
-import { applyValues, subtract, valueAt } from '../compare/values.ts';
+import { applyValues, listPaths, subtract, valueAt } from '../compare/values.ts';
 import { isSameChange, type ProvenRepair, tryWithinBudget, type Verifier } from '../verifier.ts';
 import type { Comparison } from './comparison.ts';
-import { listPaths } from './corrections.ts';
 import { listPodRenewals, listRescales, listStaleReaders } from './restarts.ts';
 
 /** Returns a small subset that passes together with `given`, and prefers early items. All items together must pass. */

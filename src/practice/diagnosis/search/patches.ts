@@ -4,11 +4,10 @@ import type { Json } from '#lib/json.ts';
 import { type Difference, type FieldDifference, isExtra } from '../compare/difference.ts';
 import { listStateDifferences } from '../compare/index.ts';
 import { objectsOf } from '../compare/objects.ts';
-import { valueAt } from '../compare/values.ts';
+import { listPaths, valueAt } from '../compare/values.ts';
 import { baseNameOf, directoryOf, findFile, parseDocument } from '../files.ts';
 import type { GradedState } from '../inputs.ts';
 import type { ScriptRun } from '../scripts.ts';
-import { listPaths } from './corrections.ts';
 
 /** Returns the document of a new file that the kustomization next to it lists as a patch. */
 function readPatch({ state }: GradedState, file: Difference): Json {
