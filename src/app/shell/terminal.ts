@@ -4,6 +4,7 @@ import { errorMessage } from '#lib/errors.ts';
 import {
   type DriverProgram,
   type DriverWait,
+  isIncompleteCommand,
   type ShellFileSystem,
   ShellInterrupted,
   type ShellWindowSize,
@@ -236,7 +237,7 @@ export class InteractiveShell {
   }
 
   wantsMore(text: string): boolean {
-    return this.terminal.wantsMore(text);
+    return isIncompleteCommand(text);
   }
 
   expand(line: string, begun: readonly string[]): HistoryExpansionResult {

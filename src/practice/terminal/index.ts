@@ -184,10 +184,6 @@ export class UserTerminal {
     return expandPrompt(this.shell, 'PS2');
   }
 
-  wantsMore(text: string): boolean {
-    return isIncompleteCommand(text);
-  }
-
   /**
    * Performs history expansion. `begun` holds the preceding lines of the same command, which may contain an
    * unterminated quote.

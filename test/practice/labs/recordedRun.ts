@@ -9,6 +9,7 @@ import type { ProofStart } from '#app/proofs/scriptProof.ts';
 import { recordLine } from '#app/shell/lineRecorder.ts';
 import { DiskAttemptStore } from '#app/store/attempts/store.ts';
 import { packCluster } from '#app/store/pack.ts';
+import { isIncompleteCommand } from '#linux/shell/index.ts';
 import type { Lab } from '#practice/labs/index.ts';
 import { createMemorySessionStore } from '#practice/session/memoryStore.ts';
 import { RecordedAttempt } from '#practice/session/review/grading.ts';
@@ -86,7 +87,7 @@ export function runRecorded(lab: Lab, { cluster, before }: ProofStart, script: s
   const terminal = createTerminal(cluster);
   const statesBefore: string[][] = [];
   let stderr = '';
-  for (const line of splitScript(script, (text) => terminal.wantsMore(text))) {
+  for (const line of splitScript(script, isIncompleteCommand)) {
     statesBefore.push(packCluster(state));
     const program = recordLine({ directory: home, cluster, clusterId: lab.id }, terminal, { line }, (show) =>
       terminal.script(line, {

@@ -1,6 +1,5 @@
 // Gives the explainers a copy of a cluster, and runs commands on further copies while it observes what they do.
 
-import { connectToApiServer } from '#cluster/connect.ts';
 import { openClusterCopy } from '#cluster/fork.ts';
 import type { Cluster, ClusterState } from '#cluster/index.ts';
 import { workHostOf } from '#cluster/state.ts';
@@ -16,9 +15,10 @@ import { openScriptShell } from '../../runner/scripts/run.ts';
 import { createLabWorld } from '../../runner/world.ts';
 import { withHostPrograms } from '../../terminal/commandEnvironment.ts';
 import { runWithFileWatch } from '../../terminal/hostFileWatcher.ts';
-import { type SavedShell, UserTerminal } from '../../terminal/index.ts';
+import type { SavedShell } from '../../terminal/index.ts';
 import { loginOf } from '../../terminal/login.ts';
 import { EndlessWait, runToCompletion } from '../../terminal/scripts/driver.ts';
+import { createTerminal } from '../../terminal/scripts/userScript.ts';
 import type { CommandTrace, UserShell, WhyContext } from '../../why/types.ts';
 
 /** A command that can be run on any copy of the cluster. */
@@ -72,9 +72,7 @@ export const commandInShell = (shell: SavedShell, line: string, input?: string):
   input,
   withLine: (...other) => commandInShell(shell, ...other),
   start(cluster, write, effects) {
-    const connect = (server: string): ReturnType<typeof connectToApiServer> => connectToApiServer(cluster, server);
-    const window = (): { columns: number; rows: number } => ({ columns: 80, rows: 24 });
-    const terminal = new UserTerminal({ cluster: () => cluster, connect, window }, { shells: [shell] });
+    const terminal = createTerminal(cluster, { shells: [shell] });
     return terminal.observer.log(effects, terminal.script(line, { out: write, err: write }, new TextSource(input)));
   },
 });

@@ -6,7 +6,7 @@ import type { EffectLog } from '#lib/effects.ts';
 import { toPlainOutput } from '#lib/formats/terminalOutput.ts';
 import { maxScriptWork, scriptWorkLimit } from '#lib/limits.ts';
 import { CanceledError, type Wait, WorkBudget } from '#lib/sim/index.ts';
-import { CallbackSink, type DriverProgram, ShellInterpreter, type ShellIo, TextSource } from '#linux/shell/index.ts';
+import { type DriverProgram, ShellInterpreter } from '#linux/shell/index.ts';
 import {
   buildLoginEnvironment,
   createHostCommands,
@@ -20,6 +20,7 @@ import { runWithFileWatch } from '../../terminal/hostFileWatcher.ts';
 import { loginOf } from '../../terminal/login.ts';
 import { EndlessWait, runScripts, runToCompletion } from '../../terminal/scripts/driver.ts';
 import { ScriptProcess } from '../../terminal/scripts/process.ts';
+import { createScriptIo } from '../../terminal/scripts/unattended.ts';
 import { ScriptTrace } from './trace.ts';
 
 /** Opens a shell in the user's home directory. It has no terminal, so ssh, su and sudo run only commands. */
@@ -41,13 +42,6 @@ export function openScriptShell(
     ...(name && { name, file: name }),
   });
 }
-
-const createScriptIo = (write: (stream: 'stdout' | 'stderr', text: string) => void): ShellIo => ({
-  input: new TextSource(),
-  out: new CallbackSink((text) => write('stdout', text)),
-  err: new CallbackSink((text) => write('stderr', text)),
-  more: new Map(),
-});
 
 /** Returns control to the driver before the next command, because a loop can run many commands between two yields. */
 const pauseIfSpent = (work: WorkBudget, { now }: Cluster): Wait | undefined =>

@@ -50,10 +50,10 @@ export function answerUnattended(wait: DriverWait, answers: WaitAnswers = {}): u
   }
 }
 
-const createSilentIo = (): ShellIo => ({
+export const createScriptIo = (write: (stream: 'stdout' | 'stderr', text: string) => void): ShellIo => ({
   input: new TextSource(),
-  out: new CallbackSink(() => {}),
-  err: new CallbackSink(() => {}),
+  out: new CallbackSink((text) => write('stdout', text)),
+  err: new CallbackSink((text) => write('stderr', text)),
   more: new Map(),
 });
 
@@ -73,7 +73,8 @@ export function runInstantly(shell: Shell, text: string): void {
     onFailure: () => {},
   };
   try {
-    const program = shell.run(text, createSilentIo());
+    const silent = createScriptIo(() => {});
+    const program = shell.run(text, silent);
     let step = program.next();
     for (let waits = 0; !step.done && waits < maxInstantWaits; waits++)
       step = program.next(answerUnattended(step.value));

@@ -1,4 +1,6 @@
 // A simulated exam candidate that opens tasks and types in their terminals, in simulated time.
+
+import { isIncompleteCommand } from '#linux/shell/index.ts';
 import type { ExamPlan, IncidentCatalog, Lab } from '#practice/labs/index.ts';
 import { Session, type UserTerminal } from '#practice/session/index.ts';
 import { createMemorySessionStore, type MemorySessionStore } from '#practice/session/memoryStore.ts';
@@ -12,7 +14,7 @@ function commandsIn(script: string, terminal: UserTerminal): string[] {
   let pendingLines: string[] = [];
   for (const line of script.trimEnd().split('\n')) {
     pendingLines.push(line);
-    if (terminal.wantsMore(pendingLines.join('\n'))) continue;
+    if (isIncompleteCommand(pendingLines.join('\n'))) continue;
     commands.push(pendingLines.join('\n'));
     pendingLines = [];
   }
