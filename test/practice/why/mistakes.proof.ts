@@ -75,6 +75,11 @@ const mistakes: Readonly<Record<string, readonly [setup: string, args: string]>>
   'a low memory limit': [pod('resources: {limits: {memory: 2Mi}}'), ''],
   'a memory limit in thousandths of a byte': [pod('resources: {limits: {memory: 128m}}'), ''],
   'a static Pod in the wrong directory': [staticPod('/etc/kubernetes/manifest'), '-- kubectl get pod web-node01'],
+  'a static Pod path with a space': [
+    `${staticPod('/root')}
+ssh node01 "sudo mkdir '/etc/static pods'; sudo sed -i 's#/etc/kubernetes/manifests#/etc/static pods#' /var/lib/kubelet/config.yaml; sudo systemctl restart kubelet"`,
+    'pod/web-node01',
+  ],
   'a static Pod in a home directory': [staticPod('/root'), 'pod/web-node01'],
   'an init container that waits for a Service': [
     pod(

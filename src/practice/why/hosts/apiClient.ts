@@ -1,9 +1,11 @@
 // Explains why a client cannot use a running API server: its address, the server's certificate, or its own.
+
 import { findDenial, type RequiredRequest } from '#cluster/apiServerConnectivity.ts';
 import { servingHosts } from '#cluster/profiles/etcdConnection.ts';
 import { commandLineFor } from '#cluster/profiles/programs.ts';
 import type { AuthenticatedUser } from '#kubernetes/apiserver/users.ts';
 import { tryOr } from '#lib/errors.ts';
+import { quoteWord } from '#lib/formats/stringFormat.ts';
 import { parseTime } from '#lib/json.ts';
 import { findSignatureError } from '#lib/pki/certificateVerification.ts';
 import { parseCertificate } from '#lib/pki/x509.ts';
@@ -41,7 +43,12 @@ export function showFlag(host: HostState, program: string, flag: string, value: 
     flag,
     value: value ?? '',
   });
-  return step(text, `sudo grep ${value === undefined ? '-c' : '-n'} -e --${flag} ${path}`, value ?? /^0$/m, host.name);
+  return step(
+    text,
+    `sudo grep ${value === undefined ? '-c' : '-n'} -e --${flag} ${quoteWord(path)}`,
+    value ?? /^0$/m,
+    host.name,
+  );
 }
 
 /** A kubeconfig may also be the user's own. */
@@ -54,7 +61,7 @@ function showServer({ source, access, program }: FailingClient): Step[] {
   if (!source || !access || 'text' in source) return [];
   const text = sentence('controlPlane.server', { program, server: access.server });
   if ('host' in source)
-    return [step(text, `${sudoFor(source.path)}grep server: ${source.path}`, access.server, source.host)];
+    return [step(text, `${sudoFor(source.path)}grep server: ${quoteWord(source.path)}`, access.server, source.host)];
   const object = {
     apiVersion: 'v1',
     kind: source.kind,
@@ -101,7 +108,7 @@ function explainServerCertificate(client: FailingClient, server: HostState): Ans
       ? [
           step(
             sentence(`controlPlane.${key}`, params),
-            `sudo openssl x509 -in ${path} -noout ${options}`,
+            `sudo openssl x509 -in ${quoteWord(path)} -noout ${options}`,
             evidence,
             server.name,
           ),

@@ -5,6 +5,7 @@ import { allMachines, workHostOf } from '#cluster/state.ts';
 import { credentialFromKubeconfig, loadCurrentContext } from '#kubernetes/client/kubeconfig.ts';
 import { tryLoad } from '#kubernetes/componentconfig/errors.ts';
 import { decodeKubeconfig, loadKubeconfig } from '#kubernetes/componentconfig/kubeconfig.ts';
+import { quoteWord } from '#lib/formats/stringFormat.ts';
 import type { Json } from '#lib/json.ts';
 import { type HostState, readFile } from '#linux/host/index.ts';
 import { findNamedValue, listTracedCommands } from '../commandLine.ts';
@@ -75,7 +76,7 @@ function findKubeconfig(
 }
 
 const showKubeconfig = (text: Sentence, { host, path }: HostLocation, evidence: RegExp | string): Step => ({
-  ...step(text, `${sudoFor(path)}grep -v -e -data: ${path}`, evidence, host),
+  ...step(text, `${sudoFor(path)}grep -v -e -data: ${quoteWord(path)}`, evidence, host),
   file: path,
 });
 
@@ -114,7 +115,14 @@ function explainKubeconfig(trace: CommandTrace, context: WhyContext): Answer {
   if (read(path) === undefined)
     return /localhost:8080|no such file/.test(trace.output)
       ? {
-          steps: [step(sentence('hosts.noFile', params), `${sudoFor(path)}ls -l ${path}`, 'No such file', host.name)],
+          steps: [
+            step(
+              sentence('hosts.noFile', params),
+              `${sudoFor(path)}ls -l ${quoteWord(path)}`,
+              'No such file',
+              host.name,
+            ),
+          ],
           cause: { text: sentence('controlPlane.noKubeconfig', params), where: [source] },
         }
       : { steps: [] };

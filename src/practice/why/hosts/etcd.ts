@@ -3,6 +3,7 @@
 import { findEtcd } from '#cluster/profiles/etcdConnection.ts';
 import { getProgramCommandLine, listRunningInstances, type RunningProgram } from '#cluster/profiles/programs.ts';
 import { tryOr } from '#lib/errors.ts';
+import { quoteWord } from '#lib/formats/stringFormat.ts';
 import { isTrustedBy } from '#lib/pki/certificateVerification.ts';
 import { findCommandLine, findProgramByArgv, type HostState, parseArgvFlags } from '#linux/host/index.ts';
 import { containerLogs } from '#node/kubelet/logs.ts';
@@ -52,7 +53,7 @@ function explainSignature(certificate: FileFlag, authority: FileFlag): Answer {
       isChecked
         ? step(
             sentence('controlPlane.notSigned', params),
-            `sudo openssl verify -CAfile ${ca} ${path}`,
+            `sudo openssl verify -CAfile ${quoteWord(ca)} ${quoteWord(path)}`,
             /error|failed/,
             host.name,
           )
@@ -68,7 +69,7 @@ function explainSignature(certificate: FileFlag, authority: FileFlag): Answer {
 function explainExpiry({ program, running, flag }: FileFlag): Answer {
   const params = { program, path: parseArgvFlags(running.arguments).get(flag) ?? '<none>' };
   const { name: host } = running.host;
-  const command = `sudo openssl x509 -in ${params.path} -noout -dates`;
+  const command = `sudo openssl x509 -in ${quoteWord(params.path)} -noout -dates`;
   return {
     steps: [step(sentence('controlPlane.etcdValidity', params), command, /notAfter/, host)],
     cause: { text: sentence('controlPlane.etcdExpired', params), where: [{ host, path: params.path }] },
@@ -179,11 +180,16 @@ export function explainEmptyDatabase(host: HostState, { cluster, client }: WhyCo
     steps: [
       step(
         sentence('controlPlane.dataDirectory', params),
-        `sudo grep -n -e data-dir -e path: -e mountPath ${manifest.path}`,
+        `sudo grep -n -e data-dir -e path: -e mountPath ${quoteWord(manifest.path)}`,
         directory,
         host.name,
       ),
-      step(sentence('controlPlane.otherDatabase', params), `sudo ls -l ${others[0]}/member/snap`, 'db', host.name),
+      step(
+        sentence('controlPlane.otherDatabase', params),
+        `sudo ls -l ${quoteWord(others[0] ?? '')}/member/snap`,
+        'db',
+        host.name,
+      ),
     ],
     cause: {
       text: sentence(used ? 'controlPlane.emptyDatabase' : 'controlPlane.unmountedDatabase', params),

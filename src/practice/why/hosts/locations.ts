@@ -1,6 +1,8 @@
 // Finds where a setting is written: in a workload, a static Pod manifest, a mounted object, or a file of a systemd unit.
+
 import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
 import type { Container, Pod } from '#kubernetes/apis/types.ts';
+import { quoteWord } from '#lib/formats/stringFormat.ts';
 import {
   dropInsOf,
   findHostOfNode,
@@ -63,8 +65,8 @@ export function locateKubeletSetting(host: HostState, flag: string, field: strin
 
 /** `options` are those of grep, such as `-A4` for a setting that has several lines. */
 export const showSetting = (text: Sentence, where: HostLocation, evidence: RegExp | string, options = ''): Step =>
-  step(text, `sudo grep ${options && `${options} `}-e ${where.field} ${where.path}`, evidence, where.host);
+  step(text, `sudo grep ${options && `${options} `}-e ${where.field} ${quoteWord(where.path)}`, evidence, where.host);
 
-/** `directory` is a word of a command line, and need not exist. */
+/** The directory need not exist. */
 export const showDirectory = (text: Sentence, host: HostState, directory: string): Step =>
-  step(text, `sudo ls -l ${directory}`, /total|No such file/, host.name);
+  step(text, `sudo ls -l ${quoteWord(directory)}`, /total|No such file/, host.name);

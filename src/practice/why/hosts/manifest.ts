@@ -1,5 +1,7 @@
 // Explains why the kubelet does not have a static Pod, or does not admit it: the directory, the file and its contents.
+
 import { findAdmissionFailures } from '#kubernetes/scheduler/admission.ts';
+import { quoteWord } from '#lib/formats/stringFormat.ts';
 import { type HostState, listDirectory, readFile } from '#linux/host/index.ts';
 import { loadManifest } from '#node/kubelet/manifest.ts';
 import { getNodeAnyWay } from '#node/kubelet/node.ts';
@@ -117,7 +119,7 @@ export function explainRejection(host: HostState, { path, pod }: StaticPod, cont
       showJournal(host, 'kubelet', sentence('controlPlane.rejected', params), 'Failed to admit pod', 'admit'),
       step(
         sentence('controlPlane.requests', { resource, requested }),
-        `sudo grep -A4 resources: ${path}`,
+        `sudo grep -A4 resources: ${quoteWord(path)}`,
         resource,
         host.name,
       ),

@@ -26,7 +26,7 @@ function explainManifests(host: HostState, name: string): Answer {
   const setting = locateKubeletSetting(host, 'pod-manifest-path', 'staticPodPath');
   const params = { name, directory: directory ?? '<none>' };
   const steps = [showSetting(sentence('controlPlane.watches', params), setting, directory ?? /^/)];
-  if (directory) steps.push(showDirectory(sentence('controlPlane.noManifest', params), host, quoteWord(directory)));
+  if (directory) steps.push(showDirectory(sentence('controlPlane.noManifest', params), host, directory));
 
   const [path] = paths;
   if (path === undefined) return { steps };

@@ -1,4 +1,5 @@
 // Explains the error with which a component exits at startup. Its flag is the one without which the error is gone.
+import { quoteWord } from '#lib/formats/stringFormat.ts';
 import { readFile } from '#linux/host/index.ts';
 import { sentence, step } from '../steps.ts';
 import type { Answer, Location, WhyContext } from '../types.ts';
@@ -50,7 +51,7 @@ function explainPath(found: HostContainer, path: string, reference: Location, co
   if (readFile(host, path) === undefined) return explainMissingFile(host, path, reference);
   const params = { path, host: host.name, program: found.container.name };
   return {
-    steps: [step(sentence('controlPlane.fileOnHost', params), `sudo ls -l ${path}`, path, host.name)],
+    steps: [step(sentence('controlPlane.fileOnHost', params), `sudo ls -l ${quoteWord(path)}`, path, host.name)],
     cause: {
       text: sentence('controlPlane.notMounted', params),
       where: [locateInPod(pod, 'spec.volumes, volumeMounts', context), reference],

@@ -2,6 +2,7 @@
 
 import { readApiServerFlags } from '#cluster/serverFlags.ts';
 import { isReady } from '#kubernetes/apimachinery/conditions.ts';
+import { quoteWord } from '#lib/formats/stringFormat.ts';
 import { findHostOfNode, type HostState, nodeNameOf } from '#linux/host/index.ts';
 import { lookUpImage } from '#node/containers/registry.ts';
 import type { PodSyncContext } from '#node/kubelet/podSyncContext.ts';
@@ -51,7 +52,7 @@ function explainVolumes(sync: PodSyncContext): Answer | undefined {
       steps: [
         step(
           sentence('controlPlane.volumeFails', params),
-          `sudo ls -ld ${hostPath.path}`,
+          `sudo ls -ld ${quoteWord(hostPath.path)}`,
           hostPath.path,
           sync.host.name,
         ),
@@ -72,7 +73,7 @@ function explainImage({ sync, container: { name, image = '' }, slot }: HostConta
       showJournal(sync.host, 'kubelet', sentence('controlPlane.noImage', { name }), 'mage', '-i image'),
       step(
         sentence('controlPlane.image', { image }),
-        `sudo grep image: ${sync.record.manifest}`,
+        `sudo grep image: ${quoteWord(sync.record.manifest ?? '')}`,
         image,
         sync.host.name,
       ),
@@ -105,7 +106,7 @@ function explainRuntimeExit({ sync, container, run }: HostContainer): Answer | u
         inspect('killed', 'OOM'),
         step(
           sentence('controlPlane.limit', params),
-          `sudo grep -A4 resources: ${record.manifest}`,
+          `sudo grep -A4 resources: ${quoteWord(record.manifest ?? '')}`,
           'memory',
           host.name,
         ),
@@ -131,7 +132,7 @@ function explainProbes({ sync, container, run }: HostContainer): Answer | undefi
       steps: [
         step(
           sentence('controlPlane.probe', params),
-          `sudo grep -n -i port ${sync.record.manifest}`,
+          `sudo grep -n -i port ${quoteWord(sync.record.manifest ?? '')}`,
           String(port),
           sync.host.name,
         ),
@@ -156,7 +157,12 @@ function explainProbeResult({ sync, container, run }: HostContainer, { cluster }
     if (!problem) continue;
     const params = { name: container.name, field, problem };
     const steps = [
-      step(sentence('controlPlane.probeFails', params), `sudo grep -A8 ${field} ${record.manifest}`, field, host.name),
+      step(
+        sentence('controlPlane.probeFails', params),
+        `sudo grep -A8 ${field} ${quoteWord(record.manifest ?? '')}`,
+        field,
+        host.name,
+      ),
     ];
     if (problem.includes('401') && !readApiServerFlags([host, ...cluster.state.hosts]).anonymousAuth) {
       const flag = run.argv.some((each) => each.startsWith('--anonymous-auth'))
@@ -225,7 +231,7 @@ function explainPod(host: HostState, manifest: StaticPod, context: WhyContext): 
   ) {
     const text = sentence('controlPlane.noHostNetwork', { pod: pod.metadata.name });
     return {
-      steps: [step(text, `sudo grep -c 'hostNetwork: true' ${manifest.path}`, /^0$/m, host.name)],
+      steps: [step(text, `sudo grep -c 'hostNetwork: true' ${quoteWord(manifest.path)}`, /^0$/m, host.name)],
       cause: { text, where: locateField(sync, 'spec.hostNetwork') },
     };
   }

@@ -5,6 +5,7 @@ import { formatGroupVersion } from '#kubernetes/apis/resources.ts';
 import { specialTypeNames } from '#kubernetes/apis/schema.ts';
 import { succeeds } from '#lib/errors.ts';
 import { findTypo } from '#lib/formats/editDistance.ts';
+import { quoteWord } from '#lib/formats/stringFormat.ts';
 import { jsonKind } from '#lib/go/goJson.ts';
 import { getOwn } from '#lib/json.ts';
 import { findSimpleCommands } from '#linux/shell/syntaxTree.ts';
@@ -180,7 +181,7 @@ export function explainDiagnosis(document: ManifestDocument, found: Diagnosis, h
   return {
     steps: [
       {
-        ...step(summary, `cat -n ${document.file}`, quoteMessage(line).split(' ')[0] ?? '', host),
+        ...step(summary, `cat -n ${quoteWord(document.file)}`, quoteMessage(line).split(' ')[0] ?? '', host),
         file: document.file,
       },
     ],

@@ -93,7 +93,9 @@ function showTarget({ target, kustomization }: PatchAttempt, trace: CommandTrace
   const file = readKustomizationFiles(trace, context).resources.find(
     ({ value }) => value?.kind === target.kind && value?.metadata?.name === target.metadata.name,
   )?.file;
-  return file ? [{ ...step(sentence('slips.patchTarget', { file }), `cat -n ${file}`, 'kind', trace.host), file }] : [];
+  return file
+    ? [{ ...step(sentence('slips.patchTarget', { file }), `cat -n ${quoteWord(file)}`, 'kind', trace.host), file }]
+    : [];
 }
 
 export function findPatchError(trace: CommandTrace, context: WhyContext): Answer | undefined {
