@@ -304,9 +304,7 @@ export class AppController implements App {
   }
 
   readonly closePage = (): void => {
-    const { page } = this;
     this.page = undefined;
-    page?.onClose?.();
   };
 
   /**

@@ -89,8 +89,6 @@ export interface PagerPage {
   isWide?: boolean;
   /** Actions in addition to scrolling and going back. An action with the letter `b` replaces going back. */
   actions?(): readonly Action[];
-  /** Called when the user closes the page. */
-  onClose?(): void;
 }
 
 /** The exam in progress, as screens/exam/clock.ts tracks it. */
@@ -157,7 +155,6 @@ export interface AppInput {
   /** Call after a slow action. The presses of its key that arrived in the meantime are then ignored. */
   dropRepeats(): void;
   readonly openMenu: () => void;
-  readonly closeMenu: () => void;
 }
 
 export interface App {
@@ -226,7 +223,6 @@ export interface App {
   /** Shows a page over the current screen. */
   read(page: PagerPage): void;
   closePage(): void;
-  toggleHelp(): void;
   /** Asks a question above the footer. Enter confirms, and Esc cancels. */
   confirm(text: string, yes: () => void, labels?: QuestionLabels): void;
   /** Like `confirm`, for an action that discards work. Enter cancels, and only `y` confirms. */

@@ -133,7 +133,7 @@ it('styles the code in the reason for a check, but not backticks in what it foun
   const theme = createTheme(1);
   const results = [{ ...failedCheck, findings: [{ expected: 'a date', found: '`date`' }] }];
   const style = { theme, width: 80, translations: loadTranslations('en') };
-  expect(renderTaskChecks({ opened: true, results }, style).slice(2)).toEqual([
+  expect(renderTaskChecks({ results }, style).slice(2)).toEqual([
     `  ${theme.quiet('Found    ')} \`date\``,
     `  ${theme.quiet('Why      ')} A PVC binds only if ${theme.code('storageClassName')} matches.`,
   ]);

@@ -39,10 +39,10 @@ it('clips a repeatedly redrawn screen to the window and discards it when the com
 it('shows earlier rows when the newest are skipped', () => {
   const scrollback = new Scrollback();
   scrollback.write('1\n2\n3\n4\n');
-  expect(scrollback.rows(10, 2, 2)).toEqual({ rows: ['2', '3'], open: [false, false], above: true });
+  expect(scrollback.rows(10, 2, 2)).toEqual({ rows: ['2', '3'], open: [false, false] });
   expect(scrollback.height(10)).toBe(5);
   // A row is not marked as wrapped if it continues below the window.
-  expect(scrollback.rows(10, 1, 1)).toEqual({ rows: ['4'], open: [false], above: true });
+  expect(scrollback.rows(10, 1, 1)).toEqual({ rows: ['4'], open: [false] });
   scrollback.write('kubeadm join 10.0.0.1');
-  expect(scrollback.rows(10, 2, 1)).toEqual({ rows: ['kubeadm jo', 'in 10.0.0.'], open: [true, false], above: true });
+  expect(scrollback.rows(10, 2, 1)).toEqual({ rows: ['kubeadm jo', 'in 10.0.0.'], open: [true, false] });
 });

@@ -75,12 +75,12 @@ export const backAction = (run: () => void, name = 'back', moreKeys: readonly st
 /** Closes a panel or cancels a choice with Esc. */
 export const closeAction = (run: () => void, name = 'close'): Action => ({ name, keys: ['escape'], priority: 8, run });
 
-export const homeAction = (app: { navigate(name: 'home'): void }, moreKeys?: readonly string[]): Action =>
-  backAction(() => app.navigate('home'), 'home', moreKeys);
+export const homeAction = (app: { navigate(name: 'home'): void }): Action =>
+  backAction(() => app.navigate('home'), 'home');
 
 /** Leaves a view of the cluster. If a command opened it directly, there is no screen `before` it, and the app quits. */
-export const leaveAction = (before: object | undefined, run: () => void, moreKeys: readonly string[] = []): Action =>
-  before ? backAction(run, 'back', moreKeys) : { name: 'quit', key: 'quit', keys: ['ctrl-c'], priority: 8, run };
+export const leaveAction = (before: object | undefined, run: () => void): Action =>
+  before ? backAction(run) : { name: 'quit', key: 'quit', keys: ['ctrl-c'], priority: 8, run };
 
 /** The main action of a screen, on Enter. */
 export const enterAction = (run: () => void, name = 'open'): Action => ({

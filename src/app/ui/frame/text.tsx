@@ -33,4 +33,4 @@ export function Paragraph({ children, indent = 0, ...box }: TextBoxProps & { chi
 }
 
 /** The style for the renderers that the commands use too, in the width of the enclosing `Column`. */
-export const useTextStyle = (indent = 0): TextStyle => useApp().textStyle(useColumnWidth() - indent);
+export const useTextStyle = (): TextStyle => useApp().textStyle(useColumnWidth());

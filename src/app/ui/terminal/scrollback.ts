@@ -280,23 +280,18 @@ export class Scrollback {
     this.column += length;
   }
 
-  /**
-   * Returns the last `count` wrapped rows (newest last), whether each wraps onto the next visible row, and whether more
-   * rows exist above. Omits the last `skip` rows.
-   */
-  rows(width: number, count: number, skip = 0): { rows: string[]; open: boolean[]; above: boolean } {
+  /** Returns the last `count` wrapped rows, and whether each wraps onto the next visible one. Omits the last `skip` rows. */
+  rows(width: number, count: number, skip = 0): { rows: string[]; open: boolean[] } {
     if (this.screenSince && skip === 0)
       return {
         rows: this.lines.slice(this.top, this.top + count).map((line) => wrapRuns(line.runs, width)[0] as string),
         open: [],
-        above: this.top > 0,
       };
 
     const found: string[] = [];
     const open: boolean[] = [];
-    let index = this.lines.length - 1;
     const first = skip > 0 ? 0 : this.top;
-    for (; index >= first && found.length < count + skip; index--) {
+    for (let index = this.lines.length - 1; index >= first && found.length < count + skip; index--) {
       const rows = wrapRuns((this.lines[index] as TerminalLine).runs, width);
       found.unshift(...rows);
       open.unshift(...rows.map((_, i) => i < rows.length - 1));
@@ -306,7 +301,6 @@ export class Scrollback {
     return {
       rows: seen(found),
       open: seen(open).map((goesOn, i, all) => goesOn && i < all.length - 1),
-      above: index >= 0 || found.length > count + skip,
     };
   }
 

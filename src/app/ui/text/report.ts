@@ -149,14 +149,13 @@ export const renderPassageRows = (
     `${' '.repeat(labelColumns)}${substituteInvocation(formatPassageCommand(passage))}`,
   ]);
 
-function renderFailure(result: CheckResult, isBrief: boolean, style: TextStyle): string[] {
+function renderFailure(result: CheckResult, style: TextStyle): string[] {
   const { findings, why, output } = result;
-  const shown = findings.slice(0, isBrief ? 1 : maxFindings);
+  const shown = findings.slice(0, maxFindings);
   const rows = shown.flatMap(({ expected, found }) => [
     ...renderLabeled('check.expected', expected, style),
     ...renderLabeled('check.found', found, style),
   ]);
-  if (isBrief) return rows;
   const count = findings.length - shown.length;
   return [
     ...rows,
@@ -166,19 +165,14 @@ function renderFailure(result: CheckResult, isBrief: boolean, style: TextStyle):
   ];
 }
 
-/**
- * The diagnosis, and the items with their points in the exam. A task without items has its failed checks, and then the
- * others. Those of an unopened task were not graded, so none of them has failed.
- */
+/** The diagnosis, and the items with their points in the exam. A task without items has its failed checks first. */
 export function renderTaskChecks(
-  task: Pick<TaskReport, 'opened' | 'results' | 'diagnosis' | 'text' | 'passages'> & { weight?: number },
+  task: Pick<TaskReport, 'results' | 'diagnosis' | 'text' | 'passages'> & { weight?: number },
   style: TextStyle,
-  isBrief = false,
 ): string[] {
   const { theme, translations, width } = style;
   const renderTitle = (mark: MarkName, title: string, color = (line: string): string => line): string[] =>
     hangIndent(`${renderMark(mark, theme)} `, wrapText(printable(title), width - 2).map(color));
-  if (!task.opened) return task.results.flatMap(({ title }) => renderTitle('none', title));
 
   const failed = task.results.filter((result) => checkStatusOf(result) === 'failed');
   const others = task.results
@@ -192,13 +186,13 @@ export function renderTaskChecks(
     ...renderItemRow(row, style, task.weight),
     ...row.results
       .filter((result) => failed.includes(result))
-      .flatMap((result) => renderFailure(result, isBrief, { ...style, width: width - 3 }))
+      .flatMap((result) => renderFailure(result, { ...style, width: width - 3 }))
       .map((line) => `   ${line}`),
     ...renderPassageRows(task, row.results, { ...style, width: width - 3 }).map((line) => `   ${line}`),
   ]);
   const failures = failed.map((result) => [
     ...renderTitle('failed', result.title),
-    ...renderFailure(result, isBrief, style),
+    ...renderFailure(result, style),
     ...renderPassageRows(task, [result], style),
   ]);
   const blocks = [renderDiagnosis(task.diagnosis, style), ...(items ? [items] : [...failures, others])];

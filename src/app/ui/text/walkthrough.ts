@@ -96,12 +96,6 @@ export function renderStep(steps: readonly WalkthroughStep[], index: number, sty
   return [{ lines }, ...actions.map((action) => renderAction(action, style))];
 }
 
-/** Renders the first `count` steps, with an empty line between them. */
-export const renderWalkthrough = (
-  steps: readonly WalkthroughStep[],
-  style: TextStyle,
-  count = steps.length,
-): string[] =>
-  steps
-    .slice(0, count)
-    .flatMap((_, i) => [...(i > 0 ? [''] : []), ...renderStep(steps, i, style).flatMap(({ lines }) => lines)]);
+/** Renders the steps, with an empty line between them. */
+export const renderWalkthrough = (steps: readonly WalkthroughStep[], style: TextStyle): string[] =>
+  steps.flatMap((_, i) => [...(i > 0 ? [''] : []), ...renderStep(steps, i, style).flatMap(({ lines }) => lines)]);

@@ -104,9 +104,7 @@ export function HomeBody({ content, day, slips, selection }: BodyProps) {
   const hasBars = body - figureRows - slipHeight - measureBars(selection) >= minListHeight;
   const free = body - slipHeight - (hasBars ? measureBars(selection) : 0);
 
-  const notes = day.tomorrow
-    ? [...renderDayDone(day.plan, style).slice(1), ...renderDayFacts(content.facts, style)]
-    : [];
+  const notes = day.tomorrow ? [...renderDayDone(day.plan, style), ...renderDayFacts(content.facts, style)] : [];
   const strip = useDayStrip(content);
   const top = chooseTop(renderStanding({ readiness, coursePosition, strip }, style), notes, {
     needed: free - list.needed - day.finished.length,

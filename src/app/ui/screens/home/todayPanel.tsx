@@ -89,7 +89,7 @@ export function useDayList(
   return { plan, tomorrow, rows, finished, selected, select };
 }
 
-/** The sentence that ends a day, after a blank line. */
+/** The sentence that ends a day. */
 export function renderDayDone({ items }: StudyPlan, { theme, translations, width }: TextStyle): string[] {
   const kinds = items.filter(isDone).map(({ kind }) => (kind === 'incident' ? 'lab' : kind));
   const parts = [...new Set(kinds)].map((kind) =>
@@ -102,7 +102,7 @@ export function renderDayDone({ items }: StudyPlan, { theme, translations, width
     count > 0 && translations.format('home.dayUnsolved', { list: translations.format('home.counts.lab', { count }) }),
   ];
   const text = wrapText(sentences.filter(Boolean).join(' '), width - 2);
-  return items.length === 0 ? [] : ['', ...hangIndent(`${renderMark(count > 0 ? 'partial' : 'passed', theme)} `, text)];
+  return items.length === 0 ? [] : hangIndent(`${renderMark(count > 0 ? 'partial' : 'passed', theme)} `, text);
 }
 
 /** A narrower window has no room to say where the time has gone. */
@@ -130,9 +130,9 @@ function formatTimeLeft(app: App, { items, extraMinutes }: StudyPlan, key: strin
 }
 
 /** One segment for each item of the day, and the time that is left. */
-export function formatDayProgress(app: App, plan: StudyPlan, key: string): string {
+export function formatDayProgress(app: App, plan: StudyPlan): string {
   const items = plan.items.filter((item) => isDone(item) || !item.optional);
-  const left = app.theme.quiet(formatTimeLeft(app, plan, key));
+  const left = app.theme.quiet(formatTimeLeft(app, plan, 'result.leftToday'));
   return !items.some(isToDo)
     ? ''
     : `${renderSegments(items.filter(isDone).length, items.length, 24, app.theme)} ${left}`;

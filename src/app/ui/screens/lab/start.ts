@@ -19,10 +19,9 @@ function resetLab(app: App, lab: Lab): void {
   app.confirmDiscard(app.translate('lab.reset'), () => enterLab(app, lab, () => app.session.reset()));
 }
 
-export const resetAction = (app: App, lab: Lab, priority?: number): Action => ({
+export const resetAction = (app: App, lab: Lab): Action => ({
   name: 'lab.reset',
   key: 'restart',
-  priority,
   run: () => resetLab(app, lab),
 });
 

@@ -36,7 +36,7 @@ export function nextPlanRow(app: App, left: Pick<PlanItem, 'kind' | 'id'>): Next
     const state = items.some(isLeft) ? 'dayOpen' : items.some(isUnsolved) ? 'dayOver' : 'dayDone';
     return { kind: 'home', title: app.translate(`result.${state}`), run };
   }
-  const progress = formatDayProgress(app, plan, 'result.leftToday');
+  const progress = formatDayProgress(app, plan);
   return {
     kind: labelOf(next),
     title: formatItemTitle(app, next),

@@ -11,8 +11,7 @@ export interface SettingsValues {
   examDate: string;
   minutes: string;
   language: string;
-  /** The first start leaves the marks as they are. */
-  marks?: 'unicode' | 'ascii';
+  marks: 'unicode' | 'ascii';
 }
 
 export type SettingsField = keyof SettingsValues;
@@ -61,5 +60,5 @@ export function saveSettings(app: App, { experience, examDate, minutes, language
   app.session.progress.setGoal({ experience, examDate: examDate || 'none', minutes: Number(minutes) });
   if (language !== app.deps.translations.language) app.deps.setLanguage(language);
   // An unchanged value is not saved, so that the default keeps following the terminal.
-  if (marks && (marks === 'ascii') !== app.theme.isAscii) app.setAscii(marks === 'ascii');
+  if ((marks === 'ascii') !== app.theme.isAscii) app.setAscii(marks === 'ascii');
 }

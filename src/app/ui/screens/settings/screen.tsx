@@ -29,7 +29,7 @@ interface FieldProps {
 function Field({ field, values, isSelected, onClick }: FieldProps) {
   const app = useApp();
   const { theme } = app;
-  const value = values[field] ?? '';
+  const value = values[field];
   const option =
     field === 'language'
       ? app.deps.listLanguages().get(value)
