@@ -123,7 +123,7 @@ export class ExamRunner {
     const task = switches ? this.taskIn(exam, connected) : undefined;
     const prepared = task && !task.before ? this.tasks.prepare(exam, task) : undefined;
     const display = (now = readExamClock(store)): void =>
-      this.save((draft) => {
+      this.tasks.save((draft) => {
         refuseWhenObsolete(exam, draft);
         if (dropsSelection) delete draft.selected;
         if (displayed !== undefined) setDisplayedTask(draft, displayed, now, store.now());
@@ -164,24 +164,24 @@ export class ExamRunner {
     const state = this.store.withCluster((cluster) => cluster.state);
     const writes = this.tasks.findWrongHostWrites(exam, exam.current, state).get(n);
     if (writes)
-      this.save((draft) => {
+      this.tasks.save((draft) => {
         this.taskIn(draft, n).isWarned = true;
       });
 
     return writes;
   }
 
-  /** Flags a task for review. Toggles the flag if `on` is omitted. */
-  flag(n: number, on?: boolean): ExamTask {
+  /** Toggles the flag that marks a task for review. */
+  flag(n: number): ExamTask {
     return this.mark(n, (task) => {
-      task.flagged = on ?? !task.flagged;
+      task.flagged = !task.flagged;
     });
   }
 
-  /** Marks a task as done. Toggles the mark if `on` is omitted. */
-  markDone(n: number, on?: boolean): ExamTask {
+  /** Toggles the mark of a task that is done. */
+  markDone(n: number): ExamTask {
     return this.mark(n, (task) => {
-      task.answered = on ?? !task.answered;
+      task.answered = !task.answered;
     });
   }
 
@@ -199,7 +199,7 @@ export class ExamRunner {
       const now = readExamClock(this.store);
       if (current !== undefined) this.tasks.suspend(current, now);
       this.store.leave();
-      this.save((draft) => {
+      this.tasks.save((draft) => {
         draft.pausedAt = now;
         delete draft.since;
       });
@@ -213,7 +213,7 @@ export class ExamRunner {
       const { pausedAt, current } = this.saved();
       if (pausedAt === undefined) throw new SessionError('The exam is not paused.');
       const now = readExamClock(this.store);
-      this.save((exam) => {
+      this.tasks.save((exam) => {
         exam.paused += Math.max(0, now - pausedAt);
         delete exam.pausedAt;
       });
@@ -225,7 +225,7 @@ export class ExamRunner {
   /** Marks the time warnings that are due as seen. */
   warningSeen(): void {
     const { remaining } = this.running();
-    this.save((exam) => {
+    this.tasks.save((exam) => {
       exam.warned = examWarnings.filter((minutes) => remaining <= minutes * minute);
     });
   }
@@ -234,7 +234,7 @@ export class ExamRunner {
   recordPages(ids: readonly string[]): void {
     if (!this.isRunning || ids.length === 0) return;
     const now = readExamClock(this.store);
-    this.save((exam) => {
+    this.tasks.save((exam) => {
       const task = exam.tasks.find(({ n }) => n === displayedTaskOf(exam));
       if (task && !isOver(exam, now)) task.pages = [...new Set([...(task.pages ?? []), ...ids])];
     });
@@ -338,7 +338,7 @@ export class ExamRunner {
   }
 
   saveNotepad(text: string): void {
-    this.save((exam) => {
+    this.tasks.save((exam) => {
       exam.notepad = text;
     });
   }
@@ -364,7 +364,7 @@ export class ExamRunner {
     if (!leaving) return;
     store.transact(() => {
       if (store.readExam()?.leaving) store.leave();
-      this.save((draft) => {
+      this.tasks.save((draft) => {
         delete draft.leaving;
       });
     });
@@ -391,18 +391,11 @@ export class ExamRunner {
       throw new SessionError('Time is up. Run `cka-lab exam finish` to see your results.');
   }
 
-  private save(change: (exam: RunningExam) => void): void {
-    this.store.changeExam((exam) => {
-      if (exam) change(exam);
-      return exam;
-    });
-  }
-
   private mark(n: number, change: (task: RunningTask) => void): ExamTask {
     const saved = this.saved();
     this.refuseWhenOver(saved);
     this.taskIn(saved, n);
-    this.save((exam) => change(this.taskIn(exam, n)));
+    this.tasks.save((exam) => change(this.taskIn(exam, n)));
     return this.taskOf(n);
   }
 

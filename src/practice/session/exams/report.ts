@@ -49,30 +49,13 @@ interface GroupScore {
   percent: number;
 }
 
-interface EarlierExam {
-  exam: string;
-  at: number;
-  score: number;
+interface EarlierExam extends Pick<ExamRecord, 'exam' | 'at' | 'score' | 'practice' | 'part' | 'time'> {
   passed: boolean;
-  practice: boolean;
-  /** Set for a custom selection, which is not comparable with a full exam. */
-  part?: true;
-  time: number;
 }
 
-export interface ExamReport {
+export interface ExamReport extends ExamRecord {
   /** The 1-based position in the user's exam history. */
   number: number;
-  exam: string;
-  title: string;
-  seed: number;
-  practice: boolean;
-  startedAt: number;
-  at: number;
-  time: number;
-  duration: number;
-  score: number;
-  pass: number;
   passed: boolean;
   /** The tasks that the user had not seen before, and the score on them out of 100. */
   unseen: { tasks: number; score: number | null };
@@ -85,10 +68,6 @@ export interface ExamReport {
   earlier: readonly EarlierExam[];
   /** The score change from the previous full exam, in points. Undefined if there is none to compare with. */
   change?: number;
-  /** Deviations from the exam plan. `notepad` holds the user's own notes. */
-  notes?: readonly string[];
-  notepad?: string;
-  hasLateWork?: true;
   /** Advice derived from the user's statistics. */
   advice: readonly string[];
   /** The cause of each piece of advice. */

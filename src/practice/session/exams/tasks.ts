@@ -346,7 +346,8 @@ export class ExamTasks {
     return suspended && catchUpSuspended(suspended, task, elapsedExamTime(exam, examEndTime(exam, now)));
   }
 
-  private save(change: (exam: RunningExam) => void): void {
+  /** Changes the saved exam, if there is one. */
+  save(change: (exam: RunningExam) => void): void {
     this.store.changeExam((exam) => {
       if (exam) change(exam);
       return exam;
