@@ -67,13 +67,6 @@ function findBestTime({ tasks }: StudyModel, results: ResultSet): number | undef
   return times.length > 0 ? Math.min(...times) : undefined;
 }
 
-function describeSubject(model: StudyModel, subject: ChangeSubject) {
-  const results = findResults(model, subject);
-  const isKnownAfter = ({ at }: PracticeResult): boolean => at <= results.at;
-  const isKnownBefore = (result: PracticeResult): boolean => isKnownAfter(result) && !results.includes(result);
-  return { results, daysAgo: model.daysSince(results.at), isKnownAfter, isKnownBefore };
-}
-
 export function listSkillChanges(model: StudyModel, subject: ChangeSubject): SkillChange[] {
   const { at, includes } = findResults(model, subject);
   const gainsBySkill = listStarGains(model);
@@ -87,8 +80,11 @@ export function listSkillChanges(model: StudyModel, subject: ChangeSubject): Ski
 
 /** Both estimates are computed for the day of the subject, so that nothing fades in between. */
 export function computeChanges(model: StudyModel, subject: ChangeSubject): ProgressChanges {
-  const { results, daysAgo, isKnownAfter, isKnownBefore } = describeSubject(model, subject);
-  const dayStart = findEndOfDay(model.sources, daysAgo + 1) + 1;
+  const results = findResults(model, subject);
+  const isKnownAfter = ({ at }: PracticeResult): boolean => at <= results.at;
+  const isKnownBefore = (result: PracticeResult): boolean => isKnownAfter(result) && !results.includes(result);
+
+  const dayStart = findEndOfDay(model.sources, model.daysSince(results.at) + 1) + 1;
   const scoreWith = (isKnown: typeof isKnownAfter): ScoreRange | undefined => {
     const estimate = model.estimateWith((one) => !one.withdrawn && isKnown(one), dayStart);
     const isKnownWell =

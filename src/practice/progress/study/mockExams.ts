@@ -1,6 +1,8 @@
 // Schedules the placement test and the mock exams, and keeps the labs of a planned exam unseen.
+
 import { type ExamPlan, examMinutes } from '../../labs/index.ts';
 import { isHardExam } from '../index.ts';
+import { isUnseenExam } from '../reservedExams.ts';
 import { dailyMinutesOf, finalDays, findExamDay, formatDay } from './calendar.ts';
 import { listCourseDays } from './course.ts';
 import type { StudyModel } from './model.ts';
@@ -108,9 +110,7 @@ function findFirstExam(model: StudyModel): ExamPlan | undefined {
 export function scheduleMockExams(model: StudyModel): MockExam[] {
   const { sources, progress } = model;
   const examDay = findExamDay(model);
-  const reserved = sources
-    .exams()
-    .find(({ id, reserved }) => reserved && !progress.exams.some(({ exam }) => exam === id));
+  const reserved = sources.exams().find((plan) => isUnseenExam(plan, progress));
   const isLast = (day: number): boolean =>
     examDay === undefined
       ? model.pastExams.filter(({ part }) => !part).length >= examsBeforeReserved

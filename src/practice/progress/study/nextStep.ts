@@ -87,7 +87,7 @@ function findRequestedTest(model: StudyModel, request: TestRequest, syllabus?: S
     const [lacking] = seed === undefined ? listLackingDomains(model) : [];
     const ranked = seed === undefined ? rankSkillsForTest(model) : shuffleSkills(model, seed);
     const skills = ranked.filter(({ id }) => !syllabus || model.progressOf(id).state !== 'not-started');
-    return (lacking && findTestInDomain(model, lacking, search, skills)) ?? findTestAmong(model, skills, search)?.task;
+    return (lacking && findTestInDomain(model, lacking, search, skills)) ?? findTestAmong(model, skills, search);
   }
   if (isDomain(subject)) return findTestInDomain(model, subject, search);
   return findTest(model, {

@@ -18,7 +18,6 @@ export interface SkillProgress {
   awaitsPractice: boolean;
   /** The skill is marked: until it is practiced, and after two failed tests until one is solved. */
   hasLostPoints: boolean;
-  hasOpenLoss: boolean;
 }
 
 /** `results` are those that involve the skill, oldest first. */
@@ -36,7 +35,7 @@ export function computeSkillProgress(
   const practicedAt = Math.max(lastSolve?.at ?? 0, results.findLast(({ kind }) => kind === 'tutorial')?.at ?? 0);
   const awaitsPractice = failedTests > 0 && practicedAt <= (lastTest?.at ?? 0);
   const hasLostPoints = awaitsPractice || failedTests > 1;
-  const known = { lastTest, lastSolve, failedTests, awaitsPractice, hasLostPoints, hasOpenLoss };
+  const known = { lastTest, lastSolve, failedTests, awaitsPractice, hasLostPoints };
 
   if (lastTest && failedTests === 0 && !hasOpenLoss)
     return { state: daysSince(lastTest.at) < retentionDays ? 'proven' : 'due', nextStep: 'test', ...known };

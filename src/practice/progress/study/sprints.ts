@@ -1,4 +1,5 @@
 // The drills that a sprint can have, and the figures of past sprints, which are derived from the saved runs.
+import { groupPairs } from '#lib/groupBy.ts';
 import type { Instant } from '#lib/sim/index.ts';
 import { type Drill, worksOffline } from '../../labs/index.ts';
 import type { DrillRun } from '../index.ts';
@@ -45,9 +46,7 @@ export const isInaccurateSprint = (
 
 /** The sprints that were played to the end, oldest first. */
 export function listSprints(runs: readonly DrillRun[]): SprintResult[] {
-  const rounds = new Map<Instant, DrillRun[]>();
-  for (const run of runs)
-    if (run.round?.name === sprintRound.name) rounds.set(run.round.at, [...(rounds.get(run.round.at) ?? []), run]);
+  const rounds = groupPairs(runs.flatMap((run) => (run.round?.name === sprintRound.name ? [[run.round.at, run]] : [])));
   return [...rounds].flatMap(([at, own]) => {
     const speed = computeSpeed(own);
     if (own.length < sprintRound.length || speed === undefined) return [];

@@ -1,4 +1,5 @@
 // The user's standing on single labs and drills: the last result, and when a review is due.
+import { groupBy } from '#lib/groupBy.ts';
 import type { Instant } from '#lib/sim/index.ts';
 import { type Drill, type DrillGroup, type Lab, worksOffline } from '../../labs/index.ts';
 import type { DrillRun, UserProgress } from '../index.ts';
@@ -51,11 +52,8 @@ export interface DrillStanding {
   due?: Instant;
 }
 
-export function groupRunsByDrill(runs: readonly DrillRun[]): Map<string, DrillRun[]> {
-  const groups = new Map<string, DrillRun[]>(runs.map(({ drill }) => [drill, []]));
-  for (const run of runs) groups.get(run.drill)?.push(run);
-  return groups;
-}
+export const groupRunsByDrill = (runs: readonly DrillRun[]): Map<string, DrillRun[]> =>
+  groupBy(runs, ({ drill }) => drill);
 
 /** Returns the drill's last run without the solution, if that was a miss. Skipping a drill that needs the internet is none. */
 export function findOpenMiss(drill: Drill, runs: readonly DrillRun[]): DrillRun | undefined {

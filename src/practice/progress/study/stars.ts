@@ -10,7 +10,6 @@ const starsAfterTest = 3;
 
 /** The stars that one result has added to one skill. */
 export interface StarGain {
-  skill: string;
   result: SkillResult;
   stars: number;
 }
@@ -23,7 +22,7 @@ const listFirstTutorialRuns = ({ sources, tutorialResults, progress, now }: Stud
     return { ...scoreTutorial(tutorial, Math.min(at, now)), skills: tutorial.skills };
   });
 
-function listGainsOfSkill(skill: string, successes: readonly SkillResult[]): StarGain[] {
+function listGainsOfSkill(successes: readonly SkillResult[]): StarGain[] {
   const counted = new Set<string>();
   let earned = 0;
   let limit = maxStars - 1;
@@ -40,7 +39,7 @@ function listGainsOfSkill(skill: string, successes: readonly SkillResult[]): Sta
       limit = maxStars;
     }
     const stars = Math.min(earned, limit) - before;
-    return stars > 0 ? { skill, result, stars } : [];
+    return stars > 0 ? { result, stars } : [];
   });
 }
 
@@ -54,7 +53,7 @@ export function listStarGains(model: StudyModel): Map<string, StarGain[]> {
   for (const result of [...listFirstTutorialRuns(model), ...solved].sort((a, b) => timeOf(a) - timeOf(b)))
     for (const skill of result.skills) bySkill.get(skill)?.push(result);
 
-  return new Map([...bySkill].map(([skill, successes]) => [skill, listGainsOfSkill(skill, successes)]));
+  return new Map([...bySkill].map(([skill, successes]) => [skill, listGainsOfSkill(successes)]));
 }
 
 export const sumStars = (items: readonly { stars: number }[] = []): number => sumOf(items, ({ stars }) => stars);

@@ -224,16 +224,16 @@ export function findTestAmong(
   model: StudyModel,
   skills: readonly SkillStanding[],
   search: TestSearch = {},
-): { skill: SkillStanding; task: TaskOutline } | undefined {
-  let oldest: { skill: SkillStanding; task: TaskOutline; at: number } | undefined;
+): TaskOutline | undefined {
+  let oldest: { task: TaskOutline; at: number } | undefined;
   for (const skill of skills) {
     const task = findTest(model, { ...search, skill: skill.id });
     if (!task) continue;
     const at = search.seed === undefined ? model.history.lastMet(task) : never;
-    if (at === never) return { skill, task };
-    if (!oldest || at < oldest.at) oldest = { skill, task, at };
+    if (at === never) return task;
+    if (!oldest || at < oldest.at) oldest = { task, at };
   }
-  return oldest;
+  return oldest?.task;
 }
 
 /** A task that is evidence for the domain. Without `skills`, they are ranked by need, or else by the seed. */
@@ -249,7 +249,7 @@ export function findTestInDomain(
   const openSkills = findOpenTest(model, search)?.skills ?? [];
   const isOpen = ({ id }: SkillStanding): number => Number(openSkills.includes(id));
   const own = skills.filter((skill) => skill.domain === domain).sort((a, b) => isOpen(b) - isOpen(a));
-  return findTestAmong(model, own, { ...search, accepts })?.task;
+  return findTestAmong(model, own, { ...search, accepts });
 }
 
 export const shuffleSkills = (model: StudyModel, seed: number): SkillStanding[] =>

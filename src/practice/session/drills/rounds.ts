@@ -47,7 +47,7 @@ export function sortByCourse(offers: readonly DrillSummary[], tutorials: readonl
 }
 
 /** The hash is applied twice, because one round orders the IDs of one group alike for neighboring seeds. */
-function shuffle<Item>(items: readonly Item[], seed: number, keyOf: (item: Item) => string): Item[] {
+export function shuffle<Item>(items: readonly Item[], seed: number, keyOf: (item: Item) => string): Item[] {
   const ranked = items.map((item) => ({ item, rank: fnv32(String(fnv32(`${keyOf(item)}/${seed}`))) }));
   return ranked.sort((a, b) => a.rank - b.rank).map(({ item }) => item);
 }

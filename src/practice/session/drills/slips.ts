@@ -1,7 +1,7 @@
 // Converts the mistakes of a drill into the slips that are saved with its run, and plans the round for one kind of slip.
+
 import type { ClusterState } from '#cluster/index.ts';
 import type { CommandEffects } from '#lib/effects.ts';
-import { fnv32 } from '#lib/sim/index.ts';
 import type { Drill, Lab } from '../../labs/index.ts';
 import {
   parseSlipRound,
@@ -18,6 +18,7 @@ import { createMaskOfStates } from '../review/userChanges.ts';
 import type { SessionStore } from '../sessionStore.ts';
 import type { DrillMistake, DrillSlip } from './accuracy/types.ts';
 import type { DrillRoundPlan } from './rounds.ts';
+import { shuffle } from './rounds.ts';
 import type { DrillCorrection, MistakeAdvice } from './types.ts';
 
 const slipKinds: Readonly<Record<DrillMistake['kind'], SlipKind>> = {
@@ -81,9 +82,8 @@ export const saveDrillSlip = ({ line, mistake }: DrillSlip, effects: CommandEffe
 export function planSlipRound(name: string, store: SessionStore, seed: number): DrillRoundPlan | undefined {
   const kind = parseSlipRound(name);
   if (!kind) return undefined;
-  const rankOf = (id: string): number => fnv32(String(fnv32(`${id}/${seed}`)));
   const ids = listSlipDrills(listAvailableDrills(store), kind).map(({ id }) => id);
-  const chosen = ids.sort((a, b) => rankOf(a) - rankOf(b)).slice(0, slipRound.length);
+  const chosen = shuffle(ids, seed, String).slice(0, slipRound.length);
   return chosen.length > 0 ? { name, title: slipDescriptions[kind].title, ids: chosen } : undefined;
 }
 
