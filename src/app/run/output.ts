@@ -1,20 +1,16 @@
 // Buffers a command's output until the cluster is saved and unlocked. The user never sees `created` for a change that a
 // power failure could lose, and the next command in a pipe finds the cluster unlocked.
 
-import { monotonicNow } from '../system/sleep.ts';
 import { writeError, writeOut } from '../system/stdio.ts';
 
 /** The buffer limit. A command that exceeds it pauses to flush. */
 const maxBufferedLength = 4 * 1024 * 1024;
-/** The target interval between flushes for a busy command, in milliseconds. */
-const flushInterval = 200;
 
 type Write = (text: string) => void;
 
 export class BufferedOutput {
   private chunks: [write: Write, texts: string[]][] = [];
   private length = 0;
-  private shownAt = monotonicNow();
 
   /** `pause` must save the cluster, call `show`, and resume. */
   constructor(private readonly pause: () => void) {}
@@ -30,17 +26,11 @@ export class BufferedOutput {
     if (this.length > maxBufferedLength) this.pause();
   }
 
-  /** Flushes output that has been buffered for too long. For commands that run a long time without waiting. */
-  flushSoon(): void {
-    if (this.length > 0 && monotonicNow() - this.shownAt > flushInterval) this.pause();
-  }
-
   /** Flushes the buffered output in order. */
   show(): void {
     const { chunks: said } = this;
     this.chunks = [];
     this.length = 0;
-    this.shownAt = monotonicNow();
     for (const [write, texts] of said) write(texts.join(''));
   }
 }
