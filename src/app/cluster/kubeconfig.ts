@@ -2,11 +2,11 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { ClusterState } from '#cluster/index.ts';
+import { errorCode } from '#lib/errors.ts';
 import { decodeText } from '#lib/formats/encoding.ts';
 import { writeFileAtomically } from '../store/atomicWrite.ts';
 import { findTransaction } from '../store/transaction.ts';
 import { withDiskErrors } from '../system/disk.ts';
-import { errorCode } from '../system/errors.ts';
 import { removeTree } from '../system/remove.ts';
 import { warn } from '../system/report.ts';
 import { exportKubeconfig } from './exportKubeconfig.ts';

@@ -1,6 +1,7 @@
 // Reads a directory or a file of content, which may be untrusted. Nothing outside it is read, even through a symbolic link.
 import { closeSync, constants, fstatSync, openSync, readdirSync, readSync, realpathSync, statSync } from 'node:fs';
 import { basename, dirname, join, relative, sep } from 'node:path';
+import { errorCode } from '#lib/errors.ts';
 import { fromBytes } from '#lib/formats/bytes.ts';
 import { formatMebibytes } from '#lib/limits.ts';
 import { toSingleFileLab } from '#practice/labs/labFiles.ts';
@@ -13,7 +14,6 @@ import {
 } from '#practice/labs/scenarios/directory.ts';
 import type { LabFile } from '#practice/labs/scenarios/index.ts';
 import { detectLabShell } from '../system/callingShell.ts';
-import { errorCode } from '../system/errors.ts';
 
 const maxTotalBytes = 32 * 1024 * 1024;
 /** Links can make a small directory appear to have any number of entries. */

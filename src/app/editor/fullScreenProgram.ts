@@ -4,6 +4,7 @@ import { type ChildProcess, spawnSync } from 'node:child_process';
 import { closeSync, existsSync, openSync, readFileSync } from 'node:fs';
 import { constants } from 'node:os';
 import spawn from 'cross-spawn';
+import { tryOr } from '#lib/errors.ts';
 import { withAbsolutePath } from '../system/programs.ts';
 import { removeFile } from '../system/remove.ts';
 
@@ -154,9 +155,5 @@ export class FullScreenProgram {
 }
 
 function readProcStat(pid: number): string {
-  try {
-    return readFileSync(`/proc/${pid}/stat`, 'utf8');
-  } catch {
-    return '';
-  }
+  return tryOr(() => readFileSync(`/proc/${pid}/stat`, 'utf8'), '');
 }

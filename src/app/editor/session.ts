@@ -2,6 +2,7 @@
 import { lstatSync, readdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, dirname, join, resolve } from 'node:path';
+import { ignoreErrors } from '../store/attempts/journal.ts';
 import type { LockOwner } from '../store/lockOwner.ts';
 import { type FileMirror, mirrorPrefix } from './mirror.ts';
 
@@ -38,15 +39,6 @@ export function findSessions(lab: string): Map<string, EditingSession> {
     if (session?.lab === resolve(lab)) sessions.set(directory, session);
   }
   return sessions;
-}
-
-/** A mirror can be created or removed by another process at any moment. */
-function ignoreErrors<Result>(read: () => Result): Result | undefined {
-  try {
-    return read();
-  } catch {
-    return undefined;
-  }
 }
 
 /** In a vim swap file, this byte is `U` while the buffer has unwritten changes. */

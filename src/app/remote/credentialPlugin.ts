@@ -1,9 +1,9 @@
 // Runs the credential plugin that the user's kubeconfig names (upstream: client-go's plugin/pkg/client/auth/exec).
 
 import spawn from 'cross-spawn';
+import { errorCode } from '#lib/errors.ts';
 import type { Json } from '#lib/json.ts';
 import { SessionError } from '#practice/session/index.ts';
-import { errorCode } from '../system/errors.ts';
 import { findOnPath, withAbsolutePath } from '../system/programs.ts';
 import { isStdoutTerminal } from '../system/stdio.ts';
 import type { ClientCertificate } from './syncHttpClient.ts';

@@ -5,9 +5,9 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import spawn from 'cross-spawn';
+import { errorCode } from '#lib/errors.ts';
 import type { EditorResult, EditorWait } from '#lib/sim/index.ts';
 import { withTempDirectoryErrors } from '../system/disk.ts';
-import { errorCode } from '../system/errors.ts';
 import { findOnPath, withAbsolutePath } from '../system/programs.ts';
 import { isUntrustedDirectory } from '../system/untrustedDirectory.ts';
 

@@ -3,8 +3,9 @@ import { existsSync, mkdirSync, readdirSync, readlinkSync, realpathSync, statSyn
 import { dirname, join, relative, resolve, sep } from 'node:path';
 import { listHelmPaths } from '#clients/helm/settings.ts';
 import type { KubectlFileSystem, SymbolicLink } from '#clients/kubectl/environment.ts';
+import { errorCode } from '#lib/errors.ts';
 import { overwriteFile } from '../store/atomicWrite.ts';
-import { errorCode, errorField } from '../system/errors.ts';
+import { errorField } from '../system/errors.ts';
 import { FileTooLargeError, readPastLimit, readUserFile } from '../system/userFile.ts';
 
 /** Go's message for each errno (syscall.Errno.Error on Linux). */

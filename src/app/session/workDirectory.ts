@@ -1,6 +1,7 @@
 // The working directory of a lab or an exam task on the user's computer.
 import { accessSync, constants, lstatSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { dirname, join, relative, sep } from 'node:path';
+import { tryOr } from '#lib/errors.ts';
 import { decodeText } from '#lib/formats/encoding.ts';
 import { SessionError } from '#practice/session/sessionStore.ts';
 import { writeWholeFile } from '../store/atomicWrite.ts';
@@ -45,9 +46,5 @@ export function replaceWorkDirectory(
 /** Returns undefined if the file does not exist or was modified after `until`. */
 export function readWorkFile(directory: string, name: string, until = Number.POSITIVE_INFINITY): string | undefined {
   const path = resolveWithin(directory, name);
-  try {
-    return statSync(path).mtimeMs > until ? undefined : decodeText(readFileSync(path));
-  } catch {
-    return undefined;
-  }
+  return tryOr(() => (statSync(path).mtimeMs > until ? undefined : decodeText(readFileSync(path))), undefined);
 }

@@ -12,9 +12,9 @@ import {
   unlinkSync,
   utimesSync,
 } from 'node:fs';
+import { errorCode } from '#lib/errors.ts';
 import { FileError, type FileInfo, fromBytes, type ShellFileSystem, toBytes } from '#linux/shell/index.ts';
 import { overwriteFile } from '../store/atomicWrite.ts';
-import { errorCode } from '../system/errors.ts';
 import { FileTooLargeError, fileLimitMessage, readUserFile } from '../system/userFile.ts';
 
 const mappedErrorCodes = new Set([

@@ -3,9 +3,8 @@
 // when its staged entry is gone. Operations only rename and delete, so they write no data to a full disk.
 import { cpSync, existsSync, lstatSync, readdirSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { errorMessage } from '#lib/errors.ts';
+import { errorCode, errorMessage } from '#lib/errors.ts';
 import { DiskError, ensureDirectory, isDiskFull } from '../system/disk.ts';
-import { errorCode } from '../system/errors.ts';
 import { removeFile, removeTree } from '../system/remove.ts';
 import { warn } from '../system/report.ts';
 import { fsyncDirectory, replaceFile } from './atomicWrite.ts';

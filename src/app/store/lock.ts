@@ -5,8 +5,8 @@
 import { existsSync, linkSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { hostname } from 'node:os';
 import { dirname, join } from 'node:path';
+import { errorCode } from '#lib/errors.ts';
 import { type DiskError, isUnwritable, withDiskErrors } from '../system/disk.ts';
-import { errorCode } from '../system/errors.ts';
 import { removeFile } from '../system/remove.ts';
 import { reportLockWait } from '../system/report.ts';
 import { monotonicNow, sleep } from '../system/sleep.ts';

@@ -3,7 +3,7 @@
 import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { hostname, uptime } from 'node:os';
-import { errorCode } from '../system/errors.ts';
+import { errorCode } from '#lib/errors.ts';
 import { findOnPath } from '../system/programs.ts';
 
 export interface LockOwner {

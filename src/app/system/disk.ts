@@ -2,7 +2,8 @@
 import { existsSync, mkdirSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname } from 'node:path';
-import { errorCode, errorField } from './errors.ts';
+import { errorCode, tryOr } from '#lib/errors.ts';
+import { errorField } from './errors.ts';
 import { quoteShellArgument } from './invocation.ts';
 
 export class DiskError extends Error {
@@ -33,11 +34,7 @@ function findDirectoryLeftBySudo(path: string): string | undefined {
 
 /** Returns undefined if the file does not exist or its directory is not accessible. */
 function ownerOf(path: string): number | undefined {
-  try {
-    return statSync(path).uid;
-  } catch {
-    return undefined;
-  }
+  return tryOr(() => statSync(path).uid, undefined);
 }
 
 function permissionDeniedMessage(path: string): string {

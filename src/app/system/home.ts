@@ -1,16 +1,13 @@
 // Locates the user's home directory and the lab home, where cka-lab stores its files.
 import { homedir, userInfo } from 'node:os';
 import { isAbsolute, join } from 'node:path';
+import { tryOr } from '#lib/errors.ts';
 
 type Environment = Readonly<Record<string, string | undefined>>;
 
 /** Returns the current user account, or undefined if the UID has no passwd entry, as in many containers. */
 export function currentAccount(): { username: string; homedir: string } | undefined {
-  try {
-    return userInfo();
-  } catch {
-    return undefined;
-  }
+  return tryOr(() => userInfo(), undefined);
 }
 
 /**

@@ -1,8 +1,9 @@
 // Saves text for the user as a new file in the working directory, or else in their home directory.
 import { existsSync, realpathSync, writeFileSync } from 'node:fs';
 import { join, sep } from 'node:path';
+import { errorCode } from '#lib/errors.ts';
 import { withDiskErrors } from './disk.ts';
-import { errorCode, errorField } from './errors.ts';
+import { errorField } from './errors.ts';
 import { labHome, userHomeDirectory } from './home.ts';
 import { removeFile } from './remove.ts';
 

@@ -1,6 +1,6 @@
 // Deletes files and directories, and retries while another program, such as a virus scanner, has them open.
 import { rmSync, unlinkSync } from 'node:fs';
-import { errorCode } from './errors.ts';
+import { errorCode } from '#lib/errors.ts';
 import { sleep } from './sleep.ts';
 
 const maxRetries = 50;

@@ -2,10 +2,9 @@
 import { fstatSync, readSync, statSync, writeSync } from 'node:fs';
 import { devNull } from 'node:os';
 import { isatty } from 'node:tty';
-import { tryOr } from '#lib/errors.ts';
+import { errorCode, tryOr } from '#lib/errors.ts';
 import { fromBytes, toBytes } from '#lib/formats/bytes.ts';
 import { decodeText } from '#lib/formats/encoding.ts';
-import { errorCode } from './errors.ts';
 import { sleep } from './sleep.ts';
 
 /** The exit status of a process killed by SIGPIPE, used when the reader of stdout has closed the pipe. */

@@ -1,6 +1,6 @@
 // cka-lab progress: shows, exports and imports the user's progress.
 import { statSync } from 'node:fs';
-import { errorMessage } from '#lib/errors.ts';
+import { errorCode, errorMessage } from '#lib/errors.ts';
 import { decodeText } from '#lib/formats/encoding.ts';
 import { SessionError } from '#practice/session/index.ts';
 import { isProgressExport } from '#practice/session/progressExport.ts';
@@ -8,7 +8,6 @@ import { openSession } from '../../session/diskSessionStore.ts';
 import { overwriteFile } from '../../store/atomicWrite.ts';
 import { ignoreErrors } from '../../store/attempts/journal.ts';
 import { confirm } from '../../system/confirm.ts';
-import { errorCode } from '../../system/errors.ts';
 import { writeOut } from '../../system/stdio.ts';
 import { readUserFile, readUserInput } from '../../system/userFile.ts';
 import { formatCount } from '../../ui/text/inlineText.ts';

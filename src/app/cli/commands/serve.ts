@@ -2,7 +2,7 @@
 import { existsSync, realpathSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { InvalidArgumentError } from 'commander';
-import { errorMessage } from '#lib/errors.ts';
+import { errorCode, errorMessage } from '#lib/errors.ts';
 import { decodeText } from '#lib/formats/encoding.ts';
 import { adminKubeconfig, type LabLease, servePortPath } from '../../cluster/index.ts';
 import { withLease } from '../../cluster/lease.ts';
@@ -13,7 +13,6 @@ import { buildLocalKubeconfig, type HttpsServerHandle, mergeIntoKubeconfig, serv
 import { writeFileAtomically } from '../../store/atomicWrite.ts';
 import { recordClientWrites } from '../../store/attempts/stepRecorder.ts';
 import { withDiskErrors } from '../../system/disk.ts';
-import { errorCode } from '../../system/errors.ts';
 import { formatEnvAssignment } from '../../system/invocation.ts';
 import { removeFile } from '../../system/remove.ts';
 import { writeOut } from '../../system/stdio.ts';

@@ -5,12 +5,11 @@ import { badRequest, createApiError } from '#kubernetes/apimachinery/status.ts';
 import { unrecognizedBodyError } from '#kubernetes/apiserver/bodyKind.ts';
 import { maxRequestBodyBytes, requestTooLarge } from '#kubernetes/apiserver/sizeLimits.ts';
 import type { RequestHeaders } from '#kubernetes/client/index.ts';
-import { errorMessage, withErrorPrefix } from '#lib/errors.ts';
+import { errorCode, errorMessage, withErrorPrefix } from '#lib/errors.ts';
 import { checkJson } from '#lib/go/goJson.ts';
 import { parseJson } from '#lib/go/int64.ts';
 import type { Json } from '#lib/json.ts';
 import { parseYaml } from '#lib/yaml/yaml.ts';
-import { errorCode } from '../../system/errors.ts';
 import { decodeProtobuf } from '../protobuf/decode.ts';
 
 /** Throws RequestEntityTooLarge as soon as the body exceeds the limit. */

@@ -2,6 +2,7 @@
 // its checksum.
 import { appendFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
+import { tryOr } from '#lib/errors.ts';
 import type { AttemptEvent } from '#practice/review/record.ts';
 import { checksum } from '../checksum.ts';
 
@@ -61,10 +62,4 @@ export function appendEvent(directory: string, event: AttemptEvent): number {
 }
 
 /** Recording must never fail the user's command, so any error only leaves the record incomplete. */
-export function ignoreErrors<Result>(action: () => Result): Result | undefined {
-  try {
-    return action();
-  } catch {
-    return undefined;
-  }
-}
+export const ignoreErrors = <Result>(action: () => Result): Result | undefined => tryOr(action, undefined);

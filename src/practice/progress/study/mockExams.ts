@@ -1,5 +1,4 @@
 // Schedules the placement test and the mock exams, and keeps the labs of a planned exam unseen.
-
 import { type ExamPlan, examMinutes } from '../../labs/index.ts';
 import { isHardExam } from '../index.ts';
 import { isUnseenExam } from '../reservedExams.ts';

@@ -1,5 +1,4 @@
 // Converts the mistakes of a drill into the slips that are saved with its run, and plans the round for one kind of slip.
-
 import type { ClusterState } from '#cluster/index.ts';
 import type { CommandEffects } from '#lib/effects.ts';
 import type { Drill, Lab } from '../../labs/index.ts';

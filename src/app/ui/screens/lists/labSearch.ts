@@ -1,12 +1,11 @@
 // The filter and the selection of the lab list.
 
 import { useMemo, useState } from 'react';
+import { compareText } from '#lib/strings.ts';
 import { domains, levelNames, translateKoreanTerms } from '#practice/labs/index.ts';
 import { type FamilySummary, filterLabs, type LabFilter, type LabSummary, labStates } from '#practice/session/index.ts';
 import { useApp } from '../../frame/hooks.ts';
 import { useSearch } from '../../frame/search.tsx';
-
-const compare = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 0);
 
 /** Labs on the same topic stay together. */
 function sortLabs(labs: readonly LabSummary[]): LabSummary[] {
@@ -14,7 +13,7 @@ function sortLabs(labs: readonly LabSummary[]): LabSummary[] {
   return labs.toSorted(
     ({ lab: a }, { lab: b }) =>
       order.indexOf(a.domain) - order.indexOf(b.domain) ||
-      compare(a.competency, b.competency) ||
+      compareText(a.competency, b.competency) ||
       a.difficulty - b.difficulty,
   );
 }
