@@ -112,3 +112,13 @@ export interface SessionStore {
 export class SessionError extends Error {
   override name = 'SessionError';
 }
+
+/** Returns undefined if the action throws a `SessionError`, as it does for a record that is missing or damaged. */
+export function ignoreSessionError<Result>(action: () => Result): Result | undefined {
+  try {
+    return action();
+  } catch (error) {
+    if (error instanceof SessionError) return undefined;
+    throw error;
+  }
+}

@@ -9,7 +9,7 @@ import { commitAttempt, enterLab, type PreparedAttempt, refuseInExam } from '../
 import { requireLabById } from '../labs/selection.ts';
 import { RecordedAttempt } from '../review/grading.ts';
 import { prepareRetry } from '../review/retry.ts';
-import { SessionError, type SessionStore } from '../sessionStore.ts';
+import { ignoreSessionError, type SessionStore } from '../sessionStore.ts';
 
 export interface LostExamTask extends RepairedTask {
   /** The 1-based position of the exam in the user's history. */
@@ -183,14 +183,12 @@ export class ExamRepairs {
   private prepareContinuation(repair: RepairedTask, heading: string | undefined): PreparedAttempt | undefined {
     const { store } = this;
     const id = this.findRecord(repair.exam, repair.task);
-    if (id === undefined || !store.attempts) return undefined;
+    const { attempts } = store;
+    if (id === undefined || !attempts) return undefined;
 
-    try {
-      const attempt = new RecordedAttempt(store, store.attempts, id);
+    return ignoreSessionError(() => {
+      const attempt = new RecordedAttempt(store, attempts, id);
       return attempt.timeline.steps.length > 0 ? prepareRetry(attempt, undefined, repair, heading) : undefined;
-    } catch (error) {
-      if (error instanceof SessionError) return undefined;
-      throw error;
-    }
+    });
   }
 }

@@ -17,7 +17,7 @@ import { describeSavedTask } from '../generatedLabs.ts';
 import { describeMissingLab } from '../labs/selection.ts';
 import { RecordedAttempt } from '../review/grading.ts';
 import { startRecording } from '../review/start.ts';
-import { SessionError, type SessionStore } from '../sessionStore.ts';
+import { ignoreSessionError, SessionError, type SessionStore } from '../sessionStore.ts';
 import { createTaskInput } from '../starts/index.ts';
 import { loadOrPrepareStart } from '../starts/setup.ts';
 import { listTasksOfStep } from './attempted.ts';
@@ -363,13 +363,8 @@ export const wasOpened = ({ displays = [] }: RunningExam, task: RunningTask): bo
 
 /** Undefined if the record is missing or damaged. It runs before the commit, so it only reads. */
 function openAttempt(store: SessionStore, { attempt }: ClusterState): RecordedAttempt | undefined {
-  if (!attempt || !store.attempts) return undefined;
-  try {
-    return new RecordedAttempt(store, store.attempts, attempt.id);
-  } catch (error) {
-    if (error instanceof SessionError) return undefined;
-    throw error;
-  }
+  const { attempts } = store;
+  return attempt && attempts && ignoreSessionError(() => new RecordedAttempt(store, attempts, attempt.id));
 }
 
 /** Whether the user changed the task's cluster or its working directory after the deadline. */

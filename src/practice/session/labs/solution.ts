@@ -12,7 +12,7 @@ import { listTypedLines, type WalkthroughStep } from '../../walkthrough/types.ts
 import { typeActions } from '../../walkthrough/typing.ts';
 import { labForTask } from '../exams/hosts.ts';
 import { type AttemptSnapshot, RecordedAttempt, savedSnapshot } from '../review/grading.ts';
-import { SessionError, type SessionStore } from '../sessionStore.ts';
+import { ignoreSessionError, SessionError, type SessionStore } from '../sessionStore.ts';
 import { createTaskInput } from '../starts/index.ts';
 import { loadOrPrepareStart } from '../starts/setup.ts';
 import { recordSolution } from './results.ts';
@@ -93,13 +93,9 @@ export class Solutions {
   }
 
   private openRecord(id: number | undefined, snapshot?: AttemptSnapshot): RecordedAttempt | undefined {
-    const { store } = this;
-    try {
-      return id === undefined ? undefined : store.attempts && new RecordedAttempt(store, store.attempts, id, snapshot);
-    } catch (error) {
-      if (error instanceof SessionError) return undefined;
-      throw error;
-    }
+    const { attempts } = this.store;
+    if (id === undefined || !attempts) return undefined;
+    return ignoreSessionError(() => new RecordedAttempt(this.store, attempts, id, snapshot));
   }
 
   /** A retry begins in the middle, so its start is that of the attempt that it continues. */

@@ -4,8 +4,8 @@ import type { CheckResult, LabScore } from '#practice/labs/index.ts';
 import { groupByItem } from '#practice/labs/items/results.ts';
 import type { SavedSlip } from '#practice/labs/slips.ts';
 import type { CheckPassages } from '#practice/session/exams/passages.ts';
-import { SessionError } from '#practice/session/index.ts';
 import type { AttemptReview, StagedResult } from '#practice/session/review/index.ts';
+import { ignoreSessionError } from '#practice/session/sessionStore.ts';
 import { nameKeyFor } from '../../../system/keyNames.ts';
 import type { App, AppScreen } from '../../context.ts';
 import { type Action, closeAction } from '../../frame/actions.ts';
@@ -190,12 +190,7 @@ function openReview(
   attempt: number | undefined,
   checked?: LabScore,
 ): StagedResult<AttemptReview> | undefined {
-  try {
-    return attempt === undefined ? undefined : session.reviews.open(attempt, checked);
-  } catch (error) {
-    if (error instanceof SessionError) return undefined;
-    throw error;
-  }
+  return attempt === undefined ? undefined : ignoreSessionError(() => session.reviews.open(attempt, checked));
 }
 
 /** Shows the commands at once. Their points follow as the states are graded. */
