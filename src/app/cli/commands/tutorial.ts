@@ -1,32 +1,26 @@
 // cka-lab tutorial: opens a tutorial in the app, or lists the tutorials.
-import Table from 'cli-table3';
 import type { Command } from 'commander';
 import type { TutorialSummary } from '#practice/session/index.ts';
 import { openSession } from '../../session/diskSessionStore.ts';
 import { writeOut } from '../../system/stdio.ts';
 import { toJson } from '../text/json.ts';
-import { trimLineEnds } from '../text/labList.ts';
 import { detectOutputStyle } from '../text/outputStyle.ts';
-import { borderlessTableOptions } from '../text/table.ts';
+import { formatTable } from '../text/table.ts';
 import { openAppAt } from './open.ts';
 import type { AddCommand } from './types.ts';
 
 function formatTutorialList(tutorials: readonly TutorialSummary[]): string {
   const { theme } = detectOutputStyle();
-  const table = new Table({
-    ...borderlessTableOptions,
-    head: ['TUTORIAL ', 'TITLE ', 'MIN ', 'STATUS'].map(theme.quiet),
-  });
-  for (const { tutorial, state, step } of tutorials) {
+  const rows = tutorials.map(({ tutorial, state, step }) => {
     const { id, title, minutes, steps } = tutorial;
     const status = {
       new: '',
       started: theme.warning(`step ${step} of ${steps.length}`),
       finished: theme.success('finished'),
     };
-    table.push([`${theme.strong(id)} `, `${title} `, String(minutes), status[state]]);
-  }
-  return `${trimLineEnds(table.toString())}\n`;
+    return [`${theme.strong(id)} `, `${title} `, String(minutes), status[state]];
+  });
+  return formatTable(rows, { head: ['TUTORIAL ', 'TITLE ', 'MIN ', 'STATUS'].map(theme.quiet) });
 }
 
 const tutorialFields = ({ tutorial, state, step, finishedAt }: TutorialSummary, lab = tutorial.lab) => {

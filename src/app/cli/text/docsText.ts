@@ -1,5 +1,4 @@
 // Formats documentation pages for the terminal.
-import Table from 'cli-table3';
 import {
   codeBlockLines,
   type DocsLink,
@@ -16,9 +15,9 @@ import { renderSources, type ShownSection } from '../../ui/text/docsPage.ts';
 import { renderMarkdown } from '../../ui/text/markdown.ts';
 import { docsLinkLines } from '../../ui/text/task.ts';
 import { truncateToWidth } from '../../ui/text/width.ts';
-import { maxTextLength, trimLineEnds } from './labList.ts';
+import { maxTextLength } from './labList.ts';
 import { inEnglish, type OutputStyle } from './outputStyle.ts';
-import { borderlessTableOptions } from './table.ts';
+import { formatTable } from './table.ts';
 
 /** Formats one row per page: its ID, its title, and the matching line or first sentence. */
 function formatPageRows(
@@ -29,12 +28,11 @@ function formatPageRows(
   const id = maxTextLength(all.map((page) => page.id)) + 4;
   const title = maxTextLength(all.map((page) => page.title)) + 2;
   const rest = width - id - title - 2;
-  const table = new Table({ ...borderlessTableOptions });
-  for (const { page, line } of found) {
+  const rows = found.map(({ page, line }) => {
     const about = rest < 20 ? [] : [truncateToWidth(line ?? firstSentence(page), rest)];
-    table.push([`  ${theme.strong(page.id.padEnd(id - 3))}`, page.title.padEnd(title - 1), ...about]);
-  }
-  return `${trimLineEnds(table.toString())}\n`;
+    return [`  ${theme.strong(page.id.padEnd(id - 3))}`, page.title.padEnd(title - 1), ...about];
+  });
+  return formatTable(rows);
 }
 
 export const formatPageList = (pages: readonly DocsPage[], style: OutputStyle): string =>

@@ -1,5 +1,4 @@
 // Formats drills for the terminal: the list with personal bests, a goal, and a round summary.
-import Table from 'cli-table3';
 import { drillGroups } from '#practice/labs/index.ts';
 import type { DrillRound, DrillSummary, DrillView } from '#practice/session/index.ts';
 import { renderCorrection } from '../../ui/text/drillCommands.ts';
@@ -9,9 +8,9 @@ import { plainText } from '../../ui/text/inlineText.ts';
 import { renderMarkdown } from '../../ui/text/markdown.ts';
 import { formatSprintPace, renderSprint, renderSprintMarks } from '../../ui/text/sprint.ts';
 import type { TextStyle } from '../../ui/text/textStyle.ts';
-import { maxTextLength, trimLineEnds } from './labList.ts';
+import { maxTextLength } from './labList.ts';
 import type { OutputStyle } from './outputStyle.ts';
-import { borderlessTableOptions } from './table.ts';
+import { formatTable } from './table.ts';
 
 const stateOf = ({ runs, done, missed, isDue }: DrillSummary): string => {
   if (runs === 0) return '';
@@ -28,22 +27,17 @@ export function formatDrillList(offers: readonly DrillSummary[], { theme, width 
   const parts = Object.entries(drillGroups).flatMap(([group, title]) => {
     const own = offers.filter((offer) => offer.group === group);
     if (own.length === 0) return [];
-    const table = new Table({
-      ...borderlessTableOptions,
-      colWidths: [id, goal, ...trailingColumnWidths],
-      head: ['  DRILL', 'GOAL', 'TARGET', 'BEST', 'KEYSTROKES', 'STATUS'].map(theme.quiet),
-    });
-    for (const offer of own) {
-      table.push([
-        `  ${theme.strong(offer.id)}`,
-        plainText(offer.goal),
-        `${offer.par} s`,
-        offer.best === undefined ? '' : formatShortDuration(offer.best),
-        offer.keys === undefined ? '' : String(offer.keys),
-        stateOf(offer),
-      ]);
-    }
-    return [`${theme.title(title)}${theme.quiet(` (${group})`)}\n${trimLineEnds(table.toString())}\n`];
+    const head = ['  DRILL', 'GOAL', 'TARGET', 'BEST', 'KEYSTROKES', 'STATUS'].map(theme.quiet);
+    const rows = own.map((offer) => [
+      `  ${theme.strong(offer.id)}`,
+      plainText(offer.goal),
+      `${offer.par} s`,
+      offer.best === undefined ? '' : formatShortDuration(offer.best),
+      offer.keys === undefined ? '' : String(offer.keys),
+      stateOf(offer),
+    ]);
+    const table = formatTable(rows, { head, colWidths: [id, goal, ...trailingColumnWidths] });
+    return [`${theme.title(title)}${theme.quiet(` (${group})`)}\n${table}`];
   });
   return parts.join('\n');
 }

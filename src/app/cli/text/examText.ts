@@ -1,41 +1,36 @@
 // Formats exams for the terminal: the available exams, the exam status and the current task.
 
-import Table from 'cli-table3';
 import { nameExam } from '#practice/progress/study/index.ts';
 import type { ExamSummary, ExamTask, ExamView } from '#practice/session/index.ts';
 import { substituteInvocation } from '../../system/invocation.ts';
 import { formatTaskHeading, formatTaskTable, renderExamTask } from '../../ui/screens/exam/taskText.ts';
 import { formatClockDuration } from '../../ui/text/duration.ts';
-import { trimLineEnds } from './labList.ts';
 import { renderWorkDirectory, withShellPaths } from './localPaths.ts';
 import { inEnglish, type OutputStyle } from './outputStyle.ts';
-import { borderlessTableOptions } from './table.ts';
+import { formatTable } from './table.ts';
 
 export const hardExamNote =
   'The hard exam has more work than fits in its time, so choose what to skip.\n' +
   'Use kubernetes.io in a browser instead of Docs: finding things there is part of the real exam.\n';
 
 export function formatExamList(offers: readonly ExamSummary[], { theme }: OutputStyle): string {
-  const table = new Table({
-    ...borderlessTableOptions,
-    head: ['EXAM', 'TITLE', 'MIN', 'TASKS', 'ATTEMPTS', 'BEST'].map(theme.quiet),
-  });
-  for (const { id, title, minutes, tasks, there, unseen, attempts, best } of offers) {
+  const head = ['EXAM', 'TITLE', 'MIN', 'TASKS', 'ATTEMPTS', 'BEST'].map(theme.quiet);
+  const rows = offers.map(({ id, title, minutes, tasks, there, unseen, attempts, best }) => {
     const parts =
       tasks === undefined ? 'varies' : there === tasks ? String(tasks) : `${tasks}, ${tasks - (there ?? 0)} replaced`;
-    table.push([
+    return [
       theme.strong(id),
       nameExam({ id, title, minutes }),
       String(minutes),
       parts,
       unseen ? 'reserved' : attempts === 0 ? '' : String(attempts),
       best === undefined ? '' : String(best),
-    ]);
-  }
+    ];
+  });
   const notes = offers
     .filter(({ unseen }) => unseen)
     .map(({ id }) => `${id} is reserved: its tasks become labs after you finish it. Take it last.\n`);
-  return `${trimLineEnds(table.toString())}\n\n${hardExamNote}${notes.join('')}`;
+  return `${formatTable(rows, { head })}\n${hardExamNote}${notes.join('')}`;
 }
 
 /** Formats the timer line included in the output of exam commands. */

@@ -1,10 +1,9 @@
 // Formats the lab list as one table per domain, with the user's progress.
-import Table from 'cli-table3';
 import { domains, levelNameOf } from '#practice/labs/index.ts';
 import type { LabSummary } from '#practice/session/index.ts';
 import { formatClockDuration } from '../../ui/text/duration.ts';
 import type { OutputStyle } from './outputStyle.ts';
-import { borderlessTableOptions } from './table.ts';
+import { formatTable } from './table.ts';
 
 const states = { new: '', open: 'open', tried: 'tried', solved: 'solved', due: 'due', passed: 'passed' } as const;
 
@@ -28,13 +27,8 @@ export function formatLabList(labs: readonly LabSummary[], { theme, width }: Out
   const parts = Object.entries(domains).flatMap(([domain, title]) => {
     const own = labs.filter(({ lab }) => lab.domain === domain);
     if (own.length === 0) return [];
-    const table = new Table({
-      ...borderlessTableOptions,
-      colWidths,
-      wordWrap: true,
-      head: ['  LAB', 'TITLE', 'LEVEL', 'MIN', 'STATUS', 'BEST', 'TIME'].map(theme.quiet),
-    });
-    for (const { lab, state, record } of own) {
+    const head = ['  LAB', 'TITLE', 'LEVEL', 'MIN', 'STATUS', 'BEST', 'TIME'].map(theme.quiet);
+    const rows = own.map(({ lab, state, record }) => {
       const color = {
         new: (text: string) => text,
         open: theme.warning,
@@ -45,7 +39,7 @@ export function formatLabList(labs: readonly LabSummary[], { theme, width }: Out
       }[state];
       const best = record && record.checks > 0 ? String(record.best) : '';
       const time = record?.fastest === undefined ? '' : formatClockDuration(record.fastest);
-      table.push([
+      return [
         `  ${theme.strong(lab.id)}`,
         lab.title,
         levelNameOf(lab.difficulty),
@@ -53,11 +47,9 @@ export function formatLabList(labs: readonly LabSummary[], { theme, width }: Out
         color(states[state]),
         best,
         time,
-      ]);
-    }
-    return [`${theme.title(title)}\n${trimLineEnds(table.toString())}\n`];
+      ];
+    });
+    return [`${theme.title(title)}\n${formatTable(rows, { head, colWidths, wordWrap: true })}`];
   });
   return [...parts, ...(labs.some(({ state }) => state === 'passed') ? [passedNote] : [])].join('\n');
 }
-
-export const trimLineEnds = (text: string): string => text.replace(/[ \t]+$/gm, '');

@@ -8,8 +8,8 @@ import { formatReportedTitle } from '../../ui/text/report.ts';
 import { describeSlip } from '../../ui/text/slips.ts';
 import { renderSection, type TextStyle, wrapText } from '../../ui/text/textStyle.ts';
 import { alignLeftRight, truncateToWidth, widthOf } from '../../ui/text/width.ts';
-import { trimLineEnds } from './labList.ts';
 import { formatRepairCommand } from './planText.ts';
+import { trimLineEnds } from './table.ts';
 
 const chartHeight = 7;
 const maxWidth = 80;

@@ -1,5 +1,4 @@
 // The output of `cka-lab review`, and the JSON of an exam report. The JSON fields are a public interface (docs/scripting.md).
-import Table from 'cli-table3';
 import { type ExamReport, printable } from '#practice/session/index.ts';
 import type { AttemptListing, AttemptReview } from '#practice/session/review/index.ts';
 import { formatSentence, formatWhere } from '#practice/why/format.ts';
@@ -17,7 +16,7 @@ import {
 import { renderSideEffects, sideEffectFields } from '../../ui/text/sideEffects.ts';
 import { toJson } from './json.ts';
 import { inEnglish, type OutputStyle } from './outputStyle.ts';
-import { borderlessTableOptions } from './table.ts';
+import { formatTable } from './table.ts';
 
 export function formatReview(review: AttemptReview, output: OutputStyle): string {
   const style = inEnglish(output);
@@ -118,7 +117,5 @@ function toRow({ id, header }: AttemptListing): string[] {
 
 export function formatAttemptList(attempts: readonly AttemptListing[]): string {
   if (attempts.length === 0) return 'No attempts have been recorded yet.\n';
-  const table = new Table(borderlessTableOptions);
-  table.push(['ATTEMPT', 'STARTED', 'LAB', 'NOTE'], ...attempts.map(toRow));
-  return `${table.toString().replace(/ +$/gm, '')}\n`;
+  return formatTable([['ATTEMPT', 'STARTED', 'LAB', 'NOTE'], ...attempts.map(toRow)]);
 }

@@ -1,5 +1,5 @@
-// Options for borderless tables, whose output other programs can parse.
-import type { TableConstructorOptions } from 'cli-table3';
+// Formats borderless tables, whose output other programs can parse.
+import Table, { type TableConstructorOptions } from 'cli-table3';
 
 const borderParts = [
   'top',
@@ -19,7 +19,16 @@ const borderParts = [
   'middle',
 ] as const;
 
-export const borderlessTableOptions = {
+const borderlessOptions = {
   chars: Object.fromEntries(borderParts.map((name) => [name, ''])),
   style: { 'padding-left': 0, 'padding-right': 1, head: [], border: [], compact: true },
 } satisfies TableConstructorOptions;
+
+export const trimLineEnds = (text: string): string => text.replace(/[ \t]+$/gm, '');
+
+/** Every row ends with a newline. */
+export function formatTable(rows: readonly string[][], options: TableConstructorOptions = {}): string {
+  const table = new Table({ ...borderlessOptions, ...options });
+  table.push(...rows);
+  return `${trimLineEnds(table.toString())}\n`;
+}
