@@ -70,7 +70,7 @@ const createLazyDrillShellOpener: typeof createDrillShellOpener = (lease) => {
 };
 
 /** The drill cluster is created on first use, and removed on exit. */
-function createDrillLeaseOpener(): () => LabLease {
+export function createDrillLeaseOpener(): () => LabLease {
   let drills: LabLease | undefined;
   return () => {
     if (drills) return drills;
@@ -155,18 +155,11 @@ export function createAppEnvironment(language?: string, createStore = createDisk
   };
 }
 
-/**
- * Opens the app on a screen meant to run next to another terminal. `examError` is the error message if an exam is
- * running.
- */
-export async function openCompanionScreen(
-  screen: 'dashboard' | 'live',
-  command: Command,
-  examError: string,
-): Promise<void> {
+/** Opens the app on a screen meant to run next to another terminal. */
+export async function openCompanionScreen(screen: 'dashboard' | 'live', command: Command): Promise<void> {
   const { hasTerminal, runApp } = await import('../../ui/index.tsx');
   const here = createAppEnvironment(command.optsWithGlobals().lang);
-  if (here.session.exam.isRunning) throw new Error(examError);
+  if (here.session.exam.isRunning) throw new Error('Live is not available during an exam. Use kubectl instead.');
   if (!hasTerminal()) {
     writeError(`cka-lab ${command.name()} requires an interactive terminal\n`);
     process.exitCode = 1;

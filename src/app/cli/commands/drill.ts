@@ -1,23 +1,19 @@
 // cka-lab drill: runs short, timed tasks in the current terminal. cka-lab drills lists them.
 
 import { CanceledError } from '#lib/sim/index.ts';
-import { defaultLanguage } from '#practice/i18n/index.ts';
 import { sprintRound } from '#practice/progress/study/index.ts';
 import { type DrillRunner, Session, searchDrills } from '#practice/session/index.ts';
-import type { LabLease } from '../../cluster/index.ts';
-import { loadTranslations } from '../../content/translations.ts';
 import { openUserLab } from '../../run/kubectl.ts';
-import { createDiskSessionStore, openDrillLab, openSession } from '../../session/diskSessionStore.ts';
+import { createDiskSessionStore, openSession } from '../../session/diskSessionStore.ts';
 import { createDrillShellOpener } from '../../shell/index.ts';
 import { reachesApp } from '../../system/keyNames.ts';
-import { removeTree } from '../../system/remove.ts';
 import { isStdoutTerminal, readStdinLine, writeOut } from '../../system/stdio.ts';
 import type { InlineOutput } from '../../ui/inline/index.ts';
 import { DrillShell } from '../../ui/terminal/drillShell.ts';
 import { formatStillMissing, renderDrillHint, renderNearMiss, renderVerdict } from '../../ui/text/drillFeedback.ts';
-import type { TextStyle } from '../../ui/text/textStyle.ts';
 import { formatDrillGoal, formatDrillList, formatDrillRound, formatSprintStatus } from '../text/drillText.ts';
-import { detectOutputStyle } from '../text/outputStyle.ts';
+import { detectOutputStyle, detectTextStyle } from '../text/outputStyle.ts';
+import { createDrillLeaseOpener } from './app.ts';
 import { parseNumber } from './parseNumber.ts';
 import type { AddCommand } from './types.ts';
 
@@ -59,11 +55,6 @@ async function runLine(shell: DrillShell, line: string): Promise<void> {
   process.off('SIGINT', interrupt);
 }
 
-const detectDrillStyle = (): TextStyle => ({
-  ...detectOutputStyle(),
-  translations: loadTranslations(defaultLanguage),
-});
-
 /** Prints the goals and the feedback of a round. */
 class RoundPrinter {
   constructor(
@@ -78,7 +69,7 @@ class RoundPrinter {
     if (wantsHint) this.printHint(output);
     if (!view || wantsHint) return;
 
-    const style = detectDrillStyle();
+    const style = detectTextStyle();
     const rows = (hasVerdict ? renderVerdict : renderNearMiss)(view, style);
     if (hasVerdict && isStdoutTerminal()) rows.unshift(style.theme.quiet(view.id));
     if (view.stillMissing && this.isInteractive)
@@ -99,7 +90,7 @@ class RoundPrinter {
   }
 
   printHint(output: InlineOutput): void {
-    const style = detectDrillStyle();
+    const style = detectTextStyle();
     const hint = this.drills.takeHint();
     if (!hint) {
       output.printMessage(style.translations.format('drill.noHint'));
@@ -164,12 +155,7 @@ async function runInTerminal(drills: DrillRunner, shell: DrillShell): Promise<vo
 }
 
 async function runRound(name: string, seed: number | undefined): Promise<number> {
-  let lease: LabLease | undefined;
-  const openLease = (): LabLease => {
-    lease ??= openDrillLab();
-    return lease;
-  };
-  process.once('exit', () => lease && removeTree(lease.directory));
+  const openLease = createDrillLeaseOpener();
 
   const { drills } = new Session(createDiskSessionStore(undefined, openUserLab(), openLease));
   const first = drills.start(name, seed, seed !== undefined);
@@ -184,7 +170,7 @@ async function runRound(name: string, seed: number | undefined): Promise<number>
 
   await (isInteractive ? runInTerminal : runPiped)(drills, shell);
   const round = drills.stop();
-  writeOut(formatDrillRound(round, detectDrillStyle(), !isInteractive));
+  writeOut(formatDrillRound(round, detectTextStyle(), !isInteractive));
 
   const isAbandoned = round.results.length === 0 || (round.sprint !== undefined && round.unplayed > 0);
   return !isAbandoned && round.results.every(({ done }) => done) ? 0 : 1;

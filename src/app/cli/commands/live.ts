@@ -9,9 +9,7 @@ const liveCommand =
       .command(name)
       .description(description)
       .option('--lang <language>', 'display language: en or ko')
-      .action((_, command) =>
-        openCompanionScreen(screen, command, 'Live is not available during an exam. Use kubectl instead.'),
-      );
+      .action((_, command) => openCompanionScreen(screen, command));
   };
 
 export const live = liveCommand('live', 'watch the cluster while you work in another terminal');

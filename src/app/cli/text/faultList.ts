@@ -1,16 +1,13 @@
 // The output of `cka-lab incident list`.
 import type { IncidentCatalog } from '#practice/labs/index.ts';
 import { wrapSpans } from '../../ui/text/wrap.ts';
+import { toJson } from './json.ts';
 import type { OutputStyle } from './outputStyle.ts';
 
 type Faults = IncidentCatalog['faults'];
 
 export const faultsJson = (faults: Faults): string =>
-  `${JSON.stringify(
-    faults.map(({ id, layer, symptom, title }) => ({ id, layer, symptom, title })),
-    undefined,
-    2,
-  )}\n`;
+  toJson(faults.map(({ id, layer, symptom, title }) => ({ id, layer, symptom, title })));
 
 /** `faults` must be sorted by layer. */
 export function formatFaultList(faults: Faults, { theme, width }: OutputStyle): string {
