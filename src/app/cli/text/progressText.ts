@@ -1,4 +1,4 @@
-// Formats the user's progress for the terminal, with the content of the app's Progress screen.
+// Formats the user's progress for the terminal.
 import type { LossView, ProgressOverview } from '#practice/session/index.ts';
 import { loadTranslations } from '../../content/translations.ts';
 import { substituteInvocation } from '../../system/invocation.ts';

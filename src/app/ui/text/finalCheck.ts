@@ -1,10 +1,9 @@
 // Renders the explanation of a final check, for the app and for `cka-lab submit`.
 import type { FinalCheckReport } from '#practice/session/index.ts';
 import type { TypedLine } from '#practice/session/labs/solution.ts';
-import { splitInlineCode } from './inlineCode.ts';
+import { renderText } from './diagnosis.ts';
 import { type TextStyle, wrapText } from './textStyle.ts';
 import { renderAction, renderOutput } from './walkthrough.ts';
-import { wrapSpans } from './wrap.ts';
 
 export const formatOutcome = ({ outcome, wasRight }: FinalCheckReport, { translations }: TextStyle): string =>
   translations.format(`finalCheck.outcomes.${outcome === 'broken' && !wasRight ? 'replaced' : outcome}`);
@@ -13,7 +12,7 @@ export const formatOutcome = ({ outcome, wasRight }: FinalCheckReport, { transla
 export function renderPlantedMistake({ outcome, mistake }: FinalCheckReport, style: TextStyle): string[] {
   const text =
     mistake && outcome === 'broken' ? style.translations.format('finalCheck.repaired', { mistake }) : mistake;
-  return text ? wrapSpans(splitInlineCode(text, style.theme), style.width) : [];
+  return text ? renderText(text, style) : [];
 }
 
 export const formatVerificationTitle = ({ outcome }: FinalCheckReport, { translations }: TextStyle): string =>

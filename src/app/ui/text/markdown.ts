@@ -38,23 +38,23 @@ function spansOf(tokens: readonly Token[], theme: Theme, style?: Style): TextSpa
         return spansOf(inside ?? [], theme, composeStyles(style, theme.emphasis));
       case 'codespan':
         if (theme.hasBoldNames)
-          return [bare({ text: plain(token.text), style: composeStyles(style, styleOf(token, theme.strong, theme)) })];
+          return [{ text: plain(token.text), style: composeStyles(style, styleOf(token, theme.strong, theme)) }];
         return [
           theme.hasColor
             ? { text: plain(token.text), style: composeStyles(style, styleOf(token, theme.code, theme)) }
             : { text: `\`${plain(token.text)}\``, style: composeStyles(style, styleOf(token, undefined, theme)) },
-        ].map(bare);
+        ];
       case 'link':
         return [
           ...spansOf(inside ?? [], theme, composeStyles(style, theme.link)),
           ...(token.href === token.text ? [] : [{ text: ` (${printable(token.href)})`, style }]),
-        ].map(bare);
+        ];
       case 'br':
         return [{ text: '\n' }];
       default:
         return inside
           ? spansOf(inside, theme, style)
-          : [bare({ text: plain('text' in token ? token.text : token.raw).replaceAll('\n', ' '), style })];
+          : [{ text: plain('text' in token ? token.text : token.raw).replaceAll('\n', ' '), style }];
     }
   });
 }
@@ -84,9 +84,6 @@ export function extractTaskNames(markdown: string): readonly string[] {
 
 const styleOf = (token: Token, usual: Style, { marked, chosen }: Theme): Style =>
   marked !== undefined && nameOf(token) === marked ? chosen : usual;
-
-const bare = ({ text, style }: { text: string; style?: Style | undefined }): TextSpan =>
-  style ? { text, style } : { text };
 
 /** Caches recent results, because a task is redrawn on every keystroke. */
 const renderCache = new Map<string, readonly string[]>();

@@ -12,7 +12,6 @@ import {
   renderGaps,
   renderSkillLegend,
   renderSkillScore,
-  type SkillReadiness,
   sortSkills,
 } from './readiness.ts';
 import { describeExamScore, formatReportTitle } from './report.ts';
@@ -20,26 +19,6 @@ import { renderSlipSection } from './slips.ts';
 import { renderSection, type TextStyle, wrapText } from './textStyle.ts';
 import { formatDomainTitle, formatSkillTitle } from './titles.ts';
 import { alignLeftRight } from './width.ts';
-
-interface ReadinessRow {
-  cells: [title: string, score: string];
-  /** Undefined in the row of a domain. */
-  item?: SkillReadiness;
-}
-
-/** Each domain, followed by its skills. */
-const listReadinessRows = ({ domains, skills }: Readiness, style: TextStyle): ReadinessRow[] =>
-  domains
-    .toSorted((a, b) => b.weight - a.weight)
-    .flatMap((domain): ReadinessRow[] => [
-      { cells: [formatDomainTitle(style.translations, domain.domain), renderDomainScore(domain, style).trimStart()] },
-      ...sortSkills(skills.filter((skill) => skill.domain === domain.domain)).map(
-        (item): ReadinessRow => ({
-          cells: [formatSkillTitle(style.translations, item), renderSkillScore(item, style).trimStart()],
-          item,
-        }),
-      ),
-    ]);
 
 function describeStreak({ days, longest }: ProgressOverview['streak'], { translations }: TextStyle): string {
   if (longest === 0) return translations.format('progress.noStreak');
@@ -101,12 +80,19 @@ export function renderOverview(overview: ProgressOverview, chartHeight: number, 
   ];
 }
 
-export const renderSkillTable = (readiness: Readiness, style: TextStyle): string[] => [
-  ...listReadinessRows(readiness, style).flatMap(({ cells: [title, score], item }) =>
-    item
-      ? [alignLeftRight(`  ${title}`, score, style.width)]
-      : ['', alignLeftRight(style.theme.strong(title), score, style.width)],
-  ),
-  '',
-  ...renderSkillLegend(style),
-];
+/** Each domain, followed by its skills. */
+export function renderSkillTable({ domains, skills }: Readiness, style: TextStyle): string[] {
+  const { theme, translations, width } = style;
+  const renderRow = (title: string, score: string): string => alignLeftRight(title, score.trimStart(), width);
+
+  const rows = domains
+    .toSorted((a, b) => b.weight - a.weight)
+    .flatMap((domain) => [
+      '',
+      renderRow(theme.strong(formatDomainTitle(translations, domain.domain)), renderDomainScore(domain, style)),
+      ...sortSkills(skills.filter((skill) => skill.domain === domain.domain)).map((skill) =>
+        renderRow(`  ${formatSkillTitle(translations, skill)}`, renderSkillScore(skill, style)),
+      ),
+    ]);
+  return [...rows, '', ...renderSkillLegend(style)];
+}

@@ -13,7 +13,7 @@ import { formatDomainTitle, formatSkillTitle } from './titles.ts';
 import { alignRight } from './width.ts';
 import { wrapSpans } from './wrap.ts';
 
-export type SkillReadiness = Readiness['skills'][number];
+type SkillReadiness = Readiness['skills'][number];
 
 function describeGap(gap: ReadinessGap, translations: Translations): string {
   if (gap.kind !== 'domains') return translations.format(`progress.gaps.${gap.kind}`, gap);

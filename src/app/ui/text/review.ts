@@ -83,6 +83,9 @@ export function renderHeadline(review: AttemptReview, { width, theme, translatio
 const nameSlip = (kind: AttemptReview['slips'][number]['kind'], translations: TextStyle['translations']): string =>
   formatSlipText(translations, kind === 'host' ? 'machine' : kind, 'title');
 
+const explainSlip = ({ kind, message }: AttemptReview['slips'][number], translations: Translations): string =>
+  `${nameSlip(kind, translations)}. ${translateSentence(translations, message)}`;
+
 /** The most important event of a command, as one character. */
 function markOf({ slips }: AttemptReview, { number, passed, broke, status }: ReviewedCommand, theme: Theme): string {
   if (broke.length > 0) return theme.failure('×');
@@ -128,15 +131,7 @@ export function renderCommandNotes(
   const titleOf = (id: string): string => review.checks.find((check) => check.id === id)?.title ?? id;
   const isOwn = ({ command }: { command: number }): boolean => command === number;
   const notes: (readonly [mark: string, text: string])[] = [
-    ...review.slips
-      .filter(isOwn)
-      .map(
-        (slip) =>
-          [
-            theme.warning('!'),
-            `${nameSlip(slip.kind, translations)}. ${translateSentence(translations, slip.message)}`,
-          ] as const,
-      ),
+    ...review.slips.filter(isOwn).map((slip) => [theme.warning('!'), explainSlip(slip, translations)] as const),
     ...broke.map((id) => [theme.failure('×'), format('broke', { title: titleOf(id) })] as const),
     ...passed.map((id) => [theme.success('✓'), format('passed', { title: titleOf(id) })] as const),
   ];
@@ -161,13 +156,7 @@ export const renderAdvice = (
   { slips, shorter }: CommandAdvice,
   { width, theme, translations }: TextStyle,
 ): string[] => [
-  ...slips.flatMap(({ kind, message }) =>
-    renderNote(
-      theme.warning('!'),
-      `${nameSlip(kind, translations)}. ${translateSentence(translations, message)}`,
-      width,
-    ),
-  ),
+  ...slips.flatMap((slip) => renderNote(theme.warning('!'), explainSlip(slip, translations), width)),
   ...shorter.flatMap(({ line, drill }) =>
     renderNote(theme.accent('→'), translations.format('review.note.shorter', { line, drill }), width),
   ),

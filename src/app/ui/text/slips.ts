@@ -12,12 +12,11 @@ import {
 } from '#practice/labs/slips.ts';
 import type { CountedSlip, RecurringSlip } from '#practice/progress/study/index.ts';
 import type { ResultSlips } from '#practice/session/index.ts';
+import { renderText } from './diagnosis.ts';
 import { renderMark } from './glyphs.ts';
-import { splitInlineCode } from './inlineCode.ts';
 import { hangIndent, renderSection, type TextStyle } from './textStyle.ts';
 import { translateContent } from './titles.ts';
 import { truncateToWidth } from './width.ts';
-import { wrapSpans } from './wrap.ts';
 
 export const formatSlipText = (
   translations: Translations,
@@ -89,9 +88,6 @@ function formatRecurrence({ kind, count }: Pick<CountedSlip, 'kind' | 'count'>, 
     : translations.format('slips.frequent', { slip, count });
 }
 
-export const renderSlipText = (text: string, { theme, width }: TextStyle): string[] =>
-  wrapSpans(splitInlineCode(text, theme), width);
-
 /** The latest command, on one line. It was wrong, so it never has the color of commands to type. */
 export const formatSlipCommand = ({ examples }: Pick<RecurringSlip, 'examples'>): string =>
   printable(examples.find(({ command }) => command)?.command ?? '').replace(/[\t\n]/g, ' ');
@@ -155,7 +151,7 @@ export function listSlipNotes(
 
 export const renderSlipNotes = (slips: ResultSlips, isSolved: boolean, style: TextStyle): string[] =>
   listSlipNotes(slips, isSolved, style.translations).flatMap(({ mark, text }) =>
-    hangIndent(`${renderMark(mark, style.theme)} `, renderSlipText(text, { ...style, width: style.width - 2 })),
+    hangIndent(`${renderMark(mark, style.theme)} `, renderText(text, { ...style, width: style.width - 2 })),
   );
 
 export const renderClearedSlips = (cleared: readonly SlipKind[] | undefined, style: TextStyle): string[] =>
@@ -167,7 +163,7 @@ export function renderSlipSection(slips: readonly RecurringSlip[], style: TextSt
   const lines = slips.flatMap((slip) => {
     const { kind, count, answers } = slip;
     const command = formatSlipCommand(slip) || summarizeSlip(slip, translations);
-    const habit = renderSlipText(formatSlipText(translations, kind, 'habit'), { ...style, width: width - 4 });
+    const habit = renderText(formatSlipText(translations, kind, 'habit'), { ...style, width: width - 4 });
     return [
       `  ${formatSlipText(translations, kind, 'title')}: ${translations.format('slips.share', { count, answers })}`,
       ...(command ? [`    ${renderMark('failed', theme)} ${truncateToWidth(command, width - 6)}`] : []),

@@ -3,7 +3,7 @@ import { charWidth, stripStyles, truncateToWidth, widthOf } from './width.ts';
 
 export interface TextSpan {
   text: string;
-  style?: (text: string) => string;
+  style?: ((text: string) => string) | undefined;
 }
 
 type WordGroup = [Word, ...Word[]];

@@ -9,9 +9,10 @@ import { useApp } from '../../frame/hooks.ts';
 import { List } from '../../frame/list.tsx';
 import { Panel } from '../../frame/panel.tsx';
 import { formatMonthDay, formatWeekday } from '../../text/dates.ts';
+import { renderText } from '../../text/diagnosis.ts';
 import { renderCommandPair } from '../../text/drillCommands.ts';
 import { translateRoundTitle } from '../../text/drillFeedback.ts';
-import { describeSlip, formatSlipCommand, formatSlipText, renderSlipText, summarizeSlip } from '../../text/slips.ts';
+import { describeSlip, formatSlipCommand, formatSlipText, summarizeSlip } from '../../text/slips.ts';
 import { type TextStyle, wrapText } from '../../text/textStyle.ts';
 import { formatDrillTitle, formatTaskTitle } from '../../text/titles.ts';
 import { alignLeftRight, fitToWidth, truncateToWidth, widthOf } from '../../text/width.ts';
@@ -41,7 +42,7 @@ function renderExample(snapshot: ProgressSnapshot, slip: RecurringSlip, index: n
   const [first = '', ...rest] = wrapText(command, width - 2);
   const details = [
     ...[first, truncateToWidth(rest.join(' '), width - 2)].filter(Boolean),
-    ...renderSlipText(sentence, { ...style, width: width - 2 }).map(theme.quiet),
+    ...renderText(sentence, { ...style, width: width - 2 }).map(theme.quiet),
   ];
   const heading = theme.strong(`${formatAnswerDay(day, snapshot.today, style)}, ${printable(name)}`);
   const pair = command && example.correction && renderCommandPair(command, example.correction, style);
@@ -61,7 +62,7 @@ export function showSlip(app: App, snapshot: ProgressSnapshot, slip: RecurringSl
     lines(width) {
       const style = app.textStyle(width);
       const shown = examples.slice(0, maxExamples).flatMap((_, index) => renderExample(snapshot, slip, index, style));
-      return ['', ...shown, '', ...renderSlipText(formatSlipText(translations, kind, 'habit'), style)];
+      return ['', ...shown, '', ...renderText(formatSlipText(translations, kind, 'habit'), style)];
     },
     actions: () => [enterAction(practice, 'practiceSlip')],
   });

@@ -19,7 +19,6 @@ import { nameKeyFor } from '../../../system/keyNames.ts';
 import type { App } from '../../context.ts';
 import { listCheckNotes, renderRepairStep, renderText } from '../../text/diagnosis.ts';
 import { type MarkName, renderMark, renderSegments } from '../../text/glyphs.ts';
-import { splitInlineCode } from '../../text/inlineCode.ts';
 import { renderItemNumber, renderItemRow } from '../../text/items.ts';
 import { hangIndent, type TextStyle, wrapText } from '../../text/textStyle.ts';
 import { alignLeftRight, stripStyles, widthOf } from '../../text/width.ts';
@@ -132,13 +131,10 @@ export function renderItems(
   });
 }
 
-function renderCause(diagnosis: Diagnosis, { theme, translations, width }: TextStyle): string[] {
-  const texts = formatDiagnosis(diagnosis, translations);
-  const mark = renderMark(diagnosis.kind === 'unfinished' ? 'link' : 'cause', theme);
-  return hangIndent(
-    `${mark} `,
-    texts.flatMap((text) => wrapSpans(splitInlineCode(text, theme), width - 2)),
-  );
+function renderCause(diagnosis: Diagnosis, style: TextStyle): string[] {
+  const inner = { ...style, width: style.width - 2 };
+  const lines = formatDiagnosis(diagnosis, style.translations).flatMap((text) => renderText(text, inner));
+  return hangIndent(`${renderMark(diagnosis.kind === 'unfinished' ? 'link' : 'cause', style.theme)} `, lines);
 }
 
 /** Announces a diagnosis while it is being searched for. */

@@ -9,6 +9,7 @@ import type { App } from '../../context.ts';
 import { renderDiffLine } from '../../text/drillCommands.ts';
 import { renderMark } from '../../text/glyphs.ts';
 import { hangIndent, type TextStyle, wrapText } from '../../text/textStyle.ts';
+import { translateContent } from '../../text/titles.ts';
 import { fitToWidth, widthOf } from '../../text/width.ts';
 import { joinParts, type TaskLines, type TaskText } from '../work/fit.ts';
 import { renderProse, renderScript } from '../work/help.ts';
@@ -27,10 +28,8 @@ export interface ShownStep extends Pick<OpenTutorial, 'unmet' | 'status'> {
   failure?: { cause: string | undefined } | undefined;
 }
 
-function translateOr(translations: Translations, { id }: Tutorial, path: string, english: string): string {
-  const key = `tutorialText.${id}.${path}`;
-  return translations.has(key) ? translations.format(key) : english;
-}
+const translateOr = (translations: Translations, { id }: Tutorial, path: string, english: string): string =>
+  translateContent(translations, `tutorialText.${id}.${path}`, english);
 
 export const tutorialText = (translations: Translations, tutorial: Tutorial, field: 'title' | 'summary'): string =>
   translateOr(translations, tutorial, field, tutorial[field]);
