@@ -13,6 +13,7 @@ import { formatLocalTime } from '../../../system/localTime.ts';
 import type { App } from '../../context.ts';
 import { formatClockDuration } from '../../text/duration.ts';
 import { type MarkName, renderMark } from '../../text/glyphs.ts';
+import type { ListRow } from '../../text/listRows.ts';
 import { describeNextStep } from '../../text/losses.ts';
 import { outcomeMarkOf } from '../../text/planItem.ts';
 import { formatReportedTitle } from '../../text/report.ts';
@@ -121,7 +122,13 @@ export function findOpenWork(app: App): HomeRow | undefined {
   return row(kind, title, inProgress, () => app.work('lab', open.lab.id));
 }
 
-export const markOf = (app: App, { mark }: HomeRow): string | undefined => mark && renderMark(mark, app.theme);
+export const toListRows = ({ theme }: App, rows: readonly HomeRow[]): ListRow<HomeRow>[] =>
+  rows.map((item) => ({
+    item,
+    mark: item.mark && renderMark(item.mark, theme),
+    isFinished: item.isFinished,
+    cells: [item.kind, item.title, item.right],
+  }));
 
 /** A repair continues the open lab or the exam's work, if there is any. */
 function openLoss(app: App, loss: LossView): void {

@@ -10,7 +10,7 @@ import { renderMark, renderStars } from '../../text/glyphs.ts';
 import { renderListRows } from '../../text/listRows.ts';
 import { type RatedSkill, renderLostPoints } from '../../text/skillBars.ts';
 import { formatSkillTitle } from '../../text/titles.ts';
-import { type HomeRow, listSkillRows, markOf } from './rows.ts';
+import { type HomeRow, listSkillRows, toListRows } from './rows.ts';
 
 interface SkillChoice {
   skill: RatedSkill;
@@ -85,13 +85,9 @@ export function SkillPanel({
   const advice = nameAdvice(detail);
   const heading = advice && height > panelRows + 3 ? [theme.quiet(`  ${app.translate(`map.advice.${advice}`)}`)] : [];
   const listHeight = height - panelRows - heading.length;
-  const content = rows.map((item) => ({
-    item,
-    // While the arrow keys move through the skills, this shows where the selection will be.
-    mark: item === selected ? renderMark('pointer', theme) : markOf(app, item),
-    isFinished: item.isFinished,
-    cells: [item.kind, item.title, item.right],
-  }));
+  // While the arrow keys move through the skills, this shows where the selection will be.
+  const pointer = renderMark('pointer', theme);
+  const content = toListRows(app, rows).map((row) => (row.item === selected ? { ...row, mark: pointer } : row));
   const first = Math.max(0, (selected ? rows.indexOf(selected) : 0) - listHeight + 1);
   const focusRow = ({ y }: { y: number }): void => {
     const row = rows[first + y];

@@ -11,7 +11,7 @@ import { Lines } from '../../frame/text.tsx';
 import { renderMark, renderSegments, renderStars } from '../../text/glyphs.ts';
 import { renderListRows } from '../../text/listRows.ts';
 import { hangIndent, type TextStyle, wrapText } from '../../text/textStyle.ts';
-import { findOpenWork, formatMinutes, type HomeRow, markOf, type RepairsRow, toItemRow } from './rows.ts';
+import { findOpenWork, formatMinutes, type HomeRow, type RepairsRow, toItemRow, toListRows } from './rows.ts';
 import { isDone, isToDo, isUnsolved } from './today.ts';
 
 export interface DayList {
@@ -142,14 +142,6 @@ export function formatDayProgress(app: App, plan: StudyPlan): string {
 const preferredRows = { today: 5, tomorrow: 3 };
 /** The lines of the sentence below the list. */
 const aboutRows = 2;
-
-const toListRows = (app: App, rows: readonly HomeRow[]) =>
-  rows.map((item) => ({
-    item,
-    mark: markOf(app, item),
-    isFinished: item.isFinished,
-    cells: [item.kind, item.title, item.right],
-  }));
 
 const countMaxRows = ({ rows, tomorrow }: DayList): number =>
   tomorrow ? Math.min(preferredRows.tomorrow, rows.length) : rows.length;
