@@ -61,8 +61,6 @@ home:
       label: New to Kubernetes
     some:
       label: Some experience
-    exam-soon:
-      label: Exam soon
   examIn:
     one: Exam tomorrow
     other: 'Exam in {count} days'
@@ -289,7 +287,6 @@ result:
   next: Next
   finished: Finished
   tutorialPosition: Tutorial {n} of {of}
-  nextTutorial: 'Next: tutorial {n} of {of}'
   commands: Commands in this tutorial
   roundNumber: Round {n}
   withinTarget: '{inPar} within target'
@@ -621,12 +618,7 @@ work:
     live: Live
   notes:
     task: 'Task'
-    step: 'Step'
-    namespace: 'namespace'
-    insert: 'Insert'
     more: 'More'
-    search: 'Search'
-    close: 'Close'
     unzoom: 'Unzoom'
     scroll: Scroll
     wholeTask: Whole task
@@ -904,11 +896,9 @@ review:
     failed: 'Failed commands'
     shorter: 'Shorter commands'
     time: 'Time'
-  attempt: 'attempt {id}'
   progress: 'Grading state {n} of {of}...'
   command: 'Command {number}'
   earlierCommands: These commands have already run. Their output was not recorded.
-  practice: practice
   commands: Your commands
 
 # Sentences that src/practice produces in English, because they are saved or are part of `--json`. The app recognizes them
@@ -1000,8 +990,6 @@ actions:
     help: Open the selected item
   start:
     label: Start
-  continue:
-    label: Continue
   select:
     label: Select
     help: Move the selection
@@ -1062,9 +1050,6 @@ actions:
     skip:
       label: Skip step
       help: Continue although the step has not passed
-    warnings:
-      label: Warnings
-      help: Show what is not simulated, and the errors of the setup
     course:
       label: Course
       help: Go to the list of scenarios
@@ -1081,26 +1066,9 @@ actions:
     restart:
       label: Restart
       help: Restart this step or the whole tutorial
-    hint:
-      label: Hint
-      help: Show a hint for this step
-    answer:
-      label: Solution
-      help: Show commands that complete this step
     finish:
       label: Finish
       help: Finish the tutorial and delete its objects
-    list:
-      label: Tutorials
-      help: Go to the list of tutorials
-    drills:
-      label: Drills
-      help: Practice the commands of the tutorial
-    lab:
-      label: Lab
-      help: Start the lab that follows the tutorial
-    following:
-      label: Next tutorial
     skipStep:
       label: 'Skip'
       help: 'Have this step completed for you'
@@ -1114,9 +1082,6 @@ actions:
     change:
       label: Change
   labs:
-    filter:
-      label: Type to filter
-      help: 'Search by topic, kind, short name, program, or domain, such as `taint`, `pvc`, or `storage`'
     difficulty:
       label: Level
       help: 'Filter by level: `easy`, `exam`, or `hard`'
@@ -1182,12 +1147,6 @@ actions:
       help: Start a round of the drills that you missed
     again:
       label: Again
-    results:
-      label: Details
-      help: Show the time, keystrokes and shorter solution of each drill
-    list:
-      label: Drills
-      help: Go to the list of drills
   drills:
     expand:
       label: Expand
@@ -1195,9 +1154,6 @@ actions:
     collapse:
       label: Collapse
       help: Hide the drills of the selected group
-    search:
-      label: Type to search
-      help: Search the commands, goals, and solutions of all drills
   work:
     scrollUp:
       label: Scroll
@@ -1384,9 +1340,6 @@ actions:
     keep:
       label: Terminal
       help: Type in the terminal, and keep this page as a panel
-    search:
-      label: Type to search
-      help: Search all pages
     open:
       label: Open
       help: Open the selected page
@@ -1638,13 +1591,7 @@ drill:
   previous: 'Previous round: {totals}'
   trend: 'Within target, by round: {bars} (best: {best})'
   slowest: 'Slowest: {title}, {factor} times the target'
-  columns:
-    time: time
-    target: target
-    keys: keys
-    skipped: skipped
   intro: Each drill is a short goal with a target time. Your work is checked after every command, and `k` is short for `kubectl`. If you are stuck, {hintKey} shows a hint, and F4 gives up and shows the solution. **Press Enter to show the first goal and start the timer.**
-  results: 'This round'
   previousDrill: 'Previous drill: {title}'
   wrong: Wrong.
   restored: That cannot be undone, so the cluster has been restored. Try again.

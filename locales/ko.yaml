@@ -53,8 +53,6 @@ home:
       label: 쿠버네티스가 처음
     some:
       label: 경험이 조금 있음
-    exam-soon:
-      label: 곧 시험을 봄
   examIn:
     other: '시험까지 {count}일'
   examToday: 오늘 시험
@@ -259,7 +257,6 @@ result:
   next: 다음
   finished: 완료
   tutorialPosition: 튜토리얼 {n}/{of}
-  nextTutorial: '다음: {of}개 중 {n}번째 튜토리얼'
   commands: 이 튜토리얼의 명령
   roundNumber: '{n}번째 라운드'
   withinTarget: 목표 시간 내 {inPar}개
@@ -574,12 +571,7 @@ work:
     live: 실시간
   notes:
     task: '문제'
-    step: '단계'
-    namespace: '네임스페이스'
-    insert: '입력'
     more: '더 보기'
-    search: '검색'
-    close: '닫기'
     unzoom: '확대 해제'
     scroll: 스크롤
     wholeTask: 문제 전체
@@ -838,11 +830,9 @@ review:
     failed: '실패한 명령'
     shorter: '더 짧은 명령'
     time: '시간'
-  attempt: '시도 {id}'
   progress: '상태 채점 중({n}/{of})...'
   command: '명령 {number}'
   earlierCommands: 다음 명령은 이미 실행되었습니다. 출력은 기록되지 않았습니다.
-  practice: 연습
   commands: 입력한 명령
 
 sentences:
@@ -930,8 +920,6 @@ actions:
     help: 선택한 항목 열기
   start:
     label: 시작
-  continue:
-    label: 계속
   select:
     label: 선택
     help: 선택 이동
@@ -992,9 +980,6 @@ actions:
     skip:
       label: 단계 건너뛰기
       help: 단계를 통과하지 않고 계속 진행
-    warnings:
-      label: 경고
-      help: 시뮬레이션되지 않는 항목과 설정 오류 보기
     course:
       label: 코스
       help: 시나리오 목록으로 이동
@@ -1011,26 +996,9 @@ actions:
     restart:
       label: 다시 시작
       help: 이 단계나 튜토리얼 전체를 다시 시작합니다
-    hint:
-      label: 힌트
-      help: 이 단계의 힌트 보기
-    answer:
-      label: 풀이
-      help: 이 단계를 완료하는 명령을 봅니다
     finish:
       label: 마치기
       help: 튜토리얼을 마치고 오브젝트 삭제
-    list:
-      label: 튜토리얼 목록
-      help: 튜토리얼 목록으로 이동
-    drills:
-      label: 드릴
-      help: 튜토리얼의 명령 연습하기
-    lab:
-      label: 랩
-      help: 튜토리얼에 이어지는 랩 시작
-    following:
-      label: 다음 튜토리얼
     skipStep:
       label: '건너뛰기'
       help: '이 단계를 자동으로 완료합니다'
@@ -1044,9 +1012,6 @@ actions:
     change:
       label: 변경
   labs:
-    filter:
-      label: 입력하여 필터링
-      help: '주제, 리소스 종류, 약어, 프로그램, 영역으로 검색(예: `taint`, `pvc`, `storage`)'
     difficulty:
       label: 난이도
       help: '난이도로 필터링: 쉬움, 실전, 어려움'
@@ -1112,12 +1077,6 @@ actions:
       help: 놓친 드릴로 라운드 시작
     again:
       label: 한 번 더
-    results:
-      label: 자세히
-      help: 각 드릴의 시간, 키 입력 수, 더 짧은 풀이 보기
-    list:
-      label: 드릴 목록
-      help: 드릴 목록으로 이동
   drills:
     expand:
       label: 펼치기
@@ -1125,9 +1084,6 @@ actions:
     collapse:
       label: 접기
       help: 선택한 그룹의 드릴 숨기기
-    search:
-      label: 입력하여 검색
-      help: 모든 드릴의 명령, 목표, 풀이 검색
   work:
     scrollUp:
       label: 스크롤
@@ -1314,9 +1270,6 @@ actions:
     keep:
       label: 터미널
       help: 이 문서를 패널로 남기고 터미널에 입력합니다
-    search:
-      label: 입력하여 검색
-      help: 모든 페이지 검색
     open:
       label: 열기
       help: 선택한 페이지 열기
@@ -1555,13 +1508,7 @@ drill:
   previous: '이전 라운드: {totals}'
   trend: '라운드별 목표 시간 내 완료: {bars} (최고: {best})'
   slowest: '가장 느린 드릴: {title}, 목표 시간의 {factor}배'
-  columns:
-    time: 시간
-    target: 목표
-    keys: 타수
-    skipped: 건너뜀
   intro: 드릴은 목표 시간이 있는 짧은 문제입니다. 명령을 실행할 때마다 채점되며, `k`는 `kubectl`의 줄임말입니다. 막히면 {hintKey}으로 힌트를 보거나 F4로 포기하고 풀이를 볼 수 있습니다. **Enter를 누르면 첫 목표가 나오고 타이머가 시작됩니다.**
-  results: '이번 라운드'
   previousDrill: '이전 드릴: {title}'
   wrong: 틀렸습니다.
   restored: 되돌릴 수 없어 클러스터를 복원했습니다. 다시 해 보세요.

@@ -10,8 +10,6 @@ actions:
 home:
   causes:
     lookup-drill: In the exam, you copy examples from kubernetes.io. If you are offline, open the drill and skip it at no cost.
-  reasons:
-    lookup-drill: Practice searching kubernetes.io
 live:
   chosen: You chose "{choice}".
   answer: The answer is "{answer}".

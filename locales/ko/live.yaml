@@ -9,8 +9,6 @@ actions:
 home:
   causes:
     lookup-drill: 시험에서는 kubernetes.io의 예제를 복사합니다. 오프라인이면 드릴을 연 뒤 불이익 없이 건너뛸 수 있습니다.
-  reasons:
-    lookup-drill: kubernetes.io 검색 연습
 live:
   chosen: '선택: "{choice}".'
   answer: '정답: "{answer}".'
