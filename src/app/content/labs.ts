@@ -43,11 +43,15 @@ function listSubdirectories(path: string): string[] {
 /** Reads the files of a lab, keyed by relative path. */
 export const readLabSources = (path: string): Record<string, string> => readLabFiles(openScenarioDirectory(path));
 
-const pagesDirectory = (root: string): string => join(root, 'pages');
+const pagesDirectory = (root: string = labsDirectory()): string => join(root, 'pages');
 
-const incidentsDirectory = (root: string): string => join(root, 'incidents');
+const incidentsDirectory = (): string => join(labsDirectory(), 'incidents');
 
-const tutorialsDirectory = (root: string = labsDirectory()): string => join(root, 'tutorials');
+const tutorialsDirectory = (): string => join(labsDirectory(), 'tutorials');
+
+const examsDirectory = (): string => join(labsDirectory(), 'exams');
+
+const drillsDirectory = (): string => join(labsDirectory(), 'drills');
 
 const skillsFile = (): string => join(labsDirectory(), 'skills.yaml');
 
@@ -64,12 +68,11 @@ export const loadPages = (root: string = labsDirectory()): readonly DocsPage[] =
 };
 
 /** Loads every lab from its directory, ordered by domain and then by directory name. */
-export const loadLabs = (root: string = labsDirectory()): readonly Lab[] => {
-  const pages = loadPages(root);
+export const loadLabs = (): readonly Lab[] => {
+  const root = labsDirectory();
+  const pages = loadPages();
   return listSubdirectories(root)
-    .filter(
-      (directory) => ![pagesDirectory(root), incidentsDirectory(root), tutorialsDirectory(root)].includes(directory),
-    )
+    .filter((directory) => ![pagesDirectory(), incidentsDirectory(), tutorialsDirectory()].includes(directory))
     .flatMap(listSubdirectories)
     .map((directory) =>
       loadLab(relative(dirname(root), directory).replaceAll('\\', '/'), readLabSources(directory), pages, readSkills()),
@@ -81,21 +84,20 @@ function loadFiles<Item>(directory: string, load: (file: string, text: string) =
   return readSources(directory, '.yaml').map(([name, text]) => load(`labs/${basename(directory)}/${name}`, text));
 }
 
-export const loadExams = (root: string = labsDirectory()): readonly ExamPlan[] =>
-  loadFiles(join(root, 'exams'), loadExam);
+export const loadExams = (): readonly ExamPlan[] => loadFiles(examsDirectory(), loadExam);
 
 /** Loads the drills, with their groups in teaching order. */
-export const loadDrillGroups = (root: string = labsDirectory()): readonly Drill[] => {
+export const loadDrillGroups = (): readonly Drill[] => {
   const order = Object.keys(drillGroups);
-  return loadFiles(join(root, 'drills'), (file, text) => loadDrills(file, text, readSkills()))
+  return loadFiles(drillsDirectory(), (file, text) => loadDrills(file, text, readSkills()))
     .flat()
     .sort((a, b) => order.indexOf(a.group) - order.indexOf(b.group));
 };
 
 /** Loads the applications, faults and distractions of incidents, each in path order. */
-export function loadIncidentCatalog(root: string = labsDirectory()): IncidentCatalog {
+export function loadIncidentCatalog(): IncidentCatalog {
   const load = <Item>(name: string, loadFile: (file: string, text: string) => Item): Item[] =>
-    readSources(join(incidentsDirectory(root), name), '.yaml').map(([path, text]) =>
+    readSources(join(incidentsDirectory(), name), '.yaml').map(([path, text]) =>
       loadFile(`labs/incidents/${name}/${path}`, text),
     );
   const applications = load('applications', loadIncidentApplication);
@@ -137,10 +139,7 @@ export const readTutorials = createReleaseReader(
 );
 
 /** All bundled labs. */
-export const readLabs = createReleaseReader(
-  createContentReader('labs', labsDirectory, () => loadLabs()),
-  pinRelease,
-);
+export const readLabs = createReleaseReader(createContentReader('labs', labsDirectory, loadLabs), pinRelease);
 
 const labCache = new Map<string, Lab | undefined>();
 
@@ -163,33 +162,17 @@ function findLab(id: string): Lab | undefined {
 
 export const readSkills = createContentReader('skills', skillsFile, loadSkillList);
 export const readPages = createReleaseReader(
-  createContentReader(
-    'pages',
-    () => pagesDirectory(labsDirectory()),
-    () => loadPages(),
-  ),
+  createContentReader('pages', pagesDirectory, loadPages),
   withReleaseValues,
 );
-export const readExams = createContentReader(
-  'exams',
-  () => join(labsDirectory(), 'exams'),
-  () => loadExams(),
-);
+export const readExams = createContentReader('exams', examsDirectory, loadExams);
 export const readDrills = createReleaseReader(
-  createContentReader(
-    'drills',
-    () => join(labsDirectory(), 'drills'),
-    () => loadDrillGroups(),
-  ),
+  createContentReader('drills', drillsDirectory, loadDrillGroups),
   pinRelease,
 );
 
 const readIncidentCatalogs = createReleaseReader(
-  createContentReader(
-    'incidents',
-    () => incidentsDirectory(labsDirectory()),
-    () => [loadIncidentCatalog()],
-  ),
+  createContentReader('incidents', incidentsDirectory, () => [loadIncidentCatalog()]),
   (catalog, release) => ({ ...catalog, applications: catalog.applications.map((one) => pinRelease(one, release)) }),
 );
 export const readIncidentCatalog = (): IncidentCatalog => readIncidentCatalogs()[0] as IncidentCatalog;
