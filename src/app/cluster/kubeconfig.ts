@@ -2,7 +2,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { ClusterState } from '#cluster/index.ts';
-import { errorCode } from '#lib/errors.ts';
+import { errorCode, tryOr } from '#lib/errors.ts';
 import { decodeText } from '#lib/formats/encoding.ts';
 import { writeFileAtomically } from '../store/atomicWrite.ts';
 import { findTransaction } from '../store/transaction.ts';
@@ -27,11 +27,7 @@ export const adminKubeconfig = (state: ClusterState): string =>
 
 /** Returns the kubeconfig with the user's changes, or the default one if it cannot be read. */
 export function readKubeconfig(home: string, state: ClusterState): string {
-  try {
-    return decodeText(readFileSync(locateKubeconfig(home)));
-  } catch {
-    return adminKubeconfig(state);
-  }
+  return tryOr(() => decodeText(readFileSync(locateKubeconfig(home))), undefined) ?? adminKubeconfig(state);
 }
 
 /** Replaces only the certificates, because the user may have edited the kubeconfig. */

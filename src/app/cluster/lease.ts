@@ -66,7 +66,7 @@ export class ClusterLease<State extends TimedState, Instance extends LeasedClust
 
   /** Whether the cluster belongs to a lab or an exam task, rather than being the user's sandbox. */
   get isGuest(): boolean {
-    return this.clock.guest ?? false;
+    return this.clock.guest;
   }
 
   /**
@@ -150,7 +150,7 @@ export class ClusterLease<State extends TimedState, Instance extends LeasedClust
   /** Saves any changes and releases the lock. */
   suspend(): void {
     try {
-      this.save();
+      this.saveChanges();
     } finally {
       this.release();
     }
@@ -169,11 +169,6 @@ export class ClusterLease<State extends TimedState, Instance extends LeasedClust
     } catch {
       // This is not a user request, so ignore the error. The next command reports it.
     }
-  }
-
-  /** Saves any changes without releasing the lock. */
-  saveChanges(): void {
-    this.save();
   }
 
   /** Releases the lock and discards all changes since the last save. */
@@ -241,7 +236,7 @@ export class ClusterLease<State extends TimedState, Instance extends LeasedClust
   skip(milliseconds: number): void {
     const keep = (): void => {
       this.clock.set(this.cluster.now);
-      this.save();
+      this.saveChanges();
     };
     advanceWithProgress(this.cluster, this.cluster.now + milliseconds, keep, this.passing);
     this.clock.set(this.cluster.now);
@@ -351,8 +346,8 @@ export class ClusterLease<State extends TimedState, Instance extends LeasedClust
     return this.life.pack(withChanges<State, 'sim'>(state, { sim: { ...state.sim, now: 0 } }));
   }
 
-  /** A command that only reads succeeds even if the lab home is full or read-only. */
-  private save(): void {
+  /** Keeps the lock. A command that only reads succeeds even if the lab home is full or read-only. */
+  saveChanges(): void {
     if (!this.instance) return;
     const packed = this.pack(this.instance);
     try {

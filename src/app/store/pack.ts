@@ -6,6 +6,7 @@ import type { ClusterState } from '#cluster/index.ts';
 import { deferLeases, findDeferredLeases, findNextExpiry } from '#kubernetes/etcd/index.ts';
 import { defineDeferred, findDeferredSource, withChanges } from '#lib/deferred.ts';
 import { parseJson, stringifyJson } from '#lib/go/int64.ts';
+import { mapValues } from '#lib/json.ts';
 import { deferPod, findDeferredPod, type PodPrograms, summarizePod } from '#linux/host/index.ts';
 import { decodeDelta, encodeDelta } from './jsonDelta.ts';
 
@@ -63,9 +64,6 @@ interface Skeleton extends PackedEtcd {
   /** `closed` is the data that no etcd member has open, such as snapshots. */
   data?: Omit<Data, 'closed'> & { closed: Record<string, PackedEtcd> };
 }
-
-const mapValues = <From, To>(record: Readonly<Record<string, From>>, to: (value: From) => To): Record<string, To> =>
-  Object.fromEntries(Object.entries(record).map(([name, value]) => [name, to(value)]));
 
 /** Visits the newest event first, because an older value depends on the next one. */
 const mapFromLast = <From, To>(items: readonly From[], to: (item: From) => To): To[] =>

@@ -1,7 +1,7 @@
 // Finds real programs. The current directory is never searched, because it can hold the files of someone else's lab.
 import { accessSync, constants, statSync } from 'node:fs';
 import { delimiter, isAbsolute, join, resolve } from 'node:path';
-import { tryOr } from '#lib/errors.ts';
+import { succeeds, tryOr } from '#lib/errors.ts';
 
 type Environment = Readonly<Record<string, string | undefined>>;
 
@@ -17,11 +17,7 @@ const listPathDirectories = (env: Environment): string[] =>
   (env[findPathVariable(env)] ?? '').split(delimiter).filter((directory) => isAbsolute(directory));
 
 /** `statSync` and `existsSync` fail for the alias of a program from the Microsoft Store, but `accessSync` does not. */
-const isAccessible = (path: string, mode = constants.F_OK): boolean =>
-  tryOr(() => {
-    accessSync(path, mode);
-    return true;
-  }, false);
+const isAccessible = (path: string, mode = constants.F_OK): boolean => succeeds(() => accessSync(path, mode));
 
 const isExecutable = (path: string): boolean =>
   isAccessible(path, constants.X_OK) && !tryOr(() => statSync(path).isDirectory(), false);

@@ -98,9 +98,9 @@ export interface AppDeps {
   catchUp(): Promise<void>;
   /** The Kubernetes version of new clusters and of the built-in labs. */
   kubernetes: string;
-  /** Returns an observer for the cluster in use. */
   /** `shell` is the one in which the user has typed `cka-lab why`. */
   openWhy(shell?: SavedShell): WhyFunction;
+  /** Returns an observer for the cluster in use. */
   observeCluster(): AppClusterObserver;
   /** Returns the path of the last network request that a command has sent in the cluster in use. */
   readLastRequest(): RequestTrace | undefined;

@@ -85,10 +85,6 @@ export class PromptLineReader {
     this.line = startNewLine(this.line, line);
   }
 
-  replace(line: EditedLine): void {
-    this.line = line;
-  }
-
   /** Inserts a word at the cursor. It replaces the previously inserted word if the line has not changed since. */
   insertWord(word: string): void {
     this.endSearch();
