@@ -15,9 +15,9 @@ import type { PreparedLabCluster } from '../../runner/prepare.ts';
 import { scoreLab } from '../../runner/score.ts';
 import { describeSavedTask } from '../generatedLabs.ts';
 import { describeMissingLab } from '../labs/selection.ts';
-import { RecordedAttempt } from '../review/grading.ts';
+import { openRecord } from '../review/records.ts';
 import { startRecording } from '../review/start.ts';
-import { ignoreSessionError, SessionError, type SessionStore } from '../sessionStore.ts';
+import { SessionError, type SessionStore } from '../sessionStore.ts';
 import { createTaskInput } from '../starts/index.ts';
 import { loadOrPrepareStart } from '../starts/setup.ts';
 import { listTasksOfStep } from './attempted.ts';
@@ -179,7 +179,7 @@ export class ExamTasks {
 
   /** Returns the tasks for which the user has worked while `task` was connected. Without a record, connecting counts. */
   private listWorkedTasks(exam: RunningExam, task: RunningTask, state: ClusterState): number[] {
-    const attempt = openAttempt(this.store, state);
+    const attempt = openRecord(this.store, state.attempt?.id);
     if (!attempt) return [task.n];
 
     const deadline = wallDeadline(this.store, exam);
@@ -226,7 +226,7 @@ export class ExamTasks {
         misplaced.push(this.findWrongHostWrites(exam, task.n, state));
         attempted.push(...this.listWorkedTasks(exam, task, state));
       }
-      const changed = state !== undefined && openAttempt(store, state)?.hasChanges;
+      const changed = state !== undefined && openRecord(store, state.attempt?.id)?.hasChanges;
       const graded = this.gradedTask(exam, task, this.score(exam, task, state, deadline), now);
       tasks.push({
         ...graded,
@@ -360,12 +360,6 @@ const wasConnected = ({ before, ahead }: RunningTask): boolean => before !== und
 
 export const wasOpened = ({ displays = [] }: RunningExam, task: RunningTask): boolean =>
   wasConnected(task) || displays.some((display) => display.task === task.n);
-
-/** Undefined if the record is missing or damaged. It runs before the commit, so it only reads. */
-function openAttempt(store: SessionStore, { attempt }: ClusterState): RecordedAttempt | undefined {
-  const { attempts } = store;
-  return attempt && attempts && ignoreSessionError(() => new RecordedAttempt(store, attempts, attempt.id));
-}
 
 /** Whether the user changed the task's cluster or its working directory after the deadline. */
 function hasLateWork(store: SessionStore, exam: RunningExam, { attempt }: ClusterState): boolean {

@@ -11,8 +11,9 @@ import { isReadOnly } from '../../walkthrough/readOnly.ts';
 import { listTypedLines, type WalkthroughStep } from '../../walkthrough/types.ts';
 import { typeActions } from '../../walkthrough/typing.ts';
 import { labForTask } from '../exams/hosts.ts';
-import { type AttemptSnapshot, RecordedAttempt, savedSnapshot } from '../review/grading.ts';
-import { ignoreSessionError, SessionError, type SessionStore } from '../sessionStore.ts';
+import { type RecordedAttempt, savedSnapshot } from '../review/grading.ts';
+import { openRecord } from '../review/records.ts';
+import { SessionError, type SessionStore } from '../sessionStore.ts';
 import { createTaskInput } from '../starts/index.ts';
 import { loadOrPrepareStart } from '../starts/setup.ts';
 import { recordSolution } from './results.ts';
@@ -52,7 +53,7 @@ export class Solutions {
   }
 
   ofAttempt(id: number): WorkedSolution {
-    const attempt = this.openRecord(id);
+    const attempt = openRecord(this.store, id);
     if (!attempt) throw new SessionError(`The record of attempt ${id} cannot be read.`);
     const { lab, record } = attempt;
     return describeSolution(
@@ -63,7 +64,7 @@ export class Solutions {
 
   /** `attempt` is the task's record, if the user has opened the task. Returns undefined if its lab is no longer available. */
   ofExamTask(task: ExamRecord['tasks'][number], attempt: number | undefined): WorkedSolution | undefined {
-    if (attempt !== undefined && this.openRecord(attempt)) return this.ofAttempt(attempt);
+    if (attempt !== undefined && openRecord(this.store, attempt)) return this.ofAttempt(attempt);
     const template = this.store.labInUse(task.lab);
     if (!template) return undefined;
 
@@ -92,19 +93,13 @@ export class Solutions {
     if (this.cached?.key !== key) this.cached = { key, steps };
   }
 
-  private openRecord(id: number | undefined, snapshot?: AttemptSnapshot): RecordedAttempt | undefined {
-    const { attempts } = this.store;
-    if (id === undefined || !attempts) return undefined;
-    return ignoreSessionError(() => new RecordedAttempt(this.store, attempts, id, snapshot));
-  }
-
   /** A retry begins in the middle, so its start is that of the attempt that it continues. */
   private loadRecordedStart(attempt: RecordedAttempt | undefined): StartingState | undefined {
     // The record of a final check starts with the answer.
     if (!attempt || attempt.lab.answerFiles) return undefined;
     const { checkpoints, record } = attempt;
     if (record.header.retryOf)
-      return this.loadRecordedStart(this.openRecord(record.header.retryOf.attempt, savedSnapshot));
+      return this.loadRecordedStart(openRecord(this.store, record.header.retryOf.attempt, savedSnapshot));
     // Time changes a cluster too: a rollout that has passed its deadline makes `rollout status` fail.
     const state = attempt.loadState({ cluster: record.start ?? checkpoints[0]?.cluster, files: {} });
     return state && { state, before: record.setup.before };
@@ -122,7 +117,7 @@ export class Solutions {
   private derive(lab: Lab, attempt: number | undefined, prepare: () => StartingState): WalkthroughStep[] {
     const key = cacheKeyOf(lab, attempt);
     if (this.cached?.key === key) return this.cached.steps;
-    const steps = deriveOrListSteps(lab, this.loadRecordedStart(this.openRecord(attempt)) ?? prepare());
+    const steps = deriveOrListSteps(lab, this.loadRecordedStart(openRecord(this.store, attempt)) ?? prepare());
     this.cached = { key, steps };
     return steps;
   }

@@ -1,4 +1,5 @@
 // The user's actions on recorded attempts: list, review, retry and delete them.
+
 import type { ClusterState } from '#cluster/index.ts';
 import { type Instant, runCancelable } from '#lib/sim/index.ts';
 import { reduceToFailure, withoutAnswer } from '../../diagnosis/phrases.ts';
@@ -16,7 +17,7 @@ import type { AttemptReview, GradingProgress, LabAlternatives } from '../../revi
 import { ExamRepairs } from '../exams/repairs.ts';
 import { commitAttempt, refuseHelp } from '../labs/enter.ts';
 import { diagnoseOpenStep } from '../labs/stepDiagnosis.ts';
-import { SessionError, type SessionStore } from '../sessionStore.ts';
+import { ignoreSessionError, SessionError, type SessionStore } from '../sessionStore.ts';
 import { AttemptTicks } from '../ticks/index.ts';
 import { listAlternatives, noAlternatives } from './alternatives.ts';
 import {
@@ -30,7 +31,7 @@ import {
 import { Disputes } from './disputes.ts';
 import { RecordedAttempt } from './grading.ts';
 import { joinStagedResults, stageTestDiagnosis } from './pending.ts';
-import { listHeaders, openRecord, unlessDamaged } from './records.ts';
+import { listHeaders, openRecord } from './records.ts';
 import { loadStateBefore, prepareRetry } from './retry.ts';
 import { saveExamSlips, trackOpenSlips } from './slipRecording.ts';
 import {
@@ -87,7 +88,7 @@ export class AttemptReviews {
   /** Oldest first. */
   list(): AttemptListing[] {
     const store = this.attemptStore;
-    return store.ids().map((id) => ({ id, header: unlessDamaged(() => store.readHeader(id)) }));
+    return store.ids().map((id) => ({ id, header: ignoreSessionError(() => store.readHeader(id)) }));
   }
 
   /** Resolves an attempt's number, or a lab's ID or title for its latest attempt. Defaults to the latest attempt. */

@@ -1,11 +1,13 @@
 // Completes the diagnoses of tests and exam tasks that the user has left before their slips were found.
+
 import { scoreFindings } from '../../labs/grade.ts';
 import type { CheckResult } from '../../labs/index.ts';
 import type { LabAttempt } from '../../progress/index.ts';
 import { buildTimeline } from '../../review/timeline.ts';
 import type { SessionStore } from '../sessionStore.ts';
+import { ignoreSessionError } from '../sessionStore.ts';
 import { RecordedAttempt } from './grading.ts';
-import { listHeaders, unlessDamaged } from './records.ts';
+import { listHeaders } from './records.ts';
 import { saveTestSlips } from './slipRecording.ts';
 import { type ReviewJob, runReviewJob, type StagedResult } from './staged.ts';
 
@@ -37,7 +39,7 @@ export function stageTestDiagnosis(store: SessionStore, test: LabAttempt): Stage
     const header = listHeaders(store).findLast(
       ({ lab, startedAt, number }) => lab === test.lab && number !== undefined && startedAt < test.at,
     );
-    return header && unlessDamaged(() => createTestJob(store, header.id));
+    return header && ignoreSessionError(() => createTestJob(store, header.id));
   };
   const accept: StagedResult<undefined>['accept'] = (_, { diagnosis }) => finish(diagnosis);
 

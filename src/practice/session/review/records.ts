@@ -1,21 +1,18 @@
 // Reads the records of attempts, any of which may be missing or damaged.
+
 import type { AttemptHeader } from '../../review/record.ts';
-import { SessionError, type SessionStore } from '../sessionStore.ts';
-import { RecordedAttempt } from './grading.ts';
+import { ignoreSessionError, type SessionStore } from '../sessionStore.ts';
+import { type AttemptSnapshot, RecordedAttempt } from './grading.ts';
 
-/** Returns undefined if a record cannot be read. */
-export function unlessDamaged<Result>(read: () => Result): Result | undefined {
-  try {
-    return read();
-  } catch (error) {
-    if (error instanceof SessionError) return undefined;
-    throw error;
-  }
-}
-
-export const openRecord = (store: SessionStore, id: number | undefined): RecordedAttempt | undefined =>
-  id === undefined ? undefined : unlessDamaged(() => store.attempts && new RecordedAttempt(store, store.attempts, id));
+export const openRecord = (
+  store: SessionStore,
+  id: number | undefined,
+  snapshot?: AttemptSnapshot,
+): RecordedAttempt | undefined =>
+  id === undefined
+    ? undefined
+    : ignoreSessionError(() => store.attempts && new RecordedAttempt(store, store.attempts, id, snapshot));
 
 /** Oldest first. */
 export const listHeaders = ({ attempts }: SessionStore): AttemptHeader[] =>
-  attempts?.ids().flatMap((id) => unlessDamaged(() => attempts.readHeader(id)) ?? []) ?? [];
+  attempts?.ids().flatMap((id) => ignoreSessionError(() => attempts.readHeader(id)) ?? []) ?? [];
