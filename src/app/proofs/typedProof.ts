@@ -13,6 +13,8 @@ import { listRepairs } from '#practice/session/labs/tutorials.ts';
 import { createTerminal } from '#practice/terminal/scripts/userScript.ts';
 import { expectations, type LabProofResult, type ProofScript } from './scriptProof.ts';
 
+const splitLines = (text: string): string[] => text.split('\n').filter(Boolean);
+
 type Step = Tutorial['steps'][number];
 
 /** Compares the right choice with the last output of the solution, or with that of `verify` on a copy of the cluster. */
@@ -26,7 +28,7 @@ function checkPrediction(step: Step, lastOutput: string, state: ClusterState, te
     ({ output } = typeCommand(copy, createTerminal(copy, structuredClone(terminal)), step, verify));
   }
   if (new RegExp(right.output, 'm').test(output)) return [];
-  return [`The output does not confirm the prediction "${right.text}":`, ...commandsOf(output)];
+  return [`The output does not confirm the prediction "${right.text}":`, ...splitLines(output)];
 }
 
 /** A picture that stays empty teaches nothing. */
@@ -94,9 +96,9 @@ export function proveCleanup(tutorial: Tutorial, state: ClusterState): LabProofR
   cluster.advance(cluster.now + 60_000);
   const kinds = 'all,pvc,cm,secret,sa,role,rolebinding';
   const { stdout, stderr } = createLabWorld(cluster).kubectl(['get', kinds, '-o', 'name'], {});
-  const left = commandsOf(stdout).filter((name) => !initialObjects.includes(name));
+  const left = splitLines(stdout).filter((name) => !initialObjects.includes(name));
   const details = [
-    ...commandsOf(stderr),
+    ...splitLines(stderr),
     ...left.map((name) => `${name} was not deleted.`),
     ...listRepairs(cluster, tutorial).map((line) => `The cluster still needs "${line}".`),
   ];
