@@ -1,6 +1,8 @@
 // The scheduler: binds each pending Pod to a node, or reports why none fits.
+
 import { deepCopy } from '#lib/json.ts';
 import { earliest, type Instant, type RequeueAt } from '#lib/sim/index.ts';
+import { buildDisruptionCondition } from '../apimachinery/conditions.ts';
 import { formatTime, splitKey } from '../apimachinery/object.ts';
 import { ApiError, isNotFound } from '../apimachinery/status.ts';
 import type { Pod, PodCondition } from '../apis/types.ts';
@@ -228,14 +230,7 @@ function preemptVictims(
     try {
       client.updateStatus('pods', victim, (draft) => {
         const message = `${name}: preempting to accommodate a higher priority pod`;
-        const condition = {
-          type: 'DisruptionTarget',
-          status: 'True',
-          lastProbeTime: null,
-          lastTransitionTime: formatTime(now),
-          reason: 'PreemptionByScheduler',
-          message,
-        };
+        const condition = buildDisruptionCondition('PreemptionByScheduler', message, now);
         draft.status = { ...draft.status, conditions: [...deepCopy(draft.status?.conditions ?? []), condition] };
       });
       client.delete('pods', victim.metadata.name, victim.metadata.namespace);

@@ -1,9 +1,9 @@
 // Kubelet preemption: evicts as few Pods as possible to free the resources that a critical Pod needs, BestEffort Pods
 // first. Mirrors pkg/kubelet/preemption.
 
-import { formatTime } from '#kubernetes/apimachinery/object.ts';
+import { buildDisruptionCondition } from '#kubernetes/apimachinery/conditions.ts';
 import { qosClass } from '#kubernetes/apis/core/pod/index.ts';
-import type { Pod, PodCondition, PodSpec } from '#kubernetes/apis/types.ts';
+import type { Pod, PodSpec } from '#kubernetes/apis/types.ts';
 import { type InsufficientResource, requestsOf } from '#kubernetes/scheduler/index.ts';
 import type { PodAdmitAttributes, PodRejection } from './admissionTypes.ts';
 import {
@@ -81,14 +81,7 @@ function preemptPod({ host, context }: PodAdmitAttributes, victim: Pod): void {
  * fault.
  */
 export function markDisrupted({ pod, context }: PodSyncContext, message: string): void {
-  const condition: PodCondition = {
-    type: 'DisruptionTarget',
-    status: 'True',
-    lastProbeTime: null,
-    lastTransitionTime: formatTime(context.now),
-    reason: 'TerminationByKubelet',
-    message,
-  };
+  const condition = buildDisruptionCondition('TerminationByKubelet', message, context.now);
   ifReachable(() =>
     context.client.updateStatus('pods', pod, (draft) => {
       draft.status!.conditions = [...(draft.status!.conditions ?? []), condition];

@@ -3,8 +3,8 @@
 
 import { parseTime } from '#lib/json.ts';
 import { afterAwakeTime, type RequeueAt } from '#lib/sim/index.ts';
-import { isReady } from '../../apimachinery/conditions.ts';
-import { formatTime, keyOf, splitKey } from '../../apimachinery/object.ts';
+import { buildDisruptionCondition, isReady } from '../../apimachinery/conditions.ts';
+import { keyOf, splitKey } from '../../apimachinery/object.ts';
 import { ignoreNotFound } from '../../apimachinery/status.ts';
 import { isPodTerminal } from '../../apis/core/pod/phase.ts';
 import type { Node, Pod } from '../../apis/types.ts';
@@ -93,15 +93,8 @@ function collectFinished(context: ComponentContext): RequeueAt {
 /** Force-deletes a Pod, first marking it Failed if it has not terminated. */
 function markFailedAndDelete(pod: Pod, disruption: string | undefined, { client, now }: ComponentContext): void {
   const { name, namespace } = pod.metadata;
-  const condition = {
-    type: 'DisruptionTarget',
-    status: 'True',
-    reason: 'DeletionByPodGC',
-    message: disruption,
-    lastProbeTime: null,
-    lastTransitionTime: formatTime(now),
-  };
-  const status = { phase: 'Failed', ...(disruption ? { conditions: [condition] } : {}) };
+  const conditions = disruption ? [buildDisruptionCondition('DeletionByPodGC', disruption, now)] : undefined;
+  const status = { phase: 'Failed', ...(conditions && { conditions }) };
   ignoreNotFound(() => {
     if (!isPodTerminal(pod))
       client.patch('pods', name, namespace, { status }, { type: 'strategic', subresource: 'status' });

@@ -1,8 +1,10 @@
 // Evicts Pods from nodes with NoExecute taints that they do not tolerate, or once tolerationSeconds has elapsed.
 // Mirrors pkg/controller/tainteviction.
+
 import { deepEqual, parseTime } from '#lib/json.ts';
 import { afterAwakeTime, type RequeueAt } from '#lib/sim/index.ts';
-import { formatTime, keyOf, splitKey } from '../../apimachinery/object.ts';
+import { buildDisruptionCondition } from '../../apimachinery/conditions.ts';
+import { keyOf, splitKey } from '../../apimachinery/object.ts';
 import { ignoreNotFound } from '../../apimachinery/status.ts';
 import type { Node, Pod } from '../../apis/types.ts';
 import { type Component, type ComponentContext, type ObjectChange, watchResource } from '../../client/index.ts';
@@ -71,13 +73,7 @@ function recordEvictionEvent(pod: Pod, message: string, context: ComponentContex
 }
 
 function markDisrupted(draft: Pod, now: number): void {
-  const condition = {
-    type: 'DisruptionTarget',
-    status: 'True',
-    reason: 'DeletionByTaintManager',
-    message: 'Taint manager: deleting due to NoExecute taint',
-    lastProbeTime: null,
-    lastTransitionTime: formatTime(now),
-  };
+  const message = 'Taint manager: deleting due to NoExecute taint';
+  const condition = buildDisruptionCondition('DeletionByTaintManager', message, now);
   draft.status!.conditions = [...(draft.status!.conditions ?? []).filter((c) => c.type !== condition.type), condition];
 }
