@@ -94,3 +94,15 @@ export function pathsBelow(host: HostState, path: string): string[] {
 export const isDirectory = (host: HostState, path: string): boolean => listDirectory(host, path) !== undefined;
 export const exists = (host: HostState, path: string): boolean =>
   fileAt(host, path) !== undefined || isDirectory(host, path);
+
+/**
+ * Lists the .conf files in the directories, sorted by name. A file in an earlier directory overrides one of the same
+ * name in a later one.
+ */
+export function listConfigFiles(host: HostState, directories: readonly string[]): string[] {
+  const paths = new Map<string, string>();
+  for (const directory of [...directories].reverse())
+    for (const name of listDirectory(host, directory) ?? [])
+      if (name.endsWith('.conf')) paths.set(name, `${directory}/${name}`);
+  return [...paths].sort(([a], [b]) => (a < b ? -1 : 1)).map(([, path]) => path);
+}

@@ -1,6 +1,7 @@
 // A host's kernel state at boot: built-in defaults, plus the modules, parameters and swap areas configured in files.
+
 import { programName } from './bootCommands.ts';
-import { listDirectory, readFile } from './files.ts';
+import { listConfigFiles, readFile } from './files.ts';
 import { formatSettingNotice, recordNotices } from './notices.ts';
 import type { HostState, KernelState } from './state.ts';
 import { escapeUnitPath } from './swapUnits.ts';
@@ -42,18 +43,6 @@ const moduleParameters: Readonly<Record<string, Readonly<Record<string, string>>
 
 const configDirectories = (name: string): string[] =>
   ['/etc', '/run', '/usr/local/lib', '/usr/lib'].map((prefix) => `${prefix}/${name}`);
-
-/**
- * Lists the .conf files in the directories, sorted by name. A file in an earlier directory overrides one of the same
- * name in a later one.
- */
-function listConfigFiles(host: HostState, directories: readonly string[]): string[] {
-  const paths = new Map<string, string>();
-  for (const directory of [...directories].reverse())
-    for (const name of listDirectory(host, directory) ?? [])
-      if (name.endsWith('.conf')) paths.set(name, `${directory}/${name}`);
-  return [...paths].sort(([a], [b]) => (a < b ? -1 : 1)).map(([, path]) => path);
-}
 
 const linesOf = (text: string | undefined, comments: RegExp): string[] =>
   (text ?? '')

@@ -1,6 +1,6 @@
 // Locates and parses systemd unit files, and evaluates the symlinks that enable or mask units.
 
-import { listDirectory, readFile } from './files.ts';
+import { listConfigFiles, listDirectory, readFile } from './files.ts';
 import type { HostFile, HostState } from './state.ts';
 import type { UnitDefinition } from './unit.ts';
 import { listUnsimulatedDirectives, type UnitDirective } from './unitDirectives.ts';
@@ -36,16 +36,11 @@ export const listDropInDirectories = (host: HostState): string[] =>
   );
 
 /**
- * The unit's drop-in files, in the order in which they apply. `folders` restricts the directories that are searched.
+ * The unit's drop-in files, in the order in which they apply. `directories` restricts the directories that are searched.
  */
 export function dropInsOf(host: HostState, unit: string, directories?: readonly string[]): string[] {
-  const found = new Map<string, string>();
-  for (const directory of [...unitSearchPath].reverse()) {
-    const dir = `${directory}/${unitFileNameOf(unit)}.d`;
-    if (directories && !directories.includes(dir)) continue;
-    for (const name of listDirectory(host, dir) ?? []) if (name.endsWith('.conf')) found.set(name, `${dir}/${name}`);
-  }
-  return [...found.entries()].sort(([a], [b]) => (a < b ? -1 : 1)).map(([, path]) => path);
+  const all = unitSearchPath.map((directory) => `${directory}/${unitFileNameOf(unit)}.d`);
+  return listConfigFiles(host, directories ? all.filter((one) => directories.includes(one)) : all);
 }
 
 const textAt = (host: HostState, path: string): string => {

@@ -1,13 +1,14 @@
 // Types the actions of a walkthrough into a terminal, as a user who follows it exactly.
+
 import type { Cluster, ClusterState } from '#cluster/index.ts';
 import { workHostOf } from '#cluster/state.ts';
 import type { EffectLog } from '#lib/effects.ts';
 import { toPlainOutput } from '#lib/formats/terminalOutput.ts';
-import { FileError, resolveShellPath, tryReadFile } from '#linux/shell/index.ts';
 import { candidateHome } from '../runner/userFiles.ts';
 import type { TerminalState, UserTerminal } from '../terminal/index.ts';
 import { EndlessWait } from '../terminal/scripts/driver.ts';
 import type { WaitAnswers } from '../terminal/scripts/unattended.ts';
+import { createFileEditor } from '../terminal/scripts/unattended.ts';
 import { createTerminal, runInSimulatedTime } from '../terminal/scripts/userScript.ts';
 import { applyEditStrictly, EditMismatch } from './editDiff.ts';
 import { commandLimits } from './shell.ts';
@@ -32,16 +33,7 @@ function createEditor(change: (text: string) => string): WaitAnswers {
       isDone = true;
       return { text: edited, path: `/tmp/${prefix}1${extension}` };
     },
-    editFile({ args, cwd, machine: { files } }) {
-      const path = resolveShellPath(cwd, args.at(-1) ?? '');
-      try {
-        files.write(path, change(tryReadFile(files, path) ?? ''));
-        return { status: 0, complaints: [] };
-      } catch (error) {
-        if (!(error instanceof FileError)) throw error;
-        return { status: 1, complaints: [`${path}: ${error.message}`] };
-      }
-    },
+    editFile: createFileEditor(change),
   };
 }
 

@@ -12,6 +12,7 @@ import { buildResources, fileOptionsOf, type ResourceInfo } from '../resources/i
 import { typedInfo } from '../typedObjects.ts';
 import { withLastApplied } from './lastApplied.ts';
 import { applyOverridesFlag } from './overrides.ts';
+import { parseLabels } from './run.ts';
 import { collectionPath, writeQuery } from './write.ts';
 
 type Labels = Record<string, string>;
@@ -24,17 +25,6 @@ interface ServiceParameters {
 }
 
 const longestName = 63;
-
-function parseLabels(text: string): Labels {
-  const out: Labels = {};
-  for (const each of text.split(',')) {
-    const [key = '', value = '', ...more] = each.split('=');
-    if (!each.includes('=') || more.length > 0) throw new CommandError(`unexpected label spec: ${each}`);
-    if (key === '') throw new CommandError('unexpected empty label key');
-    out[key] = value;
-  }
-  return out;
-}
 
 function requireExposure({ mapping }: ResourceInfo): ExposeStrategy {
   const found = getExposeStrategy(formatGroupResource(mapping));
@@ -164,8 +154,8 @@ export const expose: KubectlVerb = {
     yield* result.visit((found) => {
       const info = typedInfo(found, clientReleaseOf(call.environment));
       requireExposure(info);
-      if (selector) requested.selector ??= parseLabels(selector);
-      if (labels) requested.labels ??= parseLabels(labels);
+      if (selector) requested.selector ??= parseLabels(selector, 'unexpected empty label key');
+      if (labels) requested.labels ??= parseLabels(labels, 'unexpected empty label key');
       exposeOne(call, requested, printer, info);
     });
 

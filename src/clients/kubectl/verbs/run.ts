@@ -109,7 +109,7 @@ function parseGeneratorOptions(call: KubectlCall): RunOptions {
   return { name, image, restart, attached };
 }
 
-function parseLabels(text: string, emptyKeyError?: string): Record<string, string> {
+export function parseLabels(text: string, emptyKeyError?: string): Record<string, string> {
   return Object.fromEntries(
     text.split(',').map((part) => {
       const pair = part.split('=');

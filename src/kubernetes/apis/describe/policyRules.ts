@@ -1,5 +1,5 @@
 // Describes the rules of RBAC roles and the subjects of role bindings.
-import { byCodePoint } from '#lib/go/goFormat.ts';
+import { byCodePoint, goValue } from '#lib/go/goFormat.ts';
 import type { KubeObject } from '../../apimachinery/object.ts';
 import type { ClusterRole, ClusterRoleBinding, PolicyRule, Role, RoleBinding } from '../types.ts';
 import type { DescribeWriter } from './describeWriter.ts';
@@ -53,11 +53,9 @@ function mergeRules(rules: readonly Rule[]): Rule[] {
   return [...byResource.values()];
 }
 
-const formatBracketedList = (texts: readonly string[]): string => `[${texts.join(' ')}]`;
-
 /** The string that upstream sorts rules by, which starts with the verbs. */
 const sortKeyOf = ({ verbs, apiGroups, resources, resourceNames, nonResourceURLs }: Rule): string =>
-  `&PolicyRule{Verbs:${formatBracketedList(verbs)},APIGroups:${formatBracketedList(apiGroups)},Resources:${formatBracketedList(resources)},ResourceNames:${formatBracketedList(resourceNames)},NonResourceURLs:${formatBracketedList(nonResourceURLs)},}`;
+  `&PolicyRule{Verbs:${goValue(verbs)},APIGroups:${goValue(apiGroups)},Resources:${goValue(resources)},ResourceNames:${goValue(resourceNames)},NonResourceURLs:${goValue(nonResourceURLs)},}`;
 
 /** Formats the resource as `deployments.apps/scale`. */
 function formatRuleResource({ resources: [resource], apiGroups: [group] }: Rule): string {
@@ -82,9 +80,9 @@ export function writeRole(out: DescribeWriter, role: Role | ClusterRole): void {
     out.row(
       1,
       formatRuleResource(rule),
-      formatBracketedList(rule.nonResourceURLs),
-      formatBracketedList(rule.resourceNames),
-      formatBracketedList(rule.verbs),
+      goValue(rule.nonResourceURLs),
+      goValue(rule.resourceNames),
+      goValue(rule.verbs),
     );
   }
 }

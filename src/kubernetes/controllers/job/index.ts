@@ -8,7 +8,7 @@ import { isPodTerminal } from '../../apis/core/pod/phase.ts';
 import type { Job, JobCondition, JobStatus, Pod } from '../../apis/types.ts';
 import { type Component, type ComponentContext, watchResource } from '../../client/index.ts';
 import { eventRecorderFor } from '../shared/events.ts';
-import { hasFinalizer, removeFinalizerByPatch } from '../shared/finalizers.ts';
+import { dropFinalizer, hasFinalizer, removeFinalizerByPatch } from '../shared/finalizers.ts';
 import { controllerCredential } from '../shared/identity.ts';
 import { claimObjects, keysOfOwners, type OwnerKind } from '../shared/owners.ts';
 import { isPodTerminating } from '../shared/pods.ts';
@@ -64,7 +64,7 @@ function reconcile(key: string, context: ComponentContext): RequeueAt {
     resource: 'pods',
     owner: object,
     matches: (labels) => selector.matches(labels ?? {}),
-    releasing: (draft) => removeTrackingFinalizer(draft),
+    releasing: (draft) => dropFinalizer(draft, jobTrackingFinalizer),
   });
   if (isFinished(object) || object.metadata.deletionTimestamp) {
     for (const pod of pods)
@@ -105,12 +105,6 @@ function releaseOrphans(namespace: string | undefined, name: string, { client }:
   for (const pod of client.list('pods', { namespace, labelSelector: `batch.kubernetes.io/job-name=${name}` }))
     if (hasFinalizer(pod, jobTrackingFinalizer)) removeFinalizerByPatch(client, 'pods', pod, jobTrackingFinalizer);
   return undefined;
-}
-
-function removeTrackingFinalizer(draft: Pod): void {
-  const left = (draft.metadata.finalizers ?? []).filter((f) => f !== jobTrackingFinalizer);
-  if (left.length > 0) draft.metadata.finalizers = left;
-  else delete draft.metadata.finalizers;
 }
 
 /** Updates the Suspended condition and returns `status.startTime`, which suspending clears and resuming resets. */

@@ -16,13 +16,13 @@ export function addFinalizer(client: Client, resource: string, object: KubeObjec
 }
 
 export function removeFinalizer(client: Client, resource: string, object: KubeObject, finalizer: string): void {
-  ignoreNotFound(() =>
-    client.update(resource, object, (draft) => {
-      const left = (draft.metadata.finalizers ?? []).filter((f) => f !== finalizer);
-      if (left.length > 0) draft.metadata.finalizers = left;
-      else delete draft.metadata.finalizers;
-    }),
-  );
+  ignoreNotFound(() => client.update(resource, object, (draft) => dropFinalizer(draft, finalizer)));
+}
+
+export function dropFinalizer({ metadata }: KubeObject, finalizer: string): void {
+  const left = (metadata.finalizers ?? []).filter((f) => f !== finalizer);
+  if (left.length > 0) metadata.finalizers = left;
+  else delete metadata.finalizers;
 }
 
 /** Removes a finalizer with a patch, for objects that the controller may patch but not update. */

@@ -1,15 +1,15 @@
 // Rebuilds the state in which a tutorial step starts, by typing the solutions of the earlier steps in simulated time.
 // Nothing is saved for this, so it works whatever the user has done to the tutorial's objects and files.
+
 import type { Cluster } from '#cluster/index.ts';
 import { readFile, writeFile } from '#linux/host/index.ts';
-import { FileError, resolveShellPath, tryReadFile } from '#linux/shell/index.ts';
 import { applyEdit, commandsOf, type Tutorial, type TutorialStep } from '../../labs/index.ts';
 import { openLabPage, runIgnoringFailures } from '../../runner/pages.ts';
 import { candidateHome } from '../../runner/userFiles.ts';
 import { createLabWorld } from '../../runner/world.ts';
 import type { TerminalState, UserTerminal } from '../../terminal/index.ts';
 import { EndlessWait } from '../../terminal/scripts/driver.ts';
-import type { WaitAnswers } from '../../terminal/scripts/unattended.ts';
+import { createFileEditor } from '../../terminal/scripts/unattended.ts';
 import { createTerminal, runInSimulatedTime } from '../../terminal/scripts/userScript.ts';
 import { readUserFile, StepTracker, type TypedCommand } from './stepTracker.ts';
 
@@ -21,20 +21,6 @@ const timeoutMs = 5 * 60_000;
 /** The app also matches the output without its colors. */
 const escapeSequence = /\x1b\[[\d;?]*[a-zA-Z]/g;
 
-/** An editor in which the user makes the change `edit`, saves and quits. */
-const createEditor =
-  (edit: string | undefined): NonNullable<WaitAnswers['editFile']> =>
-  ({ args, cwd, machine: { files } }) => {
-    const path = resolveShellPath(cwd, args.at(-1) ?? '');
-    try {
-      if (edit) files.write(path, applyEdit(tryReadFile(files, path) ?? '', edit));
-      return { status: 0, complaints: [] };
-    } catch (error) {
-      if (!(error instanceof FileError)) throw error;
-      return { status: 1, complaints: [`${path}: ${error.message}`] };
-    }
-  };
-
 /** Runs a command line of a step as the user would. */
 export function typeCommand(cluster: Cluster, terminal: UserTerminal, step: TutorialStep, line: string): TypedCommand {
   let output = '';
@@ -42,9 +28,11 @@ export function typeCommand(cluster: Cluster, terminal: UserTerminal, step: Tuto
   const write = (more: string): void => {
     output += more;
   };
+  const { edit } = step;
+  const editFile = createFileEditor(edit ? (text) => applyEdit(text, edit) : undefined);
   const program = terminal.run(line, write);
   try {
-    status = runInSimulatedTime(program, cluster, { editFile: createEditor(step.edit) }, { total: timeoutMs });
+    status = runInSimulatedTime(program, cluster, { editFile }, { total: timeoutMs });
     // In the app, a background job starts while the user types the next command.
     if (terminal.hasBackground) runInSimulatedTime(terminal.script('sleep 1', { out: write, err: write }), cluster);
   } catch (error) {

@@ -1,13 +1,17 @@
 // Answers the requests of a program that no user attends. None of them reaches the real computer.
+
 import type { EditorResult, EditorWait, ListenResult, ListenWait } from '#lib/sim/index.ts';
 import {
   CallbackSink,
   type DriverWait,
+  FileError,
+  resolveShellPath,
   type Shell,
   type ShellEditorResult,
   type ShellEditorWait,
   type ShellIo,
   TextSource,
+  tryReadFile,
 } from '#linux/shell/index.ts';
 
 const needsTerminal = 'an editor can be opened only from an interactive terminal';
@@ -83,3 +87,17 @@ export function runInstantly(shell: Shell, text: string): void {
     tasks.observer = observer;
   }
 }
+
+/** An editor in which the user changes the file, saves and quits. Without `change`, the user only quits. */
+export const createFileEditor =
+  (change: ((text: string) => string) | undefined): NonNullable<WaitAnswers['editFile']> =>
+  ({ args, cwd, machine: { files } }) => {
+    const path = resolveShellPath(cwd, args.at(-1) ?? '');
+    try {
+      if (change) files.write(path, change(tryReadFile(files, path) ?? ''));
+      return { status: 0, complaints: [] };
+    } catch (error) {
+      if (!(error instanceof FileError)) throw error;
+      return { status: 1, complaints: [`${path}: ${error.message}`] };
+    }
+  };

@@ -6,7 +6,7 @@ import { strategicMergePatch } from '#kubernetes/apimachinery/strategicMerge.ts'
 import { patchLookupForKind } from '#kubernetes/apis/schema.ts';
 import { parseWith, wrapError } from '#kubernetes/componentconfig/errors.ts';
 import { errorMessage } from '#lib/errors.ts';
-import { goQuote } from '#lib/go/goFormat.ts';
+import { goQuote, goValue } from '#lib/go/goFormat.ts';
 import type { Json } from '#lib/json.ts';
 import { parseYaml, splitYamlDocuments } from '#lib/yaml/yaml.ts';
 import type { Release } from '#releases/index.ts';
@@ -42,8 +42,6 @@ export interface KubeadmPatchFile {
 /** Thrown when a file name has an unknown patch type or a patch cannot be applied. */
 export class KubeadmPatchError extends Error {}
 
-const formatList = (names: readonly string[]): string => `[${names.join(' ')}]`;
-
 /**
  * Parses a file name such as `kube-apiserver0+merge.yaml` into its target and patch type, or returns the reason why the
  * file is ignored.
@@ -57,9 +55,9 @@ export function parsePatchFileName(
   const targets = [...commonTargets, ...tools.kubeadm.addOnPatchTargets];
   const [, target, , plus, kind] =
     new RegExp(`^(${targets.join('|')})([^.+\\n]*)?(\\+)?(${known.join('|')})?`).exec(name) ?? [];
-  if (target === undefined) return { ignored: `unknown target, must be one of ${formatList(targets)}` };
+  if (target === undefined) return { ignored: `unknown target, must be one of ${goValue(targets)}` };
   if (plus && !kind)
-    throw new KubeadmPatchError(`unknown or missing patch type after '+', must be one of ${formatList(known)}`);
+    throw new KubeadmPatchError(`unknown or missing patch type after '+', must be one of ${goValue(known)}`);
   return { target: target as KubeadmPatchTarget, kind: (kind as PatchKind | undefined) ?? 'strategic' };
 }
 

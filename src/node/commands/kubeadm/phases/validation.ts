@@ -1,6 +1,8 @@
 // Validates kubeadm configurations and returns field errors.
+
 import { type FieldError, formatFieldError, invalidValue, required } from '#kubernetes/apimachinery/fieldErrors.ts';
 import { isDNS1123Subdomain, isWildcardDNS1123Subdomain } from '#kubernetes/apimachinery/names.ts';
+import { aggregateText } from '#kubernetes/componentconfig/errors.ts';
 import { formatIpPrefix, type IpPrefix, networkOf, parseIpAddress, parseIpPrefix } from '#lib/formats/ip.ts';
 import type { Release } from '#releases/index.ts';
 import type { JoinConfiguration, ResetConfiguration } from './commandConfigurations.ts';
@@ -25,8 +27,7 @@ const algorithms = ['ECDSA-P256', 'ECDSA-P384', 'RSA-2048', 'RSA-3072', 'RSA-409
 
 /** Formats errors like a Go aggregate error. A single error is printed without brackets; no errors yield undefined. */
 export function formatAggregateErrors(errors: readonly FieldError[]): string | undefined {
-  const texts = [...new Set(errors.map(formatFieldError))];
-  return texts.length > 1 ? `[${texts.join(', ')}]` : texts[0];
+  return aggregateText(errors.map(formatFieldError)) || undefined;
 }
 
 const errorIf = (isWrong: boolean, error: () => FieldError): FieldError[] => (isWrong ? [error()] : []);
