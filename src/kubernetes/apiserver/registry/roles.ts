@@ -1,14 +1,30 @@
 // RBAC privilege escalation prevention. A user can write a role or binding only if they already hold all of its
 // permissions, or have the `escalate` or `bind` verb.
+
 import { deepEqual, type Json } from '#lib/json.ts';
 import type { KubeObject } from '../../apimachinery/object.ts';
 import { forbidden, notFound } from '../../apimachinery/status.ts';
+import { compactPermissions, findUncoveredPermissions } from '../../apis/rbac/permissions.ts';
 import { iterateRbacGrants, type RbacRule } from '../authorization/rbac.ts';
-import { findUncoveredRules, formatPolicyRule } from '../authorization/ruleCoverage.ts';
 import type { ResourceContext } from '../context.ts';
 import type { RegistryHooks } from './hooks.ts';
 
 const group = 'rbac.authorization.k8s.io';
+
+/** Formats a rule as `{APIGroups:[""], Resources:["pods"], Verbs:["get" "list"]}`. */
+function formatPolicyRule({ apiGroups, resources, nonResourceURLs, resourceNames, verbs }: RbacRule): string {
+  const parts: [string, readonly string[] | undefined][] = [
+    ['APIGroups', apiGroups],
+    ['Resources', resources],
+    ['NonResourceURLs', nonResourceURLs],
+    ['ResourceNames', resourceNames],
+    ['Verbs', verbs],
+  ];
+  const displayed = parts
+    .filter(([, list]) => list?.length)
+    .map(([name, list]) => `${name}:[${list?.map((item) => JSON.stringify(item)).join(' ')}]`);
+  return `{${displayed.join(', ')}}`;
+}
 
 const isAuthorizedTo = (
   { server, user, info }: ResourceContext,
@@ -51,7 +67,7 @@ function confirmNoEscalation(context: ResourceContext, object: Json, rules: read
     granted.push(...grant.rules);
   }
 
-  const missing = findUncoveredRules(granted, rules);
+  const missing = compactPermissions(findUncoveredPermissions(granted, rules));
   if (missing.length === 0) return;
 
   const groups = `[${user.groups.map((name) => JSON.stringify(name)).join(' ')}]`;

@@ -1,4 +1,7 @@
 // kubectl auth can-i: checks whether the current user, or the one given with --as, may perform an action.
+
+import { breakDownRule, compactPermissions } from '#kubernetes/apis/rbac/permissions.ts';
+import type { PolicyRule } from '#kubernetes/apis/types.ts';
 import type { Json } from '#lib/json.ts';
 import { compareText } from '#lib/strings.ts';
 import { hasLength } from '#lib/tuples.ts';
@@ -6,7 +9,7 @@ import { CommandError, type KubectlCall, type KubectlVerb, type Program } from '
 import { exitError, Unreachable } from '../../errors.ts';
 import type { RestMapping } from '../../factory.ts';
 import { columnWriter } from '../../printers/index.ts';
-import { type AuthPolicyRule, breakdownRule, compactRules, formatPolicyRule } from './rules.ts';
+import { formatList, formatPolicyRule } from './rules.ts';
 
 const knownVerbs = new Set([
   'create',
@@ -109,15 +112,13 @@ function checkAccess(call: KubectlCall): number {
 }
 
 /** `deployments.apps/scale` */
-function resourceName(rule: AuthPolicyRule): string {
+function resourceName(rule: PolicyRule): string {
   const [resource] = rule.resources ?? [];
   if (resource === undefined) return '';
   const [name = '', subresource] = resource.split('/');
   const group = rule.apiGroups?.[0];
   return `${name}${group ? `.${group}` : ''}${subresource ? `/${subresource}` : ''}`;
 }
-
-const bracketed = (values: readonly string[] | undefined): string => `[${(values ?? []).join(' ')}]`;
 
 function listAll(call: KubectlCall): number {
   const { flags, factory } = call;
@@ -128,14 +129,14 @@ function listAll(call: KubectlCall): number {
     spec: { namespace: factory.namespace().namespace },
   };
   const { status } = factory.request('POST', '/apis/authorization.k8s.io/v1/selfsubjectrulesreviews', { body });
-  const rules = compactRules([...status.resourceRules, ...status.nonResourceRules].flatMap(breakdownRule));
+  const rules = compactPermissions([...status.resourceRules, ...status.nonResourceRules].flatMap(breakDownRule));
   rules.sort((a, b) => compareText(formatPolicyRule(a), formatPolicyRule(b)));
 
   const writer = columnWriter(call.environment.stdout);
   if (!flags.bool('no-headers')) writer.write('Resources\tNon-Resource URLs\tResource Names\tVerbs\n');
   for (const rule of rules)
     writer.write(
-      `${resourceName(rule)}\t${bracketed(rule.nonResourceURLs)}\t${bracketed(rule.resourceNames)}\t${bracketed(rule.verbs)}\n`,
+      `${resourceName(rule)}\t${formatList(rule.nonResourceURLs)}\t${formatList(rule.resourceNames)}\t${formatList(rule.verbs)}\n`,
     );
 
   writer.flush();

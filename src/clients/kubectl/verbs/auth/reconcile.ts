@@ -2,6 +2,7 @@
 // ones.
 
 import { ApiError } from '#kubernetes/apimachinery/status.ts';
+import { findUncoveredPermissions } from '#kubernetes/apis/rbac/permissions.ts';
 import { deepCopy, deepEqual, type Json } from '#lib/json.ts';
 import { CommandError, type KubectlCall, type KubectlVerb, type Program } from '../../call.ts';
 import { clientReleaseOf } from '../../environment.ts';
@@ -9,7 +10,7 @@ import { getDryRunStrategy, type ResourcePrinter } from '../../printers/index.ts
 import { buildResources, fileOptionsOf, type ResourceInfo, requireFiles } from '../../resources/index.ts';
 import { typedInfo, typedPrinter } from '../../typedObjects.ts';
 import { createInfo, pathOfInfo, replaceInfo } from '../write.ts';
-import { findUncoveredRules, formatPolicyRule } from './rules.ts';
+import { formatPolicyRule } from './rules.ts';
 
 interface Change {
   /** The desired object. */
@@ -25,9 +26,9 @@ const subjectText = ({ kind = '', apiGroup = '', name = '', namespace = '' }: Js
 
 function roleChange(call: KubectlCall, desired: Json, current: Json | undefined): Change {
   const object = deepCopy(current ?? desired);
-  const missing = current ? findUncoveredRules(current.rules ?? [], desired.rules ?? []) : (desired.rules ?? []);
+  const missing = current ? findUncoveredPermissions(current.rules ?? [], desired.rules ?? []) : (desired.rules ?? []);
   const removes = call.flags.bool('remove-extra-permissions');
-  const extra = removes ? findUncoveredRules(desired.rules ?? [], current?.rules ?? []) : [];
+  const extra = removes ? findUncoveredPermissions(desired.rules ?? [], current?.rules ?? []) : [];
   if (removes && missing.length + extra.length > 0) object.rules = desired.rules;
   else if (current && missing.length > 0) object.rules = [...(current.rules ?? []), ...missing];
   return {
