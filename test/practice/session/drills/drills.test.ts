@@ -393,11 +393,12 @@ it("keeps the user's draft when it shows the solution", () => {
 
 it("renames a draft that is in the solution's way", () => {
   session.drills.start('dr-lookup-kustomization');
-  type('echo draft > pod.yaml');
+  // Kustomize refuses a directory that also has the solution's kustomization.yaml.
+  type('echo draft > kustomization.yml');
   session.drills.giveUp();
 
-  expect(readHomeFile('pod.yaml.draft')).toBe('draft\n');
-  expect(readHomeFile('pod.yaml')).toMatch(/^apiVersion: v1\n/);
+  expect(readHomeFile('kustomization.yml.draft')).toBe('draft\n');
+  expect(readHomeFile('kustomization.yml')).toBeUndefined();
 });
 
 it('keeps the name of a directory when it renames the drafts', () => {
