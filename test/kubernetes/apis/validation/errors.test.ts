@@ -19,6 +19,12 @@ const pods: readonly Case[] = [
     'spec.volumes[0].cephFS: Forbidden: may not specify more than 1 volume type',
   ),
   pod(
+    'a resource with the name of a JavaScript property',
+    '{containers: [{name: a, image: x, resources: {requests: {constructor: 1}}}]}',
+    'spec.containers[0].resources.requests[constructor]: Invalid value: "constructor": must be a standard resource type or fully qualified',
+    'spec.containers[0].resources.requests[constructor]: Invalid value: "constructor": must be a standard resource for containers',
+  ),
+  pod(
     'a claim that another volume makes',
     `{containers: [${container}], volumes: [{name: v, ephemeral: {volumeClaimTemplate: {spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}}}, {name: w, persistentVolumeClaim: {claimName: p-v}}]}`,
     'spec.volumes[1].persistentVolumeClaim.claimName: Invalid value: "p-v": must not reference a PVC that gets created for an ephemeral volume',

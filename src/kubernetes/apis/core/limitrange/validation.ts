@@ -104,7 +104,8 @@ function ratio(at: FieldPath, name: string, amount: Amounts): FieldError[] {
 }
 
 function relations(at: FieldPath, item: Json, name: string): FieldError[] {
-  const amount: Amounts = (bound) => (item[bound]?.[name] === undefined ? undefined : parseQuantity(item[bound][name]));
+  const amount: Amounts = (bound) =>
+    Object.hasOwn(item[bound] ?? {}, name) ? parseQuantity(item[bound][name]) : undefined;
   const errors = [...compared(at, name, amount), ...ratio(at, name, amount)];
   const limit = amount('default');
   const request = amount('defaultRequest');

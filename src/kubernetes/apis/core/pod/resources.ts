@@ -1,6 +1,7 @@
 // Validates the resource requests and limits of containers and Pods.
 
 import type { Json } from '#lib/json.ts';
+import { getOwn } from '#lib/json.ts';
 import {
   duplicate,
   type FieldError,
@@ -146,7 +147,7 @@ function validateRequirements(
     errors.push(
       ...checkName(where, name),
       ...validateResourceAmount(where, name, amount),
-      ...validateAgainstLimit(at, name, amount, limits[name]),
+      ...validateAgainstLimit(at, name, amount, getOwn(limits, name)),
       ...validateHugePages(where, name, amount),
     );
   }
@@ -187,7 +188,7 @@ export function validatePodResources(at: FieldPath, spec: Json, claimNames: Read
     : [];
   errors.push(...validateRequirements(at, own, validatePodResourceName, claimNames));
   for (const [name, sum] of aggregate(spec, 'requests')) {
-    const request = own.requests?.[name];
+    const request = getOwn<Json>(own.requests, name);
     if (request !== undefined && sum.compare(parseQuantity(request)) > 0) {
       errors.push(
         invalidValue(
@@ -200,7 +201,7 @@ export function validatePodResources(at: FieldPath, spec: Json, claimNames: Read
   }
 
   for (const [name, sum] of aggregate(spec, 'limits')) {
-    const limit = own.limits?.[name];
+    const limit = getOwn<Json>(own.limits, name);
     if (isHugePages(name) && limit !== undefined && sum.compare(parseQuantity(limit)) > 0) {
       errors.push(
         invalidValue(
@@ -214,7 +215,7 @@ export function validatePodResources(at: FieldPath, spec: Json, claimNames: Read
 
   const withLimits = validateEach(at.child('containers'), spec.containers, (item, container) =>
     sortedEntries<Json>(container.resources?.limits).flatMap(([name, amount]) => {
-      const limit = own.limits?.[name];
+      const limit = getOwn<Json>(own.limits, name);
       if (limit === undefined || parseQuantity(amount).compare(parseQuantity(limit)) <= 0) return [];
       return [
         invalidValue(
