@@ -261,6 +261,19 @@ function investigate(fault: Fault, index: number, faults: readonly Fault[]): str
   return fillSubject(fault, lines(...steps.flatMap((step) => (step ? [step.trim(), ''] : []))));
 }
 
+/** The Pods of a failed node are recreated on another one, where an outage can make their init containers crash. */
+const endBackOffs = (faults: readonly Fault[]): string[] =>
+  ['node', 'outage'].every((each) => faults.some(({ symptom }) => symptom === each))
+    ? [
+        lines(
+          '# Replace any Pod that has not started',
+          '# Otherwise, its back-off can last five more minutes.',
+          'kubectl delete pods -n __NS__ --field-selector status.phase=Pending',
+          '',
+        ),
+      ]
+    : [];
+
 const verify = (fault: Fault): string =>
   fillSubject(
     fault,
@@ -292,6 +305,7 @@ export function orderRepairs(faults: readonly Fault[]): Fault[] {
 export const composeIncidentSolution = (faults: readonly Fault[]): string =>
   lines(
     ...orderRepairs(faults).map(investigate),
+    ...endBackOffs(faults),
     ...new Set(faults.map(verify)),
     ...faults.flatMap((fault) => fault.verification ?? []),
   );
