@@ -11,7 +11,8 @@ inject:
   - kubectl set selector service __TIER__ -n __NS__ app=__TIER__,track=stable
 evidence:
   run: kubectl describe service __TIER__ -n __NS__
-  pattern: '^Endpoints: *(<none>)?$'
+  # With the right selector, the Service still has no endpoints if another fault keeps its Pods from being ready.
+  pattern: '^Selector: +(?!app=__TIER__$)\S[\s\S]*^Endpoints: *(<none>)?$'
 investigation: |
   # Look at the endpoints of the Services
   # The slice of `__TIER__` has no endpoints.
