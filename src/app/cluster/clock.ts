@@ -1,34 +1,6 @@
 // Maps wall-clock time to cluster time, using the pair of times recorded when the cluster was last accessed.
+import type { ClockRecord, SnapshotDeadline } from '../store/clockRecord.ts';
 import { readSavedClock } from '../store/savedClock.ts';
-
-/** A deadline: the cluster's state at this wall-clock time is saved in `folder`, regardless of later changes. */
-export interface SnapshotDeadline {
-  wall: number;
-  /** Saved relative to the lab home, so that the home can be moved. */
-  folder: string;
-  /** The value of `ClockReading.setBack` when the deadline was set. Absent in older save files. */
-  setBack?: number;
-}
-
-/**
- * Older versions saved the absolute path of a suspended cluster's directory, which is wrong once the lab home has
- * moved.
- */
-export const withRelativeDirectory = (end: SnapshotDeadline): SnapshotDeadline => ({
-  ...end,
-  folder: end.folder.replaceAll('\\', '/').replace(/^.*\/(?=shelf\/exam\/\d+$)/, ''),
-});
-
-/** Saved separately from the cluster state, so that the passage of time alone does not change the state. */
-export interface ClockRecord {
-  wall: number;
-  now: number;
-  end?: SnapshotDeadline | undefined;
-  /** True if the cluster belongs to a lab or an exam task and the user's sandbox is backed up. */
-  guest?: boolean;
-  /** Changes whenever the cluster is replaced. Absent in older save files. */
-  id?: string;
-}
 
 const minute = 60_000;
 /** How long the hosts stay awake after the last command. */

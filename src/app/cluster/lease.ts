@@ -3,16 +3,18 @@
 // then be a different object, so always access it through the lease.
 import { relative, resolve, sep } from 'node:path';
 import { withChanges } from '#lib/deferred.ts';
+import type { ClockRecord } from '../store/clockRecord.ts';
 import { completeTransaction } from '../store/commitRecord.ts';
 import { isCurrentBuild } from '../store/format.ts';
 import { FileLock } from '../store/lock.ts';
+import { migrateSaved } from '../store/migrations.ts';
 import { type JsonLines, SaveFile } from '../store/saveFile.ts';
 import { findTransaction, runTransaction, type Transaction } from '../store/transaction.ts';
 import { type DiskError, ensureDirectory, isUnwritable } from '../system/disk.ts';
 import type { OnAdvanceProgress } from '../system/report.ts';
 import { monotonicNow } from '../system/sleep.ts';
 import { advanceBriefly, advanceWithProgress, CheckpointSchedule } from './advanceClock.ts';
-import { type ClockRecord, ClusterClock, withRelativeDirectory } from './clock.ts';
+import { ClusterClock } from './clock.ts';
 import {
   type ClusterLifecycle,
   type ClusterReplaceOptions,
@@ -326,18 +328,15 @@ export class ClusterLease<State extends TimedState, Instance extends LeasedClust
     const [note, ...packed] = saved.lines;
     this.saved = packed;
 
-    const clock = JSON.parse(note as string) as ClockRecord;
+    const isFromOthers = !isCurrentBuild(saved.by);
+    const savedClock = JSON.parse(note as string) as ClockRecord;
+    const clock = isFromOthers ? migrateSaved('clock', savedClock, saved.by) : savedClock;
     this.unchanged = { lines: packed, now: clock.now, intervals: [] };
-    this.clock.read({
-      ...clock,
-      end: clock.end && withRelativeDirectory(clock.end),
-      guest: clock.guest ?? this.life.isGuest?.() ?? false,
-    });
+    this.clock.read({ ...clock, guest: clock.guest ?? this.life.isGuest?.() ?? false });
 
     const state = this.life.unpack(packed);
     state.sim.now = clock.now;
 
-    const isFromOthers = !isCurrentBuild(saved.by);
     this.instance = this.life.instantiate((isFromOthers && this.life.adopt?.(state, saved.by)) || state);
     if (isFromOthers) this.clock.isMoved = true;
   }

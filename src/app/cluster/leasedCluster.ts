@@ -1,7 +1,8 @@
 // What a lease needs from the cluster that it manages, and how time passes in that cluster.
+
+import type { SnapshotDeadline } from '../store/clockRecord.ts';
 import type { SaveOrigin } from '../store/format.ts';
 import type { JsonLines } from '../store/saveFile.ts';
-import type { SnapshotDeadline } from './clock.ts';
 
 /** The store's view of a cluster: a state that can be saved and a clock that can be advanced. */
 export interface LeasedCluster<State> {

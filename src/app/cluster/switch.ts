@@ -2,6 +2,7 @@
 // part of the one in progress.
 import { Cluster, type ClusterState } from '#cluster/index.ts';
 import { DiskAttemptStore } from '../store/attempts/store.ts';
+import type { SnapshotDeadline } from '../store/clockRecord.ts';
 import { DatabaseFile } from '../store/databaseFile.ts';
 import {
   backUpSandbox,
@@ -10,7 +11,7 @@ import {
   type SandboxBackup,
   switchMarkerPath,
 } from '../store/sandboxBackup.ts';
-import { idleTimeout, type SnapshotDeadline } from './clock.ts';
+import { idleTimeout } from './clock.ts';
 import { adminKubeconfig, installKubeconfig, readKubeconfig } from './kubeconfig.ts';
 import type { ClusterLease } from './lease.ts';
 import type { ClusterReplaceOptions } from './leasedCluster.ts';

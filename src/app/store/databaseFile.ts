@@ -8,7 +8,8 @@ import { ensureDirectory } from '../system/disk.ts';
 import { completeTransaction } from './commitRecord.ts';
 import { isCurrentBuild } from './format.ts';
 import { FileLock } from './lock.ts';
-import { migrateSaved, type SavedKinds } from './migrations.ts';
+import { migrateSaved } from './migrations.ts';
+import type { SavedKinds } from './savedKinds.ts';
 import { SaveFile } from './saveFile.ts';
 import { findTransaction } from './transaction.ts';
 

@@ -1,5 +1,5 @@
-// Migrates data saved by older versions. Each step upgrades one format to the next, with a pure function for each kind
-// of file that it changes.
+// Migrates data saved by older versions. Each step upgrades one format to the next, with one migration or a list of
+// them.
 
 import { reconcileBootstrapObjects } from '#cluster/bootstrap.ts';
 import { Cluster, type ClusterState } from '#cluster/index.ts';
@@ -7,28 +7,14 @@ import { setLegacyBehaviors } from '#cluster/legacyBehaviors.ts';
 import { migrateLegacyHosts, migrateLegacyPlugins } from '#cluster/migrations.ts';
 import { mapValues } from '#lib/json.ts';
 import type { Lab } from '#practice/labs/index.ts';
-import { type RunningExam, type UserProgress, upgradeLegacyProgress } from '#practice/progress/index.ts';
+import { upgradeLegacyProgress } from '#practice/progress/index.ts';
 import { oldestSaveFormat, type SaveOrigin } from './format.ts';
+import { listMigrationsToFormat14 } from './format14/index.ts';
+import type { Migration, SavedKinds } from './savedKinds.ts';
 import { keepRulesOfTask, readRecordedTask } from './savedTask.ts';
 
-/**
- * The kinds of saved data, each stored in separate files. A cluster is stored as the active cluster, the sandbox
- * backup, or a suspended cluster.
- */
-export interface SavedKinds {
-  cluster: ClusterState;
-  progress: UserProgress;
-  exam: RunningExam;
-  /** The labs of the open lab session or exam, by ID. */
-  labs: Readonly<Record<string, Lab>>;
-}
-
-type MigrationStep = {
-  readonly [Kind in keyof SavedKinds]?: (value: SavedKinds[Kind], by: SaveOrigin) => SavedKinds[Kind];
-};
-
 /** The first step migrates format 1 to 2, and the last one produces the current format (format.ts). */
-export const migrationSteps = (): readonly MigrationStep[] => [
+export const migrationSteps = (): readonly (Migration | readonly Migration[])[] => [
   // Hosts and keys moved to separate lines. pack.ts reads both layouts, so no conversion is needed.
   {},
   {
@@ -66,6 +52,7 @@ export const migrationSteps = (): readonly MigrationStep[] => [
   {},
   // A test can be `untouched` or await its diagnosis, and a task names its `passages` and `symptoms`.
   {},
+  listMigrationsToFormat14(),
 ];
 
 export const migrateSaved = <Kind extends keyof SavedKinds>(
@@ -75,7 +62,8 @@ export const migrateSaved = <Kind extends keyof SavedKinds>(
 ): SavedKinds[Kind] =>
   migrationSteps()
     .slice(by.format - oldestSaveFormat)
-    .reduce((older, step) => step[kind]?.(older, by) ?? older, value);
+    .flat()
+    .reduce((older, migration) => migration[kind]?.(older, by) ?? older, value);
 
 export const migrateLab = (lab: Lab, by: SaveOrigin): Lab => migrateSaved('labs', { lab }, by).lab ?? lab;
 

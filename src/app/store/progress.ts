@@ -1,6 +1,6 @@
 // The files that store the user's progress, the exam in progress, and the labs in use.
-import { type Lab, resolveCheckAliases } from '#practice/labs/index.ts';
-import { createEmptyProgress, repairDurations, type UserProgress } from '#practice/progress/index.ts';
+import type { Lab } from '#practice/labs/index.ts';
+import { createEmptyProgress, type UserProgress } from '#practice/progress/index.ts';
 import { DatabaseFile } from './databaseFile.ts';
 
 export class ProgressFile {
@@ -11,12 +11,12 @@ export class ProgressFile {
   }
 
   read(): UserProgress {
-    return repairDurations(this.file.read() ?? createEmptyProgress());
+    return this.file.read() ?? createEmptyProgress();
   }
 
   change(change: (draft: UserProgress) => void): void {
     this.file.change((saved) => {
-      const draft = repairDurations(saved ?? createEmptyProgress());
+      const draft = saved ?? createEmptyProgress();
       change(draft);
       return draft;
     });
@@ -37,7 +37,6 @@ export class LabsFile extends DatabaseFile<'labs'> {
   }
 
   find(id: string): Lab | undefined {
-    const lab = this.read()?.[id];
-    return lab && resolveCheckAliases(lab);
+    return this.read()?.[id];
   }
 }

@@ -90,14 +90,6 @@ export class LoopError extends Error {
   }
 }
 
-/** Earlier releases saved fractions of a millisecond. Reconciles failed at such times, so their backoff ends too. */
-function repairFractions(state: SimState): void {
-  state.now = roundInstant(state.now);
-  const fractional = state.agenda.filter(({ at }) => !Number.isInteger(at));
-  for (const entry of fractional) entry.at = entry.failures ? state.now : roundInstant(entry.at);
-  if (fractional.length > 0) state.agenda.sort((a, b) => a.at - b.at || a.seq - b.seq);
-}
-
 export class Simulation {
   readonly agenda: EventQueue;
   /** How often each key was reconciled in the current instant. */
@@ -113,7 +105,6 @@ export class Simulation {
     private readonly state: SimState,
     private readonly driver: SimulationDriver,
   ) {
-    repairFractions(state);
     this.agenda = new EventQueue(state.agenda);
   }
 

@@ -71,7 +71,7 @@ export { LabError } from './positionedYaml.ts';
 export { maxSettleMs, PreparationError, prepareLab, runSetupStep, runSetupSteps } from './prepare.ts';
 export { selectRealClusterChecks } from './realClusterChecks.ts';
 export { declaredReleaseOf, pinRelease } from './release.ts';
-export { labSchema, resolveCheckAliases } from './schema.ts';
+export { labSchema } from './schema.ts';
 export {
   type CheckResult,
   checkStatusOf,

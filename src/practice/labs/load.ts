@@ -27,7 +27,7 @@ import { LabError, type PositionedYaml } from './positionedYaml.ts';
 import { findSetupStepError, type PreparationError } from './prepare.ts';
 import { canGradeOnRealCluster, getSubstituteCheck } from './realClusterChecks.ts';
 import { declaredReleaseOf, describeUndefinedPlaceholder, releasePlaceholdersOf, releaseValuesOf } from './release.ts';
-import { checkKindNames, checkSchema, difficultiesByName, outerLabSchema, resolveCheckAliases } from './schema.ts';
+import { checkKindNames, checkSchema, difficultiesByName, outerLabSchema } from './schema.ts';
 import { type Skill, validateSkillIds } from './skills.ts';
 import {
   listRawPages,
@@ -102,7 +102,7 @@ function parseLab(directory: string, sources: LabFiles, { pages, skills, isBuilt
   ];
   if (errors.length > 0) throw new LabError(errors);
 
-  const { lab, problems } = extractLabels(resolveHomePaths(buildLab(resolveCheckAliases(value), directory, texts)));
+  const { lab, problems } = extractLabels(resolveHomePaths(buildLab(value, directory, texts)));
   const invalidLabels = problems.map(({ script, message }) => `${directory}: ${script}: ${message}`);
   if (isBuiltIn && invalidLabels.length > 0) throw new LabError(invalidLabels);
 

@@ -21,15 +21,9 @@ const sleepStepMs = 3600_000;
 const setupCommands = ['kubectl', 'ssh', 'sleep', 'settle'];
 const invalidSetupStepMessage = `a setup step must start with one of: ${setupCommands.join(', ')}`;
 
-/** Splits a setup step into words. `rest` is the deprecated name of `settle`. */
-function splitSetupStep(line: string): [command: string, ...argv: string[]] {
-  const [command = '', ...argv] = splitCommandLine(line);
-  return [command === 'rest' ? 'settle' : command, ...argv];
-}
-
 /** Throws a QuoteError if the line cannot be parsed. */
 export function findSetupStepError(line: string): string | undefined {
-  const [command, argument] = splitSetupStep(line);
+  const [command = '', argument] = splitCommandLine(line);
   if (!setupCommands.includes(command)) return invalidSetupStepMessage;
   if (command !== 'sleep') return undefined;
 
@@ -109,7 +103,7 @@ export function runSetupStep(line: string, world: LabCluster, files: Readonly<Re
   const error = findSetupStepError(line);
   if (error) throw new PreparationError(line, error);
 
-  const [command, ...argv] = splitSetupStep(line);
+  const [command, ...argv] = splitCommandLine(line);
   if (command === 'sleep') {
     sleep(line, world, Number(argv[0]) * 1000);
     return;

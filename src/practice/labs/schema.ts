@@ -2,7 +2,6 @@
 // generated from it.
 
 import { profileNames } from '#cluster/profiles/names.ts';
-import { resolveAliases } from './aliases.ts';
 import { conditionsField } from './checks/condition.ts';
 import { checkKinds } from './checks/index.ts';
 import type { JsonSchema } from './checks/kind.ts';
@@ -127,21 +126,6 @@ export function checkSchema(kind: string, required = ['id', 'title', 'weight']):
     },
     required: ['kind', ...required, ...found.required],
     additionalProperties: false,
-  };
-}
-
-interface CheckOwner {
-  checks?: readonly { kind: string }[];
-  steps?: readonly CheckOwner[];
-}
-
-/** Returns a lab or a drill with the deprecated keys in its checks renamed. Saved labs can have them too. */
-export function resolveCheckAliases<Owner extends CheckOwner>(owner: Owner): Owner {
-  const { checks, steps } = owner;
-  return {
-    ...owner,
-    ...(checks && { checks: checks.map((check) => resolveAliases(checkSchema(check.kind) ?? {}, check)) }),
-    ...(steps && { steps: steps.map(resolveCheckAliases) }),
   };
 }
 

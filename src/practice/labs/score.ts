@@ -37,12 +37,9 @@ export interface CheckResult {
 
 export type CheckStatus = 'passed' | 'failed' | 'not scored';
 
-/** Exam results saved by earlier releases have this finding instead of `notScored`. */
-const legacyNotScored = 'counts only together with another check that passes';
-
-export function checkStatusOf({ passed, notScored, findings }: CheckResult): CheckStatus {
+export function checkStatusOf({ passed, notScored }: CheckResult): CheckStatus {
   if (passed) return 'passed';
-  return notScored || findings[0]?.found === legacyNotScored ? 'not scored' : 'failed';
+  return notScored ? 'not scored' : 'failed';
 }
 
 /** Whether a check has failed without waiting for another item. */

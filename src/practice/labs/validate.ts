@@ -66,9 +66,6 @@ function validateProperties(
     const schema = getOwn(properties, key) ?? additionalProperties;
     if (schema === false) return [{ path: [...path, key], message: `unknown field ${key}`, key: true }];
     if (schema === true) return [];
-    const { aliasOf } = schema;
-    if (aliasOf !== undefined && value[aliasOf] !== undefined)
-      return [{ path: [...path, key], message: `${key} is the deprecated name of ${aliasOf}; remove it`, key: true }];
     return validateAgainstSchema(schema, value[key], [...path, key]);
   });
   return [...missing, ...inside];

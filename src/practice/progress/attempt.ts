@@ -68,7 +68,7 @@ export interface LabAttempt extends SavedResult {
   values?: PlaceholderValues;
   /** The attempt used a real cluster. */
   real?: true;
-  /** The points that the real cluster could grade. Releases before 1.5 did not record it. */
+  /** The points that the real cluster could grade. Set together with `real`. */
   maxPoints?: number;
   /** The categories of mistakes (see `MistakeCategory`). Missing in records from older versions. */
   faults?: readonly string[];

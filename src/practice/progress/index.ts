@@ -1,7 +1,7 @@
 // The public API for saved progress: attempts, results, positions, and their migrations.
 
 export type { LabAttempt } from './attempt.ts';
-export { isPlausibleTime, repairDurations } from './durations.ts';
+export { isPlausibleTime } from './durations.ts';
 export {
   type ExamRecord,
   hasPointsOrTime,
@@ -12,8 +12,8 @@ export {
   wasSkipped,
 } from './examRecord.ts';
 export { failedLabs } from './failed.ts';
+export { upgradeProgressToFormat14 } from './migrations/format14.ts';
 export { upgradeLegacyProgress } from './migrations/index.ts';
-export { legacyMaxPointsOf } from './migrations/realClusterPoints.ts';
 export { classifyMistakes, sumPointsLostTo } from './mistakes.ts';
 export {
   type ClusterObjectRef,

@@ -5,15 +5,15 @@ import { maxNestingDepth, nestingLimitMessage } from '#lib/limits.ts';
 import { fnv32 } from '#lib/sim/index.ts';
 import {
   normalizeProgress,
-  repairDurations,
   type UserProgress,
   upgradeLegacyProgress,
+  upgradeProgressToFormat14,
   validateProgress,
 } from '../progress/index.ts';
 import { SessionError } from './sessionStore.ts';
 
-/** Formats 2, 3 and 5 to 12 added optional fields. In format 4, results say what their task was and whether they are evidence. */
-const exportFormatVersion = 12;
+/** Export formats 4 and 13 correspond to save formats 6 and 14. The others only added optional fields. */
+const exportFormatVersion = 13;
 
 const sortKeys = (value: unknown): UserProgress => JSON.parse(toCanonicalJson(value));
 
@@ -69,6 +69,7 @@ export function parseProgressExport(text: string, name: string): UserProgress {
   const fault = validateProgress(file.progress);
   if (fault) throw new SessionError(`Cannot import ${name}: it contains invalid data (${fault}).`);
 
-  const progress = repairDurations(normalizeProgress(file.progress as Partial<UserProgress>));
-  return file.format < 4 ? upgradeLegacyProgress(progress) : progress;
+  const saved = normalizeProgress(file.progress as Partial<UserProgress>);
+  const progress = file.format < 4 ? upgradeLegacyProgress(saved) : saved;
+  return file.format < 13 ? upgradeProgressToFormat14(progress) : progress;
 }

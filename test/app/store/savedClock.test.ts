@@ -4,7 +4,6 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { ClusterClock } from '#app/cluster/clock.ts';
-import { ProgressFile } from '#app/store/progress.ts';
 import { readSavedClock } from '#app/store/savedClock.ts';
 import { steadyTime } from '#lib/steadyClock.ts';
 
@@ -37,10 +36,4 @@ it("moves a cluster's deadline together with the exam's timer", () => {
   expect([clock.ended, readAt(now)]).toEqual([undefined, 959_999]);
   now += 1;
   expect(clock.ended).toMatchObject({ folder: 'task' });
-});
-
-it('repairs negative durations when progress is loaded', () => {
-  const attempt = { lab: 'a', startedAt: 9, at: 5, points: 0, time: -4, hints: 0 };
-  new ProgressFile(home).change((draft) => void draft.attempts.push(attempt));
-  expect(new ProgressFile(home).read().attempts).toEqual([{ ...attempt, time: 0 }]);
 });

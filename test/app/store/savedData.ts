@@ -50,3 +50,8 @@ export function extractArchive(file: string, root: string): ExpectedResults {
   }
   return expected;
 }
+
+/** Marks a save file as written in an earlier format. The checksum does not cover the header. */
+export function setSaveFormat(path: string, format: number): void {
+  writeFileSync(path, readFileSync(path, 'utf8').replace(/^\{"cka-lab":\d+/, `{"cka-lab":${format}`));
+}

@@ -16,6 +16,7 @@ import { SaveFile } from '#app/store/saveFile.ts';
 import { HostFiles } from '#linux/shell/index.ts';
 import { Session } from '#practice/session/index.ts';
 import { TerminalFixture } from '../shell/terminalFixture.ts';
+import { setSaveFormat } from './savedData.ts';
 
 /** Writes to a path that matches `pattern` fail with `code`. */
 const disk = { pattern: undefined as RegExp | undefined, code: 'ENOSPC' };
@@ -227,7 +228,10 @@ describe('a lab home that is moved during an exam', () => {
     const file = new SaveFile(terminal.home, 'cluster');
     const [note = '', ...lines] = file.read()?.lines ?? [];
     expect(JSON.parse(note).end.folder).toBe('shelf/exam/01');
-    if (oldFolder) file.write([note.replace('"shelf/exam/01"', JSON.stringify(oldFolder)), ...lines]);
+    if (oldFolder) {
+      file.write([note.replace('"shelf/exam/01"', JSON.stringify(oldFolder)), ...lines]);
+      setSaveFormat(file.path, 13);
+    }
     const moved = join(terminal.folder, 'moved');
     renameSync(terminal.home, moved);
     const after = createDiskSessionStore(moved, openLab(moved, 'plain'));

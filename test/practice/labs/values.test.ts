@@ -2,7 +2,6 @@
 import { describe, expect, it } from 'vitest';
 import {
   allLabVariants,
-  checkStatusOf,
   drawValues,
   LabError,
   loadLab,
@@ -109,13 +108,4 @@ describe('the task', () => {
       '12:27: must match ^https?://[!-~]+$ (An http or https URL)',
     ]);
   });
-});
-
-it('reads a protective check saved by an earlier release as not scored', () => {
-  const findings = [
-    { expected: 'something of the task done', found: 'counts only together with another check that passes' },
-  ];
-  expect(
-    checkStatusOf({ id: 'kept', kind: 'unchanged', title: 'Kept', weight: 10, points: 0, passed: false, findings }),
-  ).toBe('not scored');
 });

@@ -5,7 +5,6 @@ import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
 import { ApiError } from '#kubernetes/apimachinery/status.ts';
 import { singleQuoted } from '#lib/formats/stringFormat.ts';
 import type { Json } from '#lib/json.ts';
-import { fieldWithAlias } from '../aliases.ts';
 import { type LabCluster, resolveLabHostname } from '../labCluster.ts';
 import type { Finding, JsonSchema } from './kind.ts';
 
@@ -27,11 +26,7 @@ export const fromField: JsonSchema = {
   type: 'object',
   description: 'The client: a Pod by name, a running Pod by selector, a temporary Pod, or a host',
   properties: {
-    ...fieldWithAlias('host', 'machine', {
-      type: 'string',
-      minLength: 1,
-      description: 'A host instead of a Pod: a node or `base`',
-    }),
+    host: { type: 'string', minLength: 1, description: 'A host instead of a Pod: a node or `base`' },
     namespace: { type: 'string', minLength: 1, description: 'The namespace of the Pod' },
     pod: { type: 'string', minLength: 1, description: 'The name of an existing Pod' },
     selector: { type: 'string', minLength: 1, description: 'Any running Pod that matches this label selector' },

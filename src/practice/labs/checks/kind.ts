@@ -23,11 +23,6 @@ export interface JsonSchema {
   pattern?: string;
   /** Only in the schema for editors. */
   allOf?: readonly object[];
-  /** The current name of a deprecated key; see aliases.ts. */
-  aliasOf?: string;
-  /** For editors. */
-  deprecated?: true;
-  deprecationMessage?: string;
 }
 
 /** One check of a lab, as written in lab.yaml. */

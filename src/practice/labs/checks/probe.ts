@@ -4,7 +4,6 @@
 import { ApiError } from '#kubernetes/apimachinery/status.ts';
 import { type Client, ConnectionRefusedError } from '#kubernetes/client/index.ts';
 import { splitPemCertificates } from '#lib/pki/certificateVerification.ts';
-import { fieldWithAlias } from '../aliases.ts';
 import type { LabCluster } from '../labCluster.ts';
 import { unpackBaseline } from './baseline.ts';
 import {
@@ -322,10 +321,7 @@ export const probe: CheckKind<ProbeSpec> = {
         properties: {
           from: fromField,
           to: toField,
-          ...fieldWithAlias('reachable', 'answers', {
-            type: 'boolean',
-            description: 'False if the connection must fail',
-          }),
+          reachable: { type: 'boolean', description: 'False if the connection must fail' },
           share: shareField,
         },
         required: ['from', 'to'],

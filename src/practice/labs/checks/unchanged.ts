@@ -2,7 +2,6 @@
 
 import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
 import { getAtPath, type Json, withoutNulls } from '#lib/json.ts';
-import { fieldWithAlias } from '../aliases.ts';
 import { isCelTrue, listCelWords, toCel } from '../cel.ts';
 import { unpackBaseline } from './baseline.ts';
 import { describeDifferences, describeTextChange, type FieldDifference, listDifferences } from './differences.ts';
@@ -146,10 +145,10 @@ export const unchanged: CheckKind<UnchangedSpec> = {
       required: ['that', 'expect'],
       additionalProperties: false,
     },
-    ...fieldWithAlias('allowRecreate', 'anew', {
+    allowRecreate: {
       type: 'boolean',
       description: 'True if the object may be deleted and recreated with the same content',
-    }),
+    },
     path: { type: 'string', minLength: 1, description: 'A file, instead of an object' },
     paths: {
       type: 'array',

@@ -8,7 +8,7 @@ import type { ValueLists } from '../lab.ts';
 import { validateCheck, validateSetupSteps } from '../load.ts';
 import { PositionedYaml } from '../positionedYaml.ts';
 import { describeUndefinedPlaceholder, kubernetesField, releasePlaceholdersOf } from '../release.ts';
-import { checkKindNames, resolveCheckAliases, stringField, stringListField } from '../schema.ts';
+import { checkKindNames, stringField, stringListField } from '../schema.ts';
 import { type Skill, skillsField, validateSkillIds } from '../skills.ts';
 import { type SchemaValuePath, type SchemaViolation, validateAgainstSchema } from '../validate.ts';
 import { definedPlaceholders, validateValues, valuesField } from '../valueLists.ts';
@@ -166,7 +166,7 @@ export function loadDrills(file: string, source: string, skills?: readonly Skill
   const shared = value.kubernetes === undefined ? {} : { kubernetes: value.kubernetes };
   const drills = value.drills.map((drill: Json) => withSharedValues({ ...shared, ...drill }, value.values));
   document.throwIfInvalid(drills.flatMap((drill: Json, i: number) => validateDrill(drill, value.drills[i].values, i)));
-  return drills.map(resolveCheckAliases).map(
+  return drills.map(
     ({ par_seconds, checks, ...rest }: Json): Drill => ({
       title: rest.id.replace('dr-', ''),
       skills: value.skills ?? [],

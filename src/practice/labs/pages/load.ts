@@ -1,6 +1,5 @@
 // Loads a documentation page. Every error is reported with its file, line and column.
 import { profileNames } from '#cluster/profiles/names.ts';
-import { fieldWithAlias, resolveAliases } from '../aliases.ts';
 import type { JsonSchema } from '../checks/kind.ts';
 import { LabError, PositionedYaml } from '../positionedYaml.ts';
 import { docsField, stringField, stringListField } from '../schema.ts';
@@ -23,7 +22,7 @@ const frontMatterSchema: JsonSchema = {
     },
     after: stringField('The ID of a page whose commands must run first'),
     seeAlso: stringListField('The IDs of the pages that a task is offered together with this one'),
-    ...fieldWithAlias('keywords', 'words', stringListField('Further search keywords')),
+    keywords: stringListField('Further search keywords'),
     docs: docsField,
     sources: {
       type: 'array',
@@ -92,7 +91,7 @@ export function loadPage(file: string, source: string, skills?: readonly Skill[]
   const fence = validateCodeFences(body, front.split('\n').length + 2);
   if (fence !== undefined) throw new LabError([`${file}:${fence}`]);
 
-  const { title, ...more } = resolveAliases(frontMatterSchema, document.value);
+  const { title, ...more } = document.value;
   const page: DocsPage = {
     id: name.replace(/\.md$/, ''),
     group: group as PageGroup,

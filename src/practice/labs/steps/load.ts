@@ -2,13 +2,11 @@
 import { listProfileHosts } from '#cluster/profiles/names.ts';
 import { errorMessage } from '#lib/errors.ts';
 import { getOwn, type Json } from '#lib/json.ts';
-import { resolveAliases } from '../aliases.ts';
 import { withoutHomePrefix } from '../homePaths.ts';
 import { domains, type Lab } from '../lab.ts';
 import { isSingleFileLab } from '../labFiles.ts';
 import type { SchemaValuePath, SchemaViolation } from '../validate.ts';
 import { isValidEdit } from './edit.ts';
-import { tutorialStepFields } from './schema.ts';
 import { listExpectations, type Prediction } from './tutorial.ts';
 
 /** The values of the fields that a lab with steps need not have. Only the list of labs and the study plan use most. */
@@ -47,7 +45,7 @@ export function withCheckDefaults(checks: readonly Json[] = []): Json[] {
 }
 
 export const withStepDefaults = (step: Json): Json => ({
-  ...resolveAliases({ properties: tutorialStepFields }, step),
+  ...step,
   checks: withCheckDefaults(step.checks),
 });
 

@@ -1,5 +1,4 @@
 // The JSON Schema of a lab's pages, of the fields that a tutorial adds, and of a lab's files on hosts.
-import { fieldWithAlias } from '../aliases.ts';
 import type { JsonSchema } from '../checks/kind.ts';
 
 const text = (description: string): JsonSchema => ({ type: 'string', minLength: 1, description });
@@ -76,7 +75,7 @@ const predictionField: JsonSchema = {
   additionalProperties: false,
 };
 
-export const tutorialStepFields = {
+const tutorialStepFields = {
   id: { type: 'string', pattern: '^[a-z]+$', description: 'Unique within the tutorial; never changes' },
   explanation: text('Shown when the step is complete'),
   diagram: text('A small text diagram, which is shown below the explanation'),
@@ -95,7 +94,7 @@ export const tutorialStepFields = {
   output: list('Regular expressions that the output of one command must all match'),
   remove: text('The command that deletes the object of the first check, if it exists but does not match'),
   repairs: { type: 'boolean', description: 'Show the solution if the user leaves while the first check fails' },
-  ...fieldWithAlias('eventually', 'comes', list('The `expect` names that become true without user action')),
+  eventually: list('The `expect` names that become true without user action'),
   instead: map('Alternative commands, by the `expect` name that is not met', 'A command'),
   skip: { type: 'integer', minimum: 1, description: 'Seconds that the user can skip when only waiting remains' },
   edit: text('What to change in the editor that the solution opens, as a diff whose hunks are separated by @@'),

@@ -3,8 +3,8 @@
 
 import type { SavedOutline } from '../../labs/outline.ts';
 import type { SavedResult } from '../attempt.ts';
-import { repairDurations } from '../durations.ts';
 import type { LabRecord, UserProgress } from '../progress.ts';
+import { repairDurations } from './durations.ts';
 import { describeUndatedResult, scoreLegacyAttempts, scoreLegacyExamTask } from './evidence.ts';
 import { outlineLegacyTask } from './generated.ts';
 import { outlineLegacyIncident } from './incidents.ts';

@@ -1,4 +1,5 @@
 // The points that a real cluster could grade in 1.4.0, whose attempts did not save them. Other labs had 100.
+import type { UserProgress } from '../progress.ts';
 
 const points: Readonly<Record<string, number>> = {
   'ca-crd-author': 72,
@@ -17,4 +18,9 @@ const points: Readonly<Record<string, number>> = {
   'wl-tls-config-immutable': 85,
 };
 
-export const legacyMaxPointsOf = (lab: string): number => points[lab] ?? 100;
+export const addRealClusterPoints = (progress: UserProgress): UserProgress => ({
+  ...progress,
+  attempts: progress.attempts.map((attempt) =>
+    attempt.real ? { maxPoints: points[attempt.lab] ?? 100, ...attempt } : attempt,
+  ),
+});

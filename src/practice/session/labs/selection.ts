@@ -11,7 +11,6 @@ import {
   isPlausibleTime,
   type LabAttempt,
   type LabRecord,
-  legacyMaxPointsOf,
   type Opened,
   type UserProgress,
 } from '../../progress/index.ts';
@@ -121,8 +120,8 @@ export function withPlausibleBestTime(record: LabRecord | undefined, { minutes }
 
 /** Whether an attempt on a real cluster earned all the points that could be graded there. */
 function hasPassedOnRealCluster(lab: Lab, attempts: readonly LabAttempt[]): boolean {
-  const own = attempts.filter((attempt) => attempt.real && attempt.lab === lab.id);
-  return own.some(({ points, maxPoints = legacyMaxPointsOf(lab.id) }) => points >= maxPoints);
+  const own = attempts.filter((attempt) => attempt.lab === lab.id);
+  return own.some(({ points, maxPoints }) => maxPoints !== undefined && points >= maxPoints);
 }
 
 export function labStateOf(lab: Lab, { opened, labs, attempts }: UserProgress, isDue: boolean): LabSummary['state'] {

@@ -7,14 +7,7 @@ import { getOwn } from '#lib/json.ts';
 import { runCancelable } from '#lib/sim/index.ts';
 import { findOpenFault } from '../../diagnosis/incidentHints.ts';
 import type { CheckSpec } from '../../labs/checks/kind.ts';
-import {
-  type CheckResult,
-  checkStatusOf,
-  givenFilesOf,
-  type Lab,
-  type LabScore,
-  resolveCheckAliases,
-} from '../../labs/index.ts';
+import { type CheckResult, checkStatusOf, givenFilesOf, type Lab, type LabScore } from '../../labs/index.ts';
 import type { AttemptRecord, AttemptStore, StateGrade } from '../../review/record.ts';
 import type { GradeSeries } from '../../review/slips.ts';
 import { buildTimeline, type Checkpoint, listCheckpoints, type Timeline } from '../../review/timeline.ts';
@@ -76,8 +69,7 @@ export class RecordedAttempt {
       [this.record, this.live] =
         store.readProgress().opened?.attempt === id ? store.withCluster(readLive) : [attemptStore.read(id)];
 
-    const recorded = labForTask(this.record.setup.template, this.record.setup);
-    this.lab = resolveCheckAliases(recorded);
+    this.lab = labForTask(this.record.setup.template, this.record.setup);
     this.timeline = buildTimeline(this.record.events, (name) => this.isGraded(name));
 
     const last = this.live ? 'live' : this.timeline.close?.state;

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { readLab } from '#app/content/labs.ts';
-import { createEmptyProgress } from '#practice/progress/index.ts';
+import { createEmptyProgress, upgradeProgressToFormat14 } from '#practice/progress/index.ts';
 import { labStateOf } from '#practice/session/labs/selection.ts';
 
 it.each([
@@ -11,5 +11,7 @@ it.each([
 ])('judges the attempt %j on a real cluster by the weights of its time', (fields, hasPassed) => {
   const lab = readLab('wl-cronjob-controls')!;
   const attempts = [{ lab: lab.id, real: true as const, startedAt: 0, at: 0, time: 0, hints: 0, ...fields }];
-  expect(labStateOf(lab, { ...createEmptyProgress(), attempts }, false) === 'passed').toBe(hasPassed);
+  expect(labStateOf(lab, upgradeProgressToFormat14({ ...createEmptyProgress(), attempts }), false) === 'passed').toBe(
+    hasPassed,
+  );
 });

@@ -268,10 +268,6 @@ it('finishes although a cleanup command fails, and runs the remaining ones', () 
   expect(store.withCluster((cluster) => createLabWorld(cluster).kubectl(args, {}).stdout)).toBe('true');
 });
 
-it('accepts `comes` as the earlier name of `eventually`', () => {
-  expect(loadSecond('output: [NAME]\n    comes: [pods]')).toEqual(loadSecond('output: [NAME]\n    eventually: [pods]'));
-});
-
 it.each([
   ['prepare: [kubectl cordon node01]', 'requires `profile`; in the sandbox, use the `prepare` of a step'],
   ['profile: ha\ncleanup: [kubectl cordon node01]', 'is not needed with `profile`'],

@@ -1,0 +1,16 @@
+// The step from save format 13 to 14. To extend it, add a file to this directory and a line to the list. A conversion of
+// the progress goes into practice/progress/migrations/format14.ts instead, so that it also applies to an import.
+import { mapValues } from '#lib/json.ts';
+import { upgradeProgressToFormat14 } from '#practice/progress/index.ts';
+import type { Migration } from '../savedKinds.ts';
+import { renameLabKeys } from './labKeys.ts';
+import { repairExamDurations, roundClusterTimes, withRelativeDeadline } from './times.ts';
+
+/** In the order in which they run. */
+export const listMigrationsToFormat14 = (): readonly Migration[] => [
+  { progress: upgradeProgressToFormat14 },
+  { labs: (labs) => mapValues(labs, renameLabKeys) },
+  { cluster: roundClusterTimes },
+  { clock: withRelativeDeadline },
+  { exam: repairExamDurations },
+];
