@@ -31,13 +31,11 @@ const found = (cluster: Cluster) => {
   };
 };
 
-it('this release and every earlier format have a fixture, and every format but the first has a migration', () => {
-  const names = readdirSync(saved);
-  const { version } = JSON.parse(readFileSync(join(saved, '../../../../package.json'), 'utf8'));
-  expect(names.map((name) => name.split('-format')[0])).toContain(version);
-
-  const formats = names.map((name) => Number(/format-(\d+)/.exec(name)?.[1]));
-  for (let format = 1; format < currentSaveFormat; format++) expect(formats).toContain(format);
+it('every earlier format has one fixture, and every format but the first has a migration', () => {
+  const formats = readdirSync(saved).map((name) => Number(/format-(\d+)/.exec(name)?.[1]));
+  expect(formats.filter((format) => format < currentSaveFormat).sort((a, b) => a - b)).toEqual(
+    Array.from({ length: currentSaveFormat - 1 }, (_, i) => i + 1),
+  );
   expect(migrationSteps()).toHaveLength(currentSaveFormat - 1);
 });
 

@@ -1,5 +1,6 @@
-// The archives in saved/. Each has two data directories that a release has written: `lab` with an open lab, and `exam` with
-// an unfinished exam. scripts/saveFixture.ts writes them. Those of 0.1.0 come from earlier compatibility tests.
+// The archives in saved/, one for each format. Each has two data directories that a release has written: `lab` with an open
+// lab, and `exam` with an unfinished exam. scripts/saveFixture.ts writes them.
+// Those of 0.1.0 come from earlier compatibility tests.
 import { mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { brotliCompressSync, brotliDecompressSync, constants } from 'node:zlib';
@@ -16,7 +17,10 @@ export const savedDirectory = join(import.meta.dirname, 'saved');
 
 const isCacheOrBackup = /^\w+\/(?:cache|prepared|prebuilt|compiled|clusters|helm|shell)\/|\.previous\.json$/;
 
-/** A record of an attempt adds about 300 kB, so each data directory keeps only its latest. */
+/** The states of attempts would be most of an archive. Only that of format 12 has them. */
+const isRecordedState = /^\w+\/attempts\/\d+\/states(?:\/|$)/;
+
+/** Each data directory keeps only its latest record of an attempt. */
 function isEarlierRecord(root: string, path: string): boolean {
   const [, directory, id] = /^(\w+\/attempts)\/(\d+)\//.exec(path) ?? [];
   return directory !== undefined && readdirSync(join(root, directory)).some((other) => Number(other) > Number(id));
@@ -28,7 +32,7 @@ export function writeArchive(name: string, root: string, expected: ExpectedResul
     .filter(
       (path) => /^(?:lab|exam)\//.test(path) && !isCacheOrBackup.test(path) && statSync(join(root, path)).isFile(),
     )
-    .filter((path) => !isEarlierRecord(root, path))
+    .filter((path) => !isEarlierRecord(root, path) && !isRecordedState.test(path))
     .map((path) => [path, readFileSync(join(root, path), 'latin1')] as const);
 
   const local = files.find(([, text]) => text.includes(root));

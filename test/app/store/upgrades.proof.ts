@@ -1,4 +1,4 @@
-// Opens the data that each release has saved, a minute after it did so.
+// Opens the data of each save format, a minute after a release has saved it.
 import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
