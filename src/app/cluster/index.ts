@@ -8,7 +8,7 @@ import { ConnectionRefusedError, type Transport } from '#kubernetes/client/index
 import { runHostProgram } from '#practice/terminal/commandEnvironment.ts';
 import { baselineRelease, type Release } from '#releases/index.ts';
 import { describeProfileCluster, loadPrebuiltCluster } from '../content/prebuiltClusters.ts';
-import { getSandboxRelease } from '../content/release.ts';
+import { getChosenRelease } from '../content/release.ts';
 import { upgradeCluster } from '../store/migrations.ts';
 import { packCluster, unpackCluster } from '../store/pack.ts';
 import { hasSandboxBackup, switchMarkerPath } from '../store/sandboxBackup.ts';
@@ -43,7 +43,7 @@ export function openLab(
 ): LabLease {
   const lease: LabLease = new ClusterLease<ClusterState, Cluster>(home, {
     createState: (now) => {
-      const state = createClusterState(profile ?? 'standard', now, getSandboxRelease(profile));
+      const state = createClusterState(profile ?? 'standard', now, getChosenRelease());
       installKubeconfig(home, adminKubeconfig(state));
       return state;
     },

@@ -1,11 +1,5 @@
 // Chooses the Kubernetes release of new clusters and of content that declares `kubernetes: current`.
-import {
-  baselineRelease,
-  currentRelease,
-  findSelectableRelease,
-  type Release,
-  selectableReleases,
-} from '#releases/index.ts';
+import { currentRelease, findSelectableRelease, type Release, selectableReleases } from '#releases/index.ts';
 
 /** `source` names the flag or variable in the error message. */
 export function parseRelease(text: string, source: string): Release {
@@ -22,7 +16,3 @@ export function getChosenRelease(fallback = currentRelease): Release {
   const text = process.env.CKA_LAB_KUBERNETES;
   return text ? parseRelease(text, 'CKA_LAB_KUBERNETES') : fallback;
 }
-
-/** A profile that is named without a version stays on the baseline release, so that existing scripts keep working. */
-export const getSandboxRelease = (namedProfile: string | undefined): Release =>
-  getChosenRelease(namedProfile === undefined ? currentRelease : baselineRelease);

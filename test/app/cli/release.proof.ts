@@ -37,18 +37,14 @@ it('CKA_LAB_KUBERNETES chooses the version of a new sandbox', () => {
 it.each([
   ['cluster new', '', 'standard', '1.37'],
   ['cluster new --kubernetes v1.36', '1.37', 'standard', '1.36'],
-  ['cluster new --profile plain', '', 'plain', '1.36'],
-  ['cluster new --profile plain', 'current', 'plain', '1.37'],
-  ['cluster new --profile old', '', 'old', '1.35'],
-  ['cluster new --profile old --kubernetes current', '', 'old', '1.36'],
+  ['cluster new --profile plain', '', 'plain', '1.37'],
+  ['cluster new --profile plain', '1.36', 'plain', '1.36'],
+  ['cluster new --profile old', '', 'old', '1.36'],
+  ['cluster new --profile old --kubernetes 1.36', '', 'old', '1.35'],
 ])('%s with CKA_LAB_KUBERNETES=%s', (line, variable, profile, version) => {
   const workers = profile === 'old' ? 'node01' : 'node01, node02';
-  const notice =
-    /--profile \w+$/.test(line) && variable === ''
-      ? 'cka-lab: a profile without a version selects Kubernetes 1.36. Add "--kubernetes current" to select 1.37.\n'
-      : '';
   expect(run('cka-lab', line, variable)).toBe(
-    `Created a new cluster with the ${profile} profile. Kubernetes version: ${version}.\nHosts: base, controlplane, ${workers}.\n${notice}`,
+    `Created a new cluster with the ${profile} profile. Kubernetes version: ${version}.\nHosts: base, controlplane, ${workers}.\n`,
   );
   expect(run('kubectl', 'version')).toContain(`Server Version: v${version}.`);
 });
