@@ -7,7 +7,7 @@ const words = process.argv.slice(2, 4);
  * different parts of the bundle.
  */
 function use() {
-  if (words.length === 0 || /^(?:--first-screen|open|sandbox|tutorial|walk)$/.test(words[0])) return 'app';
+  if (words.length === 0 || /^(?:--first-screen|open|sandbox|tutorial)$/.test(words[0])) return 'app';
   // A reset usually loads a prepared state, and simulates nothing.
   if (words[0] === 'reset') return 'resetting';
   if (/^(?:-|__complete|(?:help|version|completion)$)/.test(words[0])) return 'options';

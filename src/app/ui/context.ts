@@ -19,7 +19,6 @@ import type { KeyPress } from './tty/keyboard.ts';
 
 /** Screens refer to each other only by these names. screens/index.ts maps them to the screens. */
 export type ScreenName =
-  | 'dashboard'
   | 'draw'
   | 'drill'
   | 'drills'

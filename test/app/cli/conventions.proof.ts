@@ -44,7 +44,7 @@ describe('help', () => {
     expect(overview.split('\n\n').at(-2)).toBe(`Manual:\n  ${guide}`);
   });
 
-  const aliases = 'readiness next report open drills incident components parts dashboard'.split(' ');
+  const aliases = 'readiness next report open drills incident'.split(' ');
 
   it('describes 19 commands, and names the aliases only in the last line of the full help', () => {
     const brief = run('--help');
@@ -124,10 +124,10 @@ describe('labs', () => {
   const ids = (line: string): string[] => JSON.parse(run(`labs --json ${line}`)).map(({ id }: { id: string }) => id);
 
   it('filters by topic, difficulty and state, and counts the matches', () => {
-    const matches = ids('netpol --difficulty easy --state new');
+    const matches = ids('netpol --level easy --state new');
     expect(matches).toContain('sn-netpol-single-port');
     expect(matches.filter((id) => getLab(id).difficulty !== 1)).toEqual([]);
-    const screen = run('labs netpol --difficulty easy');
+    const screen = run('labs netpol --level easy');
     expect(screen).toMatch(/^Services & Networking\n {2}LAB .*\n(.+\n)* {2}sn-netpol-single-port .* easy /m);
     expect(screen).toMatch(new RegExp(`\\n\\n${matches.length} of \\d+ labs match(es)? "netpol", level easy\\.\\n$`));
   });

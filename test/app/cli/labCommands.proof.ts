@@ -257,7 +257,7 @@ it('a drill counts as missed if abandoned midway, but not if only viewed', () =>
   expect(type('cka-lab drill --list cron')).toBe(type('cka-lab drills cron'));
 });
 
-it.each(['live', 'components', 'parts'])('%s requires a terminal', (name) => {
+it.each(['live'])('%s requires a terminal', (name) => {
   expect(type(`cka-lab ${name} --lang ko`)).toBe(`2> cka-lab ${name} requires an interactive terminal\n=> 1\n`);
 });
 

@@ -73,7 +73,3 @@ it('shows the solutions of unopened tasks, whose setup can use ssh, and names th
   expect(hasSteps).toEqual([true, true, true, true]);
   expect((await computer.run('review', 'list')).output).toContain('First exam, task');
 });
-
-it('still offers the released flag --difficulty', async () => {
-  expect((await new Computer().run('help', 'labs')).output).toContain('--difficulty <level>');
-});

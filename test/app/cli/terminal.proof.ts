@@ -156,7 +156,7 @@ describe.runIf(pty)('opening the app', () => {
 
   it.each([
     ['sandbox', /sandbox[\s\S]*candidate@base:~\$/i],
-    ['walk', /TUTORIAL {2}How Kubernetes works[\s\S]*Create a Deployment[\s\S]*candidate@base:~\$/],
+    ['tutorial', /TUTORIAL {2}How Kubernetes works[\s\S]*Create a Deployment[\s\S]*candidate@base:~\$/],
     ['open', /No lab or exam is in progress\./],
   ])('%s, when nothing is in progress', async (command, expected) => {
     await expect.poll(openApp(createHome(), command).text, waitOptions).toMatch(expected);

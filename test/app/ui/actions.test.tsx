@@ -9,27 +9,19 @@ import { createTheme } from '#app/ui/text/theme.ts';
 import { findMissingWayBack, findMisusedKeys, findUnreachableActions } from './keyRules.ts';
 import { keys, openTestApp, sizes } from './window.tsx';
 
-it.each<ScreenName>([
-  'home',
-  'labs',
-  'lab',
-  'sandbox',
-  'tutorial',
-  'tutorials',
-  'dashboard',
-  'exams',
-  'draw',
-  'drills',
-])('%s follows the table of keys, and has every action in the menu', (name) => {
-  const { app, deps } = openTestApp(80, 24);
-  deps.session.start('web');
-  app.navigate(name);
-  app.flush();
-  const { actions } = app.input.scope;
-  expect(findUnreachableActions(actions)).toEqual([]);
-  expect(findMisusedKeys(actions)).toEqual([]);
-  for (const action of actions) expect(actionHelp(action, deps.translations)).not.toMatch(/\{\w+\}/);
-});
+it.each<ScreenName>(['home', 'labs', 'lab', 'sandbox', 'tutorial', 'tutorials', 'live', 'exams', 'draw', 'drills'])(
+  '%s follows the table of keys, and has every action in the menu',
+  (name) => {
+    const { app, deps } = openTestApp(80, 24);
+    deps.session.start('web');
+    app.navigate(name);
+    app.flush();
+    const { actions } = app.input.scope;
+    expect(findUnreachableActions(actions)).toEqual([]);
+    expect(findMisusedKeys(actions)).toEqual([]);
+    for (const action of actions) expect(actionHelp(action, deps.translations)).not.toMatch(/\{\w+\}/);
+  },
+);
 
 it('gives each key of the table one meaning', () => {
   const bound = Object.values(keyTable).flatMap((binding) => Object.values(binding).flat());

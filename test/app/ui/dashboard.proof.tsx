@@ -93,7 +93,9 @@ it.each([
 ])('shows a small cluster and a large one at %dx%d', async (columns, rows) => {
   const { app, frame, type, deps } = openTestApp(columns, rows);
   deps.dashboard.overview = small;
-  app.navigate('dashboard');
+  app.navigate('live');
+  await type('');
+  await type('4');
   await waitForStableFrame();
   expect(frame()).toMatchSnapshot('small');
   deps.dashboard.overview = large;
@@ -107,7 +109,9 @@ it('selects with the arrow keys, describes with Enter, and stops watching on exi
   deps.dashboard.overview = small;
   app.openSection('sandbox');
   await type('');
-  app.navigate('dashboard');
+  app.navigate('live');
+  await type('');
+  await type('4');
   await type('');
   const chosen = (): string | undefined => /▌[×•…✓-] \S+/.exec(frame())?.[0];
   const seen = [chosen()];
@@ -136,7 +140,9 @@ it('reports an unreachable API server and shows the last known state', async () 
   Object.assign(deps.dashboard, { overview: small, error: 'connection refused' });
   app.openSection('sandbox');
   await type('');
-  app.navigate('dashboard');
+  app.navigate('live');
+  await type('');
+  await type('4');
   await type('');
   await waitForStableFrame();
   expect(frame()).toContain(' × Showing the last known state. Error: connection refused.\n');

@@ -155,8 +155,8 @@ export function createAppEnvironment(language?: string, createStore = createDisk
   };
 }
 
-/** Opens the app on a screen meant to run next to another terminal. */
-export async function openCompanionScreen(screen: 'dashboard' | 'live', command: Command): Promise<void> {
+/** Opens the app on Live, which is meant to run next to another terminal. */
+export async function openLiveScreen(command: Command): Promise<void> {
   const { hasTerminal, runApp } = await import('../../ui/index.tsx');
   const here = createAppEnvironment(command.optsWithGlobals().lang);
   if (here.session.exam.isRunning) throw new Error('Live is not available during an exam. Use kubectl instead.');
@@ -165,7 +165,7 @@ export async function openCompanionScreen(screen: 'dashboard' | 'live', command:
     process.exitCode = 1;
     return;
   }
-  await runApp(here, screen);
+  await runApp(here, 'live');
 }
 
 export const app: AddCommand = (program) => {

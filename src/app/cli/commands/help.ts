@@ -10,7 +10,7 @@ import { toJson } from '../text/json.ts';
 import type { AddCommand } from './types.ts';
 
 export const findSubcommand = (parent: Command, name: string): Command | undefined =>
-  parent.commands.find((command) => command.name() === name || command.aliases().includes(name));
+  parent.commands.find((command) => command.name() === name);
 
 /** Exits with an error that suggests the likely command, or else the help. */
 export function rejectUnknownCommand(

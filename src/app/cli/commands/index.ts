@@ -17,7 +17,7 @@ import { incident } from './incident.ts';
 import { inside } from './inside.ts';
 import { lab } from './lab.ts';
 import { labs } from './labs.ts';
-import { components, dashboard, live, parts } from './live.ts';
+import { live } from './live.ts';
 import { next } from './next.ts';
 import { open, sandbox } from './open.ts';
 import { plan } from './plan.ts';
@@ -78,9 +78,6 @@ export const commands: readonly AddCommand[] = [
   sandbox,
   tutorial,
   live,
-  dashboard,
-  components,
-  parts,
   helpSection('Work with the cluster'),
   shell,
   kubectl,

@@ -1,6 +1,6 @@
 // cka-lab labs: lists and searches the available labs.
 import { Option } from 'commander';
-import { levelNameOf, levelNames } from '#practice/labs/index.ts';
+import { levelNameOf } from '#practice/labs/index.ts';
 import { filterLabs, type LabFilter, labStates, printable, SessionError } from '#practice/session/index.ts';
 import { openSession } from '../../session/diskSessionStore.ts';
 import { formatUserMessage } from '../../system/invocation.ts';
@@ -12,15 +12,15 @@ import { detectOutputStyle } from '../text/outputStyle.ts';
 import { createLevelOption } from './levelOption.ts';
 import type { AddCommand } from './types.ts';
 
-interface LabsOptions extends Omit<LabFilter, 'query'> {
+interface LabsOptions extends Pick<LabFilter, 'state'> {
   level?: number;
   anywhere?: boolean;
   generated?: boolean;
   json?: boolean;
 }
 
-function listLabs(words: string[], { anywhere, json, level, state, ...options }: LabsOptions): void {
-  const difficulty = level ? levelNameOf(level) : options.difficulty;
+function listLabs(words: string[], { anywhere, json, level, state }: LabsOptions): void {
+  const difficulty = level ? levelNameOf(level) : undefined;
   const query = words.join(' ').trim();
   const all = openSession()
     .labs()
@@ -53,13 +53,11 @@ export const labs: AddCommand = (program) => {
     .command('labs')
     .description('list or search the labs, with your best scores')
     .argument('[words...]', 'a domain, or what a lab is about: a kind, a short name, a program, or any other word')
-    .addOption(createLevelOption('list only the labs of this level').conflicts('difficulty'))
-    .addOption(new Option('--difficulty <level>', 'the same as --level').choices(levelNames))
+    .addOption(createLevelOption('list only the labs of this level'))
     .addOption(new Option('--state <state>', 'list only the labs in this state').choices(labStates))
     .option('--anywhere', 'list only the labs that also run on a real cluster')
     .addOption(
       new Option('--generated', 'list the families of generated tasks instead').conflicts([
-        'difficulty',
         'level',
         'state',
         'anywhere',

@@ -32,7 +32,6 @@ const tutorialFields = ({ tutorial, state, step, finishedAt }: TutorialSummary, 
 export const tutorial: AddCommand = (program) => {
   program
     .command('tutorial')
-    .alias('walk')
     .description('start, continue, or list the tutorials')
     .argument('[id]', 'its ID, number or title (default: the one in progress, or else the next one)')
     .option('--lang <language>', 'display language: en or ko')

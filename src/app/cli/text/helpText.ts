@@ -100,7 +100,7 @@ const examples: Readonly<Record<string, Readonly<Record<string, string>>>> = {
 export const commandPathOf = (command: Command): string =>
   command.parent ? `${commandPathOf(command.parent)} ${command.name()}`.trim() : '';
 
-/** A command's name and arguments in the command list. Aliases and options are left to the command's own help. */
+/** A command's name and arguments in the command list. Options are left to the command's own help. */
 const formatCommandTerm = (command: Command): string =>
   [
     command.name(),
@@ -116,8 +116,8 @@ const mainCommands = new Set([
   ...['tutorial', 'sandbox', 'plan', 'progress', 'docs', 'shell', 'kubectl', 'ssh'],
 ]);
 
-/** Earlier names of commands. They keep their flags and output, and only a closing line of `help --all` names them. */
-const aliases = ['readiness', 'next', 'report', 'open', 'drills', 'incident', 'components', 'parts', 'dashboard'];
+/** Shortcuts and rarely needed commands, which only a closing line of `help --all` names. */
+const aliases = ['readiness', 'next', 'report', 'open', 'drills', 'incident'];
 
 const isMainCommand = (command: Command): boolean => mainCommands.has(command.name());
 

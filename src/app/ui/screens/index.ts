@@ -1,6 +1,6 @@
 // The screen registry. Screens refer to each other only by these names.
 import type { App, AppScreen, ScreenName } from '../context.ts';
-import { dashboardScreen, liveScreen } from './components/screen.tsx';
+import { liveScreen } from './components/screen.tsx';
 import { drillScreen } from './drill/screen.tsx';
 import { notepadScreen } from './exam/notepad.tsx';
 import { examScreen } from './exam/screen.tsx';
@@ -16,7 +16,6 @@ import { sandboxScreen } from './sandbox/screen.tsx';
 import { tutorialScreen } from './steps/tutorial.tsx';
 
 export const screens: Readonly<Record<ScreenName, (app: App) => AppScreen>> = {
-  dashboard: dashboardScreen,
   draw: customExamScreen,
   drill: drillScreen,
   drills: drillsScreen,

@@ -149,10 +149,10 @@ function chooseFirstTab({ screen, session }: App): ClusterTab {
   return screen?.liveTask ? 'objects' : 'components';
 }
 
-function createClusterScreen(app: App, initial?: ClusterTab): AppScreen {
+export function liveScreen(app: App): AppScreen {
   const before = app.screen;
   const lab = before?.liveTask;
-  let tab = initial ?? chooseFirstTab(app);
+  let tab = chooseFirstTab(app);
   let poller: AppClusterObserver | undefined;
   let dashboard: ClusterWatch | undefined;
   const leave = (): void => (before ? app.show(before) : app.quit());
@@ -207,7 +207,3 @@ function createClusterScreen(app: App, initial?: ClusterTab): AppScreen {
     hidden: close,
   };
 }
-
-export const liveScreen = (app: App): AppScreen => createClusterScreen(app);
-
-export const dashboardScreen = (app: App): AppScreen => createClusterScreen(app, 'dashboard');
