@@ -178,8 +178,6 @@ candidate@base:~$ k uncordon node02
 node/node02 uncordoned
 ✓ Practiced. The drill returns in the next round.
 
-uncordon: 0 of 1 done, 0 within target
-0 of 1 right the first time
 Missed: dr-uncordon
 These come first in the next round. To retry now, run \`cka-lab drill missed\`.
 => 1

@@ -247,11 +247,11 @@ it('refuses the options of generated tasks where they do not apply', () => {
 
 it('a drill counts as missed if abandoned midway, but not if only viewed', () => {
   const end = (input: string): string =>
-    type('cka-lab drill cronjob', { input }).replace(/^.*(?=create cronjob: )/s, '');
+    type('cka-lab drill cronjob', { input }).replace(/^.*(?=create cronjob: |Missed: )/s, '');
   expect(end('')).toBe('create cronjob: no drills attempted.\n=> 1\n');
   expect(type('cka-lab drills')).not.toContain('missed');
   expect(end('kubectl get cj\n')).toBe(
-    'create cronjob: 0 of 1 done, 0 within target\n0 of 1 right the first time\nMissed: dr-cronjob\nThese come first in the next round. To retry now, run `cka-lab drill missed`.\n=> 1\n',
+    'Missed: dr-cronjob\nThese come first in the next round. To retry now, run `cka-lab drill missed`.\n=> 1\n',
   );
   expect(type('cka-lab drills')).toMatch(/dr-cronjob .* missed\n/);
   expect(type('cka-lab drill --list cron')).toBe(type('cka-lab drills cron'));

@@ -170,7 +170,7 @@ async function runRound(name: string, seed: number | undefined): Promise<number>
 
   await (isInteractive ? runInTerminal : runPiped)(drills, shell);
   const round = drills.stop();
-  writeOut(formatDrillRound(round, detectTextStyle(), !isInteractive));
+  writeOut(formatDrillRound(round, detectTextStyle()));
 
   const isAbandoned = round.results.length === 0 || (round.sprint !== undefined && round.unplayed > 0);
   return !isAbandoned && round.results.every(({ done }) => done) ? 0 : 1;

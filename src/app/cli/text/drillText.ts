@@ -63,7 +63,7 @@ function offerMissed({ missed, sprint }: DrillRound): string[] {
     : [list, 'These come first in the next round. To retry now, run `cka-lab drill missed`.'];
 }
 
-export function formatDrillRound(round: DrillRound, style: TextStyle, isScripted = false): string {
+export function formatDrillRound(round: DrillRound, style: TextStyle): string {
   const { theme } = style;
   if (round.results.length === 0) return `\n${theme.title(`${round.title}:`)} no drills attempted.\n`;
   if (round.sprint) {
@@ -76,6 +76,6 @@ export function formatDrillRound(round: DrillRound, style: TextStyle, isScripted
   const corrections = round.results
     .filter((result) => result.correction && needsAdvice(round, result))
     .flatMap((result) => [renderDrillHeading(result, style), ...renderCorrection(result, style)]);
-  const lines = [...renderRoundTotals(round, style, isScripted), ...corrections, ...offerMissed(round)];
+  const lines = [...renderRoundTotals(round, style), ...corrections, ...offerMissed(round)];
   return lines.length === 0 ? '' : ['', ...lines, ''].join('\n');
 }

@@ -186,14 +186,10 @@ export const isSingleDrill = ({ results, unplayed }: DrillRound): boolean => res
 export const needsAdvice = (round: DrillRound, { isAbandoned }: DrillResult): boolean =>
   !isSingleDrill(round) || isAbandoned === true;
 
-/** The totals of a round, compared with earlier rounds of the same kind. A single drill has them only for a script. */
-export function renderRoundTotals(
-  round: DrillRound,
-  { width, theme, translations }: TextStyle,
-  isScripted = false,
-): string[] {
+/** The totals of a round, compared with earlier rounds of the same kind. A single drill has none. */
+export function renderRoundTotals(round: DrillRound, { width, theme, translations }: TextStyle): string[] {
   const cleared = renderClearedSlips(round.clearedSlips, { width, theme, translations });
-  if (isSingleDrill(round) && !isScripted) return cleared;
+  if (isSingleDrill(round)) return cleared;
 
   const previous = round.earlier.at(-1);
   const comparison = previous

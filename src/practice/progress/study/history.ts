@@ -13,7 +13,7 @@ import {
 } from '../index.ts';
 import { dayLength } from './memory.ts';
 import { discountRepeats, treatFutureAsNow, undatedAge } from './results.ts';
-import { isAbandoned, listDecidedTasks, type ScoredTask, scoreAttempt, scoreExamTask } from './scoring.ts';
+import { listDecidedTasks, type ScoredTask, scoreAttempt, scoreExamTask } from './scoring.ts';
 import type { TaskOutline } from './sources.ts';
 import { listSubjects, toFaultSubject } from './subjects.ts';
 
@@ -90,8 +90,6 @@ export class TaskHistory {
   readonly evidence: readonly Evidence[];
   /** The exam tasks that the user had seen before the exam. */
   readonly seenInExams = new Set<TaskRecord>();
-  /** The exam tasks that earlier releases counted as done, although they may only have been read. */
-  readonly legacyReadTasks: ScoredTask[] = [];
   /** When the user last met each task, shape and fault. */
   private readonly met = new Map<string, Instant>();
   private readonly goals = new Map<string, number>();
@@ -191,8 +189,6 @@ export class TaskHistory {
       const result = scoreExamTask(exam, task, lab);
       if (wasDisplayed(task)) this.meet(lab, exam.at);
       if (wasAttempted(task) || wasSkipped(exam, task)) this.found.results.add(result);
-      if (task.attempted === undefined && task.opened && !wasAttempted(task) && !task.withdrawn && !isAbandoned(exam))
-        this.legacyReadTasks.push(result);
       if (isNew && decided.includes(task)) this.addEvidence(result, task, !exam.part);
     }
   }

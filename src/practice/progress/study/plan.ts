@@ -8,7 +8,7 @@ import { dayLength } from './memory.ts';
 import { type MockExam, needsPlacementTest, scheduleMockExams } from './mockExams.ts';
 import { StudyModel } from './model.ts';
 import { isPending, isRequired, isTakingCourse, listNeededTutorials, type PlanItem } from './planItems.ts';
-import { computeTimeBudget, describeCoverage, type SkillCoverage, type TimeBudget } from './schedule.ts';
+import { computeTimeBudget, type TimeBudget } from './schedule.ts';
 import { findEndOfDay, type StudySources } from './sources.ts';
 import { listTriedSkills } from './unmet.ts';
 import { viewFromToday } from './waiting.ts';
@@ -31,7 +31,7 @@ export interface StudyCalendar {
 }
 
 export interface StudyPlan extends StudyCalendar {
-  time: (TimeBudget & SkillCoverage) | null;
+  time: TimeBudget | null;
   skills: { tried: number; total: number };
   /** Today's results and what is still to do. An item keeps its position when it is done. */
   items: readonly PlanItem[];
@@ -145,9 +145,8 @@ export function buildStudyPlan(model: StudyModel): StudyPlan {
 
   const items = mergeDoneItems(list.done, list.items.filter(isPending), earlier);
   const extraMinutes = isKept ? earlierExtra + sumExtraMinutes(list.done, earlier) : 0;
-  const time = calendar.time && { ...calendar.time, ...describeCoverage(model, calendar.time, items) };
   const skills = { tried: listTriedSkills(model).size, total: model.skills.size };
-  return { ...calendar, time, skills, items, extraMinutes, next: list.findNextLab(items, isKept) };
+  return { ...calendar, skills, items, extraMinutes, next: list.findNextLab(items, isKept) };
 }
 
 /** The plan as it would be tomorrow without further practice today. Its reasons are worded for today. */

@@ -174,7 +174,7 @@ export function computeReadiness(model: StudyModel): Readiness {
     ...judged,
     pass: passMark,
     calibrated: false,
-    tasks: countDifferentTasks([...model.tasks, ...model.history.legacyReadTasks]),
+    tasks: countDifferentTasks(model.tasks),
     unseen: { tasks: worked.length, average: counted.length === 0 ? null : Math.round(total / counted.length) },
     ...countEvidenceNotes(evidence),
     expectedWithWithdrawn: hasOtherScore ? model.estimateWith(() => true).scoreOf().expected : null,

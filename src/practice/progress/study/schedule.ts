@@ -1,14 +1,11 @@
 // Whether the time until the exam is enough.
 import type { Tutorial } from '../../labs/index.ts';
-import { dailyMinutesRange } from '../index.ts';
 import { listCoreLabs } from './corePath.ts';
 import type { StudyModel } from './model.ts';
-import type { PlanItem } from './planItems.ts';
 import { sumOf } from './practiceLevel.ts';
 import { isFailure } from './results.ts';
 import { isProven } from './skillStates.ts';
 import { listUnmetGroups } from './standings.ts';
-import { listTriedSkills } from './unmet.ts';
 
 export interface TimeBudget {
   /** Whether `needed` is at most `available`. */
@@ -22,14 +19,6 @@ export interface TimeBudget {
   available: number;
   /** The minutes per day that would be enough. */
   minutesPerDay: number;
-}
-
-/** Extra output of `plan --json` when time is short. It has one of the two fields. */
-export interface SkillCoverage {
-  /** Set if the user has tried every skill. */
-  reachesEverySkill?: true;
-  /** The untried skills that are not on today's list. `minutesPerDay` is null if it is more than the user can set. */
-  leftOut?: { skills: readonly { id: string; title: string }[]; minutesPerDay: number | null };
 }
 
 /** Repetition and drills take a third of the time. */
@@ -74,25 +63,4 @@ export function findAdvisedMinutes({
 }): number | undefined {
   if (!time || time.enough || (daysLeft ?? 0) <= advice.lastDays) return undefined;
   return time.minutesPerDay <= advice.maxMinutes ? time.minutesPerDay : undefined;
-}
-
-function listSkillsOfItem(model: StudyModel, { kind, id, domain }: PlanItem): readonly string[] {
-  if (kind === 'tutorial') return model.sources.tutorials().find((tutorial) => tutorial.id === id)?.skills ?? [];
-
-  const task = domain && model.findOutline(id);
-  return task ? model.skillsOf(task) : [];
-}
-
-export function describeCoverage(model: StudyModel, time: TimeBudget, items: readonly PlanItem[]): SkillCoverage {
-  if (time.enough) return {};
-
-  const tried = listTriedSkills(model);
-  if (tried.size === model.skills.size) return { reachesEverySkill: true };
-
-  const listed = items.flatMap((item) => listSkillsOfItem(model, item));
-  const skills = [...model.skills.values()]
-    .filter(({ id }) => !tried.has(id) && !listed.includes(id))
-    .map(({ id, title }) => ({ id, title }));
-  const minutesPerDay = time.minutesPerDay <= dailyMinutesRange.maximum ? time.minutesPerDay : null;
-  return { leftOut: { skills, minutesPerDay } };
 }

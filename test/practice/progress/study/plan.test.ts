@@ -221,31 +221,17 @@ describe('the exam date', () => {
     },
   );
 
-  it('lists as left out the untried skills that are not on the list, and only if the time is short', () => {
+  it('counts the skills of attempts and of finished tutorials as tried', () => {
     const student = studentWith({ experience: 'new', examDate: '2026-03-03', minutes: 30 });
     student.attempt('ts-top-pod-to-file', { points: 0 });
     student.complete({ kind: 'tutorial', id: 'rbac' });
-    const { time, skills, items } = student.progress.plan();
+    const { skills } = student.progress.plan();
     const { tried } = student.progress.snapshot();
     const skillsOfTutorial = (id: string) => fixedCatalog.tutorials.find((one) => one.id === id)!.skills;
     expect([...tried].sort()).toEqual(
       [...student.outline('ts-top-pod-to-file').skills!, ...skillsOfTutorial('rbac')].sort(),
     );
     expect(skills).toEqual({ tried: tried.size, total: 60 });
-
-    const listed = items.flatMap(({ kind, id, domain }) =>
-      kind === 'tutorial' ? skillsOfTutorial(id) : domain ? student.outline(id).skills! : [],
-    );
-    const rest = fixedCatalog.skills.filter(({ id }) => !tried.has(id) && !listed.includes(id));
-    expect(rest.length).toBeLessThan(60 - tried.size);
-    expect(time).toMatchObject({
-      enough: false,
-      leftOut: { skills: rest.map(({ id }) => ({ id })), minutesPerDay: null },
-    });
-
-    for (const { id } of fixedCatalog.labs) student.attempt(id, { points: 0 });
-    expect(student.progress.plan().time).toMatchObject({ enough: false, reachesEverySkill: true });
-    expect(student.progress.plan().time?.leftOut).toBeUndefined();
   });
 
   it('has a mock exam every week, until three days before', () => {
