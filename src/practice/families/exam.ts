@@ -57,8 +57,6 @@ interface GeneratedExamOptions {
   minutes: number;
   /** How well the user knows a task, from 0 for a new goal. Lower is preferred. */
   rateFamiliarity(id: string): number;
-  /** Leave it out for a seed that the user has given, which must keep drawing the same exam. */
-  prefersCoreFaults?: boolean | undefined;
 }
 
 const kindOfGoal = (family: TaskFamily, goal: string): Slot['kind'] => (isCoreGoal(family.id, goal) ? 'core' : 'other');
@@ -89,18 +87,16 @@ function drawIncidents(catalog: IncidentCatalog, draw: TaskDraw, level: 1 | 2, c
 }
 
 function listCandidates(incidents: IncidentCatalog, options: GeneratedExamOptions, design: ExamDesign): Candidate[] {
-  const { seed, minutes, rateFamiliarity, prefersCoreFaults = false } = options;
+  const { seed, minutes, rateFamiliarity } = options;
   const draw = new TaskDraw(`${design.id}/${seed}`);
   const troubles = [
     ...drawIncidents(incidents, draw, 1, candidateCounts.incident),
     ...drawIncidents(incidents, draw, 2, candidateCounts.incident),
-    ...drawIncidents(incidents, draw, 1, prefersCoreFaults ? coreIncidentSearch : 0).filter(({ faults }) =>
-      hasCoreFault(faults),
-    ),
+    ...drawIncidents(incidents, draw, 1, coreIncidentSearch).filter(({ faults }) => hasCoreFault(faults)),
   ].map((outline) => ({
     ...outline,
     kind: 'incident' as const,
-    isCoreIncident: prefersCoreFaults && hasCoreFault(outline.faults),
+    isCoreIncident: hasCoreFault(outline.faults),
     family: undefined,
     topics: outline.skills ?? [],
   }));

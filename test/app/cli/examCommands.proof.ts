@@ -194,7 +194,7 @@ it("gives a hint, and keeps the user's shortcuts but not the settings of one ans
     'false',
     'g no node01 $do; k get no node02 $do',
   ];
-  const output = type('cka-lab drill sprint --seed 451', `${lines.join('\n')}\n`);
+  const output = type('cka-lab drill sprint --seed 205', `${lines.join('\n')}\n`);
   expect(output).toContain('$ hint\nHint (scores as skipped): create priorityclass\n  A higher value means');
   expect(output).toContain('$do\nnode/node01\nnode/node02\n');
 });

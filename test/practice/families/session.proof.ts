@@ -220,23 +220,6 @@ describe('the hard exam', () => {
   });
 });
 
-it('keeps the tasks of a released seed, and gives its incidents the times of their symptoms', () => {
-  const { tasks } = planExam(createStore(), 'generated', 37937, {});
-  const troubles = tasks.filter(({ domain }) => domain === 'troubleshooting');
-
-  expect(
-    troubles.map(({ lab, minutes, weight }) => `${lab}: ${minutes} minutes, ${weight} points`),
-  ).toMatchInlineSnapshot(`
-    [
-      "incident-1-608546: 5 minutes, 5 points",
-      "incident-1-756267: 7 minutes, 7 points",
-      "incident-1-145266: 5 minutes, 5 points",
-      "incident-1-568386: 9 minutes, 8 points",
-      "gen-queries-2-364347: 5 minutes, 5 points",
-    ]
-  `);
-});
-
 it('listens on the UDP port that a NetworkPolicy must allow', () => {
   const { session, store } = new Computer();
   const { lab } = session.start('gen-network-policy-2-787171');

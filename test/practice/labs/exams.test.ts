@@ -107,12 +107,6 @@ describe('a generated exam', () => {
     ).toBe(seeds.length);
   });
 
-  it('is unchanged from earlier versions for the same seeds', () => {
-    const drawn = JSON.stringify(Array.from({ length: 200 }, (_, i) => drawExam(pool, i * 7919, fnv32)));
-    // The hash is that of the first release, in which only the title differed.
-    expect(fnv32(drawn.replaceAll('Random exam', 'A drawn exam'))).toBe(3631618980);
-  });
-
   it('also fills the time limit with the built-in labs', () => {
     for (let seed = 0; seed < 200; seed++) {
       const total = drawExam(readLabs(), seed, fnv32).tasks.reduce((sum, { minutes }) => sum + minutes, 0);

@@ -19,8 +19,8 @@ import type { Fault, IncidentCatalog, IncidentOptions, PlannedFault } from './ty
 export const incidentMinutes = { 1: 5, 2: 12, 3: 20 };
 
 /**
- * The time with which an exam chooses a task. It leaves out what the symptoms of an incident add, so that the seeds of
- * earlier releases keep their tasks.
+ * The time with which an exam chooses a task. It leaves out what the symptoms of an incident add. Otherwise, an exam
+ * would rarely have room for an incident such as a failed node or API server.
  */
 export const nominalMinutesOf = ({ id, difficulty, minutes }: LabOutline): number =>
   parseIncidentId(id) ? incidentMinutes[difficulty] : minutes;

@@ -32,7 +32,6 @@ import {
   planRound,
   planSprintRound,
   planTutorialRound,
-  planVariedSprint,
   sortByCourse,
 } from './rounds.ts';
 import type { QueuedDrill, RunningDrill, RunningRound } from './running.ts';
@@ -77,12 +76,11 @@ export class DrillRunner {
 
   /** `name` is a drill, a group, `mixed`, `missed`, `sprint`, or `tutorial-ID`. A chosen seed can be rehearsed. */
   start(name: string, seed = this.store.now(), isSeedChosen = false): DrillView {
-    return this.startRound(this.plan(name, seed, isSeedChosen), isSeedChosen ? seed : undefined);
+    return this.startRound(this.plan(name, seed), isSeedChosen ? seed : undefined);
   }
 
-  plan(name: string, seed: number, isSeedChosen = false): DrillRoundPlan {
-    if (name === sprintRound.name)
-      return (isSeedChosen ? planSprintRound : planVariedSprint)(this.store.drills(), seed);
+  plan(name: string, seed: number): DrillRoundPlan {
+    if (name === sprintRound.name) return planSprintRound(this.store.drills(), seed);
     return this.omitBlockedDrills(
       planTutorialRound(name, this.store.tutorials()) ??
         planSkillRound(name, this.store) ??

@@ -13,7 +13,6 @@ import {
 import type { DrillRun } from '../../progress/index.ts';
 import { computeSpeed, isSprintDrill, sprintRound } from '../../progress/study/index.ts';
 import { SessionError } from '../sessionStore.ts';
-import { listSeededSprintDrills } from './seededSprints.ts';
 import type { DrillRoundTotals, DrillSummary } from './types.ts';
 
 export interface DrillRoundPlan {
@@ -60,13 +59,6 @@ export function drawSprint(drills: readonly { id: string; group: string }[], see
   return { name, title, ids: firsts.slice(0, length).map(({ id }) => id), variant: fnv32(String(seed)) };
 }
 
-/** Depends only on the seed, so everyone gets the same sprint in every release. */
-export function planSprintRound(drills: readonly Drill[], seed: number): DrillRoundPlan {
-  const ids = new Set(drills.map(({ id }) => id));
-  const available = listSeededSprintDrills().filter(({ id }) => ids.has(id));
-  return drawSprint(available, seed);
-}
-
 const maxAnswerFiles = 3;
 const maxExplains = 1;
 
@@ -74,7 +66,7 @@ const maxExplains = 1;
 const maxSeeds = 500;
 
 /** Derives seeds from this one until a sprint is not mostly about saving output. */
-export function planVariedSprint(drills: readonly Drill[], seed: number): DrillRoundPlan {
+export function planSprintRound(drills: readonly Drill[], seed: number): DrillRoundPlan {
   const eligible = drills.filter(isSprintDrill);
   for (let offset = 0; offset < maxSeeds; offset++) {
     const plan = drawSprint(eligible, fnv32(`${seed}/${offset}`));

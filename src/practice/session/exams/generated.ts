@@ -28,11 +28,7 @@ export function planGeneratedExam(
     if (!model || !outline) return 0;
     return model.isUnseen(outline) ? model.history.countGoal(outline) : seenFamiliarity;
   };
-  const plan = drawGeneratedExam(
-    store.incidents(),
-    { seed, minutes, rateFamiliarity, prefersCoreFaults: preferUnseen },
-    design,
-  );
+  const plan = drawGeneratedExam(store.incidents(), { seed, minutes, rateFamiliarity }, design);
   const isShort = minutes < examMinutes;
   const missing = Object.entries(domains).flatMap(([id, title]) =>
     isShort || plan.tasks.some(({ domain }) => domain === id) ? [] : title,

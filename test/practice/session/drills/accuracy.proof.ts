@@ -418,16 +418,13 @@ describe('a sprint', () => {
     expect(drills.start('sprint', 7).goal).toBe(goal);
   });
 
-  it('has at most three answer files and one explain, unless its seed is chosen', () => {
+  it('has at most three answer files and one explain', () => {
     const count = (ids: readonly string[], pattern: RegExp): number =>
       ids.filter((id) => pattern.test(findDrill(id).solution.join())).length;
     const sprints = Array.from({ length: 50 }, (_, seed) => drills.plan('sprint', seed).ids);
     expect(Math.max(...sprints.map((ids) => count(ids, /\/opt\/drill|> /)))).toBe(3);
     expect(Math.max(...sprints.map((ids) => count(ids, / explain /)))).toBe(1);
     expect(new Set(sprints.map(String)).size).toBe(50);
-    expect(drills.plan('sprint', 451, true).ids.join(' ')).toMatchInlineSnapshot(
-      `"dr-priorityclass dr-pods-wide dr-explain-probe dr-sa-token dr-jsonpath-taints dr-scale-statefulset dr-secret-generic dr-externalname dr-cp-from-pod dr-sort-restarts"`,
-    );
   });
 
   it('does not count the time in which a command runs', () => {
@@ -442,7 +439,7 @@ describe('a sprint', () => {
 
   it('sets a record only if all ten are solved without a chosen seed', () => {
     const play = (speed: number, { isSeedChosen = false, skips = 0, hints = 0, length = 10 } = {}): string => {
-      const { variant } = drills.plan('sprint', 7, isSeedChosen);
+      const { variant } = drills.plan('sprint', 7);
       drills.start('sprint', 7, isSeedChosen);
       do {
         const { n, par } = drills.view();
