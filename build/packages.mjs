@@ -3,7 +3,6 @@
 
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
-import { pathToFileURL } from 'node:url';
 import { build as bundle } from 'esbuild';
 
 /** @import { Plugin } from 'esbuild' */
@@ -13,7 +12,7 @@ const require = createRequire(import.meta.url);
 const fileName = (name) => `${name.replace(/[^a-z0-9]+/g, '-').replace(/^-/, '')}.cjs`;
 
 /** Optional dependencies of bundled packages. They need native compilation, so they are never installed here. */
-export const optional = ['@mongodb-js/zstd', 'node-liblzma'];
+export const optional = ['@mongodb-js/zstd', 'node-liblzma', 'bufferutil', 'utf-8-validate'];
 
 /** @param {string} name */
 const locationOf = (name) => (name.startsWith('node:') ? name : `./packages/${fileName(name)}`);
@@ -88,7 +87,7 @@ export const packagesApart = (names, outdir, plugins) => ({
       loader: 'js',
     }));
     build.onLoad({ filter: /./, namespace: 'packages-apart' }, async ({ path }) => {
-      const values = await import(path.startsWith('node:') ? path : pathToFileURL(require.resolve(path)).href);
+      const values = await import(path);
       return { contents: standIn(path, values), loader: 'js' };
     });
     build.onEnd(async () => {

@@ -66,7 +66,19 @@ const below = (name: string): string[] => appBase.slice(0, appBase.indexOf(name)
 const files = ['node:fs', 'node:os', 'node:path'];
 
 export const modules: Readonly<Record<string, ModuleRule>> = {
-  lib: { imports: [], packages: ['yaml', 'node:crypto', 'diff', 'marked', 're2js'] },
+  lib: {
+    imports: [],
+    packages: [
+      'yaml',
+      'node:crypto',
+      'diff',
+      'marked',
+      're2js',
+      'smol-toml',
+      '@exodus/bytes/encoding-lite.js',
+      'node:buffer',
+    ],
+  },
 
   releases: { imports: [] },
 
@@ -270,7 +282,17 @@ export const modules: Readonly<Record<string, ModuleRule>> = {
   },
   'app/serve': {
     imports: [...api, 'app/system', 'kubernetes/apiserver', 'cluster', ...session],
-    packages: ['node:http', 'node:https', 'node:net', 'node:tls', 'node:stream', 'node:zlib', 'node:crypto'],
+    packages: [
+      'node:http',
+      'node:https',
+      'node:net',
+      'node:tls',
+      'node:stream',
+      'node:zlib',
+      'node:crypto',
+      'node:buffer',
+      'ws',
+    ],
   },
   'app/ui': {
     imports: [...appBase, 'app/background', ...session, 'practice/i18n', 'practice/live', 'practice/why'],

@@ -1,6 +1,7 @@
 // Interprets containerd's config.toml. containerd reads the file at startup, so later edits take effect only after a
 // restart.
 
+import { getTomlValue, parseToml, TomlError, type TomlTable } from '#lib/formats/toml.ts';
 import type { DeclaredKey } from '#lib/settings/index.ts';
 import type { Instant } from '#lib/sim/index.ts';
 import {
@@ -13,7 +14,6 @@ import {
   unitEnvironmentOf,
 } from '#linux/host/index.ts';
 import { listContainerdNotices, removeUnknownKeys } from './settingNotices.ts';
-import { getTomlValue, parseToml, TomlError, type TomlTable } from './toml.ts';
 
 const path = '/etc/containerd/config.toml';
 
@@ -110,7 +110,8 @@ export function findConfigError(source: string): { error: string; position?: str
         };
   } catch (error) {
     if (!(error instanceof TomlError)) throw error;
-    const { message, row, column } = error;
+    const { row, column } = error;
+    const message = `toml: ${error.message}`;
     return {
       error: `failed to unmarshal TOML at row ${row} column ${column}: ${message}`,
       position: `column=${column} error=${JSON.stringify(message)} file=${path} row=${row}`,

@@ -77,12 +77,12 @@ it.each([
   ],
   ['{kind: dns, lookups: [{from: {machine: base}, name: a}]}', 'settle', 'unknown field machine'],
   [
-    '{kind: absent, resource: nodes, name: a}',
+    '{kind: unchanged, resource: nodes, name: a}',
     'rest',
     'a setup step must start with one of: kubectl, ssh, sleep, settle',
   ],
 ])('rejects a lab file with the check %s and the step %s', (check, step, message) => {
-  const yaml = `task: Do it.\nprepare: [${step}]\nchecks: [${check}]\n`;
+  const yaml = `title: Demo\nprepare: [${step}]\nsteps: [{title: One, text: Do it., checks: [${check}]}]\n`;
   expect(() => loadLab('own/demo', { 'lab.yaml': yaml })).toThrow(message);
 });
 

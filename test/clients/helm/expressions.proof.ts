@@ -52,11 +52,9 @@ describe('templates', () => {
   });
 
   it('reports TOML errors with their location', () => {
-    expect(renderExpression('{{ fromToml "[a]\\nb = 0x1f\\nc = no" }}')).toBe(
-      'map[Error:toml: line 3 (last key "a.c"): expected value but found "no" instead]',
-    );
+    expect(renderExpression('{{ fromToml "[a]\\nb = 0x1f\\nc = no" }}')).toBe('map[Error:toml: line 3: invalid value]');
     expect(renderExpression('{{ fromToml "a = [1 2]" }}')).toBe(
-      `map[Error:toml: line 1 (last key "a"): expected a comma (',') or array terminator (']'), but got '2']`,
+      `map[Error:toml: line 1: illegal character in numeric literal]`,
     );
     expect(renderExpression('{{ (fromToml "a = 0x1f\\nb = 2026-01-02").a }}')).toBe('31');
   });

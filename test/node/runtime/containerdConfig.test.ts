@@ -49,7 +49,7 @@ it('fails to start with an invalid config file', async () => {
       'journalctl -u containerd -n 1 -o cat; systemctl is-active containerd',
       'Failed to start containerd.service - containerd container runtime.\nactivating\n',
     ],
-    [words, 'containerd: failed to unmarshal TOML at row 7 column 17: toml: expected character =\n'],
+    [words, 'containerd: failed to unmarshal TOML at row 7 column 17: toml: illegal character in key\n'],
     [`cp config.toml ${file}; sleep 6; systemctl is-active containerd`, 'active\n'],
     [`echo 'disabled_plugins = ["cri"]' | cat - config.toml > ${file}; systemctl restart containerd`, failed],
     [

@@ -1,6 +1,6 @@
-// TOML encoding and decoding for templates, with the output format and error messages of BurntSushi/toml.
+// TOML encoding and decoding for templates, with the output format of BurntSushi/toml.
 
-import { parseToml, TomlError, type TomlErrorMessages } from '#lib/formats/toml.ts';
+import { parseToml, TomlError } from '#lib/formats/toml.ts';
 import { byCodePoint, goQuote } from '#lib/go/goFormat.ts';
 import { goText } from '#lib/go/goPrintf.ts';
 import { isList, isMap, isNil } from '#lib/go/goValues.ts';
@@ -75,44 +75,12 @@ export function toToml(value: Json): string {
   return formatTable(value, [], '');
 }
 
-const describeCharacter = (found: string): string =>
-  found === '' ? 'end of file' : `'${found === '\n' ? '\\n' : found}'`;
-
-const errorMessages: TomlErrorMessages = {
-  line: (found) =>
-    `expected a top-level item to end with a newline, comment, or EOF, but got ${describeCharacter(found)} instead`,
-  end: (found, character) => {
-    if (character === ',')
-      return `expected a comma or an inline table terminator '}', but got ${describeCharacter(found)} instead`;
-    return `expected '.' or '${character}'${character === ']' ? ' to end table name' : ''}, but got ${describeCharacter(found)} instead`;
-  },
-  noKey: () => "unexpected '=': key name appears blank",
-  key: (found) =>
-    found === '.'
-      ? "unexpected '.': keys cannot start with a '.'"
-      : found === '='
-        ? "unexpected '=': key name appears blank"
-        : `bare keys cannot contain ${describeCharacter(found)}`,
-  noValue: () => 'unexpected EOF; expected value',
-  value: (found, word) =>
-    `expected value but found ${/^[A-Za-z]/.test(word) ? goQuote(word) : describeCharacter(found)} instead`,
-  lineInText: () => 'strings cannot contain newlines',
-  text: (_, quote) => `unexpected EOF; expected ${quote === '"' ? `'"'` : `"'"`}`,
-  list: () => 'unexpected EOF; expected value',
-  comma: (found) => `expected a comma (',') or array terminator (']'), but got ${describeCharacter(found)}`,
-  twice: (_, key) => `Key '${key}' has already been defined.`,
-  noTable: (_, key) => `Key '${key}' has already been defined.`,
-};
-
 /** Parses a TOML document into a map. Throws if it is invalid. */
 export function fromToml(text: string): Record<string, Json> {
   try {
-    return parseToml(text, { words: errorMessages, whole: BigInt });
+    return parseToml(text, true);
   } catch (error) {
     if (!(error instanceof TomlError)) throw error;
-    throw new Error(
-      `toml: line ${error.row}${error.key ? ` (last key ${goQuote(error.key)})` : ''}: ${error.message}`,
-      { cause: error },
-    );
+    throw new Error(`toml: line ${error.row}: ${error.message}`, { cause: error });
   }
 }
