@@ -83,7 +83,10 @@ export const modules: Readonly<Record<string, ModuleRule>> = {
   releases: { imports: [] },
 
   'linux/host': { imports: [] },
-  'linux/shell': { imports: ['linux/host'], packages: ['unbash', 'diff', 're2js', 'yaml', 'node:crypto', 'node:zlib'] },
+  'linux/shell': {
+    imports: ['linux/host'],
+    packages: ['@scure/base', 'unbash', 'diff', 're2js', 'yaml', 'node:crypto', 'node:zlib'],
+  },
 
   'kubernetes/apimachinery': { imports: [], packages: ['node:crypto', '@marcbachmann/cel-js', 'diff', 're2js'] },
   'kubernetes/apis': { imports: ['kubernetes/apimachinery'] },
@@ -106,7 +109,7 @@ export const modules: Readonly<Record<string, ModuleRule>> = {
   'clients/cobra': { imports: ['clients/kubectl', 'kubernetes/apimachinery', 'linux/shell'] },
   'clients/helm': {
     imports: [...api, 'clients/cobra', 'clients/kubectl'],
-    packages: ['bcryptjs', 'node:crypto', 'node:zlib'],
+    packages: ['@scure/base', 'bcryptjs', 'node:crypto', 'node:zlib'],
   },
   'clients/etcdctl': {
     imports: ['clients/cobra', 'clients/kubectl', 'kubernetes/apimachinery', 'kubernetes/etcd', 'linux'],
@@ -150,7 +153,7 @@ export const modules: Readonly<Record<string, ModuleRule>> = {
       'node/containers',
       'node/runtime',
     ],
-    packages: ['diff', 'node:crypto'],
+    packages: ['@scure/base', 'diff', 'node:crypto'],
   },
   // kubeadm's phases are pure functions, which the cluster profiles share.
   'node/commands/kubeadm/phases': { imports: [...api, 'kubernetes/componentconfig'] },

@@ -1,7 +1,7 @@
 // Encoding and checksum commands: base64, base32, cksum, md5sum and the sha*sum family.
 
 import { createHash } from 'node:crypto';
-import { base32, fromBase32 } from '#lib/formats/base32.ts';
+import { base32 } from '@scure/base';
 import { byteLength, fromBytes, toBytes } from '../bytes.ts';
 import type { CommandCall, ShellCommand } from '../machine.ts';
 import { write } from '../streams.ts';
@@ -51,9 +51,11 @@ const createCodecCommand = ({ encode, decode, readable }: Codec): ShellCommand =
 
 export const base64Tool = createCodecCommand(base64);
 export const base32Tool = createCodecCommand({
-  encode: base32,
-  decode: fromBase32,
-  readable: /^(?:[A-Z2-7]{8})*(?:[A-Z2-7=]{8})?/,
+  encode: (bytes) => base32.encode(bytes),
+  decode: (text) => Buffer.concat((text.match(/.{8}/g) ?? []).map((group) => base32.decode(group))),
+  // The unused bits of a group's last character must be zero.
+  readable:
+    /^(?:[A-Z2-7]{8}|[A-Z2-7]{6}[AIQY]=|[A-Z2-7]{4}[ACEGIKMOQSUWY246]={3}|[A-Z2-7]{3}[AQ]={4}|[A-Z2-7][AEIMQUY4]={6})*/,
 });
 
 const hexOf = (algorithm: string, text: string): string => createHash(algorithm).update(toBytes(text)).digest('hex');

@@ -1,8 +1,8 @@
 // Generates the iptables rules that the kubelet and kube-proxy write on a node. Mirrors pkg/proxy/iptables/proxier.go.
 
 import { createHash } from 'node:crypto';
+import { base32 } from '@scure/base';
 import type { ServiceProxyRule } from '#kubernetes/network/index.ts';
-import { base32 } from '#lib/formats/base32.ts';
 import type { PacketCounter } from '#linux/host/index.ts';
 
 type Match = readonly [saved: string, listed: string];
@@ -44,7 +44,7 @@ export interface IptablesTable {
 
 /** Chain names are limited to 28 characters, so they contain a hash of the Service port or endpoint. */
 const hashChainName = (...parts: readonly string[]): string =>
-  base32(createHash('sha256').update(parts.join('')).digest()).slice(0, 16);
+  base32.encode(createHash('sha256').update(parts.join('')).digest()).slice(0, 16);
 
 const mark = '0x4000/0x4000';
 const marked = [`-m mark --mark ${mark}`, 'mark match 0x4000/0x4000'] as const;

@@ -1,6 +1,7 @@
 // Template functions that encode and decode YAML, JSON, TOML, base64 and base32.
+
+import { base32 } from '@scure/base';
 import { errorMessage, tryOr } from '#lib/errors.ts';
-import { base32, fromBase32 } from '#lib/formats/base32.ts';
 import { fromBase64 } from '#lib/go/goBase64.ts';
 import { goFunction } from '#lib/go/goFunctions.ts';
 import { checkJson, findUnmarshalMapError, jsonKind } from '#lib/go/goJson.ts';
@@ -81,20 +82,14 @@ function jsonMapping(text: string): Json {
   return JSON.parse(text) ?? {};
 }
 
-/** Decodes base32. Returns Go's error message for invalid input. */
-function readBase32(text: string): string {
-  const clean = text.replace(/[\r\n]/g, '');
-  const wrong = clean.replace(/=+$/, '').search(/[^A-Z2-7]/);
-  return wrong >= 0 || clean.length % 8 !== 0
-    ? `illegal base32 data at input byte ${wrong >= 0 ? wrong : clean.length}`
-    : Buffer.from(fromBase32(clean)).toString();
-}
-
 const yamlErrorPrefix = 'error unmarshaling JSON: while decoding JSON: ';
 
 export const encodingFunctions: Readonly<Record<string, GoFunction>> = {
-  b32dec: goFunction('string', readBase32),
-  b32enc: goFunction('string', (text) => base32(Buffer.from(text))),
+  b32dec: goFunction(
+    'string',
+    orErrorMessage((text) => Buffer.from(base32.decode(text.replace(/[\r\n]/g, ''))).toString()),
+  ),
+  b32enc: goFunction('string', (text) => base32.encode(Buffer.from(text))),
   b64dec: goFunction(
     'string',
     orErrorMessage((text) => fromBase64(text).toString()),
