@@ -1,8 +1,6 @@
-// Tests streaming from containers: exec over WebSocket (handshake, channels, terminal and framing) and followed logs.
+// Tests streaming from containers: exec over WebSocket (handshake, channels and terminal) and followed logs.
 import { request } from 'node:https';
-import { type Duplex, PassThrough } from 'node:stream';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { computeWebSocketAccept, WebSocketConnection } from '#app/serve/websocket/frames.ts';
 import { RemoteStdin } from '#app/serve/websocket/input.ts';
 import { waitUntil } from '../../until.ts';
 import { podOf, TestApiServer } from './fixture.ts';
@@ -23,49 +21,6 @@ function masked(opcode: number, payload: Buffer, isLast = true): Buffer {
       : Buffer.from([0x80 | 126, payload.length >> 8, payload.length & 0xff]);
   return Buffer.concat([Buffer.from([(isLast ? 0x80 : 0) | opcode]), length, mask, body]);
 }
-
-function connection(): { socket: PassThrough; messages: string[]; written: Buffer[] } {
-  const socket = new PassThrough();
-  const messages: string[] = [];
-  const written: Buffer[] = [];
-  const duplex = Object.assign(socket, {
-    write: (bytes: Buffer) => written.push(bytes) > 0,
-    end: (bytes?: Buffer) => void (bytes && written.push(bytes)),
-  });
-  new WebSocketConnection(duplex as unknown as Duplex, Buffer.alloc(0), {
-    message: (bytes) => messages.push(bytes.toString()),
-    closed: () => messages.push('closed'),
-  });
-  return { socket, messages, written };
-}
-
-it('computes the accept key as in the RFC', () =>
-  expect(computeWebSocketAccept('dGhlIHNhbXBsZSBub25jZQ==')).toBe('s3pPLMBiTxaQ9kYGzzhZRbK+xOo='));
-
-it('reassembles messages however they are fragmented', () => {
-  const { socket, messages, written } = connection();
-  const bytes = Buffer.concat([
-    masked(2, Buffer.from('one')),
-    masked(2, Buffer.from('tw'), false),
-    masked(9, Buffer.from('ping')),
-    masked(0, Buffer.from('o')),
-    masked(2, Buffer.alloc(300, 'x')),
-    masked(8, Buffer.alloc(0)),
-  ]);
-  for (const byte of bytes) socket.emit('data', Buffer.from([byte]));
-  expect(messages).toEqual(['one', 'two', 'x'.repeat(300), 'closed']);
-  expect(written.map((each) => each[0])).toEqual([0x8a, 0x88]);
-});
-
-it.each([
-  ['a frame that is not masked', Buffer.from([0x82, 1, 65]), 1002],
-  ['reserved bits', Buffer.from([0xf2, 0x80]), 1002],
-  ['too long a message', Buffer.from([0x82, 0xff, 0, 0, 0, 0, 0xff, 0, 0, 0, 1, 2, 3, 4]), 1009],
-])('%s closes the connection', (_, bytes, code) => {
-  const { socket, messages, written } = connection();
-  socket.emit('data', bytes);
-  expect([messages, written[0]?.readUInt16BE(2)]).toEqual([['closed'], code]);
-});
 
 it('a terminal echoes input and supports line editing', async () => {
   let echoed = '';
@@ -119,6 +74,7 @@ function exec(query: string, frames: readonly Buffer[] = [], protocol = 'v5.chan
           const payload = bytes.subarray(at, at + size);
           if ((bytes[0] as number) === 0x82)
             channels[payload[0] as number] = (channels[payload[0] as number] ?? '') + payload.subarray(1).toString();
+          if (bytes[0] === 0x88) socket.end();
           bytes = bytes.subarray(at + size);
         }
       };
@@ -178,6 +134,12 @@ it('exec streams stdout, stderr, the exit status and stdin', async () => {
   const shell = await exec('command=sh&stdin=true&stdout=true&tty=true', [stdin('echo hi\r'), stdin('exit 4\r')]);
   expect(shell.channels[1]).toContain('hi\r\n');
   expect(JSON.parse(shell.channels[3] as string).details.causes[0].message).toBe('4');
+});
+
+it('closes the connection after an invalid frame, and keeps serving', async () => {
+  const unmasked = Buffer.from([0x82, 1, 65]);
+  expect(await exec('command=cat&stdin=true&stdout=true', [unmasked])).toEqual({ channels: {}, code: 101 });
+  expect((await exec('command=echo&command=up&stdout=true')).channels[1]).toBe('up\n');
 });
 
 it('rejects unknown protocols and missing Pods before the upgrade', async () => {

@@ -1,8 +1,8 @@
 // The numbered channels of exec and attach. Over WebSocket, the first byte of a message is its channel; over SPDY, each
 // channel is a stream that the client opens.
 import type { Duplex } from 'node:stream';
+import type { WebSocket } from 'ws';
 import { SpdyConnection } from '../spdy/connection.ts';
-import { WebSocketConnection } from './frames.ts';
 
 export const remoteCommandChannels = { stdin: 0, stdout: 1, stderr: 2, error: 3, resize: 4, close: 255 } as const;
 
@@ -24,18 +24,17 @@ interface ChannelEvents {
 export type OpenChannels = (events: ChannelEvents) => ChannelConnection;
 
 export const createWebSocketChannels =
-  (socket: Duplex, head: Buffer): OpenChannels =>
+  (connection: WebSocket): OpenChannels =>
   (events) => {
-    const connection = new WebSocketConnection(socket, head, {
-      message: (bytes) =>
-        bytes[0] === remoteCommandChannels.close
-          ? events.ended(bytes[1] ?? -1)
-          : events.message(bytes[0] ?? -1, bytes.subarray(1)),
-      closed: () => events.closed(),
-    });
+    connection.on('message', (bytes: Buffer) =>
+      bytes[0] === remoteCommandChannels.close
+        ? events.ended(bytes[1] ?? -1)
+        : events.message(bytes[0] ?? -1, bytes.subarray(1)),
+    );
+    connection.on('close', () => events.closed());
     return {
       ready: Promise.resolve(),
-      close: () => connection.close(),
+      close: () => connection.close(1000),
       send: (channel, bytes) => connection.send(Buffer.concat([Buffer.from([channel]), bytes])),
     };
   };

@@ -1,10 +1,9 @@
 // The port-forward protocols for external clients: a WebSocket with two channels per port (v4.channel.k8s.io), or SPDY
 // with two streams per connection, either directly or tunneled in a WebSocket (SPDY/3.1+portforward.k8s.io).
-import type { Duplex } from 'node:stream';
+import type { WebSocket } from 'ws';
 import { errorMessage } from '#lib/errors.ts';
 import { PodConnection } from '../podConnection.ts';
 import { SpdyConnection } from '../spdy/connection.ts';
-import { WebSocketConnection } from './frames.ts';
 
 /** Sends bytes to a Pod's port and returns the response. */
 export type PodPortExchange = (port: number, data: string) => Promise<string>;
@@ -14,13 +13,13 @@ const encodeErrorMessage = (error: unknown): Buffer => Buffer.from(errorMessage(
 /**
  * Forwards over WebSocket. The ports come from the query, and the first message on each channel identifies its port.
  */
-export function forwardPorts(socket: Duplex, head: Buffer, ports: readonly number[], exchange: PodPortExchange): void {
+export function forwardPorts(connection: WebSocket, ports: readonly number[], exchange: PodPortExchange): void {
   const send = (channel: number, bytes: Buffer): void =>
     connection.send(Buffer.concat([Buffer.from([channel]), bytes]));
   let open = ports.length;
   const end = (): void => {
     open -= 1;
-    if (open === 0) connection.close();
+    if (open === 0) connection.close(1000);
   };
   const pods = ports.map(
     (port, i) =>
@@ -33,10 +32,7 @@ export function forwardPorts(socket: Duplex, head: Buffer, ports: readonly numbe
         },
       }),
   );
-  const connection: WebSocketConnection = new WebSocketConnection(socket, head, {
-    message: (bytes) => pods[(bytes[0] as number) / 2]?.add(bytes.subarray(1)),
-    closed() {},
-  });
+  connection.on('message', (bytes: Buffer) => pods[(bytes[0] as number) / 2]?.add(bytes.subarray(1)));
   ports.forEach((port, i) => {
     for (const channel of [2 * i, 2 * i + 1]) send(channel, Buffer.from([port & 0xff, port >> 8]));
   });

@@ -1,6 +1,7 @@
 // Upgrades HTTP connections to WebSocket or SPDY for exec, attach and port-forward.
 import type { IncomingMessage } from 'node:http';
 import type { Duplex } from 'node:stream';
+import { type WebSocket, WebSocketServer } from 'ws';
 import { ApiError, createApiError } from '#kubernetes/apimachinery/status.ts';
 import { queryFlag } from '#kubernetes/apiserver/route.ts';
 import type { ApiResponse } from '#kubernetes/client/index.ts';
@@ -8,7 +9,6 @@ import { type HttpRequestTarget, parseRequestTarget } from '../http/incoming.ts'
 import { serializeJsonBody, toErrorResponse } from '../http/response.ts';
 import { ApiServerUnreachableError, requireTransport, type ServerContext } from '../serverContext.ts';
 import { createSpdyChannels, createWebSocketChannels } from './channels.ts';
-import { computeWebSocketAccept, WebSocketConnection } from './frames.ts';
 import { forwardPorts, forwardStreams, type PodPortExchange } from './portForward.ts';
 import { RemoteCommandSession } from './remoteCommand.ts';
 import { buildUpgradeApiRequest } from './requests.ts';
@@ -32,10 +32,14 @@ interface UpgradeRequest {
 
 type ProtocolHandler = (upgradeRequest: UpgradeRequest) => void;
 
+type WebSocketHandler = (upgradeRequest: UpgradeRequest, connection: WebSocket) => void;
+
+const maxMessageBytes = 4 * 1024 * 1024;
+
 const commandOverWebSocket =
-  (hasCloseSignal: boolean): ProtocolHandler =>
-  ({ front, incoming, socket, head, target }) =>
-    new RemoteCommandSession(front, incoming, target, hasCloseSignal).start(createWebSocketChannels(socket, head));
+  (hasCloseSignal: boolean): WebSocketHandler =>
+  ({ front, incoming, target }, connection) =>
+    new RemoteCommandSession(front, incoming, target, hasCloseSignal).start(createWebSocketChannels(connection));
 
 function commandOverSpdy({ front, incoming, socket, head, target }: UpgradeRequest): void {
   const countFlag = (name: string): number => (queryFlag(target, name) ? 1 : 0);
@@ -61,17 +65,14 @@ function createPortExchange({ front, incoming, target }: UpgradeRequest): PodPor
 const parsePorts = ({ query }: HttpRequestTarget): number[] =>
   (query.ports ?? []).flatMap((text) => text.split(',')).map(Number);
 
-function forwardOverTunneledSpdy(upgradeRequest: UpgradeRequest): void {
-  const { socket, head } = upgradeRequest;
+function forwardOverTunneledSpdy(upgradeRequest: UpgradeRequest, connection: WebSocket): void {
   const inner = forwardStreams(
     (bytes) => connection.send(bytes),
-    () => connection.close(),
+    () => connection.close(1000),
     createPortExchange(upgradeRequest),
   );
-  const connection: WebSocketConnection = new WebSocketConnection(socket, head, {
-    message: (bytes) => inner.receive(bytes),
-    closed: () => inner.close(),
-  });
+  connection.on('message', (bytes: Buffer) => inner.receive(bytes));
+  connection.on('close', () => inner.close());
 }
 
 function forwardOverSpdy(upgradeRequest: UpgradeRequest): void {
@@ -87,7 +88,7 @@ function forwardOverSpdy(upgradeRequest: UpgradeRequest): void {
 }
 
 interface Protocols {
-  webSocket: Readonly<Record<string, ProtocolHandler>>;
+  webSocket: Readonly<Record<string, WebSocketHandler>>;
   spdy: Readonly<Record<string, ProtocolHandler>>;
 }
 
@@ -103,13 +104,8 @@ const protocolsBySubresource: Readonly<Record<string, Protocols>> = {
   portforward: {
     webSocket: {
       'SPDY/3.1+portforward.k8s.io': forwardOverTunneledSpdy,
-      'v4.channel.k8s.io': (upgradeRequest) =>
-        forwardPorts(
-          upgradeRequest.socket,
-          upgradeRequest.head,
-          parsePorts(upgradeRequest.target),
-          createPortExchange(upgradeRequest),
-        ),
+      'v4.channel.k8s.io': (upgradeRequest, connection) =>
+        forwardPorts(connection, parsePorts(upgradeRequest.target), createPortExchange(upgradeRequest)),
     },
     spdy: { 'portforward.k8s.io': forwardOverSpdy },
   },
@@ -131,37 +127,41 @@ async function validateUpgrade({ front, incoming, target }: UpgradeRequest): Pro
   if (code >= 400) throw new ApiError(body);
 }
 
-/**
- * Returns the upgrade response headers and the handler for the negotiated protocol. Throws if no protocol is supported.
- */
-function negotiateProtocol(
-  { headers }: IncomingMessage,
-  protocols: Protocols,
-): { lines: readonly string[]; start: ProtocolHandler } {
-  const listed = (text: string | string[] | undefined): string[] =>
-    [text ?? []].flat().flatMap((each) => each.split(',').map((one) => one.trim()));
-  const find = (
-    served: Readonly<Record<string, ProtocolHandler>>,
-    offered: readonly string[],
-  ): [string, ProtocolHandler] | undefined => Object.entries(served).find(([name]) => offered.includes(name));
-  const { upgrade: wanted = '', 'sec-websocket-key': key } = headers;
-  if (wanted.toLowerCase() === 'spdy/3.1') {
-    const found = find(protocols.spdy, listed(headers['x-stream-protocol-version']));
-    if (found) return { lines: ['Upgrade: SPDY/3.1', `X-Stream-Protocol-Version: ${found[0]}`], start: found[1] };
-  }
-  const found =
-    wanted.toLowerCase() === 'websocket' && key
-      ? find(protocols.webSocket, listed(headers['sec-websocket-protocol']))
-      : undefined;
-  if (found && key)
-    return {
-      lines: [
-        'Upgrade: websocket',
-        `Sec-WebSocket-Accept: ${computeWebSocketAccept(key)}`,
-        `Sec-WebSocket-Protocol: ${found[0]}`,
-      ],
-      start: found[1],
-    };
+function switchToSpdy(upgradeRequest: UpgradeRequest, protocol: string, start: ProtocolHandler): void {
+  upgradeRequest.socket.write(
+    `HTTP/1.1 101 Switching Protocols\r\nConnection: Upgrade\r\nUpgrade: SPDY/3.1\r\nX-Stream-Protocol-Version: ${protocol}\r\n\r\n`,
+  );
+  start(upgradeRequest);
+}
+
+function switchToWebSocket(upgradeRequest: UpgradeRequest, protocol: string, start: WebSocketHandler): void {
+  const { incoming, socket, head } = upgradeRequest;
+  const server = new WebSocketServer({ noServer: true, maxPayload: maxMessageBytes, handleProtocols: () => protocol });
+  // kubectl's name for tunneled SPDY contains a slash, which ws rejects in this header. The protocol is chosen already.
+  incoming.headers['sec-websocket-protocol'] = 'negotiated';
+  server.handleUpgrade(incoming, socket, head, (connection) => {
+    // ws closes the connection after an invalid frame. Without a listener, the error would also end the server.
+    connection.on('error', () => {});
+    start(upgradeRequest, connection);
+  });
+}
+
+/** Returns the handler that completes the handshake and serves the connection. Throws if no protocol is supported. */
+function negotiateProtocol({ headers }: IncomingMessage, protocols: Protocols): ProtocolHandler {
+  const find = <Handler>(served: Readonly<Record<string, Handler>>, header: string): [string, Handler] | undefined => {
+    const offered = String(headers[header] ?? '')
+      .split(',')
+      .map((name) => name.trim());
+    return Object.entries(served).find(([name]) => offered.includes(name));
+  };
+  const wanted = headers.upgrade?.toLowerCase();
+
+  const spdy = wanted === 'spdy/3.1' && find(protocols.spdy, 'x-stream-protocol-version');
+  if (spdy) return (upgradeRequest) => switchToSpdy(upgradeRequest, ...spdy);
+
+  const webSocket = wanted === 'websocket' && find(protocols.webSocket, 'sec-websocket-protocol');
+  if (webSocket) return (upgradeRequest) => switchToWebSocket(upgradeRequest, ...webSocket);
+
   throw createApiError(
     400,
     'BadRequest',
@@ -182,9 +182,8 @@ export function handleUpgrade(front: ServerContext, incoming: IncomingMessage, s
   }
   const upgradeRequest: UpgradeRequest = { front, incoming, socket, head, target };
   const switchProtocols = async (): Promise<void> => {
-    const { lines, start } = negotiateProtocol(incoming, protocols);
+    const start = negotiateProtocol(incoming, protocols);
     await validateUpgrade(upgradeRequest);
-    socket.write(`${['HTTP/1.1 101 Switching Protocols', 'Connection: Upgrade', ...lines].join('\r\n')}\r\n\r\n`);
     start(upgradeRequest);
   };
   switchProtocols().catch((error) =>
