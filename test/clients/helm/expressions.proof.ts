@@ -54,7 +54,7 @@ describe('templates', () => {
   it('reports TOML errors with their location', () => {
     expect(renderExpression('{{ fromToml "[a]\\nb = 0x1f\\nc = no" }}')).toBe('map[Error:toml: line 3: invalid value]');
     expect(renderExpression('{{ fromToml "a = [1 2]" }}')).toBe(
-      `map[Error:toml: line 1: illegal character in numeric literal]`,
+      `map[Error:toml: line 1: expected comma or end of structure]`,
     );
     expect(renderExpression('{{ (fromToml "a = 0x1f\\nb = 2026-01-02").a }}')).toBe('31');
   });

@@ -51,6 +51,9 @@ it('fails to start with an invalid config file', async () => {
     ],
     [words, 'containerd: failed to unmarshal TOML at row 7 column 17: toml: illegal character in key\n'],
     [`cp config.toml ${file}; sleep 6; systemctl is-active containerd`, 'active\n'],
+    [`(cat config.toml; echo '[extra]'; echo '[extra]') > ${file}; systemctl restart containerd`, failed],
+    [`${words} | cut -d: -f3-`, ' toml: trying to redefine an already defined table or value\n'],
+    [`cp config.toml ${file}; sleep 6; systemctl is-active containerd`, 'active\n'],
     [`echo 'disabled_plugins = ["cri"]' | cat - config.toml > ${file}; systemctl restart containerd`, failed],
     [
       words,

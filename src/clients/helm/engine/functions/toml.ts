@@ -1,7 +1,7 @@
 // TOML encoding and decoding for templates, with the output format of BurntSushi/toml.
 
 import { parseToml, TomlError } from '#lib/formats/toml.ts';
-import { byCodePoint, goQuote } from '#lib/go/goFormat.ts';
+import { byCodePoint } from '#lib/go/goFormat.ts';
 import { goText } from '#lib/go/goPrintf.ts';
 import { isList, isMap, isNil } from '#lib/go/goValues.ts';
 import type { Json } from '#lib/json.ts';
@@ -78,7 +78,7 @@ export function toToml(value: Json): string {
 /** Parses a TOML document into a map. Throws if it is invalid. */
 export function fromToml(text: string): Record<string, Json> {
   try {
-    return parseToml(text, true);
+    return parseToml(text, BigInt);
   } catch (error) {
     if (!(error instanceof TomlError)) throw error;
     throw new Error(`toml: line ${error.row}: ${error.message}`, { cause: error });
