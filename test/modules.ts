@@ -105,7 +105,7 @@ export const modules: Readonly<Record<string, ModuleRule>> = {
   'kubernetes/addons': { imports: api, packages: ['node:crypto', 'node:zlib'] },
   'kubernetes/addons/controllers': { imports: [...api, 'kubernetes/addons'] },
 
-  'clients/kubectl': { imports: api, packages: ['diff', 'node:crypto'] },
+  'clients/kubectl': { imports: api, packages: ['node:buffer', 'diff', 'node:crypto'] },
   'clients/cobra': { imports: ['clients/kubectl', 'kubernetes/apimachinery', 'linux/shell'] },
   'clients/helm': {
     imports: [...api, 'clients/cobra', 'clients/kubectl'],

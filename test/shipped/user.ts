@@ -52,11 +52,11 @@ export class ShippedUser {
   }
 
   /** Runs cka-lab without a shell, so that it also works on Windows. */
-  run(args: readonly string[], input = ''): UserCommandResult {
+  run(args: readonly string[], input: string | Buffer = ''): UserCommandResult {
     return this.spawn(node, [`--import=${preload}`, programs['cka-lab'], ...args], input);
   }
 
-  private spawn(program: string, args: readonly string[], input: string): UserCommandResult {
+  private spawn(program: string, args: readonly string[], input: string | Buffer): UserCommandResult {
     this.wait(this.commandTime / 1000);
     const { stdout, stderr, status } = spawnSync(program, args, {
       cwd: this.cwd,

@@ -3,7 +3,6 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { ClusterState } from '#cluster/index.ts';
 import { errorCode, tryOr } from '#lib/errors.ts';
-import { decodeText } from '#lib/formats/encoding.ts';
 import { writeFileAtomically } from '../store/atomicWrite.ts';
 import { findTransaction } from '../store/transaction.ts';
 import { withDiskErrors } from '../system/disk.ts';
@@ -27,7 +26,7 @@ export const adminKubeconfig = (state: ClusterState): string =>
 
 /** Returns the kubeconfig with the user's changes, or the default one if it cannot be read. */
 export function readKubeconfig(home: string, state: ClusterState): string {
-  return tryOr(() => decodeText(readFileSync(locateKubeconfig(home))), undefined) ?? adminKubeconfig(state);
+  return tryOr(() => readFileSync(locateKubeconfig(home), 'utf8'), undefined) ?? adminKubeconfig(state);
 }
 
 /** Replaces only the certificates, because the user may have edited the kubeconfig. */

@@ -1,4 +1,5 @@
 // Drives a command by servicing its waits in real time. The lease is released during each wait.
+import { fromBytes } from '#lib/formats/bytes.ts';
 import type { ChangeWait, EditorResult, ListenWait, Program, ServeWait, Wait, WaitResult } from '#lib/sim/index.ts';
 import { keepAliveInterval } from '../cluster/clock.ts';
 import { type ClusterLease, ClusterReplacedError, type LeasedCluster } from '../cluster/lease.ts';
@@ -74,7 +75,7 @@ function waitWithoutLease(wait: Exclude<Wait, Ports>, lease: AnyLease): WaitResu
       case 'program':
         return runExternalProgram(wait);
       case 'input':
-        return readAllStdin(wait.isRaw, wait.limit);
+        return fromBytes(readAllStdin(wait.limit));
       case 'line':
         return readStdinLine();
     }

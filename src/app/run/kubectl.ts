@@ -1,7 +1,7 @@
 // Runs one kubectl or helm command from the user's computer: loads the cluster, runs the command, and saves.
 
 import { existsSync } from 'node:fs';
-import { sep } from 'node:path';
+import { resolve, sep } from 'node:path';
 import { type KubectlEnvironment, run as runKubectl } from '#clients/kubectl/index.ts';
 import { fromOutside } from '#cluster/externalTraffic.ts';
 import { takeUnseenNotices } from '#cluster/notices.ts';
@@ -17,6 +17,7 @@ import {
   openLab,
   suspendedClustersPath,
 } from '../cluster/index.ts';
+import { kubeconfigPath } from '../cluster/kubeconfig.ts';
 import { createCommandPublisher } from '../cluster/runningCommands.ts';
 import { endLocalCommand, formatLocalCommand, recordEnvironment, recordWaits } from '../store/attempts/localCommand.ts';
 import { recordStep } from '../store/attempts/stepRecorder.ts';
@@ -115,6 +116,7 @@ function createUserEnvironment(lease: LabLease, isCompletion: boolean): KubectlE
     stderr: (text) => output.error(restrict(text, isStderrTerminal)),
     // A pipe may be fed by another kubectl, which needs the lease to produce its output.
     files: createRealFileSystem(cwd, redirect, release),
+    isLabKubeconfig: (path) => resolve(redirect(resolve(cwd, path))) === resolve(kubeconfigPath(lease.directory)),
     terminal,
     ...(terminal ? { width: process.stdout.columns } : {}),
     connect(server) {

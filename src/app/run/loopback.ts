@@ -1,5 +1,6 @@
 // Sends HTTP GET requests to servers that the user runs on the loopback interface. No other host is ever contacted.
 import { spawnSync } from 'node:child_process';
+import { fromBytes } from '#lib/formats/bytes.ts';
 
 const isLoopback = (host: string): boolean =>
   host === 'localhost' || host === '[::1]' || /^127(?:\.\d+){3}$/.test(host);
@@ -15,17 +16,6 @@ require('node:http').get(address, { host, timeout: 3000 }, (answer) => {
   answer.pipe(process.stdout);
 }).on('timeout', () => process.exit(1)).on('error', () => process.exit(1));`;
 
-const strictUtf8 = new TextDecoder('utf-8', { fatal: true });
-
-/** Decodes UTF-8, falling back to one character per byte for binary data. */
-function decodeBody(bytes: Buffer): string {
-  try {
-    return strictUtf8.decode(bytes);
-  } catch {
-    return bytes.toString('latin1');
-  }
-}
-
 /** Returns the response, or undefined if the request fails or the address is not an HTTP loopback URL. */
 export function fetchFromLoopback(address: string): { code: number; text: string } | undefined {
   const { protocol, hostname } = new URL(address);
@@ -39,5 +29,5 @@ export function fetchFromLoopback(address: string): { code: number; text: string
   });
   if (status !== 0) return undefined;
   const end = stdout.indexOf('\n');
-  return { code: Number(stdout.subarray(0, end)), text: decodeBody(stdout.subarray(end + 1)) };
+  return { code: Number(stdout.subarray(0, end)), text: fromBytes(stdout.subarray(end + 1)) };
 }

@@ -4,7 +4,6 @@
 import { isAscii } from 'node:buffer';
 import { copyFileSync, existsSync, linkSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import { decodeText } from '#lib/formats/encoding.ts';
 import { withDiskErrors } from '../system/disk.ts';
 import { removeFile } from '../system/remove.ts';
 import { warn } from '../system/report.ts';
@@ -82,16 +81,12 @@ const textOf = (bytes: Buffer): string => bytes.toString(isAscii(bytes) ? 'latin
 const bytesOf = (text: string): Buffer =>
   Buffer.from(text, Buffer.byteLength(text) === text.length ? 'latin1' : 'utf8');
 
-/** An editor or PowerShell may have saved the file with a byte order mark, or in UTF-16. */
-const withoutByteOrderMark = (bytes: Buffer): Buffer =>
-  (bytes[0] ?? 0) >= 0xef ? Buffer.from(decodeText(bytes)) : bytes;
-
 function decode(path: string): SaveFileContent {
-  const bytes = withoutByteOrderMark(readFileSync(path));
+  const bytes = readFileSync(path);
   const end = bytes.indexOf(10);
   if (end < 0) throw new UnreadableSaveError('truncated file');
 
-  const { 'cka-lab': found, checksum: sum, version, build, at } = parseHeader(bytes.toString('utf8', 0, end));
+  const { 'cka-lab': found, checksum: sum, version, build, at } = parseHeader(bytes.toString('utf8', 0, end).trim());
   if (!isSupportedFormat(found)) throw new SaveVersionError(path, found, version);
 
   const rest = bytes.subarray(end + 1);

@@ -4,7 +4,6 @@ import { devNull } from 'node:os';
 import { isatty } from 'node:tty';
 import { errorCode, tryOr } from '#lib/errors.ts';
 import { fromBytes, toBytes } from '#lib/formats/bytes.ts';
-import { decodeText } from '#lib/formats/encoding.ts';
 import { sleep } from './sleep.ts';
 
 /** The exit status of a process killed by SIGPIPE, used when the reader of stdout has closed the pipe. */
@@ -98,7 +97,7 @@ function readSome(into: Buffer): number {
 let unconsumed: Buffer = Buffer.alloc(0);
 
 /** Reads all of standard input, or stops once it has more than `limit` bytes. */
-export function readAllStdin(isRaw = false, limit = Number.POSITIVE_INFINITY): string {
+export function readAllStdin(limit = Number.POSITIVE_INFINITY): Buffer {
   const parts = [unconsumed];
   unconsumed = Buffer.alloc(0);
   const buffer = Buffer.alloc(65536);
@@ -108,9 +107,7 @@ export function readAllStdin(isRaw = false, limit = Number.POSITIVE_INFINITY): s
     parts.push(Buffer.from(buffer.subarray(0, length)));
     total += length;
   }
-  const bytes = Buffer.concat(parts);
-  // PowerShell's pipes may carry UTF-16. Truncated input is not decoded, so that it stays above the limit.
-  return !isRaw && bytes.length <= limit && (bytes[0] ?? 0) >= 0xfe ? decodeText(bytes) : fromBytes(bytes);
+  return Buffer.concat(parts);
 }
 
 /** Reads the next available chunk of standard input. Returns undefined at end of input. */

@@ -38,8 +38,8 @@ export function readUserFile(path: string, name = path): Buffer {
 }
 
 /** Reads standard input in place of a file. */
-export function readUserInput(): string {
-  const text = readAllStdin(false, maxStoredFileBytes);
-  if (Buffer.byteLength(text) > maxStoredFileBytes) throw new FileTooLargeError('the input');
-  return text;
+export function readUserInput(): Buffer {
+  const bytes = readAllStdin(maxStoredFileBytes);
+  if (bytes.length > maxStoredFileBytes) throw new FileTooLargeError('the input');
+  return bytes;
 }

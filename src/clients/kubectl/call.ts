@@ -49,7 +49,7 @@ export interface KubectlCall {
 }
 
 /** Reads all of standard input. */
-export function* readInput(isRaw = false): Program<string> {
-  const input: WaitResult = yield { for: 'input', ...(isRaw ? { isRaw } : {}) };
+export function* readInput(): Program<string> {
+  const input: WaitResult = yield { for: 'input' };
   return typeof input === 'string' ? input : '';
 }

@@ -55,6 +55,8 @@ export interface KubectlEnvironment {
   stdout(text: string): void;
   stderr(text: string): void;
   files: KubectlFileSystem;
+  /** Whether the path is the kubeconfig that the lab itself writes, which is always UTF-8. */
+  isLabKubeconfig?(path: string): boolean;
   env: Readonly<Record<string, string | undefined>>;
   cwd: string;
   home: string;

@@ -1,32 +1,34 @@
-// Reads manifests and other YAML input, which is limited in size and may use an encoding other than UTF-8.
-import { decodeStrictly, decodeText } from '#lib/formats/encoding.ts';
+// Reads manifests and other YAML input, which is limited in size and may be UTF-16.
+import { fromBytes, toBytes } from '#lib/formats/bytes.ts';
+import { decodeText, decodeValidText } from '#lib/formats/encoding.ts';
 import { checkManifestSize, maxManifestBytes } from '#lib/limits.ts';
 import type { Program } from '#lib/sim/index.ts';
 import type { KubectlEnvironment } from './environment.ts';
 
-function readLimited(
-  { files }: KubectlEnvironment,
-  path: string,
-  decode: (bytes: Uint8Array) => string,
-  kind?: string,
-): string {
-  const content = files.readBytes?.(path, maxManifestBytes) ?? files.readFile(path);
-  checkManifestSize(path, Buffer.byteLength(content), kind);
-  return typeof content === 'string' ? content : decode(content);
+export function readLimited({ files }: KubectlEnvironment, path: string, kind?: string): Uint8Array {
+  const bytes = files.readBytes?.(path, maxManifestBytes) ?? toBytes(files.readFile(path));
+  checkManifestSize(path, bytes.length, kind);
+  return bytes;
 }
 
-/** Reads a -f file. Invalid byte sequences become U+FFFD. */
+/** Reads a -f file of kubectl. Invalid byte sequences become U+FFFD. */
 export const readManifestText = (environment: KubectlEnvironment, path: string): string =>
-  readLimited(environment, path, decodeText);
+  decodeText(readLimited(environment, path));
 
-/** Reads a file that goes directly to the YAML parser, which rejects invalid UTF-8. `kind` names it in errors. */
-export const readYamlText = (environment: KubectlEnvironment, path: string, kind?: string): string =>
-  readLimited(environment, path, decodeStrictly, kind);
+/** Reads a file that the real tool rejects if it is invalid UTF-8. */
+export const readYamlText = (environment: KubectlEnvironment, path: string): string =>
+  decodeValidText(readLimited(environment, path), path);
+
+export function readKubeconfigText(environment: KubectlEnvironment, path: string): string {
+  const bytes = readLimited(environment, path, 'kubeconfig');
+  // Every command reads the lab's own kubeconfig, and loading the decoder would take 3 ms.
+  return environment.isLabKubeconfig?.(path) ? fromBytes(bytes) : decodeValidText(bytes, 'the file');
+}
 
 /** Reads the input of `-f -`. */
-export function* readManifestInput(): Program<string> {
+export function* readManifestInput(): Program<Uint8Array> {
   const input = yield { for: 'input', limit: maxManifestBytes };
-  const text = typeof input === 'string' ? input : '';
-  checkManifestSize('STDIN', Buffer.byteLength(text));
-  return text;
+  const bytes = toBytes(typeof input === 'string' ? input : '');
+  checkManifestSize('STDIN', bytes.length);
+  return bytes;
 }

@@ -1,58 +1,43 @@
 // Converts between bytes and the strings that represent files and streams. Bytes that are not valid UTF-8 are stored as
 // the lone surrogates U+DC80 to U+DCFF, which never occur in valid text.
-const strict = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
+import { isUtf8 } from 'node:buffer';
+
 const encoder = new TextEncoder();
 const surrogateBase = 0xdc00;
 
-// After these lead bytes, the limits exclude overlong forms, surrogates and code points above U+10FFFF.
-const lowestSecondByte = new Map([
-  [0xe0, 0xa0],
-  [0xf0, 0x90],
-]);
-const highestSecondByte = new Map([
-  [0xed, 0x9f],
-  [0xf4, 0x8f],
-]);
-
-function sequenceLengthOf(lead: number): number {
-  if (lead < 0x80) return 1;
-  if (lead < 0xc2) return 0;
-  if (lead < 0xe0) return 2;
-  if (lead < 0xf0) return 3;
-  return lead < 0xf5 ? 4 : 0;
-}
-
 /** Returns the length of the UTF-8 sequence that starts at `at`, or 0 if it is invalid. */
-function sequenceAt(bytes: Buffer, at: number): number {
+function sequenceLengthAt(bytes: Buffer, at: number): number {
   const lead = bytes.readUInt8(at);
-  const length = sequenceLengthOf(lead);
-  if (length < 2) return length;
-  const second = bytes[at + 1] ?? 0;
-  if (second < (lowestSecondByte.get(lead) ?? 0x80) || second > (highestSecondByte.get(lead) ?? 0xbf)) return 0;
-  for (let i = 2; i < length; i++) if (((bytes[at + i] ?? 0) & 0xc0) !== 0x80) return 0;
-  return length;
+  if (lead < 0x80) return 1;
+
+  // The number of leading one bits is the length.
+  const length = Math.clz32(~lead << 24);
+  return length >= 2 && length <= 4 && isUtf8(bytes.subarray(at, at + length)) ? length : 0;
 }
 
 /** Decodes bytes losslessly: `toBytes` restores the original bytes. */
 export function fromBytes(bytes: Uint8Array): string {
-  try {
-    const text = strict.decode(bytes);
+  const buffer = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length);
+  if (isUtf8(buffer)) {
+    const text = buffer.toString();
     // Use Latin-1 if `toBytes` would mistake the decoded string for binary data.
-    return isBinaryString(text) ? Buffer.from(bytes).toString('latin1') : text;
-  } catch {
-    const parts: string[] = [];
-    const buffer = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length);
-    for (let at = 0; at < buffer.length; ) {
-      const length = sequenceAt(buffer, at);
-      const lead = buffer.readUInt8(at);
-      let code = length === 0 ? surrogateBase + lead : length === 1 ? lead : lead & (0x7f >> length);
-      for (let i = 1; i < length; i++) code = (code << 6) | (buffer.readUInt8(at + i) & 0x3f);
-      parts.push(String.fromCodePoint(code));
-      at += length || 1;
-    }
-    return parts.join('');
+    return isBinaryString(text) ? buffer.toString('latin1') : text;
   }
+
+  const parts: string[] = [];
+  let from = 0;
+  for (let at = 0; at < buffer.length; ) {
+    const length = sequenceLengthAt(buffer, at);
+    at += length || 1;
+    if (length > 0) continue;
+    parts.push(buffer.toString('utf8', from, at - 1), String.fromCharCode(surrogateBase + buffer.readUInt8(at - 1)));
+    from = at;
+  }
+  return parts.join('') + buffer.toString('utf8', from);
 }
+
+/** Whether a string from `fromBytes` contains bytes that are not valid UTF-8. */
+export const hasInvalidBytes = (text: string): boolean => /[\udc80-\udcff]/u.test(text);
 
 const stray = /[\udc80-\udcff]/;
 const strays = /(?<![\ud800-\udbff])[\udc80-\udcff]/g;

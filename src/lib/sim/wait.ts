@@ -41,11 +41,9 @@ interface LineWait {
   silent?: boolean;
 }
 
-/** Reads all of standard input. Resumes with the text. */
+/** Reads all of standard input. Resumes with its bytes, as `fromBytes` represents them. */
 interface InputWait {
   for: 'input';
-  /** The input may be binary: do not decode a byte order mark. */
-  isRaw?: boolean;
   /** The program rejects more bytes than this, so reading may stop once there are more. */
   limit?: number;
 }

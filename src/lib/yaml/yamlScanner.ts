@@ -1,5 +1,6 @@
 // Tokenizes YAML as libyaml does, so that errors are reported at the same positions as in go-yaml.
-import { findEncodingError } from '../formats/encoding.ts';
+import { hasInvalidBytes } from '../formats/bytes.ts';
+import { formatEncodingError } from '../formats/encoding.ts';
 import { YamlCursor, type YamlMark } from './yamlCursor.ts';
 import { scanBlockScalar, scanPlainScalar, scanQuotedScalar } from './yamlScalarScanner.ts';
 
@@ -62,10 +63,9 @@ export class YamlScanner {
   private readonly keys: SimpleKey[] = [noKey()];
 
   constructor(text: string) {
+    if (hasInvalidBytes(text)) throw new Error(`yaml: ${formatEncodingError('the file')}`);
     const control = /[\0-\x08\x0b\x0c\x0e-\x1f\x7f\u0080-\u0084\u0086-\u009f\ufffe\uffff]/.exec(text);
     if (control) throw new Error('yaml: control characters are not allowed');
-    const fault = findEncodingError(text);
-    if (fault) throw new Error(`yaml: ${fault}`);
     this.cursor = new YamlCursor(text.startsWith('\ufeff') ? text.slice(1) : text);
   }
 

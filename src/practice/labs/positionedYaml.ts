@@ -1,6 +1,5 @@
 // A YAML document with source positions, so that every error can be reported with its file, line and column.
 import { type Document, type ErrorCode, isNode, isPair, isScalar, LineCounter, parseDocument, visit } from 'yaml';
-import { indexOfInvalidByte } from '#lib/formats/encoding.ts';
 import { isNestedDeeperThan, type Json } from '#lib/json.ts';
 import { maxNestingDepth, nestingLimitMessage } from '#lib/limits.ts';
 import type { SchemaValuePath, SchemaViolation } from './validate.ts';
@@ -76,8 +75,7 @@ export class PositionedYaml {
    * that YAML does not treat as whitespace.
    */
   private findInvalidCharacters(text: string): string[] {
-    const byte = indexOfInvalidByte(text);
-    const other = byte >= 0 ? byte : text.indexOf('\0');
+    const other = text.indexOf('\0');
     if (other >= 0) return [this.formatError(other, 'invalid UTF-8; save the file as UTF-8')];
     const found = [...text.matchAll(invisible)].map(({ index, 0: letter }) =>
       this.formatError(

@@ -292,11 +292,11 @@ describe('progress', () => {
     ]);
   });
 
-  it.each(['utf8', 'utf16le'] as const)('is read after it was saved as %s with a byte order mark', (encoding) => {
+  it('is read after it was saved with a byte order mark', () => {
     const { home } = new TerminalFixture();
     new ProgressFile(home).change((draft) => Object.assign(draft, { terminal: { screen: 'ü' } }));
     const path = join(home, 'progress/progress.json');
-    writeFileSync(path, `\ufeff${readFileSync(path, 'utf8')}`, encoding);
+    writeFileSync(path, `\ufeff${readFileSync(path, 'utf8')}`);
     expect(new ProgressFile(home).read().terminal).toEqual({ screen: 'ü' });
   });
 });

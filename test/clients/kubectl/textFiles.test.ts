@@ -46,15 +46,12 @@ it('with CR-only line endings, separators are not recognized and only the first 
 it('Latin-1 garbles characters in a manifest and is rejected in other files', () => {
   expect(names(latin(manifest))).toBe('town:Gen\ufffdve');
   expect(context(latin(config))).toBe(
-    '2> error: error loading config file "/home/me/.kube/config": yaml: invalid trailing UTF-8 octet\n=> 1\n',
+    '2> error: error loading config file "/home/me/.kube/config": the file is not valid UTF-8; save it as UTF-8\n=> 1\n',
   );
   expect(built(latin(kustomization))).toBe(
-    '2> error: invalid Kustomization: yaml: invalid trailing UTF-8 octet\n=> 1\n',
+    '2> error: /home/me/k/kustomization.yaml is not valid UTF-8; save it as UTF-8\n=> 1\n',
   );
-  expect(built(latin('a: \xff'))).toContain('yaml: invalid leading UTF-8 octet');
-  expect(built(latin('a: \xe8'))).toContain('yaml: incomplete UTF-8 octet sequence');
-  expect(built(latin('a: \xc0\x80 '))).toContain('yaml: invalid length of a UTF-8 sequence');
-  expect(built(latin('a: \xed\xa0\x80'))).toContain('yaml: invalid Unicode character');
+  expect(built(kustomization.replace('è', '\ufffd'))).toContain('a: Gen\ufffdve');
 });
 
 it('creates ConfigMaps from env files and text files saved on Windows', () => {
@@ -114,7 +111,6 @@ it('reports the error and its position in lab.yaml', () => {
   expect(faults('id: x: y\n')).toMatch(
     /^labs\/d\/x\/lab.yaml:1:5: unexpected second key on this line: quote strings that contain a colon/,
   );
-  expect(faults('id: x\ntitle: Gen\udce8ve\n')).toBe('labs/d/x/lab.yaml:2:11: invalid UTF-8; save the file as UTF-8');
 });
 
 it('parses a whole document before converting values, and splits documents only at ---', () => {

@@ -80,7 +80,7 @@ export const progress: AddCommand = (program) => {
     .description('merge an exported file into your existing progress')
     .argument('<file>', 'the file, or - for standard input')
     .action((file: string) => {
-      const read = (): string => (file === '-' ? readUserInput() : decodeText(readUserFile(file, 'the file')));
+      const read = (): string => decodeText(file === '-' ? readUserInput() : readUserFile(file, 'the file'));
       const text = withFileErrors('read', file, read);
       const { attempts, drills, exams } = openSession().progress.imported(text, file);
       writeOut(

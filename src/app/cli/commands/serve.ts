@@ -3,7 +3,7 @@ import { existsSync, realpathSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { InvalidArgumentError } from 'commander';
 import { errorCode, errorMessage } from '#lib/errors.ts';
-import { decodeText } from '#lib/formats/encoding.ts';
+import { decodeValidText } from '#lib/formats/encoding.ts';
 import { adminKubeconfig, type LabLease, servePortPath } from '../../cluster/index.ts';
 import { withLease } from '../../cluster/lease.ts';
 import { registerServer } from '../../cluster/runningServers.ts';
@@ -52,7 +52,7 @@ function writeKubeconfig(file: string, labKubeconfig: string, isUserSpecified: b
     const path = existsSync(file) ? realpathSync(file) : file;
     const text =
       isUserSpecified && existsSync(path)
-        ? mergeIntoKubeconfig(decodeText(readUserFile(path)), labKubeconfig)
+        ? mergeIntoKubeconfig(decodeValidText(readUserFile(path), file), labKubeconfig)
         : labKubeconfig;
     if (text === undefined)
       throw new Error(`${file} already exists and is not a kubeconfig file. Specify a different file.`);

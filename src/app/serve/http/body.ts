@@ -1,4 +1,5 @@
 // Reads a request body up to the server's size limit and decodes it from JSON, YAML or protobuf.
+import { isUtf8 } from 'node:buffer';
 import type { IncomingMessage } from 'node:http';
 import { gunzipSync } from 'node:zlib';
 import { badRequest, createApiError } from '#kubernetes/apimachinery/status.ts';
@@ -69,8 +70,6 @@ function readJson(text: string): DecodedRequestBody {
   if ('error' in checked) throw new Error(checked.error);
   return { value: parseJson(text), strict: checked.duplicates };
 }
-
-const isUtf8 = (bytes: Buffer): boolean => Buffer.from(bytes.toString('utf8'), 'utf8').equals(bytes);
 
 function readObject(bytes: Buffer): DecodedRequestBody {
   return withErrorPrefix("couldn't get version/kind; json parse error: ", () => readJson(bytes.toString('utf8')));

@@ -1,7 +1,10 @@
 // Records a command from the user's own shell, without the absolute paths of the user's computer.
+
 import { existsSync } from 'node:fs';
 import { basename, isAbsolute, parse, relative, resolve, sep } from 'node:path';
 import type { KubectlEnvironment } from '#clients/kubectl/index.ts';
+import { toBytes } from '#lib/formats/bytes.ts';
+import { decodeText } from '#lib/formats/encoding.ts';
 import { needsQuotes, singleQuoted } from '#lib/formats/stringFormat.ts';
 import type { Program, WaitResult } from '#lib/sim/index.ts';
 import { userHomeDirectory } from '../../system/home.ts';
@@ -123,7 +126,8 @@ export function* recordWaits(program: Program<number>, recorder: StepRecorder): 
       const from = Date.now();
       result = yield step.value;
       if (step.value.for === 'editor') recorder.recordEditor(from);
-      else if (step.value.for === 'input' && typeof result === 'string') recordLocalInput(recorder, '-', result);
+      else if (step.value.for === 'input' && typeof result === 'string')
+        recordLocalInput(recorder, '-', decodeText(toBytes(result)));
     }
   } finally {
     program.return(0);

@@ -1,5 +1,7 @@
 // The Chart type, and loading a chart from a directory or an archive.
+
 import { withErrorPrefix } from '#lib/errors.ts';
+import { fromBytes } from '#lib/formats/bytes.ts';
 import type { Shape } from '#lib/go/unmarshal.ts';
 import type { Json } from '#lib/json.ts';
 import { parseYaml } from '#lib/yaml/yaml.ts';
@@ -21,9 +23,9 @@ export type HelmLogger = (
 ) => void;
 
 const silent: HelmLogger = () => {};
-const decoder = new TextDecoder();
 
-export const chartFileText = ({ data }: ChartFile): string => decoder.decode(data);
+/** Invalid bytes are kept, so that the YAML parser rejects them. */
+export const chartFileText = ({ data }: ChartFile): string => fromBytes(data).replace(/^\ufeff/, '');
 
 /** Returns the chart's path from the root chart: `shop/charts/cache`. */
 export const chartFullPath = ({ metadata, parent }: Chart): string =>

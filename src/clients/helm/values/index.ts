@@ -1,11 +1,13 @@
 // Collects user-supplied values in Helm's order of precedence: values files first, then the --set flags.
+
 import { withErrorPrefix } from '#lib/errors.ts';
+import { decodeValidText } from '#lib/formats/encoding.ts';
 import type { Json } from '#lib/json.ts';
 import { checkManifestSize } from '#lib/limits.ts';
 import type { Program } from '#lib/sim/index.ts';
 import type { ParsedFlags } from '../../cobra/index.ts';
 import type { KubectlEnvironment } from '../../kubectl/index.ts';
-import { readManifestInput, readManifestText } from '../../kubectl/textFiles.ts';
+import { readManifestInput, readYamlText } from '../../kubectl/textFiles.ts';
 import { type HelmValues, mergeValues, readValues } from './documents.ts';
 import { type SetValueMode, setValueModes, setValues } from './strvals.ts';
 
@@ -14,8 +16,8 @@ export type { HelmValues } from './documents.ts';
 
 /** Reads a file, an HTTP URL, or all of standard input for `-`. */
 function* readValuesSource(path: string, environment: KubectlEnvironment): Program<string> {
-  if (path.trim() === '-') return yield* readManifestInput();
-  if (!/^https?:\/\//.test(path)) return readManifestText(environment, path);
+  if (path.trim() === '-') return decodeValidText(yield* readManifestInput(), 'the input');
+  if (!/^https?:\/\//.test(path)) return readYamlText(environment, path);
   const response = environment.fetch?.(path);
   if (!response) throw new Error(`Get "${path}": dial tcp: lookup ${new URL(path).hostname}: no such host`);
   if (response.error) throw new Error(`Get "${path}": ${response.error}`);

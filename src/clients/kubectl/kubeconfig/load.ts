@@ -5,7 +5,7 @@ import { memoizeByText } from '#lib/memoize.ts';
 import { hasLength } from '#lib/tuples.ts';
 import { parseYaml } from '#lib/yaml/yaml.ts';
 import type { KubectlEnvironment } from '../environment.ts';
-import { readYamlText } from '../textFiles.ts';
+import { readKubeconfigText } from '../textFiles.ts';
 import { validateKubeconfigFile } from './check.ts';
 import { decodeKubeconfig, emptyConfig, type KubeconfigModel, kubeconfigSections, pathFields } from './config.ts';
 import { directoryOf, join, splitPathList, toSlashes } from './paths.ts';
@@ -46,7 +46,7 @@ const parseShared = memoizeByText((text: string) => parseYaml(text));
 export function readConfigFile(environment: KubectlEnvironment, path: string): KubeconfigModel {
   let text: string;
   try {
-    text = readYamlText(environment, path, 'kubeconfig');
+    text = readKubeconfigText(environment, path);
   } catch (error) {
     if (errorCode(error) === 'ENOENT') return emptyConfig();
     throw new Error(`error loading config file "${path}": ${errorMessage(error)}`);

@@ -3,7 +3,7 @@ import { tryOr } from '#lib/errors.ts';
 import type { KubectlEnvironment } from '../environment.ts';
 import { CommandError } from '../errors.ts';
 import { clean, join, rootOf } from '../kubeconfig/paths.ts';
-import { readYamlText } from '../textFiles.ts';
+import { readLimited, readYamlText } from '../textFiles.ts';
 
 /** Resolves `path` against the directory `from` and removes `.` and `..` segments. */
 export const resolveKustomizePath = (from: string, path: string): string => clean(join(from, path));
@@ -47,21 +47,22 @@ export function assertDirectory(environment: KubectlEnvironment, path: string, d
   if (kind === 'file') throw new CommandError(`must build at directory: '${displayed}': file is not directory`);
 }
 
-/** Reads a file relative to a directory. By default, throws if the file is outside that directory. */
-export function loadFile(environment: KustomizeEnvironment, directory: string, path: string): string {
+/** Locates a file relative to a directory. By default, throws if the file is outside that directory. */
+function locateFile(environment: KustomizeEnvironment, directory: string, path: string): string {
   const at = resolveKustomizePath(directory, path);
   const kind = fileTypeOf(environment, at);
   if (!kind) throw missingPathError(environment, at);
   if (kind === 'directory') throw new CommandError(`'${at}' must resolve to a file`);
   if (!environment.allowsOutsideFiles && !at.startsWith(directory.endsWith('/') ? directory : `${directory}/`))
     throw new CommandError(`security; file '${at}' is not in or below '${directory}'`);
-  return readYamlText(environment, at);
+  return at;
 }
 
-export function loadBytes(environment: KubectlEnvironment, directory: string, path: string): Uint8Array {
-  const text = loadFile(environment, directory, path);
-  return environment.files.readBytes?.(resolveKustomizePath(directory, path)) ?? Buffer.from(text);
-}
+export const loadFile = (environment: KustomizeEnvironment, directory: string, path: string): string =>
+  readYamlText(environment, locateFile(environment, directory, path));
+
+export const loadBytes = (environment: KubectlEnvironment, directory: string, path: string): Uint8Array =>
+  readLimited(environment, locateFile(environment, directory, path));
 
 const names = ['kustomization.yaml', 'kustomization.yml', 'Kustomization'];
 

@@ -1,6 +1,8 @@
 // The resource builder: resolves files, types, names and selectors to objects. Mirrors cli-runtime's resource.Builder.
+
 import { formatGroupResource, formatGroupVersion } from '#kubernetes/apis/resources.ts';
 import { collectError } from '#lib/errors.ts';
+import { decodeText } from '#lib/formats/encoding.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
 import type { Program } from '#lib/sim/index.ts';
 import { textBefore } from '#lib/strings.ts';
@@ -103,7 +105,7 @@ function* fileSources(
   for (const name of files.filenames) {
     if (name === '-') {
       if (stream) errors.push(new CommandError('standard input cannot be used for multiple arguments'));
-      else sources.push(textSource(context, options, yield* readManifestInput(), 'STDIN'));
+      else sources.push(textSource(context, options, decodeText(yield* readManifestInput()), 'STDIN'));
       stream = true;
     } else if (/^https?:\/\//.test(name)) sources.push(urlSource(context, options, name));
     else collectError(errors, () => sources.push(...pathSources(context, options, name, files.recursive ?? false)));

@@ -1,5 +1,5 @@
 // A scenario's directory as the importer sees it, and the parsing of its JSON files.
-import { toError } from '#lib/errors.ts';
+import { toError, withErrorPrefix } from '#lib/errors.ts';
 import { printable } from '#lib/formats/printable.ts';
 import { isNestedDeeperThan, type Json } from '#lib/json.ts';
 import { maxNestingDepth, nestingLimitMessage } from '#lib/limits.ts';
@@ -43,11 +43,7 @@ export const maxAssetBytes = 10 * 1024 * 1024;
 
 export function readText(directory: ScenarioDirectory, path: string, maxBytes = maxTextBytes): string | undefined {
   const raw = directory.read(path, maxBytes);
-  if (raw === undefined) return undefined;
-  const text = decodeSourceText(raw);
-  // This is how UTF-16 without a byte order mark starts.
-  if (text.slice(0, 2).includes('\0')) throw new ScenarioError(`${path} has an unknown encoding; save it as UTF-8`);
-  return text;
+  return raw === undefined ? undefined : withErrorPrefix('', () => decodeSourceText(raw, path), ScenarioError);
 }
 
 /** Lists the paths of all files in a subdirectory, without those that other programs leave. */

@@ -1,6 +1,7 @@
 // The one reader for the files of labs, scenarios and pages: which files count, and how they are decoded.
+import { tryOr } from '#lib/errors.ts';
 import { toBytes } from '#lib/formats/bytes.ts';
-import { decodeStrictly } from '#lib/formats/encoding.ts';
+import { decodeValidText } from '#lib/formats/encoding.ts';
 
 /** Hidden files, editor backups and the files of file managers. build/prebuilt.mjs has the same rule. */
 const strayName = /^[.#]|~$|\.(?:bak|orig|rej|swp|tmp)$|^(?:__MACOSX|Thumbs\.db|desktop\.ini|Icon\r)$/i;
@@ -11,17 +12,14 @@ export function isStrayPath(path: string): boolean {
   return decisive !== undefined && decisive !== 'files';
 }
 
-/**
- * Converts the bytes of a file, as `fromBytes` represents them, to text with LF line endings and no byte order mark.
- * Invalid bytes are kept, so that a parser can report their position.
- */
-export const decodeSourceText = (raw: string): string =>
-  decodeStrictly(toBytes(raw))
-    .replace(/^\ufeff/, '')
-    .replace(/\r\r?\n|\r/g, '\n');
+const withLineFeeds = (text: string): string => text.replace(/\r\r?\n|\r/g, '\n');
 
-/** For a file that is only copied to a host, and so may be binary. */
+/** Converts the bytes of a file, as `fromBytes` represents them, to text with LF line endings. Throws if they are not text. */
+export const decodeSourceText = (raw: string, path: string): string =>
+  withLineFeeds(decodeValidText(toBytes(raw), path));
+
+/** For a file that is only copied to a host, and so may be binary or in any encoding. */
 export function decodeUnlessBinary(raw: string): string {
-  const text = decodeSourceText(raw);
-  return text.includes('\0') ? raw : text;
+  const text = tryOr(() => decodeValidText(toBytes(raw), 'the file'), raw);
+  return text.includes('\0') ? raw : withLineFeeds(text);
 }

@@ -50,10 +50,10 @@ describe.each<[string, (text: string) => Buffer]>([
     ]));
 });
 
-it('refuses UTF-16 without a byte order mark, but reads a page with a stray NUL', () => {
-  expect(refusalOf(writeScenario({ 'step.md': 'A\0b\0' }))).toContain(
-    'step.md has an unknown encoding; save it as UTF-8',
-  );
+it('refuses a page in Latin-1, but reads one with a stray NUL', () => {
+  const directory = writeScenario({ 'step.md': '' });
+  writeFileSync(join(directory, 'step.md'), 'Café', 'latin1');
+  expect(refusalOf(directory)).toContain('step.md is not valid UTF-8; save it as UTF-8');
   expect(loadPlayed(writeScenario({ 'step.md': 'Café\0\r\n' })).steps?.[0]?.text).toBe('Café\\x00\n');
 });
 

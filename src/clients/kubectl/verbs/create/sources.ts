@@ -1,7 +1,7 @@
 // Reads ConfigMap and Secret data from --from-literal, --from-file and --from-env-file.
 
+import { isUtf8 } from 'node:buffer';
 import { isConfigMapKey, isEnvVarName } from '#kubernetes/apimachinery/names.ts';
-import { tryDecodeUtf8 } from '#lib/formats/encoding.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
 import type { Json } from '#lib/json.ts';
 import { CommandError, type KubectlCall } from '../../call.ts';
@@ -91,19 +91,14 @@ export function addFileSources(call: KubectlCall, data: KeyValueData, target: Ta
   }
 }
 
-const utf8 = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
-
 /** Yields the lines of an env file, decoding each one lazily. */
 function* envLines(call: KubectlCall, path: string): Generator<string> {
   const lines = Buffer.from(readBytes(call, path)).toString('latin1').split('\n');
   for (const [i, line] of lines.entries()) {
     const bytes = Buffer.from(line.replace(/\r$/, ''), 'latin1');
-    let text: string;
-    try {
-      text = utf8.decode(bytes);
-    } catch {
+    if (!isUtf8(bytes))
       throw new CommandError(`env file ${path} contains invalid utf8 bytes at line ${i + 1}: [${bytes.join(' ')}]`);
-    }
+    const text = bytes.toString();
     yield i === 0 ? text.replace(/^\ufeff/, '') : text;
   }
 }
@@ -145,9 +140,8 @@ export function configMapData(
   const data: Record<string, string> = {};
   const binaryData: Record<string, string> = {};
   for (const [key, bytes] of pairs) {
-    const text = tryDecodeUtf8(bytes);
-    if (text === undefined) binaryData[key] = encode(bytes);
-    else data[key] = text;
+    if (isUtf8(bytes)) data[key] = Buffer.from(bytes).toString();
+    else binaryData[key] = encode(bytes);
   }
   return {
     ...(Object.keys(data).length > 0 ? { data } : {}),

@@ -99,7 +99,7 @@ export function* runRemoteSession(
   let result = first;
   while (result.exitCode === undefined) {
     yield* replayOutput(call, result);
-    if (result.wants === 'input') result = sendInput({ stdin: yield* readInput(true) });
+    if (result.wants === 'input') result = sendInput({ stdin: yield* readInput() });
     else if (result.wants === 'line') result = yield* typeLine(call, result, sendInput);
     else {
       // A process that never exits keeps running until the user interrupts it.
