@@ -1,9 +1,10 @@
 // Sends HTTP GET requests to servers that the user runs on the loopback interface. No other host is ever contacted.
+
 import { spawnSync } from 'node:child_process';
 import { fromBytes } from '#lib/formats/bytes.ts';
+import { isIPv4Loopback } from '#lib/formats/ip.ts';
 
-const isLoopback = (host: string): boolean =>
-  host === 'localhost' || host === '[::1]' || /^127(?:\.\d+){3}$/.test(host);
+const isLoopback = (host: string): boolean => host === 'localhost' || host === '[::1]' || isIPv4Loopback(host);
 
 /**
  * Callers are synchronous but Node's HTTP client is not, so a child process sends the request and prints the status

@@ -1,8 +1,8 @@
 // Records the user's last request as a list of hops: its DNS lookup, its connection, and the connections that a proxy
 // makes for it. The hops are saved, so that they remain true after the cluster has changed.
 
-import { isIPv4Address } from '#kubernetes/network/addresses.ts';
 import type { ConnectionDecision, ConnectionTracer } from '#kubernetes/network/decision.ts';
+import { isIPv4Address } from '#lib/formats/ip.ts';
 import type { DnsMessage, DnsQuery } from '#lib/wire/dns.ts';
 import type { AbortCause, Connection, WebRequest, WebResponse } from '#lib/wire/index.ts';
 import type { HostState } from '#linux/host/index.ts';

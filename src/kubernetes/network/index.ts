@@ -1,4 +1,5 @@
 // Simulates connectivity from one client's point of view: names, Services, node ports and NetworkPolicies.
+import { isIPv4Address } from '#lib/formats/ip.ts';
 import type { Json } from '#lib/json.ts';
 import type { IcmpEcho, NetworkFlow, NetworkPath } from '#lib/wire/flow.ts';
 import type {
@@ -10,7 +11,6 @@ import type {
   WebResponse,
 } from '#lib/wire/index.ts';
 import type { KubeObject } from '../apimachinery/object.ts';
-import { isIPv4Address } from './addresses.ts';
 import type { ConnectionDecision, ConnectionTracer, ServiceDecision } from './decision.ts';
 import { type ExternalPageLookup, findExternalListener, isPublicAddress } from './internet.ts';
 import { NetworkObjectCache, type NetworkObjectSource } from './objectCache.ts';

@@ -10,15 +10,14 @@ export interface IpPrefix extends IpAddress {
   length: number;
 }
 
-function ipv4Bits(text: string): bigint | undefined {
-  const parts = text.split('.');
-  if (
-    parts.length !== 4 ||
-    !parts.every((part) => /^\d{1,3}$/.test(part) && Number(part) < 256 && (part === '0' || !part.startsWith('0')))
-  )
-    return undefined;
-  return parts.reduce((bits, part) => bits * 256n + BigInt(part), 0n);
-}
+const ipv4Pattern = /^(?:(?:25[0-5]|2[0-4]\d|1\d\d|[1-9]?\d)\.){3}(?:25[0-5]|2[0-4]\d|1\d\d|[1-9]?\d)$/;
+
+export const isIPv4Address = (text: string): boolean => ipv4Pattern.test(text);
+
+export const isIPv4Loopback = (text: string): boolean => text.startsWith('127.') && isIPv4Address(text);
+
+const ipv4Bits = (text: string): bigint | undefined =>
+  isIPv4Address(text) ? text.split('.').reduce((bits, part) => bits * 256n + BigInt(part), 0n) : undefined;
 
 function hexGroups(text: string): bigint[] | undefined {
   if (text === '') return [];
@@ -120,3 +119,16 @@ export function formatIpAddress({ family, bits }: IpAddress): string {
 }
 
 export const formatIpPrefix = (prefix: IpPrefix): string => `${formatIpAddress(prefix)}/${prefix.length}`;
+
+const toNetworkBytes = (bits: bigint | undefined, length: number): Buffer =>
+  Buffer.from((bits ?? 0n).toString(16).padStart(2 * length, '0'), 'hex');
+
+/** Returns 4 bytes, which are zero for an invalid address. */
+export const encodeIPv4Address = (text: string): Buffer => toNetworkBytes(ipv4Bits(text), 4);
+
+/** Returns 16 bytes, which are zero for an invalid address. */
+export const encodeIPv6Address = (text: string): Buffer => toNetworkBytes(ipv6Bits(text), 16);
+
+/** Formats an address of 4 or 16 bytes. */
+export const formatIpBytes = (bytes: Buffer): string =>
+  formatIpAddress({ family: bytes.length === 4 ? 4 : 6, bits: BigInt(`0x${bytes.toString('hex')}`) });

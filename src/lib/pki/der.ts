@@ -134,3 +134,12 @@ export function readPem(text: string, label: string): Buffer | undefined {
   const body = new RegExp(`-----BEGIN ${label}-----\\s+([A-Za-z0-9+/=\\s]+)-----END ${label}-----`).exec(text)?.[1];
   return body ? Buffer.from(body.replace(/\s/g, ''), 'base64') : undefined;
 }
+
+/** Returns the OID and the value of each attribute of an X.509 name. */
+export const decodeNameAttributes = (name: DerValue): [type: string, value: string][] =>
+  readDerChildren(name)
+    .flatMap((set) => readDerChildren(set))
+    .map((attribute) => {
+      const [type, value] = readDerFields(attribute, 2);
+      return [decodeOid(type.content), value.content.toString(value.tag === tags.utf8 ? 'utf8' : 'latin1')];
+    });

@@ -1,5 +1,5 @@
 // Reads every attribute of the subject of a certificate or a certificate request.
-import { type DerValue, decodeOid, readDer, readDerChildren, readDerFields, readPem } from './der.ts';
+import { type DerValue, decodeNameAttributes, readDer, readDerChildren, readDerFields, readPem } from './der.ts';
 import type { DistinguishedNameAttributes } from './x509.ts';
 
 /** The PEM text must be valid. */
@@ -8,10 +8,5 @@ export function readSubjectAttributes(text: string): DistinguishedNameAttributes
   const [body] = readDerFields(readDer(request ?? (readPem(text, 'CERTIFICATE') as Buffer)), 1);
   const fields = readDerChildren(body);
   const subject = fields[request ? 1 : fields[0]?.tag === 0xa0 ? 5 : 4] as DerValue;
-  return readDerChildren(subject)
-    .flatMap((set) => readDerChildren(set))
-    .map((attribute) => {
-      const [type, value] = readDerFields(attribute, 2);
-      return [decodeOid(type.content), value.content.toString()] as const;
-    });
+  return decodeNameAttributes(subject);
 }

@@ -1,6 +1,6 @@
 // A minimal PKI: certificates, certificate requests and signed tokens. All signatures are deterministic.
 import { createHash, createPublicKey, verify as verifySignature, X509Certificate } from 'node:crypto';
-import { formatIpAddress, parseIpAddress } from '../formats/ip.ts';
+import { formatIpBytes, parseIpAddress } from '../formats/ip.ts';
 import { deepCopy } from '../json.ts';
 import { memoizeByText } from '../memoize.ts';
 import { hasAtLeast } from '../tuples.ts';
@@ -10,6 +10,7 @@ import {
   contextTag,
   type DerValue,
   decodeDerTime,
+  decodeNameAttributes,
   decodeOid,
   der,
   integer,
@@ -172,22 +173,14 @@ export function issueCertificate(options: CertificateOptions): string {
 
 function subjectOf(name: DerValue): CertificateSubject {
   const subject: CertificateSubject = { CN: '', O: [] };
-  for (const set of readDerChildren(name)) {
-    for (const part of readDerChildren(set)) {
-      const [type, value] = readDerFields(part, 2);
-      const text = value.content.toString(value.tag === tags.utf8 ? 'utf8' : 'latin1');
-      if (decodeOid(type.content) === oids.CN) subject.CN = text;
-      else if (decodeOid(type.content) === oids.O) subject.O.push(text);
-    }
+  for (const [type, value] of decodeNameAttributes(name)) {
+    if (type === oids.CN) subject.CN = value;
+    else if (type === oids.O) subject.O.push(value);
   }
   return subject;
 }
 
 type Extras = Pick<Certificate, 'isCA' | 'dnsNames' | 'ips' | 'extendedUsages'>;
-
-function ipOfBytes(bytes: Buffer): string {
-  return formatIpAddress({ family: bytes.length === 4 ? 4 : 6, bits: BigInt(`0x${bytes.toString('hex')}`) });
-}
 
 function readExtensions(list: DerValue | undefined): Extras {
   const extras: Extras = { isCA: false, dnsNames: [], ips: [] };
@@ -201,7 +194,7 @@ function readExtensions(list: DerValue | undefined): Extras {
     if (type !== oids.subjectAltName) continue;
     for (const name of readDerChildren(value)) {
       if (name.tag === 0x82) extras.dnsNames.push(name.content.toString('latin1'));
-      if (name.tag === 0x87) extras.ips.push(ipOfBytes(name.content));
+      if (name.tag === 0x87) extras.ips.push(formatIpBytes(name.content));
     }
   }
   return extras;

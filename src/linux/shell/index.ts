@@ -36,7 +36,6 @@ export { type CompiledRegex, compilePerlRegex, isPatternError } from './regexp/i
 export {
   formatGoLookupError,
   inHosts,
-  isIPv4Literal,
   type LookupFailure,
   listSearchNames,
   lookUpAddress,

@@ -1,5 +1,6 @@
 // Name resolution as programs perform it: /etc/hosts first, then the DNS servers and search domains in
 // /etc/resolv.conf.
+import { isIPv4Address } from '#lib/formats/ip.ts';
 import type { DnsMessage, DnsQuery } from '#lib/wire/dns.ts';
 import type { WebRequest } from '#lib/wire/index.ts';
 import { parseHostsFile } from '../host/hostsFile.ts';
@@ -37,8 +38,6 @@ export function listSearchNames(name: string, { search, ndots }: ResolverConfig)
   const searched = search.map((domain) => `${name}.${domain.replace(/\.$/, '')}.`);
   return name.split('.').length - 1 >= ndots ? [`${name}.`, ...searched] : [...searched, `${name}.`];
 }
-
-export const isIPv4Literal = (text: string): boolean => /^\d+(?:\.\d+){3}$/.test(text);
 
 /** `203.0.113.7` → `7.113.0.203.in-addr.arpa.` */
 export const reverseLookupName = (ip: string): string => `${ip.split('.').reverse().join('.')}.in-addr.arpa.`;
@@ -156,7 +155,7 @@ export function resolveSearchNames(
 /** Looks up a name in the contents of a hosts file. */
 export function inHosts(text: string | undefined, name: string): ResolvedHost | undefined {
   const addresses = parseHostsFile(text ?? '')
-    .filter((line) => isIPv4Literal(line.address) && line.names.includes(name))
+    .filter((line) => isIPv4Address(line.address) && line.names.includes(name))
     .map(({ address }) => address);
   return addresses.length > 0 ? { name, addresses } : undefined;
 }
@@ -168,7 +167,7 @@ export function* resolveHostname(
   timeoutMs = Number.POSITIVE_INFINITY,
 ): ShellProgram<ResolvedHost | 'unknown' | 'silent'> {
   const { machine } = call.shell;
-  if (isIPv4Literal(name)) return { name, addresses: [name] };
+  if (isIPv4Address(name)) return { name, addresses: [name] };
 
   const known = inHosts(tryReadFile(machine.files, '/etc/hosts'), name);
   if (known) return known;

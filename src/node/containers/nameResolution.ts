@@ -1,10 +1,10 @@
 // Synchronous name resolution for servers in containers, without a shell.
 
+import { isIPv4Address } from '#lib/formats/ip.ts';
 import { type Instant, seededInt } from '#lib/sim/index.ts';
 import {
   formatGoLookupError,
   inHosts,
-  isIPv4Literal,
   type LookupFailure,
   listSearchNames,
   parseResolvConf,
@@ -48,7 +48,7 @@ function resolveWithSearchList(
   name: string,
   resolveCandidate: (candidate: string) => NameLookup,
 ): NameLookup {
-  if (isIPv4Literal(name)) return { address: name };
+  if (isIPv4Address(name)) return { address: name };
   const known =
     inHosts(start.file('/etc/hosts'), name)?.addresses[0] ?? (name === 'localhost' ? '127.0.0.1' : undefined);
   if (known !== undefined) return { address: known };

@@ -2,6 +2,7 @@
 
 import type { Cluster } from '#cluster/index.ts';
 import { isReady } from '#kubernetes/apimachinery/conditions.ts';
+import { isIPv4Address } from '#lib/formats/ip.ts';
 import { waitUntil, withApi } from '../labs/incidents/health/observe.ts';
 import type { LabCluster } from '../labs/index.ts';
 import { listHealthFacts } from '../runner/healthFacts.ts';
@@ -33,7 +34,7 @@ function isDnsBroken(world: LabCluster): boolean {
   const dig = ['dig', '+short', '+search', '+time=1', '+tries=1', 'kubernetes.default'];
   const { status, stdout } = world.kubectl(['exec', '-n', name, name, '--', ...dig], {});
   // dig exits with 9 if no server responds.
-  return status === 9 || (status === 0 && !/^\d+(\.\d+){3}$/m.test(stdout));
+  return status === 9 || (status === 0 && !stdout.split('\n').some(isIPv4Address));
 }
 
 /** The node monitor takes most of this time to notice a stopped kubelet. */

@@ -4,6 +4,7 @@ import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
 import { formatGroupResource } from '#kubernetes/apis/resources.ts';
 import type { PortForwardService } from '#kubernetes/client/localPortServices.ts';
 import { errorMessage } from '#lib/errors.ts';
+import { isIPv4Address } from '#lib/formats/ip.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
 import type { Json } from '#lib/json.ts';
 import type { ListenResult } from '#lib/sim/index.ts';
@@ -116,8 +117,7 @@ function addressesOf(call: KubectlCall): Address[] {
   if (texts.length === 0) throw new CommandError('you must specify at least 1 address');
   return texts.map((text) => {
     if (text === 'localhost') return { text, networks: ['tcp4', 'tcp6'] };
-    if (/^(?:\d{1,3}\.){3}\d{1,3}$/.test(text) && text.split('.').every((part) => Number(part) < 256))
-      return { text, networks: ['tcp4'] };
+    if (isIPv4Address(text)) return { text, networks: ['tcp4'] };
     if (/^[0-9a-fA-F:]*:[0-9a-fA-F:.]*$/.test(text)) return { text, networks: ['tcp6'] };
     throw new CommandError(`${text} is not a valid IP`);
   });

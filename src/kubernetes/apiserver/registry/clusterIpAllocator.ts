@@ -1,5 +1,6 @@
 // Allocates cluster IPs from the ready ServiceCIDRs. Mirrors pkg/registry/core/service/ipallocator, except that the
 // Services themselves record which addresses are in use. Their IPAddress objects follow (../ipAddressRepair.ts).
+import { encodeIPv4Address, formatIpAddress } from '#lib/formats/ip.ts';
 import type { Json } from '#lib/json.ts';
 import { seededInt } from '#lib/sim/index.ts';
 import { internalError } from '../../apimachinery/status.ts';
@@ -18,8 +19,8 @@ interface IpRange {
   size: number;
 }
 
-const ipToNumber = (ip: string): number => ip.split('.').reduce((n, part) => n * 256 + Number(part), 0);
-const numberToIp = (n: number): string => [24, 16, 8, 0].map((shift) => Math.floor(n / 2 ** shift) % 256).join('.');
+const ipToNumber = (ip: string): number => encodeIPv4Address(ip).readUInt32BE();
+const numberToIp = (n: number): string => formatIpAddress({ family: 4, bits: BigInt(n) });
 
 function parseRange(cidr: string): IpRange {
   const [ip = '', bits = '32'] = cidr.split('/');

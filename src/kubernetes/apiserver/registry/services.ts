@@ -1,5 +1,6 @@
 // Allocates cluster IPs and node ports for Services. The random choice is seeded by the Service's namespace and name,
 // so unrelated changes do not shift allocations.
+import { isIPv4Address } from '#lib/formats/ip.ts';
 import type { Json } from '#lib/json.ts';
 import { seededInt } from '#lib/sim/index.ts';
 import { invalidValue } from '../../apimachinery/fieldErrors.ts';
@@ -33,7 +34,7 @@ function allocateAddress(context: ResourceContext, object: Json, old: KubeObject
   if (spec.clusterIP !== 'None' && !old?.spec.clusterIP) {
     const used = new Set(listOtherServices(context, object).map((s) => s.spec.clusterIP));
     const requested: string = spec.clusterIP ?? '';
-    const reason = /^\d+(\.\d+){3}$/.test(requested) && checkClusterIp(context, requested, used);
+    const reason = isIPv4Address(requested) && checkClusterIp(context, requested, used);
     if (reason)
       throw invalidServiceError(
         object,

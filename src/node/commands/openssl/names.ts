@@ -1,6 +1,6 @@
 // Parses distinguished names such as `/C=DE/CN=anna` and formats them as openssl does.
 import { getOwn } from '#lib/json.ts';
-import { type DerValue, decodeOid, readDerChildren, tags } from '#lib/pki/der.ts';
+import { type DerValue, decodeNameAttributes } from '#lib/pki/der.ts';
 import type { DistinguishedNameAttributes } from '#lib/pki/x509.ts';
 import { OpensslError } from './errors.ts';
 
@@ -60,15 +60,7 @@ export function parseSubjectString(text: string): OpensslSubject {
   return subjectFromAttributes(parts);
 }
 
-export const decodeDerSubject = (name: DerValue): OpensslSubject =>
-  subjectFromAttributes(
-    readDerChildren(name).flatMap((set) =>
-      readDerChildren(set).map((part) => {
-        const [type, value] = readDerChildren(part) as [DerValue, DerValue];
-        return [decodeOid(type.content), value.content.toString(value.tag === tags.utf8 ? 'utf8' : 'latin1')] as const;
-      }),
-    ),
-  );
+export const decodeDerSubject = (name: DerValue): OpensslSubject => subjectFromAttributes(decodeNameAttributes(name));
 
 /** Formats a name as `O = dev, CN = anna`; `style` is the value of -nameopt. */
 export function formatOpensslName({ parts }: OpensslSubject, style = ''): string {

@@ -1,4 +1,5 @@
 // The `dns` check: resolves names from client Pods on a copy of the cluster.
+import { isIPv4Address } from '#lib/formats/ip.ts';
 import { evaluateCel, toCel } from '../cel.ts';
 import type { LabCluster } from '../labCluster.ts';
 import {
@@ -33,8 +34,6 @@ export interface DnsSpec extends CheckSpec, Pick<ConvergeSpec, 'first'> {
   kept?: boolean;
 }
 
-const isAddress = (line: string): boolean => /^\d+(\.\d+){3}$/.test(line);
-
 function checkStatus({ from, name, status }: Lookup, clients: CheckClients): Finding[] {
   const result = clients.run(from, ['dig', '+search', '+time=2', '+tries=1', name]);
   if ('cannot' in result) return [result.cannot];
@@ -51,7 +50,7 @@ function checkLookup(
   const result = clients.run(from, ['dig', '+short', '+search', '+time=2', '+tries=1', name]);
   if ('cannot' in result) return [result.cannot];
 
-  const found = result.stdout.split('\n').filter(isAddress).sort();
+  const found = result.stdout.split('\n').filter(isIPv4Address).sort();
   const fromClient = `from ${describeClient(from)}`;
   const failureText = result.status === 0 ? 'the name does not resolve' : 'no DNS server responds';
   if (!resolves)

@@ -1,5 +1,5 @@
 // MetalLB address pools: selects the pools that a Service may use and finds a free address.
-import { formatIpAddress, networkOf, parseIpAddress, parseIpPrefix } from '#lib/formats/ip.ts';
+import { formatIpAddress, isIPv4Address, networkOf, parseIpAddress, parseIpPrefix } from '#lib/formats/ip.ts';
 import { fromLabelSelector } from '../../../apimachinery/labels.ts';
 import type { KubeObject } from '../../../apimachinery/object.ts';
 import type { LabelSelector, Namespace, Service } from '../../../apis/types.ts';
@@ -16,7 +16,7 @@ function parseAddressRange(range: string): readonly [first: bigint, last: bigint
   return [bits, bits + 2n ** BigInt(32 - block.length) - 1n];
 }
 
-const isV4 = (range: string): boolean => /^\s*\d+\.\d+\.\d+\.\d+/.test(range);
+const isV4 = (range: string): boolean => isIPv4Address(range.replace(/[-/].*/, '').trim());
 
 /** Addresses that end in .0 or .255 are mishandled by some old network equipment. */
 const isBuggy = (bits: bigint): boolean => bits % 256n === 0n || bits % 256n === 255n;

@@ -1,8 +1,16 @@
 // Extracts the subject and the subject alternative names from a certificate signing request.
 
-import { formatIpAddress } from '#lib/formats/ip.ts';
+import { formatIpBytes } from '#lib/formats/ip.ts';
 import { groupPairs } from '#lib/groupBy.ts';
-import { type DerValue, decodeOid, readDer, readDerChildren, readDerFields, readPem, tags } from '#lib/pki/der.ts';
+import {
+  type DerValue,
+  decodeNameAttributes,
+  decodeOid,
+  readDer,
+  readDerChildren,
+  readDerFields,
+  readPem,
+} from '#lib/pki/der.ts';
 
 const extensionRequest = '1.2.840.113549.1.9.14';
 const subjectAltName = '2.5.29.17';
@@ -18,15 +26,8 @@ export interface CsrNames {
 /** The DER tags of subject alternative names. */
 export const nameTags = { email: 0x81, dns: 0x82, uri: 0x86, ip: 0x87 } as const;
 
-function subjectPair(part: DerValue): [string, string] {
-  const [type, value] = readDerFields(part, 2);
-  return [decodeOid(type.content), value.content.toString(value.tag === tags.utf8 ? 'utf8' : 'latin1')];
-}
-
-function alternativeText({ tag, content }: DerValue): string {
-  if (tag !== nameTags.ip) return content.toString('latin1');
-  return formatIpAddress({ family: content.length === 4 ? 4 : 6, bits: BigInt(`0x${content.toString('hex')}`) });
-}
+const alternativeText = ({ tag, content }: DerValue): string =>
+  tag === nameTags.ip ? formatIpBytes(content) : content.toString('latin1');
 
 const typeOf = (value: DerValue): string => decodeOid(readDerFields(value, 1)[0].content);
 
@@ -47,7 +48,7 @@ export function parseCsrNames(text: string): CsrNames {
   const [body] = readDerFields(readDer(bytes), 1);
   const [, name, , attributes] = readDerFields(body, 3);
   return {
-    subject: groupPairs(readDerChildren(name).flatMap((set) => readDerChildren(set).map(subjectPair))),
+    subject: groupPairs(decodeNameAttributes(name)),
     alternative: groupPairs(alternativeNames(attributes).map((each) => [each.tag, alternativeText(each)] as const)),
   };
 }

@@ -1,9 +1,10 @@
 // The dig and host commands, modeled on BIND 9.18.
+import { isIPv4Address } from '#lib/formats/ip.ts';
 import { seededInt } from '#lib/sim/index.ts';
 import type { DnsMessage, ResourceRecord } from '#lib/wire/dns.ts';
 import type { CommandCall, ShellCommand } from '../../machine.ts';
 import { networkEnvironmentOf } from '../../networkEnvironment.ts';
-import { isIPv4Literal, listSearchNames, readResolverConfig, reverseLookupName } from '../../resolver.ts';
+import { listSearchNames, readResolverConfig, reverseLookupName } from '../../resolver.ts';
 import type { ShellProgram } from '../../tasks.ts';
 import { dnsResponseLength } from './lengths.ts';
 import {
@@ -231,7 +232,7 @@ export const host: ShellCommand = function* (call) {
   const server = yield* resolveDnsServer(call, given);
   if (!server) return 1;
 
-  const isReverse = isIPv4Literal(name);
+  const isReverse = isIPv4Address(name);
   const defaultTypes = isReverse ? ['PTR'] : ['A', 'AAAA', 'MX'];
   const wanted = typed < 0 ? defaultTypes : [(args[typed + 1] ?? 'A').toUpperCase()];
   const found = yield* searchDnsNames(

@@ -1,8 +1,9 @@
 // The `getent` command: resolves hosts like the C library, and reads the other databases from their files in /etc.
 
+import { isIPv4Address } from '#lib/formats/ip.ts';
 import { parseHostsFile } from '../../../host/hostsFile.ts';
 import type { CommandCall, ShellCommand } from '../../machine.ts';
-import { isIPv4Literal, resolveHostname } from '../../resolver.ts';
+import { resolveHostname } from '../../resolver.ts';
 import type { ShellProgram } from '../../tasks.ts';
 
 /** The exit statuses for a missing key and an unknown database. */
@@ -24,10 +25,10 @@ function* hostLines(call: CommandCall, key: string, isEach: boolean): ShellProgr
     ({ address, names }) => address === key || names.includes(key),
   );
   const found =
-    known && isIPv4Literal(known.address)
+    known && isIPv4Address(known.address)
       ? { name: known.names.join(' '), addresses: [known.address] }
       : yield* resolveHostname(call, key);
-  if (typeof found === 'string' || (found.name === key && isIPv4Literal(key))) return [];
+  if (typeof found === 'string' || (found.name === key && isIPv4Address(key))) return [];
   const [own] = found.name.split(' ');
   return found.addresses.flatMap((address) =>
     isEach

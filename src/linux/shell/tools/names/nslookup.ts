@@ -1,10 +1,10 @@
 // The `nslookup` command in three variants: BIND 9.18, current BusyBox and old BusyBox.
+import { isIPv4Address } from '#lib/formats/ip.ts';
 import type { DnsMessage, DnsQuery } from '#lib/wire/dns.ts';
 import type { CommandCall, ShellCommand } from '../../machine.ts';
 import { networkEnvironmentOf } from '../../networkEnvironment.ts';
 import {
   type DnsQueryFailure,
-  isIPv4Literal,
   listSearchNames,
   queryDnsServer,
   readResolverConfig,
@@ -29,7 +29,7 @@ interface Question {
 }
 
 const toReverseQuery = ({ name, type }: Question): Question =>
-  isIPv4Literal(name) && type === undefined ? { name: reverseLookupName(name), type: 'PTR' } : { name, type };
+  isIPv4Address(name) && type === undefined ? { name: reverseLookupName(name), type: 'PTR' } : { name, type };
 
 const findFailure = (messages: readonly DnsMessage[]): DnsMessage | undefined =>
   messages.every(({ status }) => status !== 'NOERROR') ? messages[0] : undefined;

@@ -1,14 +1,9 @@
 // DNS query logic shared by nslookup, dig and host: sends a query to one DNS server and waits for the response.
+import { isIPv4Address } from '#lib/formats/ip.ts';
 import type { DnsMessage, DnsQuery } from '#lib/wire/dns.ts';
 import type { CommandCall } from '../../machine.ts';
 import { networkEnvironmentOf } from '../../networkEnvironment.ts';
-import {
-  type DnsQueryFailure,
-  isIPv4Literal,
-  queryDnsServer,
-  readResolverConfig,
-  resolveHostname,
-} from '../../resolver.ts';
+import { type DnsQueryFailure, queryDnsServer, readResolverConfig, resolveHostname } from '../../resolver.ts';
 import type { ShellProgram } from '../../tasks.ts';
 
 /** BIND's tools try three times. */
@@ -35,7 +30,7 @@ export function* resolveDnsServer(
   port = 53,
 ): ShellProgram<DnsQueryServer | undefined> {
   const [defaultServer = ''] = readResolverConfig(call.shell.machine).servers;
-  if (given === undefined || isIPv4Literal(given))
+  if (given === undefined || isIPv4Address(given))
     return { name: given ?? defaultServer, address: given ?? defaultServer, port };
   const found = yield* resolveHostname(call, given);
   if (typeof found !== 'string') return { name: given, address: found.addresses[0] as string, port };

@@ -1,9 +1,8 @@
 // The `ip addr`, `ip link` and `ip route` commands: show a host's interfaces, addresses and routes.
-import { inNetwork } from '#lib/formats/ip.ts';
+import { inNetwork, isIPv4Address } from '#lib/formats/ip.ts';
 import type { NetworkLink, NetworkRoute } from '../../../host/index.ts';
 import type { CommandCall, ShellCommand } from '../../machine.ts';
 import { networkEnvironmentOf } from '../../networkEnvironment.ts';
-import { isIPv4Literal } from '../../resolver.ts';
 import { systemOf } from '../../system.ts';
 import type { NetworkEnvironment } from '../../types.ts';
 import { reportUnsimulated } from '../realOptions.ts';
@@ -188,7 +187,7 @@ function runIp(call: CommandCall): string[] | number {
   const [address] = more;
   if (address === undefined) return reportSyntaxError(call, 'need at least a destination address', 1);
 
-  return isIPv4Literal(address)
+  return isIPv4Address(address)
     ? formatRouteGet(networkEnvironmentOf(call), address, systemOf(call).credentials.uid)
     : reportSyntaxError(call, `Error: any valid prefix is expected rather than "${address}".`, 1);
 }

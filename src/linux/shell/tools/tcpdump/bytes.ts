@@ -1,5 +1,4 @@
 // Encodes and decodes packet fields in network byte order (big-endian).
-import { formatIpAddress } from '#lib/formats/ip.ts';
 
 export const u8 = (...values: number[]): Buffer => Buffer.from(values);
 
@@ -15,23 +14,7 @@ export function u32(...values: number[]): Buffer {
   return out;
 }
 
-/** Encodes an IPv4 address as 4 bytes. */
-export const encodeIPv4Address = (ip: string): Buffer => Buffer.from(ip.split('.').map(Number));
-
 export const readIPv4Address = (bytes: Buffer, at: number): string => bytes.subarray(at, at + 4).join('.');
-
-/** Encodes an IPv6 address as 16 bytes. */
-export function encodeIPv6Address(address: string): Buffer {
-  const [front = [], back = []] = address.split('::').map((half) => half.split(':').filter((part) => part !== ''));
-  const parts = address.includes('::')
-    ? [...front, ...Array<string>(8 - front.length - back.length).fill('0'), ...back]
-    : front;
-  return u16(...parts.map((part) => Number.parseInt(part, 16)));
-}
-
-/** Formats 16 bytes as an IPv6 address. */
-export const formatIPv6Bytes = (bytes: Buffer): string =>
-  formatIpAddress({ family: 6, bits: BigInt(`0x${bytes.toString('hex')}`) });
 
 export const encodeMacAddress = (address: string): Buffer => Buffer.from(address.replaceAll(':', ''), 'hex');
 

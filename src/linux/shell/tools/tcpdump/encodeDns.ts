@@ -1,6 +1,7 @@
 // Encodes DNS queries and responses in wire format.
+import { encodeIPv4Address, encodeIPv6Address } from '#lib/formats/ip.ts';
 import { type DnsMessage, dnsResponseCodes, type ResourceRecord } from '#lib/wire/dns.ts';
-import { encodeIPv4Address, encodeIPv6Address, u8, u16, u32 } from './bytes.ts';
+import { u8, u16, u32 } from './bytes.ts';
 
 export const dnsRecordTypes: Readonly<Record<string, number>> = {
   A: 1,

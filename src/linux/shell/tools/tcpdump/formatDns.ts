@@ -1,5 +1,6 @@
 // Formats a DNS datagram like tcpdump: `12345+ A? name. (45)`.
-import { formatIPv6Bytes, readIPv4Address } from './bytes.ts';
+import { formatIpBytes } from '#lib/formats/ip.ts';
+import { readIPv4Address } from './bytes.ts';
 import { dnsRecordTypes, optRecordType } from './encodeDns.ts';
 
 const responseCodeLabels = ['', ' FormErr', ' ServFail', ' NXDomain', ' NotImp', ' Refused'];
@@ -114,7 +115,7 @@ class DnsReader {
       case 'A':
         return ` ${readIPv4Address(data, at)}`;
       case 'AAAA':
-        return ` ${formatIPv6Bytes(data.subarray(at, end))}`;
+        return ` ${formatIpBytes(data.subarray(at, end))}`;
       case 'NS':
       case 'CNAME':
       case 'PTR':

@@ -1,6 +1,7 @@
 // Encodes a packet as an Ethernet frame, with the addresses that it has on a given interface.
+import { encodeIPv4Address } from '#lib/formats/ip.ts';
 import type { InterfaceCrossing } from '../../../host/index.ts';
-import { encodeIPv4Address, encodeMacAddress, internetChecksum, pseudoHeader, u8, u16, u32 } from './bytes.ts';
+import { encodeMacAddress, internetChecksum, pseudoHeader, u8, u16, u32 } from './bytes.ts';
 import type { PacketBody, PacketSegment } from './segments.ts';
 
 export const ipProtocolNumbers = { icmp: 1, tcp: 6, udp: 17 } as const;

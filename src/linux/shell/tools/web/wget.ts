@@ -1,6 +1,6 @@
 // GNU wget: downloads a URL and logs its progress.
+import { isIPv4Address } from '#lib/formats/ip.ts';
 import { type CommandCall, FileError, type ShellCommand } from '../../machine.ts';
-import { isIPv4Literal } from '../../resolver.ts';
 import type { ShellProgram } from '../../tasks.ts';
 import { connectErrorMessages, unknownHostMessage } from '../network/connectFailures.ts';
 import type { ToolOptions } from '../options.ts';
@@ -75,11 +75,11 @@ function formatConnectionLog(
   result: HttpFetchResult,
   showsHeaders: boolean,
 ): string {
-  const resolving = isIPv4Literal(url.host) ? '' : `Resolving ${url.host} (${url.host})... `;
+  const resolving = isIPv4Address(url.host) ? '' : `Resolving ${url.host} (${url.host})... `;
   if (result.sort === 'unresolved')
     return `${resolving}failed: ${unknownHostMessage(call, url.host, result.isTemporary)}.\nwget: unable to resolve host address \u2018${url.host}\u2019\n`;
 
-  const place = isIPv4Literal(url.host)
+  const place = isIPv4Address(url.host)
     ? `${url.host}:${url.port}`
     : `${url.host} (${url.host})|${result.address}|:${url.port}`;
   const connecting = `${resolving === '' ? '' : `${resolving}${result.address}\n`}Connecting to ${place}... `;

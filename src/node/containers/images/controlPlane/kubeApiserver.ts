@@ -1,6 +1,7 @@
 // The kube-apiserver image.
 
 import { aggregateText } from '#kubernetes/componentconfig/errors.ts';
+import { parseIpPrefix } from '#lib/formats/ip.ts';
 import type { DeclaredFlag, DeclaredFlags } from '#lib/settings/index.ts';
 import type { ContainerStartContext } from '../../program.ts';
 import { resolveKubernetesVersion } from '../kubernetesVersions.ts';
@@ -45,8 +46,7 @@ const unknownPlugin =
     return unknown.length ? `${flag} plugin "${unknown[0]}" is unknown` : undefined;
   };
 
-const isCidr = (text: string): boolean =>
-  /^\d+(\.\d+){3}\/([12]?\d|3[0-2])$/.test(text) || /^[0-9a-f:]+\/\d+$/i.test(text);
+const isCidr = (text: string): boolean => parseIpPrefix(text) !== undefined;
 const modes = ['AlwaysAllow', 'AlwaysDeny', 'ABAC', 'Webhook', 'RBAC', 'Node'];
 
 function validateServiceAccountFlags(flags: DeclaredFlags<'kube-apiserver'>): string | undefined {

@@ -1,4 +1,5 @@
 // Helpers for DNS names and for zone arguments in a Corefile. Fully qualified names end with a dot.
+import { isIPv4Address } from '#lib/formats/ip.ts';
 import type { ServerBlockContext } from './plugin.ts';
 import type { CorefileTokenReader } from './tokens.ts';
 
@@ -25,8 +26,8 @@ export const zoneFor = (name: string, zones: readonly string[]): string | undefi
 
 /** Converts a CIDR to its reverse zones: `10.96.0.0/16` becomes `96.10.in-addr.arpa.` */
 export function reverseZones(network: string): string[] | undefined {
-  const [, address = '', length = ''] = /^(\d+\.\d+\.\d+\.\d+)\/(\d+)$/.exec(network) ?? [];
-  if (address === '') return undefined;
+  const [, address = '', length = ''] = /^(.*)\/(\d+)$/.exec(network) ?? [];
+  if (!isIPv4Address(address)) return undefined;
   const parts = Math.max(1, Math.ceil(Number(length) / 8));
   const bytes = address.split('.').slice(0, parts).map(Number);
   const count = 2 ** (parts * 8 - Number(length));

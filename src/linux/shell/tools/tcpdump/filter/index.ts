@@ -1,9 +1,7 @@
 // Parses pcap filter expressions such as `tcp and (port 80 or host 10.244.1.5)`.
 
-import { inNetwork } from '#lib/formats/ip.ts';
+import { encodeIPv4Address, inNetwork, isIPv4Address } from '#lib/formats/ip.ts';
 import { getOwn, mapValues } from '#lib/json.ts';
-import { isIPv4Literal } from '../../../resolver.ts';
-import { encodeIPv4Address } from '../bytes.ts';
 import { ipProtocolNumbers } from '../frames.ts';
 import type { PacketLayers } from '../headers.ts';
 import { parsePacketExpression, startsPacketExpression } from './arithmetic.ts';
@@ -194,7 +192,7 @@ class Parser {
   }
 
   private host(name: string): (ip: string) => boolean {
-    const address = isIPv4Literal(name) ? name : this.names.address(name);
+    const address = isIPv4Address(name) ? name : this.names.address(name);
     if (address === undefined) throw new FilterError(`unknown host '${name}'`);
     return (ip) => ip === address;
   }

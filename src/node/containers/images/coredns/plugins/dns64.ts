@@ -1,7 +1,7 @@
 // The dns64 plugin: synthesizes AAAA records from A records for names that have none. IPv4 clients require
 // `allow_ipv4`.
+import { encodeIPv6Address, formatIpBytes } from '#lib/formats/ip.ts';
 import type { ResourceRecord } from '#lib/wire/dns.ts';
-import { encodeIPv6Address, formatIPv6Bytes } from '#linux/shell/index.ts';
 import type { CoreDnsPluginSetup } from '../plugin.ts';
 import type { CorefileTokenReader } from '../tokens.ts';
 
@@ -30,7 +30,7 @@ function embedIpv4Address({ bytes, length }: Prefix, address: string): string {
     out[at] = part;
     at += 1;
   }
-  return formatIPv6Bytes(out);
+  return formatIpBytes(out);
 }
 
 /** The TTL cap used when the negative AAAA response has no SOA record. */

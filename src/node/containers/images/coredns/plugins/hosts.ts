@@ -1,5 +1,6 @@
 // The hosts plugin: serves /etc/hosts-style entries from a file or inline in the Corefile.
 
+import { parseIpAddress } from '#lib/formats/ip.ts';
 import type { ResourceRecord } from '#lib/wire/dns.ts';
 import { parseHostsFile } from '#linux/host/index.ts';
 import type { CoreDnsPluginSetup } from '../plugin.ts';
@@ -13,7 +14,7 @@ import {
   zonesFrom,
 } from '../zones.ts';
 
-const isAddress = (text: string): boolean => /^\d+(\.\d+){3}$|^[\da-f:]*:[\da-f:.]+$/i.test(text);
+const isAddress = (text: string): boolean => parseIpAddress(text) !== undefined;
 
 const parseEntries = (text: string) => parseHostsFile(text).filter(({ address }) => isAddress(address));
 

@@ -1,4 +1,5 @@
 // The kubernetes plugin: serves DNS records for Services, endpoints and Pods from the API server's data.
+import { parseIpAddress } from '#lib/formats/ip.ts';
 import { getOwn } from '#lib/json.ts';
 import type { DnsMessage, ResourceRecord } from '#lib/wire/dns.ts';
 import type { CatalogEndpoint, CatalogService, ServiceCatalog } from '#lib/wire/index.ts';
@@ -111,10 +112,11 @@ class NameResolver {
   private pod(namespace: string, own: string): Found[] | undefined {
     const { pods } = this.options;
     const host = /^\d+(-\d+){3}$/.test(own) ? own.replaceAll('-', '.') : own.replaceAll('-', ':');
-    const isAddress = /^\d+(\.\d+){3}$/.test(host)
-      ? host.split('.').every((part) => Number(part) < 256)
-      : /^[\da-f]*:[\da-f:]+$/.test(host);
-    if (pods === 'disabled' || !isAddress || (pods === 'verified' && this.catalogue?.namespaceOf(host) !== namespace))
+    if (
+      pods === 'disabled' ||
+      !isAddress(host) ||
+      (pods === 'verified' && this.catalogue?.namespaceOf(host) !== namespace)
+    )
       return undefined;
     return [{ host, name: `${own}.${namespace}.pod.${this.zone}`, port: noPort }];
   }
@@ -182,7 +184,7 @@ class NameResolver {
   }
 }
 
-const isAddress = (host: string): boolean => /^\d+(\.\d+){3}$|:/.test(host);
+const isAddress = (host: string): boolean => parseIpAddress(host) !== undefined;
 
 /** Removes duplicates, because an address appears once for each port. */
 const distinct = (records: readonly ResourceRecord[]): ResourceRecord[] =>
