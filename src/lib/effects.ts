@@ -1,6 +1,7 @@
 // What one command line did. The shell, the file system and the API clients report each fact where it arises, so that
 // nothing has to be inferred from the text of the line.
 
+import { stripStyles } from './formats/printable.ts';
 import type { Json } from './json.ts';
 
 export interface ObjectTarget {
@@ -133,7 +134,7 @@ export class ErrorOutput {
 
   /** A line that ends with a colon introduces the next one. */
   private get lines(): string[] {
-    const plain = this.text.replace(/\x1b\[[\d;]*[mK]/g, '').replace(/: *\n\s*(?:\* )?/g, ': ');
+    const plain = stripStyles(this.text).replace(/: *\n\s*(?:\* )?/g, ': ');
     return plain.split('\n').flatMap((line) => line.trim() || []);
   }
 

@@ -104,10 +104,6 @@ export const isNestedDeeperThan = (value: unknown, levels: number): boolean =>
   value !== null &&
   (levels === 0 || Object.values(value).some((item) => isNestedDeeperThan(item, levels - 1)));
 
-/** Serializes to single-line JSON with sorted keys, as Go does for maps. */
-export const toSortedJson = (value: unknown): string =>
-  JSON.stringify(value, (_, inner) => (isObject(inner) ? sortKeys(inner) : inner));
-
 export const mapValues = <Value = Json, Result = Json>(
   record: Readonly<Record<string, Value>>,
   convert: (value: Value, key: string) => Result,

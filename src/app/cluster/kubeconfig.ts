@@ -13,7 +13,7 @@ import { exportKubeconfig } from './exportKubeconfig.ts';
 /** The path where kubeadm writes the administrator's kubeconfig on a control plane node. */
 const adminConf = '/etc/kubernetes/admin.conf';
 
-const kubeconfigPath = (home: string): string => join(home, 'kubeconfig');
+export const kubeconfigPath = (home: string): string => join(home, 'kubeconfig');
 const cacheDirectory = (home: string): string => join(home, 'cache');
 
 /** While a transaction replaces the cluster, the new cluster's kubeconfig is a staged file. */

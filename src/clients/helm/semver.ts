@@ -1,7 +1,9 @@
 // Semantic versions and constraints as Helm parses them. Parts may be omitted, and a constraint reports why a version
 // does not match. Mirrors Masterminds/semver.
+
 import { tryOr } from '#lib/errors.ts';
-import { byCodePoint, goQuote } from '#lib/go/goFormat.ts';
+import { comparePrerelease, compareVersions } from '#lib/formats/versionOrder.ts';
+import { goQuote } from '#lib/go/goFormat.ts';
 
 export interface SemanticVersion {
   major: number;
@@ -43,31 +45,6 @@ export const isStrictVersion = (text: string): boolean => {
 
 export const formatSemanticVersion = ({ major, minor, patch, pre, metadata }: SemanticVersion): string =>
   `${major}.${minor}.${patch}${pre && `-${pre}`}${metadata && `+${metadata}`}`;
-
-/**
- * Compares prerelease strings. Numeric identifiers sort before alphanumeric ones, and a shorter list sorts before a
- * longer one.
- */
-function comparePrerelease(left: string, right: string): number {
-  if (left === right) return 0;
-  if (left === '' || right === '') return left === '' ? 1 : -1;
-  const a = left.split('.');
-  const b = right.split('.');
-  for (let i = 0; i < Math.max(a.length, b.length); i++) {
-    const x = a[i];
-    const y = b[i];
-    if (x === undefined || y === undefined) return x === undefined ? -1 : 1;
-    const isNumber = /^\d+$/.test(x);
-    const isOther = /^\d+$/.test(y);
-    if (isNumber !== isOther) return isNumber ? -1 : 1;
-    const difference = isNumber ? Number(x) - Number(y) : byCodePoint(x, y);
-    if (difference !== 0) return Math.sign(difference);
-  }
-  return 0;
-}
-
-export const compareVersions = (a: SemanticVersion, b: SemanticVersion): number =>
-  Math.sign(a.major - b.major || a.minor - b.minor || a.patch - b.patch) || comparePrerelease(a.pre, b.pre);
 
 interface Constraint {
   operator: string;

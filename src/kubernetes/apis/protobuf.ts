@@ -1,6 +1,7 @@
 // Encodes objects in the protobuf format that the API server stores in etcd: a magic number, the object's kind, and its
 // numbered fields. Like Go, it writes every non-nullable field even if it is empty. The result is a binary string with
 // one character per byte.
+import { encodeVarint } from '#lib/formats/varint.ts';
 import { byCodePoint } from '#lib/go/goFormat.ts';
 import type { Json } from '#lib/json.ts';
 import messages from './facts/protobuf.json' with { type: 'json' };
@@ -62,17 +63,10 @@ export function mayBeNil(message: string, name: string): boolean | undefined {
   );
 }
 
-function varint(value: number): string {
-  if (value === (value & 127)) return String.fromCharCode(value);
-  let rest = value < 0 ? BigInt.asUintN(64, BigInt(value)) : BigInt(value);
-  let text = '';
-  for (; rest > 127n; rest >>= 7n) text += String.fromCharCode(Number(rest & 127n) | 128);
-  return text + String.fromCharCode(Number(rest));
-}
-
-export const encodeVarintField = (number: number, value: number): string => varint(number * 8) + varint(value);
+export const encodeVarintField = (number: number, value: number): string =>
+  encodeVarint(number * 8) + encodeVarint(value);
 export const encodeBytesField = (number: number, value: string): string =>
-  varint(number * 8 + 2) + varint(value.length) + value;
+  encodeVarint(number * 8 + 2) + encodeVarint(value.length) + value;
 const utf8 = (text: string): string => (/^[ -~]*$/.test(text) ? text : Buffer.from(text).toString('latin1'));
 const json = (value: Json): string => utf8(JSON.stringify(value));
 

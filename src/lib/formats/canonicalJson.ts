@@ -1,4 +1,4 @@
-// Serializes a JSON value with sorted keys, so that equal values produce the same string.
+// Serializes a JSON value with sorted keys, as Go does for maps, so that equal values produce the same string.
 import type { Json } from '../json.ts';
 
 export function toCanonicalJson(value: Json): string {

@@ -35,3 +35,6 @@ export const revealInvisible = (text: string): string =>
       const code = (character.codePointAt(0) ?? 0).toString(16);
       return code.length > 4 ? `\\U${code.padStart(8, '0')}` : `\\u${code.padStart(4, '0')}`;
     });
+
+/** Removes colors and the other escape sequences that start with `ESC [`. */
+export const stripStyles = (text: string): string => text.replace(/\x1b\[[\d;:?]*[a-zA-Z]/g, '');

@@ -1,5 +1,7 @@
 // Time zone conversion. kubectl prints times in the user's time zone.
+
 import { padTwoDigits } from '../formats/calendar.ts';
+import { memoizeByText } from '../memoize.ts';
 
 export interface WallTime {
   /** `2026-11-21T02:31:40.123`, without a zone. */
@@ -8,10 +10,15 @@ export interface WallTime {
   offset: string;
 }
 
+/** Creating a formatter is slow, and a cron schedule needs many offsets. */
+const getOffsetFormat = memoizeByText(
+  (timeZone: string) => new Intl.DateTimeFormat('en', { timeZone, timeZoneName: 'longOffset' }),
+);
+
 /** Returns the UTC offset in minutes. An unknown zone counts as UTC, as in Go. */
 export function utcOffsetMinutes(at: number, zone: string): number {
   try {
-    const parts = new Intl.DateTimeFormat('en', { timeZone: zone, timeZoneName: 'longOffset' }).formatToParts(at);
+    const parts = getOffsetFormat(zone).formatToParts(at);
     const [, sign, hours = 0, minutes = 0] =
       /([+-])(\d\d):(\d\d)/.exec(parts.find(({ type }) => type === 'timeZoneName')?.value ?? '') ?? [];
     return (Number(hours) * 60 + Number(minutes)) * (sign === '-' ? -1 : 1);

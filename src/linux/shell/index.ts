@@ -80,7 +80,6 @@ export {
 export { defineOptionTable, isOptionOf, isRealOption, reportUnsimulated } from './tools/realOptions.ts';
 export { runChildProgram as runProgram } from './tools/runner.ts';
 export { formatUptimeLine } from './tools/system/uptime.ts';
-export { encodeIPv6Address, formatIPv6Bytes } from './tools/tcpdump/bytes.ts';
 export { defineSyncTool, defineTool, splitIntoLines, tryFileOperation } from './tools/tool.ts';
 export { checkServerCertificate, cipherOf, negotiateTls, tlsAlerts } from './tools/web/handshake.ts';
 export {

@@ -1,5 +1,5 @@
 // containerd's CRI status: readiness conditions, configuration and loaded CNI plugins.
-import { toSortedJson } from '#lib/json.ts';
+import { toCanonicalJson } from '#lib/formats/canonicalJson.ts';
 import type { Instant } from '#lib/sim/index.ts';
 import { type HostState, readFile } from '#linux/host/index.ts';
 import { cniConfigDirectory, getActiveCniConfigPath } from './cni.ts';
@@ -27,7 +27,7 @@ function networks(host: HostState, path: string | undefined): object[] {
   }
   const plugins = (list.plugins ?? [list as Plugin]).map((plugin) => ({
     Network: networkOf(plugin),
-    Source: toSortedJson(plugin),
+    Source: toCanonicalJson(plugin),
   }));
   return [
     loopback,

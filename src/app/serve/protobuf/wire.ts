@@ -1,4 +1,5 @@
 // Reads and writes fields in the protobuf wire format.
+import { encodeVarint } from '#lib/formats/varint.ts';
 
 class TruncatedError extends Error {
   override message = 'unexpected EOF';
@@ -39,18 +40,12 @@ export function* readProtobufFields(bytes: Buffer): Generator<ProtobufField> {
   }
 }
 
-function encodeVarint(integer: number): Buffer {
-  if (integer >= 0 && integer < 0x80) return Buffer.from([integer]);
-  const bytes: number[] = [];
-  let rest = BigInt.asUintN(64, BigInt(integer));
-  for (; rest >= 0x80n; rest >>= 7n) bytes.push(Number(rest & 0x7fn) | 0x80);
-  return Buffer.from([...bytes, Number(rest)]);
-}
+const toVarintBytes = (integer: number): Buffer => Buffer.from(encodeVarint(integer), 'latin1');
 
-const encodeTag = (number: number, wire: 0 | 1 | 2): Buffer => encodeVarint(number * 8 + wire);
+const encodeTag = (number: number, wire: 0 | 1 | 2): Buffer => toVarintBytes(number * 8 + wire);
 
 export const encodeIntegerField = (number: number, value: number): Buffer =>
-  Buffer.concat([encodeTag(number, 0), encodeVarint(value)]);
+  Buffer.concat([encodeTag(number, 0), toVarintBytes(value)]);
 
 export function encodeDoubleField(number: number, value: number): Buffer {
   const bytes = Buffer.alloc(8);
@@ -59,7 +54,7 @@ export function encodeDoubleField(number: number, value: number): Buffer {
 }
 
 export const encodeBytesField = (number: number, value: Buffer): Buffer =>
-  Buffer.concat([encodeTag(number, 2), encodeVarint(value.length), value]);
+  Buffer.concat([encodeTag(number, 2), toVarintBytes(value.length), value]);
 
 /** Parses a type from fields.json: `Pod[]` is a list of `Pod`, and `string{}` is a map with `string` values. */
 export function parseProtobufFieldType(text: string): { of: string; many: '[]' | '{}' | undefined } {

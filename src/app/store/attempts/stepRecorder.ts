@@ -1,9 +1,11 @@
 // Records one step of an attempt, such as a command line. No method throws, except with an error of the tracked work.
+
 import { join } from 'node:path';
 import type { Cluster, ClusterState } from '#cluster/index.ts';
 import type { AttemptTag } from '#cluster/state.ts';
 import type { ApiRequest, ApiResponse, Transport } from '#kubernetes/client/index.ts';
 import { EffectLog } from '#lib/effects.ts';
+import { stripStyles } from '#lib/formats/printable.ts';
 import type { AttemptEventBody, StepEvent, StepOrigin } from '#practice/review/record.ts';
 import { logRequest } from '#practice/terminal/requestEffects.ts';
 import { packCluster } from '../pack.ts';
@@ -139,7 +141,7 @@ export class StepRecorder {
     if (!this.hasNewOutput) return;
     this.hasNewOutput = false;
     const { evidence = [] } = this.tag;
-    const text = evidence.length > 0 ? this.output.replace(/\x1b\[[\d;]*[mK]|\r/g, '') : '';
+    const text = evidence.length > 0 ? stripStyles(this.output).replaceAll('\r', '') : '';
     for (const [fault, pattern] of evidence.entries()) {
       const match = this.shownFaults.has(fault) ? null : ignoreErrors(() => new RegExp(pattern, 'm').exec(text));
       if (!match) continue;

@@ -1,7 +1,7 @@
 // Measures, truncates and pads text by its display width in a terminal. Escape sequences have zero width.
-import { eastAsianWidth } from 'get-east-asian-width';
 
-const escapes = /\x1b\[[\d;:]*m/g;
+import { eastAsianWidth } from 'get-east-asian-width';
+import { stripStyles } from '#lib/formats/printable.ts';
 
 const noWidth = /[\p{Mn}\p{Me}\p{Cf}\p{Cc}]/u;
 
@@ -10,8 +10,7 @@ export function charWidth(char: string): number {
   return noWidth.test(char) ? 0 : eastAsianWidth(char.codePointAt(0) ?? 0);
 }
 
-/** Removes SGR escape sequences. */
-export const stripStyles = (text: string): string => text.replace(escapes, '');
+export { stripStyles };
 
 export function widthOf(text: string): number {
   const bare = stripStyles(text);

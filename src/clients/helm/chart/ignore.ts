@@ -1,5 +1,5 @@
 // Parses .helmignore, which excludes files from a chart.
-import { compilePathPattern } from './patterns.ts';
+import { compilePathPattern } from '#lib/go/goGlob.ts';
 
 interface IgnoreRule {
   isNegative: boolean;

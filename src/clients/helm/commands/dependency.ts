@@ -1,9 +1,9 @@
 // helm dependency: lists, builds and updates a chart's dependencies.
 import { tryOr } from '#lib/errors.ts';
+import { compilePathPattern } from '#lib/go/goGlob.ts';
 import { clean } from '../../kubectl/kubeconfig/paths.ts';
 import { atMost, type HelmCall, type HelmCommand } from '../call.ts';
 import { type ChartDependency, loadChart } from '../chart/chart.ts';
-import { compilePathPattern } from '../chart/patterns.ts';
 import type { Chart } from '../chart/types.ts';
 import { buildDependencies, updateDependencies } from '../dependencies/update.ts';
 import { createLogger } from '../log.ts';

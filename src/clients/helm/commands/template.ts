@@ -1,10 +1,10 @@
 // helm template: renders a chart's manifests locally without installing them.
 
+import { compilePathPattern } from '#lib/go/goGlob.ts';
 import { hasLength } from '#lib/tuples.ts';
 import { clientReleaseOf } from '../../kubectl/environment.ts';
 import { directoryOf } from '../../kubectl/kubeconfig/paths.ts';
 import { atLeast, CobraError, type HelmCall, type HelmCommand } from '../call.ts';
-import { compilePathPattern } from '../chart/patterns.ts';
 import { checkInstallable, loadChartAndValues } from '../chartAndValues.ts';
 import { defaultCapabilitiesOf, type HelmCapabilities, parseKubeVersion } from '../engine/capabilities.ts';
 import { addSourceHeader, splitManifests } from '../engine/manifests.ts';

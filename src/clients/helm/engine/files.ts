@@ -1,9 +1,9 @@
 // The .Files template object, which exposes a chart's non-template files. Mirrors Helm's pkg/engine/files.go.
 import { goFunction } from '#lib/go/goFunctions.ts';
+import { compileFilesGlob } from '#lib/go/goGlob.ts';
 import { type GoType, goStringSlice, withGoType } from '#lib/go/goValues.ts';
 import type { Json } from '#lib/json.ts';
 import { toYaml } from '#lib/yaml/yaml.ts';
-import { compileFilesGlob } from '../chart/patterns.ts';
 import type { ChartFile } from '../chart/types.ts';
 
 type Files = Record<string, Uint8Array>;

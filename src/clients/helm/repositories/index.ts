@@ -2,10 +2,11 @@
 
 import { byCodePoint } from '#kubernetes/apimachinery/index.ts';
 import { tryOr } from '#lib/errors.ts';
+import { compareVersions } from '#lib/formats/versionOrder.ts';
 import { bool, list, map, namedString, pointer, string, struct } from '#lib/go/unmarshal.ts';
 import { getOwn, type Json } from '#lib/json.ts';
 import { type ChartMetadata, metadataShape } from '../chart/metadata.ts';
-import { compareVersions, parseVersion, SemverRange } from '../semver.ts';
+import { parseVersion, SemverRange } from '../semver.ts';
 import { findUnlistedVersion } from '../standIns.ts';
 import { decodeStruct, readYaml } from '../yaml.ts';
 

@@ -1,8 +1,10 @@
 // Pulls charts from OCI registries (oci://...) through the registry API.
+
 import { errorMessage } from '#lib/errors.ts';
+import { compareVersions } from '#lib/formats/versionOrder.ts';
 import type { Json } from '#lib/json.ts';
 import type { HelmCall } from '../call.ts';
-import { compareVersions, formatSemanticVersion, isStrictVersion, parseVersion, SemverRange } from '../semver.ts';
+import { formatSemanticVersion, isStrictVersion, parseVersion, SemverRange } from '../semver.ts';
 import { fetchBytes, fetchText } from './http.ts';
 
 export const isOciReference = (reference: string): boolean => reference.startsWith('oci://');

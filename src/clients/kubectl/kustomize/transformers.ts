@@ -1,6 +1,7 @@
 // kustomize's built-in transformers: namespace, name prefix and suffix, labels, annotations, replicas and images.
 
-import { isObject, type Json, toSortedJson } from '#lib/json.ts';
+import { toCanonicalJson } from '#lib/formats/canonicalJson.ts';
+import { isObject, type Json } from '#lib/json.ts';
 import { CommandError } from '../errors.ts';
 import {
   changeAt,
@@ -50,7 +51,7 @@ export function setNamespace(resources: readonly KustomizeResource[], namespace:
     const same = resources.filter((other) => sameId(idOf(other), idOf(resource)));
     if (same.length > 1)
       throw new CommandError(
-        `namespace transformation produces ID conflict: [${same.map((one) => toSortedJson(withHistory(one))).join(' ')}]`,
+        `namespace transformation produces ID conflict: [${same.map((one) => toCanonicalJson(withHistory(one))).join(' ')}]`,
       );
   }
 }

@@ -2,9 +2,10 @@
 
 import { DecodeError, decode } from '#kubernetes/apis/decode.ts';
 import { getSchemaByName, specialTypeNames } from '#kubernetes/apis/schema.ts';
+import { toCanonicalJson } from '#lib/formats/canonicalJson.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
 import { jsonKind } from '#lib/go/goJson.ts';
-import { isObject, type Json, toSortedJson } from '#lib/json.ts';
+import { isObject, type Json } from '#lib/json.ts';
 import { hasLength } from '#lib/tuples.ts';
 import { CommandError } from '../errors.ts';
 
@@ -68,5 +69,5 @@ function kindError(document: Json, json?: string): string | undefined {
     if (value !== undefined && value !== null && typeof value !== 'string')
       return mismatch(value, `metadataOnlyObject.${field}`, 'string');
   }
-  return document.kind ? undefined : `Object 'Kind' is missing in '${json ?? toSortedJson(document)}'`;
+  return document.kind ? undefined : `Object 'Kind' is missing in '${json ?? toCanonicalJson(document)}'`;
 }

@@ -1,6 +1,8 @@
 // Expands a -f argument to file paths.
+
 import { errorCode, errorMessage, tryOr, withErrorPrefix } from '#lib/errors.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
+import { compilePathPattern } from '#lib/go/goGlob.ts';
 import type { FileStat, KubectlEnvironment } from '../environment.ts';
 import { CommandError } from '../errors.ts';
 import { rootOf, toSlashes } from '../kubeconfig/paths.ts';
@@ -16,24 +18,14 @@ function statOf(environment: KubectlEnvironment, path: string): FileStat | undef
   }
 }
 
-function segmentPattern(segment: string): RegExp {
-  const source = segment.replace(/\[\^?[^\]]+\]|[.+^${}()|\\*?]/g, (part) => {
-    if (part === '*') return '[^/]*';
-    if (part === '?') return '[^/]';
-    return part.startsWith('[') ? part : `\\${part}`;
-  });
-  return new RegExp(`^${source}$`);
-}
-
 /** Returns the paths that match a pattern, like filepath.Glob. */
 function glob(environment: KubectlEnvironment, pattern: string): string[] {
   const root = rootOf(pattern);
   let bases = [root];
   for (const segment of pattern.slice(root.length).split('/').filter(Boolean)) {
-    const magic = /[*?[]/.test(segment);
-    const test = magic ? segmentPattern(segment) : undefined;
+    const matches = /[*?[]/.test(segment) ? compilePathPattern(segment) : undefined;
     bases = bases.flatMap((base) => {
-      const names = test ? namesIn(environment, base || '.').filter((name) => test.test(name)) : [segment];
+      const names = matches ? namesIn(environment, base || '.').filter(matches) : [segment];
       return names.map((name) => `${base}${base && !base.endsWith('/') ? '/' : ''}${name}`);
     });
   }
@@ -47,9 +39,11 @@ function namesIn(environment: KubectlEnvironment, directory: string): string[] {
 /** Returns the path itself if it exists, and otherwise expands it as a glob. */
 export function expandPattern(environment: KubectlEnvironment, pattern: string): string[] {
   if (statOf(environment, pattern)) return [pattern];
-  if (/\[[^\]]*$/.test(pattern))
-    throw new CommandError(`pattern ${goQuote(pattern)} is not valid: syntax error in pattern`);
-  const found = glob(environment, toSlashes(environment, pattern));
+  const found = withErrorPrefix(
+    `pattern ${goQuote(pattern)} is not valid: `,
+    () => glob(environment, toSlashes(environment, pattern)),
+    CommandError,
+  );
   if (found.length === 0) throw new CommandError(`the path ${goQuote(pattern)} does not exist`);
   return found;
 }

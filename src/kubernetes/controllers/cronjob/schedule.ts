@@ -1,5 +1,6 @@
 // Computes the times at which a cron schedule fires in its time zone.
 
+import { formatRfc3339InZone, utcOffsetMinutes } from '#lib/go/timeZone.ts';
 import type { Instant } from '#lib/sim/index.ts';
 import { type CronFields, parseSchedule } from '../../apis/batch/cronjob/schedule.ts';
 
@@ -16,24 +17,8 @@ const hour = 60 * minute;
 /** Converts an instant to the zone's wall-clock time, expressed as a UTC timestamp. */
 type WallClock = (at: Instant) => number;
 
-function createWallClock(timeZone: string): WallClock {
-  if (timeZone === 'UTC') return (at) => at;
-  const format = new Intl.DateTimeFormat('en-US', {
-    timeZone,
-    hourCycle: 'h23',
-    year: 'numeric',
-    month: 'numeric',
-    day: 'numeric',
-    hour: 'numeric',
-    minute: 'numeric',
-    second: 'numeric',
-  });
-  return (at) => {
-    const parts = Object.fromEntries(format.formatToParts(at).map(({ type, value }) => [type, Number(value)]));
-    const { year = 0, month = 1, day, hour: hours, minute: minutes, second } = parts;
-    return Date.UTC(year, month - 1, day, hours, minutes, second);
-  };
-}
+const createWallClock = (zone: string): WallClock =>
+  zone === 'UTC' ? (at) => at : (at) => at + utcOffsetMinutes(at, zone) * minute;
 
 /** Returns the first instant with the given wall-clock time, or a later one if a DST change skips that time. */
 function wallTimeToInstant(time: number, wallClock: WallClock): Instant {
@@ -68,22 +53,17 @@ function findNextTime(times: CronFields, from: Instant, wallClock: WallClock): I
   }
 }
 
-function formatOffset(offset: number): string {
-  const twoDigits = (value: number): string => String(Math.floor(value)).padStart(2, '0');
-  const size = Math.abs(offset);
-  return offset === 0 ? 'Z' : `${offset < 0 ? '-' : '+'}${twoDigits(size / hour)}:${twoDigits((size % hour) / minute)}`;
-}
-
 /** Parses a schedule. The zone is `timeZone`, else the one in the schedule, else UTC, which the control plane uses. */
 export function createCronJobSchedule(text: string, timeZone: string | undefined): CronJobSchedule {
   const schedule = parseSchedule(text);
-  const wallClock = createWallClock(timeZone ?? schedule.zone ?? 'UTC');
+  const zone = timeZone ?? schedule.zone ?? 'UTC';
+  const wallClock = createWallClock(zone);
   return {
     next: (from) =>
       'every' in schedule
         ? Math.floor(from / 1000) * 1000 + schedule.every
         : findNextTime(schedule.times, from, wallClock),
-    text: (at) => `${new Date(wallClock(at)).toISOString().slice(0, 19)}${formatOffset(wallClock(at) - at)}`,
+    text: (at) => formatRfc3339InZone(at, zone),
   };
 }
 

@@ -4,11 +4,12 @@ import type { ParsedFlags } from '#clients/cobra/index.ts';
 import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
 import type { Client } from '#kubernetes/client/index.ts';
 import { imageTagOf } from '#lib/formats/imageReference.ts';
+import { compareVersions } from '#lib/formats/versionOrder.ts';
 import { groupPairs } from '#lib/groupBy.ts';
 import type { CommandCall } from '#linux/shell/index.ts';
 import { getInstalledVersion } from './host.ts';
 import type { InitConfiguration } from './phases/configuration.ts';
-import { compareVersions, type KubeadmVersion, offsetMinorVersion, parseKubeadmVersion } from './phases/versions.ts';
+import { type KubeadmVersion, offsetMinorVersion, parseKubeadmVersion } from './phases/versions.ts';
 import type { KubeadmWriteContext } from './writeContext.ts';
 
 export interface UpgradeData extends KubeadmWriteContext {

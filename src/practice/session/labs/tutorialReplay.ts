@@ -2,6 +2,7 @@
 // Nothing is saved for this, so it works whatever the user has done to the tutorial's objects and files.
 
 import type { Cluster } from '#cluster/index.ts';
+import { stripStyles } from '#lib/formats/printable.ts';
 import { readFile, writeFile } from '#linux/host/index.ts';
 import { applyEdit, commandsOf, type Tutorial, type TutorialStep } from '../../labs/index.ts';
 import { openLabPage, runIgnoringFailures } from '../../runner/pages.ts';
@@ -17,9 +18,6 @@ import { readUserFile, StepTracker, type TypedCommand } from './stepTracker.ts';
 export const readingTimeMs = 10_000;
 /** The limit for a command, and for the deletion of the tutorial's objects. */
 const timeoutMs = 5 * 60_000;
-
-/** The app also matches the output without its colors. */
-const escapeSequence = /\x1b\[[\d;?]*[a-zA-Z]/g;
 
 /** Runs a command line of a step as the user would. */
 export function typeCommand(cluster: Cluster, terminal: UserTerminal, step: TutorialStep, line: string): TypedCommand {
@@ -39,7 +37,7 @@ export function typeCommand(cluster: Cluster, terminal: UserTerminal, step: Tuto
     if (!(error instanceof EndlessWait)) throw error;
     output += `The command ${error.message}.\n`;
   }
-  return { line, output: output.replace(escapeSequence, ''), status };
+  return { line, output: stripStyles(output), status };
 }
 
 /** Opens a step and types its commands. Returns false if they did not complete it. */

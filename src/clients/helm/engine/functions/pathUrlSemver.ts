@@ -1,16 +1,11 @@
 // Sprig's functions for paths, URLs and semantic versions.
+import { compareVersions } from '#lib/formats/versionOrder.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
 import { goFunction } from '#lib/go/goFunctions.ts';
 import { type GoFunction, GoInt, type GoType, goKindOf, withGoType } from '#lib/go/goValues.ts';
 import type { Json } from '#lib/json.ts';
 import { clean, directoryOf } from '../../../kubectl/kubeconfig/paths.ts';
-import {
-  compareVersions,
-  formatSemanticVersion,
-  parseVersion,
-  type SemanticVersion,
-  SemverRange,
-} from '../../semver.ts';
+import { formatSemanticVersion, parseVersion, type SemanticVersion, SemverRange } from '../../semver.ts';
 
 const base = (path: string): string => (path === '' ? '.' : path.replace(/(?<=.)\/+$/, '').replace(/^.*\/(?=.)/s, ''));
 const extension = (path: string): string => /\.[^./]*$/.exec(path)?.[0] ?? '';

@@ -1,4 +1,5 @@
 // Parses and compares Kubernetes versions, and lists the image versions bundled with each minor version of kubeadm.
+import { compareVersions } from '#lib/formats/versionOrder.ts';
 import { type Release, releaseOf } from '#releases/index.ts';
 
 export interface KubeadmVersion {
@@ -20,13 +21,6 @@ export function parseKubeadmVersion(text: string): KubeadmVersion | undefined {
 /** Formats a version without the `v` prefix, such as `1.2.3`. */
 export const formatKubeadmVersion = ({ major, minor, patch, pre }: KubeadmVersion): string =>
   `${major}.${minor}.${patch}${pre ? `-${pre}` : ''}`;
-
-/** Returns a negative number if `a` is older than `b`. A prerelease is older than its release. */
-export function compareVersions(a: KubeadmVersion, b: KubeadmVersion): number {
-  const difference = a.major - b.major || a.minor - b.minor || a.patch - b.patch;
-  if (difference !== 0 || a.pre === b.pre) return difference;
-  return a.pre === '' ? 1 : b.pre === '' ? -1 : a.pre.localeCompare(b.pre, 'en', { numeric: true });
-}
 
 export const isOlder = (a: KubeadmVersion, b: KubeadmVersion): boolean => compareVersions(a, b) < 0;
 

@@ -1,7 +1,9 @@
 // Reduces a workload to named fields, so that equivalent manifests, such as a recreated one, have equal fields.
+
 import type { Container, PodSpec } from '#kubernetes/apis/types.ts';
+import { toCanonicalJson } from '#lib/formats/canonicalJson.ts';
 import { shortRepositoryOf } from '#lib/formats/imageReference.ts';
-import { isObject, type Json, toSortedJson } from '#lib/json.ts';
+import { isObject, type Json } from '#lib/json.ts';
 import { listNginxStatements } from '#node/containers/index.ts';
 import type { ApplicationObject } from './objects.ts';
 
@@ -13,7 +15,7 @@ type FieldEntry = [name: string, value: string];
 function flatten(value: Json, path = ''): FieldEntry[] {
   if (isObject(value)) return Object.keys(value).flatMap((key) => flatten(value[key], path ? `${path}.${key}` : key));
   if (value === undefined || value === false || value?.length === 0) return [];
-  return [[path, typeof value === 'string' ? value : toSortedJson(value)]];
+  return [[path, typeof value === 'string' ? value : toCanonicalJson(value)]];
 }
 
 const formatArgument = (word: string): string => (/^$|[\s;]/.test(word) ? JSON.stringify(word) : word);
@@ -49,7 +51,7 @@ function listContainerFields(container: Container, pod: PodSpec): FieldEntry[] {
   const entries = [
     ...flatten({ ...rest, ...derived }),
     ...env.map(({ name: variable, value = '', valueFrom }): FieldEntry => {
-      const source = valueFrom?.secretKeyRef ? 'a key of a Secret' : valueFrom && toSortedJson(valueFrom);
+      const source = valueFrom?.secretKeyRef ? 'a key of a Secret' : valueFrom && toCanonicalJson(valueFrom);
       return [`variable ${variable}`, source ?? `"${shortenHost(variable, value)}"`];
     }),
     ...volumeMounts.map(({ name: volume, mountPath }): FieldEntry => {

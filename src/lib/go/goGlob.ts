@@ -1,6 +1,7 @@
-// Glob matching: Go's path/filepath patterns for .helmignore and --show-only, and gobwas/glob patterns for .Files.Glob.
-import { goRegexp } from '#lib/go/goRegexp.ts';
-import { escapeRegExp } from '#lib/strings.ts';
+// Glob matching: Go's path/filepath patterns, and the gobwas/glob patterns of Helm's .Files.Glob.
+
+import { escapeRegExp } from '../strings.ts';
+import { goRegexp } from './goRegexp.ts';
 
 /**
  * Parses the character class that starts at `at` into regular expression source and its end index. Returns undefined if
