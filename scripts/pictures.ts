@@ -64,16 +64,16 @@ const startSprint: readonly Step[] = [
 ];
 
 const sprintAnswers = [
-  'k set image deploy tickets -n lagoon app=nginx:1.29',
-  `k patch pvc assets -n canyon -p '{"spec":{"resources":{"requests":{"storage":"12Gi"}}}}'`,
+  'k get po -n fjord --sort-by=.metadata.creationTimestamp -o name > /opt/drill/age.txt',
+  'k create role tracker -n delta --verb=get,list,watch --resource=pods,configmaps',
   '?',
-  'k create cm settings -n summit --from-file=start.html=index.html',
-  'k exec deploy/gallery -n summit -- printenv PORT > /opt/drill/out.txt',
-  'k create svc externalname outlet -n harbor --external-name=queue.example.net',
-  `k patch queue wallet -n mesa --type=merge -p '{"spec":{"size":5}}'`,
-  'k get po -A --field-selector spec.nodeName=node02 -o name > /opt/drill/on-node.txt',
-  'k autoscale deploy gallery -n meadow --min=2 --max=8 --cpu=65%',
-  `k get no node01 -o jsonpath='{.status.conditions[?(@.type=="Ready")].reason}' > /opt/drill/out.txt`,
+  'k get no node01 -o jsonpath={.status.nodeInfo.kernelVersion} > /opt/drill/kernel.txt',
+  `k patch secret keyring -n coast -p '{"stringData":{"user":"grace"}}'`,
+  'k get no -o jsonpath={..architecture} > /opt/drill/out.txt',
+  'k rollout pause deploy forum -n summit',
+  'k run beacon -n harbor --image=nginx:1.29 -l tier=shore',
+  'k label no node02 disk=nvme --overwrite',
+  'k set image deploy search -n fjord app=nginx:1.29',
 ];
 const sprintSteps = sprintAnswers.map(
   (line, i): Step =>
