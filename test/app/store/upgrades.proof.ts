@@ -6,9 +6,18 @@ import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { openLab } from '#app/cluster/index.ts';
 import { createDiskSessionStore } from '#app/session/diskSessionStore.ts';
 import { countWarnings } from '#app/system/report.ts';
+import type { Json } from '#lib/json.ts';
 import { StudyModel } from '#practice/progress/study/index.ts';
 import { Session } from '#practice/session/index.ts';
 import { extractArchive, savedDirectory } from './savedData.ts';
+
+/** The one value in the archives that a migration replaces. All others must stay as they are. */
+const withNotScored = (progress: Json): Json =>
+  JSON.parse(JSON.stringify(progress), (_, value) =>
+    value?.findings?.[0]?.found === 'counts only together with another check that passes'
+      ? { ...value, notScored: true, findings: [] }
+      : value,
+  );
 
 function openSaved(file: string, name: 'lab' | 'exam') {
   const root = mkdtempSync(join(tmpdir(), 'saved-'));
@@ -17,7 +26,7 @@ function openSaved(file: string, name: 'lab' | 'exam') {
   const readLine = (path: string, index: number) =>
     JSON.parse(readFileSync(join(home, path), 'utf8').split('\n')[index]!);
   const header = readLine('cluster.json', 0);
-  const progress = readLine('progress/progress.json', 1);
+  const progress = withNotScored(readLine('progress/progress.json', 1));
   const warnings = countWarnings();
 
   vi.useFakeTimers({ toFake: ['Date'], now: header.at + 60_000 });
