@@ -1,4 +1,5 @@
 // Tests the rules that apply to the actions of every screen, the help page, translations and highlighting.
+
 import { expect, it } from 'vitest';
 import { loadTranslations } from '#app/content/translations.ts';
 import { keyTable } from '#app/system/keyTable.ts';
@@ -6,13 +7,15 @@ import type { ScreenName } from '#app/ui/context.ts';
 import { type Action, actionHelp } from '#app/ui/frame/actions.ts';
 import { renderCodeLines } from '#app/ui/text/code.ts';
 import { createTheme } from '#app/ui/text/theme.ts';
+import { createKubectlTerminal } from '../../node/containers/clusterSession.ts';
 import { findMissingWayBack, findMisusedKeys, findUnreachableActions } from './keyRules.ts';
+import { observerFactory } from './observer.ts';
 import { keys, openTestApp, sizes } from './window.tsx';
 
 it.each<ScreenName>(['home', 'labs', 'lab', 'sandbox', 'tutorial', 'tutorials', 'live', 'exams', 'draw', 'drills'])(
   '%s follows the table of keys, and has every action in the menu',
   (name) => {
-    const { app, deps } = openTestApp(80, 24);
+    const { app, deps } = openTestApp(80, 24, { observeCluster: observerFactory(createKubectlTerminal().cluster) });
     deps.session.start('web');
     app.navigate(name);
     app.flush();

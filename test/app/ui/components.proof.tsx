@@ -1,33 +1,14 @@
 // Tests full frames of the components view while commands run against a cluster.
+
 import { expect, it } from 'vitest';
 import { loadTranslations } from '#app/content/translations.ts';
-import type { AppClusterObserver } from '#app/ui/appDeps.ts';
 import { openTutorial } from '#app/ui/screens/sandbox/open.ts';
 import { createTheme } from '#app/ui/text/theme.ts';
 import { widthOf } from '#app/ui/text/width.ts';
-import { observeTraffic } from '#cluster/trafficLog.ts';
-import type { Cluster } from '#practice/live/trace/index.ts';
-import { runScriptOnHost } from '#practice/runner/scripts/run.ts';
 import { maskDiagram } from '../../masks.ts';
 import { createKubectlTerminal } from '../../node/containers/clusterSession.ts';
+import { observerFactory } from './observer.ts';
 import { keys, openTestApp, sizes } from './window.tsx';
-
-const observerFactory = (cluster: Cluster): (() => AppClusterObserver) => {
-  const type: AppClusterObserver['type'] = (lines) => {
-    for (const { host, line } of lines) {
-      const { status, stderr } = runScriptOnHost(cluster, host, line);
-      if (status !== 0) return stderr;
-    }
-    return undefined;
-  };
-  const poller: AppClusterObserver = {
-    ...{ cluster, type, listens: false, close: () => {} },
-    watch: () => {
-      if (poller.listens) observeTraffic(cluster.state);
-    },
-  };
-  return () => poller;
-};
 
 it.each(sizes)('shows at %dx%d who does what because of a command', async (columns, rows) => {
   const { type, cluster, pass } = createKubectlTerminal();

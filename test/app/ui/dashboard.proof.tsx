@@ -1,6 +1,9 @@
 // Tests full dashboard frames for a small cluster with a problem and for one with 200 Pods.
+
 import { expect, it } from 'vitest';
 import type { ClusterOverview, DashboardNodeSummary, DashboardPodSummary } from '#practice/live/dashboard/index.ts';
+import { createKubectlTerminal } from '../../node/containers/clusterSession.ts';
+import { observerFactory } from './observer.ts';
 import { keys, openTestApp, waitForStableFrame } from './window.tsx';
 
 const pod = (name: string, more: Partial<DashboardPodSummary> = {}): DashboardPodSummary => ({
@@ -91,7 +94,9 @@ it.each([
   [140, 45],
   [200, 60],
 ])('shows a small cluster and a large one at %dx%d', async (columns, rows) => {
-  const { app, frame, type, deps } = openTestApp(columns, rows);
+  const { app, frame, type, deps } = openTestApp(columns, rows, {
+    observeCluster: observerFactory(createKubectlTerminal().cluster),
+  });
   deps.dashboard.overview = small;
   app.navigate('live');
   await type('');
@@ -105,7 +110,9 @@ it.each([
 });
 
 it('selects with the arrow keys, describes with Enter, and stops watching on exit', async () => {
-  const { app, frame, type, deps } = openTestApp(80, 24);
+  const { app, frame, type, deps } = openTestApp(80, 24, {
+    observeCluster: observerFactory(createKubectlTerminal().cluster),
+  });
   deps.dashboard.overview = small;
   app.openSection('sandbox');
   await type('');
@@ -136,7 +143,9 @@ it('selects with the arrow keys, describes with Enter, and stops watching on exi
 });
 
 it('reports an unreachable API server and shows the last known state', async () => {
-  const { app, frame, type, deps } = openTestApp(80, 24);
+  const { app, frame, type, deps } = openTestApp(80, 24, {
+    observeCluster: observerFactory(createKubectlTerminal().cluster),
+  });
   Object.assign(deps.dashboard, { overview: small, error: 'connection refused' });
   app.openSection('sandbox');
   await type('');
