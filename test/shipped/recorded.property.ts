@@ -1,5 +1,7 @@
 // The built kubectl agrees with the recordings. A process per command is 50 times slower than running in-process.
+
 import { onTestFinished } from 'vitest';
+import { baselineRelease } from '#releases/index.ts';
 import type { Property } from '../explore/property.ts';
 import { expectRecorded, profileOf, recordingStartTime, replay, sessionsOf, topics } from '../recorded/recordings.ts';
 import { commandTime } from '../recorded/user.ts';
@@ -28,7 +30,7 @@ export const builtRecordings: Property = {
     const template = new ShippedUser(recordingStartTime);
     onTestFinished(() => template.leave());
     template.type(
-      `cka-lab cluster new --profile ${profileOf(session)}; cka-lab clock advance 1h; cka-lab clock advance 1h`,
+      `cka-lab cluster new --profile ${profileOf(session)} --kubernetes ${baselineRelease.name}; cka-lab clock advance 1h; cka-lab clock advance 1h`,
     );
     expectRecorded(session, await replay(session, (files) => new ReplayingUser(template, files)));
   },

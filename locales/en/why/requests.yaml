@@ -23,6 +23,6 @@ patchOmitsNamespace: 'A patch names {kind} {name} without a namespace, and no re
 patchTarget: 'A patch names {kind} {name} in namespace {namespace}, and no resource matches it. The apiVersion, kind, name and namespace must all match.'
 conflictingVariable: etcdctl rejects a flag if the environment variable for the same setting is also set. Run `unset {name}`, or omit the flag.
 masterTaint: 'kubeadm no longer sets the taint node-role.kubernetes.io/master. Use node-role.kubernetes.io/control-plane instead.'
-gatewayProfile: 'Install the Gateway API and a controller, or replace the sandbox with a cluster that has both. Outside the app, run `cka-lab cluster new --profile gw --kubernetes current`.'
+gatewayProfile: 'Install the Gateway API and a controller, or replace the sandbox with a cluster that has both. Outside the app, run `cka-lab cluster new --profile gw`.'
 preflight: 'kubeadm stops because these preflight checks fail: {checks}.'
 host: 'the host {host}'

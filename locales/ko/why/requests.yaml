@@ -22,6 +22,6 @@ patchOmitsNamespace: '패치가 네임스페이스 없이 {kind} {name} 오브�
 patchTarget: '패치가 {namespace} 네임스페이스의 {kind} {name} 오브젝트를 지정하는데 일치하는 리소스가 없습니다. apiVersion, kind, 이름, 네임스페이스가 모두 일치해야 합니다.'
 conflictingVariable: etcdctl은 같은 설정의 환경 변수가 함께 설정되어 있으면 플래그를 거부합니다. `unset {name}`을(를) 실행하거나 플래그를 생략하세요.
 masterTaint: 'kubeadm은 더 이상 node-role.kubernetes.io/master 테인트를 설정하지 않습니다. 대신 node-role.kubernetes.io/control-plane을 사용하세요.'
-gatewayProfile: 'Gateway API와 컨트롤러를 설치하거나, 둘 다 갖춘 클러스터로 샌드박스를 교체하세요. 앱 밖에서 `cka-lab cluster new --profile gw --kubernetes current` 명령을 실행하면 됩니다.'
+gatewayProfile: 'Gateway API와 컨트롤러를 설치하거나, 둘 다 갖춘 클러스터로 샌드박스를 교체하세요. 앱 밖에서 `cka-lab cluster new --profile gw` 명령을 실행하면 됩니다.'
 preflight: '다음 사전 점검이 실패하여 kubeadm이 중단됩니다: {checks}.'
 host: '{host} 호스트'

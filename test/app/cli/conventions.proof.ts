@@ -177,7 +177,7 @@ describe('status and the short forms', () => {
       finishedAt: null,
     });
     expect(complete('tutorial s')).toBe('services scheduling storage storage-classes :4');
-    expect(run('walk pod')).toBe(
+    expect(run('tutorial pod')).toBe(
       '2> cka-lab: Unknown tutorial "pod". Did you mean pods? Run `cka-lab tutorial list` to list the tutorials.\n=> 1\n',
     );
   });

@@ -87,7 +87,7 @@ const examples: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   kubectl: { 'cka-lab kubectl get pods -A': 'List all Pods', 'cka-lab kubectl --help': 'Show the help of kubectl' },
   helm: { 'cka-lab helm list -A': 'List all releases', 'cka-lab helm --help': 'Show the help of helm' },
   clock: { 'cka-lab clock advance 5m': 'Skip five minutes' },
-  cluster: { 'cka-lab cluster new --profile ha --kubernetes current': 'Create a highly available cluster' },
+  cluster: { 'cka-lab cluster new --profile ha': 'Create a highly available cluster' },
   lab: { 'cka-lab lab new st-my-lab': 'Create a lab from a template' },
   completion: {
     'eval "$(cka-lab completion bash)"': 'Add to ~/.bashrc',

@@ -469,7 +469,7 @@ describe('a sprint', () => {
       ▄▀▀▄ ▄▀▀▄ ▄▀▀▄   Seed 7: a chosen seed sets no record
         ▄▀ █  █ █  █   Speed, where 100 is the target pace
       ▄█▄▄ ▀▄▄▀ ▀▄▄▀   10 of 10 right the first time                   ▅█  2 sprints
-      ✓ events --types                                                  10 s of 20 s
+      ✓ set env --from                                                  12 s of 24 s
 
       ▄▀▀▄ ▄▀▀▄   A record needs all 10 without a skip or a hint
       ▄▀▀▄ █  █   Speed, where 100 is the target pace
