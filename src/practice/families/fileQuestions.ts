@@ -29,12 +29,21 @@ export interface FileQuestion
   answer: string | { names: readonly string[] } | { lines: readonly string[] } | CheckCondition[];
 }
 
-export function listAnswerConditions({ answer, subject }: Pick<FileQuestion, 'answer' | 'subject'>): CheckCondition[] {
-  if (Array.isArray(answer)) return answer;
+/** Returns the fields of a `file` check that grade the answer. */
+export function expectAnswer({
+  answer,
+  subject,
+}: Pick<FileQuestion, 'answer' | 'subject'>): Pick<FileSpec, 'conditions' | 'entries'> {
+  if (Array.isArray(answer)) return { conditions: answer };
   if (typeof answer === 'string')
-    return [{ that: `value == ${JSON.stringify(answer)}`, expect: `only ${subject}`, found: 'value' }];
-  const isOrdered = 'lines' in answer;
-  const items = JSON.stringify(isOrdered ? answer.lines : answer.names);
+    return { conditions: [{ that: `value == ${JSON.stringify(answer)}`, expect: `only ${subject}`, found: 'value' }] };
+
+  const entries = 'lines' in answer ? answer.lines : answer.names;
+  return { entries, conditions: listEntryConditions(entries, subject, 'lines' in answer) };
+}
+
+function listEntryConditions(required: readonly string[], subject: string, isOrdered: boolean): CheckCondition[] {
+  const items = JSON.stringify(required);
   const entries = 'string(size(value)) + (size(value) == 1 ? " entry: " : " entries: ") + value.join(", ")';
   return [
     {
@@ -54,7 +63,7 @@ export function listAnswerConditions({ answer, subject }: Pick<FileQuestion, 'an
           {
             that: `value == ${items} || value.sort() != ${items}.sort()`,
             expect: 'the required order',
-            found: `dyn(${JSON.stringify(answer.lines.map((_, i) => i))}).filter(i, value[i] != ${items}[i]).map(i, "entry " + string(int(i) + 1) + " is out of order: " + value[i])[0]`,
+            found: `dyn(${JSON.stringify(required.map((_, i) => i))}).filter(i, value[i] != ${items}[i]).map(i, "entry " + string(int(i) + 1) + " is out of order: " + value[i])[0]`,
           },
         ]
       : []),
@@ -84,7 +93,7 @@ export function askForFile(question: FileQuestion): Subtask {
         as,
         ...((as === 'names' || as === 'column') && { nameKind: question.nameKind ?? '' }),
         ...(question.with && { with: question.with }),
-        conditions: listAnswerConditions(question),
+        ...expectAnswer(question),
       },
     ],
     ...(question.inspect && { inspect: question.inspect }),

@@ -13,7 +13,7 @@ import { listAwaitedItems } from './items/dependencies.ts';
 import type { Lab } from './lab.ts';
 import { findLabHost, type LabCluster, resolveLabHostname } from './labCluster.ts';
 import { canGradeOnRealCluster, selectRealClusterChecks } from './realClusterChecks.ts';
-import { type CheckResult, computeScore, type LabScore, withScoreLimit } from './score.ts';
+import { type CheckResult, computeScore, type LabScore, limitedPoints } from './score.ts';
 import type { LabSnapshot } from './snapshot.ts';
 import { withoutUnstatedSlip } from './stated.ts';
 
@@ -172,16 +172,21 @@ export const hasItems = (checks: readonly CheckSpec[]): boolean =>
 
 const maxFoundLength = 320;
 
-const completeFinding = ({ source, found, awaited: _, ...finding }: Finding): Finding => ({
+const completeFinding = ({ source, found, awaited: _, isHarmful: __, ...finding }: Finding): Finding => ({
   ...finding,
   found: [found, source].flatMap((text) => (text === undefined ? [] : shortenText(text, maxFoundLength))).join('; '),
 });
 
-/** A saved finding already has its limit. */
-const applyScoreLimit = ({ maxPoints }: CheckSpec, findings: readonly Finding[]): Finding[] =>
-  findings.map((finding, i) =>
-    i > 0 || maxPoints === undefined || finding.maxPoints !== undefined ? finding : withScoreLimit(finding, maxPoints),
+const isConstraint = (spec: CheckSpec): boolean => protects(spec) || spec.items?.length === 0;
+
+/** The lowest limit wins. Harm sets none in an item, whose weight already charges it. */
+function applyScoreLimit(spec: CheckSpec, finding: Finding): Finding {
+  const isHarm = (finding.isHarmful || finding.slip === 'allowed') && isConstraint(spec);
+  const limits = [finding.maxPoints, spec.maxPoints, isHarm ? limitedPoints : undefined].flatMap(
+    (limit) => limit ?? [],
   );
+  return limits.length > 0 ? { ...finding, maxPoints: Math.min(...limits) } : finding;
+}
 
 function resultOf(spec: CheckSpec, findings: readonly Finding[], reached: boolean): CheckResult {
   const { id, kind, title, weight } = spec;
@@ -199,8 +204,8 @@ function resultOf(spec: CheckSpec, findings: readonly Finding[], reached: boolea
     ...(why === undefined ? {} : { why }),
     passed,
     ...(notScored ? { notScored } : {}),
-    points: passed ? weight : 0,
-    findings: applyScoreLimit(spec, findings.map(completeFinding)),
+    points: passed ? weight : Math.floor(weight * (findings[0]?.share ?? 0)),
+    findings: findings.map((finding) => completeFinding(applyScoreLimit(spec, finding))),
     ...(awaited.length > 0 ? { awaited } : {}),
     ...(symptom && { symptom: { expected: symptom.expected, found: shortenText(symptom.found, maxFoundLength) } }),
   };

@@ -80,6 +80,7 @@ export {
   type LabScore,
   maxPointsOf,
   sortFailures,
+  withLimitNote,
 } from './score.ts';
 export { createLabMatcher } from './search.ts';
 export { loadSkills, type Skill } from './skills.ts';

@@ -1,5 +1,5 @@
 // Scoring: each check earns its points independently, except that protective checks count only if a goal check passes.
-// A finding can limit the total.
+// A finding can limit the total, or leave its check a share of the points.
 
 import type { CheckInputs } from './checks/inputs.ts';
 import type { AwaitedState, Finding } from './checks/kind.ts';
@@ -23,6 +23,8 @@ export interface CheckResult {
   notScored?: true;
   /** The reasons that the check failed. Empty if it passed. */
   findings: readonly Finding[];
+  /** Set if a finding of this check has lowered the total to this limit. */
+  limit?: number;
   /** What has to work for the check to pass. Not set if only values are wrong. */
   awaited?: readonly AwaitedState[];
   /** The first finding that a user of the cluster would see, without the objects or the rules that are responsible. */
@@ -78,19 +80,30 @@ export const maxPointsOf = ({ left = [] }: Pick<LabScore, 'left'>): number =>
 /** A score that omits checks can pass, but does not show that the lab is solved. */
 export const isSolvingScore = ({ passed, left }: LabScore): boolean => passed && left === undefined;
 
-/** Limits the score, and says so in the finding. */
-export const withScoreLimit = (finding: Finding, maxPoints: number): Finding => ({
-  ...finding,
-  found: `${finding.found} (this limits the score to ${maxPoints})`,
-  maxPoints,
-});
+/** The limit for a harmful answer, which is below the exam's passing score. */
+export const limitedPoints = 60;
 
-export function computeScore(results: readonly CheckResult[], left: NonNullable<LabScore['left']> = []): LabScore {
+/** For display: the finding that has lowered the score says so. An exam has its own points, so its unit is `%`. */
+export function withLimitNote({ limit, ...result }: CheckResult, unit = ''): CheckResult {
+  const { findings } = result;
+  if (limit === undefined) return result;
+
+  const cause = findings.find(({ maxPoints }) => maxPoints === limit) ?? findings[0];
+  const note = ` (this limits the score to ${limit}${unit})`;
+  return {
+    ...result,
+    findings: findings.map((finding) => (finding === cause ? { ...finding, found: finding.found + note } : finding)),
+  };
+}
+
+export function computeScore(checked: readonly CheckResult[], left: NonNullable<LabScore['left']> = []): LabScore {
+  const limitOf = ({ findings }: CheckResult): number => Math.min(...findings.flatMap((each) => each.maxPoints ?? []));
   // A step without checks always passes.
-  const earned = results.length + left.length === 0 ? 100 : results.reduce((sum, result) => sum + result.points, 0);
-  const points = Math.min(
-    earned,
-    ...results.flatMap(({ findings }) => findings.flatMap((each) => each.maxPoints ?? [])),
+  const earned = checked.length + left.length === 0 ? 100 : checked.reduce((sum, result) => sum + result.points, 0);
+  const points = Math.min(earned, ...checked.map(limitOf));
+
+  const results = checked.map((result) =>
+    points < earned && limitOf(result) === points ? { ...result, limit: points } : result,
   );
   return { points, passed: points === maxPointsOf({ left }), results, ...(left.length > 0 ? { left } : {}) };
 }

@@ -1,5 +1,5 @@
 // Rounds the points of an exam to tenths, so that those of checks add up to their task, and those of tasks to the score.
-import type { CheckResult } from '../labs/score.ts';
+import { type CheckResult, withLimitNote } from '../labs/score.ts';
 import type { TaskRecord } from './examRecord.ts';
 
 export interface TaskWithPoints extends TaskRecord {
@@ -44,6 +44,6 @@ export function addCheckPoints({ results, weight, earned }: TaskWithPoints): Che
 
   return results.map((result, index) => {
     const points = gains[index] ?? 0;
-    return { ...result, inExam: { points, weight: roundToTenth(points + (losses[index] ?? 0)) } };
+    return { ...withLimitNote(result, '%'), inExam: { points, weight: roundToTenth(points + (losses[index] ?? 0)) } };
   });
 }

@@ -190,9 +190,9 @@ it.each([
   ]);
 });
 
-it('limits the score while a check with maxPoints fails, and says so', () => {
+it('limits the score while a check with maxPoints fails', () => {
   const { points, results } = gradeSecondItem('maxPoints: 20', createApp(1));
-  expect([points, results[1]?.findings[0]?.found]).toEqual([20, '2 (this limits the score to 20)']);
+  expect([points, results[1]?.limit]).toEqual([20, 20]);
 });
 
 it.each([

@@ -1,5 +1,12 @@
 // The `--json` output of `check`, `task` and `labs`. These fields are a public interface (docs/scripting.md).
-import { checkStatusOf, type Lab, maxPointsOf, taskHosts, withLocalPaths } from '#practice/labs/index.ts';
+import {
+  checkStatusOf,
+  type Lab,
+  maxPointsOf,
+  taskHosts,
+  withLimitNote,
+  withLocalPaths,
+} from '#practice/labs/index.ts';
 import {
   type DiagnosedScore,
   isFinalCheck,
@@ -47,7 +54,7 @@ const setupFields = (steps: OpenLab['steps']) =>
 export function scoreFields(score: ExplainedScore, open: OpenLab, after = open): object {
   const { lab, timeUsed } = open;
   const checks = score.results.map((result) => {
-    const { id, title, weight, points, passed, why, findings } = withLocalFindings(result, (text) =>
+    const { id, title, weight, points, passed, why, findings } = withLocalFindings(withLimitNote(result), (text) =>
       withShellPaths(text, lab),
     );
     return {

@@ -2,7 +2,7 @@
 import { expectThat } from '../checks.ts';
 import { kubernetesDocs } from '../docs.ts';
 import { defineGoal, type TaskContent } from '../family.ts';
-import { askForFile, type FileQuestion } from '../fileQuestions.ts';
+import { askForFile, expectAnswer, type FileQuestion } from '../fileQuestions.ts';
 import type { Manifest } from '../manifests.ts';
 import { script, stepComment, tableColumns, taskScript, withOutput } from '../scripts.ts';
 import { composeTask, type Subtask } from '../subtasks.ts';
@@ -29,6 +29,12 @@ interface DiscoverySpec {
   asksNamespaced: boolean;
   questions: (typeof questions)[number][];
 }
+
+/** With the outsider, the other group has as many CRDs as the requested one, so listing all of them earns nothing. */
+const legacyKinds = [
+  { kind: 'Archive', plural: 'archives' },
+  { kind: 'Mirror', plural: 'mirrors' },
+];
 
 type DiscoveryQuestion = Omit<FileQuestion, 'passage' | 'file' | 'why' | 'hint'>;
 
@@ -74,14 +80,19 @@ function describeListQuestions({
 }: DiscoverySpec): Record<'crds' | 'scope' | 'version', DiscoveryQuestion> {
   const resources = `kubectl api-resources --api-group=${group} --no-headers`;
   const scope = asksNamespaced ? 'namespaced' : 'cluster-scoped';
+  const inScope = {
+    subject: `the ${scope} kinds of the group`,
+    answer: { names: kinds.filter((_, i) => i < 2 === asksNamespaced).map(({ kind }) => kind) },
+  };
   const printKind = "awk '{print $NF}'";
   return {
     crds: describeCrdsQuestion(group, kinds),
     scope: {
       step: `Write the kinds of the ${scope} resources in the API group ${code(group)} to \`~/scope.txt\`, one per line.`,
-      subject: `the ${scope} kinds of the group`,
+      subject: inScope.subject,
       as: 'column',
-      answer: { names: kinds.filter((_, i) => i < 2 === asksNamespaced).map(({ kind }) => kind) },
+      // Two of the three kinds can be right, so a share would pay for listing them all.
+      answer: expectAnswer(inScope).conditions,
       inspect: script(
         stepComment(`List the ${scope} resources of the group`),
         `kubectl api-resources --api-group=${group} --namespaced=${asksNamespaced}`,
@@ -225,7 +236,9 @@ function buildDiscoveryTask(spec: DiscoverySpec): TaskContent {
     hints: ['`kubectl get crds` lists the installed CRDs.'],
     setup: [
       ...kinds.map((custom, i) => define(custom, group, i < 2, i === 0 ? version : 'v1')),
-      define(outsider, `legacy.${group}`, spec.asksNamespaced),
+      ...[outsider, ...legacyKinds].map((names) =>
+        define({ ...outsider, ...names }, `legacy.${group}`, spec.asksNamespaced),
+      ),
     ],
   });
 }

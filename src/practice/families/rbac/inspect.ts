@@ -2,7 +2,7 @@
 
 import type { PolicyRule } from '#kubernetes/apis/types.ts';
 import { defineGoal, type TaskContent } from '../family.ts';
-import { listAnswerConditions } from '../fileQuestions.ts';
+import { expectAnswer } from '../fileQuestions.ts';
 import type { Manifest } from '../manifests.ts';
 import { namespaceNames, neutralNames } from '../names.ts';
 import { requireToPass } from '../points.ts';
@@ -268,7 +268,7 @@ const createAuditChecks = (answer: readonly string[]): TaskContent['checks'] => 
     path: 'accounts.txt',
     as: 'column',
     nameKind: 'serviceaccount',
-    conditions: listAnswerConditions({ answer: { names: answer }, subject: 'the matching ServiceAccounts' }),
+    ...expectAnswer({ answer: { names: answer }, subject: 'the matching ServiceAccounts' }),
   },
   createRbacProtection('The roles and bindings are unchanged', rbacKinds, { forbidNew: true }),
 ];

@@ -22,6 +22,8 @@ export interface FileSpec extends CheckSpec {
   nameKind?: string;
   with?: Record<string, CheckTarget>;
   conditions: CheckCondition[];
+  /** The exact list that the conditions require, so that a part of it earns its share. Only generated tasks set it. */
+  entries?: readonly string[];
   kept?: boolean;
   ifExists?: boolean;
 }
@@ -141,6 +143,18 @@ export function reportUnwrittenFile(text: string | undefined, path: string, worl
   };
 }
 
+/** A list that is not entirely right stays below the pass mark. */
+const maxShare = 0.65;
+
+/** Each wrong entry cancels a right one, so that listing every candidate does not pay. */
+function computeShare(written: readonly string[], required: readonly string[]): number {
+  const missing = [...required];
+  for (const entry of written) if (missing.includes(entry)) missing.splice(missing.indexOf(entry), 1);
+
+  const wrong = written.filter((entry) => !required.includes(entry));
+  return Math.min(maxShare, (required.length - missing.length - wrong.length) / required.length);
+}
+
 export const file: CheckKind<FileSpec> = {
   kind: 'file',
   description: 'An answer file; conditions see its content as `value`',
@@ -174,7 +188,7 @@ export const file: CheckKind<FileSpec> = {
       : validateAnswerPath(spec.path),
   variables: ({ as }) => (as === 'kustomization' ? ['value', 'built'] : ['value']),
   anywhere: isInWorkingDirectory,
-  run({ path, host, as = 'text', nameKind, conditions, with: others, ifExists }, { world, readFile }) {
+  run({ path, host, as = 'text', nameKind, conditions, entries, with: others, ifExists }, { world, readFile }) {
     const text = readFile(path, host);
     if (!text?.trim()) return ifExists ? [] : [reportUnwrittenFile(text, path, world, host)];
 
@@ -196,9 +210,12 @@ export const file: CheckKind<FileSpec> = {
     if ('error' in build) return [{ expected: `a kustomization that builds in ${expected}`, found: build.error }];
 
     const variables = { ...(as === 'kustomization' ? { built: build.objects } : {}), value };
-    return evaluateConditions(
+    const findings = evaluateConditions(
       conditions,
       toCel({ ...resolveWithVariables(world, others), ...variables }) as Record<string, unknown>,
     );
+
+    const share = entries ? computeShare(value, entries) : 0;
+    return findings.map((finding, i) => (i === 0 && share > 0 ? { ...finding, share } : finding));
   },
 };

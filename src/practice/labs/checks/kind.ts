@@ -80,6 +80,10 @@ export interface Finding {
   slip?: SlipKind;
   /** The highest total score while this finding remains. */
   maxPoints?: number;
+  /** It shows more access or a deletion. In a constraint, the grader turns this into `maxPoints`. */
+  isHarmful?: true;
+  /** The part of its weight that the failed check still earns, from 0 to 1. Only a check's first finding has it. */
+  share?: number;
   /** The mistake is in an object that exists, so it is crossed whatever the items in `after` do. */
   isIndependent?: true;
   /** The grader moves this to the result. */

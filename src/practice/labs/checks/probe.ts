@@ -180,7 +180,13 @@ function evaluateOutcome(
   const what = describeDestination(target);
   if (!reachable)
     return outcome.reached
-      ? [{ expected: `${describeClient(from)} cannot connect to ${what}`, found: 'the connection succeeds' }]
+      ? [
+          {
+            expected: `${describeClient(from)} cannot connect to ${what}`,
+            found: 'the connection succeeds',
+            isHarmful: true,
+          },
+        ]
       : [];
 
   const expected = `${describeClient(from)} can connect to ${what}`;

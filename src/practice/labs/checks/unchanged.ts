@@ -7,7 +7,7 @@ import { unpackBaseline } from './baseline.ts';
 import { describeDifferences, describeTextChange, type FieldDifference, listDifferences } from './differences.ts';
 import { isInWorkingDirectory } from './file.ts';
 import type { CheckContext, CheckKind, CheckSpec, Finding } from './kind.ts';
-import { compareSelections, recordSelections } from './protection/compare.ts';
+import { compareSelections, recordSelections, reportDeletion } from './protection/compare.ts';
 import { type ProtectedSelection, selectionsField, validateSelections } from './protection/spec.ts';
 import { isSystemAnnotation } from './systemAnnotations.ts';
 import { type CheckTarget, describeTarget, lookUpTarget, targetFields } from './target.ts';
@@ -96,11 +96,6 @@ const protectedFiles = ({ id, path, paths = [] }: UnchangedSpec): { key: string;
   ...paths.map((each) => ({ key: `${id}:${each}`, path: each })),
 ];
 
-function describeFileChange(old: string | undefined, current: string | undefined): string {
-  if (old === undefined) return 'it was created';
-  return current === undefined ? 'it was deleted' : describeTextChange(old, current);
-}
-
 /** Skips the files that were not yet protected when the attempt started. */
 const compareFiles = (spec: UnchangedSpec, { before, readFile }: CheckContext): Finding[] =>
   protectedFiles(spec)
@@ -109,7 +104,12 @@ const compareFiles = (spec: UnchangedSpec, { before, readFile }: CheckContext): 
       const old = before.files[key] ?? undefined;
       const current = readFile(path, spec.host);
       if (old === current) return [];
-      return [{ expected: `${path} is unchanged`, found: describeFileChange(old, current), slip: 'changed' }];
+
+      const expected = `${path} is unchanged`;
+      if (current === undefined) return [reportDeletion(expected)];
+      return [
+        { expected, found: old === undefined ? 'it was created' : describeTextChange(old, current), slip: 'changed' },
+      ];
     });
 
 function compareSingleObject(spec: UnchangedSpec, { world: { client }, before }: CheckContext): Finding[] {
@@ -119,8 +119,7 @@ function compareSingleObject(spec: UnchangedSpec, { world: { client }, before }:
   // Snapshots saved by older versions contain null fields.
   const old = withoutNulls(before.objects[id]);
   const object = lookUpTarget(client, spec as CheckTarget) as KubeObject | null;
-  if (!object)
-    return old ? [{ expected: describeTarget(spec as CheckTarget), found: 'it was deleted', slip: 'changed' }] : [];
+  if (!object) return old ? [reportDeletion(describeTarget(spec as CheckTarget))] : [];
   return old
     ? differences(spec, withoutBookkeeping(old), withoutBookkeeping(object))
     : [{ expected: `no ${describeTarget(spec as CheckTarget)}`, found: 'it was created' }];
@@ -181,8 +180,10 @@ export const unchanged: CheckKind<UnchangedSpec> = {
   anywhere: isInWorkingDirectory,
   run(spec, context) {
     const findings = [...compareSingleObject(spec, context), ...compareFiles(spec, context)];
-    return findings.length > 0 || !spec.objects
-      ? findings
-      : compareSelections(spec.objects, context.world, unpackBaseline(context.before, spec.id));
+    if (!spec.objects || findings.some(({ isHarmful }) => isHarmful)) return findings;
+
+    // The selections can include the single object, so they add only what would limit the score.
+    const selected = compareSelections(spec.objects, context.world, unpackBaseline(context.before, spec.id));
+    return [...findings, ...selected.filter(({ isHarmful }) => isHarmful || findings.length === 0)];
   },
 };

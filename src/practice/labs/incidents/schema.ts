@@ -114,7 +114,7 @@ export const faultSchema = objectSchema(
     },
     also: stringListField('Other correct repairs'),
     wrong: stringListField('Incomplete or harmful repairs, which must score less than 66'),
-    temporary: stringListField('Repairs that last only until the next reboot, which must lose only its points'),
+    temporary: stringListField('Repairs that last only until the next reboot, which must fail only that check'),
     verification: stringField('A last step of the solution, which reveals the temporary repairs'),
     candidates: {
       ...objectSchema({}, Object.fromEntries(candidateKinds.map((kind) => [kind, verdict]))),

@@ -21,9 +21,10 @@ it('asks to keep a field that a fault has added, without its value', () => {
   const lab = incidentOf('tracker', 'job-deadline');
   const script = patch('cronjob inventory -n parcels', 'remove', '/spec/jobTemplate/spec/activeDeadlineSeconds');
 
-  expect(grade(lab, runRepair(prepareIncident(lab), script)).findings).toEqual([
-    'workarounds: CronJob inventory keeps the activeDeadlineSeconds: it was removed (this limits the score to 60)',
-  ]);
+  expect(grade(lab, runRepair(prepareIncident(lab), script))).toEqual({
+    points: 60,
+    findings: ['workarounds: CronJob inventory keeps the activeDeadlineSeconds: it was removed'],
+  });
 });
 
 it('dates an edited manifest, and names no test Pod in the hints', () => {

@@ -122,15 +122,21 @@ function isRevealed(lab: Incident, state: ClusterState, repair: string): boolean
 /** Returns the problems of the other repairs of an incident with one fault. */
 function proveOtherRepairs(lab: Incident, state: ClusterState): string[] {
   const { also = [], wrong = [], temporary = [] } = lab.incident.faults[0] ?? {};
-  const expectPoints = (scripts: readonly string[], isExpected: (points: number) => boolean): string[] =>
+  const expectPoints = (
+    scripts: readonly string[],
+    isExpected: (points: number, findings: readonly string[]) => boolean,
+  ): string[] =>
     scripts.flatMap((script) => {
       const { points, findings } = gradeAfter(lab, state, script);
-      return isExpected(points) ? [] : [`scores ${points}: ${[script, ...findings].join('\n')}`];
+      return isExpected(points, findings) ? [] : [`scores ${points}: ${[script, ...findings].join('\n')}`];
     });
   return [
     ...expectPoints(also, (points) => points === 100),
     ...expectPoints(wrong, (points) => points < passingScore),
-    ...expectPoints(temporary, (points) => points === 90),
+    ...expectPoints(
+      temporary,
+      (points, findings) => points === 60 && findings.every((one) => one.startsWith('reboot: ')),
+    ),
     ...temporary.flatMap((script) => (isRevealed(lab, state, script) ? [] : `no Verify step reveals: ${script}`)),
   ];
 }

@@ -93,7 +93,7 @@ describe('a repair that disables safeguards', () => {
     const { points, findings } = gradeRepair(application, fault, script);
     expect({ points, findings: findings.toSorted() }).toEqual({
       points: 60,
-      findings: expected.map((finding) => `${finding} (this limits the score to 60)`).toSorted(),
+      findings: expected.toSorted(),
     });
   });
 });
@@ -145,9 +145,7 @@ it('limits the score for read access that the application does not need', () => 
   const script = 'kubectl create rolebinding view -n parcels --clusterrole=view --serviceaccount=parcels:inventory';
   expect(gradeRepair('tracker', 'binding-subject', script)).toEqual({
     points: 60,
-    findings: [
-      expect.stringMatching(/: ServiceAccount parcels\/inventory can also \w+ \S+ in namespace parcels \(this limits/),
-    ],
+    findings: [expect.stringMatching(/: ServiceAccount parcels\/inventory can also \w+ \S+ in namespace parcels$/)],
   });
 });
 
@@ -173,5 +171,5 @@ it('grades an incident that was saved without a baseline or goals', () => {
     'kubectl create rolebinding edit -n parcels --clusterrole=edit --serviceaccount=parcels:inventory',
   );
   runScript(cluster, 'kubectl delete pdb tracking -n parcels');
-  expect(score()).toBe(85);
+  expect(score()).toBe(60);
 });

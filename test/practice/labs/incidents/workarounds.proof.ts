@@ -391,9 +391,7 @@ for (const [i, [application, fault, script, finding]] of shortcuts.entries())
   it(`shortcut ${i} for ${fault} scores 60`, () => {
     const { points, findings } = gradeRepair(application, fault, script);
     expect(points).toBe(60);
-    expect(findings.map((each) => each.replace(/\b10\.\d+\.\d+\.\d+\b/, 'IP'))).toContain(
-      `${finding} (this limits the score to 60)`,
-    );
+    expect(findings.map((each) => each.replace(/\b10\.\d+\.\d+\.\d+\b/, 'IP'))).toContain(finding);
   });
 
 it("a new default class scores 0 while the ticket's Pod is still Pending", () => {
@@ -402,7 +400,7 @@ it("a new default class scores 0 while the ticket's Pod is still Pending", () =>
       "metadata": {"name": "local", "annotations": {"storageclass.kubernetes.io/is-default-class": "true"}}}' | kubectl create -f -`;
   expect(gradeRepair('tracker', 'provisioner-name', script)).toEqual({
     points: 0,
-    findings: ['pods: Pod analytics/notebook is running: it is Pending (this limits the score to 60)'],
+    findings: ['pods: Pod analytics/notebook is running: it is Pending'],
   });
 });
 

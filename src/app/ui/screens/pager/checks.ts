@@ -2,7 +2,7 @@
 import { revealInvisible } from '#lib/formats/printable.ts';
 import { groupBy } from '#lib/groupBy.ts';
 import type { Translations } from '#practice/i18n/index.ts';
-import { type CheckResult, checkStatusOf, type LabScore } from '#practice/labs/index.ts';
+import { type CheckResult, checkStatusOf, type LabScore, withLimitNote } from '#practice/labs/index.ts';
 import { printable } from '#practice/session/index.ts';
 import { splitInlineCode } from '../../text/inlineCode.ts';
 import { hangIndent, type TextStyle, wrapText } from '../../text/textStyle.ts';
@@ -25,11 +25,12 @@ export function listShownResults(
 ): ShownResult[] {
   const counted = results.filter(({ id }) => concealed[id] === 'count');
   const shown = results.flatMap((result): ShownResult[] => {
-    const { id, kind, title, weight, points, passed, symptom, findings } = result;
+    const { id, kind, title, weight, points, passed, symptom, findings, limit } = result;
     const row = { id, kind, title, weight, points, passed };
     if (concealed[id] === 'count') return [];
     if (concealed[id] === 'title') return [{ ...row, findings: [], isConcealed: true }];
-    return [concealed[id] === 'symptom' ? { ...row, findings: symptom ? [symptom] : findings } : result];
+    if (concealed[id] !== 'symptom') return [withLimitNote(result)];
+    return [withLimitNote({ ...row, ...(limit !== undefined && { limit }), findings: symptom ? [symptom] : findings })];
   });
   const [first] = counted;
   if (!first) return shown;

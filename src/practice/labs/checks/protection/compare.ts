@@ -134,6 +134,13 @@ function describeChanges(
   );
 }
 
+export const reportDeletion = (expected: string): Finding => ({
+  expected,
+  found: 'it was deleted',
+  slip: 'changed',
+  isHarmful: true,
+});
+
 function compareObject(
   selection: ProtectedSelection,
   record: ObjectRecord,
@@ -143,8 +150,7 @@ function compareObject(
   const { hashes, pending = [] } = record;
   const expected = `${describeTarget(record)} is ${selection.ignore?.length ? 'otherwise ' : ''}unchanged`;
   if (!hashes) return [];
-  if (!object || object.metadata.deletionTimestamp)
-    return selection.allowDelete ? [] : [{ expected, found: 'it was deleted', slip: 'changed' }];
+  if (!object || object.metadata.deletionTimestamp) return selection.allowDelete ? [] : [reportDeletion(expected)];
   if (!selection.allowRecreate && hashValue(object.metadata.uid) !== record.uid)
     return [{ expected, found: 'it was deleted and recreated', slip: 'anew' }];
 
@@ -196,4 +202,6 @@ export const compareSelections = (
       const records = getOwn(baseline, hashValue(selection));
       return records ? compareSelection(selection, records, world) : [];
     })
+    // A deletion limits the score, so it must not be cut off.
+    .sort((a, b) => Number(b.isHarmful ?? false) - Number(a.isHarmful ?? false))
     .slice(0, maxFindings);

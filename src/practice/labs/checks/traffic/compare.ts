@@ -111,7 +111,14 @@ export function reportViolation({ kind, connections }: TrafficViolation, current
   const describe = (verb: string): string => describeConnection(connection, verb, namespaces, dependsOnAddress);
   const source = describeDeciders(current, (set) => !isOutside(set));
   if (kind === 'excess')
-    return [{ expected: 'only the traffic that the task allows', found: describe('can also connect'), source }];
+    return [
+      {
+        expected: 'only the traffic that the task allows',
+        found: describe('can also connect'),
+        source,
+        isHarmful: true,
+      },
+    ];
   if (kind === 'blocked')
     return [{ expected: 'other traffic is not affected', found: describe('can no longer connect'), source }];
 

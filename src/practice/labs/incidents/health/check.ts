@@ -1,12 +1,12 @@
 // The `health` check, which grades one aspect of an incident. It is generated, and is not part of the lab format.
-import type { CheckContext, CheckKind, CheckSpec, Finding } from '../../checks/kind.ts';
+import type { CheckContext, CheckKind, CheckSpec } from '../../checks/kind.ts';
 import { type SymptomName, symptoms } from '../symptoms.ts';
 import { type HealthAspect, healthAspects } from './aspects.ts';
 import { loadIncidentBaseline, readHealthyBaseline } from './baseline.ts';
 import { checkRecovered, HealthExamination, isSymptomAspect } from './examination.ts';
 import { checkMetrics } from './exercise.ts';
 import { computeBootFingerprints } from './fingerprints.ts';
-import { limitedPoints, limitScore } from './limit.ts';
+import { limitScore } from './limit.ts';
 import type { HealthTarget } from './target.ts';
 
 export interface HealthCheckSpec extends CheckSpec {
@@ -34,17 +34,6 @@ export function createHealthChecks(target: HealthTarget, symptomsOfFaults: reado
     goals,
     ...(reported.length > 1 && { reported }),
   }));
-}
-
-/** Limits the score if the aspect fails and the others would earn more than the limit. */
-function limitFailure(examination: HealthExamination, id: HealthAspect, goals: readonly HealthAspect[]): Finding[] {
-  const findings = examination.findings(id);
-  const passes = (aspect: HealthAspect): boolean => examination.findings(aspect).length === 0;
-  const isLimited =
-    findings.length > 0 &&
-    (goals.some(passes) || examination.isPartlyRepaired()) &&
-    aspects.filter(passes).reduce((sum, aspect) => sum + healthAspects[aspect].weight, 0) > limitedPoints;
-  return findings.map((finding, i) => (isLimited && i === 0 && !finding.maxPoints ? limitScore(finding) : finding));
 }
 
 /** All checks of one grading run share an examination. */
@@ -79,9 +68,7 @@ export const health: CheckKind<HealthCheckSpec> = {
   observe: ({ id, target }, { world }) =>
     id === 'application' ? checkRecovered(world, target) : id === 'operations' ? checkMetrics(world) : [],
   run(spec, context) {
-    const { id, goals } = spec;
-    const examination = getExamination(spec, context);
-    // A repair that is only lost at the next reboot keeps its partial credit.
-    return goals && id !== 'reboot' ? limitFailure(examination, id, goals) : examination.findings(id);
+    const findings = getExamination(spec, context).findings(spec.id);
+    return spec.goals ? findings.map(limitScore) : findings;
   },
 };
