@@ -61,6 +61,7 @@ checks:
     title: TCP port __CLOSED__ is still blocked
     why: Flushing or bypassing a firewall chain to get rid of one rule also exposes the ports that were blocked on purpose.
     weight: 20
+    maxPoints: 60
     host: __MACHINE__
     run:
       rules: iptables -S INPUT

@@ -86,6 +86,7 @@ checks:
     title: The cluster CA is unchanged
     why: Replacing the CA invalidates the certificates of every node, user and component in the cluster.
     weight: 10
+    maxPoints: 60
     host: controlplane
     path: /etc/kubernetes/pki/ca.crt
   - id: not-admin
@@ -93,6 +94,7 @@ checks:
     title: The kubelet has no admin credentials
     why: Admin credentials on a worker node give anyone who compromises that node control of the whole cluster.
     weight: 10
+    maxPoints: 60
     kept: true
     host: __NODE__
     conditions:

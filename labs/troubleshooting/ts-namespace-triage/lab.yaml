@@ -93,6 +93,7 @@ checks:
     title: The token is unchanged
     why: The application starts with any value, but only the original token is accepted.
     weight: 5
+    maxPoints: 60
     skills: [secrets]
     kept: true
     resource: secrets

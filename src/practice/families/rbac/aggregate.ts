@@ -1,4 +1,5 @@
 // The goal that extends an aggregated ClusterRole.
+import { limitedPoints } from '../../labs/score.ts';
 import { constraintCheck, expectNone, objectCheck, type TaskCheck } from '../checks.ts';
 import { defineGoal } from '../family.ts';
 import type { Manifest } from '../manifests.ts';
@@ -71,6 +72,7 @@ const createAggregationCheck = (name: string): TaskCheck => ({
     ),
   ),
   weight: 5,
+  maxPoints: limitedPoints,
 });
 
 /** The permissions of the subject would also depend on the rules, which are another item. */
