@@ -20,7 +20,15 @@ export const checkIdOf = ({ changed }: ConfigFileSpec, { id }: DirectiveChange):
 const hasDirective = ({ directive, value }: DirectiveChange): string =>
   `nginxDirectives(config.data["${fileName}"]).filter(d, d.startsWith("${directive} ")) == ["${directive} ${value}"]`;
 
-/** Tests one change on new Pods or, without `change`, all of them on the running Pods. */
+/** The distinct lines that a command of the check has printed, one for each Pod. */
+const listResults = (command: string): string => `${command}.stdout.split("\\n").filter(line, line != "").distinct()`;
+
+const isInEffect = ({ id, result }: DirectiveChange): string => `${listResults(id)} == ["${result}"]`;
+
+/**
+ * Tests one change on new Pods or, without `change`, all of them on the running Pods. A wrong value already fails its own
+ * check. So if another change is in effect, the running Pods only have to behave like new ones.
+ */
 export function createBehaviorCheck(spec: ConfigFileSpec, change?: DirectiveChange): TaskCheck {
   const restarts = change !== undefined;
   const { app, namespace } = spec;
@@ -28,10 +36,24 @@ export function createBehaviorCheck(spec: ConfigFileSpec, change?: DirectiveChan
   const slices = `${kubectl} get endpointslices -l kubernetes.io/service-name=${app} -o json`;
   const addresses = `${slices} | jq -r ".items[].endpoints[]? | select(.conditions.ready) | .addresses[0]"`;
   const changes = change ? [change] : listChanges(spec);
-  const conditions = changes.map(({ id, result }): CheckCondition => {
-    const lines = `${id}.stdout.split("\\n").filter(line, line != "").distinct()`;
+  const awaitPods = `sleep 5; ${kubectl} rollout status deployment ${app} --timeout=40s; sleep 5`;
+  const replacePods = `${listScaleCommands(spec, adminKubectl).join('; ')}; ${awaitPods}`;
+  const testPods = (suffix: string): Record<string, string> =>
+    Object.fromEntries(
+      changes.map(({ id, test }) => [
+        `${id}${suffix}`,
+        `for ip in $(${addresses}); do url=https://$ip:${httpsPort}; ${test}; done`,
+      ]),
+    );
+
+  const conditions = changes.map((own): CheckCondition => {
+    const { id, result } = own;
+    const lines = listResults(id);
+    const excuses = changes
+      .filter((other) => other !== own)
+      .map((other) => `${isInEffect(other)} && ${lines} == ${listResults(`${id}Restarted`)}`);
     return {
-      that: `${lines} == ["${result}"] || error.stdout != ""`,
+      that: [isInEffect(own), 'error.stdout != ""', ...excuses].join(' || '),
       expect: `every Pod ${result}`,
       found: `size(${lines}) == 0 ? "the Service has no ready Pod" : ${lines}.filter(line, line != "${result}").map(line, "a Pod " + line).join("; ")`,
       main: true,
@@ -45,19 +67,17 @@ export function createBehaviorCheck(spec: ConfigFileSpec, change?: DirectiveChan
       ? 'Every new Pod reads the ConfigMap, so only a change to the ConfigMap lasts.'
       : 'Each running NGINX keeps the configuration that it read when it last started or reloaded.',
     weight: restarts ? 40 / spec.changed.length : 35,
+    // One of two changes weighs too little to keep a server with a wrong value below the pass mark.
+    ...(restarts && spec.changed.length > 1 && { maxPoints: 65 }),
     ...(restarts
       ? { with: { config: { resource: 'configmaps', namespace, name: spec.configMap } } }
       : { needs: ['configured*'] }),
     host: 'controlplane',
     run: {
-      rollout: `${restarts ? `${listScaleCommands(spec, adminKubectl).join('; ')}; ` : ''}sleep 5; ${kubectl} rollout status deployment ${app} --timeout=40s; sleep 5`,
+      rollout: restarts ? replacePods : awaitPods,
       error: `${kubectl} logs -l app=${app} 2>&1 | grep -o -m 1 "\\[emerg\\].*" || true`,
-      ...Object.fromEntries(
-        changes.map(({ id, test }) => [
-          id,
-          `for ip in $(${addresses}); do url=https://$ip:${httpsPort}; ${test}; done`,
-        ]),
-      ),
+      ...testPods(''),
+      ...(changes.length > 1 && { restart: replacePods, ...testPods('Restarted') }),
     },
     conditions: [
       {
