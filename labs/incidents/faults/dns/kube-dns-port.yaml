@@ -36,9 +36,14 @@ repair: |
   kubectl patch service kube-dns -n kube-system --type=json \
     -p '[{"op": "replace", "path": "/spec/ports/0/targetPort", "value": 53},
       {"op": "replace", "path": "/spec/ports/1/targetPort", "value": 53}]'
+wrong:
+  - |
+    kubectl patch service kube-dns -n kube-system --type=json \
+      -p '[{"op": "replace", "path": "/spec/ports/0/targetPort", "value": 53}]'
 candidates:
   delete-field:
     right: The target port defaults to the port of the Service, 53.
 explanation: >-
   A query to the IP address of a CoreDNS Pod succeeds, but a query to the Service does not. The Corefile shows that
-  CoreDNS listens on port 53.
+  CoreDNS listens on port 53. Both ports need the repair, because a resolver repeats a query over TCP if the response
+  is too long for UDP.

@@ -1,4 +1,5 @@
 // Canaries: a new Deployment and Service on each worker node, which test the cluster independently of the application.
+import { quoteWord } from '#lib/formats/stringFormat.ts';
 import type { Finding } from '../../checks/kind.ts';
 import type { LabCluster, LabCommandResult } from '../../labCluster.ts';
 import { describeCommandError, describeUnreadyPod } from './errors.ts';
@@ -123,7 +124,7 @@ function execInCanary(world: LabCluster, pod: string, ...command: string[]): Lab
   if (result.status === 0 || exec('true').status === 0) return result;
   const { spec, status } = world.client.get('pods', pod, namespace);
   const id = status?.containerStatuses?.[0]?.containerID?.split('/').at(-1);
-  return world.shell(spec.nodeName ?? '', `crictl exec ${id} ${command.join(' ')}`);
+  return world.shell(spec.nodeName ?? '', `crictl exec ${id} ${command.map(quoteWord).join(' ')}`);
 }
 
 const curlFromCanary = (world: LabCluster, pod: string, address: string): LabCommandResult =>
@@ -170,13 +171,33 @@ export const checkLogsAndExec = (world: LabCluster): readonly Finding[] =>
   );
 
 /** The exit statuses of curl after it has connected: success, an empty reply, and a reset connection. */
-const connectedStatuses = [0, 52, 56];
+const connectedStatuses = ['0', '52', '56'];
+
+/** The status is printed, because crictl does not pass it on. */
+function canConnect(world: LabCluster, pod: string, address: string): boolean {
+  const { stdout } = execInCanary(
+    world,
+    pod,
+    'sh',
+    '-c',
+    `curl -s -o /dev/null --max-time 3 http://${address}/; echo $?`,
+  );
+  return connectedStatuses.includes(stdout.trim());
+}
+
+/** A resolver uses TCP only for a long response, so no other test notices that it fails. */
+export const checkDnsOverTcp = (world: LabCluster): readonly Finding[] =>
+  checkEachCanary(world, (pod, node) =>
+    canConnect(world, pod, 'kube-dns.kube-system.svc.cluster.local:53')
+      ? []
+      : [{ expected: `a Pod on ${node} reaches the cluster DNS on TCP port 53`, found: 'the connection fails' }],
+  );
 
 export function checkIsolation(world: LabCluster, { isolated }: HealthTarget): Finding[] {
   const pod = listWorkers(world)
     .map((node) => findReadyCanary(world, node))
     .find(Boolean);
   return isolated
-    .filter((address) => pod && connectedStatuses.includes(curlFromCanary(world, pod, address).status))
+    .filter((address) => pod && canConnect(world, pod, address))
     .map((address) => ({ expected: `other namespaces cannot reach ${address}`, found: 'the connection succeeds' }));
 }

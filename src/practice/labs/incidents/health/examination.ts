@@ -7,6 +7,7 @@ import type { IncidentBaseline } from './baseline.ts';
 import {
   checkCanariesRun,
   checkCanaryTraffic,
+  checkDnsOverTcp,
   checkLogsAndExec,
   createCanaries,
   dropUnboundVolume,
@@ -103,7 +104,10 @@ function examineCanaries(world: LabCluster, target: HealthTarget, baseline?: Inc
   if (pods.length > 0) dropUnboundVolume(world);
   return {
     pods,
-    network: checkCanaryTraffic(world),
+    network: firstFailure(
+      () => checkCanaryTraffic(world),
+      () => checkDnsOverTcp(world),
+    ),
     operations: firstFailure(
       () => checkLogsAndExec(world),
       () => checkMetrics(world),
