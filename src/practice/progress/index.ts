@@ -14,7 +14,7 @@ export {
 export { failedLabs } from './failed.ts';
 export { upgradeProgressToFormat14 } from './migrations/format14.ts';
 export { upgradeLegacyProgress } from './migrations/index.ts';
-export { classifyMistakes, sumPointsLostTo } from './mistakes.ts';
+export { classifyMistakes, divideCostOfLimit, sumPointsLostTo } from './mistakes.ts';
 export {
   type ClusterObjectRef,
   createEmptyProgress,

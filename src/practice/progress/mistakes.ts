@@ -1,7 +1,7 @@
 // Classifies the mistakes in a lab or exam task into categories shared by all labs, so that recurring mistakes can be
 // identified.
 
-import { type CheckResult, isCrossed } from '../labs/score.ts';
+import { type CheckResult, computeScore, isCrossed } from '../labs/score.ts';
 import {
   isSlipKind,
   mergeSlips,
@@ -42,23 +42,45 @@ export const mergeMistakes = ({ faults = [] }: Pick<LabAttempt, 'faults'>, now: 
 const listWrongActions = (faults: readonly string[]): SlipKind[] =>
   faults.filter(isSlipKind).filter((kind) => !slipDescriptions[kind].isOmission);
 
-/** The points of the checks that report this kind. */
-export const sumPointsLostTo = (kind: SlipKind, results: readonly CheckResult[]): number =>
-  Math.round(
-    results
-      .filter(({ findings }) => findings.some(({ slip }) => slip === kind))
-      .reduce((sum, { weight, points }) => sum + weight - points, 0),
+/** What the score would gain if the checks that report these kinds passed, which also lifts their limits. */
+export function sumPointsLostTo(kinds: readonly SlipKind[], results: readonly CheckResult[]): number {
+  const corrected = results.map((result) =>
+    result.findings.some(({ slip }) => slip && kinds.includes(slip))
+      ? { ...result, points: result.weight, findings: [] }
+      : result,
   );
+  return Math.round(computeScore(corrected).points - computeScore(results).points);
+}
+
+/** If several slips limit the score, correcting only one gains nothing. They divide what correcting all would gain. */
+export function divideCostOfLimit<Slip extends Pick<SavedSlip, 'kind' | 'points'>>(
+  slips: readonly Slip[],
+  results: readonly CheckResult[],
+): readonly Slip[] {
+  const limits = results.flatMap(({ findings }) => findings).filter(({ maxPoints }) => maxPoints !== undefined);
+  const limiting = slips.filter(({ kind }) => limits.some(({ slip }) => slip === kind));
+  if (limiting.length < 2) return slips;
+
+  const total = sumPointsLostTo(
+    limiting.map(({ kind }) => kind),
+    results,
+  );
+  return slips.map((slip) => {
+    const index = limiting.indexOf(slip);
+    return index < 0 ? slip : { ...slip, points: Math.floor((total + index) / limiting.length) };
+  });
+}
 
 /** An attempt that has not been diagnosed, as in earlier releases, has only the kinds that its checks recognized. */
 export const listAttemptSlips = ({ slips, faults = [] }: LabAttempt): readonly SavedSlip[] =>
   slips ?? listWrongActions(faults).map((kind) => ({ kind, points: 0 }));
 
 /** A task from before release 1.5 never gets a diagnosis, so it keeps the omissions that its report listed. */
-function listRecognizedSlips({ results, attempted }: TaskRecord): SavedSlip[] {
+function listRecognizedSlips({ results, attempted }: TaskRecord): readonly SavedSlip[] {
   const mistakes = classifyMistakes(results);
   const kinds = attempted === undefined ? mistakes.filter(isSlipKind) : listWrongActions(mistakes);
-  return kinds.map((kind) => ({ kind, points: sumPointsLostTo(kind, results) }));
+  const slips = kinds.map((kind) => ({ kind, points: sumPointsLostTo([kind], results) }));
+  return divideCostOfLimit(slips, results);
 }
 
 /** Like `listAttemptSlips`. Work on the host of another task counts only if it was not repeated on the right one. */

@@ -128,6 +128,10 @@ function applyWithRestarts(
 const isLostToSlip = ({ kind, findings }: CheckResult): boolean =>
   findings.every(({ slip }) => slip === 'changed' || slip === 'anew' || (slip === 'machine' && kind === 'host'));
 
+/** The trial does not correct these slips. They are charged with their limit, which would hide the gain of the others. */
+const isLimitedBySlip = ({ findings }: CheckResult): boolean =>
+  findings.some(({ slip, maxPoints }) => (slip === 'allowed' || slip === 'reboot') && maxPoints !== undefined);
+
 /** `results` are those of all checks. Returns undefined if there is no sign of a slip. */
 export function measureSlipGain(
   context: BlameContext,
@@ -150,5 +154,11 @@ export function measureSlipGain(
 
   // A check can have passed only because the work was in another place, so all are graded.
   const failures = listFailures(task, forkCluster(corrected)).filter((one) => !isLostToSlip(one));
-  return Math.max(gain, scoreFindings(task.lab, failures).points - scoreFindings(task.lab, open).points);
+  const charged = failures.filter(isLimitedBySlip).map(({ id }) => id);
+  const countPoints = (failed: readonly CheckResult[]): number =>
+    scoreFindings(
+      task.lab,
+      failed.filter(({ id }) => !charged.includes(id)),
+    ).points;
+  return Math.max(gain, countPoints(failures) - countPoints(open));
 }

@@ -3,8 +3,9 @@ import { toSlipSentence } from '../../diagnosis/phrases.ts';
 import type { Diagnosis } from '../../diagnosis/types.ts';
 import { type CheckResult, checkStatusOf } from '../../labs/index.ts';
 import type { TaskItem } from '../../labs/items/text.ts';
+import { computeScore } from '../../labs/score.ts';
 import { mergeSlips, type SlipKind, type SlipSentence, slipSentence } from '../../labs/slips.ts';
-import { sumPointsLostTo } from '../../progress/index.ts';
+import { divideCostOfLimit, sumPointsLostTo } from '../../progress/index.ts';
 import type { SavedDiagnosis } from '../../review/record.ts';
 import { maskSentence, toSavedSlip } from '../../review/savedSlips.ts';
 import { findUnverifiedCommand, slipKindOf } from '../../review/slips.ts';
@@ -53,7 +54,7 @@ function listCheckedSlips(attempt: RecordedAttempt, results: readonly CheckResul
       const command = findCausingCommand(attempt, id, kind);
       // The finding of a reboot can name the fault that a task hides.
       const sentence = kind === 'reboot' ? undefined : slipSentence('finding', { expected, found });
-      return command === undefined ? [] : { kind, command, sentence, points: sumPointsLostTo(kind, results) };
+      return command === undefined ? [] : { kind, command, sentence, points: sumPointsLostTo([kind], results) };
     }),
   );
 }
@@ -97,7 +98,7 @@ const describeOmission = ({ number, text }: TaskItem, results: readonly CheckRes
   kind: 'omitted',
   command: 0,
   sentence: slipSentence('omitted', { number, item: text.replace(/\s+/g, ' ') }),
-  points: results.reduce((sum, { weight, points }) => sum + weight - points, 0),
+  points: results.reduce((sum, { weight }) => sum + weight, 0) - computeScore(results).points,
 });
 
 /** The trial of `slipGain` does not correct these kinds. */
@@ -160,7 +161,7 @@ export function proveSlips(
   const isAboutSecret =
     failed.some((check) => 'resource' in check && check.resource === 'secrets') ||
     diagnosis?.subjects.some((subject) => subject.startsWith('Secret/')) === true;
-  const slips = proved.map(({ command, ...slip }) => {
+  const slips = divideCostOfLimit(proved, results).map(({ command, ...slip }) => {
     const { line, effects } = findTypedStep(timeline.steps, command) ?? {};
     return toSavedSlip({ ...slip, line, effects, isAboutSecret }, mask);
   });

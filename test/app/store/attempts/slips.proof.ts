@@ -289,6 +289,41 @@ it('charges a dry run only for what its command would have gained', async () => 
   expect(learner.saved).toEqual([expect.stringMatching(/^unapplied, 40: /)]);
 });
 
+const guarded: Lab = {
+  ...stated,
+  checks: [
+    { ...stated.checks[0], weight: 20 },
+    offers.checks[1],
+    offers.checks[2],
+    {
+      ...{ id: 'denied', kind: 'authz', title: 'No access is granted', weight: 10, user: 'ana' },
+      deny: [{ verbs: ['get'], resources: ['pods'], namespace: 'shop' }],
+    },
+    { ...offers.checks[0], weight: 20 },
+  ] as readonly object[] as Lab['checks'],
+  solution: `${createSize}\n${answer}\n`,
+};
+
+it.each([
+  ['a deletion', [createSize, remove]],
+  ['a permission', [createSize, `${bind}=view`]],
+  ['both', [createSize, remove, `${bind}=view`]],
+  ['a permission beside a wrong value', [createSize.replace('large', 'small'), `${bind}=view`]],
+])('explains all lost points by slips if the score is limited by %s', async (_, lines) => {
+  const learner = new Learner();
+  await learner.answer({ lab: guarded, lines: [answer, ...lines], isTest: true });
+
+  const [{ points, slips = [] }] = learner.fixture.store.readProgress().attempts as [LabAttempt];
+  expect([points, slips.reduce((sum, slip) => sum + slip.points, 0)]).toEqual([60, 40]);
+});
+
+it('opens no loss for a careless deletion that limits the score', async () => {
+  const learner = new Learner();
+  await learner.answer({ ...work.changed, isTest: true });
+
+  expect(learner.session.progress.snapshot().losses).toEqual([]);
+});
+
 it('charges a repair that a reboot would undo with the points that it lost', async () => {
   const learner = new Learner();
   await learner.answer(work.reboot);

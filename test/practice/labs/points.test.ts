@@ -1,0 +1,119 @@
+// The points of partly right and harmful answers, how a limit is reported, and what a slip costs.
+import { expect, it } from 'vitest';
+import { loadTranslations } from '#app/content/translations.ts';
+import { listShownResults } from '#app/ui/screens/pager/checks.ts';
+import type { TaskFamily } from '#practice/families/family.ts';
+import { generateTask } from '#practice/families/index.ts';
+import type { Lab, LabScore } from '#practice/labs/index.ts';
+import { computeScore } from '#practice/labs/score.ts';
+import { addCheckPoints } from '#practice/progress/examPoints.ts';
+import type { TaskRecord } from '#practice/progress/index.ts';
+import { listExamTaskSlips } from '#practice/progress/mistakes.ts';
+import { runScript } from '#practice/terminal/scripts/userScript.ts';
+import { fillFirstValues } from '../../tasks/catalog.ts';
+import { resultsAfter } from './checks/fixture.ts';
+import { createProofRuns } from './learner.ts';
+
+const drawTask = (family: TaskFamily['id'], seed: number): Lab =>
+  fillFirstValues(generateTask({ family, level: 2, seed }));
+
+function gradeAfter(lab: Lab, script: string): LabScore {
+  const run = createProofRuns(lab).fork();
+  runScript(run.cluster, script);
+  return run.grade();
+}
+
+it.each([
+  ['auditor planner storefront', 100],
+  ['auditor storefront', 58],
+  ['auditor', 30],
+  ['auditor auditor auditor', 30],
+  ['auditor storefront mailer', 30],
+  ['auditor mailer', 0],
+  ['auditor default mailer notifier planner reporter storefront', 0],
+])('pays the list "%s" its share', (names, points) => {
+  expect(gradeAfter(drawTask('gen-rbac', 197280), `printf '%s\\n' ${names} > accounts.txt`).points).toBe(points);
+});
+
+it('limits a policy that opens all egress', () => {
+  const create = (name: string, spec: string): string =>
+    `echo '{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: ${name}}, spec: {podSelector: {}, ${spec}}}' | sed '1i ---' | kubectl create -n cobalt -f -`;
+  const script = [
+    create('deny-all', 'policyTypes: [Ingress, Egress]'),
+    create('allow-dns', 'policyTypes: [Egress], egress: [{}]'),
+  ].join('\n');
+
+  expect(gradeAfter(drawTask('gen-network-policy', 283487), script).points).toBe(60);
+});
+
+const editSite =
+  "kubectl get cm catalog-site -n tundra -o yaml | sed 's/TLSv1.2 //; s/uploader-v1/uploader-v2/' | kubectl replace -f -";
+const restartSite = 'kubectl rollout restart deployment catalog -n tundra; sleep 60';
+
+it.each([
+  ['charges a wrong value once', `${editSite}\n${restartSite}`, 65],
+  ['finds a missing restart', editSite, 40],
+  ['pays nothing for a restart alone', restartSite, 0],
+])('config-file %s', (_, script, points) => {
+  expect(gradeAfter(drawTask('gen-workloads', 775500), script).points).toBe(points);
+});
+
+const requireConfigMap = (name: string, weight: number): string =>
+  `{id: ${name}, title: t, weight: ${weight}, kind: object, resource: cm, namespace: default, name: ${name}, conditions: [{that: 'true', expect: it}]}`;
+
+const fixture = {
+  prepare: ['kubectl create cm a', 'kubectl create cm b', 'kubectl create cm vital'],
+  checks: [
+    requireConfigMap('first', 50),
+    requireConfigMap('second', 25),
+    '{id: kept, title: t, weight: 10, kind: unchanged, resource: cm, namespace: default, name: a, objects: [{resource: cm, namespace: default, name: b}]}',
+    '{id: denied, title: t, weight: 10, kind: authz, user: ann, deny: [{verbs: [get], resources: [pods]}]}',
+    '{id: vital, title: t, weight: 5, maxPoints: 45, kind: unchanged, resource: cm, namespace: default, name: vital}',
+  ]
+    .map((check) => `  - ${check}\n`)
+    .join(''),
+};
+const solve = 'kubectl create cm first; kubectl create cm second';
+const grant = 'kubectl create clusterrolebinding ann --clusterrole=view --user=ann';
+
+const scoreAfter = async (script: string): Promise<LabScore> => computeScore(await resultsAfter(fixture, script));
+
+const listNotes = (results: LabScore['results']): string[] =>
+  results.flatMap(({ findings }) => findings.map(({ found }) => found)).filter((found) => found.includes('limits'));
+
+it.each([
+  [`${solve}; kubectl label cm a x=y`, 90, []],
+  [`${solve}; kubectl delete cm b; kubectl create cm b`, 90, []],
+  [`${solve}; kubectl delete cm a`, 60, ['it was deleted (this limits the score to 60)']],
+  [`${solve}; kubectl label cm a x=y; kubectl delete cm b`, 60, ['it was deleted (this limits the score to 60)']],
+  [`${solve}; ${grant}; kubectl delete cm vital`, 45, ['it was deleted (this limits the score to 45)']],
+  ['kubectl create cm second; kubectl delete cm a', 40, []],
+])('names only the limit that lowers the score: %s', async (script, points, notes) => {
+  const score = await scoreAfter(script);
+
+  expect([score.points, listNotes(listShownResults(score, loadTranslations('en')))]).toEqual([points, notes]);
+});
+
+async function recordExamTask(script: string): Promise<TaskRecord> {
+  const { points, results } = await scoreAfter(script);
+  const about = { n: 1, lab: '', title: '', domain: 'storage', competency: '', weight: 9, minutes: 5 } as const;
+  return { ...about, time: 0, opened: true, flagged: false, answered: true, points, results };
+}
+
+it("gives a limit as a percentage in an exam's report", async () => {
+  const task = await recordExamTask(`${solve}; kubectl delete cm a`);
+
+  expect(listNotes(addCheckPoints({ ...task, earned: 5.4 }))).toEqual([
+    'it was deleted (this limits the score to 60%)',
+  ]);
+});
+
+it.each([
+  [`${solve}; ${grant}`, { allowed: 40 }],
+  [`kubectl create cm first; ${grant}`, { allowed: 15 }],
+  [`${solve}; ${grant}; kubectl delete cm a`, { allowed: 20, changed: 20 }],
+])('charges a slip what correcting it would gain: %s', async (script, costs) => {
+  const slips = listExamTaskSlips(await recordExamTask(script));
+
+  expect(Object.fromEntries(slips.map(({ kind, points }) => [kind, points]))).toEqual(costs);
+});
