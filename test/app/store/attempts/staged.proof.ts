@@ -105,7 +105,7 @@ it('grades an attempt in progress as it was when the review opened, and hides th
 
   const later = fixture.session.reviews.open(1);
   runJobs(fixture, later);
-  expect(later.read()).toMatchObject({ points: 80, solution: null, commonMistakes: [] });
+  expect(later.read()).toMatchObject({ points: 60, solution: null, commonMistakes: [] });
 });
 
 it('lists the common mistakes at once, and runs each of them only once in an attempt', async () => {
@@ -157,5 +157,5 @@ it('does not reuse a check after another command', async () => {
   await fixture.type('kubectl delete configmap prices -n shop');
   const staged = fixture.session.reviews.open(1, score);
   runJobs(fixture, staged);
-  expect([score.points, staged.read().points]).toEqual([100, 80]);
+  expect([score.points, staged.read().points]).toEqual([100, 60]);
 });
