@@ -2,14 +2,14 @@
 
 import { isIncompleteCommand } from '#linux/shell/index.ts';
 import type { ExamPlan, IncidentCatalog, Lab } from '#practice/labs/index.ts';
-import { Session, type UserTerminal } from '#practice/session/index.ts';
+import { Session } from '#practice/session/index.ts';
 import { createMemorySessionStore, type MemorySessionStore } from '#practice/session/memoryStore.ts';
 import { runLineForOutput } from '../../../terminalScreen.ts';
 import { TerminalDriver } from '../../../terminalUser.ts';
 import { initialClusterState } from '../../labs/learner.ts';
 
 /** Splits a script into commands, keeping multiline quotes and here-documents together. */
-function commandsIn(script: string, terminal: UserTerminal): string[] {
+function commandsIn(script: string): string[] {
   const commands: string[] = [];
   let pendingLines: string[] = [];
   for (const line of script.trimEnd().split('\n')) {
@@ -71,7 +71,7 @@ export class Candidate {
   async solve(host: string, solution: string): Promise<string> {
     const { cluster, terminal } = this.terminal;
     let screen = '';
-    for (const command of [`ssh ${host}`, ...commandsIn(solution, terminal)]) {
+    for (const command of [`ssh ${host}`, ...commandsIn(solution)]) {
       screen += `${terminal.prompt}${command}\n`;
       screen += await runLineForOutput(command, terminal, cluster);
     }
