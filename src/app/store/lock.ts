@@ -2,12 +2,12 @@
 // `lock` that identifies its holder and is created atomically as a hard link to a complete file. A process that finds
 // holder T dead claims the takeover by exclusively creating `lock.T`, verifies that `lock` still names T (otherwise the
 // claim is stale), and then replaces `lock`. A dead claimant is taken over in the same way.
-import { existsSync, linkSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { existsSync, linkSync, lstatSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { hostname } from 'node:os';
 import { dirname, join } from 'node:path';
-import { errorCode } from '#lib/errors.ts';
-import { type DiskError, isUnwritable, withDiskErrors } from '../system/disk.ts';
-import { removeFile } from '../system/remove.ts';
+import { errorCode, tryOr } from '#lib/errors.ts';
+import { type DiskError, isUnwritable, toDiskError, withDiskErrors } from '../system/disk.ts';
+import { removeFile, retryWhileBusy } from '../system/remove.ts';
 import { reportLockWait } from '../system/report.ts';
 import { monotonicNow, sleep } from '../system/sleep.ts';
 import { replaceFile } from './atomicWrite.ts';
@@ -71,12 +71,12 @@ function createPlain(path: string, text: string): boolean {
 /** Returns the owner recorded in a lock file, or undefined if the file does not exist. */
 function readLockOwner(path: string): LockOwner | undefined {
   try {
-    const text = readFileSync(path, 'utf8');
-    return parseOwner(text) ?? tornFileOwner(path);
+    // On Windows, a file that is being removed cannot be opened for an instant.
+    return parseOwner(retryWhileBusy(() => readFileSync(path, 'utf8'))) ?? tornFileOwner(path);
   } catch (error) {
-    // On Windows a file that is being removed cannot be opened for an instant.
-    if (['ENOENT', 'EPERM', 'EBUSY', 'EACCES'].includes(errorCode(error) ?? '')) return undefined;
-    throw error;
+    if (errorCode(error) !== 'ENOENT') throw toDiskError(error, path);
+    // A broken symbolic link cannot be read either, but it does occupy the name.
+    return tryOr(() => (lstatSync(path).isSymbolicLink() ? tornFileOwner(path) : undefined), undefined);
   }
 }
 
@@ -94,7 +94,7 @@ function parseOwner(text: string): LockOwner | undefined {
  * any other owner.
  */
 function tornFileOwner(path: string): LockOwner {
-  const { ino, mtimeMs, size } = statSync(path);
+  const { ino, mtimeMs, size } = lstatSync(path);
   return { token: `torn-${ino}-${Math.round(mtimeMs)}-${size}`, pid: 0, host: '', started: '', at: 0, isTorn: true };
 }
 
@@ -122,7 +122,7 @@ export class FileLock {
     let endNotice: (() => void) | undefined;
     try {
       for (let tries = 0; ; tries++) {
-        const holder = withDiskErrors(this.path, () => readLockOwner(this.path));
+        const holder = readLockOwner(this.path);
         if (withDiskErrors(this.path, () => this.attempt(holder, self, text))) break;
         if (holder && this.blockedFor(holder) > lockTimeout) throw new LockError(this.path, holder);
         if (holder && !holder.isTorn && this.blockedFor(holder) > noticeDelay) endNotice ??= reportLockWait(holder);
@@ -210,7 +210,7 @@ export class FileLock {
     for (const name of readdirSync(this.directory)) {
       const token = /^lock\.([^.]+)/.exec(name)?.[1];
       if (!token) continue;
-      const owner = readLockOwner(join(this.directory, name));
+      const owner = tryOr(() => readLockOwner(join(this.directory, name)), undefined);
       const isOld = owner?.isTorn || (owner && Date.now() - owner.at > maxForeignAge);
       if (!owner || !ownerIsAlive(owner, isOld ? Number.POSITIVE_INFINITY : 0)) removeFile(join(this.directory, name));
     }

@@ -12,11 +12,10 @@ function isBusy(error: unknown): boolean {
   return code === 'EBUSY' || (process.platform === 'win32' && ['EPERM', 'EACCES', 'ENOTEMPTY'].includes(code));
 }
 
-export function retryWhileBusy(action: () => void): void {
+export function retryWhileBusy<Result>(action: () => Result): Result {
   for (let retries = 0; ; retries++) {
     try {
-      action();
-      return;
+      return action();
     } catch (error) {
       if (retries === maxRetries || !isBusy(error)) throw error;
       sleep(retryDelay);

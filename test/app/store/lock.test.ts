@@ -79,3 +79,35 @@ it.each([
   lock.release();
   expect(readdirSync(directory)).toEqual([]);
 });
+
+it('reports a lock file that cannot be read, instead of waiting for it', () => {
+  const directory = mkdtempSync(join(home, 'sudo-'));
+  const lock = join(directory, 'lock');
+  writeFileSync(lock, '');
+  const { readFileSync } = fs;
+  const spy = vi.spyOn(fs, 'readFileSync').mockImplementation((file, options) => {
+    if (file === lock) throw Object.assign(new Error('EACCES'), { code: 'EACCES', syscall: 'open' });
+    return readFileSync(file, options);
+  });
+  syncBuiltinESMExports();
+  onTestFinished(() => {
+    spy.mockRestore();
+    syncBuiltinESMExports();
+  });
+
+  const time = { monotonic: () => 0, sleep: () => expect.fail('it waits') };
+  expect(() => new FileLock(directory, time).acquire()).toThrow(
+    `permission denied: ${lock}. Check its permissions, or set CKA_LAB_HOME to another directory`,
+  );
+});
+
+it.skipIf(process.platform === 'win32')('takes over a lock that is a broken link', () => {
+  const directory = mkdtempSync(join(home, 'link-'));
+  fs.symlinkSync('missing', join(directory, 'lock'));
+  let seconds = 0;
+  new FileLock(directory, {
+    monotonic: () => seconds * 1000,
+    sleep: () => expect(++seconds).toBeLessThan(5),
+  }).acquire();
+  expect(fs.lstatSync(join(directory, 'lock')).isFile()).toBe(true);
+});
