@@ -5,6 +5,7 @@ import type { AddressInfo, Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
 import { servingCertAndKey } from '#cluster/certificates.ts';
 import type { Cluster } from '#cluster/index.ts';
+import { isClientAdmitted } from '../system/clientAccount.ts';
 import { hardenServer } from './harden.ts';
 import { handleHttpRequest } from './http/handler.ts';
 import { extractRequestCredential } from './identity.ts';
@@ -86,7 +87,9 @@ class HttpsListener {
       );
       server.on('request', (incoming, response) => void handleHttpRequest(serverContext, incoming, response));
       server.on('upgrade', (incoming, socket: Duplex, head) => handleUpgrade(serverContext, incoming, socket, head));
-      server.on('connection', (socket: Socket) => this.remember(socket));
+      server.on('connection', (socket: Socket) =>
+        isClientAdmitted(socket) ? this.remember(socket) : socket.destroy(),
+      );
       server.once('error', reject);
       server.listen(this.port, loopback, () => {
         server.off('error', reject);

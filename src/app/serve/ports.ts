@@ -1,6 +1,7 @@
 // Ports on the user's machine for kubectl commands that listen. They are bound first and served later.
 import { type AddressInfo, createServer, type Server, type Socket } from 'node:net';
 import type { LocalPortService } from '#kubernetes/client/localPortServices.ts';
+import { isClientAdmitted, restrictSocketFile } from '../system/clientAccount.ts';
 import { createPortForwardHandler } from './forward.ts';
 import { createProxyHandler } from './proxy.ts';
 import { type ClusterLeaseHolder, ClusterTurnQueue } from './turnQueue.ts';
@@ -37,12 +38,15 @@ export class Ports {
     return new Promise((resolve) => {
       const server = createServer({ pauseOnConnect: true });
       let open = port;
-      server.on('connection', (socket) => this.accept(socket, open));
+      server.on('connection', (socket) =>
+        network === 'unix' || isClientAdmitted(socket) ? this.accept(socket, open) : socket.destroy(),
+      );
       server.once('error', (error) => resolve({ port, error: formatListenError(error, address) }));
       server.listen(
         network === 'unix' ? { path: address } : { host: address, port, ipv6Only: network === 'tcp6' },
         () => {
           if (network !== 'unix') open = (server.address() as AddressInfo).port;
+          else restrictSocketFile(address);
           server.on('error', () => {});
           this.servers.push(server);
           resolve({ port: open });

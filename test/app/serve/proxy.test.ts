@@ -1,10 +1,12 @@
 // Tests kubectl proxy and port-forward in the app's terminal: they listen, respond, and exit on Ctrl-C.
+import { execFile } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { get } from 'node:http';
 import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, beforeAll, expect, it } from 'vitest';
+import { promisify } from 'node:util';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { type LabLease, openLab } from '#app/cluster/index.ts';
 import { withLease } from '#app/cluster/lease.ts';
 import { InteractiveShell } from '#app/shell/terminal.ts';
@@ -127,4 +129,36 @@ it('port-forward listens until Ctrl-C', async () => {
   expect(run.text).toBe(`Forwarding from 127.0.0.1:${port} -> 80\n`);
   run.interrupt();
   expect(await run.status).toBe(130);
+});
+
+async function requestAs(uid: number, port: string): Promise<string> {
+  const script = `process.setuid(${uid});
+    http.get('http://127.0.0.1:${port}/version', ({ statusCode }) => { console.log(String(statusCode)); process.exit(); })
+      .on('error', () => console.log('closed'));`;
+  return (await promisify(execFile)(process.execPath, ['-e', script])).stdout;
+}
+
+// Only root can act as another account.
+describe.runIf(process.platform === 'linux' && process.getuid?.() === 0)('another account', () => {
+  const nobody = 65534;
+
+  it('is refused by proxy', async () => {
+    const run = type('proxy', '--port=0');
+    const port = await portOf(run);
+    expect([await requestAs(nobody, port), await requestAs(0, port)]).toEqual(['closed\n', '200\n']);
+    run.interrupt();
+    await run.status;
+  });
+
+  it('is refused by port-forward', async () => {
+    const run = type('port-forward', 'web', ':80', '--address=127.0.0.1');
+    const port = await portOf(run);
+    expect(await requestAs(nobody, port)).toBe('closed\n');
+    expect(run.text).toBe(`Forwarding from 127.0.0.1:${port} -> 80\n`);
+
+    await requestAs(0, port);
+    await waitUntil(() => run.text.includes(`Handling connection for ${port}\n`));
+    run.interrupt();
+    await run.status;
+  });
 });
