@@ -177,7 +177,7 @@ export const sharedChunks = {
 /** Chunks that only cka-lab has. */
 export const appChunks = {
   /** Labs on real clusters. */
-  real: ['src/practice/session/real/', 'src/app/remote/connection.ts'],
+  real: ['src/practice/session/real/', 'src/practice/walkthrough/realCluster.ts', 'src/app/remote/connection.ts'],
   /** The families of generated tasks. */
   families: ['src/practice/families/families.ts'],
   /** The explainers of `why`. */

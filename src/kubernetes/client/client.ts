@@ -8,6 +8,7 @@ import type { CreateBody, ObjectFor, ObjectOf, PatchBody, ResourceName } from '.
 import { patchContentTypes } from './patchTypes.ts';
 import type {
   ApiRequest,
+  ApiResponse,
   Client,
   ClientDeleteOptions,
   Credential,
@@ -43,6 +44,9 @@ function withItemKinds<List extends KubeList<Json>>(list: List): List {
   const type = { apiVersion: list.apiVersion, kind: list.kind.replace(/List$/, '') };
   return { ...list, items: list.items.map((item) => ({ ...type, ...item })) };
 }
+
+export const toApiError = ({ code, body }: Pick<ApiResponse, 'code' | 'body'>): ApiError =>
+  typeof body === 'string' ? errorFromPlainText(code, body) : new ApiError(body);
 
 export class ApiClient implements Client {
   /**
@@ -193,7 +197,7 @@ export class ApiClient implements Client {
       path,
       headers: { userAgent: this.userAgent, ...rest.headers },
     });
-    if (code >= 400) throw typeof body === 'string' ? errorFromPlainText(code, body) : new ApiError(body);
+    if (code >= 400) throw toApiError({ code, body });
     return body as T;
   }
 }

@@ -1,7 +1,7 @@
 // The public interface of the API client library.
 
 export type { ObjectFor, ObjectOf, ResourceName } from '../apis/types.ts';
-export { ApiClient } from './client.ts';
+export { ApiClient, toApiError } from './client.ts';
 export { CommandLine, type ComponentCommandLine, commandLineOf, type ProgramCommandLine } from './commandLine.ts';
 export {
   type Component,

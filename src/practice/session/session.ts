@@ -5,6 +5,7 @@ import { type Lab, type LabScore, labAtPage, type SetupReport } from '../labs/in
 import { createEmptyProgress, ensureLabRecord, isUnseenExam, type Opened } from '../progress/index.ts';
 import { dueLabs, finalCheckItem } from '../progress/study/index.ts';
 import type { TerminalState } from '../terminal/index.ts';
+import { withClusterFlags } from '../walkthrough/realCluster.ts';
 import { areSectionsClosed, type DocsReader } from './closedDocs.ts';
 import { DocsCatalog } from './docsCatalog.ts';
 import { DrillRunner } from './drills/index.ts';
@@ -113,7 +114,8 @@ export class Session {
     const found = opened && this.store.labInUse(opened.lab);
     if (!found) return undefined;
 
-    const whole = fillOpenedLab(found, opened);
+    const filled = fillOpenedLab(found, opened);
+    const whole = opened.real ? withClusterFlags(filled, opened.real) : filled;
     const steps = opened.position && viewSteps(whole, opened.position);
     const lab = steps ? labAtPage(whole, steps.page) : whole;
     const { used, isPaused } = readTimer(this.store, opened);

@@ -196,10 +196,10 @@ it('does not call a lab solved if a check was not graded', async () => {
 
     Verify the affinity and both ports. There must be one Service, of type \`ClusterIP\` and without an external IP.
     The timeout is in seconds.
-      kubectl get services -n kiosk
-      kubectl get service gazette -n kiosk -o yaml | grep -A 3 'sessionAffinity: '
-      kubectl run test --rm -i --restart=Never --image=busybox:1.37 -- wget -qO- -T 3 gazette.kiosk:80
-      kubectl run test --rm -i --restart=Never --image=busybox:1.37 -- wget -qO- -T 3 gazette.kiosk:9100
+      kubectl --kubeconfig FILE --context kubernetes-admin@kubernetes get services -n kiosk
+      kubectl --kubeconfig FILE --context kubernetes-admin@kubernetes get service gazette -n kiosk -o yaml | grep -A 3 'sessionAffinity: '
+      kubectl --kubeconfig FILE --context kubernetes-admin@kubernetes run test --rm -i --restart=Never --image=busybox:1.37 -- wget -qO- -T 3 gazette.kiosk:80
+      kubectl --kubeconfig FILE --context kubernetes-admin@kubernetes run test --rm -i --restart=Never --image=busybox:1.37 -- wget -qO- -T 3 gazette.kiosk:9100
 
     Related documentation:
       cka-lab docs services  Services
@@ -226,10 +226,10 @@ it('does not call a lab solved if a check was not graded', async () => {
 
     Verify the affinity and both ports. There must be one Service, of type \`ClusterIP\` and without an external IP.
     The timeout is in seconds.
-      kubectl get services -n kiosk
-      kubectl get service gazette -n kiosk -o yaml | grep -A 3 'sessionAffinity: '
-      kubectl run test --rm -i --restart=Never --image=busybox:1.37 -- wget -qO- -T 3 gazette.kiosk:80
-      kubectl run test --rm -i --restart=Never --image=busybox:1.37 -- wget -qO- -T 3 gazette.kiosk:9100
+      kubectl --kubeconfig FILE --context kubernetes-admin@kubernetes get services -n kiosk
+      kubectl --kubeconfig FILE --context kubernetes-admin@kubernetes get service gazette -n kiosk -o yaml | grep -A 3 'sessionAffinity: '
+      kubectl --kubeconfig FILE --context kubernetes-admin@kubernetes run test --rm -i --restart=Never --image=busybox:1.37 -- wget -qO- -T 3 gazette.kiosk:80
+      kubectl --kubeconfig FILE --context kubernetes-admin@kubernetes run test --rm -i --restart=Never --image=busybox:1.37 -- wget -qO- -T 3 gazette.kiosk:9100
     "
   `);
   expect(JSON.parse(type('check --json').replace(/Waiting.*\n$/, ''))).toMatchObject({

@@ -1,6 +1,6 @@
 // cka-lab solution: prints the worked solution of the current lab.
 import { joinLines } from '#lib/strings.ts';
-import { openActiveSession } from '../../remote/labs.ts';
+import { isRealLabActive, openActiveSession } from '../../remote/labs.ts';
 import { writeOut } from '../../system/stdio.ts';
 import { renderAlternatives } from '../../ui/text/alternatives.ts';
 import { extractScriptCommands } from '../../ui/text/code.ts';
@@ -29,7 +29,7 @@ export const solution: AddCommand = (program) => {
       const style = inEnglish(detectOutputStyle());
 
       // Ordering the common mistakes runs each of them, so the steps are printed first.
-      writeOut(joinLines(renderWorkedSolution(worked, style)));
+      writeOut(joinLines(renderWorkedSolution(worked, style, isRealLabActive())));
       writeOut(joinLines(renderAlternatives(session.reviews.alternativesOfOpenLab(worked.lab), style)));
       writeOut(formatRelatedPages(session.pages.for(worked.lab), style));
     });

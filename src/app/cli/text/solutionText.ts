@@ -8,12 +8,18 @@ import { type TextStyle, wrapText } from '../../ui/text/textStyle.ts';
 import { renderWalkthrough } from '../../ui/text/walkthrough.ts';
 import { findAvoidedDirectory, renderLabMarkdown } from './localPaths.ts';
 
-export function renderWorkedSolution({ lab, steps, explanation }: WorkedSolution, style: TextStyle): string[] {
+/** On a real cluster, the commands are for the user's own shell as they are. */
+export function renderWorkedSolution(
+  { lab, steps, explanation }: WorkedSolution,
+  style: TextStyle,
+  isReal = false,
+): string[] {
   const { translations, theme, width } = style;
-  const isOutside = detectLabShell() !== 'simulated' && listTypedLines(steps).some(({ prompt }) => prompt === 'base$');
+  const isOutside =
+    !isReal && detectLabShell() !== 'simulated' && listTypedLines(steps).some(({ prompt }) => prompt === 'base$');
   const lead = [
     translations.format('walkthrough.start'),
-    ...(isOutside ? [substituteInvocation(translations.format('walkthrough.ownShell'))] : []),
+    ...(isOutside && !detectLabShell() ? [substituteInvocation(translations.format('walkthrough.ownShell'))] : []),
   ];
   return [
     ...(lab.steps ? [] : [...wrapText(lead.join(' '), width).map(theme.quiet), '']),

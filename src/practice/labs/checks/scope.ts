@@ -1,7 +1,7 @@
 // Lists the objects that a comparison of sets covers: all objects of a simulated cluster, but only the lab's own
 // objects on a real one, where other people work too.
 import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
-import { isNotFound, isReason } from '#kubernetes/apimachinery/status.ts';
+import { isNotFound } from '#kubernetes/apimachinery/status.ts';
 import { findBuiltInByName } from '#kubernetes/apis/resources.ts';
 import type { ObjectOf, ResourceName } from '#kubernetes/apis/types.ts';
 import type { LabCluster } from '../labCluster.ts';
@@ -10,7 +10,7 @@ import type { LabCluster } from '../labCluster.ts';
 export const listOwnNamespaces = (world: LabCluster): string[] | undefined =>
   world.ownObjects?.().flatMap(({ resource, name }) => (resource === 'namespaces' ? [name] : []));
 
-/** Lists a resource that may not be served, or that the user of a real cluster may not be allowed to list. */
+/** Lists a resource that may not be served. */
 export function listIfAvailable<R extends string>(
   world: LabCluster,
   resource: ResourceName<R>,
@@ -19,7 +19,7 @@ export function listIfAvailable<R extends string>(
   try {
     return world.client.list<R>(resource, { namespace });
   } catch (error) {
-    if (isNotFound(error) || (world.ownObjects && isReason(error, 'Forbidden'))) return [];
+    if (isNotFound(error)) return [];
     throw error;
   }
 }

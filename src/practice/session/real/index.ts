@@ -21,7 +21,7 @@ import { SessionError, type SessionStore } from '../sessionStore.ts';
 import { dryRunLab } from './dryRun.ts';
 import { attemptLabel, RealClusterGuard, readOnlyTransport } from './guard.ts';
 import { formatObjectName, getClusterUid, planRealLab, type RealLabPlan } from './plan.ts';
-import { awaitingServiceAccounts, clientOf, type RealServer, realWorld } from './world.ts';
+import { awaitingServiceAccounts, clientOf, type RealServer, realWorld, requireResponses } from './world.ts';
 
 export { formatObjectName, type RealLabPlan } from './plan.ts';
 export { createRealClusterStore } from './sessionStore.ts';
@@ -142,13 +142,15 @@ export class RealLabs {
       const { isReady, made } = this.recognize(clientOf(readOnly), server);
       if (!isReady)
         throw new SessionError(`The setup of ${lab.id} was interrupted. Run \`cka-lab stop\` to delete its resources.`);
-      const world = realWorld(server, readOnly, () => made);
-      return gradeOnRealCluster(
-        lab,
-        world,
-        before,
-        (path) => this.store.readFile(lab.id, path),
-        (titles) => report(`Waiting for these checks: ${titles.join('; ')}.`),
+
+      return requireResponses(readOnly, (transport) =>
+        gradeOnRealCluster(
+          lab,
+          realWorld(server, transport, () => made),
+          before,
+          (path) => this.store.readFile(lab.id, path),
+          (titles) => report(`Waiting for these checks: ${titles.join('; ')}.`),
+        ),
       );
     };
   }

@@ -1,6 +1,6 @@
 // Adapts a real cluster for labs. It is accessed through its API in real time; its hosts are inaccessible and it cannot
 // be forked.
-import { ApiClient, type Client, type Transport } from '#kubernetes/client/index.ts';
+import { ApiClient, type Client, type Transport, toApiError } from '#kubernetes/client/index.ts';
 import { formatKubeconfig } from '#kubernetes/client/kubeconfig.ts';
 import type { Instant } from '#lib/sim/index.ts';
 import type { RealClusterWorld } from '../../labs/index.ts';
@@ -70,6 +70,29 @@ export function awaitingServiceAccounts({ transport, now, sleep }: RealServer): 
       return response;
     },
   };
+}
+
+/**
+ * Runs the grader, and throws the first failure of a request other than a 404. The checks report such a failure as a
+ * finding, because the user can break a simulated API server. On a real cluster, it says nothing about the answer.
+ */
+export function requireResponses<Result>(transport: Transport, grade: (watched: Transport) => Result): Result {
+  let failure: unknown;
+  const request: Transport['request'] = (sent) => {
+    try {
+      if (failure) throw failure;
+      const response = transport.request(sent);
+      if (response.code >= 400 && response.code !== 404) throw toApiError(response);
+      return response;
+    } catch (error) {
+      failure = error;
+      throw error;
+    }
+  };
+
+  const result = grade({ poll: (cursor) => transport.poll(cursor), request });
+  if (failure) throw failure;
+  return result;
 }
 
 /**

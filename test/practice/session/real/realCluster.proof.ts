@@ -1,5 +1,6 @@
 // Tests labs on a user's real cluster, represented by a second simulated one: object creation, refusals and cleanup.
 import { beforeEach, describe, expect, it } from 'vitest';
+import { readLabs } from '#app/content/labs.ts';
 import { Cluster } from '#cluster/index.ts';
 import { toWireFormat } from '#kubernetes/apis/fieldOrder.ts';
 import type { ApiRequest, ApiResponse } from '#kubernetes/client/index.ts';
@@ -8,6 +9,7 @@ import type { Lab, LabScore } from '#practice/labs/index.ts';
 import { createLabWorld } from '#practice/runner/world.ts';
 import { createRealClusterStore, RealLabs, type RealServer, Session } from '#practice/session/index.ts';
 import { createMemorySessionStore, type MemorySessionStore } from '#practice/session/memoryStore.ts';
+import { withClusterFlags } from '#practice/walkthrough/realCluster.ts';
 import { initialClusterState } from '../../labs/learner.ts';
 
 const manifest = `apiVersion: v1
@@ -384,6 +386,59 @@ describe('never modifies existing objects', () => {
     expect(written).toEqual([]);
     labs.forget();
     expect(labs.isOpen).toBe(false);
+  });
+});
+
+describe('a check and a solution on a real cluster', () => {
+  it.each([
+    [500, '/deployments/till'],
+    [403, '/clusterroles/till-reader'],
+  ])('records nothing if the server responds with %i for %s', (code, end) => {
+    labs.prepare(labs.plan('tills', server), server, report);
+    for (const line of lab.solution.trim().split('\n')) type(line);
+    const before = structuredClone(store.readProgress());
+    const body = { kind: 'Status', apiVersion: 'v1', status: 'Failure', message: 'not today', code };
+    refuse = ({ path }) => (path.endsWith(end) ? { code, warnings: [], body } : undefined);
+
+    expect(() => session.check(labs.graded(server, report))).toThrow('not today');
+    expect(store.readProgress()).toEqual(before);
+
+    refuse = () => undefined;
+    expect(session.check(labs.graded(server, report)).passed).toBe(true);
+  });
+
+  it('names the cluster in the commands of the solution', () => {
+    labs.prepare(labs.plan('tills', server), server, report);
+    expect(session.solution().script).toBe(
+      lab.solution.replaceAll('kubectl', 'kubectl --kubeconfig /home/ada/config --context dev'),
+    );
+  });
+
+  it('does so in pipelines, substitutions and loops, but not in text', () => {
+    const solution = `# Run kubectl get.
+pod=$(kubectl get pods -o name); echo "$(kubectl get $pod) kubectl get" | kubectl apply -f -
+until timeout 5 kubectl exec web -- kubectl version; do sleep 1; done
+`;
+    const flags = "--kubeconfig '/my config' --context dev";
+    expect(
+      withClusterFlags({ ...lab, solution }, { kubeconfig: '/my config', context: 'dev' }).solution,
+    ).toBe(`# Run kubectl get.
+pod=$(kubectl ${flags} get pods -o name); echo "$(kubectl ${flags} get $pod) kubectl get" | kubectl ${flags} apply -f -
+until timeout 5 kubectl ${flags} exec web -- kubectl version; do sleep 1; done
+`);
+  });
+
+  it('leaves no client of a built-in solution without the flags', () => {
+    const lines = readLabs()
+      .filter(({ anywhere }) => anywhere)
+      .flatMap((each) => withClusterFlags(each, server).solution.split('\n'))
+      .filter((line) => !line.startsWith('#'));
+    expect(lines.length).toBeGreaterThan(100);
+    expect(
+      lines.filter((line) =>
+        /(?<![\w-])(?:helm|k|kubectl) (?!--kubeconfig \/home\/ada\/config --context dev )/.test(line),
+      ),
+    ).toEqual([]);
   });
 });
 
