@@ -27,12 +27,15 @@ function assertCanEmpty(directory: string): void {
   });
 }
 
+/** Has the files that the user added to a working directory in earlier attempts. */
+export const keptFilesDirectory = (directory: string): string => `${directory}.previous`;
+
 export function replaceWorkDirectory(
   transaction: Transaction,
   directory: string,
   files: Readonly<Record<string, string>>,
 ): void {
-  transaction.replaceDirectory(directory, (staged) => {
+  const fill = (staged: string): void => {
     if (lstatSync(directory, { throwIfNoEntry: false })?.isDirectory()) assertCanEmpty(directory);
     else accessSync(dirname(directory), constants.W_OK);
     for (const [name, text] of Object.entries(files)) {
@@ -40,7 +43,8 @@ export function replaceWorkDirectory(
       ensureDirectory(dirname(path));
       writeWholeFile(path, [Buffer.from(text)], { mode: 0o666 });
     }
-  });
+  };
+  transaction.replaceDirectory(directory, fill, keptFilesDirectory(directory));
 }
 
 /** Returns undefined if the file does not exist or was modified after `until`. */

@@ -3,7 +3,7 @@
 // when its staged entry is gone. Operations only rename and delete, so they write no data to a full disk.
 import { cpSync, existsSync, lstatSync, readdirSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { errorCode, errorMessage } from '#lib/errors.ts';
+import { errorCode, errorMessage, tryOr } from '#lib/errors.ts';
 import { DiskError, ensureDirectory, isDiskFull } from '../system/disk.ts';
 import { removeFile, removeTree } from '../system/remove.ts';
 import { warn } from '../system/report.ts';
@@ -18,6 +18,8 @@ export interface StagedOperation {
   path: string;
   /** If another program prevents an optional operation, the user gets a warning and the lab home stays usable. */
   isOptional: boolean;
+  /** For `directory`: the old files that have no replacement are moved there instead of being deleted. */
+  keptIn?: string | undefined;
 }
 
 const transactionDirectory = (home: string): string => join(home, 'transaction');
@@ -64,10 +66,10 @@ function withRecordLock(home: string, action: () => void): void {
 }
 
 function applyOperations(home: string, operations: readonly StagedOperation[]): void {
-  for (const [index, { type, path, isOptional }] of operations.entries()) {
+  for (const [index, { type, path, isOptional, keptIn }] of operations.entries()) {
     const staged = stagedPath(home, index);
     const target = join(home, path);
-    if (type === 'directory') replaceContents(staged, target, isOptional);
+    if (type === 'directory') replaceContents(staged, target, isOptional, keptIn && join(home, keptIn));
     else if (existsSync(staged))
       tryUpdate(target, isOptional, () => {
         if (type === 'file') return move(staged, target, isOptional);
@@ -95,12 +97,12 @@ function tryUpdate(path: string, isOptional: boolean, update: () => void): void 
 }
 
 /** An existing directory stays in place, at every level, because the user's shell may be in it. */
-function replaceContents(staged: string, target: string, isOptional: boolean): void {
+function replaceContents(staged: string, target: string, isOptional: boolean, keptIn: string | undefined): void {
   // The new name records that the old contents are gone, so that a second pass does not delete the new ones.
   const remaining = `${staged}.remaining`;
   tryUpdate(target, isOptional, () => {
     if (existsSync(staged) && isDirectory(target)) {
-      removeOldEntries(staged, target, isOptional);
+      removeOldEntries(staged, target, isOptional, keptIn);
       replaceFile(staged, remaining);
     } else if (existsSync(staged)) {
       removeFile(target);
@@ -116,14 +118,31 @@ function isDirectory(path: string): boolean {
   return existsSync(path) && lstatSync(path).isDirectory();
 }
 
-/** Keeps only the directories that `staged` also has. The others are emptied first, since one may be in use. */
-function removeOldEntries(staged: string, target: string, isOptional: boolean): void {
+const hasEntry = (path: string): boolean => tryOr(() => lstatSync(path), undefined) !== undefined;
+
+/** Returns the first of `NAME`, `NAME.2`, ... that is unused, or that is a directory if one is wanted. */
+function findFreePath(path: string, isForDirectory: boolean): string {
+  let free = path;
+  for (let n = 2; hasEntry(free) && !(isForDirectory && isDirectory(free)); n++) free = `${path}.${n}`;
+  return free;
+}
+
+/**
+ * Keeps only the directories that `staged` also has. The others are emptied first, since one may be in use. A file that
+ * gets no replacement moves to `keptIn`, where it replaces nothing.
+ */
+function removeOldEntries(staged: string, target: string, isOptional: boolean, keptIn: string | undefined): void {
   for (const name of readdirSync(target)) {
     const replacement = join(staged, name);
     const path = join(target, name);
+    const kept = keptIn && findFreePath(join(keptIn, name), isDirectory(path));
     tryUpdate(path, isOptional, () => {
-      if (isDirectory(path)) removeOldEntries(replacement, path, isOptional);
-      if (!isDirectory(path) || !isDirectory(replacement)) removeTree(path);
+      if (isDirectory(path)) {
+        removeOldEntries(replacement, path, isOptional, kept);
+        // What is left could not be moved.
+        if (!isDirectory(replacement) && readdirSync(path).length === 0) removeTree(path);
+      } else if (kept && (!hasEntry(replacement) || isDirectory(replacement))) move(path, kept, false);
+      else removeTree(path);
     });
   }
 }

@@ -65,14 +65,18 @@ export class Transaction {
     else withDiskErrors(path, () => write(located));
   }
 
-  /** Replaces the contents of a directory with what `fill` writes to the empty directory that it is given. */
-  replaceDirectory(path: string, fill: (staged: string) => void): void {
+  /**
+   * Replaces the contents of a directory with what `fill` writes to the empty directory that it is given.
+   * With `keptIn`, the old files that get no replacement are moved to that directory.
+   */
+  replaceDirectory(path: string, fill: (staged: string) => void, keptIn?: string): void {
     ensureDirectory(dirname(path));
-    this.stage('directory', path, true, (staged) => {
+    const write = (staged: string): void => {
       mkdirSync(staged);
       fill(staged);
       fsyncDirectory(staged);
-    });
+    };
+    this.stage('directory', path, true, write, keptIn && relative(this.home, keptIn));
   }
 
   /** Deletes a file or a directory. */
@@ -81,7 +85,13 @@ export class Transaction {
     if (existsSync(this.locate(path))) this.stage('remove', path, true, (staged) => writeFileSync(staged, ''));
   }
 
-  private stage(type: StagedOperation['type'], path: string, isOptional: boolean, write: (at: string) => void): void {
+  private stage(
+    type: StagedOperation['type'],
+    path: string,
+    isOptional: boolean,
+    write: (at: string) => void,
+    keptIn?: string,
+  ): void {
     if (this.operations.length === 0) {
       // A process that died before its commit may have left staged files.
       const directory = stagingDirectory(this.home);
@@ -90,7 +100,7 @@ export class Transaction {
     }
     if (!isOptional) ensureDirectory(dirname(path));
     withDiskErrors(path, () => write(stagedPath(this.home, this.operations.length)));
-    this.operations.push({ type, path: relative(this.home, path), isOptional });
+    this.operations.push({ type, path: relative(this.home, path), isOptional, keptIn });
   }
 
   commit(): void {

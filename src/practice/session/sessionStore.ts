@@ -96,7 +96,10 @@ export interface SessionStore {
   drillSlot: ClusterSlot;
   /** Returns the working directory of a lab or an exam task. */
   directoryOf(place: string): string;
-  /** Recreates the working directory with these files. `readFile` sees them once the transaction has ended. */
+  /**
+   * Recreates the working directory with these files, and moves the user's others aside. `readFile` sees the new files
+   * once the transaction has ended.
+   */
   writeWorkDirectory(place: string, files: Readonly<Record<string, string>>): void;
   /** Reads a file in the working directory. Returns undefined if it does not exist or was modified after `until`. */
   readFile(place: string, path: string, until?: number): string | undefined;

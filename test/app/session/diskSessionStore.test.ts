@@ -1,6 +1,15 @@
 // Tests the session store: working directories, and preserving the sandbox cluster during a lab, even across failures.
 
-import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync, utimesSync, writeFileSync } from 'node:fs';
+import {
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  statSync,
+  utimesSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
@@ -49,6 +58,39 @@ it.each([
 
   start(new Session(store), lab.id);
   expect(opened().labInUse(lab.id)).toEqual(lab);
+});
+
+it("moves the user's files aside when a lab starts again, and keeps those of earlier attempts", () => {
+  const store = opened();
+  const directory = store.directoryOf('lab');
+  const start = () => store.writeWorkDirectory('lab', { 'base/given.yaml': 'given' });
+  const read = (path: string) =>
+    (readdirSync(path, { recursive: true }) as string[])
+      .filter((name) => statSync(join(path, name)).isFile())
+      .map((name) => `${name.replaceAll('\\', '/')}: ${readFileSync(join(path, name), 'utf8')}`)
+      .sort();
+
+  start();
+  start();
+  expect(readdirSync(join(directory, '..'))).toEqual(['lab']);
+
+  for (const name of ['notes', '.hidden', 'base/mine.yaml', 'base/given.yaml'])
+    writeFileSync(join(directory, name), 'first');
+  start();
+  writeFileSync(join(directory, '.hidden'), 'second');
+  mkdirSync(join(directory, 'notes'));
+  writeFileSync(join(directory, 'notes', 'day'), 'second');
+  start();
+  start();
+
+  expect(read(directory)).toEqual(['base/given.yaml: given']);
+  expect(read(`${directory}.previous`)).toEqual([
+    '.hidden.2: second',
+    '.hidden: first',
+    'base/mine.yaml: first',
+    'notes.2/day: second',
+    'notes: first',
+  ]);
 });
 
 it('ignores a file written after the deadline', () => {

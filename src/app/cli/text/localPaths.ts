@@ -1,13 +1,14 @@
 // Where the files of a task are for the shell in which a command was typed: in `~` in the simulated bash, and otherwise in
 // the working directory.
 
-import { realpathSync, statSync } from 'node:fs';
+import { existsSync, realpathSync, statSync } from 'node:fs';
 import { join, posix, resolve } from 'node:path';
 import { type CheckResult, type Lab, withLocalPaths } from '#practice/labs/index.ts';
 import { type OpenLab, printable } from '#practice/session/index.ts';
 import { listMissingFiles, type RequiredFile } from '#practice/session/labs/missingFiles.ts';
 import { withSlashes } from '../../editor/names.ts';
 import { createDiskSessionStore } from '../../session/diskSessionStore.ts';
+import { keptFilesDirectory } from '../../session/workDirectory.ts';
 import { ignoreErrors } from '../../store/attempts/journal.ts';
 import { detectLabShell } from '../../system/callingShell.ts';
 import { labHome } from '../../system/home.ts';
@@ -79,6 +80,14 @@ const describeDirectoryOwner = (directory: string): string[] =>
     ? ["This directory holds files from the lab's author. Enter it only if you trust them."]
     : [];
 
+/** The simulated bash has no working directory, so the line is left out there. */
+export function describeKeptFiles(directory: string): string[] {
+  const kept = keptFilesDirectory(directory);
+  return detectLabShell() !== 'simulated' && existsSync(kept)
+    ? [`Your earlier files: ${quoteShellArgument(kept)}`]
+    : [];
+}
+
 /** The closing lines of a task. */
 export function renderWorkDirectory(directory: string, { theme }: Pick<OutputStyle, 'theme'>): string[] {
   const shell = detectLabShell();
@@ -89,6 +98,7 @@ export function renderWorkDirectory(directory: string, { theme }: Pick<OutputSty
     '',
     theme.quiet(`Working directory: ${quoted}`),
     ...describeDirectoryOwner(directory),
+    ...describeKeptFiles(directory).map(theme.quiet),
     ...(isElsewhere ? [`This shell cannot follow the task to its directory. Run \`cd ${quoted}\`.`] : []),
   ];
 }

@@ -90,17 +90,19 @@ it('restores the tab that was in use, also after another tab has been saved', ()
   expect(tabs.map(() => restored.open().wasSelected)).toEqual([false, true, false]);
 });
 
-it('a file that cannot be deleted causes a warning, and does not block later commands', () => {
+it('a file that cannot be moved aside causes a warning, and does not block later commands', () => {
   one.session.start('wl-first');
-  const blocked = join(one.store.directoryOf('wl-first'), 'open.txt');
+  const blocked = join(one.store.directoryOf('wl-first'), 'notes', 'open.txt');
+  fs.mkdirSync(join(blocked, '..'));
   fs.writeFileSync(blocked, '');
-  const remove = fs.rmSync;
-  vi.spyOn(fs, 'rmSync').mockImplementation((path, options) => {
+  const rename = fs.renameSync;
+  vi.spyOn(fs, 'renameSync').mockImplementation((path, to) => {
     if (path === blocked) throw Object.assign(new Error('EIO'), { code: 'EIO' });
-    remove(path, options);
+    rename(path, to);
   });
   expect(interceptFileOperations(() => one.session.reset())).toBe(`warning: could not update ${blocked} (EIO)\n`);
-  expect(readdirSync(one.store.directoryOf('wl-first'))).toEqual(['given.txt', 'open.txt']);
+  expect(readdirSync(one.store.directoryOf('wl-first'))).toEqual(['given.txt', 'notes']);
+  expect(fs.existsSync(blocked)).toBe(true);
   expect(other.session.stop()).toEqual({ id: 'wl-first' });
 });
 
