@@ -2,6 +2,7 @@
 import {
   type CommandCall,
   defineTool,
+  FileError,
   type FileInfo,
   printToolError,
   resolveShellPath,
@@ -114,14 +115,14 @@ function copyTree(copyOptions: CopyOptions, from: ScpLocation, to: ScpLocation):
   if (!info?.directory) return copyFile(copyOptions, from, to);
 
   // List the entries before copying, because the destination may be inside the source.
-  const names = from.machine.files.names(from.path);
-  if (!names)
-    return (
-      printToolError(
-        copyOptions.call,
-        `${from.remote ? 'remote readdir' : 'local opendir'} "${from.shown}": Permission denied`,
-      ) === 0
-    );
+  let names: readonly string[] = [];
+  const list = (): void => {
+    const found = from.machine.files.names(from.path);
+    if (!found) throw new FileError('EACCES');
+    names = found;
+  };
+  const operation = from.remote ? 'remote readdir' : 'local opendir';
+  if (!tryFileOperation(copyOptions.call, list, (reason) => `${operation} "${from.shown}": ${reason}`)) return false;
 
   const { files } = to.machine;
   const isNew = !tryStat(to);
