@@ -1,4 +1,4 @@
-// The scenarios for several labs in one `cka-lab shell --simulated`, from Enter to the next prompt.
+// The scenarios for several labs in one `cka-lab shell`, from Enter to the next prompt.
 import { execFileSync } from 'node:child_process';
 import { setTimeout as pause } from 'node:timers/promises';
 import { median } from './build.mjs';
@@ -30,7 +30,7 @@ function summarize(label, samples, baseline, aim) {
 
 export function shell(build) {
   build.run('cka-lab start');
-  return withApp(build, 'cka-lab shell --simulated', async (terminal) => {
+  return withApp(build, 'cka-lab shell', async (terminal) => {
     await terminal.waitFor(prompt);
     const samples = { node: [], get: [], create: [], untouched: [], solved: [], start: [] };
     for (let lab = 0; lab < labCount; lab++) {
@@ -59,7 +59,7 @@ export function shell(build) {
 /** The garbage collector makes single readings noisy, so this compares the medians of ten labs. */
 export function shellMemory(build) {
   const ids = JSON.parse(build.run('cka-lab labs --json').stdout).map(({ id }) => id);
-  return withApp(build, 'cka-lab shell --simulated', async (terminal) => {
+  return withApp(build, 'cka-lab shell', async (terminal) => {
     await terminal.waitFor(prompt);
     const sizes = [];
     for (let lab = 0; lab < memoryLabCount; lab++) {

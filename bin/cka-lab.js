@@ -15,7 +15,7 @@ function use() {
   if (words[0] === 'exam') return words[1] === 'task' ? 'making' : words[1] === 'finish' ? 'grading' : 'command';
   if (words[0] === 'check') return 'grading';
   // The simulated shell runs all of these in one process.
-  if (words.join(' ') === 'shell --simulated') return 'shell';
+  if (words[0] === 'shell' && words[1] !== '--native') return 'shell';
   if (words[0] === 'background') return 'background';
   return words.some((word) => /^(?:start|new|reset|incident)$/.test(word)) ? 'making' : 'command';
 }

@@ -795,7 +795,7 @@ sideEffects:
 
 walkthrough:
   start: The steps begin at the starting state of the task.
-  ownShell: Type the lines after base$ in `cka-lab shell --simulated`, or in `cka-lab shell`. A line with "cka-lab ssh" needs the simulated host.
+  ownShell: Type the lines after base$ in `cka-lab shell`.
   docs: 'On {site}, search for "{search}", and open "{title}".'
   docsSection: 'On {site}, search for "{search}", open "{title}", and go to "{section}".'
   apiServerOutage: In a test, an exam or a real cluster, the API server is down for up to a minute after this edit.

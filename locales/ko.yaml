@@ -735,7 +735,7 @@ sideEffects:
 
 walkthrough:
   start: 풀이는 문제의 초기 상태에서 시작합니다.
-  ownShell: base$ 뒤의 명령은 `cka-lab shell --simulated` 또는 `cka-lab shell`에서 입력하세요. "cka-lab ssh"가 붙은 명령은 시뮬레이션 호스트가 필요합니다.
+  ownShell: base$ 뒤의 명령은 `cka-lab shell`에서 입력하세요.
   docs: '{site}에서 "{search}" 키워드로 검색하고 "{title}" 문서를 여세요.'
   docsSection: '{site}에서 "{search}" 키워드로 검색하고 "{title}" 문서의 "{section}" 절로 이동하세요.'
   apiServerOutage: 테스트, 시험, 실제 클러스터에서는 이렇게 수정한 뒤 API 서버가 최대 1분 동안 응답하지 않습니다.

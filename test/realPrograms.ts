@@ -10,5 +10,5 @@ export const findRealProgram = (names: readonly string[], version = /./, option 
     .map((name) => findOnPath(name, process.env))
     .find((path) => path && version.test(spawnSync(path, [option], { encoding: 'utf8' }).output?.join('') ?? ''));
 
-/** Skips the lab's own wrapper, in case the tests run in `cka-lab shell`. */
+/** Skips the lab's own wrapper, in case the tests run in `cka-lab shell --native`. */
 export const findRealKubectl = (): string | undefined => findUnwrappedProgram('kubectl');

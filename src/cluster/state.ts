@@ -122,6 +122,8 @@ export interface ClusterState {
   isUntrusted?: true;
   /** The user is working freely, without a task or a tutorial, so no fault was planted. The lease sets this. */
   isSandbox?: true;
+  /** The cluster is a new sandbox, in which the user has changed nothing. */
+  isUntouched?: true;
   /** The user has turned placeholders on. */
   hasPlaceholders?: true;
 }

@@ -15,7 +15,7 @@ it.runIf(process.platform !== 'win32').each(pages)('prints what docs/%s.md shows
 
   const user = new ShellUser([node, programs['cka-lab']]);
   onTestFinished(() => user.close());
-  await user.open(['shell', '--simulated']);
+  await user.open(['shell']);
 
   for (const [, prompt, line = '', shown = ''] of steps) {
     expect(user.prompt, line).toBe(prompt);

@@ -6,7 +6,7 @@ import { formatCopiedValue } from '#practice/walkthrough/types.ts';
 import { lastLineOf } from '#practice/walkthrough/typing.ts';
 import type { ShellUser } from './shellUser.ts';
 
-export const shellCommands = { simulated: ['shell', '--simulated'], own: ['shell'] } as const;
+export const shellCommands = { simulated: ['shell'], own: ['shell', '--native'] } as const;
 
 /** A line for the base host that prints one of these was typed in the wrong place, unless the solution shows the message too. */
 const misplacedLine =

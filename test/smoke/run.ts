@@ -54,7 +54,7 @@ async function resetFromSubdirectory(user: Installation): Promise<void> {
     // sh and cmd cannot follow the open lab, so their label does not name it. Wine's cmd resets PROMPT.
     const label = user.outputCopy ? 'Z:.*>' : `\\((cka-lab|${lab})\\) `;
     await see(new RegExp(label));
-    type('cd overlays && cd prod && cka-lab reset && kubectl get nodes\r');
+    type('cd overlays && cd prod && cka-lab reset --yes && kubectl get nodes\r');
     await see(new RegExp(`node01 +Ready[\\s\\S]*${label}`));
     type('exit\r');
   });
@@ -62,13 +62,12 @@ async function resetFromSubdirectory(user: Installation): Promise<void> {
   assert.equal(readFileSync(path, 'utf8'), original);
 }
 
-/** On Windows, this is the simulated bash. */
 async function runKubectlInShell(user: Installation): Promise<void> {
   const status = await runInTerminal(user, ['shell'], async ({ see, type }) => {
-    await see(user.isWindows ? /candidate@base:~\$/ : /\(cka-lab\) \$/);
+    await see(/candidate@base:~\$/);
     type(`kubectl get nodes -o jsonpath='{range .items[*]}<{.metadata.name}>{end}'; echo\r`);
     await see(/<node01>.*\n.*\$$/m);
-    type('cka-lab reset\r');
+    type('cka-lab reset --yes\r');
     await see(/back in their starting state\.\n[\s\S]*\$$/m);
     type('exit\r');
   });

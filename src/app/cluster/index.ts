@@ -44,6 +44,7 @@ export function openLab(
   const lease: LabLease = new ClusterLease<ClusterState, Cluster>(home, {
     createState: (now) => {
       const state = createClusterState(profile ?? 'standard', now, getChosenRelease());
+      state.isUntouched = true;
       installKubeconfig(home, adminKubeconfig(state));
       return state;
     },
@@ -71,6 +72,7 @@ export function openLab(
 
 function createSandbox(profile: LabProfile, release: Release | undefined, hasPlaceholders = false): ClusterState {
   const state = createClusterState(profile, Date.now(), release);
+  state.isUntouched = true;
   if (hasPlaceholders) state.hasPlaceholders = true;
   return state;
 }

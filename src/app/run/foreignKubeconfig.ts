@@ -7,7 +7,7 @@ import { printable } from '#lib/formats/printable.ts';
 import type { Json } from '#lib/json.ts';
 import { parseYaml } from '#lib/yaml/yaml.ts';
 import { adminKubeconfig, connectThroughLease, type LabLease } from '../cluster/index.ts';
-import { confirm } from '../system/confirm.ts';
+import { confirmRealChange } from '../system/confirm.ts';
 import { substituteInvocation } from '../system/invocation.ts';
 import type { BlockingReadWrapper } from './files.ts';
 
@@ -28,7 +28,14 @@ function isLabCluster({ server, 'certificate-authority-data': authority }: Json,
 
 const formatNotice = (path: string): string =>
   `cka-lab: KUBECONFIG names ${printable(path)}, which has no cluster of the lab. No real cluster is contacted. ` +
-  substituteInvocation('To use the lab, unset KUBECONFIG or run `cka-lab shell --simulated`.\n');
+  substituteInvocation('To use the lab, unset KUBECONFIG or run `cka-lab shell`.\n');
+
+/** kubectl has no `--yes`. The flag alone is not enough, because the file would still be named by KUBECONFIG. */
+const confirmChange = (path: string): boolean =>
+  confirmRealChange(
+    `Change ${path}?`,
+    new Error(`${path} was not changed. To change it in a script, unset KUBECONFIG and use --kubeconfig`),
+  );
 
 /** Prints a notice when the command reads such a file, and asks before it writes to it. `redirect` is that of the files. */
 export function guardForeignKubeconfigs(
@@ -59,7 +66,7 @@ export function guardForeignKubeconfigs(
   files.readFile = (path) => inspect(path, readFile(path));
   if (readBytes) files.readBytes = (path, limit) => inspect(path, readBytes(path, limit));
   files.writeFile = (path, ...rest) => {
-    if (foreign.has(resolve(path)) && !withoutLease(() => confirm(`Change ${printable(path)}?`, 'pipeline')))
+    if (foreign.has(resolve(path)) && !withoutLease(() => confirmChange(printable(path))))
       throw new Error(`${path} was not changed`);
     foreign.delete(resolve(path));
     writeFile(path, ...rest);

@@ -20,7 +20,7 @@ import {
 import { kubeconfigPath } from '../cluster/kubeconfig.ts';
 import { createCommandPublisher } from '../cluster/runningCommands.ts';
 import { endLocalCommand, formatLocalCommand, recordEnvironment, recordWaits } from '../store/attempts/localCommand.ts';
-import { recordStep } from '../store/attempts/stepRecorder.ts';
+import { recordStep, trackSandboxRequests } from '../store/attempts/stepRecorder.ts';
 import { maxFailureOutput, recordOutcome, recordWaiting } from '../store/lastFailure.ts';
 import { currentAccount, labHome, userHomeDirectory } from '../system/home.ts';
 import { createAdvanceReporter, reportInternalErrors } from '../system/report.ts';
@@ -121,7 +121,7 @@ function createUserEnvironment(lease: LabLease, isCompletion: boolean): KubectlE
     ...(terminal ? { width: process.stdout.columns } : {}),
     connect(server) {
       const transport = connectThroughLease(lease)(server);
-      return transport && fromOutside(lease.cluster, server, transport);
+      return transport && fromOutside(lease.cluster, server, trackSandboxRequests(lease, transport));
     },
 
     fetch: (address) => fetchFromLoopback(address) ?? download(address),

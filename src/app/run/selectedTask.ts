@@ -5,7 +5,7 @@ import type { LabLease } from '../cluster/index.ts';
 import { formatConnectQuestion } from '../cluster/runningCommands.ts';
 import { packageDirectory } from '../content/packageFolder.ts';
 import { DatabaseFile } from '../store/databaseFile.ts';
-import { confirm } from '../system/confirm.ts';
+import { confirmLoss } from '../system/confirm.ts';
 
 /** Matches what completion and prompt themes run without the user's request. */
 const incidentalCommand = /^(?:__complete|completion |config (?:view|current-context)\b)/;
@@ -16,7 +16,7 @@ export function connectSelectedTask(lease: LabLease, argv: readonly string[] = [
   if (selected === undefined || selected === current || pausedAt !== undefined) return true;
   const question = formatConnectQuestion(lease, selected);
   if (question && incidentalCommand.test(argv.join(' '))) return true;
-  if (question && !confirm(question, 'pipeline')) return false;
+  if (question && !confirmLoss(question)) return false;
   // The kubectl program does not contain the code of exams.
   const args = [
     ...process.execArgv,

@@ -9,6 +9,19 @@ export const buildLocalKubeconfig = (adminConf: string, port: number): string =>
 /** The name of the cluster, user and context entries in a merged kubeconfig. */
 const entryName = 'cka-lab';
 
+const lists = ['clusters', 'users', 'contexts'] as const;
+const kubeconfigKeys = new Set([...lists, 'apiVersion', 'kind', 'current-context', 'preferences', 'extensions']);
+
+/** Returns the current context of a kubeconfig, unless it is the lab's. A merge would replace it. */
+export function findOtherCurrentContext(existing: string, own: string): string | undefined {
+  const [current, ownName] = [existing, own].map((text) => (parseYaml(text) as Json)?.['current-context']);
+  const isOwn = current === entryName || (current === ownName && existing.includes(parseAuthority(own)));
+  return current && !isOwn ? String(current) : undefined;
+}
+
+const parseAuthority = (own: string): string =>
+  (parseYaml(own) as Json).clusters[0].cluster['certificate-authority-data'];
+
 /**
  * Adds the cluster to an existing kubeconfig as its current context, replacing earlier cka-lab entries. Returns
  * undefined if `existing` is not a kubeconfig.
@@ -21,10 +34,10 @@ export function mergeIntoKubeconfig(existing: string, own: string): string | und
     return undefined;
   }
 
-  const lists = ['clusters', 'users', 'contexts'] as const;
   if (
     typeof config !== 'object' ||
     Array.isArray(config) ||
+    Object.keys(config).some((key) => !kubeconfigKeys.has(key)) ||
     lists.some((list) => config[list] && !Array.isArray(config[list]))
   )
     return undefined;

@@ -1,4 +1,4 @@
-// The `cka-lab` program of `cka-lab shell --simulated` and `cka-lab ssh`. It runs the commands of the command line, in
+// The `cka-lab` program of `cka-lab shell` and `cka-lab ssh`. It runs the commands of the command line, in
 // this process if it can, because loading the code takes longer than most of them.
 import { spawn } from 'node:child_process';
 import { constants, homedir } from 'node:os';
@@ -7,7 +7,6 @@ import { quoteWord } from '#lib/formats/stringFormat.ts';
 import {
   type CommandCall,
   readAll,
-  readLine,
   runProgram,
   type ShellCommand,
   type ShellProgram,
@@ -94,6 +93,9 @@ function createOutput(call: CommandCall, { window }: CommandLineContext) {
   return { chunks, write };
 }
 
+const isTyped = ({ shell }: CommandCall, line: CommandLineContext): boolean =>
+  shell.atPrompt && line.isInteractive && !line.isBackground;
+
 async function runInProcess(
   { cli, line }: CliProgramHost,
   call: CommandCall,
@@ -114,8 +116,7 @@ async function runInProcess(
     isOutTerminal: call.out.terminal === true,
     isErrorTerminal: call.err.terminal === true,
     columns: line.window.columns,
-    isTyped: call.shell.atPrompt,
-    ...(call.input.terminal && call.out.terminal && !line.isBackground && { ask }),
+    ...(isTyped(call, line) && { ask }),
   };
   try {
     return { status: await cli.run(caller, streams), chunks };
@@ -125,11 +126,9 @@ async function runInProcess(
   }
 }
 
-/** These commands take the path of a lab on the user's computer, but the shell has expanded `~` to the simulated home. */
+/** The paths of these commands are on the user's computer, but the shell has expanded `~` to the simulated home. */
 const withRealHome = (args: readonly string[]): readonly string[] =>
-  ['start', 'play', 'lab'].includes(args[0] ?? '')
-    ? args.map((arg) => arg.replace(/^\/home\/candidate(?=\/|$)/, () => homedir()))
-    : args;
+  args.map((arg) => arg.replace(/^\/home\/candidate(?=\/|$)/, () => homedir()));
 
 /** For the commands that open a screen, wait for something, or use real files. */
 async function runInChildProcess(
@@ -139,18 +138,20 @@ async function runInChildProcess(
   input: string,
 ): Promise<CliResult> {
   const { chunks, write } = createOutput(call, line);
-  const hasTerminal = line.isInteractive && call.input.terminal && call.out.terminal && call.err.terminal;
+  const streams = [call.input, call.out, call.err];
+  // A typed command can ask at the terminal, also in a pipeline.
+  const hasTerminal = isTyped(call, line) || (line.isInteractive && streams.every(({ terminal }) => terminal));
   const run = (): Promise<number> =>
     new Promise((resolve, reject) => {
       const child = spawn(
         process.execPath,
         [join(packageDirectory(), 'bin', 'cka-lab.js'), ...withRealHome(call.args)],
         {
-          stdio: hasTerminal ? 'inherit' : 'pipe',
+          stdio: streams.map(({ terminal }) => (hasTerminal && terminal ? 'inherit' : 'pipe')),
           env: {
             ...process.env,
             ...simulatedShellVariables,
-            ...declareTyped(hasTerminal === true && call.shell.atPrompt),
+            ...declareTyped(isTyped(call, line)),
             ...exportShellSettings(shell, dotfiles),
           },
         },
@@ -169,6 +170,15 @@ async function runInChildProcess(
       child.once('close', (status, signal) => resolve(status ?? 128 + (signal ? constants.signals[signal] : 0)));
     });
   return { status: await (hasTerminal ? line.window.handOver(run) : run()), chunks };
+}
+
+/** The streams of the command can belong to a pipeline. */
+export async function askAtWindow(
+  { window, input, control }: CommandLineContext,
+  prompt: string,
+): Promise<string | undefined> {
+  window.write(prompt);
+  return input.next(control.signal);
 }
 
 function* runCli(host: CliProgramHost, call: CommandCall): ShellProgram<number> {
@@ -198,8 +208,7 @@ function* runCli(host: CliProgramHost, call: CommandCall): ShellProgram<number> 
     host.afterCommand(call);
     for (const { stream, text } of chunks) call[stream].push(text);
     if (question === undefined) return status;
-    call.out.push(question);
-    answers.push((yield* readLine(call.input))?.line ?? '');
+    answers.push((yield { for: 'callback', run: () => askAtWindow(host.line, question) }) ?? '');
   }
 }
 

@@ -21,7 +21,7 @@ export interface FollowConfig {
 const staysMessage = 'cka-lab: this shell stays in its directory. The files of the task belong in';
 
 export const untrustedMessage =
-  'cka-lab: this shell stays out of the directory of a lab from a path, whose files could run programs. Use `cka-lab shell --simulated`.';
+  'cka-lab: this shell stays out of the directory of a lab from a path, whose files could run programs. Use `cka-lab shell`.';
 
 /** For bash and zsh. `cka-lab` follows at once, because a script and the rest of a line get no prompt. */
 export const posixFollowLines = ({

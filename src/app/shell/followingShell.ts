@@ -1,6 +1,7 @@
-// The simulated bash of `cka-lab shell --simulated` and `cka-lab ssh`. Unlike a terminal of the app, it outlives its
+// The simulated bash of `cka-lab shell` and `cka-lab ssh`. Unlike a terminal of the app, it outlives its
 // cluster: it moves on to the next lab or exam.
 import { allMachines } from '#cluster/state.ts';
+import type { EffectLog } from '#lib/effects.ts';
 import type { CommandCall, DriverWait } from '#linux/shell/index.ts';
 import { Session, type TerminalState } from '#practice/session/index.ts';
 import type { SavedShell } from '#practice/terminal/index.ts';
@@ -11,9 +12,19 @@ import { abbreviateCommand, formatConnectQuestion } from '../cluster/runningComm
 import { createDiskSessionStore } from '../session/diskSessionStore.ts';
 import { formatPrompt, isYes } from '../system/confirm.ts';
 import { monotonicNow } from '../system/sleep.ts';
-import { type CliProgramHost, type CliResult, type CommandLineInterface, createCliProgram } from './cliProgram.ts';
+import type { TerminalWindow } from '../system/terminalWindow.ts';
+import {
+  askAtWindow,
+  type CliProgramHost,
+  type CliResult,
+  type CommandLineInterface,
+  createCliProgram,
+} from './cliProgram.ts';
 import { Dotfiles } from './dotfiles.ts';
 import { ExamShell } from './examShell.ts';
+import type { RecordedLine } from './lineRecorder.ts';
+import { suggestCopy } from './missingFile.ts';
+import type { RunningCommandLine } from './terminal.ts';
 import type { CommandLineContext } from './waits.ts';
 
 type ActionRunner = <Result>(action: () => Result) => Result;
@@ -34,6 +45,8 @@ export class FollowingShell extends ExamShell implements CliProgramHost {
   private exitStatus = 0;
   /** False if the shell runs a script instead of showing a prompt. */
   private hasPrompt = false;
+  /** Follows the output of the running line. */
+  private advice = '';
   private runAction: ActionRunner = (action) => action();
 
   constructor(
@@ -133,6 +146,15 @@ export class FollowingShell extends ExamShell implements CliProgramHost {
     } else this.terminal.applyLoginChanges();
   }
 
+  override run(text: string, window: TerminalWindow, recorded: RecordedLine = { line: text }): RunningCommandLine {
+    const onEnd = (effects: EffectLog): void => {
+      const cwd = this.terminal.state.shells.at(-1)?.cwd;
+      // A lab from a path can type commands for the user, and must not learn which files they have.
+      if (cwd && !this.isUntrusted) this.advice = suggestCopy(effects, this.terminal.machine, cwd);
+    };
+    return super.run(text, window, { ...recorded, onEnd });
+  }
+
   protected override onLine(line: CommandLineContext): void {
     this.line = line;
   }
@@ -152,12 +174,14 @@ export class FollowingShell extends ExamShell implements CliProgramHost {
 
     this.switchStatus = undefined;
     this.hasPrompt = true;
+    this.advice = '';
     try {
       this.exitStatus = await super.startLine(text, line, run);
     } catch (error) {
       if (!(error instanceof ClusterReplacedError) || this.switchStatus === undefined) throw error;
       this.exitStatus = this.switchStatus;
     } finally {
+      if (this.advice) write(this.advice);
       this.follow(write);
       this.lastUsedAt = monotonicNow();
     }
@@ -195,12 +219,11 @@ export class FollowingShell extends ExamShell implements CliProgramHost {
   /** In a script, every ssh counts as a login, as `cka-lab ssh` does. */
   private async askAndConnect(task: number, isLogin: boolean, isTyped: boolean): Promise<boolean> {
     const { exam, hasPrompt } = this;
-    const { window, input, control } = this.line;
+    const { window } = this.line;
     const switches = task !== exam.terminal.connectedTask;
     const question = switches && hasPrompt && isTyped && formatConnectQuestion(this.options.lease, task);
     if (question) {
-      window.write(formatPrompt(question));
-      if (!isYes(await input.next(control.signal))) {
+      if (!isYes(await askAtWindow(this.line, formatPrompt(question)))) {
         // The rest of the line and the lines that were pasted after it are meant for the other host.
         window.discardTypeahead?.();
         this.running?.interrupt();

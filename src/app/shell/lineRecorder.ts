@@ -10,6 +10,7 @@ import type { UserTerminal } from '#practice/session/index.ts';
 import type { SavedShell } from '#practice/terminal/index.ts';
 import { classifyHelpRequest, classifyOutcome } from '#practice/terminal/lineOutcome.ts';
 import { isReadOnly } from '#practice/walkthrough/readOnly.ts';
+import { trackSandbox } from '../store/attempts/changes.ts';
 import { ignoreErrors } from '../store/attempts/journal.ts';
 import { recordLocalInput } from '../store/attempts/localCommand.ts';
 import { type RecordedLease, recordStep, type StepRecorder } from '../store/attempts/stepRecorder.ts';
@@ -29,6 +30,8 @@ export interface RecordedLine {
   effects?: EffectLog;
   /** Called if the line is recorded, before it runs. */
   onRecord?(recorder: StepRecorder): void;
+  /** Called after the line has ended, while the lease is held. */
+  onEnd?(effects: EffectLog): void;
 }
 
 /** Longer standard input is not saved for `why`. */
@@ -50,10 +53,18 @@ function textShownBy(wait: DriverWait): string {
   return args.map((arg) => ignoreErrors(() => machine.files.read(resolveShellPath(cwd, arg))) ?? '').join('\n');
 }
 
+interface ChangeTracker {
+  track<Result>(action: () => Result): Result;
+}
+
+const createSandboxTracker = (lease: RecordedLease): ChangeTracker => ({
+  track: (action) => trackSandbox(lease.cluster.state, action),
+});
+
 /** Runs a program unchanged, with each of its synchronous parts inside `track`. */
 function* trackProgram<Result>(
   program: DriverProgram<Result>,
-  tracker: StepRecorder | undefined,
+  tracker: ChangeTracker | undefined,
   around: (wait: DriverWait) => (result: unknown) => void = () => () => {},
 ): DriverProgram<Result> {
   const track = <Value>(action: () => Value): Value => (tracker ? tracker.track(action) : action());
@@ -104,7 +115,7 @@ function* finishStep<Result>(
 /** Records the changes that background jobs make while the prompt is idle. */
 export function recordBackgroundJobs(lease: RecordedLease, terminal: UserTerminal): DriverProgram<void> {
   const recorder = recordBackgroundStep(lease, terminal);
-  return finishStep(trackProgram(terminal.rest(), recorder), terminal, recorder);
+  return finishStep(trackProgram(terminal.rest(), recorder ?? createSandboxTracker(lease)), terminal, recorder);
 }
 
 /** scp on the user's own computer has no simulated line, and no effects. A copy of the cluster cannot run `cka-lab`. */
@@ -144,7 +155,8 @@ export function* recordLine(
     output = (output + text).slice(-maxFailureOutput);
     recorder?.addOutput(text);
   });
-  const tracked = trackProgram(program, mayChange ? recorder : background, (wait) => {
+  const tracker = mayChange ? (recorder ?? createSandboxTracker(lease)) : background;
+  const tracked = trackProgram(program, tracker, (wait) => {
     if (recorder && lease.cluster.state.attempt?.evidence) recorder.addOutput(textShownBy(wait));
     recorder?.outputShown();
     const from = Date.now();
@@ -161,6 +173,7 @@ export function* recordLine(
   const { clusterId } = lease;
   const status = yield* finishStep(logged, terminal, recorder);
   if (lease.clusterId !== clusterId) recorder?.leaveCluster();
+  else recorded.onEnd?.(effects);
 
   const line = recorded.isLocal
     ? recorded.simulatedLine

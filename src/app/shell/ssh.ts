@@ -12,7 +12,7 @@ import { openUserLab } from '../run/kubectl.ts';
 import { connectSelectedTask } from '../run/selectedTask.ts';
 import { createDiskSessionStore } from '../session/diskSessionStore.ts';
 import { createFileRecorder, formatLocalCommand } from '../store/attempts/localCommand.ts';
-import { confirm } from '../system/confirm.ts';
+import { confirmLoss } from '../system/confirm.ts';
 import { brokenPipeExitStatus, isStderrTerminal, isStdoutTerminal, writeError, writeOut } from '../system/stdio.ts';
 import { stdioWindow, type TerminalWindow } from '../system/terminalWindow.ts';
 import { explainPowerShellChanges, restoreGitBashPaths } from '../system/windowsShells.ts';
@@ -64,7 +64,7 @@ function openExamTaskOf(host: string | undefined, lease: LabLease): boolean {
   // All tasks use the same addresses.
   if (task === undefined) return !parseIpAddress(host ?? '') || connectSelectedTask(lease);
   const question = task !== exam.terminal.connectedTask && formatConnectQuestion(lease, task);
-  if (question && !confirm(question, 'pipeline')) return false;
+  if (question && !confirmLoss(question)) return false;
   exam.logIn(task);
   return true;
 }

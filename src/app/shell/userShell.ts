@@ -35,7 +35,7 @@ import {
 
 const guardedGreeting = 'until you exit this shell, kubectl, k, helm, ssh, and scp use the lab.';
 const otherShellsWarning =
-  'tmux and other shells may have your own kubectl, with your real clusters.\nTo avoid that, use `cka-lab shell --simulated`.';
+  'Other commands, such as sudo, run on your computer. tmux and other shells may have your own kubectl.\nTo avoid that, use `cka-lab shell`.';
 
 interface ShellLaunch {
   words: string[];

@@ -1,12 +1,8 @@
-// Yes-or-no questions of commands.
+// Yes-or-no questions of commands. Ask before the command changes anything: the simulated shell stops the command at the
+// question, and runs it again once it has the answer.
 import { closeSync, openSync, readSync, writeSync } from 'node:fs';
-import { currentRedirect, isStdoutTerminal, readStdinLine, writeOut } from './stdio.ts';
+import { currentRedirect, isStderrTerminal, isStdoutTerminal, readStdinLine, writeError, writeOut } from './stdio.ts';
 import { wasTyped } from './typedCommand.ts';
-
-export function canAsk(): boolean {
-  const redirect = currentRedirect();
-  return redirect ? redirect.ask !== undefined : process.stdin.isTTY === true && isStdoutTerminal();
-}
 
 let assumesYes = false;
 
@@ -22,6 +18,15 @@ export const formatPrompt = (question: string): string => `${question} [y/N] `;
 /** A command that was typed ahead, such as `yq`, can be read as the answer. */
 export const isYes = (answer = ''): boolean => /^\s*y(?:es)?\s*$/i.test(answer);
 
+const hasTerminal = (): boolean => process.stdin.isTTY === true && (isStdoutTerminal() || isStderrTerminal());
+
+/** Where a script cannot be told from a typed command, whatever runs in a terminal counts as typed. */
+export function isTypedCommand(): boolean {
+  const redirect = currentRedirect();
+  return redirect ? redirect.ask !== undefined : (wasTyped() ?? hasTerminal());
+}
+
+/** Works whatever the standard streams are connected to. */
 function askAtTerminal(prompt: string): string {
   const terminal = openSync('/dev/tty', 'r+');
   try {
@@ -33,34 +38,32 @@ function askAtTerminal(prompt: string): string {
   }
 }
 
-function askOnStandardStreams(prompt: string): string | undefined {
-  const ask = currentRedirect()?.ask;
-  if (ask) return ask(prompt);
+/** Returns undefined if there is no terminal at which the user could answer. */
+function ask(prompt: string): string | undefined {
+  const redirect = currentRedirect();
+  if (redirect) return redirect.ask?.(prompt);
+  if (process.platform !== 'win32' && wasTyped()) return askAtTerminal(prompt);
+  if (!hasTerminal()) return undefined;
 
-  writeOut(prompt);
-  return readStdinLine();
+  (isStdoutTerminal() ? writeOut : writeError)(prompt);
+  return readStdinLine() ?? '';
 }
 
-/**
- * Where a question is asked:
- * - `terminal`: whenever input and output are a terminal, also in a script.
- * - `typed`: the same, but only if the user typed the command.
- * - `pipeline`: also in a typed pipeline, where kubectl and ssh often run.
- */
-export type QuestionScope = 'terminal' | 'typed' | 'pipeline';
+/** The command exits with 1 unless the user agrees. */
+function accept(answer: string | undefined): boolean {
+  if (!isYes(answer)) process.exitCode = 1;
+  return isYes(answer);
+}
 
-/**
- * Returns true at once with `--yes`, and outside the scope. Call it before the command changes anything: the simulated
- * shell stops the command at the question, and runs it again once it has the answer.
- */
-export function confirm(question: string, scope: QuestionScope = 'typed'): boolean {
-  if (assumesYes || (scope !== 'pipeline' && !canAsk())) return true;
+/** Confirms the loss of work in the simulation. A script proceeds without a question. */
+export const confirmLoss = (question: string): boolean =>
+  assumesYes || !isTypedCommand() || accept(ask(formatPrompt(question)));
 
-  const redirect = currentRedirect();
-  const isTyped = scope === 'terminal' || (redirect?.isTyped ?? wasTyped());
-  if (isTyped === false) return true;
+/** Confirms a change to a real file or cluster. If the question cannot be asked, it throws `refusal`. */
+export function confirmRealChange(question: string, refusal: Error): boolean {
+  if (assumesYes) return true;
 
-  const prompt = formatPrompt(question);
-  if (scope === 'pipeline' && isTyped && !redirect) return isYes(askAtTerminal(prompt));
-  return !canAsk() || isYes(askOnStandardStreams(prompt));
+  const answer = ask(formatPrompt(question));
+  if (answer === undefined) throw refusal;
+  return accept(answer);
 }

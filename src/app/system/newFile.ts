@@ -23,7 +23,7 @@ function writeNew(directory: string, name: string, extension: string, text: stri
   }
 }
 
-/** A reset or another lab deletes files in the lab home, and `cka-lab shell` starts there. */
+/** A reset or another lab deletes files in the lab home, and `cka-lab shell --native` starts there. */
 function chooseDirectory(): string {
   const resolveLinks = (path: string): string => realpathSync.native(path) + sep;
   const isInLabHome = existsSync(labHome()) && resolveLinks(process.cwd()).startsWith(resolveLinks(labHome()));

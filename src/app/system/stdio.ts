@@ -48,9 +48,7 @@ export interface StreamRedirect {
   isOutTerminal: boolean;
   isErrorTerminal: boolean;
   columns: number;
-  /** False for a command of a script. */
-  isTyped: boolean;
-  /** Returns the answer to a prompt, or throws `QuestionPending`. Undefined if the user is not at a terminal. */
+  /** Returns the answer to a prompt, or throws `QuestionPending`. Undefined unless the user typed the command. */
   ask?(prompt: string): string;
 }
 

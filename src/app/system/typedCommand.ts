@@ -29,7 +29,7 @@ export const declareTyped = (isTyped: boolean) => ({ CKA_LAB_TYPED: `${process.p
 
 /**
  * An interactive shell puts each pipeline into a new foreground process group, whereas a script shares its group with
- * its commands. Returns undefined where this cannot be known, as on Windows.
+ * its commands. Returns undefined where this cannot be known: on Windows, and in PowerShell, which has no job control.
  */
 export function wasTyped(): boolean | undefined {
   const [declarer, declared] = process.env.CKA_LAB_TYPED?.split(':') ?? [];
@@ -44,6 +44,9 @@ export function wasTyped(): boolean | undefined {
   for (; ancestor?.group === self.group; ancestor = readProcess(ancestor.parent))
     if (!isLauncher(ancestor.argv)) commands.push(ancestor.argv.join(' '));
 
+  const callers = skipNpm(commands);
+  if (/^(?:\S*\/)?-?pwsh(?: |$)/.test(callers[0] ?? '')) return undefined;
+
   // A function in a pipeline runs in a copy of the interactive shell.
-  return skipNpm(commands).every((command) => command === ancestor?.argv.join(' '));
+  return callers.every((command) => command === ancestor?.argv.join(' '));
 }

@@ -9,7 +9,7 @@ export function restoreGitBashPaths(args: readonly string[], from: number, env: 
 }
 
 /**
- * Windows gives every process two module directories, and PowerShell adds the user's. The commands of `cka-lab shell`
+ * Windows gives every process two module directories, and PowerShell adds the user's. The commands of `cka-lab shell --native`
  * receive their arguments unchanged, and Git Bash may have been started from PowerShell.
  */
 const isCalledByPowerShell = ({ PSModulePath = '', CKA_LAB_SHELL, MSYSTEM }: Environment): boolean =>
@@ -40,7 +40,7 @@ export function explainPowerShellChanges(
 ): string {
   if (!isCalledByPowerShell(env)) return '';
   const explain = (change: string, quoted: string): string =>
-    `cka-lab: PowerShell ${change}. Write ${quoted} with the quotes, or work in \`cka-lab shell --simulated\`.\n`;
+    `cka-lab: PowerShell ${change}. Write ${quoted} with the quotes, or work in \`cka-lab shell\`.\n`;
   if (!args.includes('--') && takesCommand.test(args.join(' ')) && misplacedCommand.test(errors))
     return explain('removes an unquoted --', "'--'");
   const list = findSplitList(args);

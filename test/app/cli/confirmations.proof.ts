@@ -1,22 +1,21 @@
-// Tests that every command which docs/scripting.md lists under "Confirmations" asks before it discards work.
-import { readFileSync } from 'node:fs';
-import { expect, it } from 'vitest';
+// Tests the one rule for confirmations: a typed command asks before it loses work, and a script is refused a real change.
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, it, onTestFinished } from 'vitest';
+import { node, programs } from '../../shipped/package.ts';
+import { ShellUser } from '../../shipped/shellUser.ts';
 import { Computer } from '../ui/simulatedUser/computer.ts';
 
-const commands = [
-  ['start', 'start wl-rollout-strategy'],
-  ['test', 'test gen-rbac-2-1'],
-  ['play', 'play --no-app labs/troubleshooting/ts-error-lines-to-file'],
-  ['review', 'review --retry 1'],
-  ['exam repair', 'exam repair'],
-] as const;
+const labQuestion = /^Your work in the current lab, ".*", will be lost\. Continue\? \[y\/N\]/;
+const sandboxQuestion = 'Your objects and files in the sandbox will be lost. Continue? [y/N]';
 
-it('has a case for each command that the manual lists', () => {
-  const [listed] = /^.*(?= prompt in any terminal)/m.exec(readFileSync('docs/scripting.md', 'utf8'))!;
-  expect(listed.match(/(?<=`)[a-z][a-z ]+(?=`(?:,| and|$))/g)).toEqual(commands.map(([name]) => name));
-});
+function createUser(): ShellUser {
+  const user = new ShellUser([node, programs['cka-lab']]);
+  onTestFinished(() => user.close());
+  return user;
+}
 
-it('keeps the open lab if the user declines', async () => {
+it('keeps the open lab and exits with 1 if the user declines', async () => {
   const computer = new Computer();
   const { session, store } = computer;
   session.exam.start('placement', { seed: 1 });
@@ -25,9 +24,95 @@ it('keeps the open lab if the user declines', async () => {
   computer.type('kubectl create namespace work');
   const { opened } = store.readProgress();
 
-  for (const [, line] of commands) {
-    const { output } = await computer.runAndAnswer('n', ...line.split(' '));
-    expect(output, line).toMatch(/Your work in the current lab, ".*", will be lost\. Continue\? \[y\/N\] n\n$/);
+  for (const line of [
+    'start wl-rollout-strategy',
+    'test gen-rbac-2-1',
+    'play --no-app labs/troubleshooting/ts-error-lines-to-file',
+    'review --retry 1',
+    'exam repair',
+    'exam start a',
+    'stop',
+    'reset',
+  ]) {
+    const { status, output } = await computer.runAndAnswer('n', ...line.split(' '));
+    expect([status, output.replace(labQuestion, 'QUESTION')], line).toEqual([1, 'QUESTION n\n']);
     expect(store.readProgress().opened, line).toEqual(opened);
   }
+});
+
+it('does not ask about a lab in which nothing was changed', async () => {
+  const computer = new Computer();
+  computer.session.start('gen-rbac-1-1');
+  computer.type('kubectl get pods');
+  expect(await computer.runAndAnswer('n', 'stop')).toEqual({
+    status: 0,
+    output: 'Stopped gen-rbac-1-1. Switched to the sandbox cluster.\n',
+  });
+});
+
+describe.runIf(process.platform !== 'win32').each(['--simulated', '--native'])('in cka-lab shell %s', (flag) => {
+  it('asks in a typed pipeline, but not in a script', async () => {
+    const user = createUser();
+    user.run(['start', 'gen-rbac-1-1']);
+    await user.open(['shell', flag]);
+    await user.type('kubectl create namespace work');
+
+    // The simulated shell runs the last one in a child process.
+    for (const line of ['cka-lab stop | cat', 'true | cka-lab reset > log', 'cka-lab review --retry 1 | head -1']) {
+      expect(await user.type(line), line).toMatch(labQuestion);
+      expect(await user.type('n'), line).toBe('');
+    }
+    expect(await user.type('kubectl get namespace work -o name')).toBe('namespace/work\n');
+
+    await user.type("printf 'cka-lab start 2>&1 | cut -c1-44\\ncka-lab stop\\n' > s.sh");
+    expect(await user.type('bash s.sh')).toBe(
+      'cka-lab: The lab gen-rbac-1-1 is in progress\nStopped gen-rbac-1-1. Switched to the sandbox cluster.\n',
+    );
+  });
+
+  it('asks before cluster new only if the sandbox was changed', async () => {
+    const user = createUser();
+    const line = 'cka-lab cluster new --profile plain | cut -c1-21';
+    const created = 'Created a new cluster\nHosts: base, controlp\n';
+    await user.open(['shell', flag], 'bash', { CKA_LAB_PROFILE: 'plain' });
+    await user.type('kubectl get pods; kubectl create namespace dry --dry-run=server; ssh base ls');
+    expect(await user.type(line)).toBe(created);
+
+    for (const change of ['kubectl create namespace mine', 'ssh base touch notes.md']) {
+      await user.type(change);
+      expect(await user.type(line), change).toBe(sandboxQuestion);
+      expect(await user.type('y'), change).toBe(created);
+    }
+  });
+});
+
+describe('without a terminal', () => {
+  const work = `clusters: [{name: work, cluster: {server: "https://work.invalid"}}]
+contexts: [{name: work, context: {cluster: work}}]
+current-context: work
+`;
+
+  it.each([
+    [
+      'cka-lab progress export FILE',
+      'cka-lab: FILE exists and is not an export of cka-lab. Use --yes to overwrite it.',
+    ],
+    [
+      'cka-lab serve --port 0 --kubeconfig FILE',
+      'cka-lab: the current context of FILE is work. Use --yes to change it, or specify a different file.',
+    ],
+    [
+      'KUBECONFIG=FILE cka-lab kubectl config set-context --current --namespace lagoon',
+      'error: FILE was not changed. To change it in a script, unset KUBECONFIG and use --kubeconfig',
+    ],
+  ])('%s leaves a real file unchanged', { skip: process.platform === 'win32' }, (line, message) => {
+    const user = createUser();
+    const file = join(user.home, 'work.yaml');
+    writeFileSync(file, work);
+
+    const { stderr, status } = user.run(['shell', '--native'], { input: line.replace('FILE', file) });
+    expect([status, stderr.replaceAll(file, 'FILE').trim().split('\n').at(-1)]).toEqual([1, message]);
+    expect(readFileSync(file, 'utf8')).toBe(work);
+    expect(existsSync(`${file}.lock`)).toBe(false);
+  });
 });

@@ -35,7 +35,7 @@ it('closes a section in a test, also in its shell', () => {
   const { type } = openHome();
   type('cka-lab test');
   expect(type(closedSection)).toBe(closedText);
-  expect(type('cka-lab shell --simulated', `${closedSection}\n`)).toBe(closedText);
+  expect(type('cka-lab shell', `${closedSection}\n`)).toBe(closedText);
 
   type('cka-lab submit');
   expect(type(closedSection)).toMatch(openText);
@@ -52,7 +52,7 @@ it.runIf(process.platform !== 'win32')('opens a section when the user has left a
   openSession().reviews.recordPresence('pause');
 
   expect(type(closedSection)).toMatch(openText);
-  expect(type('cka-lab shell', `${closedSection}\n`)).toContain(closedText);
+  expect(type('cka-lab shell --native', `${closedSection}\n`)).toContain(closedText);
   expect(type(closedSection)).toMatch(openText);
 });
 

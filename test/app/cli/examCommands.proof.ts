@@ -97,7 +97,7 @@ describe('an exam', () => {
     writeFileSync(join(home, 'aside', 'entering'), '');
     expect(type(`kubectl get namespace ${own} -o name`)).toBe(`namespace/${own}\n`);
 
-    expect(type('cka-lab shell', 'echo "<$CKA_LAB_SHELL>"\n')).toBe(`<exam task ${current()}>\n`);
+    expect(type('cka-lab shell --native', 'echo "<$CKA_LAB_SHELL>"\n')).toBe(`<exam task ${current()}>\n`);
 
     // Ends with a report and restores the sandbox cluster.
     const screen = type('cka-lab exam finish');

@@ -43,7 +43,7 @@ function startExam(exam = 'random --domain storage --tasks 2') {
     return { ...window, shows, press, run };
   };
   const logIn = async (host: string) => {
-    const window = open('shell --simulated');
+    const window = open('shell');
     await window.see('candidate@base');
     await window.run(`ssh ${host}`, '', host);
     return window;

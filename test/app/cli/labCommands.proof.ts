@@ -68,7 +68,7 @@ Cluster Architecture, Installation & Configuration · 4 minutes · namespace shi
 ${renderPlainMarkdown(lab.task)}${['', ...docsLinkLines(lab.docs, inEnglish({ width: 110, theme: plainTheme }))].join('\n')}
 
 Working directory: ~/work/ca-rbac-sa-deployer
-Run \`cka-lab shell --simulated\` to open a shell in which the task, its solution, and cka-lab all work.
+Run \`cka-lab shell\` to open a shell for the task. There, its files are in ~.
 Run \`cka-lab check\` to check your work, or \`cka-lab hint\` for a hint.
 `);
 
@@ -304,7 +304,7 @@ describe.skipIf(process.platform === 'win32')('shell', () => {
   });
 
   it("provides kubectl, k and the lab's directory and name, and returns the shell's exit status", () => {
-    const screen = type('cka-lab shell', {
+    const screen = type('cka-lab shell --native', {
       input:
         'echo "$CKA_LAB_SHELL" in $PWD; k get ns gallery -o name; kubectl auth whoami -o name >/dev/null; exit 7\n',
       env: { SHELL: '/bin/sh' },
@@ -314,7 +314,7 @@ describe.skipIf(process.platform === 'win32')('shell', () => {
   });
 
   it('reports a missing shell', () => {
-    expect(type('cka-lab shell', { env: { SHELL: '/no/shell' } })).toBe(
+    expect(type('cka-lab shell --native', { env: { SHELL: '/no/shell' } })).toBe(
       '2> cka-lab: could not start the shell /no/shell (ENOENT)\n=> 1\n',
     );
   });

@@ -23,7 +23,7 @@ it('starts a file from Windows as an untrusted lab, and reads nothing beside it'
     "
   `);
   type('cka-lab start note.yaml');
-  expect(type('cka-lab shell --simulated', 'cka-lab start note.yaml\n')).toMatchInlineSnapshot(`
+  expect(type('cka-lab shell', 'cka-lab start note.yaml\n')).toMatchInlineSnapshot(`
     "cka-lab: this command is not available on the hosts of a lab from a file or a directory.
     Run it outside this shell, or run "cka-lab stop" first.
     "
@@ -32,7 +32,7 @@ it('starts a file from Windows as an untrusted lab, and reads nothing beside it'
   expect(JSON.parse(type('cka-lab check --json')).points).toBe(100);
 });
 
-it.runIf(process.platform !== 'win32').each(['shell', 'shell --simulated'])(
+it.runIf(process.platform !== 'win32').each(['shell --native', 'shell'])(
   'starts ~/FILE in %s, and then no longer needs the file',
   (shell) => {
     const { home, type } = openHome();
@@ -50,7 +50,7 @@ it('explains why a file cannot be started', () => {
   writeFileSync(join(home, 'pod.yaml'), 'kind: Pod');
   writeFileSync(join(home, 'beside.yaml'), `${lab}prepare: [kubectl apply -f pod.yaml]`);
   const script = 'touch simulated.yaml; for name in pod beside simulated; do cka-lab start $name.yaml; done\n';
-  expect(type('cka-lab shell --simulated', script)).toMatchInlineSnapshot(`
+  expect(type('cka-lab shell', script)).toMatchInlineSnapshot(`
     "cka-lab: Cannot start pod.yaml: the file is not a lab, which needs the keys "task" and "checks".
     cka-lab: The lab's setup step "kubectl apply -f pod.yaml" failed: error: the path "pod.yaml" does not exist
     cka-lab: Cannot start simulated.yaml: the file does not exist on your computer (files on the simulated hosts are not read).

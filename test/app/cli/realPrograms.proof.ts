@@ -38,7 +38,7 @@ function openLab(...standIns: string[]) {
 describe.runIf(process.platform !== 'win32')('who chooses a real program', () => {
   it('an editor in a lab from a path', async () => {
     const { user, readMarker } = openLab('vim', 'emacs', 'view', 'own', 'nvim');
-    await user.open(['shell', '--simulated'], 'bash', { EDITOR: 'own', VISUAL: 'nvim -u mine' });
+    await user.open(['shell'], 'bash', { EDITOR: 'own', VISUAL: 'nvim -u mine' });
 
     expect(await user.type('view a')).toBe('');
     expect(await user.type('EDITOR=emacs editor b')).toBe(editorNotice);
@@ -55,7 +55,7 @@ describe.runIf(process.platform !== 'win32')('who chooses a real program', () =>
 
   it.runIf(findOnTestPath('vim'))('vim gets no keystrokes from a pipe', async () => {
     const { user, marker } = openLab();
-    await user.open(['shell', '--simulated']);
+    await user.open(['shell']);
     await user.type(`echo kept > ./-; echo ":call writefile([], '${marker}')" > keys`);
     await user.typeIntoEditor('vim -- - < keys', 'kept', ':q\r');
     expect(existsSync(marker)).toBe(false);
@@ -64,7 +64,7 @@ describe.runIf(process.platform !== 'win32')('who chooses a real program', () =>
   it.runIf(findOnTestPath('nvim'))('Neovim starts no interpreter for a type of file', async () => {
     const { user, bin, readMarker } = openLab('python3');
     symlinkSync(findOnTestPath('nvim')!, join(bin, 'nvim'));
-    await user.open(['shell', '--simulated']);
+    await user.open(['shell']);
     await user.typeIntoEditor('echo pass > a.py; EDITOR=nvim editor a.py', 'pass', ':q\r');
     expect(readMarker()).toBe('');
   });
@@ -72,21 +72,21 @@ describe.runIf(process.platform !== 'win32')('who chooses a real program', () =>
   it('an editor in a built-in lab', async () => {
     const { user, readMarker } = openLab('emacs');
     user.run(['start', 'wl-hpa-behavior']);
-    await user.open(['shell', '--simulated']);
+    await user.open(['shell']);
     await user.type('EDITOR=emacs editor a; KUBE_EDITOR=emacs k edit ns default');
     expect(readMarker()).toBe('emacs in MIRROR/home/candidate: a\nemacs in /tmp: /tmp/kubectl-edit-X.yaml\n');
   });
 
   it('the pager', async () => {
     const { user, readMarker } = openLab('less', 'own');
-    await user.open(['shell', '--simulated']);
+    await user.open(['shell']);
     await user.type("echo a | PAGER=own LESSOPEN='|own' less -N -olog '+!own'");
     expect(readMarker()).toBe('less in /home: -N\n');
   });
 
   it('cka-lab', async () => {
     const { user, marker } = openLab();
-    await user.open(['shell', '--simulated']);
+    await user.open(['shell']);
     expect(await user.type(`cka-lab progress export ${marker}`)).toMatch(/^cka-lab: this command is not available/);
     expect(existsSync(marker)).toBe(false);
   });
@@ -94,7 +94,7 @@ describe.runIf(process.platform !== 'win32')('who chooses a real program', () =>
   it("the user's shell", async () => {
     const { user, marker, readMarker } = openLab();
     writeFileSync(join(user.home, '.bashrc'), `PS1='own$ '; echo "bash in $PWD" >> ${marker}`);
-    await user.open(['shell']);
+    await user.open(['shell', '--native']);
     expect(readMarker()).toBe('bash in /home\n');
   });
 
@@ -108,7 +108,7 @@ describe.runIf(process.platform !== 'win32')('who chooses a real program', () =>
     ['cd; curl -V', 'curl in /home: -V\n'],
   ])("%s in the user's shell", (input, expected) => {
     const { user, readMarker } = openLab('own', 'kubectl-own', 'curl');
-    user.run(['shell'], { input });
+    user.run(['shell', '--native'], { input });
     expect(readMarker()).toBe(expected);
   });
 
@@ -133,7 +133,7 @@ describe.runIf(process.platform !== 'win32')('who chooses a real program', () =>
 
   it('the programs with a fixed path', async () => {
     const { user, readMarker } = openLab('node', 'sh', 'ps');
-    await user.open(['shell', '--simulated']);
+    await user.open(['shell']);
     expect(await user.type('k create ns a; cka-lab check')).toContain('100 of 100 points');
     expect(readMarker()).toBe('');
   });

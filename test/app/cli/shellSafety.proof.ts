@@ -19,7 +19,7 @@ import { findOnTestPath, ShellUser } from '../../shipped/shellUser.ts';
 const names = ['kubectl', 'k', 'helm', 'ssh', 'scp'];
 const opening =
   'cka-lab: until you exit this shell, kubectl, k, helm, ssh, and scp use the lab.\n' +
-  'tmux and other shells may have your own kubectl, with your real clusters.\nTo avoid that, use `cka-lab shell --simulated`.\n';
+  'Other commands, such as sudo, run on your computer. tmux and other shells may have your own kubectl.\nTo avoid that, use `cka-lab shell`.\n';
 
 function addFile({ home }: ShellUser, name: string, text: string): void {
   mkdirSync(dirname(join(home, name)), { recursive: true });
@@ -91,13 +91,18 @@ const readHome = ({ home }: ShellUser): Record<string, string> =>
       .map((name) => [name, readFileSync(join(home, name), 'utf8')]),
   );
 
+const newCluster = 'cluster new --profile plain';
+const eraseQuestion = 'Your objects and files in the sandbox will be lost. Continue? [y/N]';
+const created = /^Created a new cluster with the plain profile\. .*\nHosts: base, controlplane, node01, node02\.\n$/;
+const addWork = (user: ShellUser) => expect(user.run(['kubectl', 'create', 'namespace', 'mine']).status).toBe(0);
+
 describe.runIf(process.platform !== 'win32')("the user's own shell", () => {
   for (const [index, { shell, file, settings }] of shells.entries())
     it.runIf(findOnTestPath(shell))(`${shell} overrules startup file ${index + 1}, however often it runs`, async () => {
       const user = createUser();
       const type = async (line: string) => (await user.type(line)).replace(/\(cka-lab\) $/, '');
       addFile(user, file, settings);
-      await user.open(['shell'], shell);
+      await user.open(['shell', '--native'], shell);
       markWrappers(user);
       expect(await type(useAll)).toBe(fromLab(user));
       expect(await type(`source ~/${file} && ${useAll}`)).toBe(fromLab(user));
@@ -117,12 +122,12 @@ describe.runIf(process.platform !== 'win32')("the user's own shell", () => {
         const user = createUser('direnv');
         addFile(user, file, shell === 'fish' ? 'direnv hook fish | source' : `eval "$(direnv hook ${shell})"`);
         addFile(user, 'project/.envrc', 'PATH_add ~/own; export KUBECONFIG=~/work LOADED=yes');
-        expect(await user.open(['shell'], shell, { DIRENV_LOG_FORMAT: '' })).toBe(opening);
+        expect(await user.open(['shell', '--native'], shell, { DIRENV_LOG_FORMAT: '' })).toBe(opening);
         markWrappers(user);
         await user.type('direnv allow project');
         expect(await user.type(`cd project && ${useAll}`)).toBe(fromLab(user));
         expect(await user.type(`echo $LOADED; ${useAll}`)).toBe(`yes\n${fromLab(user)}`);
-        expect(await user.type('cka-lab shell')).toBe(opening);
+        expect(await user.type('cka-lab shell --native')).toBe(opening);
         markWrappers(user);
         await user.type('cd');
         expect(await user.type(`echo $LOADED; ${useAll}`)).toBe(`\n${fromLab(user)}`);
@@ -134,14 +139,14 @@ describe.runIf(process.platform !== 'win32')("the user's own shell", () => {
     const user = createUser();
     addFile(user, '.zshenv', 'first=a ZDOTDIR=~/zsh');
     addFile(user, 'zsh/.zshrc', "second=b PROMPT='own$ '");
-    await user.open(['shell'], 'zsh');
+    await user.open(['shell', '--native'], 'zsh');
     expect(await user.type('echo $first $second')).toBe('a b\n');
   });
 
   it('starts without an error if the limit of the history is read-only', async () => {
     const user = createUser();
     addFile(user, '.bashrc', 'readonly HISTFILESIZE=700');
-    expect(await user.open(['shell'], 'bash')).toBe(opening);
+    expect(await user.open(['shell', '--native'], 'bash')).toBe(opening);
     expect(await user.type('echo $HISTFILESIZE')).toBe('700\n');
   });
 
@@ -167,7 +172,11 @@ describe.runIf(process.platform !== 'win32')("the user's own shell", () => {
         const before = readHome(user);
 
         // PowerShell writes a cache at every start.
-        await user.open(['shell'], shell, shell === 'pwsh' ? { XDG_CACHE_HOME: join(user.root, 'tmp') } : {});
+        await user.open(
+          ['shell', '--native'],
+          shell,
+          shell === 'pwsh' ? { XDG_CACHE_HOME: join(user.root, 'tmp') } : {},
+        );
         expect(await user.type('helm env HELM_NAMESPACE')).toMatch(/^default\n/);
         markWrappers(user);
         expect(await user.type(useAll.replace('~', '.'))).toContain(fromLab(user));
@@ -191,7 +200,7 @@ describe.runIf(process.platform !== 'win32')("the user's own shell", () => {
     it.runIf(findOnTestPath(shell))(`${shell} starts without a ${file} that has "${line}"`, async () => {
       const user = createUser();
       addFile(user, file, `export PATH=~/own:$PATH KUBECONFIG=~/work PS1='own$ '\n${line}`);
-      expect(await user.open(['shell'], shell)).toContain(
+      expect(await user.open(['shell', '--native'], shell)).toContain(
         `${opening}cka-lab: ${user.home}/${file} hands over to another program, so this shell starts without it. To choose a shell, set SHELL.\n`,
       );
       markWrappers(user);
@@ -202,14 +211,14 @@ describe.runIf(process.platform !== 'win32')("the user's own shell", () => {
     it.runIf(findOnTestPath(shell))(`${shell} keeps a startup file that uses exec in other ways`, async () => {
       const user = createUser();
       addFile(user, file, 'false && exec sh\nword=$(exec sh -c "echo kept")\nexec 7>~/log');
-      expect(await user.open(['shell'], shell)).toBe(opening);
+      expect(await user.open(['shell', '--native'], shell)).toBe(opening);
       expect(await user.type('echo $word >&7; cat ~/log')).toBe('kept\n');
     });
 
   it.runIf(findOnTestPath('fish'))('warns about other shells before fish hands over to one', async () => {
     const user = createUser();
     addFile(user, '.config/fish/config.fish', "exec env PS1='(other) own$ ' /bin/sh");
-    expect(await user.open(['shell'], 'fish')).toBe(opening);
+    expect(await user.open(['shell', '--native'], 'fish')).toBe(opening);
   });
 
   it.runIf(findOnTestPath('pwsh'))(
@@ -218,26 +227,35 @@ describe.runIf(process.platform !== 'win32')("the user's own shell", () => {
       const user = createUser();
       const profile = '.config/powershell/Microsoft.PowerShell_profile.ps1';
       addFile(user, profile, '$env:KUBECONFIG = "$HOME/work"; $env:PATH = "$HOME/own:$env:PATH"');
-      addFile(user, 'notes', 'mine');
-      addFile(user, 'save.ps1', 'cka-lab progress export notes');
-      expect(await user.open(['shell'], 'pwsh')).toBe(opening);
+      addWork(user);
+      addFile(user, 'save.ps1', `cka-lab ${newCluster}`);
+      expect(await user.open(['shell', '--native'], 'pwsh')).toBe(opening);
       expect(await user.type('. $PROFILE; ./probe')).toBe(
         `${user.labHome}/shell/bin/kubectl ${user.labHome}/kubeconfig\n`,
       );
-      expect(await user.type('cka-lab progress export notes')).toBe(
-        'notes exists and is not an export of cka-lab. Overwrite it? [y/N]',
-      );
+      expect(await user.type(`cka-lab ${newCluster}`)).toBe(eraseQuestion);
       await user.type('n');
-      expect(await user.type('cat notes; ./save.ps1')).toBe('mine\nExported your progress to notes.\n');
+      expect(await user.type('./save.ps1')).toMatch(created);
     },
   );
+
+  it.runIf(findOnTestPath('pwsh'))("asks in a PowerShell that is not the lab's", async () => {
+    const user = createUser();
+    addWork(user);
+    await user.open(['shell', '--native']);
+    const line = `pwsh -NoProfile -Command "& '${node}' '${programs['cka-lab']}' ${newCluster}"`;
+    expect(await user.type(line)).toBe(eraseQuestion);
+    await user.type('n');
+  });
 
   it('gives a piped script aliases, and does not expand the path of the data directory', () => {
     const user = createUser();
     addFile(user, 'inner', 'alias p=~/probe\n. ~/.bashrc\np');
     addFile(user, '.bashrc', posixSettings);
     const home = join(user.home, '$(touch MARK)');
-    const { stdout } = user.run(['shell'], { input: `CKA_LAB_HOME='${home}' cka-lab shell < inner` });
+    const { stdout } = user.run(['shell', '--native'], {
+      input: `CKA_LAB_HOME='${home}' cka-lab shell --native < inner`,
+    });
     expect(stdout).toBe(`${home}/shell/bin/kubectl ${user.home}/work\n`);
     expect(existsSync(join(user.home, 'MARK'))).toBe(false);
   });
@@ -248,7 +266,7 @@ describe.runIf(process.platform !== 'win32')("the user's own shell", () => {
     const input = `k config view --raw | awk '/authority-data/ { print $2 }' | base64 -d > ca.crt
       curl -sS --cacert ca.crt -o out.txt https://controlplane:6443/healthz; cat out.txt
       nc -h & wait; [ $! = $(cat pid) ]`;
-    expect(user.run(['shell'], { input })).toEqual({ stdout: 'ok', stderr: '', status: 0 });
+    expect(user.run(['shell', '--native'], { input })).toEqual({ stdout: 'ok', stderr: '', status: 0 });
   });
 });
 
@@ -262,30 +280,31 @@ describe.runIf(process.platform !== 'win32')('a prompt', () => {
       'clusters: [{name: a, cluster: {server: "https://127.0.0.1:6443", certificate-authority-data: YQ==}}]',
     );
     const before = readFileSync(path, 'utf8');
-    const notice = `cka-lab: KUBECONFIG names ${path}, which has no cluster of the lab. No real cluster is contacted. To use the lab, unset KUBECONFIG or run \`cka-lab shell --simulated\`.\n`;
-    await user.open(['shell']);
+    const notice = `cka-lab: KUBECONFIG names ${path}, which has no cluster of the lab. No real cluster is contacted. To use the lab, unset KUBECONFIG or run \`cka-lab shell\`.\n`;
+    await user.open(['shell', '--native']);
     await user.type('k config view --raw > copy; export KUBECONFIG=~/work');
     expect(await user.type('KUBECONFIG=copy k config set-context a')).toBe('Context "a" created.\n');
     expect(await user.type('helm list 2>&1 | head -1')).toBe(notice);
     expect(await user.type(': | k config set-context a; echo $?')).toBe(`${notice}Change ${path}? [y/N]`);
     expect(await user.type('n')).toBe(`error: ${path} was not changed\n1\n`);
     expect(readFileSync(path, 'utf8')).toBe(before);
-    expect(await user.type("sh -c 'k config set-context a; :'")).toBe(`${notice}Context "a" created.\n`);
+    expect(await user.type("sh -c 'k config set-context a; :'")).toBe(`${notice}Change ${path}? [y/N]`);
+    expect(await user.type('y')).toBe('Context "a" created.\n');
   });
 
   it('about lost work is skipped by --yes in either position', async () => {
     const user = createUser();
-    await user.open(['shell', '--simulated']);
+    await user.open(['shell']);
     await user.type('cka-lab start wl-hpa-behavior; k create ns mine');
     expect(await user.type('cka-lab start wl-hpa-behavior; echo $?')).toMatch(/will be lost. Continue\? \[y\/N\]$/);
-    expect(await user.type('yeah')).toBe('0\n');
+    expect(await user.type('yeah')).toBe('1\n');
     for (const args of ['--yes start wl-hpa-behavior', 'start wl-hpa-behavior --yes', 'test --yes'])
       expect(await user.type(`cka-lab ${args}; k create ns mine`)).toMatch(/namespace\/mine created\n$/);
   });
 
   it.runIf(findOnTestPath('npx'))('appears for a typed command, also through npm, but not for a script', async () => {
     const user = createUser('node', 'npm', 'npx');
-    const args = 'progress export notes';
+    const args = newCluster;
     addFile(user, 'package.json', JSON.stringify({ scripts: { start: 'true && cka-lab', save: `cka-lab ${args}` } }));
     addFile(user, 'node_modules/.bin/cka-lab', `#!/bin/sh\nexec '${node}' '${programs['cka-lab']}' "$@"`);
     addFile(user, 'shims/cka-lab', '#!/bin/sh\ncka-lab "$@"; exit');
@@ -298,23 +317,21 @@ describe.runIf(process.platform !== 'win32')('a prompt', () => {
       npm_config_loglevel: 'silent',
       npm_config_progress: 'false',
     };
-    await user.open(['shell'], 'bash', quiet);
+    await user.open(['shell', '--native'], 'bash', quiet);
     const expectPrompt = async (line: string): Promise<void> => {
-      expect(await user.type(`${line}; echo $?`), line).toBe(
-        'notes exists and is not an export of cka-lab. Overwrite it? [y/N]',
-      );
+      expect(await user.type(`${line}; echo $?`), line).toBe(eraseQuestion);
       expect(await user.type('yq --version')).toBe('1\n');
     };
     const expectNone = async (line: string): Promise<void> => {
-      expect(await user.type(line), line).toBe('Exported your progress to notes.\n');
-      writeFileSync(join(user.home, 'notes'), 'mine');
+      expect(await user.type(line), line).toMatch(created);
+      addWork(user);
     };
-    addFile(user, 'notes', 'mine');
+    addWork(user);
     for (const program of ['cka-lab', 'npx cka-lab', 'npm start --', 'shims/cka-lab'])
       await expectPrompt(`${program} ${args}`);
     for (const line of ['bash direct', 'bash indirect', 'bash shimmed', 'npm run save', `cka-lab ${args} --yes`])
       await expectNone(line);
-    await user.type('cka-lab shell --simulated');
+    await user.type('cka-lab shell');
     await expectPrompt(`cka-lab ${args}`);
     await expectNone(`bash -c 'cka-lab ${args}'`);
   });

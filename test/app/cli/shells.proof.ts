@@ -20,7 +20,7 @@ describe.runIf(process.platform !== 'win32')('the simulated shell', () => {
   it('asks, follows the next lab within a line, and leaves a host of the previous one', async () => {
     const user = createUser();
     user.run(['start', first]);
-    await user.open(['shell', '--simulated']);
+    await user.open(['shell']);
     await user.type('kubectl create namespace mine; cd /tmp; export mine=1 KUBECONFIG=/tmp/other');
     const start = `cka-lab start ${second} && echo "$PWD $mine [$KUBECONFIG]"`;
     const question = /^Your work in the current lab, ".*", will be lost\. Continue\? \[y\/N\]$/;
@@ -34,7 +34,8 @@ describe.runIf(process.platform !== 'win32')('the simulated shell', () => {
       'hot-pod.txt is in /home/candidate/d on base, where it is not graded. It belongs at ~/hot-pod.txt.\n',
     );
     await user.type('ssh node01');
-    expect(await user.type('cka-lab reset | cut -d. -f1')).toBe(`Restarted ${second}\nConnection to node01 closed.\n`);
+    expect(await user.type('cka-lab reset | cut -d. -f1')).toMatch(question);
+    expect(await user.type('y')).toBe(`Restarted ${second}\nConnection to node01 closed.\n`);
     await user.type('ssh node01');
     user.run(['start', first]);
     expect(await user.type('touch x')).toBe(
@@ -68,7 +69,7 @@ describe.runIf(process.platform !== 'win32')('the simulated shell', () => {
     writeFileSync(join(user.home, 'mine', 'lab.yaml'), lab);
     expect(user.run(['start', 'mine']).stderr).toMatch(/^cka-lab: mine is a directory\. .* play mine`\.\n$/);
     user.run(['play', 'mine', '--no-app']);
-    await user.open(['shell', '--simulated']);
+    await user.open(['shell']);
     expect(await user.type('kubectl create ns mine; cka-lab check')).toMatch(/100 of 100 points/);
     expect(await user.type('cka-lab progress export a.json')).toMatch(/^cka-lab: this command is not available/);
     expect(await user.type('mine=1; cka-lab stop; cka-lab progress export a.json')).toBe(
@@ -88,7 +89,7 @@ describe.runIf(process.platform !== 'win32')('the simulated shell', () => {
 
   it('keeps the startup files in the next lab and in a drill, but not in an exam', async () => {
     const user = createUser();
-    await user.open(['shell', '--simulated']);
+    await user.open(['shell']);
     await user.type(`echo 'set nu' > .vimrc; echo 'export do=dry KUBECONFIG=/old' > .bashrc; . .bashrc`);
     const show = 'cat .vimrc; echo "$do [$KUBECONFIG]"';
     expect(await user.type(`echo '${show}' | cka-lab drill sprint --seed 1 | grep -E '^(set|dry)'`)).toBe(
@@ -104,10 +105,8 @@ describe.runIf(process.platform !== 'win32')('the simulated shell', () => {
   it('passes input only to a command that reads it, and limits an import', () => {
     const user = createUser();
     const input = 'cka-lab progress export - > p\ncka-lab progress import - < p\n';
-    expect(user.run(['shell', '--simulated'], { input }).stdout).toBe(
-      'Imported 0 lab attempts, 0 drills, and 0 exams from -.\n',
-    );
-    expect(user.run(['shell'], { input: 'cka-lab progress import - < /dev/zero' }).stderr).toBe(
+    expect(user.run(['shell'], { input }).stdout).toBe('Imported 0 lab attempts, 0 drills, and 0 exams from -.\n');
+    expect(user.run(['shell', '--native'], { input: 'cka-lab progress import - < /dev/zero' }).stderr).toBe(
       `cka-lab: Cannot read -: the input ${fileLimitMessage}\n`,
     );
   });
@@ -116,7 +115,7 @@ describe.runIf(process.platform !== 'win32')('the simulated shell', () => {
     const user = createUser();
     const directory = join(user.root, 'tmp');
     rmSync(directory, { recursive: true });
-    await user.open(['shell', '--simulated']);
+    await user.open(['shell']);
     expect(await user.type('kubectl edit namespace default')).toBe(
       `cka-lab: the temporary directory ${directory} does not exist. Set TMPDIR to another directory\n`,
     );
@@ -124,7 +123,7 @@ describe.runIf(process.platform !== 'win32')('the simulated shell', () => {
 
   it('runs a piped script across labs and users', () => {
     const input = `x=1\ncka-lab start ${second} > /dev/null\nssh node01\nsudo -i\nwhoami\nexit\nwhoami\nexit\necho $x; nope\n`;
-    expect(createUser().run(['shell', '--simulated'], { input })).toEqual({
+    expect(createUser().run(['shell'], { input })).toEqual({
       stdout: 'root\ncandidate\n1\n',
       stderr: expect.stringMatching(/^bash: line \d+: nope: command not found\n$/),
       status: 127,
@@ -149,7 +148,7 @@ describe.runIf(process.platform !== 'win32')("the user's own shell", () => {
       const user = createUser();
       const directoryOf = (id: string): string => join(user.labHome, 'work', id);
       const where = async (): Promise<string> => `${await user.type('sh -c pwd')}${user.prompt.split(')')[0]})`;
-      await user.open(['shell'], shell);
+      await user.open(['shell', '--native'], shell);
       await user.type(`cka-lab start ${first}`);
       expect(await where()).toBe(`${directoryOf(first)}\n(${first})`);
       user.run(['start', second]);
@@ -170,7 +169,10 @@ describe.runIf(process.platform !== 'win32')("the user's own shell", () => {
       const user = createUser();
       const directory = join(user.labHome, 'work', second);
       expect(
-        user.run(['shell'], { shell, input: `cka-lab start ${second} > task.txt\ntail -1 ~/task.txt\npwd\n` }),
+        user.run(['shell', '--native'], {
+          shell,
+          input: `cka-lab start ${second} > task.txt\ntail -1 ~/task.txt\npwd\n`,
+        }),
       ).toEqual({
         stdout:
           shell === 'dash'
@@ -186,7 +188,7 @@ describe.runIf(process.platform !== 'win32')("the user's own shell", () => {
     const settings = 'export KUBECONFIG=~/.kube/prod HELM_KUBECONTEXT=prod\nalias ssh="kitten ssh" kubectl=kubecolor\n';
     appendFileSync(join(user.home, '.bashrc'), settings);
     writeFileSync(join(user.home, 'helm'), '#!/bin/sh\necho "helm: $KUBECONFIG $HELM_KUBECONTEXT"\n', { mode: 0o755 });
-    await user.open(['shell'], 'bash', { KUBECONFIG: '/prod', HELM_KUBEAPISERVER: 'https://prod' });
+    await user.open(['shell', '--native'], 'bash', { KUBECONFIG: '/prod', HELM_KUBEAPISERVER: 'https://prod' });
     const seen = `helm: ${join(user.labHome, 'kubeconfig')}\n`;
     expect(await user.type('./helm; unset KUBECONFIG')).toBe(seen);
     expect(await user.type('./helm; . ~/.bashrc')).toBe(seen);
@@ -201,13 +203,13 @@ describe.runIf(process.platform !== 'win32')("the user's own shell", () => {
     writeFileSync(join(user.root, 'bin', 'curl'), '#!/bin/sh\necho "own curl $*"\n', { mode: 0o755 });
     const urls = ['node01:1', 'http://10.96.0.99:1/a -m 1', '--resolve a.example:1:172.30.1.2 a.example:1'];
     const input = `${urls.map((url) => `curl -s ${url} < /dev/null\n`).join('')}curl -o node01 https://a.example/base\n`;
-    expect(user.run(['shell'], { input }).stdout).toBe('own curl -o node01 https://a.example/base\n');
+    expect(user.run(['shell', '--native'], { input }).stdout).toBe('own curl -o node01 https://a.example/base\n');
   });
 
   it('asks before it submits a test whose answer is in another directory', async () => {
     const user = createUser();
     const [, name] = /\.\/([\w-]+\.\w+)/.exec(user.run(['test', 'gen-queries', '--seed', '4']).stdout) ?? [];
-    await user.open(['shell']);
+    await user.open(['shell', '--native']);
     expect(await user.type(`cd; echo x > ${name}; cka-lab submit`)).toMatch(
       new RegExp(
         `^${name} is in ${user.home}, where it is not graded\\. It belongs at \\S+/${name}\\.\nSubmit anyway\\? \\[y/N\\]$`,

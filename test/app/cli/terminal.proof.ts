@@ -110,17 +110,21 @@ describe.each(shells)('$shell', ({ shell, file, prompt, setup }) => {
     });
   });
 
-  it.runIf(isAvailable)('completes kubectl, k, helm and cka-lab in `cka-lab shell`', async () => {
+  it.runIf(isAvailable)('completes kubectl, k, helm and cka-lab in `cka-lab shell --native`', async () => {
     const home = createHome({ ...files, [file]: `${prompt}\n` });
-    await expectCompletions(openTerminal(home, [node, programs['cka-lab'], 'shell'], { SHELL: shell }), '(cka-lab) >', {
-      'kubectl desc': 'ribe',
-      'k get po -n kube-sy': 'stem',
-      'k get po --namespace=kube-sy': 'stem',
-      'k -n=kube-system get po etcd-': 'controlplane',
-      'k apply -f back': 'up.json',
-      'helm versi': 'on',
-      'cka-lab exam fin': 'ish',
-    });
+    await expectCompletions(
+      openTerminal(home, [node, programs['cka-lab'], 'shell', '--native'], { SHELL: shell }),
+      '(cka-lab) >',
+      {
+        'kubectl desc': 'ribe',
+        'k get po -n kube-sy': 'stem',
+        'k get po --namespace=kube-sy': 'stem',
+        'k -n=kube-system get po etcd-': 'controlplane',
+        'k apply -f back': 'up.json',
+        'helm versi': 'on',
+        'cka-lab exam fin': 'ish',
+      },
+    );
   });
 });
 
@@ -143,7 +147,9 @@ describe.runIf(pty)('real programs', () => {
   it.runIf(hasDash && findRealProgram(['diff']))("dash gets the lab's kubectl, which runs diff", async () => {
     const manifest = '{apiVersion: v1, kind: ConfigMap, metadata: {name: web}, data: {key: new}}';
     const home = createHome({ 'web.yaml': manifest });
-    const { type, text, currentLine } = openTerminal(home, [node, programs['cka-lab'], 'shell'], { SHELL: 'dash' });
+    const { type, text, currentLine } = openTerminal(home, [node, programs['cka-lab'], 'shell', '--native'], {
+      SHELL: 'dash',
+    });
     await expect.poll(currentLine, waitOptions).toMatch(/^\(cka-lab\)/);
     type('k create cm web --from-literal=key=old; KUBECTL_EXTERNAL_DIFF=diff k diff -f web.yaml; echo "exit $?"\r');
     await expect.poll(text, waitOptions).toMatch(/\n3c3\n< {3}key: old\n---\n> {3}key: new\nexit 1\n/);

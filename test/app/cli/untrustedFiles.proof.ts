@@ -7,7 +7,7 @@ import { node, programs } from '../../shipped/package.ts';
 import { findOnTestPath, ShellUser } from '../../shipped/shellUser.ts';
 
 const notice =
-  'cka-lab: this shell stays out of the directory of a lab from a path, whose files could run programs. Use `cka-lab shell --simulated`.\n';
+  'cka-lab: this shell stays out of the directory of a lab from a path, whose files could run programs. Use `cka-lab shell`.\n';
 const task = 'Create the namespace heron.';
 const checkThat = (that: string, name = 'heron') => [
   { kind: 'object', resource: 'ns', name, conditions: [{ that, expect: 'it exists' }] },
@@ -64,9 +64,9 @@ describe.runIf(process.platform !== 'win32')('a lab from a path', () => {
     appendFileSync(join(user.home, '.bashrc'), 'PROMPT_COMMAND=~/load\n');
     expect(user.run(['play', path, '--no-app'])).toMatchObject({ stderr: '', status: 0 });
 
-    expect(await user.open(['shell'], 'bash', { EDITOR: 'micro' })).toContain(notice);
+    expect(await user.open(['shell', '--native'], 'bash', { EDITOR: 'micro' })).toContain(notice);
     expect(await user.type('pwd')).toBe(`${user.home}\n`);
-    await user.type('cka-lab shell --simulated');
+    await user.type('cka-lab shell');
     expect(await user.type('ls *.hook')).toBe('given.hook  written.hook\n');
     await user.type('echo first > notes; EDITOR=micro editor notes', (text) => `${text}edited\n`);
     expect(await user.type('cat notes; ls *.hook')).toBe('first\nedited\ngiven.hook  written.hook\n');
@@ -79,13 +79,13 @@ describe.runIf(process.platform !== 'win32')('a lab from a path', () => {
       const directory = join(user.labHome, 'work', 'play-week');
       write(buildForms(marker)['week.yaml']!);
       user.run(['start', 'wl-hpa-behavior']);
-      await user.open(['shell'], shell);
+      await user.open(['shell', '--native'], shell);
 
       const output = await user.type(`cka-lab start ${user.home}/week.yaml`);
       expect(output).toContain(`${directory}\nThis directory holds files from the lab's author.`);
       expect(output).toContain(notice);
       expect(await user.type('sh -c pwd')).toBe(`${user.home}\n`);
-      expect(user.run(['shell'], { shell, input: 'cka-lab --version\nsh -c pwd\n' }).stdout).toContain(
+      expect(user.run(['shell', '--native'], { shell, input: 'cka-lab --version\nsh -c pwd\n' }).stdout).toContain(
         `${directory}\n`,
       );
     });
@@ -101,13 +101,13 @@ describe.runIf(process.platform !== 'win32')('a lab from a path', () => {
       for diff in own-diff ~/load; do k create ns a --dry-run=client -o yaml | KUBECTL_EXTERNAL_DIFF=$diff k diff -f -; done
       k own 2>/dev/null`;
 
-    expect(user.run(['shell'], { input }).stderr).toBe(
+    expect(user.run(['shell', '--native'], { input }).stderr).toBe(
       'error: unable to launch the editor "own-editor"\nEdit cancelled, no changes made.\n' +
         'error: failed to run "own-diff": executable file not found in $PATH\n',
     );
     expect(existsSync(marker)).toBe(false);
 
-    user.run(['shell'], { input: '~/load' });
+    user.run(['shell', '--native'], { input: '~/load' });
     expect(readFileSync(marker, 'utf8')).toBe('');
   });
 
@@ -135,7 +135,7 @@ describe.runIf(process.platform !== 'win32')('a lab from a path', () => {
       rmSync(join(user.root, 'bin', 'vim'), { force: true });
       symlinkSync(findOnTestPath(editor)!, join(user.root, 'bin', editor.replace('.tiny', '')));
       user.run(['start', 'week.yaml']);
-      await user.open(['shell', '--simulated']);
+      await user.open(['shell']);
 
       if (editor === 'nano') await user.typeIntoEditor('nano pod.yaml', 'kind: Pod', '#\x13\x18');
       else await user.typeIntoEditor('vim pod.yaml', 'kind: Pod', ':1s/^/#/\r:wq\r');
@@ -154,7 +154,7 @@ describe.runIf(process.platform !== 'win32')('a lab from a path', () => {
     for (const name of ['pbcopy', 'xclip']) writeFileSync(join(user.root, 'bin', name), copy, { mode: 0o755 });
     user.run(['start', 'week.yaml']);
     // The stand-in connects to no display.
-    await user.open(['shell', '--simulated'], 'bash', { DISPLAY: 'none' });
+    await user.open(['shell'], 'bash', { DISPLAY: 'none' });
 
     await user.typeIntoEditor('vim note', 'damask', `"+yy:call wait(60000, {-> filereadable('${marker}')}) | q\r`);
     expect(readFileSync(marker, 'utf8')).toBe('damask\n');
@@ -175,11 +175,13 @@ describe.runIf(process.platform !== 'win32')('a lab from a path', () => {
     const directory = join(user.labHome, 'work', 'play-week');
     const command = `cp ${directory}/order.txt ${directory}/cloth.txt`;
 
-    await user.open(['shell']);
+    await user.open(['shell', '--native']);
     expect((await user.type('cka-lab task')).replaceAll('\n', ' ')).toContain(`Run ${command}.`);
     expect(await user.type('cka-lab hint')).toContain(`Read ${directory}/order.txt.`);
     expect(await user.type(`${command}; cka-lab check >/dev/null; echo $? $PWD`)).toBe(`0 ${user.home}\n`);
-    expect(user.run(['shell'], { input: 'cka-lab task' }).stdout).toContain('Run `cp ./order.txt ./cloth.txt`.');
+    expect(user.run(['shell', '--native'], { input: 'cka-lab task' }).stdout).toContain(
+      'Run `cp ./order.txt ./cloth.txt`.',
+    );
   });
 
   it.each([

@@ -136,7 +136,7 @@ it('records each command of a piped script, and blames the one that made the mis
   type('cka-lab start ca-rbac-node-viewers');
   const [role = '', binding = ''] = type('cka-lab solution --script').match(/^kubectl create cluster.*/gm) ?? [];
   const lines = ['kubectl craete ns notes', role.replace(',watch', ''), 'ssh controlplane', binding, 'exit'];
-  type('cka-lab shell --simulated', `${lines.join('\n')}\n`);
+  type('cka-lab shell', `${lines.join('\n')}\n`);
   const check = type('cka-lab check').replace(/\s+/g, ' ');
   expect(/This comes from your `.*?`/.exec(check)?.[0]).toBe('This comes from your `kubectl create clusterrole`');
   const rows = [...type('cka-lab review').matchAll(/^\d +\d:\d\d +(\S+) +(\S+(?: \S+){0,2}).*?(!)?$/gm)];
@@ -202,12 +202,10 @@ it('finds a manifest that was edited in the own shell, before and after it is fi
 it('keeps the variables and aliases of a piped script', () => {
   const { type } = openHome();
   const script = 'ssh controlplane\nexport KUBECONFIG=/etc/kubernetes/admin.conf\nk get nodes\ncka-lab why\n';
-  expect(type('cka-lab shell --simulated', script)).toContain('Try: sudo kubectl get nodes\n');
+  expect(type('cka-lab shell', script)).toContain('Try: sudo kubectl get nodes\n');
 });
 
 it('keeps the last failure after a command of cka-lab that lacks the name of the program', () => {
   const script = ['kubectl get configmap b', 'why', 'hint', 'ssh node01 why', 'cka-lab why'].join('\n');
-  expect(openHome().type('cka-lab shell --simulated', `${script}\n`)).toContain(
-    'This command failed: kubectl get configmap b\n',
-  );
+  expect(openHome().type('cka-lab shell', `${script}\n`)).toContain('This command failed: kubectl get configmap b\n');
 });

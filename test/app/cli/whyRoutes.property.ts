@@ -76,7 +76,7 @@ export const whyRoutes: Property = {
       expect(cause, `${command} ${line}`).not.toBeNull();
       return { text: cause.text, where: cause.where };
     };
-    const afterLogin = explain('cka-lab shell --simulated', `ssh controlplane\n${line}\n`);
+    const afterLogin = explain('cka-lab shell', `ssh controlplane\n${line}\n`);
     expect(explain(`cka-lab ssh controlplane ${line}`)).toEqual(afterLogin);
     if (/^(kubectl|helm) /.test(line)) expect(explain(`cka-lab ${line}`)).toEqual(afterLogin);
   },

@@ -37,6 +37,6 @@ users:
 `);
 });
 
-it.each(['- a list', 'text', 'clusters: none', '{'])('does not modify %j', (text) =>
+it.each(['- a list', 'text', 'clusters: none', 'kind: Pod\nmetadata: {name: web}', '{'])('does not modify %j', (text) =>
   expect(mergeIntoKubeconfig(text, own)).toBeUndefined(),
 );

@@ -10,7 +10,7 @@ import { explainPowerShellChanges, restoreGitBashPaths } from '#app/system/windo
 
 const cmd = { PSModulePath: 'C:\\Program Files\\WindowsPowerShell\\Modules;C:\\Windows\\Modules' };
 const powershell = { PSModulePath: `C:\\Users\\a\\Documents\\WindowsPowerShell\\Modules;${cmd.PSModulePath}` };
-const remedy = 'with the quotes, or work in `cka-lab shell --simulated`.\n';
+const remedy = 'with the quotes, or work in `cka-lab shell`.\n';
 const dropped = `cka-lab: PowerShell removes an unquoted --. Write '--' ${remedy}`;
 const split = (list: string) =>
   `cka-lab: PowerShell splits an unquoted argument at its commas. Write '${list}' ${remedy}`;

@@ -23,7 +23,7 @@ const readTerminal = (screen: string): string =>
     .trimEnd();
 
 describe.runIf(pty && process.platform !== 'win32' && findRealProgram(['vim']))('the habits of bash', () => {
-  it.each(['sandbox', 'shell --simulated'])('work in cka-lab %s', async (command) => {
+  it.each(['sandbox', 'shell'])('work in cka-lab %s', async (command) => {
     const terminal = start(118, 30, undefined, command.split(' '));
     const poll = (message: string) => expect.poll(() => readTerminal(terminal.seen()), { ...patience, message });
     await terminal.see('candidate@base');
@@ -47,7 +47,7 @@ describe.runIf(pty && process.platform !== 'win32' && findRealProgram(['vim']))(
       execFileSync('tmux', ['-S', join(home, 's'), '-f', '/dev/null', ...args], options);
     const poll = () =>
       expect.poll(() => readTerminal(tmux('capture-pane', '-p', '-S', '-')), { ...patience, interval: 100 });
-    tmux('new-session', '-d', node, programs['cka-lab'], 'shell', '--simulated');
+    tmux('new-session', '-d', node, programs['cka-lab'], 'shell');
     onTestFinished(() => {
       tmux('kill-server');
       rmSync(home, { recursive: true, force: true, maxRetries: 10 });

@@ -5,17 +5,23 @@ import { releaseOfProfile } from '#cluster/profiles/profile.ts';
 import { selectableReleases } from '#releases/index.ts';
 import { type LabProfile, resetCluster } from '../../cluster/index.ts';
 import { switchPlaceholders } from '../../cluster/placeholders.ts';
+import { hasSandboxWork } from '../../cluster/sandboxWork.ts';
 import { getChosenRelease, parseRelease } from '../../content/release.ts';
 import { openUserLab } from '../../run/kubectl.ts';
 import { openSession } from '../../session/diskSessionStore.ts';
+import { confirmLoss } from '../../system/confirm.ts';
+import { labHome } from '../../system/home.ts';
 import { writeOut } from '../../system/stdio.ts';
 import type { AddCommand } from './types.ts';
+import { createYesOption } from './yesOption.ts';
 
 interface NewOptions {
   profile: LabProfile;
   kubernetes?: string;
   placeholders?: boolean;
 }
+
+const eraseQuestion = 'Your objects and files in the sandbox will be lost. Continue?';
 
 const describePlaceholders = (isOn: boolean): string =>
   isOn
@@ -38,9 +44,12 @@ export const cluster: AddCommand = (program) => {
       `Kubernetes version: ${selectableReleases.map(({ name }) => name).join(', ')} or current (default: current, env: CKA_LAB_KUBERNETES)`,
     )
     .option('--placeholders', 'run a placeholder for each image that is not simulated')
+    .addOption(createYesOption())
     .action(({ profile, kubernetes, placeholders }: NewOptions) => {
       const release = kubernetes === undefined ? getChosenRelease() : parseRelease(kubernetes, '--kubernetes');
       openSession().refuseWhenBusy();
+      if (hasSandboxWork(labHome()) && !confirmLoss(eraseQuestion)) return;
+
       resetCluster(openUserLab(), profile, release, placeholders);
 
       const { name } = releaseOfProfile(resolveProfile(profile, release));

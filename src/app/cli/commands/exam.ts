@@ -17,7 +17,7 @@ import { readExams } from '../../content/labs.ts';
 import { openUserLab } from '../../run/kubectl.ts';
 import { openSession } from '../../session/diskSessionStore.ts';
 import { detectLabShell } from '../../system/callingShell.ts';
-import { confirm } from '../../system/confirm.ts';
+import { confirmLoss } from '../../system/confirm.ts';
 import { formatUserMessage } from '../../system/invocation.ts';
 import { nameMenuKey } from '../../system/keyNames.ts';
 import { writeOut } from '../../system/stdio.ts';
@@ -31,11 +31,11 @@ import { formatExamReport, reportMarkdown, type TaskSolutions } from '../text/re
 import { describeReplacedLab } from '../text/resultText.ts';
 import { reportJson } from '../text/reviewText.ts';
 import { isBriefOutput } from './check.ts';
+import { confirmDiscard } from './confirmDiscard.ts';
 import { completeDiagnoses, openDiagnosedSession } from './diagnosedSession.ts';
 import { rejectUnknownCommand } from './help.ts';
 import { parseNumber } from './parseNumber.ts';
 import { repair } from './repair.ts';
-import { confirmDiscard } from './start.ts';
 import type { AddCommand } from './types.ts';
 import { createYesOption } from './yesOption.ts';
 
@@ -61,26 +61,20 @@ function revealSolutions({ tasks, startedAt }: ExamReport): TaskSolutions {
   return revealed;
 }
 
-function decline(): void {
-  process.exitCode = 1;
-}
-
 /** Asks whenever time is left. */
 function confirmFinish(view: ExamView | undefined): boolean {
   if (!view || view.state === 'over') return true;
   const count = view.tasks.filter(({ state }) => state === 'new').length;
   const unopened = count === 0 ? '' : `, and have not opened ${count} of ${formatCount(view.tasks.length, 'task')}`;
   const question = `You have ${formatClockDuration(view.remaining)} left${unopened}. Finish the exam?`;
-  return confirm(formatStopQuestion(openUserLab(), question) ?? question, 'pipeline');
+  return confirmLoss(formatStopQuestion(openUserLab(), question) ?? question);
 }
 
 /** Does not wait for the diagnoses. Repeats the score at the end, because the report is longer than a screen. */
 function finishExam(style: TextStyle): void {
   const { exam, reviews } = openSession();
-  if (!confirmFinish(exam.view())) {
-    decline();
-    return;
-  }
+  if (!confirmFinish(exam.view())) return;
+
   const report = exam.finish();
   writeOut(formatExamReport(report, style, undefined, isBriefOutput({})));
   if (reviews.openExamDiagnoses({ ...report, tasks: report.tasks.filter(({ attempted }) => attempted) }).nextJob())
@@ -103,7 +97,7 @@ function printExamClock({ exam }: Session): void {
   exam.warningSeen();
 }
 
-const shellMessage = 'Run `cka-lab shell --simulated` to open a shell for the exam.\n';
+const shellMessage = 'Run `cka-lab shell` to open a shell for the exam.\n';
 const startMessage =
   'Run `cka-lab exam task N` to open a task, and connect to its host with `ssh HOST`.\n' +
   'Run `cka-lab exam finish` when you are done, or `cka-lab exam cancel` to leave before you attempt a task.\n';
@@ -139,7 +133,7 @@ function addStart(command: Command): void {
       const session = openSession();
       const { exam } = session;
       const before = session.current();
-      if (!confirmDiscard(session, 'typed')) return decline();
+      if (!confirmDiscard(session)) return;
 
       exam.start(id, options);
       writeOut(describeReplacedLab(session, before));
@@ -157,10 +151,7 @@ function showTask({ exam }: Session, n: number): void {
   const canOpen = state === 'running' && tasks.some((task) => task.n === n);
   const connects = canOpen && n !== connected && isServerRunning(lease.directory);
   const question = connects && formatConnectQuestion(lease, n);
-  if (question && !confirm(question, 'pipeline')) {
-    decline();
-    return;
-  }
+  if (question && !confirmLoss(question)) return;
 
   const task = exam.select(n);
   if (connects) exam.connect(n);
@@ -217,7 +208,7 @@ function addPauseAndResume(command: Command): void {
     .action(() => {
       const session = openSession();
       const question = session.exam.running().practice && formatStopQuestion(openUserLab(), 'Pause the exam?');
-      if (question && !confirm(question, 'pipeline')) return decline();
+      if (question && !confirmLoss(question)) return;
       session.exam.pause();
       printExamClock(session);
     });

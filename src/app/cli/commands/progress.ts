@@ -7,7 +7,7 @@ import { isProgressExport } from '#practice/session/progressExport.ts';
 import { openSession } from '../../session/diskSessionStore.ts';
 import { overwriteFile } from '../../store/atomicWrite.ts';
 import { ignoreErrors } from '../../store/attempts/journal.ts';
-import { confirm } from '../../system/confirm.ts';
+import { confirmRealChange } from '../../system/confirm.ts';
 import { writeOut } from '../../system/stdio.ts';
 import { readUserFile, readUserInput } from '../../system/userFile.ts';
 import { formatCount } from '../../ui/text/inlineText.ts';
@@ -43,6 +43,11 @@ function isOtherFile(file: string): boolean {
   return !ignoreErrors(() => isProgressExport(decodeText(readUserFile(file, 'the file'))));
 }
 
+function confirmOverwrite(file: string): boolean {
+  const problem = `${file} exists and is not an export of cka-lab.`;
+  return confirmRealChange(`${problem} Overwrite it?`, new SessionError(`${problem} Use --yes to overwrite it.`));
+}
+
 export const progress: AddCommand = (program) => {
   const command = program
     .command('progress')
@@ -68,10 +73,7 @@ export const progress: AddCommand = (program) => {
     .action((file: string) => {
       const text = openDiagnosedSession().progress.exported();
       if (file === '-') return writeOut(text);
-      if (isOtherFile(file) && !confirm(`${file} exists and is not an export of cka-lab. Overwrite it?`)) {
-        process.exitCode = 1;
-        return;
-      }
+      if (isOtherFile(file) && !confirmOverwrite(file)) return;
       withFileErrors('write', file, () => overwriteFile(file, text));
       writeOut(`Exported your progress to ${file}.\n`);
     });

@@ -5,8 +5,9 @@ import { openSession } from '../../session/diskSessionStore.ts';
 import { formatUserMessage } from '../../system/invocation.ts';
 import { writeOut } from '../../system/stdio.ts';
 import { describeRepairEnd } from '../text/resultText.ts';
+import { confirmDiscard } from './confirmDiscard.ts';
 import { parseNumber } from './parseNumber.ts';
-import { confirmDiscard, printStartedLab } from './start.ts';
+import { printStartedLab } from './start.ts';
 import type { AddCommand } from './types.ts';
 import { createYesOption } from './yesOption.ts';
 

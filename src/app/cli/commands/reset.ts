@@ -1,17 +1,22 @@
 // cka-lab reset: restarts the current lab from its initial state.
-import { SessionError } from '#practice/session/index.ts';
+import { joinLines } from '#lib/strings.ts';
+import { rulesOf, SessionError } from '#practice/session/index.ts';
 import { isRealLabActive } from '../../remote/labs.ts';
 import { openSession } from '../../session/diskSessionStore.ts';
 import { countWarnings } from '../../system/report.ts';
 import { writeOut } from '../../system/stdio.ts';
+import { describeKeptFiles } from '../text/localPaths.ts';
 import { detectOutputStyle } from '../text/outputStyle.ts';
 import { formatSetupReport } from '../text/stepText.ts';
+import { confirmDiscard } from './confirmDiscard.ts';
 import type { AddCommand } from './types.ts';
+import { createYesOption } from './yesOption.ts';
 
 export const reset: AddCommand = (program) => {
   program
     .command('reset')
     .description('restart the current lab, resetting its cluster, files, and timer')
+    .addOption(createYesOption())
     .action(() => {
       if (isRealLabActive())
         throw new SessionError(
@@ -19,6 +24,9 @@ export const reset: AddCommand = (program) => {
         );
 
       const session = openSession();
+      // A test cannot be reset, so it would lose nothing.
+      if (!rulesOf(session.opened()).isGraded && !confirmDiscard(session)) return;
+
       const earlierWarnings = countWarnings();
       const { lab } = session.reset();
       session.leaveIntro();
@@ -30,5 +38,6 @@ export const reset: AddCommand = (program) => {
         );
 
       writeOut(`Restarted ${lab.id}. The cluster and files are back in their starting state.\n`);
+      writeOut(joinLines(describeKeptFiles(session.opened().directory)));
     });
 };

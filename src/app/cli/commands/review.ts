@@ -11,7 +11,7 @@ import { detectOutputStyle, inEnglish } from '../text/outputStyle.ts';
 import { attemptListJson, formatAttemptList, formatReview, reviewJson } from '../text/reviewText.ts';
 import { renderWorkedSolution } from '../text/solutionText.ts';
 import { formatLabTask } from '../text/taskText.ts';
-import { confirmDiscard } from './start.ts';
+import { confirmDiscard } from './confirmDiscard.ts';
 import type { AddCommand } from './types.ts';
 import { createYesOption } from './yesOption.ts';
 

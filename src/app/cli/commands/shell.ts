@@ -7,19 +7,13 @@ import { labHome } from '../../system/home.ts';
 import { runSimulatedShell } from '../simulatedShell.ts';
 import type { AddCommand } from './types.ts';
 
-interface ShellOptions {
-  simulated?: boolean;
-  native?: boolean;
-}
+const greeting =
+  'This is a simulated computer, with its own files. `cka-lab scp FILE base:` copies one of yours here, and `exit` leaves.\n';
 
-const greeting = 'This is the simulated bash. The commands of cka-lab work here, and `exit` leaves it.\n';
-
-function runShell({ simulated, native }: ShellOptions): Promise<number> {
+function runShell(isNative: boolean): Promise<number> {
   closeOrphanedCluster();
-  if (simulated) return runSimulatedShell([], greeting);
-  // Tasks and solutions need the syntax of bash.
-  if (process.platform === 'win32' && !native && process.stdin.isTTY && process.stdout.isTTY)
-    return runSimulatedShell([], `${greeting}For your own shell, run \`cka-lab shell --native\`.\n`);
+  if (!isNative) return runSimulatedShell([], greeting);
+
   const lease = openUserLab();
   return runUserShell(labHome(), createDiskSessionStore(undefined, lease), () => lease.visit());
 }
@@ -27,14 +21,10 @@ function runShell({ simulated, native }: ShellOptions): Promise<number> {
 export const shell: AddCommand = (program) => {
   program
     .command('shell')
-    .description('open the simulated bash (--simulated), or your own shell with the simulated kubectl, helm, and ssh')
-    .addOption(
-      new Option('--simulated', 'open the simulated bash, in which every task and solution works as written').conflicts(
-        'native',
-      ),
-    )
-    .option('--native', 'on Windows, open your own shell instead of the simulated bash')
-    .action(async (options: ShellOptions) => {
-      process.exitCode = await runShell(options);
+    .description('open the simulated bash, in which every task and solution works as written')
+    .addOption(new Option('--simulated', 'open the simulated bash (default)').conflicts('native'))
+    .option('--native', 'open your own shell, in which only kubectl, helm, ssh, and scp are simulated')
+    .action(async ({ native = false }: { native?: boolean }) => {
+      process.exitCode = await runShell(native);
     });
 };

@@ -31,7 +31,7 @@ import { readScenarioOrCourse } from '../../content/scenarios.ts';
 import { openRealLabs, openRealServer, withKubectlErrors } from '../../remote/labs.ts';
 import { openSession } from '../../session/diskSessionStore.ts';
 import { detectLabShell } from '../../system/callingShell.ts';
-import { canAsk, confirm, isYesAssumed, type QuestionScope } from '../../system/confirm.ts';
+import { confirmRealChange, isTypedCommand, isYesAssumed } from '../../system/confirm.ts';
 import { formatUserMessage, quoteShellArgument, substituteInvocation } from '../../system/invocation.ts';
 import { writeError, writeOut } from '../../system/stdio.ts';
 import { formatPreflight } from '../../ui/text/setup.ts';
@@ -42,6 +42,7 @@ import { formatRealClusterInstructions, formatRealClusterPlan } from '../text/re
 import { describeReplacedLab, nameOpenLab } from '../text/resultText.ts';
 import { formatOpenedPage } from '../text/stepText.ts';
 import { formatLabTask } from '../text/taskText.ts';
+import { confirmDiscard } from './confirmDiscard.ts';
 import { openDiagnosedSession } from './diagnosedSession.ts';
 import { createLevelOption } from './levelOption.ts';
 import { parseNumber } from './parseNumber.ts';
@@ -49,28 +50,13 @@ import type { AddCommand } from './types.ts';
 import { createYesOption } from './yesOption.ts';
 
 /** Printed outside a lab shell, where kubectl and ssh are the user's real tools. */
-const shellMessage =
-  'Run `cka-lab shell --simulated` to open a shell in which the task, its solution, and cka-lab all work.\n';
+const shellMessage = 'Run `cka-lab shell` to open a shell for the task. There, its files are in ~.\n';
 const practiceMessage = 'Run `cka-lab check` to check your work, or `cka-lab hint` for a hint.\n';
 const describeTest = (open: OpenLab): string =>
   `This is a ${nameOpenLab(open)}, with no checks or hints. Run \`cka-lab submit\` when you are done.\nIf you stop it or open something else, it is graded as it is.\n`;
 
 /** False if the user leaves the choice to cka-lab. */
 const isLabId = (id: string | undefined): id is string => id !== undefined && id !== 'next';
-
-/** Prompts only in an interactive terminal, and only if work would be lost. Scripts proceed without confirmation. */
-export function confirmDiscard(session: Session, scope: QuestionScope = 'terminal'): boolean {
-  if (!canAsk() || !session.hasUnsavedWork()) return true;
-
-  const open = session.current() as OpenLab;
-  const { lab } = open;
-  return confirm(
-    rulesOf(open).isGraded
-      ? `The current ${nameOpenLab(open)}, "${lab.title}", will be graded as it is. Continue?`
-      : `Your work in the current lab, "${lab.title}", will be lost. Continue?`,
-    scope,
-  );
-}
 
 interface StartOptions {
   kubeconfig?: string;
@@ -83,9 +69,10 @@ interface StartOptions {
 /** A real cluster may belong to a company, so creating resources there always requires explicit confirmation. */
 function confirmPlan(plan: RealLabPlan, server: RealServer): boolean {
   writeOut(substituteInvocation(formatRealClusterPlan(plan, server, detectOutputStyle())));
-  if (!isYesAssumed() && !canAsk())
-    throw new SessionError('No resources were created. Use --yes to confirm when not running interactively.');
-  return confirm('Prepare the lab on this cluster?', 'terminal');
+  return confirmRealChange(
+    'Prepare the lab on this cluster?',
+    new SessionError('No resources were created. Use --yes to confirm when not running interactively.'),
+  );
 }
 
 function startOnRealCluster(id: string | undefined, kubeconfig: string, { context }: StartOptions): void {
@@ -151,7 +138,7 @@ export function startWithoutApp(session: Session, lab: Lab, json = false): void 
 function startOnSimulatedCluster(id: string | undefined): boolean {
   const session = openSession();
   const before = session.current();
-  if (before && !before.solved && id === undefined && !canAsk() && !isYesAssumed())
+  if (before && !before.solved && id === undefined && !isTypedCommand() && !isYesAssumed())
     throw new SessionError(
       `The ${nameOpenLab(before)} ${before.lab.id} is in progress. Run \`cka-lab task\` to show its task, or \`cka-lab start next\` to ${rulesOf(before).isGraded ? 'have it graded' : 'discard your work'} and start the recommended lab.`,
     );

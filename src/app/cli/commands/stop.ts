@@ -12,14 +12,18 @@ import { openSession } from '../../session/diskSessionStore.ts';
 import { writeOut } from '../../system/stdio.ts';
 import { formatKeptResources, formatUserCreatedResources } from '../text/realClusterText.ts';
 import { describeReplacedLab } from '../text/resultText.ts';
+import { confirmDiscard } from './confirmDiscard.ts';
 import type { AddCommand } from './types.ts';
+import { createYesOption } from './yesOption.ts';
 
 interface StopOptions extends ClusterSelection {
   keep?: boolean;
 }
 
 function stopOnRealCluster({ keep, ...target }: StopOptions): void {
-  const { labs } = openRealLabs();
+  const { session, labs } = openRealLabs();
+  if (!keep && !confirmDiscard(session)) return;
+
   const server = keep ? undefined : openServerOfLab(labs, target);
   const { lab, made } = labs.opened();
   if (server) {
@@ -38,9 +42,12 @@ export const stop: AddCommand = (program) => {
     .option('--kubeconfig <file>', 'stop the lab on the real cluster in this kubeconfig, and delete its resources')
     .option('--context <name>', 'context to use from the kubeconfig')
     .option('--keep', 'stop a lab on a real cluster without contacting the cluster or deleting its resources')
+    .addOption(createYesOption())
     .action((options: StopOptions) => {
       if (options.kubeconfig !== undefined || options.keep || isRealLabActive()) return stopOnRealCluster(options);
       const session = openSession();
+      if (!confirmDiscard(session)) return;
+
       const before = session.current();
       const { id } = session.stop();
       if (before && rulesOf(before).isGraded) writeOut(describeReplacedLab(session, before));

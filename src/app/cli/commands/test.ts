@@ -3,7 +3,7 @@ import { joinLines } from '#lib/strings.ts';
 import type { TestChoice } from '#practice/progress/study/index.ts';
 import { isGeneratedLabId, type OpenLab, rulesOf } from '#practice/session/index.ts';
 import { openSession } from '../../session/diskSessionStore.ts';
-import { confirm } from '../../system/confirm.ts';
+import { confirmLoss } from '../../system/confirm.ts';
 import { formatUserMessage } from '../../system/invocation.ts';
 import { writeError, writeOut } from '../../system/stdio.ts';
 import { finalCheckJson, formatFinalCheck } from '../text/finalCheckText.ts';
@@ -11,8 +11,9 @@ import { describeStrayFiles } from '../text/localPaths.ts';
 import { detectOutputStyle } from '../text/outputStyle.ts';
 import { describeTestResult } from '../text/resultText.ts';
 import { isBriefOutput, printScore, verboseDescription } from './check.ts';
+import { confirmDiscard } from './confirmDiscard.ts';
 import { openDiagnosedSession } from './diagnosedSession.ts';
-import { confirmDiscard, parseSeed, printStartedLab } from './start.ts';
+import { parseSeed, printStartedLab } from './start.ts';
 import type { AddCommand } from './types.ts';
 import { createYesOption } from './yesOption.ts';
 
@@ -60,7 +61,7 @@ export const test: AddCommand = (program) => {
 function confirmStrayFiles(open: OpenLab, json = false): boolean {
   const lines = describeStrayFiles(open);
   (json ? writeError : writeOut)(joinLines(lines));
-  return lines.length === 0 || confirm('Submit anyway?');
+  return lines.length === 0 || confirmLoss('Submit anyway?');
 }
 
 export const submit: AddCommand = (program) => {
@@ -73,10 +74,7 @@ export const submit: AddCommand = (program) => {
     .action((options: { json?: boolean; verbose?: boolean }) => {
       const session = openSession();
       const current = session.current();
-      if (current && rulesOf(current).isGraded && !confirmStrayFiles(current, options.json)) {
-        process.exitCode = 1;
-        return;
-      }
+      if (current && rulesOf(current).isGraded && !confirmStrayFiles(current, options.json)) return;
       if (current?.kind === 'finalCheck') {
         const report = session.finalChecks.submit();
         process.exitCode = report.score.passed ? 0 : 1;

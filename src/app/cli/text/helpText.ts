@@ -11,7 +11,7 @@ const examples: Readonly<Record<string, Readonly<Record<string, string>>>> = {
     'cka-lab': 'Open the app',
     'cka-lab start': 'Start the recommended lab',
     'cka-lab labs networkpolicy': 'Find the labs about a topic',
-    'cka-lab shell --simulated': 'Work on the lab in the simulated bash',
+    'cka-lab shell': 'Work on the lab in the simulated bash',
     'cka-lab check': 'Grade your work',
     'cka-lab exam start a': 'Take mock exam A',
   },
@@ -73,8 +73,8 @@ const examples: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   'exam report': { 'cka-lab exam report --markdown > report.md': 'Save the most recent report' },
   progress: { 'cka-lab progress export progress.json': 'Save your progress to a file' },
   shell: {
-    'cka-lab shell --simulated': 'Open the simulated bash (recommended)',
-    'cka-lab shell': 'Open your own shell in the directory of the lab',
+    'cka-lab shell': 'Open the simulated bash',
+    'cka-lab shell < steps.sh': 'Run a script in it',
   },
   ssh: {
     'cka-lab ssh controlplane': 'Open a shell on a node',

@@ -27,3 +27,13 @@ export function watchClusterState(state: ClusterState): () => boolean {
       );
     }) || describeWithoutFiles(state) !== description;
 }
+
+/** Runs the user's work on a cluster that belongs to no attempt, and notes their first change to a new sandbox. */
+export function trackSandbox<Result>(state: ClusterState, action: () => Result, watch = watchClusterState): Result {
+  const hasChanged = state.isUntouched && watch(state);
+  try {
+    return action();
+  } finally {
+    if (hasChanged?.()) delete state.isUntouched;
+  }
+}

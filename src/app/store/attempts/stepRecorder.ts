@@ -9,7 +9,7 @@ import { stripStyles } from '#lib/formats/printable.ts';
 import type { AttemptEventBody, StepEvent, StepOrigin } from '#practice/review/record.ts';
 import { logRequest } from '#practice/terminal/requestEffects.ts';
 import { packCluster } from '../pack.ts';
-import { watchClusterState } from './changes.ts';
+import { trackSandbox, watchClusterState } from './changes.ts';
 import { appendEvent, attemptDirectory, ignoreErrors, journalPath, sizeOfFile } from './journal.ts';
 import { appendState } from './states.ts';
 import { recordWorkFiles } from './workFiles.ts';
@@ -26,6 +26,17 @@ const maxTextLength = 32 * 1024;
 const maxOutputLength = 256 * 1024;
 
 const truncate = (text: string, length: number): string => (text.length > length ? `${text.slice(0, length)}…` : text);
+
+const runsCommand = ({ path }: ApiRequest): boolean => /\/pods\/[^/]+\/(exec|attach)$/.test(path);
+
+const mayWrite = (request: ApiRequest): boolean =>
+  (request.method !== 'GET' || runsCommand(request)) && !request.query?.dryRun;
+
+/** Like `watchClusterState` for an API request. A command in a container may change its files. */
+const watchRequest = (request: ApiRequest) => (state: ClusterState) => {
+  const { revision } = state.etcd;
+  return () => runsCommand(request) || state.etcd.revision !== revision;
+};
 
 let stepCount = 0;
 
@@ -101,16 +112,12 @@ export class StepRecorder {
     return response;
   }
 
-  /** A read costs nothing. A command in a container may change its files. */
-  private trackWrite({ method, path, query }: ApiRequest, send: () => ApiResponse): ApiResponse {
-    const runsCommand = /\/pods\/[^/]+\/(exec|attach)$/.test(path);
-    if ((method === 'GET' && !runsCommand) || query?.dryRun) return send();
+  /** A read costs nothing. */
+  private trackWrite(request: ApiRequest, send: () => ApiResponse): ApiResponse {
+    if (!mayWrite(request)) return send();
     // The work that an earlier write left for later must not count as this request's change.
     if (this.lease.cluster.hasDeferredWork) this.lease.cluster.settle();
-    return this.track(send, (state) => {
-      const { revision } = state.etcd;
-      return () => runsCommand || state.etcd.revision !== revision;
-    });
+    return this.track(send, watchRequest(request));
   }
 
   private recordChange(): void {
@@ -173,6 +180,16 @@ export function recordStep(lease: RecordedLease, origin: () => StepOrigin): Step
   return attempt && ignoreErrors(() => new StepRecorder(lease, attempt, origin()));
 }
 
+/** Like `trackSandbox` for the requests of a client. */
+export const trackSandboxRequests = (lease: RecordedLease, transport: Transport): Transport => ({
+  ...transport,
+  request(request) {
+    const { state } = lease.cluster;
+    const send = (): ApiResponse => transport.request(request);
+    return state.isUntouched && mayWrite(request) ? trackSandbox(state, send, watchRequest(request)) : send();
+  },
+});
+
 /** Records each write of a real API client as a step, so that its effect is not credited to a command. */
 export const recordClientWrites = (lease: RecordedLease, transport: Transport): Transport => ({
   ...transport,
@@ -194,7 +211,7 @@ export function recordEditorSave<Result>(
 ): Result {
   const line = paths.join(' ');
   const recorder = line ? recordStep(lease, () => ({ kind: 'save', line, host })) : undefined;
-  if (!recorder) return write();
+  if (!recorder) return trackSandbox(lease.cluster.state, write);
   const result = recorder.track(write);
   for (const path of paths) recorder.effects.addFile('filesWritten', { host, path });
   recorder.end();

@@ -141,7 +141,7 @@ export class Computer {
     return this.runAndAnswer(undefined, ...args);
   }
 
-  /** With an `answer`, the user is at a terminal, and gives it to every question. */
+  /** With an `answer`, the user has typed the command, and gives it to every question. */
   async runAndAnswer(answer: string | undefined, ...args: string[]): Promise<{ status: number; output: string }> {
     let output = '';
     const write = (text: string): void => {
@@ -153,7 +153,6 @@ export class Computer {
       isOutTerminal: false,
       isErrorTerminal: false,
       columns: 80,
-      isTyped: false,
       ...(answer !== undefined && {
         ask(prompt: string) {
           write(`${prompt}${answer}\n`);
